@@ -106,5 +106,5 @@ cs_bus_changes_add (CsBusChanges      *self,
   for (guint i = 0; keys[i] != NULL; i++)
     g_hash_table_add (self->keys, g_strdup (keys[i]));
   if (!waits)
-    cs_bus_objects_run_after (self->objects, tell_cb, self);
+    cs_bus_objects_run_later (self->objects, tell_cb, self);
 }

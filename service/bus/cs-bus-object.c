@@ -37,6 +37,7 @@ cs_bus_object_free (CsBusObject *self)
 {
   g_free (self->id);
   g_free (self->path);
+  g_free (self->shared);
   g_clear_pointer (&self->entry, g_variant_unref);
   g_free (self);
 }

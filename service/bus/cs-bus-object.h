@@ -13,6 +13,7 @@ G_BEGIN_DECLS
  * @id: its id
  * @path: its path
  * @entry: (nullable): what was told last: one entry of GetManagedObjects, `{oa{sa{sv}}}`; %NULL: nobody was told of it
+ * @shared: (nullable): what other objects show of it: the owner of a group, the name of a resource
  * @link: (nullable): its place in the queue of those to tell about
  *
  * One object on the bus.
@@ -23,6 +24,7 @@ typedef struct
   char *id;
   char *path;
   GVariant *entry;
+  char *shared;
   GList *link;
 } CsBusObject;
 

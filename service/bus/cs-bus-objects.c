@@ -10,6 +10,8 @@
 
 /* Objects told of in one turn of the loop, so that a thousand changes at once do not hold up everything else. */
 #define OBJECTS_A_TURN 128
+/* So long what nobody waits for is gathered: less than a frame on a screen. */
+#define GATHER_US (10 * G_TIME_SPAN_MILLISECOND)
 
 /**
  * CsBusObjects:
@@ -72,10 +74,17 @@ turn_cb (gpointer user_data)
 
   for (guint i = 0; i < OBJECTS_A_TURN && !g_queue_is_empty (&self->queue); i++)
     run_first (self);
-  if (!g_queue_is_empty (&self->queue))
-    return G_SOURCE_CONTINUE;
-  g_clear_pointer (&self->source, g_source_unref);
-  return G_SOURCE_REMOVE;
+  if (g_queue_is_empty (&self->queue))
+    g_source_set_ready_time (self->source, -1);
+  return G_SOURCE_CONTINUE;
+}
+
+static gboolean
+dispatch (GSource     *source,
+          GSourceFunc  callback,
+          gpointer     user_data)
+{
+  return callback (user_data);
 }
 
 static GList *
@@ -90,15 +99,24 @@ put (CsBusObjects *self,
   item->function = function;
   item->user_data = user_data;
   g_queue_push_tail (&self->queue, item);
-  if (self->source == NULL)
-    {
-      self->source = g_idle_source_new ();
-      g_source_set_priority (self->source, G_PRIORITY_DEFAULT);
-      g_source_set_callback (self->source, turn_cb, self, NULL);
-      g_source_set_static_name (self->source, "CsBusObjects turn");
-      g_source_attach (self->source, g_main_context_get_thread_default ());
-    }
+  if (g_source_get_ready_time (self->source) < 0)
+    g_source_set_ready_time (self->source, g_get_monotonic_time () + GATHER_US);
   return g_queue_peek_tail_link (&self->queue);
+}
+
+static CsBusObject *
+ensure (CsBusObjects *self,
+        CsObjectKind  kind,
+        const char   *id)
+{
+  CsBusObject *object = g_hash_table_lookup (self->objects[kind], id);
+
+  if (object == NULL)
+    {
+      object = cs_bus_object_new (kind, id);
+      g_hash_table_insert (self->objects[kind], object->id, object);
+    }
+  return object;
 }
 
 static void
@@ -145,9 +163,15 @@ cs_bus_objects_class_init (CsBusObjectsClass *klass)
 static void
 cs_bus_objects_init (CsBusObjects *self)
 {
+  static GSourceFuncs source_funcs = { .dispatch = dispatch };
+
   for (guint i = 0; i < CS_N_OBJECT_KINDS; i++)
     self->objects[i] = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_bus_object_free);
   g_queue_init (&self->queue);
+  self->source = g_source_new (&source_funcs, sizeof (GSource));
+  g_source_set_callback (self->source, turn_cb, self, NULL);
+  g_source_set_static_name (self->source, "CsBusObjects turn");
+  g_source_attach (self->source, g_main_context_get_thread_default ());
 }
 
 /**
@@ -177,20 +201,15 @@ cs_bus_objects_new (GDBusConnection *connection,
  * @kind: kind of an object that was added or changed
  * @id: its id
  *
- * Tells InterfacesAdded or PropertiesChanged in the next turn of the loop, once however often this is called before.
+ * Tells InterfacesAdded or PropertiesChanged within 10 ms, once however often this is called before.
  */
 void
 cs_bus_objects_change (CsBusObjects *self,
                        CsObjectKind  kind,
                        const char   *id)
 {
-  CsBusObject *object = g_hash_table_lookup (self->objects[kind], id);
+  CsBusObject *object = ensure (self, kind, id);
 
-  if (object == NULL)
-    {
-      object = cs_bus_object_new (kind, id);
-      g_hash_table_insert (self->objects[kind], object->id, object);
-    }
   if (object->link == NULL)
     object->link = put (self, object, NULL, NULL);
 }
@@ -261,23 +280,27 @@ cs_bus_objects_get (CsBusObjects *self,
 }
 
 /**
- * cs_bus_objects_peek:
+ * cs_bus_objects_share:
  * @self: the list
  * @kind: kind of an object
  * @id: its id
- * @interface: an interface
+ * @text: (nullable): what other objects show of it
  *
- * Returns: (transfer full) (nullable): its properties as they were told last, `a{sv}`
+ * Returns: whether @text is another than the last time, so that those have changed too
  */
-GVariant *
-cs_bus_objects_peek (CsBusObjects *self,
-                     CsObjectKind  kind,
-                     const char   *id,
-                     const char   *interface)
+gboolean
+cs_bus_objects_share (CsBusObjects *self,
+                      CsObjectKind  kind,
+                      const char   *id,
+                      const char   *text)
 {
-  CsBusObject *object = g_hash_table_lookup (self->objects[kind], id);
+  CsBusObject *object = ensure (self, kind, id);
 
-  return object != NULL ? cs_bus_object_get (object, interface) : NULL;
+  if (g_strcmp0 (object->shared, text) == 0)
+    return FALSE;
+  g_free (object->shared);
+  object->shared = g_strdup (text);
+  return TRUE;
 }
 
 /**
@@ -345,7 +368,7 @@ cs_bus_objects_list (CsBusObjects *self,
  * @function: what to do; its answer does not matter
  * @user_data: for @function
  *
- * Calls @function when all changes made so far have been told: at once when there are none.
+ * Calls @function when all changes made so far have been told, which are gathered no longer: at once when there are none.
  */
 void
 cs_bus_objects_run_after (CsBusObjects *self,
@@ -353,9 +376,40 @@ cs_bus_objects_run_after (CsBusObjects *self,
                           gpointer      user_data)
 {
   if (g_queue_is_empty (&self->queue))
-    function (user_data);
-  else
-    put (self, NULL, function, user_data);
+    {
+      function (user_data);
+      return;
+    }
+  put (self, NULL, function, user_data);
+  cs_bus_objects_hurry (self);
+}
+
+/**
+ * cs_bus_objects_run_later:
+ * @self: the list
+ * @function: what to do; its answer does not matter
+ * @user_data: for @function
+ *
+ * As cs_bus_objects_run_after(), for what nobody waits for: it is gathered with the changes.
+ */
+void
+cs_bus_objects_run_later (CsBusObjects *self,
+                          GSourceFunc   function,
+                          gpointer      user_data)
+{
+  put (self, NULL, function, user_data);
+}
+
+/**
+ * cs_bus_objects_hurry:
+ * @self: the list
+ *
+ * Tells what is gathered from the next turn of the loop on.
+ */
+void
+cs_bus_objects_hurry (CsBusObjects *self)
+{
+  g_source_set_ready_time (self->source, 0);
 }
 
 /**

@@ -28,10 +28,12 @@ void          cs_bus_objects_change      (CsBusObjects *self, CsObjectKind kind,
 void          cs_bus_objects_remove      (CsBusObjects *self, CsObjectKind kind, const char *id);
 gboolean      cs_bus_objects_has         (CsBusObjects *self, CsObjectKind kind, const char *id);
 GVariant     *cs_bus_objects_get         (CsBusObjects *self, CsObjectKind kind, const char *id, const char *interface);
-GVariant     *cs_bus_objects_peek        (CsBusObjects *self, CsObjectKind kind, const char *id, const char *interface);
+gboolean      cs_bus_objects_share       (CsBusObjects *self, CsObjectKind kind, const char *id, const char *text);
 GVariant     *cs_bus_objects_get_managed (CsBusObjects *self, GError **error);
 char        **cs_bus_objects_list        (CsBusObjects *self, CsObjectKind kind);
 void          cs_bus_objects_run_after   (CsBusObjects *self, GSourceFunc function, gpointer user_data);
+void          cs_bus_objects_run_later   (CsBusObjects *self, GSourceFunc function, gpointer user_data);
+void          cs_bus_objects_hurry       (CsBusObjects *self);
 void          cs_bus_objects_flush       (CsBusObjects *self);
 
 G_END_DECLS

@@ -34,6 +34,7 @@ struct _CsBus
   CsBusFacts *facts;
   CsBusObjects *objects;
   CsBusChanges *changes;
+  GQueue events; /* (element-type GVariant): not told yet */
   CsBusCallers *callers;
   CsBusGate *gate;
   gboolean is_alone;      /* there is no cluster: the Setup object alone is shown */

@@ -37,21 +37,6 @@ render_cb (CsObjectKind  kind,
   return cs_bus_render (self->model, self->facts, kind, id);
 }
 
-/* Whether a string property differs from what was told of it. */
-static gboolean
-differs (CsBus        *self,
-         CsObjectKind  kind,
-         const char   *id,
-         const char   *interface,
-         const char   *property,
-         const char   *now)
-{
-  g_autoptr(GVariant) told = cs_bus_objects_peek (self->objects, kind, id, interface);
-  g_autoptr(GVariant) value = told != NULL ? g_variant_lookup_value (told, property, NULL) : NULL;
-
-  return value == NULL || g_strcmp0 (g_variant_get_string (value, NULL), now) != 0;
-}
-
 static void
 change_nodes (CsBus *self)
 {
@@ -77,17 +62,28 @@ change_others (CsBus        *self,
 {
   CsGroup *group = kind == CS_OBJECT_GROUP ? cs_model_get_group (self->model, id) : NULL;
   CsResource *resource = kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, id) : NULL;
-  const char *owner = group != NULL ? cs_group_get_owner (group) : NULL;
-  g_autofree char *path = owner != NULL && owner[0] != '\0' ? cs_path_build (CS_OBJECT_NODE, owner) : g_strdup ("/");
 
-  if (group != NULL && differs (self, kind, id, "org.cluster.Group", "OwnerNode", path))
+  if (group != NULL && cs_bus_objects_share (self->objects, kind, id, cs_group_get_owner (group)))
     {
       change_nodes (self);
       change_resources_of (self, group);
     }
-  if (resource != NULL && differs (self, kind, id, "org.cluster.Resource", "Name", cs_resource_get_name (resource)))
+  if (resource != NULL && cs_bus_objects_share (self->objects, kind, id, cs_resource_get_name (resource)))
     for (guint i = 0; i < resource->dependents->len; i++)
       cs_bus_objects_change (self->objects, CS_OBJECT_RESOURCE, ((CsResource *) resource->dependents->pdata[i])->id);
+}
+
+/* What this node does itself is told step by step. What it only hears of is gathered, and so does not hold up what it has to do about it. */
+static gboolean
+is_own_work (CsBus        *self,
+             CsObjectKind  kind,
+             const char   *id)
+{
+  CsResource *resource = kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, id) : NULL;
+
+  if (resource == NULL || resource->group == NULL)
+    return kind == CS_OBJECT_JOB;
+  return g_strcmp0 (cs_group_get_owner (resource->group), cs_model_get_local_node_id (self->model)) == 0;
 }
 
 static void
@@ -97,6 +93,8 @@ changed_cb (CsBus      *self,
 {
   change_others (self, kind, id);
   cs_bus_objects_change (self->objects, kind, id);
+  if (is_own_work (self, kind, id))
+    cs_bus_objects_hurry (self->objects);
 }
 
 static void
@@ -365,7 +363,7 @@ cs_bus_export (CsBus   *self,
  * cs_bus_close:
  * @self: the bus
  *
- * Takes no more calls and follows the model no more. Calls under way are still answered.
+ * Takes no more calls and follows the model no more; what is gathered is told. Calls under way are still answered.
  */
 void
 cs_bus_close (CsBus *self)
@@ -376,6 +374,8 @@ cs_bus_close (CsBus *self)
   memset (self->subtrees, 0, sizeof self->subtrees);
   if (self->model != NULL)
     g_signal_handlers_disconnect_by_data (self->model, self);
+  if (self->objects != NULL)
+    cs_bus_objects_flush (self->objects);
 }
 
 /**
@@ -403,21 +403,29 @@ cs_bus_set_fact (CsBus      *self,
     cs_bus_objects_change (self->objects, kind, "");
 }
 
+static gboolean
+tell_event_cb (gpointer user_data)
+{
+  CsBus *self = user_data;
+  g_autoptr(GVariant) event = g_queue_pop_head (&self->events);
+
+  g_dbus_connection_emit_signal (self->connection, NULL, CS_PATH_ROOT "/Cluster", "org.cluster.Cluster", "Event", g_variant_new_tuple (&event, 1), NULL);
+  return G_SOURCE_REMOVE;
+}
+
 /**
  * cs_bus_emit_event:
  * @self: the bus
  * @event: `a{sv}` with its `id`, see cs-event.h; without secrets
  *
- * Emits Cluster.Event.
+ * Emits Cluster.Event, behind the changes that came before it.
  */
 void
 cs_bus_emit_event (CsBus    *self,
                    GVariant *event)
 {
-  g_autofree char *path = cs_path_build (CS_OBJECT_CLUSTER, "");
-
-  g_dbus_connection_emit_signal (self->connection, NULL, path, "org.cluster.Cluster", "Event",
-                                 g_variant_new ("(@a{sv})", event), NULL);
+  g_queue_push_tail (&self->events, g_variant_ref_sink (event));
+  cs_bus_objects_run_later (self->objects, tell_event_cb, self);
 }
 
 /**

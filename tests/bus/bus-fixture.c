@@ -301,6 +301,13 @@ bus_fixture_call (BusFixture      *self,
   return reply.reply;
 }
 
+static gboolean
+told_cb (gpointer user_data)
+{
+  *(Reply *) user_data = (Reply) { TRUE, NULL, NULL };
+  return G_SOURCE_REMOVE;
+}
+
 /**
  * bus_fixture_settle:
  * @self: a fixture
@@ -310,10 +317,12 @@ bus_fixture_call (BusFixture      *self,
 void
 bus_fixture_settle (BusFixture *self)
 {
-  Reply reply = { FALSE, NULL, NULL };
+  Reply told = { FALSE, NULL, NULL }, reply = { FALSE, NULL, NULL };
 
   while (g_main_context_iteration (NULL, FALSE))
     ;
+  cs_bus_objects_run_later (self->bus->objects, told_cb, &told);
+  g_assert_true (bus_fixture_wait (is_done, &told));
   /* Signals and this answer come over one wire, in order. */
   g_dbus_connection_call (self->client, g_dbus_connection_get_unique_name (self->service), "/", "org.freedesktop.DBus.Peer", "Ping",
                           NULL, NULL, G_DBUS_CALL_FLAGS_NONE, WAIT_S * 1000, NULL, reply_cb, &reply);
