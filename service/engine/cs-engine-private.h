@@ -78,6 +78,7 @@ typedef struct
   guint64 token;               /* index of the log entry that gave it to its owner; 0: not looked up yet */
   gboolean is_mine;            /* this node ran it when it was looked at last */
   GVariant *decision;
+  GVariant *said;              /* what the others were told of it last; NULL: nothing */
 } CsGroupRun;
 
 /* A change of the engine's own is in the log (@error: NULL), or not. */

@@ -27,15 +27,21 @@ text_or_nothing (const char *text)
   return text != NULL ? text : "";
 }
 
-static void
+/* Returns: whether there was anything to say: most changes of a group's configuration leave it as it is. */
+static gboolean
 add_group (CsEngine        *self,
            CsGroup         *group,
            GVariantBuilder *groups)
 {
   CsGroupRun *run = cs_engine_group_run (group);
+  g_autoptr(GVariant) before = g_steal_pointer (&run->said);
 
-  g_variant_builder_add (groups, CS_GOSSIP_GROUP_TYPE, group->id, cs_ownership_get_token (self, group), (guchar) group->state, run->since_us,
-                         text_or_nothing (group->reason), cs_ownership_is_cold_held (self, group));
+  run->said = g_variant_ref_sink (g_variant_new (CS_GOSSIP_GROUP_TYPE, group->id, cs_ownership_get_token (self, group), (guchar) group->state, run->since_us,
+                                                 text_or_nothing (group->reason), cs_ownership_is_cold_held (self, group)));
+  if (before != NULL && g_variant_equal (before, run->said))
+    return FALSE;
+  g_variant_builder_add_value (groups, run->said);
+  return TRUE;
 }
 
 static void
@@ -72,6 +78,7 @@ add_all (CsEngine        *self,
     {
       CsGroup *group = all->pdata[i];
 
+      g_clear_pointer (&cs_engine_group_run (group)->said, g_variant_unref); /* the others forget what is not said now */
       if (!cs_ownership_is_mine (self, group))
         continue;
       add_group (self, group, groups);
@@ -95,10 +102,8 @@ add_changed (CsEngine        *self,
     {
       CsGroup *group = cs_model_get_group (self->model, id);
 
-      if (group == NULL || !cs_ownership_is_mine (self, group))
-        continue;
-      add_group (self, group, groups);
-      count++;
+      if (group != NULL && cs_ownership_is_mine (self, group) && add_group (self, group, groups))
+        count++;
     }
   g_hash_table_iter_init (&iter, self->standing.said_resources);
   while (g_hash_table_iter_next (&iter, &id, NULL))
@@ -119,7 +124,7 @@ cs_gossip_flush (CsEngine *self)
 {
   CsStanding *standing = &self->standing;
   CsMember *here = standing->membership != NULL ? cs_membership_find (standing->membership, cs_model_get_local_node_id (self->model)) : NULL;
-  GVariantBuilder groups, resources;
+  g_auto(GVariantBuilder) groups = { 0 }, resources = { 0 };
   GVariantDict status;
   CsAction *action;
   guint count;
@@ -132,6 +137,10 @@ cs_gossip_flush (CsEngine *self)
   g_variant_builder_init (&groups, G_VARIANT_TYPE (CS_GOSSIP_GROUPS_TYPE));
   g_variant_builder_init (&resources, G_VARIANT_TYPE (CS_GOSSIP_RESOURCES_TYPE));
   count = standing->says_all ? add_all (self, &groups, &resources) : add_changed (self, &groups, &resources);
+  g_hash_table_remove_all (standing->said_groups);
+  g_hash_table_remove_all (standing->said_resources);
+  if (count == 0)
+    return;
   g_variant_dict_init (&status, NULL);
   g_variant_dict_insert (&status, "incarnation", "t", here->incarnation);
   g_variant_dict_insert (&status, "number", "t", ++standing->last_said);
@@ -140,13 +149,8 @@ cs_gossip_flush (CsEngine *self)
   g_variant_dict_insert_value (&status, "groups", g_variant_builder_end (&groups));
   g_variant_dict_insert_value (&status, "resources", g_variant_builder_end (&resources));
   standing->says_all = FALSE;
-  g_hash_table_remove_all (standing->said_groups);
-  g_hash_table_remove_all (standing->said_resources);
   action = g_new0 (CsAction, 1);
   action->kind = CS_ACTION_GOSSIP;
   action->status = g_variant_ref_sink (g_variant_dict_end (&status));
-  if (count > 0)
-    g_ptr_array_add (self->actions, action);
-  else
-    cs_action_free (action);
+  g_ptr_array_add (self->actions, action);
 }

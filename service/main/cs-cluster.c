@@ -42,6 +42,7 @@ G_DEFINE_FINAL_TYPE (CsCluster, cs_cluster, G_TYPE_OBJECT)
 enum
 {
   DECIDE,
+  HEARD,
   REQUEST,
   FENCE,
   STRANGER,
@@ -184,7 +185,7 @@ hear_status (CsCluster *self,
   if (message->from == self->node)
     return;
   cs_engine_hear (self->engine, id, message->payload, &now);
-  g_signal_emit (self, signals[DECIDE], 0);
+  g_signal_emit (self, signals[HEARD], 0);
 }
 
 static void
@@ -312,6 +313,7 @@ cs_cluster_class_init (CsClusterClass *class)
 {
   G_OBJECT_CLASS (class)->finalize = cs_cluster_finalize;
   signals[DECIDE] = g_signal_new ("decide", CS_TYPE_CLUSTER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  signals[HEARD] = g_signal_new ("heard", CS_TYPE_CLUSTER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   signals[REQUEST] = g_signal_new ("request", CS_TYPE_CLUSTER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_POINTER);
   signals[FENCE] = g_signal_new ("fence", CS_TYPE_CLUSTER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 2, G_TYPE_BOOLEAN, G_TYPE_VARIANT);
   signals[STRANGER] = g_signal_new ("stranger", CS_TYPE_CLUSTER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_UINT);

@@ -17,6 +17,7 @@ G_BEGIN_DECLS
  *
  * Signals:
  * `decide` (): the engine was told something; its actions are to be carried out
+ * `heard` (): the same, but only how the groups of another node are: who is there and who leads is as it was
  * `stranger` (guint node): see #CsPeers; this node's own number: this machine is the copy
  * `fence` (gboolean is_result, GVariant *payload): another node says what became of an order for fence devices, or wants one carried out here
  * `request` (CsRequest *request): a call that another node had authorized and wants carried out here

@@ -297,6 +297,7 @@ cs_service_open_cluster (CsService  *self,
   self->link_news = cs_link_news_new (self->model);
   self->cluster = cs_cluster_new (self->identity, self->options.boot_id, self->options.run_dir, driver, self->database, self->engine);
   g_signal_connect_object (self->cluster, "decide", G_CALLBACK (decide_cb), self, 0);
+  g_signal_connect_object (self->cluster, "heard", G_CALLBACK (cs_service_schedule), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->cluster, "request", G_CALLBACK (request_cb), self, 0);
   g_signal_connect_object (self->cluster, "stranger", G_CALLBACK (stranger_cb), self, 0);
   cs_service_watch_fences (self);

@@ -227,6 +227,21 @@ START_TEST (a_group_goes_only_where_its_modules_are)
 }
 END_TEST
 
+START_TEST (a_group_is_spoken_of_only_when_there_is_news)
+{
+  guint gossips;
+
+  team_begin (3);
+  team_online ("web", 3);
+  ck_assert_runs_on ("web-2", "n1");
+  gossips = team->nodes[0].gossips;
+  ck_assert_fine (team_do (team, 2, "group:web", "SetProperties", g_variant_new_parsed ("({'Description': <'shop'>},)"), NULL));
+  team_run (team, 1000);
+  ck_assert_uint_eq (team->nodes[0].gossips, gossips);
+  ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_ONLINE);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -234,7 +249,7 @@ main (void)
     a_group_moves_where_it_is_told_from_any_node, what_went_offline_is_told_before_the_group_is_handed_over, steps_of_a_move_are_recorded_together, a_group_that_is_offline_moves_without_starting, the_best_node_is_the_first_preferred_one,
     a_node_that_cannot_own_it_is_refused, of_two_moves_at_once_one_counts, a_newer_move_takes_the_place_of_the_one_under_way, a_move_back_in_time_takes_it_back,
     when_the_target_dies_the_group_stays, calls_on_another_nodes_resources_are_carried_out_there, online_finds_a_node_when_its_own_is_paused,
-    a_group_goes_only_where_its_modules_are,
+    a_group_goes_only_where_its_modules_are, a_group_is_spoken_of_only_when_there_is_news,
   };
 
   return team_check_run ("engine-moves", tests, G_N_ELEMENTS (tests));
