@@ -140,9 +140,12 @@ message_cb (CsDriver *driver,
             CsPeers  *self)
 {
   g_autoptr(GError) error = NULL;
-  g_autoptr(CsMessage) message = cs_message_from_frame (frame, self->tag, node, &error);
+  g_autoptr(CsMessage) message = NULL;
 
   note_heard (self, node);
+  if (cs_message_frame_passes_by (frame, self->node))
+    return;
+  message = cs_message_from_frame (frame, self->tag, node, &error);
   if (message == NULL)
     complain (self, node, error);
   else if (is_genuine (self, message) && (message->to == 0 || message->to == self->node))

@@ -324,3 +324,27 @@ cs_message_from_frame (GBytes   *frame,
   self->sequence = get_64 (data + OFFSET_SEQUENCE);
   return self;
 }
+
+/**
+ * cs_message_frame_passes_by:
+ * @frame: bytes as they came, not checked
+ * @node: this node
+ *
+ * Every frame comes to every node, its sender included. Those with entries are many and large, and mostly for others.
+ *
+ * Returns: whether it has entries that are not for @node, so that it need not be read
+ */
+gboolean
+cs_message_frame_passes_by (GBytes  *frame,
+                            guint32  node)
+{
+  gsize size;
+  const guint8 *data = g_bytes_get_data (frame, &size);
+  guint type = size >= CS_MESSAGE_HEADER_SIZE ? get_16 (data + OFFSET_TYPE) : G_MAXUINT;
+  guint32 to;
+
+  if (type != CS_MESSAGE_REQUEST && type != CS_MESSAGE_APPEND && type != CS_MESSAGE_SNAPSHOT_CHUNK)
+    return FALSE;
+  to = get_32 (data + OFFSET_TO);
+  return to != 0 ? to != node : get_32 (data + OFFSET_FROM) == node;
+}

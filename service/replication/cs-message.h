@@ -107,6 +107,7 @@ CsMessage  *cs_message_ref              (CsMessage *self);
 void        cs_message_unref            (CsMessage *self);
 GBytes     *cs_message_to_frame         (const CsMessage *self, guint64 cluster_tag);
 CsMessage  *cs_message_from_frame       (GBytes *frame, guint64 cluster_tag, guint32 from, GError **error);
+gboolean    cs_message_frame_passes_by  (GBytes *frame, guint32 node);
 const char *cs_message_type_to_string   (CsMessageType type);
 const char *cs_message_type_get_payload (CsMessageType type);
 

@@ -151,6 +151,31 @@ START_TEST (a_view_is_in_order)
 }
 END_TEST
 
+static gboolean
+passes_by (CsMessageType type,
+           guint32       to,
+           guint32       node)
+{
+  g_autoptr(CsMessage) message = cs_message_new (type, 7, to, g_variant_new_from_data (G_VARIANT_TYPE (cs_message_type_get_payload (type)), "", 0, FALSE, NULL, NULL));
+  g_autoptr(GBytes) frame = cs_message_to_frame (message, TAG);
+
+  return cs_message_frame_passes_by (frame, node);
+}
+
+START_TEST (only_entries_for_others_pass_by)
+{
+  g_autoptr(GBytes) stump = g_bytes_new ("CLU1", 4);
+
+  ck_assert (passes_by (CS_MESSAGE_REQUEST, 9, 8));
+  ck_assert (!passes_by (CS_MESSAGE_REQUEST, 9, 9));
+  ck_assert (passes_by (CS_MESSAGE_APPEND, 0, 7));
+  ck_assert (!passes_by (CS_MESSAGE_APPEND, 0, 8));
+  ck_assert (!passes_by (CS_MESSAGE_PROBE, 0, 7));         /* it is sent to see whether it comes back */
+  ck_assert (!passes_by (CS_MESSAGE_HEARTBEAT_ACK, 9, 8)); /* it tells everybody that its sender lives */
+  ck_assert (!cs_message_frame_passes_by (stump, 8));      /* it is complained of */
+}
+END_TEST
+
 int
 main (void)
 {
@@ -164,6 +189,7 @@ main (void)
   tcase_add_test (tcase, a_short_frame_or_an_odd_payload_is_dropped);
   tcase_add_test (tcase, the_checksum_is_the_one_everybody_uses);
   tcase_add_test (tcase, every_type_has_a_name_and_a_payload);
+  tcase_add_test (tcase, only_entries_for_others_pass_by);
   tcase_add_test (tcase, a_view_is_in_order);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);
