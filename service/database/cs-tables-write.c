@@ -196,6 +196,8 @@ write_all (CsSql             *sql,
   for (guint i = 0; i < operation->entries->len; i++)
     tables->log_bytes += g_bytes_get_size (((CsEntry *) operation->entries->pdata[i])->payload);
   tables->log_count += operation->entries->len;
+  if (cs_operation_only_appends (operation) && operation->applied == meta->applied && operation->commit <= meta->commit)
+    return write_entries (sql, operation, error) && cs_sql_insert_rest (sql, error);
   meta->promised = MAX (meta->promised, operation->promised);
   if (operation->generation != 0)
     meta->generation = operation->generation;

@@ -76,3 +76,15 @@ cs_operation_free (CsOperation *self)
   g_clear_pointer (&self->start, cs_replica_start_free);
   g_free (self);
 }
+
+/**
+ * cs_operation_only_appends:
+ * @self: a write
+ *
+ * Returns: whether it changes nothing but that the log grows
+ */
+gboolean
+cs_operation_only_appends (const CsOperation *self)
+{
+  return self->effects->len == 0 && self->promised == 0 && self->generation == 0 && self->lineage == NULL && self->truncate_from == 0;
+}

@@ -74,7 +74,7 @@ typedef enum
  * @discarded: (element-type CsEntry): what @truncate_from drops, as far as it was in memory: never acknowledged to anybody
  * @effects: (element-type CsEffect): apply to the state tables, in order
  * @applied: the state tables then reflect the entries up to this
- * @commit: highest index known to be committed
+ * @commit: an index known to be committed, @applied at least
  * @digest: of the tree at @applied
  * @next_event: id of the next event
  * @read_from, @read_to: of a read: the indices wanted
@@ -127,10 +127,11 @@ typedef enum
   CS_OUTCOME_REFUSED,
 } CsOutcome;
 
-CsEffect    *cs_effect_new     (CsApplied *applied, guint64 first_event);
-void         cs_effect_free    (CsEffect *self);
-CsOperation *cs_operation_new  (guint64 number);
-void         cs_operation_free (CsOperation *self);
+CsEffect    *cs_effect_new             (CsApplied *applied, guint64 first_event);
+void         cs_effect_free            (CsEffect *self);
+CsOperation *cs_operation_new          (guint64 number);
+void         cs_operation_free         (CsOperation *self);
+gboolean     cs_operation_only_appends (const CsOperation *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsOperation, cs_operation_free)
 

@@ -162,6 +162,40 @@ fill_write (CsReplica   *self,
     g_ptr_array_add (operation->entries, cs_entry_ref (cs_log_lookup (&self->log, index)));
   g_ptr_array_extend_and_steal (operation->discarded, g_steal_pointer (&self->discarded));
   self->discarded = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_entry_unref);
+}
+
+/* Callers wait for the log alone, from which the state tables can be made again. Who votes, and at which level, is not left to that. */
+static gboolean
+may_tables_wait (CsReplica         *self,
+                 const CsOperation *operation)
+{
+  if (self->effects->len == 0 || self->effects->len >= CS_REPLICA_FLUSH_ENTRIES || self->is_full || !cs_operation_only_appends (operation))
+    return FALSE;
+  for (guint i = 0; i < self->effects->len; i++)
+    {
+      const CsEffect *effect = self->effects->pdata[i];
+
+      if (effect->voters != NULL || effect->level != 0)
+        return FALSE;
+    }
+  return TRUE;
+}
+
+static void
+fill_tables (CsReplica   *self,
+             CsOperation *operation,
+             gboolean     are_due)
+{
+  guint64 written = self->applied - self->effects->len;
+  const CsPastDigest *past = &self->past[written % CS_PAST_DIGESTS];
+
+  if (!are_due && may_tables_wait (self, operation) && past->index == written)
+    {
+      operation->applied = operation->commit = written;
+      operation->digest = past->digest;
+      operation->next_event = ((CsEffect *) self->effects->pdata[0])->first_event;
+      return;
+    }
   g_ptr_array_extend_and_steal (operation->effects, g_steal_pointer (&self->effects));
   self->effects = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_effect_free);
 }
@@ -190,6 +224,7 @@ cs_replica_collect (CsReplica           *self,
     return NULL;
   if (self->is_installing)
     return collect_install (self);
+  cs_replica_request_release (self);
   operation = collect_beside (self);
   if (operation != NULL || self->is_in_flight)
     return operation;
@@ -208,6 +243,9 @@ cs_replica_collect (CsReplica           *self,
   self->is_in_flight = TRUE;
   operation = issue (self, has_entries || has_promise || has_effects ? CS_OPERATION_WRITE : CS_OPERATION_PROBE);
   if (operation->kind == CS_OPERATION_WRITE)
-    fill_write (self, operation);
+    {
+      fill_write (self, operation);
+      fill_tables (self, operation, has_effects);
+    }
   return operation;
 }

@@ -103,6 +103,7 @@ typedef struct
   gboolean was_sent;  /* to any: it may be in a log */
   gboolean is_repeated; /* more than once */
   GList *link;        /* in the order of arrival */
+  gboolean is_held;     /* it waits to go together with others; so do all behind it */
 } CsPending;
 
 /* A linearizable read of this node, or of @origin. */
@@ -237,6 +238,7 @@ struct _CsReplica
   gsize pending_bytes;
   guint64 requests;
   gint64 request_at;       /* they are looked at again */
+  guint64 held_at;      /* what was applied when the first of the requests that are held came */
   GQueue readings;         /* CsReading */
   GQueue late;             /* (element-type CsReplicaAnswer): told with the next answers */
 
@@ -389,6 +391,7 @@ void     cs_replica_request_answer   (CsReplica *self, const char *id, GQueue *a
                                       const char *key);
 gboolean cs_replica_is_busy          (CsReplica *self, gsize size);
 void     cs_replica_request_lead     (CsReplica *self);
+void     cs_replica_request_release  (CsReplica *self);
 void     cs_replica_wait_for_last    (CsReplica *self, guint64 token);
 void     cs_replica_request_installed (CsReplica *self);
 void     cs_replica_request_failed   (CsReplica *self, GQueue *answers);

@@ -12,6 +12,8 @@
 
 #define RETRY_US (500 * G_TIME_SPAN_MILLISECOND)
 #define RESEND_US (2 * G_TIME_SPAN_SECOND)
+/* So many requests of one node go on their way one by one. More wait for the next commit, and then share messages and syncs. */
+#define SINGLY_MAX 4
 /* A leader is waited for so long, when a majority is there. */
 #define LEADER_US (10 * G_TIME_SPAN_SECOND)
 /* Then nobody waits any more. */
@@ -174,6 +176,7 @@ note_sent (CsReplica *self,
 {
   pending->is_repeated = pending->was_sent;
   pending->was_sent = TRUE;
+  pending->is_held = FALSE;
   pending->sent_epoch = epoch;
   pending->sent_at = self->now.monotonic_us;
 }
@@ -204,10 +207,17 @@ static void
 go_on (CsReplica *self,
        CsPending *pending)
 {
+  pending->is_held = FALSE;
   if (self->role == CS_ROLE_LEADER && self->epoch_index != 0)
     put_into_log (self, pending);
   else if (self->role == CS_ROLE_FOLLOWER && self->leader != 0)
     send_pending (self, pending);
+}
+
+static gboolean
+is_held (GList *link)
+{
+  return link != NULL && ((CsPending *) link->data)->is_held;
 }
 
 static void
@@ -230,7 +240,29 @@ add_pending (CsReplica              *self,
   self->pending_bytes += g_bytes_get_size (pending->payload);
   if (self->request_at <= self->now.monotonic_us)
     self->request_at = self->now.monotonic_us + RETRY_US;
-  go_on (self, pending);
+  if (!is_held (pending->link->prev))
+    self->held_at = self->applied;
+  pending->is_held = is_held (pending->link->prev) || self->pending_order.length > SINGLY_MAX;
+  if (!pending->is_held)
+    go_on (self, pending);
+}
+
+/*
+ * cs_replica_request_release:
+ *
+ * What was held goes on, in its order, once the log has moved or nothing is under way before it.
+ */
+void
+cs_replica_request_release (CsReplica *self)
+{
+  GList *first = self->pending_order.tail;
+
+  if (!is_held (first) || (self->applied == self->held_at && !is_held (self->pending_order.head)))
+    return;
+  while (is_held (first->prev))
+    first = first->prev;
+  for (GList *l = first; l != NULL; l = l->next)
+    go_on (self, l->data);
 }
 
 /**

@@ -15,7 +15,9 @@ G_BEGIN_DECLS
 
 #define CS_REPLICA_CHECK_ENTRIES 256
 #define CS_REPLICA_CHECK_US (60 * G_TIME_SPAN_SECOND)
+/* The state tables follow the log after so long, or so many entries. */
 #define CS_REPLICA_FLUSH_US (1 * G_TIME_SPAN_SECOND)
+#define CS_REPLICA_FLUSH_ENTRIES 64
 #define CS_REPLICA_RETRY_US (2 * G_TIME_SPAN_SECOND)
 
 /* The basis of a CONFIG entry that was decided without those who are gone begins so: confirmed fencing, or an operator's word. */

@@ -349,6 +349,73 @@ START_TEST (a_full_leader_resigns_and_comes_back)
 }
 END_TEST
 
+START_TEST (many_requests_wait_for_each_other_and_keep_their_order)
+{
+  FakeTeam *cluster = start_all (3, 3);
+  guint32 follower = fake_team_leader (cluster) % 3 + 1;
+  guint64 tokens[40];
+
+  for (guint i = 0; i < G_N_ELEMENTS (tokens); i++)
+    {
+      tokens[i] = fake_team_request (cluster, follower, NULL, "/a", i);
+      fake_team_settle (cluster, follower);
+    }
+  ck_assert_uint_eq (cluster->counts[CS_MESSAGE_REQUEST], 4);
+  fake_team_run (cluster, SECOND / 10); /* sooner than anything is sent again */
+  for (guint i = 0; i < G_N_ELEMENTS (tokens); i++)
+    {
+      check_answer (cluster, tokens[i], CS_ANSWER_DONE);
+      ck_assert_uint_eq (fake_team_answer (cluster, tokens[i])->index, fake_team_answer (cluster, tokens[0])->index + i);
+    }
+  ck_assert_uint_eq (cluster->counts[CS_MESSAGE_REQUEST], G_N_ELEMENTS (tokens));
+  fake_team_free (cluster);
+}
+END_TEST
+
+START_TEST (requests_that_wait_outlive_the_leader)
+{
+  FakeTeam *cluster = start_all (3, 3);
+  guint32 leader = fake_team_leader (cluster);
+  guint64 tokens[10];
+
+  cluster->nodes[leader].is_mute = TRUE;
+  for (guint i = 0; i < G_N_ELEMENTS (tokens); i++)
+    tokens[i] = fake_team_request (cluster, leader % 3 + 1, NULL, "/a", i);
+  fake_team_run (cluster, 10 * SECOND);
+  for (guint i = 0; i < G_N_ELEMENTS (tokens); i++)
+    check_answer (cluster, tokens[i], CS_ANSWER_DONE);
+  ck_assert_uint_eq (get_value (cluster, leader % 3 + 1, "/a"), 9);
+  fake_team_free (cluster);
+}
+END_TEST
+
+START_TEST (tables_that_are_behind_are_made_from_the_log)
+{
+  FakeTeam *cluster = start_all (3, 3);
+  FakeDisk *disk = cluster->nodes[1].disk;
+
+  for (guint i = 1; i <= 100; i++)
+    {
+      guint64 token = fake_team_request (cluster, 1, NULL, "/a", i);
+
+      fake_team_run (cluster, SECOND / 100);
+      check_answer (cluster, token, CS_ANSWER_DONE);
+      ck_assert_uint_le (fake_disk_get_last (disk) - disk->applied, CS_REPLICA_FLUSH_ENTRIES);
+      fake_disk_check (disk);
+    }
+  ck_assert_uint_gt (fake_disk_get_last (disk) - disk->applied, 1);
+  for (guint32 i = 1; i <= 3; i++)
+    fake_team_stop (cluster, i);
+  for (guint32 i = 1; i <= 3; i++)
+    fake_team_start (cluster, i);
+  fake_team_divide (cluster, "123");
+  fake_team_run (cluster, 3 * SECOND);
+  check_everywhere (cluster, "/a", 100);
+  fake_team_check (cluster);
+  fake_team_free (cluster);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -371,6 +438,9 @@ main (void)
   tcase_add_test (tcase, a_lease_ends_before_a_later_leader_may_take_over);
   tcase_add_test (tcase, a_read_sees_what_was_done_elsewhere);
   tcase_add_test (tcase, a_full_leader_resigns_and_comes_back);
+  tcase_add_test (tcase, many_requests_wait_for_each_other_and_keep_their_order);
+  tcase_add_test (tcase, requests_that_wait_outlive_the_leader);
+  tcase_add_test (tcase, tables_that_are_behind_are_made_from_the_log);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_NORMAL);
