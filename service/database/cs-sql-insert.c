@@ -58,11 +58,7 @@ prepare_rows (CsSql            *self,
   if (waiting->statement == NULL || !gda_statement_get_parameters (waiting->statement, &waiting->set, &cause))
     return cs_sql_fail (self, cause, error);
   for (guint i = 0; i < CS_SQL_ROWS * strlen (one->parameters); i++)
-    {
-      g_autofree char *name = g_strdup_printf ("p%u", i);
-
-      waiting->holders[i] = gda_set_get_holder (waiting->set, name);
-    }
+    waiting->holders[i] = cs_sql_find_holder (waiting->set, i);
   return TRUE;
 }
 

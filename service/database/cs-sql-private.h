@@ -42,6 +42,7 @@ struct _CsSql
 
 gboolean       cs_sql_fail       (CsSql *self, GError *cause, GError **error);
 CsSqlPrepared *cs_sql_prepare    (CsSql *self, CsSqlStatement number, GError **error);
+GdaHolder     *cs_sql_find_holder (GdaSet *set, guint number);
 GValue        *cs_sql_take_value (char letter, va_list *arguments);
 gboolean       cs_sql_run_set    (CsSql *self, GdaStatement *statement, GdaSet *set, GError **error);
 void           cs_sql_waiting_free (CsSqlWaiting *waiting);

@@ -37,6 +37,20 @@ cs_sql_fail (CsSql   *self,
   return FALSE;
 }
 
+/* Of the parameter with that number. Nobody is asked whether it may change, or told that it did: those signals cost more than the row. */
+GdaHolder *
+cs_sql_find_holder (GdaSet *set,
+                    guint   number)
+{
+  g_autofree char *name = g_strdup_printf ("p%u", number);
+  GdaHolder *holder = gda_set_get_holder (set, name);
+
+  g_return_val_if_fail (holder != NULL, NULL);
+  g_object_set (holder, "validate-changes", FALSE, NULL);
+  g_signal_handlers_block_matched (holder, G_SIGNAL_MATCH_DATA, 0, 0, NULL, NULL, set);
+  return holder;
+}
+
 /* The next of the arguments as a value. */
 GValue *
 cs_sql_take_value (char     letter,
@@ -101,12 +115,7 @@ cs_sql_prepare (CsSql           *self,
       return NULL;
     }
   for (guint i = 0; text->parameters[i] != '\0'; i++)
-    {
-      g_autofree char *name = g_strdup_printf ("p%u", i);
-
-      prepared->holders[i] = gda_set_get_holder (prepared->set, name);
-      g_return_val_if_fail (prepared->holders[i] != NULL, NULL);
-    }
+    prepared->holders[i] = cs_sql_find_holder (prepared->set, i);
   for (guint i = 0; text->columns[i] != '\0'; i++)
     prepared->columns[i] = type_of_letter (text->columns[i]);
   prepared->columns[strlen (text->columns)] = G_TYPE_NONE;

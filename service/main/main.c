@@ -16,6 +16,7 @@
 #include "cs-service.h"
 #include "cs-setup-wire.h"
 #include "cs-unconfigured.h"
+#include "cs-variant-types.h"
 
 #define BUS_NAME "org.cluster.Service"
 
@@ -248,6 +249,7 @@ begin (Program  *program,
 static int
 run (Program *program)
 {
+  G_GNUC_UNUSED g_autoptr(GPtrArray) types = cs_variant_types_hold ();
   g_autoptr(GError) error = NULL;
 
   program->connection = connect_to_bus (program, &error);

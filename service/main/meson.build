@@ -32,6 +32,7 @@ service_dep = declare_dependency(
     'cs-service.c',
     'cs-setup-calls.c',
     'cs-unconfigured.c',
+    'cs-variant-types.c',
     'cs-witness-calls.c',
     'cs-witness.c',
   ), include_directories: root_inc, dependencies: [bus_dep, database_dep, engine_dep, fencing_dep, monitor_dep, network_dep, systemd_dep]),

@@ -207,6 +207,16 @@ cs_transaction_to_variant (CsTransaction *self)
                         self->author, self->host, self->reason, self->request_id, self->summary);
 }
 
+static char *
+read_text (GVariant *payload,
+           guint     child)
+{
+  g_autoptr(GVariant) maybe = g_variant_get_child_value (payload, child);
+  g_autoptr(GVariant) text = g_variant_get_maybe (maybe);
+
+  return text != NULL ? g_variant_dup_string (text, NULL) : NULL;
+}
+
 static gboolean
 read_changes (CsTransaction  *self,
               GVariant       *payload,
@@ -285,10 +295,10 @@ cs_transaction_from_variant (GVariant  *payload,
   events = g_variant_get_child_value (payload, 2);
   for (gsize i = 0; i < g_variant_n_children (events); i++)
     g_ptr_array_add (self->events, g_variant_get_child_value (events, i));
-  g_variant_get_child (payload, 3, "ms", &self->author);
-  g_variant_get_child (payload, 4, "ms", &self->host);
-  g_variant_get_child (payload, 5, "ms", &self->reason);
-  g_variant_get_child (payload, 6, "ms", &self->request_id);
-  g_variant_get_child (payload, 7, "ms", &self->summary);
+  self->author = read_text (payload, 3);
+  self->host = read_text (payload, 4);
+  self->reason = read_text (payload, 5);
+  self->request_id = read_text (payload, 6);
+  self->summary = read_text (payload, 7);
   return g_steal_pointer (&self);
 }

@@ -125,9 +125,10 @@ cs_corosync_port_send (CsCorosyncPort *self,
                        GBytes         *frame)
 {
   gsize size = g_bytes_get_size (frame);
-  gboolean is_new_overflow;
+  gboolean is_new_overflow, is_first;
 
   g_mutex_lock (&self->mutex);
+  is_first = self->frames.length == 0;
   is_new_overflow = self->frames_size + size > CS_PORT_OUT_MAX && !self->is_overflowing;
   if (self->frames_size + size > CS_PORT_OUT_MAX)
     self->is_overflowing = TRUE;
@@ -139,7 +140,8 @@ cs_corosync_port_send (CsCorosyncPort *self,
   g_mutex_unlock (&self->mutex);
   if (is_new_overflow)
     g_warning (_("More is to be sent than the network takes: messages are dropped"));
-  wake (self);
+  if (is_first) /* the thread goes on until there is none */
+    wake (self);
 }
 
 /**
@@ -325,7 +327,7 @@ cs_corosync_port_take_frame (CsCorosyncPort *self)
 /**
  * cs_corosync_port_put_event:
  * @self: a port
- * @event: (transfer full): an event
+ * @event: (transfer full): an event; a message waits for cs_corosync_port_hand_over()
  */
 void
 cs_corosync_port_put_event (CsCorosyncPort  *self,
@@ -339,8 +341,24 @@ cs_corosync_port_put_event (CsCorosyncPort  *self,
       g_queue_push_tail (&self->events, event);
       if (event->frame != NULL)
         self->events_size += g_bytes_get_size (event->frame);
-      g_source_set_ready_time (self->source, 0);
+      else
+        g_source_set_ready_time (self->source, 0);
     }
+  g_mutex_unlock (&self->mutex);
+}
+
+/**
+ * cs_corosync_port_hand_over:
+ * @self: a port
+ *
+ * Wakes the main loop, once for all messages that were put.
+ */
+void
+cs_corosync_port_hand_over (CsCorosyncPort *self)
+{
+  g_mutex_lock (&self->mutex);
+  if (self->events.length > 0 && !self->is_closing)
+    g_source_set_ready_time (self->source, 0);
   g_mutex_unlock (&self->mutex);
 }
 

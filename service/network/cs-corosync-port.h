@@ -36,6 +36,7 @@ gboolean         cs_corosync_port_is_closing   (CsCorosyncPort *self);
 CsDriverVote     cs_corosync_port_get_vote     (CsCorosyncPort *self);
 GBytes          *cs_corosync_port_take_frame   (CsCorosyncPort *self);
 void             cs_corosync_port_put_event    (CsCorosyncPort *self, CsCorosyncEvent *event);
+void             cs_corosync_port_hand_over    (CsCorosyncPort *self);
 gboolean         cs_corosync_port_is_read      (CsCorosyncPort *self);
 gboolean         cs_corosync_port_is_full      (CsCorosyncPort *self);
 void             cs_corosync_port_end          (CsCorosyncPort *self);

@@ -200,6 +200,7 @@ step (CsCorosyncRound *self,
       cs_corosync_device_step (self->device, now, vote);
     }
   code = cs_corosync_group_step (self->group, now, looks_at_all);
+  cs_corosync_port_hand_over (self->port);
   if (code == CS_OK && looks_at_all)
     code = cs_corosync_facts_dispatch (self->facts);
   if (code == CS_OK && now >= self->facts_at)
