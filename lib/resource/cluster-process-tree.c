@@ -173,8 +173,6 @@ wait_for_members (const GArray *members,
 
   for (guint i = 0; i < members->len && (left_ms = get_remaining_ms (look_again)) > 0; i++)
     wait_for_process (g_array_index (members, pid_t, i), cancel_fd, left_ms);
-  /* A member that is listed and ended at the same time must not make this a busy loop. */
-  poll (NULL, 0, 1);
 }
 
 /* Returns: whether the tree is empty; otherwise the time is over or it was cancelled */
@@ -188,7 +186,7 @@ wait_until_empty (const Tree   *tree,
   gboolean has_cancel_fd = cancellable != NULL && g_cancellable_make_pollfd (cancellable, &cancel);
   gboolean is_done = FALSE;
 
-  while (!is_done && !g_cancellable_is_cancelled (cancellable) && get_remaining_ms (deadline) > 0)
+  for (guint round = 0; !g_cancellable_is_cancelled (cancellable) && get_remaining_ms (deadline) > 0; round++)
     {
       g_autoptr(GArray) members = list_members (tree);
 
@@ -198,6 +196,9 @@ wait_until_empty (const Tree   *tree,
       if (signal_number != 0)
         signal_members (members, signal_number);
       wait_for_members (members, has_cancel_fd ? cancel.fd : -1, deadline);
+      /* A member that is listed and ended at the same time must not make this a busy loop. */
+      if (round > 0)
+        poll (NULL, 0, 1);
       cluster_process_reap_orphans ();
     }
   if (has_cancel_fd)
