@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The Cluster Service of one lab machine, called and listened to from outside over that machine's bus."""
-import time
-
 import gi
 gi.require_version("Gio", "2.0")
 from gi.repository import Gio, GLib  # noqa: E402
@@ -14,14 +12,16 @@ LIMIT_MS = 120000
 
 
 def iterate_until(condition, seconds, what):
-    """Lets signals in until condition() is true."""
-    deadline = time.monotonic() + seconds
+    """Lets signals in until condition() is true. It sleeps meanwhile: the machines that are measured need the same processors."""
+    late = []
+    limit = GLib.timeout_add_seconds(seconds, late.append, True)
     context = GLib.MainContext.default()
     while not condition():
-        if time.monotonic() > deadline:
+        if late:
             raise TimeoutError(f"{what}: not within {seconds} s")
-        if not context.iteration(False):
-            time.sleep(0.0005)
+        context.iteration(True)
+    if not late:
+        GLib.source_remove(limit)
 
 
 class NodeBus:
@@ -53,11 +53,11 @@ class NodeBus:
                           if "org.cluster.Resource" in interfaces}
 
     def on_changed(self, _bus, _sender, path, _interface, _signal, parameters):
-        changed = parameters.unpack()[1]
-        resource = self.resources.setdefault(path, {})
-        resource.update(changed)
-        if "State" in changed or "OwnerNode" in changed:
-            resource["When"] = now()
+        changed = parameters.get_child_value(1)
+        for name in "State", "OwnerNode":
+            value = changed.lookup_value(name, None)
+            if value is not None:
+                self.resources.setdefault(path, {}).update({name: value.get_string(), "When": now()})
 
     def call(self, path, interface, method, arguments):
         return self.bus.call_sync(NAME, path, interface, method, arguments, None, Gio.DBusCallFlags.NONE, LIMIT_MS, None).unpack()

@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The switch behind the lab's fence agent: does to the machines what fence_lab asks for in /shared/power."""
+import ctypes
+import os
 import pathlib
 import threading
-import time
 
 from lab_machine import BASE
 
-LOOK_SECONDS = 0.005
+LIBC = ctypes.CDLL(None, use_errno=True)
+IN_MOVED_TO = 0x80
 
 
 class PowerSwitch:
@@ -28,6 +30,10 @@ class PowerSwitch:
         path.chmod(0o666)
 
     def mind(self):
+        """Sleeps until a file is there: the machines that are measured need the same processors."""
+        watch = LIBC.inotify_init1(os.O_CLOEXEC)
+        if LIBC.inotify_add_watch(watch, bytes(self.folder), IN_MOVED_TO) < 0:
+            raise OSError(ctypes.get_errno(), f"{self.folder} cannot be watched")
         while True:
             for wanted in self.folder.glob("*.wanted"):
                 name = wanted.stem
@@ -36,4 +42,4 @@ class PowerSwitch:
                     self.machines[name].cut_power()
                 wanted.unlink()
                 self.set(f"{name}.is", action)
-            time.sleep(LOOK_SECONDS)
+            os.read(watch, 4096)

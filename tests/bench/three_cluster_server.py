@@ -82,26 +82,23 @@ class ThreeClusterServer:
     def node_path(self, machine):
         return f"{ROOT}/node/{machine.number}"
 
-    def last_online(self, since, machines):
-        """When the last resource was said to be online by the node that runs it; None: not all are since then."""
-        last = 0
-        for path in self.resources:
-            when = next((found["When"] for machine in machines for found in [self.buses[machine].resources.get(path, {})]
-                         if found.get("State") == "online" and found.get("OwnerNode") == self.node_path(machine)
-                         and found.get("When", 0) >= since), None)
-            if when is None:
-                return None
-            last = max(last, when)
-        return last
+    def online_since(self, path, since, machines):
+        """When the resource was said to be online by the node that runs it; None: not since then."""
+        return next((found["When"] for machine in machines for found in [self.buses[machine].resources.get(path, {})]
+                     if found.get("State") == "online" and found.get("OwnerNode") == self.node_path(machine)
+                     and found.get("When", 0) >= since), None)
 
     def await_online(self, since, machines=None):
-        found = [None]
+        """Returns when the last one was."""
+        machines = machines or self.up()
+        missing = list(self.resources)
 
         def are_online():
-            found[0] = self.last_online(since, machines or self.up())
-            return found[0] is not None
+            while missing and self.online_since(missing[-1], since, machines) is not None:
+                missing.pop()
+            return not missing
         iterate_until(are_online, 600, "the resources to be online")
-        return found[0]
+        return max(self.online_since(path, since, machines) for path in self.resources)
 
     def create(self, groups, size, type_name="ocf-agent", ordered=True):
         """Groups of so many, spread over the machines; each resource after the one before it, as in Pacemaker's groups; not started."""
