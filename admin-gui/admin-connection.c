@@ -3,7 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "admin-connection.h"
+#include "admin-connection-private.h"
 #include "admin-section.h"
 
 /**
@@ -13,26 +13,6 @@
  * restarts; when the bus itself is gone a new client is made, whose objects are others: [property@Admin.Connection:client] tells. The same happens when the
  * cluster is shown as it was: what is shown then comes from another client than what is.
  */
-struct _AdminConnection
-{
-  GObject parent_instance;
-
-  AdminRoute *route;          /* (owned) */
-  AdminConnectionState state;
-  char *problem;              /* (owned) (nullable) */
-  GDateTime *lost_at;         /* (owned) (nullable) */
-  ClusterClient *client;      /* (owned) (nullable): the cluster as it is */
-  ClusterClient *past;        /* (owned) (nullable): the cluster as it was, when that is shown */
-  ClusterClient *next;        /* (owned) (nullable): on the bus, and has not seen the service yet */
-  GListStore *sections;       /* (owned) (element-type AdminSection) */
-
-  GCancellable *cancellable;  /* (owned) (nullable): of the attempt under way */
-  guint retry_id;
-  guint n_failures;
-};
-
-/* Seconds between two attempts to reach a bus: 1, 2, 4, then this. */
-#define MAX_RETRY_S 8
 
 enum
 {
@@ -48,12 +28,10 @@ static GParamSpec *specs[N_PROPS];
 
 G_DEFINE_FINAL_TYPE (AdminConnection, admin_connection, G_TYPE_OBJECT)
 
-static void attempt (AdminConnection *self);
-
-static void
-set_state (AdminConnection      *self,
-           AdminConnectionState  state,
-           const char           *problem)
+void
+admin_connection_set_state (AdminConnection      *self,
+                            AdminConnectionState  state,
+                            const char           *problem)
 {
   g_object_freeze_notify (G_OBJECT (self));
   if (self->state != state)
@@ -73,14 +51,6 @@ set_state (AdminConnection      *self,
   g_object_thaw_notify (G_OBJECT (self));
 }
 
-/* What was seen before stays on screen, and is said to be old. */
-static void
-set_problem (AdminConnection *self,
-             const char      *problem)
-{
-  set_state (self, self->client != NULL ? ADMIN_CONNECTION_LOST : ADMIN_CONNECTION_CONNECTING, problem);
-}
-
 static void
 object_changed_cb (AdminConnection *self,
                    ClusterObject   *object)
@@ -97,9 +67,9 @@ show_client (AdminConnection *self)
   g_object_notify_by_pspec (G_OBJECT (self), specs[PROP_TITLE]);
 }
 
-static void
-take_client (AdminConnection *self,
-             ClusterClient   *client)
+void
+admin_connection_take_client (AdminConnection *self,
+                              ClusterClient   *client)
 {
   if (self->client != NULL)
     g_signal_handlers_disconnect_by_data (self->client, self);
@@ -109,115 +79,6 @@ take_client (AdminConnection *self,
   if (self->past == NULL)
     show_client (self);
   g_object_notify_by_pspec (G_OBJECT (self), specs[PROP_LIVE_CLIENT]);
-}
-
-static void
-connected_changed_cb (AdminConnection *self,
-                      GParamSpec      *pspec,
-                      ClusterClient   *client)
-{
-  if (!cluster_client_get_connected (client))
-    {
-      g_autofree char *problem = admin_route_describe_absence (self->route);
-
-      set_problem (self, problem);
-      return;
-    }
-  if (client == self->next)
-    {
-      g_autoptr(ClusterClient) next = g_steal_pointer (&self->next);
-
-      take_client (self, next);
-    }
-  set_state (self, ADMIN_CONNECTION_CONNECTED, NULL);
-}
-
-static gboolean
-retry_cb (gpointer user_data)
-{
-  AdminConnection *self = user_data;
-
-  self->retry_id = 0;
-  attempt (self);
-  return G_SOURCE_REMOVE;
-}
-
-static void
-try_later (AdminConnection *self)
-{
-  guint delay_s = MIN (1u << MIN (self->n_failures, 8), MAX_RETRY_S);
-
-  self->n_failures++;
-  if (self->retry_id == 0)
-    self->retry_id = g_timeout_add_seconds (delay_s, retry_cb, self);
-}
-
-/* Of a bus that is gone nothing more comes. One that was given up for another is closed, too. */
-static void
-bus_closed_cb (AdminConnection *self,
-               gboolean         vanished,
-               GError          *error,
-               GDBusConnection *bus)
-{
-  ClusterClient *current = self->next != NULL ? self->next : self->client;
-  g_autofree char *problem = NULL;
-
-  if (self->cancellable == NULL || current == NULL || cluster_client_get_connection (current) != bus)
-    return;
-  problem = admin_route_describe_loss (self->route);
-  set_problem (self, problem);
-  try_later (self);
-}
-
-static void
-made_cb (GObject      *source,
-         GAsyncResult *result,
-         gpointer      user_data)
-{
-  g_autoptr(AdminConnection) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(ClusterClient) client = admin_route_connect_finish (result, &error);
-
-  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED) || self->cancellable == NULL)
-    return;
-  if (client == NULL)
-    {
-      g_autofree char *problem = admin_route_describe_failure (error);
-
-      set_problem (self, problem);
-      /* A file does not get better by itself. */
-      if (!admin_route_is_snapshot (self->route))
-        try_later (self);
-      return;
-    }
-  self->n_failures = 0;
-  if (admin_route_is_snapshot (self->route))
-    {
-      take_client (self, client);
-      set_state (self, ADMIN_CONNECTION_CONNECTED, NULL);
-      return;
-    }
-  g_signal_connect_object (cluster_client_get_connection (client), "closed", G_CALLBACK (bus_closed_cb), self, G_CONNECT_SWAPPED);
-  g_signal_connect_swapped (client, "notify::connected", G_CALLBACK (connected_changed_cb), self);
-  g_set_object (&self->next, client);
-  connected_changed_cb (self, NULL, client);
-}
-
-static void
-forget_next (AdminConnection *self)
-{
-  if (self->next != NULL)
-    g_signal_handlers_disconnect_by_data (self->next, self);
-  g_clear_object (&self->next);
-}
-
-static void
-attempt (AdminConnection *self)
-{
-  forget_next (self);
-  g_clear_object (&self->cancellable);
-  self->cancellable = g_cancellable_new ();
-  admin_route_connect_async (self->route, self->cancellable, made_cb, g_object_ref (self));
 }
 
 static void
@@ -340,35 +201,6 @@ admin_connection_new_by (AdminRoute *route)
 
   self->route = route;
   return self;
-}
-
-/**
- * admin_connection_open:
- * @self: a connection
- *
- * Connects, and keeps connected until [method@Admin.Connection.close].
- */
-void
-admin_connection_open (AdminConnection *self)
-{
-  if (self->cancellable == NULL)
-    attempt (self);
-}
-
-/**
- * admin_connection_close:
- * @self: a connection
- *
- * Tries no more. What was seen stays.
- */
-void
-admin_connection_close (AdminConnection *self)
-{
-  g_clear_handle_id (&self->retry_id, g_source_remove);
-  if (self->cancellable != NULL)
-    g_cancellable_cancel (self->cancellable);
-  g_clear_object (&self->cancellable);
-  forget_next (self);
 }
 
 /**

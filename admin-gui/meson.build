@@ -15,6 +15,7 @@ admin_args = [
 
 # What is shown, without GTK: tested without a display.
 admin_model_lib = static_library('cluster-administrator-model',
+  'admin-connection-attempt.c',
   'admin-connection.c',
   'admin-drafts.c',
   'admin-state.c',

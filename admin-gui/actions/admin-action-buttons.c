@@ -93,7 +93,7 @@ new_button (const AdminAction *action)
 GtkWidget *
 admin_action_buttons_new (ClusterObject *object)
 {
-  static const char *const signals[] = { "object-added", "object-removed", "notify::connected" };
+  static const char *const signals[] = { "object-added", "object-removed", "notify::connected", "notify::silent" };
   AdminActionButtons *self = g_object_new (ADMIN_TYPE_ACTION_BUTTONS, NULL);
   ClusterClient *client = cluster_object_get_client (object);
   guint n_actions;

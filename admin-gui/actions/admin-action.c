@@ -73,7 +73,7 @@ find_target (const AdminAction *self,
 {
   ClusterClient *client = cluster_object_get_client (selected);
 
-  if (client == NULL || !cluster_client_get_connected (client))
+  if (client == NULL || !cluster_client_get_connected (client) || cluster_client_get_silent (client))
     return NULL;
   if (admin_action_is_for (self, selected))
     return selected;

@@ -456,7 +456,7 @@ void
 admin_actor_set_client (AdminActor    *self,
                         ClusterClient *client)
 {
-  static const char *const signals[] = { "object-changed", "object-added", "object-removed", "notify::connected" };
+  static const char *const signals[] = { "object-changed", "object-added", "object-removed", "notify::connected", "notify::silent" };
 
   AdminConnection *connection = find_connection (self, client);
 

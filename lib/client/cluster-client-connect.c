@@ -176,12 +176,20 @@ explain_no_bus (GError     *error,
 }
 
 static void
+pulse_changed (gpointer user_data)
+{
+  g_object_notify (user_data, "silent");
+}
+
+static void
 take_connection (ClusterClient   *self,
                  GDBusConnection *connection)
 {
   self->connection = connection;
   self->owns_connection = TRUE;
   g_dbus_connection_set_exit_on_close (connection, FALSE);
+  if (self->remote != NULL)
+    self->pulse = cluster_pulse_new (connection, pulse_changed, self);
 }
 
 static void

@@ -6,6 +6,7 @@
 #include "cluster-fault.h"
 #include "cluster-job.h"
 #include "cluster-link.h"
+#include "cluster-pulse.h"
 #include "cluster-record.h"
 #include "cluster-remote.h"
 #include "cluster-store.h"
@@ -32,6 +33,7 @@ struct _ClusterClient
   gboolean is_interactive;
   gboolean is_connected;
   ClusterLink *link;             /* (owned) (nullable) */
+  ClusterPulse *pulse;           /* (owned) (nullable): over ssh */
   ClusterStore *store;           /* (owned) */
   ClusterRecord *record;         /* (owned) (nullable): when it shows another time than now */
 };

@@ -27,6 +27,7 @@ enum
   PROP_CONNECTION,
   PROP_REMOTE,
   PROP_CONNECTED,
+  PROP_SILENT,
   PROP_INTERACTIVE,
   PROP_REQUIRE_SERVICE,
   N_PROPS
@@ -127,6 +128,9 @@ cluster_client_get_property (GObject    *object,
     case PROP_CONNECTED:
       g_value_set_boolean (value, self->is_connected);
       break;
+    case PROP_SILENT:
+      g_value_set_boolean (value, cluster_client_get_silent (self));
+      break;
     case PROP_INTERACTIVE:
       g_value_set_boolean (value, self->is_interactive);
       break;
@@ -174,6 +178,7 @@ cluster_client_dispose (GObject *object)
   ClusterClient *self = CLUSTER_CLIENT (object);
 
   g_clear_pointer (&self->link, cluster_link_free);
+  g_clear_pointer (&self->pulse, cluster_pulse_free);
   if (self->connection != NULL && self->owns_connection)
     g_dbus_connection_close (self->connection, NULL, NULL, NULL);
   g_clear_object (&self->connection);
@@ -224,6 +229,14 @@ install_properties (GObjectClass *object_class)
    */
   properties[PROP_CONNECTED] = g_param_spec_boolean ("connected", NULL, NULL, FALSE,
                                                      G_PARAM_READABLE | G_PARAM_STATIC_STRINGS | G_PARAM_EXPLICIT_NOTIFY);
+  /**
+   * ClusterClient:silent:
+   *
+   * Whether a node that is reached over ssh has not sent a byte for some seconds, although it was asked: the objects may be old. The connection stays, and
+   * goes on when the node was only slow; who cannot wait makes another client with the same [class@Cluster.Remote], which tries the other nodes first.
+   */
+  properties[PROP_SILENT] = g_param_spec_boolean ("silent", NULL, NULL, FALSE, G_PARAM_READABLE | G_PARAM_STATIC_STRINGS | G_PARAM_EXPLICIT_NOTIFY);
+
   /**
    * ClusterClient:interactive:
    *
@@ -343,6 +356,22 @@ cluster_client_get_connected (ClusterClient *self)
 {
   g_return_val_if_fail (CLUSTER_IS_CLIENT (self), FALSE);
   return self->is_connected;
+}
+
+/**
+ * cluster_client_get_silent:
+ * @self: a client
+ *
+ * Gets whether the node has fallen silent, see [property@Cluster.Client:silent].
+ *
+ * Returns: whether it has
+ */
+gboolean
+cluster_client_get_silent (ClusterClient *self)
+{
+  g_return_val_if_fail (CLUSTER_IS_CLIENT (self), FALSE);
+
+  return self->pulse != NULL && cluster_pulse_is_silent (self->pulse);
 }
 
 /**

@@ -56,6 +56,7 @@ guint64          cluster_client_get_record_time         (ClusterClient        *s
 ClusterRemote   *cluster_client_get_remote              (ClusterClient        *self);
 GDBusConnection *cluster_client_get_connection          (ClusterClient        *self);
 gboolean         cluster_client_get_connected           (ClusterClient        *self);
+gboolean         cluster_client_get_silent              (ClusterClient        *self);
 gboolean         cluster_client_get_interactive         (ClusterClient        *self);
 void             cluster_client_set_interactive         (ClusterClient        *self,
                                                          gboolean              interactive);

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-heard-stream.h"
 #include "cluster-ssh.h"
 
 /* ssh itself goes to the node, with everything a person has set up for it, and runs the node's end of the connection. */
@@ -217,8 +218,10 @@ cluster_ssh_open (const ClusterSsh  *self,
   *step = "reach";
   if (greeting != NULL && !g_str_equal (greeting, NONE))
     {
+      g_autoptr(GInputStream) input = cluster_heard_stream_new (g_subprocess_get_stdout_pipe (process));
+
       *end = g_str_equal (greeting, OURS) ? CLUSTER_SSH_END_OURS : CLUSTER_SSH_END_PLAIN;
-      stream = g_simple_io_stream_new (g_subprocess_get_stdout_pipe (process), g_subprocess_get_stdin_pipe (process));
+      stream = g_simple_io_stream_new (input, g_subprocess_get_stdin_pipe (process));
       g_object_set_data_full (G_OBJECT (stream), "ssh", g_steal_pointer (&process), end_process);
     }
   else if (greeting != NULL)

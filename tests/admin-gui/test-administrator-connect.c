@@ -5,6 +5,8 @@
 #include <unistd.h>
 
 #include "admin-connect-window.h"
+#include "admin-connections.h"
+#include "admin-place.h"
 #include "window-fixture.h"
 
 /* The far side is this machine: fake-ssh.sh stands for ssh, and takes every host but those that it knows to fail. */
@@ -22,6 +24,7 @@ set_up (void)
   path = g_strconcat (place, ":", g_getenv ("PATH"), NULL);
   ck_assert_int_eq (symlink (g_getenv ("FAKE_SSH"), ssh), 0);
   g_setenv ("PATH", path, TRUE);
+  g_setenv ("FAKE_SSH_PIDS", place, TRUE);
   g_setenv ("XDG_CONFIG_HOME", place, TRUE);
   g_setenv ("FAKE_SSH_BUS", g_test_dbus_get_bus_address (fixture.bus), TRUE);
 }
@@ -103,6 +106,57 @@ START_TEST (test_cluster_elsewhere_is_shown_beside)
 }
 END_TEST
 
+static gboolean
+can_act (gpointer window)
+{
+  return g_action_group_get_action_enabled (window, "new-group");
+}
+
+static gboolean
+cannot_act (gpointer window)
+{
+  return !can_act (window);
+}
+
+/* A window on the first of two nodes, which has just fallen silent. */
+static AdminWindow *
+open_silent (const char *second)
+{
+  AdminWindow *window = window_fixture_open ();
+  GListModel *connections = admin_application_get_connections (ADMIN_APPLICATION (gtk_window_get_application (GTK_WINDOW (window))));
+  g_autoptr(ClusterRemote) remote = cluster_remote_new ((const char *[]) { "fin-a", second, NULL });
+  g_autoptr(AdminConnection) connection = admin_connections_add (ADMIN_CONNECTIONS (connections), admin_connection_new_by (admin_route_new_remote (remote)));
+
+  admin_window_show (window, connection, ADMIN_PLACE_CLUSTER);
+  fixture_wait (can_act, window);
+  fixture_signal_ssh ("fin-a", SIGSTOP);
+  window_fixture_wait_for (window, "fin-a does not answer");
+  return window;
+}
+
+START_TEST (test_silent_node_gives_way)
+{
+  AdminWindow *window = open_silent ("fin-b");
+
+  window_fixture_wait_until_gone (window, "No contact since");
+  ck_assert_str_eq (cluster_remote_get_host (admin_route_get_remote (admin_connection_get_route (admin_window_get_connection (window)))), "fin-b");
+  fixture_wait (can_act, window);
+}
+END_TEST
+
+START_TEST (test_node_that_speaks_again_is_kept)
+{
+  AdminWindow *window = open_silent ("silent");
+  g_autoptr(ClusterClient) client = g_object_ref (admin_connection_get_client (admin_window_get_connection (window)));
+
+  fixture_wait (cannot_act, window);
+  fixture_signal_ssh ("fin-a", SIGCONT);
+  window_fixture_wait_until_gone (window, "No contact since");
+  ck_assert_ptr_eq (admin_connection_get_client (admin_window_get_connection (window)), client);
+  fixture_wait (can_act, window);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -113,6 +167,8 @@ main (void)
   tcase_set_timeout (tcase, 60);
   tcase_add_test (tcase, test_failure_is_told_and_nothing_lost);
   tcase_add_test (tcase, test_cluster_elsewhere_is_shown_beside);
+  tcase_add_test (tcase, test_silent_node_gives_way);
+  tcase_add_test (tcase, test_node_that_speaks_again_is_kept);
   suite_add_tcase (suite, tcase);
   return window_fixture_run (suite);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <signal.h>
 #include <stdlib.h>
 
 #include "client-fixture.h"
@@ -117,4 +118,17 @@ fixture_run (Suite *suite)
   n_failed = srunner_ntests_failed (runner);
   srunner_free (runner);
   return n_failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+}
+
+/* Sends a signal to the last login of fake-ssh.sh at @host: one that is stopped is as silent as a machine without power. */
+void
+fixture_signal_ssh (const char *host,
+                    int         number)
+{
+  g_autofree char *path = g_strdup_printf ("%s/%s.pid", g_getenv ("FAKE_SSH_PIDS"), host), *text = NULL;
+  gint64 process;
+
+  ck_assert (g_file_get_contents (path, &text, NULL, NULL));
+  ck_assert (g_ascii_string_to_signed (g_strchomp (text), 10, 2, G_MAXINT, &process, NULL));
+  ck_assert_int_eq (kill ((pid_t) process, number), 0);
 }

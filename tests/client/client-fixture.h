@@ -26,6 +26,8 @@ void           fixture_start_service (guint             n_refusals);
 void           fixture_stop_service  (void);
 void           fixture_tell          (const char       *method,
                                       GVariant         *parameters);
+void           fixture_signal_ssh    (const char       *host,
+                                      int               number);
 ClusterClient *fixture_connect       (void);
 void           fixture_wait          (FixtureCondition  condition,
                                       gpointer          data);

@@ -5,6 +5,7 @@
 # added to the file FAKE_SSH_LOG.
 #
 #   FAKE_SSH_PATH   where the far side finds cluster-bridge
+#   FAKE_SSH_PIDS   a folder that gets a file for each host, with the process of its last login
 #   FAKE_SSH_BUS    D-Bus address of the far side's bus
 host="" batch=""
 while [ $# -gt 0 ]; do
@@ -16,6 +17,7 @@ while [ $# -gt 0 ]; do
 done
 [ -z "$FAKE_SSH_LOG" ] || echo "$2" >>"$FAKE_SSH_LOG"
 
+[ -z "$FAKE_SSH_PIDS" ] || echo $$ >"$FAKE_SSH_PIDS/$host.pid"
 far_side=$(dirname "$(readlink -f "$0")")/far-side
 [ -e "$FAKE_SSH_PATH/cluster-bridge" ] || FAKE_SSH_PATH=$far_side
 
@@ -35,4 +37,5 @@ case $host in
 esac
 echo "Welcome to $host"
 export PATH="$FAKE_SSH_PATH" CLUSTER_BUS_ADDRESS="$FAKE_SSH_BUS" DBUS_SYSTEM_BUS_ADDRESS="$FAKE_SSH_BUS"
+[ "$host" != slow ] || { /bin/sh -c "$command" | /usr/bin/python3 "$far_side/slow-line.py"; exit; }
 exec /bin/sh -c "$command"

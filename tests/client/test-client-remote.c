@@ -32,6 +32,7 @@ remote_up (void)
   ck_assert_int_eq (symlink (g_getenv ("FAKE_SSH"), ssh), 0);
   path = g_strdup_printf ("%s:%s", folder, g_getenv ("PATH"));
   g_setenv ("PATH", path, TRUE);
+  g_setenv ("FAKE_SSH_PIDS", folder, TRUE);
   g_setenv ("XDG_CONFIG_HOME", folder, TRUE);
   g_setenv ("FAKE_SSH_BUS", g_test_dbus_get_bus_address (fixture.bus), TRUE);
   /* What works went through ssh. */
@@ -186,6 +187,63 @@ START_TEST (another_node_takes_over)
 }
 END_TEST
 
+static gboolean
+is_silent (gpointer client)
+{
+  return cluster_client_get_silent (client);
+}
+
+static gboolean
+is_heard (gpointer client)
+{
+  return !cluster_client_get_silent (client);
+}
+
+static void
+count_cb (guint *count)
+{
+  ++*count;
+}
+
+START_TEST (silence_is_noticed_and_ends_nothing)
+{
+  g_autoptr(ClusterRemote) remote = make_remote ("good");
+  g_autoptr(ClusterClient) client = connect_async (remote, NULL);
+  guint n_changes = 0;
+
+  g_signal_connect_swapped (client, "notify::silent", G_CALLBACK (count_cb), &n_changes);
+  fixture_signal_ssh ("good", SIGSTOP);
+  fixture_wait (is_silent, client);
+  fixture_signal_ssh ("good", SIGCONT);
+  fixture_wait (is_heard, client);
+  ck_assert_uint_eq (n_changes, 2);
+  ck_assert (cluster_client_get_connected (client));
+}
+END_TEST
+
+static gboolean
+has_counted (gpointer count)
+{
+  return *(guint *) count > 0;
+}
+
+/* One message takes six seconds, and no answer gets past it. */
+START_TEST (a_slow_line_is_not_silent)
+{
+  g_autoptr(ClusterRemote) remote = make_remote ("slow");
+  g_autoptr(ClusterClient) client = connect_async (remote, NULL);
+  ClusterObject *group = CLUSTER_OBJECT (cluster_client_find_group (client, "web"));
+  g_autofree char *text = g_strnfill (120000, 'x');
+  guint n_changes = 0, n_texts = 0;
+
+  g_signal_connect_swapped (client, "notify::silent", G_CALLBACK (count_cb), &n_changes);
+  g_signal_connect_swapped (group, "changed::Description", G_CALLBACK (count_cb), &n_texts);
+  fixture_tell ("Set", g_variant_new_parsed ("(%s, 'org.cluster.Group', {'Description': <%s>})", cluster_object_get_path (group), text));
+  fixture_wait (has_counted, &n_texts);
+  ck_assert_uint_eq (n_changes, 0);
+}
+END_TEST
+
 START_TEST (it_can_be_cancelled)
 {
   g_autoptr(GError) error = NULL;
@@ -245,6 +303,8 @@ main (void)
   tcase_add_test (tcase, a_node_without_the_service_is_passed_over);
   tcase_add_test (tcase, ssh_asks_through_a_program);
   tcase_add_test (tcase, another_node_takes_over);
+  tcase_add_test (tcase, silence_is_noticed_and_ends_nothing);
+  tcase_add_test (tcase, a_slow_line_is_not_silent);
   tcase_add_test (tcase, it_can_be_cancelled);
   tcase_add_test (tcase, saved_connections_are_kept);
   return fixture_run (suite);

@@ -11,7 +11,9 @@ import sys
 from administrator import Administrator
 from screen import Role
 
-# ssh gives up a silent node after half a minute; the ways to a dead one take some seconds each.
+# Less than the half minute after which ssh gives a silent node up.
+SILENCE_S = 25
+# The ways to a dead one take some seconds each.
 LOSS_S = 180
 
 
@@ -38,7 +40,7 @@ def lose_node(screen, cluster, group):
     """Nobody lets it in until it has said that what it shows is old."""
     do("close n2")
     do("kill n1")
-    screen.wait("it to say that what it shows is old", lambda: screen.look("No contact since"), LOSS_S)
+    screen.wait("it to say that what it shows is old", lambda: screen.look("No contact since"), SILENCE_S)
     screen.wait_for_row(cluster, "No Contact")
     do("open n2")
     screen.wait_for_row(cluster, "Has Quorum", LOSS_S)
