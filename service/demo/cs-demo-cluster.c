@@ -41,6 +41,9 @@ asked_cb (const char *operation,
 
   if (g_str_equal (operation, "nodes"))
     cs_demo_network_set_nodes (self->place.network, nodes);
+  for (guint i = 0; g_str_equal (operation, "remove") && i < self->machines->len; i++)
+    if (cs_demo_machine_is_shown (self->machines->pdata[i]))
+      cs_demo_machine_retire (self->machines->pdata[i]);
   return cs_demo_cluster_switch (self, operation, name);
 }
 
@@ -178,7 +181,7 @@ cs_demo_cluster_is_settled (CsDemoCluster *self)
 /**
  * cs_demo_cluster_switch:
  * @self: a cluster
- * @operation: `on`, `off`, or anything else to leave it as it is
+ * @operation: `on`, `off`, `update`, or anything else to leave it as it is
  * @name: name of a machine
  *
  * Returns: whether there is such a machine, and it has power now
@@ -195,6 +198,8 @@ cs_demo_cluster_switch (CsDemoCluster *self,
     return FALSE;
   if (g_str_equal (operation, "off"))
     cs_demo_machine_switch_off (machine);
+  else if (g_str_equal (operation, "update"))
+    cs_demo_machine_update (machine);
   else if (g_str_equal (operation, "on") && !cs_demo_machine_switch_on (machine, &error))
     g_warning ("%s: %s", name, error->message);
   return cs_demo_machine_is_on (machine);

@@ -9,6 +9,7 @@
 #include "cs-demo-driver.h"
 #include "cs-demo-machine.h"
 #include "cs-identity.h"
+#include "cs-message.h"
 
 #define BUS_NAME "org.cluster.Service"
 #define AGAIN_MS 300 /* as systemd starts it again */
@@ -28,6 +29,8 @@ struct _CsDemoMachine
   guint name_id;
   gboolean has_name;
   guint again_id;
+  gboolean is_updated;
+  gboolean is_retired;
 };
 
 /* What cluster-setup writes when a machine becomes a node. */
@@ -104,7 +107,7 @@ ended_cb (CsService     *service,
           CsDemoMachine *self)
 {
   g_clear_handle_id (&self->again_id, g_source_remove);
-  self->again_id = g_timeout_add (AGAIN_MS, status == CS_EXIT_SHUT_DOWN ? shut_down_cb : again_cb, self);
+  self->again_id = g_timeout_add (AGAIN_MS, status == CS_EXIT_SHUT_DOWN || self->is_retired ? shut_down_cb : again_cb, self);
 }
 
 static void
@@ -141,6 +144,7 @@ begin_service (CsDemoMachine  *self,
     /* Nobody is there: the demo never touches the machine that it runs on. */
     .watchdog_page = self->run_dir,
     .boot_id = self->boot_id,
+    .understood = self->is_updated ? CS_MESSAGE_LEVEL + 1 : 0,
     .driver = self->driver,
     .monitors = CS_MONITORS (self->monitors),
     .found = self->place->found,
@@ -241,6 +245,32 @@ cs_demo_machine_switch_off (CsDemoMachine *self)
   cs_demo_monitors_clear (self->monitors);
   end_service (self);
   g_clear_pointer (&self->boot_id, g_free);
+}
+
+/**
+ * cs_demo_machine_update:
+ * @self: a machine
+ *
+ * Plays the installation of a version that understands the next level of the protocol: its service starts anew, its resources run on.
+ */
+void
+cs_demo_machine_update (CsDemoMachine *self)
+{
+  self->is_updated = TRUE;
+  if (self->service != NULL)
+    ended_cb (self->service, CS_EXIT_AGAIN, self);
+}
+
+/**
+ * cs_demo_machine_retire:
+ * @self: a machine that leaves the cluster
+ *
+ * Has it switched off when its service ends: the demo has no machines but nodes.
+ */
+void
+cs_demo_machine_retire (CsDemoMachine *self)
+{
+  self->is_retired = TRUE;
 }
 
 /**

@@ -49,6 +49,8 @@ CsDemoMachine  *cs_demo_machine_new          (const CsDemoPlace *place, guint32 
 void            cs_demo_machine_free         (CsDemoMachine *self);
 gboolean        cs_demo_machine_switch_on    (CsDemoMachine *self, GError **error);
 void            cs_demo_machine_switch_off   (CsDemoMachine *self);
+void            cs_demo_machine_update       (CsDemoMachine *self);
+void            cs_demo_machine_retire       (CsDemoMachine *self);
 gboolean        cs_demo_machine_is_on        (CsDemoMachine *self);
 gboolean        cs_demo_machine_is_node      (CsDemoMachine *self);
 gboolean        cs_demo_machine_is_shown     (CsDemoMachine *self);

@@ -102,7 +102,15 @@ setup_cb (GThreadedSocketService *service,
   nodes = g_variant_lookup_value (fields, "nodes", CS_COROSYNC_NODES_TYPE);
   if (g_str_equal (operation, "update") && nodes != NULL)
     ask (self, "nodes", "", nodes);
-  else if (!g_str_equal (operation, "reload") && !g_str_equal (operation, "leave"))
+  else if (g_str_equal (operation, "remove"))
+    ask (self, operation, "", NULL);
+  else if (g_str_equal (operation, "read-key"))
+    {
+      /* Messages never leave the process: any key will do. */
+      cs_setup_wire_write (socket, g_variant_new_parsed ("(uint32 0, '', {'key': <b'demo'>})"), NULL);
+      return TRUE;
+    }
+  else if (!g_str_equal (operation, "write-key") && !g_str_equal (operation, "reload") && !g_str_equal (operation, "leave"))
     {
       cs_setup_wire_write (socket, refuse (operation), NULL);
       return TRUE;
