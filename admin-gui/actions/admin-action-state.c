@@ -244,11 +244,45 @@ admin_action_can_delete (ClusterObject *object)
 {
   if (CLUSTER_IS_FENCE_DEVICE (object))
     return !has_some (object, "Nodes");
-  return CLUSTER_IS_GROUP (object) ? !has_some (object, "Resources") : has_word (object, "State", "offline failed unknown");
+  if (CLUSTER_IS_GROUP (object) || CLUSTER_IS_RESOURCE_TYPE (object))
+    return !has_some (object, "Resources");
+  return has_word (object, "State", "offline failed unknown");
 }
 
 gboolean
 admin_action_can_destroy (ClusterObject *object)
 {
   return has_some (object, "Resources");
+}
+
+static guint
+get_level (ClusterObject *object)
+{
+  g_autoptr(GVariant) level = cluster_object_get_value (object, "ProtocolLevel");
+
+  return level != NULL ? g_variant_get_uint32 (level) : 0;
+}
+
+/* Once all nodes understand more than is spoken. */
+gboolean
+admin_action_can_raise_level (ClusterObject *cluster)
+{
+  ClusterClient *client = cluster_object_get_client (cluster);
+  GListModel *nodes = client != NULL ? cluster_client_get_nodes (client) : NULL;
+
+  for (guint i = 0; nodes != NULL && i < g_list_model_get_n_items (nodes); i++)
+    {
+      g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, i);
+
+      if (get_level (node) <= get_level (cluster))
+        return FALSE;
+    }
+  return nodes != NULL;
+}
+
+/* A node that others count on is evicted instead. */
+gboolean
+admin_action_can_leave (ClusterObject *cluster)
+{
+  return !has_others (cluster) || admin_action_can_force_quorum (cluster);
 }

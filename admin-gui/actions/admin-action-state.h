@@ -32,5 +32,7 @@ gboolean admin_action_has_checkpoints     (ClusterObject *resource);
 gboolean admin_action_can_choose_fence    (ClusterObject *node);
 gboolean admin_action_can_delete          (ClusterObject *object);
 gboolean admin_action_can_destroy         (ClusterObject *object);
+gboolean admin_action_can_raise_level     (ClusterObject *cluster);
+gboolean admin_action_can_leave           (ClusterObject *cluster);
 
 G_END_DECLS

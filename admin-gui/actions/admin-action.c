@@ -49,6 +49,9 @@ get_scope (ClusterObject *object)
          : CLUSTER_IS_RESOURCE_OBJECT (object) ? ADMIN_SCOPE_RESOURCE
          : CLUSTER_IS_NODE (object) ? ADMIN_SCOPE_NODE
          : CLUSTER_IS_FENCE_DEVICE (object) ? ADMIN_SCOPE_FENCE_DEVICE
+         : CLUSTER_IS_RESOURCE_TYPE (object) ? ADMIN_SCOPE_RESOURCE_TYPE
+         : CLUSTER_IS_NETWORK (object) ? ADMIN_SCOPE_NETWORK
+         : CLUSTER_IS_NETWORK_INTERFACE (object) ? ADMIN_SCOPE_INTERFACE
          : CLUSTER_IS_CLUSTER (object) ? ADMIN_SCOPE_CLUSTER : 0;
 }
 
@@ -174,8 +177,10 @@ admin_action_get_callee (const AdminAction  *self,
 {
   const char *dot = strchr (self->method, '.');
   ClusterClient *client = cluster_object_get_client (object);
-  ClusterQuorum *quorum = dot != NULL && client != NULL ? cluster_client_get_quorum (client) : NULL;
+  ClusterObject *other = NULL;
 
   *method = dot != NULL ? dot + 1 : self->method;
-  return quorum != NULL ? CLUSTER_OBJECT (quorum) : object;
+  if (dot != NULL && client != NULL)
+    other = g_str_has_prefix (self->method, "Setup.") ? CLUSTER_OBJECT (cluster_client_get_setup (client)) : CLUSTER_OBJECT (cluster_client_get_quorum (client));
+  return other != NULL ? other : object;
 }

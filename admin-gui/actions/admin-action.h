@@ -12,6 +12,9 @@ G_BEGIN_DECLS
  * @ADMIN_SCOPE_GROUP: a group
  * @ADMIN_SCOPE_RESOURCE: a resource
  * @ADMIN_SCOPE_FENCE_DEVICE: a fence device
+ * @ADMIN_SCOPE_RESOURCE_TYPE: a resource type
+ * @ADMIN_SCOPE_NETWORK: a network
+ * @ADMIN_SCOPE_INTERFACE: the interface of a node in a network
  * @ADMIN_SCOPE_BELOW: also when something below is selected: a resource for its group, anything for the cluster
  *
  * What an action is done to.
@@ -23,7 +26,10 @@ typedef enum
   ADMIN_SCOPE_GROUP = 1 << 2,
   ADMIN_SCOPE_RESOURCE = 1 << 3,
   ADMIN_SCOPE_FENCE_DEVICE = 1 << 4,
-  ADMIN_SCOPE_BELOW = 1 << 5,
+  ADMIN_SCOPE_RESOURCE_TYPE = 1 << 5,
+  ADMIN_SCOPE_NETWORK = 1 << 6,
+  ADMIN_SCOPE_INTERFACE = 1 << 7,
+  ADMIN_SCOPE_BELOW = 1 << 8,
 } AdminScope;
 
 /**
@@ -82,6 +88,7 @@ typedef enum
  * @ADMIN_ARGUMENT_FENCE_DEVICE: name and agent of a new fence device
  * @ADMIN_ARGUMENT_ASKED_NODE: the node that a fence device is asked about
  * @ADMIN_ARGUMENT_FENCE_LEVELS: the fence devices of the node, in steps
+ * @ADMIN_ARGUMENT_RESOURCE_TYPE: name and module of a new resource type
  *
  * What the method is given besides its options.
  */
@@ -111,6 +118,7 @@ typedef enum
   ADMIN_ARGUMENT_FENCE_DEVICE,
   ADMIN_ARGUMENT_ASKED_NODE,
   ADMIN_ARGUMENT_FENCE_LEVELS,
+  ADMIN_ARGUMENT_RESOURCE_TYPE,
 } AdminArgument;
 
 /**
@@ -126,13 +134,14 @@ typedef enum
  * @accelerator: (nullable): its key
  * @scope: what it can be done to
  * @is_possible: (nullable): whether the state of the object allows it; %NULL: every state
- * @method: the changing method it calls; one of the votes, which are another interface of the cluster, as `Quorum.NAME`
+ * @method: the changing method it calls; one of the votes as `Quorum.NAME`, one of the machine that answers as `Setup.NAME`
  * @argument: what the method is given
  * @option: (nullable): an option of the method that is switched on
  * @job: (nullable): kind of the #ClusterJob that goes on
  * @command: its command line without `cluster`: %k is the kind, %o the object, %n the node or group, %m several nodes, %l fence levels, %t what was typed,
  *   %f the same where it may be left out, %y the type
  * @fuss: how much it asks
+ * @has_no_plan: the contract cannot tell beforehand what it would do
  * @inverse: (nullable): name of the action that takes it back; `undo` takes back the revision it made
  *
  * Something that can be done to an object of the cluster.
@@ -156,6 +165,7 @@ typedef struct
   const char *job;
   const char *command;
   AdminFuss fuss;
+  gboolean has_no_plan;
   const char *inverse;
 } AdminAction;
 

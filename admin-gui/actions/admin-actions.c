@@ -11,6 +11,9 @@
 #define GROUP ADMIN_SCOPE_GROUP
 #define RESOURCE ADMIN_SCOPE_RESOURCE
 #define FENCE_DEVICE ADMIN_SCOPE_FENCE_DEVICE
+#define RESOURCE_TYPE ADMIN_SCOPE_RESOURCE_TYPE
+#define NETWORK ADMIN_SCOPE_NETWORK
+#define INTERFACE ADMIN_SCOPE_INTERFACE
 #define BELOW ADMIN_SCOPE_BELOW
 
 /* The one table of what can be done: menus, keys, the shortcuts window, plans, the command to copy and Undo come from it. */
@@ -241,7 +244,7 @@ static const AdminAction actions[] = {
     .description = N_("Give it another name."),
     .done = N_("Renamed: %s"),
     .accelerator = "F2",
-    .scope = CLUSTER | NODE | GROUP | RESOURCE | FENCE_DEVICE,
+    .scope = CLUSTER | NODE | GROUP | RESOURCE | FENCE_DEVICE | NETWORK | INTERFACE,
     .method = "Rename", .argument = ADMIN_ARGUMENT_NEW_NAME,
     .command = "%k rename %o %t", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
   },
@@ -274,7 +277,7 @@ static const AdminAction actions[] = {
     .description = N_("Take it out of the configuration."),
     .done = N_("Deleted: %s"),
     .accelerator = "Delete",
-    .scope = GROUP | RESOURCE | FENCE_DEVICE, .is_possible = admin_action_can_delete,
+    .scope = GROUP | RESOURCE | FENCE_DEVICE | RESOURCE_TYPE, .is_possible = admin_action_can_delete,
     .method = "Delete",
     .command = "%k delete %o", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
   },
@@ -339,6 +342,31 @@ static const AdminAction actions[] = {
     .command = "config apply %t", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
   },
   {
+    .name = "new-resource-type", .label = N_("New Resource _Type…"), .verb = N_("Create Resource Type"),
+    .description = N_("Make a type known before its module is installed on the nodes. The types of installed modules are found by themselves."),
+    .done = N_("Resource type created: %s"),
+    .menu = ADMIN_MENU_CONFIGURATION, .scope = CLUSTER | BELOW,
+    .method = "CreateResourceType", .argument = ADMIN_ARGUMENT_RESOURCE_TYPE,
+    .command = "type create %t --module=%y", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
+  },
+  {
+    .name = "rotate-key", .label = N_("Change Cluster _Key…"), .verb = N_("Change Key"),
+    .description = N_("Give the nodes a new key for the messages between them. All must be up; groups run on. Tokens for joining that were given before are of "
+                      "no use any more."),
+    .done = N_("Has a new key: %s"),
+    .menu = ADMIN_MENU_CONFIGURATION, .scope = CLUSTER | BELOW,
+    .method = "RotateKey",
+    .command = "cluster rotate-key", .fuss = ADMIN_FUSS_ASK, .has_no_plan = TRUE,
+  },
+  {
+    .name = "raise-level", .label = N_("Raise _Protocol Level…"), .verb = N_("Raise Level"),
+    .description = N_("Finish an update of all nodes: let them use what the new version brings. This cannot be undone: an older version does not start any more."),
+    .done = N_("Protocol level raised: %s"),
+    .menu = ADMIN_MENU_CONFIGURATION, .scope = CLUSTER | BELOW, .is_possible = admin_action_can_raise_level,
+    .method = "RaiseProtocolLevel",
+    .command = "cluster raise-level", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
+  },
+  {
     .name = "set-witness", .label = N_("Choose _Witness…"), .verb = N_("Choose Witness"),
     .description = N_("A disk or file that all nodes reach gets a vote, so that one half of them can go on without the other. It keeps no data."),
     .done = N_("The witness is %s"),
@@ -378,6 +406,15 @@ static const AdminAction actions[] = {
     .scope = CLUSTER,
     .method = "Shutdown", .job = "shutdown",
     .command = "cluster shutdown", .fuss = ADMIN_FUSS_GUARD,
+  },
+  {
+    .name = "leave", .label = N_("_Leave the Cluster…"), .verb = N_("Leave"),
+    .description = N_("Make the node that you are connected to forget the cluster; with its last node the cluster ends. Take the groups there offline first. This "
+                      "cannot be undone."),
+    .done = N_("The node has left %s"),
+    .scope = CLUSTER, .is_possible = admin_action_can_leave,
+    .method = "Setup.Remove",
+    .command = "setup remove", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
   },
 };
 

@@ -428,14 +428,17 @@ add_levels (AdminChoiceGroup *self)
   level_chosen_cb (self);
 }
 
-static void
-add_fence_device (AdminChoiceGroup *self)
-{
-  add_entry (self, _("Name"), "", ADMIN_CHOICE_TEXT);
-  add_entry (self, _("Fence Agent, as fence_ipmilan"), "", ADMIN_CHOICE_TYPE);
-}
-
 /* ---- the group ---- */
+
+/* What is only typed. */
+static const struct { AdminArgument argument; AdminChoice choice; const char *title; } entries[] = {
+  { ADMIN_ARGUMENT_FOLDER, ADMIN_CHOICE_TEXT, N_("Folder of the Node, or Nothing for the Usual One") },
+  { ADMIN_ARGUMENT_FILE, ADMIN_CHOICE_TEXT, N_("File or Folder on the Nodes") },
+  { ADMIN_ARGUMENT_FENCE_DEVICE, ADMIN_CHOICE_TEXT, N_("Name") },
+  { ADMIN_ARGUMENT_FENCE_DEVICE, ADMIN_CHOICE_TYPE, N_("Fence Agent, as fence_ipmilan") },
+  { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TEXT, N_("Name") },
+  { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TYPE, N_("Module on the Nodes, as acme-sql.so") },
+};
 
 static void
 add_confirmation (AdminChoiceGroup *self)
@@ -465,8 +468,6 @@ admin_choice_group_new (AdminRequest *request)
     add_nodes (self);
   else if (action->argument == ADMIN_ARGUMENT_NEW_NAME)
     add_entry (self, _("New Name"), cluster_object_get_name (admin_request_get_object (request)), ADMIN_CHOICE_TEXT);
-  else if (action->argument == ADMIN_ARGUMENT_FOLDER)
-    add_entry (self, _("Folder of the Node, or Nothing for the Usual One"), "", ADMIN_CHOICE_TEXT);
   else if (action->argument == ADMIN_ARGUMENT_BACKUP || action->argument == ADMIN_ARGUMENT_CHANGE)
     add_answers (self, action->argument);
   else if (action->argument == ADMIN_ARGUMENT_CONFIGURATION)
@@ -477,16 +478,15 @@ admin_choice_group_new (AdminRequest *request)
     add_survivors (self);
   else if (action->argument == ADMIN_ARGUMENT_OTHER_GROUP)
     add_other_groups (self);
-  else if (action->argument == ADMIN_ARGUMENT_FILE)
-    add_entry (self, _("File or Folder on the Nodes"), "", ADMIN_CHOICE_TEXT);
   else if (action->argument == ADMIN_ARGUMENT_CHECKPOINT)
     add_checkpoints (self);
-  else if (action->argument == ADMIN_ARGUMENT_FENCE_DEVICE)
-    add_fence_device (self);
   else if (action->argument == ADMIN_ARGUMENT_ASKED_NODE)
     add_objects (self, _("Node"), cluster_client_get_nodes (cluster_object_get_client (admin_request_get_object (request))), NULL);
   else if (action->argument == ADMIN_ARGUMENT_FENCE_LEVELS)
     add_levels (self);
+  for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
+    if (entries[i].argument == action->argument)
+      add_entry (self, _(entries[i].title), "", entries[i].choice);
   if (admin_action_takes_until (action))
     add_until (self);
   add_entry (self, _("Reason, for the Log"), "", ADMIN_CHOICE_REASON);

@@ -65,6 +65,7 @@ admin_choices_are_enough (const AdminChoices *self,
     case ADMIN_ARGUMENT_SURVIVORS:
       return self->values[ADMIN_CHOICE_NODES] != NULL;
     case ADMIN_ARGUMENT_RESOURCE:
+    case ADMIN_ARGUMENT_RESOURCE_TYPE:
     case ADMIN_ARGUMENT_FENCE_DEVICE:
       return self->values[ADMIN_CHOICE_TEXT] != NULL && self->values[ADMIN_CHOICE_TYPE] != NULL;
     default:
@@ -149,6 +150,8 @@ admin_choices_get_arguments (const AdminChoices *self,
       return g_variant_new ("(ssa{sv}a{sv})", text, self->values[ADMIN_CHOICE_TYPE], NULL, NULL);
     case ADMIN_ARGUMENT_FENCE_DEVICE:
       return g_variant_new ("(ssa{sv})", text, self->values[ADMIN_CHOICE_TYPE], NULL);
+    case ADMIN_ARGUMENT_RESOURCE_TYPE:
+      return g_variant_new ("(sssa{sv})", text, text, self->values[ADMIN_CHOICE_TYPE], NULL);
     case ADMIN_ARGUMENT_FENCE_LEVELS:
       return build_levels (self->values[ADMIN_CHOICE_LEVELS]);
     case ADMIN_ARGUMENT_FOLDER:

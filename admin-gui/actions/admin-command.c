@@ -13,6 +13,9 @@ get_noun (ClusterObject *object)
   return CLUSTER_IS_GROUP (object) ? "group"
          : CLUSTER_IS_RESOURCE_OBJECT (object) ? "resource"
          : CLUSTER_IS_NODE (object) ? "node"
+         : CLUSTER_IS_RESOURCE_TYPE (object) ? "type"
+         : CLUSTER_IS_NETWORK (object) ? "network"
+         : CLUSTER_IS_NETWORK_INTERFACE (object) ? "interface"
          : CLUSTER_IS_FENCE_DEVICE (object) ? "fence" : "cluster";
 }
 

@@ -127,7 +127,9 @@ refresh (AdminPlanWindow *self)
   if (self->planning != NULL)
     g_cancellable_cancel (self->planning);
   g_clear_object (&self->planning);
-  if (!admin_request_can_plan (self->request))
+  if (admin_request_get_action (self->request)->has_no_plan)
+    self->is_possible = TRUE;
+  else if (!admin_request_can_plan (self->request))
     admin_plan_view_clear (ADMIN_PLAN_VIEW (self->plan));
   else if (admin_connection_get_state (self->connection) == ADMIN_CONNECTION_CONNECTED && !self->is_sending)
     {

@@ -25,6 +25,8 @@ test('administrator-actions',
   suite: 'administrator',
 )
 
+test('administrator-contract', find_program('/usr/bin/python3'), args: [files('check-contract.py'), meson.project_source_root()], suite: 'administrator')
+
 # The real windows, in the test's own process, on a display that nobody sees.
 foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'events', 'mishaps', 'overview', 'program', 'session', 'table', 'window']
   test('administrator-' + name, bash,

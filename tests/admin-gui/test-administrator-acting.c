@@ -380,6 +380,8 @@ get_text (AdminArgument argument)
     case ADMIN_ARGUMENT_BACKUP:
     case ADMIN_ARGUMENT_WITNESS:
       return "/tmp/it's new";
+    case ADMIN_ARGUMENT_RESOURCE_TYPE:
+      return "acme-sql";
     case ADMIN_ARGUMENT_FILE:
       return "/etc/it's new";
     case ADMIN_ARGUMENT_CHECKPOINT:

@@ -15,6 +15,9 @@ static const struct { guint scope; const GDBusInterfaceInfo *interface; } scopes
   { ADMIN_SCOPE_GROUP, &org_cluster_group_interface },
   { ADMIN_SCOPE_RESOURCE, &org_cluster_resource_interface },
   { ADMIN_SCOPE_FENCE_DEVICE, &org_cluster_fence_device_interface },
+  { ADMIN_SCOPE_RESOURCE_TYPE, &org_cluster_resource_type_interface },
+  { ADMIN_SCOPE_NETWORK, &org_cluster_network_interface },
+  { ADMIN_SCOPE_INTERFACE, &org_cluster_network_interface_interface },
 };
 
 START_TEST (each_action_says_what_it_is)
@@ -69,8 +72,10 @@ START_TEST (the_table_fits_the_contract)
 
         if (!(actions[i].scope & scopes[j].scope))
           continue;
-        /* the votes are an interface of the cluster's own */
-        if (dot != NULL)
+        /* the machine and the votes have interfaces of their own */
+        if (g_str_has_prefix (actions[i].method, "Setup."))
+          method = g_dbus_interface_info_lookup_method ((GDBusInterfaceInfo *) &org_cluster_setup_interface, dot + 1);
+        else if (dot != NULL)
           method = g_dbus_interface_info_lookup_method ((GDBusInterfaceInfo *) &org_cluster_quorum_interface, dot + 1);
         else
           method = g_dbus_interface_info_lookup_method ((GDBusInterfaceInfo *) scopes[j].interface, actions[i].method);

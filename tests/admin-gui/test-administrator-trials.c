@@ -77,6 +77,8 @@ static const Trial trials[] = {
   { "rename", "group mail", NULL, NULL, "'<post> & more'", BECOMES, "Name", "'<post> & more'" },
   { "rename", "resource mail-boxes", NULL, NULL, "--boxes", BECOMES, "Name", "'--boxes'" },
   { "rename", "fence spare", "cluster fence create spare --agent=fence_apc", NULL, "sockets", BECOMES, "Name", "'sockets'" },
+  { "rename", "network office", NULL, NULL, "front", BECOMES, "Name", "'front'" },
+  { "rename", "interface oak:0", NULL, NULL, "left", BECOMES, "Name", "'left'" },
   { "change-group", "resource book", "cluster group create shelf; cluster group create table; "
     "cluster resource create book --group=shelf --type=generic-application CommandLine=true", NULL, "table", CHANGES, "Group", NULL },
   { "add-checkpoint", "resource book", NULL, NULL, "/etc/motd", BECOMES, "Checkpoints", "/etc/motd" },
@@ -85,6 +87,7 @@ static const Trial trials[] = {
   { "delete", "resource passing", "cluster resource create passing --group=reports --type=generic-application CommandLine=true", NULL, NULL, VANISHES,
     "resource passing", NULL },
   { "delete", "fence passing", "cluster fence create passing --agent=fence_apc", NULL, NULL, VANISHES, "fence passing", NULL },
+  { "delete", "type passing", "cluster type create passing --module=passing.so", NULL, NULL, VANISHES, "type passing", NULL },
   { "destroy", "group dns-2", "cluster group online dns-2", NULL, NULL, VANISHES, "resource dns-2-server", NULL },
   { "destroy", "group printing", "cluster group offline printing --yes", NULL, NULL, VANISHES, "resource printing-server", NULL },
 
@@ -95,20 +98,33 @@ static const Trial trials[] = {
   { "restore", "cluster", "mkdir $place/two; cluster database backup $place/two; cluster group create younger", NULL, "$(ls $place/two/*)", VANISHES,
     "group younger", NULL },
   { "import", "cluster", "cluster config export | sed \"s/'reports'/'accounts'/\" >$place/all.conf", NULL, "$place/all.conf", APPEARS, "group accounts", NULL },
+  { "new-resource-type", "cluster", NULL, NULL, "acme-sql", PROVES, "cluster type show acme-sql -g Module | grep -x acme-sql.so", NULL },
+  { "rotate-key", "cluster", NULL, NULL, NULL, PROVES, "cluster events | grep key-rotated", NULL },
+  { "raise-level", "cluster", NULL, NULL, NULL, CHANGES, "ProtocolLevel", NULL },
   { "set-witness", "cluster", NULL, NULL, "/mnt/witness", BECOMES, "Witness", "/mnt/witness" },
   { "remove-witness", "cluster", NULL, NULL, NULL, BECOMES, "Witness", "'none'" },
   { "new-fence-device", "cluster", NULL, NULL, "\"it's new\"", APPEARS, "fence it's new", NULL },
   { "force-quorum", "cluster", NULL, "others", NULL, BECOMES, "Quorate", "true" },
   { "shut-down", "cluster", NULL, NULL, NULL, VANISHES, "service", NULL },
+  { "leave", "cluster", "for group in $(cluster group list -o name); do cluster group offline $group --yes; done", NULL, NULL, VANISHES, "service", NULL },
 };
 
-static const struct { guint scope; const char *name; } kinds[] = {
-  { ADMIN_SCOPE_CLUSTER, "cluster" }, { ADMIN_SCOPE_NODE, "node" }, { ADMIN_SCOPE_GROUP, "group" }, { ADMIN_SCOPE_RESOURCE, "resource" },
-  { ADMIN_SCOPE_FENCE_DEVICE, "fence" },
+static const struct { guint scope; const char *name; GType (*get_type) (void); } kinds[] = {
+  { ADMIN_SCOPE_CLUSTER, "cluster", cluster_cluster_get_type },
+  { ADMIN_SCOPE_NODE, "node", cluster_node_get_type },
+  { ADMIN_SCOPE_GROUP, "group", cluster_group_get_type },
+  { ADMIN_SCOPE_RESOURCE, "resource", cluster_resource_object_get_type },
+  { ADMIN_SCOPE_FENCE_DEVICE, "fence", cluster_fence_device_get_type },
+  { ADMIN_SCOPE_RESOURCE_TYPE, "type", cluster_resource_type_get_type },
+  { ADMIN_SCOPE_NETWORK, "network", cluster_network_get_type },
+  { ADMIN_SCOPE_INTERFACE, "interface", cluster_network_interface_get_type },
 };
+
+static const char *const machines[] = { "oak", "elm", "ash" };
 
 static ClusterClient *client;
-static GOutputStream *power;
+static const char *demo_program;
+static GSubprocess *demo;
 
 /* ---- looking ---- */
 
@@ -117,10 +133,10 @@ find (const char *what)
 {
   const char *name = strchr (what, ' ');
 
-  if (name == NULL)
-    return CLUSTER_OBJECT (cluster_client_get_cluster (client));
-  return cluster_client_find (client, *what == 'n' ? CLUSTER_TYPE_NODE : *what == 'g' ? CLUSTER_TYPE_GROUP
-                                      : *what == 'f' ? CLUSTER_TYPE_FENCE_DEVICE : CLUSTER_TYPE_RESOURCE_OBJECT, name + 1);
+  for (guint i = 0; name != NULL && i < G_N_ELEMENTS (kinds); i++)
+    if (g_str_has_prefix (what, kinds[i].name))
+      return cluster_client_find (client, kinds[i].get_type (), name + 1);
+  return CLUSTER_OBJECT (cluster_client_get_cluster (client));
 }
 
 /* Votes and witness are another interface of the cluster. */
@@ -205,11 +221,35 @@ run (const char *action,
   return g_steal_pointer (&output);
 }
 
+/* The demo ends with its standard input, and so with this process. */
+static gboolean
+start_demo (const char *size)
+{
+  g_autoptr(GDataInputStream) output = NULL;
+  g_autofree char *address = NULL;
+
+  g_clear_object (&client);
+  g_clear_object (&demo);
+  demo = g_subprocess_new (G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, demo_program, "--quiet", size, NULL);
+  output = demo != NULL ? g_data_input_stream_new (g_subprocess_get_stdout_pipe (demo)) : NULL;
+  address = output != NULL ? g_data_input_stream_read_line (output, NULL, NULL, NULL) : NULL;
+  if (address == NULL)
+    return FALSE;
+  g_setenv ("CLUSTER_BUS_ADDRESS", address, TRUE);
+  client = cluster_client_new_sync (NULL, NULL, NULL);
+  return client != NULL;
+}
+
+static void
+tell_demo (const char *line)
+{
+  ck_assert (g_output_stream_write_all (g_subprocess_get_stdin_pipe (demo), line, strlen (line), NULL, NULL, NULL));
+}
+
 static void
 switch_power (const Trial *trial,
               const char  *operation)
 {
-  static const char *const machines[] = { "oak", "elm", "ash" };
   g_autofree char *local = print (find ("cluster"), "LocalNode");
 
   for (guint i = 0; i < G_N_ELEMENTS (machines); i++)
@@ -217,7 +257,7 @@ switch_power (const Trial *trial,
       g_autofree char *path = g_strdup_printf ("/org/cluster/node/%u", i + 1), *line = g_strdup_printf ("%s %s\n", operation, machines[i]);
 
       if (g_str_equal (trial->off, machines[i]) || (g_str_equal (trial->off, "others") && strstr (local, path) == NULL))
-        ck_assert (g_output_stream_write_all (power, line, strlen (line), NULL, NULL, NULL));
+        tell_demo (line);
     }
 }
 
@@ -245,6 +285,8 @@ choose (AdminRequest      *request,
     admin_request_set (request, ADMIN_CHOICE_TYPE, "generic-application");
   if (action->argument == ADMIN_ARGUMENT_FENCE_DEVICE)
     admin_request_set (request, ADMIN_CHOICE_TYPE, "fence_apc");
+  if (action->argument == ADMIN_ARGUMENT_RESOURCE_TYPE)
+    admin_request_set (request, ADMIN_CHOICE_TYPE, "acme-sql.so");
   if (action->argument == ADMIN_ARGUMENT_SURVIVORS)
     {
       g_autoptr(GVariant) local = cluster_object_get_value (find ("cluster"), "LocalNode");
@@ -297,7 +339,8 @@ carry_out (const AdminAction *action,
   ck_assert_msg (admin_request_can_send (request), "%s: something is not chosen", action->name);
   command = admin_request_get_command (request);
   /* Of several lines the next is possible only after the first; a name may stand behind `--`. */
-  line = g_strdup_printf ("cluster --plan %.*s", (int) (strcspn (command, "\n") - strlen ("cluster ")), command + strlen ("cluster "));
+  line = g_strdup_printf ("cluster --plan %.*s%s", (int) (strcspn (command, "\n") - strlen ("cluster ")), command + strlen ("cluster "),
+                          action->has_no_plan ? " 2>&1 | grep 'cannot be planned'" : "");
   output = run (action->name, line);
 
   g_signal_connect_swapped (client, "object-changed", G_CALLBACK (look), &sight);
@@ -313,11 +356,41 @@ carry_out (const AdminAction *action,
   g_free (sight.old);
 }
 
+static gboolean
+is_updated (const char *path)
+{
+  ClusterObject *node = cluster_client_get_object (client, path);
+  g_autofree char *state = node != NULL ? print (node, "State") : NULL, *level = node != NULL ? print (node, "ProtocolLevel") : NULL;
+  g_autofree char *spoken = print (find ("cluster"), "ProtocolLevel"), *stale = print (find ("cluster"), "Stale");
+
+  return cluster_client_get_connected (client) && g_str_equal (stale, "false") && g_strcmp0 (state, "'up'") == 0 && g_strcmp0 (level, spoken) > 0;
+}
+
+/* What no command brings about. */
+static void
+set_stage (const AdminAction *action)
+{
+  if (g_str_equal (action->name, "leave"))
+    ck_assert (start_demo ("--nodes=1"));
+  if (!g_str_equal (action->name, "raise-level"))
+    return;
+  ck_assert (start_demo ("--nodes=3"));
+  for (guint i = G_N_ELEMENTS (machines); i > 0; i--)
+    {
+      g_autofree char *path = g_strdup_printf ("/org/cluster/node/%u", i), *line = g_strdup_printf ("update %s\n", machines[i - 1]);
+
+      ck_assert (!is_possible (action, find ("cluster")));
+      tell_demo (line);
+      wait_for (is_updated (path), "%s does not come back updated", machines[i - 1]);
+    }
+}
+
 START_TEST (each_action_is_carried_out)
 {
   guint n_actions;
   const AdminAction *action = &admin_action_get_all (&n_actions)[_i];
 
+  set_stage (action);
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     {
       guint n_trials = 0;
@@ -334,14 +407,11 @@ START_TEST (each_action_is_carried_out)
 }
 END_TEST
 
-/* The demo ends with its standard input, and so with this process. */
 int
 main (int    argc,
       char **argv)
 {
-  g_autoptr(GSubprocess) demo = g_subprocess_new (G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, argv[1], "--quiet", "--nodes=4", NULL);
-  g_autoptr(GDataInputStream) output = demo != NULL ? g_data_input_stream_new (g_subprocess_get_stdout_pipe (demo)) : NULL;
-  g_autofree char *address = output != NULL ? g_data_input_stream_read_line (output, NULL, NULL, NULL) : NULL, *place = g_dir_make_tmp ("trials-XXXXXX", NULL);
+  g_autofree char *place = g_dir_make_tmp ("trials-XXXXXX", NULL);
   g_autofree char *removal = g_strdup_printf ("rm -rf '%s'", place);
   Suite *suite = suite_create ("trials");
   TCase *tcase = tcase_create ("demo");
@@ -349,14 +419,12 @@ main (int    argc,
   guint n_actions;
   int n_failed;
 
-  if (address == NULL || place == NULL)
+  if (place == NULL)
     return EXIT_FAILURE;
-  g_setenv ("CLUSTER_BUS_ADDRESS", address, TRUE);
   g_setenv ("CLUSTER_COMMAND", argv[2], TRUE);
   g_setenv ("place", place, TRUE);
-  power = g_subprocess_get_stdin_pipe (demo);
-  client = cluster_client_new_sync (NULL, NULL, NULL);
-  if (client == NULL)
+  demo_program = argv[1];
+  if (!start_demo ("--nodes=4"))
     return EXIT_FAILURE;
 
   admin_action_get_all (&n_actions);
@@ -367,6 +435,7 @@ main (int    argc,
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);
   srunner_free (runner);
-  g_object_unref (client);
+  g_clear_object (&client);
+  g_clear_object (&demo);
   return g_spawn_command_line_sync (removal, NULL, NULL, NULL, NULL) && n_failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }

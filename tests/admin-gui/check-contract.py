@@ -1,0 +1,92 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Whatever the contract can do, Cluster Administrator can: each method is a row of its table of actions, or is listed here.
+
+usage: check-contract.py SOURCE_DIRECTORY
+"""
+import re
+import sys
+from fnmatch import fnmatchcase
+from pathlib import Path
+from xml.etree import ElementTree
+
+SCOPES = {"CLUSTER": "Cluster", "NODE": "Node", "GROUP": "Group", "RESOURCE": "Resource", "FENCE_DEVICE": "FenceDevice",
+          "RESOURCE_TYPE": "ResourceType", "NETWORK": "Network", "INTERFACE": "NetworkInterface"}
+
+# The file that calls them, for a page, a window or a wizard.
+CALLED = {
+    "admin-gui/actions/admin-answer-row.c": ["Cluster.ListBackups"],
+    "admin-gui/actions/admin-explain-window.c": ["*.Explain"],
+    "admin-gui/actions/admin-export.c": ["Cluster.Export"],
+    "admin-gui/actions/admin-operation-row.c": ["Job.Cancel"],
+    "admin-gui/actions/admin-request-send.c": ["Cluster.Plan"],
+    "admin-gui/model/admin-change.c": ["*.SetProperties", "*.ResetProperties", "*.SetPrivateProperties", "Group.SetPreferredOwners",
+                                       "Resource.SetDependencyExpression", "Resource.*PossibleOwner"],
+    "admin-gui/model/admin-dependency-choice.c": ["Resource.CanDependOn"],
+    "admin-gui/model/admin-examination.c": ["Setup.Check"],
+    "admin-gui/model/admin-founding-run.c": ["Cluster.AddNode", "Setup.Create", "Setup.Join"],
+    "admin-gui/model/admin-replay.c": ["Cluster.StateAt"],
+    "admin-gui/model/admin-revision-list.c": ["Cluster.History"],
+    "admin-gui/model/admin-validation.c": ["Cluster.Validate"],
+    "admin-gui/pages/admin-log-view.c": ["Node.ReadLog"],
+    "admin-gui/pages/admin-what-if.c": ["Quorum.WhatIfDown"],
+    "admin-gui/wizards/admin-application-wizard.c": ["Cluster.CreateApplication"],
+    "lib/client/cluster-client-daily.c": ["Cluster.Events"],
+    "lib/client/cluster-listing.c": ["Cluster.GetObjects"],
+    "lib/extension/cluster-admin-inquiry.c": ["*.Control"],
+}
+
+# Another method does the same for the window.
+INSTEAD = {
+    "Cluster.Find": "Cluster.GetObjects",
+    "Group.CancelOperation": "Job.Cancel",
+    "Group.Plan": "Cluster.Plan",
+    "Resource.AddDependency": "Resource.SetDependencyExpression",
+    "Resource.RemoveDependency": "Resource.SetDependencyExpression",
+    "Resource.ValidatePrivateProperties": "Resource.SetPrivateProperties",  # planned, while people type
+}
+
+NOT_FOR_PEOPLE = [
+    "Cluster.CheckAccess",  # what is not granted at once may be after a password, so the window offers it all the same
+    "Database.*",  # keys, for programs; people have properties, history, export and import
+    "ResourceMonitor.*",  # between the service and its monitors
+]
+
+
+def list_contract(root):
+    for path in sorted(root.glob("introspection/*.xml")):
+        for interface in ElementTree.parse(path).iter("interface"):
+            for method in interface.iter("method"):
+                yield f"{interface.get('name').removeprefix('org.cluster.')}.{method.get('name')}"
+
+
+def list_actions(root):
+    table = (root / "admin-gui/actions/admin-actions.c").read_text(encoding="utf-8")
+    for scopes, method in re.findall(r'\.scope = ([A-Z_| ]+),.*?\.method = "([\w.]+)"', table, re.DOTALL):
+        for scope in set(scopes.split(" | ")) - {"BELOW"}:
+            yield method if "." in method else f"{SCOPES[scope]}.{method}"
+
+
+def list_called(root, contract):
+    for name, patterns in CALLED.items():
+        text = (root / name).read_text(encoding="utf-8")
+        for method in contract:
+            if any(fnmatchcase(method, pattern) for pattern in patterns) and f'"{method.split(".")[1]}"' in text:
+                yield method
+
+
+def main():
+    root = Path(sys.argv[1])
+    contract = list(list_contract(root))
+    done = {*list_actions(root), *list_called(root, contract)}
+    complaints = [f"{method}: the window cannot do this; give it a row in admin-actions.c, or say in {Path(__file__).name} where it is done"
+                  for method in contract
+                  if INSTEAD.get(method, method) not in done and not any(fnmatchcase(method, pattern) for pattern in NOT_FOR_PEOPLE)]
+    complaints += [f"{pattern}: the contract has no such method; take it out of {Path(__file__).name}"
+                   for pattern in [*sum(CALLED.values(), []), *INSTEAD, *NOT_FOR_PEOPLE]
+                   if not any(fnmatchcase(method, pattern) for method in contract)]
+    sys.exit("\n".join(complaints) or None)
+
+
+if __name__ == "__main__":
+    main()
