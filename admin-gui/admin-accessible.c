@@ -111,6 +111,25 @@ admin_icon_button_new (const char *icon_name,
   return button;
 }
 
+/**
+ * admin_icon_toggle_new:
+ * @icon_name: name of its icon
+ * @label: what it switches; its tooltip, and its name for screen readers
+ * @action_name: an action that is on or off
+ *
+ * Returns: (transfer floating): a button that shows an icon only, and stays pressed
+ */
+GtkWidget *
+admin_icon_toggle_new (const char *icon_name,
+                       const char *label,
+                       const char *action_name)
+{
+  GtkWidget *button = g_object_new (GTK_TYPE_TOGGLE_BUTTON, "icon-name", icon_name, "tooltip-text", label, "action-name", action_name, NULL);
+
+  admin_accessible_set_name (button, label);
+  return button;
+}
+
 static void
 forget_name (GtkWidget *button)
 {

@@ -18,6 +18,9 @@ void       admin_accessible_name_lists   (GtkWidget  *widget,
 GtkWidget *admin_icon_button_new         (const char *icon_name,
                                           const char *label,
                                           const char *action_name);
+GtkWidget *admin_icon_toggle_new         (const char *icon_name,
+                                          const char *label,
+                                          const char *action_name);
 GtkWidget *admin_text_button_new         (const char *label);
 
 G_END_DECLS

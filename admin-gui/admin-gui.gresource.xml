@@ -7,6 +7,7 @@
   <gresource prefix="/org/cluster/Administrator/icons/scalable/actions">
     <file alias="admin-back-symbolic.svg">icons/admin-back-symbolic.svg</file>
     <file alias="admin-cluster-symbolic.svg">icons/admin-cluster-symbolic.svg</file>
+    <file alias="admin-columns-symbolic.svg">icons/admin-columns-symbolic.svg</file>
     <file alias="admin-dependencies-symbolic.svg">icons/admin-dependencies-symbolic.svg</file>
     <file alias="admin-details-symbolic.svg">icons/admin-details-symbolic.svg</file>
     <file alias="admin-event-symbolic.svg">icons/admin-event-symbolic.svg</file>

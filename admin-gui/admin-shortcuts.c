@@ -21,6 +21,7 @@ static const struct
   { N_("Getting Around"), "win.up", "<Alt>Up", N_("Up") },
   { N_("Getting Around"), "win.jump", "<Control>K", N_("Jump to Anything") },
   { N_("Getting Around"), "win.find", "<Control>F", N_("Search in the List") },
+  { N_("Getting Around"), "win.problems-only", "<Control><Shift>F", N_("Problems Only") },
   { N_("Getting Around"), "win.sidebar", "F9", N_("To the Side Pane") },
   { N_("Getting Around"), "win.history", "<Control>H", N_("Configuration History") },
   { N_("Time"), "win.timeline-now", "<Control>Home", N_("Back to Now") },

@@ -6,8 +6,10 @@
 #include "admin-accessible.h"
 #include "admin-action-menu.h"
 #include "admin-cell-factory.h"
+#include "admin-column-choice.h"
 #include "admin-column-sorter.h"
 #include "admin-page.h"
+#include "admin-problems.h"
 #include "admin-table.h"
 
 /**
@@ -22,6 +24,7 @@ struct _AdminTable
   GtkWidget *stack;
   GtkWidget *search_bar;
   GtkWidget *search_entry;
+  GtkWidget *notice;              /* that rows are left out */
   GtkWidget *view;
   GtkFilterListModel *filtered;   /* (owned) */
   GtkFilter *filter;              /* (owned) */
@@ -30,6 +33,7 @@ struct _AdminTable
   GHashTable *changed;            /* (owned): sorters of which something changed */
   guint sort_id;
   char *wanted;                   /* (owned) (nullable): what is searched for, folded */
+  gboolean wants_problems;        /* and nothing else */
   GType item_type;
   const char *hidden;             /* (nullable): a property that needs no column */
 };
@@ -50,6 +54,8 @@ is_wanted (gpointer item,
 {
   AdminTable *self = user_data;
 
+  if (self->wants_problems && !admin_problems_concern (item))
+    return FALSE;
   if (self->wanted == NULL)
     return TRUE;
   for (const AdminColumn *column = admin_column_next (self->item_type, NULL); column != NULL; column = admin_column_next (self->item_type, column))
@@ -67,8 +73,9 @@ static void
 update_stack (AdminTable *self)
 {
   gboolean is_empty = g_list_model_get_n_items (G_LIST_MODEL (self->filtered)) == 0;
+  const char *why = self->wanted != NULL ? "nothing-found" : self->wants_problems ? "no-problems" : "empty";
 
-  gtk_stack_set_visible_child_name (GTK_STACK (self->stack), !is_empty ? "rows" : self->wanted != NULL ? "nothing-found" : "empty");
+  gtk_stack_set_visible_child_name (GTK_STACK (self->stack), is_empty ? why : "rows");
 }
 
 static void
@@ -80,6 +87,25 @@ search_changed_cb (AdminTable *self)
   self->wanted = *text != '\0' ? g_utf8_casefold (text, -1) : NULL;
   gtk_filter_changed (self->filter, GTK_FILTER_CHANGE_DIFFERENT);
   update_stack (self);
+}
+
+static void
+problems_only_cb (AdminTable *self,
+                  const char *name,
+                  GVariant   *state)
+{
+  if (self->filter == NULL || self->wants_problems == g_variant_get_boolean (state))
+    return;
+  self->wants_problems = g_variant_get_boolean (state);
+  gtk_widget_set_visible (self->notice, self->wants_problems);
+  gtk_filter_changed (self->filter, self->wants_problems ? GTK_FILTER_CHANGE_MORE_STRICT : GTK_FILTER_CHANGE_LESS_STRICT);
+  update_stack (self);
+}
+
+static gboolean
+is_filtered (AdminTable *self)
+{
+  return self->wanted != NULL || self->wants_problems;
 }
 
 /* ---- news ---- */
@@ -96,7 +122,7 @@ sort_cb (gpointer user_data)
   while (g_hash_table_iter_next (&iter, &sorter, NULL))
     gtk_sorter_changed (sorter, GTK_SORTER_CHANGE_DIFFERENT);
   g_hash_table_remove_all (self->changed);
-  if (self->wanted != NULL)
+  if (is_filtered (self))
     gtk_filter_changed (self->filter, GTK_FILTER_CHANGE_DIFFERENT);
   return G_SOURCE_REMOVE;
 }
@@ -115,7 +141,7 @@ object_changed_cb (AdminTable         *self,
       if (admin_column_is_touched (admin_column_sorter_get_column (sorter), properties) && admin_column_sorter_forget (sorter, object))
         g_hash_table_add (self->changed, sorter);
     }
-  if (self->sort_id == 0 && (g_hash_table_size (self->changed) > 0 || self->wanted != NULL))
+  if (self->sort_id == 0 && (g_hash_table_size (self->changed) > 0 || is_filtered (self)))
     self->sort_id = g_timeout_add (SORT_INTERVAL_MS, sort_cb, self);
 }
 
@@ -176,7 +202,7 @@ update_columns (AdminTable *self)
     {
       g_autoptr(GtkColumnViewColumn) column = g_list_model_get_item (columns, i);
       const AdminColumn *shown = admin_column_sorter_get_column (self->sorters->pdata[i]);
-      gboolean is_visible = g_strcmp0 (shown->property, self->hidden) != 0 && (!is_narrow || n_shown < MAX_NARROW_COLUMNS);
+      gboolean is_visible = g_strcmp0 (shown->property, self->hidden) != 0 && admin_column_choice_is_shown (shown) && (!is_narrow || n_shown < MAX_NARROW_COLUMNS);
 
       gtk_column_view_column_set_visible (column, is_visible);
       n_shown += is_visible;
@@ -187,11 +213,17 @@ static void
 admin_table_root (GtkWidget *widget)
 {
   GtkWidget *leaflet = gtk_widget_get_ancestor (widget, ADW_TYPE_LEAFLET);
+  GtkRoot *window = gtk_widget_get_root (widget);
+  g_autoptr(GVariant) state = G_IS_ACTION_GROUP (window) ? g_action_group_get_action_state (G_ACTION_GROUP (window), "problems-only") : NULL;
 
   GTK_WIDGET_CLASS (admin_table_parent_class)->root (widget);
   if (leaflet != NULL)
     g_signal_connect_object (leaflet, "notify::folded", G_CALLBACK (update_columns), widget, G_CONNECT_SWAPPED);
   update_columns (ADMIN_TABLE (widget));
+  if (state == NULL)
+    return;
+  g_signal_connect_object (window, "action-state-changed::problems-only", G_CALLBACK (problems_only_cb), widget, G_CONNECT_SWAPPED);
+  problems_only_cb (ADMIN_TABLE (widget), NULL, state);
 }
 
 static void
@@ -210,7 +242,8 @@ admin_table_init (AdminTable *self)
 }
 
 static void
-add_columns (AdminTable *self)
+add_columns (AdminTable *self,
+             GMenuModel *menu)
 {
   for (const AdminColumn *column = admin_column_next (self->item_type, NULL); column != NULL; column = admin_column_next (self->item_type, column))
     {
@@ -220,6 +253,7 @@ add_columns (AdminTable *self)
 
       g_ptr_array_add (self->sorters, sorter);
       gtk_column_view_column_set_sorter (shown, sorter);
+      gtk_column_view_column_set_header_menu (shown, menu);
       gtk_column_view_column_set_resizable (shown, TRUE);
       gtk_column_view_column_set_expand (shown, is_first || g_str_equal (column->property, "Reason"));
       gtk_column_view_append_column (GTK_COLUMN_VIEW (self->view), shown);
@@ -241,9 +275,46 @@ new_status (const char *title,
   return page;
 }
 
+static GtkWidget *
+build_search (AdminTable *self,
+              GMenuModel *columns)
+{
+  GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
+  GtkWidget *choice = g_object_new (GTK_TYPE_MENU_BUTTON, "icon-name", "admin-columns-symbolic", "tooltip-text", _("Columns"), "menu-model", columns, NULL);
+
+  self->search_entry = gtk_search_entry_new ();
+  gtk_widget_set_hexpand (self->search_entry, TRUE);
+  admin_accessible_set_name (self->search_entry, _("Search in the list"));
+  g_signal_connect_swapped (self->search_entry, "search-changed", G_CALLBACK (search_changed_cb), self);
+  self->search_bar = gtk_search_bar_new ();
+  gtk_search_bar_set_child (GTK_SEARCH_BAR (self->search_bar), line);
+  gtk_search_bar_connect_entry (GTK_SEARCH_BAR (self->search_bar), GTK_EDITABLE (self->search_entry));
+  admin_accessible_set_name_of_parts (choice, _("Columns"));
+  gtk_box_append (GTK_BOX (line), self->search_entry);
+  gtk_box_append (GTK_BOX (line), admin_icon_toggle_new ("admin-state-warns-symbolic", _("Problems Only"), "win.problems-only"));
+  gtk_box_append (GTK_BOX (line), choice);
+  return self->search_bar;
+}
+
+/* Nobody is to think that the rest is gone. */
+static GtkWidget *
+build_notice (AdminTable *self)
+{
+  GtkWidget *all = g_object_new (GTK_TYPE_BUTTON, "label", _("Show All"), "action-name", "win.problems-only", "valign", GTK_ALIGN_CENTER, NULL);
+
+  self->notice = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
+  gtk_box_append (GTK_BOX (self->notice),
+                  g_object_new (GTK_TYPE_LABEL, "label", _("Only what has a problem is listed."), "wrap", TRUE, "xalign", 0.0, "hexpand", TRUE, NULL));
+  gtk_box_append (GTK_BOX (self->notice), all);
+  gtk_widget_add_css_class (self->notice, "admin-notice");
+  gtk_widget_set_visible (self->notice, FALSE);
+  return self->notice;
+}
+
 static void
 build (AdminTable *self,
-       const char *title)
+       const char *title,
+       GMenuModel *columns)
 {
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
   GtkWidget *scrolled = gtk_scrolled_window_new ();
@@ -259,20 +330,14 @@ build (AdminTable *self,
   admin_accessible_set_name (scrolled, title);
   gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), self->view);
 
-  self->search_entry = gtk_search_entry_new ();
-  gtk_widget_set_hexpand (self->search_entry, TRUE);
-  admin_accessible_set_name (self->search_entry, _("Search in the list"));
-  g_signal_connect_swapped (self->search_entry, "search-changed", G_CALLBACK (search_changed_cb), self);
-  self->search_bar = gtk_search_bar_new ();
-  gtk_search_bar_set_child (GTK_SEARCH_BAR (self->search_bar), self->search_entry);
-  gtk_search_bar_connect_entry (GTK_SEARCH_BAR (self->search_bar), GTK_EDITABLE (self->search_entry));
-
   self->stack = gtk_stack_new ();
   gtk_widget_set_vexpand (self->stack, TRUE);
   gtk_stack_add_named (GTK_STACK (self->stack), scrolled, "rows");
   gtk_stack_add_named (GTK_STACK (self->stack), new_status (_("Nothing Here Yet"), NULL), "empty");
   gtk_stack_add_named (GTK_STACK (self->stack), new_status (_("Nothing Found"), _("Try other words.")), "nothing-found");
-  gtk_box_append (GTK_BOX (box), self->search_bar);
+  gtk_stack_add_named (GTK_STACK (self->stack), new_status (_("No Problems"), NULL), "no-problems");
+  gtk_box_append (GTK_BOX (box), build_search (self, columns));
+  gtk_box_append (GTK_BOX (box), build_notice (self));
   gtk_box_append (GTK_BOX (box), self->stack);
   adw_bin_set_child (ADW_BIN (self), box);
 }
@@ -293,12 +358,13 @@ admin_table_new (ClusterClient *client,
                  const char    *title)
 {
   AdminTable *self = g_object_new (ADMIN_TYPE_TABLE, NULL);
+  g_autoptr(GMenuModel) columns = admin_column_choice_attach (GTK_WIDGET (self), item_type, G_CALLBACK (update_columns));
   GtkSortListModel *sorted;
   GtkSelectionModel *selection;
 
   self->item_type = item_type;
-  build (self, title);
-  add_columns (self);
+  build (self, title, columns);
+  add_columns (self, columns);
   self->filter = GTK_FILTER (gtk_custom_filter_new (is_wanted, self, NULL));
   self->filtered = gtk_filter_list_model_new (objects, g_object_ref (self->filter));
   sorted = gtk_sort_list_model_new (G_LIST_MODEL (g_object_ref (self->filtered)),

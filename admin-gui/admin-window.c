@@ -3,7 +3,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "admin-actor.h"
 #include "admin-application-action.h"
 #include "admin-connection-banner.h"
 #include "admin-export.h"
@@ -15,7 +14,6 @@
 #include "admin-properties-action.h"
 #include "admin-replay-actions.h"
 #include "admin-section-actions.h"
-#include "admin-selection.h"
 #include "admin-settings.h"
 #include "admin-shortcuts.h"
 #include "admin-sidebar.h"
@@ -23,36 +21,14 @@
 #include "admin-travel.h"
 #include "admin-validate-action.h"
 #include "admin-waiting-page.h"
+#include "admin-window-private.h"
 #include "admin-window-size.h"
-#include "admin-window.h"
 
 /**
  * AdminWindow:
  *
  * The tree of the clusters at the side, and the page of what is selected in it. Its actions `win.*` act on [method@Admin.Window.get_selection].
  */
-struct _AdminWindow
-{
-  AdwApplicationWindow parent_instance;
-
-  GListModel *connections;        /* (owned) (element-type AdminConnection) */
-  AdminConnection *connection;    /* (owned) (nullable): of what is shown */
-  char *place;                    /* (owned) (nullable): what is shown: admin-place.h */
-  AdminPage *page;                /* (nullable): NULL while there is nothing to show of it */
-  AdminHistory *history;          /* (owned) */
-  AdminSelection *selection;      /* (owned) */
-  AdminActor *actor;              /* (owned) */
-
-  GtkWidget *toasts;
-  GtkWidget *leaflet;
-  GtkWidget *sidebar;
-  GtkWidget *content;
-  GtkWidget *title;
-  GtkWidget *menu;
-  GtkWidget *banner;
-  GtkWidget *holder;
-};
-
 G_DEFINE_FINAL_TYPE (AdminWindow, admin_window, ADW_TYPE_APPLICATION_WINDOW)
 
 /* Whether there is something to look through may change with the view of a page. */
@@ -204,47 +180,6 @@ entered_cb (AdminWindow *self)
   gtk_widget_child_focus (self->content, GTK_DIR_TAB_FORWARD);
 }
 
-/* ---- actions ---- */
-
-static void
-show_cb (GtkWidget  *widget,
-         const char *name,
-         GVariant   *parameter)
-{
-  AdminWindow *self = ADMIN_WINDOW (widget);
-
-  admin_window_show (self, self->connection, g_variant_get_string (parameter, NULL));
-  /* In a narrow window, the side pane may be all that is seen. */
-  adw_leaflet_set_visible_child (ADW_LEAFLET (self->leaflet), self->content);
-}
-
-static void
-find_cb (GtkWidget  *widget,
-         const char *name,
-         GVariant   *parameter)
-{
-  admin_page_find (ADMIN_WINDOW (widget)->page);
-}
-
-static void
-sidebar_cb (GtkWidget  *widget,
-            const char *name,
-            GVariant   *parameter)
-{
-  AdminWindow *self = ADMIN_WINDOW (widget);
-
-  adw_leaflet_navigate (ADW_LEAFLET (self->leaflet), ADW_NAVIGATION_DIRECTION_BACK);
-  gtk_widget_child_focus (self->sidebar, GTK_DIR_TAB_FORWARD);
-}
-
-static void
-menu_cb (GtkWidget  *widget,
-         const char *name,
-         GVariant   *parameter)
-{
-  gtk_menu_button_popup (GTK_MENU_BUTTON (ADMIN_WINDOW (widget)->menu));
-}
-
 static void
 admin_window_dispose (GObject *object)
 {
@@ -270,15 +205,9 @@ admin_window_finalize (GObject *object)
 static void
 admin_window_class_init (AdminWindowClass *klass)
 {
-  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
-
   G_OBJECT_CLASS (klass)->dispose = admin_window_dispose;
   G_OBJECT_CLASS (klass)->finalize = admin_window_finalize;
-  admin_travel_install (widget_class);
-  gtk_widget_class_install_action (widget_class, "win.show", "s", show_cb);
-  gtk_widget_class_install_action (widget_class, "win.find", NULL, find_cb);
-  gtk_widget_class_install_action (widget_class, "win.sidebar", NULL, sidebar_cb);
-  gtk_widget_class_install_action (widget_class, "win.menu", NULL, menu_cb);
+  admin_window_install_actions (GTK_WIDGET_CLASS (klass));
 }
 
 /* ---- widgets ---- */
@@ -385,6 +314,7 @@ admin_window_new (GtkApplication *application,
   self->connections = g_object_ref (connections);
   gtk_application_window_set_help_overlay (GTK_APPLICATION_WINDOW (self), GTK_SHORTCUTS_WINDOW (shortcuts));
   build (self);
+  admin_window_add_switches (self);
   admin_window_size_keep (GTK_WINDOW (self));
   admin_properties_action_add (self);
   admin_section_actions_add (self);

@@ -30,13 +30,15 @@ add_others (GMenu *others,
             GMenu *configuration,
             GMenu *quorum)
 {
-  g_autoptr(GMenu) section = g_menu_new ();
+  g_autoptr(GMenu) section = g_menu_new (), display = g_menu_new ();
 
+  append (display, _("_Operations"), "operations", NULL);
+  append (display, _("_Problems Only"), "problems-only", NULL);
   append (configuration, _("_Export Configuration…"), "export-config", NULL);
   g_menu_append_submenu (section, _("_Configuration"), G_MENU_MODEL (configuration));
   g_menu_append_submenu (section, _("_Quorum and Fencing"), G_MENU_MODEL (quorum));
+  g_menu_append_submenu (section, _("Dis_play"), G_MENU_MODEL (display));
   append (section, _("_Validate…"), "validate", NULL);
-  append (section, _("O_perations"), "operations", NULL);
   append (section, _("Cop_y Last Command"), "copy-command", NULL);
   g_menu_append_section (others, NULL, G_MENU_MODEL (section));
 }

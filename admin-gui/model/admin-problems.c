@@ -253,3 +253,15 @@ admin_problems_describe (ClusterObject *object)
       return make_of_kind (&kinds[i], object, ADMIN_SEVERITY_ERROR);
   return make_of_quorum (object);
 }
+
+/**
+ * admin_problems_concern:
+ * @object: an object of any kind
+ *
+ * Returns: whether something is not well with it
+ */
+gboolean
+admin_problems_concern (ClusterObject *object)
+{
+  return get_severity (object) != ADMIN_SEVERITY_NONE;
+}

@@ -24,6 +24,10 @@
       <default>false</default>
       <summary>Whether a new window fills the screen</summary>
     </key>
+    <key name="hidden-columns" type="as">
+      <default>[]</default>
+      <summary>The columns that lists leave out</summary>
+    </key>
     <key name="connections" type="as">
       <default>['local']</default>
       <summary>The clusters that were open last</summary>

@@ -100,6 +100,41 @@ START_TEST (test_searches)
 }
 END_TEST
 
+START_TEST (test_lists_problems_only)
+{
+  AdminWindow *window = open_nodes ();
+
+  ck_assert (gtk_widget_activate_action (GTK_WIDGET (window), "win.problems-only", NULL));
+  window_fixture_wait_for (window, "No Problems");
+  window_fixture_set ("/org/cluster/node/9", "org.cluster.Node", "{'State': <'down'>}");
+  window_fixture_wait_until_gone (window, "No Problems");
+  ck_assert (is_only_nine (window));
+  ck_assert_str_eq (get_name (window, 0), "node 9");
+
+  /* It holds for the next list, too; a group that is offline by will has no problem. */
+  window_fixture_show (window, "groups");
+  window_fixture_wait_for (window, "No Problems");
+  g_signal_emit_by_name (gtk_widget_get_parent (window_fixture_find (GTK_WIDGET (window), "Show All")), "clicked");
+  ck_assert_str_eq (get_name (window, 0), "web");
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Show All"));
+}
+END_TEST
+
+START_TEST (test_columns_are_chosen)
+{
+  AdminWindow *window = open_nodes ();
+
+  ck_assert (gtk_widget_activate_action (GTK_WIDGET (get_view (window)), "column.Node-Version", NULL));
+  window_fixture_wait_until_gone (window, "Version");
+  window_fixture_show (window, "groups");
+  window_fixture_show (window, "nodes");
+  window_fixture_wait_for (window, "Votes");
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Version"));
+  ck_assert (gtk_widget_activate_action (GTK_WIDGET (get_view (window)), "column.Node-Version", NULL));
+  window_fixture_wait_for (window, "Version");
+}
+END_TEST
+
 START_TEST (test_rows_are_the_selection)
 {
   AdminWindow *window = open_nodes ();
@@ -157,6 +192,8 @@ main (void)
 
   tcase_add_test (tcase, test_sorts);
   tcase_add_test (tcase, test_searches);
+  tcase_add_test (tcase, test_lists_problems_only);
+  tcase_add_test (tcase, test_columns_are_chosen);
   tcase_add_test (tcase, test_rows_are_the_selection);
   tcase_add_test (tcase, test_row_opens);
   tcase_add_test (tcase, test_many_rows);

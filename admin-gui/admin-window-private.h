@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "admin-actor.h"
+#include "admin-selection.h"
+#include "admin-window.h"
+
+G_BEGIN_DECLS
+
+struct _AdminWindow
+{
+  AdwApplicationWindow parent_instance;
+
+  GListModel *connections;        /* (owned) (element-type AdminConnection) */
+  AdminConnection *connection;    /* (owned) (nullable): of what is shown */
+  char *place;                    /* (owned) (nullable): what is shown: admin-place.h */
+  AdminPage *page;                /* (nullable): NULL while there is nothing to show of it */
+  AdminHistory *history;          /* (owned) */
+  AdminSelection *selection;      /* (owned) */
+  AdminActor *actor;              /* (owned) */
+
+  GtkWidget *toasts;
+  GtkWidget *leaflet;
+  GtkWidget *sidebar;
+  GtkWidget *content;
+  GtkWidget *title;
+  GtkWidget *menu;
+  GtkWidget *banner;
+  GtkWidget *holder;
+};
+
+void admin_window_install_actions (GtkWidgetClass *widget_class);
+void admin_window_add_switches    (AdminWindow    *self);
+
+G_END_DECLS
