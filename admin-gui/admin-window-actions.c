@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-operations-drawer.h"
 #include "admin-travel.h"
 #include "admin-window-private.h"
 
@@ -45,6 +46,19 @@ menu_cb (GtkWidget  *widget,
   gtk_menu_button_popup (GTK_MENU_BUTTON (ADMIN_WINDOW (widget)->menu));
 }
 
+static void
+operations_cb (GSimpleAction *action,
+               GVariant      *state,
+               gpointer       user_data)
+{
+  AdminWindow *self = user_data;
+
+  if (!g_variant_get_boolean (state) && gtk_widget_get_focus_child (self->drawer) != NULL)
+    gtk_widget_child_focus (gtk_widget_get_mapped (self->holder) ? self->holder : self->sidebar, GTK_DIR_TAB_FORWARD);
+  g_simple_action_set_state (action, state);
+  admin_operations_drawer_set_open (ADMIN_OPERATIONS_DRAWER (self->drawer), g_variant_get_boolean (state));
+}
+
 void
 admin_window_install_actions (GtkWidgetClass *widget_class)
 {
@@ -60,6 +74,7 @@ void
 admin_window_add_switches (AdminWindow *self)
 {
   static const GActionEntry entries[] = {
+    { "operations", NULL, NULL, "false", operations_cb },
     { "problems-only", NULL, NULL, "false", NULL },
   };
 

@@ -27,6 +27,7 @@ struct _AdminWindow
   GtkWidget *menu;
   GtkWidget *banner;
   GtkWidget *holder;
+  GtkWidget *drawer;
 };
 
 void admin_window_install_actions (GtkWidgetClass *widget_class);

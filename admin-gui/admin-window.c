@@ -7,6 +7,7 @@
 #include "admin-connection-banner.h"
 #include "admin-export.h"
 #include "admin-menu.h"
+#include "admin-operations-drawer.h"
 #include "admin-page-header.h"
 #include "admin-pages.h"
 #include "admin-place.h"
@@ -159,6 +160,7 @@ set_connection (AdminWindow     *self,
   g_set_object (&self->connection, connection);
   g_signal_connect_object (connection, "notify::state", G_CALLBACK (state_changed_cb), self, G_CONNECT_SWAPPED);
   admin_connection_banner_set_connection (ADMIN_CONNECTION_BANNER (self->banner), connection);
+  admin_operations_drawer_set_connection (ADMIN_OPERATIONS_DRAWER (self->drawer), connection);
   state_changed_cb (self);
 }
 
@@ -252,6 +254,7 @@ build (AdminWindow *self)
 {
   GtkWidget *side_header = adw_header_bar_new ();
   GtkWidget *separator = gtk_separator_new (GTK_ORIENTATION_VERTICAL);
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
   GtkWidget *side;
 
   self->leaflet = adw_leaflet_new ();
@@ -265,7 +268,10 @@ build (AdminWindow *self)
   self->toasts = adw_toast_overlay_new ();
   admin_toast_guard (ADW_TOAST_OVERLAY (self->toasts));
   adw_toast_overlay_set_child (ADW_TOAST_OVERLAY (self->toasts), self->leaflet);
-  adw_application_window_set_content (ADW_APPLICATION_WINDOW (self), self->toasts);
+  self->drawer = admin_operations_drawer_new ();
+  gtk_box_append (GTK_BOX (box), self->toasts);
+  gtk_box_append (GTK_BOX (box), self->drawer);
+  adw_application_window_set_content (ADW_APPLICATION_WINDOW (self), box);
 }
 
 static void

@@ -9,7 +9,6 @@
 #include "admin-explain-window.h"
 #include "admin-object-wizard.h"
 #include "admin-offer.h"
-#include "admin-operations-window.h"
 #include "admin-place.h"
 #include "admin-plan-window.h"
 #include "admin-request-draft.h"
@@ -126,7 +125,6 @@ update (AdminActor *self)
       enable (self, actions[i].name, targets != NULL && (actions[i].argument != ADMIN_ARGUMENT_REVISION || get_next (self, &actions[i]) != NULL));
     }
   enable (self, "move-to", !is_past);
-  enable (self, "operations", self->client != NULL);
   enable (self, "explain", !is_past && g_list_model_get_n_items (self->selection) == 1 && admin_explain_window_is_for (first));
   enable (self, "copy-command", self->last_command != NULL);
 }
@@ -380,18 +378,6 @@ copy_command_cb (GSimpleAction *simple,
 }
 
 static void
-operations_cb (GSimpleAction *simple,
-               GVariant      *parameter,
-               gpointer       user_data)
-{
-  AdminActor *self = user_data;
-  AdminConnection *connection = find_connection (self, self->client);
-
-  if (connection != NULL)
-    gtk_window_present (GTK_WINDOW (admin_operations_window_new (connection, GTK_WINDOW (self->window))));
-}
-
-static void
 add_actions (AdminActor *self)
 {
   static const GActionEntry others[] = {
@@ -400,7 +386,6 @@ add_actions (AdminActor *self)
     { "ask-again", ask_cb, ADMIN_REQUEST_DRAFT, NULL, NULL },
     { "move-to", ask_cb, "(ss)", NULL, NULL },
     { "copy-command", copy_command_cb, NULL, NULL, NULL },
-    { "operations", operations_cb, NULL, NULL, NULL },
     { "undo-revision", ask_cb, "t", NULL, NULL },
   };
   guint n_actions;

@@ -14,6 +14,8 @@ struct _AdminRequest
   AdminChoices choices;     /* (owned) */
   char *id;                 /* (owned): with which it is done at most once, however often the answer gets lost */
   guint n_sent;             /* of the objects, from the first */
+  guint expected_ms;        /* as the last plan said; 0: there was none */
+  gint64 sent_us;           /* when it was sent last, by the monotonic clock */
   char *origin;             /* (owned) (nullable): path of the node that all groups were on, or of the witness that there was */
   GArray *made;             /* (owned) (element-type guint64): revisions that it made, the last one last */
   char *answer;             /* (owned) (nullable): path of the file that it wrote on the node */

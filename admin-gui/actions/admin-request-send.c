@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-job-time.h"
 #include "admin-request-private.h"
 #include "admin-votes.h"
 
@@ -164,8 +165,13 @@ admin_request_plan_finish (AdminRequest  *self,
                            GAsyncResult  *result,
                            GError       **error)
 {
+  AdminPlan *plan;
+
   g_return_val_if_fail (g_task_is_valid (result, self), NULL);
-  return g_task_propagate_pointer (G_TASK (result), error);
+  plan = g_task_propagate_pointer (G_TASK (result), error);
+  if (plan != NULL)
+    self->expected_ms = plan->duration_ms;
+  return plan;
 }
 
 /* ---- carry out ---- */
@@ -206,6 +212,8 @@ sent_cb (GObject      *source,
       g_free (self->answer);
       self->answer = g_strdup (path);
     }
+  /* A plan for several objects does not tell the time of each. */
+  admin_job_time_follow (cluster_object_get_client (CLUSTER_OBJECT (source)), outcome, self->sent_us, self->objects->len == 1 ? self->expected_ms : 0);
   self->n_sent++;
   g_ptr_array_add (outcomes, outcome);
   send_next (task);
@@ -227,6 +235,7 @@ send_next (GTask *task)
       return;
     }
   id = g_strdup_printf ("%s-%u", self->id, self->n_sent);
+  self->sent_us = g_get_monotonic_time ();
   choices = admin_request_choose (self, self->n_sent);
   callee = admin_action_get_callee (self->action, self->objects->pdata[self->n_sent], &method);
   cluster_object_call_async (callee, method, admin_choices_get_arguments (choices, self->action),

@@ -149,6 +149,7 @@ admin_plan_new (GVariant      *plan,
   self->times = g_ptr_array_new_with_free_func (g_free);
   self->effects = g_ptr_array_new_with_free_func (g_free);
   self->warnings = g_ptr_array_new_with_free_func (g_free);
+  g_variant_lookup (plan, "duration-ms", "u", &self->duration_ms);
   add_steps (self, plan);
   add_effects (self, plan, places);
   add_changes (self, plan, client);

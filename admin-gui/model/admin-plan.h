@@ -12,6 +12,7 @@ G_BEGIN_DECLS
  * @effects: (element-type utf8): what clients notice, and where things run afterwards: sentences
  * @warnings: (element-type utf8): what speaks against it
  * @changes: (element-type AdminDifference): what will be different in the configuration, when only that is changed
+ * @duration_ms: how long all of it takes; 0: not told
  *
  * What a change would do, in words.
  */
@@ -22,6 +23,7 @@ typedef struct
   GPtrArray *effects;
   GPtrArray *warnings;
   GPtrArray *changes;
+  guint duration_ms;
 } AdminPlan;
 
 AdminPlan *admin_plan_new  (GVariant      *plan,

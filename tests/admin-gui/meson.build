@@ -28,7 +28,7 @@ test('administrator-actions',
 test('administrator-contract', find_program('/usr/bin/python3'), args: [files('check-contract.py'), meson.project_source_root()], suite: 'administrator')
 
 # The real windows, in the test's own process, on a display that nobody sees.
-foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'events', 'mishaps', 'overview', 'program', 'session', 'table', 'window']
+foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 'events', 'mishaps', 'overview', 'program', 'session', 'table', 'window']
   test('administrator-' + name, bash,
     args: [files('with-display.sh'),
       executable('test-administrator-' + name, 'test-administrator-' + name + '.c', 'window-fixture.c', '../client/client-fixture.c',

@@ -357,11 +357,9 @@ START_TEST (operations_are_listed)
 {
   select_object (find (CLUSTER_TYPE_GROUP, "web"));
   act ("operations");
-  wait_for (get_question () != NULL);
-  wait_for (find_widget (get_question (), "GtkLabel", "Bring Online: web") != NULL);
-  take_picture (get_question (), "operations");
-  gtk_window_close (GTK_WINDOW (get_question ()));
-  wait_for (get_question () == NULL);
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Bring Online: web") != NULL);
+  take_picture (GTK_WIDGET (window), "operations");
+  act ("operations");
 }
 END_TEST
 

@@ -50,6 +50,7 @@ START_TEST (groups_go_where_it_is_best)
 {
   ClusterObject *group = find (CLUSTER_TYPE_GROUP, "wiki");
   g_autofree char *origin = g_strdup (get_owner (group));
+  GtkWidget *result;
 
   select_object (group);
   act ("move-best");
@@ -60,6 +61,8 @@ START_TEST (groups_go_where_it_is_best)
   act ("test-failover");
   agree ("test-failover", "Test Failover");
   wait_for (!g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
+  wait_for ((result = find_widget (GTK_WIDGET (window), "GtkLabel", "The failover of “wiki” took")) != NULL);
+  ck_assert (g_regex_match_simple ("took [0-9.]+ s \\(predicted: [0-9.]+ s\\)$", gtk_label_get_text (GTK_LABEL (result)), 0, 0));
 }
 END_TEST
 

@@ -259,7 +259,7 @@ END_TEST
 /* What opens above the main window. */
 START_TEST (windows_are_whole)
 {
-  static const char *const actions[] = { "move", "take-offline", "new-resource", "rename", "explain", "operations" };
+  static const char *const actions[] = { "move", "take-offline", "new-resource", "rename", "explain" };
 
   n_complaints = 0;
   select_object (find (CLUSTER_TYPE_GROUP, "web-shop"));
