@@ -16,6 +16,8 @@
     <file alias="admin-forward-symbolic.svg">icons/admin-forward-symbolic.svg</file>
     <file alias="admin-group-symbolic.svg">icons/admin-group-symbolic.svg</file>
     <file alias="admin-history-symbolic.svg">icons/admin-history-symbolic.svg</file>
+    <file alias="admin-inspector-symbolic-rtl.svg">icons/admin-inspector-symbolic-rtl.svg</file>
+    <file alias="admin-inspector-symbolic.svg">icons/admin-inspector-symbolic.svg</file>
     <file alias="admin-interface-symbolic.svg">icons/admin-interface-symbolic.svg</file>
     <file alias="admin-link-symbolic.svg">icons/admin-link-symbolic.svg</file>
     <file alias="admin-log-symbolic.svg">icons/admin-log-symbolic.svg</file>

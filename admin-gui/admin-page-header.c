@@ -12,14 +12,12 @@
 /* A narrow window needs the room for its title; the keys work there, too. Before it folds the buttons already give way: it can be made narrow in one step. */
 static GtkWidget *
 new_wide_button (AdwLeaflet *leaflet,
-                 const char *icon_name,
-                 const char *label,
-                 const char *action_name)
+                 GtkWidget  *button)
 {
   GtkWidget *squeezer = adw_squeezer_new ();
 
   adw_squeezer_set_allow_none (ADW_SQUEEZER (squeezer), TRUE);
-  adw_squeezer_add (ADW_SQUEEZER (squeezer), admin_icon_button_new (icon_name, label, action_name));
+  adw_squeezer_add (ADW_SQUEEZER (squeezer), button);
   g_object_bind_property (leaflet, "folded", squeezer, "visible", G_BINDING_SYNC_CREATE | G_BINDING_INVERT_BOOLEAN);
   return squeezer;
 }
@@ -41,11 +39,12 @@ admin_page_header_new (AdwLeaflet     *leaflet,
 
   g_object_bind_property (leaflet, "folded", to_side, "visible", G_BINDING_SYNC_CREATE);
   adw_header_bar_pack_start (bar, to_side);
-  adw_header_bar_pack_start (bar, new_wide_button (leaflet, "admin-back-symbolic", _("Back"), "win.back"));
-  adw_header_bar_pack_start (bar, new_wide_button (leaflet, "admin-forward-symbolic", _("Forward"), "win.forward"));
+  adw_header_bar_pack_start (bar, new_wide_button (leaflet, admin_icon_button_new ("admin-back-symbolic", _("Back"), "win.back")));
+  adw_header_bar_pack_start (bar, new_wide_button (leaflet, admin_icon_button_new ("admin-forward-symbolic", _("Forward"), "win.forward")));
   adw_header_bar_pack_end (bar, admin_action_menu_new_button ());
+  adw_header_bar_pack_end (bar, new_wide_button (leaflet, admin_icon_toggle_new ("admin-inspector-symbolic", _("Inspector"), "win.inspector")));
   adw_header_bar_pack_end (bar, admin_icon_button_new ("admin-find-symbolic", _("Search in the List"), "win.find"));
-  adw_header_bar_pack_end (bar, new_wide_button (leaflet, "document-properties-symbolic", _("Properties"), "win.properties"));
+  adw_header_bar_pack_end (bar, new_wide_button (leaflet, admin_icon_button_new ("document-properties-symbolic", _("Properties"), "win.properties")));
   adw_header_bar_set_title_widget (bar, GTK_WIDGET (title));
   g_object_bind_property (leaflet, "folded", header, "show-start-title-buttons", G_BINDING_SYNC_CREATE);
   return header;

@@ -23,6 +23,7 @@ static const struct
   { N_("Getting Around"), "win.find", "<Control>F", N_("Search in the List") },
   { N_("Getting Around"), "win.problems-only", "<Control><Shift>F", N_("Problems Only") },
   { N_("Getting Around"), "win.sidebar", "F9", N_("To the Side Pane") },
+  { N_("Getting Around"), "win.inspector", "F8", N_("Inspector") },
   { N_("Getting Around"), "win.history", "<Control>H", N_("Configuration History") },
   { N_("Time"), "win.timeline-now", "<Control>Home", N_("Back to Now") },
   { N_("Time"), "win.timeline-earlier", "<Control>Page_Up", N_("To the Event Before") },

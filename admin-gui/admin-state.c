@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-state.h"
+#include "admin-value.h"
 
 #define RUNS "admin-state-runs-symbolic"
 #define RESTS "admin-state-rests-symbolic"
@@ -139,4 +140,23 @@ const char *
 admin_state_get_word (const AdminState *self)
 {
   return _(self->word);
+}
+
+/**
+ * admin_state_describe:
+ * @object: an object of any kind
+ *
+ * Returns: (transfer full): how it is, and where if it runs somewhere
+ */
+char *
+admin_state_describe (ClusterObject *object)
+{
+  const AdminState *state = admin_state_of (object);
+  g_autoptr(GVariant) owner = cluster_object_get_value (object, "OwnerNode");
+  g_autofree char *name = owner != NULL ? admin_value_of (object, "OwnerNode") : NULL;
+
+  if (name == NULL || admin_value_is_nothing (name))
+    return g_strdup (admin_state_get_word (state));
+  /* Translators: a state and the node, as in “Online on alpha”. */
+  return g_strdup_printf (_("%s on %s"), admin_state_get_word (state), name);
 }

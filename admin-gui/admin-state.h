@@ -41,5 +41,6 @@ const AdminState *admin_state_find     (const char       *name);
 const AdminState *admin_state_of       (ClusterObject    *object);
 ClusterObject    *admin_state_source   (ClusterObject    *object);
 const char       *admin_state_get_word (const AdminState *self);
+char             *admin_state_describe (ClusterObject    *object);
 
 G_END_DECLS

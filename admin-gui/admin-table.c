@@ -284,7 +284,7 @@ build_search (AdminTable *self,
 
   self->search_entry = gtk_search_entry_new ();
   gtk_widget_set_hexpand (self->search_entry, TRUE);
-  admin_accessible_set_name (self->search_entry, _("Search in the list"));
+  admin_accessible_set_name_of_parts (self->search_entry, _("Search in the list"));
   g_signal_connect_swapped (self->search_entry, "search-changed", G_CALLBACK (search_changed_cb), self);
   self->search_bar = gtk_search_bar_new ();
   gtk_search_bar_set_child (GTK_SEARCH_BAR (self->search_bar), line);

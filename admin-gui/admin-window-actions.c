@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-inspector-pane.h"
 #include "admin-operations-drawer.h"
 #include "admin-travel.h"
 #include "admin-window-private.h"
@@ -59,6 +60,36 @@ operations_cb (GSimpleAction *action,
   admin_operations_drawer_set_open (ADMIN_OPERATIONS_DRAWER (self->drawer), g_variant_get_boolean (state));
 }
 
+static void
+inspector_cb (GSimpleAction *action,
+              GVariant      *state,
+              gpointer       user_data)
+{
+  AdminWindow *self = user_data;
+
+  adw_leaflet_set_visible_child (ADW_LEAFLET (self->leaflet), self->content);
+  admin_inspector_pane_set_open (ADMIN_INSPECTOR_PANE (self->pane), g_variant_get_boolean (state), FALSE);
+}
+
+static void
+explain_cb (GSimpleAction *action,
+            GVariant      *parameter,
+            gpointer       user_data)
+{
+  AdminWindow *self = user_data;
+
+  adw_leaflet_set_visible_child (ADW_LEAFLET (self->leaflet), self->content);
+  admin_inspector_pane_set_open (ADMIN_INSPECTOR_PANE (self->pane), TRUE, TRUE);
+}
+
+static void
+revealed_cb (AdwFlap       *flap,
+             GParamSpec    *pspec,
+             GSimpleAction *inspector)
+{
+  g_simple_action_set_state (inspector, g_variant_new_boolean (adw_flap_get_reveal_flap (flap)));
+}
+
 void
 admin_window_install_actions (GtkWidgetClass *widget_class)
 {
@@ -69,14 +100,18 @@ admin_window_install_actions (GtkWidgetClass *widget_class)
   gtk_widget_class_install_action (widget_class, "win.menu", NULL, menu_cb);
 }
 
-/* What is on or off. */
+/* What switches parts of it on and off. */
 void
 admin_window_add_switches (AdminWindow *self)
 {
   static const GActionEntry entries[] = {
+    { "explain", explain_cb, NULL, NULL, NULL },
+    { "inspector", NULL, NULL, "false", inspector_cb },
     { "operations", NULL, NULL, "false", operations_cb },
     { "problems-only", NULL, NULL, "false", NULL },
   };
 
   g_action_map_add_action_entries (G_ACTION_MAP (self), entries, G_N_ELEMENTS (entries), self);
+  g_signal_connect_object (admin_inspector_pane_get_flap (ADMIN_INSPECTOR_PANE (self->pane)), "notify::reveal-flap", G_CALLBACK (revealed_cb),
+                           g_action_map_lookup_action (G_ACTION_MAP (self), "inspector"), 0);
 }

@@ -26,6 +26,7 @@ struct _AdminWindow
   GtkWidget *title;
   GtkWidget *menu;
   GtkWidget *banner;
+  GtkWidget *pane;                /* the holder of the page, and the inspector */
   GtkWidget *holder;
   GtkWidget *drawer;
 };

@@ -6,6 +6,7 @@
 #include "admin-application-action.h"
 #include "admin-connection-banner.h"
 #include "admin-export.h"
+#include "admin-inspector-pane.h"
 #include "admin-menu.h"
 #include "admin-operations-drawer.h"
 #include "admin-page-header.h"
@@ -99,9 +100,9 @@ static void
 state_changed_cb (AdminWindow *self)
 {
   if (admin_connection_get_state (self->connection) == ADMIN_CONNECTION_LOST)
-    gtk_widget_add_css_class (self->holder, "admin-stale");
+    gtk_widget_add_css_class (self->pane, "admin-stale");
   else
-    gtk_widget_remove_css_class (self->holder, "admin-stale");
+    gtk_widget_remove_css_class (self->pane, "admin-stale");
 }
 
 static void
@@ -240,10 +241,11 @@ build_content (AdminWindow *self)
   self->title = adw_window_title_new ("", "");
   self->banner = admin_connection_banner_new ();
   self->holder = adw_bin_new ();
-  gtk_widget_set_vexpand (self->holder, TRUE);
+  self->pane = admin_inspector_pane_new (ADW_BIN (self->holder), G_LIST_MODEL (self->selection), ADW_LEAFLET (self->leaflet));
+  gtk_widget_set_vexpand (self->pane, TRUE);
   gtk_box_append (GTK_BOX (box), admin_page_header_new (ADW_LEAFLET (self->leaflet), ADW_WINDOW_TITLE (self->title)));
   gtk_box_append (GTK_BOX (box), self->banner);
-  gtk_box_append (GTK_BOX (box), self->holder);
+  gtk_box_append (GTK_BOX (box), self->pane);
   gtk_widget_set_hexpand (box, TRUE);
   gtk_widget_set_size_request (box, 300, -1);
   return box;
@@ -313,7 +315,7 @@ AdminWindow *
 admin_window_new (GtkApplication *application,
                   GListModel     *connections)
 {
-  AdminWindow *self = g_object_new (ADMIN_TYPE_WINDOW, "application", application, "default-width", 1100, "default-height", 700, NULL);
+  AdminWindow *self = g_object_new (ADMIN_TYPE_WINDOW, "application", application, "default-width", 1240, "default-height", 700, NULL);
   g_autoptr(GtkWidget) shortcuts = admin_shortcuts_window_new ();
   g_autoptr(AdminConnection) first = g_list_model_get_item (connections, 0);
 

@@ -32,6 +32,7 @@ add_others (GMenu *others,
 {
   g_autoptr(GMenu) section = g_menu_new (), display = g_menu_new ();
 
+  append (display, _("_Inspector"), "inspector", NULL);
   append (display, _("_Operations"), "operations", NULL);
   append (display, _("_Problems Only"), "problems-only", NULL);
   append (configuration, _("_Export Configuration…"), "export-config", NULL);

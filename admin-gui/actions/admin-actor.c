@@ -6,7 +6,7 @@
 #include "admin-action-keys.h"
 #include "admin-actor.h"
 #include "admin-aftermath.h"
-#include "admin-explain-window.h"
+#include "admin-explanation.h"
 #include "admin-object-wizard.h"
 #include "admin-offer.h"
 #include "admin-place.h"
@@ -125,7 +125,7 @@ update (AdminActor *self)
       enable (self, actions[i].name, targets != NULL && (actions[i].argument != ADMIN_ARGUMENT_REVISION || get_next (self, &actions[i]) != NULL));
     }
   enable (self, "move-to", !is_past);
-  enable (self, "explain", !is_past && g_list_model_get_n_items (self->selection) == 1 && admin_explain_window_is_for (first));
+  enable (self, "explain", !is_past && g_list_model_get_n_items (self->selection) == 1 && admin_explanation_is_for (first));
   enable (self, "copy-command", self->last_command != NULL);
 }
 
@@ -353,19 +353,6 @@ ask_cb (GSimpleAction *simple,
 }
 
 static void
-explain_cb (GSimpleAction *simple,
-            GVariant      *parameter,
-            gpointer       user_data)
-{
-  AdminActor *self = user_data;
-  g_autoptr(ClusterObject) object = g_list_model_get_item (self->selection, 0);
-  AdminConnection *connection = find_connection (self, self->client);
-
-  if (object != NULL && connection != NULL)
-    gtk_window_present (GTK_WINDOW (admin_explain_window_new (connection, object, GTK_WINDOW (self->window))));
-}
-
-static void
 copy_command_cb (GSimpleAction *simple,
                  GVariant      *parameter,
                  gpointer       user_data)
@@ -382,7 +369,6 @@ add_actions (AdminActor *self)
 {
   static const GActionEntry others[] = {
     { "act-on", act_on_cb, "(ss)", NULL, NULL },
-    { "explain", explain_cb, NULL, NULL, NULL },
     { "ask-again", ask_cb, ADMIN_REQUEST_DRAFT, NULL, NULL },
     { "move-to", ask_cb, "(ss)", NULL, NULL },
     { "copy-command", copy_command_cb, NULL, NULL, NULL },

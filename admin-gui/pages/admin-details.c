@@ -10,7 +10,7 @@
 #include "admin-parameter-group.h"
 #include "admin-related.h"
 
-/* The view of an object that has on one sheet what is to be known of it: the objects it has to do with, its facts, its parameters. */
+/* What is to be known of an object, on one sheet: the objects it has to do with, its facts, its parameters. */
 
 /* Lists that may be long are views of their own: admin-views.c. */
 static const struct
@@ -77,6 +77,20 @@ add_facts (AdwPreferencesPage *sheet,
 }
 
 /**
+ * admin_details_add:
+ * @sheet: gets groups of rows, live
+ * @object: what they are about
+ */
+void
+admin_details_add (AdwPreferencesPage *sheet,
+                   ClusterObject      *object)
+{
+  add_links (sheet, object);
+  add_facts (sheet, object);
+  adw_preferences_page_add (sheet, ADW_PREFERENCES_GROUP (admin_parameter_group_new (object)));
+}
+
+/**
  * admin_details_new:
  * @page: the page of an object
  *
@@ -85,12 +99,9 @@ add_facts (AdwPreferencesPage *sheet,
 GtkWidget *
 admin_details_new (AdminPage *page)
 {
-  ClusterObject *object = admin_page_get_object (page);
   GtkWidget *sheet = adw_preferences_page_new ();
 
-  add_links (ADW_PREFERENCES_PAGE (sheet), object);
-  add_facts (ADW_PREFERENCES_PAGE (sheet), object);
-  adw_preferences_page_add (ADW_PREFERENCES_PAGE (sheet), ADW_PREFERENCES_GROUP (admin_parameter_group_new (object)));
+  admin_details_add (ADW_PREFERENCES_PAGE (sheet), admin_page_get_object (page));
   /* What scrolls takes the focus. */
   admin_accessible_set_name (gtk_widget_get_first_child (sheet), _("Details"));
   return sheet;

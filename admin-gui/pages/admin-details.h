@@ -5,6 +5,8 @@
 
 G_BEGIN_DECLS
 
-GtkWidget *admin_details_new (AdminPage *page);
+void       admin_details_add (AdwPreferencesPage *sheet,
+                              ClusterObject      *object);
+GtkWidget *admin_details_new (AdminPage          *page);
 
 G_END_DECLS

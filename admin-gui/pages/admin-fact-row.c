@@ -82,6 +82,7 @@ admin_fact_row_init (AdminFactRow *self)
   gtk_label_set_wrap (GTK_LABEL (self->value), TRUE);
   gtk_label_set_wrap_mode (GTK_LABEL (self->value), PANGO_WRAP_WORD_CHAR);
   gtk_label_set_xalign (GTK_LABEL (self->value), 1);
+  gtk_label_set_justify (GTK_LABEL (self->value), GTK_JUSTIFY_RIGHT);
   gtk_widget_set_hexpand (self->value, TRUE);
   gtk_widget_add_css_class (self->value, "dim-label");
   self->arrow = gtk_image_new_from_icon_name ("admin-forward-symbolic");

@@ -31,20 +31,6 @@ struct _AdminObjectPage
 
 G_DEFINE_FINAL_TYPE (AdminObjectPage, admin_object_page, ADMIN_TYPE_PAGE)
 
-/* Where it runs belongs to how it is. */
-static char *
-describe_state (ClusterObject    *object,
-                const AdminState *state)
-{
-  g_autoptr(GVariant) owner = cluster_object_get_value (object, "OwnerNode");
-  g_autofree char *name = owner != NULL ? admin_value_of (object, "OwnerNode") : NULL;
-
-  if (name == NULL || admin_value_is_nothing (name))
-    return g_strdup (admin_state_get_word (state));
-  /* Translators: a state and the node, as in “Online on alpha”. */
-  return g_strdup_printf (_("%s on %s"), admin_state_get_word (state), name);
-}
-
 static char *
 dup_reason (ClusterObject *object)
 {
@@ -67,7 +53,7 @@ update (AdminObjectPage *self)
   const AdminState *state = admin_state_of (object);
   const char *classes[] = { state->style, NULL };
   g_autofree char *reason = dup_reason (object);
-  g_autofree char *described = describe_state (object, state);
+  g_autofree char *described = admin_state_describe (object);
 
   gtk_image_set_from_icon_name (GTK_IMAGE (self->image), state->icon_name);
   gtk_widget_set_css_classes (self->image, classes);

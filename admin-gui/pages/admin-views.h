@@ -5,7 +5,8 @@
 
 G_BEGIN_DECLS
 
-void admin_views_add (AdwViewStack *stack,
-                      AdminPage    *page);
+void     admin_views_add          (AdwViewStack  *stack,
+                                   AdminPage     *page);
+gboolean admin_views_have_details (ClusterObject *object);
 
 G_END_DECLS

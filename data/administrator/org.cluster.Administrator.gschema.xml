@@ -13,7 +13,7 @@
   </enum>
   <schema id="org.cluster.Administrator" path="/org/cluster/Administrator/" gettext-domain="cluster-server">
     <key name="window-width" type="i">
-      <default>1100</default>
+      <default>1240</default>
       <summary>Width of a new window</summary>
     </key>
     <key name="window-height" type="i">
@@ -23,6 +23,10 @@
     <key name="is-maximized" type="b">
       <default>false</default>
       <summary>Whether a new window fills the screen</summary>
+    </key>
+    <key name="show-inspector" type="b">
+      <default>true</default>
+      <summary>Whether the inspector is shown where there is room for it</summary>
     </key>
     <key name="hidden-columns" type="as">
       <default>[]</default>

@@ -25,7 +25,7 @@ test('administrator-actions',
   suite: 'administrator',
 )
 
-test('administrator-contract', find_program('/usr/bin/python3'), args: [files('check-contract.py'), meson.project_source_root()], suite: 'administrator')
+test('administrator-contract', find_program('/usr/bin/python3'), args: [files('check-abilities.py'), meson.project_source_root()], suite: 'administrator')
 
 # The real windows, in the test's own process, on a display that nobody sees.
 foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 'events', 'mishaps', 'overview', 'program', 'session', 'table', 'window']
@@ -59,7 +59,7 @@ foreach name, fixture : {'administrator-acting': ['acting-fixture.c'], 'administ
     timeout: 180,
   )
 endforeach
-foreach name : ['administrator-linking', 'administrator-moving', 'administrator-paper', 'administrator-quorum', 'administrator-replay']
+foreach name : ['administrator-inspector', 'administrator-linking', 'administrator-moving', 'administrator-paper', 'administrator-quorum', 'administrator-replay']
   test(name, bash,
     args: [files('with-display.sh'),
       executable('test-' + name, 'test-' + name + '.c', 'acting-fixture.c', include_directories: root_inc, dependencies: [admin_dep, check_dep]),

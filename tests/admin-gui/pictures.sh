@@ -21,9 +21,9 @@ start_demo --quiet --seed 1
 draw () { bash "$source_dir/tests/admin-gui/with-display.sh" dbus-run-session -- "$program" "$1" "$2" "$folder" "${@:3}" || failed+=" $1"; }
 
 export G_DEBUG=fatal-warnings
-draw light 1100
-ADW_DEBUG_COLOR_SCHEME=prefer-dark draw dark 1100
-ADW_DEBUG_HIGH_CONTRAST=1 draw high-contrast 1100
+draw light 1240
+ADW_DEBUG_COLOR_SCHEME=prefer-dark draw dark 1240
+ADW_DEBUG_HIGH_CONTRAST=1 draw high-contrast 1240
 draw narrow 360
-draw right-to-left 1100 rtl
+draw right-to-left 1240 rtl
 [ -z "$failed" ] || die "not as it should be:$failed; see $folder"

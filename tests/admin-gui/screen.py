@@ -83,6 +83,8 @@ class Screen:
             source = GLib.timeout_add(QUIET_MS, lambda: True)
             context.iteration(True)
             GLib.source_remove(source)
+            while context.pending() and time.monotonic() < end:  # one look for all that was told meanwhile
+                context.iteration(False)
 
     def look(self, name=None, role=None, state=None, where=None):
         """The first widget that can be seen, of that role and state, whose name begins so."""

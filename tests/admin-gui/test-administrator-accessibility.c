@@ -219,6 +219,25 @@ START_TEST (test_keyboard_gets_everywhere)
 }
 END_TEST
 
+/* What is not there until it is asked for. */
+START_TEST (test_panes)
+{
+  static const char *const actions[] = { "win.explain", "win.operations", "win.problems-only", "win.find" };
+  AdminWindow *window = open_all ();
+
+  window_fixture_show (window, "/org/cluster/group/00000000000000a1");
+  window_fixture_add ("/org/cluster/job/1", "org.cluster.Job", "{'Kind': <'drain'>, 'State': <'running'>, 'Target': <objectpath '/org/cluster/node/1'>}");
+  window_fixture_wait_for (window, "Drain: a");
+  for (guint i = 0; i < G_N_ELEMENTS (actions); i++)
+    {
+      ck_assert (gtk_widget_activate_action (GTK_WIDGET (window), actions[i], NULL));
+      gtk_test_widget_wait_for_draw (GTK_WIDGET (window));
+      check_names (window, actions[i]);
+      check_reach (window, actions[i]);
+    }
+}
+END_TEST
+
 int
 main (void)
 {
@@ -227,5 +246,6 @@ main (void)
 
   tcase_add_test (tcase, test_all_have_names);
   tcase_add_test (tcase, test_keyboard_gets_everywhere);
+  tcase_add_test (tcase, test_panes);
   return window_fixture_run (suite);
 }

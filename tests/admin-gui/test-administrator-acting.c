@@ -250,11 +250,8 @@ START_TEST (states_are_explained)
 {
   select_object (find (CLUSTER_TYPE_GROUP, "web"));
   act ("explain");
-  wait_for (get_question () != NULL);
-  wait_for (find_widget (get_question (), "GtkLabel", "Group “web”") != NULL);
-  take_picture (get_question (), "explain");
-  gtk_window_close (GTK_WINDOW (get_question ()));
-  wait_for (get_question () == NULL);
+  wait_for (find_widget (gtk_window_get_focus (GTK_WINDOW (window)), "GtkLabel", "Group “web”") != NULL);
+  take_picture (GTK_WIDGET (window), "explain");
   select_object (find (CLUSTER_TYPE_RESOURCE_TYPE, "generic-application"));
   wait_for (!is_enabled ("explain"));
 }

@@ -16,6 +16,7 @@
 #define HEIGHT 720
 #define MIN_WIDTH 360
 #define FRAME_WIDTH 10
+#define MAX_FRAMES 20
 #define MIN_COLOURS 16 /* a page without anything has a few */
 
 static const char *variant, *folder;
@@ -146,6 +147,7 @@ check_colours (GdkTexture *texture,
 
 /* ---- pages ---- */
 
+/* Returns: (nullable): nothing when an answer of the service has changed it since the last frame */
 static GdkTexture *
 draw (GtkWidget *shown)
 {
@@ -157,7 +159,8 @@ draw (GtkWidget *shown)
   paintable = gtk_widget_paintable_new (shown);
   gdk_paintable_snapshot (paintable, snapshot, gtk_widget_get_width (shown), gtk_widget_get_height (shown));
   node = gtk_snapshot_free_to_node (snapshot);
-  ck_assert_ptr_nonnull (node);
+  if (node == NULL)
+    return NULL;
   texture = gsk_renderer_render_texture (gtk_native_get_renderer (GTK_NATIVE (shown)), node,
                                          &GRAPHENE_RECT_INIT (0, 0, gtk_widget_get_width (shown), gtk_widget_get_height (shown)));
   gsk_render_node_unref (node);
@@ -175,7 +178,9 @@ look_at (GtkWidget  *shown,
   /* The first frame after a change is not yet as it will be. */
   for (guint i = 0; i < 3; i++)
     gtk_test_widget_wait_for_draw (shown);
-  texture = draw (shown);
+  for (guint i = 0; i < MAX_FRAMES && (texture = draw (shown)) == NULL; i++)
+    gtk_test_widget_wait_for_draw (shown);
+  ck_assert_ptr_nonnull (texture);
   ck_assert_msg (gdk_texture_save_to_png (texture, file), "%s cannot be written", file);
   check_width (shown, complaints);
   check_colours (texture, complaints);
@@ -259,7 +264,7 @@ END_TEST
 /* What opens above the main window. */
 START_TEST (windows_are_whole)
 {
-  static const char *const actions[] = { "move", "take-offline", "new-resource", "rename", "explain" };
+  static const char *const actions[] = { "move", "take-offline", "new-resource", "rename" };
 
   n_complaints = 0;
   select_object (find (CLUSTER_TYPE_GROUP, "web-shop"));
@@ -272,6 +277,23 @@ START_TEST (windows_are_whole)
       gtk_window_destroy (GTK_WINDOW (get_question ()));
       wait_for (get_question () == NULL);
     }
+  ck_assert_msg (n_complaints == 0, "%u complaints, see above", n_complaints);
+}
+END_TEST
+
+START_TEST (panes_are_whole)
+{
+  n_complaints = 0;
+  select_object (find (CLUSTER_TYPE_GROUP, "builds"));
+  act ("explain");
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "A move would") != NULL);
+  look_at (GTK_WIDGET (window), "inspector");
+  act ("inspector");
+  act ("bring-online");
+  act ("operations");
+  act ("problems-only");
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Bring Online: builds") != NULL);
+  look_at (GTK_WIDGET (window), "operations");
   ck_assert_msg (n_complaints == 0, "%u complaints, see above", n_complaints);
 }
 END_TEST
@@ -302,6 +324,7 @@ main (int    argc,
   tcase_add_test (tcase, it_has_the_width_that_is_asked);
   tcase_add_test (tcase, pages_are_whole);
   tcase_add_test (tcase, windows_are_whole);
+  tcase_add_test (tcase, panes_are_whole);
   tcase_set_timeout (tcase, 120);
   suite_add_tcase (suite, tcase);
   return acting_run (suite);

@@ -9,7 +9,7 @@ import re
 import sys
 import typing
 
-SCOPES = ["CLUSTER", "NODE", "GROUP", "RESOURCE", "FENCE_DEVICE"]
+SCOPES = ["CLUSTER", "NODE", "GROUP", "RESOURCE", "FENCE_DEVICE", "RESOURCE_TYPE", "NETWORK", "INTERFACE"]
 TEXT = r'"((?:[^"\\]|\\.)*)"'
 
 
@@ -37,7 +37,7 @@ def read_others(root):
     """What is in the menus whatever is selected."""
     text = (root / "admin-gui/actions/admin-action-menu.c").read_text()
     for menu, label in re.findall(rf"(?:append|g_menu_append_submenu) \((\w+), _\({TEXT}\)", text):
-        yield menu.upper() if menu in ("configuration", "quorum") else "MAIN", Entry(label, label, "", set(SCOPES))
+        yield menu.upper() if menu in ("configuration", "display", "quorum") else "MAIN", Entry(label, label, "", set(SCOPES))
 
 
 def read_catalogue(path):
@@ -72,7 +72,7 @@ def main():
     menus = {}
     for menu, entry in [*read_actions(root), *read_others(root)]:
         menus.setdefault(menu, []).append(entry)
-    if "" in {entry.label for entries in menus.values() for entry in entries} or len(menus) != 3:
+    if "" in {entry.label for entries in menus.values() for entry in entries} or len(menus) != 4:
         print("the menus are not read as they are written: this test must be changed, too")
         return 1
     problems = {f"{path.name}: {twin}" for path in [pathlib.Path("English"), *sorted((root / "po").glob("*.po"))]

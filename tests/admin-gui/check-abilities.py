@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Whatever the contract can do, Cluster Administrator can: each method is a row of its table of actions, or is listed here.
 
-usage: check-contract.py SOURCE_DIRECTORY
+usage: check-abilities.py SOURCE_DIRECTORY
 """
 import re
 import sys
@@ -16,10 +16,11 @@ SCOPES = {"CLUSTER": "Cluster", "NODE": "Node", "GROUP": "Group", "RESOURCE": "R
 # The file that calls them, for a page, a window or a wizard.
 CALLED = {
     "admin-gui/actions/admin-answer-row.c": ["Cluster.ListBackups"],
-    "admin-gui/actions/admin-explain-window.c": ["*.Explain"],
     "admin-gui/actions/admin-export.c": ["Cluster.Export"],
     "admin-gui/actions/admin-operation-row.c": ["Job.Cancel"],
     "admin-gui/actions/admin-request-send.c": ["Cluster.Plan"],
+    "admin-gui/inspector/admin-explanation.c": ["*.Explain"],
+    "admin-gui/inspector/admin-prospects.c": ["Group.Plan"],
     "admin-gui/model/admin-change.c": ["*.SetProperties", "*.ResetProperties", "*.SetPrivateProperties", "Group.SetPreferredOwners",
                                        "Resource.SetDependencyExpression", "Resource.*PossibleOwner"],
     "admin-gui/model/admin-dependency-choice.c": ["Resource.CanDependOn"],
@@ -40,7 +41,6 @@ CALLED = {
 INSTEAD = {
     "Cluster.Find": "Cluster.GetObjects",
     "Group.CancelOperation": "Job.Cancel",
-    "Group.Plan": "Cluster.Plan",
     "Resource.AddDependency": "Resource.SetDependencyExpression",
     "Resource.RemoveDependency": "Resource.SetDependencyExpression",
     "Resource.ValidatePrivateProperties": "Resource.SetPrivateProperties",  # planned, while people type

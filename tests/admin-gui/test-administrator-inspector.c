@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "acting-fixture.h"
+#include "admin-inspector.h"
+#include "admin-prospects.h"
+#include "admin-settings.h"
+
+/* The inspector, on the demo. */
+
+static gpointer
+find_type (gpointer widget,
+           GType    type)
+{
+  gpointer found = g_type_is_a (G_OBJECT_TYPE (widget), type) ? widget : NULL;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL; child = gtk_widget_get_next_sibling (child))
+    found = find_type (child, type);
+  return found;
+}
+
+static GtkWidget *
+get_inspector (void)
+{
+  return find_type (window, ADMIN_TYPE_INSPECTOR);
+}
+
+static GtkWidget *
+find_text (const char *text)
+{
+  return get_inspector () != NULL ? find_widget (get_inspector (), "GtkLabel", text) : NULL;
+}
+
+START_TEST (it_follows_the_selection)
+{
+  GtkSelectionModel *rows;
+
+  select_object (find (CLUSTER_TYPE_GROUP, "database"));
+  wait_for (find_text ("Group “database”") && find_text ("cluster group explain database") && find_text ("Priority") && find_text ("Since "));
+  ck_assert_ptr_nonnull (strstr (gtk_label_get_text (GTK_LABEL (find_text ("Group “database”"))), ".\n \nNode “"));
+  rows = gtk_column_view_get_model (find_type (admin_window_get_page (window), GTK_TYPE_COLUMN_VIEW));
+  gtk_selection_model_select_item (rows, 0, TRUE);
+  wait_for (find_text ("cluster resource explain database-address") && find_text ("Needed By"));
+  gtk_selection_model_select_item (rows, 1, FALSE);
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Selected: 2"));
+
+  /* What the page has is not there twice. */
+  select_object (find (CLUSTER_TYPE_RESOURCE_OBJECT, "database-address"));
+  wait_for (find_text ("cluster resource explain database-address"));
+  ck_assert_ptr_null (find_text ("Needed By"));
+}
+END_TEST
+
+static AdwActionRow *
+get_prospect (const char *node)
+{
+  return ADW_ACTION_ROW (gtk_widget_get_ancestor (find_widget (find_type (window, ADMIN_TYPE_PROSPECTS), "GtkLabel", node), ADW_TYPE_ACTION_ROW));
+}
+
+static void
+call (ClusterObject *object,
+      const char    *method)
+{
+  g_autoptr(ClusterOutcome) outcome = cluster_object_call_sync (object, method, NULL, NULL, NULL, NULL);
+
+  ck_assert_ptr_nonnull (outcome);
+}
+
+START_TEST (it_says_why_not_there_and_leads_there)
+{
+  ClusterGroup *group = CLUSTER_GROUP (find (CLUSTER_TYPE_GROUP, "wiki"));
+  const char *other = CLUSTER_OBJECT (cluster_group_get_owner (group)) == find (CLUSTER_TYPE_NODE, "ash") ? "elm" : "ash";
+  g_autofree char *there = g_strconcat ("Online on ", other, NULL);
+  AdwActionRow *row;
+
+  select_object (CLUSTER_OBJECT (group));
+  wait_for (find_text ("Group “wiki”"));
+  row = get_prospect (other);
+  wait_for (g_str_has_prefix (adw_action_row_get_subtitle (row), "A move would take"));
+  call (find (CLUSTER_TYPE_NODE, other), "Pause");
+  wait_for (strstr (adw_action_row_get_subtitle (row), "paused") != NULL);
+  ck_assert (!gtk_list_box_row_get_activatable (GTK_LIST_BOX_ROW (row)));
+  call (find (CLUSTER_TYPE_NODE, other), "Resume");
+  wait_for (gtk_list_box_row_get_activatable (GTK_LIST_BOX_ROW (row)));
+  gtk_widget_activate (GTK_WIDGET (row));
+  agree ("prospect", "Move");
+  wait_for (find_text (there) && !gtk_widget_get_visible (GTK_WIDGET (row)));
+}
+END_TEST
+
+START_TEST (it_stays_as_it_was_left)
+{
+  act ("inspector");
+  wait_for (get_inspector () == NULL);
+  ck_assert (!admin_settings_get_on ("show-inspector", TRUE));
+  select_object (find (CLUSTER_TYPE_NODE, "oak"));
+  ck_assert (!adw_flap_get_reveal_flap (find_type (window, ADW_TYPE_FLAP)));
+  act ("explain");
+  wait_for (find_text ("Node “oak” is"));
+  ck_assert (admin_settings_get_on ("show-inspector", FALSE));
+}
+END_TEST
+
+START_TEST (in_a_narrow_window_it_is_a_page)
+{
+  gtk_window_set_default_size (GTK_WINDOW (window), 360, 700);
+  wait_for (get_inspector () == NULL);
+  act ("inspector");
+  wait_for (gtk_widget_get_width (get_inspector ()) >= gtk_widget_get_width (GTK_WIDGET (window)) - 1);
+  ck_assert (gtk_widget_is_ancestor (gtk_window_get_focus (GTK_WINDOW (window)), get_inspector ()));
+  select_object (find (CLUSTER_TYPE_NODE, "elm"));
+  wait_for (get_inspector () == NULL);
+  gtk_window_set_default_size (GTK_WINDOW (window), 1240, 700);
+  wait_for (find_text ("Node “elm” is"));
+}
+END_TEST
+
+static Suite *
+inspector_suite (void)
+{
+  Suite *suite = suite_create ("inspector");
+  TCase *tcase = tcase_create ("demo");
+
+  tcase_add_test (tcase, it_follows_the_selection);
+  tcase_add_test (tcase, it_says_why_not_there_and_leads_there);
+  tcase_add_test (tcase, it_stays_as_it_was_left);
+  tcase_add_test (tcase, in_a_narrow_window_it_is_a_page);
+  tcase_set_timeout (tcase, 120);
+  suite_add_tcase (suite, tcase);
+  return suite;
+}
+
+/* The demo ends with its standard input, and so with this process. */
+int
+main (int    argc,
+      char **argv)
+{
+  g_autoptr(GSubprocess) demo = g_subprocess_new (G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, argv[1], "--quiet", NULL);
+  g_autoptr(GDataInputStream) output = demo != NULL ? g_data_input_stream_new (g_subprocess_get_stdout_pipe (demo)) : NULL;
+  g_autofree char *address = output != NULL ? g_data_input_stream_read_line (output, NULL, NULL, NULL) : NULL;
+
+  if (address == NULL)
+    return EXIT_FAILURE;
+  g_setenv ("CLUSTER_BUS_ADDRESS", address, TRUE);
+  return acting_run (inspector_suite ());
+}
