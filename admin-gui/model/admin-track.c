@@ -123,3 +123,39 @@ admin_track_pack (AdminTrack           *self,
     }
   return marks;
 }
+
+/**
+ * admin_track_cut:
+ * @self: a track
+ * @from_us: where the part of time that is shown begins
+ * @to_us: where it ends
+ * @least_us: the shortest time that can be seen
+ *
+ * Returns: (transfer full) (element-type AdminTrackBar): its stretches in that part; those too short to be seen share a bar of @least_us, which is as bad
+ *   as the worst
+ */
+GArray *
+admin_track_cut (AdminTrack *self,
+                 gint64      from_us,
+                 gint64      to_us,
+                 gint64      least_us)
+{
+  GArray *bars = g_array_new (FALSE, FALSE, sizeof (AdminTrackBar));
+  const AdminStretch *stretches = (const AdminStretch *) (gpointer) self->stretches->data;
+  guint n = self->stretches->len;
+
+  while (n > 0 && from_us < to_us)
+    {
+      guint found = admin_track_find (self, from_us), i = found != G_MAXUINT ? found : 0;
+      AdminTrackBar bar = { stretches[i], i + 1 < n ? stretches[i + 1].from_us : to_us };
+
+      bar.to_us = MIN (MAX (bar.to_us, from_us + least_us), to_us);
+      while (++i < n && stretches[i].from_us < bar.to_us)
+        if (stretches[i].state->severity > bar.stretch.state->severity)
+          bar.stretch = stretches[i];
+      bar.stretch.from_us = from_us;
+      g_array_append_val (bars, bar);
+      from_us = bar.to_us;
+    }
+  return bars;
+}

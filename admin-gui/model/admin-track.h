@@ -58,6 +58,17 @@ typedef struct
   double place;
 } AdminTrackMark;
 
+/**
+ * AdminTrackBar:
+ * @stretch: what is drawn, and from when
+ * @to_us: until when
+ */
+typedef struct
+{
+  AdminStretch stretch;
+  gint64 to_us;
+} AdminTrackBar;
+
 AdminTrack *admin_track_new  (ClusterObject        *object,
                               const char           *icon_name);
 void        admin_track_free (AdminTrack           *self);
@@ -65,6 +76,10 @@ GArray     *admin_track_pack (AdminTrack           *self,
                               AdminStory           *story,
                               const AdminTimescale *scale,
                               double                least_distance);
+GArray     *admin_track_cut  (AdminTrack           *self,
+                              gint64                from_us,
+                              gint64                to_us,
+                              gint64                least_us);
 guint       admin_track_find (AdminTrack           *self,
                               gint64                time_us);
 

@@ -229,27 +229,16 @@ draw_stretches (const AdminTimelineDrawing *self,
 {
   const AdminMoment *first = admin_story_get (self->story, 0);
   gint64 begin_us = MAX (self->scale->from_us, first != NULL ? first->time_us : self->scale->to_us);
-  guint i = admin_track_find (track, begin_us);
-  const AdminState *worst = NULL;
-  double from = admin_timeline_drawing_get_x (self, begin_us);
+  gint64 pixel_us = (gint64) ((double) (self->scale->to_us - self->scale->from_us) / MAX (get_length (self), 1));
+  g_autoptr(GArray) bars = admin_track_cut (track, begin_us, self->scale->to_us, pixel_us);
 
-  for (i = i == G_MAXUINT ? 0 : i; i < track->stretches->len; i++)
+  for (guint i = 0; i < bars->len; i++)
     {
-      AdminStretch *stretch = &g_array_index (track->stretches, AdminStretch, i);
-      gboolean is_last = i + 1 == track->stretches->len || stretch[1].from_us >= self->scale->to_us;
-      double to = admin_timeline_drawing_get_x (self, is_last ? self->scale->to_us : stretch[1].from_us);
+      AdminTrackBar *bar = &g_array_index (bars, AdminTrackBar, i);
+      double from = admin_timeline_drawing_get_x (self, bar->stretch.from_us), to = admin_timeline_drawing_get_x (self, bar->to_us);
 
-      if (worst == NULL || stretch->state->severity > worst->severity)
-        worst = stretch->state;
-      if (ABS (to - from) >= 1)
-        {
-          draw_state (self, worst, from, to, middle);
-          draw_word (self, stretch, from, to, middle);
-          worst = NULL;
-          from = to;
-        }
-      if (is_last)
-        return;
+      draw_state (self, bar->stretch.state, from, to, middle);
+      draw_word (self, &bar->stretch, from, to, middle);
     }
 }
 

@@ -181,6 +181,27 @@ START_TEST (test_marks_share_a_place)
 }
 END_TEST
 
+/* It is seen, and does not colour the long time after it. */
+START_TEST (test_short_failure_stays_short)
+{
+  const AdminStretch stretches[] = {
+    { G_MININT64, admin_state_find ("online"), 0 }, { 500, admin_state_find ("partial"), 0 }, { 501, admin_state_find ("failed"), 0 },
+    { 502, admin_state_find ("online"), 0 },
+  };
+  g_autoptr(GArray) all = g_array_append_vals (g_array_new (FALSE, FALSE, sizeof (AdminStretch)), stretches, G_N_ELEMENTS (stretches));
+  g_autoptr(GArray) bars = admin_track_cut (&(AdminTrack) { .stretches = all }, 0, 1000, 10);
+  g_autoptr(GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < bars->len; i++)
+    {
+      AdminTrackBar *bar = &g_array_index (bars, AdminTrackBar, i);
+
+      g_string_append_printf (text, "%d-%d %s;", (int) bar->stretch.from_us, (int) bar->to_us, bar->stretch.state->name);
+    }
+  ck_assert_str_eq (text->str, "0-500 online;500-510 failed;510-1000 online;");
+}
+END_TEST
+
 START_TEST (test_scale)
 {
   AdminTimescale scale = { BEGIN_US, BEGIN_US + 60 * MINUTE_US, BEGIN_US - 60 * MINUTE_US, BEGIN_US + 60 * MINUTE_US };
@@ -388,6 +409,7 @@ main (void)
   tcase_add_test (test_case, test_states_and_owners);
   tcase_add_test (test_case, test_past_agrees);
   tcase_add_test (test_case, test_marks_share_a_place);
+  tcase_add_test (test_case, test_short_failure_stays_short);
   tcase_add_test (test_case, test_scale);
   tcase_add_test (test_case, test_snapshot);
   tcase_add_test (test_case, test_no_snapshot);
