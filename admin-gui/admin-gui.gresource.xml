@@ -16,7 +16,6 @@
     <file alias="admin-forward-symbolic.svg">icons/admin-forward-symbolic.svg</file>
     <file alias="admin-group-symbolic.svg">icons/admin-group-symbolic.svg</file>
     <file alias="admin-history-symbolic.svg">icons/admin-history-symbolic.svg</file>
-    <file alias="admin-inspector-symbolic-rtl.svg">icons/admin-inspector-symbolic-rtl.svg</file>
     <file alias="admin-inspector-symbolic.svg">icons/admin-inspector-symbolic.svg</file>
     <file alias="admin-interface-symbolic.svg">icons/admin-interface-symbolic.svg</file>
     <file alias="admin-link-symbolic.svg">icons/admin-link-symbolic.svg</file>
@@ -43,6 +42,11 @@
     <file alias="admin-zoom-fit-symbolic.svg">icons/admin-zoom-fit-symbolic.svg</file>
     <file alias="admin-zoom-in-symbolic.svg">icons/admin-zoom-in-symbolic.svg</file>
     <file alias="admin-zoom-out-symbolic.svg">icons/admin-zoom-out-symbolic.svg</file>
+    <!-- From right to left, each of these is its counterpart. -->
+    <file alias="admin-back-symbolic-rtl.svg">icons/admin-forward-symbolic.svg</file>
+    <file alias="admin-forward-symbolic-rtl.svg">icons/admin-back-symbolic.svg</file>
+    <file alias="admin-inspector-symbolic-rtl.svg">icons/admin-sidebar-symbolic.svg</file>
+    <file alias="admin-sidebar-symbolic-rtl.svg">icons/admin-inspector-symbolic.svg</file>
   </gresource>
   <gresource prefix="/org/cluster/Administrator/icons/scalable/apps">
     <file>org.cluster.Administrator.svg</file>

@@ -212,6 +212,28 @@ START_TEST (test_properties)
 }
 END_TEST
 
+static GBytes *
+load_icon (const char       *name,
+           GtkTextDirection  direction)
+{
+  g_autoptr(GtkIconPaintable) icon = gtk_icon_theme_lookup_icon (gtk_icon_theme_get_for_display (gdk_display_get_default ()), name, NULL, 16, 1, direction, 0);
+  g_autoptr(GFile) file = gtk_icon_paintable_get_file (icon);
+
+  return g_file_load_bytes (file, NULL, NULL, NULL);
+}
+
+START_TEST (test_arrows_turn_with_the_script)
+{
+  g_autoptr(GBytes) back = NULL, turned = NULL, forward = NULL;
+
+  window_fixture_wait_for (window_fixture_open (), "web");
+  back = load_icon ("admin-back-symbolic", GTK_TEXT_DIR_LTR);
+  forward = load_icon ("admin-forward-symbolic", GTK_TEXT_DIR_LTR);
+  turned = load_icon ("admin-forward-symbolic", GTK_TEXT_DIR_RTL);
+  ck_assert (g_bytes_equal (turned, back) && !g_bytes_equal (turned, forward));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -229,6 +251,7 @@ main (void)
   tcase_add_test (tcase, test_unknown_cluster_is_refused);
   tcase_add_test (tcase, test_properties);
   tcase_add_test (tcase, test_new_window_has_the_last_size);
+  tcase_add_test (tcase, test_arrows_turn_with_the_script);
   tcase_set_timeout (early, FIXTURE_LIMIT_S);
   tcase_add_checked_fixture (early, fixture_up_without_service, fixture_down);
   tcase_add_test (early, test_opened_before_the_service);
