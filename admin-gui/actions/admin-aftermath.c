@@ -8,6 +8,9 @@
 #include "admin-toast.h"
 
 /* What becomes of an act after it was decided. */
+/* The times of a test are in the drawer, too; a failure must not wait behind them for ever. */
+#define TIMES_S 15
+
 typedef struct
 {
   AdminRequest *request;   /* (owned) */
@@ -34,11 +37,14 @@ tell_times (Aftermath       *self,
   ClusterObject *job = client != NULL ? cluster_client_get_object (client, cluster_outcome_get_job_path (outcome)) : NULL;
   ClusterObject *group = job != NULL ? cluster_job_get_target (CLUSTER_JOB (job)) : NULL;
   g_autofree char *times = group != NULL ? admin_job_time_describe (CLUSTER_JOB (job)) : NULL, *text = NULL;
+  AdwToast *toast;
 
   if (times == NULL)
     return;
   text = g_strdup_printf (_("The failover of “%s” took %s"), cluster_object_get_name (group), times);
-  adw_toast_overlay_add_toast (toasts, admin_toast_new_problem (text));
+  toast = admin_toast_new_problem (text);
+  adw_toast_set_timeout (toast, TIMES_S);
+  adw_toast_overlay_add_toast (toasts, toast);
 }
 
 static void
