@@ -26,14 +26,14 @@ def describe(widget):
     return f"{widget.get_role_name()} “{widget.get_name()}”"
 
 
-def walk(widget):
+def walk(widget, depth=sys.maxsize):
     """The widget and all below it that is not hidden. GTK 4.8 does not tell which page of a stack is in front."""
     if widget is None or not (has(widget, State.VISIBLE) or widget.get_role() == Role.APPLICATION):
         return
     yield widget
-    for i in range(widget.get_child_count()):
+    for i in range(widget.get_child_count() if depth > 0 else 0):
         try:
-            yield from walk(widget.get_child_at_index(i))
+            yield from walk(widget.get_child_at_index(i), depth - 1)
         except GLib.Error:
             pass  # it went while it was looked at
 
@@ -88,7 +88,8 @@ class Screen:
 
     def look(self, name=None, role=None, state=None, where=None):
         """The first widget that can be seen, of that role and state, whose name begins so."""
-        for widget in walk(where or self.program):
+        # Each widget costs several calls, and no window is inside another.
+        for widget in walk(where or self.program, 1 if role == Role.FRAME else sys.maxsize):
             if (role is None or widget.get_role() == role) and (name is None or widget.get_name().startswith(name)) and (state is None or has(widget, state)):
                 return widget
         return None

@@ -30,9 +30,13 @@ def is_named(widget):
 
 def check_names(screen, place):
     """Whatever takes the focus says what it is."""
-    nameless = [describe(widget) for widget in walk(screen.program) if has(widget, State.FOCUSABLE) and not is_named(widget)]
+    nameless, raw = [], []
+    for widget in walk(screen.program):
+        if has(widget, State.FOCUSABLE) and not is_named(widget):
+            nameless.append(describe(widget))
+        if widget.get_role() == Role.PUSH_BUTTON and "_" in widget.get_name():
+            raw.append(describe(widget))
     assert not nameless, f"{place}: without a name: {', '.join(nameless)}"
-    raw = [describe(widget) for widget in walk(screen.program) if widget.get_role() == Role.PUSH_BUTTON and "_" in widget.get_name()]
     assert not raw, f"{place}: read with their access keys: {', '.join(raw)}"
 
 
