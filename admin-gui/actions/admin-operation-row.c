@@ -159,6 +159,7 @@ update (AdminOperationRow *self)
   gtk_widget_set_css_classes (self->image, (const char *[]) { get_state (self->job)->style, NULL });
   gtk_label_set_text (GTK_LABEL (self->title), title);
   gtk_label_set_text (GTK_LABEL (self->phase), phase);
+  gtk_widget_set_tooltip_text (self->phase, is_running ? NULL : phase); /* why it failed may be longer than its lines */
   gtk_widget_set_visible (self->phase, *phase != '\0');
   gtk_progress_bar_set_fraction (GTK_PROGRESS_BAR (self->progress), cluster_job_get_progress (self->job));
   gtk_widget_set_visible (self->progress, is_running);
