@@ -181,6 +181,9 @@ done (AdminActor   *self,
   if (connection != NULL)
     admin_offer_make (self->offer, connection, request, inverse);
   admin_aftermath_follow (request, outcomes, self->toasts);
+  /* A test is made for its times. */
+  if (g_str_equal (admin_request_get_action (request)->name, "test-failover"))
+    g_action_group_change_action_state (G_ACTION_GROUP (self->window), "operations", g_variant_new_boolean (TRUE));
   update_soon (self);
 }
 

@@ -4,13 +4,9 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-aftermath.h"
-#include "admin-job-time.h"
 #include "admin-toast.h"
 
 /* What becomes of an act after it was decided. */
-/* The times of a test are in the drawer, too; a failure must not wait behind them for ever. */
-#define TIMES_S 15
-
 typedef struct
 {
   AdminRequest *request;   /* (owned) */
@@ -27,26 +23,6 @@ aftermath_free (Aftermath *self)
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (Aftermath, aftermath_free)
 
-/* What a test is made for. */
-static void
-tell_times (Aftermath       *self,
-            ClusterOutcome  *outcome,
-            AdwToastOverlay *toasts)
-{
-  ClusterClient *client = cluster_object_get_client (admin_request_get_object (self->request));
-  ClusterObject *job = client != NULL ? cluster_client_get_object (client, cluster_outcome_get_job_path (outcome)) : NULL;
-  ClusterObject *group = job != NULL ? cluster_job_get_target (CLUSTER_JOB (job)) : NULL;
-  g_autofree char *times = group != NULL ? admin_job_time_describe (CLUSTER_JOB (job)) : NULL, *text = NULL;
-  AdwToast *toast;
-
-  if (times == NULL)
-    return;
-  text = g_strdup_printf (_("The failover of “%s” took %s"), cluster_object_get_name (group), times);
-  toast = admin_toast_new_problem (text);
-  adw_toast_set_timeout (toast, TIMES_S);
-  adw_toast_overlay_add_toast (toasts, toast);
-}
-
 static void
 ended_cb (GObject      *source,
           GAsyncResult *result,
@@ -56,13 +32,8 @@ ended_cb (GObject      *source,
   g_autoptr(AdwToastOverlay) toasts = g_weak_ref_get (&self->toasts);
   g_autoptr(GError) error = NULL;
   g_autofree char *subject = NULL, *text = NULL;
-  gboolean is_done = cluster_outcome_wait_finish (CLUSTER_OUTCOME (source), result, &error);
 
-  if (toasts == NULL || gtk_widget_get_root (GTK_WIDGET (toasts)) == NULL)
-    return;
-  if (is_done && g_str_equal (admin_request_get_action (self->request)->name, "test-failover"))
-    tell_times (self, CLUSTER_OUTCOME (source), toasts);
-  if (is_done)
+  if (cluster_outcome_wait_finish (CLUSTER_OUTCOME (source), result, &error) || toasts == NULL || gtk_widget_get_root (GTK_WIDGET (toasts)) == NULL)
     return;
   subject = admin_request_get_subject (self->request);
   text = g_strdup_printf (_("%s: %s. %s"), _(admin_request_get_action (self->request)->verb), subject, error->message);
@@ -73,7 +44,7 @@ ended_cb (GObject      *source,
  * admin_aftermath_follow:
  * @request: what was done
  * @outcomes: (element-type ClusterOutcome): what was decided
- * @toasts: where it is told when it fails later, and how long a test took
+ * @toasts: where it is told when it fails later
  */
 void
 admin_aftermath_follow (AdminRequest    *request,

@@ -61,8 +61,9 @@ START_TEST (groups_go_where_it_is_best)
   act ("test-failover");
   agree ("test-failover", "Test Failover");
   wait_for (!g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
-  wait_for ((result = find_widget (GTK_WIDGET (window), "GtkLabel", "The failover of “wiki” took")) != NULL);
-  ck_assert (g_regex_match_simple ("took [0-9.]+ s \\(predicted: [0-9.]+ s\\)$", gtk_label_get_text (GTK_LABEL (result)), 0, 0));
+  wait_for ((result = find_widget (GTK_WIDGET (window), "GtkLabel", "Under way: 0")) != NULL && gtk_widget_get_mapped (result));
+  wait_for ((result = find_widget (GTK_WIDGET (window), "GtkLabel", "Done · ")) != NULL);
+  ck_assert (g_regex_match_simple ("· [0-9.]+ s \\(predicted: [0-9.]+ s\\)$", gtk_label_get_text (GTK_LABEL (result)), 0, 0));
 }
 END_TEST
 
