@@ -36,13 +36,15 @@ admin_page_header_new (AdwLeaflet     *leaflet,
   GtkWidget *header = adw_header_bar_new ();
   AdwHeaderBar *bar = ADW_HEADER_BAR (header);
   GtkWidget *to_side = admin_icon_button_new ("admin-sidebar-symbolic", _("Side Pane"), "win.sidebar");
+  GtkWidget *inspector = admin_icon_toggle_new ("admin-inspector-symbolic", _("Inspector"), "win.inspector");
 
   g_object_bind_property (leaflet, "folded", to_side, "visible", G_BINDING_SYNC_CREATE);
+  g_object_bind_property (leaflet, "folded", inspector, "visible", G_BINDING_SYNC_CREATE | G_BINDING_INVERT_BOOLEAN);
   adw_header_bar_pack_start (bar, to_side);
   adw_header_bar_pack_start (bar, new_wide_button (leaflet, admin_icon_button_new ("admin-back-symbolic", _("Back"), "win.back")));
   adw_header_bar_pack_start (bar, new_wide_button (leaflet, admin_icon_button_new ("admin-forward-symbolic", _("Forward"), "win.forward")));
   adw_header_bar_pack_end (bar, admin_action_menu_new_button ());
-  adw_header_bar_pack_end (bar, new_wide_button (leaflet, admin_icon_toggle_new ("admin-inspector-symbolic", _("Inspector"), "win.inspector")));
+  adw_header_bar_pack_end (bar, inspector);
   adw_header_bar_pack_end (bar, admin_icon_button_new ("admin-find-symbolic", _("Search in the List"), "win.find"));
   adw_header_bar_pack_end (bar, new_wide_button (leaflet, admin_icon_button_new ("document-properties-symbolic", _("Properties"), "win.properties")));
   adw_header_bar_set_title_widget (bar, GTK_WIDGET (title));
