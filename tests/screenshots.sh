@@ -10,7 +10,7 @@ build=$(readlink -f "${1:?which build directory?}")
 here=$(dirname "$(readlink -f "$0")")
 pictures=$here/../docs/pictures
 place=$(mktemp -d /tmp/cluster-pictures.XXXXXX)
-size=1120x720
+size=1240x700
 
 coproc DEMO { "$build/service/demo/cluster-demo" --quiet --seed 1; }
 demo=$DEMO_PID
@@ -22,14 +22,17 @@ export GDK_BACKEND=x11 GSK_RENDERER=cairo GTK_A11Y=none LC_ALL=C.UTF-8
 # picture NAME KEY...: what is on the screen after these keys
 picture ()
 {
+  # Each begins without a past: the one before was killed, and would be brought back.
   # shellcheck disable=SC2016
-  xvfb-run --auto-servernum --server-args "-screen 0 ${size}x24" dbus-run-session -- bash -c '
+  XDG_STATE_HOME=$place/$1 xvfb-run --auto-servernum --server-args "-screen 0 ${size}x24" dbus-run-session -- bash -c '
     picture=$1 program=$2
     shift 2
     "$program" & administrator=$!
     xdotool search --sync --onlyvisible --name "Demo" >/dev/null
     sleep 2 # it has no way to say that everything is drawn
     for key; do xdotool key "$key"; sleep 0.5; done
+    xdotool search --onlyvisible --name "^Move: " windowmove 360 40 # as a window manager would
+    xdotool mousemove 0 0
     sleep 1
     import -window root "$picture"
     kill $administrator' bash "$pictures/$1.png" "$build/admin-gui/cluster-administrator" "${@:2}" 2>"$place/log" \
@@ -40,3 +43,4 @@ picture ()
 picture overview
 picture group F9 Down Down Down Down Down Down Down Return
 picture move F9 Down Down Down Down Down Down Down Return ctrl+m
+picture operations F9 Down Down Down Down Down Down Down Return ctrl+j ctrl+shift+m Tab Return
