@@ -15,18 +15,23 @@ void
 cluster_client_learn_addresses (ClusterClient *self)
 {
   GListModel *interfaces = cluster_client_get_network_interfaces (self);
-  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  ClusterObject *cluster = CLUSTER_OBJECT (cluster_client_get_cluster (self));
+  g_autoptr(GVariant) local = cluster != NULL ? cluster_object_get_value (cluster, "LocalNode") : NULL;
+  g_autoptr(GStrvBuilder) builder = g_strv_builder_new (), own_builder = g_strv_builder_new ();
   g_autoptr(GError) error = NULL;
-  g_auto(GStrv) addresses = NULL;
+  g_auto(GStrv) addresses = NULL, own = NULL;
 
   for (guint i = 0; i < g_list_model_get_n_items (interfaces); i++)
     {
       g_autoptr(ClusterObject) interface = g_list_model_get_item (interfaces, i);
-      g_autoptr(GVariant) address = cluster_object_get_value (interface, "Address");
+      g_autoptr(GVariant) address = cluster_object_get_value (interface, "Address"), node = cluster_object_get_value (interface, "Node");
 
       if (address != NULL && g_variant_is_of_type (address, G_VARIANT_TYPE_STRING))
-        g_strv_builder_add (builder, g_variant_get_string (address, NULL));
+        g_strv_builder_add (local != NULL && node != NULL && g_variant_equal (local, node) ? own_builder : builder, g_variant_get_string (address, NULL));
     }
+  /* They are needed when the node that answers now is dead, and each way to a dead one takes seconds. */
+  own = g_strv_builder_end (own_builder);
+  g_strv_builder_addv (builder, (const char **) own);
   addresses = g_strv_builder_end (builder);
   if (addresses[0] != NULL && !cluster_remote_learn_addresses (self->remote, (const char * const *) addresses, &error))
     g_info ("%s", error->message);

@@ -187,6 +187,26 @@ START_TEST (another_node_takes_over)
 }
 END_TEST
 
+START_TEST (other_ways_to_the_lost_node_come_last)
+{
+  g_autoptr(ClusterRemote) remote = make_remote ("good");
+  g_autoptr(ClusterClient) client = NULL, next = NULL;
+  const char *nodes[] = { "/org/cluster/node/1", "/org/cluster/node/2" }, *addresses[] = { "192.0.2.1", "192.0.2.2" };
+
+  fixture_tell ("Set", g_variant_new_parsed ("('/org/cluster/Cluster', 'org.cluster.Cluster', {'LocalNode': <%o>})", nodes[_i]));
+  for (guint i = 0; i < G_N_ELEMENTS (nodes); i++)
+    {
+      g_autofree char *path = g_strdup_printf ("/org/cluster/network_interface/%u_0", i + 1);
+
+      fixture_tell ("Add", g_variant_new_parsed ("(%s, 'org.cluster.NetworkInterface', {'Node': <%o>, 'Address': <%s>})", path, nodes[i], addresses[i]));
+    }
+  client = connect_async (remote, NULL);
+  next = connect_async (remote, NULL);
+  ck_assert (client != NULL && next != NULL);
+  ck_assert_str_eq (cluster_remote_get_host (remote), addresses[1 - _i]);
+}
+END_TEST
+
 static gboolean
 is_silent (gpointer client)
 {
@@ -303,6 +323,7 @@ main (void)
   tcase_add_test (tcase, a_node_without_the_service_is_passed_over);
   tcase_add_test (tcase, ssh_asks_through_a_program);
   tcase_add_test (tcase, another_node_takes_over);
+  tcase_add_loop_test (tcase, other_ways_to_the_lost_node_come_last, 0, 2);
   tcase_add_test (tcase, silence_is_noticed_and_ends_nothing);
   tcase_add_test (tcase, a_slow_line_is_not_silent);
   tcase_add_test (tcase, it_can_be_cancelled);
