@@ -27,31 +27,64 @@ struct _AdminInspector
   GtkWidget *name;
   GtkWidget *image;
   GtkWidget *state;
-  GtkWidget *explanation;   /* these three: (nullable) */
+  GtkWidget *explanation;   /* these four: (nullable) */
+  GtkWidget *locked;        /* stands in for it while a password is needed */
   GtkWidget *prospects;
   GtkWidget *command;
 };
 
 /* Milliseconds in which changes are gathered before the service is asked again. */
 #define ASK_INTERVAL_MS 500
+#define VIEW "org.cluster.view"
 
 G_DEFINE_FINAL_TYPE (AdminInspector, admin_inspector, ADW_TYPE_PREFERENCES_PAGE)
 
 static void
 ask (AdminInspector *self)
 {
+  gtk_widget_set_visible (self->locked, FALSE);
+  gtk_widget_set_visible (self->explanation, TRUE);
   admin_explanation_ask (ADMIN_EXPLANATION (self->explanation));
   if (self->prospects != NULL)
     admin_prospects_ask (ADMIN_PROSPECTS (self->prospects));
 }
 
+static void
+checked_cb (GObject      *source,
+            GAsyncResult *result,
+            gpointer      user_data)
+{
+  g_autoptr(AdminInspector) self = user_data;
+  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, NULL);
+  g_autoptr(GVariant) granted = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  gboolean may_look = TRUE; /* what else is wrong the question itself will tell */
+
+  if (gtk_widget_get_root (GTK_WIDGET (self)) == NULL)
+    return;
+  if (granted != NULL)
+    g_variant_lookup (granted, VIEW, "b", &may_look);
+  if (may_look)
+    {
+      ask (self);
+      return;
+    }
+  gtk_widget_set_visible (self->locked, TRUE);
+  gtk_widget_set_visible (self->explanation, FALSE);
+  if (self->prospects != NULL)
+    gtk_widget_set_visible (self->prospects, FALSE);
+}
+
+/* polkit forgets a password after some minutes, and nobody is to be asked for it who has clicked nothing. */
 static gboolean
 ask_cb (gpointer user_data)
 {
   AdminInspector *self = user_data;
+  ClusterClient *client = cluster_object_get_client (self->object);
+  ClusterCluster *cluster = client != NULL ? cluster_client_get_cluster (client) : NULL;
 
   self->ask_id = 0;
-  ask (self);
+  if (cluster != NULL)
+    cluster_object_query_async (CLUSTER_OBJECT (cluster), "CheckAccess", g_variant_new_parsed ("([%s],)", VIEW), NULL, NULL, checked_cb, g_object_ref (self));
   return G_SOURCE_REMOVE;
 }
 
@@ -102,7 +135,11 @@ add_reasons (AdminInspector *self,
              ClusterClient  *client)
 {
   static const char *const signals[] = { "object-added", "object-changed", "object-removed" };
+  GtkWidget *button = g_object_new (GTK_TYPE_BUTTON, "label", _("Explain"), "halign", GTK_ALIGN_START, NULL);
 
+  self->locked = add (self, g_object_new (ADW_TYPE_PREFERENCES_GROUP, "description", _("Something has changed. To see why, a password is needed again."), NULL));
+  g_signal_connect_swapped (button, "clicked", G_CALLBACK (ask), self);
+  adw_preferences_group_add (ADW_PREFERENCES_GROUP (self->locked), button);
   self->explanation = add (self, admin_explanation_new (self->object));
   if (CLUSTER_IS_GROUP (self->object))
     self->prospects = add (self, admin_prospects_new (CLUSTER_GROUP (self->object)));

@@ -20,6 +20,7 @@ CALLED = {
     "admin-gui/actions/admin-operation-row.c": ["Job.Cancel"],
     "admin-gui/actions/admin-request-send.c": ["Cluster.Plan"],
     "admin-gui/inspector/admin-explanation.c": ["*.Explain"],
+    "admin-gui/inspector/admin-inspector.c": ["Cluster.CheckAccess"],
     "admin-gui/inspector/admin-prospects.c": ["Group.Plan"],
     "admin-gui/model/admin-change.c": ["*.SetProperties", "*.ResetProperties", "*.SetPrivateProperties", "Group.SetPreferredOwners",
                                        "Resource.SetDependencyExpression", "Resource.*PossibleOwner"],
@@ -47,7 +48,6 @@ INSTEAD = {
 }
 
 NOT_FOR_PEOPLE = [
-    "Cluster.CheckAccess",  # what is not granted at once may be after a password, so the window offers it all the same
     "Database.*",  # keys, for programs; people have properties, history, export and import
     "ResourceMonitor.*",  # between the service and its monitors
 ]

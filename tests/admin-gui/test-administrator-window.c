@@ -212,6 +212,22 @@ START_TEST (test_properties)
 }
 END_TEST
 
+START_TEST (test_inspector_asks_for_no_password_by_itself)
+{
+  AdminWindow *window = window_fixture_open ();
+
+  window_fixture_wait_for (window, "web");
+  window_fixture_show (window, GROUP);
+  window_fixture_wait_for (window, "On Other Nodes");
+  fixture_tell ("Answer", g_variant_new_parsed ("('org.cluster.Cluster.CheckAccess', <({'org.cluster.view': false},)>)"));
+  window_fixture_set (GROUP, "org.cluster.Group", "{'State': <'failed'>}");
+  window_fixture_wait_for (window, "a password is needed again");
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "On Other Nodes"));
+  g_signal_emit_by_name (gtk_widget_get_parent (window_fixture_find (GTK_WIDGET (window), "Explain")), "clicked");
+  window_fixture_wait_for (window, "On Other Nodes");
+}
+END_TEST
+
 static GBytes *
 load_icon (const char       *name,
            GtkTextDirection  direction)
@@ -251,6 +267,7 @@ main (void)
   tcase_add_test (tcase, test_unknown_cluster_is_refused);
   tcase_add_test (tcase, test_properties);
   tcase_add_test (tcase, test_new_window_has_the_last_size);
+  tcase_add_test (tcase, test_inspector_asks_for_no_password_by_itself);
   tcase_add_test (tcase, test_arrows_turn_with_the_script);
   tcase_set_timeout (early, FIXTURE_LIMIT_S);
   tcase_add_checked_fixture (early, fixture_up_without_service, fixture_down);
