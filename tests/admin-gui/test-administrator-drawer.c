@@ -55,6 +55,16 @@ START_TEST (test_open_it_has_what_ended)
 }
 END_TEST
 
+START_TEST (test_refused_cancel_is_told)
+{
+  AdminWindow *window = open_moving ();
+
+  fixture_tell ("Answer", g_variant_new_parsed ("('org.cluster.Job.Cancel', <'org.cluster.Error.NotAuthorized'>)"));
+  g_signal_emit_by_name (gtk_widget_get_parent (window_fixture_find (GTK_WIDGET (window), "Cancel")), "clicked");
+  window_fixture_wait_for (window, "the test refuses it");
+}
+END_TEST
+
 START_TEST (test_nothing_is_cancelled_without_contact)
 {
   AdminWindow *window = open_moving ();
@@ -74,6 +84,7 @@ main (void)
 
   tcase_add_test (tcase, test_what_runs_shows_itself);
   tcase_add_test (tcase, test_open_it_has_what_ended);
+  tcase_add_test (tcase, test_refused_cancel_is_told);
   tcase_add_test (tcase, test_nothing_is_cancelled_without_contact);
   return window_fixture_run (suite);
 }
