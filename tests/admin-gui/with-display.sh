@@ -13,7 +13,7 @@ export XDG_RUNTIME_DIR=$place XDG_STATE_HOME=${XDG_STATE_HOME:-$place/state} GDK
 
 # The server chooses its number itself: of two that xvfb-run starts at once, one may lose its display to the other.
 mkfifo "$place/number"
-Xvfb -displayfd 3 -screen 0 1280x800x24 -nolisten tcp 3>"$place/number" >"$place/log" 2>&1 &
+Xvfb -displayfd 3 -screen 0 1280x800x24 -nolisten tcp -noreset 3>"$place/number" >"$place/log" 2>&1 &
 server=$!
 read -r -t 60 number <"$place/number" || { cat "$place/log"; exit 1; }
 DISPLAY=:$number "$@"
