@@ -265,6 +265,8 @@ build (AdminWindow *self)
   adw_leaflet_append (ADW_LEAFLET (self->leaflet), side);
   adw_leaflet_page_set_navigatable (adw_leaflet_append (ADW_LEAFLET (self->leaflet), separator), FALSE);
   adw_leaflet_append (ADW_LEAFLET (self->leaflet), self->content);
+  /* The others clip a page to nothing for a frame, which GTK 4.8 leaks. */
+  adw_leaflet_set_transition_type (ADW_LEAFLET (self->leaflet), ADW_LEAFLET_TRANSITION_TYPE_SLIDE);
   adw_leaflet_set_can_navigate_back (ADW_LEAFLET (self->leaflet), TRUE);
   g_object_bind_property (self->leaflet, "folded", side_header, "show-end-title-buttons", G_BINDING_SYNC_CREATE);
   self->toasts = adw_toast_overlay_new ();
