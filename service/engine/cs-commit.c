@@ -307,7 +307,7 @@ note_group (CsEngine   *self,
             CsGroup    *group,
             const char *property)
 {
-  static const char *const matter_for_failback[] = { "Owner", "MovingTo", "PreferredOwners", "AutoFailback", "FailbackWindow", "Hold", NULL };
+  static const char *const matter_for_failback[] = { "Owner", "MovingTo", "PreferredOwners", "AutoFailback", "FailbackWindow", "FailoverPeriodMs", "Hold", NULL };
 
   if (group == NULL)
     return;

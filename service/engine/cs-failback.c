@@ -67,23 +67,29 @@ may_go_back_to (CsEngine    *self,
   if (is_chosen (self, group) && changed_at (self, CS_OBJECT_NODE, node->id, "Membership") < cs_ownership_get_token (self, group))
     return FALSE;
   why_not = cs_placement_why_not (placement, group, node);
-  return why_not == NULL && !cs_failover_was_there (self, group, node) && !cs_placement_is_crossed (placement, group, node);
+  return why_not == NULL && !cs_placement_is_crossed (placement, group, node);
 }
 
-/* The first in the list of preferred owners, before the owner itself, that can own it. */
+/* The first in the list of preferred owners, before the owner itself, that can own it. @wait_us: (inout): lowered when one can in so much time. */
 static CsNode *
 better_node (CsEngine    *self,
              CsPlacement *placement,
-             CsGroup     *group)
+             CsGroup     *group,
+             gint64      *wait_us)
 {
   g_autofree const char **preferred = cs_properties_get_strv (&group->properties, CS_GROUP_PREFERRED_OWNERS);
 
   for (guint i = 0; preferred[i] != NULL && !g_str_equal (preferred[i], cs_group_get_owner (group)); i++)
     {
       CsNode *node = cs_model_get_node (self->model, preferred[i]);
+      gint64 barred_us;
 
-      if (node != NULL && may_go_back_to (self, placement, group, node))
+      if (node == NULL || !may_go_back_to (self, placement, group, node))
+        continue;
+      barred_us = cs_failover_get_barred (self, group, node);
+      if (barred_us == 0)
         return node;
+      *wait_us = MIN (*wait_us, barred_us);
     }
   return NULL;
 }
@@ -121,6 +127,7 @@ cs_failback_look (CsEngine *self)
 {
   g_autoptr(GPtrArray) groups = NULL;
   g_autoptr(CsPlacement) placement = NULL;
+  gint64 wait_us = G_MAXINT64;
 
   if (!self->standing.is_failback_due || cs_standing_is_alone (self) || !self->is_settled || self->is_shutting_down)
     return;
@@ -134,10 +141,12 @@ cs_failback_look (CsEngine *self)
         continue;
       if (placement == NULL)
         placement = cs_placement_new (self, NULL);
-      node = better_node (self, placement, groups->pdata[i]);
+      node = better_node (self, placement, groups->pdata[i], &wait_us);
       if (node != NULL && is_in_window (self, groups->pdata[i]))
         go_back (self, groups->pdata[i], node);
       else if (node != NULL)
-        cs_timers_set (self->timers, CS_TIMER_FAILBACK, "", self->now.steady_us + LOOK_AGAIN_US);
+        wait_us = MIN (wait_us, LOOK_AGAIN_US);
     }
+  if (wait_us != G_MAXINT64) /* the wall clock may be set meanwhile */
+    cs_timers_set (self->timers, CS_TIMER_FAILBACK, "", self->now.steady_us + MIN (wait_us, LOOK_AGAIN_US));
 }

@@ -42,22 +42,22 @@ has_threshold (CsGroup *group)
   return cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD) != G_MAXUINT32;
 }
 
-/* Whether a resource of the group failed on the node within the window. */
-gboolean
-cs_failover_was_there (CsEngine *self,
-                       CsGroup  *group,
-                       CsNode   *node)
+/* Microseconds until the last failure of the group on the node has left the window; 0: none is in it. */
+gint64
+cs_failover_get_barred (CsEngine *self,
+                        CsGroup  *group,
+                        CsNode   *node)
 {
-  gint64 begin_us = period_begin_us (self, group), when;
+  gint64 begin_us = period_begin_us (self, group), last_us = begin_us, when;
   GVariantIter iter;
   const char *from;
   gboolean has_failed;
 
   g_variant_iter_init (&iter, cs_properties_get (&group->properties, CS_GROUP_FAILOVERS));
   while (g_variant_iter_next (&iter, "(x&sb)", &when, &from, &has_failed))
-    if (has_failed && when > begin_us && g_str_equal (from, node->id))
-      return TRUE;
-  return FALSE;
+    if (has_failed && g_str_equal (from, node->id))
+      last_us = MAX (last_us, when);
+  return (gint64) MIN ((guint64) last_us - (guint64) begin_us, G_MAXINT64);
 }
 
 /* Why a failover does not go to the node, having tried it; NULL: it may. */
@@ -66,7 +66,7 @@ cs_failover_why_not_again (CsEngine *self,
                            CsGroup  *group,
                            CsNode   *node)
 {
-  if (has_threshold (group) || !cs_failover_was_there (self, group, node))
+  if (has_threshold (group) || cs_failover_get_barred (self, group, node) == 0)
     return NULL;
   return g_strdup_printf (_("the group failed there within FailoverPeriodMs, %" PRIu64 " ms"), cs_properties_get_uint64 (&group->properties, CS_GROUP_FAILOVER_PERIOD));
 }

@@ -28,7 +28,7 @@ void     cs_ownership_keep         (CsEngine *engine, CsTransaction *change, CsG
 void     cs_ownership_add_stopped  (CsEngine *engine, CsTransaction *change, CsNode *node, const char *basis);
 
 /* cs-failover.c */
-gboolean cs_failover_was_there     (CsEngine *engine, CsGroup *group, CsNode *node);
+gint64   cs_failover_get_barred    (CsEngine *engine, CsGroup *group, CsNode *node);
 guint    cs_failover_count         (CsEngine *engine, CsGroup *group);
 char    *cs_failover_why_not_again (CsEngine *engine, CsGroup *group, CsNode *node);
 void     cs_failover_note          (CsEngine *engine, CsTransaction *change, CsGroup *group, gboolean has_failed);

@@ -18,7 +18,7 @@ G_BEGIN_DECLS
  * @CS_TIMER_JOB_FORGET: a finished job has been shown long enough
  * @CS_TIMER_TRY_AGAIN: a change of the engine's own was refused; look whether it is still wanted
  * @CS_TIMER_LEASE: the lease of this node ends
- * @CS_TIMER_FAILBACK: a group waits for its failback window
+ * @CS_TIMER_FAILBACK: a group waits for its failback window, or for FailoverPeriodMs to pass
  * @CS_TIMER_FENCING: something about cutting nodes off, or asking fence devices, has come to its time
  * @CS_TIMER_COORDINATE: something that the coordinator waits for may have come to its time
  * @CS_TIMER_GATHERED: what waited for more of its kind is to be said

@@ -258,16 +258,21 @@ START_TEST (it_goes_where_it_prefers_when_that_is_said_after_a_move)
 }
 END_TEST
 
-START_TEST (it_does_not_go_back_to_where_it_failed)
+START_TEST (it_goes_back_to_where_it_failed_when_the_period_is_over)
 {
   team_begin (2);
   team_online ("web", 1);
   team_prefer ("web", "/org/cluster/node/1", NULL);
-  team_set ("group:web", "{'AutoFailback': <true>}");
+  team_set ("group:web", "{'AutoFailback': <true>, 'FailoverPeriodMs': <uint64 3630000>}");
   g_hash_table_add (team->nodes[0].refused, g_strdup ("web-0"));
   team_fail (team, 1, "web-0");
   team_run (team, 10000);
   ck_assert_runs_on ("web-0", "n2");
+  g_hash_table_remove_all (team->nodes[0].refused);
+  team_run (team, 3619000);
+  ck_assert_runs_on ("web-0", "n2");
+  team_run (team, 5000);
+  ck_assert_runs_on ("web-0", "n1");
 }
 END_TEST
 
@@ -277,7 +282,7 @@ main (void)
   const TTest *const tests[] = {
     a_resource_that_fails_again_and_again_takes_its_group_to_the_next_node, each_node_is_tried_once_and_then_it_waits, no_more_failovers_than_allowed,
     a_node_that_refuses_is_passed_over_at_once, a_group_on_hold_stays, a_group_goes_back_when_its_node_comes_back, it_goes_back_only_in_its_window,
-    it_does_not_go_back_to_where_it_failed, it_stays_where_an_operator_sent_it_until_its_node_comes_back, it_goes_back_when_its_node_is_resumed,
+    it_goes_back_to_where_it_failed_when_the_period_is_over, it_stays_where_an_operator_sent_it_until_its_node_comes_back, it_goes_back_when_its_node_is_resumed,
     what_a_dead_monitor_left_is_ended_before_the_group_leaves, a_monitor_that_dies_while_it_stops_something_is_no_end_of_that,
     a_monitor_that_dies_interrupts_nothing_that_goes_on, it_goes_where_it_prefers_when_that_is_said_after_a_move,
     it_stays_there_when_the_service_of_its_node_is_started_anew, a_choice_ends_when_it_leaves,
