@@ -19,7 +19,10 @@ static gpointer
 script_open (ClusterResource  *resource,
              GError          **error)
 {
-  return g_new0 (Script, 1);
+  Script *script = g_new0 (Script, 1);
+
+  script->is_open = TRUE; /* it may be, by a monitor that has died: only the script can end what it left */
+  return script;
 }
 
 static void

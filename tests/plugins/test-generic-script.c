@@ -125,6 +125,13 @@ START_TEST (terminate_is_called)
 }
 END_TEST
 
+START_TEST (what_another_monitor_started_is_terminated)
+{
+  module_host_terminate (host);
+  assert_verbs ("terminate close");
+}
+END_TEST
+
 START_TEST (parameters_arrive)
 {
   on_verb ("online", "printf '%s %s' \"$CLUSTER_RESOURCE\" \"$CLUSTER_PARAM_size\" > out");
@@ -269,6 +276,7 @@ main (void)
   tcase_set_timeout (tests, 30);
   tcase_add_test (tests, each_verb_is_called);
   tcase_add_test (tests, terminate_is_called);
+  tcase_add_test (tests, what_another_monitor_started_is_terminated);
   tcase_add_test (tests, parameters_arrive);
   tcase_add_test (tests, failures_are_told);
   tcase_add_test (tests, a_script_may_not_know_all);
