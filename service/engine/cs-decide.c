@@ -161,6 +161,14 @@ holds_without (CsEngine   *self,
   return TRUE;
 }
 
+/* Whether a dead monitor has left something of it that no start here will take over. */
+static gboolean
+is_left_to_end (CsEngine   *self,
+                CsResource *resource)
+{
+  return cs_engine_resource_run (resource)->is_left && (!cs_decide_wants (self, resource) || !may_run (self, resource));
+}
+
 /* Dependents first: whether nobody that runs needs it any more. */
 gboolean
 cs_decide_may_stop (CsEngine   *self,
@@ -170,7 +178,7 @@ cs_decide_may_stop (CsEngine   *self,
     {
       CsResource *dependent = resource->dependents->pdata[i];
 
-      if (!is_down (dependent) && dependent->expression != NULL && !holds_without (self, dependent, resource))
+      if ((!is_down (dependent) || is_left_to_end (self, dependent)) && dependent->expression != NULL && !holds_without (self, dependent, resource))
         return FALSE;
     }
   return TRUE;
@@ -314,7 +322,7 @@ look_at_stopped (CsEngine   *self,
   g_autofree char *why_not = NULL;
 
   run->is_restart_asked = FALSE;
-  if (run->is_left && (!cs_decide_wants (self, resource) || cs_ownership_is_moving (resource->group)) && cs_decide_may_stop (self, resource))
+  if (is_left_to_end (self, resource) && self->is_settled && cs_decide_may_stop (self, resource))
     {
       cs_monitoring_end_left (self, resource);
       return;

@@ -56,9 +56,9 @@ cs_leaving_is_all_down (CsEngine *self)
 
   for (guint i = 0; i < resources->len; i++)
     {
-      CsResourceState here = cs_engine_resource_run (resources->pdata[i])->here;
+      CsResourceRun *run = cs_engine_resource_run (resources->pdata[i]);
 
-      if (here != CS_RESOURCE_OFFLINE && here != CS_RESOURCE_FAILED)
+      if ((run->here != CS_RESOURCE_OFFLINE && run->here != CS_RESOURCE_FAILED) || run->is_left)
         return FALSE;
     }
   return TRUE;

@@ -198,8 +198,8 @@ handle_state (CsEngine   *self,
 {
   if (report->run != cs_engine_resource_run (resource)->run)
     return; /* the outcome of an order that another one has overtaken */
-  if (report->state == CS_RESOURCE_ONLINE || report->state == CS_RESOURCE_OFFLINE || (report->state == CS_RESOURCE_FAILED && report->process != 0))
-    cs_engine_resource_run (resource)->is_left = FALSE; /* a monitor has seen to it */
+  if (report->state == CS_RESOURCE_ONLINE || report->state == CS_RESOURCE_OFFLINE)
+    cs_engine_resource_run (resource)->is_left = FALSE; /* a monitor has seen to it; a start may fail before the module is called */
   switch (report->state)
     {
     case CS_RESOURCE_ONLINE:
@@ -365,6 +365,7 @@ cs_monitoring_report (CsEngine *self,
       handle_stranger (self, report);
       return;
     }
+  cs_engine_resource_run (resource)->is_left |= report->kind == CS_REPORT_LEFT;
   if (resource->group != NULL && !cs_ownership_is_mine (self, resource->group))
     {
       handle_foreign (self, resource, report);

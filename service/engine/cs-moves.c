@@ -45,7 +45,7 @@ is_all_down (CsGroup *group)
     {
       CsResource *resource = group->resources->pdata[i];
 
-      if (resource->state != CS_RESOURCE_OFFLINE && resource->state != CS_RESOURCE_FAILED)
+      if ((resource->state != CS_RESOURCE_OFFLINE && resource->state != CS_RESOURCE_FAILED) || cs_engine_resource_run (resource)->is_left)
         return FALSE;
     }
   return TRUE;
@@ -104,6 +104,6 @@ cs_moves_look (CsEngine *self,
   why_not = target == NULL ? g_strdup (_("it is no longer there")) : cs_placement_why_not (placement, group, target);
   if (why_not != NULL)
     turn_back (self, group, target, why_not);
-  else if (is_all_down (group))
+  else if (self->is_settled && is_all_down (group)) /* before, what has not been found yet only looks down */
     hand_over (self, group, target);
 }

@@ -14,6 +14,8 @@ G_BEGIN_DECLS
  * @CS_REPORT_LOST: its monitor died or was killed; no process of it is left, but maybe a mount, an address or a service of systemd. @culprit: it was in a call
  * @CS_REPORT_ATTACHED: after a start of clusterd: a monitor that was running already holds this resource in @state, run number @run
  * @CS_REPORT_SETTLED: after a start of clusterd: every monitor known from before has been attached or is gone; no resource id
+ * @CS_REPORT_LEFT: after a start of clusterd, before %CS_REPORT_SETTLED: the resource was not down, and its monitor is gone; as after
+ *   %CS_REPORT_LOST something of it may be there
  */
 typedef enum
 {
@@ -23,6 +25,7 @@ typedef enum
   CS_REPORT_LOST,
   CS_REPORT_ATTACHED,
   CS_REPORT_SETTLED,
+  CS_REPORT_LEFT,
 } CsReportKind;
 
 /**

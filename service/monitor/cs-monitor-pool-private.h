@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cs-active-record.h"
 #include "cs-monitor-listener.h"
 #include "cs-monitor-pool.h"
 #include "cs-monitor.h"
@@ -59,6 +60,7 @@ struct _CsMonitorPool
   CsMonitorLimits     limits;
   CsTypeCatalog      *catalog;          /* (owned) */
   CsMonitorListener  *listener;         /* (owned) (nullable) */
+  CsActiveRecord     *active;           /* (owned) (nullable): once it is started */
   GPtrArray          *members;          /* (owned): CsPoolMember */
   GHashTable         *routes;           /* (owned): id → CsPoolRoute */
   GHashTable         *isolated;         /* (owned): ids of resources that took a monitor down: they get one of their own */
@@ -122,6 +124,7 @@ void          cs_pool_take_report     (CsMonitorPool          *pool,
 void          cs_pool_take_held       (CsMonitorPool          *pool,
                                        CsPoolMember           *member,
                                        GVariant               *held);
+void          cs_pool_report_left     (CsMonitorPool          *pool);
 char         *cs_pool_dup_death       (const char             *message,
                                        const CsCallCulprit    *culprit,
                                        const char             *resource_id);

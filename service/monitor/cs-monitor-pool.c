@@ -52,6 +52,7 @@ cs_monitor_pool_finalize (GObject *object)
   g_hash_table_unref (self->deaths);
   g_hash_table_unref (self->again);
   g_ptr_array_unref (self->members);
+  g_clear_pointer (&self->active, cs_active_record_free);
   cs_type_catalog_free (self->catalog);
   g_free (self->run_dir);
   g_free (self->type_dir);
@@ -166,7 +167,9 @@ start_async (CsMonitors          *monitors,
   g_autoptr(GTask) task = g_task_new (self, cancellable, callback, user_data);
   g_autoptr(GError) error = NULL;
 
-  if (!make_directories (self, &error))
+  if (make_directories (self, &error))
+    self->active = cs_active_record_open (self->run_dir, &error);
+  if (self->active == NULL)
     {
       g_task_return_error (task, g_steal_pointer (&error));
       return;

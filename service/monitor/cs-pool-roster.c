@@ -63,6 +63,7 @@ stray_swept_cb (GObject      *source,
   g_autoptr(CsMonitorPool) pool = CS_MONITOR_POOL (user_data);
 
   cs_resource_sweep_finish (result);
+  cs_pool_report_left (pool);
   cs_pool_emit_report (pool, cs_report_new (CS_REPORT_SETTLED, NULL, 0));
 }
 

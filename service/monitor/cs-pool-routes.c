@@ -51,6 +51,10 @@ cs_pool_route_set_state (CsPoolRoute     *route,
   gboolean was_active = is_active (route->state);
 
   route->state = state;
+  if (is_active (state))
+    cs_active_record_add (route->member->pool->active, route->id);
+  else if (route->run != 0) /* else its monitor has only been asked about it, and has ended nothing */
+    cs_active_record_remove (route->member->pool->active, route->id);
   if (!was_active && is_active (state))
     {
       route->member->n_active++;
@@ -168,6 +172,26 @@ cs_pool_take_held (CsMonitorPool *pool,
       report->process = cs_monitor_get_pid (member->monitor);
       report->message = message[0] != '\0' ? g_strdup (message) : NULL;
       cs_pool_emit_report (pool, report);
+    }
+}
+
+/**
+ * cs_pool_report_left:
+ * @pool: a pool that awaits no monitor from before any more
+ *
+ * Reports each resource that was not down when it was last heard of, and that no monitor runs.
+ */
+void
+cs_pool_report_left (CsMonitorPool *pool)
+{
+  g_auto(GStrv) ids = cs_active_record_list (pool->run_dir);
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    {
+      CsPoolRoute *route = g_hash_table_lookup (pool->routes, ids[i]);
+
+      if (route == NULL || !is_active (route->state))
+        cs_pool_emit_report (pool, cs_report_new (CS_REPORT_LEFT, ids[i], 0));
     }
 }
 

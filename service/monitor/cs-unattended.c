@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "cluster-process-private.h"
+#include "cs-active-record.h"
 #include "cs-hosted.h"
 #include "cs-lease-record.h"
 #include "cs-unattended.h"
@@ -45,12 +46,24 @@ is_idle (CsUnattended *self)
   return TRUE;
 }
 
+/* The next clusterd would terminate again what it is not told is down; and a name in DNS may be another node's by then. */
+static gboolean
+has_news (CsUnattended *self)
+{
+  g_auto(GStrv) ids = cs_active_record_list (self->run_dir);
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    if (g_hash_table_contains (self->hosted, ids[i]))
+      return TRUE;
+  return FALSE;
+}
+
 static gboolean
 orphan_cb (gpointer user_data)
 {
   CsUnattended *self = user_data;
 
-  if (!is_idle (self))
+  if (!is_idle (self) || has_news (self))
     return G_SOURCE_CONTINUE;
   self->orphan_id = 0;
   self->leave (self->user_data);

@@ -2,6 +2,7 @@
 # What both ends know: descriptors, records, messages.
 monitor_inc = include_directories('.')
 monitor_shared = static_library('cluster-monitor-shared', files(
+    'cs-active-record.c',
     'cs-lease-record.c',
     'cs-monitor-record.c',
     'cs-monitor-wire.c',

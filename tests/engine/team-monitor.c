@@ -151,6 +151,8 @@ team_order (TeamNode *node,
       break;
     case CS_ORDER_OFFLINE:
     case CS_ORDER_TERMINATE:
+      if (monitor->state == MONITOR_LOST && order->config == NULL)
+        team_violate (self, "%s does not tell a new monitor what %s is", node->name, order->resource_id);
       monitor->run = order->run;
       monitor->is_failing = FALSE;
       begin_turn (node, monitor, MONITOR_STOPPING, order->kind == CS_ORDER_OFFLINE ? team_draw (self, self->offline_ms) : 1);
@@ -177,7 +179,7 @@ team_attach (TeamNode *node)
       TeamMonitor *monitor = g_hash_table_lookup (node->monitors, at->data);
 
       if (monitor->state != MONITOR_DOWN)
-        report (node, CS_REPORT_ATTACHED, monitor, states[monitor->state], NULL);
+        report (node, monitor->state == MONITOR_LOST ? CS_REPORT_LEFT : CS_REPORT_ATTACHED, monitor, states[monitor->state], NULL);
     }
   cs_engine_report (node->engine, settled, &node->team->now);
 }
@@ -214,7 +216,8 @@ team_lose (Team       *self,
   monitor->generation++;
   lost->state = CS_RESOURCE_FAILED;
   lost->culprit = is_culprit;
-  cs_engine_report (node->engine, lost, &self->now);
+  if (node->engine != NULL)
+    cs_engine_report (node->engine, lost, &self->now);
 }
 
 /* The rule above all. */

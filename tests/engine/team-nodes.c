@@ -166,7 +166,8 @@ team_start_service (Team  *self,
   cs_engine_set_lease (node->engine, node->lease_from_us, node->lease_us, FALSE, &self->now);
   cs_engine_set_watchdog (node->engine, self->watchdog_ms != 0 ? self->watchdog : "none", self->watchdog_ms, &self->now);
   cs_engine_start (node->engine, &self->now);
-  team_attach (node);
+  if (!node->attaches_late)
+    team_attach (node);
   team_view (self);
   team_flush (node);
   team_apply (node);

@@ -57,6 +57,7 @@ typedef struct
   gboolean is_connected;  /* to the others that are connected */
   gboolean has_left_ring; /* its Corosync was stopped in order: nothing is wrong with the net */
   gboolean has_vote;
+  gboolean attaches_late; /* its service finds the monitors only with team_attach() */
   gboolean has_met;       /* it has been with the majority since its service started */
   guint64 incarnation;
   guint boots;

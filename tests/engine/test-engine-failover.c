@@ -82,6 +82,44 @@ START_TEST (a_monitor_that_dies_while_it_stops_something_is_no_end_of_that)
 }
 END_TEST
 
+/* The file system before its disk, and both before another node has them. */
+START_TEST (what_was_left_is_ended_in_order_by_the_next_service)
+{
+  team_begin (3);
+  team_online ("web", 2);
+  ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, NULL));
+  team_kill_service (team, 1);
+  team_lose (team, 1, "web-0", FALSE);
+  team_lose (team, 1, "web-1", FALSE);
+  team_start_service (team, 1);
+  team_run (team, 1000);
+  g_hash_table_add (team->nodes[0].stuck, g_strdup ("web-1"));
+  ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, "n2"), NULL));
+  team_run (team, 1000);
+  ck_assert_seen (1, "web-1", "offline-pending");
+  ck_assert_uint_eq (team->nodes[0].orders[CS_ORDER_TERMINATE], 1);
+  ck_assert_owner ("web", "n1");
+}
+END_TEST
+
+START_TEST (a_group_is_not_handed_over_before_its_monitors_are_found)
+{
+  team_begin (3);
+  team_online ("web", 2);
+  team_kill_service (team, 1);
+  team_lose (team, 1, "web-0", FALSE);
+  team->nodes[0].attaches_late = TRUE;
+  team_start_service (team, 1);
+  team_run (team, 1000);
+  ck_assert_fine (team_do (team, 2, "group:web", "Move", team_path (team, "n2"), NULL));
+  team_run (team, 3000);
+  ck_assert_owner ("web", "n1");
+  team_attach (&team->nodes[0]);
+  team_run (team, 3000);
+  ck_assert_runs_on ("web-1", "n2");
+}
+END_TEST
+
 /* It starts again in its place; what is there is taken over. */
 START_TEST (a_monitor_that_dies_interrupts_nothing_that_goes_on)
 {
@@ -284,6 +322,7 @@ main (void)
     a_node_that_refuses_is_passed_over_at_once, a_group_on_hold_stays, a_group_goes_back_when_its_node_comes_back, it_goes_back_only_in_its_window,
     it_goes_back_to_where_it_failed_when_the_period_is_over, it_stays_where_an_operator_sent_it_until_its_node_comes_back, it_goes_back_when_its_node_is_resumed,
     what_a_dead_monitor_left_is_ended_before_the_group_leaves, a_monitor_that_dies_while_it_stops_something_is_no_end_of_that,
+    what_was_left_is_ended_in_order_by_the_next_service, a_group_is_not_handed_over_before_its_monitors_are_found,
     a_monitor_that_dies_interrupts_nothing_that_goes_on, it_goes_where_it_prefers_when_that_is_said_after_a_move,
     it_stays_there_when_the_service_of_its_node_is_started_anew, a_choice_ends_when_it_leaves,
   };

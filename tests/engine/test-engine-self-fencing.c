@@ -72,6 +72,21 @@ START_TEST (the_groups_of_a_dead_node_wait_for_its_watchdog)
 }
 END_TEST
 
+/* Nothing else would end a mount that has no monitor, when the service dies for good. */
+START_TEST (what_a_dead_monitor_left_keeps_the_watchdog_armed)
+{
+  begin_with ("hardware");
+  ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, NULL));
+  team_run (team, 1000);
+  team_lose (team, 2, "web-0", FALSE);
+  team_run (team, 2000);
+  team_kill_service (team, 2);
+  team_run (team, 2 * WAIT_MS);
+  ck_assert_uint_eq (team->resets, 1);
+  ck_assert_str_ne (team_runs_on (team, "web-1"), "");
+}
+END_TEST
+
 START_TEST (a_node_that_is_cut_off_has_stopped_by_then_and_comes_back)
 {
   gint64 from_us;
@@ -240,6 +255,7 @@ int
 main (void)
 {
   const TTest *const tests[] = {
+    what_a_dead_monitor_left_keeps_the_watchdog_armed,
     the_groups_of_a_dead_node_wait_for_its_watchdog, a_node_that_is_cut_off_has_stopped_by_then_and_comes_back, what_cannot_be_stopped_costs_the_machine,
     a_service_that_hangs_or_is_gone_costs_the_machine, a_node_that_runs_nothing_is_left_alone, a_weak_watchdog_counts_only_where_it_is_allowed,
     who_keeps_its_groups_is_not_counted_on, what_runs_on_without_the_service_is_not_counted_on, the_next_leader_counts_from_when_it_was_made,

@@ -91,6 +91,19 @@ for resource in web-files web-disk; do
   within 30 is_whole
 done
 
+step "clusterd and all monitors die together, where nothing is started again: what they left goes with the group"
+on cluster pause n1
+pid=$(on systemctl show --value --property MainPID clusterd)
+on kill -KILL "$pid" "$(monitor_of web-disk)" "$(monitor_of web-files)" "$(monitor_of web-address)" "$(monitor_of web-server)"
+within 30 is web-files offline
+[ "$(mounts)" = 1 ] || wrong "the mount went with its monitor: this tests nothing"
+within 30 on cluster group offline web
+is_cleared () { [ "$(mounts) $(loops)" = "0 0" ] && [ -z "$(on ip -4 address show to 10.77.1.100)" ]; }
+within 30 is_cleared
+on cluster resume n1
+on cluster group online web
+within 30 is_whole
+
 step "a power cut: the group is whole again"
 on sh -c 'echo kept >/srv/web/pages/kept && sync'
 "$lab" kill n1

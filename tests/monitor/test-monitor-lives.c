@@ -250,6 +250,48 @@ START_TEST (what_a_dead_monitor_left_is_ended_by_another)
 }
 END_TEST
 
+static void
+expect_left (const char *expected)
+{
+  g_autoptr(GString) ids = g_string_new (NULL);
+
+  for (GList *link = fixture->reports.head; link != NULL; link = link->next)
+    if (((CsReport *) link->data)->kind == CS_REPORT_LEFT)
+      g_string_append (ids, ((CsReport *) link->data)->resource_id);
+  ck_assert_str_eq (ids->str, expected);
+}
+
+START_TEST (each_service_is_told_what_was_left_until_it_is_ended)
+{
+  guint monitor;
+
+  monitor_fixture_start (fixture);
+  start_application (ID_B);
+  monitor = start_application (ID_A);
+  monitor_fixture_give (fixture, CS_ORDER_OFFLINE, ID_B, NULL);
+  cs_report_free (monitor_fixture_expect_state (fixture, ID_B, CS_RESOURCE_OFFLINE));
+  monitor_fixture_drop_pool (fixture);
+  monitor_fixture_start (fixture);
+  expect_left ("");
+  monitor_fixture_drop_pool (fixture);
+  kill_monitor (monitor);
+  monitor_fixture_start (fixture);
+  expect_left (ID_A);
+  /* A monitor that was only asked about it calls it offline. */
+  g_variant_unref (monitor_fixture_control (fixture, "mock", ID_A, "check", 5000, NULL));
+  monitor_fixture_drop_pool (fixture);
+  monitor_fixture_start (fixture);
+  expect_left (ID_A);
+  monitor_fixture_give (fixture, CS_ORDER_TERMINATE, ID_A, "{'Name': <'a'>, 'Type': <'mock'>}");
+  cs_report_free (monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_OFFLINE));
+  monitor = cs_monitor_pool_get_process (fixture->pool, ID_A);
+  monitor_fixture_drop_pool (fixture);
+  kill_monitor (monitor);
+  monitor_fixture_start (fixture);
+  expect_left ("");
+}
+END_TEST
+
 START_TEST (application_then_monitor)
 {
   guint monitor;
@@ -413,6 +455,7 @@ main (void)
   tcase_add_test (tcase, a_monitor_that_does_not_come_back);
   tcase_add_test (tcase, a_monitor_that_is_killed);
   tcase_add_test (tcase, what_a_dead_monitor_left_is_ended_by_another);
+  tcase_add_test (tcase, each_service_is_told_what_was_left_until_it_is_ended);
   tcase_add_test (tcase, application_then_monitor);
   tcase_add_test (tcase, separate_monitors);
   tcase_add_test (tcase, a_vendor_replaces_a_type);

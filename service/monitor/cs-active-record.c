@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <glib/gi18n-lib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cluster-error.h"
+#include "cs-active-record.h"
+#include "cs-monitor-wire.h"
+
+/* Lines of one length, each an id or blank: a change is one write within one page, which no death cuts in two. */
+
+#define RECORD_FILE "active"
+#define LINE_SIZE 32
+
+struct _CsActiveRecord
+{
+  char *path;
+  int fd;
+  GHashTable *lines; /* id → number of its line */
+  GQueue blanks;     /* numbers of the other lines */
+};
+
+static GPtrArray *
+read_lines (const char *run_dir)
+{
+  g_autofree char *path = g_build_filename (run_dir, RECORD_FILE, NULL);
+  g_autofree char *text = NULL;
+  GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
+  gsize size = 0;
+
+  if (g_file_get_contents (path, &text, &size, NULL))
+    for (gsize at = 0; at + LINE_SIZE <= size; at += LINE_SIZE)
+      g_ptr_array_add (lines, g_strchomp (g_strndup (text + at, LINE_SIZE)));
+  return lines;
+}
+
+static GError *
+new_error (CsActiveRecord *self)
+{
+  const char *why = g_strerror (errno);
+
+  return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                      _("'%s' cannot be written, so that a restart may not find what a dead resource monitor left: %s; look at the owner and the free space of the run directory"),
+                      self->path, why);
+}
+
+static void
+write_line (CsActiveRecord *self,
+            gpointer        number,
+            const char     *text)
+{
+  g_autoptr(GError) error = NULL;
+  char line[LINE_SIZE + 1];
+
+  g_snprintf (line, sizeof line, "%-*s\n", LINE_SIZE - 1, text);
+  if (pwrite (self->fd, line, LINE_SIZE, (off_t) GPOINTER_TO_UINT (number) * LINE_SIZE) == LINE_SIZE)
+    return;
+  error = new_error (self);
+  g_warning ("%s", error->message);
+}
+
+/**
+ * cs_active_record_list:
+ * @run_dir: directory of sockets and records
+ *
+ * Returns: (transfer full): ids of the resources that the file names
+ */
+GStrv
+cs_active_record_list (const char *run_dir)
+{
+  g_autoptr(GPtrArray) lines = read_lines (run_dir);
+  g_autoptr(GStrvBuilder) ids = g_strv_builder_new ();
+
+  for (guint i = 0; i < lines->len; i++)
+    if (cs_resource_id_is_valid (lines->pdata[i]))
+      g_strv_builder_add (ids, lines->pdata[i]);
+  return g_strv_builder_end (ids);
+}
+
+/**
+ * cs_active_record_open:
+ * @run_dir: directory of sockets and records
+ * @error: %CLUSTER_ERROR_FAILED: the file cannot be written
+ *
+ * Returns: (transfer full) (nullable): the record, as a predecessor left it
+ */
+CsActiveRecord *
+cs_active_record_open (const char  *run_dir,
+                       GError     **error)
+{
+  g_autoptr(CsActiveRecord) self = g_new0 (CsActiveRecord, 1);
+  g_autoptr(GPtrArray) lines = read_lines (run_dir);
+
+  self->path = g_build_filename (run_dir, RECORD_FILE, NULL);
+  self->lines = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->fd = open (self->path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
+  /* Whatever the umask: monitors read it, and are other users. */
+  if (self->fd < 0 || fchmod (self->fd, 0644) < 0)
+    {
+      g_propagate_error (error, new_error (self));
+      return NULL;
+    }
+  for (guint i = 0; i < lines->len; i++)
+    if (cs_resource_id_is_valid (lines->pdata[i]) && !g_hash_table_contains (self->lines, lines->pdata[i]))
+      g_hash_table_insert (self->lines, g_strdup (lines->pdata[i]), GUINT_TO_POINTER (i));
+    else
+      g_queue_push_tail (&self->blanks, GUINT_TO_POINTER (i));
+  return g_steal_pointer (&self);
+}
+
+/**
+ * cs_active_record_free:
+ * @self: (transfer full): a record
+ *
+ * Frees @self; the file stays.
+ */
+void
+cs_active_record_free (CsActiveRecord *self)
+{
+  if (self->fd >= 0)
+    close (self->fd);
+  g_queue_clear (&self->blanks);
+  g_hash_table_unref (self->lines);
+  g_free (self->path);
+  g_free (self);
+}
+
+/**
+ * cs_active_record_add:
+ * @self: a record
+ * @resource_id: a resource of which something may be here from now on
+ *
+ * Does not wait for a disk: the directory is in memory.
+ */
+void
+cs_active_record_add (CsActiveRecord *self,
+                      const char     *resource_id)
+{
+  gpointer number;
+
+  if (g_hash_table_contains (self->lines, resource_id))
+    return;
+  number = g_queue_is_empty (&self->blanks) ? GUINT_TO_POINTER (g_hash_table_size (self->lines)) : g_queue_pop_head (&self->blanks);
+  g_hash_table_insert (self->lines, g_strdup (resource_id), number);
+  write_line (self, number, resource_id);
+}
+
+/**
+ * cs_active_record_remove:
+ * @self: a record
+ * @resource_id: a resource of which nothing is here any more
+ *
+ * Does not wait for a disk.
+ */
+void
+cs_active_record_remove (CsActiveRecord *self,
+                         const char     *resource_id)
+{
+  gpointer number;
+
+  if (!g_hash_table_lookup_extended (self->lines, resource_id, NULL, &number))
+    return;
+  g_hash_table_remove (self->lines, resource_id);
+  g_queue_push_tail (&self->blanks, number);
+  write_line (self, number, "");
+}
