@@ -1,12 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <errno.h>
+#include <glib/gstdio.h>
+
 #include "cs-copies.h"
 
 #define SLACK_US G_USEC_PER_SEC /* and a hundredth, for clocks that run unevenly */
 /* Heartbeats are more frequent: who has heard nothing for so long may have stood still, and then reads for a while what was said before. */
 #define GAP_US (2 * G_USEC_PER_SEC)
 #define LATE_US (5 * G_USEC_PER_SEC)
+#define SAVE_US (2 * G_USEC_PER_SEC)
+#define RECORD_TYPE "a(usx)" /* node, boot id, when it was heard */
 
 typedef struct
 {
@@ -14,6 +19,8 @@ typedef struct
   guint64 incarnation; /* of its service */
   gint64 heard_us;     /* when it was heard last */
   guint64 refused;     /* incarnation of a copy's service; 0: there is none */
+  gboolean is_in_ring; /* it was heard in the present ring, which carries no message without every one of its machines */
+  gboolean is_copy;    /* as another node knows: the node itself was never heard here */
 } Known;
 
 struct _CsCopies
@@ -22,6 +29,11 @@ struct _CsCopies
   gint64 last_us;    /* of the last message; 0: there was none */
   gint64 gap_us;     /* when the last gap began */
   gint64 late_us;    /* until then messages may be from before it */
+  gint64 said_us;    /* when the last message was said, at the earliest */
+  CsView *view;
+  gint64 detection_us;
+  char *path;        /* (nullable): of the record */
+  gint64 saved_us;
 };
 
 static void
@@ -45,20 +57,103 @@ said_at (CsCopies *self,
       self->late_us = now_us + LATE_US;
     }
   self->last_us = now_us;
-  return now_us < self->late_us ? self->gap_us : now_us;
+  self->said_us = now_us < self->late_us ? self->gap_us : now_us;
+  return self->said_us;
+}
+
+/* Until when its machine ran for certain, with its service or without. */
+static gint64
+ran_until (CsCopies    *self,
+           const Known *known)
+{
+  return known->is_in_ring ? MAX (known->heard_us, self->said_us - self->detection_us - GAP_US) : known->heard_us;
+}
+
+static gboolean
+is_copy (const Known *known,
+         const char  *boot_id,
+         gint64       up_us,
+         gint64       now_us)
+{
+  if (g_str_equal (known->boot_id, boot_id))
+    return known->is_copy;
+  return !known->is_copy && now_us - known->heard_us < up_us - up_us / 100 - SLACK_US;
+}
+
+static Known *
+add (CsCopies   *self,
+     guint32     node,
+     const char *boot_id,
+     gint64      heard_us)
+{
+  Known *known = g_new0 (Known, 1);
+
+  known->boot_id = g_strdup (boot_id);
+  known->heard_us = heard_us;
+  g_hash_table_insert (self->nodes, GUINT_TO_POINTER (node), known);
+  return known;
+}
+
+static void
+load (CsCopies *self)
+{
+  g_autoptr(GVariant) record = NULL;
+  g_autofree char *text = NULL;
+  const char *boot_id;
+  GVariantIter iter;
+  gint64 heard_us;
+  guint32 node;
+
+  if (self->path != NULL && g_file_get_contents (self->path, &text, NULL, NULL))
+    record = g_variant_parse (G_VARIANT_TYPE (RECORD_TYPE), text, NULL, NULL, NULL);
+  if (record == NULL)
+    return;
+  g_variant_iter_init (&iter, record);
+  while (g_variant_iter_next (&iter, "(u&sx)", &node, &boot_id, &heard_us))
+    add (self, node, boot_id, heard_us);
+}
+
+static void
+save (CsCopies *self)
+{
+  g_autoptr(GVariant) record = NULL;
+  g_autoptr(GError) error = NULL;
+  g_autofree char *text = NULL, *new_path = NULL;
+  GVariantBuilder builder;
+  GHashTableIter iter;
+  gpointer node, known;
+
+  self->saved_us = self->last_us;
+  if (self->path == NULL || g_hash_table_size (self->nodes) == 0)
+    return;
+  g_variant_builder_init (&builder, G_VARIANT_TYPE (RECORD_TYPE));
+  g_hash_table_iter_init (&iter, self->nodes);
+  while (g_hash_table_iter_next (&iter, &node, &known))
+    if (!((Known *) known)->is_copy)
+      g_variant_builder_add (&builder, "(usx)", GPOINTER_TO_UINT (node), ((Known *) known)->boot_id, ran_until (self, known));
+  record = g_variant_ref_sink (g_variant_builder_end (&builder));
+  text = g_variant_print (record, FALSE);
+  new_path = g_strconcat (self->path, ".new", NULL);
+  /* Renamed here, since GLib would wait for a disk before it does. */
+  if (!g_file_set_contents_full (new_path, text, -1, G_FILE_SET_CONTENTS_NONE, 0600, &error) || g_rename (new_path, self->path) < 0)
+    g_warning ("%s: %s", self->path, error != NULL ? error->message : g_strerror (errno));
 }
 
 /**
  * cs_copies_new:
+ * @path: (nullable): of a file in a folder that is in memory and emptied at boot, where what was heard is kept for a successor
  *
- * Returns: (transfer full): nobody was heard yet
+ * Returns: (transfer full): nobody was heard yet but by a predecessor
  */
 CsCopies *
-cs_copies_new (void)
+cs_copies_new (const char *path)
 {
   CsCopies *self = g_new0 (CsCopies, 1);
 
   self->nodes = g_hash_table_new_full (NULL, NULL, NULL, known_free);
+  self->view = cs_view_new ();
+  self->path = g_strdup (path);
+  load (self);
   return self;
 }
 
@@ -72,7 +167,40 @@ void
 cs_copies_free (CsCopies *self)
 {
   g_hash_table_unref (self->nodes);
+  cs_view_free (self->view);
+  g_free (self->path);
   g_free (self);
+}
+
+/**
+ * cs_copies_view:
+ * @self: an object
+ * @view: who is there now
+ * @detection_us: how long the network takes to notice that a machine is gone
+ *
+ * To be called with every view.
+ */
+void
+cs_copies_view (CsCopies     *self,
+                const CsView *view,
+                gint64        detection_us)
+{
+  gboolean is_same_ring = view->ring_node == self->view->ring_node && view->ring_sequence == self->view->ring_sequence;
+  GHashTableIter iter;
+  gpointer node, value;
+
+  g_hash_table_iter_init (&iter, self->nodes);
+  while (g_hash_table_iter_next (&iter, &node, &value))
+    {
+      Known *known = value;
+
+      known->heard_us = ran_until (self, known);
+      known->is_in_ring &= is_same_ring && cs_view_has_machine (view, GPOINTER_TO_UINT (node));
+    }
+  cs_view_free (self->view);
+  self->view = cs_view_copy (view);
+  self->detection_us = detection_us;
+  save (self);
 }
 
 /**
@@ -95,11 +223,18 @@ cs_copies_hear (CsCopies *self,
   Known *known = g_hash_table_lookup (self->nodes, GUINT_TO_POINTER (node));
   gint64 said_us = said_at (self, now_us);
 
+  if (now_us - self->saved_us >= SAVE_US)
+    save (self);
   if (known == NULL)
     return TRUE;
+  if (known->refused != 0 && known->refused == incarnation)
+    return FALSE;
   if (known->incarnation == incarnation)
-    known->heard_us = MAX (known->heard_us, said_us);
-  return known->refused == 0 || known->refused != incarnation;
+    {
+      known->heard_us = MAX (known->heard_us, said_us);
+      known->is_in_ring |= said_us == now_us && cs_view_has_machine (self->view, node);
+    }
+  return TRUE;
 }
 
 /**
@@ -126,15 +261,38 @@ cs_copies_meet (CsCopies   *self,
   Known *known = g_hash_table_lookup (self->nodes, GUINT_TO_POINTER (node));
   gint64 said_us = said_at (self, now_us);
 
-  if (known != NULL && !g_str_equal (known->boot_id, boot_id) && now_us - known->heard_us < up_us - up_us / 100 - SLACK_US)
+  if (known != NULL && is_copy (known, boot_id, up_us, now_us))
     {
       known->refused = incarnation;
       return FALSE;
     }
-  known = g_new0 (Known, 1);
-  known->boot_id = g_strdup (boot_id);
-  known->incarnation = incarnation;
-  known->heard_us = said_us;
-  g_hash_table_insert (self->nodes, GUINT_TO_POINTER (node), known);
+  if (known != NULL && g_str_equal (known->boot_id, boot_id))
+    said_us = MAX (said_us, known->heard_us);
+  add (self, node, boot_id, said_us)->incarnation = incarnation;
+  return TRUE;
+}
+
+/**
+ * cs_copies_learn:
+ * @self: an object
+ * @node: a node
+ * @boot_id: of a machine that another node knows to be a copy of it
+ *
+ * Who never heard the node itself cannot tell.
+ *
+ * Returns: whether it was taken for the node until now
+ */
+gboolean
+cs_copies_learn (CsCopies   *self,
+                 guint32     node,
+                 const char *boot_id)
+{
+  Known *known = g_hash_table_lookup (self->nodes, GUINT_TO_POINTER (node));
+
+  if (known == NULL || known->is_copy || !g_str_equal (known->boot_id, boot_id))
+    return FALSE;
+  known->is_copy = TRUE;
+  known->refused = known->incarnation;
+  save (self);
   return TRUE;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include <glib.h>
+#include "cs-view.h"
 
 G_BEGIN_DECLS
 
@@ -13,10 +13,12 @@ G_BEGIN_DECLS
  */
 typedef struct _CsCopies CsCopies;
 
-CsCopies *cs_copies_new  (void);
-void      cs_copies_free (CsCopies *self);
-gboolean  cs_copies_hear (CsCopies *self, guint32 node, guint64 incarnation, gint64 now_us);
-gboolean  cs_copies_meet (CsCopies *self, guint32 node, guint64 incarnation, const char *boot_id, gint64 up_us, gint64 now_us);
+CsCopies *cs_copies_new   (const char *path);
+void      cs_copies_free  (CsCopies *self);
+void      cs_copies_view  (CsCopies *self, const CsView *view, gint64 detection_us);
+gboolean  cs_copies_hear  (CsCopies *self, guint32 node, guint64 incarnation, gint64 now_us);
+gboolean  cs_copies_meet  (CsCopies *self, guint32 node, guint64 incarnation, const char *boot_id, gint64 up_us, gint64 now_us);
+gboolean  cs_copies_learn (CsCopies *self, guint32 node, const char *boot_id);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsCopies, cs_copies_free)
 

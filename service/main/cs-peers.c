@@ -103,7 +103,29 @@ take_out (GArray  *nodes,
       g_array_remove_index (nodes, i - 1);
 }
 
-/* Whether the one who speaks is who it says. One who is not is gone for everybody above, until the network says anew who is there. */
+/* A copy is gone for everybody above, until the network says anew who is there. */
+static void
+leave_out (CsPeers *self,
+           guint32  node)
+{
+  if (!cs_view_contains (self->view, node))
+    return;
+  take_out (self->view->nodes, node);
+  take_out (self->view->machines, node);
+  g_signal_emit (self, signals[VIEW], 0, self->view);
+}
+
+static void
+learn_of_copy (CsPeers   *self,
+               CsMessage *message)
+{
+  if (message->type != CS_MESSAGE_COPY || !cs_copies_learn (self->copies, message->to, g_variant_get_string (message->payload, NULL)))
+    return;
+  leave_out (self, message->to);
+  g_signal_emit (self, signals[STRANGER], 0, message->to);
+}
+
+/* Whether the one who speaks is who it says. */
 static gboolean
 is_genuine (CsPeers   *self,
             CsMessage *message)
@@ -119,12 +141,7 @@ is_genuine (CsPeers   *self,
   if (message->from == self->node || cs_copies_meet (self->copies, message->from, message->incarnation, boot_id, (gint64) MIN (up_us, G_MAXINT64), now_us))
     return TRUE;
   cs_peers_send_new (self, CS_MESSAGE_COPY, message->from, g_variant_new_string (boot_id));
-  if (cs_view_contains (self->view, message->from))
-    {
-      take_out (self->view->nodes, message->from);
-      take_out (self->view->machines, message->from);
-      g_signal_emit (self, signals[VIEW], 0, self->view);
-    }
+  leave_out (self, message->from);
   if (message->incarnation != self->stranger)
     {
       self->stranger = message->incarnation;
@@ -148,8 +165,12 @@ message_cb (CsDriver *driver,
   message = cs_message_from_frame (frame, self->tag, node, &error);
   if (message == NULL)
     complain (self, node, error);
-  else if (is_genuine (self, message) && (message->to == 0 || message->to == self->node))
+  if (message == NULL || !is_genuine (self, message))
+    return;
+  if (message->to == 0 || message->to == self->node)
     g_signal_emit (self, signals[MESSAGE], 0, message);
+  else
+    learn_of_copy (self, message);
 }
 
 static void
@@ -158,6 +179,7 @@ view_cb (CsDriver *driver,
          CsPeers  *self)
 {
   note_left (self, view);
+  cs_copies_view (self->copies, view, cs_driver_get_timing (driver)->detection_ms * G_TIME_SPAN_MILLISECOND);
   g_clear_pointer (&self->view, cs_view_free);
   self->view = cs_view_copy (view);
   g_signal_emit (self, signals[VIEW], 0, self->view);
@@ -188,7 +210,6 @@ cs_peers_class_init (CsPeersClass *class)
 static void
 cs_peers_init (CsPeers *self)
 {
-  self->copies = cs_copies_new ();
   self->view = cs_view_new ();
   self->heard = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   self->left = g_hash_table_new (NULL, NULL);
@@ -197,6 +218,7 @@ cs_peers_init (CsPeers *self)
 /**
  * cs_peers_new:
  * @driver: the Cluster Network Driver, not open yet
+ * @run_dir: the service's folder that is emptied at boot
  * @node: number of this node
  * @tag: of the cluster, see cs_identity_get_tag()
  * @incarnation: of this service: rises with every start on this node
@@ -205,14 +227,17 @@ cs_peers_init (CsPeers *self)
  * Returns: (transfer full): nobody's peer yet
  */
 CsPeers *
-cs_peers_new (CsDriver *driver,
-              guint32   node,
-              guint64   tag,
-              guint64   incarnation,
-              guint     level)
+cs_peers_new (CsDriver   *driver,
+              const char *run_dir,
+              guint32     node,
+              guint64     tag,
+              guint64     incarnation,
+              guint       level)
 {
   CsPeers *self = g_object_new (CS_TYPE_PEERS, NULL);
+  g_autofree char *heard = g_strdup_printf ("%s/heard-%016" PRIx64, run_dir, tag); /* in another cluster the same numbers are other machines */
 
+  self->copies = cs_copies_new (heard);
   self->driver = g_object_ref (driver);
   self->node = node;
   self->tag = tag;

@@ -21,7 +21,7 @@ G_BEGIN_DECLS
 #define CS_TYPE_PEERS (cs_peers_get_type ())
 G_DECLARE_FINAL_TYPE (CsPeers, cs_peers, CS, PEERS, GObject)
 
-CsPeers      *cs_peers_new      (CsDriver *driver, guint32 node, guint64 tag, guint64 incarnation, guint level);
+CsPeers      *cs_peers_new      (CsDriver *driver, const char *run_dir, guint32 node, guint64 tag, guint64 incarnation, guint level);
 gboolean      cs_peers_open     (CsPeers *self, GError **error);
 void          cs_peers_close    (CsPeers *self);
 void          cs_peers_send     (CsPeers *self, CsMessage *message);

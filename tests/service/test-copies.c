@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <check.h>
+#include <glib/gstdio.h>
 #include <stdlib.h>
 
 #include "cs-clocks.h"
@@ -12,11 +13,31 @@
 #define S ((gint64) G_USEC_PER_SEC)
 
 static CsCopies *copies;
+static char *path;
+
+static void
+form_ring (guint64 sequence)
+{
+  g_autoptr(CsView) view = cs_view_new ();
+
+  view->ring_sequence = sequence;
+  cs_view_add_machine (view, 3);
+  cs_copies_view (copies, view, 3 * S);
+}
+
+static void
+hear_others_until (gint64 until)
+{
+  for (gint64 now = 501 * S; now <= until; now += S)
+    ck_assert (cs_copies_hear (copies, 2, 1, now));
+}
 
 static void
 setup (void)
 {
-  copies = cs_copies_new ();
+  g_close (g_file_open_tmp (NULL, &path, NULL), NULL);
+  copies = cs_copies_new (path);
+  form_ring (1);
   ck_assert (cs_copies_meet (copies, 3, 7, "first", 20 * S, 100 * S));
   for (gint64 now = 100 * S; now <= 500 * S; now += S)
     ck_assert (cs_copies_hear (copies, 3, 7, now));
@@ -26,6 +47,8 @@ static void
 teardown (void)
 {
   cs_copies_free (copies);
+  g_unlink (path);
+  g_free (path);
 }
 
 START_TEST (a_machine_that_was_started_anew_is_the_node)
@@ -61,6 +84,47 @@ START_TEST (the_node_may_return_once_the_copy_is_off)
   ck_assert (!cs_copies_meet (copies, 3, 8, "copy", 30 * S, 505 * S));
   ck_assert (cs_copies_meet (copies, 3, 8, "first", 600 * S, 600 * S));
   ck_assert (cs_copies_hear (copies, 3, 8, 601 * S));
+}
+END_TEST
+
+START_TEST (the_next_service_knows_whom_this_one_heard)
+{
+  cs_copies_free (copies);
+  copies = cs_copies_new (path);
+  ck_assert (!cs_copies_meet (copies, 3, 8, "copy", 10 * S, 505 * S));
+  ck_assert (cs_copies_meet (copies, 3, 8, "second", 38 * S, 540 * S));
+}
+END_TEST
+
+/* As one stops it to copy its disk; its resources run on. */
+START_TEST (a_node_whose_service_is_stopped_still_runs)
+{
+  form_ring (1);
+  hear_others_until (600 * S);
+  form_ring (2);
+  ck_assert (!cs_copies_meet (copies, 3, 8, "copy", 30 * S, 601 * S));
+  ck_assert (cs_copies_meet (copies, 3, 8, "second", 5 * S, 602 * S));
+}
+END_TEST
+
+/* It was started anew so quickly that no ring was without it; its service comes much later. */
+START_TEST (in_another_ring_it_may_be_another_boot)
+{
+  form_ring (2);
+  hear_others_until (600 * S);
+  form_ring (2);
+  ck_assert (cs_copies_meet (copies, 3, 8, "second", 100 * S, 601 * S));
+}
+END_TEST
+
+START_TEST (who_never_heard_the_node_is_told)
+{
+  ck_assert (!cs_copies_learn (copies, 3, "copy"));
+  ck_assert (cs_copies_meet (copies, 4, 8, "copy", 30 * S, 501 * S));
+  ck_assert (cs_copies_learn (copies, 4, "copy"));
+  ck_assert (!cs_copies_hear (copies, 4, 8, 502 * S));
+  ck_assert (!cs_copies_meet (copies, 4, 9, "copy", 32 * S, 503 * S));
+  ck_assert (cs_copies_meet (copies, 4, 7, "first", 400 * S, 504 * S));
 }
 END_TEST
 
@@ -102,6 +166,10 @@ main (void)
   tcase_add_test (tcase, what_is_read_late_was_said_before);
   tcase_add_test (tcase, a_copy_is_not);
   tcase_add_test (tcase, the_node_may_return_once_the_copy_is_off);
+  tcase_add_test (tcase, the_next_service_knows_whom_this_one_heard);
+  tcase_add_test (tcase, a_node_whose_service_is_stopped_still_runs);
+  tcase_add_test (tcase, in_another_ring_it_may_be_another_boot);
+  tcase_add_test (tcase, who_never_heard_the_node_is_told);
   tcase_add_test (tcase, clocks_may_run_unevenly);
   tcase_add_test (tcase, a_clock_that_is_off_is_noticed);
   suite_add_tcase (suite, tcase);
