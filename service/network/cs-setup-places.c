@@ -12,6 +12,8 @@
 #include "cs-setup-places.h"
 
 #define DATABASE "cluster.db"
+#define MARK "cluster.mark"
+#define BACKUPS "backup"
 
 /**
  * cs_setup_places_get_conf:
@@ -124,6 +126,17 @@ make_directory (const CsSetupPlaces *self,
   return name;
 }
 
+/* A service that finds a mark or a backup takes its database for lost, and waits for the nodes of the former cluster, or restores that. */
+static gboolean
+is_of_database (const CsSetupPlaces *self,
+                const char          *name)
+{
+  g_autofree char *path = g_build_filename (self->state_dir, name, NULL);
+  g_autoptr(GDir) backups = g_str_equal (name, BACKUPS) ? g_dir_open (path, 0, NULL) : NULL;
+
+  return g_str_has_prefix (name, DATABASE) || g_str_equal (name, MARK) || (backups != NULL && g_dir_read_name (backups) != NULL);
+}
+
 static gboolean
 move_files (const CsSetupPlaces *self,
             int                  state)
@@ -136,7 +149,7 @@ move_files (const CsSetupPlaces *self,
     {
       g_autofree char *moved = NULL;
 
-      if (!g_str_has_prefix (name, DATABASE))
+      if (!is_of_database (self, name))
         continue;
       if (directory == NULL && (directory = make_directory (self, state)) == NULL)
         return FALSE;
@@ -152,7 +165,7 @@ move_files (const CsSetupPlaces *self,
  * @self: the places
  * @error: why not
  *
- * Puts the cluster database, if there is one, aside into a folder of its own, `removed-` with the time behind it.
+ * Puts the cluster database, if there is one, with its backups aside into a folder of its own, `removed-` with the time behind it.
  *
  * Returns: whether there is none any more
  */

@@ -183,6 +183,11 @@ has_nothing n3 || wrong "something is left on n3"
 on n3 systemctl is-active --quiet corosync && wrong "Corosync runs on n3"
 is_up n1 n2 || wrong "n2 is $(state_of n1 n2)"
 
+step "it can make a cluster of its own, and give that up"
+on n3 cluster create Other --address=10.77.1.3
+is_up n3 n3 || wrong "it waits for the nodes of its former cluster"
+on n3 cluster setup remove --confirm=Other
+
 step "and comes back, as another node"
 on n3 cluster join n1 --address=10.77.1.3 --address=10.77.2.3
 is_up n3 n3 || wrong "the command ends before the node has caught up"

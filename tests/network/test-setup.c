@@ -219,7 +219,7 @@ assert_mode (const char *name,
 
 START_TEST (a_cluster_is_founded_and_taken_away)
 {
-  g_autofree char *conf = NULL, *identity = NULL, *calls = NULL;
+  g_autofree char *conf = NULL, *identity = NULL, *calls = NULL, *backups = path_of ("state/backup");
 
   put ("state/cluster.db", "an earlier one");
   assert_refused ("found", founding (FALSE), CLUSTER_ERROR_INVALID_STATE, "configuration: ");
@@ -236,7 +236,11 @@ START_TEST (a_cluster_is_founded_and_taken_away)
   assert_mode ("corosync/corosync.conf", 0644);
   assert_refused ("found", founding (TRUE), CLUSTER_ERROR_INVALID_STATE, "configuration: ");
   put ("state/cluster.db", "of this cluster");
+  put ("state/cluster.mark", "of this cluster");
+  g_mkdir_with_parents (backups, 0700);
+  put ("state/backup/cluster-1.db", "of this cluster");
   assert_done ("remove", no_fields ());
+  ck_assert (!has ("state/cluster.mark") && !has ("state/backup/cluster-1.db"));
   ck_assert (!has ("corosync/authkey") && !has ("corosync/corosync.conf") && !has ("state/node.conf") && !has ("state/cluster.db"));
   assert_done ("remove", no_fields ());
   calls = get ("calls");
