@@ -151,14 +151,14 @@ begin (CsDatabaseFile            *self,
   CsMeta *meta = &self->tables.meta;
   guint64 clock = MAX (g_get_real_time (), 0) / G_TIME_SPAN_MILLISECOND;
 
-  if (meta->node != identity->node)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                 _("The cluster database %s is the one of node %u, this is node %u. Move it away, so that this node gets its own, or correct the node's number"),
-                 self->path, meta->node, identity->node);
-  else if (identity->cluster != NULL && meta->cluster[0] != '\0' && !g_str_equal (meta->cluster, identity->cluster))
+  if (identity->cluster != NULL && meta->cluster[0] != '\0' && !g_str_equal (meta->cluster, identity->cluster))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
                  _("The cluster database %s belongs to another cluster (%s), this node to %s. Move it away, so that this node gets the one of its cluster"),
                  self->path, meta->cluster, identity->cluster);
+  else if (meta->node != identity->node)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                 _("The cluster database %s is the one of node %u, this is node %u. Move it away, so that this node gets its own, or correct the node's number"),
+                 self->path, meta->node, identity->node);
   else if (meta->feature_level > (identity->understood != 0 ? identity->understood : CS_MESSAGE_LEVEL))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
                  _("The cluster has raised its protocol to level %u, and this version of the service is older than that. Install the version of the other nodes here; the cluster database %s stays as it is"),
