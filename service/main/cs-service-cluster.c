@@ -168,7 +168,7 @@ record_recovery (CsService *self)
     return;
   self->is_recovery_told = TRUE;
   if (recovery->message != NULL)
-    cs_service_note (self, CS_EVENT_CRITICAL, "database-recovered", recovery->message);
+    cs_service_note (self, TRUE, CS_EVENT_CRITICAL, "database-recovered", recovery->message);
 }
 
 /* Every node knows what there is to tell of the links; the one that leads does. */
@@ -266,7 +266,7 @@ stranger_cb (CsCluster *cluster,
   message = g_strdup_printf (_("Another machine says that it is node “%s”: it was running while that node was still heard, so its disk is a copy. It is left out. Switch it off; or make it "
                                "free with “cluster setup remove” there, give it addresses of its own, and let it join"), name != NULL ? name : id);
   if (cs_database_leads (self->database))
-    cs_service_note (self, CS_EVENT_CRITICAL, "node-copied", message);
+    cs_service_note (self, FALSE, CS_EVENT_CRITICAL, "node-copied", message);
   else
     g_warning ("%s", message);
 }

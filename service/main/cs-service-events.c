@@ -186,18 +186,24 @@ replaced_cb (CsDatabase *database,
   cs_service_schedule (self);
 }
 
-/* Keeps something as an event that no change of the configuration goes with. */
+/* Keeps something as an event that no change of the configuration goes with. @is_of_node: it is about this node, not about the cluster. */
 void
 cs_service_note (CsService  *self,
+                 gboolean    is_of_node,
                  const char *severity,
                  const char *kind,
                  const char *message)
 {
   CsTransaction *change = cs_transaction_new ();
+  const char *id = cs_model_get_local_node_id (self->model);
+  const char *name = cs_model_get_name (self->model, is_of_node ? CS_OBJECT_NODE : CS_OBJECT_CLUSTER, is_of_node ? id : "");
+  g_autofree char *path = is_of_node ? cs_path_build (CS_OBJECT_NODE, id) : g_strdup (CS_PATH_ROOT "/Cluster");
 
+  if (name == NULL && self->identity != NULL) /* its database is still empty */
+    name = self->identity->node_name;
   g_message ("%s", message);
   change->summary = g_strdup (message);
-  cs_transaction_add_event (change, cs_event_new (g_get_real_time (), severity, kind, CS_PATH_ROOT "/Cluster", cs_model_get_name (self->model, CS_OBJECT_CLUSTER, ""), NULL, NULL, message));
+  cs_transaction_add_event (change, cs_event_new (g_get_real_time (), severity, kind, path, name, NULL, NULL, message));
   cs_database_submit (self->database, change, 0, NULL, NULL);
 }
 
@@ -209,7 +215,7 @@ notice_cb (CsDatabase *database,
            const char *message,
            CsService  *self)
 {
-  cs_service_note (self, severity, kind, message);
+  cs_service_note (self, TRUE, severity, kind, message);
 }
 
 static void
@@ -251,7 +257,7 @@ quorum_lost_cb (CsMonitors *monitors,
   CsResource *resource = cs_model_get_resource (self->model, resource_id);
   g_autofree char *text = g_strdup_printf (_("This node no longer holds the quorum device “%s”: %s"), resource != NULL ? cs_resource_get_name (resource) : resource_id, message);
 
-  cs_service_note (self, CS_EVENT_CRITICAL, "quorum-device-lost", text);
+  cs_service_note (self, FALSE, CS_EVENT_CRITICAL, "quorum-device-lost", text);
 }
 
 void

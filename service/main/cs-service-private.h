@@ -78,7 +78,7 @@ void     cs_service_schedule       (CsService *self);
 void     cs_service_watch_database (CsService *self);
 void     cs_service_watch_monitors (CsService *self);
 void     cs_service_show_database  (CsService *self);
-void     cs_service_note           (CsService *self, const char *severity, const char *kind, const char *message);
+void     cs_service_note           (CsService *self, gboolean is_of_node, const char *severity, const char *kind, const char *message);
 void     cs_service_handle_request (CsRequest *request, gpointer user_data);
 void     cs_service_carry_out      (CsRequest *request, gpointer user_data);
 gboolean cs_service_check_tree     (CsTransaction *transaction, CsTree *after, gpointer user_data, GError **error);
