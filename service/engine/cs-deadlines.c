@@ -12,6 +12,7 @@
 #define LOOK_AGAIN_US (60 * G_USEC_PER_SEC)
 /* A change that the storage refused is tried again after this. */
 #define TRY_AGAIN_US (30 * G_USEC_PER_SEC)
+#define AWAIT_OTHERS_US G_USEC_PER_SEC
 
 static guint64
 hold_until (CsGroup *group)
@@ -62,14 +63,14 @@ cs_deadlines_arm (CsEngine     *self,
   if (until == 0)
     cs_timers_clear (self->timers, timer, id);
   else
-    cs_timers_set (self->timers, timer, id, self->now.steady_us + CLAMP ((gint64) MIN (until, G_MAXINT64) - self->now.wall_us, 0, LOOK_AGAIN_US));
+    cs_timers_set (self->timers, timer, id, self->now.steady_us + CLAMP ((gint64) MIN (until, G_MAXINT64) - cs_agreed_time_get (self), 0, LOOK_AGAIN_US));
 }
 
 static gboolean
 is_over (CsEngine *self,
          guint64   until)
 {
-  return until != 0 && until <= G_MAXINT64 && (gint64) until <= self->now.wall_us;
+  return until != 0 && until <= G_MAXINT64 && (gint64) until <= cs_agreed_time_get (self);
 }
 
 static void
@@ -158,6 +159,11 @@ cs_deadlines_reached (CsEngine    *self,
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, NULL);
   const char *path = NULL, *name = NULL;
 
+  if (!cs_standing_is_alone (self) && !self->standing.membership->has_quorum) /* it has only its own clock to go by */
+    {
+      cs_timers_set (self->timers, kind, id, self->now.steady_us + AWAIT_OTHERS_US);
+      return;
+    }
   if (kind == CS_TIMER_NODE_UNTIL && node != NULL && is_over (self, cs_properties_get_uint64 (&node->properties, CS_NODE_PAUSE_UNTIL)))
     end_node (self, node, change);
   else if (kind == CS_TIMER_GROUP_UNTIL && group != NULL)

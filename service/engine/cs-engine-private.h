@@ -205,6 +205,10 @@ void           cs_jobs_expired         (CsEngine *self, const char *id);
 void           cs_deadlines_arm        (CsEngine *self, CsObjectKind kind, const char *id);
 void           cs_deadlines_reached    (CsEngine *self, CsTimerKind kind, const char *id);
 
+/* cs-agreed-time.c */
+gint64         cs_agreed_time_get      (CsEngine *self);
+gint64         cs_agreed_time_get_skew (CsEngine *self, const CsMember *member);
+
 /* cs-dependencies.c */
 typedef enum
 {

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <inttypes.h>
 
 #include "cs-engine-private.h"
 
@@ -69,6 +70,23 @@ validate_device (CsFenceDevice   *device,
                       _("Fence device “%s” could cut nobody off, its last test failed: %s"), cs_fence_device_get_name (device), message);
 }
 
+static void
+validate_member (CsEngine        *self,
+                 CsNode          *node,
+                 GVariantBuilder *findings)
+{
+  CsMember *member = cs_standing_is_alone (self) ? NULL : cs_membership_find (self->standing.membership, node->id);
+  gint64 skew_us;
+
+  if (member == NULL)
+    return;
+  skew_us = cs_agreed_time_get_skew (self, member);
+  if (skew_us != 0)
+    cs_validate_find (findings, node->path, "warning", _("Set the clocks of all nodes by the network (chrony)."),
+                      _("The clock of node “%s” differs from the others by %" PRIi64 " s: events and logs bear wrong times"), cs_node_get_name (node),
+                      ABS (skew_us) / G_USEC_PER_SEC);
+}
+
 /* @only_object: (nullable): look at that one alone. */
 void
 cs_validate_cluster (CsEngine        *self,
@@ -85,6 +103,9 @@ cs_validate_cluster (CsEngine        *self,
     }
   if (nodes->len > 1 && only_object == NULL)
     validate_ways (self, findings);
+  for (guint i = 0; i < nodes->len; i++)
+    if (only_object == NULL || g_str_equal (only_object, ((CsNode *) nodes->pdata[i])->path))
+      validate_member (self, nodes->pdata[i], findings);
   for (guint i = 0; i < devices->len; i++)
     if (only_object == NULL || g_str_equal (only_object, ((CsFenceDevice *) devices->pdata[i])->path))
       validate_device (devices->pdata[i], findings);

@@ -3,6 +3,7 @@
 engine_dep = declare_dependency(
   link_with: static_library('cluster-engine', files(
     'cs-admission.c',
+    'cs-agreed-time.c',
     'cs-asked.c',
     'cs-calls-application.c',
     'cs-calls-checkpoint.c',

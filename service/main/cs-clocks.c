@@ -5,8 +5,7 @@
 #include <inttypes.h>
 
 #include "cs-clocks.h"
-
-#define DIFFERENCE_MAX_S 10
+#include "cs-membership.h"
 
 /**
  * cs_clocks_compare:
@@ -15,7 +14,7 @@
  * @node: a node
  * @facts: `a{sv}`, what it says of itself just now
  *
- * Says when its clock shows another time than this node's. Nothing is decided by it, but people read it in events and logs.
+ * Says when its clock shows another time than this node's. People read it in events and logs.
  *
  * Returns: whether they show the same, as far as is known
  */
@@ -32,7 +31,7 @@ cs_clocks_compare (GHashTable *skewed,
   if (!g_variant_lookup (facts, "clock", "x", &clock))
     return TRUE;
   seconds = (clock - g_get_real_time ()) / G_TIME_SPAN_SECOND;
-  if (seconds >= -DIFFERENCE_MAX_S && seconds <= DIFFERENCE_MAX_S)
+  if (seconds >= -CS_MEMBERSHIP_CLOCK_SLACK_S && seconds <= CS_MEMBERSHIP_CLOCK_SLACK_S)
     {
       g_hash_table_remove (skewed, GUINT_TO_POINTER (node));
       return TRUE;

@@ -15,6 +15,8 @@
 #include "cs-machine.h"
 #include "cs-members.h"
 
+#define INTRODUCE_S 60 /* clocks are set while the service runs */
+
 struct _CsCluster
 {
   GObject parent_instance;
@@ -35,6 +37,7 @@ struct _CsCluster
   GVariant *said; /* what this node last said about itself */
   gboolean said_synced; /* with it */
   GHashTable *skewed; /* set of nodes whose clocks show another time */
+  guint introduce_id;
 };
 
 G_DEFINE_FINAL_TYPE (CsCluster, cs_cluster, G_TYPE_OBJECT)
@@ -155,6 +158,13 @@ introduce (CsCluster *self,
     g_variant_dict_insert (&told, "up-us", "t", (guint64) (read_clock ().steady_us - self->started_us));
   g_variant_dict_insert (&told, "clock", "x", g_get_real_time ());
   cs_peers_send_new (self->peers, CS_MESSAGE_MEMBER, 0, g_variant_dict_end (&told));
+}
+
+static gboolean
+introduce_cb (gpointer self)
+{
+  introduce (self, TRUE);
+  return G_SOURCE_CONTINUE;
 }
 
 static void
@@ -295,6 +305,7 @@ cs_cluster_finalize (GObject *object)
 {
   CsCluster *self = CS_CLUSTER (object);
 
+  g_clear_handle_id (&self->introduce_id, g_source_remove);
   g_clear_pointer (&self->forward, cs_forward_free);
   g_clear_pointer (&self->members, cs_members_free);
   g_clear_pointer (&self->links, g_variant_unref);
@@ -382,6 +393,7 @@ cs_cluster_open (CsCluster  *self,
   g_signal_connect_object (self->database, "voters-changed", G_CALLBACK (tell_engine), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->database, "applied", G_CALLBACK (applied_cb), self, 0);
   g_signal_connect_object (cs_peers_get_driver (self->peers), "links", G_CALLBACK (links_cb), self, 0);
+  self->introduce_id = g_timeout_add_seconds (INTRODUCE_S, introduce_cb, self);
   return cs_peers_open (self->peers, error);
 }
 
@@ -397,6 +409,7 @@ cs_cluster_close (CsCluster *self)
   g_signal_handlers_disconnect_by_data (self->database, self);
   g_signal_handlers_disconnect_by_data (self->peers, self);
   g_signal_handlers_disconnect_by_data (cs_peers_get_driver (self->peers), self);
+  g_clear_handle_id (&self->introduce_id, g_source_remove);
   cs_peers_close (self->peers);
 }
 

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 
+#include "cs-boot-time.h"
 #include "cs-members.h"
 #include "cs-network-interface.h"
 
@@ -11,6 +12,7 @@ struct _CsMembers
   guint32 node;
   CsView *view;
   GHashTable *facts; /* node -> a{sv} */
+  GHashTable *heard; /* node -> gint64, steady time when it said them */
 };
 
 /**
@@ -27,6 +29,7 @@ cs_members_new (guint32 node)
   self->node = node;
   self->view = cs_view_new ();
   self->facts = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) g_variant_unref);
+  self->heard = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   return self;
 }
 
@@ -41,6 +44,7 @@ cs_members_free (CsMembers *self)
 {
   cs_view_free (self->view);
   g_hash_table_unref (self->facts);
+  g_hash_table_unref (self->heard);
   g_free (self);
 }
 
@@ -90,21 +94,26 @@ cs_members_hear (CsMembers *self,
                  GVariant  *facts)
 {
   GVariant *before = g_hash_table_lookup (self->facts, GUINT_TO_POINTER (from));
+  gint64 now_us = cs_boot_time_get ();
 
   if (!g_variant_is_of_type (facts, G_VARIANT_TYPE_VARDICT) || !cs_view_contains (self->view, from))
     return FALSE;
   if (before != NULL && g_variant_equal (before, facts))
     return FALSE;
   g_hash_table_insert (self->facts, GUINT_TO_POINTER (from), g_variant_ref (facts));
+  g_hash_table_insert (self->heard, GUINT_TO_POINTER (from), g_memdup2 (&now_us, sizeof now_us));
   return TRUE;
 }
 
 static CsMember *
-make_member (guint32   node,
-             GVariant *facts)
+make_member (CsMembers *self,
+             guint32    node,
+             GVariant  *facts)
 {
   g_autofree char *id = g_strdup_printf ("%" PRIu32, node);
   CsMember *member = cs_member_new (id);
+  const gint64 *heard_us = g_hash_table_lookup (self->heard, GUINT_TO_POINTER (node));
+  gint64 clock_us;
 
   g_variant_lookup (facts, "incarnation", "t", &member->incarnation);
   g_variant_lookup (facts, "boot-id", "s", &member->boot_id);
@@ -113,6 +122,8 @@ make_member (guint32   node,
   g_variant_lookup (facts, "can-host", "b", &member->can_host);
   g_variant_lookup (facts, "synced", "b", &member->is_synced);
   g_variant_lookup (facts, "types", "^as", &member->types);
+  if (g_variant_lookup (facts, "clock", "x", &clock_us))
+    member->clock_us = CLAMP (clock_us, 0, G_MAXINT64 / 2) - *heard_us;
   return member;
 }
 
@@ -142,7 +153,7 @@ cs_members_make_membership (CsMembers *self,
       GVariant *facts = g_hash_table_lookup (self->facts, GUINT_TO_POINTER (node));
 
       if (facts != NULL)
-        g_ptr_array_add (membership->members, make_member (node, facts));
+        g_ptr_array_add (membership->members, make_member (self, node, facts));
     }
   for (guint i = 0; i < self->view->machines->len; i++)
     g_ptr_array_add (membership->machines, g_strdup_printf ("%" PRIu32, g_array_index (self->view->machines, guint32, i)));

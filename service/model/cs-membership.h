@@ -8,6 +8,9 @@ G_BEGIN_DECLS
 /* In place of the id of a node. */
 #define CS_MEMBERSHIP_WITNESS "0"
 
+/* Wall clocks that differ by no more show the same time. */
+#define CS_MEMBERSHIP_CLOCK_SLACK_S 10
+
 /**
  * CsMember:
  * @node: id of the node
@@ -18,6 +21,7 @@ G_BEGIN_DECLS
  * @can_host: its service is made to run resources (a witness is not)
  * @is_synced: its database is up to date, so that it can be given groups
  * @types: (nullable) (array zero-terminated=1): names of the resource types that it has modules for; %NULL: not known, as if all
+ * @clock_us: what its wall clock shows, less this node's steady clock; 0: not known. No two readings are the same, so cs_member_equal() leaves it out
  *
  * A node that is there now, as it says itself.
  */
@@ -31,6 +35,7 @@ typedef struct
   gboolean can_host;
   gboolean is_synced;
   char **types;
+  gint64 clock_us;
 } CsMember;
 
 /**
