@@ -57,15 +57,16 @@ cs_quorum_judge (CsEngine      *self,
   for (guint i = 0; i < voters->len; i++)
     {
       CsNode *node = voters->pdata[i];
+      CsMember *member = self->standing.membership != NULL ? cs_membership_find (self->standing.membership, node->id) : NULL;
 
-      if (node->is_up && (down == NULL || !g_hash_table_contains (down, node->id)))
-        count->left++;
-      else
+      if (!node->is_up || (down != NULL && g_hash_table_contains (down, node->id)))
         missing = node;
+      else if (member == NULL || !member->is_full)
+        count->left++;
     }
   if (count->left >= count->needed)
     return CS_QUORUM_HOLDS;
-  return count->all == 2 && count->left == 1 && cs_fencing_has_levels (self, missing) ? CS_QUORUM_NEEDS_FENCING : CS_QUORUM_IS_LOST;
+  return count->all == 2 && count->left == 1 && missing != NULL && cs_fencing_has_levels (self, missing) ? CS_QUORUM_NEEDS_FENCING : CS_QUORUM_IS_LOST;
 }
 
 /* Whether those that are there have the majority when that node votes no more, and so many others fail. */

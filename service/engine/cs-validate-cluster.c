@@ -10,12 +10,26 @@
 
 #define CLUSTER CS_PATH_ROOT "/Cluster"
 
+/* Whether validate_member() says why a vote is missing, and what helps. */
+static gboolean
+has_own_finding (CsEngine *self)
+{
+  for (guint i = 0; !cs_standing_is_alone (self) && i < self->standing.membership->members->len; i++)
+    {
+      CsMember *member = self->standing.membership->members->pdata[i];
+
+      if (member->is_full)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 static void
 validate_votes (CsEngine        *self,
                 guint            n_nodes,
                 GVariantBuilder *findings)
 {
-  if (!cs_engine_survives_next (self))
+  if (!cs_engine_survives_next (self) && !has_own_finding (self))
     cs_validate_find (findings, CLUSTER, "warning",
                       n_nodes == 2 ? _("Give it fence devices, a witness (cluster quorum witness), or a third node, which may be one that only votes.")
                                    : _("Bring back the nodes that are down, or add one that only votes."),
@@ -80,6 +94,8 @@ validate_member (CsEngine        *self,
 
   if (member == NULL)
     return;
+  if (member->is_full)
+    cs_validate_find (findings, node->path, "error", _("Make room on it."), _("The disk of the cluster database is full on node “%s”"), cs_node_get_name (node));
   skew_us = cs_agreed_time_get_skew (self, member);
   if (skew_us != 0)
     cs_validate_find (findings, node->path, "warning", _("Set the clocks of all nodes by the network (chrony)."),

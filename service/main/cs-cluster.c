@@ -145,9 +145,7 @@ introduce (CsCluster *self,
   g_autoptr(GVariant) facts = NULL;
   GVariantDict told;
 
-  facts = g_variant_ref_sink (cs_members_describe (cs_database_get_incarnation (self->database), self->boot_id, TRUE, cs_database_is_synced (self->database),
-                                                   cs_database_get_understood (self->database),
-                                                   (const char *const *) self->types, self->links));
+  facts = g_variant_ref_sink (cs_members_describe (self->database, self->boot_id, (const char *const *) self->types, self->links));
   self->said_synced = cs_database_is_synced (self->database);
   if (!anew && self->said != NULL && g_variant_equal (facts, self->said))
     return;
@@ -251,8 +249,7 @@ send_cb (CsDatabase *database,
 }
 
 static void
-leader_changed_cb (CsDatabase *database,
-                   CsCluster  *self)
+tell_all (CsCluster *self)
 {
   introduce (self, FALSE);
   tell_engine (self);
@@ -388,7 +385,8 @@ cs_cluster_open (CsCluster  *self,
   g_signal_connect_object (self->peers, "message", G_CALLBACK (message_cb), self, 0);
   g_signal_connect_object (self->peers, "stranger", G_CALLBACK (stranger_cb), self, 0);
   g_signal_connect_object (self->database, "send", G_CALLBACK (send_cb), self, 0);
-  g_signal_connect_object (self->database, "leader-changed", G_CALLBACK (leader_changed_cb), self, 0);
+  g_signal_connect_object (self->database, "leader-changed", G_CALLBACK (tell_all), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->database, "storage-full", G_CALLBACK (tell_all), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->database, "lease-changed", G_CALLBACK (tell_engine), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->database, "voters-changed", G_CALLBACK (tell_engine), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->database, "applied", G_CALLBACK (applied_cb), self, 0);

@@ -121,6 +121,7 @@ make_member (CsMembers *self,
   g_variant_lookup (facts, "level", "u", &member->level);
   g_variant_lookup (facts, "can-host", "b", &member->can_host);
   g_variant_lookup (facts, "synced", "b", &member->is_synced);
+  g_variant_lookup (facts, "full", "b", &member->is_full);
   g_variant_lookup (facts, "types", "^as", &member->types);
   if (g_variant_lookup (facts, "clock", "x", &clock_us))
     member->clock_us = CLAMP (clock_us, 0, G_MAXINT64 / 2) - *heard_us;
@@ -228,34 +229,29 @@ cs_members_show_types (CsMembers *self,
 
 /**
  * cs_members_describe:
- * @incarnation: of this service
+ * @database: this node's
  * @boot_id: of this machine's boot
- * @can_host: it may own groups
- * @is_synced: its database is up to date
- * @level: highest level of the protocol that it understands
  * @types: names of the resource types it has modules for
  * @links: (nullable): how its network interfaces are, %CS_LINKS_TYPE
  *
  * Returns: (transfer floating): what this node says about itself
  */
 GVariant *
-cs_members_describe (guint64            incarnation,
+cs_members_describe (CsDatabase        *database,
                      const char        *boot_id,
-                     gboolean           can_host,
-                     gboolean           is_synced,
-                     guint              level,
                      const char *const *types,
                      GVariant          *links)
 {
   GVariantDict facts;
 
   g_variant_dict_init (&facts, NULL);
-  g_variant_dict_insert (&facts, "incarnation", "t", incarnation);
+  g_variant_dict_insert (&facts, "incarnation", "t", cs_database_get_incarnation (database));
   g_variant_dict_insert (&facts, "boot-id", "s", boot_id);
   g_variant_dict_insert (&facts, "version", "s", PACKAGE_VERSION);
-  g_variant_dict_insert (&facts, "level", "u", level);
-  g_variant_dict_insert (&facts, "can-host", "b", can_host);
-  g_variant_dict_insert (&facts, "synced", "b", is_synced);
+  g_variant_dict_insert (&facts, "level", "u", cs_database_get_understood (database));
+  g_variant_dict_insert (&facts, "can-host", "b", TRUE);
+  g_variant_dict_insert (&facts, "synced", "b", cs_database_is_synced (database));
+  g_variant_dict_insert (&facts, "full", "b", cs_database_is_full (database));
   g_variant_dict_insert (&facts, "types", "^as", types);
   if (links != NULL)
     g_variant_dict_insert_value (&facts, "links", links);

@@ -171,6 +171,22 @@ record_recovery (CsService *self)
     cs_service_note (self, TRUE, CS_EVENT_CRITICAL, "database-recovered", recovery->message);
 }
 
+/* Only other nodes can keep the record that this one's disk is full. */
+static void
+record_full (CsService *self)
+{
+  gboolean is_full = cs_database_is_full (self->database);
+
+  if (is_full == self->is_full_told || !cs_database_has_contact (self->database) || (is_full && cs_database_leads (self->database)))
+    return;
+  self->is_full_told = is_full;
+  if (is_full)
+    cs_service_note (self, TRUE, CS_EVENT_CRITICAL, "storage-full",
+                     _("The disk of the cluster database is full: this node stores no changes, so its vote is missing when another one fails. Make room on it"));
+  else
+    cs_service_note (self, TRUE, CS_EVENT_NOTICE, "storage-free", _("The disk of the cluster database has room again"));
+}
+
 /* Every node knows what there is to tell of the links; the one that leads does. */
 static gboolean
 tell_links_cb (gpointer user_data)
@@ -214,6 +230,7 @@ cs_service_look_at_cluster (CsService *self)
   cs_service_show_witness (self);
   found (self);
   record_recovery (self);
+  record_full (self);
   if (self->node_list != NULL)
     cs_node_list_look (self->node_list);
 }

@@ -59,6 +59,7 @@ struct _CsService
   gboolean is_founding;    /* the first entries of a new cluster are on their way */
   guint lease_ms;          /* as it follows from the network's times; 0: they are not known yet */
   gboolean is_recovery_told; /* what opening the database found is recorded */
+  gboolean is_full_told;     /* that its disk is full is recorded */
   GTask *starting;         /* of cs_service_start_async() */
   gboolean is_attached;
   gboolean are_types_known;

@@ -20,6 +20,7 @@ G_BEGIN_DECLS
  * @level: highest level of the protocol that it understands
  * @can_host: its service is made to run resources (a witness is not)
  * @is_synced: its database is up to date, so that it can be given groups
+ * @is_full: the disk of its database has no room, so that it is in no majority that stores a change
  * @types: (nullable) (array zero-terminated=1): names of the resource types that it has modules for; %NULL: not known, as if all
  * @clock_us: what its wall clock shows, less this node's steady clock; 0: not known. No two readings are the same, so cs_member_equal() leaves it out
  *
@@ -34,6 +35,7 @@ typedef struct
   guint level;
   gboolean can_host;
   gboolean is_synced;
+  gboolean is_full;
   char **types;
   gint64 clock_us;
 } CsMember;
