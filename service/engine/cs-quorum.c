@@ -46,6 +46,7 @@ cs_quorum_judge (CsEngine      *self,
 {
   g_autoptr(GPtrArray) voters = cs_quorum_list_voters (self);
   CsNode *missing = NULL;
+  gboolean may_fence = TRUE;
 
   *count = (CsQuorumCount) { .all = voters->len };
   if (witness_votes (self))
@@ -62,11 +63,14 @@ cs_quorum_judge (CsEngine      *self,
       if (!node->is_up || (down != NULL && g_hash_table_contains (down, node->id)))
         missing = node;
       else if (member == NULL || !member->is_full)
-        count->left++;
+        {
+          count->left++;
+          may_fence &= member == NULL || !member->has_device || member->has_device_vote;
+        }
     }
   if (count->left >= count->needed)
     return CS_QUORUM_HOLDS;
-  return count->all == 2 && count->left == 1 && missing != NULL && cs_fencing_has_levels (self, missing) ? CS_QUORUM_NEEDS_FENCING : CS_QUORUM_IS_LOST;
+  return count->all == 2 && count->left == 1 && missing != NULL && may_fence && cs_fencing_has_levels (self, missing) ? CS_QUORUM_NEEDS_FENCING : CS_QUORUM_IS_LOST;
 }
 
 /* Whether those that are there have the majority when that node votes no more, and so many others fail. */

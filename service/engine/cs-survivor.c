@@ -189,7 +189,8 @@ cs_survivor_describe (CsEngine *self)
     return g_strdup_printf (_("of two votes one is missing, that of “%s”, and no fence device can cut it off. When you have made sure that it is off, confirm it with "
                               "“cluster node confirm-down %s”"), name, name);
   if (!self->standing.membership->has_votes)
-    return g_strdup_printf (_("of two votes one is missing, that of “%s”, and Corosync does not count this side as quorate: the other one goes on"), name);
+    return g_strdup_printf (_("of two votes one is missing, that of “%s”, and the quorum device does not vote for this node: either the other one goes on, or the device "
+                              "is away. Bring the device back; or make sure that the other node is off, and confirm it with “cluster node confirm-down %s”"), name, name);
   if (self->survivor.tries > 0)
     return g_strdup_printf (_("of two votes one is missing, that of “%s”, and it could not be cut off (attempt %u): %s"), name, self->survivor.tries, self->survivor.message);
   if (cs_fencing_get_return (self, lost->id) != 0)

@@ -18,7 +18,7 @@ has_own_finding (CsEngine *self)
     {
       CsMember *member = self->standing.membership->members->pdata[i];
 
-      if (member->is_full)
+      if (member->is_full || (member->has_device && !member->has_device_vote))
         return TRUE;
     }
   return FALSE;
@@ -84,6 +84,15 @@ validate_device (CsFenceDevice   *device,
                       _("Fence device “%s” could cut nobody off, its last test failed: %s"), cs_fence_device_get_name (device), message);
 }
 
+static gboolean
+has_quorum_device (const CsMembership *membership)
+{
+  for (guint i = 0; i < membership->members->len; i++)
+    if (((CsMember *) membership->members->pdata[i])->has_device)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 validate_member (CsEngine        *self,
                  CsNode          *node,
@@ -96,6 +105,11 @@ validate_member (CsEngine        *self,
     return;
   if (member->is_full)
     cs_validate_find (findings, node->path, "error", _("Make room on it."), _("The disk of the cluster database is full on node “%s”"), cs_node_get_name (node));
+  if (has_quorum_device (self->standing.membership) && !member->has_device_vote)
+    cs_validate_find (findings, node->path, "warning",
+                      member->has_device ? _("Look there whether corosync-qdevice runs and reaches its server (corosync-qdevice-tool -s).")
+                                         : _("Set corosync-qdevice up there as on the other nodes."),
+                      _("The quorum device does not vote for node “%s”"), cs_node_get_name (node));
   skew_us = cs_agreed_time_get_skew (self, member);
   if (skew_us != 0)
     cs_validate_find (findings, node->path, "warning", _("Set the clocks of all nodes by the network (chrony)."),

@@ -145,7 +145,7 @@ introduce (CsCluster *self,
   g_autoptr(GVariant) facts = NULL;
   GVariantDict told;
 
-  facts = g_variant_ref_sink (cs_members_describe (self->database, self->boot_id, (const char *const *) self->types, self->links));
+  facts = g_variant_ref_sink (cs_members_describe (self->database, cs_peers_get_driver (self->peers), self->boot_id, (const char *const *) self->types, self->links));
   self->said_synced = cs_database_is_synced (self->database);
   if (!anew && self->said != NULL && g_variant_equal (facts, self->said))
     return;

@@ -122,6 +122,7 @@ make_member (CsMembers *self,
   g_variant_lookup (facts, "can-host", "b", &member->can_host);
   g_variant_lookup (facts, "synced", "b", &member->is_synced);
   g_variant_lookup (facts, "full", "b", &member->is_full);
+  member->has_device = g_variant_lookup (facts, "device-votes", "b", &member->has_device_vote);
   g_variant_lookup (facts, "types", "^as", &member->types);
   if (g_variant_lookup (facts, "clock", "x", &clock_us))
     member->clock_us = CLAMP (clock_us, 0, G_MAXINT64 / 2) - *heard_us;
@@ -230,6 +231,7 @@ cs_members_show_types (CsMembers *self,
 /**
  * cs_members_describe:
  * @database: this node's
+ * @driver: its network
  * @boot_id: of this machine's boot
  * @types: names of the resource types it has modules for
  * @links: (nullable): how its network interfaces are, %CS_LINKS_TYPE
@@ -238,10 +240,12 @@ cs_members_show_types (CsMembers *self,
  */
 GVariant *
 cs_members_describe (CsDatabase        *database,
+                     CsDriver          *driver,
                      const char        *boot_id,
                      const char *const *types,
                      GVariant          *links)
 {
+  const CsDriverQuorum *quorum = cs_driver_get_quorum (driver);
   GVariantDict facts;
 
   g_variant_dict_init (&facts, NULL);
@@ -253,6 +257,8 @@ cs_members_describe (CsDatabase        *database,
   g_variant_dict_insert (&facts, "synced", "b", cs_database_is_synced (database));
   g_variant_dict_insert (&facts, "full", "b", cs_database_is_full (database));
   g_variant_dict_insert (&facts, "types", "^as", types);
+  if (cs_driver_get_timing (driver)->device_wait_ms != 0)
+    g_variant_dict_insert (&facts, "device-votes", "b", quorum->is_device_alive && quorum->has_device_vote);
   if (links != NULL)
     g_variant_dict_insert_value (&facts, "links", links);
   return g_variant_dict_end (&facts);

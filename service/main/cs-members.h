@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-database-cluster.h"
+#include "cs-driver.h"
 #include "cs-membership.h"
 #include "cs-model.h"
 #include "cs-view.h"
@@ -24,7 +25,7 @@ CsMembership *cs_members_make_membership (CsMembers *self, guint32 leader, gbool
 void          cs_members_show_links      (CsMembers *self, CsModel *model);
 void          cs_members_show_types      (CsMembers *self, CsModel *model);
 
-GVariant     *cs_members_describe        (CsDatabase *database, const char *boot_id, const char *const *types, GVariant *links);
+GVariant     *cs_members_describe        (CsDatabase *database, CsDriver *driver, const char *boot_id, const char *const *types, GVariant *links);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsMembers, cs_members_free)
 

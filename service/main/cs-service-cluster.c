@@ -42,6 +42,8 @@ get_witness_vote (CsService *self)
   guint32 leader = cs_database_get_leader (self->database);
   gboolean hears_leader = cs_database_has_contact (self->database) && (leader == self->identity->node || cs_peers_has (cs_cluster_get_peers (self->cluster), leader));
 
+  if (cs_driver_get_timing (cs_peers_get_driver (cs_cluster_get_peers (self->cluster)))->device_wait_ms != 0)
+    return CS_DRIVER_VOTE_NONE; /* Corosync has room for one device, and it is the administrator's */
   switch (cs_database_get_witness_state (self->database))
     {
     case CS_WITNESS_VOTES:
@@ -78,16 +80,16 @@ show_votes (CsService *self)
   cs_bus_set_fact (self->bus, QUORUM, "ExpectedVotes", g_variant_new_uint32 (quorum->expected));
   cs_bus_set_fact (self->bus, QUORUM, "NeededVotes", g_variant_new_uint32 (quorum->needed));
   cs_bus_set_fact (self->bus, QUORUM, "SurvivesNext", g_variant_new_boolean (cs_engine_survives_next (self->engine)));
-  cs_bus_set_fact (self->bus, CLUSTER, "DetectionTimeMs", g_variant_new_uint32 (timing->detection_ms));
+  cs_bus_set_fact (self->bus, CLUSTER, "DetectionTimeMs", g_variant_new_uint32 (timing->detection_ms + timing->device_wait_ms));
 }
 
-/* A lease outlasts two regroups of the network in a row, and some heartbeats: one node that dies stops nobody else. */
+/* A lease outlasts two regroups of the network in a row, the wait for a quorum device, and some heartbeats: one node that dies stops nobody else. */
 static void
 set_lease (CsService *self)
 {
   const CsDriverTiming *network = cs_driver_get_timing (cs_peers_get_driver (cs_cluster_get_peers (self->cluster)));
   CsReplicaTiming timing = CS_REPLICA_TIMING_DEFAULT;
-  guint lease_ms = MAX (LEASE_LEAST_MS, 2 * (network->detection_ms + 200) + 4000);
+  guint lease_ms = MAX (LEASE_LEAST_MS, 2 * (network->detection_ms + 200) + 4000) + network->device_wait_ms;
 
   if (network->detection_ms != 0 && lease_ms != self->lease_ms)
     {

@@ -21,6 +21,8 @@ G_BEGIN_DECLS
  * @can_host: its service is made to run resources (a witness is not)
  * @is_synced: its database is up to date, so that it can be given groups
  * @is_full: the disk of its database has no room, so that it is in no majority that stores a change
+ * @has_device: its Corosync is set up with a quorum device that is not our witness
+ * @has_device_vote: that votes for it
  * @types: (nullable) (array zero-terminated=1): names of the resource types that it has modules for; %NULL: not known, as if all
  * @clock_us: what its wall clock shows, less this node's steady clock; 0: not known. No two readings are the same, so cs_member_equal() leaves it out
  *
@@ -36,6 +38,8 @@ typedef struct
   gboolean can_host;
   gboolean is_synced;
   gboolean is_full;
+  gboolean has_device;
+  gboolean has_device_vote;
   char **types;
   gint64 clock_us;
 } CsMember;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <corosync/votequorum.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -161,6 +162,14 @@ read_priorities (cmap_handle_t  handle,
     }
 }
 
+static guint
+read_device_wait (cmap_handle_t handle)
+{
+  guint wait_ms = cs_corosync_configuration_get_number (handle, "quorum.device.sync_timeout");
+
+  return wait_ms != 0 ? wait_ms : VOTEQUORUM_QDEVICE_DEFAULT_SYNC_TIMEOUT;
+}
+
 /**
  * cs_corosync_configuration_read:
  * @handle: the map of configuration
@@ -186,6 +195,7 @@ cs_corosync_configuration_read (cmap_handle_t  handle,
   facts->timing.token_ms = cs_corosync_configuration_get_number (handle, "runtime.config.totem.token");
   facts->timing.consensus_ms = cs_corosync_configuration_get_number (handle, "runtime.config.totem.consensus");
   facts->timing.detection_ms = facts->timing.token_ms + facts->timing.consensus_ms;
+  facts->timing.device_wait_ms = facts->has_device && !facts->has_witness ? read_device_wait (handle) : 0;
   read_priorities (handle, facts);
   read_peers (handle, facts);
 }

@@ -35,7 +35,9 @@ tell_problem (CsCorosyncDriver *self)
   g_autofree char *text = NULL;
 
   if (self->is_silent)
-    text = g_strconcat (_("Corosync does not answer on this node, so that it is in no cluster: look whether it was stopped or hangs"),
+    text = g_strconcat (cs_driver_get_timing (CS_DRIVER (self))->device_wait_ms != 0
+                          ? _("Corosync does not answer on this node: it may wait for its quorum device. If that lasts, look whether it was stopped or hangs")
+                          : _("Corosync does not answer on this node, so that it is in no cluster: look whether it was stopped or hangs"),
                         self->problem != NULL ? "\n" : NULL, self->problem, NULL);
   cs_driver_tell_problem (CS_DRIVER (self), text != NULL ? text : self->problem);
 }

@@ -222,6 +222,7 @@ cs_driver_facts_equal (CsDriverFacts *self,
   if (self->node != other->node || self->is_encrypted != other->is_encrypted || self->has_device != other->has_device || self->has_witness != other->has_witness || memcmp (self->priorities, other->priorities, sizeof self->priorities) != 0
       || !g_str_equal (self->cluster, other->cluster)
       || self->timing.token_ms != other->timing.token_ms || self->timing.consensus_ms != other->timing.consensus_ms
+      || self->timing.device_wait_ms != other->timing.device_wait_ms
       || self->peers->len != other->peers->len || self->links->len != other->links->len || !equal_quorum (&self->quorum, &other->quorum))
     return FALSE;
   for (guint i = 0; i < self->peers->len; i++)

@@ -12,6 +12,7 @@ G_BEGIN_DECLS
  * @token_ms: silence after which a node is looked for, as in force (it grows with the number of nodes); 0: not known
  * @consensus_ms: how long the others then take to agree that it is gone
  * @detection_ms: the sum: from a node's death to the view without it; nothing moves meanwhile
+ * @device_wait_ms: so much longer nothing may move, while Corosync waits for the vote of a quorum device that is not our witness; 0: there is none
  *
  * How soon the network notices.
  */
@@ -20,6 +21,7 @@ typedef struct
   guint token_ms;
   guint consensus_ms;
   guint detection_ms;
+  guint device_wait_ms;
 } CsDriverTiming;
 
 /**

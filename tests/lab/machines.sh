@@ -69,6 +69,7 @@ node_is () { [ "$(on "$1" cluster node show "$2" -g State)" = "$3" ]; }
 group_is () { [ "$(on "$1" cluster group show "$2" -g "State${4:+,OwnerNode}")" = "$3${4:+$'\t'$4}" ]; }
 owner_of () { on "$1" cluster group show "$2" -g OwnerNode; }
 answers () { on "$1" cluster status; }
+finds () { [[ "$(on "$1" cluster validate)" == *"$2"* ]]; }
 has_voters () { [ "$(on "$1" cluster quorum show -g ExpectedVotes)" = "$2" ]; }
 process_of_service () { on "$1" systemctl show --value --property MainPID "$2"; }
 is_another_process () { ! [[ "$(process_of_service "$1" "$2")" =~ ^($3|0)$ ]]; }
