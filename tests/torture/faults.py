@@ -92,8 +92,8 @@ class Faults:
         """The service sees a wall clock that is wrong by so many seconds, until the machine boots again."""
         self.machines.inside(fault.node, "sh", "-c", f"""
             mkdir -p /run/systemd/system/clusterd.service.d
-            printf '[Service]\nEnvironment=LD_PRELOAD=%s FAKETIME={fault.detail:+} FAKETIME_DONT_FAKE_MONOTONIC=1\n' \
-              /usr/lib/*/faketime/libfaketimeMT.so.1 >/run/systemd/system/clusterd.service.d/clock.conf
+            printf '[Service]\nEnvironment=LD_PRELOAD=/opt/libwrong-clock.so WRONG_CLOCK_S={fault.detail}\n' \
+              >/run/systemd/system/clusterd.service.d/clock.conf
             systemctl daemon-reload
             systemctl --no-block restart clusterd""")
 

@@ -59,6 +59,7 @@ class Torture:
     def build_cluster(self):
         tree = self.results / "tree"
         subprocess.run(["meson", "install", "-C", self.build, "--no-rebuild", "--quiet", "--destdir", tree], check=True)
+        subprocess.run(["install", "-D", "-t", tree / "opt", f"{self.build}/tests/lab/libwrong-clock.so"], check=True)
         good, text = self.lab.lab("up", len(self.lab.names), "--tree", tree, "--setup", HERE / "prepare.sh", timeout=600)
         shutil.rmtree(tree)
         if not good:
