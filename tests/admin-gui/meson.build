@@ -31,7 +31,7 @@ test('administrator-contract', find_program('/usr/bin/python3'), args: [files('c
 foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 'events', 'mishaps', 'overview', 'program', 'session', 'table', 'window']
   test('administrator-' + name, bash,
     args: [files('with-display.sh'),
-      executable('test-administrator-' + name, 'test-administrator-' + name + '.c', 'window-fixture.c', '../client/client-fixture.c',
+      executable('test-administrator-' + name, 'test-administrator-' + name + '.c', 'window-fixture.c', 'window-size.c', '../client/client-fixture.c',
         include_directories: [root_inc, include_directories('../client')],
         dependencies: [admin_dep, check_dep],
       )],
@@ -62,7 +62,7 @@ endforeach
 foreach name : ['administrator-inspector', 'administrator-linking', 'administrator-moving', 'administrator-paper', 'administrator-quorum', 'administrator-replay']
   test(name, bash,
     args: [files('with-display.sh'),
-      executable('test-' + name, 'test-' + name + '.c', 'acting-fixture.c', include_directories: root_inc, dependencies: [admin_dep, check_dep]),
+      executable('test-' + name, 'test-' + name + '.c', 'acting-fixture.c', 'window-size.c', include_directories: root_inc, dependencies: [admin_dep, check_dep]),
       cluster_demo],
     env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
     suite: 'administrator',
@@ -156,7 +156,8 @@ endif
 # Every page, drawn in each way people may have it; the pictures stay in the build directory.
 test('administrator-pictures', bash,
   args: [files('pictures.sh'),
-    executable('test-administrator-pictures', 'test-administrator-pictures.c', 'acting-fixture.c', include_directories: root_inc, dependencies: [admin_dep, check_dep]),
+    executable('test-administrator-pictures', 'test-administrator-pictures.c', 'acting-fixture.c', 'window-size.c',
+      include_directories: root_inc, dependencies: [admin_dep, check_dep]),
     meson.current_build_dir() / 'pictures'],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
   suite: 'administrator',

@@ -7,6 +7,7 @@
 #include "admin-inspector.h"
 #include "admin-prospects.h"
 #include "admin-settings.h"
+#include "window-size.h"
 
 /* The inspector, on the demo. */
 
@@ -105,14 +106,14 @@ END_TEST
 
 START_TEST (in_a_narrow_window_it_is_a_page)
 {
-  gtk_window_set_default_size (GTK_WINDOW (window), 360, 700);
+  window_size_set (GTK_WINDOW (window), 360, 700);
   wait_for (get_inspector () == NULL);
   act ("inspector");
   wait_for (gtk_widget_get_width (get_inspector ()) >= gtk_widget_get_width (GTK_WIDGET (window)) - 1);
   ck_assert (gtk_widget_is_ancestor (gtk_window_get_focus (GTK_WINDOW (window)), get_inspector ()));
   select_object (find (CLUSTER_TYPE_NODE, "elm"));
   wait_for (get_inspector () == NULL);
-  gtk_window_set_default_size (GTK_WINDOW (window), 1240, 700);
+  window_size_set (GTK_WINDOW (window), 1240, 700);
   wait_for (find_text ("Node “elm” is"));
 }
 END_TEST

@@ -5,6 +5,7 @@
 #include "admin-plan-window.h"
 #include "admin-seat-button.h"
 #include "window-fixture.h"
+#include "window-size.h"
 
 #define GROUP "/org/cluster/group/00000000000000a1"
 #define N_GROUPS 200
@@ -140,7 +141,7 @@ START_TEST (test_narrow_board_says_it_in_words)
 
   window_fixture_wait_for (window, "Who Runs What");
   ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Offline on a"));
-  gtk_window_set_default_size (GTK_WINDOW (window), 360, 600);
+  window_size_set (GTK_WINDOW (window), 360, 600);
   ck_assert (gtk_widget_activate_action (GTK_WIDGET (window), "win.show", "s", "/org/cluster/Cluster"));
   window_fixture_wait_for (window, "Offline on a");
 }

@@ -5,6 +5,7 @@
 
 #include "acting-fixture.h"
 #include "admin-section.h"
+#include "window-size.h"
 
 /*
  * Draws every page and looks at it as far as a program can: it has its size, something is on it, it is as light as it should be, and each label has the room
@@ -15,7 +16,6 @@
 
 #define HEIGHT 720
 #define MIN_WIDTH 360
-#define FRAME_WIDTH 10
 #define MAX_FRAMES 20
 #define MIN_COLOURS 16 /* a page without anything has a few */
 
@@ -272,7 +272,7 @@ START_TEST (windows_are_whole)
     {
       act (actions[i]);
       wait_for (get_question () != NULL);
-      gtk_window_set_default_size (GTK_WINDOW (get_question ()), MIN (width, 600), HEIGHT);
+      window_size_set (GTK_WINDOW (get_question ()), MIN (width, 600), HEIGHT);
       look_at (get_question (), actions[i]);
       gtk_window_destroy (GTK_WINDOW (get_question ()));
       wait_for (get_question () == NULL);
@@ -300,9 +300,7 @@ END_TEST
 
 START_TEST (it_has_the_width_that_is_asked)
 {
-  gtk_window_set_default_size (GTK_WINDOW (window), width, HEIGHT);
-  /* without a window manager it has a frame of its own within that */
-  wait_for (ABS (gtk_widget_get_width (GTK_WIDGET (window)) - width) <= FRAME_WIDTH);
+  window_size_set (GTK_WINDOW (window), width, HEIGHT);
 }
 END_TEST
 
