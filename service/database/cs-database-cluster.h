@@ -12,7 +12,7 @@ G_BEGIN_DECLS
  * What a database has to do with those of the other nodes. All of it as in cs-database.h: on its main context, and never waiting.
  *
  * Signals:
- * `send` (CsMessage *message): to be multicast to every member, this node too; in the order of the signals
+ * `send` (GPtrArray *messages): each a CsMessage, to be multicast to every member, this node too; in the order of the signals
  * `witness` (const CsWitnessOrder *order): something to be done with the witness; answered with cs_database_witness_answered()
  * `leader-changed` (): who leads, whether this node does and is open for work, whether a leader is heard of, may be otherwise now
  * `voters-changed` (): the voters may be others now

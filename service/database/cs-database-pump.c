@@ -90,8 +90,8 @@ send_messages (CsDatabase *self)
 {
   g_autoptr(GPtrArray) messages = cs_replica_take_messages (self->replica);
 
-  for (guint i = 0; messages != NULL && i < messages->len; i++)
-    g_signal_emit_by_name (self, "send", messages->pdata[i]);
+  if (messages != NULL && messages->len > 0)
+    g_signal_emit_by_name (self, "send", messages);
 }
 
 /* Tells who listens what is different from what they were last told. */

@@ -242,10 +242,10 @@ stranger_cb (CsPeers   *peers,
 
 static void
 send_cb (CsDatabase *database,
-         CsMessage  *message,
+         GPtrArray  *messages,
          CsCluster  *self)
 {
-  cs_peers_send (self->peers, message);
+  cs_peers_send (self->peers, (CsMessage **) messages->pdata, messages->len);
 }
 
 static void

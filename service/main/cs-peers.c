@@ -280,22 +280,27 @@ cs_peers_close (CsPeers *self)
 /**
  * cs_peers_send:
  * @self: peers
- * @message: what to say; who says it is filled in
+ * @messages: (array length=count): what to say; who says it is filled in
+ * @count: how many
  *
  * Sends to all members, this node too. Never waits.
  */
 void
-cs_peers_send (CsPeers   *self,
-               CsMessage *message)
+cs_peers_send (CsPeers    *self,
+               CsMessage **messages,
+               guint       count)
 {
-  g_autoptr(GBytes) frame = NULL;
+  GQueue frames = G_QUEUE_INIT;
 
-  message->level = self->level;
-  message->from = self->node;
-  message->incarnation = self->incarnation;
-  message->sequence = ++self->sequence;
-  frame = cs_message_to_frame (message, self->tag);
-  cs_driver_send (self->driver, frame);
+  for (guint i = 0; i < count; i++)
+    {
+      messages[i]->level = self->level;
+      messages[i]->from = self->node;
+      messages[i]->incarnation = self->incarnation;
+      messages[i]->sequence = ++self->sequence;
+      g_queue_push_tail (&frames, cs_message_to_frame (messages[i], self->tag));
+    }
+  cs_driver_send_all (self->driver, &frames);
 }
 
 /**
@@ -315,7 +320,7 @@ cs_peers_send_new (CsPeers       *self,
 {
   g_autoptr(CsMessage) message = cs_message_new (type, self->node, to, payload);
 
-  cs_peers_send (self, message);
+  cs_peers_send (self, &message, 1);
 }
 
 /**

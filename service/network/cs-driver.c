@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-bundle.h"
 #include "cs-driver.h"
 
 typedef struct
@@ -98,6 +99,25 @@ cs_driver_send (CsDriver *self,
   g_return_if_fail (g_bytes_get_size (frame) <= CS_DRIVER_FRAME_MAX);
   if (priv->is_open)
     CS_DRIVER_GET_CLASS (self)->send (self, frame);
+}
+
+/**
+ * cs_driver_send_all:
+ * @self: a driver that is open
+ * @frames: (element-type GBytes): is emptied
+ *
+ * As cs_driver_send() for each in its order, but small ones share a message of the network.
+ */
+void
+cs_driver_send_all (CsDriver *self,
+                    GQueue   *frames)
+{
+  while (!g_queue_is_empty (frames))
+    {
+      g_autoptr(GBytes) bundle = cs_bundle_pack (frames);
+
+      cs_driver_send (self, bundle);
+    }
 }
 
 /**
@@ -237,7 +257,15 @@ cs_driver_tell_message (CsDriver *self,
                         guint32   node,
                         GBytes   *frame)
 {
-  g_signal_emit (self, signals[SIGNAL_MESSAGE], 0, node, frame);
+  g_autoptr(CsDriver) held = g_object_ref (self); /* who listens may close it and let it go */
+  CsDriverPrivate *priv = cs_driver_get_instance_private (held);
+  GQueue frames = G_QUEUE_INIT;
+
+  if (!cs_bundle_unpack (frame, &frames))
+    g_queue_push_tail (&frames, g_bytes_ref (frame)); /* for the listener to complain of */
+  for (GList *link = frames.head; link != NULL && priv->is_open; link = link->next)
+    g_signal_emit (self, signals[SIGNAL_MESSAGE], 0, node, link->data);
+  g_queue_clear_full (&frames, (GDestroyNotify) g_bytes_unref);
 }
 
 /**

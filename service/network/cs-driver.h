@@ -68,6 +68,7 @@ struct _CsDriverClass
 
 gboolean              cs_driver_open         (CsDriver *self, GError **error);
 void                  cs_driver_send         (CsDriver *self, GBytes *frame);
+void                  cs_driver_send_all     (CsDriver *self, GQueue *frames);
 void                  cs_driver_vote         (CsDriver *self, CsDriverVote vote);
 void                  cs_driver_close        (CsDriver *self);
 

@@ -23,6 +23,7 @@ network_dep = declare_dependency(
   link_with: static_library('cluster-network', corosync_sources, files(
       'cs-absence.c',
       'cs-boot-time.c',
+      'cs-bundle.c',
       'cs-corosync-conf-text.c',
       'cs-corosync-conf.c',
       'cs-driver-facts.c',

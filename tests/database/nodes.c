@@ -61,11 +61,16 @@ deliver_cb (gpointer user_data)
 
 static void
 send_cb (CsDatabase *database,
-         CsMessage  *message,
+         GPtrArray  *messages,
          Node       *node)
 {
-  g_assert_cmpuint (message->from, ==, node->id);
-  g_queue_push_tail (&node->nodes->messages, cs_message_ref (message));
+  for (guint i = 0; i < messages->len; i++)
+    {
+      CsMessage *message = messages->pdata[i];
+
+      g_assert_cmpuint (message->from, ==, node->id);
+      g_queue_push_tail (&node->nodes->messages, cs_message_ref (message));
+    }
   if (node->nodes->source == 0)
     node->nodes->source = g_idle_add_full (G_PRIORITY_DEFAULT, deliver_cb, node->nodes, NULL);
 }

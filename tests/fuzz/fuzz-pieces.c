@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-bundle.h"
 #include "cs-pieces.h"
 
 /*
@@ -47,6 +48,23 @@ give_piece (CsPieces *pieces,
   g_assert_true (whole != NULL || offset > 0 || g_bytes_get_size (frame) > CS_PIECE_DATA_MAX);
 }
 
+/* The input as the inside of a bundle: what is whole is packed to the same again. */
+static void
+give_bundle (const guint8 *data,
+             gsize         size)
+{
+  g_autoptr(GBytes) bundle = g_string_free_to_bytes (g_string_append_len (g_string_new ("CLB1"), (const char *) data, (gssize) size));
+  GQueue frames = G_QUEUE_INIT;
+
+  if (cs_bundle_unpack (bundle, &frames) && frames.length > 1)
+    {
+      g_autoptr(GBytes) again = cs_bundle_pack (&frames);
+
+      g_assert_true (g_bytes_equal (again, bundle));
+    }
+  g_queue_clear_full (&frames, (GDestroyNotify) g_bytes_unref);
+}
+
 int
 LLVMFuzzerTestOneInput (const guint8 *data,
                         gsize         size)
@@ -72,5 +90,6 @@ LLVMFuzzerTestOneInput (const guint8 *data,
       else
         give_piece (pieces, frames[data[i] % N_FRAMES], data[i] % N_FRAMES, (data[i] / 8 % 5) * CS_PIECE_DATA_MAX, data[i] / 64 % 2);
     }
+  give_bundle (data, size);
   return 0;
 }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cs-bundle.h"
 #include "cs-driver.h"
 #include "cs-send-window.h"
 
@@ -256,6 +257,45 @@ START_TEST (what_is_not_taken_is_tried_again_ever_later)
 }
 END_TEST
 
+START_TEST (small_frames_go_together_and_keep_their_order)
+{
+  static const gsize waiting[] = { 1, 56, 700, CS_PIECE_DATA_MAX, 30000, 30001, 30002 };
+  static const guint left[] = { 4, 3, 1, 0 };
+  GQueue in = G_QUEUE_INIT, out = G_QUEUE_INIT;
+
+  for (guint i = 0; i < G_N_ELEMENTS (waiting); i++)
+    g_queue_push_tail (&in, make_frame (waiting[i]));
+  for (guint i = 0; i < G_N_ELEMENTS (left); i++)
+    {
+      g_autoptr(GBytes) bundle = cs_bundle_pack (&in);
+
+      ck_assert_uint_eq (in.length, left[i]);
+      ck_assert (cs_bundle_unpack (bundle, &out));
+    }
+  ck_assert_ptr_null (cs_bundle_pack (&in));
+  ck_assert_uint_eq (out.length, G_N_ELEMENTS (waiting));
+  for (guint i = 0; i < G_N_ELEMENTS (waiting); i++)
+    {
+      g_autoptr(GBytes) expected = make_frame (waiting[i]);
+      g_autoptr(GBytes) frame = g_queue_pop_head (&out);
+
+      ck_assert (g_bytes_equal (frame, expected));
+    }
+}
+END_TEST
+
+START_TEST (a_bundle_that_is_cut_short_is_noticed)
+{
+  static const char whole[] = "CLB1\1\0\0\0x\2\0\0\0yz";
+  g_autoptr(GBytes) bundle = g_bytes_new (whole, sizeof whole - 1 - _i);
+  GQueue out = G_QUEUE_INIT;
+
+  ck_assert_int_eq (cs_bundle_unpack (bundle, &out), _i == 0);
+  ck_assert_uint_eq (out.length, _i == 0 ? 2 : 1);
+  g_queue_clear_full (&out, (GDestroyNotify) g_bytes_unref);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -272,6 +312,8 @@ main (void)
   tcase_add_test (tcase, no_more_is_under_way_than_may_be);
   tcase_add_test (tcase, many_small_frames_are_under_way_at_once);
   tcase_add_test (tcase, what_is_not_taken_is_tried_again_ever_later);
+  tcase_add_test (tcase, small_frames_go_together_and_keep_their_order);
+  tcase_add_loop_test (tcase, a_bundle_that_is_cut_short_is_noticed, 0, 6);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_NORMAL);
