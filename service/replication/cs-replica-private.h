@@ -238,7 +238,6 @@ struct _CsReplica
   gsize pending_bytes;
   guint64 requests;
   gint64 request_at;       /* they are looked at again */
-  guint64 held_at;      /* what was applied when the first of the requests that are held came */
   GQueue readings;         /* CsReading */
   GQueue late;             /* (element-type CsReplicaAnswer): told with the next answers */
 

@@ -12,7 +12,7 @@
 
 #define RETRY_US (500 * G_TIME_SPAN_MILLISECOND)
 #define RESEND_US (2 * G_TIME_SPAN_SECOND)
-/* So many requests of one node go on their way one by one. More wait for the next commit, and then share messages and syncs. */
+/* So many requests of one node go on their way one by one. More wait until those are answered, and then share messages and syncs. */
 #define SINGLY_MAX 4
 /* A leader is waited for so long, when a majority is there. */
 #define LEADER_US (10 * G_TIME_SPAN_SECOND)
@@ -240,8 +240,6 @@ add_pending (CsReplica              *self,
   self->pending_bytes += g_bytes_get_size (pending->payload);
   if (self->request_at <= self->now.monotonic_us)
     self->request_at = self->now.monotonic_us + RETRY_US;
-  if (!is_held (pending->link->prev))
-    self->held_at = self->applied;
   pending->is_held = is_held (pending->link->prev) || self->pending_order.length > SINGLY_MAX;
   if (!pending->is_held)
     go_on (self, pending);
@@ -250,18 +248,12 @@ add_pending (CsReplica              *self,
 /*
  * cs_replica_request_release:
  *
- * What was held goes on, in its order, once the log has moved or nothing is under way before it.
+ * What was held goes on, in its order, once nothing is under way before it.
  */
 void
 cs_replica_request_release (CsReplica *self)
 {
-  GList *first = self->pending_order.tail;
-
-  if (!is_held (first) || (self->applied == self->held_at && !is_held (self->pending_order.head)))
-    return;
-  while (is_held (first->prev))
-    first = first->prev;
-  for (GList *l = first; l != NULL; l = l->next)
+  for (GList *l = self->pending_order.head; is_held (l); l = l->next)
     go_on (self, l->data);
 }
 
