@@ -137,9 +137,7 @@ write_effect (CsSql          *sql,
          && write_events (sql, effect, error)
          && (effect->request_id == NULL
              || cs_sql_insert (sql, CS_SQL_DEDUP_INSERT, error, (gint64) effect->applied->index, effect->request_id,
-                                (gint64) effect->status, effect->applied->time_us))
-         && (effect->forget_requests_to == 0
-             || cs_sql_execute (sql, CS_SQL_DEDUP_FORGET, error, (gint64) effect->forget_requests_to));
+                                (gint64) effect->status, effect->applied->time_us));
 }
 
 static gboolean
@@ -149,16 +147,20 @@ write_effects (CsSql             *sql,
                GError           **error)
 {
   gboolean has_events = FALSE;
+  guint64 forget_to = 0;
 
   for (guint i = 0; i < operation->effects->len; i++)
     {
       const CsEffect *effect = operation->effects->pdata[i];
 
       has_events = has_events || effect->applied->events->len > 0;
+      forget_to = MAX (forget_to, effect->forget_requests_to);
       if (!write_effect (sql, tables, effect, error))
         return FALSE;
     }
   if (!write_tree (sql, operation, error) || !cs_sql_insert_rest (sql, error))
+    return FALSE;
+  if (forget_to != 0 && !cs_sql_execute (sql, CS_SQL_DEDUP_FORGET, error, (gint64) forget_to))
     return FALSE;
   return !has_events || operation->next_event <= tables->events_kept
          || cs_sql_execute (sql, CS_SQL_EVENT_DROP, error, (gint64) (operation->next_event - 1 - tables->events_kept));

@@ -217,14 +217,15 @@ cs_properties_load (CsProperties *self,
                     CsTree       *tree,
                     const char   *prefix)
 {
+  char key[CS_TREE_KEY_MAX];
+  gsize length = g_strlcpy (key, prefix, sizeof key);
   gboolean changed = FALSE;
 
-  for (guint i = 0; i < self->count; i++)
+  for (guint i = 0; i < self->count && length < sizeof key; i++)
     {
-      char key[CS_TREE_KEY_MAX];
       GVariant *value;
 
-      g_snprintf (key, sizeof key, "%s%s", prefix, self->specs[i].name);
+      g_strlcpy (key + length, self->specs[i].name, sizeof key - length);
       value = cs_tree_lookup (tree, key, NULL);
       if (value != NULL && !g_variant_is_of_type (value, G_VARIANT_TYPE (self->specs[i].type)))
         value = NULL;
