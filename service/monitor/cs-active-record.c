@@ -20,8 +20,9 @@ struct _CsActiveRecord
 {
   char *path;
   int fd;
-  GHashTable *lines; /* id → number of its line */
-  GQueue blanks;     /* numbers of the other lines */
+  GHashTable *lines;   /* id → number of its line */
+  GHashTable *orphans; /* set of ids of which no living monitor is known to have all */
+  GQueue blanks;       /* numbers of the other lines */
 };
 
 static GPtrArray *
@@ -97,6 +98,7 @@ cs_active_record_open (const char  *run_dir,
 
   self->path = g_build_filename (run_dir, RECORD_FILE, NULL);
   self->lines = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->orphans = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->fd = open (self->path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
   /* Whatever the umask: monitors read it, and are other users. */
   if (self->fd < 0 || fchmod (self->fd, 0644) < 0)
@@ -106,7 +108,10 @@ cs_active_record_open (const char  *run_dir,
     }
   for (guint i = 0; i < lines->len; i++)
     if (cs_resource_id_is_valid (lines->pdata[i]) && !g_hash_table_contains (self->lines, lines->pdata[i]))
-      g_hash_table_insert (self->lines, g_strdup (lines->pdata[i]), GUINT_TO_POINTER (i));
+      {
+        g_hash_table_insert (self->lines, g_strdup (lines->pdata[i]), GUINT_TO_POINTER (i));
+        cs_active_record_orphan (self, lines->pdata[i]);
+      }
     else
       g_queue_push_tail (&self->blanks, GUINT_TO_POINTER (i));
   return g_steal_pointer (&self);
@@ -125,6 +130,7 @@ cs_active_record_free (CsActiveRecord *self)
     close (self->fd);
   g_queue_clear (&self->blanks);
   g_hash_table_unref (self->lines);
+  g_hash_table_unref (self->orphans);
   g_free (self->path);
   g_free (self);
 }
@@ -150,9 +156,37 @@ cs_active_record_add (CsActiveRecord *self,
 }
 
 /**
+ * cs_active_record_orphan:
+ * @self: a record
+ * @resource_id: a resource whose monitor died under it
+ *
+ * It stays in the record until it is adopted: a start that fails before the module is called has ended nothing.
+ */
+void
+cs_active_record_orphan (CsActiveRecord *self,
+                         const char     *resource_id)
+{
+  g_hash_table_add (self->orphans, g_strdup (resource_id));
+}
+
+/**
+ * cs_active_record_adopt:
+ * @self: a record
+ * @resource_id: a resource that its module has brought online or ended
+ *
+ * From now on it can be removed.
+ */
+void
+cs_active_record_adopt (CsActiveRecord *self,
+                        const char     *resource_id)
+{
+  g_hash_table_remove (self->orphans, resource_id);
+}
+
+/**
  * cs_active_record_remove:
  * @self: a record
- * @resource_id: a resource of which nothing is here any more
+ * @resource_id: a resource of which its monitor has nothing any more; an orphan stays
  *
  * Does not wait for a disk.
  */
@@ -162,7 +196,7 @@ cs_active_record_remove (CsActiveRecord *self,
 {
   gpointer number;
 
-  if (!g_hash_table_lookup_extended (self->lines, resource_id, NULL, &number))
+  if (g_hash_table_contains (self->orphans, resource_id) || !g_hash_table_lookup_extended (self->lines, resource_id, NULL, &number))
     return;
   g_hash_table_remove (self->lines, resource_id);
   g_queue_push_tail (&self->blanks, number);

@@ -18,6 +18,8 @@ GStrv           cs_active_record_list   (const char *run_dir);
 CsActiveRecord *cs_active_record_open   (const char *run_dir, GError **error);
 void            cs_active_record_free   (CsActiveRecord *self);
 void            cs_active_record_add    (CsActiveRecord *self, const char *resource_id);
+void            cs_active_record_orphan (CsActiveRecord *self, const char *resource_id);
+void            cs_active_record_adopt  (CsActiveRecord *self, const char *resource_id);
 void            cs_active_record_remove (CsActiveRecord *self, const char *resource_id);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsActiveRecord, cs_active_record_free)

@@ -51,6 +51,8 @@ cs_pool_route_set_state (CsPoolRoute     *route,
   gboolean was_active = is_active (route->state);
 
   route->state = state;
+  if (route->run != 0 && (state == CS_RESOURCE_ONLINE || state == CS_RESOURCE_OFFLINE))
+    cs_active_record_adopt (route->member->pool->active, route->id);
   if (is_active (state))
     cs_active_record_add (route->member->pool->active, route->id);
   else if (route->run != 0) /* else its monitor has only been asked about it, and has ended nothing */
@@ -270,6 +272,7 @@ cs_pool_lose (CsMonitorPool       *pool,
         continue;
       if (is_active (route->state))
         {
+          cs_active_record_orphan (pool->active, ids[i]);
           report = cs_report_new (CS_REPORT_LOST, ids[i], route->run);
           report->state = CS_RESOURCE_FAILED;
           report->culprit = culprit != NULL && g_str_equal (culprit->resource_id, ids[i]);

@@ -46,7 +46,7 @@ is_idle (CsUnattended *self)
   return TRUE;
 }
 
-/* The next clusterd would terminate again what it is not told is down; and a name in DNS may be another node's by then. */
+/* The next clusterd would terminate again what it is not told is down. */
 static gboolean
 has_news (CsUnattended *self)
 {

@@ -292,6 +292,19 @@ START_TEST (each_service_is_told_what_was_left_until_it_is_ended)
 }
 END_TEST
 
+START_TEST (a_start_that_fails_early_has_not_ended_what_was_left)
+{
+  monitor_fixture_start (fixture);
+  kill_monitor (start_application (ID_A));
+  cs_report_free (monitor_fixture_expect (fixture, CS_REPORT_LOST, ID_A));
+  monitor_fixture_online (fixture, ID_A, "open=fail");
+  cs_report_free (monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_FAILED));
+  monitor_fixture_drop_pool (fixture);
+  monitor_fixture_start (fixture);
+  expect_left (ID_A);
+}
+END_TEST
+
 START_TEST (application_then_monitor)
 {
   guint monitor;
@@ -456,6 +469,7 @@ main (void)
   tcase_add_test (tcase, a_monitor_that_is_killed);
   tcase_add_test (tcase, what_a_dead_monitor_left_is_ended_by_another);
   tcase_add_test (tcase, each_service_is_told_what_was_left_until_it_is_ended);
+  tcase_add_test (tcase, a_start_that_fails_early_has_not_ended_what_was_left);
   tcase_add_test (tcase, application_then_monitor);
   tcase_add_test (tcase, separate_monitors);
   tcase_add_test (tcase, a_vendor_replaces_a_type);
