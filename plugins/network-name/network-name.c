@@ -19,6 +19,7 @@ typedef struct
 {
   GMutex lock;
   NameMdns *mdns; /* (nullable) (owned): guarded by @lock */
+  int has_begun;  /* (atomic): this instance has tried to publish it */
 } Name;
 
 static void
@@ -155,6 +156,7 @@ name_online (ClusterResource  *resource,
   if (options == NULL)
     return CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
   set_mdns (resource, NULL);
+  g_atomic_int_set (&((Name *) cluster_resource_get_instance (resource))->has_begun, TRUE);
   if (publish (resource, options, &problem))
     return CLUSTER_RESOURCE_DONE;
   /* No nsupdate or no Avahi here */
@@ -182,8 +184,10 @@ name_terminate (ClusterResource *resource)
 {
   g_autoptr(NameOptions) options = name_options_read (resource, NULL);
   g_autoptr(GError) problem = NULL;
+  Name *name = cluster_resource_get_instance (resource);
 
-  if (options != NULL && !take_back (resource, options, TERMINATE_MS, NULL, &problem))
+  /* What an earlier monitor registered may be another node's by now: the mark is the same. */
+  if (options != NULL && g_atomic_int_get (&name->has_begun) && !take_back (resource, options, TERMINATE_MS, NULL, &problem))
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the name stays in DNS: %s"), problem->message);
   cluster_process_tree_kill (resource);
 }

@@ -129,6 +129,20 @@ START_TEST (the_name_of_another_resource_is_left_alone)
 }
 END_TEST
 
+START_TEST (what_another_node_registered_is_not_terminated)
+{
+  g_autoptr(ModuleHost) host = open_name ("['192.0.2.7']", "");
+  g_autofree char *mark = g_strdup_printf ("add " MARK " 60 TXT cluster-resource=%s", cluster_resource_get_id (module_host_get_resource (host)));
+
+  dns_fixture_edit ("add " NAME " 60 A 192.0.2.7");
+  dns_fixture_edit (mark);
+  module_host_terminate (host);
+  assert_answer (NAME, "A", "192.0.2.7");
+  ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_DONE);
+  assert_answer (NAME, "A", "");
+}
+END_TEST
+
 START_TEST (without_check_it_is_taken)
 {
   g_autoptr(ModuleHost) host = open_name ("['192.0.2.7']", ", 'ConflictCheck': <false>");
@@ -315,6 +329,7 @@ main (void)
   tcase_add_test (tests, an_alias_is_left_alone);
   tcase_add_test (tests, the_name_of_another_resource_is_left_alone);
   tcase_add_test (tests, without_check_it_is_taken);
+  tcase_add_test (tests, what_another_node_registered_is_not_terminated);
   tcase_add_test (tests, a_name_put_there_by_hand_is_taken_over);
   tcase_add_test (tests, it_may_stay);
   tcase_add_test (tests, a_change_by_somebody_is_found);
