@@ -42,10 +42,14 @@ cs_agreed_time_get (CsEngine *self)
   return latest_us;
 }
 
-/* How many microseconds the member's clock is ahead of that; 0: it is right. */
+/* How many microseconds the member's clock is ahead of that; 0: it is right. Of two nobody knows which is: each differs from the other. */
 gint64
 cs_agreed_time_get_skew (CsEngine       *self,
                          const CsMember *member)
 {
+  GPtrArray *members = self->standing.membership->members;
+
+  if (members->len == 2)
+    return without_slack (time_of (self, member) - time_of (self, members->pdata[members->pdata[0] == member ? 1 : 0]));
   return without_slack (time_of (self, member) - cs_agreed_time_get (self));
 }

@@ -85,11 +85,12 @@ cs_quorum_keeps_without (CsEngine *self,
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
+      CsMember *member = self->standing.membership != NULL ? cs_membership_find (self->standing.membership, node->id) : NULL;
 
       if (node == gone || !votes (node))
         continue;
       all++;
-      here += node->is_up ? 1 : 0;
+      here += node->is_up && (member == NULL || !member->is_full) ? 1 : 0;
     }
   if (all > 0 && all % 2 == 0 && self->standing.membership != NULL && self->standing.membership->has_witness)
     {

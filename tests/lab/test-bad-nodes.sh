@@ -54,6 +54,8 @@ while_stopped n2 "cp -a $state /var/old; mount -t tmpfs -o size=32m small $state
 within 30 survives yes
 within 60 fill_up
 on n1 cluster database set /applications/lab/value kept
+said=$(on n1 cluster quorum votes n3 0 --yes --json 2>&1) && wrong "a vote was taken that the full disk cannot make up for"
+[[ $said == *WouldLoseQuorum* ]] || wrong "it was refused for another reason: $said"
 on n2 rm $state/filler
 within 30 has_event storage-free n2
 within 30 survives yes
