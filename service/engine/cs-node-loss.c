@@ -35,6 +35,8 @@ taken_from_us (CsDecision *decision,
   if (self->standing.membership != NULL && (cs_membership_has_machine (self->standing.membership, owner->id) ||
                                             cs_membership_has_left_ring (self->standing.membership, owner->id)))
     delay_us = MAX (delay_us, 2 * CS_STANDING_AWAY_US);
+  if (delay_us != 0 && self->standing.membership != NULL) /* the owner's lease is longer by as much */
+    delay_us += self->standing.membership->device_wait_ms * G_TIME_SPAN_MILLISECOND;
   return *since_us + delay_us;
 }
 

@@ -114,8 +114,9 @@ add_votes (CsCluster    *self,
   const CsVoters *voters = cs_database_get_voters (self->database);
   CsDriverFacts *facts = cs_driver_get_facts (cs_peers_get_driver (self->peers));
 
-  /* Without a device both sides of two nodes are quorate for Corosync, or neither is, after a reload: that says nothing. */
+  membership->device_wait_ms = facts != NULL ? facts->timing.device_wait_ms : 0;
   membership->has_witness = cs_database_get_witness_state (self->database) > CS_WITNESS_AHEAD;
+  /* Without a device both sides of two nodes are quorate for Corosync, or neither is, after a reload: that says nothing. */
   membership->has_votes = facts == NULL || !facts->has_device || cs_peers_get_view (self->peers)->is_quorate;
   for (guint i = 0; voters != NULL && i < voters->voters->len; i++)
     g_ptr_array_add (membership->voters, g_strdup_printf ("%" PRIu32, ((CsVoter *) voters->voters->pdata[i])->node));

@@ -113,6 +113,7 @@ cs_membership_copy (const CsMembership *self)
   copy->leads = self->leads;
   copy->has_votes = self->has_votes;
   copy->has_witness = self->has_witness;
+  copy->device_wait_ms = self->device_wait_ms;
   copy->leader = g_strdup (self->leader);
   for (guint i = 0; i < self->members->len; i++)
     g_ptr_array_add (copy->members, cs_member_copy (self->members->pdata[i]));

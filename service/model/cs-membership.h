@@ -61,6 +61,7 @@ typedef struct
  * @has_votes: Corosync counts enough votes where this node is. A hint: it says nothing of anybody's disk
  * @voters: (element-type utf8): ids of the nodes whose disks count, as the log says; %CS_MEMBERSHIP_WITNESS: the witness, too; empty: not known
  * @has_witness: the cluster has a witness, and this node reaches it
+ * @device_wait_ms: by so much leases are longer for a quorum device of Corosync; 0: there is none
  */
 typedef struct
 {
@@ -76,6 +77,7 @@ typedef struct
   gboolean has_votes;
   GPtrArray *voters;
   gboolean has_witness;
+  guint device_wait_ms;
 } CsMembership;
 
 CsMember     *cs_member_new          (const char *node);

@@ -23,7 +23,7 @@ struct _CsCorosyncGroup
   guint32 node;
   gboolean has_joined;
   gint64 join_at;
-  gint64 detection_us;
+  gint64 regroup_us;
 
   CsCorosyncPort *port;     /* (owned) */
   CsCorosyncInbox *inbox;   /* (owned) */
@@ -252,7 +252,7 @@ cs_corosync_group_step (CsCorosyncGroup *self,
     return code;
   settle (self, cs_boot_time_get ());
   cs_corosync_inbox_complain (self->inbox, now, cs_corosync_outbox_take_lost (self->outbox));
-  return cs_corosync_outbox_is_stuck (self->outbox, now, self->detection_us) ? CS_ERR_TIMEOUT : CS_OK;
+  return cs_corosync_outbox_is_stuck (self->outbox, now, self->regroup_us) ? CS_ERR_TIMEOUT : CS_OK;
 }
 
 /**
@@ -297,16 +297,16 @@ cs_corosync_group_get_deadline (CsCorosyncGroup *self)
 }
 
 /**
- * cs_corosync_group_set_detection:
+ * cs_corosync_group_set_timing:
  * @self: a group
- * @detection_us: how long a regroup takes
+ * @timing: how long a regroup takes
  */
 void
-cs_corosync_group_set_detection (CsCorosyncGroup *self,
-                                 gint64           detection_us)
+cs_corosync_group_set_timing (CsCorosyncGroup      *self,
+                              const CsDriverTiming *timing)
 {
-  self->detection_us = detection_us;
-  cs_view_builder_set_detection (self->builder, detection_us);
+  self->regroup_us = (timing->detection_ms + timing->device_wait_ms) * G_TIME_SPAN_MILLISECOND;
+  cs_view_builder_set_detection (self->builder, timing->detection_ms * G_TIME_SPAN_MILLISECOND);
 }
 
 /**

@@ -139,7 +139,7 @@ read_facts (CsCorosyncRound *self,
   if (code != CS_OK)
     return code;
   if (self->group != NULL)
-    cs_corosync_group_set_detection (self->group, facts->timing.detection_ms * G_TIME_SPAN_MILLISECOND);
+    cs_corosync_group_set_timing (self->group, &facts->timing);
   tell_facts (self, facts);
   return CS_OK;
 }
@@ -158,7 +158,7 @@ try_to_connect (CsCorosyncRound *self,
     self->group = cs_corosync_group_new (self->port, self->name, self->was_away, &code);
   if (code == CS_OK)
     {
-      cs_corosync_group_set_detection (self->group, self->told_facts->timing.detection_ms * G_TIME_SPAN_MILLISECOND);
+      cs_corosync_group_set_timing (self->group, &self->told_facts->timing);
       self->device = cs_corosync_device_new ();
     }
   else

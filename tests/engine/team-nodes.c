@@ -69,6 +69,7 @@ membership_of (Team     *self,
       g_ptr_array_add (membership->machines, g_strdup (self->nodes[i].id));
   membership->leads_since_us = membership->leads ? self->leads_since_us : 0;
   membership->has_votes = TRUE;
+  membership->device_wait_ms = self->device_wait_ms;
   for (guint i = 0; i < self->n_nodes; i++)
     if (self->nodes[i].has_vote)
       g_ptr_array_add (membership->voters, g_strdup (self->nodes[i].id));

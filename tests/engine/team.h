@@ -123,6 +123,7 @@ struct _Team
   guint64 chaos;          /* state of random numbers that delays are drawn from; 0: they are as given */
   gboolean has_leases;    /* FALSE: a deliberate fault: they never end */
   gboolean has_witness;   /* it votes, and everybody reaches it */
+  guint device_wait_ms;   /* of a quorum device */
   gboolean hears_machines; /* also those without a service, as Corosync does */
   gboolean is_taken_over; /* a takeover without fencing is meant to be possible: two may run */
   guint64 hash;

@@ -179,6 +179,21 @@ START_TEST (policy_none_takes_what_was_allowed_after_the_wait)
 }
 END_TEST
 
+START_TEST (policy_none_waits_longer_with_a_quorum_device)
+{
+  team_begin (3);
+  ck_assert_fine (team_do (team, 1, "cluster", "SetProperties", g_variant_new_parsed ("({'FencingPolicy': <'none'>},)"), TEAM_CONFIRM));
+  make_online ("one", 1, 2);
+  ck_assert_fine (team_do (team, 1, "group:one", "SetProperties", g_variant_new_parsed ("({'AllowUnfencedTakeover': <true>},)"), NULL));
+  team->device_wait_ms = 30000;
+  team_power_off (team, 2);
+  team_run (team, 59000);
+  ck_assert_owner ("one", "n2");
+  team_run (team, 3000);
+  ck_assert_str_ne (team_runs_on (team, "one-0"), "");
+}
+END_TEST
+
 /* What is allowed to be taken from a lost node is not to be taken from one that is known to run it. */
 START_TEST (policy_none_waits_for_a_corosync_that_was_stopped_in_order)
 {
@@ -370,7 +385,7 @@ main (void)
   const TTest *const tests[] = {
     all_nodes_see_the_same, a_lost_node_blocks_its_groups_until_it_is_confirmed, a_node_without_groups_is_simply_down, a_service_that_restarts_keeps_its_groups_running,
     a_machine_that_restarts_proves_that_its_groups_stopped, two_hundred_groups_move_in_one_entry, policy_none_takes_what_was_allowed_after_the_wait,
-    policy_none_waits_for_a_corosync_that_was_stopped_in_order,
+    policy_none_waits_longer_with_a_quorum_device, policy_none_waits_for_a_corosync_that_was_stopped_in_order,
     a_node_that_is_cut_off_stops_when_its_lease_ends, what_is_to_be_kept_outlives_the_lease, a_node_that_is_cut_off_finds_its_groups_gone, when_the_node_that_leads_dies_the_next_one_decides,
     gossip_may_come_late_and_in_any_order, a_cold_start_holds_back_who_is_not_to_start, a_service_that_ends_hands_its_groups_over,
     the_whole_cluster_is_shut_down_from_one_node,

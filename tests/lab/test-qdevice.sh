@@ -32,6 +32,8 @@ for node in n1 n2; do
 done
 within 30 on n1 corosync-cfgtool -R
 within 30 lease_is n2 19000
+[ "$(on n2 busctl get-property org.cluster.Service /org/cluster/Cluster org.cluster.Cluster DetectionTimeMs)" = "u $((1000 + 1200 + 9000))" ] \
+  || wrong "the time of detection is not token, consensus and the wait for the device"
 on n1 cluster fence create switch --agent=fence_lab
 on n1 cluster fence set switch passwd=secret:switch
 on n1 cluster node fence-levels n1 switch
