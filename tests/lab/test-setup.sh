@@ -105,7 +105,7 @@ refused 'network: ' on n2 cluster join n1 --address=10.77.1.9 --address=10.77.2.
 refused 'as many' on n2 cluster join n1
 refused 'name: ' on n2 cluster join n1 --node=n1 --address=10.77.1.2 --address=10.77.2.2
 refused 'clock: ' on n1 cluster node add n2 --address=10.77.1.2 --address=10.77.2.2 --clock="$((($(date +%s) - 3600) * 1000000))"
-refused 'network: ' on n1 cluster node add n9 --address=10.77.1.9 --address=10.77.2.9
+refused 'UDP 5405' on n1 cluster node add n9 --address=10.77.1.9 --address=10.77.2.9
 on n1 systemctl stop ssh
 refused 'ssh' on n2 cluster join n1 --address=10.77.1.2 --address=10.77.2.2
 on n1 systemctl start ssh

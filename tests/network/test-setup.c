@@ -383,6 +383,30 @@ START_TEST (a_machine_tells_what_there_is_to_choose_from)
 }
 END_TEST
 
+static void
+assert_key_finding (const char *words)
+{
+  g_autoptr(GVariant) result = call ("check", g_variant_new_parsed ("{'is-member': <true>}"), NULL);
+  g_autofree char *text = g_variant_print (result, FALSE);
+
+  ck_assert_msg (words != NULL ? strstr (text, words) != NULL : strstr (text, "'key'") == NULL, "%s", text);
+}
+
+START_TEST (a_bad_key_is_named)
+{
+  g_autofree char *key = path_of ("corosync/authkey");
+
+  assert_key_finding ("authkey is not there");
+  assert_done ("found", founding (FALSE));
+  assert_key_finding (NULL);
+  ck_assert_int_eq (chmod (key, 0644), 0);
+  assert_key_finding ("Others than root");
+  put ("corosync/authkey", "short");
+  ck_assert_int_eq (chmod (key, 0400), 0);
+  assert_key_finding ("has 5 bytes");
+}
+END_TEST
+
 START_TEST (clocks_and_versions_are_compared)
 {
   g_auto(CsSetupFindings) findings;
@@ -419,6 +443,7 @@ main (void)
   tcase_add_test (tests, what_did_not_start_leaves_nothing);
   tcase_add_test (tests, somebody_elses_file_is_left_alone);
   tcase_add_test (tests, the_checks_name_what_is_wrong);
+  tcase_add_test (tests, a_bad_key_is_named);
   tcase_add_test (tests, a_node_joins_and_follows_the_list);
   tcase_add_test (tests, the_key_is_given_to_the_service);
   tcase_add_test (tests, a_machine_tells_what_there_is_to_choose_from);
