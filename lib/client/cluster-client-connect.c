@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-remote-private.h"
 #include "cluster.h"
 #include "cluster-client-private.h"
 
@@ -178,7 +179,16 @@ explain_no_bus (GError     *error,
 static void
 pulse_changed (gpointer user_data)
 {
-  g_object_notify (user_data, "silent");
+  ClusterClient *self = user_data;
+
+  /* Another node may have been reached meanwhile. */
+  if (!cluster_client_get_silent (self))
+    {
+      g_free (self->remote->host);
+      self->remote->host = g_strdup (self->host);
+      self->remote->can_ask = self->can_ask;
+    }
+  g_object_notify (G_OBJECT (self), "silent");
 }
 
 static void
@@ -188,8 +198,11 @@ take_connection (ClusterClient   *self,
   self->connection = connection;
   self->owns_connection = TRUE;
   g_dbus_connection_set_exit_on_close (connection, FALSE);
-  if (self->remote != NULL)
-    self->pulse = cluster_pulse_new (connection, pulse_changed, self);
+  if (self->remote == NULL)
+    return;
+  self->host = g_strdup (self->remote->host);
+  self->can_ask = self->remote->can_ask;
+  self->pulse = cluster_pulse_new (connection, pulse_changed, self);
 }
 
 static void

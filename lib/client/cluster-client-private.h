@@ -34,6 +34,8 @@ struct _ClusterClient
   gboolean is_connected;
   ClusterLink *link;             /* (owned) (nullable) */
   ClusterPulse *pulse;           /* (owned) (nullable): over ssh */
+  char *host;                    /* (owned) (nullable): the one of @remote that it talks to */
+  gboolean can_ask;              /* likewise */
   ClusterStore *store;           /* (owned) */
   ClusterRecord *record;         /* (owned) (nullable): when it shows another time than now */
 };

@@ -195,6 +195,7 @@ cluster_client_finalize (GObject *object)
   cluster_store_free (self->store);
   g_clear_pointer (&self->record, cluster_record_free);
   g_free (self->address);
+  g_free (self->host);
   G_OBJECT_CLASS (cluster_client_parent_class)->finalize (object);
 }
 
