@@ -61,7 +61,8 @@ planned_cb (GObject      *source,
     return;
   adw_action_row_set_subtitle (ADW_ACTION_ROW (row), text);
   gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (row), reply != NULL);
-  ask_from (self, gtk_widget_get_next_sibling (row));
+  if (gtk_widget_get_visible (GTK_WIDGET (self))) /* else the next question might ask for a password */
+    ask_from (self, gtk_widget_get_next_sibling (row));
 }
 
 static void
