@@ -299,7 +299,7 @@ add_list (GtkWidget    *box,
   g_signal_connect (factory, "setup", G_CALLBACK (setup_cb), NULL);
   g_signal_connect (factory, "bind", G_CALLBACK (bind_cb), NULL);
   gtk_drop_down_set_factory (GTK_DROP_DOWN (list), factory);
-  admin_accessible_set_name (list, name);
+  admin_accessible_set_name_of_parts (list, name);
   gtk_widget_set_tooltip_text (list, name);
   g_signal_connect_object (list, "notify::selected", chosen, self, G_CONNECT_SWAPPED);
   gtk_box_append (GTK_BOX (box), list);

@@ -64,6 +64,7 @@ build_command (AdminApplyBar *self)
   gtk_scrolled_window_set_max_content_height (GTK_SCROLLED_WINDOW (scrolled), COMMAND_HEIGHT);
   gtk_scrolled_window_set_propagate_natural_height (GTK_SCROLLED_WINDOW (scrolled), TRUE);
   gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), self->command);
+  gtk_widget_set_focusable (scrolled, FALSE);
   gtk_widget_set_hexpand (scrolled, TRUE);
   gtk_widget_set_valign (scrolled, GTK_ALIGN_CENTER);
   gtk_widget_set_valign (self->command, GTK_ALIGN_CENTER);

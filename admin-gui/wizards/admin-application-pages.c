@@ -214,6 +214,7 @@ add_questions (AdminWizardPage     *page,
         {
           more = adw_expander_row_new ();
           adw_preferences_row_set_title (ADW_PREFERENCES_ROW (more), _("Advanced"));
+          admin_accessible_name_lists (more, _("Advanced"));
         }
       adw_expander_row_add_row (ADW_EXPANDER_ROW (more), row);
     }

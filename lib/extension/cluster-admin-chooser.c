@@ -222,6 +222,7 @@ build (ClusterAdminChooser *self,
   gtk_widget_set_visible (self->search, FALSE);
   gtk_list_box_set_filter_func (GTK_LIST_BOX (self->list), is_wanted, self->search, NULL);
   gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), self->list);
+  gtk_widget_set_focusable (scrolled, FALSE);
   gtk_label_set_wrap (GTK_LABEL (self->status), TRUE);
   gtk_label_set_wrap_mode (GTK_LABEL (self->status), PANGO_WRAP_WORD_CHAR);
   gtk_label_set_xalign (GTK_LABEL (self->status), 0);

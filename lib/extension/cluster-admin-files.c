@@ -193,6 +193,7 @@ build_header (ClusterAdminFiles *self)
 
   self->node = gtk_drop_down_new (G_LIST_MODEL (g_object_ref (self->nodes)), NULL);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->node), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Node"), -1);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (gtk_widget_get_first_child (self->node)), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Node"), -1);
   gtk_widget_set_tooltip_text (self->node, _("The node whose files are shown"));
   gtk_accessible_update_property (GTK_ACCESSIBLE (up), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Folder Above"), -1);
   gtk_widget_set_tooltip_text (up, _("Folder Above"));
@@ -218,6 +219,7 @@ build (ClusterAdminFiles *self)
   gtk_widget_set_margin_bottom (self->path, 6);
   gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scrolled), GTK_POLICY_NEVER, GTK_POLICY_AUTOMATIC);
   gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), self->list);
+  gtk_widget_set_focusable (scrolled, FALSE);
   gtk_widget_set_vexpand (scrolled, TRUE);
   gtk_label_set_wrap (GTK_LABEL (self->status), TRUE);
   gtk_label_set_wrap_mode (GTK_LABEL (self->status), PANGO_WRAP_WORD_CHAR);

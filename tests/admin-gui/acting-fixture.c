@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "acting-fixture.h"
+#include "name-watch.h"
 
 /* The program with its window, on the cluster that CLUSTER_BUS_ADDRESS names: objects are selected, actions called, questions answered. */
 
@@ -175,6 +176,7 @@ acting_run (Suite *suite)
 
   if (!g_application_register (G_APPLICATION (application), NULL, NULL))
     return EXIT_FAILURE;
+  name_watch_begin ();
   g_application_activate (G_APPLICATION (application));
   window = ADMIN_WINDOW (gtk_application_get_active_window (GTK_APPLICATION (application)));
   while (get_client () == NULL)

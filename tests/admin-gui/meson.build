@@ -27,13 +27,19 @@ test('administrator-actions',
 
 test('administrator-contract', find_program('/usr/bin/python3'), args: [files('check-abilities.py'), meson.project_source_root()], suite: 'administrator')
 
+window_test_dep = declare_dependency(
+  link_with: static_library('window-test', 'name-watch.c', 'window-size.c', include_directories: root_inc,
+    dependencies: [admin_dep.partial_dependency(compile_args: true, includes: true), check_dep]),
+  dependencies: [admin_dep, check_dep],
+)
+
 # The real windows, in the test's own process, on a display that nobody sees.
 foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 'events', 'mishaps', 'overview', 'program', 'session', 'table', 'window']
   test('administrator-' + name, bash,
     args: [files('with-display.sh'),
-      executable('test-administrator-' + name, 'test-administrator-' + name + '.c', 'window-fixture.c', 'window-size.c', '../client/client-fixture.c',
+      executable('test-administrator-' + name, 'test-administrator-' + name + '.c', 'window-fixture.c', '../client/client-fixture.c',
         include_directories: [root_inc, include_directories('../client')],
-        dependencies: [admin_dep, check_dep],
+        dependencies: window_test_dep,
       )],
     suite: 'administrator',
     env: client_env + ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
@@ -52,7 +58,7 @@ foreach name, fixture : {'administrator-acting': ['acting-fixture.c'], 'administ
       'GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator',
       'CLUSTER_TEMPLATE_PATH=' + meson.project_build_root() / 'data' / 'templates',
       'TEST_PROGRAM=' + executable('test-' + name, 'test-' + name + '.c', fixture,
-        include_directories: root_inc, dependencies: [admin_dep, json_glib_dep, check_dep]).full_path(),
+        include_directories: root_inc, dependencies: [window_test_dep, json_glib_dep]).full_path(),
     ],
     suite: 'administrator',
     depends: [admin_schemas, cluster_templates],
@@ -62,7 +68,7 @@ endforeach
 foreach name : ['administrator-inspector', 'administrator-linking', 'administrator-moving', 'administrator-paper', 'administrator-quorum', 'administrator-replay']
   test(name, bash,
     args: [files('with-display.sh'),
-      executable('test-' + name, 'test-' + name + '.c', 'acting-fixture.c', 'window-size.c', include_directories: root_inc, dependencies: [admin_dep, check_dep]),
+      executable('test-' + name, 'test-' + name + '.c', 'acting-fixture.c', include_directories: root_inc, dependencies: window_test_dep),
       cluster_demo],
     env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
     suite: 'administrator',
@@ -82,7 +88,7 @@ test('administrator-trials',
 # The base of all wizards, with one that does nothing.
 test('administrator-wizard', bash,
   args: [files('with-display.sh'),
-    executable('test-administrator-wizard', 'test-administrator-wizard.c', include_directories: root_inc, dependencies: [admin_dep, check_dep])],
+    executable('test-administrator-wizard', 'test-administrator-wizard.c', include_directories: root_inc, dependencies: window_test_dep)],
   suite: 'administrator',
   timeout: 60,
 )
@@ -91,7 +97,7 @@ test('administrator-help', bash, args: files('check-help.sh'), suite: 'administr
 test('administrator-extensions', bash,
   args: [files('with-display.sh'),
     executable('test-administrator-extensions', 'test-administrator-extensions.c', 'acting-fixture.c',
-      include_directories: root_inc, dependencies: [admin_dep, check_dep]),
+      include_directories: root_inc, dependencies: window_test_dep),
     cluster_demo, extensions],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
   suite: 'administrator',
@@ -156,8 +162,8 @@ endif
 # Every page, drawn in each way people may have it; the pictures stay in the build directory.
 test('administrator-pictures', bash,
   args: [files('pictures.sh'),
-    executable('test-administrator-pictures', 'test-administrator-pictures.c', 'acting-fixture.c', 'window-size.c',
-      include_directories: root_inc, dependencies: [admin_dep, check_dep]),
+    executable('test-administrator-pictures', 'test-administrator-pictures.c', 'acting-fixture.c',
+      include_directories: root_inc, dependencies: window_test_dep),
     meson.current_build_dir() / 'pictures'],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
   suite: 'administrator',

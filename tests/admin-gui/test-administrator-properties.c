@@ -9,6 +9,7 @@
 #include "admin-properties-window.h"
 #include "admin-property-row.h"
 #include "admin-undo.h"
+#include "name-watch.h"
 
 /* The window with the properties of an object, on the real service: with-service.sh made the groups “web” and “mail”, and in the first the resource “app”. */
 
@@ -204,6 +205,7 @@ set_up (void)
 
   gtk_init ();
   adw_init ();
+  name_watch_begin ();
   gtk_css_provider_load_from_resource (style, "/org/cluster/Administrator/style.css");
   gtk_style_context_add_provider_for_display (gdk_display_get_default (), GTK_STYLE_PROVIDER (style), GTK_STYLE_PROVIDER_PRIORITY_APPLICATION);
   connection = admin_connection_new (NULL);

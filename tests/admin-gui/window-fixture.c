@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "name-watch.h"
 #include "window-fixture.h"
 
 typedef struct
@@ -31,6 +32,7 @@ window_fixture_open (void)
   /* GTestDBus waits half a minute for the end of a program's connection to its session bus. */
   g_setenv ("DBUS_SESSION_BUS_ADDRESS", "disabled:", TRUE);
   ck_assert_msg (g_application_register (G_APPLICATION (application), NULL, &error), "%s", error != NULL ? error->message : "");
+  name_watch_begin ();
   g_application_activate (G_APPLICATION (application));
   return ADMIN_WINDOW (gtk_application_get_active_window (GTK_APPLICATION (application)));
 }

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <gtk/gtk.h>
+
+#include "name-watch.h"
+
+/* Whatever window a test opens: all in it that takes the focus has a name for screen readers. */
+
+/* As GTK 4.8 finds a name: it looks at neither tooltips nor what is inside. The text within an entry is told as that entry. */
+static gboolean
+is_named (GtkWidget *widget)
+{
+  GtkAccessible *accessible = GTK_ACCESSIBLE (GTK_IS_TEXT (widget) ? gtk_widget_get_ancestor (gtk_widget_get_parent (widget), GTK_TYPE_EDITABLE) : widget);
+
+  return gtk_test_accessible_has_property (accessible, GTK_ACCESSIBLE_PROPERTY_LABEL)
+         || gtk_test_accessible_has_relation (accessible, GTK_ACCESSIBLE_RELATION_LABELLED_BY);
+}
+
+static gboolean
+takes_focus (GtkWidget *widget)
+{
+  for (GtkWidget *above = widget; above != NULL; above = gtk_widget_get_parent (above))
+    if (!gtk_widget_get_can_focus (above))
+      return FALSE;
+  return gtk_widget_get_mapped (widget) && gtk_widget_get_focusable (widget);
+}
+
+static gboolean
+check_cb (gpointer user_data)
+{
+  GtkWidget *widget = *(GtkWidget **) user_data;
+  g_autoptr(GString) place = NULL;
+
+  if (widget == NULL || !takes_focus (widget) || is_named (widget))
+    return G_SOURCE_REMOVE;
+  place = g_string_new (G_OBJECT_TYPE_NAME (widget));
+  while ((widget = gtk_widget_get_parent (widget)) != NULL)
+    g_string_append_printf (place, " in %s", G_OBJECT_TYPE_NAME (widget));
+  g_error ("without a name: %s", place->str);
+  return G_SOURCE_REMOVE;
+}
+
+static void
+forget (gpointer user_data)
+{
+  g_clear_weak_pointer ((GtkWidget **) user_data);
+  g_free (user_data);
+}
+
+static gboolean
+mapped_cb (GSignalInvocationHint *hint,
+           guint                  n_values,
+           const GValue          *values,
+           gpointer               user_data)
+{
+  GtkWidget *widget = g_value_get_object (values);
+
+  if (gtk_widget_get_focusable (widget) && !GTK_IS_WINDOW (widget))
+    {
+      GtkWidget **weak = g_new0 (GtkWidget *, 1);
+
+      g_set_weak_pointer (weak, widget);
+      g_idle_add_full (G_PRIORITY_HIGH, check_cb, weak, forget);
+    }
+  return TRUE;
+}
+
+/* From now on a widget that is shown without a name ends the test. */
+void
+name_watch_begin (void)
+{
+  g_autoptr(GTypeClass) class = g_type_class_ref (GTK_TYPE_WIDGET);
+
+  g_signal_add_emission_hook (g_signal_lookup ("map", G_TYPE_FROM_CLASS (class)), 0, mapped_cb, NULL, NULL);
+}
