@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "admin-aim.h"
 #include "admin-route.h"
 #include "admin-snapshot.h"
 #include "cluster-demo-address.h"
@@ -225,6 +226,8 @@ made_cb (GObject      *source,
   GError *error = NULL;
   ClusterClient *client = cluster_client_new_finish (result, &error);
 
+  if (client != NULL && g_task_get_source_tag (task) == admin_route_new_demo)
+    admin_aim_mark_demo (client);
   if (client != NULL)
     g_task_return_pointer (task, client, g_object_unref);
   else
@@ -310,6 +313,7 @@ admin_route_connect_async (AdminRoute          *self,
     {
       g_autoptr(GTask) finding = g_task_new (NULL, cancellable, demo_found_cb, task);
 
+      g_task_set_source_tag (task, admin_route_new_demo);
       g_task_run_in_thread (finding, find_demo);
     }
   else

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "admin-aim.h"
 #include "admin-choices.h"
 
 #define PLAIN "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_./:=@+,-"
@@ -181,5 +182,5 @@ admin_choices_get_command (const AdminChoices *self,
       g_string_append (line, " --");
       append_word (line, last);
     }
-  return g_string_free (line, FALSE);
+  return admin_aim_commands (cluster_object_get_client (object), g_string_free (line, FALSE));
 }

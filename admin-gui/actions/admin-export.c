@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "admin-aim.h"
 #include "admin-command-toast.h"
 #include "admin-export.h"
 #include "admin-toast.h"
@@ -14,6 +15,7 @@ typedef struct
 {
   GWeakRef window;   /* may be closed meanwhile */
   GFile *file;       /* (owned) */
+  char *command;     /* (owned): that does the same, but for the name of the file */
   char *text;        /* (owned) (nullable): once it is there */
 } Export;
 
@@ -22,6 +24,7 @@ export_free (Export *self)
 {
   g_weak_ref_clear (&self->window);
   g_object_unref (self->file);
+  g_free (self->command);
   g_free (self->text);
   g_free (self);
 }
@@ -46,7 +49,7 @@ tell_success (Export *self)
   g_autofree char *name = g_file_get_parse_name (self->file), *text = g_strdup_printf (_("Exported: %s"), name), *quoted = g_shell_quote (name);
 
   if (window != NULL)
-    admin_command_toast_add (window, text, g_strconcat ("cluster config export > ", quoted, NULL));
+    admin_command_toast_add (window, text, g_strconcat (self->command, quoted, NULL));
 }
 
 static void
@@ -101,6 +104,7 @@ admin_export_write (AdminWindow *window,
   self = g_new0 (Export, 1);
   g_weak_ref_init (&self->window, window);
   self->file = g_object_ref (file);
+  self->command = admin_aim_commands (client, g_strdup ("cluster config export > "));
   if (client != NULL && cluster_client_get_cluster (client) != NULL)
     {
       cluster_object_query_async (CLUSTER_OBJECT (cluster_client_get_cluster (client)), "Export", NULL, NULL, NULL, exported_cb, self);

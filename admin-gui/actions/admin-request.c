@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-aim.h"
 #include "admin-request-private.h"
 
 /* More names than this are counted. */
@@ -361,7 +362,7 @@ admin_request_get_command (AdminRequest *self)
 
       g_string_append_printf (lines, "%s%s", i > 0 ? "\n" : "", line);
     }
-  return g_string_free (lines, FALSE);
+  return admin_aim_commands (stopped != NULL ? cluster_object_get_client (stopped) : NULL, g_string_free (lines, FALSE));
 }
 
 /**

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-aim.h"
 #include "admin-change.h"
 #include "admin-editor-private.h"
 
@@ -92,5 +93,5 @@ admin_editor_get_creation (AdminEditor *self)
   g_autofree char *type = g_strconcat ("--type=", self->type, NULL);
   const char *const options[] = { group, type, NULL }, *const none[] = { NULL };
 
-  return admin_change_list_creation (self->form, self->nodes, self->type != NULL ? options : none);
+  return admin_aim_commands (self->client, admin_change_list_creation (self->form, self->nodes, self->type != NULL ? options : none));
 }

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "admin-aim.h"
 #include "admin-change.h"
 #include "admin-editor-private.h"
 #include "admin-revision.h"
@@ -426,7 +427,7 @@ admin_editor_list_providers (AdminEditor *self)
 char *
 admin_editor_get_command (AdminEditor *self)
 {
-  return admin_change_list_command (self->form, self->nodes);
+  return admin_aim_commands (self->client, admin_change_list_command (self->form, self->nodes));
 }
 
 /**

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-aim.h"
 #include "admin-command-group.h"
 #include "admin-comparison-window.h"
 #include "admin-comparison.h"
@@ -42,6 +43,7 @@ show_command (AdminComparisonWindow *self,
   g_autofree char *quoted = g_shell_quote (one), *quoted_other = *other != '\0' ? g_shell_quote (other) : g_strdup ("");
   g_autofree char *command = g_strdup_printf ("cluster snapshot diff %s%s%s", quoted, *other != '\0' ? " " : "", quoted_other);
 
+  command = admin_aim_commands (self->clients->pdata[after], command);
   admin_command_group_set (ADMIN_COMMAND_GROUP (self->command), command);
   gtk_widget_set_visible (self->command, is_possible && admin_settings_get_on ("show-commands", TRUE));
 }

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-application.h"
+#include "admin-aim.h"
 #include "admin-command-toast.h"
 #include "admin-comparison-window.h"
 #include "admin-snapshot-actions.h"
@@ -18,6 +19,7 @@ typedef struct
 {
   AdminWindow *window;   /* (owned) */
   GFile *file;           /* (owned) */
+  char *command;         /* (owned): that does the same, but for the name of the file */
 } Saving;
 
 static void
@@ -32,7 +34,7 @@ saved_cb (GObject      *source,
     {
       g_autofree char *name = g_file_get_parse_name (self->file), *quoted = g_shell_quote (name);
 
-      admin_command_toast_add (self->window, _("The snapshot is saved"), g_strconcat ("cluster snapshot save ", quoted, NULL));
+      admin_command_toast_add (self->window, _("The snapshot is saved"), g_strconcat (self->command, quoted, NULL));
     }
   else
     {
@@ -42,6 +44,7 @@ saved_cb (GObject      *source,
     }
   g_object_unref (self->window);
   g_object_unref (self->file);
+  g_free (self->command);
   g_free (self);
 }
 
@@ -64,6 +67,7 @@ admin_snapshot_actions_save (AdminWindow *window,
   saving = g_new0 (Saving, 1);
   saving->window = g_object_ref (window);
   saving->file = g_object_ref (file);
+  saving->command = admin_aim_commands (client, g_strdup ("cluster snapshot save "));
   admin_snapshot_save_async (client, file, NULL, saved_cb, saving);
 }
 

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-aim.h"
 #include "admin-application-pages.h"
 #include "admin-command-group.h"
 #include "admin-sketch.h"
@@ -94,6 +95,7 @@ update (AdminWizardPage *page)
   create = admin_answers_get_command (review->answers);
   name = g_shell_quote (blueprint->name);
   commands = g_strdup_printf ("%s\ncluster group online %s%s", create, *blueprint->name == '-' ? "-- " : "", name);
+  commands = admin_aim_commands (admin_answers_get_client (review->answers), commands);
   place = describe_place (review->answers);
   admin_sketch_set (ADMIN_SKETCH (review->sketch), blueprint, types);
   adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (review->picture), place);

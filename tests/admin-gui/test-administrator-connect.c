@@ -4,6 +4,7 @@
 #include <glib/gstdio.h>
 #include <unistd.h>
 
+#include "admin-aim.h"
 #include "admin-connect-window.h"
 #include "admin-connections.h"
 #include "admin-place.h"
@@ -141,6 +142,22 @@ START_TEST (test_silent_node_gives_way)
   window_fixture_wait_until_gone (window, "No contact since");
   ck_assert_str_eq (cluster_remote_get_host (admin_route_get_remote (admin_connection_get_route (admin_window_get_connection (window)))), "fin-b");
   fixture_wait (can_act, window);
+  window_fixture_show (window, "/org/cluster/node/1");
+  window_fixture_wait_for (window, "cluster -H fin-b node ");
+}
+END_TEST
+
+START_TEST (test_commands_name_their_cluster)
+{
+  g_autoptr(ClusterRemote) remote = cluster_remote_new ((const char *[]) { "fin-a", NULL });
+  g_autoptr(ClusterClient) client = cluster_client_new_remote_sync (remote, NULL, NULL);
+  g_autofree char *by_host = admin_aim_commands (client, g_strdup ("cluster group set a 'Description=it'\\''s\ncluster one'\ncluster group online a"));
+  g_autofree char *by_name = NULL;
+
+  ck_assert_str_eq (by_host, "cluster -H fin-a group set a 'Description=it'\\''s\ncluster one'\ncluster -H fin-a group online a");
+  ck_assert (cluster_remote_save (remote, "finance", NULL));
+  by_name = admin_aim_commands (client, admin_aim_commands (client, g_strdup ("cluster status")));
+  ck_assert_str_eq (by_name, "cluster -C finance status");
 }
 END_TEST
 
@@ -168,6 +185,7 @@ main (void)
   tcase_add_test (tcase, test_failure_is_told_and_nothing_lost);
   tcase_add_test (tcase, test_cluster_elsewhere_is_shown_beside);
   tcase_add_test (tcase, test_silent_node_gives_way);
+  tcase_add_test (tcase, test_commands_name_their_cluster);
   tcase_add_test (tcase, test_node_that_speaks_again_is_kept);
   suite_add_tcase (suite, tcase);
   return window_fixture_run (suite);
