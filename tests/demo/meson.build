@@ -10,5 +10,7 @@ if has_service
     dependencies: [check_dep, gmodule_dep, monitor_dep],
   )
   test('demo-types', demo_types_test, suite: 'demo', depends: modules)
-  test('without-service', bash, args: files('test-without-service.sh'), suite: 'demo', timeout: 600)
+  # It makes a build of its own, without sanitizers: where those are on, that is one without GTK.
+  with_window = has_administrator and get_option('b_sanitize') == 'none'
+  test('without-service', bash, args: [files('test-without-service.sh'), with_window.to_string()], suite: 'demo', timeout: 1200)
 endif
