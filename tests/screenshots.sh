@@ -19,7 +19,7 @@ read -r CLUSTER_BUS_ADDRESS <&"${DEMO[0]}"
 export CLUSTER_BUS_ADDRESS XDG_RUNTIME_DIR=$place GSETTINGS_SCHEMA_DIR=$build/data/administrator GSETTINGS_BACKEND=memory
 export GDK_BACKEND=x11 GSK_RENDERER=cairo GTK_A11Y=none LC_ALL=C.UTF-8
 
-# picture NAME KEY...: what is on the screen after these keys
+# picture NAME KEY...: what is on the screen after these keys; “agree” presses the button of a plan
 picture ()
 {
   # Each begins without a past: the one before was killed, and would be brought back.
@@ -30,8 +30,10 @@ picture ()
     "$program" & administrator=$!
     xdotool search --sync --onlyvisible --name "Demo" >/dev/null
     sleep 2 # it has no way to say that everything is drawn
-    for key; do xdotool key "$key"; sleep 0.5; done
-    xdotool search --onlyvisible --name "^Move: " windowmove 360 40 # as a window manager would
+    for key; do
+      if [ "$key" = agree ]; then xdotool mousemove 835 68 click 1 sleep 9; else xdotool key "$key" sleep 0.5; fi
+      xdotool search --onlyvisible --name "^Move: " windowmove 360 40 # as a window manager would
+    done
     xdotool mousemove 0 0
     sleep 1
     import -window root "$picture"
@@ -43,4 +45,4 @@ picture ()
 picture overview
 picture group F9 Down Down Down Down Down Down Down Return
 picture move F9 Down Down Down Down Down Down Down Return ctrl+m
-picture operations F9 Down Down Down Down Down Down Down Return ctrl+j ctrl+shift+m Tab Return
+picture operations F9 Down Down Down Down Down Down Down Return ctrl+j ctrl+shift+m agree
