@@ -57,12 +57,15 @@ THREE_NODES = [
     ("with a fence device: 200 groups of 1", "fenced_200", "fenced_200", "s", "≤ 1/20", share(20)),
     ("planned move of a group of 5", "move", "move", "s", "≤ 1/10", share(10)),
     ("the same, native resources", "move", "move_native", "s", "≤ 1/10", share(10)),
+    ("the ten calls of the agent in it, by a shell without any cluster", "move", "move_agents", "s", "", None),
     ("100 OCF Dummy resources online over 3 nodes", "online_100", "online_100", "s", "≤ 1/15", share(15)),
     ("1000 OCF Dummy resources online over 3 nodes", "online_1000", "online_1000", "s", "≤ 1/15", share(15)),
     ("1000 native resources online over 3 nodes", "online_1000", "online_1000_native", "s", "≤ 1/15", share(15)),
     ("cluster start → first group online", "start", "start", "s", "≤ 1/5", share(5)),
     ("durable writes, 64 clients", "writes_64", "writes_64", "/s", "≥ 2000 /s", at_least(2000)),
+    ("the same, asked at the coordinator", "writes_64_coordinator", "writes_64_coordinator", "/s", "≥ 2000 /s", at_least(2000)),
     ("durable write, one client", "write_ms", "write_ms", "ms", tell_syncs, is_few_syncs),
+    ("the same, asked at the coordinator", "write_ms_coordinator", "write_ms_coordinator", "ms", tell_syncs, is_few_syncs),
 ]
 
 DECISION = [
@@ -95,10 +98,10 @@ An OCF agent is a program for each check: starting one and waiting for it costs 
 else 0.07 to 0.16 ms, so that a hundred a second are about 1 % before any service is counted. Most of a plan of 1000 steps
 is the way of its 5000 values through GDBus, here and at the caller."""),
     Section("Three nodes", "three-nodes.json", "three lab machines on one, Pacemaker and Cluster Server one after the other over the same Corosync",
-            "Medians of 5; 1000 resources, and 200 groups with a fence device, once.", THREE_NODES,
+            "Medians of 5; 1000 resources once.", THREE_NODES,
             """How: a node dies by a power cut. Detection is when Corosync has told a survivor: Pacemaker's log line for it, and Corosync's own for
-Cluster Server. A Dummy counts when its agent's first monitor has succeeded (Pacemaker), when its agent's start has succeeded and that
-was told on the bus (Cluster Server, which checks again only later); all times are on the one clock that the machines share. In a group of 5
+Cluster Server. On both sides a Dummy counts when its agent's start has succeeded, as Pacemaker logs it and as Cluster Server tells it on
+the bus. (Pacemaker runs each first monitor at once, among the other starts; Cluster Server spreads them over their interval.) All times are on the one clock that the machines share. In a group of 5
 each resource starts after the one before it. Without a fence device: `stonith-enabled=false`; `FencingPolicy=none`,
 `UnfencedTakeoverDelayMs=0`. With it both use the same agent, which cuts the machine's power."""),
     Section("A decision", "decision.json", "no cluster: the part that decides, alone", "Medians of 5.", DECISION,

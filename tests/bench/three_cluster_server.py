@@ -66,9 +66,8 @@ class ThreeClusterServer:
         for node in self.machines:
             machine.run("cluster", "node", "fence-levels", node.name, *["switch"] * is_fenced)
 
-    def writes(self):
+    def writes(self, machine):
         """(changes a second with 64 clients, milliseconds of one client's)"""
-        machine = self.up()[0]
         many, _median = machine.run("/opt/bench/bench-changes", self.groups[0], "3000", "64", "64").split()
         _rate, one = machine.run("/opt/bench/bench-changes", self.groups[0], "200", "1").split()
         return float(many), float(one)

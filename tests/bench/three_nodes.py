@@ -49,6 +49,14 @@ def measure_round_trip_ms(here, there):
     return took
 
 
+def measure_agents(machine):
+    """Seconds for the five stops and five starts of a move, without any cluster."""
+    program = ("export OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=alone OCF_RESKEY_state=/run/alone; echo $EPOCHREALTIME\n"
+               "for action in" + " start stop" * 5 + "; do $OCF_ROOT/resource.d/heartbeat/Dummy $action; done; echo $EPOCHREALTIME")
+    began, ended = machine.run("bash", "-ec", program).split()
+    return float(ended) - float(began)
+
+
 class Measurement:
     """One side; all figures are seconds unless their name says otherwise."""
 
@@ -66,10 +74,13 @@ class Measurement:
         self.figures[name] = statistics.median(taken)
         self.figures[name + "_all"] = taken
 
+    def choose(self, leads):
+        coordinator = self.side.coordinator()
+        return coordinator if leads else next(machine for machine in self.side.machines if machine is not coordinator)
+
     def lose_one(self, leads):
         """Power fails where everything is: on the coordinator, or not."""
-        coordinator = self.side.coordinator()
-        victim = coordinator if leads else next(machine for machine in self.side.machines if machine is not coordinator)
+        victim = self.choose(leads)
         self.side.gather(victim)
         took = self.side.lose(victim)
         self.side.bring_back(victim)
@@ -98,6 +109,7 @@ class Measurement:
             owner = self.side.owner()
             return self.side.move(next(machine for machine in self.side.machines if machine is not owner))
         self.each_kind(1, 5, lambda suffix: self.keep("move" + suffix, move_on))
+        self.keep("move_agents", lambda: measure_agents(self.side.machines[0]))
 
     def fenced(self):
         """As failover and many, but what was lost is cut off first."""
@@ -109,7 +121,7 @@ class Measurement:
         self.side.delete_all()
         self.side.create(200, 1)
         self.side.bring_online()
-        self.keep("fenced_200", lambda: self.lose_one(False), 1)
+        self.keep("fenced_200", lambda: self.lose_one(False))
         self.side.delete_all()
         self.side.set_fencing(False)
 
@@ -124,10 +136,11 @@ class Measurement:
 
     def writes(self):
         self.side.create(1, 1)
-        taken = [self.side.writes() for _ in range(self.repeats)]
-        say(f"{self.side.name}: writes {taken}")
-        self.figures["writes_64"] = statistics.median(many for many, _one in taken)
-        self.figures["write_ms"] = statistics.median(one for _many, one in taken)
+        for suffix, leads in ("", False), ("_coordinator", True):
+            taken = [self.side.writes(self.choose(leads)) for _ in range(self.repeats)]
+            say(f"{self.side.name}: writes{suffix} {taken}")
+            self.figures["writes_64" + suffix] = statistics.median(many for many, _one in taken)
+            self.figures["write_ms" + suffix] = statistics.median(one for _many, one in taken)
         self.figures["sync_ms"] = measure_sync_ms(self.side.machines[0])
         self.figures["round_trip_ms"] = measure_round_trip_ms(*self.side.machines[:2])
         self.side.delete_all()

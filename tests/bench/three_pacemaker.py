@@ -78,14 +78,13 @@ class ThreePacemaker:
         began = now()
         run_on_all(self.machines, "systemctl", "start", "corosync", "pacemaker")
         wait_for(lambda: self.count() == len(self.names), 300, "the group to start")
-        took = self.last_monitored(began) - began
+        took = self.last_started(began) - began
         self.await_members()
         return took
 
-    def writes(self):
+    def writes(self, machine):
         """(changes a second with 64 clients, milliseconds of one client's)"""
         clients, count = 64, 5
-        machine = self.up()[0]
         began = now()
         machine.run("sh", "-c", f"for i in $(seq {clients}); do /opt/bench/pacemaker-changes {count} & done; wait")
         many = clients * count / (now() - began)
@@ -137,10 +136,10 @@ class ThreePacemaker:
         self.settle()
 
     def bring_online(self):
-        """From the request until the last one's first monitor has succeeded."""
+        """From the request until the last one's start has succeeded."""
         began = self.want("Started")
         wait_for(lambda: self.count() == len(self.names), 900, "the resources to start")
-        return self.last_monitored(began) - began
+        return self.last_started(began) - began
 
     def take_offline(self):
         self.want("Stopped")
@@ -153,11 +152,11 @@ class ThreePacemaker:
         return {found.group(1): when for machine in machines for when, found in machine.log_lines(since, pattern)
                 if found.group(2) == machine.name}
 
-    def last_monitored(self, since, machines=None):
+    def last_started(self, since, machines=None):
         def all_results():
-            results = self.results("monitor", since, machines or self.up())
+            results = self.results("start", since, machines or self.up())
             return set(self.names) <= set(results) and results
-        return max(wait_for(all_results, 300, "the monitors to succeed", 0.5).values())
+        return max(wait_for(all_results, 300, "the starts to succeed", 0.5).values())
 
     def coordinator(self):
         text = self.ask("crmadmin", "--dc_lookup", "--quiet").split()
@@ -176,21 +175,21 @@ class ThreePacemaker:
         self.settle()
 
     def move(self, machine):
-        """The one group, from the request until its last resource's monitor has succeeded there."""
+        """The one group, from the request until its last resource's start has succeeded there."""
         began = now()
         self.ask("crm_resource", "--move", "--resource", group_name(0), "--node", machine.name)
         wait_for(lambda: self.count([machine]) == len(self.names), 120, "the group to move")
-        took = self.last_monitored(began, [machine]) - began
+        took = self.last_started(began, [machine]) - began
         self.ask("crm_resource", "--clear", "--resource", group_name(0))
         self.settle()
         return took
 
     def lose(self, victim):
-        """Its power is cut: from when that was known at the new owner until the last monitor has succeeded there."""
+        """Its power is cut: from when that was known at the new owner until the last start has succeeded there."""
         began = now()
         victim.cut_power()
         wait_for(lambda: self.count() == len(self.names), 300, "all to be taken over", 0.05)
-        last = self.last_monitored(began)
+        last = self.last_started(began)
         lost = [when for machine in self.up() for when, _found in machine.log_lines(began, rf"Node {victim.name} state is now lost")]
         return last - min(lost)
 
