@@ -250,6 +250,7 @@ class AccessKeys(Fixture):
     def setUp(self):
         super().setUp()
         self.write("admin-gui/actions/admin-action-menu.c",
+                   'append (display, _("_Inspector"), "i", NULL);\n'
                    'append (configuration, _("_History"), "h", NULL);\nappend (quorum, _("_Votes"), "v", NULL);\nappend (others, _("E_xplain"), "x", NULL);\n')
 
     def write_all(self, german, *rows):

@@ -25,7 +25,7 @@ fill_up ()
 {
   on n2 sh -c "cat /dev/zero >>$state/filler"
   on n1 cluster database set /applications/lab/large "$(head -c 45000 /dev/urandom | base64 -w 0)"
-  ! on n2 test -e $state/cluster.reserve && finds n1 "is full on node “n2”" && survives no && has_event storage-full n2
+  ! on n2 test -e $state/cluster.reserve && finds n1 'is full on node “n2”' && survives no && has_event storage-full n2
 }
 
 step "three nodes, of which one has its clock an hour ahead: it is named, and ends no hold"
@@ -43,8 +43,8 @@ on n3 install -D /dev/stdin /run/systemd/system/clusterd.service.d/clock.conf -m
 Environment=LD_PRELOAD=/opt/libwrong-clock.so WRONG_CLOCK_S=3600
 U
 while_stopped n3 "systemctl daemon-reload"
-within 30 finds n1 "clock of node “n3”"
-within 30 finds n3 "clock of node “n3”"
+within 30 finds n1 'clock of node “n3”'
+within 30 finds n3 'clock of node “n3”'
 on n1 cluster group hold short --until 3s
 within 30 has_event until-reached short
 ! has_event until-reached long || wrong "half an hour was over at once"

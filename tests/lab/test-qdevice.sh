@@ -42,7 +42,7 @@ on n1 cluster group create app
 on n1 cluster resource create app-sleep --group app --type generic-application "CommandLine=$application"
 on n1 cluster group online app
 within 30 quorum_is n1 "2 3 no"
-within 30 finds n1 "quorum device does not vote for node “n2”"
+within 30 finds n1 'quorum device does not vote for node “n2”'
 
 step "it votes"
 on n3 systemctl start corosync-qnetd
