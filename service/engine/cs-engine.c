@@ -299,6 +299,7 @@ timer_went_off (CsEngine    *self,
       try_again (self);
       return;
     case CS_TIMER_COORDINATE:
+      self->standing.look_us = G_MAXINT64; /* also where nobody coordinates: a time that is past would be asked for again and again */
       self->standing.is_due = TRUE;
       return;
     case CS_TIMER_FENCING:
