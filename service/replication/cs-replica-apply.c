@@ -278,7 +278,10 @@ note_applied (CsReplica           *self,
   g_ptr_array_add (self->effects, effect);
   cs_log_note_applied (&self->log, entry, cs_replica_snapshot_keeps (self));
   if (entry->epoch == self->promised && self->leader_epoch == self->promised)
-    self->is_synced = self->is_synced || cs_voters_contains (self->applied_voters, self->node, self->database);
+    {
+      self->has_caught_up = TRUE;
+      self->is_synced = self->is_synced || cs_voters_contains (self->applied_voters, self->node, self->database);
+    }
 }
 
 static void

@@ -121,8 +121,10 @@ note_synced (CsReplica *self,
   CsEntry *entry = cs_log_lookup (&self->log, commit);
   guint64 epoch = entry != NULL ? entry->epoch : commit == self->log.base_index ? self->log.base_epoch : 0;
 
-  if (epoch == self->promised && self->match >= commit && self->applied >= commit
-      && cs_voters_contains (self->applied_voters, self->node, self->database))
+  if (epoch != self->promised || self->match < commit || self->applied < commit)
+    return;
+  self->has_caught_up = TRUE;
+  if (cs_voters_contains (self->applied_voters, self->node, self->database))
     self->is_synced = TRUE;
 }
 

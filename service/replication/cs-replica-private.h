@@ -228,6 +228,8 @@ struct _CsReplica
   CsDedup *dedup;
   CsPastDigest *past;
   gboolean is_synced;
+  gboolean has_caught_up; /* as is_synced, whether it voted or not */
+  gboolean is_voteless;   /* the tree says that it is not to vote */
   GArray *wanted;          /* (nullable): guint32, ascending: the nodes that are to vote, as the tree says; NULL: not looked at yet */
 
   /* who waits */

@@ -188,12 +188,14 @@ cs_replica_has_contact (CsReplica *self)
  * @self: a replica
  *
  * Returns: whether, since it was started, it applied an entry of the epoch of the day while it was among the voters: it has all that
- *   was done before it was started
+ *   was done before it was started. One that is not to vote need not have been among them
  */
 gboolean
 cs_replica_is_synced (CsReplica *self)
 {
-  return self->is_synced && cs_voters_contains (self->applied_voters, self->node, self->database);
+  if (cs_voters_contains (self->applied_voters, self->node, self->database))
+    return self->is_synced;
+  return self->is_voteless && self->has_caught_up;
 }
 
 /**

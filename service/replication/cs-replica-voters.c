@@ -39,6 +39,16 @@ compare_nodes (gconstpointer a,
   return (first > second) - (first < second);
 }
 
+static gboolean
+is_voteless (CsTree  *tree,
+             guint32  node)
+{
+  g_autofree char *key = g_strdup_printf (NODES "%u/Votes", node);
+  GVariant *votes = cs_tree_lookup (tree, key, NULL);
+
+  return votes != NULL && g_variant_is_of_type (votes, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (votes) == 0;
+}
+
 /**
  * cs_replica_wanted_voters:
  * @tree: the tree
@@ -52,13 +62,8 @@ cs_replica_wanted_voters (CsTree *tree)
 
   cs_tree_visit (tree, NODES, note_node, nodes);
   for (guint i = nodes->len; i > 0; i--)
-    {
-      g_autofree char *key = g_strdup_printf (NODES "%u/Votes", g_array_index (nodes, guint32, i - 1));
-      GVariant *votes = cs_tree_lookup (tree, key, NULL);
-
-      if (votes != NULL && g_variant_is_of_type (votes, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (votes) == 0)
-        g_array_remove_index (nodes, i - 1);
-    }
+    if (is_voteless (tree, g_array_index (nodes, guint32, i - 1)))
+      g_array_remove_index (nodes, i - 1);
   g_array_sort (nodes, compare_nodes);
   return nodes;
 }
@@ -91,6 +96,7 @@ cs_replica_voters_look (CsReplica       *self,
   look_for_witness (self, tree);
   g_clear_pointer (&self->wanted, g_array_unref);
   self->wanted = cs_replica_wanted_voters (tree);
+  self->is_voteless = is_voteless (tree, self->node);
 }
 
 static gboolean
