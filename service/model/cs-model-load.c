@@ -375,12 +375,25 @@ note_any_key (const char *key,
   return TRUE;
 }
 
+static void
+note_objects (CsModel      *self,
+              CsObjectKind  kind,
+              CsTouched    *touched)
+{
+  GHashTableIter iter;
+  gpointer id;
+
+  g_hash_table_iter_init (&iter, cs_model_get_objects (self, kind));
+  while (g_hash_table_iter_next (&iter, &id, NULL))
+    g_hash_table_add (touched->ids[kind], g_strdup (id));
+}
+
 /**
  * cs_model_load:
- * @self: the model, empty so far
+ * @self: the model
  * @revision: index of the last entry that the tree reflects
  *
- * Makes every object from the tree, after a start.
+ * Makes every object from the tree, after a start or when the tree was replaced. Those that it has no more are removed.
  */
 void
 cs_model_load (CsModel *self,
@@ -391,6 +404,8 @@ cs_model_load (CsModel *self,
   cs_touched_init (&touched, 0);
   self->revision = revision;
   cs_tree_visit (self->tree, "", note_any_key, &touched);
+  for (guint i = 0; i < G_N_ELEMENTS (cs_folders); i++)
+    note_objects (self, cs_folders[i].kind, &touched);
   load_touched (self, &touched);
   cs_touched_clear (&touched);
 }
