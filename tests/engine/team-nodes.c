@@ -141,14 +141,31 @@ begin_tree (Team   *self,
     }
 }
 
+/* On a model whose tree is filled. */
+void
+team_start_engine (TeamNode *node,
+                   guint64   revision)
+{
+  Team *self = node->team;
+  g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed ("{'Name': <'app'>, 'DisplayName': <'App'>, 'Module': <'/app.so'>}"));
+  g_autoptr(CsMembership) nobody = cs_membership_new ();
+
+  node->engine = cs_engine_new (node->model);
+  cs_engine_set_membership (node->engine, nobody, &self->now);
+  cs_model_load (node->model, revision);
+  cs_model_describe_type (node->model, type);
+  if (self->carry_out == NULL)
+    cs_engine_set_lease (node->engine, node->lease_from_us, node->lease_us, FALSE, &self->now);
+  cs_engine_set_watchdog (node->engine, self->watchdog_ms != 0 ? self->watchdog : "none", self->watchdog_ms, &self->now);
+  cs_engine_start (node->engine, &self->now);
+}
+
 /* The service starts with what its database has, and goes on from there. */
 void
 team_start_service (Team  *self,
                     guint  number)
 {
   TeamNode *node = &self->nodes[number - 1];
-  g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed ("{'Name': <'app'>, 'DisplayName': <'App'>, 'Module': <'/app.so'>}"));
-  g_autoptr(CsMembership) nobody = cs_membership_new ();
   g_autoptr(CsModel) old = g_steal_pointer (&node->model);
 
   g_assert_true (node->is_on && node->engine == NULL);
@@ -160,13 +177,7 @@ team_start_service (Team  *self,
     cs_tree_visit (cs_model_get_tree (old), "", copy_key, cs_model_get_tree (node->model));
   else
     begin_tree (self, cs_model_get_tree (node->model));
-  node->engine = cs_engine_new (node->model);
-  cs_engine_set_membership (node->engine, nobody, &self->now);
-  cs_model_load (node->model, node->applied + 1);
-  cs_model_describe_type (node->model, type);
-  cs_engine_set_lease (node->engine, node->lease_from_us, node->lease_us, FALSE, &self->now);
-  cs_engine_set_watchdog (node->engine, self->watchdog_ms != 0 ? self->watchdog : "none", self->watchdog_ms, &self->now);
-  cs_engine_start (node->engine, &self->now);
+  team_start_engine (node, node->applied + 1);
   if (!node->attaches_late)
     team_attach (node);
   team_view (self);

@@ -111,7 +111,9 @@ team_flush (TeamNode *node)
         {
           CsAction *action = actions->pdata[i];
 
-          if (action->kind == CS_ACTION_COMMIT)
+          if (action->kind != CS_ACTION_ORDER && node->team->carry_out != NULL)
+            node->team->carry_out (action, node->team->user_data);
+          else if (action->kind == CS_ACTION_COMMIT)
             team_commit (node, action);
           else if (action->kind == CS_ACTION_ORDER)
             team_order (node, action->order);
@@ -150,6 +152,17 @@ wake_of_all (Team      *self,
       *first = node;
     }
   return wake_us;
+}
+
+/* When the next thing happens; G_MAXINT64: nothing does. */
+gint64
+team_get_next (Team *self)
+{
+  GSequenceIter *first = g_sequence_get_begin_iter (self->queue);
+  TeamNode *sleeper;
+  gint64 wake_us = wake_of_all (self, &sleeper);
+
+  return g_sequence_iter_is_end (first) ? wake_us : MIN (wake_us, ((Happening *) g_sequence_get (first))->due_us);
 }
 
 static void

@@ -48,7 +48,7 @@ time_is_over_cb (Team     *self,
 {
   TeamNode *node = data;
 
-  if (node->is_on && self->now.steady_us >= node->fed_until_us && node->freezes % 2 == 0)
+  if (node->is_on && self->now.steady_us >= MAX (node->fed_until_us, node->bites_us) && node->freezes % 2 == 0)
     bite (self, node);
 }
 
@@ -63,8 +63,10 @@ feed_until (TeamNode *node,
   if (node->fed_until_us == until_us || node->fed_until_us <= self->now.steady_us)
     return;
   node->fed_until_us = until_us;
-  if (until_us != G_MAXINT64)
-    team_later (self, MAX (0, until_us + late_us - self->now.steady_us + 999) / 1000, NULL, time_is_over_cb, node, NULL);
+  if (until_us == G_MAXINT64)
+    return;
+  node->bites_us = until_us + late_us;
+  team_later (self, MAX (0, node->bites_us - self->now.steady_us + 999) / 1000, NULL, time_is_over_cb, node, NULL);
 }
 
 /* As the engine wants it. */

@@ -65,6 +65,7 @@ typedef struct
   gint64 lease_us;
   gint64 lease_from_us;
   gint64 fed_until_us;    /* its watchdog */
+  gint64 bites_us;
   gboolean is_frozen;     /* its service gets nothing, does nothing, and does not know */
   guint freezes;          /* odd: nor does what feeds its watchdog */
   gboolean is_restart_asked; /* by its own engine: of the service */
@@ -126,6 +127,8 @@ struct _Team
   guint device_wait_ms;   /* of a quorum device */
   gboolean hears_machines; /* also those without a service, as Corosync does */
   gboolean is_taken_over; /* a takeover without fencing is meant to be possible: two may run */
+  void (*carry_out) (CsAction *action, gpointer user_data); /* (nullable): does all that an engine decides but orders, in place of the team */
+  gpointer user_data;
   guint64 hash;
   GString *trace;         /* NULL: not kept */
   char *violation;
@@ -143,6 +146,7 @@ void      team_power_on     (Team *self, guint number);
 void      team_power_off    (Team *self, guint number);
 void      team_kill_service (Team *self, guint number);
 void      team_start_service (Team *self, guint number);
+void      team_start_engine (TeamNode *node, guint64 revision);
 void      team_disconnect   (Team *self, guint number);
 void      team_leave_ring   (Team *self, guint number);
 void      team_reconnect    (Team *self, guint number);
@@ -153,6 +157,7 @@ void      team_beat         (Team *self);
 typedef void (*TeamDeed) (Team *self, TeamNode *node, gpointer data);
 
 void      team_later        (Team *self, guint ms, TeamNode *node, TeamDeed deed, gpointer data, GDestroyNotify destroy);
+gint64    team_get_next     (Team *self);
 gboolean  team_step         (Team *self, gint64 until_us);
 void      team_run          (Team *self, guint ms);
 void      team_flush        (TeamNode *node);

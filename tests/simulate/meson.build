@@ -1,16 +1,20 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Whole clusters in one process. The disk is the one of the tests of the replica.
+# Whole clusters in one process. The disk is the one of the tests of the replica; monitors and watchdogs are those of the engine's.
 simulate_inc = include_directories('../replication', '../../service/replication')
 simulate_sources = files(
   'sim-calls.c',
   'sim-disk.c',
   'sim-faults.c',
+  'sim-groups.c',
+  'sim-machine.c',
+  'sim-members.c',
   'sim-network.c',
   'sim-node.c',
   'sim-queue.c',
   'sim-rings.c',
   'sim-rules.c',
   'sim-runner.c',
+  'sim-service.c',
   'sim-story.c',
   'sim-witness.c',
   'sim.c',
@@ -19,8 +23,9 @@ simulate_sources = files(
 )
 
 simulate_cluster = executable('simulate-cluster', 'simulate-cluster.c', simulate_sources, include_directories: [root_inc, simulate_inc],
-  dependencies: [replication_dep, gio_dep])
+  dependencies: [service_dep, team_dep])
 test('simulate-cluster', simulate_cluster, suite: 'simulation', timeout: 400)
+test('simulate-cluster-engines', simulate_cluster, args: '--engines', suite: 'simulation', timeout: 400)
 
 # The same with a replica that has deliberate faults.
 mutated = []
@@ -32,6 +37,6 @@ endforeach
 mutants = custom_target('mutants', output: ['mutants.c'] + mutated, depend_files: originals,
   command: [python3, files('mutants.py'), meson.project_source_root() / 'service/replication', '@OUTDIR@'])
 simulate_mutants = executable('simulate-mutants', 'simulate-mutants.c', simulate_sources, mutants, include_directories: [root_inc, simulate_inc],
-  dependencies: [replication_dep, gio_dep])
+  dependencies: [service_dep, team_dep])
 # What the simulation is worth is measured in the ordinary build.
 test('simulate-mutants', simulate_mutants, suite: ['simulation', 'measure'], timeout: 240)

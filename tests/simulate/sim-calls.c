@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "sim.h"
+#include "sim-machine.h"
 
 /* So long after all was mended nothing more is asked for. */
 #define LAST_US (12 * SIM_S)
@@ -39,6 +39,8 @@ add_names (Sim           *self,
     }
   if (self->story->has_witness)
     cs_transaction_set (transaction, "/witness/Id", g_variant_new_string (self->witness->id));
+  if ((self->story->way & SIM_ENGINES) != 0)
+    sim_groups_add (transaction);
 }
 
 static GBytes *

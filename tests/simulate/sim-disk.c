@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "sim.h"
+#include "sim-machine.h"
 
 /* A disk takes its time, and what it has not said to be done is done or not when the power goes: an operation as a whole, or nothing of it. */
 
@@ -72,14 +72,29 @@ sim_disk_cut (SimNode *self)
   self->fails_next = FALSE;
 }
 
+static gboolean
+note_key (const char *key,
+          GVariant   *value,
+          guint64     revision,
+          gpointer    user_data)
+{
+  g_ptr_array_add (user_data, g_strdup (key));
+  return TRUE;
+}
+
 static void
 replace_tree (SimNode *self)
 {
+  g_autoptr(GPtrArray) keys = g_ptr_array_new_with_free_func (g_free);
+
   self->sim->counts[SIM_COUNT_SNAPSHOTS]++;
   sim_note (self->sim, "%u installs a snapshot of %" G_GUINT64_FORMAT, self->number, self->disk->applied);
-  cs_tree_free (self->tree);
-  self->tree = cs_tree_new ();
+  cs_tree_visit (self->tree, "", note_key, keys);
+  for (guint i = 0; i < keys->len; i++)
+    cs_tree_remove (self->tree, keys->pdata[i]);
   fake_disk_fill (self->disk, self->tree);
+  if (self->machine != NULL)
+    sim_service_replaced (self->machine);
 }
 
 static CsOutcome

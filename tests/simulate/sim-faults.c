@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "sim.h"
+#include "sim-machine.h"
 
 /* What goes wrong, and how it ends. */
 
@@ -16,7 +16,7 @@ static const char *const names[SIM_N_FAULTS] = {
   [SIM_FAULT_ISOLATE] = "isolate", [SIM_FAULT_JOIN] = "join", [SIM_FAULT_BLINK] = "blink", [SIM_FAULT_PAUSE] = "pause",
   [SIM_FAULT_FREEZE] = "freeze", [SIM_FAULT_LAG] = "lag", [SIM_FAULT_SLOW] = "slow-disk", [SIM_FAULT_FULL] = "full-disk",
   [SIM_FAULT_ERROR] = "disk-error", [SIM_FAULT_LOSE] = "new-disk", [SIM_FAULT_COMPACT] = "compact", [SIM_FAULT_RESIGN] = "resign",
-  [SIM_FAULT_VOTES] = "votes", [SIM_FAULT_CLOCK] = "clock", [SIM_FAULT_BLIND] = "blind",
+  [SIM_FAULT_VOTES] = "votes", [SIM_FAULT_CLOCK] = "clock", [SIM_FAULT_BLIND] = "blind", [SIM_FAULT_ONE_WAY] = "one-way", [SIM_FAULT_ASK] = "ask",
 };
 
 /* What ends later: the tag of its event. */
@@ -49,6 +49,7 @@ power_off (SimNode *node,
     return;
   node->has_power = FALSE;
   sim_node_end (node);
+  g_clear_pointer (&node->machine, sim_machine_free);
   sim_network_empty (node);
   node->lease_us = 0;
   sim_queue_push (&sim->queue, sim->now + us, SIM_END, node->number, END_POWER);
@@ -183,6 +184,9 @@ spread (Sim   *self,
         gint64 low_ms,
         gint64 high_ms)
 {
+  /* Long enough for groups to be taken over, now and then. */
+  if ((self->story->way & SIM_ENGINES) != 0 && sim_random_hits (&self->random, 300))
+    return 15 * SIM_S + (gint64) sim_random_draw (&self->random, 30 * SIM_S);
   return sim_random_spread (&self->random, low_ms * SIM_MS, high_ms * SIM_MS);
 }
 
@@ -261,6 +265,13 @@ sim_fault_strike (Sim            *self,
     case SIM_FAULT_BLIND:
       node->blind_until = self->now + spread (self, 500, 30000);
       break;
+    case SIM_FAULT_ONE_WAY:
+      node->unheard_by = fault->number % 256;
+      node->unheard_until = self->now + spread (self, 500, 15000);
+      break;
+    case SIM_FAULT_ASK:
+      sim_groups_ask (node, fault->number);
+      break;
     case SIM_FAULT_CLOCK:
       node->wall_us += spread (self, 1000, 3600000) * (fault->number % 2 == 0 ? 1 : -1);
       break;
@@ -288,6 +299,28 @@ sim_fault_end (Sim     *self,
     node->lag_us = 0;
   else
     power_on (node);
+}
+
+/* A service ends itself, or its machine is ended, and begins anew. That can follow from a fault after all was mended, and takes its time. */
+void
+sim_fault_restart (SimNode  *node,
+                   gboolean  with_machine)
+{
+  Sim *sim = node->sim;
+
+  sim_note (sim, "the %s of %u begins anew", with_machine ? "machine" : "service", node->number);
+  if (with_machine)
+    {
+      power_off (node, sim->is_healed ? SIM_S : spread (sim, 2000, 16000));
+      sim_rings_break (sim, detect (sim));
+    }
+  else
+    {
+      sim_node_end (node);
+      sim_queue_push (&sim->queue, sim->now + SIM_S, SIM_START, node->number, node->life);
+    }
+  if (sim->is_healed)
+    sim->stall_us = MAX (sim->stall_us, sim->now - sim->healed_at + (with_machine ? DETECT_HIGH_US : SIM_S));
 }
 
 /* Everything is mended at once. */

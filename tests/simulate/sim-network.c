@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "sim.h"
+#include "sim-machine.h"
 
 /*
  * A network as bad as Corosync's group messages can be, and a little worse: one order for all in a ring; but what was said while a ring
@@ -88,6 +88,8 @@ send_to (SimNode   *from,
 
   if (sim->is_healed)
     sim_network_put (to, message, NULL, at);
+  else if (sim->now < from->unheard_until && to != from && (from->unheard_by >> to->number) % 2 != 0)
+    sim->counts[SIM_COUNT_ONE_WAY]++;
   else if (story->loss > 0 && sim_random_hits (&sim->random, story->loss))
     return;
   else if (story->disorder > 0 && sim_random_hits (&sim->random, story->disorder))
@@ -120,7 +122,7 @@ sim_network_send (SimNode   *from,
       SimNode *to = &sim->nodes[i];
 
       if (to->replica != NULL && to->ring == from->ring && (message->to == 0 || message->to == i)
-          && (to != from || message->type == CS_MESSAGE_PROBE))
+          && (to != from || message->type == CS_MESSAGE_PROBE || message->type == CS_MESSAGE_MEMBER))
         send_to (from, to, message);
     }
   if (!sim->is_healed && story->repeat > 0 && sim_random_hits (&sim->random, story->repeat))
@@ -147,6 +149,11 @@ give_message (SimNode   *self,
       received = cs_message_from_frame (frame, CLUSTER_TAG, message->from, &error);
       g_assert_no_error (error);
     }
+  if (message->type >= CS_MESSAGE_STATUS)
+    {
+      sim_members_hear (self->machine, received != NULL ? received : message);
+      return;
+    }
   sim_node_read_clock (self, &now);
   cs_replica_message (self->replica, &now, received != NULL ? received : message, &answers);
   sim_node_answers (self, &answers);
@@ -162,6 +169,8 @@ give_view (SimNode *self,
 
   if (view->was_evicted)
     self->sim->counts[SIM_COUNT_EVICTED]++;
+  if (self->machine != NULL)
+    sim_members_view (self->machine, view);
   sim_node_read_clock (self, &now);
   cs_replica_view (self->replica, &now, view, &answers);
   sim_node_answers (self, &answers);
@@ -192,7 +201,8 @@ sim_network_stray (SimNode *self,
 {
   CsMessage *message = self->sim->strays->pdata[tag];
 
-  if (message->from == self->number)
+  /* What a member said last counts until it speaks again: a network that still brings older words is not mended. */
+  if (message->from == self->number || (message->type == CS_MESSAGE_MEMBER && self->sim->is_healed))
     return;
   self->sim->counts[SIM_COUNT_LATE]++;
   give_message (self, message);

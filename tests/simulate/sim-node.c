@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "sim.h"
+#include "sim-machine.h"
 
 /* A service on its machine. */
 
@@ -22,7 +22,9 @@ sim_node_start (SimNode *self)
     return;
   self->disk->incarnation++;
   self->life++;
-  self->tree = cs_tree_new ();
+  if (self->machine == NULL && (sim->story->way & SIM_ENGINES) != 0)
+    self->machine = sim_machine_new (self);
+  self->tree = self->machine != NULL ? sim_service_open (self->machine) : cs_tree_new ();
   self->replica = fake_disk_start (self->disk, self->tree);
   self->last_commit = self->last_applied = 0;
   self->wake_at = 0;
@@ -31,6 +33,8 @@ sim_node_start (SimNode *self)
             self->disk->applied, fake_disk_get_last (self->disk), self->replica->promised >> 32);
   if (self->replica->promised < self->said_epoch)
     sim_violate (sim, "node %u forgot a promise", self->number);
+  if (self->machine != NULL)
+    sim_service_start (self->machine);
   sim_node_settle (self);
   if (self->ring != 0)
     sim_rings_tell (sim, self->ring);
@@ -45,6 +49,8 @@ sim_node_end (SimNode *self)
   sim_disk_cut (self);
   sim_witness_cut (self);
   g_clear_pointer (&self->replica, cs_replica_free);
+  if (self->machine != NULL)
+    sim_service_end (self->machine);
   g_clear_pointer (&self->tree, cs_tree_free);
   self->life++;
   self->last_role = CS_ROLE_IDLE;
@@ -61,7 +67,10 @@ sim_node_answers (SimNode *self,
 
   while ((answer = g_queue_pop_head (answers)) != NULL)
     {
-      sim_call_answered (self, answer);
+      if (answer->token >= SIM_ENGINE_TOKENS)
+        sim_service_answered (self->machine, answer);
+      else
+        sim_call_answered (self, answer);
       cs_replica_answer_free (answer);
     }
 }
@@ -103,10 +112,17 @@ sim_node_settle (SimNode *self)
   sim_rules_look (self);
   hand_out (self);
   while ((effect = cs_replica_apply_next (self->replica, &now, self->tree, &answers)) != NULL)
-    sim_rules_applied (self, effect);
+    {
+      sim_rules_applied (self, effect);
+      if (self->machine != NULL)
+        sim_service_applied (self->machine, effect);
+      sim_node_answers (self, &answers);
+    }
   sim_node_answers (self, &answers);
   hand_out (self);
   sim_witness_take (self);
+  if (self->machine != NULL)
+    sim_members_look (self->machine);
   sim_rules_look (self);
   arrange_wake (self);
 }

@@ -16,8 +16,7 @@ typedef enum
   SIM_CALL,    /* a client wants something */
   SIM_HEAL,    /* the weather is fine again */
   SIM_SETTLED, /* what is done by now must be everywhere in the end */
-  SIM_ENGINE,  /* an engine wanted to be woken */
-  SIM_MONITOR, /* a monitor has done something */
+  SIM_ENGINE,  /* an engine, a monitor or a watchdog has something to do */
   SIM_WITNESS, /* the witness has done half of something */
 } SimEventKind;
 

@@ -41,18 +41,17 @@ share (gsize size)
 static gboolean
 try_seed (Worker  *worker,
           guint64  seed,
-          guint    mutant)
+          guint    way)
 {
   SimStory story;
   guint64 first, second;
   g_autofree char *violation = NULL, *again = NULL;
 
-  sim_story_draw (&story, seed);
-  if ((mutant & SIM_ONLY_WITNESS) != 0 && !story.has_witness)
+  sim_story_draw (&story, seed, way);
+  if ((way & SIM_ONLY_WITNESS) != 0 && !story.has_witness)
     return TRUE;
-  story.mutant = mutant & ~SIM_ONLY_WITNESS;
   violation = sim_story_run (&story, worker->counts, &first, FALSE);
-  if (violation == NULL && seed % TWICE == 0 && mutant == 0)
+  if (violation == NULL && seed % TWICE == 0 && (way & ~SIM_ENGINES) == 0)
     {
       again = sim_story_run (&story, NULL, &second, FALSE);
       if (again != NULL || first != second)
@@ -80,14 +79,14 @@ work (Worker        *workers,
       guint64        first,
       guint64        count,
       gint64         seconds,
-      guint          mutant)
+      guint          way)
 {
   Worker *self = &workers[number];
 
   for (guint64 i = number; (count == 0 || i < count) && used_seconds () < seconds; i += n_workers)
     {
       self->seed = first + i;
-      if (!try_seed (self, first + i, mutant))
+      if (!try_seed (self, first + i, way))
         _exit (EXIT_FAILURE);
       self->done++;
       for (guint k = 0; k < n_workers; k++)
@@ -129,7 +128,7 @@ sim_runner_run (SimTotal *total,
                 guint64   first,
                 guint64   count,
                 gint64    seconds,
-                guint     mutant)
+                guint     way)
 {
   guint n_workers = CLAMP (g_get_num_processors (), 1, WORKERS_MAX);
   Worker *workers = share (sizeof (Worker) * WORKERS_MAX);
@@ -141,7 +140,7 @@ sim_runner_run (SimTotal *total,
     {
       pids[i] = fork ();
       if (pids[i] == 0)
-        work (workers, i, n_workers, first, count, seconds, mutant);
+        work (workers, i, n_workers, first, count, seconds, way);
       g_assert_cmpint (pids[i], >, 0);
     }
   for (guint i = 0; i < n_workers; i++)

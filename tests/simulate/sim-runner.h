@@ -14,10 +14,7 @@ typedef struct
   char violation[512];
 } SimTotal;
 
-/* Added to the number of a mutant: only stories with a witness are told. */
-#define SIM_ONLY_WITNESS (1 << 16)
-
-gboolean sim_runner_run     (SimTotal *total, guint64 first, guint64 count, gint64 seconds, guint mutant);
+gboolean sim_runner_run     (SimTotal *total, guint64 first, guint64 count, gint64 seconds, guint way);
 gboolean sim_runner_try     (const SimStory *story, char *violation, gsize size, gboolean is_told);
 void     sim_runner_shorten (SimStory *story, gint64 seconds);
 

@@ -11,6 +11,10 @@
 #define CALM_US (42 * SIM_S)
 #define END_US (64 * SIM_S)
 
+/* A takeover takes 23 s; what a member said of itself and was lost is said again after a minute. */
+#define ENGINES_STRETCH 2
+#define ENGINES_QUIET_US (66 * SIM_S)
+
 static const char *const counts[SIM_N_COUNTS] = {
   [SIM_COUNT_LEADERS] = "leaders",
   [SIM_COUNT_TRUNCATED] = "logs cut",
@@ -37,6 +41,13 @@ static const char *const counts[SIM_N_COUNTS] = {
   [SIM_COUNT_LATE] = "messages out of order",
   [SIM_COUNT_DONE] = "writes done",
   [SIM_COUNT_VOUCHED] = "commits by the witness's vote",
+  [SIM_COUNT_ONE_WAY] = "messages lost in one direction",
+  [SIM_COUNT_MOVED] = "resources started on another node",
+  [SIM_COUNT_TAKEN_OVER] = "because a watchdog's time was over",
+  [SIM_COUNT_LEASE_ENDED] = "resources terminated without a lease",
+  [SIM_COUNT_BITTEN] = "machines ended by their watchdogs",
+  [SIM_COUNT_BEGUN_ANEW] = "services or machines that ended themselves",
+  [SIM_COUNT_ONLINE] = "resources online in the end",
 };
 
 const char *
@@ -96,6 +107,32 @@ draw_witness (SimStory *self)
     }
 }
 
+/* The same story more slowly, with an operator, and with less else to write. */
+static void
+draw_engines (SimStory  *self,
+              SimRandom *random)
+{
+  static const SimFaultKind kinds[] = { SIM_FAULT_ASK, SIM_FAULT_ASK, SIM_FAULT_ASK, SIM_FAULT_ASK, SIM_FAULT_ONE_WAY, SIM_FAULT_FREEZE };
+
+  for (guint left = sim_random_draw (random, 12); left > 0 && self->n_faults < SIM_FAULTS_MAX; left--)
+    {
+      SimFault *fault = &self->faults[self->n_faults++];
+
+      fault->at = FIRST_US + (gint64) sim_random_draw (random, CALM_US - FIRST_US);
+      fault->kind = kinds[sim_random_draw (random, G_N_ELEMENTS (kinds))];
+      fault->node = 1 + sim_random_draw (random, self->n_nodes);
+      fault->number = sim_random_next (random);
+    }
+  /* In some, whoever is behind in the end needs a snapshot. */
+  for (guint32 node = sim_random_hits (random, 400) ? self->n_nodes : 0; node > 0 && self->n_faults < SIM_FAULTS_MAX; node--)
+    self->faults[self->n_faults++] = (SimFault) { CALM_US - SIM_MS, SIM_FAULT_COMPACT, node };
+  for (guint i = 0; i < self->n_faults; i++)
+    self->faults[i].at *= ENGINES_STRETCH;
+  self->calm_at *= ENGINES_STRETCH;
+  self->end_at = self->calm_at + ENGINES_QUIET_US;
+  self->call_us *= 10;
+}
+
 static guint
 draw_nodes (SimRandom *random)
 {
@@ -106,11 +143,12 @@ draw_nodes (SimRandom *random)
 
 void
 sim_story_draw (SimStory *self,
-                guint64   seed)
+                guint64   seed,
+                guint     way)
 {
   SimRandom random = { seed };
 
-  *self = (SimStory) { .seed = seed, .calm_at = CALM_US, .end_at = END_US };
+  *self = (SimStory) { .seed = seed, .way = way, .calm_at = CALM_US, .end_at = END_US };
   self->n_nodes = self->n_voters = draw_nodes (&random);
   self->has_votes = sim_random_hits (&random, 300);
   if (self->n_nodes > 2 && sim_random_hits (&random, 200))
@@ -126,6 +164,8 @@ sim_story_draw (SimStory *self,
   self->big = sim_random_hits (&random, 150) ? 500 : 0;
   draw_faults (self, &random);
   draw_witness (self);
+  if ((way & SIM_ENGINES) != 0)
+    draw_engines (self, &random);
 }
 
 static int

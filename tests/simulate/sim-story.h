@@ -31,6 +31,8 @@ typedef enum
   SIM_FAULT_CLOCK,     /* the time of day jumps */
   SIM_N_DRAWN,         /* what follows is drawn apart, so that all else stays as it was */
   SIM_FAULT_BLIND = SIM_N_DRAWN, /* a machine does not reach the witness */
+  SIM_FAULT_ONE_WAY,   /* some do not hear a node that hears them, and no ring breaks */
+  SIM_FAULT_ASK,       /* an operator moves, stops or starts a group, or deletes a resource */
   SIM_N_FAULTS,
 } SimFaultKind;
 
@@ -70,8 +72,26 @@ typedef enum
   SIM_COUNT_LATE,
   SIM_COUNT_DONE,
   SIM_COUNT_VOUCHED,
+  SIM_N_REPLICA_COUNTS, /* what follows needs engines */
+  SIM_COUNT_ONE_WAY = SIM_N_REPLICA_COUNTS,
+  SIM_COUNT_MOVED,
+  SIM_COUNT_TAKEN_OVER,
+  SIM_COUNT_LEASE_ENDED,
+  SIM_COUNT_BITTEN,
+  SIM_COUNT_BEGUN_ANEW,
+  SIM_COUNT_ONLINE,
   SIM_N_COUNTS,
 } SimCount;
+
+/* How a seed is told: any of these, added to the number of a mutant or to 0. */
+enum
+{
+  SIM_MUTANT_MASK = 0xffff,
+  SIM_ONLY_WITNESS = 1 << 16,   /* only stories with a witness are told */
+  SIM_ENGINES = 1 << 17,        /* each node has an engine, monitors and a watchdog, and there are groups */
+  SIM_ENDLESS_LEASES = 1 << 18, /* a deliberate fault: an engine is told that its lease was renewed just now */
+  SIM_LATE_WATCHDOGS = 1 << 19, /* another one: they bite three seconds later than they say */
+};
 
 /**
  * SimStory:
@@ -98,13 +118,13 @@ typedef struct
   guint big;           /* per mille of the calls, which write much */
   gboolean has_votes;  /* who votes changes */
   gboolean has_witness;
-  guint mutant;        /* 0: none */
+  guint way;           /* how it is told */
 } SimStory;
 
 /* The deliberate fault of the replica that is switched on, where it was built with any; 0: none. */
 extern unsigned int sim_mutant;
 
-void        sim_story_draw      (SimStory *self, guint64 seed);
+void        sim_story_draw      (SimStory *self, guint64 seed, guint way);
 void        sim_story_print     (const SimStory *self);
 char       *sim_story_run       (const SimStory *self, guint64 *counts, guint64 *hash, gboolean is_told);
 const char *sim_fault_to_string (SimFaultKind kind);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "sim.h"
+#include "sim-machine.h"
 
 /* A cluster of several nodes in one process, on a clock that is not real. */
 
@@ -120,7 +120,7 @@ set_up (Sim *self)
       sim_queue_push (&self->queue, sim_random_draw (&self->random, 2 * SIM_S), SIM_START, i, 0);
     }
   sim_rings_break (self, 100 * SIM_MS);
-  if (story->has_votes || story->has_witness)
+  if (story->has_votes || story->has_witness || (story->way & SIM_ENGINES) != 0)
     sim_queue_push (&self->queue, 500 * SIM_MS, SIM_CALL, 0, SIM_CALL_FIRST);
   sim_queue_push (&self->queue, SIM_S, SIM_CALL, 0, SIM_CALL_ANY);
   for (guint i = 0; i < story->n_faults; i++)
@@ -145,6 +145,8 @@ is_wanted (Sim            *self,
       return node->disk_life == event->tag;
     case SIM_WAKE:
       return node->replica != NULL && node->life == event->tag && node->wake_at == event->at;
+    case SIM_ENGINE:
+      return node->machine != NULL && node->machine->turn_at == event->at;
     case SIM_START:
       return node->life == event->tag && node->replica == NULL;
     default:
@@ -211,6 +213,9 @@ happen (Sim            *self,
     case SIM_HEAL:
       sim_fault_heal (self);
       break;
+    case SIM_ENGINE:
+      sim_machine_turn (node->machine);
+      break;
     case SIM_WITNESS:
       sim_witness_go_on (node, event->tag);
       break;
@@ -243,6 +248,8 @@ run (Sim *self)
     }
   if (self->violation == NULL)
     sim_rules_end (self);
+  if (self->violation == NULL && (self->story->way & SIM_ENGINES) != 0)
+    sim_groups_check_end (self);
 }
 
 static void
@@ -256,6 +263,7 @@ clear (Sim *self)
       g_queue_clear_full (&node->operations, (GDestroyNotify) cs_operation_free);
       g_clear_pointer (&node->order, cs_witness_order_free);
       g_clear_pointer (&node->replica, cs_replica_free);
+      g_clear_pointer (&node->machine, sim_machine_free);
       g_clear_pointer (&node->tree, cs_tree_free);
       sim_network_empty (node);
       fake_disk_free (node->disk);
@@ -285,7 +293,7 @@ sim_story_run (const SimStory *story,
 {
   Sim self = { .story = story, .n_nodes = story->n_nodes, .trace = is_told ? stdout : NULL };
 
-  sim_mutant = story->mutant;
+  sim_mutant = story->way & SIM_MUTANT_MASK;
   self.random.state = story->seed * 7919 + 1;
   sim_queue_init (&self.queue);
   self.witness = fake_witness_new ("witness");

@@ -15,6 +15,9 @@ G_BEGIN_DECLS
 #define SIM_MS 1000
 #define SIM_S 1000000
 
+#define SIM_GROUPS 3
+#define SIM_RESOURCES (2 * SIM_GROUPS)
+
 /* Tags of calls. */
 enum
 {
@@ -24,6 +27,7 @@ enum
 };
 
 typedef struct _Sim Sim;
+typedef struct _SimMachine SimMachine;
 
 /* What a node will get: a message, or a view. */
 typedef struct
@@ -51,6 +55,8 @@ typedef struct
  * @lag_us: so much later everything arrives
  * @order: (nullable): for the witness; @is_written: its first half is done
  * @blind_until: it cannot reach the witness
+ * @unheard_by: a bit for each node that does not hear it before @unheard_until
+ * @machine: (nullable): what is there beside the replica, in a story with engines; @tree is its model's then
  */
 typedef struct
 {
@@ -65,6 +71,7 @@ typedef struct
   gint64 offset_us;
   gint64 wall_us;
   gint64 wake_at;
+  SimMachine *machine;
 
   guint part;
   guint ring;
@@ -76,6 +83,8 @@ typedef struct
   GQueue outbox;
   gint64 inbox_at;
   gint64 lag_us;
+  guint unheard_by;
+  gint64 unheard_until;
 
   GQueue operations;
   guint64 disk_life;
@@ -169,6 +178,7 @@ struct _Sim
   GArray *reigns;   /* SimReign */
   guint64 settled;  /* so much must be applied everywhere in the end */
   guint64 told;     /* highest index that anybody was told was done */
+  guint32 ran_on[SIM_RESOURCES]; /* the node where each did last */
 
   guint64 hash;
   FILE *trace;
@@ -219,6 +229,7 @@ void      sim_rings_blink     (SimNode *self);
 /* sim-faults.c */
 void      sim_fault_strike    (Sim *self, const SimFault *fault);
 void      sim_fault_end       (Sim *self, SimNode *node, guint64 tag);
+void      sim_fault_restart   (SimNode *node, gboolean with_machine);
 void      sim_fault_heal      (Sim *self);
 
 /* sim-calls.c */

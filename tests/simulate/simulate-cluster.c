@@ -8,11 +8,22 @@
 
 /*
  * Whole clusters in one process, on a clock that is not real, with all that can go wrong. A seed that fails prints the shortest story that
- * still fails, and what happened in it; put it into known_seeds when the fault is mended.
+ * still fails, and what happened in it; put it into known_seeds when the fault is mended. The nodes are replicas alone, or with --engines
+ * whole services.
  */
 
 /* Seeds that once showed a fault. */
-static const guint64 known_seeds[] = { 1, 118 };
+static const struct
+{
+  guint64 seed;
+  guint way;
+} known_seeds[] = {
+  { 1, 0 },
+  { 118, 0 },
+  { 1040, SIM_ENGINES }, /* a node without a vote is admitted when its service starts anew */
+  { 1076, SIM_ENGINES }, /* one of two that does not lead asks for no time that is past */
+  { 1097, SIM_ENGINES }, /* what was deleted is gone after a snapshot */
+};
 
 static void
 print_end_of (const SimStory *story)
@@ -24,26 +35,29 @@ print_end_of (const SimStory *story)
 }
 
 static void
-explain (const SimTotal *total)
+explain (const SimTotal *total,
+         guint           way)
 {
   SimStory story;
   char violation[512] = "";
 
   printf ("seed %" G_GUINT64_FORMAT " fails: %s\n", total->failed_seed, total->violation);
-  sim_story_draw (&story, total->failed_seed);
+  sim_story_draw (&story, total->failed_seed, way);
   sim_runner_shorten (&story, 60);
   sim_story_print (&story);
   sim_runner_try (&story, violation, sizeof violation, FALSE);
-  printf ("so it still fails: %s\nall that happens in it: simulate-cluster --seed %" G_GUINT64_FORMAT " --story\n", violation, total->failed_seed);
+  printf ("so it still fails: %s\nall that happens in it: simulate-cluster --seed %" G_GUINT64_FORMAT " --story%s\n", violation, total->failed_seed,
+          way == SIM_ENGINES ? " --engines" : "");
 }
 
 /* Where nothing happens nothing is proved. */
 static gboolean
-print_counts (const SimTotal *total)
+print_counts (const SimTotal *total,
+              guint           way)
 {
   gboolean has_all = TRUE;
 
-  for (SimCount i = 0; i < SIM_N_COUNTS; i++)
+  for (SimCount i = 0; i < (way == SIM_ENGINES ? SIM_N_COUNTS : SIM_N_REPLICA_COUNTS); i++)
     {
       printf ("%12" G_GUINT64_FORMAT " %s\n", total->counts[i], sim_count_to_string (i));
       has_all = has_all && total->counts[i] > 0;
@@ -54,20 +68,23 @@ print_counts (const SimTotal *total)
 static gboolean
 run_seeds (guint64 first,
            guint64 count,
-           gint64  seconds)
+           gint64  seconds,
+           guint   way)
 {
   gint64 began_us = g_get_monotonic_time ();
   SimTotal total;
+  SimStory story;
   gboolean has_all;
 
-  if (!sim_runner_run (&total, first, count, seconds, 0))
+  if (!sim_runner_run (&total, first, count, seconds, way))
     {
-      explain (&total);
+      explain (&total, way);
       return FALSE;
     }
-  has_all = print_counts (&total);
-  printf ("%" G_GUINT64_FORMAT " seeds from %" G_GUINT64_FORMAT " on, 64 s each, in %.1f s: no rule was broken\n", total.done, first,
-          (g_get_monotonic_time () - began_us) / 1e6);
+  has_all = print_counts (&total, way);
+  sim_story_draw (&story, first, way);
+  printf ("%" G_GUINT64_FORMAT " seeds from %" G_GUINT64_FORMAT " on, %d s each, in %.1f s: no rule was broken\n", total.done, first,
+          (int) (story.end_at / G_USEC_PER_SEC), (g_get_monotonic_time () - began_us) / 1e6);
   if (!has_all && total.done >= 200)
     printf ("but something never happened\n");
   if (total.done < count)
@@ -76,15 +93,15 @@ run_seeds (guint64 first,
 }
 
 static gboolean
-knows_seeds (void)
+knows_seeds (guint way)
 {
   for (guint i = 0; i < G_N_ELEMENTS (known_seeds); i++)
     {
       SimTotal total;
 
-      if (!sim_runner_run (&total, known_seeds[i], 1, G_MAXINT32, 0))
+      if (known_seeds[i].way == way && !sim_runner_run (&total, known_seeds[i].seed, 1, G_MAXINT32, way))
         {
-          explain (&total);
+          explain (&total, way);
           return FALSE;
         }
     }
@@ -98,13 +115,15 @@ main (int    argc,
   gboolean is_slow = g_getenv ("CLUSTER_TEST_SANITIZED") != NULL;
   g_autoptr(GError) error = NULL;
   gint64 seed = 1000, count = -1, seconds = -1;
-  gboolean told = FALSE, shortens = FALSE;
+  gboolean told = FALSE, shortens = FALSE, has_engines = FALSE;
+  guint way;
   const GOptionEntry entries[] = {
     { "seed", 0, 0, G_OPTION_ARG_INT64, &seed, "Begin with this seed", "N" },
     { "count", 0, 0, G_OPTION_ARG_INT64, &count, "So many; 0: as many as there is time for", "N" },
     { "seconds", 0, 0, G_OPTION_ARG_INT64, &seconds, "Begin none after so much work", "N" },
     { "story", 0, 0, G_OPTION_ARG_NONE, &told, "Tell all that happens in that seed", NULL },
     { "short", 0, 0, G_OPTION_ARG_NONE, &shortens, "Leave out of it what can be left out", NULL },
+    { "engines", 0, 0, G_OPTION_ARG_NONE, &has_engines, "With engines, groups and watchdogs", NULL },
     { NULL },
   };
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
@@ -115,19 +134,20 @@ main (int    argc,
       fprintf (stderr, "%s\n", error->message);
       return EXIT_FAILURE;
     }
+  way = has_engines ? SIM_ENGINES : 0;
   if (count < 0)
-    count = seconds >= 0 ? 0 : is_slow ? 100 : 2000;
+    count = seconds >= 0 ? 0 : (has_engines ? 400 : 2000) / (is_slow ? 20 : 1);
   if (seconds < 0)
     seconds = is_slow ? 300 : 250;
   if (told)
     {
       SimStory story;
 
-      sim_story_draw (&story, seed);
+      sim_story_draw (&story, seed, way);
       if (shortens)
         sim_runner_shorten (&story, 60);
       print_end_of (&story);
       return EXIT_SUCCESS;
     }
-  return knows_seeds () && run_seeds (seed, count, seconds) ? EXIT_SUCCESS : EXIT_FAILURE;
+  return knows_seeds (way) && run_seeds (seed, count, seconds, way) ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include "sim-machine.h"
+
+/* A machine with monitors and a watchdog. What it runs goes on while its service is dead or stands still, until the watchdog bites. */
+
+#define WATCHDOG_MS 5000
+#define LATE_MS 3000
+
+SimMachine *
+sim_machine_new (SimNode *node)
+{
+  SimMachine *self = g_new0 (SimMachine, 1);
+
+  self->node = node;
+  self->boot = node->life;
+  self->team = team_new (1);
+  self->team->carry_out = sim_service_carry_out;
+  self->team->user_data = self;
+  self->team->chaos = sim_random_next (&node->sim->random);
+  self->team->watchdog_ms = WATCHDOG_MS;
+  self->team->late_ms = (node->sim->story->way & SIM_LATE_WATCHDOGS) != 0 ? LATE_MS : 0;
+  self->team->reboot_ms = 0;
+  self->team->trace = node->sim->trace != NULL ? g_string_new (NULL) : NULL;
+  self->host = &self->team->nodes[0];
+  self->host->is_on = TRUE;
+  self->host->fed_until_us = G_MAXINT64;
+  g_snprintf (self->host->id, sizeof self->host->id, "%u", node->number);
+  g_snprintf (self->host->name, sizeof self->host->name, "n%u", node->number);
+  return self;
+}
+
+void
+sim_machine_free (SimMachine *self)
+{
+  sim_service_end (self);
+  team_free (self->team);
+  g_free (self);
+}
+
+static void
+arrange_turn (SimMachine *self,
+              gint64      at)
+{
+  if (self->turn_at != 0 && self->turn_at <= at)
+    return;
+  self->turn_at = at;
+  sim_queue_push (&self->node->sim->queue, at, SIM_ENGINE, self->node->number, 0);
+}
+
+/* The engine is about to be told something: a turn follows, as after cs_service_schedule(). Returns the time on this machine. */
+const CsClock *
+sim_machine_enter (SimMachine *self)
+{
+  SimNode *node = self->node;
+  CsReplicaTime now;
+
+  sim_node_read_clock (node, &now);
+  self->team->now = (CsClock) { now.monotonic_us, now.wall_us };
+  self->host->is_frozen = node->replica != NULL && node->paused_until > node->sim->now;
+  arrange_turn (self, node->sim->now);
+  return &self->team->now;
+}
+
+/* What the team noted is part of the story. */
+static void
+take_notes (SimMachine *self)
+{
+  Sim *sim = self->node->sim;
+  g_auto(GStrv) lines = self->team->trace != NULL ? g_strsplit (self->team->trace->str, "\n", -1) : NULL;
+
+  for (guint i = 0; lines != NULL && lines[i] != NULL && lines[i][0] != '\0'; i++)
+    sim_note (sim, "%s", strchr (g_strchug (lines[i]), ' ') + 1);
+  if (lines != NULL)
+    g_string_truncate (self->team->trace, 0);
+  sim_mix (sim, self->team->hash);
+  if (self->team->violation != NULL)
+    sim_violate (sim, "%s", self->team->violation);
+}
+
+static void
+go_on (SimMachine *self)
+{
+  SimNode *node = self->node;
+  gint64 next_us = team_get_next (self->team);
+
+  self->turn_at = 0;
+  if (next_us != G_MAXINT64)
+    arrange_turn (self, next_us - node->offset_us);
+  if (self->host->is_frozen)
+    arrange_turn (self, node->paused_until);
+  if (!self->service.has_asked)
+    return;
+  self->service.has_asked = FALSE;
+  sim_node_answers (node, &self->service.answers);
+  sim_node_settle (node);
+}
+
+/* Engine, monitors and watchdog do what is due. The machine may be gone afterwards. */
+void
+sim_machine_turn (SimMachine *self)
+{
+  SimNode *node = self->node;
+  guint terminated = self->host->orders[CS_ORDER_TERMINATE];
+
+  sim_machine_enter (self);
+  if ((node->sim->story->way & SIM_ENDLESS_LEASES) != 0 && node->replica != NULL && !self->host->is_frozen)
+    sim_members_tell_lease (self);
+  team_run (self->team, 0);
+  take_notes (self);
+  sim_groups_check (node);
+  if (self->lease_us <= self->team->now.steady_us)
+    node->sim->counts[SIM_COUNT_LEASE_ENDED] += self->host->orders[CS_ORDER_TERMINATE] - terminated;
+  if (self->host->is_on && !self->service.wants_reboot && !self->service.wants_restart)
+    {
+      go_on (self);
+      return;
+    }
+  node->sim->counts[self->host->is_on ? SIM_COUNT_BEGUN_ANEW : SIM_COUNT_BITTEN]++;
+  self->turn_at = 0;
+  sim_fault_restart (node, !self->host->is_on || self->service.wants_reboot);
+}
