@@ -426,3 +426,40 @@ cs_engine_applied (CsEngine      *self,
   cs_standing_nodes_changed (self);
   cs_engine_mark_all (self);
 }
+
+/**
+ * cs_engine_reload:
+ * @self: an engine that was started
+ * @revision: index of the last entry that the tree reflects
+ * @now: the time
+ *
+ * The tree was replaced as a whole. Loads the model from it, and does what the entries that were never seen here would have led to.
+ */
+void
+cs_engine_reload (CsEngine      *self,
+                  guint64        revision,
+                  const CsClock *now)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func (g_free), groups = NULL;
+
+  for (guint i = 0; i < resources->len; i++)
+    g_ptr_array_add (ids, g_strdup (((CsResource *) resources->pdata[i])->id));
+  cs_model_load (self->model, revision);
+  cs_engine_start (self, now);
+  if (revision == 0) /* nothing has come yet */
+    return;
+  groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  for (guint i = 0; i < groups->len; i++)
+    note_group (self, groups->pdata[i], "Owner");
+  for (guint i = 0; i < ids->len; i++)
+    {
+      CsResource *resource = cs_model_get_resource (self->model, ids->pdata[i]);
+
+      if (resource != NULL)
+        cs_monitoring_changed (self, resource);
+      else
+        close_deleted (self, ids->pdata[i]);
+    }
+  cs_standing_nodes_changed (self);
+}

@@ -86,6 +86,7 @@ void       cs_engine_committed    (CsEngine *self, guint64 ticket, guint64 index
 void       cs_engine_applied      (CsEngine *self, CsApplied *applied, const CsClock *now);
 void       cs_engine_report       (CsEngine *self, CsReport *report, const CsClock *now);
 void       cs_engine_tick         (CsEngine *self, const CsClock *now);
+void       cs_engine_reload       (CsEngine *self, guint64 revision, const CsClock *now);
 void       cs_engine_look         (CsEngine *self, const CsClock *now);
 GVariant  *cs_engine_get_config   (CsEngine *self, const char *resource_id);
 gboolean   cs_engine_check_tree   (CsEngine *self, CsTree *after, GError **error);

@@ -177,9 +177,10 @@ replaced_cb (CsDatabase *database,
 {
   CsClock now = cs_service_read_clock ();
 
-  cs_model_load (self->model, cs_database_get_revision (database));
   if (self->is_running)
-    cs_engine_look (self->engine, &now);
+    cs_engine_reload (self->engine, cs_database_get_revision (database), &now);
+  else
+    cs_model_load (self->model, cs_database_get_revision (database));
   if (self->bus != NULL)
     cs_service_show_database (self);
   cs_service_be_ready (self, NULL);

@@ -393,7 +393,8 @@ note_objects (CsModel      *self,
  * @self: the model
  * @revision: index of the last entry that the tree reflects
  *
- * Makes every object from the tree, after a start or when the tree was replaced. Those that it has no more are removed.
+ * Makes every object from the tree, after a start or when the tree was replaced. Those that it has no more are removed; but not by a tree
+ * without nodes, which stands for a damaged one until it is fetched anew: what runs must stay known meanwhile.
  */
 void
 cs_model_load (CsModel *self,
@@ -404,7 +405,7 @@ cs_model_load (CsModel *self,
   cs_touched_init (&touched, 0);
   self->revision = revision;
   cs_tree_visit (self->tree, "", note_any_key, &touched);
-  for (guint i = 0; i < G_N_ELEMENTS (cs_folders); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (cs_folders) && g_hash_table_size (touched.ids[CS_OBJECT_NODE]) > 0; i++)
     note_objects (self, cs_folders[i].kind, &touched);
   load_touched (self, &touched);
   cs_touched_clear (&touched);

@@ -379,6 +379,50 @@ START_TEST (the_whole_cluster_is_shut_down_from_one_node)
 }
 END_TEST
 
+/* The node's tree is replaced by one that lacks all below these keys. */
+static void
+replace_tree (TeamNode          *node,
+              const char *const *lacking,
+              guint64            revision)
+{
+  g_autoptr(CsTransaction) change = cs_transaction_new ();
+
+  for (guint i = 0; lacking[i] != NULL; i++)
+    cs_transaction_delete_tree (change, lacking[i]);
+  cs_applied_free (cs_transaction_apply (change, cs_model_get_tree (node->model), node->applied + 1, 0));
+  cs_engine_reload (node->engine, revision, &team->now);
+  team_flush (node);
+}
+
+START_TEST (monitors_hear_what_a_snapshot_has_changed)
+{
+  g_autofree char *key = NULL;
+  TeamNode *node;
+  guint updates;
+
+  team_begin (3);
+  make_online ("one", 2, 2);
+  node = &team->nodes[1];
+  updates = node->orders[CS_ORDER_UPDATE];
+  key = g_strconcat ("/resources/", team_resource (team, 2, "one-1")->id, NULL);
+  replace_tree (node, (const char *[]) { key, NULL }, node->applied + 1);
+  ck_assert_uint_eq (node->orders[CS_ORDER_CLOSE], 1);
+  ck_assert_uint_eq (node->orders[CS_ORDER_UPDATE], updates + 1);
+}
+END_TEST
+
+START_TEST (what_runs_stays_known_while_the_database_is_fetched_anew)
+{
+  team_begin (3);
+  make_online ("one", 1, 2);
+  replace_tree (&team->nodes[1], (const char *[]) { "/nodes", "/groups", "/resources", NULL }, 0);
+  ck_assert_str_eq (team_runs_on (team, "one-0"), "n2");
+  team_disconnect (team, 2);
+  team_run (team, 2 * TEAM_LEASE_MS);
+  ck_assert_str_eq (team_runs_on (team, "one-0"), "");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -388,7 +432,7 @@ main (void)
     policy_none_waits_longer_with_a_quorum_device, policy_none_waits_for_a_corosync_that_was_stopped_in_order,
     a_node_that_is_cut_off_stops_when_its_lease_ends, what_is_to_be_kept_outlives_the_lease, a_node_that_is_cut_off_finds_its_groups_gone, when_the_node_that_leads_dies_the_next_one_decides,
     gossip_may_come_late_and_in_any_order, a_cold_start_holds_back_who_is_not_to_start, a_service_that_ends_hands_its_groups_over,
-    the_whole_cluster_is_shut_down_from_one_node,
+    the_whole_cluster_is_shut_down_from_one_node, monitors_hear_what_a_snapshot_has_changed, what_runs_stays_known_while_the_database_is_fetched_anew,
   };
 
   return team_check_run ("engine-node-loss", tests, G_N_ELEMENTS (tests));

@@ -155,6 +155,5 @@ void
 sim_service_replaced (SimMachine *self)
 {
   self->service.is_news = TRUE;
-  cs_model_load (self->host->model, self->node->disk->applied);
-  cs_engine_look (self->host->engine, sim_machine_enter (self));
+  cs_engine_reload (self->host->engine, self->node->disk->applied, sim_machine_enter (self));
 }
