@@ -54,7 +54,7 @@ class Machine:
             process = int((BASE / self.name / "init").read_text())
         except (FileNotFoundError, ValueError):
             return None
-        return process if os.path.isdir(f"/proc/{process}") else None
+        return process if os.path.isdir(f"/proc/{process}/root") else None  # a zombie has none
 
     def path(self, inside):
         """A file of the running machine."""
