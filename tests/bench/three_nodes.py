@@ -122,8 +122,8 @@ class Measurement:
         self.side.create(200, 1)
         self.side.bring_online()
         self.keep("fenced_200", lambda: self.lose_one(False))
-        self.side.delete_all()
         self.side.set_fencing(False)
+        self.side.delete_all()
 
     def start(self):
         def start_anew():
@@ -179,8 +179,10 @@ def main():
         note_quick(figures)
         measurement = Measurement(side, figures[name], "--quick" in names)
         for part in [part for part in names if part in PARTS] or PARTS:
-            getattr(measurement, part)()
-            path.write_text(json.dumps(figures, indent=2) + "\n")
+            try:
+                getattr(measurement, part)()
+            finally:
+                path.write_text(json.dumps(figures, indent=2) + "\n")
         side.stop()
 
 
