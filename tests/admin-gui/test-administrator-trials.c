@@ -322,10 +322,12 @@ carry_out (const AdminAction *action,
 {
   g_autoptr(GPtrArray) targets = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr(AdminRequest) request = NULL;
-  g_autofree char *prepared = trial->before != NULL ? run (action->name, trial->before) : NULL, *command = NULL, *line = NULL, *output = NULL, *proof = NULL;
+  g_autofree char *command = NULL, *line = NULL, *output = NULL, *proof = NULL;
   gboolean is_sent = FALSE;
   Sight sight = { trial, NULL, NULL, FALSE };
 
+  if (trial->before != NULL)
+    g_free (run (action->name, trial->before));
   if (trial->off != NULL)
     switch_power (trial, "off");
   wait_for (is_possible (action, find (trial->object)), "“%s” does not become possible for %s", action->name, trial->object);

@@ -225,8 +225,8 @@ main (void)
 {
   const TTest *const tests[] = { a_folder_becomes_what_it_was_elsewhere, what_others_could_redirect_is_refused, what_is_too_large_is_refused,
                                  a_file_is_saved_when_it_changes_and_goes_with_its_resource, a_restart_in_place_keeps_what_was_changed_here };
-  Suite *suite = suite_create ("checkpoints");
-  TCase *tcase = tcase_create ("checkpoints");
+  Suite *suite;
+  TCase *tcase;
   SRunner *runner;
   int failed;
 
@@ -235,6 +235,8 @@ main (void)
       g_print ("a folder above the build is open to others\n");
       return 77;
     }
+  suite = suite_create ("checkpoints");
+  tcase = tcase_create ("checkpoints");
   tcase_add_checked_fixture (tcase, make_place, remove_place);
   for (guint i = 0; i < G_N_ELEMENTS (tests); i++)
     tcase_add_test (tcase, tests[i]);
