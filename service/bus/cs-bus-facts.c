@@ -111,16 +111,16 @@ cs_bus_facts_set (CsBusFacts *self,
  * cs_bus_facts_add:
  * @self: facts
  * @interface: an interface
- * @values: an open `a{sv}`
+ * @values: a table that is being filled
  *
  * Adds all facts of @interface.
  */
 void
-cs_bus_facts_add (CsBusFacts      *self,
-                  const char      *interface,
-                  GVariantBuilder *values)
+cs_bus_facts_add (CsBusFacts *self,
+                  const char *interface,
+                  CsBusTable *values)
 {
   for (guint i = 0; i < G_N_ELEMENTS (facts); i++)
     if (g_str_equal (facts[i].interface, interface))
-      g_variant_builder_add (values, "{sv}", facts[i].property, self->values[i]);
+      cs_bus_table_add (values, facts[i].property, self->values[i]);
 }

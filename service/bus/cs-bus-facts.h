@@ -3,6 +3,8 @@
 
 #include <gio/gio.h>
 
+#include "cs-bus-table.h"
+
 G_BEGIN_DECLS
 
 /**
@@ -16,7 +18,7 @@ typedef struct _CsBusFacts CsBusFacts;
 CsBusFacts *cs_bus_facts_new  (void);
 void        cs_bus_facts_free (CsBusFacts *self);
 gboolean    cs_bus_facts_set  (CsBusFacts *self, const char *interface, const char *property, GVariant *value);
-void        cs_bus_facts_add  (CsBusFacts *self, const char *interface, GVariantBuilder *values);
+void        cs_bus_facts_add  (CsBusFacts *self, const char *interface, CsBusTable *values);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsBusFacts, cs_bus_facts_free)
 

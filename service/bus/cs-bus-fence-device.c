@@ -20,9 +20,9 @@ is_named_in (GVariant   *levels,
 }
 
 static void
-add_nodes (GVariantBuilder *values,
-           CsModel         *model,
-           CsFenceDevice   *device)
+add_nodes (CsBusTable    *values,
+           CsModel       *model,
+           CsFenceDevice *device)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   g_autoptr(GPtrArray) ids = g_ptr_array_new ();
@@ -38,8 +38,8 @@ add_nodes (GVariantBuilder *values,
 }
 
 static void
-add_parameters (GVariantBuilder *values,
-                CsFenceDevice   *device)
+add_parameters (CsBusTable    *values,
+                CsFenceDevice *device)
 {
   g_autoptr(GList) names = g_list_sort (g_hash_table_get_keys (device->private_properties), (GCompareFunc) g_strcmp0);
   GVariantBuilder builder;
@@ -48,29 +48,27 @@ add_parameters (GVariantBuilder *values,
   for (GList *l = names; l != NULL; l = l->next)
     g_variant_builder_add (&builder, "{sv}", l->data,
                            cs_fence_device_is_secret (l->data) ? g_variant_new_boolean (TRUE) : g_hash_table_lookup (device->private_properties, l->data));
-  g_variant_builder_add (values, "{sv}", "PrivateProperties", g_variant_builder_end (&builder));
+  cs_bus_table_add (values, "PrivateProperties", g_variant_builder_end (&builder));
 }
 
 /**
  * cs_bus_render_fence_device:
+ * @values: a table that is being filled
  * @model: the model
  * @device: a fence device
  *
- * Returns: (transfer floating): the properties of org.cluster.FenceDevice, `a{sv}`
+ * Adds the properties of org.cluster.FenceDevice.
  */
-GVariant *
-cs_bus_render_fence_device (CsModel       *model,
+void
+cs_bus_render_fence_device (CsBusTable    *values,
+                            CsModel       *model,
                             CsFenceDevice *device)
 {
-  GVariantBuilder values;
-
-  g_variant_builder_init (&values, G_VARIANT_TYPE_VARDICT);
-  cs_bus_values_add_string (&values, "Id", device->id);
-  cs_bus_values_add_common (&values, &device->properties);
-  g_variant_builder_add (&values, "{sv}", "LastTest", cs_properties_get (&device->properties, CS_FENCE_DEVICE_LAST_TEST));
-  add_parameters (&values, device);
-  g_variant_builder_add (&values, "{sv}", "Revision", g_variant_new_uint64 (device->revision));
-  cs_bus_values_add_string (&values, "State", cs_fence_device_get_state (device));
-  add_nodes (&values, model, device);
-  return g_variant_builder_end (&values);
+  cs_bus_values_add_string (values, "Id", device->id);
+  cs_bus_values_add_common (values, &device->properties);
+  cs_bus_table_add (values, "LastTest", cs_properties_get (&device->properties, CS_FENCE_DEVICE_LAST_TEST));
+  add_parameters (values, device);
+  cs_bus_table_add (values, "Revision", g_variant_new_uint64 (device->revision));
+  cs_bus_values_add_string (values, "State", cs_fence_device_get_state (device));
+  add_nodes (values, model, device);
 }

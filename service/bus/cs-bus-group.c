@@ -5,8 +5,8 @@
 #include "cs-bus-values.h"
 
 static void
-add_resources (GVariantBuilder *values,
-               CsGroup         *group)
+add_resources (CsBusTable *values,
+               CsGroup    *group)
 {
   g_autoptr(GPtrArray) ids = g_ptr_array_sized_new (group->resources->len);
 
@@ -17,26 +17,25 @@ add_resources (GVariantBuilder *values,
 
 /**
  * cs_bus_render_group:
+ * @values: a table that is being filled
  * @group: a group
  *
- * Returns: (transfer floating): the properties of org.cluster.Group, `a{sv}`
+ * Adds the properties of org.cluster.Group.
  */
-GVariant *
-cs_bus_render_group (CsGroup *group)
+void
+cs_bus_render_group (CsBusTable *values,
+                     CsGroup    *group)
 {
   g_autofree const char **owners = cs_properties_get_strv (&group->properties, CS_GROUP_PREFERRED_OWNERS);
-  GVariantBuilder values;
 
-  g_variant_builder_init (&values, G_VARIANT_TYPE_VARDICT);
-  cs_bus_values_add_string (&values, "Id", group->id);
-  cs_bus_values_add_common (&values, &group->properties);
-  cs_bus_values_add_private (&values, group->private_properties, FALSE, NULL);
-  g_variant_builder_add (&values, "{sv}", "Revision", g_variant_new_uint64 (group->revision));
-  cs_bus_values_add_string (&values, "State", cs_group_state_to_string (group->state));
-  cs_bus_values_add_string (&values, "Reason", group->reason);
-  cs_bus_values_add_path (&values, "OwnerNode", CS_OBJECT_NODE, cs_group_get_owner (group));
-  cs_bus_values_add_paths (&values, "PreferredOwners", CS_OBJECT_NODE, owners, -1);
-  cs_bus_values_add_times (&values, "Failures", group->failovers);
-  add_resources (&values, group);
-  return g_variant_builder_end (&values);
+  cs_bus_values_add_string (values, "Id", group->id);
+  cs_bus_values_add_common (values, &group->properties);
+  cs_bus_values_add_private (values, group->private_properties, FALSE, NULL);
+  cs_bus_table_add (values, "Revision", g_variant_new_uint64 (group->revision));
+  cs_bus_values_add_string (values, "State", cs_group_state_to_string (group->state));
+  cs_bus_values_add_string (values, "Reason", group->reason);
+  cs_bus_values_add_path (values, "OwnerNode", CS_OBJECT_NODE, cs_group_get_owner (group));
+  cs_bus_values_add_paths (values, "PreferredOwners", CS_OBJECT_NODE, owners, -1);
+  cs_bus_values_add_times (values, "Failures", group->failovers);
+  add_resources (values, group);
 }

@@ -5,9 +5,9 @@
 #include "cs-bus-values.h"
 
 static void
-add_interfaces (GVariantBuilder *values,
-                const char      *name,
-                GPtrArray       *interfaces)
+add_interfaces (CsBusTable *values,
+                const char *name,
+                GPtrArray  *interfaces)
 {
   g_autoptr(GPtrArray) ids = g_ptr_array_new ();
 
@@ -18,30 +18,29 @@ add_interfaces (GVariantBuilder *values,
 
 /**
  * cs_bus_render_network:
+ * @values: a table that is being filled
  * @model: the model
  * @network: a network
  *
- * Returns: (transfer floating): the properties of org.cluster.Network, `a{sv}`
+ * Adds the properties of org.cluster.Network.
  */
-GVariant *
-cs_bus_render_network (CsModel   *model,
-                       CsNetwork *network)
+void
+cs_bus_render_network (CsBusTable *values,
+                       CsModel    *model,
+                       CsNetwork  *network)
 {
   g_autoptr(GPtrArray) interfaces = cs_model_list_interfaces (model, NULL, network->id);
-  GVariantBuilder values;
 
-  g_variant_builder_init (&values, G_VARIANT_TYPE_VARDICT);
-  cs_bus_values_add_string (&values, "Id", network->id);
-  cs_bus_values_add_string (&values, "Name", cs_network_get_name (network));
-  g_variant_builder_add (&values, "{sv}", "Description", cs_properties_get (&network->properties, CS_NETWORK_DESCRIPTION));
-  g_variant_builder_add (&values, "{sv}", "Role", cs_properties_get (&network->properties, CS_NETWORK_ROLE));
-  g_variant_builder_add (&values, "{sv}", "Metric", cs_properties_get (&network->properties, CS_NETWORK_METRIC));
-  cs_bus_values_add_string (&values, "Address", network->address);
-  cs_bus_values_add_string (&values, "State", network->state);
-  add_interfaces (&values, "Interfaces", interfaces);
-  cs_bus_values_add_private (&values, network->private_properties, FALSE, NULL);
-  g_variant_builder_add (&values, "{sv}", "Revision", g_variant_new_uint64 (network->revision));
-  return g_variant_builder_end (&values);
+  cs_bus_values_add_string (values, "Id", network->id);
+  cs_bus_values_add_string (values, "Name", cs_network_get_name (network));
+  cs_bus_table_add (values, "Description", cs_properties_get (&network->properties, CS_NETWORK_DESCRIPTION));
+  cs_bus_table_add (values, "Role", cs_properties_get (&network->properties, CS_NETWORK_ROLE));
+  cs_bus_table_add (values, "Metric", cs_properties_get (&network->properties, CS_NETWORK_METRIC));
+  cs_bus_values_add_string (values, "Address", network->address);
+  cs_bus_values_add_string (values, "State", network->state);
+  add_interfaces (values, "Interfaces", interfaces);
+  cs_bus_values_add_private (values, network->private_properties, FALSE, NULL);
+  cs_bus_table_add (values, "Revision", g_variant_new_uint64 (network->revision));
 }
 
 static GPtrArray *
@@ -58,31 +57,30 @@ list_heard (CsModel            *model,
 
 /**
  * cs_bus_render_network_interface:
+ * @values: a table that is being filled
  * @model: the model
  * @interface: a network interface
  *
- * Returns: (transfer floating): the properties of org.cluster.NetworkInterface, `a{sv}`
+ * Adds the properties of org.cluster.NetworkInterface.
  */
-GVariant *
-cs_bus_render_network_interface (CsModel            *model,
+void
+cs_bus_render_network_interface (CsBusTable         *values,
+                                 CsModel            *model,
                                  CsNetworkInterface *interface)
 {
   g_autoptr(GPtrArray) heard = list_heard (model, interface);
-  GVariantBuilder values;
 
-  g_variant_builder_init (&values, G_VARIANT_TYPE_VARDICT);
-  cs_bus_values_add_string (&values, "Id", interface->id);
-  cs_bus_values_add_string (&values, "Name", cs_network_interface_get_name (interface));
-  g_variant_builder_add (&values, "{sv}", "Description", cs_properties_get (&interface->properties, CS_NETWORK_INTERFACE_DESCRIPTION));
-  cs_bus_values_add_string (&values, "State", interface->state);
-  cs_bus_values_add_string (&values, "Address", interface->address);
-  cs_bus_values_add_string (&values, "LinkState", interface->link_state);
-  g_variant_builder_add (&values, "{sv}", "LatencyUs", g_variant_new_uint32 (interface->latency_us));
-  add_interfaces (&values, "Peers", heard);
-  cs_bus_values_add_path (&values, "Node", CS_OBJECT_NODE, interface->node);
-  cs_bus_values_add_path (&values, "Network", CS_OBJECT_NETWORK, interface->network);
-  cs_bus_values_add_string (&values, "Adapter", interface->adapter);
-  cs_bus_values_add_private (&values, interface->private_properties, FALSE, NULL);
-  g_variant_builder_add (&values, "{sv}", "Revision", g_variant_new_uint64 (interface->revision));
-  return g_variant_builder_end (&values);
+  cs_bus_values_add_string (values, "Id", interface->id);
+  cs_bus_values_add_string (values, "Name", cs_network_interface_get_name (interface));
+  cs_bus_table_add (values, "Description", cs_properties_get (&interface->properties, CS_NETWORK_INTERFACE_DESCRIPTION));
+  cs_bus_values_add_string (values, "State", interface->state);
+  cs_bus_values_add_string (values, "Address", interface->address);
+  cs_bus_values_add_string (values, "LinkState", interface->link_state);
+  cs_bus_table_add (values, "LatencyUs", g_variant_new_uint32 (interface->latency_us));
+  add_interfaces (values, "Peers", heard);
+  cs_bus_values_add_path (values, "Node", CS_OBJECT_NODE, interface->node);
+  cs_bus_values_add_path (values, "Network", CS_OBJECT_NETWORK, interface->network);
+  cs_bus_values_add_string (values, "Adapter", interface->adapter);
+  cs_bus_values_add_private (values, interface->private_properties, FALSE, NULL);
+  cs_bus_table_add (values, "Revision", g_variant_new_uint64 (interface->revision));
 }

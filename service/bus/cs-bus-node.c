@@ -8,9 +8,9 @@
 #include "cs-protection.h"
 
 static void
-add_groups (GVariantBuilder *values,
-            CsModel         *model,
-            CsNode          *node)
+add_groups (CsBusTable *values,
+            CsModel    *model,
+            CsNode     *node)
 {
   g_autoptr(GPtrArray) groups = cs_model_list (model, CS_OBJECT_GROUP);
   g_autoptr(GPtrArray) ids = g_ptr_array_new ();
@@ -43,9 +43,9 @@ render_information (CsNode *node)
 }
 
 static void
-add_interfaces (GVariantBuilder *values,
-                CsModel         *model,
-                CsNode          *node)
+add_interfaces (CsBusTable *values,
+                CsModel    *model,
+                CsNode     *node)
 {
   g_autoptr(GPtrArray) interfaces = cs_model_list_interfaces (model, node->id, NULL);
   g_autoptr(GPtrArray) ids = g_ptr_array_new ();
@@ -57,9 +57,9 @@ add_interfaces (GVariantBuilder *values,
 
 /* Devices by their names; in the database they stand by their ids. */
 static void
-add_fence_levels (GVariantBuilder *values,
-                  CsModel         *model,
-                  CsNode          *node)
+add_fence_levels (CsBusTable *values,
+                  CsModel    *model,
+                  CsNode     *node)
 {
   GVariant *levels = cs_properties_get (&node->properties, CS_NODE_FENCE_LEVELS);
   GVariantBuilder builder;
@@ -79,38 +79,37 @@ add_fence_levels (GVariantBuilder *values,
         }
       g_variant_builder_close (&builder);
     }
-  g_variant_builder_add (values, "{sv}", "FenceLevels", g_variant_builder_end (&builder));
+  cs_bus_table_add (values, "FenceLevels", g_variant_builder_end (&builder));
 }
 
 /**
  * cs_bus_render_node:
+ * @values: a table that is being filled
  * @model: the model
  * @node: a node
  *
- * Returns: (transfer floating): the properties of org.cluster.Node, `a{sv}`
+ * Adds the properties of org.cluster.Node.
  */
-GVariant *
-cs_bus_render_node (CsModel *model,
-                    CsNode  *node)
+void
+cs_bus_render_node (CsBusTable *values,
+                    CsModel    *model,
+                    CsNode     *node)
 {
-  GVariantBuilder values;
   CsSelfFencing promise;
 
   cs_protection_get_promise (node, &promise);
-  g_variant_builder_init (&values, G_VARIANT_TYPE_VARDICT);
-  cs_bus_values_add_string (&values, "Id", node->id);
-  cs_bus_values_add_common (&values, &node->properties);
-  cs_bus_values_add_private (&values, node->private_properties, FALSE, NULL);
-  add_fence_levels (&values, model, node);
-  g_variant_builder_add (&values, "{sv}", "Revision", g_variant_new_uint64 (node->revision));
-  cs_bus_values_add_string (&values, "State", cs_node_get_state (node));
-  cs_bus_values_add_string (&values, "Drain", cs_properties_get_string (&node->properties, CS_NODE_DRAIN));
-  g_variant_builder_add (&values, "{sv}", "Votes", cs_properties_get (&node->properties, CS_NODE_VOTES));
-  cs_bus_values_add_string (&values, "Version", node->version);
-  cs_bus_values_add_string (&values, "Watchdog", promise.watchdog);
-  g_variant_builder_add (&values, "{sv}", "ProtocolLevel", g_variant_new_uint32 (node->level));
-  g_variant_builder_add (&values, "{sv}", "StatusInformation", render_information (node));
-  add_groups (&values, model, node);
-  add_interfaces (&values, model, node);
-  return g_variant_builder_end (&values);
+  cs_bus_values_add_string (values, "Id", node->id);
+  cs_bus_values_add_common (values, &node->properties);
+  cs_bus_values_add_private (values, node->private_properties, FALSE, NULL);
+  add_fence_levels (values, model, node);
+  cs_bus_table_add (values, "Revision", g_variant_new_uint64 (node->revision));
+  cs_bus_values_add_string (values, "State", cs_node_get_state (node));
+  cs_bus_values_add_string (values, "Drain", cs_properties_get_string (&node->properties, CS_NODE_DRAIN));
+  cs_bus_table_add (values, "Votes", cs_properties_get (&node->properties, CS_NODE_VOTES));
+  cs_bus_values_add_string (values, "Version", node->version);
+  cs_bus_values_add_string (values, "Watchdog", promise.watchdog);
+  cs_bus_table_add (values, "ProtocolLevel", g_variant_new_uint32 (node->level));
+  cs_bus_table_add (values, "StatusInformation", render_information (node));
+  add_groups (values, model, node);
+  add_interfaces (values, model, node);
 }

@@ -23,6 +23,7 @@ cs_bus_object_new (CsObjectKind  kind,
   self->kind = kind;
   self->id = g_strdup (id);
   self->path = cs_path_build (kind, id);
+  self->values = cs_bus_table_new ();
   return self;
 }
 
@@ -38,6 +39,7 @@ cs_bus_object_free (CsBusObject *self)
   g_free (self->id);
   g_free (self->path);
   g_free (self->shared);
+  cs_bus_table_free (self->values);
   g_clear_pointer (&self->entry, g_variant_unref);
   g_free (self);
 }
@@ -53,12 +55,32 @@ GVariant *
 cs_bus_object_get (CsBusObject *self,
                    const char  *interface)
 {
-  g_autoptr(GVariant) interfaces = NULL;
+  GVariant *properties = cs_bus_table_get_all (self->values, interface);
 
+  return properties != NULL ? g_variant_ref_sink (properties) : NULL;
+}
+
+static void
+keep_entry (CsBusObject *self,
+            GVariant    *interfaces)
+{
+  self->entry = g_variant_ref_sink (g_variant_new ("{o@a{sa{sv}}}", self->path, interfaces));
+  /* In one piece it takes a tenth of the memory of a tree of values. */
+  g_variant_get_data (self->entry);
+}
+
+/**
+ * cs_bus_object_get_entry:
+ * @self: an object that was told of
+ *
+ * Returns: (transfer none): its entry of GetManagedObjects, `{oa{sa{sv}}}`
+ */
+GVariant *
+cs_bus_object_get_entry (CsBusObject *self)
+{
   if (self->entry == NULL)
-    return NULL;
-  interfaces = g_variant_get_child_value (self->entry, 1);
-  return g_variant_lookup_value (interfaces, interface, G_VARIANT_TYPE_VARDICT);
+    keep_entry (self, cs_bus_table_to_variant (self->values));
+  return self->entry;
 }
 
 static void
@@ -72,93 +94,69 @@ emit (GDBusConnection *connection,
   g_dbus_connection_emit_signal (connection, NULL, path, interface, signal, arguments, NULL);
 }
 
-/* The same properties in the same order, before and after. */
+static void
+tell_added (CsBusObject     *self,
+            GDBusConnection *connection)
+{
+  g_autoptr(GVariant) interfaces = g_variant_ref_sink (cs_bus_table_to_variant (self->values));
+
+  self->is_told = TRUE;
+  emit (connection, CS_PATH_ROOT, OBJECT_MANAGER, "InterfacesAdded", g_variant_new ("(o@a{sa{sv}})", self->path, interfaces));
+  /* The first GetManagedObjects is not to put all of them together in one turn of the loop. A job changes before that. */
+  if (self->kind != CS_OBJECT_JOB)
+    keep_entry (self, interfaces);
+}
+
 static void
 tell_changed (CsBusObject     *self,
-              GDBusConnection *connection,
-              const char      *interface,
-              GVariant        *before,
-              GVariant        *after)
+              GDBusConnection *connection)
 {
-  g_auto(GVariantBuilder) changed = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
-  gsize n_before = g_variant_n_children (before);
-  gboolean is_changed = FALSE;
+  const char *interface;
 
-  if (g_variant_equal (before, after))
-    return;
-  for (gsize i = 0; i < g_variant_n_children (after); i++)
+  for (guint i = 0; (interface = cs_bus_table_get_interface (self->values, i)) != NULL; i++)
     {
-      g_autoptr(GVariant) now = g_variant_get_child_value (after, i);
-      g_autoptr(GVariant) then = i < n_before ? g_variant_get_child_value (before, i) : NULL;
+      GVariant *changed = cs_bus_table_get_changed (self->values, interface);
 
-      if (then != NULL && g_variant_equal (now, then))
+      if (changed == NULL)
         continue;
-      g_variant_builder_add_value (&changed, now);
-      is_changed = TRUE;
+      g_clear_pointer (&self->entry, g_variant_unref);
+      emit (connection, self->path, PROPERTIES, "PropertiesChanged", g_variant_new ("(s@a{sv}@as)", interface, changed, g_variant_new_strv (NULL, 0)));
     }
-  if (is_changed)
-    emit (connection, self->path, PROPERTIES, "PropertiesChanged",
-          g_variant_new ("(s@a{sv}@as)", interface, g_variant_builder_end (&changed), g_variant_new_strv (NULL, 0)));
 }
 
 static void
 tell_finished (CsBusObject     *self,
-               GDBusConnection *connection,
-               GVariant        *before)
+               GDBusConnection *connection)
 {
-  g_autoptr(GVariant) after = cs_bus_object_get (self, JOB);
-  g_autoptr(GVariant) result = NULL;
-  const char *state_before = "running", *state = "running", *error = "", *message = "";
+  const char *state = g_variant_get_string (cs_bus_table_lookup (self->values, JOB, "State"), NULL);
+  GVariant *result = cs_bus_table_lookup (self->values, JOB, "Result");
+  const char *error = "", *message = "";
 
-  if (before != NULL)
-    g_variant_lookup (before, "State", "&s", &state_before);
-  g_variant_lookup (after, "State", "&s", &state);
-  if (g_str_equal (state, "running") || !g_str_equal (state_before, "running"))
+  if (self->is_finished || g_str_equal (state, "running"))
     return;
-  result = g_variant_lookup_value (after, "Result", G_VARIANT_TYPE_VARDICT);
+  self->is_finished = TRUE;
   g_variant_lookup (result, "error", "&s", &error);
   g_variant_lookup (result, "message", "&s", &message);
   emit (connection, self->path, JOB, "Finished", g_variant_new ("(bss)", g_str_equal (state, "done"), error, message));
 }
 
 /**
- * cs_bus_object_update:
- * @self: an object
+ * cs_bus_object_tell:
+ * @self: an object whose values were just filled in
  * @connection: where to tell it
- * @interfaces: all its properties as they are now, `a{sa{sv}}`; a floating reference is taken over
  *
  * Tells what is new: InterfacesAdded the first time, then PropertiesChanged with what differs; of a job, Finished.
  */
 void
-cs_bus_object_update (CsBusObject     *self,
-                      GDBusConnection *connection,
-                      GVariant        *interfaces)
+cs_bus_object_tell (CsBusObject     *self,
+                    GDBusConnection *connection)
 {
-  g_autoptr(GVariant) told = g_steal_pointer (&self->entry);
-  g_autoptr(GVariant) now = NULL;
-
-  self->entry = g_variant_ref_sink (g_variant_new ("{o@a{sa{sv}}}", self->path, interfaces));
-  /* In one piece it takes a tenth of the memory of a tree of values. */
-  g_variant_get_data (self->entry);
-  now = g_variant_get_child_value (self->entry, 1);
-
-  if (told == NULL)
-    emit (connection, CS_PATH_ROOT, OBJECT_MANAGER, "InterfacesAdded", g_variant_new ("(o@a{sa{sv}})", self->path, now));
-
-  for (gsize i = 0; i < g_variant_n_children (now); i++)
-    {
-      g_autoptr(GVariant) all_before = told != NULL ? g_variant_get_child_value (told, 1) : NULL;
-      g_autoptr(GVariant) before = NULL;
-      g_autoptr(GVariant) after = NULL;
-      const char *interface;
-
-      g_variant_get_child (now, i, "{&s@a{sv}}", &interface, &after);
-      before = all_before != NULL ? g_variant_lookup_value (all_before, interface, NULL) : NULL;
-      if (before != NULL)
-        tell_changed (self, connection, interface, before, after);
-      if (self->kind == CS_OBJECT_JOB)
-        tell_finished (self, connection, before);
-    }
+  if (self->is_told)
+    tell_changed (self, connection);
+  else
+    tell_added (self, connection);
+  if (self->kind == CS_OBJECT_JOB)
+    tell_finished (self, connection);
 }
 
 /**
@@ -172,21 +170,13 @@ void
 cs_bus_object_tell_removed (CsBusObject     *self,
                             GDBusConnection *connection)
 {
-  g_autoptr(GVariant) interfaces = NULL;
-  g_autoptr(GPtrArray) names = g_ptr_array_new ();
-  GVariantIter iter;
+  GVariantBuilder names;
   const char *interface;
-  GVariant *properties;
 
-  if (self->entry == NULL)
+  if (!self->is_told)
     return;
-  interfaces = g_variant_get_child_value (self->entry, 1);
-  g_variant_iter_init (&iter, interfaces);
-  while (g_variant_iter_next (&iter, "{&s@a{sv}}", &interface, &properties))
-    {
-      g_ptr_array_add (names, (gpointer) interface);
-      g_variant_unref (properties);
-    }
-  emit (connection, CS_PATH_ROOT, OBJECT_MANAGER, "InterfacesRemoved",
-        g_variant_new ("(o@as)", self->path, g_variant_new_strv ((const char *const *) names->pdata, names->len)));
+  g_variant_builder_init (&names, G_VARIANT_TYPE_STRING_ARRAY);
+  for (guint i = 0; (interface = cs_bus_table_get_interface (self->values, i)) != NULL; i++)
+    g_variant_builder_add (&names, "s", interface);
+  emit (connection, CS_PATH_ROOT, OBJECT_MANAGER, "InterfacesRemoved", g_variant_new ("(oas)", self->path, &names));
 }

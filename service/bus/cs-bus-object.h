@@ -3,6 +3,7 @@
 
 #include <gio/gio.h>
 
+#include "cs-bus-table.h"
 #include "cs-path.h"
 
 G_BEGIN_DECLS
@@ -12,7 +13,10 @@ G_BEGIN_DECLS
  * @kind: its kind
  * @id: its id
  * @path: its path
- * @entry: (nullable): what was told last: one entry of GetManagedObjects, `{oa{sa{sv}}}`; %NULL: nobody was told of it
+ * @values: what was told last
+ * @entry: (nullable): the same as an entry of GetManagedObjects, from when that was asked for until the next change
+ * @is_told: InterfacesAdded was
+ * @is_finished: it is a job, and Finished was told
  * @shared: (nullable): what other objects show of it: the owner of a group, the name of a resource
  * @link: (nullable): its place in the queue of those to tell about
  *
@@ -23,7 +27,10 @@ typedef struct
   CsObjectKind kind;
   char *id;
   char *path;
+  CsBusTable *values;
   GVariant *entry;
+  gboolean is_told;
+  gboolean is_finished;
   char *shared;
   GList *link;
 } CsBusObject;
@@ -31,7 +38,8 @@ typedef struct
 CsBusObject *cs_bus_object_new          (CsObjectKind kind, const char *id);
 void         cs_bus_object_free         (CsBusObject *self);
 GVariant    *cs_bus_object_get          (CsBusObject *self, const char *interface);
-void         cs_bus_object_update       (CsBusObject *self, GDBusConnection *connection, GVariant *interfaces);
+GVariant    *cs_bus_object_get_entry    (CsBusObject *self);
+void         cs_bus_object_tell         (CsBusObject *self, GDBusConnection *connection);
 void         cs_bus_object_tell_removed (CsBusObject *self, GDBusConnection *connection);
 
 G_END_DECLS

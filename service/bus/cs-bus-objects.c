@@ -46,10 +46,8 @@ static void
 tell (CsBusObjects *self,
       CsBusObject  *object)
 {
-  GVariant *interfaces = self->render (object->kind, object->id, self->user_data);
-
-  if (interfaces != NULL)
-    cs_bus_object_update (object, self->connection, interfaces);
+  if (self->render (object->values, object->kind, object->id, self->user_data))
+    cs_bus_object_tell (object, self->connection);
 }
 
 static void
@@ -326,9 +324,9 @@ cs_bus_objects_get_managed (CsBusObjects *self,
       g_hash_table_iter_init (&iter, self->objects[i]);
       while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &object))
         {
-          if (object->entry == NULL)
+          if (!object->is_told)
             continue;
-          g_ptr_array_add (entries, object->entry);
+          g_ptr_array_add (entries, cs_bus_object_get_entry (object));
           size += g_variant_get_size (object->entry);
         }
     }

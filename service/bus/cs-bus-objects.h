@@ -3,6 +3,7 @@
 
 #include <gio/gio.h>
 
+#include "cs-bus-table.h"
 #include "cs-path.h"
 
 G_BEGIN_DECLS
@@ -12,13 +13,14 @@ G_BEGIN_DECLS
 
 /**
  * CsBusRender:
+ * @values: gets all its properties
  * @kind: kind of an object
  * @id: its id
  * @user_data: as given
  *
- * Returns: (transfer floating) (nullable): all its properties, `a{sa{sv}}` by interface; %NULL when there is no such object
+ * Returns: whether there is such an object
  */
-typedef GVariant *(*CsBusRender) (CsObjectKind kind, const char *id, gpointer user_data);
+typedef gboolean (*CsBusRender) (CsBusTable *values, CsObjectKind kind, const char *id, gpointer user_data);
 
 #define CS_TYPE_BUS_OBJECTS (cs_bus_objects_get_type ())
 G_DECLARE_FINAL_TYPE (CsBusObjects, cs_bus_objects, CS, BUS_OBJECTS, GObject)

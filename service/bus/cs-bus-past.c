@@ -90,13 +90,15 @@ add_object (GVariantBuilder *objects,
             CsObjectKind     kind,
             const char      *id)
 {
-  g_autoptr(GVariant) interfaces = g_variant_ref_sink (cs_bus_render (model, facts, kind, id));
+  g_autoptr(CsBusTable) values = cs_bus_table_new ();
   g_autoptr(GVariant) properties = NULL;
   g_autofree char *path = cs_path_build (kind, id);
   const char *interface;
 
+  cs_bus_render (values, model, facts, kind, id);
   /* the first interface is the object's own; Quorum, the second of the cluster's, is all run-time */
-  g_variant_get_child (interfaces, 0, "{&s@a{sv}}", &interface, &properties);
+  interface = cs_bus_table_get_interface (values, 0);
+  properties = g_variant_ref_sink (cs_bus_table_get_all (values, interface));
   g_variant_builder_open (objects, G_VARIANT_TYPE ("{oa{sa{sv}}}"));
   g_variant_builder_add (objects, "o", path);
   g_variant_builder_open (objects, G_VARIANT_TYPE ("a{sa{sv}}"));

@@ -6,20 +6,20 @@
 
 G_BEGIN_DECLS
 
-/* Model object → its properties on the bus, `a{sv}`, floating; one file a kind. */
-GVariant *cs_bus_render_cluster       (CsModel *model, CsBusFacts *facts);
-GVariant *cs_bus_render_quorum        (CsBusFacts *facts);
-GVariant *cs_bus_render_database      (CsModel *model, CsBusFacts *facts);
-GVariant *cs_bus_render_setup         (CsBusFacts *facts);
-GVariant *cs_bus_render_node          (CsModel *model, CsNode *node);
-GVariant *cs_bus_render_group         (CsGroup *group);
-GVariant *cs_bus_render_resource      (CsModel *model, CsResource *resource);
-GVariant *cs_bus_render_resource_type (CsModel *model, CsResourceType *type);
-GVariant *cs_bus_render_fence_device  (CsModel *model, CsFenceDevice *device);
-GVariant *cs_bus_render_network       (CsModel *model, CsNetwork *network);
-GVariant *cs_bus_render_network_interface (CsModel *model, CsNetworkInterface *interface);
-GVariant *cs_bus_render_job           (CsJob *job);
+/* Model object → its properties on the bus; one file a kind. */
+void     cs_bus_render_cluster           (CsBusTable *values, CsModel *model, CsBusFacts *facts);
+void     cs_bus_render_quorum            (CsBusTable *values, CsBusFacts *facts);
+void     cs_bus_render_database          (CsBusTable *values, CsModel *model, CsBusFacts *facts);
+void     cs_bus_render_setup             (CsBusTable *values, CsBusFacts *facts);
+void     cs_bus_render_node              (CsBusTable *values, CsModel *model, CsNode *node);
+void     cs_bus_render_group             (CsBusTable *values, CsGroup *group);
+void     cs_bus_render_resource          (CsBusTable *values, CsModel *model, CsResource *resource);
+void     cs_bus_render_resource_type     (CsBusTable *values, CsModel *model, CsResourceType *type);
+void     cs_bus_render_fence_device      (CsBusTable *values, CsModel *model, CsFenceDevice *device);
+void     cs_bus_render_network           (CsBusTable *values, CsModel *model, CsNetwork *network);
+void     cs_bus_render_network_interface (CsBusTable *values, CsModel *model, CsNetworkInterface *interface);
+void     cs_bus_render_job               (CsBusTable *values, CsJob *job);
 
-GVariant *cs_bus_render               (CsModel *model, CsBusFacts *facts, CsObjectKind kind, const char *id);
+gboolean cs_bus_render                   (CsBusTable *values, CsModel *model, CsBusFacts *facts, CsObjectKind kind, const char *id);
 
 G_END_DECLS

@@ -6,21 +6,21 @@
 
 /* What the administrator set, else what the module says. */
 static void
-add_number (GVariantBuilder *values,
-            CsResourceType  *type,
-            guint            property,
-            guint            of_module)
+add_number (CsBusTable     *values,
+            CsResourceType *type,
+            guint           property,
+            guint           of_module)
 {
   guint own = cs_properties_get_uint (&type->properties, property);
 
-  g_variant_builder_add (values, "{sv}", type->properties.specs[property].name, g_variant_new_uint32 (own != 0 ? own : of_module));
+  cs_bus_table_add (values, type->properties.specs[property].name, g_variant_new_uint32 (own != 0 ? own : of_module));
 }
 
 static void
-add_text (GVariantBuilder *values,
-          CsResourceType  *type,
-          guint            property,
-          const char      *of_module)
+add_text (CsBusTable     *values,
+          CsResourceType *type,
+          guint           property,
+          const char     *of_module)
 {
   const char *own = cs_properties_get_string (&type->properties, property);
 
@@ -28,9 +28,9 @@ add_text (GVariantBuilder *values,
 }
 
 static void
-add_resources (GVariantBuilder *values,
-               CsModel         *model,
-               CsResourceType  *type)
+add_resources (CsBusTable     *values,
+               CsModel        *model,
+               CsResourceType *type)
 {
   g_autoptr(GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
   g_autoptr(GPtrArray) ids = g_ptr_array_new ();
@@ -43,40 +43,38 @@ add_resources (GVariantBuilder *values,
 
 /**
  * cs_bus_render_resource_type:
+ * @values: a table that is being filled
  * @model: the model
  * @type: a resource type
  *
- * Returns: (transfer floating): the properties of org.cluster.ResourceType, `a{sv}`
+ * Adds the properties of org.cluster.ResourceType.
  */
-GVariant *
-cs_bus_render_resource_type (CsModel        *model,
+void
+cs_bus_render_resource_type (CsBusTable     *values,
+                             CsModel        *model,
                              CsResourceType *type)
 {
   const char *local_node = cs_model_get_local_node_id (model);
-  GVariantBuilder values;
 
-  g_variant_builder_init (&values, G_VARIANT_TYPE_VARDICT);
-  cs_bus_values_add_string (&values, "Name", type->name);
-  add_text (&values, type, CS_RESOURCE_TYPE_DISPLAY_NAME, type->display_name);
-  add_text (&values, type, CS_RESOURCE_TYPE_DESCRIPTION, type->description);
-  add_text (&values, type, CS_RESOURCE_TYPE_MODULE, type->module);
-  cs_bus_values_add_string (&values, "Version", type->version);
-  cs_bus_values_add_string (&values, "Class", type->class_name);
-  cs_bus_values_add_string (&values, "RunAs", type->run_as);
-  cs_bus_values_add_string (&values, "Problem", type->problem);
-  cs_bus_values_add_private (&values, type->private_properties, FALSE, NULL);
-  g_variant_builder_add (&values, "{sv}", "Revision", g_variant_new_uint64 (type->revision));
-  g_variant_builder_add (&values, "{sv}", "Properties", cs_resource_type_get_specs (type));
-  g_variant_builder_add (&values, "{sv}", "AdminExtensions",
-                         cs_properties_get (&type->properties, CS_RESOURCE_TYPE_ADMIN_EXTENSIONS));
-  add_number (&values, type, CS_RESOURCE_TYPE_LOOKS_ALIVE_POLL, type->looks_alive_poll_ms);
-  add_number (&values, type, CS_RESOURCE_TYPE_IS_ALIVE_POLL, type->is_alive_poll_ms);
-  add_number (&values, type, CS_RESOURCE_TYPE_PENDING_TIMEOUT, type->pending_timeout_ms);
-  add_number (&values, type, CS_RESOURCE_TYPE_DEADLOCK_TIMEOUT, type->deadlock_timeout_ms);
+  cs_bus_values_add_string (values, "Name", type->name);
+  add_text (values, type, CS_RESOURCE_TYPE_DISPLAY_NAME, type->display_name);
+  add_text (values, type, CS_RESOURCE_TYPE_DESCRIPTION, type->description);
+  add_text (values, type, CS_RESOURCE_TYPE_MODULE, type->module);
+  cs_bus_values_add_string (values, "Version", type->version);
+  cs_bus_values_add_string (values, "Class", type->class_name);
+  cs_bus_values_add_string (values, "RunAs", type->run_as);
+  cs_bus_values_add_string (values, "Problem", type->problem);
+  cs_bus_values_add_private (values, type->private_properties, FALSE, NULL);
+  cs_bus_table_add (values, "Revision", g_variant_new_uint64 (type->revision));
+  cs_bus_table_add (values, "Properties", cs_resource_type_get_specs (type));
+  cs_bus_table_add (values, "AdminExtensions", cs_properties_get (&type->properties, CS_RESOURCE_TYPE_ADMIN_EXTENSIONS));
+  add_number (values, type, CS_RESOURCE_TYPE_LOOKS_ALIVE_POLL, type->looks_alive_poll_ms);
+  add_number (values, type, CS_RESOURCE_TYPE_IS_ALIVE_POLL, type->is_alive_poll_ms);
+  add_number (values, type, CS_RESOURCE_TYPE_PENDING_TIMEOUT, type->pending_timeout_ms);
+  add_number (values, type, CS_RESOURCE_TYPE_DEADLOCK_TIMEOUT, type->deadlock_timeout_ms);
   if (type->owners != NULL)
-    cs_bus_values_add_paths (&values, "PossibleOwners", CS_OBJECT_NODE, (const char *const *) type->owners, -1);
+    cs_bus_values_add_paths (values, "PossibleOwners", CS_OBJECT_NODE, (const char *const *) type->owners, -1);
   else
-    cs_bus_values_add_paths (&values, "PossibleOwners", CS_OBJECT_NODE, &local_node, type->is_available ? 1 : 0);
-  add_resources (&values, model, type);
-  return g_variant_builder_end (&values);
+    cs_bus_values_add_paths (values, "PossibleOwners", CS_OBJECT_NODE, &local_node, type->is_available ? 1 : 0);
+  add_resources (values, model, type);
 }

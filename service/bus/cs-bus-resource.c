@@ -28,9 +28,9 @@ expression_of_names (CsModel      *model,
 }
 
 static void
-add_dependencies (GVariantBuilder *values,
-                  CsModel         *model,
-                  CsResource      *resource)
+add_dependencies (CsBusTable *values,
+                  CsModel    *model,
+                  CsResource *resource)
 {
   g_autoptr(GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : g_ptr_array_new ();
   g_autoptr(GPtrArray) dependents = g_ptr_array_sized_new (resource->dependents->len);
@@ -45,32 +45,31 @@ add_dependencies (GVariantBuilder *values,
 
 /**
  * cs_bus_render_resource:
+ * @values: a table that is being filled
  * @model: the model
  * @resource: a resource
  *
- * Returns: (transfer floating): the properties of org.cluster.Resource, `a{sv}`
+ * Adds the properties of org.cluster.Resource.
  */
-GVariant *
-cs_bus_render_resource (CsModel    *model,
+void
+cs_bus_render_resource (CsBusTable *values,
+                        CsModel    *model,
                         CsResource *resource)
 {
   g_autofree const char **owners = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
   CsGroup *group = resource->group;
-  GVariantBuilder values;
 
-  g_variant_builder_init (&values, G_VARIANT_TYPE_VARDICT);
-  cs_bus_values_add_string (&values, "Id", resource->id);
-  cs_bus_values_add_common (&values, &resource->properties);
-  cs_bus_values_add_private (&values, resource->private_properties, TRUE, resource->type);
-  g_variant_builder_add (&values, "{sv}", "Revision", g_variant_new_uint64 (resource->revision));
-  cs_bus_values_add_string (&values, "State", cs_resource_state_to_string (resource->state));
-  cs_bus_values_add_string (&values, "StateDetail", resource->detail);
-  cs_bus_values_add_string (&values, "Reason", resource->reason);
-  cs_bus_values_add_path (&values, "Group", CS_OBJECT_GROUP, group != NULL ? group->id : NULL);
-  cs_bus_values_add_path (&values, "OwnerNode", CS_OBJECT_NODE, group != NULL ? cs_group_get_owner (group) : NULL);
-  cs_bus_values_add_paths (&values, "PossibleOwners", CS_OBJECT_NODE, owners, -1);
-  g_variant_builder_add (&values, "{sv}", "MonitorProcess", g_variant_new_uint32 (resource->monitor_process));
-  cs_bus_values_add_times (&values, "Failures", resource->failures);
-  add_dependencies (&values, model, resource);
-  return g_variant_builder_end (&values);
+  cs_bus_values_add_string (values, "Id", resource->id);
+  cs_bus_values_add_common (values, &resource->properties);
+  cs_bus_values_add_private (values, resource->private_properties, TRUE, resource->type);
+  cs_bus_table_add (values, "Revision", g_variant_new_uint64 (resource->revision));
+  cs_bus_values_add_string (values, "State", cs_resource_state_to_string (resource->state));
+  cs_bus_values_add_string (values, "StateDetail", resource->detail);
+  cs_bus_values_add_string (values, "Reason", resource->reason);
+  cs_bus_values_add_path (values, "Group", CS_OBJECT_GROUP, group != NULL ? group->id : NULL);
+  cs_bus_values_add_path (values, "OwnerNode", CS_OBJECT_NODE, group != NULL ? cs_group_get_owner (group) : NULL);
+  cs_bus_values_add_paths (values, "PossibleOwners", CS_OBJECT_NODE, owners, -1);
+  cs_bus_table_add (values, "MonitorProcess", g_variant_new_uint32 (resource->monitor_process));
+  cs_bus_values_add_times (values, "Failures", resource->failures);
+  add_dependencies (values, model, resource);
 }

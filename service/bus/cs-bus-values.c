@@ -6,23 +6,23 @@
 
 /**
  * cs_bus_values_add_common:
- * @values: an open `a{sv}`
+ * @values: a table that is being filled
  * @properties: common properties of an object
  *
  * Adds every property that is not hidden, in the order of its table.
  */
 void
-cs_bus_values_add_common (GVariantBuilder    *values,
+cs_bus_values_add_common (CsBusTable         *values,
                           const CsProperties *properties)
 {
   for (guint i = 0; i < properties->count; i++)
     if ((properties->specs[i].flags & CS_PROPERTY_HIDDEN) == 0)
-      g_variant_builder_add_value (values, cs_properties_get_entry (properties, i));
+      cs_bus_table_add (values, properties->specs[i].name, cs_properties_get (properties, i));
 }
 
 /**
  * cs_bus_values_add_private:
- * @values: an open `a{sv}`
+ * @values: a table that is being filled
  * @properties: private properties, name → value
  * @is_declared: whether a type declares them, and so may call some secret
  * @type: (nullable): that type; %NULL while no module offers it: then every value is kept back
@@ -30,10 +30,10 @@ cs_bus_values_add_common (GVariantBuilder    *values,
  * Adds PrivateProperties. Of a secret the value `true` says that it is set; nothing says what it is.
  */
 void
-cs_bus_values_add_private (GVariantBuilder *values,
-                           GHashTable      *properties,
-                           gboolean         is_declared,
-                           CsResourceType  *type)
+cs_bus_values_add_private (CsBusTable     *values,
+                           GHashTable     *properties,
+                           gboolean        is_declared,
+                           CsResourceType *type)
 {
   g_autoptr(GList) names = g_list_sort (g_hash_table_get_keys (properties), (GCompareFunc) g_strcmp0);
   GVariantBuilder builder;
@@ -46,7 +46,7 @@ cs_bus_values_add_private (GVariantBuilder *values,
       cs_dictionary_add (&builder, l->data,
                          is_secret ? g_variant_new_boolean (TRUE) : g_hash_table_lookup (properties, l->data));
     }
-  cs_dictionary_add (values, "PrivateProperties", g_variant_builder_end (&builder));
+  cs_bus_table_add (values, "PrivateProperties", g_variant_builder_end (&builder));
 }
 
 static GVariant *
@@ -60,7 +60,7 @@ path_of (CsObjectKind  kind,
 
 /**
  * cs_bus_values_add_path:
- * @values: an open `a{sv}`
+ * @values: a table that is being filled
  * @name: name of an `o`
  * @kind: kind of the object
  * @id: (nullable): its id; %NULL or empty: `/`, there is none
@@ -68,19 +68,19 @@ path_of (CsObjectKind  kind,
  * Adds one reference to an object.
  */
 void
-cs_bus_values_add_path (GVariantBuilder *values,
-                        const char      *name,
-                        CsObjectKind     kind,
-                        const char      *id)
+cs_bus_values_add_path (CsBusTable   *values,
+                        const char   *name,
+                        CsObjectKind  kind,
+                        const char   *id)
 {
   gboolean is_set = id != NULL && id[0] != '\0';
 
-  cs_dictionary_add (values, name, is_set ? path_of (kind, id) : g_variant_new_object_path ("/"));
+  cs_bus_table_add (values, name, is_set ? path_of (kind, id) : g_variant_new_object_path ("/"));
 }
 
 /**
  * cs_bus_values_add_paths:
- * @values: an open `a{sv}`
+ * @values: a table that is being filled
  * @name: name of an `ao`
  * @kind: kind of the objects
  * @ids: (nullable): their ids
@@ -89,7 +89,7 @@ cs_bus_values_add_path (GVariantBuilder *values,
  * Adds references to objects.
  */
 void
-cs_bus_values_add_paths (GVariantBuilder   *values,
+cs_bus_values_add_paths (CsBusTable        *values,
                          const char        *name,
                          CsObjectKind       kind,
                          const char *const *ids,
@@ -100,39 +100,52 @@ cs_bus_values_add_paths (GVariantBuilder   *values,
   g_variant_builder_init (&paths, G_VARIANT_TYPE_OBJECT_PATH_ARRAY);
   for (gssize i = 0; ids != NULL && (n_ids < 0 ? ids[i] != NULL : i < n_ids); i++)
     g_variant_builder_add_value (&paths, path_of (kind, ids[i]));
-  cs_dictionary_add (values, name, g_variant_builder_end (&paths));
+  cs_bus_table_add (values, name, g_variant_builder_end (&paths));
+}
+
+/**
+ * cs_bus_values_new_string:
+ * @text: (nullable): %NULL: empty
+ *
+ * Returns: (transfer floating): @text; what is not UTF-8 (a module's message) is made so, or the message could not be sent
+ */
+GVariant *
+cs_bus_values_new_string (const char *text)
+{
+  return g_variant_new_take_string (g_utf8_make_valid (text != NULL ? text : "", -1));
 }
 
 /**
  * cs_bus_values_add_string:
- * @values: an open `a{sv}`
+ * @values: a table that is being filled
  * @name: name of an `s`
  * @text: (nullable): the value; %NULL: empty
  *
- * Adds a string; what is not UTF-8 (a module's message) is made so, or the message could not be sent.
+ * Adds a string, as cs_bus_values_new_string() makes it.
  */
 void
-cs_bus_values_add_string (GVariantBuilder *values,
-                          const char      *name,
-                          const char      *text)
+cs_bus_values_add_string (CsBusTable *values,
+                          const char *name,
+                          const char *text)
 {
-  g_autofree char *valid = g_utf8_make_valid (text != NULL ? text : "", -1);
+  GVariant *before = cs_bus_table_peek (values);
+  gboolean is_same = before != NULL && g_str_equal (g_variant_get_string (before, NULL), text != NULL ? text : "");
 
-  cs_dictionary_add (values, name, g_variant_new_string (valid));
+  cs_bus_table_add (values, name, is_same ? before : cs_bus_values_new_string (text));
 }
 
 /**
  * cs_bus_values_add_times:
- * @values: an open `a{sv}`
+ * @values: a table that is being filled
  * @name: name of an `a{sv}`
  * @times_us: (element-type gint64): when something happened, oldest first
  *
  * Adds `count` and `last` of them.
  */
 void
-cs_bus_values_add_times (GVariantBuilder *values,
-                         const char      *name,
-                         GArray          *times_us)
+cs_bus_values_add_times (CsBusTable *values,
+                         const char *name,
+                         GArray     *times_us)
 {
   gint64 last_us = times_us->len > 0 ? g_array_index (times_us, gint64, times_us->len - 1) : 0;
   GVariantBuilder builder;
@@ -140,5 +153,5 @@ cs_bus_values_add_times (GVariantBuilder *values,
   g_variant_builder_init (&builder, G_VARIANT_TYPE_VARDICT);
   cs_dictionary_add (&builder, "count", g_variant_new_uint32 (times_us->len));
   cs_dictionary_add (&builder, "last", g_variant_new_uint64 (last_us));
-  cs_dictionary_add (values, name, g_variant_builder_end (&builder));
+  cs_bus_table_add (values, name, g_variant_builder_end (&builder));
 }

@@ -27,14 +27,15 @@ static const CsObjectKind singles[] = { CS_OBJECT_CLUSTER, CS_OBJECT_DATABASE, C
 
 G_DEFINE_FINAL_TYPE (CsBus, cs_bus, G_TYPE_OBJECT)
 
-static GVariant *
-render_cb (CsObjectKind  kind,
+static gboolean
+render_cb (CsBusTable   *values,
+           CsObjectKind  kind,
            const char   *id,
            gpointer      user_data)
 {
   CsBus *self = CS_BUS (user_data);
 
-  return cs_bus_render (self->model, self->facts, kind, id);
+  return cs_bus_render (values, self->model, self->facts, kind, id);
 }
 
 static void

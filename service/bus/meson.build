@@ -28,6 +28,7 @@ bus_dep = declare_dependency(
     'cs-bus-resource-type.c',
     'cs-bus-resource.c',
     'cs-bus-rule.c',
+    'cs-bus-table.c',
     'cs-bus-values.c',
     'cs-bus.c',
   ), include_directories: root_inc, dependencies: [model_dep, introspection_dep]),

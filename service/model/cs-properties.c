@@ -7,13 +7,6 @@
 #include "cluster-error.h"
 #include "cs-properties.h"
 
-static GVariant *
-new_entry (const char *name,
-           GVariant   *value)
-{
-  return g_variant_new_dict_entry (g_variant_new_string (name), g_variant_new_variant (value));
-}
-
 /**
  * cs_property_table_init:
  * @table: to fill
@@ -29,7 +22,6 @@ cs_property_table_init (CsPropertyTable           *table,
   for (table->count = 0; specs[table->count].name != NULL; table->count++)
     ;
   table->defaults = g_new0 (GVariant *, table->count);
-  table->default_entries = g_new0 (GVariant *, table->count);
   for (guint i = 0; i < table->count; i++)
     {
       g_autoptr(GError) error = NULL;
@@ -38,8 +30,6 @@ cs_property_table_init (CsPropertyTable           *table,
       if (table->defaults[i] == NULL)
         g_error ("the default of %s is wrong: %s", specs[i].name, error->message);
       g_variant_take_ref (table->defaults[i]);
-      table->default_entries[i] = g_variant_ref_sink (new_entry (specs[i].name, table->defaults[i]));
-      g_variant_get_data (table->default_entries[i]); /* in one piece from now on, to be copied and not put together each time */
     }
 }
 
@@ -53,12 +43,8 @@ void
 cs_property_table_clear (CsPropertyTable *table)
 {
   for (guint i = 0; i < table->count; i++)
-    {
-      g_variant_unref (table->defaults[i]);
-      g_variant_unref (table->default_entries[i]);
-    }
+    g_variant_unref (table->defaults[i]);
   g_clear_pointer (&table->defaults, g_free);
-  g_clear_pointer (&table->default_entries, g_free);
   table->count = 0;
 }
 
@@ -184,7 +170,6 @@ cs_properties_init (CsProperties          *self,
   self->specs = table->specs;
   self->count = table->count;
   self->defaults = table->defaults;
-  self->default_entries = table->default_entries;
   self->values = g_new0 (GVariant *, table->count);
 }
 
@@ -250,20 +235,6 @@ cs_properties_get (const CsProperties *self,
                    guint               property)
 {
   return self->values[property] != NULL ? self->values[property] : self->defaults[property];
-}
-
-/**
- * cs_properties_get_entry:
- * @self: properties
- * @property: place in the table
- *
- * Returns: name and value, `{sv}`, for g_variant_builder_add_value(), which takes a reference: that of a default is not a new one
- */
-GVariant *
-cs_properties_get_entry (const CsProperties *self,
-                         guint               property)
-{
-  return self->values[property] != NULL ? new_entry (self->specs[property].name, self->values[property]) : self->default_entries[property];
 }
 
 /**

@@ -24,7 +24,6 @@ typedef enum
  * @specs: the table, ended by an entry without a name; every entry has a fallback
  * @values: one for each entry; %NULL: the default holds
  * @defaults: one for each entry
- * @default_entries: the same as `{sv}`
  *
  * The common properties of one object: the values in the database, over a table with types, ranges and defaults.
  */
@@ -33,8 +32,7 @@ typedef struct
   const ClusterPropertySpec *specs;
   guint count;
   GVariant **values;
-  GVariant **defaults; /* shared by all objects of a table, as what follows */
-  GVariant **default_entries;
+  GVariant **defaults; /* shared by all objects of a table */
 } CsProperties;
 
 /**
@@ -47,7 +45,6 @@ typedef struct
   const ClusterPropertySpec *specs;
   guint count;
   GVariant **defaults;
-  GVariant **default_entries; /* `{sv}`: most properties of most objects, told over and over */
 } CsPropertyTable;
 
 void         cs_property_table_init   (CsPropertyTable *table, const ClusterPropertySpec *specs);
@@ -60,7 +57,6 @@ void         cs_properties_init       (CsProperties *self, const CsPropertyTable
 void         cs_properties_clear      (CsProperties *self);
 gboolean     cs_properties_load       (CsProperties *self, CsTree *tree, const char *prefix);
 GVariant    *cs_properties_get        (const CsProperties *self, guint property);
-GVariant    *cs_properties_get_entry  (const CsProperties *self, guint property);
 const char  *cs_properties_get_string (const CsProperties *self, guint property);
 const char **cs_properties_get_strv   (const CsProperties *self, guint property);
 gboolean     cs_properties_get_boolean (const CsProperties *self, guint property);
