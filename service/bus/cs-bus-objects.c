@@ -10,14 +10,12 @@
 
 /* Objects told of in one turn of the loop, so that a thousand changes at once do not hold up everything else. */
 #define OBJECTS_A_TURN 128
-/* So long what nobody waits for is gathered: less than a frame on a screen. */
-#define GATHER_US (10 * G_TIME_SPAN_MILLISECOND)
 
 /**
  * CsBusObjects:
  *
  * What the bus has been told: the rendered properties of every object. Changes are collected and told once a turn of the main loop,
- * only what differs. Everything waits in one queue, so an answer put behind a change reaches the client after the change's signal.
+ * only what differs. An answer is put behind all changes before it, and so reaches the client after their signals.
  */
 struct _CsBusObjects
 {
@@ -29,6 +27,9 @@ struct _CsBusObjects
 
   GHashTable *objects[CS_N_OBJECT_KINDS]; /* id → CsBusObject */
   GQueue queue;                           /* Item */
+  CsBusPace pace;                         /* of @queue */
+  GQueue ahead;                           /* Item: nodes and the quorum, which no rush holds up */
+  gint64 ahead_us;                        /* when they are due */
   GSource *source;
 };
 
@@ -50,10 +51,34 @@ tell (CsBusObjects *self,
     cs_bus_object_tell (object, self->connection);
 }
 
+static GQueue *
+get_queue (CsBusObjects *self,
+           CsBusObject  *object)
+{
+  return object != NULL && (object->kind == CS_OBJECT_CLUSTER || object->kind == CS_OBJECT_NODE) ? &self->ahead : &self->queue;
+}
+
+static gboolean
+is_all_told (CsBusObjects *self)
+{
+  return self->ahead.length == 0 && self->queue.length == 0;
+}
+
+/* The source is left alone when it would come too early: each change of it wakes the loop. */
+static void
+arrange_turn (CsBusObjects *self)
+{
+  gint64 due_us = MIN (cs_bus_pace_get_due (&self->pace), self->ahead.length > 0 ? self->ahead_us : G_MAXINT64);
+  gint64 ready_us = g_source_get_ready_time (self->source);
+
+  if (due_us < (ready_us < 0 ? G_MAXINT64 : ready_us))
+    g_source_set_ready_time (self->source, due_us);
+}
+
 static void
 run_first (CsBusObjects *self)
 {
-  g_autofree Item *item = g_queue_pop_head (&self->queue);
+  g_autofree Item *item = g_queue_pop_head (self->ahead.length > 0 ? &self->ahead : &self->queue);
 
   if (item->object != NULL)
     {
@@ -69,11 +94,16 @@ turn_cb (gpointer user_data)
 {
   /* What runs here may let go of the bus. */
   g_autoptr(CsBusObjects) self = g_object_ref (CS_BUS_OBJECTS (user_data));
+  gboolean is_due = cs_bus_pace_get_due (&self->pace) <= g_get_monotonic_time ();
 
-  for (guint i = 0; i < OBJECTS_A_TURN && !g_queue_is_empty (&self->queue); i++)
+  while (self->ahead.length > 0)
     run_first (self);
-  if (g_queue_is_empty (&self->queue))
-    g_source_set_ready_time (self->source, -1);
+  for (guint i = 0; is_due && i < OBJECTS_A_TURN && !is_all_told (self); i++)
+    run_first (self);
+  if (is_all_told (self))
+    cs_bus_pace_told (&self->pace);
+  g_source_set_ready_time (self->source, -1);
+  arrange_turn (self);
   return G_SOURCE_CONTINUE;
 }
 
@@ -91,15 +121,17 @@ put (CsBusObjects *self,
      GSourceFunc   function,
      gpointer      user_data)
 {
+  GQueue *queue = get_queue (self, object);
   Item *item = g_new0 (Item, 1);
 
   item->object = object;
   item->function = function;
   item->user_data = user_data;
-  g_queue_push_tail (&self->queue, item);
-  if (g_source_get_ready_time (self->source) < 0)
-    g_source_set_ready_time (self->source, g_get_monotonic_time () + GATHER_US);
-  return g_queue_peek_tail_link (&self->queue);
+  if (self->ahead.length == 0)
+    self->ahead_us = g_get_monotonic_time () + CS_BUS_GATHER_US;
+  g_queue_push_tail (queue, item);
+  cs_bus_objects_hurry (self, CS_BUS_GATHERED);
+  return g_queue_peek_tail_link (queue);
 }
 
 static CsBusObject *
@@ -124,7 +156,7 @@ take_out (CsBusObjects *self,
   if (object->link == NULL)
     return;
   g_free (object->link->data);
-  g_queue_delete_link (&self->queue, object->link);
+  g_queue_delete_link (get_queue (self, object), object->link);
   object->link = NULL;
 }
 
@@ -199,7 +231,7 @@ cs_bus_objects_new (GDBusConnection *connection,
  * @kind: kind of an object that was added or changed
  * @id: its id
  *
- * Tells InterfacesAdded or PropertiesChanged within 10 ms, once however often this is called before.
+ * Tells InterfacesAdded or PropertiesChanged as #CsBusPace says, once however often this is called before.
  */
 void
 cs_bus_objects_change (CsBusObjects *self,
@@ -208,6 +240,8 @@ cs_bus_objects_change (CsBusObjects *self,
 {
   CsBusObject *object = ensure (self, kind, id);
 
+  if (kind == CS_OBJECT_RESOURCE)
+    cs_bus_pace_note_resource (&self->pace, object->link != NULL, g_get_monotonic_time ());
   if (object->link == NULL)
     object->link = put (self, object, NULL, NULL);
 }
@@ -373,13 +407,13 @@ cs_bus_objects_run_after (CsBusObjects *self,
                           GSourceFunc   function,
                           gpointer      user_data)
 {
-  if (g_queue_is_empty (&self->queue))
+  if (is_all_told (self))
     {
       function (user_data);
       return;
     }
   put (self, NULL, function, user_data);
-  cs_bus_objects_hurry (self);
+  cs_bus_objects_hurry (self, CS_BUS_AWAITED);
 }
 
 /**
@@ -401,13 +435,16 @@ cs_bus_objects_run_later (CsBusObjects *self,
 /**
  * cs_bus_objects_hurry:
  * @self: the list
+ * @urgency: of the last change
  *
- * Tells what is gathered from the next turn of the loop on.
+ * Tells what is gathered as soon as that asks, from the next turn of the loop on.
  */
 void
-cs_bus_objects_hurry (CsBusObjects *self)
+cs_bus_objects_hurry (CsBusObjects *self,
+                      CsBusUrgency  urgency)
 {
-  g_source_set_ready_time (self->source, 0);
+  cs_bus_pace_note (&self->pace, urgency, g_get_monotonic_time ());
+  arrange_turn (self);
 }
 
 /**
@@ -419,6 +456,6 @@ cs_bus_objects_hurry (CsBusObjects *self)
 void
 cs_bus_objects_flush (CsBusObjects *self)
 {
-  while (!g_queue_is_empty (&self->queue))
+  while (!is_all_told (self))
     run_first (self);
 }

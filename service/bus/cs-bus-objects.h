@@ -3,6 +3,7 @@
 
 #include <gio/gio.h>
 
+#include "cs-bus-pace.h"
 #include "cs-bus-table.h"
 #include "cs-path.h"
 
@@ -35,7 +36,7 @@ GVariant     *cs_bus_objects_get_managed (CsBusObjects *self, GError **error);
 char        **cs_bus_objects_list        (CsBusObjects *self, CsObjectKind kind);
 void          cs_bus_objects_run_after   (CsBusObjects *self, GSourceFunc function, gpointer user_data);
 void          cs_bus_objects_run_later   (CsBusObjects *self, GSourceFunc function, gpointer user_data);
-void          cs_bus_objects_hurry       (CsBusObjects *self);
+void          cs_bus_objects_hurry       (CsBusObjects *self, CsBusUrgency urgency);
 void          cs_bus_objects_flush       (CsBusObjects *self);
 
 G_END_DECLS

@@ -75,16 +75,19 @@ change_others (CsBus        *self,
 }
 
 /* What this node does itself is told step by step. What it only hears of is gathered, and so does not hold up what it has to do about it. */
-static gboolean
-is_own_work (CsBus        *self,
+static CsBusUrgency
+get_urgency (CsBus        *self,
              CsObjectKind  kind,
              const char   *id)
 {
   CsResource *resource = kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, id) : NULL;
+  CsJob *job = kind == CS_OBJECT_JOB ? cs_model_get_job (self->model, id) : NULL;
 
-  if (resource == NULL || resource->group == NULL)
-    return kind == CS_OBJECT_JOB;
-  return g_strcmp0 (cs_group_get_owner (resource->group), cs_model_get_local_node_id (self->model)) == 0;
+  if (job != NULL)
+    return job->state == CS_JOB_RUNNING ? CS_BUS_STEP : CS_BUS_AWAITED;
+  if (resource != NULL && resource->group != NULL && g_strcmp0 (cs_group_get_owner (resource->group), cs_model_get_local_node_id (self->model)) == 0)
+    return CS_BUS_STEP;
+  return CS_BUS_GATHERED;
 }
 
 static void
@@ -94,8 +97,7 @@ changed_cb (CsBus      *self,
 {
   change_others (self, kind, id);
   cs_bus_objects_change (self->objects, kind, id);
-  if (is_own_work (self, kind, id))
-    cs_bus_objects_hurry (self->objects);
+  cs_bus_objects_hurry (self->objects, get_urgency (self, kind, id));
 }
 
 static void
@@ -427,6 +429,22 @@ cs_bus_emit_event (CsBus    *self,
 {
   g_queue_push_tail (&self->events, g_variant_ref_sink (event));
   cs_bus_objects_run_later (self->objects, tell_event_cb, self);
+}
+
+/**
+ * cs_bus_run_later:
+ * @self: a bus
+ * @function: what tells something elsewhere; its answer does not matter
+ * @user_data: for @function
+ *
+ * Calls @function once, when the bus is told what is gathered for it, or is closed.
+ */
+void
+cs_bus_run_later (CsBus       *self,
+                  GSourceFunc  function,
+                  gpointer     user_data)
+{
+  cs_bus_objects_run_later (self->objects, function, user_data);
 }
 
 /**

@@ -23,6 +23,7 @@ bus_dep = declare_dependency(
     'cs-bus-object.c',
     'cs-bus-objects.c',
     'cs-bus-options.c',
+    'cs-bus-pace.c',
     'cs-bus-past.c',
     'cs-bus-render.c',
     'cs-bus-resource-type.c',

@@ -10,6 +10,7 @@
 #include "cs-journal.h"
 #include "cs-raise-level.h"
 #include "cs-service-private.h"
+#include "cs-severity.h"
 
 /* What the database, the resource monitors and the bus say, handed to the engine and the model. */
 
@@ -35,6 +36,33 @@ tell_changed (CsService *self,
   cs_bus_emit_changed (self->bus, applied->index, (const char *const *) keys->pdata);
 }
 
+/* Takes over a reference to the list. */
+static gboolean
+write_journal_cb (gpointer user_data)
+{
+  g_autoptr(GPtrArray) events = user_data;
+
+  for (guint i = 0; i < events->len; i++)
+    cs_journal_write_event (events->pdata[i]);
+  g_ptr_array_set_size (events, 0);
+  return G_SOURCE_REMOVE;
+}
+
+/* What was decided is done first, and written down with what the bus is told. What went wrong is written at once, behind all before it: it may be
+ * the last that this machine writes. */
+static void
+put_into_journal (CsService *self,
+                  GVariant  *event)
+{
+  g_autoptr(GVariant) severity = g_variant_lookup_value (event, "severity", G_VARIANT_TYPE_STRING);
+
+  g_ptr_array_add (self->unwritten, g_variant_ref (event));
+  if (self->bus == NULL || severity == NULL || cs_severity_from_string (g_variant_get_string (severity, NULL)) >= cs_severity_from_string (CS_EVENT_ERROR))
+    write_journal_cb (g_ptr_array_ref (self->unwritten));
+  else if (self->unwritten->len == 1)
+    cs_bus_run_later (self->bus, write_journal_cb, g_ptr_array_ref (self->unwritten));
+}
+
 static void
 applied_cb (CsDatabase *database,
             CsApplied  *applied,
@@ -48,7 +76,7 @@ applied_cb (CsDatabase *database,
   for (guint i = 0; i < applied->events->len; i++)
     {
       if (self->has_caught_up) /* else the journal would tell the past as if it happened now */
-        cs_journal_write_event (applied->events->pdata[i]);
+        put_into_journal (self, applied->events->pdata[i]);
       if (self->bus != NULL)
         cs_bus_emit_event (self->bus, applied->events->pdata[i]);
     }

@@ -56,6 +56,7 @@ struct _CsService
   int exit_status;
   gboolean is_running;     /* the engine has begun */
   gboolean has_caught_up;  /* it has what the cluster did before it was started */
+  GPtrArray *unwritten;    /* GVariant: events that are not in the journal yet */
   gboolean is_founding;    /* the first entries of a new cluster are on their way */
   guint lease_ms;          /* as it follows from the network's times; 0: they are not known yet */
   gboolean is_recovery_told; /* what opening the database found is recorded */

@@ -49,6 +49,7 @@ cs_service_finalize (GObject *object)
 {
   CsService *self = CS_SERVICE (object);
 
+  g_ptr_array_unref (self->unwritten);
   g_free (self->options.state_dir);
   g_free (self->options.run_dir);
   g_free (self->options.cluster_name);
@@ -74,6 +75,7 @@ cs_service_class_init (CsServiceClass *class)
 static void
 cs_service_init (CsService *self)
 {
+  self->unwritten = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
 }
 
 /**

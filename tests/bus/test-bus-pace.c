@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "bus-check.h"
+#include "cs-bus-pace.h"
+#include "signal-log.h"
+
+#define BEGIN_US G_TIME_SPAN_HOUR
+#define MANY (CS_BUS_RUSH_RESOURCES + 1)
+
+static void
+change (CsBusPace *pace,
+        guint      count,
+        gint64     now_us)
+{
+  for (guint i = 0; i < count; i++)
+    cs_bus_pace_note_resource (pace, FALSE, now_us);
+  cs_bus_pace_note (pace, CS_BUS_STEP, now_us);
+}
+
+START_TEST (few_steps_are_told_at_once)
+{
+  CsBusPace pace = { 0 };
+
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), G_MAXINT64);
+  cs_bus_pace_note (&pace, CS_BUS_GATHERED, BEGIN_US);
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), BEGIN_US + CS_BUS_GATHER_US);
+  change (&pace, CS_BUS_RUSH_RESOURCES, BEGIN_US);
+  cs_bus_pace_note_resource (&pace, TRUE, BEGIN_US);
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), BEGIN_US);
+}
+END_TEST
+
+START_TEST (a_rush_ends_with_a_lull)
+{
+  CsBusPace pace = { 0 };
+  gint64 lull_us = BEGIN_US + CS_BUS_LULL_US;
+
+  change (&pace, MANY, BEGIN_US);
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), lull_us);
+  cs_bus_pace_told (&pace);
+  change (&pace, 1, lull_us);
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), lull_us);
+}
+END_TEST
+
+START_TEST (an_endless_rush_is_told_all_the_same)
+{
+  CsBusPace pace = { 0 };
+
+  for (gint64 us = 0; us < 2 * CS_BUS_RUSH_US; us += CS_BUS_LULL_US / 2)
+    change (&pace, MANY, BEGIN_US + us);
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), BEGIN_US + CS_BUS_RUSH_US);
+}
+END_TEST
+
+START_TEST (an_answer_waits_for_no_rush)
+{
+  CsBusPace pace = { 0 };
+
+  cs_bus_pace_note (&pace, CS_BUS_AWAITED, BEGIN_US);
+  change (&pace, MANY, BEGIN_US);
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), BEGIN_US);
+}
+END_TEST
+
+START_TEST (a_lost_quorum_is_told_ahead_of_a_rush)
+{
+  guint count;
+
+  signal_log_begin (fixture);
+  for (guint i = 0; i < MANY; i++)
+    {
+      g_autofree char *key = g_strdup_printf ("/resources/%016x/Name", 0x1000 + i);
+
+      bus_fixture_set (fixture, key, g_variant_new_printf ("resource %u", i));
+    }
+  cs_bus_set_fact (fixture->bus, "org.cluster.Quorum", "Quorate", g_variant_new_boolean (FALSE));
+  bus_fixture_settle (fixture);
+  signal_log_find ("/org/cluster", "InterfacesAdded", &count);
+  ck_assert_uint_eq (count, MANY);
+  ck_assert_str_eq (((LoggedSignal *) signal_log_get ()->pdata[0])->path, CLUSTER_PATH);
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    few_steps_are_told_at_once,
+    a_rush_ends_with_a_lull,
+    an_endless_rush_is_told_all_the_same,
+    an_answer_waits_for_no_rush,
+    a_lost_quorum_is_told_ahead_of_a_rush,
+  };
+
+  return bus_check_run ("bus-pace", tests, G_N_ELEMENTS (tests), 30);
+}
