@@ -10,6 +10,9 @@
 
 #define RECORD_US (200 * G_TIME_SPAN_MILLISECOND)
 #define GOSSIP_US (50 * G_TIME_SPAN_MILLISECOND)
+/* When more than these set out at once, both wait longer. */
+#define MANY_RESOURCES 16
+#define MANY_US G_TIME_SPAN_SECOND
 
 /* The state of a group that this node owns is another one. */
 void
@@ -48,7 +51,7 @@ waits (CsEngine   *self,
        gint64      longest_us)
 {
   if (*due_us == 0)
-    *due_us = self->now.steady_us + longest_us;
+    *due_us = self->now.steady_us + (g_hash_table_size (self->standing.said_resources) > MANY_RESOURCES ? MANY_US : longest_us);
   if (self->now.steady_us < *due_us && !self->is_shutting_down && is_any_on_way (self))
     {
       cs_timers_set (self->timers, CS_TIMER_GATHERED, what, *due_us);
