@@ -422,16 +422,13 @@ void
 cs_model_applied (CsModel   *self,
                   CsApplied *applied)
 {
-  CsTouched touched;
-
   self->revision = applied->index;
   if (applied->changes->len == 0)
     return;
-  cs_touched_init (&touched, applied->index);
+  cs_touched_reset (&self->touched, applied->index);
   for (guint i = 0; i < applied->changes->len; i++)
-    cs_touched_note_key (&touched, ((CsAppliedChange *) applied->changes->pdata[i])->key);
-  load_touched (self, &touched);
-  cs_touched_clear (&touched);
+    cs_touched_note_key (&self->touched, ((CsAppliedChange *) applied->changes->pdata[i])->key);
+  load_touched (self, &self->touched);
 }
 
 /**

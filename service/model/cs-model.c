@@ -55,6 +55,7 @@ cs_model_finalize (GObject *object)
   cs_properties_clear (&self->cluster);
   for (guint i = 0; i < CS_N_OBJECT_KINDS; i++)
     cs_property_table_clear (&self->tables[i]);
+  cs_touched_clear (&self->touched);
   cs_tree_free (self->tree);
   g_free (self->local_node_id);
   G_OBJECT_CLASS (cs_model_parent_class)->finalize (object);
@@ -74,6 +75,7 @@ static void
 cs_model_init (CsModel *self)
 {
   self->tree = cs_tree_new ();
+  cs_touched_init (&self->touched, 0);
   self->nodes = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_node_free);
   self->groups = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_group_free);
   self->resources = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_resource_free);

@@ -42,6 +42,23 @@ cs_touched_clear (CsTouched *touched)
     }
 }
 
+/* Empties it for the next change: most touch one object, and making all the sets anew would cost more than reading that. */
+void
+cs_touched_reset (CsTouched *touched,
+                  guint64    revision)
+{
+  touched->is_cluster = FALSE;
+  touched->revision = revision;
+  for (guint i = 0; i < CS_N_OBJECT_KINDS; i++)
+    {
+      GHashTable *sets[] = { touched->ids[i], touched->notify[i], touched->added[i] };
+
+      for (guint j = 0; j < G_N_ELEMENTS (sets); j++)
+        if (g_hash_table_size (sets[j]) > 0)
+          g_hash_table_remove_all (sets[j]);
+    }
+}
+
 void
 cs_touched_note (CsTouched      *touched,
               CsObjectKind  kind,

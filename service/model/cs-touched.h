@@ -37,6 +37,7 @@ typedef struct
 
 void cs_touched_init     (CsTouched *touched, guint64 revision);
 void cs_touched_clear    (CsTouched *touched);
+void cs_touched_reset    (CsTouched *touched, guint64 revision);
 void cs_touched_note     (CsTouched *touched, CsObjectKind kind, const char *id);
 void cs_touched_note_key (CsTouched *touched, const char *key);
 

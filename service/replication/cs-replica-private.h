@@ -240,6 +240,9 @@ struct _CsReplica
   gsize pending_bytes;
   guint64 requests;
   gint64 request_at;       /* they are looked at again */
+  gint64 stirred_at;       /* one came, or was answered */
+  gint64 answered_at;      /* the latter */
+  guint crowd;             /* so many were there at once lately */
   GQueue readings;         /* CsReading */
   GQueue late;             /* (element-type CsReplicaAnswer): told with the next answers */
 

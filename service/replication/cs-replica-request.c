@@ -14,6 +14,9 @@
 #define RESEND_US (2 * G_TIME_SPAN_SECOND)
 /* So many requests of one node go on their way one by one. More wait until those are answered, and then share messages and syncs. */
 #define SINGLY_MAX 4
+/* Who was answered in a crowd often asks again at once. While they come that closely they are waited for, but not long. */
+#define LINGER_US (5 * G_TIME_SPAN_MILLISECOND)
+#define LINGER_MAX_US (20 * G_TIME_SPAN_MILLISECOND)
 /* A leader is waited for so long, when a majority is there. */
 #define LEADER_US (10 * G_TIME_SPAN_SECOND)
 /* Then nobody waits any more. */
@@ -48,6 +51,7 @@ static void
 drop_pending (CsReplica *self,
               CsPending *pending)
 {
+  self->stirred_at = self->answered_at = self->now.monotonic_us;
   self->pending_bytes -= g_bytes_get_size (pending->payload);
   g_queue_delete_link (&self->pending_order, pending->link);
   g_hash_table_remove (self->pendings, pending->id);
@@ -240,9 +244,36 @@ add_pending (CsReplica              *self,
   self->pending_bytes += g_bytes_get_size (pending->payload);
   if (self->request_at <= self->now.monotonic_us)
     self->request_at = self->now.monotonic_us + RETRY_US;
-  pending->is_held = is_held (pending->link->prev) || self->pending_order.length > SINGLY_MAX;
+  if (self->pending_order.length == 1 && self->now.monotonic_us >= self->stirred_at + LINGER_MAX_US)
+    self->crowd = 0;
+  self->crowd = MAX (self->crowd, self->pending_order.length);
+  self->stirred_at = self->now.monotonic_us;
+  pending->is_held = is_held (pending->link->prev) || self->crowd > SINGLY_MAX;
   if (!pending->is_held)
     go_on (self, pending);
+}
+
+/* Half of a crowd is worth a message and a sync; the others are answered and ask again meanwhile. */
+static gboolean
+is_half_there (CsReplica *self)
+{
+  return self->pending_order.length >= self->crowd / 2;
+}
+
+/* When what is held goes on; G_MAXINT64: nothing is, or not before an answer. The cluster's own decisions wait for no caller. */
+static gint64
+get_release (CsReplica *self)
+{
+  GList *first = self->pending_order.head;
+
+  if (!is_held (first))
+    return G_MAXINT64;
+  if (is_half_there (self))
+    return self->stirred_at;
+  for (GList *l = first; l != NULL; l = l->next)
+    if (((CsPending *) l->data)->is_essential)
+      return self->stirred_at;
+  return MIN (self->stirred_at + LINGER_US, self->answered_at + LINGER_MAX_US);
 }
 
 /*
@@ -253,6 +284,10 @@ add_pending (CsReplica              *self,
 void
 cs_replica_request_release (CsReplica *self)
 {
+  if (self->now.monotonic_us < get_release (self))
+    return;
+  if (!is_half_there (self))
+    self->crowd = self->pending_order.length;
   for (GList *l = self->pending_order.head; is_held (l); l = l->next)
     go_on (self, l->data);
 }
@@ -367,6 +402,7 @@ cs_replica_request_tick (CsReplica *self)
   gint64 now = self->now.monotonic_us;
   GList *next;
 
+  cs_replica_request_release (self);
   for (GList *l = self->pending_order.head; l != NULL; l = next)
     {
       CsPending *pending = l->data;
@@ -381,7 +417,7 @@ cs_replica_request_tick (CsReplica *self)
 gint64
 cs_replica_request_get_wake (CsReplica *self)
 {
-  return self->pending_order.length > 0 || self->readings.length > 0 ? self->request_at : G_MAXINT64;
+  return self->pending_order.length > 0 || self->readings.length > 0 ? MIN (self->request_at, get_release (self)) : G_MAXINT64;
 }
 
 void

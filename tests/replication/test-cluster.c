@@ -372,6 +372,37 @@ START_TEST (many_requests_wait_for_each_other_and_keep_their_order)
 }
 END_TEST
 
+/* Returns: how many of them went on their way at once */
+static guint
+ask_together (FakeTeam *cluster,
+              guint32   node,
+              guint     count)
+{
+  guint before = cluster->counts[CS_MESSAGE_REQUEST];
+
+  for (guint i = 0; i < count; i++)
+    fake_team_request (cluster, node, NULL, "/a", i);
+  fake_team_run (cluster, 0);
+  return cluster->counts[CS_MESSAGE_REQUEST] - before;
+}
+
+START_TEST (a_crowd_is_waited_for_until_it_stays_away)
+{
+  FakeTeam *cluster = start_all (3, 3);
+  guint32 follower = fake_team_leader (cluster) % 3 + 1;
+
+  ck_assert_uint_eq (ask_together (cluster, follower, 40), 40);
+  ck_assert_uint_eq (ask_together (cluster, follower, 19), 0);
+  ck_assert_uint_eq (ask_together (cluster, follower, 1), 20);
+
+  ck_assert_uint_eq (ask_together (cluster, follower, 1), 0);
+  fake_team_run (cluster, 5 * G_TIME_SPAN_MILLISECOND);
+  check_answer (cluster, cluster->tokens, CS_ANSWER_DONE);
+  ck_assert_uint_eq (ask_together (cluster, follower, 1), 1);
+  fake_team_free (cluster);
+}
+END_TEST
+
 START_TEST (requests_that_wait_outlive_the_leader)
 {
   FakeTeam *cluster = start_all (3, 3);
@@ -439,6 +470,7 @@ main (void)
   tcase_add_test (tcase, a_read_sees_what_was_done_elsewhere);
   tcase_add_test (tcase, a_full_leader_resigns_and_comes_back);
   tcase_add_test (tcase, many_requests_wait_for_each_other_and_keep_their_order);
+  tcase_add_test (tcase, a_crowd_is_waited_for_until_it_stays_away);
   tcase_add_test (tcase, requests_that_wait_outlive_the_leader);
   tcase_add_test (tcase, tables_that_are_behind_are_made_from_the_log);
   suite_add_tcase (suite, tcase);
