@@ -326,6 +326,15 @@ read_processes (const char *directory,
     }
 }
 
+/* A folder has two links, and one for each folder in it: quicker than to ask each of its dozens of files what it is. */
+static gboolean
+is_divided (const char *directory)
+{
+  struct stat status;
+
+  return stat (directory, &status) != 0 || status.st_nlink != 2;
+}
+
 static void
 walk (const char *directory,
       guint       depth,
@@ -337,7 +346,7 @@ walk (const char *directory,
 
   if (pids != NULL)
     read_processes (directory, pids);
-  folder = depth < DEPTH_MAX ? g_dir_open (directory, 0, NULL) : NULL;
+  folder = depth < DEPTH_MAX && is_divided (directory) ? g_dir_open (directory, 0, NULL) : NULL;
   while (folder != NULL && (name = g_dir_read_name (folder)) != NULL)
     {
       g_autofree char *path = g_build_filename (directory, name, NULL);
