@@ -62,6 +62,8 @@ typedef enum
  * @CLUSTER_RESOURCE_FLAG_QUORUM: the type implements @arbitrate and @release
  * @CLUSTER_RESOURCE_FLAG_STORAGE: class storage (else the class is generic, or network by the next flag)
  * @CLUSTER_RESOURCE_FLAG_NETWORK: class network
+ * @CLUSTER_RESOURCE_FLAG_CONFIRM: `online` takes another program's word for it: `is_alive` is called as soon as the monitor has nothing more to start or stop,
+ *   and not only within its interval
  */
 typedef enum
 {
@@ -69,6 +71,7 @@ typedef enum
   CLUSTER_RESOURCE_FLAG_QUORUM = 1 << 0,
   CLUSTER_RESOURCE_FLAG_STORAGE = 1 << 1,
   CLUSTER_RESOURCE_FLAG_NETWORK = 1 << 2,
+  CLUSTER_RESOURCE_FLAG_CONFIRM = 1 << 3,
 } ClusterResourceFlags;
 
 /**

@@ -242,6 +242,7 @@ static const ClusterResourceTable table = {
   .display_name = N_("OCF Agent"),
   .description = N_("Anything that an Open Cluster Framework resource agent can start, stop and check"),
   .version = PACKAGE_VERSION,
+  .flags = CLUSTER_RESOURCE_FLAG_CONFIRM,
   .properties = properties,
   .is_alive_poll_ms = MONITOR_INTERVAL_MS,
   .open = agent_open,

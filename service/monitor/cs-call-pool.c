@@ -8,6 +8,8 @@
 #define QUICK_MAX 4
 /* A call that runs longer waits for something; from then on another may run beside it, so that stuck ones never hold up the rest. */
 #define SLOW_US 20000
+/* With more calls waiting than this, outcomes are told together, as often as slow calls are looked for. */
+#define BACKLOG_MIN (2 * QUICK_MAX)
 /* Calls that nobody waits for begin with fewer threads, and are given longer before there are more: to start a program
  * costs the kernel half as much when one of the last few has just ended. */
 #define PATIENT_MAX 2
@@ -27,6 +29,7 @@ struct _CsCallPool
   CsDeadlockFunc tell_deadlock;
   gpointer user_data; /* for @tell_deadlock */
   GSource *watch;     /* looks for calls that take long, while any is under way */
+  gint64 busy_at;     /* see cs_call_pool_get_busy_at() */
   GMutex lock;        /* guards what is below */
   GQueue waiting;     /* CsCall */
   guint n_urgent;     /* so many at the head of @waiting are not patient */
@@ -36,6 +39,26 @@ struct _CsCallPool
   gboolean is_waking; /* the main loop was told of @done */
   guint n_slow;
 };
+
+static void
+note_busy (CsCallPool   *self,
+           const CsCall *call)
+{
+  if (!call->is_patient)
+    self->busy_at = g_get_monotonic_time ();
+}
+
+/**
+ * cs_call_pool_get_busy_at:
+ * @self: a pool
+ *
+ * Returns: when a call that somebody waits for was last asked for or had ended, in monotonic microseconds
+ */
+gint64
+cs_call_pool_get_busy_at (CsCallPool *self)
+{
+  return self->busy_at;
+}
 
 /**
  * cs_call_pool_collect:
@@ -58,6 +81,7 @@ cs_call_pool_collect (CsCallPool *self)
   g_mutex_unlock (&self->lock);
   while ((call = g_queue_pop_head (&done)) != NULL)
     {
+      note_busy (self, call);
       call->done (call, call->user_data);
       cs_call_free (call);
     }
@@ -77,6 +101,9 @@ must_wake (CsCallPool   *self,
            const CsCall *call)
 {
   if (self->is_waking)
+    return FALSE;
+  /* What would follow from it would wait behind all these anyway. */
+  if (self->n_urgent > BACKLOG_MIN && call->error == NULL)
     return FALSE;
   return !call->is_quiet || (self->running->len <= self->n_slow && self->waiting.length == 0);
 }
@@ -277,6 +304,7 @@ cs_call_pool_run (CsCallPool *self,
                   CsCall     *call)
 {
   call->pool = self;
+  note_busy (self, call);
   g_mutex_lock (&self->lock);
   put (self, call);
   g_mutex_unlock (&self->lock);

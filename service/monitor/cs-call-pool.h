@@ -24,4 +24,6 @@ void        cs_call_pool_hurry   (CsCallPool     *self,
 void        cs_call_pool_collect (CsCallPool     *self);
 void        cs_call_pool_forget  (CsCallPool     *self);
 
+gint64      cs_call_pool_get_busy_at (CsCallPool *self);
+
 G_END_DECLS

@@ -45,6 +45,7 @@ struct _CsHosted
   gboolean               is_maintained;
   gint64                 looks_alive_due;
   gint64                 is_alive_due;
+  gboolean               is_unconfirmed;    /* its start is to be checked, and that check has not ended yet */
   gint64                 look_due;          /* at its checkpoints */
   gboolean               is_looking;
   char                  *suspicion;         /* (owned) (nullable): check at once */

@@ -15,6 +15,8 @@
  * than a check when a thousand modules' sources are polled. */
 #define CHECK_QUANTUM_US 100000
 #define CHECK_QUANTUM_MAX_US 1000000
+/* Starts are confirmed when no other has begun or ended for so long: what depends on them comes first. */
+#define CONFIRM_US 40000
 
 static guint
 get_number (CsHosted   *self,
@@ -105,6 +107,8 @@ cs_hosted_watch (CsHosted *self)
   self->is_alive_due = round_up (now + (gint64) (self->is_alive_ms * 1000.0 * part), self->is_alive_ms);
   self->look_due = cs_checkpoints_has_any (self->instance.checkpoints) ? now : G_MAXINT64;
   self->context->wake_at (MIN (self->look_due, MIN (self->looks_alive_due, self->is_alive_due)), self->context->user_data);
+  if (self->is_unconfirmed)
+    self->context->wake_at (now + CONFIRM_US, self->context->user_data);
 }
 
 /**
@@ -151,6 +155,9 @@ checked_cb (CsCall   *call,
   CsHosted *self = user_data;
 
   self->call = NULL;
+  if (self->is_unconfirmed && call->is_alive)
+    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_INFO, _("'%s' has passed its first check"), self->instance.resource->name);
+  self->is_unconfirmed = FALSE;
   /* An offline that waits is as good as what a failure would bring. */
   if (!call->is_alive && self->state == CS_RESOURCE_ONLINE && !self->is_terminating && self->next == NULL && !self->is_closing)
     cs_hosted_fail (self, call->error->message);
@@ -175,7 +182,8 @@ cs_hosted_check (CsHosted *self,
 
   g_clear_pointer (&self->suspicion, g_free);
   self->looks_alive_due = next_quick (self, now + (gint64) self->looks_alive_ms * 1000);
-  if (!is_quick)
+  /* What is confirmed together keeps the time that it was spread to. */
+  if (!is_quick && (!self->is_unconfirmed || now >= self->is_alive_due))
     self->is_alive_due = round_up (now + (gint64) self->is_alive_ms * 1000, self->is_alive_ms);
   call = cs_hosted_new_call (self, cs_entry_check, checked_cb);
   call->is_quick = is_quick;
@@ -286,14 +294,18 @@ static gint64
 tick_checks (CsHosted *self,
              gint64    now)
 {
+  gint64 due = self->is_alive_due;
+
   if (self->state != CS_RESOURCE_ONLINE || self->is_maintained || self->call != NULL || self->next != NULL)
     return G_MAXINT64;
-  if (now >= self->is_alive_due)
+  if (self->is_unconfirmed)
+    due = MIN (due, cs_call_pool_get_busy_at (self->context->calls) + CONFIRM_US);
+  if (now >= due)
     cs_hosted_check (self, FALSE);
   else if (now >= self->looks_alive_due)
-    cs_hosted_check (self, TRUE);
+    cs_hosted_check (self, !self->is_unconfirmed);
   else
-    return MIN (self->looks_alive_due, self->is_alive_due);
+    return MIN (self->looks_alive_due, due);
   return G_MAXINT64;
 }
 

@@ -236,6 +236,7 @@ finish_online (CsHosted              *self,
     }
   self->suspicion = g_steal_pointer (&suspicion);
   cs_hosted_enter (self, CS_RESOURCE_ONLINE, NULL);
+  self->is_unconfirmed = (self->instance.table->flags & CLUSTER_RESOURCE_FLAG_CONFIRM) != 0;
   cs_hosted_watch (self);
   cs_hosted_advance (self);
 }

@@ -374,10 +374,10 @@ mock_cancel (ClusterResource *resource)
   misbehave (resource, "cancel");
 }
 
-#define MOCK(name, label)                                                                                                                    \
+#define MOCK(name, label, type_flags)                                                                                                        \
   {                                                                                                                                          \
     .abi = CLUSTER_RESOURCE_ABI, .size = sizeof (ClusterResourceTable), .type_name = name, .display_name = label,                            \
-    .description = "Does what it is told, for tests", .version = "1.0", .flags = CLUSTER_RESOURCE_FLAG_NETWORK, .properties = properties,    \
+    .description = "Does what it is told, for tests", .version = "1.0", .flags = type_flags, .properties = properties,                       \
     .looks_alive_poll_ms = 50, .is_alive_poll_ms = 200, .pending_timeout_ms = 5000, .open = mock_open, .close = mock_close,                  \
     .online = mock_online, .offline = mock_offline, .terminate = mock_terminate, .looks_alive = mock_looks_alive, .is_alive = mock_is_alive, \
     .arbitrate = mock_arbitrate, .release = mock_release,                                                                                    \
@@ -385,8 +385,8 @@ mock_cancel (ClusterResource *resource)
   }
 
 static const ClusterResourceTable tables[] = {
-  MOCK ("mock", "Mock"),
-  MOCK ("mock-second", "Second mock"),
+  MOCK ("mock", "Mock", CLUSTER_RESOURCE_FLAG_NETWORK),
+  MOCK ("mock-second", "Second mock", CLUSTER_RESOURCE_FLAG_NETWORK | CLUSTER_RESOURCE_FLAG_CONFIRM),
 };
 
 const ClusterResourceTable *

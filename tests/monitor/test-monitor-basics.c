@@ -102,6 +102,31 @@ START_TEST (stopping_what_was_never_started)
 }
 END_TEST
 
+/* It says that it has started, and has not; no interval is over within the hour. */
+static void
+start_liar (const char *id,
+            const char *type)
+{
+  g_autofree char *config = g_strdup_printf ("{'Name': <'liar'>, 'Type': <'%s'>, 'LooksAlivePollIntervalMs': <uint32 36000000>, 'IsAlivePollIntervalMs': <uint32 36000000>,"
+                                             " 'Private': <{'Behaviour': <['is_alive=no']>, 'Trace': <'%s'>}>}", type, fixture->trace);
+
+  monitor_fixture_give (fixture, CS_ORDER_ONLINE, id, config);
+  monitor_fixture_expect_online (fixture, id);
+}
+
+START_TEST (a_start_is_confirmed_where_the_type_asks_for_it)
+{
+  g_autoptr(CsReport) failed = NULL;
+
+  monitor_fixture_start (fixture);
+  start_liar (ID_A, "mock");
+  start_liar (ID_B, "mock-second");
+  failed = monitor_fixture_expect (fixture, CS_REPORT_FAILED, ID_B);
+  ck_assert_ptr_nonnull (strstr (failed->message, "it is dead"));
+  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "is_alive"), 1);
+}
+END_TEST
+
 START_TEST (pending_reports_checkpoints)
 {
   g_autoptr(CsReport) pending = NULL;
@@ -295,6 +320,7 @@ main (void)
   tcase_add_test (tcase, descriptions_are_cached_and_idle_monitors_leave);
   tcase_add_test (tcase, online_and_offline);
   tcase_add_test (tcase, stopping_what_was_never_started);
+  tcase_add_test (tcase, a_start_is_confirmed_where_the_type_asks_for_it);
   tcase_add_test (tcase, pending_reports_checkpoints);
   tcase_add_loop_test (tcase, failures_to_come_online, 0, G_N_ELEMENTS (failures));
   tcase_add_test (tcase, required_properties);
