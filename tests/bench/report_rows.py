@@ -47,18 +47,24 @@ ONE_NODE = [
 ]
 
 THREE_NODES = [
-    ("a node dies, group of 5: after detection → all online elsewhere", "failover", "failover", "s", "≤ 1/10", share(10)),
-    ("the same, native resources", "failover", "failover_native", "s", "≤ 1/10", share(10)),
-    ("the same, it was the coordinator", "failover_coordinator", "failover_coordinator", "s", "≤ 1/10", share(10)),
-    ("a node dies, 200 groups of 1: after detection → all online", "failover_200", "failover_200", "s", "≤ 1/20", share(20)),
-    ("the same, native resources", "failover_200", "failover_200_native", "s", "≤ 1/20", share(20)),
-    ("with a fence device: group of 5", "fenced", "fenced", "s", "≤ 1/10", share(10)),
-    ("with a fence device: group of 5, on the coordinator", "fenced_coordinator", "fenced_coordinator", "s", "≤ 1/10", share(10)),
-    ("with a fence device: 200 groups of 1", "fenced_200", "fenced_200", "s", "≤ 1/20", share(20)),
+    ("a node dies, group of 5: after detection → all online elsewhere, and checked", "failover_checked", "failover_checked", "s", "≤ 1/10", share(10)),
+    ("… until all are started", "failover", "failover", "s", "", None),
+    ("… native resources", "failover", "failover_native", "s", "≤ 1/10", share(10)),
+    ("the same, it was the coordinator", "failover_coordinator_checked", "failover_coordinator_checked", "s", "≤ 1/10", share(10)),
+    ("a node dies, 200 groups of 1: after detection → all online, and checked", "failover_200_checked", "failover_200_checked", "s", "≤ 1/20", share(20)),
+    ("… the 400 calls of the agent in it, by shells without any cluster", "failover_200_checked", "many_agents", "s", "", None),
+    ("… until all are started", "failover_200", "failover_200", "s", "", None),
+    ("… until all are told to be online on the bus", "failover_200", "failover_200_told", "s", "", None),
+    ("… native resources", "failover_200", "failover_200_native", "s", "≤ 1/20", share(20)),
+    ("with a fence device: group of 5", "fenced_checked", "fenced_checked", "s", "≤ 1/10", share(10)),
+    ("with a fence device: group of 5, on the coordinator", "fenced_coordinator_checked", "fenced_coordinator_checked", "s", "≤ 1/10", share(10)),
+    ("with a fence device: 200 groups of 1", "fenced_200_checked", "fenced_200_checked", "s", "≤ 1/20", share(20)),
+    ("… until all are started", "fenced_200", "fenced_200", "s", "", None),
     ("planned move of a group of 5", "move", "move", "s", "≤ 1/10", share(10)),
-    ("the same, native resources", "move", "move_native", "s", "≤ 1/10", share(10)),
-    ("the ten calls of the agent in it, by a shell without any cluster", "move", "move_agents", "s", "", None),
+    ("… native resources", "move", "move_native", "s", "≤ 1/10", share(10)),
+    ("… the ten calls of the agent in it, by a shell without any cluster", "move", "move_agents", "s", "", None),
     ("100 OCF Dummy resources online over 3 nodes", "online_100", "online_100", "s", "≤ 1/15", share(15)),
+    ("… until all are told to be online on the bus", "online_100", "online_100_told", "s", "", None),
     ("1000 OCF Dummy resources online over 3 nodes", "online_1000", "online_1000", "s", "≤ 1/15", share(15)),
     ("1000 native resources online over 3 nodes", "online_1000", "online_1000_native", "s", "≤ 1/15", share(15)),
     ("cluster start → first group online", "start", "start", "s", "≤ 1/5", share(5)),
@@ -100,8 +106,9 @@ is the way of its 5000 values through GDBus, here and at the caller."""),
     Section("Three nodes", "three-nodes.json", "three lab machines on one, Pacemaker and Cluster Server one after the other over the same Corosync",
             "Medians of 5; 1000 resources once.", THREE_NODES,
             """How: a node dies by a power cut. Detection is when Corosync has told a survivor: Pacemaker's log line for it, and Corosync's own for
-Cluster Server. On both sides a Dummy counts when its agent's start has succeeded, as Pacemaker logs it and as Cluster Server tells it on
-the bus. (Pacemaker runs each first monitor at once, among the other starts; Cluster Server spreads them over their interval.) All times are on the one clock that the machines share. In a group of 5
+Cluster Server. A failover ends with the last Dummy's first successful monitor, all else with the last successful start; both as the node where it ran has
+logged or recorded it. Native resources are watched by events from their start on, and are compared with Pacemaker's starts. Writes come from clients of sd-bus.
+All times are on the one clock that the machines share. In a group of 5
 each resource starts after the one before it. Without a fence device: `stonith-enabled=false`; `FencingPolicy=none`,
 `UnfencedTakeoverDelayMs=0`. With it both use the same agent, which cuts the machine's power."""),
     Section("A decision", "decision.json", "no cluster: the part that decides, alone", "Medians of 5.", DECISION,

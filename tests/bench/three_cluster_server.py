@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Cluster Server as a cluster of three machines, made to do what is measured, over its D-Bus interfaces."""
+import time
+
 from gi.repository import GLib
 
 from lab_machine import now, run_on_all, wait_for
@@ -8,6 +10,8 @@ from node_bus import ROOT, NodeBus, iterate_until
 STATES = "/run/bench"
 # As often as Pacemaker's monitor operation here; native types keep their own interval beside their events.
 POLL_MS = 10000
+# Asking what has happened takes the processors from what still does.
+UNDISTURBED_S = 1
 NO_OPTIONS = GLib.Variant("(a{sv})", ({},))
 
 
@@ -22,6 +26,8 @@ class ThreeClusterServer:
         self.buses = {}
         self.groups = []
         self.resources = []
+        self.type_name = None
+        self.later = {}
 
     def up(self):
         return [machine for machine in self.machines if machine.init is not None]
@@ -88,7 +94,8 @@ class ThreeClusterServer:
                      and found.get("When", 0) >= since), None)
 
     def await_online(self, since, machines=None):
-        """Returns when the last one was."""
+        """Returns when the last start had succeeded. self.later: seconds from then until all were told to be online on their owners'
+        buses, and until all agents had passed their first monitor."""
         machines = machines or self.up()
         missing = list(self.resources)
 
@@ -97,11 +104,31 @@ class ThreeClusterServer:
                 missing.pop()
             return not missing
         iterate_until(are_online, 600, "the resources to be online")
-        return max(self.online_since(path, since, machines) for path in self.resources)
+        told = max(self.online_since(path, since, machines) for path in self.resources)
+        time.sleep(UNDISTURBED_S)
+        started = wait_for(lambda: self.last_started(since, machines[0]), 60, "the starts to be recorded", 0.1)
+        self.later = {"_told": told - started}
+        if self.type_name == "ocf-agent":
+            self.later["_checked"] = wait_for(lambda: self.last_checked(since, machines), 60, "the first monitors", 0.5) - started
+        return started
+
+    def last_checked(self, since, machines):
+        """As the resource monitors logged it; None: not all have yet."""
+        times = [when for machine in machines for when, _found in machine.log_lines(since, "has passed its first check")]
+        return max(times) if len(times) >= len(self.resources) else None
+
+    def last_started(self, since, machine):
+        """As the owners recorded it when their resource monitors told them, which is when Pacemaker logs it; None: not all have yet."""
+        wanted = {"since": GLib.Variant("t", int(since * 1e6)), "kind": GLib.Variant("s", "resource-online"),
+                  "limit": GLib.Variant("u", len(self.resources))}
+        events, = self.buses[machine].call(f"{ROOT}/Cluster", "org.cluster.Cluster", "Events", GLib.Variant("(a{sv})", (wanted,)))
+        times = {event["object"]: event["time"] / 1e6 for event in events}
+        return max(times.values()) if set(self.resources) <= set(times) else None
 
     def create(self, groups, size, type_name="ocf-agent", ordered=True):
         """Groups of so many, spread over the machines; each resource after the one before it, as in Pacemaker's groups; not started."""
         self.groups = []
+        self.type_name = type_name
         properties = {"AllowUnfencedTakeover": GLib.Variant("b", True), "FailoverThreshold": GLib.Variant("u", 1000)}
         for machine in self.machines:
             made = self.buses[machine].call_all([
@@ -131,7 +158,7 @@ class ThreeClusterServer:
             self.buses[machine].look()
 
     def bring_online(self):
-        """From the request until the last one is reported online."""
+        """From the request until the last one's start has succeeded."""
         self.look()
         began = now()
         self.change_groups("Online")
@@ -169,14 +196,14 @@ class ThreeClusterServer:
                                   for path in self.resources), 300, f"all to be on {machine}")
 
     def move(self, machine):
-        """The one group, from the request until its last resource is reported online there."""
+        """The one group, from the request until its last resource's start has succeeded there."""
         self.look()
         began = now()
         self.change_groups("Move", GLib.Variant("(oa{sv})", (self.node_path(machine), {})))
         return self.await_online(began, [machine]) - began
 
     def lose(self, victim):
-        """Its power is cut: from when Corosync told the new owner until the last resource is reported online there."""
+        """Its power is cut: from when Corosync told the new owner until the last start has succeeded there."""
         self.look()
         began = now()
         victim.cut_power()

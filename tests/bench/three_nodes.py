@@ -49,10 +49,12 @@ def measure_round_trip_ms(here, there):
     return took
 
 
-def measure_agents(machine):
-    """Seconds for the five stops and five starts of a move, without any cluster."""
-    program = ("export OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=alone OCF_RESKEY_state=/run/alone; echo $EPOCHREALTIME\n"
-               "for action in" + " start stop" * 5 + "; do $OCF_ROOT/resource.d/heartbeat/Dummy $action; done; echo $EPOCHREALTIME")
+def measure_agents(machine, actions, count, at_once):
+    """Seconds for those actions of so many Dummies without any cluster, with the PATH and the locale that Cluster Server gives them."""
+    lane = (f"for i in $(seq {count // at_once}); do for action in {actions}; do "
+            "OCF_RESKEY_state=/run/alone/$$-$i $OCF_ROOT/resource.d/heartbeat/Dummy $action; done; done")
+    program = ("export LC_ALL=C PATH=/usr/libexec/cluster/ocf-compat:/usr/bin OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=alone; mkdir /run/alone\n"
+               "echo $EPOCHREALTIME; " + f"sh -c '{lane}' & " * at_once + "wait; echo $EPOCHREALTIME; rm -r /run/alone")
     began, ended = machine.run("bash", "-ec", program).split()
     return float(ended) - float(began)
 
@@ -67,12 +69,17 @@ class Measurement:
         self.is_quick = is_quick
 
     def keep(self, name, measure, repeats=None):
-        taken = []
+        """With what the side says came later, by its suffix."""
+        taken = {}
         for _ in range(repeats or self.repeats):
-            taken.append(measure())
-            say(f"{self.side.name}: {name} {taken[-1]:.3f}")
-        self.figures[name] = statistics.median(taken)
-        self.figures[name + "_all"] = taken
+            self.side.later = {}
+            took = measure()
+            for suffix, later in {"": 0, **self.side.later}.items():
+                taken.setdefault(name + suffix, []).append(took + later)
+            say(f"{self.side.name}: " + ", ".join(f"{key} {values[-1]:.3f}" for key, values in taken.items()))
+        for key, values in taken.items():
+            self.figures[key] = statistics.median(values)
+            self.figures[key + "_all"] = values
 
     def choose(self, leads):
         coordinator = self.side.coordinator()
@@ -103,13 +110,14 @@ class Measurement:
 
     def many(self):
         self.each_kind(200, 1, lambda suffix: self.keep("failover_200" + suffix, lambda: self.lose_one(False)))
+        self.keep("many_agents", lambda: measure_agents(self.side.machines[0], "start monitor", 200, 4))
 
     def move(self):
         def move_on():
             owner = self.side.owner()
             return self.side.move(next(machine for machine in self.side.machines if machine is not owner))
         self.each_kind(1, 5, lambda suffix: self.keep("move" + suffix, move_on))
-        self.keep("move_agents", lambda: measure_agents(self.side.machines[0]))
+        self.keep("move_agents", lambda: measure_agents(self.side.machines[0], "start stop", 5, 1))
 
     def fenced(self):
         """As failover and many, but what was lost is cut off first."""

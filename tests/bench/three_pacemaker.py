@@ -33,6 +33,7 @@ class ThreePacemaker:
         self.machines = machines
         self.names = []
         self.is_fenced = False
+        self.later = {}
 
     def up(self):
         return [machine for machine in self.machines if machine.init is not None]
@@ -152,11 +153,14 @@ class ThreePacemaker:
         return {found.group(1): when for machine in machines for when, found in machine.log_lines(since, pattern)
                 if found.group(2) == machine.name}
 
-    def last_started(self, since, machines=None):
+    def last_result(self, action, since, machines=None):
         def all_results():
-            results = self.results("start", since, machines or self.up())
-            return set(self.names) <= set(results) and results
-        return max(wait_for(all_results, 300, "the starts to succeed", 0.5).values())
+            results = self.results(action, since, machines or self.up())
+            return set(self.names) <= set(results) and [results[name] for name in self.names]
+        return max(wait_for(all_results, 300, f"each {action} to succeed", 0.5))
+
+    def last_started(self, since, machines=None):
+        return self.last_result("start", since, machines)
 
     def coordinator(self):
         text = self.ask("crmadmin", "--dc_lookup", "--quiet").split()
@@ -190,6 +194,7 @@ class ThreePacemaker:
         victim.cut_power()
         wait_for(lambda: self.count() == len(self.names), 300, "all to be taken over", 0.05)
         last = self.last_started(began)
+        self.later = {"_checked": self.last_result("monitor", began) - last}
         lost = [when for machine in self.up() for when, _found in machine.log_lines(began, rf"Node {victim.name} state is now lost")]
         return last - min(lost)
 
