@@ -16,7 +16,7 @@
 #define CHECK_QUANTUM_US 100000
 #define CHECK_QUANTUM_MAX_US 1000000
 /* Starts are confirmed when no other has begun or ended for so long: what depends on them comes first. */
-#define CONFIRM_US 40000
+#define CONFIRM_US 30000
 
 static guint
 get_number (CsHosted   *self,
