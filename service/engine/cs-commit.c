@@ -146,6 +146,7 @@ cs_engine_record (CsEngine *self,
   if (self->record == NULL)
     self->record = cs_engine_new_change (self, NULL);
   cs_transaction_add_event (self->record, event);
+  cs_gathering_note_event (self, event);
 }
 
 /* What is committed after this comes behind what was recorded before. */

@@ -52,6 +52,7 @@ typedef struct
   gboolean is_given_up;        /* no restart in sight */
   gboolean is_failing_over;    /* its group is to leave this node because of it */
   guint64 times_online;        /* how often it came online */
+  guint64 said_settled;        /* the token under which the others were last told a state that is not pending; else 0 */
   CsDurations starts, stops;
   CsOutlook outlook;           /* see cs_plan_get_outlook() */
   guint visit;                 /* of the last cs_dependencies_order() that came by */
@@ -79,6 +80,7 @@ typedef struct
   gboolean is_mine;            /* this node ran it when it was looked at last */
   GVariant *decision;
   GVariant *said;              /* what the others were told of it last; NULL: nothing */
+  guint64 said_settled;        /* as of a resource */
 } CsGroupRun;
 
 /* A change of the engine's own is in the log (@error: NULL), or not. */
@@ -114,6 +116,7 @@ struct _CsEngine
   guint records_busy;          /* so many such transactions are in flight */
   gint64 record_due_us;        /* steady time until which more of them are waited for; 0: there are none */
   gint64 gossip_due_us;        /* likewise for what the others are to be told */
+  gint64 many_until_us;        /* many resources have set out at once: until then both may wait */
   GHashTable *on_way;          /* set of ids of groups that are pending here, and maybe of some that were */
   guint64 last_ticket;
   guint64 last_job;
@@ -165,6 +168,8 @@ char          *cs_engine_key           (CsObjectKind kind, const char *id, const
 
 /* cs-gathering.c: what waits a moment for more of its kind */
 void           cs_gathering_note       (CsEngine *self, CsGroup *group);
+void           cs_gathering_note_event (CsEngine *self, GVariant *event);
+void           cs_gathering_note_outdated (CsEngine *self);
 gboolean       cs_gathering_record_waits (CsEngine *self);
 gboolean       cs_gathering_gossip_waits (CsEngine *self);
 

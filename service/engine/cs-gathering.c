@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-engine-private.h"
+#include "cs-event.h"
 
 /*
  * What nobody needs at once: the record of each step, and what other nodes are told of it. While groups of this node are on their way up or down it is
@@ -23,6 +24,27 @@ cs_gathering_note (CsEngine *self,
     g_hash_table_add (self->on_way, g_strdup (group->id));
   else
     g_hash_table_remove (self->on_way, group->id);
+}
+
+/* Only steps that went well are gathered: what else happened may be the last that this node records. */
+void
+cs_gathering_note_event (CsEngine *self,
+                         GVariant *event)
+{
+  g_autoptr(GVariant) severity = g_variant_lookup_value (event, "severity", G_VARIANT_TYPE_STRING);
+  const char *text = g_variant_get_string (severity, NULL);
+
+  if (!g_str_equal (text, CS_EVENT_INFO) && !g_str_equal (text, CS_EVENT_NOTICE))
+    self->record_due_us = self->now.steady_us;
+}
+
+/* The others take something for online or offline that may not be so any more, and answer calls by that: they hear of it soon, however many there are. */
+void
+cs_gathering_note_outdated (CsEngine *self)
+{
+  gint64 due_us = self->now.steady_us + GOSSIP_US;
+
+  self->gossip_due_us = self->gossip_due_us != 0 ? MIN (self->gossip_due_us, due_us) : due_us;
 }
 
 static gboolean
@@ -50,8 +72,10 @@ waits (CsEngine   *self,
        gint64     *due_us,
        gint64      longest_us)
 {
+  if (g_hash_table_size (self->standing.said_resources) > MANY_RESOURCES && self->many_until_us <= self->now.steady_us)
+    self->many_until_us = self->now.steady_us + MANY_US;
   if (*due_us == 0)
-    *due_us = self->now.steady_us + (g_hash_table_size (self->standing.said_resources) > MANY_RESOURCES ? MANY_US : longest_us);
+    *due_us = MAX (self->now.steady_us + longest_us, self->many_until_us);
   if (self->now.steady_us < *due_us && !self->is_shutting_down && is_any_on_way (self))
     {
       cs_timers_set (self->timers, CS_TIMER_GATHERED, what, *due_us);

@@ -5,20 +5,32 @@
 
 /* What this node tells the others of the groups that it owns: once for each turn of the loop, and only what changed. */
 
+static void
+note (CsEngine   *self,
+      GHashTable *to_say,
+      const char *id,
+      CsGroup    *group,
+      guint64     said_settled)
+{
+  if (cs_standing_is_alone (self) || self->standing.says_all || g_hash_table_contains (to_say, id))
+    return;
+  g_hash_table_add (to_say, g_strdup (id));
+  if (said_settled != 0 && group != NULL && said_settled == cs_ownership_get_token (self, group))
+    cs_gathering_note_outdated (self);
+}
+
 void
 cs_gossip_note_resource (CsEngine   *self,
                          CsResource *resource)
 {
-  if (!cs_standing_is_alone (self) && !self->standing.says_all && !g_hash_table_contains (self->standing.said_resources, resource->id))
-    g_hash_table_add (self->standing.said_resources, g_strdup (resource->id));
+  note (self, self->standing.said_resources, resource->id, resource->group, cs_engine_resource_run (resource)->said_settled);
 }
 
 void
 cs_gossip_note_group (CsEngine *self,
                       CsGroup  *group)
 {
-  if (!cs_standing_is_alone (self) && !self->standing.says_all && !g_hash_table_contains (self->standing.said_groups, group->id))
-    g_hash_table_add (self->standing.said_groups, g_strdup (group->id));
+  note (self, self->standing.said_groups, group->id, group, cs_engine_group_run (group)->said_settled);
 }
 
 static const char *
@@ -38,6 +50,7 @@ add_group (CsEngine        *self,
 
   run->said = g_variant_ref_sink (g_variant_new (CS_GOSSIP_GROUP_TYPE, group->id, cs_ownership_get_token (self, group), (guchar) group->state, run->since_us,
                                                  text_or_nothing (group->reason), cs_ownership_is_cold_held (self, group)));
+  run->said_settled = group->state != CS_GROUP_PENDING ? cs_ownership_get_token (self, group) : 0;
   if (before != NULL && g_variant_equal (before, run->said))
     return FALSE;
   g_variant_builder_add_value (groups, run->said);
@@ -51,10 +64,13 @@ add_resource (CsEngine        *self,
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
   gint64 retry_us = run->retry_us != 0 ? self->now.wall_us + run->retry_us - self->now.steady_us : 0;
+  gboolean is_pending = resource->state == CS_RESOURCE_ONLINE_PENDING || resource->state == CS_RESOURCE_OFFLINE_PENDING;
+  guint64 token = cs_ownership_get_token (self, resource->group);
 
+  run->said_settled = is_pending ? 0 : token;
   g_variant_builder_open (resources, G_VARIANT_TYPE (CS_GOSSIP_RESOURCE_TYPE));
   g_variant_builder_add (resources, "s", resource->id);
-  g_variant_builder_add (resources, "t", cs_ownership_get_token (self, resource->group));
+  g_variant_builder_add (resources, "t", token);
   g_variant_builder_add (resources, "y", (guchar) resource->state);
   g_variant_builder_add (resources, "x", resource->state_since_us);
   g_variant_builder_add (resources, "s", text_or_nothing (resource->detail));

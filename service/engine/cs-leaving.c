@@ -148,6 +148,7 @@ cs_engine_take_leave (CsEngine      *self,
   CsTransaction *change;
 
   self->now = *now;
+  cs_engine_send_record (self);
   if (here == NULL || cs_standing_is_alone (self) || self->standing.membership->voters->len != 2 || !self->standing.membership->has_quorum || !cs_node_is_admitted (here))
     return NULL;
   change = cs_engine_new_change (self, NULL);

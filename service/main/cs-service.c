@@ -333,6 +333,8 @@ cs_service_end (CsService *self)
   CsClock now = cs_service_read_clock ();
   CsTransaction *change = self->is_running ? cs_engine_take_leave (self->engine, &now) : NULL;
 
+  if (self->is_running)
+    cs_service_schedule (self); /* what was gathered is recorded yet */
   if (change != NULL)
     cs_database_submit (self->database, change, TAKE_LEAVE_MS, took_leave, g_object_ref (self));
   else
