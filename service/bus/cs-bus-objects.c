@@ -242,6 +242,9 @@ cs_bus_objects_change (CsBusObjects *self,
 
   if (kind == CS_OBJECT_RESOURCE)
     cs_bus_pace_note_resource (&self->pace, object->link != NULL, g_get_monotonic_time ());
+  /* Who hears that a job has ended looks at what it was about. One that nobody knows yet stays before the answer that names it. */
+  if (kind == CS_OBJECT_JOB && object->is_told)
+    take_out (self, object);
   if (object->link == NULL)
     object->link = put (self, object, NULL, NULL);
 }

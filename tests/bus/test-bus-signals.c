@@ -148,6 +148,26 @@ START_TEST (a_job_tells_that_it_finished_once)
 }
 END_TEST
 
+START_TEST (a_job_ends_behind_what_it_was_about)
+{
+  CsJob *job = cs_job_new (3, "online", GROUP_PATH, 5);
+  GPtrArray *signals;
+
+  cs_model_add_job (fixture->model, job);
+  bus_fixture_settle (fixture);
+  signal_log_begin (fixture);
+  cs_model_touch (fixture->model, CS_OBJECT_JOB, "3");
+  cs_model_get_resource (fixture->model, RESOURCE_ID)->state = CS_RESOURCE_ONLINE;
+  cs_model_touch (fixture->model, CS_OBJECT_RESOURCE, RESOURCE_ID);
+  job->state = CS_JOB_DONE;
+  cs_model_touch (fixture->model, CS_OBJECT_JOB, "3");
+  bus_fixture_settle (fixture);
+  signals = signal_log_get ();
+  ck_assert_uint_eq (signals->len, 3);
+  ck_assert_str_eq (((LoggedSignal *) signals->pdata[2])->signal, "Finished");
+}
+END_TEST
+
 START_TEST (facts_are_shown)
 {
   LoggedSignal *signal;
@@ -265,6 +285,7 @@ main (void)
     what_nobody_saw_is_not_said_to_be_gone,
     a_new_owner_is_shown_by_all_it_concerns,
     a_job_tells_that_it_finished_once,
+    a_job_ends_behind_what_it_was_about,
     facts_are_shown,
     changed_names_the_nearest_key_above,
     revisions_that_come_together_share_a_signal,
