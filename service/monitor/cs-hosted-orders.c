@@ -235,7 +235,7 @@ cs_hosted_advance (CsHosted *self)
       if (self->suspicion != NULL && !self->is_maintained)
         cs_hosted_check (self, FALSE);
       else
-        self->context->wake_at (MIN (self->looks_alive_due, self->is_alive_due), self->context->user_data);
+        self->context->wake_at (cs_hosted_get_check_due (self), self->context->user_data);
     }
 }
 

@@ -71,6 +71,7 @@ void      cs_hosted_forget_events   (CsHosted *self);
 char     *cs_hosted_dup_status      (CsHosted *self);
 
 /* cs-hosted-watch.c: the time and the resource's health */
+gint64    cs_hosted_get_check_due   (CsHosted *self);
 void      cs_hosted_apply_config    (CsHosted *self);
 void      cs_hosted_watch           (CsHosted *self);
 void      cs_hosted_unwatch         (CsHosted *self);

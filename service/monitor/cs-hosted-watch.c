@@ -91,6 +91,20 @@ cs_hosted_apply_config (CsHosted *self)
 }
 
 /**
+ * cs_hosted_get_check_due:
+ * @self: a resource that is watched
+ *
+ * Returns: when it is to be checked next, in monotonic microseconds
+ */
+gint64
+cs_hosted_get_check_due (CsHosted *self)
+{
+  gint64 due = MIN (self->looks_alive_due, self->is_alive_due);
+
+  return self->is_unconfirmed ? MIN (due, cs_call_pool_get_busy_at (self->context->calls) + CONFIRM_US) : due;
+}
+
+/**
  * cs_hosted_watch:
  * @self: a resource that is online
  *
@@ -106,9 +120,7 @@ cs_hosted_watch (CsHosted *self)
   self->looks_alive_due = next_quick (self, now + (gint64) (self->looks_alive_ms * 1000.0 * part));
   self->is_alive_due = round_up (now + (gint64) (self->is_alive_ms * 1000.0 * part), self->is_alive_ms);
   self->look_due = cs_checkpoints_has_any (self->instance.checkpoints) ? now : G_MAXINT64;
-  self->context->wake_at (MIN (self->look_due, MIN (self->looks_alive_due, self->is_alive_due)), self->context->user_data);
-  if (self->is_unconfirmed)
-    self->context->wake_at (now + CONFIRM_US, self->context->user_data);
+  self->context->wake_at (MIN (self->look_due, cs_hosted_get_check_due (self)), self->context->user_data);
 }
 
 /**
@@ -294,18 +306,13 @@ static gint64
 tick_checks (CsHosted *self,
              gint64    now)
 {
-  gint64 due = self->is_alive_due;
+  gint64 due = cs_hosted_get_check_due (self);
 
   if (self->state != CS_RESOURCE_ONLINE || self->is_maintained || self->call != NULL || self->next != NULL)
     return G_MAXINT64;
-  if (self->is_unconfirmed)
-    due = MIN (due, cs_call_pool_get_busy_at (self->context->calls) + CONFIRM_US);
-  if (now >= due)
-    cs_hosted_check (self, FALSE);
-  else if (now >= self->looks_alive_due)
-    cs_hosted_check (self, !self->is_unconfirmed);
-  else
-    return MIN (self->looks_alive_due, due);
+  if (now < due)
+    return due;
+  cs_hosted_check (self, now < self->is_alive_due && !self->is_unconfirmed);
   return G_MAXINT64;
 }
 
