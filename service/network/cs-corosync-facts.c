@@ -9,6 +9,9 @@
 #include "cs-corosync-configuration.h"
 #include "cs-corosync-facts.h"
 
+/* cmap_keys(7); not there before the first. */
+#define LAST_PAUSE "stats.schedmiss.0."
+
 struct _CsCorosyncFacts
 {
   cmap_handle_t configuration; /* 0: not open, as with all handles */
@@ -18,6 +21,7 @@ struct _CsCorosyncFacts
   int fd;
   gboolean is_changed;         /* the configuration is to be read again */
   CsDriverFacts *facts;        /* (owned): read last */
+  guint64 paused_at;           /* of the last pause that is known, as Corosync has it */
 };
 
 static void
@@ -61,6 +65,8 @@ open_all (CsCorosyncFacts *self)
     code = follow (self);
   if (code == CS_OK)
     code = cmap_initialize_map (&self->statistics, CMAP_MAP_STATS);
+  if (code == CS_OK)
+    cmap_get_uint64 (self->statistics, LAST_PAUSE "timestamp", &self->paused_at);
   if (code == CS_OK)
     code = corosync_cfg_initialize (&self->links, &no_shutdown);
   /* Without a quorum provider there are no votes, which is told as a problem elsewhere. */
@@ -301,4 +307,24 @@ CsDriverFacts *
 cs_corosync_facts_get (CsCorosyncFacts *self)
 {
   return self->facts;
+}
+
+/**
+ * cs_corosync_facts_read_problem:
+ * @self: facts
+ * @problem: gets what Corosync has noticed itself; a pause once
+ *
+ * Waits for Corosync.
+ */
+void
+cs_corosync_facts_read_problem (CsCorosyncFacts   *self,
+                                CsCorosyncProblem *problem)
+{
+  guint64 before = self->paused_at;
+  float pause_ms = 0;
+
+  if (cmap_get_uint64 (self->statistics, LAST_PAUSE "timestamp", &self->paused_at) == CS_OK && self->paused_at != before)
+    cmap_get_float (self->statistics, LAST_PAUSE "delay", &pause_ms);
+  problem->pause_ms = (guint) CLAMP ((double) pause_ms, 0, G_MAXINT);
+  problem->is_blocked = cs_corosync_configuration_get_number (self->statistics, "stats.srp.firewall_enabled_or_nic_failure") != 0;
 }

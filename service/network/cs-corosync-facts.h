@@ -3,6 +3,7 @@
 
 #include <corosync/corotypes.h>
 
+#include "cs-corosync-problem.h"
 #include "cs-driver-facts.h"
 
 G_BEGIN_DECLS
@@ -22,6 +23,8 @@ int              cs_corosync_facts_get_fd   (CsCorosyncFacts *self);
 cs_error_t       cs_corosync_facts_dispatch (CsCorosyncFacts *self);
 cs_error_t       cs_corosync_facts_read     (CsCorosyncFacts *self, gboolean with_latency);
 CsDriverFacts   *cs_corosync_facts_get      (CsCorosyncFacts *self);
+
+void             cs_corosync_facts_read_problem (CsCorosyncFacts *self, CsCorosyncProblem *problem);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsCorosyncFacts, cs_corosync_facts_free)
 

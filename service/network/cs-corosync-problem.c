@@ -50,6 +50,15 @@ cs_corosync_problem_to_string (const CsCorosyncProblem *self)
     }
   if (self->is_slow)
     add_line (text, _("This service does not keep up with what the others send, and left them; it comes back when it has: look at the load of this node"));
+  if (self->pause_ms != 0)
+    {
+      g_autofree char *line = g_strdup_printf (_("Corosync did not get to run for %u ms, so that this node may be taken for dead: look at its load, "
+                                                 "and at the host of a virtual machine"), self->pause_ms);
+
+      add_line (text, line);
+    }
+  if (self->is_blocked)
+    add_line (text, _("Corosync tries over and over to form a cluster, and fails: look at the firewall and the network adapters of this node"));
   if (self->double_node != 0)
     {
       g_autofree char *line = g_strdup_printf (_("Two cluster services run on node %u, so that it is in no cluster: stop one of them"), self->double_node);

@@ -13,6 +13,8 @@ G_BEGIN_DECLS
  * @has_no_votes: no quorum provider is configured
  * @double_node: a node with several processes of the group; 0: none
  * @is_slow: this process did not take what came
+ * @is_blocked: Corosync tries over and over to form a ring
+ * @pause_ms: so long Corosync did not run, a moment ago; 0: it did
  *
  * What is wrong with the network.
  */
@@ -23,6 +25,8 @@ typedef struct
   gboolean has_no_votes;
   guint32 double_node;
   gboolean is_slow;
+  gboolean is_blocked;
+  guint pause_ms;
 } CsCorosyncProblem;
 
 char *cs_corosync_problem_to_string (const CsCorosyncProblem *self);

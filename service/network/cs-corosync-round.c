@@ -124,6 +124,8 @@ disconnect (CsCorosyncRound *self,
   g_clear_pointer (&self->facts, cs_corosync_facts_free);
   g_clear_pointer (&self->device, cs_corosync_device_free);
   self->problem.code = code;
+  self->problem.is_blocked = FALSE;
+  self->problem.pause_ms = 0;
   self->connect_at = now + self->back_off;
   tell_facts (self, apart);
 }
@@ -141,6 +143,7 @@ read_facts (CsCorosyncRound *self,
   if (self->group != NULL)
     cs_corosync_group_set_timing (self->group, &facts->timing);
   tell_facts (self, facts);
+  cs_corosync_facts_read_problem (self->facts, &self->problem);
   return CS_OK;
 }
 

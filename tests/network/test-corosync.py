@@ -129,6 +129,7 @@ class CorosyncTest(unittest.TestCase):
         self.n1.wait_view(*EVERYBODY, since=marks[1], quorate=True, evicted=True)
         for number in (2, 3):
             self.probes[number].wait_view(*EVERYBODY, since=marks[number], quorate=True)
+        self.n1.wait(lambda line: line.startswith("problem") and "did not get to run for" in line, marks[1])
 
     def test_a_pause_that_the_driver_does_not_see_was_an_eviction(self):
         """Shorter than the driver's patience, longer than the others'."""
