@@ -12,6 +12,8 @@ import time
 LAB = os.environ.get("CLUSTER_LAB", "lab")
 BASE = pathlib.Path("/tmp") / f"cluster-{LAB}"
 CONTROL = pathlib.Path(__file__).resolve().parent.parent / "lab" / "lab.sh"
+# Asking what has happened takes the processors from what still does: so long both sides are left alone before.
+UNDISTURBED_S = 1
 
 
 def now():

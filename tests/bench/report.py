@@ -51,9 +51,9 @@ def make_section(section, path):
                else ["| work | measured | must reach | reached |", "|---|---|---|---|"])]
     for what, their_key, our_key, unit, goal, reached in section.rows:
         their_value, our_value = theirs.get(their_key), ours.get(our_key)
-        if our_value is None:
+        if our_value is None and reached is None:
             continue
-        verdict = ""
+        verdict = "not measured" if our_value is None else ""
         if reached is not None and our_value is not None:
             verdict = "yes" if reached(our_value, their_value, ours) else "**no**"
             if verdict != "yes":

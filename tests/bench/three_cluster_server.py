@@ -4,14 +4,12 @@ import time
 
 from gi.repository import GLib
 
-from lab_machine import now, run_on_all, wait_for
+from lab_machine import UNDISTURBED_S, now, run_on_all, wait_for
 from node_bus import ROOT, NodeBus, iterate_until
 
 STATES = "/run/bench"
 # As often as Pacemaker's monitor operation here; native types keep their own interval beside their events.
 POLL_MS = 10000
-# Asking what has happened takes the processors from what still does.
-UNDISTURBED_S = 1
 NO_OPTIONS = GLib.Variant("(a{sv})", ({},))
 
 

@@ -2,7 +2,7 @@
 """Debian's Pacemaker as a cluster of three machines, made to do what is measured."""
 import time
 
-from lab_machine import now, run_on_all, wait_for
+from lab_machine import UNDISTURBED_S, now, run_on_all, wait_for
 
 STATES = "/run/bench"
 PROPERTIES = {"stonith-enabled": "false", "enable-startup-probes": "false"}
@@ -160,6 +160,7 @@ class ThreePacemaker:
         return max(wait_for(all_results, 300, f"each {action} to succeed", 0.5))
 
     def last_started(self, since, machines=None):
+        time.sleep(UNDISTURBED_S)
         return self.last_result("start", since, machines)
 
     def coordinator(self):
