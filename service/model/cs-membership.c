@@ -88,6 +88,7 @@ cs_membership_new (void)
   self->silent = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->left_ring = g_ptr_array_new_with_free_func (g_free);
   self->voters = g_ptr_array_new_with_free_func (g_free);
+  self->weights = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   return self;
 }
 
@@ -102,7 +103,7 @@ cs_membership_copy (const CsMembership *self)
 {
   CsMembership *copy = cs_membership_new ();
   GHashTableIter iter;
-  gpointer node, heard_us;
+  gpointer node, heard_us, votes;
 
   copy->leads_since_us = self->leads_since_us;
   copy->generation = self->generation;
@@ -123,6 +124,10 @@ cs_membership_copy (const CsMembership *self)
     g_ptr_array_add (copy->left_ring, g_strdup (self->left_ring->pdata[i]));
   for (guint i = 0; i < self->voters->len; i++)
     g_ptr_array_add (copy->voters, g_strdup (self->voters->pdata[i]));
+  g_hash_table_iter_init (&iter, self->weights);
+  while (g_hash_table_iter_next (&iter, &node, &votes))
+    g_hash_table_insert (copy->weights, g_strdup (node), votes);
+  copy->level = self->level;
   return copy;
 }
 
@@ -140,6 +145,7 @@ cs_membership_free (CsMembership *self)
   g_hash_table_unref (self->silent);
   g_ptr_array_unref (self->left_ring);
   g_ptr_array_unref (self->voters);
+  g_hash_table_unref (self->weights);
   g_free (self->leader);
   g_free (self);
 }
@@ -227,4 +233,52 @@ cs_membership_is_silent (const CsMembership *self,
   if (heard != NULL)
     *heard_us = *heard;
   return heard != NULL;
+}
+
+/**
+ * cs_membership_add_voter:
+ * @self: a membership
+ * @node: number of a node; 0: the witness
+ * @votes: at least 1
+ *
+ * Notes that the log counts it so often.
+ */
+void
+cs_membership_add_voter (CsMembership *self,
+                         guint32       node,
+                         guint         votes)
+{
+  char *id = g_strdup_printf ("%u", node);
+
+  g_ptr_array_add (self->voters, id);
+  if (votes > 1)
+    g_hash_table_insert (self->weights, g_strdup (id), GUINT_TO_POINTER (votes));
+}
+
+/**
+ * cs_membership_get_votes:
+ * @self: a membership
+ * @node: id of a node, or %CS_MEMBERSHIP_WITNESS
+ *
+ * Returns: how often the log counts it; 0: it is no voter
+ */
+guint
+cs_membership_get_votes (const CsMembership *self,
+                         const char         *node)
+{
+  guint votes = GPOINTER_TO_UINT (g_hash_table_lookup (self->weights, node));
+
+  return g_ptr_array_find_with_equal_func (self->voters, node, g_str_equal, NULL) ? MAX (votes, 1) : 0;
+}
+
+/**
+ * cs_membership_is_pair:
+ * @self: a membership
+ *
+ * Returns: whether there are two voters, of which neither decides anything without the other
+ */
+gboolean
+cs_membership_is_pair (const CsMembership *self)
+{
+  return self->voters->len == 2 && cs_membership_get_votes (self, self->voters->pdata[0]) == cs_membership_get_votes (self, self->voters->pdata[1]);
 }

@@ -8,6 +8,10 @@ G_BEGIN_DECLS
 /* In place of the id of a node. */
 #define CS_MEMBERSHIP_WITNESS "0"
 
+/* So many votes a node may have; more than one only from that level of the protocol on. */
+#define CS_MEMBERSHIP_VOTES_MAX 9
+#define CS_MEMBERSHIP_WEIGHTS_LEVEL 2
+
 /* Wall clocks that differ by no more show the same time. */
 #define CS_MEMBERSHIP_CLOCK_SLACK_S 10
 
@@ -60,6 +64,8 @@ typedef struct
  * @generation: rises when an operator lets a minority go on alone: from then on no lease of before says anything
  * @has_votes: Corosync counts enough votes where this node is. A hint: it says nothing of anybody's disk
  * @voters: (element-type utf8): ids of the nodes whose disks count, as the log says; %CS_MEMBERSHIP_WITNESS: the witness, too; empty: not known
+ * @weights: (element-type utf8 guint): those of @voters that have more than one vote → how many
+ * @level: of the protocol, as it is in force
  * @has_witness: the cluster has a witness, and this node reaches it
  * @device_wait_ms: by so much leases are longer for a quorum device of Corosync; 0: there is none
  */
@@ -76,6 +82,8 @@ typedef struct
   guint64 generation;
   gboolean has_votes;
   GPtrArray *voters;
+  GHashTable *weights;
+  guint level;
   gboolean has_witness;
   guint device_wait_ms;
 } CsMembership;
@@ -93,6 +101,9 @@ gboolean      cs_membership_has_machine (const CsMembership *self, const char *n
 gboolean      cs_membership_has_left_ring (const CsMembership *self, const char *node);
 void          cs_membership_add_silent (CsMembership *self, const char *node, gint64 heard_us);
 gboolean      cs_membership_is_silent  (const CsMembership *self, const char *node, gint64 *heard_us);
+void          cs_membership_add_voter  (CsMembership *self, guint32 node, guint votes);
+guint         cs_membership_get_votes  (const CsMembership *self, const char *node);
+gboolean      cs_membership_is_pair    (const CsMembership *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsMember, cs_member_free)
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsMembership, cs_membership_free)
