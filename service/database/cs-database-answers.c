@@ -20,7 +20,7 @@ compare_nodes (gconstpointer a,
   return (first > second) - (first < second);
 }
 
-/* The voters that are not there, as the network says; their names are not known here. */
+/* The voters that are not there, as the network says; their names are not known here. @present: (out): the votes of the others */
 static char *
 list_missing (CsDatabase     *self,
               const CsVoters *voters,
@@ -30,12 +30,15 @@ list_missing (CsDatabase     *self,
   gboolean has_witness = cs_database_get_witness_state (self) != CS_WITNESS_AWAY;
   GString *text = g_string_new (NULL);
 
+  *present = 0;
   for (guint i = 0; i < voters->voters->len; i++)
     {
       CsVoter *voter = voters->voters->pdata[i];
 
       if (voter->node == CS_WITNESS_NODE ? !has_witness : voter->node != self->identity.node && (self->view == NULL || !cs_view_contains (self->view, voter->node)))
         g_array_append_val (nodes, voter->node);
+      else
+        *present += voter->votes;
     }
   g_array_sort (nodes, compare_nodes);
   for (guint i = 0; i < nodes->len; i++)
@@ -48,7 +51,6 @@ list_missing (CsDatabase     *self,
       else
         g_string_append_printf (text, _("node %u"), node);
     }
-  *present = voters->voters->len - nodes->len;
   return g_string_free (text, FALSE);
 }
 
@@ -67,10 +69,10 @@ make_no_quorum (CsDatabase *self)
                                 _("The witness knows of changes that this node does not have, so it does not go on alone; nothing was changed. Start the node that was up last"));
   if (missing[0] == '\0')
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
-                        _("All voters of the cluster (%u) can be reached from this node, but none leads at the moment; nothing was changed. Try again in a few seconds"), present);
+                        _("All voters of the cluster (%u) can be reached from this node, but none leads at the moment; nothing was changed. Try again in a few seconds"), voters->voters->len);
   return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
-                      _("Of the %u voters of the cluster %u can be reached from this node, %u are needed; nothing was changed. Missing: %s. Start what is missing, or look at the network"),
-                      voters->voters->len, present, voters->voters->len / 2 + 1, missing);
+                      _("Of the %u votes of the cluster %u can be reached from this node, %u are needed; nothing was changed. Missing: %s. Start what is missing, or look at the network"),
+                      cs_voters_get_total (voters), present, cs_voters_get_majority (voters), missing);
 }
 
 GError *

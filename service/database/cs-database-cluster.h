@@ -15,7 +15,7 @@ G_BEGIN_DECLS
  * `send` (GPtrArray *messages): each a CsMessage, to be multicast to every member, this node too; in the order of the signals
  * `witness` (const CsWitnessOrder *order): something to be done with the witness; answered with cs_database_witness_answered()
  * `leader-changed` (): who leads, whether this node does and is open for work, whether a leader is heard of, may be otherwise now
- * `voters-changed` (): the voters may be others now
+ * `voters-changed` (): the voters, their votes or the level of the protocol may be others now
  * `lease-changed` (): the lease may be another one now
  * `replaced` (): the tree was replaced as a whole by that of other nodes; the revision went on without `applied`. All that was read from
  *   the tree is to be read anew

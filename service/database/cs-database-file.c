@@ -313,7 +313,9 @@ cs_database_file_read (CsDatabaseFile  *self,
 guint
 cs_database_file_count_voters (CsDatabaseFile *self)
 {
-  return g_variant_n_children (self->tables.meta.voters);
+  g_autoptr(CsVoters) voters = cs_voters_from_variant (self->tables.meta.voters);
+
+  return voters->voters->len;
 }
 
 /**

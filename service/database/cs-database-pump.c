@@ -74,7 +74,7 @@ apply_committed (CsDatabase *self)
     {
       if (effect->applied->changes->len > 0)
         self->changed_revision = effect->applied->index;
-      if (effect->voters != NULL)
+      if (effect->voters != NULL || effect->level != 0)
         self->has_new_voters = TRUE;
       g_signal_emit_by_name (self, "applied", effect->applied);
       cs_database_tell (self, &answers);

@@ -12,7 +12,7 @@ G_BEGIN_DECLS
 /**
  * CsEntryKind:
  * @CS_ENTRY_EPOCH: a leader begins: payload (u node, s ring)
- * @CS_ENTRY_CONFIG: the voters from here on: payload (a(us) node and database, s basis)
+ * @CS_ENTRY_CONFIG: the voters from here on: payload (a(us) node and database, once for each vote, s basis)
  * @CS_ENTRY_UPDATE: a transaction on the tree
  * @CS_ENTRY_CHECK: payload (t index, ay digest of the tree at that index)
  * @CS_ENTRY_CANCEL: payload s: a request id that is not to be done any more

@@ -157,7 +157,7 @@ cs_replica_judge (CsReplica *self,
   if (cs_replica_get_decided (self, get_electing) == 0)
     {
       self->role = CS_ROLE_IDLE;
-      self->propose_at = cs_replica_view_decides (self) && (cs_replica_has_company (self) || cs_replica_witness_votes (self)) ? now + RETRY_US : 0;
+      self->propose_at = cs_replica_view_decides (self) && cs_replica_has_listener (self) ? now + RETRY_US : 0;
       return;
     }
   if (self->is_full || self->is_installing || !cs_replica_is_voter (self, self->node, self->database))

@@ -27,12 +27,26 @@ go_on_alone (CsReplica  *self,
   self->propose_at = 0;
 }
 
+/* Whether this node votes, and no other one is a majority by itself, which could have committed what this one never saw. */
+static gboolean
+has_a_say (CsReplica *self,
+           CsVoters  *voters)
+{
+  for (guint i = 0; i < voters->voters->len; i++)
+    {
+      CsVoter *voter = voters->voters->pdata[i];
+
+      if (voter->node != self->node && voter->votes >= cs_voters_get_majority (voters))
+        return FALSE;
+    }
+  return cs_voters_contains (voters, self->node, self->database);
+}
+
 static gboolean
 votes_everywhere (CsReplica *self)
 {
-  return cs_voters_contains (self->voters, self->node, self->database)
-         && (self->voters_before == NULL || self->voters_before->voters->len == 0
-             || cs_voters_contains (self->voters_before, self->node, self->database));
+  return has_a_say (self, self->voters)
+         && (self->voters_before == NULL || self->voters_before->voters->len == 0 || has_a_say (self, self->voters_before));
 }
 
 static gboolean
@@ -58,7 +72,8 @@ is_one_of_two (CsReplica *self)
  * @answers: (element-type CsReplicaAnswer): answers are appended
  *
  * One of two voters goes on alone: the other one is known to be off. Never after a restart, until the two have met again: what this
- * one missed meanwhile only the other one has. Never when it was, or is to be, removed. Else %CS_ANSWER_NO_QUORUM.
+ * one missed meanwhile only the other one has. Never when it was, or is to be, removed, nor when the other one has, or is to have,
+ * more votes. Else %CS_ANSWER_NO_QUORUM.
  */
 void
 cs_replica_survive (CsReplica           *self,

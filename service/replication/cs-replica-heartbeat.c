@@ -81,6 +81,12 @@ cs_replica_heartbeat (CsReplica *self)
                    g_variant_new ("(tttutb@a(ut)ts)", self->heartbeat, self->commit, last, self->view != NULL ? self->view->ring_node : 0,
                                   self->view != NULL ? self->view->ring_sequence : 0, has_majority,
                                   g_variant_builder_end (&answered), self->generation, self->lineage));
+  /* Its own answer is a majority's, and no other one may ever come. */
+  if (cs_replica_outweighs (self))
+    {
+      self->majority_at = self->heartbeat_sent_at;
+      cs_replica_read_answered (self);
+    }
 }
 
 /* This very process: one before it may have answered the same heartbeat earlier. */
@@ -310,11 +316,11 @@ cs_replica_hear_probe (CsReplica       *self,
   look_for_another (self);
 }
 
-/* Whether anybody answers heartbeats. */
-static gboolean
-has_listener (CsReplica *self)
+/* Whether anybody answers heartbeats: be it this node itself, whose lease comes of them. */
+gboolean
+cs_replica_has_listener (CsReplica *self)
 {
-  return cs_replica_has_company (self) || cs_replica_witness_votes (self);
+  return cs_replica_has_company (self) || cs_replica_witness_votes (self) || cs_replica_outweighs (self);
 }
 
 static gint64
@@ -332,7 +338,7 @@ cs_replica_heartbeat_tick (CsReplica *self)
     {
       if (!cs_replica_is_alone (self) && now > self->majority_at + self->timing.lease_us / 2)
         cs_replica_sync (self, CS_REASON_VIEW, FALSE);
-      else if (has_listener (self) && now >= self->heartbeat_at)
+      else if (cs_replica_has_listener (self) && now >= self->heartbeat_at)
         cs_replica_heartbeat (self);
     }
   else if (self->role == CS_ROLE_FOLLOWER && self->leader != 0 && now >= get_probe_at (self))
@@ -345,7 +351,7 @@ cs_replica_heartbeat_tick (CsReplica *self)
 gint64
 cs_replica_heartbeat_get_wake (CsReplica *self)
 {
-  if (self->role == CS_ROLE_LEADER && has_listener (self))
+  if (self->role == CS_ROLE_LEADER && cs_replica_has_listener (self))
     return self->heartbeat_at;
   if (self->role == CS_ROLE_LEADER && !cs_replica_is_alone (self))
     return self->majority_at + self->timing.lease_us / 2 + 1;

@@ -101,7 +101,7 @@ cs_replica_get_decided (CsReplica      *self,
 
   if (self->voters->voters->len == 0)
     {
-      CsVoter me = { self->node, self->database };
+      CsVoter me = { self->node, self->database, 1 };
 
       return self->is_founding ? acknowledged (&me, self) : 0;
     }
@@ -109,6 +109,20 @@ cs_replica_get_decided (CsReplica      *self,
   if (self->voters_before != NULL && self->voters_before->voters->len > 0)
     decided = MIN (decided, cs_voters_get_decided (self->voters_before, acknowledged, self));
   return decided;
+}
+
+static guint64
+get_me (const CsVoter *voter,
+        gpointer       user_data)
+{
+  return cs_replica_is_me (user_data, voter);
+}
+
+/* Whether there are other voters, and this one is a majority without them. */
+gboolean
+cs_replica_outweighs (CsReplica *self)
+{
+  return !cs_replica_is_alone (self) && cs_replica_get_decided (self, get_me) > 0;
 }
 
 gboolean

@@ -230,7 +230,7 @@ struct _CsReplica
   gboolean is_synced;
   gboolean has_caught_up; /* as is_synced, whether it voted or not */
   gboolean is_voteless;   /* the tree says that it is not to vote */
-  GArray *wanted;          /* (nullable): guint32, ascending: the nodes that are to vote, as the tree says; NULL: not looked at yet */
+  GArray *wanted;          /* (nullable): the nodes that are to vote, ascending, and their votes, as the tree says; NULL: not looked at yet */
 
   /* who waits */
   GHashTable *waiting;     /* index -> CsWaiting */
@@ -347,6 +347,7 @@ void     cs_replica_send             (CsReplica *self, CsMessageType type, guint
 guint64  cs_replica_get_decided      (CsReplica *self, CsAcknowledged acknowledged);
 gboolean cs_replica_is_me            (CsReplica *self, const CsVoter *voter);
 CsPeer  *cs_replica_get_voter_peer   (CsReplica *self, const CsVoter *voter);
+gboolean cs_replica_outweighs        (CsReplica *self);
 gboolean cs_replica_is_voter         (CsReplica *self, guint32 node, const char *database);
 gboolean cs_replica_view_decides     (CsReplica *self);
 
@@ -385,6 +386,7 @@ void     cs_replica_nack             (CsReplica *self, guint code);
 /* cs-replica-heartbeat.c */
 void     cs_replica_heartbeat        (CsReplica *self);
 gboolean cs_replica_heartbeat_may_hurry (CsReplica *self);
+gboolean cs_replica_has_listener     (CsReplica *self);
 gboolean cs_replica_is_suspected     (CsReplica *self);
 void     cs_replica_witness_answered (CsReplica *self, guint64 heartbeat);
 void     cs_replica_heartbeat_tick   (CsReplica *self);

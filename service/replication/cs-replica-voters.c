@@ -3,12 +3,19 @@
 
 #include <stdlib.h>
 
+#include "cs-membership.h"
 #include "cs-replica-private.h"
 
 /* Who votes: the nodes of the tree, once each has caught up; one change at a time. */
 
 #define NODES "/nodes/"
 #define WITNESS "/witness/"
+
+typedef struct
+{
+  guint32 node;
+  guint votes;
+} Wanted;
 
 static gboolean
 note_node (const char *key,
@@ -22,9 +29,9 @@ note_node (const char *key,
 
   if (g_strv_length (parts) == 4 && g_str_equal (parts[3], "Name") && g_ascii_string_to_unsigned (parts[2], 10, 1, G_MAXUINT32, &node, NULL))
     {
-      guint32 id = node;
+      Wanted wanted = { node, 0 };
 
-      g_array_append_val (nodes, id);
+      g_array_append_val (nodes, wanted);
     }
   return TRUE;
 }
@@ -33,37 +40,37 @@ static int
 compare_nodes (gconstpointer a,
                gconstpointer b)
 {
-  guint32 first = *(const guint32 *) a;
-  guint32 second = *(const guint32 *) b;
+  guint32 first = ((const Wanted *) a)->node;
+  guint32 second = ((const Wanted *) b)->node;
 
   return (first > second) - (first < second);
 }
 
-static gboolean
-is_voteless (CsTree  *tree,
-             guint32  node)
+static guint
+read_votes (CsTree  *tree,
+            guint32  node)
 {
   g_autofree char *key = g_strdup_printf (NODES "%u/Votes", node);
   GVariant *votes = cs_tree_lookup (tree, key, NULL);
 
-  return votes != NULL && g_variant_is_of_type (votes, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (votes) == 0;
+  return votes != NULL && g_variant_is_of_type (votes, G_VARIANT_TYPE_UINT32) ? g_variant_get_uint32 (votes) : 1;
 }
 
-/**
- * cs_replica_wanted_voters:
- * @tree: the tree
- *
- * Returns: (transfer full) (element-type guint32): the nodes that are to vote, ascending: those that have a name, and not no votes
- */
-GArray *
-cs_replica_wanted_voters (CsTree *tree)
+/* (element-type Wanted): the nodes that are to vote, ascending: those that have a name, and not no votes */
+static GArray *
+list_wanted (CsTree *tree)
 {
-  GArray *nodes = g_array_new (FALSE, FALSE, sizeof (guint32));
+  GArray *nodes = g_array_new (FALSE, FALSE, sizeof (Wanted));
 
   cs_tree_visit (tree, NODES, note_node, nodes);
   for (guint i = nodes->len; i > 0; i--)
-    if (is_voteless (tree, g_array_index (nodes, guint32, i - 1)))
-      g_array_remove_index (nodes, i - 1);
+    {
+      Wanted *wanted = &g_array_index (nodes, Wanted, i - 1);
+
+      wanted->votes = read_votes (tree, wanted->node);
+      if (wanted->votes == 0)
+        g_array_remove_index (nodes, i - 1);
+    }
   g_array_sort (nodes, compare_nodes);
   return nodes;
 }
@@ -95,18 +102,21 @@ cs_replica_voters_look (CsReplica       *self,
     return;
   look_for_witness (self, tree);
   g_clear_pointer (&self->wanted, g_array_unref);
-  self->wanted = cs_replica_wanted_voters (tree);
-  self->is_voteless = is_voteless (tree, self->node);
+  self->wanted = list_wanted (tree);
+  self->is_voteless = read_votes (tree, self->node) == 0;
 }
 
-static gboolean
-is_wanted (CsReplica *self,
-           guint32    node)
+/* Whatever the tree says, nobody gets a second vote before all nodes understand that. */
+static guint
+get_wanted_votes (CsReplica *self,
+                  guint32    node)
 {
+  guint most = self->level >= CS_MEMBERSHIP_WEIGHTS_LEVEL ? CS_MEMBERSHIP_VOTES_MAX : 1;
+
   for (guint i = 0; i < self->wanted->len; i++)
-    if (g_array_index (self->wanted, guint32, i) == node)
-      return TRUE;
-  return FALSE;
+    if (g_array_index (self->wanted, Wanted, i).node == node)
+      return MIN (g_array_index (self->wanted, Wanted, i).votes, most);
+  return 0;
 }
 
 /* It is there, has nearly everything, and was not sent away. */
@@ -124,7 +134,7 @@ static gboolean
 is_about_us (CsReplica *self)
 {
   for (guint i = 0; self->wanted != NULL && i < self->voters->voters->len; i++)
-    if (is_wanted (self, ((CsVoter *) self->voters->voters->pdata[i])->node))
+    if (get_wanted_votes (self, ((CsVoter *) self->voters->voters->pdata[i])->node) > 0)
       return TRUE;
   return FALSE;
 }
@@ -138,14 +148,14 @@ change_nodes (CsReplica *self,
     {
       CsVoter *voter = voters->voters->pdata[i];
 
-      if (voter->node == CS_WITNESS_NODE || is_wanted (self, voter->node))
+      if (voter->node == CS_WITNESS_NODE || get_wanted_votes (self, voter->node) > 0)
         continue;
       cs_voters_remove (voters, voter->node);
       return TRUE;
     }
   for (guint i = 0; i < self->wanted->len; i++)
     {
-      guint32 node = g_array_index (self->wanted, guint32, i);
+      guint32 node = g_array_index (self->wanted, Wanted, i).node;
       CsVoter *voter = cs_voters_lookup (voters, node);
       CsPeer *peer = node != self->node ? cs_replica_get_peer (self, node) : NULL;
 
@@ -153,15 +163,15 @@ change_nodes (CsReplica *self,
         continue;
       /* A new database in the place of the old one, or one more voter. */
       cs_voters_remove (voters, node);
-      cs_voters_add (voters, node, peer->database);
+      cs_voters_add (voters, node, peer->database)->votes = get_wanted_votes (self, node);
       return TRUE;
     }
   return FALSE;
 }
 
 /*
- * The witness votes with an even number of nodes: with an odd one it would only be one more that can fail. One that is away stays what it
- * is, for it comes back.
+ * The witness votes when the nodes have an even number of votes: else it would only be one more that can fail. One that is away stays
+ * what it is, for it comes back.
  */
 static gboolean
 change_witness (CsReplica *self,
@@ -169,9 +179,8 @@ change_witness (CsReplica *self,
 {
   CsVoter *old = cs_voters_lookup (voters, CS_WITNESS_NODE);
   const char *wanted = self->witness.peer != NULL ? self->witness.peer->database : NULL;
-  guint nodes = voters->voters->len - (old != NULL);
 
-  if (nodes % 2 != 0 || wanted == NULL)
+  if (!cs_voters_are_even (voters) || wanted == NULL)
     {
       cs_voters_remove (voters, CS_WITNESS_NODE);
       return old != NULL;
@@ -205,6 +214,33 @@ make_change (CsReplica *self)
   if (has_witness && !has_nodes && cs_voters_get_decided (voters, get_there, self) == 0)
     return NULL;
   return has_nodes || has_witness ? g_steal_pointer (&voters) : NULL;
+}
+
+/*
+ * The same nodes with the votes that they are to have; NULL: nothing of that is due. Any step is safe, since it takes a majority of the old
+ * votes and one of the new. But nothing is decided until it has both: so it waits for those whom it needs.
+ */
+static CsVoters *
+make_weights (CsReplica *self)
+{
+  g_autoptr(CsVoters) voters = NULL;
+
+  for (guint i = 0; i < self->voters->voters->len; i++)
+    {
+      CsVoter *voter = self->voters->voters->pdata[i];
+      guint votes = get_wanted_votes (self, voter->node);
+
+      if (votes == 0 || votes == voter->votes
+          || (votes > voter->votes && !cs_replica_is_me (self, voter) && !is_ready (self, cs_replica_get_voter_peer (self, voter))))
+        continue;
+      if (voters == NULL)
+        voters = cs_voters_copy (self->voters);
+      cs_voters_lookup (voters, voter->node)->votes = votes;
+    }
+  if (voters == NULL)
+    return NULL;
+  change_witness (self, voters);
+  return cs_voters_get_decided (voters, get_there, self) > 0 ? g_steal_pointer (&voters) : NULL;
 }
 
 /* Nobody else could lead until now: whoever does next waits from then on, as after a heartbeat. */
@@ -255,7 +291,9 @@ cs_replica_voters_due (CsReplica *self)
     }
   if (!is_about_us (self))
     return;
-  voters = make_change (self);
+  voters = make_weights (self);
+  if (voters == NULL)
+    voters = make_change (self);
   if (voters != NULL)
     append_config (self, voters, "nodes");
 }

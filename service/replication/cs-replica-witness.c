@@ -410,5 +410,5 @@ cs_replica_get_witness_state (CsReplica *self)
     return CS_WITNESS_AHEAD;
   if (cs_voters_contains (self->applied_voters, CS_WITNESS_NODE, it->peer->database))
     return CS_WITNESS_VOTES;
-  return self->applied_voters->voters->len % 2 != 0 ? CS_WITNESS_SPARE : CS_WITNESS_WAITS;
+  return cs_voters_are_even (self->applied_voters) ? CS_WITNESS_WAITS : CS_WITNESS_SPARE;
 }

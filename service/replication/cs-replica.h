@@ -123,7 +123,7 @@ typedef struct
  * @CS_WITNESS_AWAY: this node does not reach it
  * @CS_WITNESS_AHEAD: it vouched for more than this node has: another one must come back first
  * @CS_WITNESS_VOTES: it is one of the voters
- * @CS_WITNESS_SPARE: it votes as soon as the number of nodes that do is even
+ * @CS_WITNESS_SPARE: it votes as soon as the nodes have an even number of votes
  * @CS_WITNESS_WAITS: it votes as soon as all nodes that are there have reached it
  */
 typedef enum
@@ -199,7 +199,6 @@ const CsDedupItem *cs_replica_find_request (CsReplica *self, const char *request
 
 CsWitnessState  cs_replica_get_witness_state (CsReplica *self);
 
-GArray         *cs_replica_wanted_voters (CsTree *tree);
 
 void            cs_replica_answer_free (CsReplicaAnswer *answer);
 

@@ -41,7 +41,7 @@ cs_voters_copy (CsVoters *self)
     {
       CsVoter *voter = self->voters->pdata[i];
 
-      cs_voters_add (copy, voter->node, voter->database);
+      cs_voters_add (copy, voter->node, voter->database)->votes = voter->votes;
     }
   return copy;
 }
@@ -65,9 +65,9 @@ cs_voters_free (CsVoters *self)
  * @node: a node
  * @database: its database
  *
- * Adds a voter.
+ * Returns: (transfer none): a new voter among them, with one vote
  */
-void
+CsVoter *
 cs_voters_add (CsVoters   *self,
                guint32     node,
                const char *database)
@@ -76,7 +76,9 @@ cs_voters_add (CsVoters   *self,
 
   voter->node = node;
   voter->database = g_strdup (database);
+  voter->votes = 1;
   g_ptr_array_add (self->voters, voter);
+  return voter;
 }
 
 /**
@@ -155,22 +157,52 @@ cs_voters_equal (CsVoters *a,
     {
       CsVoter *voter = a->voters->pdata[i];
 
-      if (!cs_voters_contains (b, voter->node, voter->database))
+      if (!cs_voters_contains (b, voter->node, voter->database) || cs_voters_lookup (b, voter->node)->votes != voter->votes)
         return FALSE;
     }
   return a->voters->len == b->voters->len;
 }
 
 /**
+ * cs_voters_get_total:
+ * @self: voters
+ *
+ * Returns: the votes of all of them
+ */
+guint
+cs_voters_get_total (const CsVoters *self)
+{
+  guint total = 0;
+
+  for (guint i = 0; i < self->voters->len; i++)
+    total += ((CsVoter *) self->voters->pdata[i])->votes;
+  return total;
+}
+
+/**
  * cs_voters_get_majority:
  * @self: voters
  *
- * Returns: how many of them decide
+ * Returns: how many votes decide
  */
 guint
-cs_voters_get_majority (CsVoters *self)
+cs_voters_get_majority (const CsVoters *self)
 {
-  return self->voters->len / 2 + 1;
+  return cs_voters_get_total (self) / 2 + 1;
+}
+
+/**
+ * cs_voters_are_even:
+ * @self: voters
+ *
+ * Returns: whether a witness is to vote with them: the nodes have an even number of votes, and are not just one
+ */
+gboolean
+cs_voters_are_even (CsVoters *self)
+{
+  guint witnesses = cs_voters_lookup (self, CS_WITNESS_NODE) != NULL ? 1 : 0;
+
+  return self->voters->len - witnesses != 1 && (cs_voters_get_total (self) - witnesses) % 2 == 0;
 }
 
 static int
@@ -202,9 +234,11 @@ cs_voters_get_decided (CsVoters       *self,
     return 0;
   for (guint i = 0; i < self->voters->len; i++)
     {
-      guint64 index = acknowledged (self->voters->pdata[i], user_data);
+      CsVoter *voter = self->voters->pdata[i];
+      guint64 index = acknowledged (voter, user_data);
 
-      g_array_append_val (indices, index);
+      for (guint vote = 0; vote < voter->votes; vote++)
+        g_array_append_val (indices, index);
     }
   g_array_sort (indices, compare_descending);
   return g_array_index (indices, guint64, cs_voters_get_majority (self) - 1);
@@ -214,7 +248,7 @@ cs_voters_get_decided (CsVoters       *self,
  * cs_voters_to_variant:
  * @self: voters
  *
- * Returns: (transfer floating): a(us)
+ * Returns: (transfer floating): a(us): each voter as often in a row as it has votes
  */
 GVariant *
 cs_voters_to_variant (CsVoters *self)
@@ -226,7 +260,8 @@ cs_voters_to_variant (CsVoters *self)
     {
       CsVoter *voter = self->voters->pdata[i];
 
-      g_variant_builder_add (&builder, "(us)", voter->node, voter->database);
+      for (guint vote = 0; vote < voter->votes; vote++)
+        g_variant_builder_add (&builder, "(us)", voter->node, voter->database);
     }
   return g_variant_builder_end (&builder);
 }
@@ -241,6 +276,7 @@ CsVoters *
 cs_voters_from_variant (GVariant *variant)
 {
   CsVoters *self = cs_voters_new ();
+  CsVoter *last = NULL;
 
   for (gsize i = 0; i < g_variant_n_children (variant); i++)
     {
@@ -248,7 +284,10 @@ cs_voters_from_variant (GVariant *variant)
       guint32 node;
 
       g_variant_get_child (variant, i, "(u&s)", &node, &database);
-      cs_voters_add (self, node, database);
+      if (last != NULL && last->node == node && g_str_equal (last->database, database))
+        last->votes++;
+      else
+        last = cs_voters_add (self, node, database);
     }
   return self;
 }

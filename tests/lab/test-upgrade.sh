@@ -28,7 +28,7 @@ leader () { on n1 cluster cluster show -g Coordinator; }
 update ()
 {
   on "$1" sh -c "mkdir --parents /etc/systemd/system/clusterd.service.d
-    printf '[Service]\nExecStart=\nExecStart=/$clusterd --protocol-level=2\n' >/etc/systemd/system/clusterd.service.d/level.conf
+    printf '[Service]\nExecStart=\nExecStart=/$clusterd --protocol-level=3\n' >/etc/systemd/system/clusterd.service.d/level.conf
     systemctl daemon-reload; systemctl restart clusterd"
   within 60 are_up n1 n2 n3
   uninterrupted
@@ -61,6 +61,7 @@ write_all_the_time &
 writer=$!
 
 step "no node understands more than what is in force"
+on n1 cluster cluster raise-level --yes
 on n1 cluster cluster raise-level --yes && wrong "it was raised to nothing"
 
 step "the followers are updated, then who leads"
@@ -75,11 +76,11 @@ for node in n1 n2 n3; do
   fi
 done
 update "$last"
-level_is n1 1 || wrong "the level rose by itself"
+level_is n1 2 || wrong "the level rose by itself"
 
 step "the cluster raises itself"
 on n2 cluster cluster raise-level --yes
-for node in n1 n2 n3; do within 20 level_is "$node" 2; done
+for node in n1 n2 n3; do within 20 level_is "$node" 3; done
 uninterrupted
 
 step "an old service does not start any more, says why, and leaves its database as it is"
@@ -88,7 +89,7 @@ owner=$(owner_of n1 app) old=n3
 on "$old" sh -c 'rm /etc/systemd/system/clusterd.service.d/level.conf; systemctl daemon-reload; systemctl restart clusterd || true'
 has_given_up () { [ "$(on "$old" systemctl show --value --property ExecMainStatus clusterd)" = 5 ] && on "$old" systemctl is-failed clusterd; }
 within 30 has_given_up
-on "$old" journalctl --no-pager -u clusterd | grep --quiet "raised its protocol to level 2" || wrong "it does not say why"
+on "$old" journalctl --no-pager -u clusterd | grep --quiet "raised its protocol to level 3" || wrong "it does not say why"
 update "$old"
 
 step "nothing that was acknowledged is lost"

@@ -14,3 +14,5 @@ test('levels', executable('test-levels', 'test-levels.c', 'fake-team.c', 'fake-d
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
 test('witness', executable('test-witness', 'test-witness.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
+test('weights', executable('test-weights', 'test-weights.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
+  dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)

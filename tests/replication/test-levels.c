@@ -71,7 +71,7 @@ START_TEST (nodes_are_updated_one_by_one_then_the_protocol_is_raised)
   update_all (team);
   follower = fake_team_leader (team) == 1 ? 2 : 1;
   for (guint32 i = 1; i <= 3; i++)
-    ck_assert_uint_eq (cs_replica_get_level (team->nodes[i].replica), CS_MESSAGE_LEVEL);
+    ck_assert_uint_eq (cs_replica_get_level (team->nodes[i].replica), 1);
   expect_done (team, fake_team_raise (team, follower, NEW));
   expect_done (team, fake_team_raise (team, follower, CS_MESSAGE_LEVEL)); /* never falls */
   for (guint32 i = 1; i <= 3; i++)
