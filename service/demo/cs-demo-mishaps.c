@@ -52,6 +52,24 @@ failure_cb (gpointer user_data)
   return G_SOURCE_REMOVE;
 }
 
+static gboolean
+is_outvoted (CsDemoMachine *machine)
+{
+  CsModel *model = cs_demo_machine_get_model (machine);
+  g_autoptr(GPtrArray) nodes = model != NULL ? cs_model_list (model, CS_OBJECT_NODE) : NULL;
+  guint own = 0, all = 0;
+
+  for (guint i = 0; nodes != NULL && i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+      guint votes = cs_properties_get_uint (&node->properties, CS_NODE_VOTES);
+
+      all += votes;
+      own += node->is_local ? votes : 0;
+    }
+  return 2 * own < all;
+}
+
 /* Never the machine that people look at the cluster by, and only when the others have a majority. The cluster cuts it off, which switches it on again. */
 static gboolean
 power_cb (gpointer user_data)
@@ -59,7 +77,7 @@ power_cb (gpointer user_data)
   CsDemoMishaps *self = user_data;
   CsDemoMachine *machine = choose_machine (self);
 
-  if (cs_demo_cluster_get_machines (self->cluster)->len > 2 && !cs_demo_machine_is_shown (machine) && cs_demo_cluster_is_settled (self->cluster))
+  if (!cs_demo_machine_is_shown (machine) && cs_demo_cluster_is_settled (self->cluster) && is_outvoted (machine))
     cs_demo_machine_switch_off (machine);
   self->power_id = later (self, POWER_LEAST_S, POWER_MOST_S, power_cb);
   return G_SOURCE_REMOVE;

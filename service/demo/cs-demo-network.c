@@ -205,12 +205,27 @@ put (CsDemoNetwork *self,
     self->deliver_id = g_idle_add_full (G_PRIORITY_HIGH, deliver_cb, self, NULL);
 }
 
+static gboolean
+has_majority (CsDemoNetwork *self,
+              const CsView  *view)
+{
+  guint all = 0, there = 0;
+
+  for (guint i = 0; i < self->peers->len; i++)
+    {
+      CsDriverPeer *peer = self->peers->pdata[i];
+
+      all += peer->votes;
+      there += cs_view_has_machine (view, peer->node) ? peer->votes : 0;
+    }
+  return there > all / 2;
+}
+
 /* Those who are there agree on who that is. */
 static void
 regroup (CsDemoNetwork *self)
 {
   Packet *packet = g_new0 (Packet, 1);
-  guint votes = 0;
 
   packet->view = cs_view_new ();
   packet->view->ring_sequence = ++self->sequence;
@@ -222,13 +237,12 @@ regroup (CsDemoNetwork *self)
         continue;
       if (packet->view->ring_node == 0)
         packet->view->ring_node = station->node;
-      votes++;
       if (station->driver != NULL)
         cs_view_add (packet->view, station->node);
       else
         cs_view_add_machine (packet->view, station->node);
     }
-  packet->view->is_quorate = votes > self->peers->len / 2;
+  packet->view->is_quorate = has_majority (self, packet->view);
   put (self, packet);
 }
 

@@ -119,7 +119,12 @@ add_votes (CsCluster    *self,
   /* Without a device both sides of two nodes are quorate for Corosync, or neither is, after a reload: that says nothing. */
   membership->has_votes = facts == NULL || !facts->has_device || cs_peers_get_view (self->peers)->is_quorate;
   for (guint i = 0; voters != NULL && i < voters->voters->len; i++)
-    g_ptr_array_add (membership->voters, g_strdup_printf ("%" PRIu32, ((CsVoter *) voters->voters->pdata[i])->node));
+    {
+      CsVoter *voter = voters->voters->pdata[i];
+
+      cs_membership_add_voter (membership, voter->node, voter->votes);
+    }
+  membership->level = cs_database_get_level (self->database);
 }
 
 static void

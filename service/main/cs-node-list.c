@@ -108,9 +108,9 @@ votes_of (CsNodeList *self,
           guint32     id)
 {
   const CsVoters *voters = cs_database_get_voters (self->database);
-  gboolean counts = voters != NULL && cs_voters_lookup ((CsVoters *) voters, id) != NULL;
+  CsVoter *voter = voters != NULL ? cs_voters_lookup ((CsVoters *) voters, id) : NULL;
 
-  return counts ? cs_properties_get_uint (&node->properties, CS_NODE_VOTES) : 0;
+  return voter != NULL && cs_properties_get_uint (&node->properties, CS_NODE_VOTES) > 0 ? voter->votes : 0;
 }
 
 static void
@@ -143,18 +143,18 @@ keep_voters (CsNodeList     *self,
     }
 }
 
-/* Of two nodes that can cut each other off, one is enough; with a quorum device Corosync does not have that. */
+/* Of two nodes with equal votes that can cut each other off, one is enough; with a quorum device Corosync does not have that. */
 static gboolean
 is_two_node (CsNodeList     *self,
              CsCorosyncConf *conf)
 {
   g_autoptr(GPtrArray) devices = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE);
   CsDriverFacts *facts = cs_driver_get_facts (self->driver);
+  CsCorosyncConfNode **nodes = (CsCorosyncConfNode **) conf->nodes->pdata;
 
-  for (guint i = 0; i < conf->nodes->len; i++)
-    if (((CsCorosyncConfNode *) conf->nodes->pdata[i])->votes != 1)
-      return FALSE;
-  return conf->nodes->len == 2 && devices->len > 0 && !cs_corosync_conf_has_witness (conf) && (facts == NULL || !facts->has_device);
+  if (conf->nodes->len != 2 || nodes[0]->votes == 0 || nodes[0]->votes != nodes[1]->votes)
+    return FALSE;
+  return devices->len > 0 && !cs_corosync_conf_has_witness (conf) && (facts == NULL || !facts->has_device);
 }
 
 /* The witness votes in Corosync while it votes for the log, unless there is another quorum device. */

@@ -187,22 +187,23 @@ created (GObject      *source,
   one_looked (choice, "", NULL);
 }
 
+/* The votes of all nodes, and of those that are up. */
 static void
-count_voters (CsWitnessCalls *self,
-              guint          *nodes,
-              guint          *up)
+count_votes (CsWitnessCalls *self,
+             guint          *all,
+             guint          *up)
 {
   const CsVoters *voters = cs_database_get_voters (self->database);
 
-  *nodes = *up = 0;
+  *all = *up = 0;
   for (guint i = 0; voters != NULL && i < voters->voters->len; i++)
     {
-      guint32 number = ((CsVoter *) voters->voters->pdata[i])->node;
-      g_autofree char *id = g_strdup_printf ("%" PRIu32, number);
-      CsNode *node = number != CS_WITNESS_NODE ? cs_model_get_node (self->model, id) : NULL;
+      CsVoter *voter = voters->voters->pdata[i];
+      g_autofree char *id = g_strdup_printf ("%" PRIu32, voter->node);
+      CsNode *node = voter->node != CS_WITNESS_NODE ? cs_model_get_node (self->model, id) : NULL;
 
-      *nodes += number != CS_WITNESS_NODE;
-      *up += node != NULL && node->is_up;
+      *all += voter->node != CS_WITNESS_NODE ? voter->votes : 0;
+      *up += node != NULL && node->is_up ? voter->votes : 0;
     }
 }
 
@@ -212,14 +213,14 @@ may_do_without (CsWitnessCalls  *self,
                 GError         **error)
 {
   const CsVoters *voters = cs_database_get_voters (self->database);
-  guint nodes, up;
+  guint all, up;
 
   if (voters == NULL || cs_voters_lookup ((CsVoters *) voters, CS_WITNESS_NODE) == NULL)
     return TRUE;
-  count_voters (self, &nodes, &up);
-  if (up >= nodes / 2 + 1)
+  count_votes (self, &all, &up);
+  if (up >= all / 2 + 1)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_WOULD_LOSE_QUORUM, _("Of %u nodes that vote %u are up: without the witness they could decide nothing. Start the others first"), nodes, up);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_WOULD_LOSE_QUORUM, _("Of the %u votes of the nodes %u are there: without the witness they could decide nothing. Start the others first"), all, up);
   return FALSE;
 }
 
@@ -259,18 +260,18 @@ return_plan (CsWitnessCalls *self,
   g_autofree char *what = path != NULL ? g_strdup_printf (_("The witness is %s"), path) : g_strdup (_("The cluster has no witness"));
   GVariantBuilder steps, warnings;
   GVariantDict plan, result;
-  guint nodes, up;
+  guint all, up;
 
-  count_voters (self, &nodes, &up);
+  count_votes (self, &all, &up);
   g_variant_builder_init (&steps, G_VARIANT_TYPE ("a(sossu)"));
   g_variant_builder_add (&steps, "(sossu)", "configure", CS_PATH_ROOT "/Cluster", what, "", 0);
   g_variant_builder_init (&warnings, G_VARIANT_TYPE_STRING_ARRAY);
   if (path != NULL)
     g_variant_builder_add (&warnings, "s", _("Every node that is up looks for it first; nothing is changed unless all find it"));
-  if (path != NULL && nodes % 2 == 1)
-    g_variant_builder_add (&warnings, "s", _("An odd number of nodes votes, which needs no witness: it votes as soon as the number is even"));
-  if (path == NULL && nodes % 2 == 0)
-    g_variant_builder_add (&warnings, "s", _("An even number of nodes votes: without a witness half of them can decide nothing"));
+  if (path != NULL && all % 2 == 1)
+    g_variant_builder_add (&warnings, "s", _("The nodes have an odd number of votes, which needs no witness: it votes as soon as the number is even"));
+  if (path == NULL && all % 2 == 0)
+    g_variant_builder_add (&warnings, "s", _("The nodes have an even number of votes: without a witness half of them can decide nothing"));
   g_variant_dict_init (&plan, NULL);
   g_variant_dict_insert_value (&plan, "steps", g_variant_builder_end (&steps));
   g_variant_dict_insert (&plan, "duration-ms", "u", 0);
