@@ -41,7 +41,7 @@
     <!-- StatusInformation: What else is to be said of its state, in words. -->
     <property name="StatusInformation" type="as" access="read"/>
 
-    <!-- Votes: Its votes. -->
+    <!-- Votes: How often it is to count for a majority, 0 to 9; see Quorum.SetVotes. -->
     <property name="Votes" type="u" access="read"/>
 
     <!-- CanHost: Whether groups may run there; false for a node that only votes. What runs there

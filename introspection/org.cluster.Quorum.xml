@@ -27,7 +27,7 @@
     <property name="Members" type="ao" access="read"/>
 
     <!--
-      Witness: `kind` (s): `none` or `disk`; `state` (s): `none`; `voting`; `spare`: an odd number of nodes votes, which
+      Witness: `kind` (s): `none` or `disk`; `state` (s): `none`; `voting`; `spare`: the nodes have an odd number of votes, which
         needs none; `waiting`: not every node that is up has reached it yet; `away`: this node does not reach it; `ahead`:
         this node lacks something that the witness vouched for, and waits for the node that has it; of a disk `path` (s)
         and, when it cannot be reached, `problem` (s).
@@ -61,12 +61,15 @@
     <!--
       SetVotes:
       @node: the node
-      @votes: 0 or 1
+      @votes: 0 to 9
       @options: options of every changing method (see org.cluster.Cluster)
       @job: the operation that goes on, or `/` when nothing is left to do
       @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
 
-      Gives or takes the vote of a node. WouldLoseQuorum: those that are up would have no majority without it.
+      Sets how often a node counts for a majority, in the database and in Corosync alike. It gets more votes when it is
+      there and has all data. The plan and an event warn when one node alone would be a majority.
+      WouldLoseQuorum: those that are up would have no majority then. For more than one vote, Incompatible: the cluster's
+      ProtocolLevel is below 2; Unsupported: Corosync has a quorum device other than the witness.
     -->
     <method name="SetVotes">
       <arg name="node" type="o" direction="in"/>

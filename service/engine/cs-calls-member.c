@@ -88,7 +88,7 @@ set_new_values (CsEngine       *self,
 
       if (at != CS_NODE_ADDRESSES && at != CS_NODE_VOTES && at != CS_NODE_CAN_HOST)
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A new node is given Addresses, Votes and CanHost, not “%s”"), name);
-      else if (cs_property_check (&table->specs[at], value, error))
+      else if (cs_property_check (&table->specs[at], value, error) && (at != CS_NODE_VOTES || cs_quorum_check_votes (self, g_variant_get_uint32 (value), error)))
         {
           cs_calls_set (change, CS_OBJECT_NODE, id, name, value);
           continue;
@@ -142,7 +142,7 @@ check_evict (CsEngine  *self,
   else if (owned > 0)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%s” owns %u groups, or they are on their way to it; drain it first or, when it is off, confirm that with "
                                                                     "“cluster node confirm-down”"), name, owned);
-  else if (!cs_quorum_keeps_without (self, node, 0))
+  else if (!cs_quorum_keeps_with (self, node, 0, FALSE))
     cs_request_return_new_error (request, CLUSTER_ERROR_WOULD_LOSE_QUORUM, _("Without node “%s” the nodes that are up would have no majority; bring others up, or evict those that are "
                                                                              "down, first"), name);
   else

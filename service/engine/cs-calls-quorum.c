@@ -4,61 +4,77 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-event.h"
 #include "cs-fencing.h"
 #include "cs-placement.h"
-#include "cs-plan.h"
 #include "cs-quorum.h"
 
 /* Calls about votes, and what would be left of them. */
+
+/* A first vote counts only when its node is there, and so costs no majority. */
+static gboolean
+check_majority (CsEngine  *self,
+                CsNode    *node,
+                guint      votes,
+                GError   **error)
+{
+  if ((votes == 1 && cs_quorum_get_votes (self, node) <= 1) || cs_quorum_keeps_with (self, node, votes, FALSE))
+    return TRUE;
+  if (votes == 0)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_WOULD_LOSE_QUORUM,
+                 _("Without the vote of “%s” the nodes that are up would have no majority; bring others up, or take the votes of those that are down, first"), cs_node_get_name (node));
+  else
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_WOULD_LOSE_QUORUM,
+                 _("With the votes of “%s” set to %u the nodes that are up would have no majority; bring the others up first"), cs_node_get_name (node), votes);
+  return FALSE;
+}
+
+static char *
+say_votes (CsNode *node,
+           guint   votes)
+{
+  if (votes > 1 || cs_properties_get_uint (&node->properties, CS_NODE_VOTES) > 1)
+    return g_strdup_printf (_("The votes of node “%s” are set to %u"), cs_node_get_name (node), votes);
+  return g_strdup_printf (votes == 0 ? _("Node “%s” votes no more") : _("Node “%s” votes"), cs_node_get_name (node));
+}
+
+static void
+note_outweighing (CsEngine      *self,
+                  CsTransaction *change,
+                  CsNode        *heavy)
+{
+  g_autofree char *cost = cs_quorum_describe_outweighing (heavy);
+
+  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "votes-changed", heavy->path, cs_node_get_name (heavy), NULL, NULL, cost));
+}
 
 static void
 set_votes (CsEngine  *self,
            CsRequest *request)
 {
   g_autoptr(CsTransaction) change = NULL;
+  g_autoptr(GError) error = NULL;
   const char *path;
-  CsNode *node;
+  CsNode *node, *heavy;
   guint votes;
 
   g_variant_get (request->parameters, "(&ou)", &path, &votes);
   node = cs_calls_find_node (self, request, path);
   if (node == NULL)
     return;
-  if (votes > 1)
+  if (!cs_quorum_check_votes (self, votes, &error) || !check_majority (self, node, votes, &error))
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("A node has one vote or none, not %u: a majority of the disks decides, and a disk is not more than one"), votes);
-      return;
-    }
-  if (votes == 0 && !cs_quorum_keeps_without (self, node, 0))
-    {
-      cs_request_return_new_error (request, CLUSTER_ERROR_WOULD_LOSE_QUORUM,
-                                   _("Without the vote of “%s” the nodes that are up would have no majority; bring others up, or take the votes of those that are down, first"), cs_node_get_name (node));
+      cs_request_return_error (request, error);
       return;
     }
   change = cs_engine_new_change (self, request);
-  change->summary = g_strdup_printf (votes == 0 ? _("Node “%s” votes no more") : _("Node “%s” votes"), cs_node_get_name (node));
+  change->summary = say_votes (node, votes);
   cs_calls_set (change, CS_OBJECT_NODE, node->id, "Votes", g_variant_new_uint32 (votes));
   cs_calls_note_operator (self, change, request, "votes-changed", change->summary);
+  heavy = cs_quorum_find_outweighing (self, node, votes);
+  if (heavy != NULL)
+    note_outweighing (self, change, heavy);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
-}
-
-/* What is to be said against a change of the votes before it is made. */
-void
-cs_plan_votes (CsPlan    *plan,
-               CsRequest *request)
-{
-  g_autofree char *id = NULL;
-  CsObjectKind kind;
-  const char *path;
-  guint votes;
-
-  if (g_str_equal (request->method, "ForceQuorum"))
-    g_ptr_array_add (plan->notes, g_strdup (_("what only the other nodes have is lost; and if one of them still runs, its groups will run twice")));
-  if (!g_str_equal (request->method, "SetVotes"))
-    return;
-  g_variant_get (request->parameters, "(&ou)", &path, &votes);
-  if (votes == 0 && cs_path_parse (path, &kind, &id) && !cs_quorum_keeps_without (plan->engine, cs_model_get_node (plan->engine->model, id), 1))
-    g_ptr_array_add (plan->notes, g_strdup (_("after that no other node that votes may fail, or the cluster stops")));
 }
 
 /* A sentence about the majority. */

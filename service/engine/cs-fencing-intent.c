@@ -272,7 +272,7 @@ cs_fencing_get_return (CsEngine   *self,
 
   if (since_us == NULL || !cs_membership_has_left_ring (self->standing.membership, node))
     return 0;
-  return *since_us + (self->standing.membership->voters->len == 2 ? RETURN_TO_ONE_US : RETURN_US);
+  return *since_us + (cs_membership_is_pair (self->standing.membership) ? RETURN_TO_ONE_US : RETURN_US);
 }
 
 /* For people: how it stands with cutting the node off. */

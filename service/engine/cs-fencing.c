@@ -335,7 +335,7 @@ is_remembered (CsEngine *self,
 {
   gint64 until_us = run->order != NULL ? run->deadline_us : run->device != NULL ? run->believed_us : 0;
 
-  return self->standing.membership != NULL && self->standing.membership->voters->len == 2 && self->now.steady_us < until_us;
+  return self->standing.membership != NULL && cs_membership_is_pair (self->standing.membership) && self->now.steady_us < until_us;
 }
 
 static void

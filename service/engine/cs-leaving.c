@@ -149,7 +149,7 @@ cs_engine_take_leave (CsEngine      *self,
 
   self->now = *now;
   cs_engine_send_record (self);
-  if (here == NULL || cs_standing_is_alone (self) || self->standing.membership->voters->len != 2 || !self->standing.membership->has_quorum || !cs_node_is_admitted (here))
+  if (here == NULL || cs_standing_is_alone (self) || !cs_membership_is_pair (self->standing.membership) || !self->standing.membership->has_quorum || !cs_node_is_admitted (here))
     return NULL;
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_node (self, change, here);

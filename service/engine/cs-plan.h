@@ -33,7 +33,7 @@ gboolean  cs_plan_is_supported (CsPlan *plan, CsResource *resource);
 void      cs_plan_moves        (CsPlan *plan);
 CsNode   *cs_plan_get_place    (CsPlan *plan, CsGroup *group);
 
-/* cs-calls-quorum.c */
+/* cs-plan-votes.c */
 void      cs_plan_votes        (CsPlan *plan, CsRequest *request);
 
 /* cs-plan-answer.c */

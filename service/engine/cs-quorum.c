@@ -1,31 +1,40 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
+#include "cluster-error.h"
 #include "cs-fencing.h"
 #include "cs-quorum.h"
 
 /* Who votes, and what is left of the majority when nodes fail. What counts is whose disks the log needs, not what the network counts. */
 
-static gboolean
-votes (CsNode *node)
+static guint
+get_configured (CsNode *node)
 {
-  return cs_properties_get_uint (&node->properties, CS_NODE_VOTES) > 0;
+  return cs_properties_get_uint (&node->properties, CS_NODE_VOTES);
 }
 
-/* (transfer container) (element-type CsNode): as the log says or, when that is not known, as it is configured */
+/* As the log says or, when that is not known, as it is configured. */
+guint
+cs_quorum_get_votes (CsEngine *self,
+                     CsNode   *node)
+{
+  CsMembership *membership = self->standing.membership;
+
+  return membership != NULL && membership->voters->len > 0 ? cs_membership_get_votes (membership, node->id) : get_configured (node);
+}
+
+/* (transfer container) (element-type CsNode) */
 GPtrArray *
 cs_quorum_list_voters (CsEngine *self)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  GPtrArray *known = self->standing.membership != NULL ? self->standing.membership->voters : NULL, *voters = g_ptr_array_new ();
+  GPtrArray *voters = g_ptr_array_new ();
 
   for (guint i = 0; i < nodes->len; i++)
-    {
-      CsNode *node = nodes->pdata[i];
-
-      if (known != NULL && known->len > 0 ? g_ptr_array_find_with_equal_func (known, node->id, g_str_equal, NULL) : votes (node))
-        g_ptr_array_add (voters, node);
-    }
+    if (cs_quorum_get_votes (self, nodes->pdata[i]) > 0)
+      g_ptr_array_add (voters, nodes->pdata[i]);
   return voters;
 }
 
@@ -48,56 +57,121 @@ cs_quorum_judge (CsEngine      *self,
   CsNode *missing = NULL;
   gboolean may_fence = TRUE;
 
-  *count = (CsQuorumCount) { .all = voters->len };
+  *count = (CsQuorumCount) { 0 };
   if (witness_votes (self))
     {
       count->all++;
       count->left += self->standing.membership->has_witness ? 1 : 0;
     }
-  count->needed = count->all / 2 + 1;
   for (guint i = 0; i < voters->len; i++)
     {
       CsNode *node = voters->pdata[i];
       CsMember *member = self->standing.membership != NULL ? cs_membership_find (self->standing.membership, node->id) : NULL;
+      guint votes = cs_quorum_get_votes (self, node);
 
+      count->all += votes;
       if (!node->is_up || (down != NULL && g_hash_table_contains (down, node->id)))
         missing = node;
       else if (member == NULL || !member->is_full)
         {
-          count->left++;
+          count->left += votes;
           may_fence &= member == NULL || !member->has_device || member->has_device_vote;
         }
     }
+  count->needed = count->all / 2 + 1;
   if (count->left >= count->needed)
     return CS_QUORUM_HOLDS;
-  return count->all == 2 && count->left == 1 && missing != NULL && may_fence && cs_fencing_has_levels (self, missing) ? CS_QUORUM_NEEDS_FENCING : CS_QUORUM_IS_LOST;
+  if (voters->len != 2 || 2 * count->left != count->all)
+    return CS_QUORUM_IS_LOST;
+  return missing != NULL && may_fence && cs_fencing_has_levels (self, missing) ? CS_QUORUM_NEEDS_FENCING : CS_QUORUM_IS_LOST;
 }
 
-/* Whether those that are there have the majority when that node votes no more, and so many others fail. */
+/* Whether those that are there have the majority when that node has so many votes; @one_fails: also without the heaviest of them. */
 gboolean
-cs_quorum_keeps_without (CsEngine *self,
-                         CsNode   *gone,
-                         guint     failures)
+cs_quorum_keeps_with (CsEngine *self,
+                      CsNode   *changed,
+                      guint     new_votes,
+                      gboolean  one_fails)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  guint all = 0, here = 0;
+  guint all = 0, here = 0, most = 0;
 
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
       CsMember *member = self->standing.membership != NULL ? cs_membership_find (self->standing.membership, node->id) : NULL;
+      guint votes = node == changed ? new_votes : get_configured (node);
 
-      if (node == gone || !votes (node))
+      all += votes;
+      if (!node->is_up || (member != NULL && member->is_full))
         continue;
-      all++;
-      here += node->is_up && (member == NULL || !member->is_full) ? 1 : 0;
+      here += votes;
+      most = MAX (most, votes);
     }
   if (all > 0 && all % 2 == 0 && self->standing.membership != NULL && self->standing.membership->has_witness)
     {
       all++;
       here++;
     }
-  return here > all / 2 + failures;
+  return here > all / 2 + (one_fails ? most : 0);
+}
+
+/* The node that is configured to have more votes than all other voters together, or NULL. @changed: (nullable): is thought to have @new_votes */
+CsNode *
+cs_quorum_find_outweighing (CsEngine *self,
+                            CsNode   *changed,
+                            guint     new_votes)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  CsNode *heaviest = NULL;
+  guint all = 0, most = 0;
+
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      guint votes = nodes->pdata[i] == changed ? new_votes : get_configured (nodes->pdata[i]);
+
+      all += votes;
+      heaviest = votes > most ? nodes->pdata[i] : heaviest;
+      most = MAX (most, votes);
+    }
+  return most > all / 2 && most < all ? heaviest : NULL;
+}
+
+/* (transfer full): for people: what that costs */
+char *
+cs_quorum_describe_outweighing (CsNode *node)
+{
+  return g_strdup_printf (_("“%s” alone is a majority: a change that was acknowledged may be on its disk only, and without it the cluster stops"), cs_node_get_name (node));
+}
+
+/* Whether Corosync has a quorum device, other than the witness, on a node that is there. */
+gboolean
+cs_quorum_has_device (CsEngine *self)
+{
+  for (guint i = 0; !cs_standing_is_alone (self) && i < self->standing.membership->members->len; i++)
+    if (((CsMember *) self->standing.membership->members->pdata[i])->has_device)
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether a node of this cluster can have so many votes. The algorithms of a quorum device count nodes: corosync-qdevice(8). */
+gboolean
+cs_quorum_check_votes (CsEngine  *self,
+                       guint      votes,
+                       GError   **error)
+{
+  if (votes > CS_MEMBERSHIP_VOTES_MAX)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A node has 0 to %u votes, not %u"), CS_MEMBERSHIP_VOTES_MAX, votes);
+  else if (votes > 1 && cs_quorum_has_device (self))
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
+                         _("Corosync's quorum device cannot count more than one vote for a node. Take it out of corosync.conf, or do with one vote"));
+  else if (votes > 1 && (cs_standing_is_alone (self) || self->standing.membership->level < CS_MEMBERSHIP_WEIGHTS_LEVEL))
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
+                 _("More than one vote for a node needs a cluster at level %u of the protocol, so that all nodes count alike. Raise it with “cluster cluster raise-level”"),
+                 CS_MEMBERSHIP_WEIGHTS_LEVEL);
+  else
+    return TRUE;
+  return FALSE;
 }
 
 /**

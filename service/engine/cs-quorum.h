@@ -7,8 +7,8 @@ G_BEGIN_DECLS
 
 /**
  * CsQuorumOutlook:
- * @CS_QUORUM_HOLDS: a majority of the voters is left
- * @CS_QUORUM_NEEDS_FENCING: one of two voters is left: it goes on when the other one was cut off, and can have that done
+ * @CS_QUORUM_HOLDS: a majority of the votes is left
+ * @CS_QUORUM_NEEDS_FENCING: one of two voters with equal votes is left: it goes on when the other one was cut off, and can have that done
  * @CS_QUORUM_IS_LOST: nothing can be decided any more
  */
 typedef enum
@@ -20,7 +20,7 @@ typedef enum
 
 /**
  * CsQuorumCount:
- * @all: how many vote
+ * @all: how many votes there are
  * @left: how many of them would be there
  * @needed: how many are a majority
  */
@@ -31,8 +31,13 @@ typedef struct
   guint needed;
 } CsQuorumCount;
 
-GPtrArray      *cs_quorum_list_voters  (CsEngine *engine);
-CsQuorumOutlook cs_quorum_judge        (CsEngine *engine, GHashTable *down, CsQuorumCount *count);
-gboolean        cs_quorum_keeps_without (CsEngine *engine, CsNode *gone, guint failures);
+guint           cs_quorum_get_votes            (CsEngine *engine, CsNode *node);
+GPtrArray      *cs_quorum_list_voters          (CsEngine *engine);
+CsQuorumOutlook cs_quorum_judge                (CsEngine *engine, GHashTable *down, CsQuorumCount *count);
+gboolean        cs_quorum_keeps_with           (CsEngine *engine, CsNode *changed, guint new_votes, gboolean one_fails);
+CsNode         *cs_quorum_find_outweighing     (CsEngine *engine, CsNode *changed, guint new_votes);
+char           *cs_quorum_describe_outweighing (CsNode *node);
+gboolean        cs_quorum_has_device           (CsEngine *engine);
+gboolean        cs_quorum_check_votes          (CsEngine *engine, guint votes, GError **error);
 
 G_END_DECLS

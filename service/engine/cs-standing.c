@@ -249,7 +249,8 @@ cs_engine_set_membership (CsEngine           *self,
   is_changed = note_nodes (self, before);
   greet_newcomers (self, before);
   if (before == NULL || before->leads != membership->leads || before->has_quorum != membership->has_quorum ||
-      g_strcmp0 (before->leader, membership->leader) != 0 || before->voters->len != membership->voters->len || has_other_machines (before, membership))
+      g_strcmp0 (before->leader, membership->leader) != 0 || before->voters->len != membership->voters->len ||
+      cs_membership_is_pair (before) != cs_membership_is_pair (membership) || has_other_machines (before, membership))
     {
       cs_model_touch (self->model, CS_OBJECT_CLUSTER, "");
       is_changed = TRUE;

@@ -46,14 +46,14 @@ has_left_in_order (CsEngine *self,
   return self->now.steady_us >= *since_us + RESTART_US;
 }
 
-/* The other one of two voters; NULL: there are more than two, or this node is none. */
+/* The other one of two voters; NULL: there are more than two, one of them is a majority by itself, or this node is none. */
 static CsNode *
 get_other (CsEngine *self)
 {
   CsMembership *membership = self->standing.membership;
   const char *here = cs_model_get_local_node_id (self->model);
 
-  if (membership == NULL || membership->voters->len != 2 || !g_ptr_array_find_with_equal_func (membership->voters, here, g_str_equal, NULL))
+  if (membership == NULL || !cs_membership_is_pair (membership) || !g_ptr_array_find_with_equal_func (membership->voters, here, g_str_equal, NULL))
     return NULL;
   return cs_model_get_node (self->model, membership->voters->pdata[g_str_equal (membership->voters->pdata[0], here) ? 1 : 0]);
 }

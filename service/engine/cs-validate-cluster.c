@@ -4,7 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
-#include "cs-engine-private.h"
+#include "cs-quorum.h"
 
 /* What nodes have together: votes, ways to each other, versions, and what cuts them off. */
 
@@ -29,7 +29,12 @@ validate_votes (CsEngine        *self,
                 guint            n_nodes,
                 GVariantBuilder *findings)
 {
-  if (!cs_engine_survives_next (self) && !has_own_finding (self))
+  CsNode *heavy = cs_quorum_find_outweighing (self, NULL, 0);
+  g_autofree char *cost = heavy != NULL ? cs_quorum_describe_outweighing (heavy) : NULL;
+
+  if (heavy != NULL)
+    cs_validate_find (findings, CLUSTER, "warning", _("Give it fewer votes than the others have together (cluster quorum votes)."), "%s", cost);
+  else if (!cs_engine_survives_next (self) && !has_own_finding (self))
     cs_validate_find (findings, CLUSTER, "warning",
                       n_nodes == 2 ? _("Give it fence devices, a witness (cluster quorum witness), or a third node, which may be one that only votes.")
                                    : _("Bring back the nodes that are down, or add one that only votes."),
@@ -84,13 +89,17 @@ validate_device (CsFenceDevice   *device,
                       _("Fence device “%s” could cut nobody off, its last test failed: %s"), cs_fence_device_get_name (device), message);
 }
 
-static gboolean
-has_quorum_device (const CsMembership *membership)
+/* A quorum device may have been set up later, and a backup may bring votes of another time. */
+static void
+validate_weight (CsEngine        *self,
+                 CsNode          *node,
+                 GVariantBuilder *findings)
 {
-  for (guint i = 0; i < membership->members->len; i++)
-    if (((CsMember *) membership->members->pdata[i])->has_device)
-      return TRUE;
-  return FALSE;
+  guint votes = cs_properties_get_uint (&node->properties, CS_NODE_VOTES);
+  g_autoptr(GError) error = NULL;
+
+  if (!cs_quorum_check_votes (self, votes, &error))
+    cs_validate_find (findings, node->path, "error", error->message, _("The votes of node “%s” are set to %u"), cs_node_get_name (node), votes);
 }
 
 static void
@@ -101,11 +110,12 @@ validate_member (CsEngine        *self,
   CsMember *member = cs_standing_is_alone (self) ? NULL : cs_membership_find (self->standing.membership, node->id);
   gint64 skew_us;
 
+  validate_weight (self, node, findings);
   if (member == NULL)
     return;
   if (member->is_full)
     cs_validate_find (findings, node->path, "error", _("Make room on it."), _("The disk of the cluster database is full on node “%s”"), cs_node_get_name (node));
-  if (has_quorum_device (self->standing.membership) && !member->has_device_vote)
+  if (cs_quorum_has_device (self) && !member->has_device_vote)
     cs_validate_find (findings, node->path, "warning",
                       member->has_device ? _("Look there whether corosync-qdevice runs and reaches its server (corosync-qdevice-tool -s).")
                                          : _("Set corosync-qdevice up there as on the other nodes."),

@@ -53,6 +53,7 @@ engine_dep = declare_dependency(
     'cs-placement.c',
     'cs-plan-answer.c',
     'cs-plan-moves.c',
+    'cs-plan-votes.c',
     'cs-plan.c',
     'cs-quorum.c',
     'cs-run.c',

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-membership.h"
 #include "cs-node.h"
 #include "cs-path.h"
 
@@ -14,7 +15,7 @@ const ClusterPropertySpec cs_node_specs[] = {
   [CS_NODE_PAUSE_REASON] = { "PauseReason", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Why it is paused") },
   [CS_NODE_PAUSE_UNTIL] = { "PauseUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_HIDDEN, N_("When the pause ends by itself; 0: never") },
   [CS_NODE_ADDRESSES] = { "Addresses", "as", "@as []", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Its address on each link") },
-  [CS_NODE_VOTES] = { "Votes", "u", "1", 0, 1, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Whether it votes: its disk is one of those of which a majority decides") },
+  [CS_NODE_VOTES] = { "Votes", "u", "1", 0, CS_MEMBERSHIP_VOTES_MAX, NULL, NULL, CS_PROPERTY_HIDDEN, N_("How often it counts for a majority") },
   [CS_NODE_CAN_HOST] = { "CanHost", "b", "true", 0, 0, NULL, NULL, 0, N_("Whether groups may run there; what runs there already stays until it is moved") },
   [CS_NODE_DRAIN] = { "Drain", "s", "'none'", 0, 0, "none|draining|drained|failed", NULL, CS_PROPERTY_HIDDEN, N_("Whether its groups move away") },
   [CS_NODE_MEMBERSHIP] = { "Membership", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("What the cluster has agreed on about its membership") },

@@ -13,8 +13,8 @@ team_has_quorum (Team     *self,
 
   for (guint i = 0; i < self->n_nodes; i++)
     {
-      all += self->nodes[i].has_vote ? 1 : 0;
-      count += self->nodes[i].has_vote && team_is_there (&self->nodes[i]) ? 1 : 0;
+      all += self->nodes[i].has_vote ? self->nodes[i].weight : 0;
+      count += self->nodes[i].has_vote && team_is_there (&self->nodes[i]) ? self->nodes[i].weight : 0;
     }
   return node->is_connected && count > all / 2;
 }

@@ -26,6 +26,7 @@ member_of (Team     *self,
   member->level = 1;
   member->can_host = TRUE;
   member->is_synced = node->has_met && (self->log == NULL || node->applied >= self->log->len || node->stall_until_us > self->now.steady_us);
+  member->has_device = member->has_device_vote = self->device_wait_ms != 0;
   member->types = g_strdupv (node->types);
   return member;
 }
@@ -72,7 +73,8 @@ membership_of (Team     *self,
   membership->device_wait_ms = self->device_wait_ms;
   for (guint i = 0; i < self->n_nodes; i++)
     if (self->nodes[i].has_vote)
-      g_ptr_array_add (membership->voters, g_strdup (self->nodes[i].id));
+      cs_membership_add_voter (membership, self->nodes[i].number, self->nodes[i].weight);
+  membership->level = self->level;
   membership->has_witness = self->has_witness;
   if (self->has_witness)
     g_ptr_array_add (membership->voters, g_strdup (CS_MEMBERSHIP_WITNESS));

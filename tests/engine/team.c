@@ -89,6 +89,7 @@ team_new (guint n_nodes)
       node->team = self;
       node->number = i + 1;
       node->is_connected = node->has_vote = TRUE;
+      node->weight = 1;
       g_snprintf (node->id, sizeof node->id, "%u", i + 1);
       g_snprintf (node->name, sizeof node->name, "n%u", i + 1);
       node->monitors = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, team_monitor_free);

@@ -57,6 +57,7 @@ typedef struct
   gboolean is_connected;  /* to the others that are connected */
   gboolean has_left_ring; /* its Corosync was stopped in order: nothing is wrong with the net */
   gboolean has_vote;
+  guint weight;           /* of that vote */
   gboolean attaches_late; /* its service finds the monitors only with team_attach() */
   gboolean has_met;       /* it has been with the majority since its service started */
   guint64 incarnation;
@@ -124,6 +125,7 @@ struct _Team
   guint64 chaos;          /* state of random numbers that delays are drawn from; 0: they are as given */
   gboolean has_leases;    /* FALSE: a deliberate fault: they never end */
   gboolean has_witness;   /* it votes, and everybody reaches it */
+  guint level;            /* of the protocol */
   guint device_wait_ms;   /* of a quorum device */
   gboolean hears_machines; /* also those without a service, as Corosync does */
   gboolean is_taken_over; /* a takeover without fencing is meant to be possible: two may run */

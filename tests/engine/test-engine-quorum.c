@@ -115,7 +115,7 @@ END_TEST
 START_TEST (votes_are_given_and_taken)
 {
   begin (3, 1);
-  ck_assert_refused (team_do (team, 1, "quorum", "SetVotes", new_votes ("3", 2), NULL), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (team_do (team, 1, "quorum", "SetVotes", new_votes ("3", 10), NULL), CLUSTER_ERROR_INVALID_ARGUMENT);
   ck_assert_fine (team_do (team, 1, "quorum", "SetVotes", new_votes ("3", 0), NULL));
   ck_assert_uint_eq (cs_properties_get_uint (&cs_model_get_node (team->nodes[0].model, "3")->properties, CS_NODE_VOTES), 0);
   ck_assert_fine (team_do (team, 2, "quorum", "SetVotes", new_votes ("3", 1), NULL));

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-plan.h"
+#include "cs-quorum.h"
+
+/* What is to be said against a change before it is made, as far as the majority goes. */
+
+static CsNode *
+find_node (CsPlan     *plan,
+           const char *path)
+{
+  g_autofree char *id = NULL;
+  CsObjectKind kind;
+
+  return cs_path_parse (path, &kind, &id) && kind == CS_OBJECT_NODE ? cs_model_get_node (plan->engine->model, id) : NULL;
+}
+
+static gboolean
+warn_of_outweighing (CsPlan *plan,
+                     CsNode *node,
+                     guint   votes)
+{
+  CsNode *heavy = cs_quorum_find_outweighing (plan->engine, node, votes);
+
+  if (heavy != NULL)
+    g_ptr_array_add (plan->notes, cs_quorum_describe_outweighing (heavy));
+  return heavy != NULL;
+}
+
+static void
+warn_of_votes (CsPlan    *plan,
+               CsRequest *request)
+{
+  const char *path;
+  CsNode *node;
+  guint votes;
+
+  g_variant_get (request->parameters, "(&ou)", &path, &votes);
+  node = find_node (plan, path);
+  if (node == NULL || warn_of_outweighing (plan, node, votes) || (votes == 1 && cs_quorum_get_votes (plan->engine, node) <= 1))
+    return;
+  if (!cs_quorum_keeps_with (plan->engine, node, votes, TRUE))
+    g_ptr_array_add (plan->notes, g_strdup (_("after that the failure of one node can cost the majority")));
+}
+
+/* A paused node votes, but is usually about to be switched off. Of a pair the other one goes on when it leaves in order. */
+static void
+warn_of_absence (CsPlan *plan,
+                 CsNode *node)
+{
+  CsMembership *membership = plan->engine->standing.membership;
+  g_autoptr(GHashTable) down = g_hash_table_new (g_str_hash, g_str_equal);
+  CsQuorumCount count;
+
+  if (membership == NULL || membership->voters->len < 2 || cs_membership_is_pair (membership))
+    return;
+  g_hash_table_add (down, node->id);
+  if (cs_quorum_judge (plan->engine, down, &count) == CS_QUORUM_IS_LOST)
+    g_ptr_array_add (plan->notes, g_strdup_printf (_("the others have no majority without “%s”: the cluster stops when it is switched off"), cs_node_get_name (node)));
+}
+
+void
+cs_plan_votes (CsPlan    *plan,
+               CsRequest *request)
+{
+  CsNode *node = request->kind == CS_OBJECT_NODE ? cs_model_get_node (plan->engine->model, request->object_id) : NULL;
+
+  if (g_str_equal (request->method, "ForceQuorum"))
+    g_ptr_array_add (plan->notes, g_strdup (_("what only the other nodes have is lost; and if one of them still runs, its groups will run twice")));
+  else if (g_str_equal (request->method, "SetVotes"))
+    warn_of_votes (plan, request);
+  else if (node != NULL && g_str_equal (request->method, "Evict"))
+    warn_of_outweighing (plan, node, 0);
+  else if (node != NULL && (g_str_equal (request->method, "Pause") || g_str_equal (request->method, "Stop")))
+    warn_of_absence (plan, node);
+}
