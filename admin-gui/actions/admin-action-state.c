@@ -163,7 +163,13 @@ admin_action_can_vote (ClusterObject *object)
 gboolean
 admin_action_can_lose_vote (ClusterObject *object)
 {
-  return get_votes (object) > 0 && has_others (object);
+  return get_votes (object) == 1 && has_others (object);
+}
+
+gboolean
+admin_action_can_have_weight (ClusterObject *object)
+{
+  return has_others (object);
 }
 
 static ClusterObject *

@@ -23,6 +23,7 @@ gboolean admin_action_can_confirm_down    (ClusterObject *object);
 gboolean admin_action_can_fence           (ClusterObject *object);
 gboolean admin_action_can_vote            (ClusterObject *object);
 gboolean admin_action_can_lose_vote       (ClusterObject *object);
+gboolean admin_action_can_have_weight     (ClusterObject *object);
 gboolean admin_action_can_have_witness    (ClusterObject *object);
 gboolean admin_action_can_lose_witness    (ClusterObject *object);
 gboolean admin_action_can_force_quorum    (ClusterObject *object);

@@ -81,6 +81,7 @@ typedef enum
  * @ADMIN_ARGUMENT_NO_WITNESS: none
  * @ADMIN_ARGUMENT_VOTE: the node, which votes from now on
  * @ADMIN_ARGUMENT_NO_VOTE: the node, which votes no more
+ * @ADMIN_ARGUMENT_VOTES: the node, and how many votes it has from now on
  * @ADMIN_ARGUMENT_SURVIVORS: the nodes that go on without the others
  * @ADMIN_ARGUMENT_OTHER_GROUP: another group than the one it is in
  * @ADMIN_ARGUMENT_FILE: a file or folder of the nodes
@@ -111,6 +112,7 @@ typedef enum
   ADMIN_ARGUMENT_NO_WITNESS,
   ADMIN_ARGUMENT_VOTE,
   ADMIN_ARGUMENT_NO_VOTE,
+  ADMIN_ARGUMENT_VOTES,
   ADMIN_ARGUMENT_SURVIVORS,
   ADMIN_ARGUMENT_OTHER_GROUP,
   ADMIN_ARGUMENT_FILE,

@@ -213,6 +213,14 @@ static const AdminAction actions[] = {
     .command = "quorum votes %o 0", .fuss = ADMIN_FUSS_ASK, .inverse = "give-vote",
   },
   {
+    .name = "set-votes", .label = N_("Set Its _Weight…"), .verb = N_("Set Votes"),
+    .description = N_("Set how often a node counts for a majority: 0 to 9 times."),
+    .done = N_("Votes set: %s"),
+    .scope = NODE, .is_possible = admin_action_can_have_weight,
+    .method = "Quorum.SetVotes", .argument = ADMIN_ARGUMENT_VOTES,
+    .command = "quorum votes %o %t", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
+  },
+  {
     .name = "evict", .label = N_("Evic_t…"), .verb = N_("Evict"),
     .description = N_("Take it out of the cluster. This cannot be undone."),
     .done = N_("Taken out of the cluster: %s"),

@@ -434,6 +434,7 @@ add_levels (AdminChoiceGroup *self)
 static const struct { AdminArgument argument; AdminChoice choice; const char *title; } entries[] = {
   { ADMIN_ARGUMENT_FOLDER, ADMIN_CHOICE_TEXT, N_("Folder of the Node, or Nothing for the Usual One") },
   { ADMIN_ARGUMENT_FILE, ADMIN_CHOICE_TEXT, N_("File or Folder on the Nodes") },
+  { ADMIN_ARGUMENT_VOTES, ADMIN_CHOICE_TEXT, N_("Number of Votes") },
   { ADMIN_ARGUMENT_FENCE_DEVICE, ADMIN_CHOICE_TEXT, N_("Name") },
   { ADMIN_ARGUMENT_FENCE_DEVICE, ADMIN_CHOICE_TYPE, N_("Fence Agent, as fence_ipmilan") },
   { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TEXT, N_("Name") },

@@ -57,6 +57,8 @@ admin_choices_are_enough (const AdminChoices *self,
     case ADMIN_ARGUMENT_FILE:
     case ADMIN_ARGUMENT_CHECKPOINT:
       return self->values[ADMIN_CHOICE_TEXT] != NULL;
+    case ADMIN_ARGUMENT_VOTES:
+      return self->values[ADMIN_CHOICE_TEXT] != NULL && g_ascii_string_to_unsigned (self->values[ADMIN_CHOICE_TEXT], 10, 0, G_MAXUINT32, NULL, NULL);
     case ADMIN_ARGUMENT_OTHER_GROUP:
     case ADMIN_ARGUMENT_ASKED_NODE:
       return self->values[ADMIN_CHOICE_NODE] != NULL;
@@ -165,6 +167,8 @@ admin_choices_get_arguments (const AdminChoices *self,
     case ADMIN_ARGUMENT_VOTE:
     case ADMIN_ARGUMENT_NO_VOTE:
       return g_variant_new ("(ou)", node != NULL ? node : "/", action->argument == ADMIN_ARGUMENT_VOTE ? 1 : 0);
+    case ADMIN_ARGUMENT_VOTES:
+      return g_variant_new ("(ou)", node != NULL ? node : "/", (guint32) g_ascii_strtoull (text, NULL, 10));
     case ADMIN_ARGUMENT_SURVIVORS:
       return build_nodes (self->values[ADMIN_CHOICE_NODES]);
     case ADMIN_ARGUMENT_NONE:

@@ -178,7 +178,7 @@ admin_request_choose (AdminRequest *self,
 {
   if (self->taken_back != NULL)
     admin_choices_set (&self->choices, ADMIN_CHOICE_TEXT, self->taken_back->pdata[index]);
-  if (self->action->argument == ADMIN_ARGUMENT_VOTE || self->action->argument == ADMIN_ARGUMENT_NO_VOTE)
+  if (self->action->argument == ADMIN_ARGUMENT_VOTE || self->action->argument == ADMIN_ARGUMENT_NO_VOTE || self->action->argument == ADMIN_ARGUMENT_VOTES)
     admin_choices_set (&self->choices, ADMIN_CHOICE_NODE, cluster_object_get_path (self->objects->pdata[index]));
   return &self->choices;
 }

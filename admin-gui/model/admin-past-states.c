@@ -21,6 +21,7 @@ typedef struct
   GHashTable *owners;    /* (owned): path of a group → (owned) path of the node */
   GHashTable *counts;    /* (owned): path of a group → (owned) Counts */
   guint n_votes;         /* of the nodes that were up */
+  guint most_votes;      /* of one of them */
   guint n_all_votes;
 } Past;
 
@@ -48,7 +49,7 @@ past_init (Past       *self,
   guint n = admin_story_get_n_texts (story);
 
   self->story = story;
-  self->n_votes = self->n_all_votes = 0;
+  self->n_votes = self->most_votes = self->n_all_votes = 0;
   self->n_then = admin_story_find_after (story, time_us);
   self->last = new_indexes (n);
   self->next = new_indexes (n);
@@ -234,7 +235,10 @@ count_votes (Past       *self,
   g_variant_lookup (properties, "Votes", "u", &votes);
   self->n_all_votes += votes;
   if (g_str_equal (state, "up") || g_str_equal (state, "paused") || g_str_equal (state, "stopped"))
-    self->n_votes += votes;
+    {
+      self->n_votes += votes;
+      self->most_votes = MAX (self->most_votes, votes);
+    }
 }
 
 /* What is needed of all objects before the first can be told. */
@@ -276,7 +280,7 @@ add_quorum (Past            *self,
   g_variant_dict_insert (&dict, "Votes", "u", self->n_votes);
   g_variant_dict_insert (&dict, "ExpectedVotes", "u", self->n_all_votes);
   g_variant_dict_insert (&dict, "NeededVotes", "u", n_needed);
-  g_variant_dict_insert (&dict, "SurvivesNext", "b", self->n_votes > n_needed);
+  g_variant_dict_insert (&dict, "SurvivesNext", "b", self->n_votes - self->most_votes >= n_needed);
   g_variant_builder_add (interfaces, "{s@a{sv}}", "org.cluster.Quorum", g_variant_dict_end (&dict));
 }
 

@@ -21,7 +21,7 @@ describe_witness (ClusterObject *quorum)
 {
   static const struct { const char *state; const char *text; } texts[] = {
     { "voting", N_("The witness votes, too.") },
-    { "spare", N_("The witness is ready; an odd number of nodes needs none.") },
+    { "spare", N_("The witness is ready; an odd number of votes needs none.") },
     { "waiting", N_("The witness does not vote yet: not every node has reached it.") },
     { "away", N_("The witness cannot be reached from the node that answers.") },
     { "ahead", N_("The witness knows of changes that the node that answers still waits for.") },

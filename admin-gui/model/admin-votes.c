@@ -8,17 +8,31 @@
 /* Who votes, and whether that is wise. */
 
 /**
- * admin_votes_has:
+ * admin_votes_get:
  * @node: a node
  *
- * Returns: whether it votes
+ * Returns: how many votes it has
  */
-gboolean
-admin_votes_has (ClusterObject *node)
+guint
+admin_votes_get (ClusterObject *node)
 {
   g_autoptr(GVariant) votes = cluster_object_get_value (node, "Votes");
 
-  return votes != NULL && g_variant_get_uint32 (votes) > 0;
+  return votes != NULL ? g_variant_get_uint32 (votes) : 0;
+}
+
+/**
+ * admin_votes_describe:
+ * @votes: of a node
+ *
+ * Returns: (transfer full): that number with its word
+ */
+char *
+admin_votes_describe (guint votes)
+{
+  if (votes == 0)
+    return g_strdup (_("No vote"));
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u vote", "%u votes", votes), votes);
 }
 
 /**
@@ -66,22 +80,31 @@ char *
 admin_votes_dup_advice (ClusterClient *client)
 {
   GListModel *nodes = cluster_client_get_nodes (client);
-  guint n_nodes = g_list_model_get_n_items (nodes), n_voters = 0;
+  guint n_nodes = g_list_model_get_n_items (nodes), n_voters = 0, all = 0, most = 0;
+  const char *heaviest = NULL;
   g_autofree char *witness = admin_votes_dup_witness_path (client);
 
   for (guint i = 0; i < n_nodes; i++)
     {
       g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, i);
+      guint votes = admin_votes_get (node);
 
-      n_voters += admin_votes_has (node) ? 1 : 0;
+      n_voters += votes > 0 ? 1 : 0;
+      all += votes;
+      heaviest = votes > most ? cluster_object_get_name (node) : heaviest;
+      most = MAX (most, votes);
     }
   if (n_nodes > 1 && n_voters == 1)
     return g_strdup (_("Only one node votes: when it fails, the whole cluster stops. Give the others their votes back."));
-  if (witness != NULL || n_voters == 0 || n_voters % 2 == 1)
+  if (n_voters > 1 && most > all / 2)
+    return g_strdup_printf (_("“%s” alone is a majority: a change that was acknowledged may be on its disk only, and without it the cluster stops"), heaviest);
+  if (witness != NULL || n_voters < 2 || all % 2 == 1)
     return NULL;
   if (n_voters == 2)
     return g_strdup (_("Two nodes vote, and one alone is no majority: when one fails, the other goes on only after its fence devices have cut the lost one off. "
                        "Choose a witness, and it goes on by itself."));
+  if (most > 1)
+    return g_strdup (_("The nodes have an even number of votes: without a witness half of them can decide nothing"));
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u node votes: when one half loses the other, neither goes on. Choose a witness, and one does.",
                                        "%u nodes vote: when one half loses the other, neither goes on. Choose a witness, and one does.", n_voters), n_voters);
 }

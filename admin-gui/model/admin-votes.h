@@ -5,7 +5,8 @@
 
 G_BEGIN_DECLS
 
-gboolean  admin_votes_has              (ClusterObject *node);
+guint     admin_votes_get              (ClusterObject *node);
+char     *admin_votes_describe         (guint          votes);
 char     *admin_votes_dup_advice       (ClusterClient *client);
 char     *admin_votes_dup_witness      (ClusterClient *client);
 char     *admin_votes_dup_witness_path (ClusterClient *client);

@@ -40,8 +40,9 @@ static void
 vote_cb (GtkWidget *button)
 {
   ClusterObject *node = g_object_get_data (G_OBJECT (button), "node");
+  guint votes = admin_votes_get (node);
 
-  gtk_widget_activate_action (button, "win.act-on", "(ss)", admin_votes_has (node) ? "take-vote" : "give-vote", cluster_object_get_path (node));
+  gtk_widget_activate_action (button, "win.act-on", "(ss)", votes > 1 ? "set-votes" : votes == 1 ? "take-vote" : "give-vote", cluster_object_get_path (node));
 }
 
 static GtkWidget *
@@ -68,16 +69,17 @@ update_voters (AdminQuorumPage *self)
     {
       GtkWidget *button = g_object_get_data (G_OBJECT (row), "button");
       ClusterObject *node = g_object_get_data (G_OBJECT (button), "node");
-      gboolean has_vote = admin_votes_has (node);
-      const char *verb = has_vote ? _("Take Vote…") : _("Give Vote…");
+      guint votes = admin_votes_get (node);
+      g_autofree char *count = admin_votes_describe (votes);
+      const char *verb = votes > 1 ? _("Set Votes…") : votes == 1 ? _("Take Vote…") : _("Give Vote…");
       /* Translators: what is done, and to which node: “Take Vote…: alpha” */
       g_autofree char *spoken = g_strdup_printf (_("%s: %s"), verb, cluster_object_get_name (node));
-      g_autofree char *state = g_strjoin (" · ", has_vote ? _("Votes") : _("Does not vote"), admin_state_get_word (admin_state_of (node)), NULL);
+      g_autofree char *state = g_strjoin (" · ", count, admin_state_get_word (admin_state_of (node)), NULL);
 
       adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), cluster_object_get_name (node));
       adw_action_row_set_subtitle (ADW_ACTION_ROW (row), state);
       gtk_button_set_label (GTK_BUTTON (button), verb);
-      gtk_widget_set_sensitive (button, are_several || !has_vote);
+      gtk_widget_set_sensitive (button, are_several || votes == 0);
       admin_accessible_set_name (button, spoken);
     }
 }

@@ -159,7 +159,7 @@ update_button (ClusterClient *client,
   const AdminState *state = node != NULL ? admin_state_of (node) : admin_state_find ("unknown");
   const AdminState *shown = is_down ? admin_state_find ("down") : state;
   const char *classes[] = { shown->style, NULL };
-  const char *vote = node != NULL && admin_votes_has (node) ? _("1 vote") : _("No vote");
+  g_autofree char *vote = admin_votes_describe (node != NULL ? admin_votes_get (node) : 0);
   const char *word = is_down ? _("Fails") : admin_state_get_word (state);
   g_autofree char *spoken = NULL;
 

@@ -52,6 +52,7 @@ static const Topic action_topics[] = {
   { "remove-witness", "quorum" },
   { "restore", "configuration" },
   { "rotate-key", "upkeep" },
+  { "set-votes", "quorum" },
   { "set-witness", "quorum" },
   { "take-vote", "quorum" },
   { "test-failover", "move" },

@@ -85,6 +85,25 @@ START_TEST (votes_are_taken_and_given)
 }
 END_TEST
 
+START_TEST (a_weight_is_set_and_taken_back)
+{
+  ClusterObject *node = find (CLUSTER_TYPE_NODE, "ash"), *cluster = CLUSTER_OBJECT (cluster_client_get_cluster (get_client ()));
+
+  select_object (cluster);
+  cluster_object_call_async (cluster, "RaiseProtocolLevel", NULL, NULL, NULL, NULL, NULL);
+  wait_for (!is_enabled ("raise-level"));
+  select_object (node);
+  act ("set-votes");
+  type ("Number of Votes", "3");
+  wait_for (reads (get_question (), "alone is a majority"));
+  agree ("set-votes", "Set Votes");
+  act ("quorum");
+  wait_for (reads (GTK_WIDGET (window), "5 of 5 votes, 3 needed") && reads (GTK_WIDGET (window), "“ash” alone is a majority"));
+  act ("undo");
+  wait_for (reads (GTK_WIDGET (window), "3 of 3 votes, 2 needed"));
+}
+END_TEST
+
 /* @path: (nullable): none */
 static gboolean
 has_witness (const char *path)
@@ -175,6 +194,7 @@ quorum_suite (void)
 
   tcase_add_test (tcase, losses_are_thought_through);
   tcase_add_test (tcase, votes_are_taken_and_given);
+  tcase_add_test (tcase, a_weight_is_set_and_taken_back);
   tcase_add_test (tcase, a_witness_comes_and_goes);
   tcase_add_test (tcase, another_witness_is_taken_back);
   tcase_add_test (tcase, one_node_goes_on_by_force);
