@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Tests going on without a majority, with booted machines and a switch that really cuts their power: one of two nodes loses power, its
-# service is stopped, it is shut down in order; then two of three are gone at once, and an operator lets the third go on.
+# service is stopped, it is shut down in order; then two of three are gone at once, and an operator lets the third go on; at last
+# one has more votes than the two others.
 #
 #   test-quorum.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -108,6 +109,26 @@ within 30 corosync_is_quorate n1
 within 90 are_up n1 n2 n3
 within 30 has_voters n1 3
 value_is n3 forced
+
+step "n1 has three votes of five: it needs neither the others nor an operator, and Corosync counts alike"
+if on n1 cluster quorum votes n1 3; then wrong "a weight was given before all nodes are known to understand it"; fi
+on n1 cluster cluster raise-level --yes
+on n1 cluster quorum votes n1 3
+for node in n1 n2 n3; do within 30 has_voters "$node" 5; done
+finds n2 "alone is a majority" || wrong "nobody is warned"
+before=$(application_of n1)
+lease_ends=$((SECONDS + 16))
+"$lab" kill n2
+"$lab" kill n3
+within 40 eval "writes n1 heavy && ((SECONDS > $lease_ends))"
+corosync_is_quorate n1 || wrong "Corosync does not count the weight"
+[ "$(application_of n1)" = "$before" ] || wrong "the heavy node has lost its lease"
+"$lab" start n2
+"$lab" start n3
+within 90 are_up n1 n2 n3
+within 30 value_is n3 heavy
+on n2 cluster quorum votes n1 1
+for node in n1 n2 n3; do within 30 has_voters "$node" 3; done
 
 step "never twice"
 [ ! -e "$shared/clashes" ] || wrong "the application was started while it ran elsewhere: $(cat "$shared/clashes")"

@@ -260,7 +260,7 @@ sim_fault_strike (Sim            *self,
       resign (self);
       break;
     case SIM_FAULT_VOTES:
-      sim_call_set_votes (self, fault->node, fault->number % 2);
+      sim_call_set_votes (self, fault->node, fault->number % (self->story->has_weights ? 6 : 2));
       break;
     case SIM_FAULT_BLIND:
       node->blind_until = self->now + spread (self, 500, 30000);

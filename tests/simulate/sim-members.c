@@ -106,7 +106,11 @@ tell_engine (SimMachine *self)
   membership->has_witness = cs_replica_get_witness_state (replica) > CS_WITNESS_AHEAD;
   membership->has_votes = TRUE;
   for (guint i = 0; i < voters->voters->len; i++)
-    g_ptr_array_add (membership->voters, g_strdup_printf ("%u", ((CsVoter *) voters->voters->pdata[i])->node));
+    {
+      CsVoter *voter = voters->voters->pdata[i];
+
+      cs_membership_add_voter (membership, voter->node, voter->votes);
+    }
   cs_engine_set_membership (self->host->engine, membership, sim_machine_enter (self));
   sim_members_tell_lease (self);
 }

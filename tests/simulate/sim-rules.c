@@ -48,15 +48,19 @@ check_majority (SimNode       *node,
                 CsVoters      *voters,
                 const CsEntry *entry)
 {
-  guint count = 0;
+  guint count = 0, all = 0;
 
   if (voters == NULL || voters->voters->len == 0)
     return;
   for (guint i = 0; i < voters->voters->len; i++)
-    count += has_on_disk (node->sim, voters->voters->pdata[i], entry);
-  if (count < cs_voters_get_majority (voters))
-    sim_violate (node->sim, "%u takes %" G_GUINT64_FORMAT " for committed, and %u of %u have it on the disk", node->number, entry->index, count,
-                 voters->voters->len);
+    {
+      CsVoter *voter = voters->voters->pdata[i];
+
+      all += voter->votes;
+      count += has_on_disk (node->sim, voter, entry) ? voter->votes : 0;
+    }
+  if (2 * count <= all)
+    sim_violate (node->sim, "%u takes %" G_GUINT64_FORMAT " for committed, and %u of %u votes have it on the disk", node->number, entry->index, count, all);
 }
 
 /*
@@ -94,13 +98,13 @@ check_others (SimNode       *node,
   for (guint i = 0; i < voters->len; i++)
     {
       CsVoter *one = voters->pdata[i];
-      guint count = 0;
+      int lead = 0; /* the votes for it, less those against */
 
       if (one->node == CS_WITNESS_NODE || has_on_disk (node->sim, one, entry))
         continue;
       for (guint k = 0; k < voters->len; k++)
-        count += goes_as_far (node->sim, one->node, voters->pdata[k]);
-      if (count >= cs_voters_get_majority (node->replica->voters))
+        lead += (goes_as_far (node->sim, one->node, voters->pdata[k]) ? 1 : -1) * (int) ((CsVoter *) voters->pdata[k])->votes;
+      if (lead > 0)
         sim_violate (node->sim, "%u takes %" G_GUINT64_FORMAT " for committed, and %u, which does not have it, could lead a majority", node->number,
                      entry->index, one->node);
     }

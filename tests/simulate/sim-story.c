@@ -107,6 +107,26 @@ draw_witness (SimStory *self)
     }
 }
 
+/* Of a source of its own, too. Not where a disk is lost: it may be a majority. */
+static void
+draw_weights (SimStory *self)
+{
+  SimRandom random = { self->seed * 37 + 11 };
+
+  self->has_weights = self->has_votes && sim_random_hits (&random, 500);
+  for (guint i = 0; i < self->n_faults; i++)
+    self->has_weights &= self->faults[i].kind != SIM_FAULT_LOSE;
+  for (guint left = self->has_weights ? 2 + sim_random_draw (&random, 8) : 0; left > 0 && self->n_faults < SIM_FAULTS_MAX; left--)
+    {
+      SimFault *fault = &self->faults[self->n_faults++];
+
+      fault->at = FIRST_US + (gint64) sim_random_draw (&random, CALM_US - FIRST_US);
+      fault->kind = SIM_FAULT_VOTES;
+      fault->node = 1 + sim_random_draw (&random, self->n_nodes);
+      fault->number = sim_random_next (&random);
+    }
+}
+
 /* The same story more slowly, with an operator, and with less else to write. */
 static void
 draw_engines (SimStory  *self,
@@ -164,6 +184,7 @@ sim_story_draw (SimStory *self,
   self->big = sim_random_hits (&random, 150) ? 500 : 0;
   draw_faults (self, &random);
   draw_witness (self);
+  draw_weights (self);
   if ((way & SIM_ENGINES) != 0)
     draw_engines (self, &random);
 }

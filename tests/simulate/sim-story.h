@@ -27,7 +27,7 @@ typedef enum
   SIM_FAULT_LOSE,      /* a disk is replaced by an empty one */
   SIM_FAULT_COMPACT,   /* a disk forgets old entries */
   SIM_FAULT_RESIGN,    /* a leader is told to stop leading */
-  SIM_FAULT_VOTES,     /* a node is to vote, or not to */
+  SIM_FAULT_VOTES,     /* a node is to have so many votes, or none */
   SIM_FAULT_CLOCK,     /* the time of day jumps */
   SIM_N_DRAWN,         /* what follows is drawn apart, so that all else stays as it was */
   SIM_FAULT_BLIND = SIM_N_DRAWN, /* a machine does not reach the witness */
@@ -117,6 +117,7 @@ typedef struct
   gint64 call_us;      /* between two calls, on the average */
   guint big;           /* per mille of the calls, which write much */
   gboolean has_votes;  /* who votes changes */
+  gboolean has_weights; /* and how often */
   gboolean has_witness;
   guint way;           /* how it is told */
 } SimStory;

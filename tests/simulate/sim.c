@@ -105,6 +105,8 @@ set_up (Sim *self)
       node->number = i;
       node->disk = fake_disk_new ();
       node->disk->node = i;
+      if (story->has_weights)
+        node->disk->level = CS_MESSAGE_LEVEL;
       g_free (node->disk->database);
       node->disk->database = g_strdup_printf ("db%u-0", i);
       if (i <= story->n_voters)
