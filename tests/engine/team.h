@@ -62,6 +62,7 @@ typedef struct
   gboolean has_met;       /* it has been with the majority since its service started */
   guint64 incarnation;
   guint boots;
+  gint64 ahead_us;        /* by so much the others see its wall clock ahead of theirs */
   guint applied;          /* so many entries of the log */
   gint64 lease_us;
   gint64 lease_from_us;

@@ -176,6 +176,28 @@ START_TEST (nodes_are_added_and_evicted)
 }
 END_TEST
 
+/* Whether Validate on n1 names that node, when the clock of n2 is an hour ahead. */
+static gboolean
+is_clock_named (const char *node)
+{
+  g_autofree char *part = g_strdup_printf ("The clock of node “%s” differs from the others by 3600 s", node), *text = NULL;
+
+  team->nodes[1].ahead_us = G_TIME_SPAN_HOUR;
+  team_run (team, 1000);
+  ck_assert_fine (team_do (team, 1, "cluster", "Validate", NULL, NULL));
+  text = g_variant_print (team->result, FALSE);
+  return strstr (text, part) != NULL;
+}
+
+START_TEST (of_two_clocks_that_differ_both_are_named)
+{
+  team_begin (3);
+  ck_assert (!is_clock_named ("n1") && is_clock_named ("n2"));
+  team_power_off (team, 3);
+  ck_assert (is_clock_named ("n1") && is_clock_named ("n2"));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -183,6 +205,7 @@ main (void)
     a_node_is_drained_and_gets_its_groups_back, a_drain_says_what_cannot_go, without_failback_they_stay_where_they_are, a_stopped_node_is_empty_until_it_is_started,
     what_failed_for_good_comes_online_when_another_node_asks,
     groups_that_share_a_word_are_kept_apart, names_are_given_once, two_nodes_do_not_close_a_circle_together, nodes_are_added_and_evicted,
+    of_two_clocks_that_differ_both_are_named,
   };
 
   return team_check_run ("engine-members", tests, G_N_ELEMENTS (tests));
