@@ -241,6 +241,23 @@ START_TEST (silence_is_noticed_and_ends_nothing)
 }
 END_TEST
 
+START_TEST (a_node_that_speaks_again_is_the_one_that_is_noted)
+{
+  g_autoptr(ClusterRemote) remote = make_remote ("good,plain");
+  g_autoptr(ClusterClient) client = connect_async (remote, NULL), other = NULL;
+  gboolean can_ask = cluster_remote_get_can_ask (remote);
+
+  fixture_signal_ssh ("good", SIGSTOP);
+  fixture_wait (is_silent, client);
+  other = connect_async (remote, NULL);
+  fixture_signal_ssh ("good", SIGCONT);
+  ck_assert_str_eq (cluster_remote_get_host (remote), "plain");
+  fixture_wait (is_heard, client);
+  ck_assert_str_eq (cluster_remote_get_host (remote), "good");
+  ck_assert_int_eq (cluster_remote_get_can_ask (remote), can_ask);
+}
+END_TEST
+
 static gboolean
 has_counted (gpointer count)
 {
@@ -325,6 +342,7 @@ main (void)
   tcase_add_test (tcase, another_node_takes_over);
   tcase_add_loop_test (tcase, other_ways_to_the_lost_node_come_last, 0, 2);
   tcase_add_test (tcase, silence_is_noticed_and_ends_nothing);
+  tcase_add_test (tcase, a_node_that_speaks_again_is_the_one_that_is_noted);
   tcase_add_test (tcase, a_slow_line_is_not_silent);
   tcase_add_test (tcase, it_can_be_cancelled);
   tcase_add_test (tcase, saved_connections_are_kept);
