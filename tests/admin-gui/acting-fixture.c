@@ -189,3 +189,18 @@ acting_run (Suite *suite)
   srunner_free (runner);
   return n_failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }
+
+/* Runs the suite on a demo cluster, which ends with its standard input, and so with this process. */
+int
+acting_run_demo (Suite      *suite,
+                 const char *program)
+{
+  g_autoptr(GSubprocess) demo = g_subprocess_new (G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, program, "--quiet", NULL);
+  g_autoptr(GDataInputStream) output = demo != NULL ? g_data_input_stream_new (g_subprocess_get_stdout_pipe (demo)) : NULL;
+  g_autofree char *address = output != NULL ? g_data_input_stream_read_line (output, NULL, NULL, NULL) : NULL;
+
+  if (address == NULL)
+    return EXIT_FAILURE;
+  g_setenv ("CLUSTER_BUS_ADDRESS", address, TRUE);
+  return acting_run (suite);
+}

@@ -8,8 +8,10 @@
 
 extern AdminWindow *window;
 
-gboolean       acting_late_cb (gpointer       user_data);
-int            acting_run     (Suite         *suite);
+gboolean       acting_late_cb  (gpointer       user_data);
+int            acting_run      (Suite         *suite);
+int            acting_run_demo (Suite         *suite,
+                                const char    *program);
 
 /* Runs the program until something is so. */
 #define wait_for(condition) \

@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <glib/gstdio.h>
-#include <stdlib.h>
 #include <unistd.h>
 
 #include "acting-fixture.h"
@@ -249,20 +248,13 @@ gather (char **modules)
   return folder;
 }
 
-/* The demo ends with its standard input, and so with this process. */
 int
 main (int    argc,
       char **argv)
 {
-  g_autoptr(GSubprocess) demo = g_subprocess_new (G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, argv[1], "--quiet", NULL);
-  g_autoptr(GDataInputStream) output = demo != NULL ? g_data_input_stream_new (g_subprocess_get_stdout_pipe (demo)) : NULL;
-  g_autofree char *address = output != NULL ? g_data_input_stream_read_line (output, NULL, NULL, NULL) : NULL;
   g_autofree char *folder = gather (argv + 2);
 
-  if (address == NULL)
-    return EXIT_FAILURE;
-  g_setenv ("CLUSTER_BUS_ADDRESS", address, TRUE);
   g_setenv ("CLUSTER_ADMIN_EXTENSION_DIR", folder, TRUE);
   g_setenv ("XDG_STATE_HOME", g_getenv ("XDG_RUNTIME_DIR"), TRUE);
-  return acting_run (extensions_suite ());
+  return acting_run_demo (extensions_suite (), argv[1]);
 }

@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <gio/gunixsocketaddress.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "acting-fixture.h"
@@ -203,17 +202,9 @@ quorum_suite (void)
   return suite;
 }
 
-/* The demo ends with its standard input, and so with this process. */
 int
 main (int    argc,
       char **argv)
 {
-  g_autoptr(GSubprocess) demo = g_subprocess_new (G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, argv[1], "--quiet", NULL);
-  g_autoptr(GDataInputStream) output = demo != NULL ? g_data_input_stream_new (g_subprocess_get_stdout_pipe (demo)) : NULL;
-  g_autofree char *address = output != NULL ? g_data_input_stream_read_line (output, NULL, NULL, NULL) : NULL;
-
-  if (address == NULL)
-    return EXIT_FAILURE;
-  g_setenv ("CLUSTER_BUS_ADDRESS", address, TRUE);
-  return acting_run (quorum_suite ());
+  return acting_run_demo (quorum_suite (), argv[1]);
 }
