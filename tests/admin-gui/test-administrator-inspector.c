@@ -89,6 +89,45 @@ START_TEST (it_says_why_not_there_and_leads_there)
 }
 END_TEST
 
+static void
+answered_cb (GObject      *source,
+             GAsyncResult *result,
+             gpointer      user_data)
+{
+  *(gboolean *) user_data = TRUE;
+}
+
+static guint
+count_answers (GtkWidget *prospects)
+{
+  guint count = 0;
+
+  for (GtkWidget *row = find_type (prospects, ADW_TYPE_ACTION_ROW); row != NULL; row = gtk_widget_get_next_sibling (row))
+    count += !g_str_equal (adw_action_row_get_subtitle (ADW_ACTION_ROW (row)), "Asking…");
+  return count;
+}
+
+/* An inspector that is locked hides its prospects: their next question would ask for a password. */
+START_TEST (hidden_prospects_ask_no_further)
+{
+  ClusterObject *group = find (CLUSTER_TYPE_GROUP, "wiki");
+  GtkWidget *prospects = admin_prospects_new (CLUSTER_GROUP (group));
+  GtkWindow *root = g_object_new (GTK_TYPE_WINDOW, "child", prospects, NULL);
+  gboolean is_answered = FALSE;
+
+  admin_prospects_ask (ADMIN_PROSPECTS (prospects));
+  gtk_widget_hide (prospects);
+  wait_for (count_answers (prospects) > 0);
+  /* Answers come in the order of the questions. */
+  cluster_object_query_async (group, "Plan", g_variant_new_parsed ("('Move', [<objectpath '/'>])"), NULL, NULL, answered_cb, &is_answered);
+  wait_for (is_answered);
+  ck_assert_uint_eq (count_answers (prospects), 1);
+  admin_prospects_ask (ADMIN_PROSPECTS (prospects));
+  wait_for (count_answers (prospects) == 2);
+  gtk_window_destroy (root);
+}
+END_TEST
+
 START_TEST (it_stays_as_it_was_left)
 {
   act ("inspector");
@@ -124,6 +163,7 @@ inspector_suite (void)
 
   tcase_add_test (tcase, it_follows_the_selection);
   tcase_add_test (tcase, it_says_why_not_there_and_leads_there);
+  tcase_add_test (tcase, hidden_prospects_ask_no_further);
   tcase_add_test (tcase, it_stays_as_it_was_left);
   tcase_add_test (tcase, in_a_narrow_window_it_is_a_page);
   tcase_set_timeout (tcase, 120);
