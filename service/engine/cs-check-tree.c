@@ -4,7 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
+#include "cs-quorum.h"
 
 /* Whether a whole configuration (an import, a restored backup, an undo) may take the place of the one in force. */
 
@@ -95,11 +95,32 @@ check_deleted (CsEngine  *self,
   return TRUE;
 }
 
+/* No weight comes this way that SetVotes would refuse as such. A machine by itself takes any backup: nobody counts with it. */
+static gboolean
+check_votes (CsEngine  *self,
+             CsModel   *then,
+             GError   **error)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (then, CS_OBJECT_NODE);
+
+  for (guint i = 0; !cs_standing_is_alone (self) && i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i], *now = cs_model_get_node (self->model, node->id);
+      guint votes = cs_properties_get_uint (&node->properties, CS_NODE_VOTES);
+
+      if ((now != NULL && votes == cs_properties_get_uint (&now->properties, CS_NODE_VOTES)) || cs_quorum_check_votes (self, votes, error))
+        continue;
+      g_prefix_error (error, _("“%s”: "), cs_node_get_name (node));
+      return FALSE;
+    }
+  return TRUE;
+}
+
 /**
  * cs_engine_check_tree:
  * @self: an engine
  * @after: the tree as it would be
- * @error: what is wrong with it: %CLUSTER_ERROR_INVALID_ARGUMENT, _EXISTS, _DEPENDENCY_CYCLE, _DIFFERENT_GROUP, _INVALID_STATE
+ * @error: what is wrong with it: %CLUSTER_ERROR_INVALID_ARGUMENT, _EXISTS, _DEPENDENCY_CYCLE, _DIFFERENT_GROUP, _INVALID_STATE; of votes _INCOMPATIBLE, _UNSUPPORTED
  *
  * Never waits.
  *
@@ -132,5 +153,5 @@ cs_engine_check_tree (CsEngine  *self,
   for (guint i = 0; i < resources->len; i++)
     if (!check_resource (resources->pdata[i], error))
       return FALSE;
-  return cs_dependencies_check_all (scratch, resources, error) && check_deleted (self, then, error);
+  return cs_dependencies_check_all (scratch, resources, error) && check_deleted (self, then, error) && check_votes (self, then, error);
 }

@@ -74,6 +74,22 @@ START_TEST (weights_need_their_level_and_no_quorum_device)
 }
 END_TEST
 
+START_TEST (an_import_brings_no_weight_before_its_level)
+{
+  g_autoptr(CsTree) tree = cs_tree_new ();
+  g_autoptr(GError) error = NULL;
+
+  team_begin (2);
+  cs_tree_set (tree, "/nodes/1/Name", g_variant_new_string ("n1"), 1);
+  cs_tree_set (tree, "/nodes/1/Votes", g_variant_new_uint32 (2), 1);
+  ck_assert (!cs_engine_check_tree (team->nodes[0].engine, tree, &error));
+  ck_assert_int_eq (error->code, CLUSTER_ERROR_INCOMPATIBLE);
+  team->level = CS_MEMBERSHIP_WEIGHTS_LEVEL;
+  team_run (team, 1000);
+  ck_assert (cs_engine_check_tree (team->nodes[0].engine, tree, NULL));
+}
+END_TEST
+
 START_TEST (outlooks_count_votes)
 {
   begin ("211");
@@ -145,6 +161,7 @@ main (void)
 {
   const TTest *const tests[] = {
     weights_need_their_level_and_no_quorum_device,
+    an_import_brings_no_weight_before_its_level,
     outlooks_count_votes,
     a_majority_of_one_is_warned_of,
     the_majority_is_not_given_away,
