@@ -170,7 +170,7 @@ is_quorate (void)
 /* Last: two of three nodes are gone after it. */
 START_TEST (one_node_goes_on_by_force)
 {
-  g_autoptr(GSocket) elm = cut_power ("elm"), ash = cut_power ("ash");
+  G_GNUC_UNUSED g_autoptr(GSocket) elm = cut_power ("elm"), ash = cut_power ("ash");
 
   act ("quorum");
   wait_for (!is_quorate ());
