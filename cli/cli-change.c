@@ -61,6 +61,22 @@ confirm (CliCommand  *command,
   return g_variant_ref_sink (g_variant_dict_end (&dict));
 }
 
+/* What a change of the votes costs shows only when a node fails, and so is said unasked. Why there is no plan, the call itself will say. */
+static void
+warn_of_votes (CliContext *context,
+               GPtrArray  *calls,
+               GVariant   *options)
+{
+  const char *method = ((CliCall *) calls->pdata[0])->method;
+  g_autoptr(GVariant) plan = NULL;
+
+  if (context->options->strict || cli_context_is_json (context) || !(g_str_has_suffix (method, "SetVotes") || g_str_has_suffix (method, "Evict")))
+    return;
+  plan = cli_plan_fetch (context, calls, options, NULL);
+  if (plan != NULL)
+    cli_plan_print_warnings (&context->err, plan);
+}
+
 /* --strict: what a plan warns of is not done. */
 static gboolean
 check_warnings (CliContext  *context,
@@ -196,6 +212,7 @@ cli_change_run (CliCommand  *command,
   confirmed = confirm (command, calls, options, error);
   if (confirmed == NULL || !check_warnings (context, calls, confirmed, error))
     return CLI_EXIT_GENERAL;
+  warn_of_votes (context, calls, confirmed);
   make_calls (context, calls, confirmed, stop_at_error, outcomes);
   cli_outcome_report (outcomes, context);
   return conclude (context, outcomes, error);

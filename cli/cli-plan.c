@@ -123,11 +123,34 @@ print_interruptions (CliContext *context,
     }
 }
 
+/**
+ * cli_plan_print_warnings:
+ * @terminal: where to
+ * @plan: a plan
+ *
+ * Shows what it warns of, a line for each.
+ */
+void
+cli_plan_print_warnings (CliTerminal *terminal,
+                         GVariant    *plan)
+{
+  g_autoptr(GVariant) warnings = g_variant_lookup_value (plan, "warnings", G_VARIANT_TYPE_STRING_ARRAY);
+
+  for (gsize i = 0; warnings != NULL && i < g_variant_n_children (warnings); i++)
+    {
+      const char *text;
+      g_autofree char *clean = NULL;
+
+      g_variant_get_child (warnings, i, "&s", &text);
+      clean = cli_terminal_clean (terminal, text);
+      cli_terminal_print (terminal, CLI_COLOUR_WARNING, "%s %s\n", terminal->has_unicode ? "▲" : "!", clean);
+    }
+}
+
 static void
 print_text (CliContext *context,
             GVariant   *plan)
 {
-  g_autoptr(GVariant) warnings = g_variant_lookup_value (plan, "warnings", G_VARIANT_TYPE_STRING_ARRAY);
   g_autofree char *time = NULL;
   guint duration_ms = 0;
 
@@ -137,15 +160,7 @@ print_text (CliContext *context,
   if (duration_ms > 0)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("In all about %s.\n"), time);
   print_interruptions (context, plan);
-  for (gsize i = 0; warnings != NULL && i < g_variant_n_children (warnings); i++)
-    {
-      const char *text;
-      g_autofree char *clean = NULL;
-
-      g_variant_get_child (warnings, i, "&s", &text);
-      clean = cli_terminal_clean (&context->out, text);
-      cli_terminal_print (&context->out, CLI_COLOUR_WARNING, "%s %s\n", context->out.has_unicode ? "▲" : "!", clean);
-    }
+  cli_plan_print_warnings (&context->out, plan);
 }
 
 /* On the bus a step has a place for each of its values; in JSON these have names. */

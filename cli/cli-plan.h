@@ -8,6 +8,8 @@ G_BEGIN_DECLS
 gboolean  cli_plan_has_warnings  (GVariant     *plan);
 void      cli_plan_print         (CliContext   *context,
                                   GVariant     *plan);
+void      cli_plan_print_warnings (CliTerminal *terminal,
+                                  GVariant     *plan);
 CliExit   cli_plan_run_calls     (CliContext   *context,
                                   GPtrArray    *calls,
                                   GVariant     *options,

@@ -113,7 +113,7 @@ value_is n3 forced
 step "n1 has three votes of five: it needs neither the others nor an operator, and Corosync counts alike"
 if on n1 cluster quorum votes n1 3; then wrong "a weight was given before all nodes are known to understand it"; fi
 on n1 cluster cluster raise-level --yes
-on n1 cluster quorum votes n1 3
+[[ $(on n1 cluster quorum votes n1 3 2>&1) == *"alone is a majority"* ]] || wrong "who gives the votes is not warned"
 for node in n1 n2 n3; do within 30 has_voters "$node" 5; done
 finds n2 "alone is a majority" || wrong "nobody is warned"
 before=$(application_of n1)
