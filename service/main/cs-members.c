@@ -12,7 +12,7 @@ struct _CsMembers
   guint32 node;
   CsView *view;
   GHashTable *facts; /* node -> a{sv} */
-  GHashTable *heard; /* node -> gint64, steady time when it said them */
+  GHashTable *heard; /* node -> CsMember: the same, read once; a membership is made with each heartbeat */
 };
 
 /**
@@ -29,7 +29,7 @@ cs_members_new (guint32 node)
   self->node = node;
   self->view = cs_view_new ();
   self->facts = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) g_variant_unref);
-  self->heard = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+  self->heard = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) cs_member_free);
   return self;
 }
 
@@ -77,7 +77,30 @@ cs_members_view (CsMembers    *self,
   cs_view_free (self->view);
   self->view = cs_view_copy (view);
   g_hash_table_foreach_remove (self->facts, has_left, self->view);
+  g_hash_table_foreach_remove (self->heard, has_left, self->view);
   return is_new;
+}
+
+static CsMember *
+make_member (guint32   node,
+             GVariant *facts)
+{
+  g_autofree char *id = g_strdup_printf ("%" PRIu32, node);
+  CsMember *member = cs_member_new (id);
+  gint64 clock_us;
+
+  g_variant_lookup (facts, "incarnation", "t", &member->incarnation);
+  g_variant_lookup (facts, "boot-id", "s", &member->boot_id);
+  g_variant_lookup (facts, "version", "s", &member->version);
+  g_variant_lookup (facts, "level", "u", &member->level);
+  g_variant_lookup (facts, "can-host", "b", &member->can_host);
+  g_variant_lookup (facts, "synced", "b", &member->is_synced);
+  g_variant_lookup (facts, "full", "b", &member->is_full);
+  member->has_device = g_variant_lookup (facts, "device-votes", "b", &member->has_device_vote);
+  g_variant_lookup (facts, "types", "^as", &member->types);
+  if (g_variant_lookup (facts, "clock", "x", &clock_us))
+    member->clock_us = CLAMP (clock_us, 0, G_MAXINT64 / 2) - cs_boot_time_get ();
+  return member;
 }
 
 /**
@@ -94,39 +117,14 @@ cs_members_hear (CsMembers *self,
                  GVariant  *facts)
 {
   GVariant *before = g_hash_table_lookup (self->facts, GUINT_TO_POINTER (from));
-  gint64 now_us = cs_boot_time_get ();
 
   if (!g_variant_is_of_type (facts, G_VARIANT_TYPE_VARDICT) || !cs_view_contains (self->view, from))
     return FALSE;
   if (before != NULL && g_variant_equal (before, facts))
     return FALSE;
   g_hash_table_insert (self->facts, GUINT_TO_POINTER (from), g_variant_ref (facts));
-  g_hash_table_insert (self->heard, GUINT_TO_POINTER (from), g_memdup2 (&now_us, sizeof now_us));
+  g_hash_table_insert (self->heard, GUINT_TO_POINTER (from), make_member (from, facts));
   return TRUE;
-}
-
-static CsMember *
-make_member (CsMembers *self,
-             guint32    node,
-             GVariant  *facts)
-{
-  g_autofree char *id = g_strdup_printf ("%" PRIu32, node);
-  CsMember *member = cs_member_new (id);
-  const gint64 *heard_us = g_hash_table_lookup (self->heard, GUINT_TO_POINTER (node));
-  gint64 clock_us;
-
-  g_variant_lookup (facts, "incarnation", "t", &member->incarnation);
-  g_variant_lookup (facts, "boot-id", "s", &member->boot_id);
-  g_variant_lookup (facts, "version", "s", &member->version);
-  g_variant_lookup (facts, "level", "u", &member->level);
-  g_variant_lookup (facts, "can-host", "b", &member->can_host);
-  g_variant_lookup (facts, "synced", "b", &member->is_synced);
-  g_variant_lookup (facts, "full", "b", &member->is_full);
-  member->has_device = g_variant_lookup (facts, "device-votes", "b", &member->has_device_vote);
-  g_variant_lookup (facts, "types", "^as", &member->types);
-  if (g_variant_lookup (facts, "clock", "x", &clock_us))
-    member->clock_us = CLAMP (clock_us, 0, G_MAXINT64 / 2) - *heard_us;
-  return member;
 }
 
 /**
@@ -152,10 +150,10 @@ cs_members_make_membership (CsMembers *self,
   for (guint i = 0; i < self->view->nodes->len; i++)
     {
       guint32 node = g_array_index (self->view->nodes, guint32, i);
-      GVariant *facts = g_hash_table_lookup (self->facts, GUINT_TO_POINTER (node));
+      const CsMember *member = g_hash_table_lookup (self->heard, GUINT_TO_POINTER (node));
 
-      if (facts != NULL)
-        g_ptr_array_add (membership->members, make_member (self, node, facts));
+      if (member != NULL)
+        g_ptr_array_add (membership->members, cs_member_copy (member));
     }
   for (guint i = 0; i < self->view->machines->len; i++)
     g_ptr_array_add (membership->machines, g_strdup_printf ("%" PRIu32, g_array_index (self->view->machines, guint32, i)));
