@@ -126,6 +126,7 @@ void     cs_database_wake            (CsDatabase *self);
 void     cs_database_ask_witness     (CsDatabase *self);
 void     cs_database_tell            (CsDatabase *self, GQueue *answers);
 void     cs_database_tell_queued     (CsDatabase *self);
+void     cs_database_tell_standing   (CsDatabase *self);
 void     cs_database_queue_answers   (CsDatabase *self);
 void     cs_database_answer_all      (CsDatabase *self, CsAnswerKind kind);
 GError  *cs_database_make_error      (CsDatabase *self, CsSubmission *submission, const CsReplicaAnswer *answer);

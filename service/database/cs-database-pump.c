@@ -95,8 +95,8 @@ send_messages (CsDatabase *self)
 }
 
 /* Tells who listens what is different from what they were last told. */
-static void
-tell_standing (CsDatabase *self)
+void
+cs_database_tell_standing (CsDatabase *self)
 {
   CsDatabaseStanding *last = &self->standing;
   CsDatabaseStanding now = { 0 };
@@ -177,7 +177,7 @@ cs_database_pump (CsDatabase *self,
   hand_out (self, flush);
   cs_database_push_questions (self, cs_replica_is_full (self->replica));
   cs_database_ask_witness (self);
-  tell_standing (self);
+  cs_database_tell_standing (self);
   if (self->store != NULL && self->replica != NULL)
     arrange_wake (self);
 }

@@ -4,26 +4,36 @@ simulate_inc = include_directories('../replication', '../../service/replication'
 simulate_sources = files(
   'sim-calls.c',
   'sim-disk.c',
+  'sim-driver.c',
   'sim-faults.c',
   'sim-groups.c',
   'sim-machine.c',
-  'sim-members.c',
   'sim-network.c',
   'sim-node.c',
+  'sim-packet.c',
   'sim-queue.c',
   'sim-rings.c',
   'sim-rules.c',
   'sim-runner.c',
   'sim-service.c',
   'sim-story.c',
+  'sim-system.c',
   'sim-witness.c',
   'sim.c',
   '../replication/fake-disk.c',
   '../replication/fake-witness.c',
 )
 
+# What a service asks of its machine is answered by the simulated one: see sim-system.c.
+simulate_link_args = []
+foreach name : ['clock_gettime', 'cs_copies_new', 'cs_lease_record_load', 'cs_lease_record_save', 'cs_machine_dup_boot_id', 'cs_machine_get_start',
+                'g_get_monotonic_time', 'g_get_real_time', 'g_timeout_add_seconds']
+  simulate_link_args += '-Wl,--wrap=' + name
+endforeach
+simulate_dep = declare_dependency(link_args: simulate_link_args, dependencies: [team_dep, service_dep])
+
 simulate_cluster = executable('simulate-cluster', 'simulate-cluster.c', simulate_sources, include_directories: [root_inc, simulate_inc],
-  dependencies: [service_dep, team_dep])
+  dependencies: simulate_dep)
 test('simulate-cluster', simulate_cluster, suite: 'simulation', timeout: 400)
 test('simulate-cluster-engines', simulate_cluster, args: '--engines', suite: 'simulation', timeout: 400)
 
@@ -37,6 +47,6 @@ endforeach
 mutants = custom_target('mutants', output: ['mutants.c'] + mutated, depend_files: originals,
   command: [python3, files('mutants.py'), meson.project_source_root() / 'service/replication', '@OUTDIR@'])
 simulate_mutants = executable('simulate-mutants', 'simulate-mutants.c', simulate_sources, mutants, include_directories: [root_inc, simulate_inc],
-  dependencies: [service_dep, team_dep])
+  dependencies: simulate_dep)
 # What the simulation is worth is measured in the ordinary build.
 test('simulate-mutants', simulate_mutants, suite: ['simulation', 'measure'], timeout: 240)

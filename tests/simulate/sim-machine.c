@@ -39,6 +39,7 @@ sim_machine_free (SimMachine *self)
   sim_service_end (self);
   team_free (self->team);
   g_free (self);
+  sim_here = NULL;
 }
 
 static void
@@ -51,9 +52,9 @@ arrange_turn (SimMachine *self,
   sim_queue_push (&self->node->sim->queue, at, SIM_ENGINE, self->node->number, 0);
 }
 
-/* The engine is about to be told something: a turn follows, as after cs_service_schedule(). Returns the time on this machine. */
-const CsClock *
-sim_machine_enter (SimMachine *self)
+/* The code that runs from here on runs on this machine, and reads its clocks. */
+void
+sim_machine_visit (SimMachine *self)
 {
   SimNode *node = self->node;
   CsReplicaTime now;
@@ -61,7 +62,15 @@ sim_machine_enter (SimMachine *self)
   sim_node_read_clock (node, &now);
   self->team->now = (CsClock) { now.monotonic_us, now.wall_us };
   self->host->is_frozen = node->replica != NULL && node->paused_until > node->sim->now;
-  arrange_turn (self, node->sim->now);
+  sim_here = self;
+}
+
+/* The engine is told something: a turn follows, as after cs_service_schedule(). Returns the time on this machine. */
+const CsClock *
+sim_machine_enter (SimMachine *self)
+{
+  sim_machine_visit (self);
+  arrange_turn (self, self->node->sim->now);
   return &self->team->now;
 }
 
@@ -95,8 +104,7 @@ go_on (SimMachine *self)
   if (!self->service.has_asked)
     return;
   self->service.has_asked = FALSE;
-  sim_node_answers (node, &self->service.answers);
-  sim_node_settle (node);
+  sim_service_pump (self);
 }
 
 /* Engine, monitors and watchdog do what is due. The machine may be gone afterwards. */
@@ -108,7 +116,7 @@ sim_machine_turn (SimMachine *self)
 
   sim_machine_enter (self);
   if ((node->sim->story->way & SIM_ENDLESS_LEASES) != 0 && node->replica != NULL && !self->host->is_frozen)
-    sim_members_tell_lease (self);
+    cs_engine_set_lease (self->host->engine, self->team->now.steady_us, self->team->now.steady_us + node->replica->timing.lease_us, TRUE, &self->team->now);
   team_run (self->team, 0);
   take_notes (self);
   sim_groups_check (node);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-members.h"
+#include "cs-cluster.h"
 #include "sim.h"
 #include "team.h"
 
@@ -10,37 +10,25 @@ G_BEGIN_DECLS
 /* Tokens from here on are of an engine's commits, those below of clients' calls. */
 #define SIM_ENGINE_TOKENS (1u << 30)
 
-/* What a database tells its listeners of when it changes. Without padding: it is compared as a whole. */
-typedef struct
-{
-  guint64 epoch;
-  guint64 lease_commit;
-  gint64 lease_us;
-  guint64 leader;
-  gboolean leads, is_open, has_contact, is_synced, is_evicted, is_full;
-} SimStanding;
+#define SIM_CLUSTER_ID "5f0c1e52-7a3b-4c1d-9e8f-0123456789ab"
+
+/* Of a function that meson.build has the linker wrap. */
+#define SIM_WRAPS(name) __typeof__ (name) __wrap_##name, __real_##name
 
 /**
  * SimService:
- * @view: (nullable): the last one
- * @is_news: the engine is to be told who is there, whatever @standing says
- * @lease_from_us: 0: the lease is a predecessor's
+ * @database: never opened: it has the node's replica, and sim-node.c pumps in its place
  * @tickets: token → ticket of the commits that are not answered
- * @answers: (element-type CsReplicaAnswer): given at once, and told after the turn
  * @has_asked: the replica was asked for something in this turn
  *
  * What joins a replica and an engine, and ends with the process.
  */
 typedef struct
 {
-  CsMembers *members;
-  CsView *view;
-  SimStanding standing;
-  gboolean is_news;
-  gboolean said_synced, said_full;
-  gint64 lease_from_us;
+  CsDriver *driver;
+  CsDatabase *database;
+  CsCluster *cluster;
   GHashTable *tickets;
-  GQueue answers;
   gboolean has_asked;
   gboolean wants_restart, wants_reboot;
 } SimService;
@@ -66,9 +54,13 @@ struct _SimMachine
   SimService service;
 };
 
+/* (nullable): the machine whose service is running its code. */
+extern SimMachine *sim_here;
+
 /* sim-machine.c */
 SimMachine    *sim_machine_new       (SimNode *node);
 void           sim_machine_free      (SimMachine *self);
+void           sim_machine_visit     (SimMachine *self);
 const CsClock *sim_machine_enter     (SimMachine *self);
 void           sim_machine_turn      (SimMachine *self);
 
@@ -80,14 +72,14 @@ void           sim_service_carry_out (CsAction *action, gpointer user_data);
 void           sim_service_answered  (SimMachine *self, const CsReplicaAnswer *answer);
 void           sim_service_applied   (SimMachine *self, const CsEffect *effect);
 void           sim_service_replaced  (SimMachine *self);
+void           sim_service_send      (SimMachine *self, GPtrArray *messages);
+void           sim_service_receive   (SimMachine *self, const SimPacket *packet, const CsView *view);
+void           sim_service_pump      (SimMachine *self);
+void           sim_service_look      (SimMachine *self);
 
-/* sim-members.c */
-void           sim_members_send      (SimMachine *self, CsMessageType type, GVariant *payload);
-void           sim_members_introduce (SimMachine *self, gboolean anew);
-void           sim_members_tell_lease (SimMachine *self);
-void           sim_members_look      (SimMachine *self);
-void           sim_members_view      (SimMachine *self, const CsView *view);
-void           sim_members_hear      (SimMachine *self, const CsMessage *message);
+/* sim-driver.c */
+CsDriver      *sim_driver_new        (SimNode *node);
+CsMessage     *sim_driver_peek       (const SimPacket *packet);
 
 /* sim-groups.c */
 void           sim_groups_add        (CsTransaction *transaction);

@@ -15,7 +15,7 @@ item_free (gpointer data)
 {
   SimItem *item = data;
 
-  g_clear_pointer (&item->message, cs_message_unref);
+  g_clear_pointer (&item->packet, sim_packet_unref);
   g_clear_pointer (&item->view, cs_view_free);
   g_free (item);
 }
@@ -34,7 +34,7 @@ arrange (SimNode *self)
 /* Puts something behind all that is on its way to the node. */
 void
 sim_network_put (SimNode   *self,
-                 CsMessage *message,
+                 SimPacket *packet,
                  CsView    *view,
                  gint64     at)
 {
@@ -42,7 +42,7 @@ sim_network_put (SimNode   *self,
   SimItem *item = g_new0 (SimItem, 1);
 
   item->at = MAX (at, last != NULL ? last->at : 0);
-  item->message = message != NULL ? cs_message_ref (message) : NULL;
+  item->packet = packet != NULL ? g_rc_box_acquire (packet) : NULL;
   item->view = view;
   g_queue_push_tail (&self->inbox, item);
   arrange (self);
@@ -52,7 +52,7 @@ void
 sim_network_empty (SimNode *self)
 {
   g_queue_clear_full (&self->inbox, item_free);
-  g_queue_clear_full (&self->outbox, (GDestroyNotify) cs_message_unref);
+  g_queue_clear_full (&self->outbox, (GDestroyNotify) sim_packet_unref);
   self->inbox_at = 0;
 }
 
@@ -69,49 +69,47 @@ sim_network_hurry (SimNode *self)
 /* It comes some time, to somebody. */
 static void
 go_astray (Sim       *sim,
-           CsMessage *message,
+           SimPacket *packet,
            guint32    node,
            gint64     at)
 {
-  g_ptr_array_add (sim->strays, cs_message_ref (message));
+  g_ptr_array_add (sim->strays, g_rc_box_acquire (packet));
   sim_queue_push (&sim->queue, at, SIM_STRAY, node, sim->strays->len - 1);
 }
 
 static void
 send_to (SimNode   *from,
          SimNode   *to,
-         CsMessage *message)
+         SimPacket *packet)
 {
   Sim *sim = from->sim;
   const SimStory *story = sim->story;
   gint64 at = sim->now + 100 + (gint64) sim_random_draw (&sim->random, sim->is_healed ? 300 : story->delay_us) + to->lag_us;
 
   if (sim->is_healed)
-    sim_network_put (to, message, NULL, at);
+    sim_network_put (to, packet, NULL, at);
   else if (sim->now < from->unheard_until && to != from && (from->unheard_by >> to->number) % 2 != 0)
     sim->counts[SIM_COUNT_ONE_WAY]++;
   else if (story->loss > 0 && sim_random_hits (&sim->random, story->loss))
     return;
   else if (story->disorder > 0 && sim_random_hits (&sim->random, story->disorder))
-    go_astray (sim, message, to->number, at + (gint64) sim_random_draw (&sim->random, 20 * story->delay_us));
+    go_astray (sim, packet, to->number, at + (gint64) sim_random_draw (&sim->random, 20 * story->delay_us));
   else
-    sim_network_put (to, message, NULL, at);
+    sim_network_put (to, packet, NULL, at);
 }
 
 /* Says something to all, or to one. */
 void
 sim_network_send (SimNode   *from,
-                  CsMessage *message)
+                  SimPacket *packet)
 {
   Sim *sim = from->sim;
   const SimStory *story = sim->story;
 
-  sim_mix (sim, message->type * 1000003 + message->sequence);
-  sim_rules_sent (from, message);
   if (from->ring == 0 || from->is_stalled)
     {
       if (from->outbox.length < 1000)
-        g_queue_push_tail (&from->outbox, cs_message_ref (message));
+        g_queue_push_tail (&from->outbox, g_rc_box_acquire (packet));
       return;
     }
   sim->sent++;
@@ -121,12 +119,11 @@ sim_network_send (SimNode   *from,
     {
       SimNode *to = &sim->nodes[i];
 
-      if (to->replica != NULL && to->ring == from->ring && (message->to == 0 || message->to == i)
-          && (to != from || message->type == CS_MESSAGE_PROBE || message->type == CS_MESSAGE_MEMBER))
-        send_to (from, to, message);
+      if (to->replica != NULL && to->ring == from->ring && sim_packet_is_for (packet, i))
+        send_to (from, to, packet);
     }
   if (!sim->is_healed && story->repeat > 0 && sim_random_hits (&sim->random, story->repeat))
-    go_astray (sim, message, 1 + sim_random_draw (&sim->random, sim->n_nodes),
+    go_astray (sim, packet, 1 + sim_random_draw (&sim->random, sim->n_nodes),
                sim->now + sim_random_spread (&sim->random, SIM_MS, 60 * SIM_S));
 }
 
@@ -149,11 +146,6 @@ give_message (SimNode   *self,
       received = cs_message_from_frame (frame, CLUSTER_TAG, message->from, &error);
       g_assert_no_error (error);
     }
-  if (message->type >= CS_MESSAGE_STATUS)
-    {
-      sim_members_hear (self->machine, received != NULL ? received : message);
-      return;
-    }
   sim_node_read_clock (self, &now);
   cs_replica_message (self->replica, &now, received != NULL ? received : message, &answers);
   sim_node_answers (self, &answers);
@@ -167,10 +159,6 @@ give_view (SimNode *self,
   GQueue answers = G_QUEUE_INIT;
   CsReplicaTime now;
 
-  if (view->was_evicted)
-    self->sim->counts[SIM_COUNT_EVICTED]++;
-  if (self->machine != NULL)
-    sim_members_view (self->machine, view);
   sim_node_read_clock (self, &now);
   cs_replica_view (self->replica, &now, view, &answers);
   sim_node_answers (self, &answers);
@@ -188,8 +176,11 @@ sim_network_deliver (SimNode *self)
     return;
   arrange (self);
   sim_mix (self->sim, self->number);
-  if (item->message != NULL)
-    give_message (self, item->message);
+  self->sim->counts[SIM_COUNT_EVICTED] += item->view != NULL && item->view->was_evicted;
+  if (self->machine != NULL)
+    sim_service_receive (self->machine, item->packet, item->view);
+  else if (item->packet != NULL)
+    give_message (self, item->packet->message);
   else
     give_view (self, item->view);
   item_free (item);
@@ -199,11 +190,15 @@ void
 sim_network_stray (SimNode *self,
                    guint64  tag)
 {
-  CsMessage *message = self->sim->strays->pdata[tag];
+  SimPacket *packet = self->sim->strays->pdata[tag];
+  g_autoptr(CsMessage) message = packet->frame != NULL && self->sim->is_healed ? sim_driver_peek (packet) : NULL;
 
   /* What a member said last counts until it speaks again: a network that still brings older words is not mended. */
-  if (message->from == self->number || (message->type == CS_MESSAGE_MEMBER && self->sim->is_healed))
+  if (packet->from == self->number || (message != NULL && message->type == CS_MESSAGE_MEMBER))
     return;
   self->sim->counts[SIM_COUNT_LATE]++;
-  give_message (self, message);
+  if (self->machine != NULL)
+    sim_service_receive (self->machine, packet, NULL);
+  else
+    give_message (self, packet->message);
 }

@@ -90,6 +90,18 @@ arrange_wake (SimNode *self)
 }
 
 static void
+say (SimNode   *self,
+     CsMessage *message)
+{
+  g_autoptr(SimPacket) packet = self->machine == NULL ? sim_packet_new (self->number, message->sequence, message, NULL) : NULL;
+
+  sim_mix (self->sim, message->type * 1000003 + message->sequence);
+  sim_rules_sent (self, message);
+  if (packet != NULL)
+    sim_network_send (self, packet);
+}
+
+static void
 hand_out (SimNode *self)
 {
   g_autoptr(GPtrArray) messages = NULL;
@@ -97,7 +109,9 @@ hand_out (SimNode *self)
   sim_disk_take (self);
   messages = cs_replica_take_messages (self->replica);
   for (guint i = 0; i < messages->len; i++)
-    sim_network_send (self, messages->pdata[i]);
+    say (self, messages->pdata[i]);
+  if (self->machine != NULL && messages->len > 0)
+    sim_service_send (self->machine, messages);
 }
 
 /* What a service does after each event; as cs_database_pump(). */
@@ -122,7 +136,7 @@ sim_node_settle (SimNode *self)
   hand_out (self);
   sim_witness_take (self);
   if (self->machine != NULL)
-    sim_members_look (self->machine);
+    sim_service_look (self->machine);
   sim_rules_look (self);
   arrange_wake (self);
 }

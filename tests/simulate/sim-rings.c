@@ -43,10 +43,10 @@ lose_some (SimNode *self)
       GList *next = l->next;
       SimItem *item = l->data;
 
-      if (item->message != NULL && sim->nodes[item->message->from].part != self->part
-          && (item->message->sequence * 7 + self->part * 3 + sim->rings) % 3 != 0)
+      if (item->packet != NULL && sim->nodes[item->packet->from].part != self->part
+          && (item->packet->sequence * 7 + self->part * 3 + sim->rings) % 3 != 0)
         {
-          cs_message_unref (item->message);
+          sim_packet_unref (item->packet);
           g_free (item);
           g_queue_delete_link (&self->inbox, l);
         }
@@ -83,14 +83,14 @@ static void
 speak_again (SimNode *self)
 {
   GQueue waiting = self->outbox;
-  CsMessage *message;
+  SimPacket *packet;
 
   g_queue_init (&self->outbox);
   self->is_stalled = FALSE;
-  while ((message = g_queue_pop_head (&waiting)) != NULL)
+  while ((packet = g_queue_pop_head (&waiting)) != NULL)
     {
-      sim_network_send (self, message);
-      cs_message_unref (message);
+      sim_network_send (self, packet);
+      sim_packet_unref (packet);
     }
 }
 

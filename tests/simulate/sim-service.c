@@ -1,34 +1,33 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-database-private.h"
 #include "sim-machine.h"
 
-/* Between an engine and its replica: as cs-service-turn.c, cs-service-events.c and cs-database-submit.c. */
-
-#define INTRODUCE_MS 60000
-#define COMMIT_MS 60000
+/* In the place of CsService: it owns the product's CsCluster, and carries out what the engine decides, as cs-service-turn.c. */
 
 /* Returns: (transfer none): the tree of a new model, for the replica to fill */
 CsTree *
 sim_service_open (SimMachine *self)
 {
-  self->service.members = cs_members_new (self->node->number);
   self->service.tickets = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   self->host->model = cs_model_new (self->host->id);
   return cs_model_get_tree (self->host->model);
 }
 
 static void
-introduce_cb (Team     *team,
-              TeamNode *host,
-              gpointer  life)
+open_cluster (SimMachine *self)
 {
-  SimMachine *self = team->user_data;
+  static const char *const types[] = { "app", NULL };
+  CsIdentity identity = { .cluster_id = (char *) SIM_CLUSTER_ID, .node = self->node->number };
+  SimService *service = &self->service;
 
-  if (host->engine == NULL || self->node->life != GPOINTER_TO_UINT (life))
-    return;
-  sim_members_introduce (self, TRUE);
-  team_later (team, INTRODUCE_MS, host, introduce_cb, life, NULL);
+  service->driver = sim_driver_new (self->node);
+  service->cluster = cs_cluster_new (&identity, NULL, "/nonexistent", service->driver, service->database, self->host->engine);
+  g_signal_connect_swapped (service->cluster, "decide", G_CALLBACK (sim_machine_enter), self);
+  g_signal_connect_swapped (service->cluster, "heard", G_CALLBACK (sim_machine_enter), self);
+  cs_cluster_set_types (service->cluster, types);
+  g_assert_true (cs_cluster_open (service->cluster, NULL));
 }
 
 void
@@ -37,7 +36,12 @@ sim_service_start (SimMachine *self)
   sim_machine_enter (self);
   team_start_engine (self->host, cs_replica_get_applied (self->node->replica));
   team_attach (self->host);
-  team_later (self->team, INTRODUCE_MS, self->host, introduce_cb, GUINT_TO_POINTER (self->node->life), NULL);
+  self->service.database = cs_database_new ("/nonexistent");
+  self->service.database->identity.node = self->node->number;
+  self->service.database->incarnation = self->node->disk->incarnation;
+  self->service.database->replica = self->node->replica;
+  self->service.database->tree = self->node->tree;
+  open_cluster (self);
 }
 
 /* Monitors, watchdog and the record of the lease stay. */
@@ -46,12 +50,16 @@ sim_service_end (SimMachine *self)
 {
   sim_machine_enter (self);
   self->node->tree = NULL;
+  if (self->service.cluster == NULL)
+    return;
+  self->service.database->replica = NULL;
+  cs_cluster_close (self->service.cluster);
+  g_object_unref (self->service.cluster);
+  g_object_unref (self->service.database);
+  g_object_unref (self->service.driver);
   g_clear_pointer (&self->host->engine, cs_engine_free);
   g_clear_object (&self->host->model);
-  g_clear_pointer (&self->service.members, cs_members_free);
-  g_clear_pointer (&self->service.view, cs_view_free);
   g_clear_pointer (&self->service.tickets, g_hash_table_unref);
-  g_queue_clear_full (&self->service.answers, (GDestroyNotify) cs_replica_answer_free);
   self->service = (SimService) { NULL };
 }
 
@@ -59,11 +67,7 @@ void
 sim_service_answered (SimMachine            *self,
                       const CsReplicaAnswer *answer)
 {
-  static const int codes[] = {
-    [CS_ANSWER_CONFLICT] = CLUSTER_ERROR_CONFLICT, [CS_ANSWER_CANCELLED] = CLUSTER_ERROR_NOT_COMMITTED,
-    [CS_ANSWER_ALREADY_DONE] = CLUSTER_ERROR_INVALID_STATE, [CS_ANSWER_BUSY] = CLUSTER_ERROR_BUSY, [CS_ANSWER_FULL] = CLUSTER_ERROR_STORAGE_FULL,
-    [CS_ANSWER_NO_QUORUM] = CLUSTER_ERROR_NO_QUORUM, [CS_ANSWER_IN_DOUBT] = CLUSTER_ERROR_IN_DOUBT,
-  };
+  CsSubmission submission = { NULL };
   g_autofree gpointer ticket = NULL;
   g_autoptr(GError) error = NULL;
 
@@ -71,7 +75,7 @@ sim_service_answered (SimMachine            *self,
     return;
   if (answer->kind != CS_ANSWER_DONE)
     {
-      error = g_error_new_literal (CLUSTER_ERROR, codes[answer->kind], "not done");
+      error = cs_database_make_error (self->service.database, &submission, answer);
       sim_note (self->node->sim, "a commit of %u is answered with %d", self->node->number, answer->kind);
     }
   cs_engine_committed (self->host->engine, *(guint64 *) ticket, answer->index, error, sim_machine_enter (self));
@@ -99,9 +103,9 @@ commit (SimMachine *self,
 
   sim_mix (self->node->sim, g_bytes_hash (payload));
   g_hash_table_insert (self->service.tickets, GUINT_TO_POINTER (token), g_memdup2 (&action->ticket, sizeof action->ticket));
-  team_later (self->team, action->timeout_ms != 0 ? action->timeout_ms : COMMIT_MS, self->host, timeout_cb, GUINT_TO_POINTER (token), NULL);
+  team_later (self->team, action->timeout_ms != 0 ? action->timeout_ms : CS_DATABASE_TIMEOUT_MS, self->host, timeout_cb, GUINT_TO_POINTER (token), NULL);
   sim_node_read_clock (self->node, &now);
-  cs_replica_request (self->node->replica, &now, &request, &self->service.answers);
+  cs_replica_request (self->node->replica, &now, &request, &self->service.database->answers);
   self->service.has_asked = TRUE;
 }
 
@@ -115,7 +119,7 @@ sim_service_carry_out (CsAction *action,
   if (action->kind == CS_ACTION_COMMIT)
     commit (self, action);
   else if (action->kind == CS_ACTION_GOSSIP)
-    sim_members_send (self, CS_MESSAGE_STATUS, action->status);
+    cs_cluster_gossip (self->service.cluster, action->status);
   else if (action->kind == CS_ACTION_REBOOT)
     self->service.wants_reboot = TRUE;
   else if (action->kind == CS_ACTION_RESTART)
@@ -143,17 +147,61 @@ sim_service_applied (SimMachine     *self,
 {
   if (self->node->sim->trace != NULL)
     note_changes (self->node, effect->applied);
-  self->service.is_news |= effect->voters != NULL;
+  self->service.database->has_new_voters |= effect->voters != NULL;
   cs_model_applied (self->host->model, effect->applied);
   cs_engine_applied (self->host->engine, effect->applied, sim_machine_enter (self));
-  sim_members_introduce (self, FALSE);
-  sim_members_tell_lease (self);
+  g_signal_emit_by_name (self->service.database, "applied", effect->applied);
 }
 
 /* The tree is that of a snapshot now. */
 void
 sim_service_replaced (SimMachine *self)
 {
-  self->service.is_news = TRUE;
+  self->service.database->has_new_voters = TRUE;
   cs_engine_reload (self->host->engine, self->node->disk->applied, sim_machine_enter (self));
+}
+
+void
+sim_service_send (SimMachine *self,
+                  GPtrArray  *messages)
+{
+  sim_machine_visit (self);
+  g_signal_emit_by_name (self->service.database, "send", messages);
+}
+
+/* Its driver gets one of the two. */
+void
+sim_service_receive (SimMachine      *self,
+                     const SimPacket *packet,
+                     const CsView    *view)
+{
+  sim_machine_visit (self);
+  if (packet != NULL)
+    cs_driver_tell_message (self->service.driver, packet->from, packet->frame);
+  else
+    cs_driver_tell_view (self->service.driver, view);
+  sim_service_pump (self);
+}
+
+/* After the replica was told or asked something. */
+void
+sim_service_pump (SimMachine *self)
+{
+  sim_node_answers (self->node, &self->service.database->answers);
+  sim_node_settle (self->node);
+}
+
+/* After all that the replica does: the database tells what has changed. */
+void
+sim_service_look (SimMachine *self)
+{
+  CsDatabase *database = self->service.database;
+
+  sim_machine_visit (self);
+  if (database->was_full != cs_database_is_full (database))
+    {
+      database->was_full = !database->was_full;
+      g_signal_emit_by_name (database, "storage-full", database->was_full);
+    }
+  cs_database_tell_standing (database);
 }

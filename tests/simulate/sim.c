@@ -85,6 +85,22 @@ sim_mix (Sim    *self,
   self->hash = (self->hash ^ value ^ (guint64) self->now) * G_GUINT64_CONSTANT (0x100000001b3);
 }
 
+/* What a service writes into its journal is part of the story. */
+static void
+log_cb (const char     *domain,
+        GLogLevelFlags  level,
+        const char     *message,
+        gpointer        self)
+{
+  if ((level & (G_LOG_LEVEL_ERROR | G_LOG_LEVEL_CRITICAL)) == 0)
+    {
+      sim_note (self, "journal: %s", message);
+      return;
+    }
+  g_log_default_handler (domain, level, message, NULL);
+  sim_violate (self, "%s", message);
+}
+
 static void
 set_up (Sim *self)
 {
@@ -297,9 +313,10 @@ sim_story_run (const SimStory *story,
 
   sim_mutant = story->way & SIM_MUTANT_MASK;
   self.random.state = story->seed * 7919 + 1;
+  g_log_set_default_handler (log_cb, &self);
   sim_queue_init (&self.queue);
   self.witness = fake_witness_new ("witness");
-  self.strays = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_message_unref);
+  self.strays = g_ptr_array_new_with_free_func ((GDestroyNotify) sim_packet_unref);
   self.calls = g_array_new (FALSE, TRUE, sizeof (SimCall));
   self.attempts = g_array_new (FALSE, TRUE, sizeof (SimAttempt));
   self.entries = g_array_new (FALSE, TRUE, sizeof (SimEntry));
@@ -311,5 +328,6 @@ sim_story_run (const SimStory *story,
   if (hash != NULL)
     *hash = self.hash;
   clear (&self);
+  g_log_set_default_handler (g_log_default_handler, NULL);
   return self.violation;
 }

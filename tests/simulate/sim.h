@@ -29,11 +29,20 @@ enum
 typedef struct _Sim Sim;
 typedef struct _SimMachine SimMachine;
 
-/* What a node will get: a message, or a view. */
+/* What the network carries; a GRcBox. */
+typedef struct
+{
+  guint32 from;
+  guint64 sequence;
+  CsMessage *message; /* (nullable): of a replica alone */
+  GBytes *frame;      /* (nullable): of a whole service, as its driver got it */
+} SimPacket;
+
+/* What a node will get: a packet, or a view. */
 typedef struct
 {
   gint64 at;
-  CsMessage *message; /* (nullable) */
+  SimPacket *packet;  /* (nullable) */
   CsView *view;       /* (nullable) */
 } SimItem;
 
@@ -51,7 +60,7 @@ typedef struct
  * @was_alone: all others left since the last quorate view
  * @paused_until: the service stands still
  * @inbox: (element-type SimItem): in the order of the ring
- * @outbox: (element-type CsMessage): said while the ring was stalled
+ * @outbox: (element-type SimPacket): said while the ring was stalled
  * @lag_us: so much later everything arrives
  * @order: (nullable): for the witness; @is_written: its first half is done
  * @blind_until: it cannot reach the witness
@@ -165,7 +174,7 @@ struct _Sim
   guint rings;
   gint64 ring_at;  /* one will have formed then; 0: none is forming */
   gint64 stall_us; /* the longest that one took */
-  GPtrArray *strays; /* CsMessage: what was said lately, and may come once more */
+  GPtrArray *strays; /* SimPacket: what was said lately, and may come once more */
   guint next_stray;
   guint64 sent;
   gboolean is_healed;
@@ -212,11 +221,18 @@ void      sim_witness_cut     (SimNode *self);
 void      sim_witness_go_on   (SimNode *self, guint64 tag);
 const CsWitnessBlock *sim_witness_get_tag (Sim *self);
 
+/* sim-packet.c */
+SimPacket *sim_packet_new     (guint32 from, guint64 sequence, CsMessage *message, GBytes *frame);
+void      sim_packet_unref    (SimPacket *self);
+gboolean  sim_packet_is_for   (const SimPacket *self, guint32 node);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SimPacket, sim_packet_unref)
+
 /* sim-network.c */
-void      sim_network_send    (SimNode *from, CsMessage *message);
+void      sim_network_send    (SimNode *from, SimPacket *packet);
 void      sim_network_deliver (SimNode *self);
 void      sim_network_stray   (SimNode *self, guint64 tag);
-void      sim_network_put     (SimNode *self, CsMessage *message, CsView *view, gint64 at);
+void      sim_network_put     (SimNode *self, SimPacket *packet, CsView *view, gint64 at);
 void      sim_network_empty   (SimNode *self);
 void      sim_network_hurry   (SimNode *self);
 
