@@ -124,6 +124,7 @@ cs_replica_force (CsReplica           *self,
                   GQueue              *answers)
 {
   g_autofree char *basis = NULL;
+  char *lineage;
 
   self->now = *now;
   if (self->failure != NULL || self->is_full || self->is_installing || cs_replica_has_contact (self))
@@ -133,8 +134,9 @@ cs_replica_force (CsReplica           *self,
       return;
     }
   self->generation++;
+  lineage = make_lineage (self);
   g_free (self->lineage);
-  self->lineage = make_lineage (self);
+  self->lineage = lineage;
   self->is_lineage_new = TRUE;
   basis = g_strdup_printf (CS_REPLICA_BASIS_FORCE "%" PRIu64, self->generation);
   go_on_alone (self, basis, token);
