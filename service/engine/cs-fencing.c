@@ -335,7 +335,10 @@ is_remembered (CsEngine *self,
 {
   gint64 until_us = run->order != NULL ? run->deadline_us : run->device != NULL ? run->believed_us : 0;
 
-  return self->standing.membership != NULL && cs_membership_is_pair (self->standing.membership) && self->now.steady_us < until_us;
+  if (self->standing.membership == NULL || !cs_membership_is_pair (self->standing.membership) || self->now.steady_us >= until_us)
+    return FALSE;
+  cs_timers_set (self->timers, CS_TIMER_FENCING, run->id, until_us);
+  return TRUE;
 }
 
 static void
@@ -348,12 +351,14 @@ forget_ended (CsEngine  *self,
   g_hash_table_iter_init (&iter, self->fencings);
   while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &run))
     {
-      gboolean is_wanted = is_remembered (self, run);
+      gboolean is_wanted = FALSE;
 
       for (guint i = 0; i < intents->len && !is_wanted; i++)
         is_wanted = g_str_equal (((CsFencingIntent *) intents->pdata[i])->id, run->id);
-      if (!is_wanted)
-        g_hash_table_iter_remove (&iter);
+      if (is_wanted || is_remembered (self, run))
+        continue;
+      self->standing.is_due |= run->order != NULL || run->device != NULL; /* its node was kept out, and may come in now */
+      g_hash_table_iter_remove (&iter);
     }
 }
 
