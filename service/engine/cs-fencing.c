@@ -23,6 +23,7 @@ typedef struct
   char *id;              /* of the intent */
   char *order;           /* (nullable): of the attempt that is under way */
   char *executor;
+  guint64 incarnation;   /* of the service there: its successor knows of no order */
   guint tries;
   gint64 next_us;        /* when it is tried again */
   gint64 deadline_us;    /* no answer came till then: it failed */
@@ -227,6 +228,7 @@ begin (CsEngine *self,
   run->order = g_strdup_printf ("%s/%s-%" G_GUINT64_FORMAT, run->id, cs_model_get_local_node_id (self->model), ++self->last_fence_order);
   g_free (run->executor);
   run->executor = g_strdup (executor);
+  run->incarnation = cs_membership_find (self->standing.membership, executor)->incarnation;
   run->was_silent = run->is_outlived = FALSE;
   limit_ms = cs_fencing_give_order (self, run->order, "fence", executor, node, cs_fencing_make_levels (self, node));
   run->deadline_us = self->now.steady_us + (gint64) limit_ms * 1000;
@@ -315,8 +317,10 @@ look_at (CsEngine        *self,
 
   if (run->order != NULL)
     {
+      CsMember *executor = cs_membership_find (self->standing.membership, run->executor);
+
       is_silent (self, run, node, intent);
-      if (self->now.steady_us >= run->deadline_us || cs_membership_find (self->standing.membership, run->executor) == NULL)
+      if (self->now.steady_us >= run->deadline_us || executor == NULL || executor->incarnation > run->incarnation)
         fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", _("the node that was to do it gave no answer"));
     }
   else if (run->device != NULL)
