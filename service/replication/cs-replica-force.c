@@ -133,6 +133,11 @@ cs_replica_force (CsReplica           *self,
                          0, -1, NULL);
       return;
     }
+  if (self->lineage_before == NULL)
+    {
+      self->lineage_before = g_strdup (self->lineage);
+      self->generation_before = self->generation;
+    }
   self->generation++;
   lineage = make_lineage (self);
   g_free (self->lineage);

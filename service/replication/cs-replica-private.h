@@ -196,6 +196,8 @@ struct _CsReplica
   char *lineage;
   gboolean is_founding;    /* without voters: this node alone decides */
   gboolean is_lineage_new; /* @generation and @lineage are to be written */
+  char *lineage_before;    /* (nullable): with @generation_before, while a forced one is not on the disk */
+  guint64 generation_before;
   CsReplicaTiming timing;
   CsReplicaTime now;
 

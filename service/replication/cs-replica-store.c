@@ -56,6 +56,17 @@ take_back (CsReplica   *self,
   self->is_lineage_new = self->is_lineage_new || operation->lineage != NULL;
 }
 
+/* A generation without the configuration that begins it would have no majority, and would follow nobody of the old one. */
+static void
+take_back_force (CsReplica *self)
+{
+  if (self->lineage_before == NULL)
+    return;
+  g_free (self->lineage);
+  self->lineage = g_steal_pointer (&self->lineage_before);
+  self->generation = self->generation_before;
+}
+
 static void
 storage_full (CsReplica           *self,
               const CsReplicaTime *now,
@@ -73,6 +84,7 @@ storage_full (CsReplica           *self,
       cs_replica_resign (self, now);
       return;
     }
+  take_back_force (self);
   taken = cs_replica_truncate (self, self->log.durable + 1);
   for (guint i = 0; i < taken->len; i++)
     retry_or_refuse (self, now, taken->pdata[i], answers);
@@ -110,6 +122,8 @@ static void
 note_stored (CsReplica   *self,
              CsOperation *operation)
 {
+  if (operation->generation > self->generation_before)
+    g_clear_pointer (&self->lineage_before, g_free);
   if (operation->promised != 0)
     self->durable_promised = MAX (self->durable_promised, operation->promised);
   for (guint i = 0; i < operation->entries->len; i++)

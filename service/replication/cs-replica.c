@@ -95,6 +95,7 @@ take_start (CsReplica      *self,
   g_free (self->database);
   self->database = g_steal_pointer (&start->database);
   g_free (self->lineage);
+  g_clear_pointer (&self->lineage_before, g_free);
   self->lineage = start->lineage != NULL ? g_steal_pointer (&start->lineage) : g_strdup ("");
   self->generation = start->generation;
   self->durable_promised = start->promised;
@@ -203,6 +204,7 @@ cs_replica_free (CsReplica *self)
   cs_log_clear (&self->log);
   g_free (self->database);
   g_free (self->lineage);
+  g_clear_pointer (&self->lineage_before, g_free);
   g_clear_pointer (&self->voters, cs_voters_free);
   g_clear_pointer (&self->voters_before, cs_voters_free);
   cs_voters_free (self->applied_voters);
