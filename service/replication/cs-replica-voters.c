@@ -148,7 +148,7 @@ change_nodes (CsReplica *self,
     {
       CsVoter *voter = voters->voters->pdata[i];
 
-      if (voter->node == CS_WITNESS_NODE || get_wanted_votes (self, voter->node) > 0)
+      if (voter->node == CS_WITNESS_NODE || get_wanted_votes (self, voter->node) > 0 || !is_about_us (self))
         continue;
       cs_voters_remove (voters, voter->node);
       return TRUE;
@@ -289,7 +289,8 @@ cs_replica_voters_due (CsReplica *self)
       append_first (self);
       return;
     }
-  if (!is_about_us (self))
+  /* A node without a vote that was forced to go on keeps the one it took until another node votes. */
+  if (self->wanted == NULL || (!is_about_us (self) && !self->is_voteless))
     return;
   voters = make_weights (self);
   if (voters == NULL)
