@@ -79,6 +79,8 @@ cs_replica_note_tail (CsReplica *self)
 
       if (entry->kind != CS_ENTRY_CONFIG)
         note_entry (self, entry);
+      else
+        self->last_time_us = MAX (self->last_time_us, entry->time_us);
     }
 }
 
