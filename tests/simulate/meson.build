@@ -6,15 +6,20 @@ simulate_sources = files(
   'sim-disk.c',
   'sim-driver.c',
   'sim-faults.c',
+  'sim-fences.c',
+  'sim-force.c',
   'sim-groups.c',
   'sim-machine.c',
   'sim-network.c',
   'sim-node.c',
+  'sim-operator.c',
   'sim-packet.c',
   'sim-queue.c',
+  'sim-rest.c',
   'sim-rings.c',
   'sim-rules.c',
   'sim-runner.c',
+  'sim-sectors.c',
   'sim-service.c',
   'sim-story.c',
   'sim-system.c',
@@ -24,13 +29,13 @@ simulate_sources = files(
   '../replication/fake-witness.c',
 )
 
-# What a service asks of its machine is answered by the simulated one: see sim-system.c.
+# What a service asks of its machine is answered by the simulated one: see SIM_WRAPS.
 simulate_link_args = []
 foreach name : ['clock_gettime', 'cs_copies_new', 'cs_lease_record_load', 'cs_lease_record_save', 'cs_machine_dup_boot_id', 'cs_machine_get_start',
-                'g_get_monotonic_time', 'g_get_real_time', 'g_timeout_add_seconds']
+                'cs_fence_executor_run_async', 'cs_fence_executor_run_finish', 'g_get_monotonic_time', 'g_get_real_time', 'g_timeout_add_seconds', 'open64']
   simulate_link_args += '-Wl,--wrap=' + name
 endforeach
-simulate_dep = declare_dependency(link_args: simulate_link_args, dependencies: [team_dep, service_dep])
+simulate_dep = declare_dependency(link_args: simulate_link_args, dependencies: [team_dep, service_dep, witness_dep])
 
 simulate_cluster = executable('simulate-cluster', 'simulate-cluster.c', simulate_sources, include_directories: [root_inc, simulate_inc],
   dependencies: simulate_dep)

@@ -47,6 +47,7 @@ carry_out (SimNode     *self,
   Sim *sim = self->sim;
 
   sim_mix (sim, operation->number);
+  sim_force_write (self, operation);
   sim_rules_write (self, operation);
   if (operation->kind == CS_OPERATION_READ && operation->entries->len == 0 && operation->read_from > self->disk->base_index)
     sim->counts[SIM_COUNT_OLD_READ]++;
@@ -132,9 +133,8 @@ fail (SimNode     *self,
                   self->number, self->life);
 }
 
-/* The first thing that it was given is done. */
-void
-sim_disk_done (SimNode *self)
+static void
+finish (SimNode *self)
 {
   CsOperation *operation = g_queue_pop_head (&self->operations);
   CsOutcome outcome = judge (self, operation);
@@ -158,6 +158,16 @@ sim_disk_done (SimNode *self)
   if (self->operations.length > 0)
     begin (self);
   sim_node_settle (self);
+}
+
+/* The first thing that it was given is done, unless the power goes now. */
+void
+sim_disk_done (SimNode *self)
+{
+  if (self->tears_next && !self->sim->story->has_witness)
+    sim_fault_cut_power (self, SIM_S);
+  else
+    finish (self);
 }
 
 /* It is slow no more. */

@@ -17,6 +17,8 @@ static const char *const names[SIM_N_FAULTS] = {
   [SIM_FAULT_FREEZE] = "freeze", [SIM_FAULT_LAG] = "lag", [SIM_FAULT_SLOW] = "slow-disk", [SIM_FAULT_FULL] = "full-disk",
   [SIM_FAULT_ERROR] = "disk-error", [SIM_FAULT_LOSE] = "new-disk", [SIM_FAULT_COMPACT] = "compact", [SIM_FAULT_RESIGN] = "resign",
   [SIM_FAULT_VOTES] = "votes", [SIM_FAULT_CLOCK] = "clock", [SIM_FAULT_BLIND] = "blind", [SIM_FAULT_ONE_WAY] = "one-way", [SIM_FAULT_ASK] = "ask",
+  [SIM_FAULT_DEVICE] = "fence-device", [SIM_FAULT_RESOURCE] = "resource", [SIM_FAULT_MONITOR] = "monitor", [SIM_FAULT_MAINTAIN] = "maintain",
+  [SIM_FAULT_FORCE] = "force", [SIM_FAULT_TEAR] = "tear",
 };
 
 /* What ends later: the tag of its event. */
@@ -47,7 +49,7 @@ power_off (SimNode *node,
 
   if (!node->has_power)
     return;
-  node->has_power = FALSE;
+  node->has_power = node->tears_next = FALSE;
   sim_node_end (node);
   g_clear_pointer (&node->machine, sim_machine_free);
   sim_network_empty (node);
@@ -55,13 +57,20 @@ power_off (SimNode *node,
   sim_queue_push (&sim->queue, sim->now + us, SIM_END, node->number, END_POWER);
 }
 
-static void
-power_on (SimNode *node)
+void
+sim_fault_power_on (SimNode *node)
 {
   Sim *sim = node->sim;
 
-  if (node->has_power)
+  if (node->has_power || node->is_kept_off)
     return;
+  if (sim->is_healed)
+    sim->stall_us = MAX (sim->stall_us, MAX (node->off_until, sim->now) - sim->healed_at + 2400 * SIM_MS);
+  if (sim->now < node->off_until)
+    {
+      sim_queue_push (&sim->queue, node->off_until, SIM_END, node->number, END_POWER);
+      return;
+    }
   sim_note (sim, "%u is switched on", node->number);
   node->has_power = TRUE;
   node->is_deaf = node->is_stalled = node->was_alone = FALSE;
@@ -233,6 +242,25 @@ strike_machine (Sim            *self,
     freeze (node, spread (self, 200, 15000));
 }
 
+static void
+strike_service (Sim            *self,
+                SimNode        *node,
+                const SimFault *fault)
+{
+  if (fault->kind == SIM_FAULT_ASK)
+    sim_groups_ask (node, fault->number);
+  else if (fault->kind == SIM_FAULT_DEVICE)
+    sim_fences_trouble (self, fault->number);
+  else if (fault->kind == SIM_FAULT_MAINTAIN)
+    sim_operator_maintain (node, fault->number);
+  else if (fault->kind == SIM_FAULT_FORCE)
+    sim_force_begin (node);
+  else if (fault->kind == SIM_FAULT_TEAR)
+    node->tears_next = TRUE;
+  else
+    sim_groups_fail (self, fault);
+}
+
 void
 sim_fault_strike (Sim            *self,
                   const SimFault *fault)
@@ -269,9 +297,6 @@ sim_fault_strike (Sim            *self,
       node->unheard_by = fault->number % 256;
       node->unheard_until = self->now + spread (self, 500, 15000);
       break;
-    case SIM_FAULT_ASK:
-      sim_groups_ask (node, fault->number);
-      break;
     case SIM_FAULT_CLOCK:
       node->wall_us += spread (self, 1000, 3600000) * (fault->number % 2 == 0 ? 1 : -1);
       break;
@@ -283,7 +308,7 @@ sim_fault_strike (Sim            *self,
       strike_disk (self, node, fault);
       break;
     default:
-      strike_machine (self, node, fault);
+      (fault->kind >= SIM_FAULT_ASK ? strike_service : strike_machine) (self, node, fault);
       break;
     }
 }
@@ -298,7 +323,22 @@ sim_fault_end (Sim     *self,
   else if (tag == END_LAG)
     node->lag_us = 0;
   else
-    power_on (node);
+    sim_fault_power_on (node);
+}
+
+/* The machine is off for @us at least. A fence device that was asked before can do that after all was mended. */
+void
+sim_fault_cut_power (SimNode *node,
+                     gint64   us)
+{
+  Sim *sim = node->sim;
+
+  sim_note (sim, "%u loses power", node->number);
+  node->off_until = MAX (node->off_until, sim->now + us);
+  power_off (node, us);
+  sim_rings_break (sim, detect (sim));
+  if (sim->is_healed)
+    sim->stall_us = MAX (sim->stall_us, sim->now - sim->healed_at + MAX (us, DETECT_HIGH_US));
 }
 
 /* A service ends itself, or its machine is ended, and begins anew. That can follow from a fault after all was mended, and takes its time. */
@@ -336,7 +376,9 @@ sim_fault_heal (Sim *self)
       SimNode *node = &self->nodes[i];
 
       node->lag_us = node->full_until = node->slow_until = node->blind_until = 0;
-      node->fails_next = FALSE;
+      node->fails_next = node->tears_next = FALSE;
+      if (node->machine != NULL)
+        g_hash_table_remove_all (node->machine->host->broken);
       sim_network_hurry (node);
       sim_disk_hurry (node);
       thaw (node);
@@ -344,10 +386,10 @@ sim_fault_heal (Sim *self)
     }
   for (guint32 i = 1; i <= self->n_nodes; i++)
     {
-      power_on (&self->nodes[i]);
+      sim_fault_power_on (&self->nodes[i]);
       sim_node_start (&self->nodes[i]);
     }
   sim_rings_break (self, 2400 * SIM_MS);
-  self->stall_us = MAX (self->ring_at - self->now, 0);
+  self->stall_us = MAX (self->ring_at - self->now, self->stall_us);
   sim_queue_push (&self->queue, self->now, SIM_CALL, 0, SIM_CALL_URGENT);
 }

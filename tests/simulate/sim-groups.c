@@ -12,6 +12,9 @@ static const char *const resources[SIM_RESOURCES] = { "a1", "b1", "c1", "a2", "b
 /* A group that stays offline, and its resource, which is there to be deleted. */
 #define SPARE "spare"
 
+/* What has failed everywhere is tried again within a story. */
+#define RETRY_MS 15000
+
 static void
 set (CsTransaction *transaction,
      const char    *folder,
@@ -32,6 +35,7 @@ add_resource (CsTransaction *transaction,
   set (transaction, "resources", id, "Name", g_variant_new_string (id));
   set (transaction, "resources", id, "Type", g_variant_new_string ("app"));
   set (transaction, "resources", id, "Group", g_variant_new_string (group));
+  set (transaction, "resources", id, "RetryPeriodOnFailureMs", g_variant_new_uint32 (RETRY_MS));
 }
 
 /* All are wanted online, and have no owner yet. */
@@ -61,15 +65,9 @@ sim_groups_ask (SimNode *node,
   const char *method = methods[sim_random_draw (&random, G_N_ELEMENTS (methods))];
   g_autofree char *target = g_strdup_printf ("n%u", 1 + (guint) sim_random_draw (&random, node->sim->n_nodes));
   g_autofree char *object = g_str_equal (method, "Delete") ? g_strdup ("resource:" SPARE) : g_strconcat ("group:", group, NULL);
-  Team *team;
 
-  if (node->replica == NULL || node->paused_until > node->sim->now || cs_model_get_group (node->machine->host->model, group) == NULL)
-    return;
-  sim_machine_enter (node->machine);
-  team = node->machine->team;
-  team->ids_made = number;
-  team_call (team, 1, object, method, g_str_equal (method, "Move") ? team_path (team, target) : NULL, NULL);
-  sim_groups_check (node);
+  if (sim_operator_reaches (node))
+    sim_operator_call (node, object, method, g_str_equal (method, "Move") ? team_path (node->machine->team, target) : NULL, NULL);
 }
 
 static MonitorState
@@ -90,9 +88,22 @@ count_move (SimNode *to,
 
   to->sim->counts[SIM_COUNT_MOVED]++;
   to->sim->counts[SIM_COUNT_TAKEN_OVER] += by != NULL && g_str_equal (g_variant_get_string (by, NULL), "watchdog");
+  to->sim->counts[SIM_COUNT_FENCED_OVER] += by != NULL && g_str_has_prefix (g_variant_get_string (by, NULL), "fencing");
 }
 
-/* After each step in which @node can have started something. What starts or stops counts as running. */
+/* No resource of the group runs on another node. */
+static void
+check_group (SimNode *node,
+             guint    group)
+{
+  Sim *sim = node->sim;
+
+  for (guint i = group; i < SIM_RESOURCES; i += SIM_GROUPS)
+    if (sim->ran_on[i] != node->number && get_state (&sim->nodes[sim->ran_on[i]], resources[i]) != MONITOR_DOWN)
+      sim_violate (sim, "group %s runs twice, on %u and on %u", groups[group], sim->ran_on[i], node->number);
+}
+
+/* After each step in which @node can have started something. What starts or stops, or was left by a monitor, counts as running. */
 void
 sim_groups_check (SimNode *node)
 {
@@ -100,20 +111,54 @@ sim_groups_check (SimNode *node)
 
   for (guint i = 0; i < SIM_RESOURCES; i++)
     {
-      guint32 before = sim->ran_on[i];
-
-      if (before == node->number || get_state (node, resources[i]) == MONITOR_DOWN)
+      if (get_state (node, resources[i]) == MONITOR_DOWN)
         continue;
+      check_group (node, i % SIM_GROUPS);
+      if (sim->ran_on[i] != 0 && sim->ran_on[i] != node->number)
+        count_move (node, sim->ran_on[i]);
       sim->ran_on[i] = node->number;
-      if (before == 0)
-        continue;
-      if (get_state (&sim->nodes[before], resources[i]) != MONITOR_DOWN)
-        sim_violate (sim, "%s runs twice, on %u and on %u", resources[i], before, node->number);
-      count_move (node, before);
     }
 }
 
+/* With all that it has; a service that does not run finds out when it starts. */
 static void
+kill_monitor (SimNode *node,
+              guint    culprit)
+{
+  for (guint i = 0; i < SIM_RESOURCES; i++)
+    {
+      TeamMonitor *monitor = g_hash_table_lookup (node->machine->host->monitors, resources[i]);
+
+      if (monitor == NULL || monitor->state == MONITOR_DOWN || monitor->state == MONITOR_LOST)
+        continue;
+      node->sim->counts[SIM_COUNT_MONITOR_DIED]++;
+      monitor->state = MONITOR_LOST;
+      if (sim_operator_reaches (node) && (node->sim->story->way & SIM_MUTE_MONITORS) == 0)
+        team_lose (node->machine->team, 1, resources[i], i == culprit);
+    }
+}
+
+/* A resource fails where it runs, or its monitor dies. */
+void
+sim_groups_fail (Sim            *sim,
+                 const SimFault *fault)
+{
+  SimRandom random = { fault->number };
+  guint i = sim_random_draw (&random, SIM_RESOURCES);
+  SimNode *node = &sim->nodes[sim->ran_on[i]];
+
+  if (node->machine == NULL || (node->replica != NULL && !sim_operator_reaches (node)))
+    return;
+  sim_machine_enter (node->machine);
+  if (fault->kind == SIM_FAULT_MONITOR)
+    kill_monitor (node, i);
+  else if (sim_random_hits (&random, 500))
+    g_hash_table_add (node->machine->host->broken, g_strdup (resources[i]));
+  if (node->replica != NULL && get_state (node, resources[i]) == MONITOR_UP)
+    team_fail (node->machine->team, 1, resources[i]);
+}
+
+static char *
 check_resource (SimNode    *node,
                 const char *id)
 {
@@ -125,27 +170,35 @@ check_resource (SimNode    *node,
   is_wanted = cs_properties_get_boolean (&resource->group->properties, CS_GROUP_PERSISTENT_STATE);
   is_here = is_wanted && g_str_equal (cs_group_get_owner (resource->group), host->id);
   if (is_wanted && cs_model_get_node (host->model, cs_group_get_owner (resource->group)) == NULL)
-    sim_violate (node->sim, "%s has no owner in the end", id);
-  else if (is_here && (get_state (node, id) != MONITOR_UP || resource->group->state != CS_GROUP_ONLINE))
-    sim_violate (node->sim, "%s is not online on %u in the end: %s", id, node->number, resource->reason != NULL ? resource->reason : "nobody says why");
-  else if (!is_here && get_state (node, id) != MONITOR_DOWN)
-    sim_violate (node->sim, "%s runs on %u in the end, where it is not wanted", id, node->number);
-  else if (is_wanted && get_state (&node->sim->nodes[g_ascii_strtoull (cs_group_get_owner (resource->group), NULL, 10)], id) != MONITOR_UP)
-    sim_violate (node->sim, "%s does not run on %s in the end, which owns it", id, cs_group_get_owner (resource->group));
-  node->sim->counts[SIM_COUNT_ONLINE] += is_here;
+    return g_strdup_printf ("%s has no owner in the end", id);
+  if (is_here && (get_state (node, id) != MONITOR_UP || resource->group->state != CS_GROUP_ONLINE))
+    return g_strdup_printf ("%s is not online on %u in the end: %s", id, node->number, resource->reason != NULL ? resource->reason : "nobody says why");
+  if (!is_here && get_state (node, id) != MONITOR_DOWN)
+    return g_strdup_printf ("%s runs on %u in the end, where it is not wanted", id, node->number);
+  if (is_wanted && get_state (&node->sim->nodes[g_ascii_strtoull (cs_group_get_owner (resource->group), NULL, 10)], id) != MONITOR_UP)
+    return g_strdup_printf ("%s does not run on %s in the end, which owns it", id, cs_group_get_owner (resource->group));
+  return NULL;
 }
 
-/* When it was quiet for long enough: what is wanted online is so on its owner, and nothing else runs anywhere. */
-void
-sim_groups_check_end (Sim *sim)
+/* In the end what is wanted online is so on its owner, and nothing else runs anywhere. Returns: (transfer full) (nullable): what is not so */
+char *
+sim_groups_find_unrest (SimNode *node)
 {
-  for (guint32 i = 1; i <= sim->n_nodes; i++)
-    {
-      SimNode *node = &sim->nodes[i];
+  char *unrest = NULL;
 
-      for (guint k = 0; k < SIM_RESOURCES; k++)
-        check_resource (node, resources[k]);
-      if (cs_tree_lookup (node->tree, "/resources/" SPARE "/Name", NULL) == NULL && cs_model_get_resource (node->machine->host->model, SPARE) != NULL)
-        sim_violate (sim, "%u still has a resource that was deleted", i);
-    }
+  if (cs_tree_lookup (node->tree, "/resources/" SPARE "/Name", NULL) == NULL && cs_model_get_resource (node->machine->host->model, SPARE) != NULL)
+    return g_strdup_printf ("%u still has a resource that was deleted", node->number);
+  for (guint i = 0; i < SIM_RESOURCES && unrest == NULL; i++)
+    unrest = check_resource (node, resources[i]);
+  return unrest;
+}
+
+guint
+sim_groups_count_online (SimNode *node)
+{
+  guint count = 0;
+
+  for (guint i = 0; i < SIM_RESOURCES; i++)
+    count += get_state (node, resources[i]) == MONITOR_UP;
+  return count;
 }

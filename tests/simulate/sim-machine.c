@@ -21,7 +21,7 @@ sim_machine_new (SimNode *node)
   self->team->carry_out = sim_service_carry_out;
   self->team->user_data = self;
   self->team->chaos = sim_random_next (&node->sim->random);
-  self->team->watchdog_ms = WATCHDOG_MS;
+  self->team->watchdog_ms = node->sim->story->has_watchdogs ? WATCHDOG_MS : 0;
   self->team->late_ms = (node->sim->story->way & SIM_LATE_WATCHDOGS) != 0 ? LATE_MS : 0;
   self->team->reboot_ms = 0;
   self->team->trace = node->sim->trace != NULL ? g_string_new (NULL) : NULL;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-cluster.h"
+#include "cs-fences.h"
 #include "sim.h"
 #include "team.h"
 
@@ -9,6 +10,9 @@ G_BEGIN_DECLS
 
 /* Tokens from here on are of an engine's commits, those below of clients' calls. */
 #define SIM_ENGINE_TOKENS (1u << 30)
+
+/* A fence agent that hangs is ended then. */
+#define SIM_AGENT_LIMIT_US (60 * SIM_S)
 
 #define SIM_CLUSTER_ID "5f0c1e52-7a3b-4c1d-9e8f-0123456789ab"
 
@@ -19,6 +23,7 @@ G_BEGIN_DECLS
  * SimService:
  * @database: never opened: it has the node's replica, and sim-node.c pumps in its place
  * @tickets: token → ticket of the commits that are not answered
+ * @forcing: (nullable): the last call of ForceQuorum
  * @has_asked: the replica was asked for something in this turn
  *
  * What joins a replica and an engine, and ends with the process.
@@ -28,7 +33,9 @@ typedef struct
   CsDriver *driver;
   CsDatabase *database;
   CsCluster *cluster;
+  CsFences *fences;
   GHashTable *tickets;
+  TeamCall *forcing;
   gboolean has_asked;
   gboolean wants_restart, wants_reboot;
 } SimService;
@@ -85,6 +92,25 @@ CsMessage     *sim_driver_peek       (const SimPacket *packet);
 void           sim_groups_add        (CsTransaction *transaction);
 void           sim_groups_ask        (SimNode *node, guint64 number);
 void           sim_groups_check      (SimNode *node);
-void           sim_groups_check_end  (Sim *sim);
+void           sim_groups_fail       (Sim *sim, const SimFault *fault);
+char          *sim_groups_find_unrest (SimNode *node);
+guint          sim_groups_count_online (SimNode *node);
+
+/* sim-operator.c */
+gboolean       sim_operator_reaches  (SimNode *node);
+TeamCall      *sim_operator_call     (SimNode *node, const char *object, const char *method, GVariant *arguments, const char *options);
+void           sim_operator_maintain (SimNode *node, guint64 number);
+void           sim_operator_resume   (SimNode *node);
+void           sim_operator_read     (Sim *sim, const CsApplied *applied);
+
+/* sim-fences.c */
+void           sim_fences_add        (Sim *sim, CsTransaction *transaction);
+void           sim_fences_trouble    (Sim *sim, guint64 number);
+void           sim_fences_go_on      (Sim *sim, guint64 tag);
+gboolean       sim_fences_are_busy   (Sim *sim);
+void           sim_fencing_free      (gpointer data);
+
+/* sim-rest.c */
+void           sim_rest_look         (Sim *sim);
 
 G_END_DECLS

@@ -18,6 +18,8 @@ typedef enum
   SIM_SETTLED, /* what is done by now must be everywhere in the end */
   SIM_ENGINE,  /* an engine, a monitor or a watchdog has something to do */
   SIM_WITNESS, /* the witness has done half of something */
+  SIM_FENCE,   /* a fence device acts, or answers */
+  SIM_FORCE,   /* an operator who forces the quorum looks how far that is */
 } SimEventKind;
 
 /* Something that happens at @at. What @tag means depends on the kind. */

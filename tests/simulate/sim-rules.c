@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim.h"
+#include "sim-machine.h"
 
 /* What must always hold, as somebody sees it who sees everything. */
 
@@ -230,6 +230,17 @@ note_reign (SimNode *node)
       check_lease (&sim->nodes[i], &reign);
 }
 
+/* Until it is overwritten it has what an operator has overruled; it must decide nothing more. */
+static gboolean
+is_overruled (SimNode *node)
+{
+  if (node->replica->generation >= node->sim->generation)
+    return FALSE;
+  if (node->replica->commit > node->sim->overruled)
+    sim_violate (node->sim, "%u commits %" G_GUINT64_FORMAT " in a generation that was overruled", node->number, node->replica->commit);
+  return TRUE;
+}
+
 /* After everything that a node does. */
 void
 sim_rules_look (SimNode *self)
@@ -241,6 +252,8 @@ sim_rules_look (SimNode *self)
       sim_violate (self->sim, "node %u fails: %s", self->number, replica->failure);
       return;
     }
+  if (is_overruled (self))
+    return;
   if (replica->commit != self->last_commit)
     check_commit (self);
   if (replica->role == CS_ROLE_LEADER && (self->last_role != CS_ROLE_LEADER || g_array_index (self->sim->reigns, SimReign, self->sim->reigns->len - 1).epoch
@@ -276,6 +289,8 @@ sim_rules_applied (SimNode        *self,
   SimEntry *entry;
 
   sim_rules_look (self);
+  if (is_overruled (self))
+    return;
   if (index > sim->entries->len)
     {
       sim_violate (sim, "%u applies %" G_GUINT64_FORMAT ", which is not committed", self->number, index);
@@ -290,6 +305,7 @@ sim_rules_applied (SimNode        *self,
       entry->is_applied = TRUE;
       entry->digest = self->replica->digest;
       note_effect (self, effect);
+      sim_operator_read (sim, effect->applied);
     }
   else if (!cs_digest_equal (&entry->digest, &self->replica->digest))
     sim_violate (sim, "%u differs from others at %" G_GUINT64_FORMAT, self->number, index);
@@ -344,7 +360,7 @@ sim_rules_write (SimNode           *self,
       from = head->index + 1;
       cs_snapshot_reader_clear (&reader);
     }
-  if (from == 0 || from > last)
+  if (from == 0 || from > last || self->disk->generation < sim->generation)
     return;
   if (holds_committed (self, from))
     sim_violate (sim, "%u drops %" G_GUINT64_FORMAT ", which is committed", self->number, from);

@@ -50,6 +50,8 @@ try_seed (Worker  *worker,
   sim_story_draw (&story, seed, way);
   if ((way & SIM_ONLY_WITNESS) != 0 && !story.has_witness)
     return TRUE;
+  if ((way & SIM_ONLY_PAIRS) != 0 && (story.has_witness || story.n_nodes != 2))
+    return TRUE;
   violation = sim_story_run (&story, worker->counts, &first, FALSE);
   if (violation == NULL && seed % TWICE == 0 && (way & ~SIM_ENGINES) == 0)
     {
@@ -174,6 +176,8 @@ sim_runner_try (const SimStory *story,
       char *found;
 
       if (!is_told && freopen ("/dev/null", "w", stderr) == NULL)
+        _exit (EXIT_FAILURE);
+      if (!is_told && freopen ("/dev/null", "w", stdout) == NULL)
         _exit (EXIT_FAILURE);
       found = sim_story_run (story, NULL, NULL, is_told);
 

@@ -6,6 +6,9 @@
 
 /* In the place of CsService: it owns the product's CsCluster, and carries out what the engine decides, as cs-service-turn.c. */
 
+/* In the place of a ticket: the engine asked to go on alone. */
+#define ALONE G_MAXUINT64
+
 /* Returns: (transfer none): the tree of a new model, for the replica to fill */
 CsTree *
 sim_service_open (SimMachine *self)
@@ -13,6 +16,39 @@ sim_service_open (SimMachine *self)
   self->service.tickets = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   self->host->model = cs_model_new (self->host->id);
   return cs_model_get_tree (self->host->model);
+}
+
+static void
+send_fence_cb (guint32   node,
+               gboolean  is_result,
+               GVariant *payload,
+               gpointer  user_data)
+{
+  SimMachine *self = user_data;
+  const char *verb;
+
+  self->node->sim->counts[SIM_COUNT_FENCE_ELSEWHERE] += g_variant_lookup (payload, "verb", "&s", &verb) && g_str_equal (verb, "fence");
+  cs_peers_send_new (cs_cluster_get_peers (self->service.cluster), is_result ? CS_MESSAGE_FENCE_RESULT : CS_MESSAGE_FENCE_RUN, node, payload);
+}
+
+static void
+fenced_cb (const char *id,
+           gboolean    ok,
+           const char *device,
+           const char *message,
+           gpointer    user_data)
+{
+  SimMachine *self = user_data;
+
+  cs_engine_fence_result (self->host->engine, id, ok, device, message, sim_machine_enter (self));
+}
+
+static void
+fence_cb (CsFences *fences,
+          gboolean  is_result,
+          GVariant *payload)
+{
+  (is_result ? cs_fences_told : cs_fences_ordered) (fences, payload);
 }
 
 static void
@@ -24,10 +60,14 @@ open_cluster (SimMachine *self)
 
   service->driver = sim_driver_new (self->node);
   service->cluster = cs_cluster_new (&identity, NULL, "/nonexistent", service->driver, service->database, self->host->engine);
+  service->fences = cs_fences_new ("/nonexistent", self->host->id, send_fence_cb, fenced_cb, self);
+  g_signal_connect_swapped (service->cluster, "fence", G_CALLBACK (fence_cb), service->fences);
   g_signal_connect_swapped (service->cluster, "decide", G_CALLBACK (sim_machine_enter), self);
   g_signal_connect_swapped (service->cluster, "heard", G_CALLBACK (sim_machine_enter), self);
   cs_cluster_set_types (service->cluster, types);
   g_assert_true (cs_cluster_open (service->cluster, NULL));
+  /* Each message of a bundle is a step: the next one may bring other voters. */
+  g_signal_connect_swapped (cs_cluster_get_peers (service->cluster), "message", G_CALLBACK (sim_rules_look), self->node);
 }
 
 void
@@ -53,6 +93,7 @@ sim_service_end (SimMachine *self)
   if (self->service.cluster == NULL)
     return;
   self->service.database->replica = NULL;
+  cs_fences_free (self->service.fences);
   cs_cluster_close (self->service.cluster);
   g_object_unref (self->service.cluster);
   g_object_unref (self->service.database);
@@ -78,7 +119,10 @@ sim_service_answered (SimMachine            *self,
       error = cs_database_make_error (self->service.database, &submission, answer);
       sim_note (self->node->sim, "a commit of %u is answered with %d", self->node->number, answer->kind);
     }
-  cs_engine_committed (self->host->engine, *(guint64 *) ticket, answer->index, error, sim_machine_enter (self));
+  if (*(guint64 *) ticket == ALONE)
+    cs_engine_went_on (self->host->engine, error, sim_machine_enter (self));
+  else
+    cs_engine_committed (self->host->engine, *(guint64 *) ticket, answer->index, error, sim_machine_enter (self));
 }
 
 static void
@@ -92,24 +136,52 @@ timeout_cb (Team     *team,
     sim_service_answered (team->user_data, &answer);
 }
 
+/* Returns: the token of what the replica is about to be asked */
+static guint
+await (SimMachine *self,
+       guint64     ticket,
+       guint       timeout_ms)
+{
+  guint token = SIM_ENGINE_TOKENS + self->commits++;
+
+  g_hash_table_insert (self->service.tickets, GUINT_TO_POINTER (token), g_memdup2 (&ticket, sizeof ticket));
+  team_later (self->team, timeout_ms != 0 ? timeout_ms : CS_DATABASE_TIMEOUT_MS, self->host, timeout_cb, GUINT_TO_POINTER (token), NULL);
+  self->service.has_asked = TRUE;
+  return token;
+}
+
 static void
 commit (SimMachine *self,
         CsAction   *action)
 {
   g_autoptr(GBytes) payload = cs_entry_payload_new (cs_transaction_to_variant (action->transaction));
-  guint token = SIM_ENGINE_TOKENS + self->commits++;
+  guint token = await (self, action->ticket, action->timeout_ms);
   CsReplicaRequest request = { token, CS_ENTRY_UPDATE, action->transaction->request_id, payload, action->transaction->author == NULL };
   CsReplicaTime now;
 
   sim_mix (self->node->sim, g_bytes_hash (payload));
-  g_hash_table_insert (self->service.tickets, GUINT_TO_POINTER (token), g_memdup2 (&action->ticket, sizeof action->ticket));
-  team_later (self->team, action->timeout_ms != 0 ? action->timeout_ms : CS_DATABASE_TIMEOUT_MS, self->host, timeout_cb, GUINT_TO_POINTER (token), NULL);
   sim_node_read_clock (self->node, &now);
   cs_replica_request (self->node->replica, &now, &request, &self->service.database->answers);
-  self->service.has_asked = TRUE;
 }
 
-/* There are no fence devices, and nobody asks for a shutdown or overrules the majority. */
+static void
+go_on_alone (SimMachine *self,
+             CsAction   *action)
+{
+  GQueue *answers = &self->service.database->answers;
+  guint refused = answers->length;
+  CsReplicaTime now;
+
+  sim_note (self->node->sim, "%u wants to go on alone: %s", self->node->number, g_variant_get_string (action->status, NULL));
+  sim_node_read_clock (self->node, &now);
+  if (action->kind == CS_ACTION_FORCE)
+    cs_replica_force (self->node->replica, &now, await (self, ALONE, 0), answers);
+  else
+    cs_replica_survive (self->node->replica, &now, g_variant_get_string (action->status, NULL), await (self, ALONE, 0), answers);
+  self->node->sim->counts[SIM_COUNT_SURVIVED] += action->kind == CS_ACTION_SURVIVE && answers->length == refused;
+}
+
+/* Nobody asks for a shutdown. */
 void
 sim_service_carry_out (CsAction *action,
                        gpointer  user_data)
@@ -120,6 +192,10 @@ sim_service_carry_out (CsAction *action,
     commit (self, action);
   else if (action->kind == CS_ACTION_GOSSIP)
     cs_cluster_gossip (self->service.cluster, action->status);
+  else if (action->kind == CS_ACTION_FENCE)
+    cs_fences_give (self->service.fences, action->status);
+  else if (action->kind == CS_ACTION_SURVIVE || action->kind == CS_ACTION_FORCE)
+    go_on_alone (self, action);
   else if (action->kind == CS_ACTION_REBOOT)
     self->service.wants_reboot = TRUE;
   else if (action->kind == CS_ACTION_RESTART)

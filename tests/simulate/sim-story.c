@@ -9,11 +9,10 @@
 
 #define FIRST_US (2 * SIM_S)
 #define CALM_US (42 * SIM_S)
-#define END_US (64 * SIM_S)
+#define END_US (SIM_STORY_S * SIM_S)
 
-/* A takeover takes 23 s; what a member said of itself and was lost is said again after a minute. */
+/* A takeover by a watchdog takes 23 s: some stories are so much slower, to have room for several. */
 #define ENGINES_STRETCH 2
-#define ENGINES_QUIET_US (66 * SIM_S)
 
 static const char *const counts[SIM_N_COUNTS] = {
   [SIM_COUNT_LEADERS] = "leaders",
@@ -48,6 +47,24 @@ static const char *const counts[SIM_N_COUNTS] = {
   [SIM_COUNT_BITTEN] = "machines ended by their watchdogs",
   [SIM_COUNT_BEGUN_ANEW] = "services or machines that ended themselves",
   [SIM_COUNT_ONLINE] = "resources online in the end",
+  [SIM_COUNT_FENCED] = "machines cut off by fence devices",
+  [SIM_COUNT_FENCED_OVER] = "resources taken over after that",
+  [SIM_COUNT_FENCE_SLOW] = "fence devices that were slow",
+  [SIM_COUNT_FENCE_FAILED] = "that failed",
+  [SIM_COUNT_FENCE_HUNG] = "that hung",
+  [SIM_COUNT_FENCE_LEVEL] = "fencings by the second level",
+  [SIM_COUNT_FENCE_ELSEWHERE] = "fencings handed to another node",
+  [SIM_COUNT_SURVIVED] = "survivors of two that went on alone",
+  [SIM_COUNT_FORCED] = "quorums forced",
+  [SIM_COUNT_OVERRULED] = "databases overwritten after that",
+  [SIM_COUNT_RESTARTED] = "failed resources restarted",
+  [SIM_COUNT_FAILED_OVER] = "groups failed over past the threshold",
+  [SIM_COUNT_MONITOR_DIED] = "resources whose monitor died",
+  [SIM_COUNT_PAUSED] = "nodes paused",
+  [SIM_COUNT_DRAINED] = "nodes drained",
+  [SIM_COUNT_RESUMED] = "nodes resumed",
+  [SIM_COUNT_TORN_LOST] = "torn blocks of the witness that are lost",
+  [SIM_COUNT_TORN_KEPT] = "that are kept",
 };
 
 const char *
@@ -127,38 +144,61 @@ draw_weights (SimStory *self)
     }
 }
 
-/* The same story more slowly, with an operator, and with less else to write. */
 static void
-draw_engines (SimStory  *self,
-              SimRandom *random)
+add_faults (SimStory     *self,
+            SimRandom    *random,
+            SimFaultKind  kind,
+            guint         per_mille,
+            guint         most)
 {
-  static const SimFaultKind kinds[] = { SIM_FAULT_ASK, SIM_FAULT_ASK, SIM_FAULT_ASK, SIM_FAULT_ASK, SIM_FAULT_ONE_WAY, SIM_FAULT_FREEZE };
-
-  for (guint left = sim_random_draw (random, 12); left > 0 && self->n_faults < SIM_FAULTS_MAX; left--)
+  for (guint left = sim_random_hits (random, per_mille) ? 1 + sim_random_draw (random, most) : 0; left > 0 && self->n_faults < SIM_FAULTS_MAX; left--)
     {
       SimFault *fault = &self->faults[self->n_faults++];
 
       fault->at = FIRST_US + (gint64) sim_random_draw (random, CALM_US - FIRST_US);
-      fault->kind = kinds[sim_random_draw (random, G_N_ELEMENTS (kinds))];
+      fault->kind = kind;
       fault->node = 1 + sim_random_draw (random, self->n_nodes);
       fault->number = sim_random_next (random);
     }
+}
+
+/* The same story with an operator, resources and fence devices, and with less else to write. */
+static void
+draw_engines (SimStory  *self,
+              SimRandom *random)
+{
+  guint stretch = sim_random_hits (random, 250) ? ENGINES_STRETCH : 1;
+
+  self->fence_levels = sim_random_hits (random, self->n_nodes == 2 ? 800 : 450) ? 1 + sim_random_draw (random, 2) : 0;
+  self->has_watchdogs = sim_random_hits (random, self->fence_levels > 0 ? 500 : 950);
+  add_faults (self, random, SIM_FAULT_ASK, 800, 6);
+  add_faults (self, random, SIM_FAULT_ONE_WAY, 400, 2);
+  add_faults (self, random, SIM_FAULT_FREEZE, 500, 2);
+  add_faults (self, random, SIM_FAULT_DEVICE, self->fence_levels > 0 ? 700 : 0, 6);
+  add_faults (self, random, SIM_FAULT_RESOURCE, 400, 4);
+  add_faults (self, random, SIM_FAULT_MONITOR, 300, 3);
+  add_faults (self, random, SIM_FAULT_MAINTAIN, 300, 4);
+  add_faults (self, random, SIM_FAULT_FORCE, 120, 1);
+  add_faults (self, random, SIM_FAULT_TEAR, self->has_witness ? 700 : 200, 3);
   /* In some, whoever is behind in the end needs a snapshot. */
   for (guint32 node = sim_random_hits (random, 400) ? self->n_nodes : 0; node > 0 && self->n_faults < SIM_FAULTS_MAX; node--)
     self->faults[self->n_faults++] = (SimFault) { CALM_US - SIM_MS, SIM_FAULT_COMPACT, node };
   for (guint i = 0; i < self->n_faults; i++)
-    self->faults[i].at *= ENGINES_STRETCH;
-  self->calm_at *= ENGINES_STRETCH;
-  self->end_at = self->calm_at + ENGINES_QUIET_US;
+    self->faults[i].at *= stretch;
+  self->calm_at *= stretch;
+  self->end_at = self->calm_at + END_US - CALM_US;
   self->call_us *= 10;
 }
 
+/* What a whole cluster costs grows with the square of its nodes, and two have rules of their own. */
 static guint
-draw_nodes (SimRandom *random)
+draw_nodes (SimRandom *random,
+            guint      way)
 {
   static const guint nodes[] = { 2, 2, 3, 3, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 5, 5, 6, 7, 7 };
+  static const guint services[G_N_ELEMENTS (nodes)] = { 2, 2, 2, 2, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 7 };
 
-  return nodes[sim_random_draw (random, G_N_ELEMENTS (nodes))];
+  return ((way & SIM_ENGINES) != 0 ? services : nodes)[sim_random_draw (random, G_N_ELEMENTS (nodes))];
 }
 
 void
@@ -169,7 +209,7 @@ sim_story_draw (SimStory *self,
   SimRandom random = { seed };
 
   *self = (SimStory) { .seed = seed, .way = way, .calm_at = CALM_US, .end_at = END_US };
-  self->n_nodes = self->n_voters = draw_nodes (&random);
+  self->n_nodes = self->n_voters = draw_nodes (&random, way);
   self->has_votes = sim_random_hits (&random, 300);
   if (self->n_nodes > 2 && sim_random_hits (&random, 200))
     self->n_voters -= 1 + sim_random_draw (&random, self->n_nodes - 2);
@@ -207,6 +247,8 @@ sim_story_print (const SimStory *self)
           "a call each %d us%s\n", self->n_nodes, self->n_voters, self->has_votes ? " at first" : "", self->loss, self->drop, self->repeat, self->disorder,
           (int) self->delay_us, (int) self->disk_low_us, (int) self->disk_high_us, (int) self->call_us,
           self->has_witness ? "; a witness" : "");
+  if ((self->way & SIM_ENGINES) != 0)
+    printf ("%u fence levels, %s\n", self->fence_levels, self->has_watchdogs ? "watchdogs" : "no watchdogs");
   qsort (sorted.faults, sorted.n_faults, sizeof (SimFault), compare_faults);
   for (guint i = 0; i < sorted.n_faults; i++)
     printf ("%10.6f %s %u %u\n", sorted.faults[i].at / 1e6, sim_fault_to_string (sorted.faults[i].kind), sorted.faults[i].node,

@@ -5,6 +5,8 @@
 
 G_BEGIN_DECLS
 
+/* No story is shorter. */
+#define SIM_STORY_S 64
 #define SIM_NODES_MAX 7
 #define SIM_FAULTS_MAX 64
 
@@ -33,6 +35,12 @@ typedef enum
   SIM_FAULT_BLIND = SIM_N_DRAWN, /* a machine does not reach the witness */
   SIM_FAULT_ONE_WAY,   /* some do not hear a node that hears them, and no ring breaks */
   SIM_FAULT_ASK,       /* an operator moves, stops or starts a group, or deletes a resource */
+  SIM_FAULT_DEVICE,    /* a fence device is slow, fails or hangs for a while */
+  SIM_FAULT_RESOURCE,  /* a resource fails, and perhaps cannot start there any more */
+  SIM_FAULT_MONITOR,   /* a resource monitor dies */
+  SIM_FAULT_MAINTAIN,  /* an operator pauses, drains or resumes a node */
+  SIM_FAULT_FORCE,     /* an operator switches all other machines off, and forces the quorum */
+  SIM_FAULT_TEAR,      /* a machine loses power in the middle of its next write */
   SIM_N_FAULTS,
 } SimFaultKind;
 
@@ -80,6 +88,24 @@ typedef enum
   SIM_COUNT_BITTEN,
   SIM_COUNT_BEGUN_ANEW,
   SIM_COUNT_ONLINE,
+  SIM_COUNT_FENCED,
+  SIM_COUNT_FENCED_OVER,
+  SIM_COUNT_FENCE_SLOW,
+  SIM_COUNT_FENCE_FAILED,
+  SIM_COUNT_FENCE_HUNG,
+  SIM_COUNT_FENCE_LEVEL,
+  SIM_COUNT_FENCE_ELSEWHERE,
+  SIM_COUNT_SURVIVED,
+  SIM_COUNT_FORCED,
+  SIM_COUNT_OVERRULED,
+  SIM_COUNT_RESTARTED,
+  SIM_COUNT_FAILED_OVER,
+  SIM_COUNT_MONITOR_DIED,
+  SIM_COUNT_PAUSED,
+  SIM_COUNT_DRAINED,
+  SIM_COUNT_RESUMED,
+  SIM_COUNT_TORN_LOST,
+  SIM_COUNT_TORN_KEPT,
   SIM_N_COUNTS,
 } SimCount;
 
@@ -91,6 +117,12 @@ enum
   SIM_ENGINES = 1 << 17,        /* each node has an engine, monitors and a watchdog, and there are groups */
   SIM_ENDLESS_LEASES = 1 << 18, /* a deliberate fault: an engine is told that its lease was renewed just now */
   SIM_LATE_WATCHDOGS = 1 << 19, /* another one: they bite three seconds later than they say */
+  SIM_HASTY_DEVICES = 1 << 20,  /* a fence device is believed before it has answered */
+  SIM_HALF_LEVELS = 1 << 21,    /* a fence level names one of a machine's two power supplies only */
+  SIM_LYING_OPERATOR = 1 << 22, /* the quorum is forced while the others are only out of reach */
+  SIM_MUTE_MONITORS = 1 << 23,  /* an engine is not told that a monitor died */
+  SIM_WIDE_TEARS = 1 << 24,     /* a torn write spoils both sectors that a node has on the witness */
+  SIM_ONLY_PAIRS = 1 << 25,     /* only stories of two nodes without a witness are told */
 };
 
 /**
@@ -106,7 +138,7 @@ typedef struct
   SimFault faults[SIM_FAULTS_MAX];
   guint n_faults;
   gint64 calm_at;      /* then everything is mended */
-  gint64 end_at;
+  gint64 end_at;       /* at the earliest: engines are given time to come to rest */
   guint loss;          /* per mille of the messages, for one receiver */
   guint drop;          /* likewise, for all */
   guint repeat;        /* come once more, some time */
@@ -119,6 +151,8 @@ typedef struct
   gboolean has_votes;  /* who votes changes */
   gboolean has_weights; /* and how often */
   gboolean has_witness;
+  gboolean has_watchdogs;
+  guint fence_levels;  /* of each node; 0: there are no fence devices */
   guint way;           /* how it is told */
 } SimStory;
 

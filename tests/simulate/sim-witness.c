@@ -46,12 +46,12 @@ sim_witness_take (SimNode *self)
     push (self, STAGE_WRITE, 100, sim->is_healed ? 5 * SIM_MS : sim->story->disk_high_us);
 }
 
-/* Nobody knows whether it was still written. */
+/* Nobody knows whether it was still written, or a part of it. */
 static void
 write_perhaps (SimNode *self)
 {
   if (!self->is_written && sim_random_hits (&self->sim->random, 500))
-    fake_witness_write (self->sim->witness, self->order);
+    sim_sectors_tear (self->sim, self->order);
 }
 
 static void
@@ -78,9 +78,11 @@ sim_witness_go_on (SimNode *self,
 
   if (self->order == NULL || tag / N_STAGES != self->order_life)
     return;
-  if (stage == STAGE_WRITE)
+  if (stage == STAGE_WRITE && self->tears_next && self->order->writes)
+    sim_fault_cut_power (self, SIM_S);
+  else if (stage == STAGE_WRITE)
     {
-      fake_witness_write (sim->witness, self->order);
+      sim_sectors_write (sim, self->order);
       self->is_written = TRUE;
       push (self, STAGE_READ, 100, sim->is_healed ? 5 * SIM_MS : 50 * SIM_MS);
     }
@@ -117,7 +119,7 @@ sim_witness_get_tag (Sim *self)
     {
       const CsWitnessBlock *block = &g_array_index (self->witness->blocks, CsWitnessBlock, i);
 
-      if (last == NULL || cs_witness_block_compare (block, last->epoch, last->index) > 0)
+      if (block->generation == self->generation && (last == NULL || cs_witness_block_compare (block, last->epoch, last->index) > 0))
         last = block;
     }
   return last;

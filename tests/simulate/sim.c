@@ -226,7 +226,7 @@ happen (Sim            *self,
       sim_call_make (self, event->tag);
       break;
     case SIM_SETTLED:
-      self->settled = self->entries->len;
+      sim_rest_look (self);
       break;
     case SIM_HEAL:
       sim_fault_heal (self);
@@ -236,6 +236,12 @@ happen (Sim            *self,
       break;
     case SIM_WITNESS:
       sim_witness_go_on (node, event->tag);
+      break;
+    case SIM_FENCE:
+      sim_fences_go_on (self, event->tag);
+      break;
+    case SIM_FORCE:
+      sim_force_go_on (node);
       break;
     default:
       g_assert_not_reached ();
@@ -256,7 +262,7 @@ run (Sim *self)
 {
   SimEvent event;
 
-  while (self->violation == NULL && sim_queue_pop (&self->queue, &event) && event.at < self->story->end_at)
+  while (self->violation == NULL && !self->is_over && sim_queue_pop (&self->queue, &event))
     {
       self->now = event.at;
       if (!is_wanted (self, &event) || is_put_off (self, &event))
@@ -266,8 +272,6 @@ run (Sim *self)
     }
   if (self->violation == NULL)
     sim_rules_end (self);
-  if (self->violation == NULL && (self->story->way & SIM_ENGINES) != 0)
-    sim_groups_check_end (self);
 }
 
 static void
@@ -287,6 +291,8 @@ clear (Sim *self)
       fake_disk_free (node->disk);
     }
   sim_queue_clear (&self->queue);
+  g_ptr_array_unref (self->fencings);
+  sim_sectors_close (self);
   fake_witness_free (self->witness);
   g_ptr_array_unref (self->strays);
   g_array_unref (self->calls);
@@ -317,10 +323,12 @@ sim_story_run (const SimStory *story,
   sim_queue_init (&self.queue);
   self.witness = fake_witness_new ("witness");
   self.strays = g_ptr_array_new_with_free_func ((GDestroyNotify) sim_packet_unref);
+  self.fencings = g_ptr_array_new_with_free_func (sim_fencing_free);
   self.calls = g_array_new (FALSE, TRUE, sizeof (SimCall));
   self.attempts = g_array_new (FALSE, TRUE, sizeof (SimAttempt));
   self.entries = g_array_new (FALSE, TRUE, sizeof (SimEntry));
   self.reigns = g_array_new (FALSE, TRUE, sizeof (SimReign));
+  sim_sectors_open (&self);
   set_up (&self);
   run (&self);
   for (guint i = 0; counts != NULL && i < SIM_N_COUNTS; i++)

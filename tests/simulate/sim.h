@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "cs-replica-private.h"
+#include "cs-witness-disk.h"
 #include "fake-disk.h"
 #include "fake-witness.h"
 #include "sim-queue.h"
@@ -15,6 +16,7 @@ G_BEGIN_DECLS
 #define SIM_MS 1000
 #define SIM_S 1000000
 
+#define SIM_DEVICES 3
 #define SIM_GROUPS 3
 #define SIM_RESOURCES (2 * SIM_GROUPS)
 
@@ -51,6 +53,8 @@ typedef struct
  * @disk: what is on the disk; @operations were handed to it, the first is being done
  * @replica: (nullable): %NULL: the service does not run
  * @has_power: the machine runs
+ * @off_until: a fence device keeps it off; @is_kept_off: an operator does
+ * @tears_next: it loses power during its next write, on the witness if there is one
  * @life: rises with each start and end of the service: what was meant for one before is dropped
  * @offset_us, @wall_us: what this node's clocks are ahead
  * @part: machines of one part reach each other
@@ -76,6 +80,9 @@ typedef struct
   CsTree *tree;
   CsReplica *replica;
   gboolean has_power;
+  gint64 off_until;
+  gboolean is_kept_off;
+  gboolean tears_next;
   guint64 life;
   gint64 offset_us;
   gint64 wall_us;
@@ -159,6 +166,13 @@ typedef struct
   gint64 at;
 } SimReign;
 
+/* What is wrong with a fence device. */
+typedef struct
+{
+  SimCount trouble; /* SIM_COUNT_FENCE_SLOW, _FAILED or _HUNG */
+  gint64 until;
+} SimDevice;
+
 struct _Sim
 {
   const SimStory *story;
@@ -170,6 +184,17 @@ struct _Sim
 
   FakeWitness *witness;
   guint64 orders;
+  CsWitnessDisk *sectors; /* (nullable): the witness in the product's format, in the file @sectors_fd */
+  int sectors_fd;
+
+  SimDevice devices[SIM_DEVICES];
+  GPtrArray *fencings; /* of sim-fences.c */
+  gint64 busy_at;      /* one of them was under way then, after all was mended */
+  guint32 forced;      /* the node on which an operator forces the quorum; 0: none */
+  guint64 generation;  /* of @entries */
+  guint64 overruled;   /* so much was committed in the generation before */
+  gboolean was_at_rest;
+  gboolean is_over;
 
   guint rings;
   gint64 ring_at;  /* one will have formed then; 0: none is forming */
@@ -221,6 +246,17 @@ void      sim_witness_cut     (SimNode *self);
 void      sim_witness_go_on   (SimNode *self, guint64 tag);
 const CsWitnessBlock *sim_witness_get_tag (Sim *self);
 
+/* sim-sectors.c */
+void      sim_sectors_open    (Sim *self);
+void      sim_sectors_close   (Sim *self);
+void      sim_sectors_write   (Sim *self, const CsWitnessOrder *order);
+void      sim_sectors_tear    (Sim *self, const CsWitnessOrder *order);
+
+/* sim-force.c */
+void      sim_force_begin     (SimNode *node);
+void      sim_force_go_on     (SimNode *node);
+void      sim_force_write     (SimNode *node, const CsOperation *operation);
+
 /* sim-packet.c */
 SimPacket *sim_packet_new     (guint32 from, guint64 sequence, CsMessage *message, GBytes *frame);
 void      sim_packet_unref    (SimPacket *self);
@@ -246,6 +282,8 @@ void      sim_rings_blink     (SimNode *self);
 void      sim_fault_strike    (Sim *self, const SimFault *fault);
 void      sim_fault_end       (Sim *self, SimNode *node, guint64 tag);
 void      sim_fault_restart   (SimNode *node, gboolean with_machine);
+void      sim_fault_cut_power (SimNode *node, gint64 us);
+void      sim_fault_power_on  (SimNode *node);
 void      sim_fault_heal      (Sim *self);
 
 /* sim-calls.c */

@@ -12,6 +12,9 @@
  * whole services.
  */
 
+/* In so many seeds everything that is counted happens. */
+#define ENOUGH 500
+
 /* Seeds that once showed a fault. */
 static const struct
 {
@@ -20,9 +23,11 @@ static const struct
 } known_seeds[] = {
   { 1, 0 },
   { 118, 0 },
-  { 1040, SIM_ENGINES }, /* a node without a vote is admitted when its service starts anew */
-  { 1076, SIM_ENGINES }, /* one of two that does not lead asks for no time that is past */
-  { 1097, SIM_ENGINES }, /* what was deleted is gone after a snapshot */
+  { 1702, SIM_ENGINES }, /* one of two that is cut off after it came back is admitted again */
+  { 1876, SIM_ENGINES }, /* a force that a full disk refuses changes nothing */
+  { 4030, SIM_ENGINES }, /* no answer is awaited of an executor that was started anew */
+  { 4889, SIM_ENGINES }, /* nodes vote again after a force on one without a vote */
+  { 8150, SIM_ENGINES }, /* the time of the log does not fall behind a configuration that is found at a start */
 };
 
 static void
@@ -73,7 +78,6 @@ run_seeds (guint64 first,
 {
   gint64 began_us = g_get_monotonic_time ();
   SimTotal total;
-  SimStory story;
   gboolean has_all;
 
   if (!sim_runner_run (&total, first, count, seconds, way))
@@ -82,14 +86,13 @@ run_seeds (guint64 first,
       return FALSE;
     }
   has_all = print_counts (&total, way);
-  sim_story_draw (&story, first, way);
-  printf ("%" G_GUINT64_FORMAT " seeds from %" G_GUINT64_FORMAT " on, %d s each, in %.1f s: no rule was broken\n", total.done, first,
-          (int) (story.end_at / G_USEC_PER_SEC), (g_get_monotonic_time () - began_us) / 1e6);
-  if (!has_all && total.done >= 200)
+  printf ("%" G_GUINT64_FORMAT " seeds from %" G_GUINT64_FORMAT " on, %d s each or more, in %.1f s: no rule was broken\n", total.done, first,
+          SIM_STORY_S, (g_get_monotonic_time () - began_us) / 1e6);
+  if (!has_all && total.done >= ENOUGH)
     printf ("but something never happened\n");
   if (total.done < count)
     printf ("but it should have been %" G_GUINT64_FORMAT ": %" G_GINT64_FORMAT " s of work were not enough\n", count, seconds);
-  return (has_all || total.done < 200) && total.done >= count;
+  return (has_all || total.done < ENOUGH) && total.done >= count;
 }
 
 static gboolean
@@ -123,7 +126,7 @@ main (int    argc,
     { "seconds", 0, 0, G_OPTION_ARG_INT64, &seconds, "Begin none after so much work", "N" },
     { "story", 0, 0, G_OPTION_ARG_NONE, &told, "Tell all that happens in that seed", NULL },
     { "short", 0, 0, G_OPTION_ARG_NONE, &shortens, "Leave out of it what can be left out", NULL },
-    { "engines", 0, 0, G_OPTION_ARG_NONE, &has_engines, "With engines, groups and watchdogs", NULL },
+    { "engines", 0, 0, G_OPTION_ARG_NONE, &has_engines, "Whole services, with groups, watchdogs and fence devices", NULL },
     { NULL },
   };
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
@@ -136,7 +139,7 @@ main (int    argc,
     }
   way = has_engines ? SIM_ENGINES : 0;
   if (count < 0)
-    count = seconds >= 0 ? 0 : (has_engines ? 400 : 2000) / (is_slow ? 20 : 1);
+    count = seconds >= 0 ? 0 : (has_engines ? 2000 : 500) / (is_slow ? 20 : 1);
   if (seconds < 0)
     seconds = is_slow ? 300 : 250;
   if (told)

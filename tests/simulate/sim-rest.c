@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "sim-machine.h"
+
+/* When a story ends: a whole cluster must come to rest after all was mended, and is looked at until it has been so twice in a row. */
+
+#define LOOK_US (2 * SIM_S)
+
+/* From when nothing goes wrong any more. What a member said of itself and was lost is said again after a minute. */
+#define PATIENCE_US (66 * SIM_S)
+
+/* Returns: (transfer full) (nullable): what is not as it should be in the end */
+static char *
+find_unrest (SimNode *node)
+{
+  CsNode *here = node->replica != NULL ? cs_model_get_node (node->machine->host->model, node->machine->host->id) : NULL;
+
+  if (here == NULL || !cs_node_is_admitted (here) || !cs_replica_has_contact (node->replica))
+    return g_strdup_printf ("%u is not admitted in the end", node->number);
+  if (node->machine->host->fed_until_us <= node->sim->now + node->offset_us)
+    return g_strdup_printf ("the watchdog of %u is not fed in the end", node->number);
+  if (!cs_properties_get_boolean (&here->properties, CS_NODE_PAUSED))
+    return sim_groups_find_unrest (node);
+  if (g_str_equal (cs_properties_get_string (&here->properties, CS_NODE_DRAIN), "draining"))
+    return g_strdup_printf ("the drain of %u does not end", node->number);
+  sim_operator_resume (node);
+  return g_strdup_printf ("%u cannot be resumed", node->number);
+}
+
+static gboolean
+is_at_rest (Sim *sim)
+{
+  gboolean is_so = !sim_fences_are_busy (sim);
+
+  if (!is_so && sim->now < sim->healed_at + SIM_DEVICES * SIM_AGENT_LIMIT_US)
+    sim->busy_at = sim->now;
+  else if (!is_so)
+    sim_violate (sim, "nodes are still being cut off in the end");
+  for (guint32 i = 1; i <= sim->n_nodes; i++)
+    {
+      g_autofree char *unrest = find_unrest (&sim->nodes[i]);
+
+      if (unrest != NULL && sim->now >= MAX (sim->healed_at, sim->busy_at) + PATIENCE_US)
+        sim_violate (sim, "%s", unrest);
+      is_so &= unrest == NULL;
+    }
+  return is_so;
+}
+
+void
+sim_rest_look (Sim *sim)
+{
+  gboolean has_engines = (sim->story->way & SIM_ENGINES) != 0, is_so = !has_engines || is_at_rest (sim);
+
+  sim->is_over = is_so && sim->was_at_rest;
+  sim->was_at_rest = is_so;
+  for (guint32 i = 1; i <= sim->n_nodes && sim->is_over && has_engines; i++)
+    sim->counts[SIM_COUNT_ONLINE] += sim_groups_count_online (&sim->nodes[i]);
+  if (sim->is_over)
+    return;
+  sim->settled = sim->entries->len;
+  sim_queue_push (&sim->queue, sim->now + LOOK_US, SIM_SETTLED, 0, 0);
+}
