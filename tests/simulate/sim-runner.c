@@ -23,7 +23,7 @@
 /* What a process tells the others, in memory that they share. */
 typedef struct
 {
-  guint64 seed; /* that it is at; 0: it has ended well */
+  guint64 seed; /* that it is at */
   guint64 done;
   guint64 counts[SIM_N_COUNTS];
   char violation[512];
@@ -95,8 +95,7 @@ work (Worker        *workers,
         if (workers[k].violation[0] != '\0')
           _exit (EXIT_SUCCESS);
     }
-  self->seed = 0;
-  _exit (EXIT_SUCCESS);
+  exit (EXIT_SUCCESS); /* a sanitizer looks for leaks here */
 }
 
 static void
