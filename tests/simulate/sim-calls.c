@@ -182,6 +182,9 @@ note_done (SimNode               *node,
                      answer->index, made->floor);
       return;
     }
+  /* Asked again, a node that has not heard of a force says what was true before it. */
+  if (node->replica->generation < sim->generation && call->overruled == answer->index)
+    return;
   if (call->applied != answer->index)
     sim_violate (sim, "call %u is told done at %" G_GUINT64_FORMAT ", and took effect at %" G_GUINT64_FORMAT, call->number, answer->index,
                  call->applied);

@@ -131,8 +131,10 @@ overrule (Sim     *sim,
     {
       SimCall *call = &g_array_index (sim->calls, SimCall, i);
 
-      if (call->applied > kept)
-        call->applied = call->index = 0;
+      if (call->applied <= kept)
+        continue;
+      call->overruled = call->applied;
+      call->applied = call->index = 0;
     }
   for (guint i = 0; i < sim->attempts->len; i++)
     {

@@ -134,6 +134,7 @@ typedef struct
   guint refused;   /* so many of them were certainly not it */
   guint64 index;   /* told done at; 0: not yet */
   guint64 applied; /* where it took effect; 0: nowhere yet */
+  guint64 overruled; /* where it had, before a force took that back */
 } SimCall;
 
 typedef struct
