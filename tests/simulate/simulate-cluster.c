@@ -23,6 +23,9 @@ static const struct
 } known_seeds[] = {
   { 1, 0 },
   { 118, 0 },
+  { 1044, SIM_ENGINES }, /* one of two that does not lead asks for no time that is past */
+  { 1075, SIM_ENGINES }, /* a node without a vote is admitted */
+  { 1090, SIM_ENGINES }, /* what was deleted is gone after a snapshot */
   { 1702, SIM_ENGINES }, /* one of two that is cut off after it came back is admitted again */
   { 1876, SIM_ENGINES }, /* a force that a full disk refuses changes nothing */
   { 4030, SIM_ENGINES }, /* no answer is awaited of an executor that was started anew */
