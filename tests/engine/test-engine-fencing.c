@@ -132,6 +132,23 @@ START_TEST (what_fails_is_tried_again_from_another_node)
 }
 END_TEST
 
+START_TEST (who_was_started_anew_unnoticed_gives_no_answer)
+{
+  begin ();
+  team->fence = FENCE_FAILS;
+  team_power_off (team, 2);
+  team_run (team, 5000);
+  team->fence = FENCE_IS_MUTE;
+  team_run (team, 12000);
+  ck_assert_uint_eq (team->fenced_from, 3);
+  team->fence = FENCE_WORKS;
+  g_clear_pointer (&team->nodes[2].engine, cs_engine_free); /* no view is without it */
+  team_start_service (team, 3);
+  team_run (team, 30000);
+  ck_assert_str_ne (team_runs_on (team, "web-1"), "");
+}
+END_TEST
+
 START_TEST (who_gives_no_answer_has_failed)
 {
   begin ();
@@ -439,7 +456,7 @@ main (void)
     the_node_that_leads_can_be_cut_off_too, a_node_that_comes_back_in_time_is_let_in,
     a_node_whose_corosync_is_started_anew_is_not_cut_off, a_node_whose_corosync_stays_away_is_cut_off_in_the_end, when_all_start_who_boots_last_is_not_cut_off,
     when_all_start_who_does_not_boot_is_cut_off_in_the_end, who_was_to_be_cut_off_before_all_start_is_not, without_devices_nothing_is_done, devices_are_asked_from_time_to_time,
-    devices_are_checked,
+    devices_are_checked, who_was_started_anew_unnoticed_gives_no_answer,
   };
 
   return team_check_run ("engine-fencing", tests, G_N_ELEMENTS (tests));

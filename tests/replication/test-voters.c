@@ -359,6 +359,30 @@ START_TEST (a_survivor_of_two_goes_on_and_takes_the_other_back)
 }
 END_TEST
 
+START_TEST (nodes_vote_again_after_a_force_on_one_without_a_vote)
+{
+  FakeTeam *cluster = found_all (2);
+  GQueue answers = G_QUEUE_INIT;
+
+  run_request (cluster, 1, "/nodes/2/Votes", 0, CS_ANSWER_DONE);
+  fake_team_stop (cluster, 1);
+  fake_team_divide (cluster, "2");
+  fake_team_run (cluster, 5 * SECOND);
+  cs_replica_force (cluster->nodes[2].replica, &cluster->now, 3000, &answers);
+  ck_assert_uint_eq (answers.length, 0);
+  fake_team_settle (cluster, 2);
+  fake_team_run (cluster, 1 * SECOND);
+  run_request (cluster, 2, "/applications/a", 1, CS_ANSWER_DONE);
+  fake_team_start (cluster, 1);
+  fake_team_divide (cluster, "12");
+  fake_team_run (cluster, 10 * SECOND);
+  ck_assert_uint_eq (cluster->nodes[1].disk->generation, 1);
+  ck_assert_uint_eq (fake_team_leader (cluster), 1);
+  ck_assert (cs_replica_is_synced (cluster->nodes[1].replica));
+  fake_team_free (cluster);
+}
+END_TEST
+
 START_TEST (an_operator_may_overrule_the_majority)
 {
   FakeTeam *cluster = found_all (3);
@@ -426,6 +450,7 @@ main (void)
   tcase_add_test (tcase, voters_change_one_at_a_time_and_on_the_leader_only);
   tcase_add_test (tcase, a_survivor_of_two_goes_on_and_takes_the_other_back);
   tcase_add_test (tcase, an_operator_may_overrule_the_majority);
+  tcase_add_test (tcase, nodes_vote_again_after_a_force_on_one_without_a_vote);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_NORMAL);

@@ -28,8 +28,6 @@ static const struct
   { 1090, SIM_ENGINES }, /* what was deleted is gone after a snapshot */
   { 1702, SIM_ENGINES }, /* one of two that is cut off after it came back is admitted again */
   { 1876, SIM_ENGINES }, /* a force that a full disk refuses changes nothing */
-  { 4030, SIM_ENGINES }, /* no answer is awaited of an executor that was started anew */
-  { 4889, SIM_ENGINES }, /* nodes vote again after a force on one without a vote */
   { 8150, SIM_ENGINES }, /* the time of the log does not fall behind a configuration that is found at a start */
 };
 
