@@ -82,7 +82,7 @@ static const char types[] =
   "  ('TimeoutMs', 'u', <uint32 5000>, 1000, 60000, '', 'ms', 0, 'Time the server may take for one change or answer')"
   " ]>},"
   "{'Name': <'ocf-agent'>, 'DisplayName': <'OCF Agent'>, 'Description': <'Anything that an Open Cluster Framework resource agent can start, stop and check'>,"
-  " 'Class': <'generic'>, 'Flags': <uint32 0>, 'LooksAlivePollIntervalMs': <uint32 5000>,"
+  " 'Class': <'generic'>, 'Flags': <uint32 8>, 'LooksAlivePollIntervalMs': <uint32 5000>,"
   " 'IsAlivePollIntervalMs': <uint32 10000>, 'PendingTimeoutMs': <uint32 180000>, 'DeadlockTimeoutMs': <uint32 300000>,"
   " 'Module': <'libocf-agent.so'>, 'Properties': <@a(ssvxxssus) ["
   "  ('Agent', 's', <signature ''>, 0, 0, '', '', 5, 'The agent, as ocf:heartbeat:Dummy'),"
