@@ -126,7 +126,7 @@ exchange_idle (CsFenceClient *self,
 void
 cs_fence_client_let_go (CsFenceClient *self)
 {
-  g_autoptr(GSocket) idle = exchange_idle (self, NULL);
+  G_GNUC_UNUSED g_autoptr(GSocket) idle = exchange_idle (self, NULL);
 }
 
 static GVariant *
