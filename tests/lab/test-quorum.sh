@@ -88,6 +88,25 @@ within 60 are_up n1 n2
 within 30 has_voters n2 2
 were_cut 3 || wrong "a node that left in order was cut off"
 
+step "n2 goes on alone and dies, n1 is forced; with its database put aside n2 decides nothing before it hears n1"
+"$lab" stop n1
+within 20 writes n2 overruled
+on n2 systemctl mask clusterd
+"$lab" kill n2
+"$lab" start n1
+within 60 on n1 cluster quorum force n1 --confirm=lab --yes
+within 30 writes n1 overruling
+within 60 runs_on n1 n1
+"$lab" start n2
+"$lab" cut n2
+on n2 sh -ec 'cd /var/lib/cluster; mkdir overruled; mv cluster.db* cluster.mark overruled/; systemctl unmask clusterd; systemctl start --no-block clusterd'
+within 30 on n2 busctl status org.cluster.Service
+if writes n2 twice; then wrong "the overruled node goes on by itself"; fi
+"$lab" heal n2
+within 90 are_up n1 n2
+within 30 has_voters n2 2
+within 30 value_is n2 overruling
+
 step "three nodes, of which two are gone at once: nothing is decided until an operator lets the third go on"
 token=$(on n2 cluster node add n3 --address=10.77.1.3 --address=10.77.2.3)
 on n3 cluster join --token="$token"
