@@ -62,6 +62,13 @@ warn_of_absence (CsPlan *plan,
     g_ptr_array_add (plan->notes, g_strdup_printf (_("the others have no majority without “%s”: the cluster stops when it is switched off"), cs_node_get_name (node)));
 }
 
+static void
+warn_of_force (CsPlan *plan)
+{
+  g_ptr_array_add (plan->notes, g_strdup (_("what only the other nodes have is lost; and if one of them still runs, its groups will run twice")));
+  g_ptr_array_add (plan->notes, g_strdup (_("start the others one at a time afterwards; one that was a majority by itself must first give up its database (see the manual, Quorum)")));
+}
+
 void
 cs_plan_votes (CsPlan    *plan,
                CsRequest *request)
@@ -69,7 +76,7 @@ cs_plan_votes (CsPlan    *plan,
   CsNode *node = request->kind == CS_OBJECT_NODE ? cs_model_get_node (plan->engine->model, request->object_id) : NULL;
 
   if (g_str_equal (request->method, "ForceQuorum"))
-    g_ptr_array_add (plan->notes, g_strdup (_("what only the other nodes have is lost; and if one of them still runs, its groups will run twice")));
+    warn_of_force (plan);
   else if (g_str_equal (request->method, "SetVotes"))
     warn_of_votes (plan, request);
   else if (node != NULL && g_str_equal (request->method, "Evict"))
