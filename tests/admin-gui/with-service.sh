@@ -13,7 +13,13 @@ source_dir=$CLUSTER_SOURCE_DIR
 start_one_node
 export CLUSTER_BUS_ADDRESS=$DBUS_SYSTEM_BUS_ADDRESS CLUSTER_COMMAND=$build/cli/cluster CLUSTER_SERVICE=$!
 export CLUSTER_SERVICE_START=$place/start
-{ declare -p build clusterd limit_seconds place; declare -f die start_service; echo start_service; } >"$CLUSTER_SERVICE_START"
+{
+  declare -p build clusterd limit_seconds place
+  declare -f die start_service
+  # A service leaves the bus before it has closed its database.
+  echo "flock --wait $limit_seconds $place/state/cluster.lock true"
+  echo start_service
+} >"$CLUSTER_SERVICE_START"
 cluster group create web
 cluster group create mail
 cluster resource create app --group=web --type=generic-application CommandLine='sleep 1000'
