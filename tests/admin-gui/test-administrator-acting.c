@@ -381,6 +381,8 @@ get_text (AdminArgument argument)
       return "/etc/it's new";
     case ADMIN_ARGUMENT_CHECKPOINT:
       return "/etc/it's there";
+    case ADMIN_ARGUMENT_VOTES:
+      return "1";
     default:
       return "it's new";
     }
