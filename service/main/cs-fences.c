@@ -1,9 +1,26 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
 #include "cs-fence-executor.h"
 #include "cs-fence-operations.h"
 #include "cs-fences.h"
+
+/*
+ * A regroup can swallow an order or its result, and devices may take minutes, so that silence says nothing. Who gave an order asks for its
+ * result again and again. The order itself is never repeated: by then it may no longer be wanted.
+ */
+#define ASK_EVERY_S 2
+#define MOST_ASKED 1800
+#define MOST_RESULTS 256
+
+/* An order that another node is to carry out. */
+typedef struct
+{
+  guint32 node;
+  guint asked;
+} Given;
 
 struct _CsFences
 {
@@ -13,6 +30,11 @@ struct _CsFences
   CsFencesSend send;
   CsFencesDone done; /* NULL: nobody listens any more */
   gpointer user_data;
+  GHashTable *given;   /* id -> Given */
+  GHashTable *running; /* set of ids of the orders that are carried out here */
+  GQueue results;      /* GVariant, of those before them, the newest first */
+  gboolean is_asking;
+  guint ask_source;
 };
 
 /**
@@ -40,6 +62,8 @@ cs_fences_new (const char   *socket_path,
   self->send = send;
   self->done = done;
   self->user_data = user_data;
+  self->given = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->running = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   return self;
 }
 
@@ -49,6 +73,9 @@ unref (CsFences *self)
   if (!g_ref_count_dec (&self->references))
     return;
   cs_fence_client_unref (self->client);
+  g_hash_table_unref (self->given);
+  g_hash_table_unref (self->running);
+  g_queue_clear_full (&self->results, (GDestroyNotify) g_variant_unref);
   g_free (self->node_id);
   g_free (self);
 }
@@ -63,7 +90,18 @@ void
 cs_fences_free (CsFences *self)
 {
   self->done = NULL;
+  g_clear_handle_id (&self->ask_source, g_source_remove);
   unref (self);
+}
+
+/* Of an order or a result; not kept longer than that. */
+static const char *
+get_id (GVariant *dictionary)
+{
+  const char *id = "";
+
+  g_variant_lookup (dictionary, "id", "&s", &id);
+  return id;
 }
 
 static void
@@ -86,6 +124,10 @@ carried_out (GObject      *source,
   CsFences *self = user_data;
   g_autoptr(GVariant) outcome = cs_fence_executor_run_finish (result);
 
+  g_hash_table_remove (self->running, get_id (outcome));
+  g_queue_push_head (&self->results, g_variant_ref (outcome));
+  if (self->results.length > MOST_RESULTS)
+    g_variant_unref (g_queue_pop_tail (&self->results));
   if (self->done != NULL)
     {
       self->send (0, TRUE, outcome, self->user_data);
@@ -106,7 +148,44 @@ cs_fences_ordered (CsFences *self,
                    GVariant *order)
 {
   g_ref_count_inc (&self->references);
+  g_hash_table_add (self->running, g_strdup (get_id (order)));
   cs_fence_executor_run_async (self->client, order, carried_out, self);
+}
+
+/* A question travels as a result without an id: a version that knows no questions passes over it. */
+static gboolean
+ask_cb (gpointer user_data)
+{
+  CsFences *self = user_data;
+  g_autoptr(GList) ids = g_hash_table_get_keys (self->given);
+
+  for (GList *l = ids; l != NULL; l = l->next)
+    {
+      Given *given = g_hash_table_lookup (self->given, l->data);
+
+      if (given->asked++ < MOST_ASKED)
+        self->send (given->node, TRUE, g_variant_new_parsed ("{'wanted': <%s>}", l->data), self->user_data);
+      else
+        g_hash_table_remove (self->given, l->data);
+    }
+  self->is_asking = g_hash_table_size (self->given) > 0;
+  if (!self->is_asking)
+    self->ask_source = 0;
+  return self->is_asking;
+}
+
+static void
+send_order (CsFences *self,
+            guint32   node,
+            GVariant *order)
+{
+  Given given = { node };
+
+  g_hash_table_replace (self->given, g_strdup (get_id (order)), g_memdup2 (&given, sizeof given));
+  if (!self->is_asking)
+    self->ask_source = g_timeout_add_seconds (ASK_EVERY_S, ask_cb, self);
+  self->is_asking = TRUE;
+  self->send (node, FALSE, order, self->user_data);
 }
 
 /**
@@ -127,20 +206,45 @@ cs_fences_give (CsFences *self,
   if (g_str_equal (executor, self->node_id) || !g_ascii_string_to_unsigned (executor, 10, 1, G_MAXUINT32, &node, NULL))
     cs_fences_ordered (self, order);
   else
-    self->send ((guint32) node, FALSE, order, self->user_data);
+    send_order (self, (guint32) node, order);
+}
+
+/* A node's messages come in their order: an order that has not come before the question never will. */
+static void
+tell_again (CsFences   *self,
+            const char *id)
+{
+  GVariant *result = NULL;
+
+  if (g_hash_table_contains (self->running, id))
+    return;
+  for (GList *l = self->results.head; l != NULL && result == NULL; l = l->next)
+    if (g_str_equal (get_id (l->data), id))
+      result = l->data;
+  if (result == NULL)
+    result = g_variant_new_parsed ("{'id': <%s>, 'ok': <false>, 'device': <''>, 'message': <%s>}", id, _("the order did not reach the node that was to do it"));
+  self->send (0, TRUE, result, self->user_data);
 }
 
 /**
  * cs_fences_told:
  * @self: orders
- * @result: what another node says became of an order
+ * @result: what another node says became of an order, or asks about one
  *
- * Passes it on.
+ * Passes it on, or answers.
  */
 void
 cs_fences_told (CsFences *self,
                 GVariant *result)
 {
+  const char *wanted;
+
+  if (g_variant_lookup (result, "wanted", "&s", &wanted))
+    {
+      tell_again (self, wanted);
+      return;
+    }
+  g_hash_table_remove (self->given, get_id (result));
   tell (self, result);
 }
 

@@ -8,3 +8,7 @@ test('service-copies', executable('test-copies', 'test-copies.c', include_direct
 
 test('service-link-news', executable('test-link-news', 'test-link-news.c', include_directories: root_inc, dependencies: [model_test_dep, service_dep]),
   suite: 'service')
+
+test('service-fences', executable('test-fences', 'test-fences.c', include_directories: root_inc, dependencies: [check_dep, service_dep],
+    link_args: '-Wl,--wrap=cs_fence_executor_run_async'),
+  suite: 'service', timeout: 90)
