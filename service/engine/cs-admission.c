@@ -169,7 +169,7 @@ cs_admission_decide (CsDecision *self)
       if (member != NULL && may_enter (node, member) && !cs_fencing_is_under_way (engine, node->id))
         admit (self, node, member);
       else if (member == NULL && g_str_equal (text_of (node, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP) && !cs_standing_is_away (engine, node->id) &&
-               !is_awaited (engine, node))
+               !is_awaited (engine, node) && !(g_hash_table_contains (owners, node->id) && cs_leaving_is_unattended (engine, node)))
         miss (self, node, g_hash_table_contains (owners, node->id));
     }
   self->is_cold &= g_hash_table_size (self->admitted) > 0;

@@ -126,6 +126,24 @@ add_node (CsEngine  *self,
   cs_calls_submit_named (self, request, g_steal_pointer (&change), CS_OBJECT_NODE, name, path);
 }
 
+/* A resource that may run on this node only: without it its list would be empty, which allows all. */
+static CsResource *
+find_bound (CsEngine *self,
+            CsNode   *node)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+
+  for (guint i = 0; i < resources->len; i++)
+    {
+      CsResource *resource = resources->pdata[i];
+      g_autofree const char **possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
+
+      if (g_strcmp0 (possible[0], node->id) == 0 && possible[1] == NULL)
+        return resource;
+    }
+  return NULL;
+}
+
 static gboolean
 check_evict (CsEngine  *self,
              CsRequest *request,
@@ -133,6 +151,7 @@ check_evict (CsEngine  *self,
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE), groups = cs_model_list (self->model, CS_OBJECT_GROUP);
   const char *name = cs_node_get_name (node);
+  CsResource *bound = find_bound (self, node);
   guint owned = 0;
 
   for (guint i = 0; i < groups->len; i++)
@@ -142,6 +161,9 @@ check_evict (CsEngine  *self,
   else if (owned > 0)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%s” owns %u groups, or they are on their way to it; drain it first or, when it is off, confirm that with "
                                                                     "“cluster node confirm-down”"), name, owned);
+  else if (bound != NULL)
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%s” is the only possible owner of “%s”; give that resource another one, or delete it, first"),
+                                 name, cs_resource_get_name (bound));
   else if (!cs_quorum_keeps_with (self, node, 0, FALSE))
     cs_request_return_new_error (request, CLUSTER_ERROR_WOULD_LOSE_QUORUM, _("Without node “%s” the nodes that are up would have no majority; bring others up, or evict those that are "
                                                                              "down, first"), name);
@@ -267,6 +289,9 @@ confirm_down (CsEngine  *self,
                                  cs_node_get_state (node));
   else if (!is_survived && (cs_ownership_is_stopped (node) || *cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP) == '\0'))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is down, and that is known already; nothing waits for it"), name);
+  else if (!cs_standing_is_alone (self) && cs_membership_has_machine (self->standing.membership, node->id))
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is not off: its Corosync answers, and its resources may be running without its "
+                                                                        "service. Start clusterd there, or switch the machine off"), name);
   else if (!cs_calls_is_confirmed (self, request, _("If the node still runs, its groups will run twice and their data will be damaged; make sure that it is switched off")))
     return;
   else if (is_survived && !request->plan)

@@ -446,6 +446,7 @@ cs_engine_reload (CsEngine      *self,
 
   for (guint i = 0; i < resources->len; i++)
     g_ptr_array_add (ids, g_strdup (((CsResource *) resources->pdata[i])->id));
+  cs_fencing_disbelieve (self, "");
   cs_model_load (self->model, revision);
   cs_engine_start (self, now);
   if (revision == 0) /* nothing has come yet */

@@ -74,7 +74,7 @@ cs_coordinator_look (CsEngine *self)
 {
   CsDecision decision = { self };
 
-  if (!self->standing.is_due || self->standing.is_deciding || !self->is_started || self->is_shutting_down || !cs_standing_leads (self))
+  if (!self->standing.is_due || self->standing.is_deciding || !self->is_started || !cs_standing_leads (self) || !cs_leaving_still_decides (self))
     return;
   self->standing.is_due = FALSE;
   self->standing.look_us = G_MAXINT64;
@@ -88,6 +88,7 @@ cs_coordinator_look (CsEngine *self)
   cs_fencing_decide_stopped (&decision);
   cs_node_loss_decide (&decision);
   cs_fencing_decide (&decision);
+  cs_drain_decide (&decision);
   if (decision.change != NULL)
     {
       self->standing.is_deciding = TRUE;

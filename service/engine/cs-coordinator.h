@@ -37,8 +37,9 @@ gboolean       cs_decision_is_lost      (CsDecision *self, CsNode *node);
 void           cs_decision_note_stopped (CsDecision *self, CsNode *node, const char *basis);
 void           cs_decision_set          (CsDecision *self, CsObjectKind kind, const char *id, const char *property, GVariant *value);
 
-/* cs-admission.c, cs-node-loss.c: its parts */
+/* cs-admission.c, cs-node-loss.c, cs-drain.c: its parts */
 void           cs_admission_decide      (CsDecision *self);
 void           cs_node_loss_decide      (CsDecision *self);
+void           cs_drain_decide          (CsDecision *self);
 
 G_END_DECLS

@@ -145,6 +145,7 @@ end_node (CsEngine      *self,
   drop (change, CS_OBJECT_NODE, node->id, "Paused");
   drop_if_unchanged (self, change, CS_OBJECT_NODE, node->id, "PauseUntil");
   drop (change, CS_OBJECT_NODE, node->id, "PauseReason");
+  cs_drain_forget (self, change, node);
 }
 
 /* The timer of an object went off. */

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-coordinator.h"
 #include "cs-engine-private.h"
 #include "cs-event.h"
 #include "cs-placement.h"
@@ -24,6 +25,12 @@ sent (CsEngine     *self,
     cs_engine_try_again (self);
 }
 
+static gboolean
+is_draining (CsNode *node)
+{
+  return g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_DRAIN), "draining");
+}
+
 /* Why groups are to leave this node, NULL: they are not. */
 static const char *
 why_send (CsEngine *self,
@@ -33,23 +40,23 @@ why_send (CsEngine *self,
     return self->standing.leaves_with_all ? NULL : _("the service of its node ends");
   if (cs_properties_get_boolean (&here->properties, CS_NODE_STOPPED))
     return _("its node was stopped");
-  return g_str_equal (cs_properties_get_string (&here->properties, CS_NODE_DRAIN), "draining") ? _("its node is drained") : NULL;
+  return is_draining (here) ? _("its node is drained") : NULL;
 }
 
 static void
-send_one (CsEngine    *self,
+send_one (CsEngine      *self,
           CsTransaction *change,
-          CsPlacement *placement,
-          CsGroup     *group,
-          CsPlace     *place,
-          const char  *why)
+          CsPlacement   *placement,
+          CsGroup       *group,
+          CsPlace       *place,
+          const char    *why)
 {
   CsNode *here = cs_model_get_node (self->model, cs_group_get_owner (group));
   g_autofree char *message = g_strdup_printf (_("Group “%s” moves to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (place->node), why);
 
   cs_ownership_require_node (self, change, place->node);
   cs_ownership_send (self, change, group, place->node, why);
-  if (g_str_equal (cs_properties_get_string (&here->properties, CS_NODE_DRAIN), "draining"))
+  if (is_draining (here))
     cs_calls_set (change, CS_OBJECT_GROUP, group->id, "DrainedFrom", g_variant_new_string (here->id));
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "move", group->path, cs_group_get_name (group), place->rule, place->inputs, message));
   cs_placement_assign (placement, group, place->node);
@@ -87,6 +94,21 @@ look_at_group (CsEngine    *self,
   drain->n_moving++;
 }
 
+static void
+add_outcome (CsEngine      *self,
+             CsTransaction *change,
+             CsNode        *node,
+             guint          n_left)
+{
+  g_autofree char *message = NULL;
+
+  message = g_strdup_printf (n_left == 0 ? _("Node “%s” is drained") : _("Node “%s” is not drained: %u groups can go nowhere else or are on hold"), cs_node_get_name (node), n_left);
+  cs_ownership_require_same (self, change, CS_OBJECT_NODE, node->id, "Drain");
+  cs_calls_set (change, CS_OBJECT_NODE, node->id, "Drain", g_variant_new_string (n_left == 0 ? "drained" : "failed"));
+  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, n_left == 0 ? CS_EVENT_NOTICE : CS_EVENT_WARNING, "node-drain", node->path, cs_node_get_name (node),
+                                                  NULL, NULL, message));
+}
+
 /* Nothing is on its way any more. */
 static void
 end_drain (CsEngine *self,
@@ -94,17 +116,11 @@ end_drain (CsEngine *self,
            guint     n_left)
 {
   CsTransaction *change;
-  const char *outcome = n_left == 0 ? "drained" : "failed";
-  g_autofree char *message = NULL;
 
-  if (!g_str_equal (cs_properties_get_string (&here->properties, CS_NODE_DRAIN), "draining"))
+  if (!is_draining (here))
     return;
   change = cs_engine_new_change (self, NULL);
-  message = g_strdup_printf (n_left == 0 ? _("Node “%s” is drained") : _("Node “%s” is not drained: %u groups can go nowhere else or are on hold"), cs_node_get_name (here), n_left);
-  cs_ownership_require_same (self, change, CS_OBJECT_NODE, here->id, "Drain");
-  cs_calls_set (change, CS_OBJECT_NODE, here->id, "Drain", g_variant_new_string (outcome));
-  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, n_left == 0 ? CS_EVENT_NOTICE : CS_EVENT_WARNING, "node-drain", here->path, cs_node_get_name (here),
-                                                  NULL, NULL, message));
+  add_outcome (self, change, here, n_left);
   self->standing.is_sending = TRUE;
   cs_engine_commit_own (self, change, sent, "");
 }
@@ -134,4 +150,51 @@ cs_drain_look (CsEngine *self)
     }
   else if (drain.n_moving == 0)
     end_drain (self, here, drain.n_left);
+}
+
+/* Groups that a node which has stopped still owns, or that nobody could take from it. */
+static guint
+count_left (CsEngine *self,
+            CsNode   *node)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  guint count = 0;
+
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *group = groups->pdata[i];
+      const char *owner = *cs_group_get_owner (group) != '\0' ? cs_group_get_owner (group) : cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER);
+
+      count += group->resources->len > 0 && g_str_equal (owner, node->id) ? 1 : 0;
+    }
+  return count;
+}
+
+/* A node that stopped while it was drained cannot say how that ended: the one that leads does, when nothing else is left to decide. */
+void
+cs_drain_decide (CsDecision *self)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->engine->model, CS_OBJECT_NODE);
+
+  for (guint i = 0; i < nodes->len && self->change == NULL; i++)
+    if (is_draining (nodes->pdata[i]) && cs_ownership_is_stopped (nodes->pdata[i]))
+      add_outcome (self->engine, cs_decision_get_change (self), nodes->pdata[i], count_left (self->engine, nodes->pdata[i]));
+}
+
+/* The pause of the node has run out. */
+void
+cs_drain_forget (CsEngine      *self,
+                 CsTransaction *change,
+                 CsNode        *node)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+
+  cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "Drain");
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *group = groups->pdata[i];
+
+      if (g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_DRAINED_FROM), node->id))
+        cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "DrainedFrom");
+    }
 }

@@ -99,6 +99,7 @@ void       cs_engine_set_watchdog (CsEngine *self, const char *watchdog, guint t
 gint64     cs_engine_get_deadline (CsEngine *self);
 void       cs_engine_withdraw     (CsEngine *self, const CsClock *now);
 gboolean   cs_engine_is_counted_on (CsEngine *self);
+gboolean   cs_engine_is_shutting_down (CsEngine *self);
 gboolean   cs_engine_leaves_running (CsEngine *self);
 void       cs_engine_set_utc_offset (CsEngine *self, int seconds);
 void       cs_engine_hear         (CsEngine *self, const char *node, GVariant *status, const CsClock *now);

@@ -20,7 +20,7 @@ static gboolean
 is_in_window (CsEngine *self,
               CsGroup  *group)
 {
-  gint64 local_s = self->now.wall_us / G_USEC_PER_SEC + self->standing.utc_offset_s;
+  gint64 local_s = cs_agreed_time_get (self) / G_USEC_PER_SEC + self->standing.utc_offset_s;
   int hour = (int) (local_s / HOUR_S % 24), from, to;
 
   g_variant_get (cs_properties_get (&group->properties, CS_GROUP_FAILBACK_WINDOW), "(ii)", &from, &to);
@@ -143,7 +143,10 @@ cs_failback_look (CsEngine *self)
         placement = cs_placement_new (self, NULL);
       node = better_node (self, placement, groups->pdata[i], &wait_us);
       if (node != NULL && is_in_window (self, groups->pdata[i]))
-        go_back (self, groups->pdata[i], node);
+        {
+          go_back (self, groups->pdata[i], node);
+          cs_placement_assign (placement, groups->pdata[i], node);
+        }
       else if (node != NULL)
         wait_us = MIN (wait_us, LOOK_AGAIN_US);
     }

@@ -20,7 +20,7 @@ period_begin_us (CsEngine *self,
 {
   guint64 period_ms = cs_properties_get_uint64 (&group->properties, CS_GROUP_FAILOVER_PERIOD);
 
-  return self->now.wall_us - (gint64) period_ms * 1000;
+  return cs_agreed_time_get (self) - (gint64) period_ms * 1000;
 }
 
 /* How many failovers lie within the window. */
@@ -89,7 +89,7 @@ cs_failover_note (CsEngine      *self,
   while (g_variant_iter_next (&iter, "(x&sb)", &when, &from, &failed))
     if (when > begin_us)
       g_variant_builder_add (&builder, "(xsb)", when, from, failed);
-  g_variant_builder_add (&builder, "(xsb)", self->now.wall_us, cs_group_get_owner (group), has_failed);
+  g_variant_builder_add (&builder, "(xsb)", cs_agreed_time_get (self), cs_group_get_owner (group), has_failed);
   cs_calls_set (change, CS_OBJECT_GROUP, group->id, "Failovers", g_variant_builder_end (&builder));
 }
 

@@ -80,6 +80,13 @@ look_up (CsEngine   *self,
   return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE (type)) ? value : NULL;
 }
 
+gboolean
+cs_fencing_is_intended (CsEngine   *self,
+                        const char *id)
+{
+  return look_up (self, id, "Node", "s") != NULL;
+}
+
 static char *
 text_of (CsEngine   *self,
          const char *id,
@@ -295,4 +302,51 @@ cs_fencing_describe (CsEngine *self,
   if (intent->tries == 0)
     return g_strdup (_("its fence devices are cutting it off"));
   return g_strdup_printf (_("it could not be cut off (attempt %u): %s"), intent->tries, intent->message);
+}
+
+/*
+ * A device may say that a node is off which is not, and the same service may be lost a second time, under the same id. So the word of a device
+ * ends with its intent, with a failed attempt, and when the node is let in.
+ */
+static void
+outdate_results (CsEngine   *self,
+                 const char *key)
+{
+  gboolean is_intent = g_str_has_prefix (key, FOLDER);
+  g_auto(GStrv) parts = NULL;
+  g_autofree char *prefix = NULL;
+  CsNode *node;
+
+  if (!is_intent && !(g_str_has_prefix (key, "/nodes/") && g_str_has_suffix (key, "/Membership")))
+    return;
+  parts = g_strsplit (key, "/", 4);
+  prefix = g_strconcat (parts[2], is_intent ? "" : "-", NULL);
+  node = cs_model_get_node (self->model, parts[2]);
+  if (is_intent ? g_str_has_suffix (key, "/Tries") || !cs_fencing_is_intended (self, parts[2])
+                : node == NULL || g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP))
+    {
+      cs_fencing_disbelieve (self, prefix);
+      self->standing.is_due = TRUE; /* its node may have been kept out for it */
+    }
+}
+
+/* An intent, a device or a node's levels are others now. */
+void
+cs_fencing_applied (CsEngine   *self,
+                    const char *key)
+{
+  static const char *const settings[] = { "/cluster/FencingPolicy", "/cluster/AllowWeakWatchdog", "/cluster/OnLeaseLost", NULL };
+  gboolean is_device = g_str_has_prefix (key, "/fence-devices/"), is_level = g_str_has_prefix (key, "/nodes/") && g_str_has_suffix (key, "/FenceLevels");
+  g_autoptr(GPtrArray) objects = NULL;
+
+  outdate_results (self, key);
+  if (g_str_has_prefix (key, FOLDER))
+    cs_engine_mark_all (self); /* what its groups wait for is said in other words */
+  if (!is_device && !is_level && !g_str_has_suffix (key, "/SelfFencing") && !g_strv_contains (settings, key))
+    return;
+  self->standing.is_due = self->watch.is_due = TRUE;
+  cs_model_touch (self->model, CS_OBJECT_CLUSTER, "");
+  objects = cs_model_list (self->model, is_device ? CS_OBJECT_NODE : CS_OBJECT_FENCE_DEVICE);
+  for (guint i = 0; i < objects->len; i++)
+    cs_model_touch (self->model, is_device ? CS_OBJECT_NODE : CS_OBJECT_FENCE_DEVICE, *(char **) objects->pdata[i]);
 }

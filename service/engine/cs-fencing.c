@@ -372,7 +372,7 @@ look_alone (CsEngine  *self,
             CsNode    *lost,
             GPtrArray *intents)
 {
-  if (cs_fencing_has_levels (self, lost) && cs_survivor_may_fence (self, lost))
+  if (!self->is_shutting_down && cs_fencing_has_levels (self, lost) && cs_survivor_may_fence (self, lost))
     look_at (self, intents->pdata[intents->len - 1], lost);
 }
 
@@ -402,7 +402,7 @@ cs_fencing_look (CsEngine *self)
     g_ptr_array_add (intents, cs_fencing_intent_new (lost, self->survivor.tries));
   /* Contact is lost for a moment whenever a node dies: what is under way goes on meanwhile. */
   forget_ended (self, intents);
-  if (!self->is_started || self->is_shutting_down)
+  if (!self->is_started || !cs_leaving_still_decides (self))
     return;
   if (lost != NULL)
     {
@@ -452,7 +452,7 @@ cs_engine_fence_result (CsEngine      *self,
     return;
   if (run == NULL || g_strcmp0 (run->order, id) != 0)
     {
-      if (ok && (run == NULL || run->order == NULL))
+      if (ok && (run == NULL || run->order == NULL) && cs_fencing_is_intended (self, intent_id))
         g_hash_table_replace (self->fence_results, g_steal_pointer (&intent_id), g_strdup (device));
       return;
     }
@@ -472,22 +472,22 @@ cs_engine_fence_result (CsEngine      *self,
   run->is_certain = FALSE;
 }
 
-/* A device or a node's levels are others now. */
+/* What devices have said about intents whose id begins so counts no longer. Of two nodes, see is_remembered(). */
 void
-cs_fencing_applied (CsEngine   *self,
-                    const char *key)
+cs_fencing_disbelieve (CsEngine   *self,
+                       const char *prefix)
 {
-  static const char *const settings[] = { "/cluster/FencingPolicy", "/cluster/AllowWeakWatchdog", "/cluster/OnLeaseLost", NULL };
-  gboolean is_device = g_str_has_prefix (key, "/fence-devices/"), is_level = g_str_has_prefix (key, "/nodes/") && g_str_has_suffix (key, "/FenceLevels");
-  g_autoptr(GPtrArray) objects = NULL;
+  gboolean is_pair = self->standing.membership != NULL && cs_membership_is_pair (self->standing.membership);
+  GHashTableIter iter;
+  const char *id;
+  Run *run;
 
-  if (g_str_has_prefix (key, "/fencings/"))
-    cs_engine_mark_all (self); /* what its groups wait for is said in other words */
-  if (!is_device && !is_level && !g_str_has_suffix (key, "/SelfFencing") && !g_strv_contains (settings, key))
-    return;
-  self->standing.is_due = self->watch.is_due = TRUE;
-  cs_model_touch (self->model, CS_OBJECT_CLUSTER, "");
-  objects = cs_model_list (self->model, is_device ? CS_OBJECT_NODE : CS_OBJECT_FENCE_DEVICE);
-  for (guint i = 0; i < objects->len; i++)
-    cs_model_touch (self->model, is_device ? CS_OBJECT_NODE : CS_OBJECT_FENCE_DEVICE, *(char **) objects->pdata[i]);
+  g_hash_table_iter_init (&iter, self->fence_results);
+  while (g_hash_table_iter_next (&iter, (gpointer *) &id, NULL))
+    if (g_str_has_prefix (id, prefix))
+      g_hash_table_iter_remove (&iter);
+  g_hash_table_iter_init (&iter, self->fencings);
+  while (!is_pair && g_hash_table_iter_next (&iter, NULL, (gpointer *) &run))
+    if (run->device != NULL && g_str_has_prefix (run->id, prefix))
+      g_hash_table_iter_remove (&iter);
 }

@@ -36,6 +36,8 @@ void             cs_fencing_decide       (CsDecision *decision);
 void             cs_fencing_decide_stopped (CsDecision *decision);
 gint64           cs_fencing_get_return   (CsEngine *engine, const char *node);
 char            *cs_fencing_describe     (CsEngine *engine, CsNode *node);
+gboolean         cs_fencing_is_intended  (CsEngine *engine, const char *id);
+void             cs_fencing_applied      (CsEngine *engine, const char *key);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsFencingIntent, cs_fencing_intent_free)
 
 /* cs-fencing-order.c: what is to be asked of devices */
@@ -51,7 +53,7 @@ void      cs_fencing_look          (CsEngine *engine);
 const char *cs_fencing_get_device  (CsEngine *engine, const char *id);
 gboolean  cs_fencing_is_under_way  (CsEngine *engine, const char *node);
 void      cs_fencing_seen          (CsEngine *engine, const CsMember *member);
-void      cs_fencing_applied       (CsEngine *engine, const char *key);
+void      cs_fencing_disbelieve    (CsEngine *engine, const char *prefix);
 
 /* cs-fencing-test.c */
 void      cs_fencing_test          (CsEngine *engine, CsRequest *request, CsFenceDevice *device, CsNode *node);

@@ -48,6 +48,42 @@ cs_engine_shut_down (CsEngine      *self,
   cs_leaving_begin (self, reason, FALSE);
 }
 
+/**
+ * cs_engine_is_shutting_down:
+ * @self: an engine
+ *
+ * Returns: whether it takes everything offline, so that the others must send it no group
+ */
+gboolean
+cs_engine_is_shutting_down (CsEngine *self)
+{
+  return self->is_shutting_down;
+}
+
+/* A resource may take minutes to stop. A node that leads looks after the others until it has left. */
+gboolean
+cs_leaving_still_decides (CsEngine *self)
+{
+  CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+
+  return !self->is_shutting_down || (!self->standing.leaves_with_all && !self->has_ended && here != NULL && cs_node_is_admitted (here));
+}
+
+/*
+ * Whether the last service of another node was stopped in order, and its machine is still there: what it owns runs on, and that is no
+ * failure however long it lasts.
+ */
+gboolean
+cs_leaving_is_unattended (CsEngine *self,
+                          CsNode   *node)
+{
+  guint64 ended = cs_properties_get_uint64 (&node->properties, CS_NODE_ENDED);
+
+  return ended != 0 && ended == cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION) && node->last_incarnation <= ended && !node->is_up &&
+         !cs_standing_is_alone (self) && cs_membership_has_machine (self->standing.membership, node->id) &&
+         !g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY), "none");
+}
+
 /* Whether nothing of any group runs here. */
 gboolean
 cs_leaving_is_all_down (CsEngine *self)
@@ -136,7 +172,7 @@ cs_leaving_look (CsEngine *self)
  * @self: an engine
  * @now: the time
  *
- * The service ends and leaves running what runs here. The other one of two nodes has to know, or it would wait for this one's vote.
+ * The service ends and leaves running what runs here. The others have to know, or they would cut this node off, and of two wait for its vote.
  *
  * Returns: (transfer full) (nullable): what is to be put into the log before; %NULL: nobody has to know
  */
@@ -149,7 +185,7 @@ cs_engine_take_leave (CsEngine      *self,
 
   self->now = *now;
   cs_engine_send_record (self);
-  if (here == NULL || cs_standing_is_alone (self) || !cs_membership_is_pair (self->standing.membership) || !self->standing.membership->has_quorum || !cs_node_is_admitted (here))
+  if (here == NULL || cs_standing_is_alone (self) || !self->standing.membership->has_quorum || !cs_node_is_admitted (here))
     return NULL;
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_node (self, change, here);

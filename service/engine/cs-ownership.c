@@ -134,6 +134,9 @@ cs_ownership_why_silent (CsEngine     *self,
       *state = is_wanted (group) ? CS_GROUP_BLOCKED : CS_GROUP_UNKNOWN;
       return g_strdup_printf (_("node “%s”, which owns it, is gone; %s"), cs_node_get_name (owner), why);
     }
+  if (cs_leaving_is_unattended (self, owner))
+    return g_strdup_printf (_("the service of node “%s”, which owns it, was stopped in order: what ran there was left running, and nothing is restarted or "
+                              "moved until “systemctl start clusterd” there"), cs_node_get_name (owner));
   if (!owner->is_up && cs_standing_get_awaited (self, owner->id) > self->now.steady_us)
     return g_strdup_printf (_("the whole cluster is starting, and node “%s”, which owns it, has half a minute to boot"), cs_node_get_name (owner));
   return g_strdup_printf (_("node “%s”, which owns it, cannot be asked"), cs_node_get_name (owner));

@@ -39,10 +39,13 @@ void     cs_moves_look             (CsEngine *engine, CsGroup *group);
 void     cs_moves_commit           (CsEngine *engine, CsGroup *group, CsTransaction *change);
 
 /* cs-drain.c, cs-failback.c, cs-leaving.c: groups that go by themselves */
+void     cs_drain_forget           (CsEngine *engine, CsTransaction *change, CsNode *node);
 void     cs_drain_look             (CsEngine *engine);
 void     cs_failback_look          (CsEngine *engine);
 void     cs_leaving_begin          (CsEngine *engine, const char *reason, gboolean with_all);
 void     cs_leaving_look           (CsEngine *engine);
+gboolean cs_leaving_still_decides  (CsEngine *engine);
+gboolean cs_leaving_is_unattended  (CsEngine *engine, CsNode *node);
 gboolean cs_leaving_is_all_down    (CsEngine *engine);
 
 /* cs-coordinator.c, cs-admission.c, cs-node-loss.c: what the node that leads decides */

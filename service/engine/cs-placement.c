@@ -194,8 +194,10 @@ why_node_cannot (CsPlacement *self,
     return g_strdup (_("it is stopped"));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
     return g_strdup (_("it is paused"));
-  if (!cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST) || (member != NULL && !member->can_host))
+  if (!cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
     return g_strdup (_("it hosts no groups"));
+  if ((member != NULL && !member->can_host) || (node->is_local && self->engine->is_shutting_down))
+    return g_strdup (_("it is shutting down"));
   return NULL;
 }
 

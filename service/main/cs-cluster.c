@@ -13,7 +13,7 @@
 #include "cs-lease-record.h"
 #include "cs-links.h"
 #include "cs-machine.h"
-#include "cs-members.h"
+#include "cs-roll-call.h"
 
 #define INTRODUCE_S 60 /* clocks are set while the service runs */
 
@@ -36,6 +36,7 @@ struct _CsCluster
   GVariant *links; /* (nullable): how its network interfaces are */
   GVariant *said; /* what this node last said about itself */
   gboolean said_synced; /* with it */
+  gboolean said_leaving;
   GHashTable *skewed; /* set of nodes whose clocks show another time */
   guint introduce_id;
 };
@@ -88,56 +89,12 @@ tell_lease (CsCluster     *self,
     cs_engine_set_lease (self->engine, self->lease_from_us, self->lease_us, lease_us != 0 && applied >= commit && !cs_database_is_evicted (self->database), now);
 }
 
-/* Since when the nodes that are gone are silent, for the one that decides about them. No answer of theirs can come before the next view. */
-static void
-add_silent_nodes (CsCluster    *self,
-                  CsMembership *membership)
-{
-  g_autoptr(GPtrArray) nodes = cs_model_list (cs_engine_get_model (self->engine), CS_OBJECT_NODE);
-
-  membership->generation = cs_database_get_generation (self->database);
-  membership->leads_since_us = membership->leads ? cs_database_get_established (self->database) : 0;
-  for (guint i = 0; i < nodes->len && membership->leads; i++)
-    {
-      CsNode *node = nodes->pdata[i];
-      guint64 number = 0;
-
-      if (g_ascii_string_to_unsigned (node->id, 10, 1, G_MAXUINT32, &number, NULL) && !cs_peers_has (self->peers, (guint32) number))
-        cs_membership_add_silent (membership, node->id, cs_database_get_last_heard (self->database, (guint32) number));
-    }
-}
-
-static void
-add_votes (CsCluster    *self,
-           CsMembership *membership)
-{
-  const CsVoters *voters = cs_database_get_voters (self->database);
-  CsDriverFacts *facts = cs_driver_get_facts (cs_peers_get_driver (self->peers));
-
-  membership->device_wait_ms = facts != NULL ? facts->timing.device_wait_ms : 0;
-  membership->has_witness = cs_database_get_witness_state (self->database) > CS_WITNESS_AHEAD;
-  /* Without a device both sides of two nodes are quorate for Corosync, or neither is, after a reload: that says nothing. */
-  membership->has_votes = facts == NULL || !facts->has_device || cs_peers_get_view (self->peers)->is_quorate;
-  for (guint i = 0; voters != NULL && i < voters->voters->len; i++)
-    {
-      CsVoter *voter = voters->voters->pdata[i];
-
-      cs_membership_add_voter (membership, voter->node, voter->votes);
-    }
-  membership->level = cs_database_get_level (self->database);
-}
-
 static void
 tell_engine (CsCluster *self)
 {
-  g_autoptr(CsMembership) membership = NULL;
+  g_autoptr(CsMembership) membership = cs_roll_call_take (self->members, cs_engine_get_model (self->engine), self->database, self->peers);
   CsClock now = read_clock ();
 
-  membership = cs_members_make_membership (self->members, cs_database_get_leader (self->database), cs_database_has_contact (self->database),
-                                           cs_database_leads (self->database));
-  add_silent_nodes (self, membership);
-  add_votes (self, membership);
-  cs_peers_add_left (self->peers, membership);
   cs_engine_set_membership (self->engine, membership, &now);
   tell_lease (self, cs_database_get_revision (self->database), &now);
   g_signal_emit (self, signals[DECIDE], 0);
@@ -151,7 +108,9 @@ introduce (CsCluster *self,
   g_autoptr(GVariant) facts = NULL;
   GVariantDict told;
 
-  facts = g_variant_ref_sink (cs_members_describe (self->database, cs_peers_get_driver (self->peers), self->boot_id, (const char *const *) self->types, self->links));
+  self->said_leaving = cs_engine_is_shutting_down (self->engine);
+  facts = g_variant_ref_sink (cs_members_describe (self->database, cs_peers_get_driver (self->peers), self->boot_id, (const char *const *) self->types, self->links,
+                                                   !self->said_leaving));
   self->said_synced = cs_database_is_synced (self->database);
   if (!anew && self->said != NULL && g_variant_equal (facts, self->said))
     return;
@@ -187,6 +146,17 @@ view_cb (CsPeers   *peers,
   if (has_newcomer)
     cs_engine_greet (self->engine, &now);
   tell_engine (self);
+}
+
+static void
+unheard_cb (CsPeers   *peers,
+            CsCluster *self)
+{
+  CsClock now = read_clock ();
+
+  introduce (self, TRUE);
+  cs_engine_greet (self->engine, &now);
+  g_signal_emit (self, signals[DECIDE], 0);
 }
 
 static void
@@ -269,7 +239,7 @@ applied_cb (CsDatabase *database,
 {
   CsClock now = read_clock ();
 
-  if (self->said == NULL || cs_database_is_synced (database) != self->said_synced)
+  if (self->said == NULL || cs_database_is_synced (database) != self->said_synced || cs_engine_is_shutting_down (self->engine) != self->said_leaving)
     introduce (self, FALSE);
   tell_lease (self, applied->index, &now);
 }
@@ -389,6 +359,7 @@ cs_cluster_open (CsCluster  *self,
 {
   g_signal_connect_object (self->peers, "view", G_CALLBACK (view_cb), self, 0);
   g_signal_connect_object (self->peers, "message", G_CALLBACK (message_cb), self, 0);
+  g_signal_connect_object (self->peers, "unheard", G_CALLBACK (unheard_cb), self, 0);
   g_signal_connect_object (self->peers, "stranger", G_CALLBACK (stranger_cb), self, 0);
   g_signal_connect_object (self->database, "send", G_CALLBACK (send_cb), self, 0);
   g_signal_connect_object (self->database, "leader-changed", G_CALLBACK (tell_all), self, G_CONNECT_SWAPPED);

@@ -7,6 +7,9 @@
 #include "cs-forward.h"
 #include "cs-path.h"
 
+#define USUAL_MS 60000 /* the longest that a call without a time of its own may take there */
+#define WAY_MS 3000
+
 struct _CsForward
 {
   CsForwardSend send;
@@ -19,8 +22,11 @@ struct _CsForward
 /* A call of ours on its way. */
 typedef struct
 {
+  CsForward *forward;
+  guint64 serial;
   guint32 node;
   CsRequest *request;
+  guint timeout_id;
 } Waiting;
 
 /* A call of another node being carried out here. */
@@ -36,6 +42,7 @@ waiting_free (gpointer data)
 {
   Waiting *waiting = data;
 
+  g_clear_handle_id (&waiting->timeout_id, g_source_remove);
   cs_request_unref (waiting->request);
   g_free (waiting);
 }
@@ -58,7 +65,8 @@ cs_forward_new (CsForwardSend    send,
   self->send = send;
   self->handle = handle;
   self->user_data = user_data;
-  self->waiting = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, waiting_free);
+  self->last = g_get_real_time (); /* a late answer to the service before this one fits no call */
+  self->waiting = g_hash_table_new_full (g_int64_hash, g_int64_equal, NULL, waiting_free);
   return self;
 }
 
@@ -105,6 +113,18 @@ describe_call (guint64    serial,
   return g_variant_dict_end (&call);
 }
 
+static gboolean
+timeout_cb (gpointer user_data)
+{
+  Waiting *waiting = user_data;
+
+  waiting->timeout_id = 0;
+  cs_request_return_new_error (waiting->request, CLUSTER_ERROR_TIMED_OUT, _("Node %u has not answered %s.%s in time; it may or may not have been done. Look, and try again"),
+                               waiting->node, waiting->request->interface, waiting->request->method);
+  g_hash_table_remove (waiting->forward->waiting, &waiting->serial);
+  return G_SOURCE_REMOVE;
+}
+
 /**
  * cs_forward_call:
  * @self: an object
@@ -119,13 +139,14 @@ cs_forward_call (CsForward *self,
                  CsRequest *request)
 {
   Waiting *waiting = g_new0 (Waiting, 1);
-  guint64 *serial = g_new (guint64, 1);
 
-  *serial = ++self->last;
+  waiting->forward = self;
+  waiting->serial = ++self->last;
+  waiting->timeout_id = g_timeout_add (WAY_MS + (request->timeout_ms != 0 ? MIN (request->timeout_ms, G_MAXINT / 2) : USUAL_MS), timeout_cb, waiting);
   waiting->node = node;
   waiting->request = cs_request_ref (request);
-  g_hash_table_insert (self->waiting, serial, waiting);
-  self->send (node, FALSE, describe_call (*serial, request), self->user_data);
+  g_hash_table_insert (self->waiting, &waiting->serial, waiting);
+  self->send (node, FALSE, describe_call (waiting->serial, request), self->user_data);
 }
 
 static GVariant *
@@ -256,19 +277,17 @@ void
 cs_forward_keep (CsForward *self,
                  GArray    *nodes)
 {
-  GHashTableIter iter;
-  gpointer value;
+  g_autoptr(GList) all = g_hash_table_get_values (self->waiting); /* who is answered may call anew */
 
-  g_hash_table_iter_init (&iter, self->waiting);
-  while (g_hash_table_iter_next (&iter, NULL, &value))
+  for (GList *l = all; l != NULL; l = l->next)
     {
-      Waiting *waiting = value;
+      Waiting *waiting = l->data;
 
       if (is_among (nodes, waiting->node))
         continue;
       cs_request_return_new_error (waiting->request, CLUSTER_ERROR_NODE_DOWN,
                                    _("Node %u left the cluster before it answered %s.%s; it may or may not have been done. Try again when the node is back"), waiting->node,
                                    waiting->request->interface, waiting->request->method);
-      g_hash_table_iter_remove (&iter);
+      g_hash_table_remove (self->waiting, &waiting->serial);
     }
 }

@@ -9,7 +9,8 @@ G_BEGIN_DECLS
  * CsForward:
  *
  * Calls that another node carries out: what a module there offers, what its journal says. The node that was called has authorized them;
- * the answer comes back to it and to its caller. A call to a node that leaves is answered with %CLUSTER_ERROR_NODE_DOWN.
+ * the answer comes back to it and to its caller. A call to a node that leaves is answered with %CLUSTER_ERROR_NODE_DOWN, one that
+ * is lost on its way with %CLUSTER_ERROR_TIMED_OUT.
  */
 typedef struct _CsForward CsForward;
 

@@ -233,6 +233,7 @@ cs_members_show_types (CsMembers *self,
  * @boot_id: of this machine's boot
  * @types: names of the resource types it has modules for
  * @links: (nullable): how its network interfaces are, %CS_LINKS_TYPE
+ * @can_host: it takes groups
  *
  * Returns: (transfer floating): what this node says about itself
  */
@@ -241,7 +242,8 @@ cs_members_describe (CsDatabase        *database,
                      CsDriver          *driver,
                      const char        *boot_id,
                      const char *const *types,
-                     GVariant          *links)
+                     GVariant          *links,
+                     gboolean           can_host)
 {
   const CsDriverQuorum *quorum = cs_driver_get_quorum (driver);
   GVariantDict facts;
@@ -251,7 +253,7 @@ cs_members_describe (CsDatabase        *database,
   g_variant_dict_insert (&facts, "boot-id", "s", boot_id);
   g_variant_dict_insert (&facts, "version", "s", PACKAGE_VERSION);
   g_variant_dict_insert (&facts, "level", "u", cs_database_get_understood (database));
-  g_variant_dict_insert (&facts, "can-host", "b", TRUE);
+  g_variant_dict_insert (&facts, "can-host", "b", can_host);
   g_variant_dict_insert (&facts, "synced", "b", cs_database_is_synced (database));
   g_variant_dict_insert (&facts, "full", "b", cs_database_is_full (database));
   g_variant_dict_insert (&facts, "types", "^as", types);

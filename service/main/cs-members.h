@@ -25,7 +25,7 @@ CsMembership *cs_members_make_membership (CsMembers *self, guint32 leader, gbool
 void          cs_members_show_links      (CsMembers *self, CsModel *model);
 void          cs_members_show_types      (CsMembers *self, CsModel *model);
 
-GVariant     *cs_members_describe        (CsDatabase *database, CsDriver *driver, const char *boot_id, const char *const *types, GVariant *links);
+GVariant     *cs_members_describe        (CsDatabase *database, CsDriver *driver, const char *boot_id, const char *const *types, GVariant *links, gboolean can_host);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsMembers, cs_members_free)
 

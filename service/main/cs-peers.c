@@ -20,6 +20,7 @@ struct _CsPeers
   guint64 tag;
   guint64 incarnation;
   guint64 sequence;
+  GArray *news;      /* guint64, sequences of what nobody would ask for again, until it has come back */
   guint level;
   CsView *view;
   GHashTable *heard; /* node -> gint64, monotonic time of its last frame, to whomever */
@@ -37,6 +38,7 @@ enum
   VIEW,
   MESSAGE,
   STRANGER,
+  UNHEARD,
   N_SIGNALS,
 };
 
@@ -150,6 +152,19 @@ is_genuine (CsPeers   *self,
   return FALSE;
 }
 
+/* This node's own messages come back in their order, a heartbeat or an answer to one at the latest. */
+static void
+came_back (CsPeers *self,
+           guint64  sequence)
+{
+  gboolean is_lost = self->news->len > 0 && g_array_index (self->news, guint64, 0) < sequence;
+
+  while (self->news->len > 0 && g_array_index (self->news, guint64, 0) <= sequence)
+    g_array_remove_index (self->news, 0);
+  if (is_lost)
+    g_signal_emit (self, signals[UNHEARD], 0);
+}
+
 static void
 message_cb (CsDriver *driver,
             guint     node,
@@ -167,6 +182,8 @@ message_cb (CsDriver *driver,
     complain (self, node, error);
   if (message == NULL || !is_genuine (self, message))
     return;
+  if (message->from == self->node && message->incarnation == self->incarnation)
+    came_back (self, message->sequence);
   if (message->to == 0 || message->to == self->node)
     g_signal_emit (self, signals[MESSAGE], 0, message);
   else
@@ -191,6 +208,7 @@ cs_peers_finalize (GObject *object)
   CsPeers *self = CS_PEERS (object);
 
   g_clear_pointer (&self->view, cs_view_free);
+  g_array_unref (self->news);
   cs_copies_free (self->copies);
   g_hash_table_unref (self->heard);
   g_hash_table_unref (self->left);
@@ -205,12 +223,14 @@ cs_peers_class_init (CsPeersClass *class)
   signals[VIEW] = g_signal_new ("view", CS_TYPE_PEERS, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_POINTER);
   signals[MESSAGE] = g_signal_new ("message", CS_TYPE_PEERS, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_POINTER);
   signals[STRANGER] = g_signal_new ("stranger", CS_TYPE_PEERS, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_UINT);
+  signals[UNHEARD] = g_signal_new ("unheard", CS_TYPE_PEERS, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
 }
 
 static void
 cs_peers_init (CsPeers *self)
 {
   self->view = cs_view_new ();
+  self->news = g_array_new (FALSE, FALSE, sizeof (guint64));
   self->heard = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   self->left = g_hash_table_new (NULL, NULL);
 }
@@ -298,6 +318,8 @@ cs_peers_send (CsPeers    *self,
       messages[i]->from = self->node;
       messages[i]->incarnation = self->incarnation;
       messages[i]->sequence = ++self->sequence;
+      if (messages[i]->type == CS_MESSAGE_MEMBER || messages[i]->type == CS_MESSAGE_STATUS)
+        g_array_append_val (self->news, self->sequence);
       g_queue_push_tail (&frames, cs_message_to_frame (messages[i], self->tag));
     }
   cs_driver_send_all (self->driver, &frames);

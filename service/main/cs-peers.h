@@ -16,6 +16,7 @@ G_BEGIN_DECLS
  * Signals:
  * `view` (CsView *view): who is a member now
  * `stranger` (guint node): a machine speaks as that node which is another one, since its disk is a copy; it is left out of the view
+ * `unheard` (): the network has dropped something that this node said of itself or of its resources
  * `message` (CsMessage *message): a message that is well formed, of this cluster and from whom it says; this node's own come too
  */
 #define CS_TYPE_PEERS (cs_peers_get_type ())

@@ -21,6 +21,7 @@ service_dep = declare_dependency(
     'cs-outer-calls.c',
     'cs-peers.c',
     'cs-raise-level.c',
+    'cs-roll-call.c',
     'cs-rotate-key.c',
     'cs-service-cluster.c',
     'cs-service-events.c',

@@ -24,7 +24,7 @@ member_of (Team     *self,
   member->boot_id = g_strdup_printf ("boot-%s-%u", node->name, node->boots);
   member->version = g_strdup ("0");
   member->level = 1;
-  member->can_host = TRUE;
+  member->can_host = node->engine == NULL || !cs_engine_is_shutting_down (node->engine);
   member->is_synced = node->has_met && (self->log == NULL || node->applied >= self->log->len || node->stall_until_us > self->now.steady_us);
   member->has_device = member->has_device_vote = self->device_wait_ms != 0;
   member->clock_us = node->ahead_us != 0 ? self->now.wall_us + node->ahead_us - self->now.steady_us : 0;

@@ -227,6 +227,23 @@ START_TEST (who_is_still_there_when_cutting_off_has_failed_is_let_in)
 }
 END_TEST
 
+START_TEST (a_lie_is_not_believed_by_a_later_leader)
+{
+  begin ();
+  team->fence = FENCE_LIES;
+  team_disconnect (team, 2);
+  team_run (team, 1000);
+  team_reconnect (team, 2);
+  team_run (team, 30000);
+  team->fence = FENCE_WORKS;
+  team->leader = 3;
+  team_disconnect (team, 2);
+  team_run (team, 6000);
+  ck_assert_uint_eq (team->fences, 2);
+  ck_assert_str_ne (team_owner (team, "web"), "n2");
+}
+END_TEST
+
 START_TEST (a_node_that_still_answers_was_not_cut_off)
 {
   begin ();
@@ -456,7 +473,7 @@ main (void)
     the_node_that_leads_can_be_cut_off_too, a_node_that_comes_back_in_time_is_let_in,
     a_node_whose_corosync_is_started_anew_is_not_cut_off, a_node_whose_corosync_stays_away_is_cut_off_in_the_end, when_all_start_who_boots_last_is_not_cut_off,
     when_all_start_who_does_not_boot_is_cut_off_in_the_end, who_was_to_be_cut_off_before_all_start_is_not, without_devices_nothing_is_done, devices_are_asked_from_time_to_time,
-    devices_are_checked, who_was_started_anew_unnoticed_gives_no_answer,
+    devices_are_checked, a_lie_is_not_believed_by_a_later_leader, who_was_started_anew_unnoticed_gives_no_answer,
   };
 
   return team_check_run ("engine-fencing", tests, G_N_ELEMENTS (tests));

@@ -54,7 +54,7 @@ START_TEST (a_step_waits_but_not_for_a_service_that_ends)
   team_run (team, 500);
   ck_assert_str_eq (team_state (team, 1, "other-0"), "offline");
   ck_assert (!team_has_event (team, "resource-offline", "other-0"));
-  ck_assert_ptr_null (cs_engine_take_leave (team->nodes[0].engine, &team->now));
+  cs_transaction_free (cs_engine_take_leave (team->nodes[0].engine, &team->now));
   team_flush (&team->nodes[0]);
   team_run (team, 50);
   ck_assert (team_has_event (team, "resource-offline", "other-0"));

@@ -58,8 +58,17 @@ for node in n2 n1; do
   [ ! -e "$power/cuts" ] || wrong "$node was cut off"
 done
 
-step "n2 loses power: it is cut off, and its group starts elsewhere without anybody's word"
+step "the service of n2 is stopped: the others know that this is no failure"
 move_to n2
+starts=$(grep --count . "$shared/starts")
+on n2 systemctl stop clusterd
+within 20 says n1 "stopped in order"
+[[ "$(on n1 cluster node confirm-down n2 --yes 2>&1)" == *"is not off"* ]] || wrong "a machine that answers was taken to be off"
+on n2 systemctl start clusterd
+within 30 runs_on n2
+[ "$(grep --count . "$shared/starts")" = "$starts" ] || wrong "the application was started anew"
+
+step "n2 loses power: it is cut off, and its group starts elsewhere without anybody's word"
 "$lab" kill n2
 within 60 has_left n1 n2
 within 90 are_up n1 n2 n3

@@ -12,3 +12,7 @@ test('service-link-news', executable('test-link-news', 'test-link-news.c', inclu
 test('service-fences', executable('test-fences', 'test-fences.c', include_directories: root_inc, dependencies: [check_dep, service_dep],
     link_args: '-Wl,--wrap=cs_fence_executor_run_async'),
   suite: 'service', timeout: 90)
+
+test('service-losses', executable('test-losses', 'test-losses.c', include_directories: root_inc, dependencies: [check_dep, service_dep],
+    link_args: '-Wl,--wrap=cs_driver_send_all'),
+  suite: 'service', timeout: 60)

@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "team-check.h"
+
+/* Nodes that are stopped, shut down, drained or evicted, while something else happens. */
+
+static const char *
+path_of (const char *node_id)
+{
+  return cs_model_get_node (team->nodes[0].model, node_id)->path;
+}
+
+static void
+move (const char *group,
+      const char *node)
+{
+  ck_assert_fine (team_do (team, 1, group, "Move", team_path (team, node), NULL));
+  team_run (team, 1000);
+}
+
+/* A group on n2, which can be cut off. */
+static void
+begin (guint n_nodes)
+{
+  team_begin (n_nodes);
+  team->hears_machines = TRUE;
+  ck_assert_fine (team_do (team, 1, "cluster", "CreateFenceDevice", g_variant_new_parsed ("('switch', 'fence_apc', @a{sv} {})"), NULL));
+  ck_assert_fine (team_do (team, 1, "node:n2", "SetFenceLevels", g_variant_new_parsed ("([['switch']],)"), NULL));
+  team_online ("web", 1);
+  move ("group:web", "n2");
+}
+
+static void
+stop_service_of_n2 (void)
+{
+  CsAction leave = { .transaction = cs_engine_take_leave (team->nodes[1].engine, &team->now) };
+
+  ck_assert_ptr_nonnull (leave.transaction);
+  team_commit (&team->nodes[1], &leave);
+  team_run (team, 100);
+  team_kill_service (team, 2);
+}
+
+static void
+shut_down_n1 (void)
+{
+  cs_engine_shut_down (team->nodes[0].engine, "test", &team->now);
+  team_flush (&team->nodes[0]);
+  team_view (team);
+}
+
+START_TEST (a_service_may_stay_stopped)
+{
+  for (guint n_nodes = 2; n_nodes <= 3; n_nodes++)
+    {
+      begin (n_nodes);
+      stop_service_of_n2 ();
+      team_run (team, 300000);
+      ck_assert_uint_eq (team->fences, 0);
+      ck_assert_ptr_nonnull (strstr (team_group (team, 1, "web")->reason, "stopped in order"));
+      ck_assert_refused (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM), CLUSTER_ERROR_INVALID_STATE);
+      team_start_service (team, 2);
+      team_run (team, 3000);
+      ck_assert_seen (1, "web-0", "online");
+      ck_assert_owner ("web", "n2");
+      team_kill_service (team, 2); /* that is a failure */
+      team_run (team, 60000);
+      ck_assert_uint_eq (team->fences, 1);
+    }
+}
+END_TEST
+
+START_TEST (a_machine_without_its_service_can_die_or_be_cut_off)
+{
+  for (guint is_asked = 0; is_asked < 2; is_asked++)
+    {
+      begin (3);
+      stop_service_of_n2 ();
+      team_run (team, 60000);
+      if (is_asked)
+        ck_assert_fine (team_do (team, 1, "node:n2", "Fence", NULL, NULL));
+      else
+        team_power_off (team, 2);
+      team_run (team, 10000);
+      ck_assert_uint_eq (team->fences, 1);
+      ck_assert_seen (1, "web-0", "online");
+    }
+}
+END_TEST
+
+START_TEST (nothing_goes_back_to_a_node_that_shuts_down)
+{
+  team_begin (3);
+  team_online ("web", 1);
+  team_online ("slow", 1);
+  team_prefer ("web", path_of ("1"), NULL);
+  team_set ("group:web", "{'AutoFailback': <true>}");
+  g_hash_table_add (team->nodes[0].stuck, g_strdup ("slow-0"));
+  shut_down_n1 ();
+  team_run (team, 10000);
+  ck_assert (!team->nodes[0].has_exited);
+  ck_assert (!team_has_event (team, "failback", "web"));
+  ck_assert_seen (2, "web-0", "online");
+}
+END_TEST
+
+START_TEST (a_leader_that_shuts_down_slowly_still_leads)
+{
+  begin (3);
+  team_online ("slow", 1);
+  g_hash_table_add (team->nodes[0].stuck, g_strdup ("slow-0"));
+  shut_down_n1 ();
+  team_power_off (team, 2);
+  team_run (team, 10000);
+  ck_assert (!team->nodes[0].has_exited);
+  ck_assert_runs_on ("web-0", "n3");
+}
+END_TEST
+
+START_TEST (a_drain_ends_though_its_node_dies)
+{
+  begin (3);
+  g_hash_table_add (team->nodes[1].stuck, g_strdup ("web-0"));
+  ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, "{'drain': <true>}"));
+  team_run (team, 500);
+  team_power_off (team, 2);
+  team_run (team, 10000);
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
+}
+END_TEST
+
+START_TEST (a_drain_ends_with_its_pause)
+{
+  g_autofree char *options = NULL;
+
+  begin (3);
+  options = g_strdup_printf ("{'drain': <true>, 'until': <uint64 %" G_GINT64_FORMAT ">}", team->now.wall_us + 5 * G_TIME_SPAN_SECOND);
+  ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, options));
+  team_run (team, 10000);
+  ck_assert_str_eq (cs_properties_get_string (&cs_model_get_node (team->nodes[0].model, "2")->properties, CS_NODE_DRAIN), "none");
+  ck_assert_str_eq (cs_properties_get_string (&team_group (team, 1, "web")->properties, CS_GROUP_DRAINED_FROM), "");
+}
+END_TEST
+
+START_TEST (groups_that_avoid_each_other_do_not_go_back_together)
+{
+  team_begin (3);
+  ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, NULL));
+  team_online ("one", 1);
+  team_online ("two", 1);
+  team_prefer ("one", path_of ("2"), NULL);
+  team_prefer ("two", path_of ("2"), NULL);
+  team_set ("group:one", "{'AutoFailback': <true>, 'AntiAffinity': <['db']>}");
+  team_set ("group:two", "{'AutoFailback': <true>, 'AntiAffinity': <['db']>}");
+  ck_assert_fine (team_do (team, 1, "node:n2", "Resume", NULL, NULL));
+  team_run (team, 5000);
+  ck_assert_str_ne (team_owner (team, "one"), team_owner (team, "two"));
+}
+END_TEST
+
+START_TEST (the_window_for_failback_goes_by_the_clocks_of_most)
+{
+  g_autofree char *values = NULL;
+  int hour;
+
+  team_begin (3);
+  team->nodes[1].ahead_us = team->nodes[2].ahead_us = 3 * G_TIME_SPAN_HOUR;
+  hour = team->now.wall_us / G_TIME_SPAN_HOUR % 24;
+  values = g_strdup_printf ("{'AutoFailback': <true>, 'FailbackWindow': <(%d, %d)>}", hour, (hour + 1) % 24);
+  team_online ("web", 1);
+  team_prefer ("web", path_of ("2"), NULL);
+  team_set ("group:web", values);
+  team_run (team, 5000);
+  ck_assert_owner ("web", "n1");
+  team->nodes[1].ahead_us = team->nodes[2].ahead_us = 0;
+  team_run (team, 65000);
+  ck_assert_owner ("web", "n2");
+}
+END_TEST
+
+START_TEST (the_only_possible_owner_is_not_evicted)
+{
+  begin (3);
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "RemovePossibleOwner", team_path (team, "n1"), NULL));
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "RemovePossibleOwner", team_path (team, "n3"), NULL));
+  team_power_off (team, 2);
+  team_run (team, 10000);
+  ck_assert_refused (team_do (team, 1, "node:n2", "Evict", NULL, TEAM_CONFIRM), CLUSTER_ERROR_NOT_EMPTY);
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "AddPossibleOwner", team_path (team, "n3"), NULL));
+  ck_assert_fine (team_do (team, 1, "node:n2", "Evict", NULL, TEAM_CONFIRM));
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    a_service_may_stay_stopped, a_machine_without_its_service_can_die_or_be_cut_off, nothing_goes_back_to_a_node_that_shuts_down,
+    a_leader_that_shuts_down_slowly_still_leads, a_drain_ends_though_its_node_dies, a_drain_ends_with_its_pause,
+    groups_that_avoid_each_other_do_not_go_back_together, the_window_for_failback_goes_by_the_clocks_of_most, the_only_possible_owner_is_not_evicted,
+  };
+
+  return team_check_run ("engine-maintenance", tests, G_N_ELEMENTS (tests));
+}

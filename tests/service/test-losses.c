@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <check.h>
+#include <stdlib.h>
+
+#include "cluster-error.h"
+#include "cs-forward.h"
+#include "cs-peers.h"
+#include "cs-standalone-driver.h"
+
+/* Corosync may drop a message that it has taken. The linker sends what is to be sent through here. */
+
+typeof (cs_driver_send_all) __wrap_cs_driver_send_all, __real_cs_driver_send_all;
+
+static gboolean is_dropping;
+static guint n_unheard, n_messages, n_answers;
+static int last_code;
+
+void
+__wrap_cs_driver_send_all (CsDriver *driver,
+                           GQueue   *frames)
+{
+  if (is_dropping)
+    g_queue_clear_full (frames, (GDestroyNotify) g_bytes_unref);
+  else
+    __real_cs_driver_send_all (driver, frames);
+}
+
+static void
+count_cb (guint *count)
+{
+  ++*count;
+}
+
+static void
+say (CsPeers       *peers,
+     CsMessageType  type,
+     gboolean       is_dropped)
+{
+  guint before = n_messages;
+
+  is_dropping = is_dropped;
+  cs_peers_send_new (peers, type, 0, g_variant_new_parsed ("@a{sv} {}"));
+  while (!is_dropped && n_messages == before)
+    g_main_context_iteration (NULL, TRUE);
+}
+
+START_TEST (dropped_news_are_noticed_once)
+{
+  g_autoptr(CsDriver) driver = cs_standalone_driver_new ();
+  g_autoptr(CsPeers) peers = cs_peers_new (driver, "/nonexistent", CS_STANDALONE_NODE, 7, 1, 1);
+
+  g_signal_connect_swapped (peers, "unheard", G_CALLBACK (count_cb), &n_unheard);
+  g_signal_connect_swapped (peers, "message", G_CALLBACK (count_cb), &n_messages);
+  ck_assert (cs_peers_open (peers, NULL));
+  say (peers, CS_MESSAGE_STATUS, FALSE);
+  say (peers, CS_MESSAGE_CALL, TRUE);
+  say (peers, CS_MESSAGE_MEMBER, FALSE);
+  ck_assert_uint_eq (n_unheard, 0);
+  say (peers, CS_MESSAGE_STATUS, TRUE);
+  say (peers, CS_MESSAGE_MEMBER, TRUE);
+  say (peers, CS_MESSAGE_CALL, FALSE);
+  say (peers, CS_MESSAGE_CALL, FALSE);
+  ck_assert_uint_eq (n_unheard, 1);
+  cs_peers_close (peers);
+}
+END_TEST
+
+static void
+drop_cb (guint32   node,
+         gboolean  is_answer,
+         GVariant *payload,
+         gpointer  user_data)
+{
+  g_variant_unref (payload);
+}
+
+static void call (CsForward *forward, guint32 node);
+
+static void
+answered_cb (CsRequest    *request,
+             GVariant     *result,
+             const GError *error,
+             gpointer      forward)
+{
+  last_code = error->code;
+  if (n_answers++ == 0)
+    call (forward, 3);
+}
+
+static void
+call (CsForward *forward,
+      guint32    node)
+{
+  g_autoptr(CsRequest) request = cs_request_new (CS_OBJECT_NODE, "2", "org.cluster.Node", "ReadLog", g_variant_new ("()"), NULL, answered_cb, forward);
+
+  request->timeout_ms = 1;
+  cs_forward_call (forward, node, request);
+}
+
+START_TEST (one_node_leaves_and_the_next_gives_no_answer)
+{
+  g_autoptr(CsForward) forward = cs_forward_new (drop_cb, NULL, NULL);
+  g_autoptr(GArray) members = g_array_new (FALSE, FALSE, sizeof (guint32));
+
+  g_array_append_vals (members, (guint32[]) { 1, 3 }, 2);
+  call (forward, 2);
+  cs_forward_keep (forward, members);
+  ck_assert_int_eq (last_code, CLUSTER_ERROR_NODE_DOWN);
+  while (n_answers < 2)
+    g_main_context_iteration (NULL, TRUE);
+  ck_assert_int_eq (last_code, CLUSTER_ERROR_TIMED_OUT);
+}
+END_TEST
+
+int
+main (void)
+{
+  Suite *suite = suite_create ("losses");
+  TCase *tcase = tcase_create ("losses");
+  SRunner *runner = srunner_create (suite);
+  int n_failed;
+
+  g_log_set_always_fatal (G_LOG_LEVEL_CRITICAL);
+  tcase_set_timeout (tcase, 20);
+  tcase_add_test (tcase, dropped_news_are_noticed_once);
+  tcase_add_test (tcase, one_node_leaves_and_the_next_gives_no_answer);
+  suite_add_tcase (suite, tcase);
+  srunner_run_all (runner, CK_NORMAL);
+  n_failed = srunner_ntests_failed (runner);
+  srunner_free (runner);
+  return n_failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+}
