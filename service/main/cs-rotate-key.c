@@ -37,6 +37,13 @@ typedef struct
   GError *error;       /* (nullable): of the first that could not */
 } Rotation;
 
+/* One node writes a key. */
+typedef struct
+{
+  Rotation *rotation;
+  char *node_name;
+} Writing;
+
 /**
  * cs_rotate_key_new:
  * @setup_socket: where cluster-setup listens
@@ -75,7 +82,7 @@ clear (gpointer data)
  * cs_rotate_key_free:
  * @self: (transfer full): an object
  *
- * Frees @self. A rotation that is cut off leaves the new key in files that nobody reads yet; the next one writes them again.
+ * Frees @self. A rotation that is cut off may leave the new key in the files of some nodes; the next one writes them again.
  */
 void
 cs_rotate_key_free (CsRotateKey *self)
@@ -170,16 +177,29 @@ all_written (Rotation *rotation)
 }
 
 static void
-one_written (Rotation     *rotation,
+one_done (Rotation *rotation)
+{
+  if (--rotation->n_waiting == 0)
+    all_written (rotation);
+}
+
+static void
+one_written (Writing      *writing,
              const GError *error)
 {
+  Rotation *rotation = writing->rotation;
+
   if (error != NULL && rotation->error == NULL)
     {
       rotation->error = g_error_copy (error);
       g_prefix_error (&rotation->error, _("The key stays as it is, since a node could not write the new one: "));
     }
-  if (--rotation->n_waiting == 0)
-    all_written (rotation);
+  else if (error != NULL && rotation->is_undoing)
+    g_prefix_error (&rotation->error, _("Node “%s” may be left with another key, and would not find back after a restart: copy /etc/corosync/authkey to it from another node. "),
+                    writing->node_name);
+  g_free (writing->node_name);
+  g_free (writing);
+  one_done (rotation);
 }
 
 static void
@@ -212,16 +232,23 @@ write_everywhere (Rotation *rotation,
   rotation->n_waiting = 1;
   for (guint i = 0; i < nodes->len; i++)
     {
+      CsNode *node = nodes->pdata[i];
+      Writing *writing = g_new0 (Writing, 1);
       g_autoptr(CsRequest) request = NULL;
 
-      if (g_str_equal (((CsNode *) nodes->pdata[i])->id, cs_model_get_local_node_id (self->model)))
-        continue;
-      request = cs_request_new (CS_OBJECT_SETUP, "", SETUP, WRITE_KEY, g_variant_new ("(@ay)", key), NULL, written_there, rotation);
-      request->author = g_strdup (rotation->request->author);
+      writing->rotation = rotation;
+      writing->node_name = g_strdup (cs_node_get_name (node));
       rotation->n_waiting++;
-      cs_cluster_forward (self->cluster, request, ((CsNode *) nodes->pdata[i])->id);
+      if (node->is_local)
+        {
+          cs_setup_client_call_async (self->setup_socket, "write-key", key_fields (key), written_here, writing);
+          continue;
+        }
+      request = cs_request_new (CS_OBJECT_SETUP, "", SETUP, WRITE_KEY, g_variant_new ("(@ay)", key), NULL, written_there, writing);
+      request->author = g_strdup (rotation->request->author);
+      cs_cluster_forward (self->cluster, request, node->id);
     }
-  cs_setup_client_call_async (self->setup_socket, "write-key", key_fields (key), written_here, rotation);
+  one_done (rotation);
 }
 
 static void
@@ -267,6 +294,7 @@ static void
 rotate (CsRotateKey *self,
         CsRequest   *request)
 {
+  g_autofree char *leader = g_strdup_printf ("%" PRIu32, cs_database_get_leader (self->database));
   g_autoptr(GError) error = NULL;
   Rotation *rotation;
 
@@ -281,6 +309,9 @@ rotate (CsRotateKey *self,
       cs_request_return_error (request, error);
       return;
     }
+  /* Two at once would leave some nodes with one key and some with the other. */
+  if (request->caller != NULL && cs_cluster_forward (self->cluster, request, leader))
+    return;
   rotation = g_new0 (Rotation, 1);
   rotation->owner = g_rc_box_acquire (self);
   rotation->request = cs_request_ref (request);

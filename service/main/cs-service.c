@@ -325,7 +325,7 @@ took_leave (guint64       index,
  * cs_service_end:
  * @self: a service
  *
- * Leaves every resource running, tells the other one of two nodes so, for which it waits two seconds at most, then emits `ended`.
+ * Leaves every resource running, tells the other nodes so, for which it waits two seconds at most, then emits `ended`.
  */
 void
 cs_service_end (CsService *self)
@@ -350,6 +350,8 @@ cs_service_end (CsService *self)
 void
 cs_service_close (CsService *self)
 {
+  g_autoptr(CsCluster) cluster = NULL;
+
   g_clear_handle_id (&self->flush_id, g_source_remove);
   g_clear_handle_id (&self->wake_id, g_source_remove);
   g_clear_handle_id (&self->leaving_id, g_source_remove);
@@ -360,7 +362,7 @@ cs_service_close (CsService *self)
     cs_bus_close (self->bus);
   if (self->cluster != NULL)
     cs_cluster_close (self->cluster);
-  g_clear_object (&self->cluster);
+  cluster = g_steal_pointer (&self->cluster);
   g_clear_handle_id (&self->link_news_id, g_source_remove);
   g_clear_pointer (&self->link_news, cs_link_news_free);
   g_clear_pointer (&self->fences, cs_fences_free);
@@ -370,6 +372,7 @@ cs_service_close (CsService *self)
   if (self->database != NULL)
     cs_database_close (self->database);
   cs_service_close_setup (self);
+  g_clear_object (&cluster); /* it fails the calls to other nodes, and nobody must go on with the next */
   g_clear_pointer (&self->database_calls, cs_database_calls_free);
   g_clear_pointer (&self->engine, cs_engine_free);
   g_clear_object (&self->database);

@@ -140,7 +140,9 @@ for node in n1 n2 n3; do within 60 is_up $node n3; done
 
 step "a new key, with everybody"
 before=$(on n1 md5sum /etc/corosync/authkey)
-on n2 cluster cluster rotate-key --yes || on n2 cluster cluster rotate-key
+on n1 cluster cluster rotate-key >/dev/null 2>&1 &
+other=$!
+if on n2 cluster cluster rotate-key; then wait $other || true; else wait $other || wrong "of two at once both were refused"; fi
 [ "$(on n1 md5sum /etc/corosync/authkey)" != "$before" ] || wrong "the key is the old one"
 [ "$(on n1 md5sum /etc/corosync/authkey)" = "$(on n3 md5sum /etc/corosync/authkey)" ] || wrong "the keys differ"
 for node in n1 n2 n3; do
