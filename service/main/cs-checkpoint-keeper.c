@@ -179,3 +179,18 @@ cs_checkpoint_keeper_keep (CsCheckpointKeeper *self,
   g_hash_table_replace (self->waiting, saved->key, saved);
   submit (saved);
 }
+
+/**
+ * cs_checkpoint_keeper_hurry:
+ * @self: a keeper
+ *
+ * What could not be saved before is tried now. To be called before a group may be handed over, after which it would be refused.
+ */
+void
+cs_checkpoint_keeper_hurry (CsCheckpointKeeper *self)
+{
+  if (self->again_id == 0)
+    return;
+  g_source_remove (self->again_id);
+  again_cb (self);
+}

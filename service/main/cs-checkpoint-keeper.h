@@ -16,5 +16,6 @@ typedef struct _CsCheckpointKeeper CsCheckpointKeeper;
 CsCheckpointKeeper *cs_checkpoint_keeper_new  (CsModel *model, CsDatabase *database);
 void                cs_checkpoint_keeper_free (CsCheckpointKeeper *self);
 void                cs_checkpoint_keeper_keep (CsCheckpointKeeper *self, const char *resource_id, const char *path, GVariant *files);
+void                cs_checkpoint_keeper_hurry (CsCheckpointKeeper *self);
 
 G_END_DECLS

@@ -74,6 +74,7 @@ carry_out (CsService *self,
   switch (action->kind)
     {
     case CS_ACTION_COMMIT:
+      cs_checkpoint_keeper_hurry (self->checkpoint_keeper);
       commit = g_new0 (Commit, 1);
       commit->service = g_object_ref (self);
       commit->ticket = action->ticket;
