@@ -8,6 +8,34 @@
 
 /* What objects of every kind have: names and properties. */
 
+/* A fence device knows a machine by what it was called when that was set up and tested. */
+static void
+keep_plugs (CsEngine      *self,
+            CsTransaction *change,
+            const char    *old_name,
+            const char    *name)
+{
+  g_autoptr(GPtrArray) devices = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE);
+
+  for (guint i = 0; i < devices->len; i++)
+    {
+      CsFenceDevice *device = devices->pdata[i];
+      const char *node, *plug;
+      GVariantBuilder plugs;
+      GVariantIter iter;
+
+      g_variant_builder_init (&plugs, G_VARIANT_TYPE ("a{ss}"));
+      g_variant_iter_init (&iter, cs_properties_get (&device->properties, CS_FENCE_DEVICE_PLUGS));
+      while (g_variant_iter_next (&iter, "{&s&s}", &node, &plug))
+        if (!g_str_equal (node, old_name) && !g_str_equal (node, name))
+          g_variant_builder_add (&plugs, "{ss}", node, plug);
+      g_variant_builder_add (&plugs, "{ss}", name, cs_fence_device_get_plug (device, old_name));
+      cs_ownership_require_same (self, change, CS_OBJECT_FENCE_DEVICE, device->id, "Name");
+      cs_ownership_require_same (self, change, CS_OBJECT_FENCE_DEVICE, device->id, "Plugs");
+      cs_calls_set (change, CS_OBJECT_FENCE_DEVICE, device->id, "Plugs", g_variant_builder_end (&plugs));
+    }
+}
+
 static void
 rename_object (CsEngine  *self,
                CsRequest *request)
@@ -25,6 +53,8 @@ rename_object (CsEngine  *self,
   change->summary = g_strdup_printf (_("“%s” renamed to “%s”"), old_name, name);
   if (!g_str_equal (old_name, name))
     cs_calls_leave_name (self, change, request->kind, request->object_id);
+  if (!g_str_equal (old_name, name) && request->kind == CS_OBJECT_NODE)
+    keep_plugs (self, change, old_name, name);
   cs_calls_set (change, request->kind, request->object_id, "Name", g_variant_new_string (name));
   cs_calls_submit_named (self, request, g_steal_pointer (&change), request->kind, name, NULL);
 }

@@ -192,6 +192,20 @@ START_TEST (the_only_possible_owner_is_not_evicted)
 }
 END_TEST
 
+START_TEST (a_node_that_is_renamed_keeps_its_plug)
+{
+  g_autoptr(GPtrArray) devices = NULL;
+
+  begin (3);
+  team_set ("fence-device:switch", "{'Plugs': <{'n2': '7'}>}");
+  ck_assert_fine (team_do (team, 1, "node:n2", "Rename", g_variant_new ("(s)", "left"), NULL));
+  ck_assert_fine (team_do (team, 1, "node:n3", "Rename", g_variant_new ("(s)", "n2"), NULL));
+  devices = cs_model_list (team->nodes[0].model, CS_OBJECT_FENCE_DEVICE);
+  ck_assert_str_eq (cs_fence_device_get_plug (devices->pdata[0], "left"), "7");
+  ck_assert_str_eq (cs_fence_device_get_plug (devices->pdata[0], "n2"), "n3");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -199,6 +213,7 @@ main (void)
     a_service_may_stay_stopped, a_machine_without_its_service_can_die_or_be_cut_off, nothing_goes_back_to_a_node_that_shuts_down,
     a_leader_that_shuts_down_slowly_still_leads, a_drain_ends_though_its_node_dies, a_drain_ends_with_its_pause,
     groups_that_avoid_each_other_do_not_go_back_together, the_window_for_failback_goes_by_the_clocks_of_most, the_only_possible_owner_is_not_evicted,
+    a_node_that_is_renamed_keeps_its_plug,
   };
 
   return team_check_run ("engine-maintenance", tests, G_N_ELEMENTS (tests));
