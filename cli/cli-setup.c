@@ -9,6 +9,7 @@
 #include "cli-change.h"
 #include "cli-json.h"
 #include "cli-overview.h"
+#include "cli-settings.h"
 #include "cli-setup.h"
 #include "cli-ssh.h"
 
@@ -281,6 +282,11 @@ get_token (CliContext   *context,
 {
   g_auto(GStrv) addresses = g_strdupv (context->options->address);
 
+  if ((context->options->token != NULL || context->options->token_file != NULL) && (addresses != NULL || context->options->node != NULL))
+    {
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("a token has the name and the addresses that “cluster node add” was given; leave out --node and --address"));
+      return NULL;
+    }
   if (context->options->token != NULL)
     return g_strdup (context->options->token);
   if (context->options->token_file != NULL)
@@ -359,9 +365,22 @@ cli_setup_run_remove (CliCommand  *command,
   return code;
 }
 
+static GVariant *
+read_properties (CliCommand  *command,
+                 GError     **error)
+{
+  g_autoptr(CliSettings) settings = cli_settings_parse (command->context, cli_kind_find ("node"), NULL, NULL, command->words + 1, error);
+
+  if (settings != NULL && g_hash_table_size (settings->private) > 0)
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("private properties are set once the object is there, with “cluster %s set”"), "node");
+  else if (settings != NULL)
+    return g_variant_ref_sink (cli_settings_to_variant (settings->common));
+  return NULL;
+}
+
 /**
  * cli_setup_run_add:
- * @command: a command: the name of the new node
+ * @command: a command: the name of the new node, and properties
  * @error: as cli_change_run()
  *
  * Takes a machine into the list of nodes, and prints what it needs to join.
@@ -375,6 +394,7 @@ cli_setup_run_add (CliCommand  *command,
   const CliOptions *options = command->context->options;
   g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
   g_autofree char *reference = g_strdup_printf ("node/%s", command->words[0]);
+  g_autoptr(GVariant) given = NULL;
   GVariantDict properties;
   const char *version;
   gint64 clock;
@@ -384,7 +404,10 @@ cli_setup_run_add (CliCommand  *command,
       g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--address is missing: the address of the new machine, and one more for each further network"));
       return CLI_EXIT_USAGE;
     }
-  g_variant_dict_init (&properties, NULL);
+  given = read_properties (command, error);
+  if (given == NULL)
+    return CLI_EXIT_USAGE;
+  g_variant_dict_init (&properties, given);
   g_variant_dict_insert (&properties, "Addresses", "^as", options->address);
   if (options->clock != NULL && g_ascii_string_to_signed (options->clock, 10, 0, G_MAXINT64, &clock, NULL))
     g_variant_dict_insert (&properties, "Clock", "x", clock);

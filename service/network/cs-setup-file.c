@@ -216,3 +216,29 @@ cs_setup_file_restore (const CsSetupFile *self)
   fsync (directory);
   close (directory);
 }
+
+/**
+ * cs_setup_file_preserve:
+ * @self: a file that is about to be written
+ * @suffix: what to put behind its name
+ * @error: why not
+ *
+ * Gives it a second name, which no later writing or removing touches.
+ *
+ * Returns: whether it has that now, or was not there
+ */
+gboolean
+cs_setup_file_preserve (const CsSetupFile  *self,
+                        const char         *suffix,
+                        GError            **error)
+{
+  g_autofree char *kept = g_strconcat (self->name, suffix, NULL);
+  int directory = open_directory (self);
+  gboolean is_done = (directory >= 0 && linkat (directory, self->name, directory, kept, 0) == 0) || errno == ENOENT || errno == EEXIST;
+
+  if (!is_done)
+    fail (error, self, _("written"));
+  if (directory >= 0)
+    close (directory);
+  return is_done;
+}

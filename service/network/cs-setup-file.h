@@ -30,5 +30,6 @@ GBytes  *cs_setup_file_read    (const CsSetupFile *self, GError **error);
 gboolean cs_setup_file_write   (const CsSetupFile *self, const void *data, gsize size, GError **error);
 gboolean cs_setup_file_remove  (const CsSetupFile *self, gboolean is_kept, GError **error);
 void     cs_setup_file_restore (const CsSetupFile *self);
+gboolean cs_setup_file_preserve (const CsSetupFile *self, const char *suffix, GError **error);
 
 G_END_DECLS

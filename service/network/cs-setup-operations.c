@@ -98,10 +98,27 @@ become_node (const CsSetupPlaces  *places,
   return FALSE;
 }
 
+/* What another cluster needs is not left to `.bak`, which the next change of the list of nodes overwrites. */
+static gboolean
+preserve_foreign (const CsSetupPlaces  *places,
+                  GError              **error)
+{
+  CsSetupFile key = cs_setup_places_get_key (places), file = cs_setup_places_get_conf (places);
+  g_autoptr(CsCorosyncConf) conf = cs_setup_places_read_conf (places, NULL);
+  g_autoptr(GDateTime) now = g_date_time_new_now_utc ();
+  g_autofree char *suffix = g_date_time_format (now, ".replaced-%Y%m%dT%H%M%SZ");
+
+  if (conf != NULL && !cs_setup_places_is_foreign (conf))
+    return TRUE;
+  return cs_setup_file_preserve (&file, suffix, error) && cs_setup_file_preserve (&key, suffix, error);
+}
+
+/* @other_us: a time that the cluster's clocks have shown already; 0: none is known */
 static gboolean
 prepare_machine (const CsSetupPlaces  *places,
                  const char *const    *addresses,
                  gboolean              may_replace,
+                 gint64                other_us,
                  GError              **error)
 {
   g_auto(CsSetupFindings) findings;
@@ -109,7 +126,9 @@ prepare_machine (const CsSetupPlaces  *places,
   cs_setup_findings_init (&findings);
   cs_setup_check_machine (places, may_replace, &findings);
   cs_setup_check_addresses (addresses, &findings);
-  return cs_setup_findings_are_good (&findings, error) && cs_setup_places_move_database (places, error);
+  if (other_us > g_get_real_time ())
+    cs_setup_check_clock (other_us, g_get_real_time (), &findings);
+  return cs_setup_findings_are_good (&findings, error) && (!may_replace || preserve_foreign (places, error)) && cs_setup_places_move_database (places, error);
 }
 
 static GVariant *
@@ -178,7 +197,7 @@ found (const CsSetupPlaces  *places,
   corosync_node = cs_setup_token_get_corosync_name (token->node_name, "node-1");
   token->conf = cs_corosync_conf_new (corosync_name);
   cs_corosync_conf_add_node (token->conf, 1, corosync_node, 1, (const char *const *) addresses);
-  if (!prepare_machine (places, (const char *const *) addresses, look_up_flag (fields, "replace"), error) || !cs_corosync_conf_check (token->conf, error))
+  if (!prepare_machine (places, (const char *const *) addresses, look_up_flag (fields, "replace"), 0, error) || !cs_corosync_conf_check (token->conf, error))
     return NULL;
   token->key = make_key (error);
   return token->key != NULL && become_node (places, token, TRUE, error) ? empty () : NULL;
@@ -195,7 +214,7 @@ join (const CsSetupPlaces  *places,
   if (token == NULL)
     return NULL;
   node = cs_corosync_conf_get_node (token->conf, token->node);
-  if (!prepare_machine (places, (const char *const *) node->addresses, look_up_flag (fields, "replace"), error))
+  if (!prepare_machine (places, (const char *const *) node->addresses, look_up_flag (fields, "replace"), token->time_us, error))
     return NULL;
   return become_node (places, token, FALSE, error) ? empty () : NULL;
 }

@@ -121,7 +121,10 @@ within 30 has_members n2 2
 [ "$(on n2 cluster group list -g Name)" = web ] || wrong "n2 does not know what n1 made"
 
 step "with a token, as where there is no ssh"
-token=$(on n2 cluster node add n3 --address=10.77.1.3 --address=10.77.2.3)
+token=$(on n2 cluster node add n3 --address=10.77.1.3 --address=10.77.2.3 CanHost=no)
+[[ "$(on n2 cluster node show n3 -g CanHost)" =~ no|false ]] || wrong "CanHost was not taken"
+on n2 cluster node set n3 CanHost=yes
+refused 'leave out --node' on n3 cluster join --token="$token" --node=other
 [ "$(on n2 cluster node add n3 --address=10.77.1.3 --address=10.77.2.3 | cut -c 1-15)" = cluster-join-1: ] || wrong "no second token"
 refused 'token' on n3 cluster join --token="${token:0:200}"
 on n3 cluster join --token="$token"

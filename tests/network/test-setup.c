@@ -3,6 +3,7 @@
 
 #include <check.h>
 #include <glib/gstdio.h>
+#include <glob.h>
 #include <ifaddrs.h>
 #include <net/if.h>
 #include <netinet/in.h>
@@ -263,13 +264,20 @@ END_TEST
 
 START_TEST (somebody_elses_file_is_left_alone)
 {
+  g_autofree char *pattern = path_of ("corosync/corosync.conf.replaced-*"), *text = NULL;
+  glob_t kept;
+
   put ("corosync/corosync.conf", "nodelist {\n node {\n nodeid: 1\n ring0_addr: 10.9.9.9\n }\n}\n");
   assert_refused ("found", founding (FALSE), CLUSTER_ERROR_INVALID_STATE, "configuration: ");
   assert_refused ("update", no_fields (), CLUSTER_ERROR_INVALID_STATE, "");
   assert_done ("remove", no_fields ());
   ck_assert (has ("corosync/corosync.conf"));
   assert_done ("found", founding (TRUE));
-  ck_assert (has ("corosync/corosync.conf.bak"));
+  assert_done ("remove", no_fields ());
+  ck_assert_int_eq (glob (pattern, 0, NULL, &kept), 0);
+  ck_assert (g_file_get_contents (kept.gl_pathv[0], &text, NULL, NULL));
+  ck_assert_ptr_nonnull (strstr (text, "10.9.9.9"));
+  globfree (&kept);
 }
 END_TEST
 
@@ -293,7 +301,7 @@ START_TEST (the_checks_name_what_is_wrong)
 END_TEST
 
 static GVariant *
-make_joining (void)
+make_joining (gint64 age_us)
 {
   g_autoptr(CsSetupToken) token = cs_setup_token_new ();
   const char *own[] = { fixture.address, NULL }, *other[] = { "192.0.2.1", NULL };
@@ -302,6 +310,7 @@ make_joining (void)
   token->cluster_name = g_strdup ("Finance");
   token->cluster_id = g_strdup (CLUSTER_ID);
   token->node = 2;
+  token->time_us = g_get_real_time () - age_us;
   token->node_name = g_strdup ("fin-b");
   token->key = g_bytes_new (key, sizeof key);
   token->conf = cs_corosync_conf_new ("Finance");
@@ -318,7 +327,8 @@ START_TEST (a_node_joins_and_follows_the_list)
   g_auto(GStrv) parts = NULL;
   GVariantDict fields;
 
-  assert_done ("join", make_joining ());
+  assert_refused ("join", make_joining (-G_TIME_SPAN_HOUR), CLUSTER_ERROR_INVALID_STATE, "clock: ");
+  assert_done ("join", make_joining (G_TIME_SPAN_HOUR));
   identity = get ("state/node.conf");
   ck_assert_ptr_nonnull (strstr (identity, "Founder=false"));
   conf = get ("corosync/corosync.conf");
@@ -336,7 +346,7 @@ START_TEST (a_node_joins_and_follows_the_list)
   ck_assert_ptr_null (strstr (conf, "fin-a"));
   ck_assert_ptr_nonnull (strstr (conf, "token: 3000\n"));
   calls = get ("calls");
-  ck_assert_str_eq (calls, "version\nstart\nmembers\nreload\nstop\n");
+  ck_assert_str_eq (calls, "version\nversion\nstart\nmembers\nreload\nstop\n");
 }
 END_TEST
 
