@@ -101,6 +101,7 @@ restore_cb (GObject      *source,
     cs_request_return_error (call->request, error);
   else
     {
+      cs_runtime_keep_machines (transaction, cs_database_get_tree (CS_DATABASE (source)));
       cs_runtime_keep (transaction, cs_database_get_tree (CS_DATABASE (source)));
       cs_database_calls_finish (call->calls, call->request, transaction, call->summary, TRUE);
     }
@@ -186,7 +187,10 @@ cs_database_calls_import (CsDatabaseCalls *self,
   if (transaction == NULL)
     cs_request_return_error (request, error);
   else
-    cs_database_calls_finish (self, request, transaction, is_merge ? "Import (merged)" : "Import", TRUE);
+    {
+      cs_runtime_keep (transaction, cs_database_get_tree (self->database));
+      cs_database_calls_finish (self, request, transaction, is_merge ? "Import (merged)" : "Import", TRUE);
+    }
 }
 
 static void

@@ -217,6 +217,8 @@ delete_unmentioned (const char *key,
     return TRUE;
   if (g_tree_lookup (reader->wanted, key) != NULL)
     return TRUE;
+  if (cs_object_key_is_below (key, "/witness") || cs_object_key_is_below (key, "/checkpoints")) /* no text has them; checkpoints go with their resources */
+    return TRUE;
   if (comparison->visible != NULL && !comparison->visible (key, comparison->user_data) && g_hash_table_contains (reader->objects, object))
     return TRUE;
   cs_transaction_delete (comparison->transaction, key);

@@ -95,6 +95,63 @@ check_deleted (CsEngine  *self,
   return TRUE;
 }
 
+/* Only groups are handed over: nobody would stop a resource that comes to another node by itself. */
+static gboolean
+check_regrouped (CsEngine  *self,
+                 CsModel   *then,
+                 GError   **error)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+
+  for (guint i = 0; i < resources->len; i++)
+    {
+      CsResource *now = resources->pdata[i], *later = cs_model_get_resource (then, now->id);
+
+      if (later == NULL || now->group == NULL || now->state == CS_RESOURCE_OFFLINE || g_str_equal (now->group->id, later->group->id) ||
+          (g_str_equal (cs_group_get_owner (now->group), cs_group_get_owner (later->group)) && !cs_ownership_is_moving (later->group)))
+        continue;
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("“%s” would come into a group that its node does not own; take it offline first"),
+                   cs_resource_get_name (now));
+      return FALSE;
+    }
+  return TRUE;
+}
+
+/* Whether @other has each node of @one, at the same addresses. */
+static gboolean
+check_nodes (CsModel  *one,
+             CsModel  *other,
+             GError  **error)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (one, CS_OBJECT_NODE);
+
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i], *same = cs_model_get_node (other, node->id);
+
+      if (same != NULL && g_variant_equal (cs_properties_get (&node->properties, CS_NODE_ADDRESSES), cs_properties_get (&same->properties, CS_NODE_ADDRESSES)))
+        continue;
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT,
+                   _("Node “%s” would come, go or get other addresses; only “cluster join” and “cluster node evict” do that safely. In a text to import, put the "
+                     "nodes as an export has them now"), cs_node_get_name (node));
+      return FALSE;
+    }
+  return TRUE;
+}
+
+static gboolean
+check_witness (CsTree  *now,
+               CsTree  *after,
+               GError **error)
+{
+  GVariant *is = cs_tree_lookup (now, "/witness/Id", NULL), *would_be = cs_tree_lookup (after, "/witness/Id", NULL);
+
+  if (is != NULL && would_be != NULL ? g_variant_equal (is, would_be) : is == would_be)
+    return TRUE;
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT, _("The witness would change without being tried by the nodes; use “cluster quorum witness”"));
+  return FALSE;
+}
+
 /* No weight comes this way that SetVotes would refuse as such. A machine by itself takes any backup: nobody counts with it. */
 static gboolean
 check_votes (CsEngine  *self,
@@ -120,7 +177,7 @@ check_votes (CsEngine  *self,
  * cs_engine_check_tree:
  * @self: an engine
  * @after: the tree as it would be
- * @error: what is wrong with it: %CLUSTER_ERROR_INVALID_ARGUMENT, _EXISTS, _DEPENDENCY_CYCLE, _DIFFERENT_GROUP, _INVALID_STATE; of votes _INCOMPATIBLE, _UNSUPPORTED
+ * @error: what is wrong with it: %CLUSTER_ERROR_INVALID_ARGUMENT, _EXISTS, _DEPENDENCY_CYCLE, _DIFFERENT_GROUP, _INVALID_STATE, _CORE_OBJECT; of votes _INCOMPATIBLE, _UNSUPPORTED
  *
  * Never waits.
  *
@@ -153,5 +210,8 @@ cs_engine_check_tree (CsEngine  *self,
   for (guint i = 0; i < resources->len; i++)
     if (!check_resource (resources->pdata[i], error))
       return FALSE;
-  return cs_dependencies_check_all (scratch, resources, error) && check_deleted (self, then, error) && check_votes (self, then, error);
+  if (!cs_dependencies_check_all (scratch, resources, error) || !check_deleted (self, then, error) || !check_votes (self, then, error))
+    return FALSE;
+  return cs_standing_is_alone (self) || (check_nodes (self->model, then, error) && check_nodes (then, self->model, error) && check_regrouped (self, then, error) &&
+                                         check_witness (cs_model_get_tree (self->model), after, error));
 }

@@ -22,7 +22,8 @@ cs_runtime_is_key (const char *key)
   const char *name = strrchr (key, '/') + 1;
   gboolean is_direct = strchr (key + 1, '/') != NULL && strchr (strchr (key + 1, '/') + 1, '/') == name - 1;
 
-  if (g_str_has_prefix (key, "/names/") || g_str_has_prefix (key, "/durations/") || g_str_equal (key, "/structure") || g_str_equal (key, "/cluster/Asked") || g_str_equal (key, "/cluster/LastNodeId"))
+  if (g_str_has_prefix (key, "/names/") || g_str_has_prefix (key, "/durations/") || g_str_has_prefix (key, "/fencings/") || g_str_equal (key, "/structure") ||
+      g_str_equal (key, "/cluster/Asked") || g_str_equal (key, "/cluster/LastNodeId"))
     return TRUE;
   if (!is_direct)
     return FALSE;
@@ -86,4 +87,44 @@ cs_runtime_keep (CsTransaction *change,
         g_ptr_array_remove_index (change->changes, i);
     }
   clear_deleted (change);
+}
+
+/* (transfer full) (nullable): key of the name of the node that @key belongs to */
+static char *
+name_key_of_node (const char *key)
+{
+  const char *end = g_str_has_prefix (key, "/nodes/") ? strchr (key + strlen ("/nodes/"), '/') : NULL;
+
+  return end != NULL ? g_strdup_printf ("%.*s/Name", (int) (end - key), key) : NULL;
+}
+
+/**
+ * cs_runtime_keep_machines:
+ * @change: would make the tree as it was at another time
+ * @tree: as it is
+ *
+ * Takes out of @change what would add a node, take one away, give it other addresses, or touch the witness. Those are as they are now.
+ */
+void
+cs_runtime_keep_machines (CsTransaction *change,
+                          CsTree        *tree)
+{
+  g_autoptr(GHashTable) deleted = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; i < change->changes->len; i++)
+    {
+      CsChange *one = change->changes->pdata[i];
+
+      if (one->kind == CS_CHANGE_DELETE && g_str_has_prefix (one->key, "/nodes/"))
+        g_hash_table_add (deleted, g_strdup (one->key));
+    }
+  for (guint i = change->changes->len; i-- > 0;)
+    {
+      CsChange *one = change->changes->pdata[i];
+      g_autofree char *name = name_key_of_node (one->key);
+
+      if (name != NULL ? g_hash_table_contains (deleted, name) || cs_tree_lookup (tree, name, NULL) == NULL || g_str_has_suffix (one->key, "/Addresses")
+                       : g_str_has_prefix (one->key, "/witness/"))
+        g_ptr_array_remove_index (change->changes, i);
+    }
 }

@@ -81,6 +81,7 @@ START_TEST (an_import_brings_no_weight_before_its_level)
 
   team_begin (2);
   cs_tree_set (tree, "/nodes/1/Name", g_variant_new_string ("n1"), 1);
+  cs_tree_set (tree, "/nodes/2/Name", g_variant_new_string ("n2"), 1);
   cs_tree_set (tree, "/nodes/1/Votes", g_variant_new_uint32 (2), 1);
   ck_assert (!cs_engine_check_tree (team->nodes[0].engine, tree, &error));
   ck_assert_int_eq (error->code, CLUSTER_ERROR_INCOMPATIBLE);

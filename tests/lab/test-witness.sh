@@ -34,6 +34,8 @@ within 30 witness_is n1 voting
 within 30 witness_is n2 voting
 within 30 has_voters n1 3
 within 30 votes_are n1 3
+on n1 sh -c 'cluster config export >/tmp/all.conf && cluster config apply /tmp/all.conf --yes'
+witness_is n1 voting || wrong "an import has taken it away"
 writes n1 first
 within 30 value_is n2 first
 
