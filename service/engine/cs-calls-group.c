@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-asked.h"
+#include "cs-checkpoint.h"
 #include "cs-engine-private.h"
 
 static CsGroup *
@@ -112,7 +113,7 @@ delete_group (CsEngine  *self,
     {
       CsResource *resource = group->resources->pdata[i];
       g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, NULL);
-      g_autofree char *durations = g_strconcat ("/durations/", resource->id, NULL);
+      g_autofree char *durations = g_strconcat ("/durations/", resource->id, NULL), *checkpoints = cs_checkpoint_build_key (resource->id, NULL);
 
       if (resource->state != CS_RESOURCE_OFFLINE && resource->state != CS_RESOURCE_FAILED)
         {
@@ -123,6 +124,7 @@ delete_group (CsEngine  *self,
       cs_calls_leave_name (self, change, CS_OBJECT_RESOURCE, resource->id);
       cs_transaction_delete_tree (change, key);
       cs_transaction_delete (change, durations);
+      cs_transaction_delete_tree (change, checkpoints);
       cs_transaction_add_condition (change, CS_CONDITION_UNCHANGED_SINCE, key, NULL, cs_model_get_revision (self->model));
     }
   change->summary = g_strdup_printf (_("Group “%s” deleted"), cs_group_get_name (group));

@@ -68,7 +68,11 @@ cs_calls_send_group (CsEngine      *self,
                      CsNode        *node,
                      const char    *reason)
 {
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+
   cs_ownership_require_node (self, change, node);
+  if (owner != NULL && cs_ownership_is_free (self, group)) /* it may be back by then, and run the group */
+    cs_ownership_require_node (self, change, owner);
   if (cs_ownership_is_free (self, group))
     cs_ownership_give (self, change, group, node);
   else if (!g_str_equal (node->id, cs_group_get_owner (group)))
@@ -168,6 +172,8 @@ cs_calls_find_host (CsEngine      *self,
 
   if (cs_standing_is_alone (self) || (owner != NULL && !cs_ownership_is_free (self, group) && !cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED) &&
                                       !cs_properties_get_boolean (&owner->properties, CS_NODE_PAUSED)))
+    return;
+  if (group->state == CS_GROUP_ONLINE) /* what runs on a paused node stays */
     return;
   placement = cs_placement_new (self, NULL);
   if (!cs_placement_choose (placement, group, CS_PLACE_START, cs_group_get_owner (group), &place) || (owner != NULL && !cs_node_is_admitted (owner) && !cs_ownership_is_free (self, group)))

@@ -96,6 +96,8 @@ bring_online (CsEngine  *self,
   for (guint i = 0; i < all->len; i++)
     if (all->pdata[i] == resource || !cs_decide_wants (self, all->pdata[i]))
       wish (change, all->pdata[i], TRUE);
+  if (resource->group != NULL)
+    cs_ownership_drop (self, change, CS_OBJECT_GROUP, resource->group->id, "ColdHeld");
   cs_calls_note_operator (self, change, request, "online-requested", _("Bringing it online was asked for"));
   ask (self, change, request, CS_ASKED_AFRESH);
   cs_calls_submit (self, request, g_steal_pointer (&change), "online", NULL, NULL);

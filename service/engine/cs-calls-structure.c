@@ -61,6 +61,21 @@ delete_resource (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
+/* A group that is handed over meanwhile would take along a resource that runs on here. */
+static gboolean
+require_at_rest (CsEngine      *self,
+                 CsRequest     *request,
+                 CsTransaction *change,
+                 CsGroup       *group)
+{
+  cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "Owner");
+  cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
+  if (!cs_ownership_is_moving (group))
+    return TRUE;
+  cs_request_return_new_error (request, CLUSTER_ERROR_BUSY, _("Group “%s” is on its way to another node; try again when it is there"), cs_group_get_name (group));
+  return FALSE;
+}
+
 static void
 move_to_group (CsEngine  *self,
                CsRequest *request)
@@ -84,6 +99,8 @@ move_to_group (CsEngine  *self,
   /* the whole dependency tree goes along: dependencies never cross groups */
   cs_dependencies_collect (self, resource, CS_COLLECT_PROVIDERS | CS_COLLECT_DEPENDENTS, tree);
   change = cs_engine_new_change (self, request);
+  if (!require_at_rest (self, request, change, group) || !require_at_rest (self, request, change, resource->group))
+    return;
   change->summary = g_strdup_printf (_("“%s” moved to group “%s”, %u resources in all"), cs_resource_get_name (resource), cs_group_get_name (group), tree->len);
   for (guint i = 0; i < tree->len; i++)
     cs_calls_set (change, CS_OBJECT_RESOURCE, ((CsResource *) tree->pdata[i])->id, "Group", g_variant_new_string (group->id));

@@ -84,7 +84,7 @@ is_overtaken (CsEngine  *self,
               CsJobRun  *run,
               GPtrArray *scope)
 {
-  if (run->waits == CS_WAITS_DOWN || (run->kind != CS_OBJECT_RESOURCE && run->kind != CS_OBJECT_GROUP))
+  if (run->waits == CS_WAITS_DOWN || run->waits == CS_WAITS_MOVE || (run->kind != CS_OBJECT_RESOURCE && run->kind != CS_OBJECT_GROUP))
     return FALSE;
   for (guint i = 0; i < scope->len; i++)
     if (cs_decide_wants (self, scope->pdata[i]))

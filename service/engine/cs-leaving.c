@@ -11,6 +11,8 @@
  * has to wonder what it may still run.
  */
 
+#define LINGER_US (9 * G_TIME_SPAN_MINUTE) /* systemd gives the service ten */
+
 /* @with_all: the whole cluster is shut down: nothing is sent to other nodes. */
 void
 cs_leaving_begin (CsEngine   *self,
@@ -23,6 +25,7 @@ cs_leaving_begin (CsEngine   *self,
       return;
     }
   self->is_shutting_down = TRUE;
+  self->standing.lingers_until_us = self->now.steady_us + LINGER_US;
   self->standing.leaves_with_all = with_all;
   self->standing.is_sending_due = TRUE;
   cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "shutdown", CS_PATH_ROOT "/Cluster",
@@ -60,13 +63,34 @@ cs_engine_is_shutting_down (CsEngine *self)
   return self->is_shutting_down;
 }
 
+/* Another node is still taking its resources offline. Without the vote of this one its lease might end, and they would be terminated. */
+static gboolean
+is_needed (CsEngine *self)
+{
+  CsMembership *membership = self->standing.membership;
+
+  if (membership == NULL || self->now.steady_us >= self->standing.lingers_until_us || self->standing.lease_from_us == 0 || !cs_standing_has_lease (self))
+    return FALSE;
+  for (guint i = 0; i < membership->members->len; i++)
+    {
+      CsMember *member = membership->members->pdata[i];
+      CsNode *node = cs_model_get_node (self->model, member->node);
+
+      if (node != NULL && !node->is_local && cs_node_is_admitted (node) && (self->standing.leaves_with_all || !member->can_host))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* A resource may take minutes to stop. A node that leads looks after the others until it has left. */
 gboolean
 cs_leaving_still_decides (CsEngine *self)
 {
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
 
-  return !self->is_shutting_down || (!self->standing.leaves_with_all && !self->has_ended && here != NULL && cs_node_is_admitted (here));
+  if (!self->is_shutting_down)
+    return TRUE;
+  return !self->standing.leaves_with_all && !self->has_ended && here != NULL && (cs_node_is_admitted (here) || is_needed (self));
 }
 
 /*
@@ -161,6 +185,11 @@ cs_leaving_look (CsEngine *self)
     return;
   if (!is_among_last (self) && (self->records_busy > 0 || !has_left (self)))
     return;
+  if (is_needed (self))
+    {
+      cs_standing_look_at (self, self->standing.lingers_until_us);
+      return;
+    }
   action = g_new0 (CsAction, 1);
   action->kind = CS_ACTION_EXIT;
   g_ptr_array_add (self->actions, action);

@@ -206,6 +206,114 @@ START_TEST (a_node_that_is_renamed_keeps_its_plug)
 }
 END_TEST
 
+START_TEST (nodes_that_shut_down_together_wait_for_the_slowest)
+{
+  for (guint by_call = 0; by_call < 2; by_call++)
+    {
+      begin (3);
+      team->offline_ms = 40000;
+      if (by_call)
+        ck_assert_fine (team_do (team, 3, "cluster", "Shutdown", NULL, TEAM_CONFIRM));
+      for (guint i = 0; i < 3 && !by_call; i++)
+        cs_engine_shut_down (team->nodes[i].engine, "test", &team->now);
+      team_view (team);
+      team_run (team, 45000);
+      ck_assert_uint_eq (team->nodes[1].orders[CS_ORDER_TERMINATE], 0);
+      ck_assert (team->nodes[0].has_exited && team->nodes[1].has_exited && team->nodes[2].has_exited);
+    }
+}
+END_TEST
+
+START_TEST (what_is_online_on_a_paused_node_stays_when_asked_for_again)
+{
+  begin (3);
+  ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, NULL));
+  ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, NULL));
+  team_run (team, 2000);
+  ck_assert_runs_on ("web-0", "n2");
+}
+END_TEST
+
+START_TEST (a_group_that_is_offline_can_be_moved)
+{
+  team_begin (3);
+  team_make (team, "web", 1);
+  move ("group:web", "n2");
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
+}
+END_TEST
+
+START_TEST (a_resource_is_asked_for_after_a_cold_start)
+{
+  begin (3);
+  team_set ("group:web", "{'ColdStart': <'never'>}");
+  for (guint number = 1; number <= 3; number++)
+    team_power_off (team, number);
+  for (guint number = 1; number <= 3; number++)
+    team_power_on (team, number);
+  team_run (team, 5000);
+  ck_assert_runs_on ("web-0", "");
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "Online", NULL, NULL));
+  team_run (team, 2000);
+  ck_assert_seen (1, "web-0", "online");
+}
+END_TEST
+
+START_TEST (nothing_is_put_into_a_group_on_its_way)
+{
+  team_begin (3);
+  team_online ("web", 1);
+  team_online ("slow", 1);
+  team->offline_ms = 5000;
+  move ("group:slow", "n2");
+  ck_assert_refused (team_do (team, 1, "resource:web-0", "MoveToGroup", g_variant_new ("(o)", team_group (team, 1, "slow")->path), NULL), CLUSTER_ERROR_BUSY);
+}
+END_TEST
+
+static gboolean
+copy_key (const char *key,
+          GVariant   *value,
+          guint64     revision,
+          gpointer    tree)
+{
+  cs_tree_set (tree, key, value, revision);
+  return TRUE;
+}
+
+/* Whether an import or an undo may do that. @value: %NULL: all below the key goes. */
+static gboolean
+may_become (const char *key,
+            const char *value)
+{
+  g_autoptr(CsTree) tree = cs_tree_new ();
+  g_autoptr(CsTransaction) change = cs_transaction_new ();
+
+  cs_tree_visit (cs_model_get_tree (team->nodes[0].model), "", copy_key, tree);
+  if (value != NULL)
+    cs_transaction_set (change, key, g_variant_new_string (value));
+  else
+    cs_transaction_delete_tree (change, key);
+  cs_applied_free (cs_transaction_apply (change, tree, 1000, 0));
+  return cs_engine_check_tree (team->nodes[0].engine, tree, NULL);
+}
+
+START_TEST (an_import_moves_neither_nodes_nor_what_runs)
+{
+  g_autofree char *key = NULL;
+
+  begin (3);
+  team_online ("other", 1);
+  key = g_strdup_printf ("/resources/%s/Group", team_resource (team, 1, "web-0")->id);
+  ck_assert (may_become ("/nodes/2/Description", "rack 4"));
+  ck_assert (!may_become ("/nodes/2", NULL));
+  ck_assert (!may_become ("/nodes/4/Name", "n4"));
+  ck_assert (!may_become ("/witness/Id", "w"));
+  ck_assert (!may_become (key, team_group (team, 1, "other")->id));
+  move ("group:other", "n2");
+  ck_assert (may_become (key, team_group (team, 1, "other")->id));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -213,7 +321,9 @@ main (void)
     a_service_may_stay_stopped, a_machine_without_its_service_can_die_or_be_cut_off, nothing_goes_back_to_a_node_that_shuts_down,
     a_leader_that_shuts_down_slowly_still_leads, a_drain_ends_though_its_node_dies, a_drain_ends_with_its_pause,
     groups_that_avoid_each_other_do_not_go_back_together, the_window_for_failback_goes_by_the_clocks_of_most, the_only_possible_owner_is_not_evicted,
-    a_node_that_is_renamed_keeps_its_plug,
+    a_node_that_is_renamed_keeps_its_plug, nodes_that_shut_down_together_wait_for_the_slowest, what_is_online_on_a_paused_node_stays_when_asked_for_again,
+    a_group_that_is_offline_can_be_moved, a_resource_is_asked_for_after_a_cold_start, nothing_is_put_into_a_group_on_its_way,
+    an_import_moves_neither_nodes_nor_what_runs,
   };
 
   return team_check_run ("engine-maintenance", tests, G_N_ELEMENTS (tests));

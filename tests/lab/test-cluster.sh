@@ -159,6 +159,17 @@ within 60 value_is n3 third
 within 60 has_left n3 n3
 alone
 
+step "the cluster is shut down: a resource that needs longer than a lease to stop gets its time"
+on n1 cluster group create slow
+on n1 cluster resource create slow --group slow --type generic-application StopTimeoutMs=30s \
+  "CommandLine=sh -c 'trap \"sleep 14; touch /shared/stopped; exit\" TERM; sleep 471199 & wait'"
+on n1 cluster group online slow
+on n2 cluster cluster shutdown --confirm=lab
+within 40 test -e "$shared/stopped"
+for node in n1 n2 n3; do within 20 on "$node" sh -c '! systemctl is-active --quiet clusterd'; done
+for node in n1 n2 n3; do on "$node" systemctl start clusterd; done
+within 60 has_left n1 ""
+
 step "power is cut everywhere at once: all is as it was"
 for node in n1 n2 n3; do "$lab" kill "$node"; done
 for node in n1 n2 n3; do "$lab" start "$node"; done

@@ -63,7 +63,7 @@ move_to n2
 starts=$(grep --count . "$shared/starts")
 on n2 systemctl stop clusterd
 within 20 says n1 "stopped in order"
-[[ "$(on n1 cluster node confirm-down n2 --yes 2>&1)" == *"is not off"* ]] || wrong "a machine that answers was taken to be off"
+[[ "$(on n1 cluster node confirm-down n2 --confirm=lab 2>&1)" == *"is not off"* ]] || wrong "a machine that answers was taken to be off"
 on n2 systemctl start clusterd
 within 30 runs_on n2
 [ "$(grep --count . "$shared/starts")" = "$starts" ] || wrong "the application was started anew"
