@@ -79,17 +79,13 @@ cs_asked_cancel (CsEngine   *self,
 }
 
 static void
-cancel (CsEngine *self,
-        CsGroup  *group)
+cancel (CsEngine   *self,
+        CsResource *resource)
 {
-  for (guint i = 0; i < group->resources->len && is_meant (self) && cs_ownership_is_mine (self, group); i++)
-    {
-      CsResource *resource = group->resources->pdata[i];
-      CsResourceState wanted = cs_decide_wants (self, resource) ? CS_RESOURCE_ONLINE : CS_RESOURCE_OFFLINE;
+  CsResourceState wanted = cs_decide_wants (self, resource) ? CS_RESOURCE_ONLINE : CS_RESOURCE_OFFLINE;
 
-      if (resource->state != wanted)
-        cs_asked_cancel (self, resource, _("cancelled"));
-    }
+  if (is_meant (self) && cs_ownership_is_mine (self, resource->group) && resource->state != wanted)
+    cs_asked_cancel (self, resource, _("cancelled"));
 }
 
 static void
@@ -99,7 +95,8 @@ of_group (CsEngine   *self,
 {
   if (g_str_equal (what, CS_ASKED_CANCEL))
     {
-      cancel (self, group);
+      for (guint i = 0; i < group->resources->len; i++)
+        cancel (self, group->resources->pdata[i]);
       return;
     }
   cs_engine_group_run (group)->is_cold_held = FALSE;
@@ -117,7 +114,9 @@ of_resource (CsEngine   *self,
 
   if (resource->group == NULL)
     return;
-  if (g_str_equal (what, CS_ASKED_RESTART))
+  if (g_str_equal (what, CS_ASKED_CANCEL))
+    cancel (self, resource);
+  else if (g_str_equal (what, CS_ASKED_RESTART))
     begin_restart (self, resource);
   else if (g_str_equal (what, CS_ASKED_FAIL))
     begin_failure (self, resource);

@@ -247,7 +247,7 @@ cancel_operation (CsEngine  *self,
   else if (any)
     cs_request_return_changed (request, NULL, 0, NULL);
   else
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Group “%s” has no operation under way"), cs_group_get_name (group));
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Group “%s” has no operation under way that was asked for on this node; cancel it on the node where it was"), cs_group_get_name (group));
 }
 
 static void

@@ -7,6 +7,7 @@
 #include "cs-event.h"
 #include "cs-fencing.h"
 #include "cs-placement.h"
+#include "cs-protection.h"
 #include "cs-quorum.h"
 
 /* Calls about votes, and what would be left of them. */
@@ -110,7 +111,7 @@ place (CsEngine        *self,
     g_string_append_printf (text, _(" “%s” is on hold and stays where it is."), cs_group_get_name (group));
   else if (!cs_placement_choose (placement, group, CS_PLACE_NODE_LOSS, owner->id, &place))
     g_string_append_printf (text, _(" “%s” runs nowhere: %s."), cs_group_get_name (group), place.why_not);
-  else if (!cs_ownership_is_stopped (owner) && !cs_fencing_has_levels (self, owner) && !is_none)
+  else if (!cs_ownership_is_stopped (owner) && !cs_fencing_has_levels (self, owner) && !cs_protection_is_trusted (self->model, owner) && !is_none)
     g_string_append_printf (text, _(" “%s” waits until an operator confirms that “%s” is off: no fence device can cut it off."), cs_group_get_name (group), cs_node_get_name (owner));
   else
     {

@@ -128,6 +128,24 @@ fail_over (CsEngine   *self,
   give_up (self, resource, "FailoverImpossible", text);
 }
 
+/* A paused node starts nothing: where the group may fail over, it does so in place of a restart. */
+static gboolean
+leaves_paused_node (CsEngine   *self,
+                    CsResource *resource)
+{
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (resource->group));
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  const char *why = _("it failed, and a paused node starts nothing");
+  g_autofree char *why_not = NULL;
+
+  if (owner == NULL || !cs_properties_get_boolean (&owner->properties, CS_NODE_PAUSED))
+    return FALSE;
+  run->is_failing_over = cs_failover_begin (self, resource, why, &why_not);
+  if (run->is_failing_over)
+    cs_engine_set_reason (self, resource, why);
+  return run->is_failing_over;
+}
+
 static void
 act (CsEngine   *self,
      CsResource *resource,
@@ -144,6 +162,8 @@ act (CsEngine   *self,
     fail_over (self, resource, _("its module says that it cannot come online on this node"));
   else if (g_str_equal (action, "none"))
     give_up (self, resource, "RestartAction", _("RestartAction is “none”: a failure is not answered"));
+  else if (count <= threshold && g_str_equal (action, "failover") && leaves_paused_node (self, resource))
+    return;
   else if (count <= threshold)
     restart (self, resource, count, threshold);
   else

@@ -23,6 +23,9 @@
 #define RETURN_US (10 * G_USEC_PER_SEC)
 #define RETURN_TO_ONE_US (4500 * G_TIME_SPAN_MILLISECOND)
 
+/* An operator's wish to cut off a node that is well ends after so many failures: it must not come true days later, when the device is mended. */
+#define MOST_TRIES_ON_REQUEST 5
+
 static char *
 make_id (CsNode *node)
 {
@@ -202,7 +205,7 @@ is_over (CsDecision      *self,
   if (node == NULL || cs_ownership_is_stopped (node) || g_hash_table_contains (self->stopped, node->id) || cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION) != intent->incarnation)
     return TRUE;
   *is_cancelled = g_str_equal (membership, CS_MEMBERSHIP_UP) && *intent->author == '\0';
-  return *is_cancelled;
+  return *is_cancelled || (intent->tries >= MOST_TRIES_ON_REQUEST && cs_node_is_admitted (node));
 }
 
 static void
@@ -216,6 +219,24 @@ end_intent (CsDecision      *self,
   cs_transaction_delete_tree (cs_decision_get_change (self), key);
   if (is_cancelled)
     add_event (self, node, CS_EVENT_NOTICE, "fencing-cancelled", _("Node “%s” came back before it was cut off"));
+  else if (node != NULL && cs_node_is_admitted (node) && node->incarnation == intent->incarnation)
+    add_event (self, node, CS_EVENT_WARNING, "fencing-cancelled", _("Node “%s” is up, and it is no longer tried to cut it off"));
+}
+
+/* An operator takes back what was asked for. A device that is at work is not stopped; a node that is lost is cut off all the same. */
+void
+cs_fencing_withdraw (CsEngine   *self,
+                     const char *node_id)
+{
+  g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, node_id);
+  CsNode *node = cs_model_get_node (self->model, node_id);
+  CsDecision decision = { self };
+
+  if (intent == NULL || node == NULL || !g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP))
+    return;
+  end_intent (&decision, intent, node, FALSE);
+  cs_ownership_require_node (self, decision.change, node);
+  cs_engine_commit (self, decision.change, NULL);
 }
 
 /* A part of what the node that leads decides: whom a device has cut off is known to have stopped. */

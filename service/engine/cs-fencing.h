@@ -32,6 +32,7 @@ CsFencingIntent *cs_fencing_find_intent  (CsEngine *engine, const char *node);
 CsFencingIntent *cs_fencing_intent_new   (CsNode *node, guint tries);
 void             cs_fencing_intent_free  (CsFencingIntent *self);
 void             cs_fencing_intend       (CsEngine *engine, CsTransaction *change, CsNode *node, const char *author);
+void             cs_fencing_withdraw     (CsEngine *engine, const char *node);
 void             cs_fencing_decide       (CsDecision *decision);
 void             cs_fencing_decide_stopped (CsDecision *decision);
 gint64           cs_fencing_get_return   (CsEngine *engine, const char *node);

@@ -211,11 +211,17 @@ watch_fencing (CsEngine *self,
                CsJobRun *run)
 {
   g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, run->target_id);
+  CsNode *node = cs_model_get_node (self->model, run->target_id);
 
-  if (intent == NULL)
-    cs_jobs_finish (self, run, CS_JOB_DONE, 0, NULL);
+  if (intent != NULL)
+    {
+      run->incarnation = intent->incarnation;
+      cs_jobs_progress (self, run, 0, intent->message);
+    }
+  else if (node != NULL && cs_node_is_admitted (node) && node->incarnation == run->incarnation)
+    cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, _("the node was not cut off; “cluster events” tells what its fence devices said"));
   else
-    cs_jobs_progress (self, run, 0, intent->message);
+    cs_jobs_finish (self, run, CS_JOB_DONE, 0, NULL);
 }
 
 /* @known: what was found out of resources before in this turn. */

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cs-asked.h"
 #include "cs-engine-private.h"
+#include "cs-fencing.h"
 #include "cs-jobs.h"
 
 /* Jobs: what a caller waits for. A job only watches; what is done follows from the configuration alone. */
@@ -245,17 +246,18 @@ cancel_move (CsEngine *self,
 
 /* What this node does not run itself its owner is asked to leave as it is. */
 static void
-cancel_elsewhere (CsEngine   *self,
-                  GHashTable *groups)
+cancel_elsewhere (CsEngine     *self,
+                  CsObjectKind  kind,
+                  GHashTable   *ids)
 {
   CsTransaction *change = cs_engine_new_change (self, NULL);
   GHashTableIter iter;
-  gpointer group;
+  gpointer id;
 
-  g_hash_table_iter_init (&iter, groups);
-  while (g_hash_table_iter_next (&iter, &group, NULL))
-    cs_asked_add (self, change, CS_OBJECT_GROUP, ((CsGroup *) group)->id, CS_ASKED_CANCEL);
-  if (g_hash_table_size (groups) > 0)
+  g_hash_table_iter_init (&iter, ids);
+  while (g_hash_table_iter_next (&iter, &id, NULL))
+    cs_asked_add (self, change, kind, id, CS_ASKED_CANCEL);
+  if (g_hash_table_size (ids) > 0)
     cs_engine_commit (self, change, NULL);
   else
     cs_transaction_free (change);
@@ -277,7 +279,9 @@ cs_jobs_stop (CsEngine   *self,
   group = run->waits == CS_WAITS_MOVE ? cs_model_get_group (self->model, run->target_id) : NULL;
   if (group != NULL && cs_ownership_is_moving (group))
     cancel_move (self, group);
-  scope = group == NULL && run->waits != CS_WAITS_EMPTY ? cs_jobs_scope (self, run) : g_ptr_array_new ();
+  if (run->waits == CS_WAITS_FENCED)
+    cs_fencing_withdraw (self, run->target_id);
+  scope = group == NULL && run->waits != CS_WAITS_EMPTY && run->waits != CS_WAITS_FENCED ? cs_jobs_scope (self, run) : g_ptr_array_new ();
   for (guint i = 0; i < scope->len; i++)
     {
       CsResource *resource = scope->pdata[i];
@@ -287,9 +291,9 @@ cs_jobs_stop (CsEngine   *self,
       if (cs_ownership_is_mine (self, resource->group))
         cs_asked_cancel (self, resource, why);
       else
-        g_hash_table_add (elsewhere, resource->group);
+        g_hash_table_add (elsewhere, run->kind == CS_OBJECT_RESOURCE ? resource->id : resource->group->id);
     }
-  cancel_elsewhere (self, elsewhere);
+  cancel_elsewhere (self, run->kind == CS_OBJECT_RESOURCE ? CS_OBJECT_RESOURCE : CS_OBJECT_GROUP, elsewhere);
   cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, why);
   return TRUE;
 }

@@ -32,6 +32,7 @@ typedef struct
   GHashTable *counts;      /* restart: resource id -> CsJobCount */
   char node_id[24];        /* move: where to */
   guint n_at_first;        /* empty: groups that were there */
+  guint64 incarnation;     /* fenced: of the service that is to be cut off */
   gint64 look_us;          /* steady time before which it is not looked at again */
 } CsJobRun;
 

@@ -12,6 +12,7 @@
  */
 
 #define LINGER_US (9 * G_TIME_SPAN_MINUTE) /* systemd gives the service ten */
+#define ALL_KNOW_US (5 * G_TIME_SPAN_SECOND) /* by then each node that was told to shut down has said that it does */
 
 /* @with_all: the whole cluster is shut down: nothing is sent to other nodes. */
 void
@@ -25,7 +26,7 @@ cs_leaving_begin (CsEngine   *self,
       return;
     }
   self->is_shutting_down = TRUE;
-  self->standing.lingers_until_us = self->now.steady_us + LINGER_US;
+  self->standing.leaves_since_us = self->now.steady_us;
   self->standing.leaves_with_all = with_all;
   self->standing.is_sending_due = TRUE;
   cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "shutdown", CS_PATH_ROOT "/Cluster",
@@ -68,15 +69,16 @@ static gboolean
 is_needed (CsEngine *self)
 {
   CsMembership *membership = self->standing.membership;
+  gint64 passed_us = self->now.steady_us - self->standing.leaves_since_us;
 
-  if (membership == NULL || self->now.steady_us >= self->standing.lingers_until_us || self->standing.lease_from_us == 0 || !cs_standing_has_lease (self))
+  if (membership == NULL || passed_us >= LINGER_US || self->standing.lease_from_us == 0 || !cs_standing_has_lease (self))
     return FALSE;
   for (guint i = 0; i < membership->members->len; i++)
     {
       CsMember *member = membership->members->pdata[i];
       CsNode *node = cs_model_get_node (self->model, member->node);
 
-      if (node != NULL && !node->is_local && cs_node_is_admitted (node) && (self->standing.leaves_with_all || !member->can_host))
+      if (node != NULL && !node->is_local && cs_node_is_admitted (node) && (!member->can_host || (self->standing.leaves_with_all && passed_us < ALL_KNOW_US)))
         return TRUE;
     }
   return FALSE;
@@ -93,6 +95,19 @@ cs_leaving_still_decides (CsEngine *self)
   return !self->standing.leaves_with_all && !self->has_ended && here != NULL && (cs_node_is_admitted (here) || is_needed (self));
 }
 
+/* Then its resources have ended with its lease. A policy that was set later it knows nothing of. */
+static gboolean
+has_ended_unfenced (CsEngine *self,
+                    CsNode   *node)
+{
+  g_autofree char *key = cs_engine_key (CS_OBJECT_NODE, node->id, "Ended");
+  guint64 ended_at = 0, set_at = 0;
+
+  cs_tree_lookup (cs_model_get_tree (self->model), key, &ended_at);
+  cs_tree_lookup (cs_model_get_tree (self->model), "/cluster/FencingPolicy", &set_at);
+  return set_at < ended_at && g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY), "none");
+}
+
 /*
  * Whether the last service of another node was stopped in order, and its machine is still there: what it owns runs on, and that is no
  * failure however long it lasts.
@@ -104,8 +119,7 @@ cs_leaving_is_unattended (CsEngine *self,
   guint64 ended = cs_properties_get_uint64 (&node->properties, CS_NODE_ENDED);
 
   return ended != 0 && ended == cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION) && node->last_incarnation <= ended && !node->is_up &&
-         !cs_standing_is_alone (self) && cs_membership_has_machine (self->standing.membership, node->id) &&
-         !g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY), "none");
+         !cs_standing_is_alone (self) && cs_membership_has_machine (self->standing.membership, node->id) && !has_ended_unfenced (self, node);
 }
 
 /* Whether nothing of any group runs here. */
@@ -179,17 +193,16 @@ is_among_last (CsEngine *self)
 void
 cs_leaving_look (CsEngine *self)
 {
+  CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
   CsAction *action;
 
   if (!self->is_shutting_down || self->has_ended || !self->is_settled || !cs_leaving_is_all_down (self))
     return;
   if (!is_among_last (self) && (self->records_busy > 0 || !has_left (self)))
     return;
-  if (is_needed (self))
-    {
-      cs_standing_look_at (self, self->standing.lingers_until_us);
-      return;
-    }
+  /* Two that could not say that they have left would wait for each other. It is looked at with each renewal of the lease. */
+  if (is_needed (self) && !(self->standing.has_left && here != NULL && cs_node_is_admitted (here)))
+    return;
   action = g_new0 (CsAction, 1);
   action->kind = CS_ACTION_EXIT;
   g_ptr_array_add (self->actions, action);

@@ -102,6 +102,8 @@ cs_quorum_keeps_with (CsEngine *self,
       CsMember *member = self->standing.membership != NULL ? cs_membership_find (self->standing.membership, node->id) : NULL;
       guint votes = node == changed ? new_votes : get_configured (node);
 
+      if (node != changed && !node->is_up && cs_quorum_get_votes (self, node) == 0)
+        continue; /* as after ForceQuorum: it votes again only when it is back */
       all += votes;
       if (!node->is_up || (member != NULL && member->is_full))
         continue;

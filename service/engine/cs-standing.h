@@ -36,7 +36,7 @@ G_BEGIN_DECLS
  * @is_sending: a change that sends groups away is under way into the log
  * @is_failback_due: groups of this node may go back to where they prefer to be
  * @leaves_with_all: the whole cluster is shut down, not only this node
- * @lingers_until_us: steady time until which it stays for the sake of others that leave, too
+ * @leaves_since_us: steady time at which it began to shut down
  * @has_left: the log says that this node is down
  *
  * How this node stands among the others.
@@ -66,7 +66,7 @@ typedef struct
   gboolean is_sending;
   gboolean is_failback_due;
   gboolean leaves_with_all;
-  gint64 lingers_until_us;
+  gint64 leaves_since_us;
   gboolean has_left;
 } CsStanding;
 

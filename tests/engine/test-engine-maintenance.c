@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-engine-private.h"
 #include "team-check.h"
 
 /* Nodes that are stopped, shut down, drained or evicted, while something else happens. */
@@ -314,6 +315,74 @@ START_TEST (an_import_moves_neither_nodes_nor_what_runs)
 }
 END_TEST
 
+START_TEST (a_stopped_service_knows_no_later_policy)
+{
+  begin (3);
+  team_set ("group:web", "{'AllowUnfencedTakeover': <true>}");
+  stop_service_of_n2 ();
+  team_run (team, 90000);
+  ck_assert_fine (team_do (team, 1, "cluster", "SetProperties", g_variant_new_parsed ("({'FencingPolicy': <'none'>},)"), TEAM_CONFIRM));
+  team_run (team, 90000);
+  ck_assert_uint_eq (team->fences, 0);
+  ck_assert_owner ("web", "n2");
+}
+END_TEST
+
+START_TEST (after_a_power_cut_a_stopped_service_is_not_waited_for)
+{
+  begin (3);
+  stop_service_of_n2 ();
+  for (guint number = 1; number <= 3; number++)
+    team_power_off (team, number);
+  team->nodes[1].is_on = team->nodes[1].is_connected = TRUE;
+  team_power_on (team, 1);
+  team_power_on (team, 3);
+  team_run (team, 60000);
+  ck_assert_seen (1, "web-0", "online");
+}
+END_TEST
+
+START_TEST (a_wish_to_cut_off_does_not_wait_for_a_mended_device)
+{
+  for (guint is_cancelled = 0; is_cancelled < 2; is_cancelled++)
+    {
+      begin (3);
+      team->fence = FENCE_FAILS;
+      ck_assert_fine (team_do (team, 1, "node:n2", "Fence", NULL, NULL));
+      team_run (team, is_cancelled ? 5000 : 170000);
+      if (is_cancelled)
+        cs_jobs_stop (team->nodes[0].engine, team_job (team)->id, "cancelled");
+      ck_assert_int_eq (team_job (team)->state, is_cancelled ? CS_JOB_CANCELLED : CS_JOB_FAILED);
+      team->fence = FENCE_WORKS;
+      team_run (team, 600000);
+      ck_assert_runs_on ("web-0", "n2");
+    }
+}
+END_TEST
+
+START_TEST (what_fails_on_a_paused_node_fails_over)
+{
+  begin (3);
+  ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, NULL));
+  team_run (team, 500);
+  team_fail (team, 2, "web-0");
+  team_run (team, 3000);
+  ck_assert_seen (1, "web-0", "online");
+}
+END_TEST
+
+START_TEST (overruled_nodes_can_be_evicted)
+{
+  team_begin (3);
+  team_power_off (team, 2);
+  team_power_off (team, 3);
+  team->nodes[1].has_vote = team->nodes[2].has_vote = FALSE;
+  team_run (team, 2000);
+  ck_assert_fine (team_do (team, 1, "node:n2", "Evict", NULL, TEAM_CONFIRM));
+  ck_assert_fine (team_do (team, 1, "node:n3", "Evict", NULL, TEAM_CONFIRM));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -323,7 +392,8 @@ main (void)
     groups_that_avoid_each_other_do_not_go_back_together, the_window_for_failback_goes_by_the_clocks_of_most, the_only_possible_owner_is_not_evicted,
     a_node_that_is_renamed_keeps_its_plug, nodes_that_shut_down_together_wait_for_the_slowest, what_is_online_on_a_paused_node_stays_when_asked_for_again,
     a_group_that_is_offline_can_be_moved, a_resource_is_asked_for_after_a_cold_start, nothing_is_put_into_a_group_on_its_way,
-    an_import_moves_neither_nodes_nor_what_runs,
+    an_import_moves_neither_nodes_nor_what_runs, a_stopped_service_knows_no_later_policy, after_a_power_cut_a_stopped_service_is_not_waited_for,
+    a_wish_to_cut_off_does_not_wait_for_a_mended_device, what_fails_on_a_paused_node_fails_over, overruled_nodes_can_be_evicted,
   };
 
   return team_check_run ("engine-maintenance", tests, G_N_ELEMENTS (tests));

@@ -161,3 +161,5 @@ class Faults:
             self.machines.lab("heal", node)
             self.machines.turn_on(node)
             self.machines.inside(node, "rm", "-f", f"{DATABASE}/filler")
+            if self.taken_out:  # nobody joins with a token from the future
+                self.machines.inside(node, "sh", "-c", "rm /run/systemd/system/clusterd.service.d/clock.conf && systemctl daemon-reload && systemctl --no-block restart clusterd")
