@@ -3,8 +3,8 @@
 # One node of the lab: its disk, its power switch. Sourced by lab.sh.
 # shellcheck disable=SC2154
 
-# What runs at boot besides what the distribution's own units pull in.
-enabled_units=(dbus.socket polkit.service ssh.service cluster-fence.socket cluster-setup.socket cluster-witness.socket clusterd.service)
+# What runs at boot besides what the distribution's own units pull in. Of the cluster only what README.md says to enable.
+enabled_units=(dbus.socket polkit.service ssh.service clusterd.service)
 # What the distribution pulls in and a machine in a machine has no use for.
 masked_units=(apt-daily.timer apt-daily-upgrade.timer console-getty.service e2scrub_all.timer getty.target man-db.timer
   dpkg-db-backup.timer fstrim.timer logrotate.timer systemd-firstboot.service systemd-machine-id-commit.service

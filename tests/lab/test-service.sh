@@ -112,6 +112,11 @@ on grep -q '^CapEff:[[:space:]]*0*$' "/proc/$pid/status" || wrong "clusterd has 
 on grep -q '^NoNewPrivs:[[:space:]]*1$' "/proc/$pid/status" || wrong "clusterd may get privileges"
 [ "$(on systemctl show --value --property Type clusterd)" = notify ]
 
+step "it brings its helpers along"
+for helper in fence setup witness; do
+  on systemctl is-active --quiet "cluster-$helper.socket" || wrong "cluster-$helper.socket does not listen"
+done
+
 step "an application, an address and a service come online"
 on cluster group create web
 on cluster resource create app --group web --type generic-application "CommandLine=$application" RestartThreshold=1000
