@@ -32,6 +32,10 @@ if grep -E 'cluster.*(Unknown|Failed to parse|Invalid)' <<<"$output"; then
   failed=1
 fi
 
+for unit in cluster-fence@ cluster-watchdog cluster-witness@; do
+  ! grep -E '^(ProtectClock|PrivateDevices|DeviceAllow)=' "$build/data/$unit.service" || wrong "$unit.service: is kept from its devices"
+done
+
 for file in "$source"/introspection/org.cluster.*.xml; do
   interface=$(basename "$file" .xml)
   # What clusterd and its monitors say to each other never passes the bus.
