@@ -32,6 +32,8 @@ if grep -E 'cluster.*(Unknown|Failed to parse|Invalid)' <<<"$output"; then
   failed=1
 fi
 
+grep -q '^After=.*remote-fs-pre\.target' "$build/data/clusterd.service" || wrong "clusterd.service: does not wait for disks on the network"
+! grep '^After=.*remote-fs\.target' "$build/data/clusterd.service" || wrong "clusterd.service: waits for mounts of the cluster's own exports"
 for unit in cluster-fence@ cluster-watchdog cluster-witness@; do
   ! grep -E '^(ProtectClock|PrivateDevices|DeviceAllow)=' "$build/data/$unit.service" || wrong "$unit.service: is kept from its devices"
 done
