@@ -198,22 +198,33 @@ service_online (ClusterResource  *resource,
   return CLUSTER_RESOURCE_FAILED;
 }
 
+/* Whether it neither runs nor can be started: systemd refuses to stop such a unit. */
+static gboolean
+is_absent (const char *unit)
+{
+  g_autofree char *path = service_unit_load (unit, NULL);
+  g_autofree char *load = path != NULL ? service_unit_get_property (path, NULL, "LoadState", NULL) : NULL;
+  g_autofree char *state = NULL;
+
+  if (load == NULL || g_str_equal (load, "loaded"))
+    return FALSE;
+  state = service_unit_get_property (path, NULL, "ActiveState", NULL);
+  return g_strcmp0 (state, "inactive") == 0 || g_strcmp0 (state, "failed") == 0;
+}
+
 static ClusterResourceResult
 service_offline (ClusterResource  *resource,
                  GError          **error)
 {
   g_autofree char *unit = get_unit (resource, NULL);
-  g_autofree char *path = NULL;
   g_autofree char *result = NULL;
-  g_autoptr(GError) problem = NULL;
 
   set_watch (resource, NULL);
   service_start_forget (resource);
   /* With a name that cannot be one it was never online. */
   if (unit == NULL)
     return CLUSTER_RESOURCE_DONE;
-  path = service_unit_find (unit, &problem);
-  if (path == NULL && g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
+  if (is_absent (unit))
     return CLUSTER_RESOURCE_DONE;
   result = service_bus_run_job ("StopUnit", unit, JOB_LIMIT_MS, cluster_resource_get_cancellable (resource), error);
   if (result == NULL)
@@ -236,12 +247,12 @@ service_terminate (ClusterResource *resource)
 
   set_watch (resource, NULL);
   service_start_forget (resource);
-  path = unit != NULL ? service_unit_find (unit, NULL) : NULL;
-  if (path == NULL)
+  path = unit != NULL ? service_unit_load (unit, NULL) : NULL;
+  if (path == NULL || is_absent (unit))
     return;
   killed = service_bus_call (NULL, NULL, "KillUnit", g_variant_new ("(ssi)", unit, "all", SIGKILL), NULL, NULL);
   result = service_bus_run_job ("StopUnit", unit, TERMINATE_LIMIT_MS, NULL, &error);
-  if (error != NULL)
+  if (error != NULL && !is_absent (unit))
     cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, "%s", error->message);
 }
 
@@ -250,7 +261,7 @@ service_is_alive (ClusterResource  *resource,
                   GError          **error)
 {
   g_autofree char *unit = get_unit (resource, error);
-  g_autofree char *path = unit != NULL ? service_unit_find (unit, error) : NULL;
+  g_autofree char *path = unit != NULL ? service_unit_load (unit, error) : NULL;
   g_autofree char *state = NULL;
   g_autofree char *text = NULL;
 

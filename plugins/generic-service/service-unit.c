@@ -96,6 +96,25 @@ service_unit_get_invocation (const char *path)
 }
 
 /**
+ * service_unit_load:
+ * @unit: a unit's name
+ * @error: as service_bus_call()
+ *
+ * Returns: (transfer full): its object, also when it is masked or its file is gone or broken: it may run all the same
+ */
+char *
+service_unit_load (const char  *unit,
+                   GError     **error)
+{
+  g_autoptr(GVariant) reply = service_bus_call (NULL, NULL, "LoadUnit", g_variant_new ("(s)", unit), "(o)", error);
+  char *path = NULL;
+
+  if (reply != NULL)
+    g_variant_get (reply, "(o)", &path);
+  return path;
+}
+
+/**
  * service_unit_find:
  * @unit: a unit's name
  * @error: %CLUSTER_ERROR_NOT_FOUND: this node cannot run it; or as service_bus_call()
@@ -108,18 +127,16 @@ char *
 service_unit_find (const char  *unit,
                    GError     **error)
 {
-  g_autoptr(GVariant) reply = service_bus_call (NULL, NULL, "LoadUnit", g_variant_new ("(s)", unit), "(o)", error);
+  g_autofree char *path = service_unit_load (unit, error);
   g_autofree char *state = NULL;
-  const char *path;
 
-  if (reply == NULL)
+  if (path == NULL)
     return NULL;
-  g_variant_get (reply, "(&o)", &path);
   state = service_unit_get_property (path, NULL, "LoadState", error);
   if (state == NULL)
     return NULL;
   if (g_str_equal (state, "loaded"))
-    return g_strdup (path);
+    return g_steal_pointer (&path);
   if (g_str_equal (state, "masked"))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("'%s' is masked on this node; run 'systemctl unmask %s'"), unit, unit);
   else if (g_str_equal (state, "not-found"))

@@ -7,6 +7,8 @@ G_BEGIN_DECLS
 
 char     *service_unit_parse_name   (const char  *name,
                                      GError     **error);
+char     *service_unit_load         (const char  *unit,
+                                     GError     **error);
 char     *service_unit_find         (const char  *unit,
                                      GError     **error);
 char     *service_unit_get_property (const char  *path,

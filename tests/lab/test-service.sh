@@ -157,6 +157,15 @@ on systemctl kill --signal KILL lab-sleep.service
 within 30 on systemctl is-active --quiet lab-sleep.service
 within 30 is service online
 
+step "a service whose file is gone is stopped all the same"
+on mv /etc/systemd/system/lab-sleep.service /var/tmp
+on systemctl daemon-reload
+on cluster resource offline service
+[ "$(process_of_unit)" = 0 ] || wrong "the service is offline and runs"
+on mv /var/tmp/lab-sleep.service /etc/systemd/system
+on systemctl daemon-reload
+on cluster resource online service
+
 step "the resource monitor of a service dies: the service runs on"
 unit_process=$(process_of_unit)
 unit_monitor=$(monitor_of service)

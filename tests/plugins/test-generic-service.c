@@ -181,6 +181,23 @@ START_TEST (what_cannot_start)
 }
 END_TEST
 
+START_TEST (what_runs_without_its_file_is_stopped)
+{
+  const char *unit = _i == 0 ? "masked.service" : "missing.service";
+  g_autoptr(ModuleHost) host = open_service (unit);
+
+  ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert_uint_eq (systemd_stand_in_count (systemd, "StopUnit"), 0);
+  systemd_stand_in_set_state (systemd, unit, "active");
+  ck_assert (module_host_is_alive (host, NULL));
+  ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_DONE);
+  assert_state (unit, "inactive");
+  systemd_stand_in_set_state (systemd, unit, "active");
+  module_host_terminate (host);
+  assert_state (unit, "inactive");
+}
+END_TEST
+
 static gpointer
 terminate (gpointer data)
 {
@@ -278,6 +295,7 @@ main (void)
   tcase_add_test (tests, an_automatic_restart_is_a_failure);
   tcase_add_test (tests, a_reload_is_no_failure);
   tcase_add_test (tests, what_cannot_start);
+  tcase_add_loop_test (tests, what_runs_without_its_file_is_stopped, 0, 2);
   tcase_add_test (tests, terminate_ends_a_start);
   tcase_add_test (tests, without_systemd);
   tcase_add_test (tests, systemd_starts_anew);
