@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "service-bus.h"
 #include "service-choices.h"
+#include "service-order.h"
 #include "service-start.h"
 #include "service-unit.h"
 
@@ -33,6 +34,18 @@ set_watch (ClusterResource *resource,
   g_mutex_unlock (&service->lock);
   if (old != NULL)
     service_watch_free (old);
+}
+
+static gboolean
+is_watched (ClusterResource *resource)
+{
+  Service *service = cluster_resource_get_instance (resource);
+  gboolean has_watch;
+
+  g_mutex_lock (&service->lock);
+  has_watch = service->watch != NULL;
+  g_mutex_unlock (&service->lock);
+  return has_watch;
 }
 
 static gpointer
@@ -188,6 +201,7 @@ service_online (ClusterResource  *resource,
   if (service_unit_is_active (path, &state, error))
     {
       service_start_note (resource, path);
+      service_order_before_cluster (path);
       return CLUSTER_RESOURCE_DONE;
     }
   if (state != NULL)
@@ -268,6 +282,9 @@ service_is_alive (ClusterResource  *resource,
   if (path == NULL)
     return FALSE;
   if (service_unit_is_active (path, &state, error))
+    return TRUE;
+  /* Offline follows, and waits for its end. */
+  if (state != NULL && is_watched (resource) && service_bus_is_going_down ())
     return TRUE;
   if (state != NULL)
     {

@@ -12,6 +12,7 @@
 #define MANAGER SYSTEMD_NAME ".Manager"
 #define UNIT SYSTEMD_NAME ".Unit"
 #define BUS_NAME "org.freedesktop.DBus"
+#define PROPERTIES BUS_NAME ".Properties"
 
 /* systemd answers at once; what takes time is its jobs. */
 #define CALL_LIMIT_MS 25000
@@ -60,13 +61,39 @@ get_bus (void)
   return g_once (&once, create_bus, NULL);
 }
 
+/* @reply: (nullable): to the question for SystemState */
+static gboolean
+says_stopping (GVariant *reply)
+{
+  g_autoptr(GVariant) stopping = g_variant_ref_sink (g_variant_new_parsed ("(<'stopping'>,)"));
+
+  return reply != NULL && g_variant_equal (reply, stopping);
+}
+
+/* A unit that systemd stops because the machine goes down has not failed, and must not be killed for it. */
+static void
+system_state_read (GObject      *source,
+                   GAsyncResult *result,
+                   gpointer      user_data)
+{
+  ServiceWatch *watch = user_data; /* may be gone by now */
+  Bus *bus = get_bus ();
+  g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, NULL);
+
+  g_mutex_lock (&bus->lock);
+  if (!says_stopping (reply) && g_hash_table_contains (bus->watches, watch))
+    g_source_set_ready_time ((GSource *) watch->source, 0);
+  g_mutex_unlock (&bus->lock);
+}
+
 static void
 tell (ServiceWatch *watch,
       const char   *state)
 {
   g_free (watch->source->state);
   watch->source->state = g_strdup (state);
-  g_source_set_ready_time ((GSource *) watch->source, 0);
+  g_dbus_connection_call (get_bus ()->connection, SYSTEMD_NAME, SYSTEMD_PATH, PROPERTIES, "Get", g_variant_new ("(ss)", MANAGER, "SystemState"), NULL,
+                          G_DBUS_CALL_FLAGS_NONE, CALL_LIMIT_MS, NULL, system_state_read, watch);
 }
 
 /* Locked. @path: (nullable): %NULL: every watch */
@@ -267,6 +294,30 @@ service_bus_call (const char  *path,
   return reply;
 }
 
+/**
+ * service_bus_is_going_down:
+ *
+ * Waits as service_bus_call().
+ *
+ * Returns: whether systemd says that the machine is shut down
+ */
+gboolean
+service_bus_is_going_down (void)
+{
+  g_autoptr(GVariant) reply = service_bus_call (NULL, PROPERTIES, "Get", g_variant_new ("(ss)", MANAGER, "SystemState"), NULL, NULL);
+
+  return says_stopping (reply);
+}
+
+/* At a shutdown the unit's stop waits for the end of clusterd, which waits for the unit. This is merged into that job, and lets it run now. */
+static void
+release_stop (const char *unit)
+{
+  GVariant *reply = service_bus_call (NULL, NULL, "StopUnit", g_variant_new ("(ss)", unit, "ignore-dependencies"), NULL, NULL);
+
+  g_clear_pointer (&reply, g_variant_unref);
+}
+
 static void
 wake_waiters (GCancellable *cancellable,
               gpointer      user_data)
@@ -342,6 +393,8 @@ service_bus_run_job (const char    *method,
   if (reply != NULL)
     {
       g_variant_get (reply, "(&o)", &job);
+      if (g_str_equal (method, "StopUnit") && service_bus_is_going_down ())
+        release_stop (unit);
       handler = cancellable != NULL ? g_cancellable_connect (cancellable, G_CALLBACK (wake_waiters), bus, NULL) : 0;
       result = wait_for_job (bus, job, timeout_ms, cancellable);
       g_cancellable_disconnect (cancellable, handler);
@@ -402,7 +455,7 @@ service_watch_new (const char *path)
  * @watch: a watch
  *
  * Returns: (transfer none): a source, not attached, whose callback is a #ServiceWatchFunc; it is told the state that is not active any more, or an
- *   empty string when something may have been missed
+ *   empty string when something may have been missed; nothing while the machine goes down
  */
 GSource *
 service_watch_get_source (ServiceWatch *watch)

@@ -21,6 +21,7 @@ GVariant     *service_bus_call             (const char          *path,
                                             GVariant            *arguments,
                                             const char          *reply_type,
                                             GError             **error);
+gboolean      service_bus_is_going_down    (void);
 char         *service_bus_run_job          (const char          *method,
                                             const char          *unit,
                                             guint                timeout_ms,

@@ -100,6 +100,15 @@ cat >"$tree/etc/systemd/system/lab-sleep.service" <<'U'
 [Service]
 ExecStart=/bin/sleep 471101
 U
+# Each stops slowly: until the test opens its gate.
+cat >"$tree/etc/systemd/system/lab-slow@.service" <<'U'
+[Service]
+ExecStartPre=-/usr/bin/mkfifo /run/gate-%i
+ExecStart=/bin/sleep 471102
+ExecStop=/bin/sh -c 'echo %i-stops >>/var/tmp/stops; cat /run/gate-%i; ip address | grep -q 10.77.1.100/ && echo %i-stopped >>/var/tmp/stops'
+U
+mkdir "$tree/etc/systemd/system/lab-slow@late.service.d"
+printf '[Unit]\nAfter=multi-user.target\n' >"$tree/etc/systemd/system/lab-slow@late.service.d/lab.conf"
 "$lab" up 1 --tree "$tree" "${options[@]}"
 
 step "clusterd runs at boot, as nobody in particular"
@@ -259,16 +268,40 @@ within 30 service_answers
 within 30 runs_once
 within 30 has_address
 
-step "an orderly shutdown ends in time"
-"$lab" stop n1
+step "an orderly shutdown ends in time: slow services end cleanly, each before what it depends on"
+open_gates ()
+{
+  local name
+
+  for name in late front back; do
+    within 30 on grep -q "$name-stops" /var/tmp/stops
+    on timeout 30 sh -c ": >/run/gate-$name" || wrong "$name was killed while it stopped"
+  done
+}
+provider=address
+for name in back front late; do
+  on cluster resource create "$name" --group web --type generic-service "ServiceName=lab-slow@$name"
+  on cluster resource depend "$name" "$provider"
+  provider=$name
+done
+on cluster resource online late
+"$lab" stop n1 &
+shutdown=$!
+open_gates
+wait "$shutdown"
 "$lab" start n1
 within 30 service_answers
 within 30 runs_once
+stops=$(on xargs -a /var/tmp/stops)
+[ "$stops" = "late-stops late-stopped front-stops front-stopped back-stops back-stopped" ] || wrong "the shutdown went: $stops"
+within 30 is late online
+on rm /run/gate-{late,front,back}
 
 step "deleted, it is gone, and so is everything it left"
 on cluster group offline web
 on cluster group delete web --destroy --yes
 [ "$(copies)" = 0 ] || wrong "a copy is left"
 ! has_address || wrong "the address is left"
+[ -z "$(on systemctl list-units --no-legend 'cluster-order-*')" ] || wrong "a unit is left"
 on cluster resource show app && wrong "the resource is left"
 step "done"

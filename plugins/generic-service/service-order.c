@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "service-bus.h"
+#include "service-order.h"
+#include "service-unit.h"
+
+#define CLUSTERD "clusterd.service"
+
+/* Returns: (transfer full) (nullable): the units that are ordered directly after @unit; %NULL when systemd does not say */
+static GStrv
+list_followers (const char *unit)
+{
+  g_autofree char *path = service_unit_load (unit, NULL);
+  g_autoptr(GVariant) reply = NULL;
+  g_autoptr(GVariant) value = NULL;
+
+  if (path != NULL)
+    reply = service_bus_call (path, "org.freedesktop.DBus.Properties", "Get", g_variant_new ("(ss)", "org.freedesktop.systemd1.Unit", "Before"), "(v)", NULL);
+  if (reply == NULL)
+    return NULL;
+  g_variant_get (reply, "(v)", &value);
+  return g_variant_is_of_type (value, G_VARIANT_TYPE_STRING_ARRAY) ? g_variant_dup_strv (value, NULL) : NULL;
+}
+
+/* Whether @unit is ordered after @first, through however many others, or that is not known. */
+static gboolean
+may_follow (const char *unit,
+            const char *first,
+            GHashTable *seen)
+{
+  g_auto(GStrv) followers = NULL;
+
+  if (g_str_equal (unit, first))
+    return TRUE;
+  if (!g_hash_table_add (seen, g_strdup (first)))
+    return FALSE;
+  followers = list_followers (first);
+  for (guint i = 0; followers != NULL && followers[i] != NULL; i++)
+    if (may_follow (unit, followers[i], seen))
+      return TRUE;
+  return followers == NULL;
+}
+
+/**
+ * service_order_before_cluster:
+ * @path: the object of a unit that runs
+ *
+ * Keeps systemd from stopping it at a shutdown before the cluster does, in the order of its group. An empty transient unit stands between it and
+ * clusterd until it is stopped; a drop-in would take a reload of systemd at every online.
+ *
+ * A unit that is ordered after clusterd is left alone: systemd would break the ring by leaving out the stop of any one of them. Then, and when systemd
+ * refuses, the unit is only stopped sooner, which is not worth an error. Waits as service_bus_call(), several times.
+ */
+void
+service_order_before_cluster (const char *path)
+{
+  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autofree char *unit = service_unit_get_property (path, NULL, "Id", NULL); /* ServiceName may be an alias */
+  g_autofree char *name = NULL;
+  GVariant *reply;
+
+  if (unit == NULL || may_follow (unit, CLUSTERD, seen))
+    return;
+  name = g_strdelimit (g_strconcat ("cluster-order-", unit, NULL), "@", ':');
+  reply = service_bus_call (NULL, NULL, "StartTransientUnit",
+                            g_variant_new_parsed ("(%s, 'fail', [('After', <[%s]>), ('PartOf', <[%s]>), ('Before', <[%s]>), ('RemainAfterExit', <true>),"
+                                                  " ('CollectMode', <'inactive-or-failed'>), ('ExecStart', <[('/bin/true', ['true'], true)]>)], @a(sa(sv)) [])",
+                                                  name, unit, unit, CLUSTERD),
+                            NULL, NULL);
+  g_clear_pointer (&reply, g_variant_unref);
+}
