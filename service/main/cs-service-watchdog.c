@@ -40,6 +40,21 @@ cs_service_feed_watchdog (CsService *self)
 }
 
 static gboolean
+runs_groups (CsService *self)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *group = groups->pdata[i];
+
+      if (group->resources->len > 0 && group->state != CS_GROUP_OFFLINE && g_strcmp0 (cs_group_get_owner (group), cs_model_get_local_node_id (self->model)) == 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
 withdrawn_cb (gpointer user_data)
 {
   CsService *self = user_data;
@@ -67,6 +82,8 @@ cs_service_leave (CsService *self)
 
   if (self->leaving_id != 0)
     return;
+  if (runs_groups (self))
+    g_warning (_("Resources run on without the service, and a shutdown of this machine would not stop them in order: start clusterd again before that"));
   cs_engine_withdraw (self->engine, &now);
   self->leaving_id = g_timeout_add (cs_engine_is_counted_on (self->engine) ? LEAVE_MS : 0, withdrawn_cb, self);
   cs_service_schedule (self);
