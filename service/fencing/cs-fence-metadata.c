@@ -28,6 +28,8 @@ parameter_free (gpointer data)
   g_free (parameter->type);
   g_free (parameter->fallback);
   g_free (parameter->description);
+  g_free (parameter->obsoletes);
+  g_ptr_array_unref (parameter->choices);
   g_free (parameter);
 }
 
@@ -55,6 +57,8 @@ begin_parameter (Reader      *self,
   self->parameter = g_new0 (CsFenceParameter, 1);
   self->parameter->name = g_strdup (name);
   self->parameter->type = g_strdup ("string");
+  self->parameter->obsoletes = g_strdup (attribute (names, values, "obsoletes"));
+  self->parameter->choices = g_ptr_array_new_with_free_func (g_free);
   self->parameter->is_required = g_strcmp0 (required, "1") == 0;
   self->parameter->is_secret = cs_fence_device_is_secret (name);
   g_ptr_array_add (self->metadata->parameters, self->parameter);
@@ -98,6 +102,8 @@ start_element (GMarkupParseContext *context,
     begin_parameter (self, names, values);
   else if (g_str_equal (element, "content"))
     take_content (self, names, values);
+  else if (g_str_equal (element, "option") && self->parameter != NULL && attribute (names, values, "value") != NULL)
+    g_ptr_array_add (self->parameter->choices, g_strdup (attribute (names, values, "value")));
   else if (g_str_equal (element, "action") && name != NULL && self->metadata->actions->len < PARAMETERS_MAX)
     g_ptr_array_add (self->metadata->actions, g_strdup (name));
   else if (g_str_equal (element, "shortdesc") && self->parameter != NULL && self->parameter->description == NULL && self->text == NULL)
@@ -208,33 +214,4 @@ cs_fence_metadata_has_action (CsFenceMetadata *self,
                               const char      *action)
 {
   return g_ptr_array_find_with_equal_func (self->actions, action, g_str_equal, NULL);
-}
-
-/**
- * cs_fence_metadata_to_variant:
- * @self: metadata
- *
- * Returns: (transfer floating): `a{sv}`: `name`, `description`, `actions` (as), `parameters` (a(ssssbb): name, type, default, description, required,
- *   secret)
- */
-GVariant *
-cs_fence_metadata_to_variant (CsFenceMetadata *self)
-{
-  GVariantBuilder parameters;
-  GVariantDict result;
-
-  g_variant_builder_init (&parameters, G_VARIANT_TYPE ("a(ssssbb)"));
-  for (guint i = 0; i < self->parameters->len; i++)
-    {
-      CsFenceParameter *parameter = self->parameters->pdata[i];
-
-      g_variant_builder_add (&parameters, "(ssssbb)", parameter->name, parameter->type, parameter->fallback != NULL ? parameter->fallback : "",
-                             parameter->description != NULL ? parameter->description : "", parameter->is_required, parameter->is_secret);
-    }
-  g_variant_dict_init (&result, NULL);
-  g_variant_dict_insert (&result, "name", "s", self->name);
-  g_variant_dict_insert (&result, "description", "s", self->description != NULL ? self->description : "");
-  g_variant_dict_insert_value (&result, "actions", g_variant_new_strv ((const char *const *) self->actions->pdata, self->actions->len));
-  g_variant_dict_insert_value (&result, "parameters", g_variant_builder_end (&parameters));
-  return g_variant_dict_end (&result);
 }

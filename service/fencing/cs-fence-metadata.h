@@ -11,6 +11,8 @@ G_BEGIN_DECLS
  * @type: `string`, `boolean`, `integer`, `second` or `select`
  * @fallback: (nullable): what the agent takes without it
  * @description: one line in English
+ * @obsoletes: (nullable): its former name, which the agent still takes
+ * @choices: (element-type utf8): of a `select`
  * @is_required: the agent does nothing without it
  * @is_secret: its value is never to be shown
  */
@@ -20,6 +22,8 @@ typedef struct
   char *type;
   char *fallback;
   char *description;
+  char *obsoletes;
+  GPtrArray *choices;
   gboolean is_required;
   gboolean is_secret;
 } CsFenceParameter;
@@ -45,7 +49,6 @@ CsFenceMetadata  *cs_fence_metadata_parse      (const char *text, gssize size, G
 void              cs_fence_metadata_free       (CsFenceMetadata *self);
 CsFenceParameter *cs_fence_metadata_find       (CsFenceMetadata *self, const char *name);
 gboolean          cs_fence_metadata_has_action (CsFenceMetadata *self, const char *action);
-GVariant         *cs_fence_metadata_to_variant (CsFenceMetadata *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsFenceMetadata, cs_fence_metadata_free)
 

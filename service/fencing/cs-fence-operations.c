@@ -7,8 +7,9 @@
 
 #include "cluster-error.h"
 #include "cs-fence-agent.h"
-#include "cs-fence-metadata.h"
+#include "cs-fence-device.h"
 #include "cs-fence-operations.h"
+#include "cs-fence-schema.h"
 
 /* What cluster-fence does with a fence agent. */
 
@@ -89,6 +90,14 @@ last_line_of (char *output)
   return g_utf8_substring (end != NULL ? end + 1 : output, 0, MIN (g_utf8_strlen (end != NULL ? end + 1 : output, -1), 300));
 }
 
+static gboolean
+is_given (Request          *self,
+          CsFenceParameter *parameter)
+{
+  return g_variant_lookup (self->parameters, parameter->name, "&s", NULL) ||
+         (parameter->obsoletes != NULL && g_variant_lookup (self->parameters, parameter->obsoletes, "&s", NULL));
+}
+
 static CsFenceAgent *
 make_agent (Request          *self,
             CsFenceMetadata  *metadata,
@@ -109,7 +118,7 @@ make_agent (Request          *self,
   if (*self->node != '\0' && !cs_fence_agent_add (agent, "nodename", self->node, self->places->secrets, error))
     return NULL;
   /* what the device is told for all nodes alike wins: it is one device a node then */
-  if (*self->plug != '\0' && plug_key != NULL && !g_variant_lookup (self->parameters, plug_key, "&s", &value) &&
+  if (*self->plug != '\0' && plug_key != NULL && !is_given (self, cs_fence_metadata_find (metadata, plug_key)) &&
       !cs_fence_agent_add (agent, plug_key, self->plug, self->places->secrets, error))
     return NULL;
   return g_steal_pointer (&agent);
@@ -206,6 +215,35 @@ run_operation (Request          *self,
   return g_variant_dict_end (&result);
 }
 
+static int
+compare_names (gconstpointer a,
+               gconstpointer b)
+{
+  return strcmp (*(const char *const *) a, *(const char *const *) b);
+}
+
+/* None is run for it: a package brings eighty. */
+static GVariant *
+list_agents (const char  *folder,
+             GError     **error)
+{
+  g_autoptr(GDir) dir = g_dir_open (folder, 0, error);
+  g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  const char *name;
+
+  if (dir == NULL)
+    return NULL;
+  while ((name = g_dir_read_name (dir)) != NULL)
+    {
+      g_autoptr(CsFenceAgent) agent = cs_fence_agent_new (folder, name, 0, NULL);
+
+      if (agent != NULL && cs_fence_device_cuts_power (name))
+        g_ptr_array_add (names, g_strdup (name));
+    }
+  g_ptr_array_sort (names, compare_names);
+  return g_variant_new_parsed ("{'agents': <%@as>}", g_variant_new_strv ((const char *const *) names->pdata, names->len));
+}
+
 /**
  * cs_fence_operations_run:
  * @places: where agents and secrets are
@@ -229,6 +267,8 @@ cs_fence_operations_run (const CsFencePlaces  *places,
   g_variant_get (request, "(&s&s&s&su@a{ss})", &self.operation, &self.agent, &self.node, &self.plug, &self.limit_ms, &parameters);
   self.parameters = parameters;
   self.limit_ms = self.limit_ms != 0 ? MIN (self.limit_ms, LIMIT_MOST_MS) : LIMIT_MS;
+  if (g_str_equal (self.operation, "agents"))
+    return list_agents (places->agents, error);
   if (!g_strv_contains (operations, self.operation))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is nothing that a fence agent is asked for"), self.operation);
@@ -237,5 +277,5 @@ cs_fence_operations_run (const CsFencePlaces  *places,
   metadata = get_metadata (&self, error);
   if (metadata == NULL)
     return NULL;
-  return g_str_equal (self.operation, "metadata") ? cs_fence_metadata_to_variant (metadata) : run_operation (&self, metadata, error);
+  return g_str_equal (self.operation, "metadata") ? cs_fence_schema_new (metadata) : run_operation (&self, metadata, error);
 }

@@ -4,11 +4,13 @@ fencing_deps = [model_dep, gio_dep, gio_unix_dep, threads_dep]
 fencing_dep = declare_dependency(
   link_with: static_library('cluster-fencing', files(
       'cs-fence-agent.c',
+      'cs-fence-check.c',
       'cs-fence-client.c',
       'cs-fence-executor.c',
       'cs-fence-metadata.c',
       'cs-fence-operations.c',
       'cs-fence-plan.c',
+      'cs-fence-schema.c',
       'cs-watchdog.c',
     ),
     include_directories: root_inc, dependencies: fencing_deps),

@@ -114,7 +114,7 @@ cs_fence_device_get_plug (CsFenceDevice *self,
 gboolean
 cs_fence_device_is_secret (const char *parameter)
 {
-  static const char *const parts[] = { "passwd", "password", "passphrase", "secret", "token", "community", "apikey", "api_key", "access_key" };
+  static const char *const parts[] = { "passwd", "password", "passphrase", "secret", "token", "community", "apikey", "api_key", "access_key", "hexadecimal_kg" };
   g_autofree char *lower = g_ascii_strdown (parameter, -1);
 
   if (g_str_has_suffix (lower, "_script"))
@@ -142,6 +142,21 @@ cs_fence_device_is_agent_name (const char *name)
     if (!g_ascii_isalnum (*name) && *name != '_' && *name != '-')
       return FALSE;
   return TRUE;
+}
+
+/**
+ * cs_fence_device_cuts_power:
+ * @agent: name of a fence agent
+ *
+ * Returns: %FALSE for those that are known to leave a node running
+ */
+gboolean
+cs_fence_device_cuts_power (const char *agent)
+{
+  static const char *const others[] = { "fence_scsi", "fence_mpath", "fence_brocade", "fence_cisco_mds", "fence_ifmib", "fence_kdump", "fence_heuristics_ping",
+                                        "fence_legacy", "fence_watchdog", "fence_zvm", "fence_sanbox2", "fence_ack_manual", NULL };
+
+  return !g_strv_contains (others, agent);
 }
 
 /**

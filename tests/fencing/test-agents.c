@@ -21,7 +21,7 @@ static const char agent[] = "#!/bin/sh\n"
                             "d=${0%/*}\n"
                             "in=$(cat)\n"
                             "case $in in *action=metadata*)\n"
-                            "echo '<resource-agent name=\"fence_lab\"><parameters><parameter name=\"plug\"/><parameter name=\"passwd\"/></parameters>'\n"
+                            "echo '<resource-agent name=\"fence_lab\"><parameters><parameter name=\"plug\" obsoletes=\"port\"/><parameter name=\"passwd\"/></parameters>'\n"
                             "echo '<actions><action name=\"off\"/><action name=\"on\"/><action name=\"status\"/><action name=\"monitor\"/></actions></resource-agent>'\n"
                             "exit 0 ;; esac\n"
                             "echo \"$in\" >>$d/said; echo \"arguments: $#\" >>$d/said; [ -z \"$HOME\" ] && echo 'no environment' >>$d/said\n"
@@ -122,6 +122,32 @@ ask (const char  *operation,
       return result;
     }
 }
+
+START_TEST (agents_that_can_be_used_are_listed)
+{
+  g_autoptr(GVariant) result = NULL;
+  g_autofree char *text = NULL;
+
+  put (fixture.folder, "fence_apc", agent, 0755);
+  put (fixture.folder, "fence_scsi", agent, 0755);
+  put (fixture.folder, "fence_of_everybody", agent, 0777);
+  put (fixture.folder, "fence_notes", agent, 0644);
+  result = ask ("agents", "", 0, "@a{ss} {}", NULL);
+  text = g_variant_print (result, FALSE);
+  ck_assert_str_eq (text, "{'agents': <['fence_apc', 'fence_lab']>}");
+}
+END_TEST
+
+START_TEST (a_plug_counts_under_its_former_name)
+{
+  g_autoptr(GVariant) result = ask ("status", "fence_lab", 0, "{'port': '3'}", NULL);
+  g_autofree char *said = get ("said");
+
+  ck_assert_ptr_nonnull (result);
+  ck_assert_ptr_nonnull (strstr (said, "port=3\n"));
+  ck_assert_ptr_null (strstr (said, "plug="));
+}
+END_TEST
 
 START_TEST (an_agent_is_asked_as_it_wants)
 {
@@ -258,6 +284,8 @@ main (int    argc,
   fixture.program = argc > 1 ? argv[1] : "";
   tcase_add_checked_fixture (tcase, set_up, tear_down);
   tcase_set_timeout (tcase, 60);
+  tcase_add_test (tcase, agents_that_can_be_used_are_listed);
+  tcase_add_test (tcase, a_plug_counts_under_its_former_name);
   tcase_add_test (tcase, an_agent_is_asked_as_it_wants);
   tcase_add_test (tcase, an_agent_that_lies_is_found_out);
   tcase_add_test (tcase, an_agent_that_hangs_is_killed_with_all_it_started);

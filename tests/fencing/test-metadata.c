@@ -39,6 +39,7 @@ START_TEST (what_an_agent_says_is_understood)
   ck_assert (!ip->is_secret);
   ck_assert_str_eq (ip->description, "IP address of\n the device");
   ck_assert (cs_fence_metadata_find (metadata, "passwd")->is_secret);
+  ck_assert (cs_fence_device_is_secret ("hexadecimal_kg"));
   ck_assert (!cs_fence_metadata_find (metadata, "passwd_script")->is_secret);
   ck_assert_str_eq (cs_fence_metadata_find (metadata, "method")->type, "select");
   ck_assert_str_eq (cs_fence_metadata_find (metadata, "method")->fallback, "onoff");
