@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "cs-corosync-conf.h"
+#include "cs-demo-agents.h"
 #include "cs-demo-root.h"
 #include "cs-fence-operations.h"
 #include "cs-setup-wire.h"
@@ -128,7 +129,13 @@ run_agent (CsDemoRoot *self,
   GVariantDict result;
 
   g_variant_get (request, "(&s&s&s&su@a{ss})", &operation, &agent, &name, &plug, NULL, NULL);
-  if (g_str_equal (operation, "metadata") || g_str_equal (operation, "list"))
+  if (g_str_equal (operation, "metadata") || g_str_equal (operation, "agents"))
+    {
+      GVariant *told = g_str_equal (operation, "agents") ? cs_demo_agents_list () : cs_demo_agents_describe (agent);
+
+      return told != NULL ? g_variant_new ("(us@a{sv})", 0, "", told) : refuse (agent);
+    }
+  if (g_str_equal (operation, "list"))
     return refuse (operation);
   if (g_str_equal (operation, "off") || g_str_equal (operation, "on"))
     g_usleep (SWITCH_US);

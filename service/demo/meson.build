@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # cluster-demo: a whole cluster in one process, on machines that are only played.
 cluster_demo = executable('cluster-demo', files(
+    'cs-demo-agents.c',
     'cs-demo-bus.c',
     'cs-demo-cluster.c',
     'cs-demo-content.c',
