@@ -237,8 +237,9 @@
     <!--
       CreateFenceDevice:
       @name: its name
-      @agent: name of the fence agent
-      @properties: common properties that differ from the defaults
+      @agent: name of the fence agent, which is installed on the node that answers
+      @properties: common properties that differ from the defaults, and `PrivateProperties` (a{sv}): the
+        parameters of the agent, with all required ones; without it they are set later
       @options: options of every changing method (see org.cluster.Cluster)
       @job: the operation that goes on, or `/` when nothing is left to do
       @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
@@ -252,6 +253,35 @@
       <arg name="options" type="a{sv}" direction="in"/>
       <arg name="job" type="o" direction="out"/>
       <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      ListFenceAgents:
+      @options: none of its own
+      @agents: their names, sorted
+
+      Lists the fence agents that are installed on the node that answers and that a device can have.
+    -->
+    <method name="ListFenceAgents">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="agents" type="as" direction="out"/>
+    </method>
+
+    <!--
+      DescribeFenceAgent:
+      @agent: name of a fence agent on the node that answers
+      @options: none of its own
+      @description: `name` (s), `description` (s), `actions` (as), `properties` (aa{sv})
+
+      Tells what the agent says of itself, in English. `properties` are the private properties of its
+      devices, in the shape of Properties of org.cluster.ResourceType, without bounds. One may also have
+      `obsoletes` (s), a former name that is taken too, and the flag `supplied`: unless it is set, the
+      cluster gives it for each node, from Plugs. Any value may be set as text, as the agent gets it.
+    -->
+    <method name="DescribeFenceAgent">
+      <arg name="agent" type="s" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="description" type="a{sv}" direction="out"/>
     </method>
 
     <!--

@@ -45,7 +45,8 @@
 
     <!-- PrivateProperties: Parameters of the fence agent. A secret one is shown as the boolean
          `true` when it is set. The value `secret:NAME` stands for the content of the file
-         /etc/cluster/secrets.d/NAME of the node that runs the agent. -->
+         /etc/cluster/secrets.d/NAME of the node that runs the agent. One that was set as a boolean is
+         shown as the text `1` or `0`. -->
     <property name="PrivateProperties" type="a{sv}" access="read"/>
 
     <!-- Revision: Index of the log entry that last changed the fence device; the option
@@ -93,7 +94,7 @@
       @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
 
       Gives properties of the fence device their default values back; a private one without a
-      default is removed.
+      default is removed, unless the agent requires it.
     -->
     <method name="ResetProperties">
       <arg name="names" type="as" direction="in"/>
@@ -109,7 +110,9 @@
       @job: the operation that goes on, or `/` when nothing is left to do
       @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
 
-      Changes private properties of the fence device, all or none.
+      Changes private properties of the fence device, all or none. What its agent does not understand
+      (DescribeFenceAgent of org.cluster.Cluster) is refused with InvalidArgument. So are Test, and
+      SetFenceLevels of a node, while a required one is missing.
     -->
     <method name="SetPrivateProperties">
       <arg name="properties" type="a{sv}" direction="in"/>

@@ -37,6 +37,16 @@ add_nodes (CsBusTable    *values,
   cs_bus_values_add_paths (values, "Nodes", CS_OBJECT_NODE, (const char *const *) ids->pdata, ids->len);
 }
 
+/* A switch is shown as the agent gets it, so that `true` always stands for a secret. */
+static GVariant *
+show_parameter (const char *name,
+                GVariant   *value)
+{
+  if (cs_fence_device_is_secret (name))
+    return g_variant_new_boolean (TRUE);
+  return g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN) ? g_variant_new_take_string (cs_fence_device_to_parameter (value)) : value;
+}
+
 static void
 add_parameters (CsBusTable    *values,
                 CsFenceDevice *device)
@@ -46,8 +56,7 @@ add_parameters (CsBusTable    *values,
 
   g_variant_builder_init (&builder, G_VARIANT_TYPE_VARDICT);
   for (GList *l = names; l != NULL; l = l->next)
-    g_variant_builder_add (&builder, "{sv}", l->data,
-                           cs_fence_device_is_secret (l->data) ? g_variant_new_boolean (TRUE) : g_hash_table_lookup (device->private_properties, l->data));
+    g_variant_builder_add (&builder, "{sv}", l->data, show_parameter (l->data, g_hash_table_lookup (device->private_properties, l->data)));
   cs_bus_table_add (values, "PrivateProperties", g_variant_builder_end (&builder));
 }
 

@@ -35,6 +35,8 @@ static const CsBusRule cluster_rules[] = {
   { "CreateApplication", CONFIGURE, CHANGES },
   { "CreateResourceType", CONFIGURE, CHANGES },
   { "CreateFenceDevice", ADMINISTER, CHANGES },
+  { "ListFenceAgents", VIEW, OPTIONS },
+  { "DescribeFenceAgent", VIEW, OPTIONS },
   { "AddNode", ADMINISTER, CHANGES },
   { "Plan", VIEW, OPTIONS },
   { "Explain", VIEW, OPTIONS, "decision:t" },

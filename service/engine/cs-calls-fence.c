@@ -14,17 +14,32 @@ static gboolean
 check_agent (const char  *agent,
              GError     **error)
 {
-  static const char *const others[] = { "fence_scsi", "fence_mpath", "fence_brocade", "fence_cisco_mds", "fence_ifmib", "fence_kdump", "fence_heuristics_ping",
-                                        "fence_legacy", "fence_watchdog", "fence_zvm", NULL };
-
   if (!cs_fence_device_is_agent_name (agent))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is no name of a fence agent; those are programs as /usr/sbin/fence_ipmilan"), agent);
-  else if (g_strv_contains (others, agent))
+  else if (!cs_fence_device_cuts_power (agent))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
                  _("%s does not cut the power, so that it would not prove that a node has stopped; this version takes only agents that do"), agent);
   else
     return TRUE;
   return FALSE;
+}
+
+/* Common properties, and among them the parameters of the agent as `PrivateProperties`. */
+static gboolean
+add_values (CsEngine       *self,
+            CsTransaction  *change,
+            const char     *id,
+            GVariant       *values,
+            GError        **error)
+{
+  g_autoptr(GVariant) parameters = g_variant_lookup_value (values, "PrivateProperties", G_VARIANT_TYPE_VARDICT), common = NULL;
+  g_auto(GVariantDict) rest = G_VARIANT_DICT_INIT (values);
+
+  if (parameters != NULL)
+    g_variant_dict_remove (&rest, "PrivateProperties");
+  common = g_variant_ref_sink (g_variant_dict_end (&rest));
+  return cs_calls_add_properties (self, change, CS_OBJECT_FENCE_DEVICE, id, common, error) &&
+         (parameters == NULL || cs_calls_add_private (self, change, CS_OBJECT_FENCE_DEVICE, id, NULL, parameters, error));
 }
 
 static void
@@ -38,7 +53,7 @@ create_fence_device (CsEngine  *self,
 
   g_variant_get (request->parameters, "(&s&s@a{sv})", &name, &agent, &values);
   if (!cs_calls_check_name (self, CS_OBJECT_FENCE_DEVICE, name, &error) || !check_agent (agent, &error) ||
-      !cs_calls_add_properties (self, change, CS_OBJECT_FENCE_DEVICE, request->new_id, values, &error))
+      !add_values (self, change, request->new_id, values, &error))
     {
       cs_request_return_error (request, error);
       return;

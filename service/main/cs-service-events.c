@@ -185,7 +185,7 @@ cs_service_handle_request (CsRequest *request,
   request->time_us = g_get_real_time ();
   if (!self->is_running)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY, _("The service is still starting; try again in a moment"));
-  else if (!cs_raise_level_handle (self->model, self->database, request) && !cs_service_handle_setup (self, request))
+  else if (!cs_raise_level_handle (self->model, self->database, request) && !cs_service_handle_setup (self, request) && !cs_agent_calls_handle (self->agent_calls, request))
     cs_service_carry_out (request, self);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-add-node.h"
+#include "cs-agent-calls.h"
 #include "cs-bus.h"
 #include "cs-checkpoint-keeper.h"
 #include "cs-cluster.h"
@@ -36,6 +37,7 @@ struct _CsService
   CsDatabaseCalls *database_calls;
   CsCluster *cluster;      /* NULL: this node alone */
   CsFences *fences;
+  CsAgentCalls *agent_calls;
   CsWatchdog *watchdog;    /* NULL: this node alone */
   CsMonitors *monitors;
   CsCheckpointKeeper *checkpoint_keeper;

@@ -223,6 +223,7 @@ cs_service_start_async (CsService           *self,
   cs_service_watch_monitors (self);
   self->outer_calls = (CsOuterCalls) { self->model, self->engine, self->database, self->monitors };
   cs_service_begin_fences (self);
+  self->agent_calls = cs_agent_calls_new (self->options.fence_socket, self->model, cs_service_carry_out, self);
   cs_engine_set_utc_offset (self->engine, cs_service_get_utc_offset ());
   if (self->identity != NULL)
     cs_engine_set_membership (self->engine, membership, &now); /* it is not by itself, even while it knows of nobody */
@@ -358,6 +359,7 @@ cs_service_close (CsService *self)
   g_clear_handle_id (&self->end_id, g_source_remove);
   self->is_running = FALSE;
   g_clear_object (&self->starting);
+  g_clear_pointer (&self->agent_calls, cs_agent_calls_free);
   if (self->bus != NULL)
     cs_bus_close (self->bus);
   if (self->cluster != NULL)

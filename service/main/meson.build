@@ -3,6 +3,7 @@
 service_dep = declare_dependency(
   link_with: static_library('cluster-service', files(
     'cs-add-node.c',
+    'cs-agent-calls.c',
     'cs-checkpoint-keeper.c',
     'cs-clocks.c',
     'cs-cluster.c',
