@@ -67,7 +67,9 @@ make_of_cluster (CliCommand  *command,
 
   if (settings == NULL || !need_no_reset (settings, error))
     return CLI_EXIT_USAGE;
-  if (g_hash_table_size (settings->private) > 0)
+  if (g_hash_table_size (settings->private) > 0 && g_str_equal (noun, "fence"))
+    g_hash_table_replace (settings->common, g_strdup ("PrivateProperties"), g_variant_ref_sink (cli_settings_to_variant (settings->private)));
+  else if (g_hash_table_size (settings->private) > 0)
     {
       g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
                    _("private properties are set once the object is there, with “cluster %s set”"), noun);

@@ -111,6 +111,19 @@ take_free (CliSettings      *self,
   return value != NULL;
 }
 
+/* A fence agent takes text, whatever is shown of the value before. `?` asks for it, `-` and `@FILE` read it. */
+static gboolean
+take_parameter (CliSettings  *self,
+                CliContext   *context,
+                const char   *name,
+                const char   *text,
+                GError      **error)
+{
+  g_autofree char *value = g_str_equal (text, "?") || g_str_equal (text, "-") || *text == '@' ? cli_value_read_secret (context, name, text, error) : g_strdup (text);
+
+  return value != NULL && take_free (self, NULL, name, value, error);
+}
+
 /* The type of a common property: from the contract, or of the cluster from its settings; %NULL when there is no such property. */
 static char *
 find_common (const CliKind   *kind,
@@ -195,7 +208,9 @@ take_word (CliSettings      *self,
     return take_common (self, name, signature, equals + 1, error);
   if (declared != NULL)
     return take_declared (self, context, declared, equals + 1, error);
-  if (context->options->private || g_str_equal (kind->noun, "fence"))
+  if (g_str_equal (kind->noun, "fence"))
+    return take_parameter (self, context, written, equals + 1, error);
+  if (context->options->private)
     return take_free (self, object, written, equals + 1, error);
   if (type != NULL)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,

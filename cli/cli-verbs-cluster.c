@@ -3,6 +3,7 @@
 
 #include "cli-create.h"
 #include "cli-explain.h"
+#include "cli-fence-agents.h"
 #include "cli-query.h"
 #include "cli-saved.h"
 #include "cli-setup.h"
@@ -70,9 +71,13 @@ const CliVerb cli_verbs_fence[] = {
     "fence list" },
   { "fence", "show", NULL, cli_show_run, { SELF ("fence", "DEVICE") }, 0, NULL,
     N_("Show all properties of a fence device."), "fence show ipmi-b" },
+  { "fence", "agents", NULL, cli_fence_agents_run_list, { { 0 } }, 0, NULL,
+    N_("List the fence agents on the node that answers."), "fence agents" },
+  { "fence", "agent", NULL, cli_fence_agents_run_show, { TEXT ("AGENT") }, 0, NULL,
+    N_("Show the parameters that a fence agent takes."), "fence agent fence_ipmilan" },
   { "fence", "create", "Cluster.CreateFenceDevice", cli_create_run_fence, { TEXT ("NAME"), MAYBE_PROPERTIES },
     CHANGE | CLI_OPTION_AGENT, NULL,
-    N_("Make a fence device."), "fence create ipmi-b --agent=fence_ipmilan" },
+    N_("Make a fence device."), "fence create ipmi-b --agent=fence_ipmilan ip=10.0.0.12 username=admin password=secret:ipmi-b" },
   { "fence", "delete", "FenceDevice.Delete", NULL, { SELVES ("fence", "DEVICE") }, CHANGE, NULL,
     N_("Delete fence devices."), "fence delete ipmi-b" },
   { "fence", "rename", "FenceDevice.Rename", NULL, { SELF ("fence", "DEVICE"), TEXT ("NAME") }, CHANGE, NULL,

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cli-verb.h"
+
+G_BEGIN_DECLS
+
+CliExit cli_fence_agents_run_list (CliCommand  *command,
+                                   GError     **error);
+CliExit cli_fence_agents_run_show (CliCommand  *command,
+                                   GError     **error);
+
+G_END_DECLS

@@ -1,0 +1,50 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# The service tells what fence agents take, and holds devices to it.
+set -euo pipefail
+. "${CLUSTER_SOURCE_DIR:?the source directory}/tests/demo/demo.bash"
+
+# refused WORDS ARGUMENT...
+refused ()
+{
+  local said
+
+  ! said=$(cluster "${@:2}" 2>&1) || die "not refused: ${*:2}"
+  [[ $said == *"$1"* ]] || die "${*:2}: $said"
+}
+
+start_demo --quiet
+
+step "what there is"
+[ "$(cluster fence agents | xargs)" = "fence_apc fence_ipmilan" ] || die "other agents: $(cluster fence agents)"
+[[ $(cluster fence agent fence_apc) == *"ip=TEXT  (required; former name: ipaddr)"* ]] || die "ip is not described"
+[[ $(cluster --json fence agent fence_apc) == *'"supplied"'* ]] || die "the plug is not the cluster's"
+refused fence_none fence agent fence_none
+
+step "a device is made at once"
+refused fence_none fence create pdu --agent=fence_none
+refused "no parameter" fence create pdu --agent=fence_apc ip=a pasword=b
+refused "these: ip" fence create pdu --agent=fence_apc username=a
+cluster fence create pdu --agent=fence_apc ipaddr=a password=hush DelayMs=1s
+cluster fence set pdu password=- ssh=On power_timeout=30 <<<hush-hush
+[[ $(cluster fence show pdu; cluster config log; cluster events) != *hush* ]] || die "the password is shown"
+
+step "what the agent would not understand"
+refused "yes, no" fence set pdu ssh=perhaps
+refused "whole number" fence set pdu power_timeout=-1
+refused "one line" fence set pdu $'username=a\naction=on'
+refused "cluster itself" fence set pdu --private action=on
+refused "another name" fence set pdu ip=b
+refused "cannot work without" fence set pdu ipaddr=
+cluster fence set pdu ssh=
+
+step "a device is filled in before it is used"
+cluster fence create board --agent=fence_ipmilan
+refused "these: ip" fence test board oak
+refused "these: ip" node fence-levels oak pdu power-strip,board
+cluster fence set board ip=a
+cluster node fence-levels oak pdu power-strip,board
+cluster fence test board oak
+
+end_demo
+[ "$ended" = 0 ] || die "the demo ended with $ended: $(cat "$place/demo.log")"
