@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-agent-menu.h"
 #include "admin-answer-row.h"
 #include "admin-choice-group.h"
 #include "admin-file-row.h"
@@ -436,7 +437,6 @@ static const struct { AdminArgument argument; AdminChoice choice; const char *ti
   { ADMIN_ARGUMENT_FILE, ADMIN_CHOICE_TEXT, N_("File or Folder on the Nodes") },
   { ADMIN_ARGUMENT_VOTES, ADMIN_CHOICE_TEXT, N_("Number of Votes") },
   { ADMIN_ARGUMENT_FENCE_DEVICE, ADMIN_CHOICE_TEXT, N_("Name") },
-  { ADMIN_ARGUMENT_FENCE_DEVICE, ADMIN_CHOICE_TYPE, N_("Fence Agent, as fence_ipmilan") },
   { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TEXT, N_("Name") },
   { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TYPE, N_("Module on the Nodes, as acme-sql.so") },
 };
@@ -488,6 +488,8 @@ admin_choice_group_new (AdminRequest *request)
   for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
     if (entries[i].argument == action->argument)
       add_entry (self, _(entries[i].title), "", entries[i].choice);
+  if (action->argument == ADMIN_ARGUMENT_FENCE_DEVICE)
+    admin_agent_menu_add (add_entry (self, _("Fence Agent, as fence_ipmilan"), "", ADMIN_CHOICE_TYPE), admin_request_get_object (request));
   if (admin_action_takes_until (action))
     add_until (self);
   add_entry (self, _("Reason, for the Log"), "", ADMIN_CHOICE_REASON);

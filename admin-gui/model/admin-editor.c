@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "admin-agent.h"
 #include "admin-aim.h"
 #include "admin-change.h"
 #include "admin-editor-private.h"
@@ -308,7 +309,7 @@ admin_editor_new (AdminConnection *connection,
   AdminEditor *self = g_object_new (ADMIN_TYPE_EDITOR, NULL);
   g_autoptr(ClusterObject) first = g_list_model_get_item (objects, 0);
   ClusterResourceType *type = find_type (objects);
-  g_autoptr(GVariant) declared = type != NULL ? cluster_object_get_value (CLUSTER_OBJECT (type), "Properties") : NULL;
+  g_autoptr(GVariant) declared = type != NULL ? cluster_object_get_value (CLUSTER_OBJECT (type), "Properties") : admin_agent_dup_declared (objects);
 
   self->connection = g_object_ref (connection);
   self->client = g_object_ref (cluster_object_get_client (first));

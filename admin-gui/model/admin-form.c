@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-agent-fields.h"
 #include "admin-form.h"
 
 typedef struct
@@ -107,6 +108,11 @@ new_form (const char *kind,
 
   self->kind = g_strdup (kind);
   self->is_draft = is_draft;
+  if (declared != NULL && g_str_equal (kind, "fence"))
+    {
+      add_fields (self, admin_agent_fields_list (declared));
+      return self;
+    }
   add_fields (self, admin_field_list_declared (declared, section));
   add_fields (self, admin_field_list_common (kind));
   return self;
@@ -115,7 +121,7 @@ new_form (const char *kind,
 /**
  * admin_form_new:
  * @kind: what the command calls the kind of object: `group`, `type`…
- * @declared: (nullable): Properties of the resource type, of resources that have one type
+ * @declared: (nullable): Properties of the resource type, of resources that have one type; or those of the agent of fence devices
  * @section: title for what is declared there
  *
  * Returns: (transfer full): a form about no object yet
@@ -258,6 +264,8 @@ admin_form_put (AdminForm  *self,
     {
       g_autoptr(GVariant) value = look_up (values, admin_property_get_field (self->properties->pdata[i]));
 
+      if (g_str_equal (self->kind, "fence"))
+        value = admin_agent_fields_read (admin_property_get_field (self->properties->pdata[i]), value);
       admin_property_update (self->properties->pdata[i], index, value);
     }
 }

@@ -7,6 +7,7 @@
 #include "admin-open-window.h"
 #include "admin-place.h"
 #include "admin-plan-window.h"
+#include "admin-properties-action.h"
 #include "admin-properties-window.h"
 #include "admin-request-draft.h"
 #include "admin-toast.h"
@@ -127,7 +128,6 @@ restore_properties (GVariant        *details,
   g_autoptr(GListStore) objects = g_list_store_new (CLUSTER_TYPE_OBJECT);
   g_autoptr(GVariantIter) paths = NULL;
   g_autoptr(GVariant) written = NULL;
-  AdminPropertiesWindow *properties;
   const char *path;
 
   g_variant_get (details, "(&sas@a{ss})", NULL, &paths, &written);
@@ -142,8 +142,7 @@ restore_properties (GVariant        *details,
         }
       g_list_store_append (objects, object);
     }
-  properties = admin_properties_window_show (gtk_window_get_application (GTK_WINDOW (window)), connection, G_LIST_MODEL (objects));
-  admin_form_restore (admin_editor_get_form (admin_properties_window_get_editor (properties)), written);
+  admin_properties_action_open (window, connection, G_LIST_MODEL (objects), written);
 }
 
 /**

@@ -1,8 +1,41 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-agent.h"
 #include "admin-properties-action.h"
 #include "admin-properties-window.h"
+
+typedef struct
+{
+  AdminWindow *window;
+  AdminConnection *connection;
+  GVariant *written; /* (nullable) */
+} Opening;
+
+static void
+show (const Opening *opening,
+      GListModel    *objects)
+{
+  AdminPropertiesWindow *properties = admin_properties_window_show (gtk_window_get_application (GTK_WINDOW (opening->window)), opening->connection, objects);
+
+  if (opening->written != NULL)
+    admin_form_restore (admin_editor_get_form (admin_properties_window_get_editor (properties)), opening->written);
+}
+
+/* Meanwhile the window may have been closed, and the devices deleted. */
+static void
+agent_told_cb (GObject      *devices,
+               GAsyncResult *result,
+               gpointer      user_data)
+{
+  g_autofree Opening *opening = user_data;
+
+  if (gtk_window_get_application (GTK_WINDOW (opening->window)) != NULL && admin_agent_is_shared (G_LIST_MODEL (devices)))
+    show (opening, G_LIST_MODEL (devices));
+  g_object_unref (opening->window);
+  g_object_unref (opening->connection);
+  g_clear_pointer (&opening->written, g_variant_unref);
+}
 
 static void
 activated_cb (GSimpleAction *action,
@@ -11,8 +44,7 @@ activated_cb (GSimpleAction *action,
 {
   AdminWindow *window = user_data;
 
-  admin_properties_window_show (gtk_window_get_application (GTK_WINDOW (window)), admin_window_get_connection (window),
-                                admin_window_get_selection (window));
+  admin_properties_action_open (window, admin_window_get_connection (window), admin_window_get_selection (window), NULL);
 }
 
 /* Of the past nothing can be set; the details show what was. */
@@ -60,4 +92,33 @@ admin_properties_action_add (AdminWindow *window)
   g_signal_connect_object (selection, "items-changed", G_CALLBACK (selection_changed_cb), action, G_CONNECT_SWAPPED);
   selection_changed_cb (action, 0, 0, 0, selection);
   g_action_map_add_action (G_ACTION_MAP (window), G_ACTION (action));
+}
+
+/**
+ * admin_properties_action_open:
+ * @window: a main window
+ * @connection: the connection to their cluster
+ * @objects: (element-type ClusterObject): at least one, all of one kind
+ * @written: (nullable): from admin_form_save()
+ *
+ * Shows their properties: at once, but those of fence devices when their agent has been asked what it takes.
+ */
+void
+admin_properties_action_open (AdminWindow     *window,
+                              AdminConnection *connection,
+                              GListModel      *objects,
+                              GVariant        *written)
+{
+  Opening *opening;
+
+  if (!admin_agent_is_shared (objects))
+    {
+      show (&(Opening) { window, connection, written }, objects);
+      return;
+    }
+  opening = g_new0 (Opening, 1);
+  opening->window = g_object_ref (window);
+  opening->connection = g_object_ref (connection);
+  opening->written = written != NULL ? g_variant_ref (written) : NULL;
+  admin_agent_ask (objects, agent_told_cb, opening);
 }

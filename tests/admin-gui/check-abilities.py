@@ -15,6 +15,7 @@ SCOPES = {"CLUSTER": "Cluster", "NODE": "Node", "GROUP": "Group", "RESOURCE": "R
 
 # The file that calls them, for a page, a window or a wizard.
 CALLED = {
+    "admin-gui/actions/admin-agent-menu.c": ["Cluster.ListFenceAgents"],
     "admin-gui/actions/admin-answer-row.c": ["Cluster.ListBackups"],
     "admin-gui/actions/admin-export.c": ["Cluster.Export"],
     "admin-gui/actions/admin-operation-row.c": ["Job.Cancel"],
@@ -22,6 +23,7 @@ CALLED = {
     "admin-gui/inspector/admin-explanation.c": ["*.Explain"],
     "admin-gui/inspector/admin-inspector.c": ["Cluster.CheckAccess"],
     "admin-gui/inspector/admin-prospects.c": ["Group.Plan"],
+    "admin-gui/model/admin-agent.c": ["Cluster.DescribeFenceAgent"],
     "admin-gui/model/admin-change.c": ["*.SetProperties", "*.ResetProperties", "*.SetPrivateProperties", "Group.SetPreferredOwners",
                                        "Resource.SetDependencyExpression", "Resource.*PossibleOwner"],
     "admin-gui/model/admin-dependency-choice.c": ["Resource.CanDependOn"],

@@ -364,6 +364,23 @@ START_TEST (what_is_kept_back)
 }
 END_TEST
 
+START_TEST (what_an_agent_declares)
+{
+  g_autoptr(GVariant) declared = g_variant_ref_sink (g_variant_new_parsed (
+    "[{'name': <'region'>, 'type': <'s'>, 'flags': <['required']>}, {'name': <'ssh'>, 'type': <'b'>}, {'name': <'ipport'>, 'type': <'i'>}]"));
+  g_autoptr(AdminForm) form = admin_form_new ("fence", declared, "");
+
+  put (form, "/org/cluster/fence_device/1", "{'Name': <'pdu'>, 'PrivateProperties': <{'ssh': <'On'>, 'ipport': <'22'>}>}");
+  ck_assert_ptr_null (admin_form_find (form, "lanplus"));
+  ck_assert (!(admin_property_get_field (admin_form_find (form, "region"))->flags & ADMIN_FIELD_ADVANCED));
+  ck_assert (admin_property_get_field (admin_form_find (form, "ssh"))->flags & ADMIN_FIELD_ADVANCED);
+  ck_assert_str_eq (admin_property_get_text (admin_form_find (form, "ssh")), "yes");
+  ck_assert_str_eq (admin_property_get_text (admin_form_find (form, "ipport")), "22");
+  admin_property_set_text (admin_form_find (form, "ipport"), "2222");
+  expect_command (form, "cluster fence set pdu --private ipport=2222");
+}
+END_TEST
+
 START_TEST (owners)
 {
   g_autoptr(AdminForm) form = admin_form_new ("group", NULL, "");
@@ -457,6 +474,7 @@ main (void)
   tcase_add_test (tcase, several_objects);
   tcase_add_test (tcase, what_nobody_declares);
   tcase_add_test (tcase, what_is_kept_back);
+  tcase_add_test (tcase, what_an_agent_declares);
   tcase_add_test (tcase, owners);
   tcase_add_test (tcase, what_is_still_to_be_made);
   tcase_add_test (tcase, policies_in_words);
