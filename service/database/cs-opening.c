@@ -368,6 +368,7 @@ cs_opening_run (CsOpening                 *self,
   opening.path = g_build_filename (directory, CS_DATABASE_NAME, NULL);
   cs_mark_read (&opening.mark, directory);
   opening.identity.incarnation = MAX (identity->incarnation, opening.mark.incarnation);
+  cs_reserve_drop (directory); /* opening writes, also on a full disk; it is taken again afterwards */
   ok = open_or_recover (&opening, self, &cause);
   return finish (&opening, self, ok, cause, error);
 }
@@ -398,6 +399,7 @@ cs_opening_anew (CsOpening                 *self,
   *self = (CsOpening) { NULL };
   opening.path = g_build_filename (directory, CS_DATABASE_NAME, NULL);
   opening.damage = g_strdup (damage);
+  cs_reserve_drop (directory);
   ok = cs_aside_move (opening.path, &opening.recovery.damaged_path, &cause) && learn (&opening, &cause)
        && open_file (&opening, self, &cause);
   return finish (&opening, self, ok, cause, error);

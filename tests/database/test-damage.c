@@ -421,6 +421,25 @@ START_TEST (a_disk_full_from_the_start_is_said)
 }
 END_TEST
 
+START_TEST (the_reserve_lets_it_start_on_a_full_disk)
+{
+  g_autofree char *filler = NULL;
+
+  if (!mount_small_disk ())
+    return;
+  filler = get_path ("filler");
+  fixture_must_open (&fixture);
+  set_number (1);
+  fixture_close (&fixture);
+  fill_disk (filler);
+  fixture_must_open (&fixture);
+  ck_assert_uint_eq (get_number (), 1);
+  fixture_close (&fixture);
+  umount2 (fixture.directory, MNT_DETACH);
+  fixture_clear (&fixture);
+}
+END_TEST
+
 START_TEST (a_read_only_disk_is_said)
 {
   g_autoptr(GError) error = NULL;
@@ -465,6 +484,7 @@ main (void)
   tcase_set_timeout (disk, 120);
   tcase_add_test (disk, a_full_disk_is_said_and_left_again);
   tcase_add_test (disk, a_disk_full_from_the_start_is_said);
+  tcase_add_test (disk, the_reserve_lets_it_start_on_a_full_disk);
   tcase_add_test (disk, a_read_only_disk_is_said);
   suite_add_tcase (suite, disk);
   runner = srunner_create (suite);
