@@ -304,7 +304,7 @@ handle_attached (CsEngine   *self,
   cs_engine_set_state (self, resource, report->state, report->message);
 }
 
-/* Of a resource that the database does not know: it was deleted while the service was away. */
+/* Of a resource that the database does not know: it was deleted while the service was away, or the database was lost. */
 static void
 handle_stranger (CsEngine *self,
                  CsReport *report)
@@ -314,6 +314,8 @@ handle_stranger (CsEngine *self,
 
   if (report->resource_id == NULL || (report->kind != CS_REPORT_ATTACHED && report->kind != CS_REPORT_STATE))
     return;
+  if (kind == CS_ORDER_TERMINATE && report->kind == CS_REPORT_ATTACHED)
+    g_hash_table_add (self->watch.strangers, g_strdup (report->resource_id));
   action = g_new0 (CsAction, 1);
   action->kind = CS_ACTION_ORDER;
   action->order = cs_order_new (kind, report->resource_id, report->run + 1, NULL);
@@ -360,6 +362,8 @@ cs_monitoring_report (CsEngine *self,
 {
   CsResource *resource = report->resource_id != NULL ? cs_model_get_resource (self->model, report->resource_id) : NULL;
 
+  if (report->resource_id != NULL && report->kind == CS_REPORT_STATE && is_nothing (report->state))
+    g_hash_table_remove (self->watch.strangers, report->resource_id);
   if (resource == NULL)
     {
       handle_stranger (self, report);

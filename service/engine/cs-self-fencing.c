@@ -20,12 +20,14 @@ cs_self_fencing_init (CsWatch *self)
 {
   self->least_ms = G_MAXUINT;
   self->is_due = self->runs = TRUE;
+  self->strangers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 }
 
 void
 cs_self_fencing_clear (CsWatch *self)
 {
   g_free (self->watchdog);
+  g_hash_table_unref (self->strangers);
 }
 
 static CsNode *
@@ -208,10 +210,17 @@ cs_engine_get_deadline (CsEngine *self)
   guint promised_ms = get_promised_ms (self);
   gint64 rest_ms;
 
-  if (promised_ms == G_MAXUINT || self->watch.timeout_ms == 0 || !self->watch.runs || self->standing.lease_us == G_MAXINT64)
+  if (cs_standing_is_alone (self) || self->watch.timeout_ms == 0 || (!self->watch.runs && g_hash_table_size (self->watch.strangers) == 0))
     return G_MAXINT64;
-  /* A predecessor may have left something running, and has set the time; until this service is admitted, a last promise of its may come into the log. */
-  if (self->standing.lease_from_us == 0 || get_here (self) == NULL || !cs_node_is_admitted (get_here (self)))
+  /*
+   * A predecessor may have left something running, and has set the time. Until this service is admitted it does not know what was promised: a last
+   * promise may come into the log, or the database here was lost.
+   */
+  if (get_here (self) == NULL || !cs_node_is_admitted (get_here (self)))
+    return 0;
+  if (promised_ms == G_MAXUINT || self->standing.lease_us == G_MAXINT64)
+    return G_MAXINT64;
+  if (self->standing.lease_from_us == 0)
     return 0;
   rest_ms = ((gint64) promised_ms - SLACK_MS) * 100 / 101 - self->watch.timeout_ms;
   return self->standing.lease_from_us + rest_ms * 1000;

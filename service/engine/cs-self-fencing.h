@@ -14,6 +14,7 @@ G_BEGIN_DECLS
  * @is_under_way: a promise is on its way into the log
  * @least_ms: the shortest promise that may have come into the log without this node knowing; %G_MAXUINT: none
  * @runs: something of a group may run here
+ * @strangers: set of ids of resources that ran here unknown to the database, and are not known to have ended
  * @has_stopped: something stopped since @runs was looked at
  * @is_withdrawn: the service is about to end and to leave its resources running: nobody is to count on it
  * @has_ended: the machine or the service is to end at once, and was told so
@@ -28,6 +29,7 @@ typedef struct
   gboolean is_under_way;
   guint least_ms;
   gboolean runs;
+  GHashTable *strangers;
   gboolean has_stopped;
   gboolean is_withdrawn;
   gboolean has_ended;

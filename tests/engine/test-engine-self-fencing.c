@@ -251,11 +251,38 @@ START_TEST (who_is_counted_as_stopped_and_still_runs_something_ends_at_once)
 }
 END_TEST
 
+START_TEST (a_service_without_its_database_leaves_the_watchdog_armed_until_all_has_ended)
+{
+  for (guint is_stuck = 0; is_stuck <= 1; is_stuck++)
+    {
+      g_autoptr(CsModel) model = cs_model_new ("2");
+      g_autoptr(CsMembership) nobody = cs_membership_new ();
+      CsEngine *engine = cs_engine_new (model);
+      CsClock now = { .steady_us = G_USEC_PER_SEC };
+      CsReport report = { .kind = CS_REPORT_ATTACHED, .resource_id = (char *) "unknown", .state = CS_RESOURCE_ONLINE };
+
+      cs_engine_set_membership (engine, nobody, &now);
+      cs_engine_set_watchdog (engine, "hardware", WATCHDOG_MS, &now);
+      cs_engine_start (engine, &now);
+      ck_assert_int_eq (cs_engine_get_deadline (engine), 0);
+      cs_engine_set_lease (engine, 0, 2 * now.steady_us, FALSE, &now);
+      cs_engine_report (engine, &report, &now);
+      cs_engine_report (engine, &(CsReport) { .kind = CS_REPORT_SETTLED }, &now);
+      report.kind = CS_REPORT_STATE;
+      report.state = is_stuck ? CS_RESOURCE_OFFLINE_PENDING : CS_RESOURCE_OFFLINE;
+      cs_engine_report (engine, &report, &now);
+      g_ptr_array_unref (cs_engine_take_actions (engine, &now));
+      ck_assert_int_eq (cs_engine_get_deadline (engine), is_stuck ? 0 : G_MAXINT64);
+      cs_engine_free (engine);
+    }
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
-    what_a_dead_monitor_left_keeps_the_watchdog_armed,
+    what_a_dead_monitor_left_keeps_the_watchdog_armed, a_service_without_its_database_leaves_the_watchdog_armed_until_all_has_ended,
     the_groups_of_a_dead_node_wait_for_its_watchdog, a_node_that_is_cut_off_has_stopped_by_then_and_comes_back, what_cannot_be_stopped_costs_the_machine,
     a_service_that_hangs_or_is_gone_costs_the_machine, a_node_that_runs_nothing_is_left_alone, a_weak_watchdog_counts_only_where_it_is_allowed,
     who_keeps_its_groups_is_not_counted_on, what_runs_on_without_the_service_is_not_counted_on, the_next_leader_counts_from_when_it_was_made,
