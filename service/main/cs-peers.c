@@ -314,6 +314,7 @@ cs_peers_send (CsPeers    *self,
 
   for (guint i = 0; i < count; i++)
     {
+      self->incarnation = MAX (self->incarnation, messages[i]->incarnation); /* a replica that has begun anew has a higher one */
       messages[i]->level = self->level;
       messages[i]->from = self->node;
       messages[i]->incarnation = self->incarnation;
