@@ -218,7 +218,7 @@ cs_database_has_contact (CsDatabase *self)
 gboolean
 cs_database_is_synced (CsDatabase *self)
 {
-  return self->replica != NULL && cs_replica_is_synced (self->replica);
+  return self->replica != NULL && self->had_revision == 0 && cs_replica_is_synced (self->replica);
 }
 
 /**
@@ -311,7 +311,7 @@ cs_database_get_last_heard (CsDatabase *self,
 const CsVoters *
 cs_database_get_voters (CsDatabase *self)
 {
-  return self->replica != NULL ? cs_replica_get_voters (self->replica) : NULL;
+  return self->replica != NULL && self->had_revision == 0 ? cs_replica_get_voters (self->replica) : NULL;
 }
 
 /**

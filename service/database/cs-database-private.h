@@ -110,6 +110,8 @@ struct _CsDatabase
   gboolean has_failed;
   gboolean is_renewing;    /* the database is put aside and begun anew */
   gboolean is_compacting;
+  guint64 had_revision;    /* of the one that was put aside, until the new one has got so far; else 0 */
+  guint64 had_generation;
 
   gint64 backup_us;         /* CLOCK_BOOTTIME, when the last automatic backup was made */
   guint64 backup_revision;  /* the last one that changed the tree at the last one */
@@ -126,6 +128,7 @@ void     cs_database_wake            (CsDatabase *self);
 void     cs_database_ask_witness     (CsDatabase *self);
 void     cs_database_tell            (CsDatabase *self, GQueue *answers);
 void     cs_database_tell_queued     (CsDatabase *self);
+void     cs_database_tell_replaced   (CsDatabase *self);
 void     cs_database_tell_standing   (CsDatabase *self);
 void     cs_database_queue_answers   (CsDatabase *self);
 void     cs_database_answer_all      (CsDatabase *self, CsAnswerKind kind);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-database-cluster.h"
 #include "cs-database-private.h"
 
 /* What goes between the callers, the replica, the disk and the other nodes. */
@@ -76,7 +77,10 @@ apply_committed (CsDatabase *self)
         self->changed_revision = effect->applied->index;
       if (effect->voters != NULL || effect->level != 0)
         self->has_new_voters = TRUE;
-      g_signal_emit_by_name (self, "applied", effect->applied);
+      if (self->had_revision != 0)
+        cs_database_tell_replaced (self);
+      else
+        g_signal_emit_by_name (self, "applied", effect->applied);
       cs_database_tell (self, &answers);
     }
   /* Who waits for no entry of his own: told from the main loop, since who asked may be in the middle of it. */
@@ -106,7 +110,7 @@ cs_database_tell_standing (CsDatabase *self)
   now.leads = cs_replica_leads (self->replica);
   now.is_open = cs_replica_is_open (self->replica);
   now.has_contact = cs_replica_has_contact (self->replica);
-  now.is_synced = cs_replica_is_synced (self->replica);
+  now.is_synced = cs_database_is_synced (self);
   now.is_evicted = cs_replica_is_evicted (self->replica);
   now.epoch = cs_replica_get_epoch (self->replica);
   now.lease_us = cs_replica_get_lease (self->replica, &now.lease_commit);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-database-cluster.h"
 #include "cs-database-private.h"
 #include "cs-event.h"
 
@@ -53,6 +54,22 @@ cs_database_replace_tree (CsDatabase *self,
   for (guint i = 0; i < keys->len; i++)
     cs_tree_remove (self->tree, keys->pdata[i]);
   cs_tree_visit (tree, "", copy_key, self->tree);
+}
+
+/*
+ * cs_database_tell_replaced:
+ *
+ * Tells that the tree is another one, unless it is older than one that was put aside: who listens would take the past for the present, and
+ * end what runs here.
+ */
+void
+cs_database_tell_replaced (CsDatabase *self)
+{
+  if (cs_database_get_revision (self) < self->had_revision && cs_database_get_generation (self) <= self->had_generation)
+    return;
+  self->had_revision = 0;
+  self->has_new_voters = TRUE;
+  g_signal_emit_by_name (self, "replaced");
 }
 
 static void
@@ -127,6 +144,8 @@ cs_database_renew (CsDatabase *self,
   renewal->database = g_object_ref (self);
   renewal->damage = g_strdup (damage);
   self->is_renewing = TRUE;
+  self->had_revision = MAX (self->had_revision, cs_database_get_revision (self));
+  self->had_generation = cs_database_get_generation (self);
   cs_database_answer_all (self, CS_ANSWER_IN_DOUBT);
   for (guint i = 0; i < self->under_way->len; i++)
     ((CsDatabaseWork *) self->under_way->pdata[i])->is_finished = TRUE;

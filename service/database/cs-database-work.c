@@ -187,8 +187,7 @@ tell_installed (CsDatabase     *self,
     : g_strdup_printf (_("This node was too far behind, and got the cluster database as a whole from another one. The one before is kept as %s"), kept);
 
   cs_database_backup_begin (self);
-  self->has_new_voters = TRUE;
-  g_signal_emit_by_name (self, "replaced");
+  cs_database_tell_replaced (self);
   cs_database_notice (self, work->installed.is_overruled ? CS_EVENT_WARNING : CS_EVENT_NOTICE, "database-replaced", message);
 }
 

@@ -244,7 +244,10 @@ notice_cb (CsDatabase *database,
            const char *message,
            CsService  *self)
 {
-  cs_service_note (self, TRUE, severity, kind, message);
+  if (g_str_equal (kind, "database-recovered"))
+    self->is_recovery_told = FALSE; /* it is recorded when this node has caught up */
+  else
+    cs_service_note (self, TRUE, severity, kind, message);
 }
 
 static void
