@@ -7,6 +7,7 @@
 #include "cs-database-cluster.h"
 #include "cs-event.h"
 #include "cs-first-start.h"
+#include "cs-lease-record.h"
 #include "cs-service-private.h"
 
 /* This node among others: what is known of them and of the votes goes on the bus, and a founder makes the cluster. */
@@ -312,7 +313,11 @@ cs_service_open_cluster (CsService  *self,
                          GError    **error)
 {
   CsDriver *driver = self->options.driver;
+  gint64 lease_us = cs_lease_record_load (self->options.run_dir);
+  CsClock now = cs_service_read_clock ();
 
+  if (lease_us != 0) /* the predecessor's ends also when Corosync never says who is there */
+    cs_engine_set_lease (self->engine, 0, lease_us, FALSE, &now);
   self->link_news = cs_link_news_new (self->model);
   self->cluster = cs_cluster_new (self->identity, self->options.boot_id, self->options.run_dir, driver, self->database, self->engine);
   g_signal_connect_object (self->cluster, "decide", G_CALLBACK (decide_cb), self, 0);
