@@ -27,6 +27,7 @@ typedef struct
   CsWitnessCalls *owner;
   CsRequest *request;
   char *path;
+  char *witness;   /* its identity */
   guint n_waiting; /* nodes that still look for it */
   GError *error;   /* (nullable): of the first that does not find it */
 } Choice;
@@ -85,6 +86,7 @@ choice_free (Choice *choice)
   cs_request_unref (choice->request);
   g_clear_error (&choice->error);
   g_free (choice->path);
+  g_free (choice->witness);
   g_free (choice);
 }
 
@@ -105,7 +107,8 @@ recorded (guint64       index,
 static void
 record (CsWitnessCalls *self,
         CsRequest      *request,
-        const char     *path)
+        const char     *path,
+        const char     *witness)
 {
   CsTransaction *change = cs_transaction_new ();
 
@@ -121,7 +124,7 @@ record (CsWitnessCalls *self,
   if (path != NULL)
     {
       cs_transaction_set (change, CS_WITNESS_KEY_PATH, g_variant_new_string (path));
-      cs_transaction_set (change, CS_WITNESS_KEY_ID, g_variant_new_string (request->new_id));
+      cs_transaction_set (change, CS_WITNESS_KEY_ID, g_variant_new_string (witness));
     }
   else
     cs_transaction_delete_tree (change, CS_WITNESS_FOLDER);
@@ -143,7 +146,7 @@ one_looked (Choice       *choice,
   if (--choice->n_waiting > 0)
     return;
   if (choice->error == NULL && choice->owner->cluster != NULL)
-    record (choice->owner, choice->request, choice->path);
+    record (choice->owner, choice->request, choice->path, choice->witness);
   else if (choice->error != NULL)
     cs_request_return_error (choice->request, choice->error);
   choice_free (choice);
@@ -162,14 +165,11 @@ looked_there (CsRequest    *request,
 
 /* Every node that is up looks for it. */
 static void
-created (GObject      *source,
-         GAsyncResult *result,
-         gpointer      user_data)
+ask_others (Choice *choice)
 {
-  Choice *choice = user_data;
   CsWitnessCalls *self = choice->owner;
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  gboolean is_there = cs_witness_client_finish (result, &choice->error);
+  gboolean is_there = choice->error == NULL;
 
   choice->n_waiting = 1;
   for (guint i = 0; is_there && self->cluster != NULL && i < nodes->len; i++)
@@ -179,12 +179,61 @@ created (GObject      *source,
 
       if (!node->is_up || g_str_equal (node->id, cs_model_get_local_node_id (self->model)))
         continue;
-      request = cs_request_new (CS_OBJECT_CLUSTER, node->id, QUORUM, FIND_WITNESS, g_variant_new ("(ss)", choice->path, choice->request->new_id), NULL, looked_there, choice);
+      request = cs_request_new (CS_OBJECT_CLUSTER, node->id, QUORUM, FIND_WITNESS, g_variant_new ("(ss)", choice->path, choice->witness), NULL, looked_there, choice);
       request->author = g_strdup (choice->request->author);
       choice->n_waiting++;
       cs_cluster_forward (self->cluster, request, node->id);
     }
   one_looked (choice, "", NULL);
+}
+
+static void
+created (GObject      *source,
+         GAsyncResult *result,
+         gpointer      user_data)
+{
+  Choice *choice = user_data;
+
+  cs_witness_client_finish (result, &choice->error);
+  ask_others (choice);
+}
+
+static void
+create (Choice *choice)
+{
+  g_free (choice->witness);
+  choice->witness = g_strdup (choice->request->new_id);
+  cs_witness_client_create_async (cs_witness_get_client (choice->owner->witness), choice->path, choice->witness, created, choice);
+}
+
+static const char *
+get_recorded (CsWitnessCalls *self,
+              const char     *key)
+{
+  GVariant *value = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
+
+  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? g_variant_get_string (value, NULL) : NULL;
+}
+
+/* The witness that there is stays as it is. Under another name it cannot be told from a copy, which has forgotten what was promised since. */
+static void
+looked_here (GObject      *source,
+             GAsyncResult *result,
+             gpointer      user_data)
+{
+  Choice *choice = user_data;
+  gboolean is_there = cs_witness_client_finish (result, &choice->error);
+
+  if (!is_there && choice->owner->cluster != NULL && !g_error_matches (choice->error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
+    {
+      g_clear_error (&choice->error);
+      create (choice);
+      return;
+    }
+  if (is_there && g_strcmp0 (choice->path, get_recorded (choice->owner, CS_WITNESS_KEY_PATH)) != 0)
+    g_set_error (&choice->error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
+                 _("%s is the present witness under another name, or a copy of it. To use it, run “cluster quorum witness none” first"), choice->path);
+  ask_others (choice);
 }
 
 /* The votes of all nodes, and of those that are up. */
@@ -247,8 +296,12 @@ choose (CsWitnessCalls *self,
   choice->owner = g_rc_box_acquire (self);
   choice->request = cs_request_ref (request);
   choice->path = g_strdup (path);
+  choice->witness = g_strdup (get_recorded (self, CS_WITNESS_KEY_ID));
   self->is_busy = TRUE;
-  cs_witness_client_create_async (cs_witness_get_client (self->witness), path, request->new_id, created, choice);
+  if (choice->witness != NULL)
+    cs_witness_client_look_async (cs_witness_get_client (self->witness), path, choice->witness, looked_here, choice);
+  else
+    create (choice);
 }
 
 /* What it would come to; as Cluster.Plan answers. Whether every node reaches the path is only known when it is tried. */
@@ -309,7 +362,7 @@ set_witness (CsWitnessCalls *self,
           if (request->plan)
             return_plan (self, request, path);
           else if (is_none)
-            record (self, request, NULL);
+            record (self, request, NULL, NULL);
           else
             choose (self, request, path);
           return;

@@ -39,6 +39,17 @@ witness_is n1 voting || wrong "an import has taken it away"
 writes n1 first
 within 30 value_is n2 first
 
+step "it is named again, and under a name that only n1 knows: it stays the one that it is"
+identity () { head -c 4096 "$shared/witness" | cksum; }
+before=$(identity)
+on n1 cluster quorum witness disk Path=/shared/witness
+on n1 ln -s /shared/witness /var/lib/alias
+on n1 cluster quorum witness disk Path=/var/lib/alias && wrong "it was taken"
+[ "$(identity)" = "$before" ] || wrong "it was made anew"
+
+step "at a shutdown it outlasts the service"
+[[ "$(on n1 systemctl show --property After clusterd)" == *cluster-witness@* ]] || wrong "they are stopped side by side"
+
 for lost in n2 n1; do
   left=n1; [ $lost = n2 ] || left=n2
   step "$lost loses power, $left goes on"
