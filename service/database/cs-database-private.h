@@ -98,6 +98,7 @@ struct _CsDatabase
   CsWitnessOrder *order;   /* (nullable): for the witness, not answered yet */
   CsDatabaseStanding standing;
   gboolean has_new_voters;
+  guint32 disputant;       /* that was told of */
 
   GHashTable *submissions; /* token -> CsSubmission */
   guint64 tokens;

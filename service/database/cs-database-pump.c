@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
 #include "cs-database-cluster.h"
 #include "cs-database-private.h"
+#include "cs-event.h"
 
 /* What goes between the callers, the replica, the disk and the other nodes. */
 
@@ -130,6 +133,41 @@ cs_database_tell_standing (CsDatabase *self)
     g_signal_emit_by_name (self, "lease-changed");
 }
 
+static const char *
+get_node_name (CsDatabase *self,
+               guint       node)
+{
+  g_autofree char *key = g_strdup_printf ("/nodes/%u/Name", node);
+  GVariant *name = cs_tree_lookup (self->tree, key, NULL);
+
+  return name != NULL && g_variant_is_of_type (name, G_VARIANT_TYPE_STRING) ? g_variant_get_string (name, NULL) : "?";
+}
+
+/* Only people can say which of the two is right. */
+static void
+tell_dispute (CsDatabase *self)
+{
+  guint32 told = self->disputant;
+  g_autofree char *message = NULL;
+
+  self->disputant = self->replica != NULL ? cs_replica_get_disputant (self->replica) : 0;
+  if (self->disputant == 0 || self->disputant == told)
+    return;
+  message = g_strdup_printf (_("The cluster databases of nodes “%s” and “%s” differ, and no majority says which is right. Compare “cluster database snapshot” on both, "
+                               "and take the vote of the wrong one with “cluster quorum votes NODE 0”: it gets the database anew. Then give the vote back"),
+                             get_node_name (self, self->identity.node), get_node_name (self, self->disputant));
+  cs_database_notice (self, CS_EVENT_CRITICAL, "databases-differ", message);
+}
+
+/* Whether there is somebody to learn from. */
+static gboolean
+has_other_voter (CsDatabase *self)
+{
+  GPtrArray *voters = cs_replica_get_voters (self->replica)->voters;
+
+  return voters->len > 1 || (voters->len == 1 && ((CsVoter *) voters->pdata[0])->node != self->identity.node);
+}
+
 static void
 heed_failure (CsDatabase *self)
 {
@@ -137,7 +175,7 @@ heed_failure (CsDatabase *self)
 
   if (failure == NULL)
     return;
-  if (cs_replica_differs (self->replica) && cs_replica_get_voters (self->replica)->voters->len > 1)
+  if (cs_replica_differs (self->replica) && has_other_voter (self))
     cs_database_renew (self, failure);
   else
     cs_database_fail (self, failure);
@@ -182,6 +220,7 @@ cs_database_pump (CsDatabase *self,
   cs_database_push_questions (self, cs_replica_is_full (self->replica));
   cs_database_ask_witness (self);
   cs_database_tell_standing (self);
+  tell_dispute (self);
   if (self->store != NULL && self->replica != NULL)
     arrange_wake (self);
 }

@@ -224,7 +224,7 @@ apply_check (CsReplica  *self,
   outcome->effect = new_effect (self, entry, tree);
   outcome->effect->forget_requests_to = cs_dedup_prune (self->dedup, entry->time_us);
   if (self->role != CS_ROLE_LEADER)
-    self->unchecked = 0;
+    self->unchecked = self->disputant = 0;
   return TRUE;
 }
 

@@ -40,6 +40,19 @@ get_disagreeing (const CsVoter *voter,
   return peer != NULL && peer->check_index != 0 && !peer->checks;
 }
 
+static guint32
+find_disputant (CsReplica *self)
+{
+  for (guint i = 0; i < self->applied_voters->voters->len; i++)
+    {
+      const CsVoter *voter = self->applied_voters->voters->pdata[i];
+
+      if (get_disagreeing (voter, self))
+        return voter->node;
+    }
+  return 0;
+}
+
 /* What a leader writes on its own account when it is due. */
 static void
 append_check (CsReplica *self)
@@ -53,10 +66,12 @@ append_check (CsReplica *self)
     }
   if (cs_replica_get_decided (self, get_agreeing) == 0)
     {
+      self->disputant = find_disputant (self);
       self->check_at = self->now.monotonic_us + CS_REPLICA_CHECK_US;
       return;
     }
   self->unchecked = 0;
+  self->disputant = 0;
   cs_digest_to_bytes (&self->digest, digest);
   cs_replica_append_own (self, CS_ENTRY_CHECK,
                          g_variant_new ("(t@ay)", self->applied,

@@ -257,6 +257,7 @@ struct _CsReplica
   GPtrArray *effects;      /* (element-type CsEffect): applied, not yet handed to the disk */
   gint64 flush_at;
   guint unchecked;         /* updates applied since the last CHECK */
+  guint32 disputant;       /* a voter that differs from this leader while neither has a majority; 0: none */
   gint64 check_at;
   gboolean is_full;
   gint64 retry_at;

@@ -66,6 +66,18 @@ cs_replica_differs (CsReplica *self)
 }
 
 /**
+ * cs_replica_get_disputant:
+ * @self: a replica
+ *
+ * Returns: a voter whose data differed when this node last checked as leader, with no majority for either; 0: none
+ */
+guint32
+cs_replica_get_disputant (CsReplica *self)
+{
+  return self->disputant;
+}
+
+/**
  * cs_replica_is_outdated:
  * @self: a replica
  *

@@ -175,6 +175,7 @@ gint64          cs_replica_get_wake    (CsReplica *self);
 gboolean        cs_replica_is_open     (CsReplica *self);
 gboolean        cs_replica_is_full     (CsReplica *self);
 gboolean        cs_replica_differs     (CsReplica *self);
+guint32         cs_replica_get_disputant (CsReplica *self);
 gboolean        cs_replica_is_outdated (CsReplica *self);
 guint           cs_replica_get_level   (CsReplica *self);
 const char     *cs_replica_get_failure (CsReplica *self);
