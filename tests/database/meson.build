@@ -7,6 +7,8 @@ database_test_dep = declare_dependency(link_with: database_test_lib, include_dir
 bench_commit = executable('bench-commit', 'bench-commit.c', include_directories: root_inc, dependencies: database_dep)
 benchmark('commit', bench_commit, suite: 'bench', timeout: 300)
 
+falsify_database = executable('falsify-database', 'falsify-database.c', include_directories: root_inc, dependencies: database_test_dep)
+
 foreach name : ['calls', 'damage', 'database', 'log', 'nodes', 'nodes-damage', 'records', 'snapshot', 'text']
   test(name, executable('test-' + name, 'test-' + name + '.c', include_directories: root_inc, dependencies: database_test_dep),
     suite: 'database', timeout: 120)

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-opening.h"
 #include "nodes.h"
 #include "sanitized.h"
 
@@ -367,4 +368,23 @@ nodes_was_noticed (Nodes      *self,
     if (g_str_has_prefix (notices->pdata[i], kind))
       return TRUE;
   return FALSE;
+}
+
+/* Puts something else into the tree on the disk, so that all the file's own checks hold. */
+void
+nodes_falsify (const char *directory)
+{
+  g_autoptr(CsDatabaseFile) file = cs_database_file_open (directory, CS_DATABASE_NAME, NULL);
+  g_autoptr(GVariant) value = g_variant_ref_sink (g_variant_new_uint32 (666));
+  g_autoptr(GBytes) box = cs_sql_box (value);
+  g_autoptr(CsTree) tree = cs_tree_new ();
+  CsReplicaStart start;
+
+  g_assert_true (cs_tables_load (file->sql, &file->tables, &start, tree, NULL));
+  cs_replica_start_clear (&start);
+  cs_digest_add (&file->tables.meta.digest, "tree", "/applications/false", value);
+  g_assert_true (cs_sql_execute (file->sql, CS_SQL_BEGIN, NULL));
+  g_assert_true (cs_sql_execute (file->sql, CS_SQL_TREE_SET, NULL, "/applications/false", box, (gint64) 2));
+  g_assert_true (cs_meta_write (&file->tables.meta, file->sql, NULL));
+  g_assert_true (cs_sql_execute (file->sql, CS_SQL_COMMIT, NULL));
 }

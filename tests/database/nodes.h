@@ -55,5 +55,6 @@ void     nodes_run_until (gboolean (*condition) (gpointer data), gpointer data, 
 guint64  nodes_set       (Nodes *self, guint32 id, const char *key, guint number);
 guint    nodes_get       (Nodes *self, guint32 id, const char *key);
 gboolean nodes_was_noticed (Nodes *self, guint32 id, const char *kind);
+void     nodes_falsify   (const char *directory);
 
 G_END_DECLS

@@ -204,25 +204,6 @@ START_TEST (a_forced_quorum_overrules_the_others)
 }
 END_TEST
 
-/* Puts something else into the tree on the disk, so that all the file's own checks hold. */
-static void
-falsify (guint32 id)
-{
-  g_autoptr(CsDatabaseFile) file = cs_database_file_open (nodes.all[id].fixture.directory, CS_DATABASE_NAME, NULL);
-  g_autoptr(GVariant) value = g_variant_ref_sink (g_variant_new_uint32 (666));
-  g_autoptr(GBytes) box = cs_sql_box (value);
-  g_autoptr(CsTree) tree = cs_tree_new ();
-  CsReplicaStart start;
-
-  ck_assert (cs_tables_load (file->sql, &file->tables, &start, tree, NULL));
-  cs_replica_start_clear (&start);
-  cs_digest_add (&file->tables.meta.digest, "tree", "/applications/false", value);
-  ck_assert (cs_sql_execute (file->sql, CS_SQL_BEGIN, NULL));
-  ck_assert (cs_sql_execute (file->sql, CS_SQL_TREE_SET, NULL, "/applications/false", box, (gint64) 2));
-  ck_assert (cs_meta_write (&file->tables.meta, file->sql, NULL));
-  ck_assert (cs_sql_execute (file->sql, CS_SQL_COMMIT, NULL));
-}
-
 static gboolean
 was_renewed (gpointer data)
 {
@@ -244,7 +225,7 @@ START_TEST (a_follower_that_differs_learns_anew)
   g_autofree char *damaged = NULL;
 
   nodes_close (&nodes, 3);
-  falsify (3);
+  nodes_falsify (nodes.all[3].fixture.directory);
   nodes_must_open (&nodes, 3);
   ck_assert_uint_eq (nodes_get (&nodes, 3, "/applications/false"), 666);
   nodes_wait_leader (&nodes);
@@ -273,7 +254,7 @@ START_TEST (a_leader_that_differs_learns_anew_and_not_the_others)
 {
   for (guint i = 1; i <= 3; i++)
     nodes_close (&nodes, i);
-  falsify (1);
+  nodes_falsify (nodes.all[1].fixture.directory);
   for (guint i = 1; i <= 3; i++)
     nodes_must_open (&nodes, i);
   /* All have the same log, so the one with the lowest number is to lead. */

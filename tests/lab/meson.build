@@ -23,3 +23,4 @@ test('quorum', bash, args: [files('test-quorum.sh'), meson.project_build_root()]
 test('qdevice', bash, args: [files('test-qdevice.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 wrong_clock = shared_module('wrong-clock', 'wrong-clock.c', include_directories: root_inc)
 test('bad-nodes', bash, args: [files('test-bad-nodes.sh'), meson.project_build_root()], depends: wrong_clock, suite: 'lab', timeout: 300, priority: 10)
+test('healing', bash, args: [files('test-healing.sh'), meson.project_build_root()], depends: falsify_database, suite: 'lab', timeout: 300, priority: 10)
