@@ -242,7 +242,7 @@ find_hours (gint64 until_us)
 {
   guint chosen = 0;
 
-  while (until_us > g_get_real_time () + hours[chosen] * G_TIME_SPAN_HOUR && chosen < G_N_ELEMENTS (hours) - 1)
+  while (chosen < G_N_ELEMENTS (hours) - 1 && until_us > g_get_real_time () + hours[chosen] * G_TIME_SPAN_HOUR)
     chosen++;
   return chosen;
 }
