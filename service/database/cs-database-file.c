@@ -308,13 +308,15 @@ cs_database_file_read (CsDatabaseFile  *self,
  * cs_database_file_count_voters:
  * @self: a database
  *
- * Returns: how many voters it knows
+ * Returns: how many voters it knows; 2 when the only one is another node, so that 1 means that nobody else is to be asked
  */
 guint
 cs_database_file_count_voters (CsDatabaseFile *self)
 {
   g_autoptr(CsVoters) voters = cs_voters_from_variant (self->tables.meta.voters);
 
+  if (voters->voters->len == 1 && ((CsVoter *) voters->voters->pdata[0])->node != self->tables.meta.node)
+    return 2;
   return voters->voters->len;
 }
 

@@ -94,6 +94,35 @@ START_TEST (a_node_too_far_behind_gets_a_snapshot)
 }
 END_TEST
 
+static gboolean
+has_one_voter (gpointer database)
+{
+  return cs_database_get_voters (database)->voters->len == 1;
+}
+
+static gboolean
+has_value (gpointer database)
+{
+  return cs_tree_lookup (cs_database_get_tree (database), "/applications/a", NULL) != NULL;
+}
+
+START_TEST (a_node_without_a_vote_does_not_begin_a_cluster_of_its_own)
+{
+  g_autofree char *path = get_path (3, CS_DATABASE_NAME);
+
+  nodes_set (&nodes, 1, "/nodes/2/Votes", 0);
+  nodes_set (&nodes, 1, "/nodes/3/Votes", 0);
+  nodes_run_until (has_one_voter, nodes.all[3].fixture.database, "one voter");
+  nodes_set (&nodes, 1, "/applications/a", 1);
+  nodes_run_until (has_value, nodes.all[3].fixture.database, "the value");
+  nodes_close (&nodes, 3);
+  ck_assert (g_file_set_contents (path, "rubbish", -1, NULL));
+  nodes_must_open (&nodes, 3);
+  ck_assert_uint_eq (cs_database_get_revision (nodes.all[3].fixture.database), 0);
+  nodes_run_until (has_value, nodes.all[3].fixture.database, "the value, anew");
+}
+END_TEST
+
 static guint
 count_files (guint32     id,
              const char *folder)
@@ -394,6 +423,7 @@ main (void)
   tcase_add_test (tcase, a_lost_file_of_the_founder_is_learnt_anew);
   tcase_add_test (tcase, a_backup_of_the_founder_does_not_overrule_the_others);
   tcase_add_test (tcase, an_old_copy_is_learnt_anew);
+  tcase_add_test (tcase, a_node_without_a_vote_does_not_begin_a_cluster_of_its_own);
   tcase_add_test (tcase, the_database_of_another_cluster_is_refused);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);
