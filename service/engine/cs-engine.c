@@ -305,6 +305,7 @@ timer_went_off (CsEngine    *self,
     case CS_TIMER_FENCING:
     case CS_TIMER_JOB_LOOK:
     case CS_TIMER_GATHERED:
+    case CS_TIMER_LISTENING:
       return; /* it is looked at after every event */
     case CS_TIMER_FAILBACK:
       self->standing.is_failback_due = TRUE;
@@ -401,6 +402,7 @@ cs_engine_take_actions (CsEngine      *self,
   GPtrArray *actions;
 
   self->now = *now;
+  cs_listening_look (self);
   while (self->dirty->len > 0)
     {
       g_autofree char *id = g_ptr_array_steal_index (self->dirty, 0);

@@ -94,9 +94,13 @@ why_unplaced (CsEngine *self,
   g_autoptr(CsPlacement) placement = NULL;
   g_auto(CsPlace) place = { NULL };
   const char *from = owner != NULL ? owner->id : cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER);
+  char *listening;
 
   if (cs_group_is_held (group))
     return g_strdup (_("it is on hold, and the node that owned it has stopped: release it, or move it to another node"));
+  listening = cs_listening_describe (self);
+  if (listening != NULL)
+    return listening;
   placement = cs_placement_new (self, NULL);
   if (cs_placement_is_possible (placement, group))
     return g_strdup (_("it is about to be given to a node"));

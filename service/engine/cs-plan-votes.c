@@ -66,7 +66,7 @@ static void
 warn_of_force (CsPlan *plan)
 {
   g_ptr_array_add (plan->notes, g_strdup (_("what only the other nodes have is lost; and if one of them still runs, its groups will run twice")));
-  g_ptr_array_add (plan->notes, g_strdup (_("start the others one at a time afterwards; one that was a majority by itself must first give up its database (see the manual, Quorum)")));
+  g_ptr_array_add (plan->notes, g_strdup (_("start the others only when they can reach this node: out of its reach, a majority of the old database goes on with that (see the manual, Quorum)")));
 }
 
 void

@@ -27,6 +27,7 @@ cs_standing_clear (CsStanding *self)
   g_hash_table_unref (self->said_resources);
   g_hash_table_unref (self->said_groups);
   g_hash_table_unref (self->absent_since);
+  g_free (self->listening.why);
 }
 
 /* By itself: it was never told of others, and needs nobody's leave. */
@@ -36,10 +37,11 @@ cs_standing_is_alone (CsEngine *self)
   return self->standing.membership == NULL;
 }
 
+/* Whether it decides for the cluster: it leads the log, and that is not in doubt. */
 gboolean
 cs_standing_leads (CsEngine *self)
 {
-  return self->standing.membership != NULL && self->standing.membership->leads;
+  return self->standing.membership != NULL && self->standing.membership->leads && self->standing.listening.why == NULL;
 }
 
 /* Whether the node is there now. */
@@ -63,9 +65,10 @@ char *
 cs_standing_why_no_start (CsEngine *self)
 {
   CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+  char *listening = cs_listening_describe (self);
 
-  if (cs_standing_is_alone (self))
-    return NULL;
+  if (cs_standing_is_alone (self) || listening != NULL)
+    return listening;
   if (!cs_standing_has_lease (self) && cs_survivor_get_lost (self) != NULL)
     return cs_survivor_describe (self);
   if (!cs_standing_has_lease (self))

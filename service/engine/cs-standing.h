@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-engine.h"
+#include "cs-listening.h"
 
 G_BEGIN_DECLS
 
@@ -29,6 +30,7 @@ G_BEGIN_DECLS
  * @last_said: number of the last gossip
  * @absent_since: node → gint64, steady time when this one noticed that it was gone
  * @cold_us: steady time when this one saw last that the whole cluster was starting; 0: it did not since its service started
+ * @listening: whether its database may be acted on
  * @is_due: this node leads, and something that its decisions depend on has changed
  * @look_us: when the coordinator is to look again, G_MAXINT64: no need
  * @is_deciding: a decision of it is under way into the log
@@ -59,6 +61,7 @@ typedef struct
   guint64 last_said;
   GHashTable *absent_since;
   gint64 cold_us;
+  CsListening listening;
   gboolean is_due;
   gint64 look_us;
   gboolean is_deciding;

@@ -235,6 +235,7 @@ cs_survivor_force (CsEngine       *self,
                    CsRequest      *request,
                    CsSurvivorGoOn  go_on)
 {
+  self->standing.listening.is_over = TRUE; /* the others are off, by that word */
   hold (self, request, go_on);
   act (self, CS_ACTION_FORCE, "operator");
 }

@@ -44,6 +44,7 @@ engine_dep = declare_dependency(
     'cs-jobs.c',
     'cs-last-resort.c',
     'cs-leaving.c',
+    'cs-listening.c',
     'cs-monitoring.c',
     'cs-moves.c',
     'cs-node-loss.c',

@@ -93,6 +93,7 @@ make_member (guint32   node,
   g_variant_lookup (facts, "boot-id", "s", &member->boot_id);
   g_variant_lookup (facts, "version", "s", &member->version);
   g_variant_lookup (facts, "level", "u", &member->level);
+  g_variant_lookup (facts, "generation", "t", &member->generation);
   g_variant_lookup (facts, "can-host", "b", &member->can_host);
   g_variant_lookup (facts, "synced", "b", &member->is_synced);
   g_variant_lookup (facts, "full", "b", &member->is_full);
@@ -253,6 +254,7 @@ cs_members_describe (CsDatabase        *database,
   g_variant_dict_insert (&facts, "boot-id", "s", boot_id);
   g_variant_dict_insert (&facts, "version", "s", PACKAGE_VERSION);
   g_variant_dict_insert (&facts, "level", "u", cs_database_get_understood (database));
+  g_variant_dict_insert (&facts, "generation", "t", cs_database_get_generation (database));
   g_variant_dict_insert (&facts, "can-host", "b", can_host);
   g_variant_dict_insert (&facts, "synced", "b", cs_database_is_synced (database));
   g_variant_dict_insert (&facts, "full", "b", cs_database_is_full (database));

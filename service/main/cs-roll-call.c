@@ -34,6 +34,7 @@ add_votes (CsDatabase   *database,
   CsDriverFacts *facts = cs_driver_get_facts (cs_peers_get_driver (peers));
 
   membership->device_wait_ms = facts != NULL ? facts->timing.device_wait_ms : 0;
+  membership->detection_ms = facts != NULL ? facts->timing.detection_ms : 0;
   membership->has_witness = cs_database_get_witness_state (database) > CS_WITNESS_AHEAD;
   /* Without a device both sides of two nodes are quorate for Corosync, or neither is, after a reload: that says nothing. */
   membership->has_votes = facts == NULL || !facts->has_device || cs_peers_get_view (peers)->is_quorate;

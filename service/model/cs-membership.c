@@ -54,7 +54,7 @@ cs_member_equal (const CsMember *self,
   return g_strcmp0 (self->node, other->node) == 0 && self->incarnation == other->incarnation && g_strcmp0 (self->boot_id, other->boot_id) == 0 &&
          g_strcmp0 (self->version, other->version) == 0 && self->level == other->level && self->can_host == other->can_host &&
          self->is_synced == other->is_synced && self->is_full == other->is_full && self->has_device == other->has_device &&
-         self->has_device_vote == other->has_device_vote;
+         self->has_device_vote == other->has_device_vote && self->generation == other->generation;
 }
 
 /**
@@ -115,6 +115,7 @@ cs_membership_copy (const CsMembership *self)
   copy->has_votes = self->has_votes;
   copy->has_witness = self->has_witness;
   copy->device_wait_ms = self->device_wait_ms;
+  copy->detection_ms = self->detection_ms;
   copy->leader = g_strdup (self->leader);
   for (guint i = 0; i < self->members->len; i++)
     g_ptr_array_add (copy->members, cs_member_copy (self->members->pdata[i]));

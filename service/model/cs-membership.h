@@ -22,6 +22,7 @@ G_BEGIN_DECLS
  * @boot_id: (nullable): of the machine; another one means that nothing from before runs there
  * @version: (nullable): of its service
  * @level: highest level of the protocol that it understands
+ * @generation: of its database, see #CsMembership; 0 also when it does not say
  * @can_host: its service is made to run resources (a witness is not)
  * @is_synced: its database is up to date, so that it can be given groups
  * @is_full: the disk of its database has no room, so that it is in no majority that stores a change
@@ -39,6 +40,7 @@ typedef struct
   char *boot_id;
   char *version;
   guint level;
+  guint64 generation;
   gboolean can_host;
   gboolean is_synced;
   gboolean is_full;
@@ -68,6 +70,7 @@ typedef struct
  * @level: of the protocol, as it is in force
  * @has_witness: the cluster has a witness, and this node reaches it
  * @device_wait_ms: by so much leases are longer for a quorum device of Corosync; 0: there is none
+ * @detection_ms: from a node's death to the view without it; 0: not known
  */
 typedef struct
 {
@@ -86,6 +89,7 @@ typedef struct
   guint level;
   gboolean has_witness;
   guint device_wait_ms;
+  guint detection_ms;
 } CsMembership;
 
 CsMember     *cs_member_new          (const char *node);

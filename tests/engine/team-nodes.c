@@ -24,6 +24,7 @@ member_of (Team     *self,
   member->boot_id = g_strdup_printf ("boot-%s-%u", node->name, node->boots);
   member->version = g_strdup ("0");
   member->level = 1;
+  member->generation = node->generation;
   member->can_host = node->engine == NULL || !cs_engine_is_shutting_down (node->engine);
   member->is_synced = node->has_met && (self->log == NULL || node->applied >= self->log->len || node->stall_until_us > self->now.steady_us);
   member->has_device = member->has_device_vote = self->device_wait_ms != 0;
@@ -72,6 +73,8 @@ membership_of (Team     *self,
   membership->leads_since_us = membership->leads ? self->leads_since_us : 0;
   membership->has_votes = TRUE;
   membership->device_wait_ms = self->device_wait_ms;
+  membership->detection_ms = self->detection_ms;
+  membership->generation = node->generation;
   for (guint i = 0; i < self->n_nodes; i++)
     if (self->nodes[i].has_vote)
       cs_membership_add_voter (membership, self->nodes[i].number, self->nodes[i].weight);

@@ -62,6 +62,7 @@ typedef struct
   gboolean has_met;       /* it has been with the majority since its service started */
   guint64 incarnation;
   guint boots;
+  guint64 generation;     /* that it says its database is of */
   gint64 ahead_us;        /* by so much the others see its wall clock ahead of theirs */
   guint applied;          /* so many entries of the log */
   gint64 lease_us;
@@ -128,6 +129,7 @@ struct _Team
   gboolean has_witness;   /* it votes, and everybody reaches it */
   guint level;            /* of the protocol */
   guint device_wait_ms;   /* of a quorum device */
+  guint detection_ms;     /* as the engines are told */
   gboolean hears_machines; /* also those without a service, as Corosync does */
   gboolean is_taken_over; /* a takeover without fencing is meant to be possible: two may run */
   void (*carry_out) (CsAction *action, gpointer user_data); /* (nullable): does all that an engine decides but orders, in place of the team */

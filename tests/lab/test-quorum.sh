@@ -3,7 +3,7 @@
 #
 # Tests going on without a majority, with booted machines and a switch that really cuts their power: one of two nodes loses power, its
 # service is stopped, it is shut down in order; then two of three are gone at once, and an operator lets the third go on; at last
-# one has more votes than the two others.
+# one has more votes than the two others, and is overruled by them.
 #
 #   test-quorum.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -24,6 +24,8 @@ runs_on () { group_is "$1" app online "$2"; }
 application_of () { on "$1" pgrep --full '^sleep 471105$'; }
 survives () { [ "$(on "$1" cluster quorum show -g SurvivesNext)" = "$2" ]; }
 corosync_is_quorate () { on "$1" corosync-quorumtool -s | grep -q 'Quorate: *Yes'; }
+never_twice () { [ ! -e "$shared/clashes" ] || wrong "the application was started while it ran elsewhere: $(cat "$shared/clashes")"; }
+listens () { [[ $(on "$1" cluster explain app) == *"listens for"* ]]; }
 has_two_node () { on "$1" grep -q 'two_node: 1' /etc/corosync/corosync.conf; }
 
 step "two machines, a switch, and a third one that waits"
@@ -88,7 +90,21 @@ within 60 are_up n1 n2
 within 30 has_voters n2 2
 were_cut 3 || wrong "a node that left in order was cut off"
 
-step "n2 goes on alone and dies, n1 is forced; with its database put aside n2 decides nothing before it hears n1"
+step "n2 goes on alone and dies, n1 is forced; n2 is just switched on, and starts nothing"
+"$lab" stop n1
+within 20 writes n2 old
+"$lab" kill n2
+"$lab" start n1
+within 60 on n1 cluster quorum force n1 --confirm=lab --yes
+within 30 writes n1 new
+within 60 runs_on n1 n1
+"$lab" start n2
+within 90 are_up n1 n2
+within 30 has_voters n2 2
+within 30 value_is n2 new
+never_twice
+
+step "the same, but n2 has no network: with its database put aside it decides nothing before it hears n1"
 "$lab" stop n1
 within 20 writes n2 overruled
 on n2 systemctl mask clusterd
@@ -142,12 +158,32 @@ lease_ends=$((SECONDS + 16))
 within 40 eval "writes n1 heavy && ((SECONDS > $lease_ends))"
 corosync_is_quorate n1 || wrong "Corosync does not count the weight"
 [ "$(application_of n1)" = "$before" ] || wrong "the heavy node has lost its lease"
+
+step "n1 boots alone: it listens for the others, says so, and goes on"
+"$lab" kill n1
+"$lab" start n1
+within 30 listens n1
+within 60 runs_on n1 n1
 "$lab" start n2
 "$lab" start n3
 within 90 are_up n1 n2 n3
 within 30 value_is n3 heavy
+
+step "n1 dies, the light ones are forced; n1 is just switched on, and starts nothing"
+"$lab" kill n1
+within 60 on n2 cluster quorum force n2 n3 --confirm=lab --yes
+within 30 writes n2 light
+within 60 group_is n2 app online
+owner=$(owner_of n2 app)
+before=$(application_of "$owner")
+"$lab" start n1
+within 90 are_up n1 n2 n3
+within 30 value_is n1 light
+never_twice
+[ "$(application_of "$owner")" = "$before" ] || wrong "the overruled node has disturbed the application"
+within 30 has_voters n2 5
 on n2 cluster quorum votes n1 1
 for node in n1 n2 n3; do within 30 has_voters "$node" 3; done
 
 step "never twice"
-[ ! -e "$shared/clashes" ] || wrong "the application was started while it ran elsewhere: $(cat "$shared/clashes")"
+never_twice

@@ -8,7 +8,7 @@
 /*
  * An operator who forces the quorum, once in a story, and tells the truth: all other machines are off. They are switched on again one by one,
  * each when the one before has the new database: together they could be a majority of the old one. One that is so by itself loses its
- * database first. Source: docs/quorum.md.
+ * database first, for the network may be broken. Source: docs/quorum.md.
  */
 
 #define LOOK_US SIM_S

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-coordinator.h"
+#include "cs-engine-private.h"
+
+/*
+ * The quorum may have been forced while this machine was off, and it may be a majority of the old database all the same. Only the others can tell
+ * it, and Corosync begins with a ring of one: so it listens for them before it admits, cuts off or starts anything. Source: docs/decisions/0023.
+ */
+
+/* In times that the network takes to notice a death: one for the links to come up, and two regroups. */
+#define DETECTIONS 3
+
+/* A node that is there with a database of a later generation, or NULL. */
+static const char *
+find_overruling (CsEngine *self)
+{
+  CsMembership *membership = self->standing.membership;
+
+  for (guint i = 0; i < membership->members->len; i++)
+    {
+      CsMember *member = membership->members->pdata[i];
+      const char *name;
+
+      if (member->generation <= membership->generation || g_str_equal (member->node, cs_model_get_local_node_id (self->model)))
+        continue;
+      name = cs_model_get_name (self->model, CS_OBJECT_NODE, member->node);
+      return name != NULL ? name : member->node;
+    }
+  return NULL;
+}
+
+/* On a machine that is there the groups may run on while its service is started anew. */
+static gint64
+get_patience (CsMembership *membership,
+              CsNode       *node)
+{
+  gint64 merge_us = ((gint64) DETECTIONS * membership->detection_ms + membership->device_wait_ms) * G_TIME_SPAN_MILLISECOND;
+
+  return cs_membership_has_machine (membership, node->id) ? MAX (merge_us, CS_STANDING_AWAY_US) : merge_us;
+}
+
+/* Of the other nodes that have not spoken, the one that is waited for longest, or NULL. */
+static CsNode *
+find_unheard (CsEngine *self)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  CsMembership *membership = self->standing.membership;
+  CsNode *unheard = NULL;
+
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+
+      if (!node->is_local && cs_membership_find (membership, node->id) == NULL &&
+          (unheard == NULL || get_patience (membership, node) > get_patience (membership, unheard)))
+        unheard = node;
+    }
+  return unheard;
+}
+
+/* Returns: (transfer full) (nullable): what is still waited for */
+static char *
+wait_for_others (CsEngine *self)
+{
+  CsListening *listening = &self->standing.listening;
+  CsMembership *membership = self->standing.membership;
+  CsNode *unheard = find_unheard (self);
+  gint64 patience_us;
+
+  if (unheard == NULL)
+    return NULL;
+  if (cs_membership_find (membership, cs_model_get_local_node_id (self->model)) == NULL)
+    {
+      listening->since_us = 0;
+      return g_strdup (_("this node has not been admitted to the cluster yet since its service started"));
+    }
+  if (listening->since_us == 0)
+    listening->since_us = self->now.steady_us;
+  patience_us = get_patience (membership, unheard);
+  if (membership->detection_ms == 0 || self->now.steady_us >= listening->since_us + patience_us || !cs_admission_is_cold_start (self))
+    return NULL;
+  cs_timers_set (self->timers, CS_TIMER_LISTENING, "", listening->since_us + patience_us);
+  return g_strdup_printf (_("this node has just started and listens for “%s”, %u s at most: the quorum may have been forced there meanwhile"),
+                          cs_node_get_name (unheard), (guint) ((patience_us + G_USEC_PER_SEC - 1) / G_USEC_PER_SEC));
+}
+
+/* Before anything else is decided. */
+void
+cs_listening_look (CsEngine *self)
+{
+  CsListening *listening = &self->standing.listening;
+  g_autofree char *why = NULL;
+  const char *overruling;
+
+  if (cs_standing_is_alone (self) || !self->is_started)
+    return;
+  overruling = find_overruling (self);
+  if (overruling != NULL)
+    {
+      listening->since_us = 0;
+      why = g_strdup_printf (_("the quorum was forced, and this node waits for the new database, which “%s” has"), overruling);
+    }
+  else if (!listening->is_over)
+    {
+      why = wait_for_others (self);
+      listening->is_over = why == NULL;
+    }
+  if (g_strcmp0 (why, listening->why) == 0)
+    return;
+  g_free (listening->why);
+  listening->why = g_steal_pointer (&why);
+  cs_standing_look_again (self);
+  cs_engine_mark_all (self);
+}
+
+/* (transfer full) (nullable): for people: what this node waits for. That it has no majority matters more than that it listens. */
+char *
+cs_listening_describe (CsEngine *self)
+{
+  const char *why = self->standing.listening.why;
+
+  return why != NULL && (self->standing.membership->has_quorum || find_overruling (self) != NULL) ? g_strdup (why) : NULL;
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine.h"
+
+G_BEGIN_DECLS
+
+/**
+ * CsListening:
+ * @since_us: steady time since which this node could have heard the others; 0: it cannot yet
+ * @is_over: nobody is waited for any more, as long as this service runs
+ * @why: (nullable): for people: why this node does not act on its database now; %NULL: it does
+ *
+ * Whether an operator has overruled this node's database, or may have.
+ */
+typedef struct
+{
+  gint64 since_us;
+  gboolean is_over;
+  char *why;
+} CsListening;
+
+void  cs_listening_look     (CsEngine *engine);
+char *cs_listening_describe (CsEngine *engine);
+
+G_END_DECLS
