@@ -88,7 +88,7 @@ say_outlook (CsQuorumOutlook      outlook,
     case CS_QUORUM_HOLDS:
       return g_strdup_printf (_("The cluster goes on: %u of %u votes are left, %u are needed."), count->left, count->all, count->needed);
     case CS_QUORUM_NEEDS_FENCING:
-      return g_strdup (_("Of two votes one is left, which is no majority: the cluster goes on as soon as the other node was cut off by its fence devices."));
+      return g_strdup (_("Half of the votes are left, which is no majority: the cluster goes on as soon as the other node was cut off by its fence devices."));
     default:
       return g_strdup_printf (_("The cluster stops: %u of %u votes are left, %u are needed. Nothing can be changed then, and nothing is taken over."), count->left, count->all, count->needed);
     }

@@ -181,22 +181,22 @@ cs_survivor_describe (CsEngine *self)
   const char *name = cs_node_get_name (lost);
 
   if (!is_synced (self))
-    return g_strdup_printf (_("of two votes one is missing, that of “%s”, and this node was started anew since they met last: “%s” may know more. Bring it back; if it is gone for good, "
+    return g_strdup_printf (_("half of the votes are missing, those of “%s”, and this node was started anew since they met last: “%s” may know more. Bring it back; if it is gone for good, "
                               "“cluster quorum force” lets this node go on with what it has"), name, name);
   if (has_left_in_order (self, lost))
     return g_strdup_printf (_("“%s” has left in order, and this node is about to go on alone"), name);
   if (!cs_fencing_has_levels (self, lost))
-    return g_strdup_printf (_("of two votes one is missing, that of “%s”, and no fence device can cut it off. When you have made sure that it is off, confirm it with "
+    return g_strdup_printf (_("half of the votes are missing, those of “%s”, and no fence device can cut it off. When you have made sure that it is off, confirm it with "
                               "“cluster node confirm-down %s”"), name, name);
   if (!self->standing.membership->has_votes)
-    return g_strdup_printf (_("of two votes one is missing, that of “%s”, and the quorum device does not vote for this node: either the other one goes on, or the device "
+    return g_strdup_printf (_("half of the votes are missing, those of “%s”, and the quorum device does not vote for this node: either the other one goes on, or the device "
                               "is away. Bring the device back; or make sure that the other node is off, and confirm it with “cluster node confirm-down %s”"), name, name);
   if (self->survivor.tries > 0)
-    return g_strdup_printf (_("of two votes one is missing, that of “%s”, and it could not be cut off (attempt %u): %s"), name, self->survivor.tries, self->survivor.message);
+    return g_strdup_printf (_("half of the votes are missing, those of “%s”, and it could not be cut off (attempt %u): %s"), name, self->survivor.tries, self->survivor.message);
   if (cs_fencing_get_return (self, lost->id) != 0)
-    return g_strdup_printf (_("of two votes one is missing, that of “%s”: its Corosync was stopped in order, and unless it is back "
+    return g_strdup_printf (_("half of the votes are missing, those of “%s”: its Corosync was stopped in order, and unless it is back "
                               "in a few seconds its fence devices cut it off"), name);
-  return g_strdup_printf (_("of two votes one is missing, that of “%s”: its fence devices are cutting it off"), name);
+  return g_strdup_printf (_("half of the votes are missing, those of “%s”: its fence devices are cutting it off"), name);
 }
 
 static void
