@@ -44,7 +44,7 @@ note_outweighing (CsEngine      *self,
                   CsTransaction *change,
                   CsNode        *heavy)
 {
-  g_autofree char *cost = cs_quorum_describe_outweighing (heavy);
+  g_autofree char *cost = cs_quorum_describe_outweighing (cs_node_get_name (heavy));
 
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "votes-changed", heavy->path, cs_node_get_name (heavy), NULL, NULL, cost));
 }

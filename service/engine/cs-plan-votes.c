@@ -26,7 +26,7 @@ warn_of_outweighing (CsPlan *plan,
   CsNode *heavy = cs_quorum_find_outweighing (plan->engine, node, votes);
 
   if (heavy != NULL)
-    g_ptr_array_add (plan->notes, cs_quorum_describe_outweighing (heavy));
+    g_ptr_array_add (plan->notes, cs_quorum_describe_outweighing (cs_node_get_name (heavy)));
   return heavy != NULL;
 }
 
@@ -44,6 +44,25 @@ warn_of_votes (CsPlan    *plan,
     return;
   if (!cs_quorum_keeps_with (plan->engine, node, votes, TRUE))
     g_ptr_array_add (plan->notes, g_strdup (_("after that the failure of one node can cost the majority")));
+}
+
+static void
+warn_of_newcomer (CsPlan    *plan,
+                  CsRequest *request)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (plan->engine->model, CS_OBJECT_NODE);
+  g_autoptr(GVariant) values = NULL;
+  const char *name;
+  guint votes = 1, others = 0;
+
+  g_variant_get (request->parameters, "(&s@a{sv})", &name, &values);
+  g_variant_lookup (values, "Votes", "u", &votes);
+  for (guint i = 0; i < nodes->len; i++)
+    others += cs_properties_get_uint (&((CsNode *) nodes->pdata[i])->properties, CS_NODE_VOTES);
+  if (votes > others)
+    g_ptr_array_add (plan->notes, cs_quorum_describe_outweighing (name));
+  else
+    warn_of_outweighing (plan, NULL, votes);
 }
 
 /* A paused node votes, but is usually about to be switched off. Of a pair the other one goes on when it leaves in order. */
@@ -79,6 +98,8 @@ cs_plan_votes (CsPlan    *plan,
     warn_of_force (plan);
   else if (g_str_equal (request->method, "SetVotes"))
     warn_of_votes (plan, request);
+  else if (g_str_equal (request->method, "AddNode"))
+    warn_of_newcomer (plan, request);
   else if (node != NULL && g_str_equal (request->method, "Evict"))
     warn_of_outweighing (plan, node, 0);
   else if (node != NULL && (g_str_equal (request->method, "Pause") || g_str_equal (request->method, "Stop")))

@@ -118,7 +118,10 @@ cs_quorum_keeps_with (CsEngine *self,
   return here > all / 2 + (one_fails ? most : 0);
 }
 
-/* The node that is configured to have more votes than all other voters together, or NULL. @changed: (nullable): is thought to have @new_votes */
+/*
+ * The node that is configured to have more votes than all other voters together, or NULL. @changed: (nullable): is thought to have @new_votes;
+ * NULL: they are those of a node that is yet to be added
+ */
 CsNode *
 cs_quorum_find_outweighing (CsEngine *self,
                             CsNode   *changed,
@@ -126,7 +129,7 @@ cs_quorum_find_outweighing (CsEngine *self,
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   CsNode *heaviest = NULL;
-  guint all = 0, most = 0;
+  guint all = changed == NULL ? new_votes : 0, most = 0;
 
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -141,9 +144,9 @@ cs_quorum_find_outweighing (CsEngine *self,
 
 /* (transfer full): for people: what that costs */
 char *
-cs_quorum_describe_outweighing (CsNode *node)
+cs_quorum_describe_outweighing (const char *name)
 {
-  return g_strdup_printf (_("“%s” alone is a majority: a change that was acknowledged may be on its disk only, and without it the cluster stops"), cs_node_get_name (node));
+  return g_strdup_printf (_("“%s” alone is a majority: a change that was acknowledged may be on its disk only, and without it the cluster stops"), name);
 }
 
 /* Whether Corosync has a quorum device, other than the witness, on a node that is there. */

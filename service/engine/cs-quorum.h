@@ -36,7 +36,7 @@ GPtrArray      *cs_quorum_list_voters          (CsEngine *engine);
 CsQuorumOutlook cs_quorum_judge                (CsEngine *engine, GHashTable *down, CsQuorumCount *count);
 gboolean        cs_quorum_keeps_with           (CsEngine *engine, CsNode *changed, guint new_votes, gboolean one_fails);
 CsNode         *cs_quorum_find_outweighing     (CsEngine *engine, CsNode *changed, guint new_votes);
-char           *cs_quorum_describe_outweighing (CsNode *node);
+char           *cs_quorum_describe_outweighing (const char *name);
 gboolean        cs_quorum_has_device           (CsEngine *engine);
 gboolean        cs_quorum_check_votes          (CsEngine *engine, guint votes, GError **error);
 

@@ -30,7 +30,7 @@ validate_votes (CsEngine        *self,
                 GVariantBuilder *findings)
 {
   CsNode *heavy = cs_quorum_find_outweighing (self, NULL, 0);
-  g_autofree char *cost = heavy != NULL ? cs_quorum_describe_outweighing (heavy) : NULL;
+  g_autofree char *cost = heavy != NULL ? cs_quorum_describe_outweighing (cs_node_get_name (heavy)) : NULL;
 
   if (heavy != NULL)
     cs_validate_find (findings, CLUSTER, "warning", _("Give it fewer votes than the others have together (cluster quorum votes)."), "%s", cost);

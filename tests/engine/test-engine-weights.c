@@ -116,6 +116,22 @@ START_TEST (a_majority_of_one_is_warned_of)
 }
 END_TEST
 
+static int
+plan_newcomer (guint votes)
+{
+  return team_do (team, 1, "cluster", "AddNode", g_variant_new_parsed ("('n3', {'Addresses': <['10.0.0.3']>, 'Votes': <%u>})", votes), PLAN);
+}
+
+START_TEST (the_plan_of_a_new_node_counts_its_votes)
+{
+  begin ("31");
+  ck_assert (says (plan_newcomer (1), ALONE));
+  ck_assert (!says (plan_newcomer (2), "alone is a majority"));
+  ck_assert (!says (plan_newcomer (4), "alone is a majority"));
+  ck_assert (says (plan_newcomer (5), "“n3” alone is a majority"));
+}
+END_TEST
+
 START_TEST (the_majority_is_not_given_away)
 {
   begin ("212");
@@ -165,6 +181,7 @@ main (void)
     an_import_brings_no_weight_before_its_level,
     outlooks_count_votes,
     a_majority_of_one_is_warned_of,
+    the_plan_of_a_new_node_counts_its_votes,
     the_majority_is_not_given_away,
     the_lighter_of_two_cuts_nobody_off_and_keeps_to_its_lease,
     the_heavier_of_two_takes_over,
