@@ -32,6 +32,7 @@
  *  BUG_NODEDUP     no request-id check when a client retries
  *  BUG_STALEACK    ack counted for the entry index without its epoch (acks of other
  *                  epochs count too): what "ack = sequence number" over CPG would do
+ *  BUG_HEADS       with WEIGHT=3: elections count nodes, commits count votes
  */
 #ifndef MAXE
 #define MAXE 4
@@ -42,6 +43,10 @@
 #ifndef NV
 #define NV 2
 #endif
+#ifndef WEIGHT                          /* votes of node 1, which leads first; the others have one each */
+#define WEIGHT 1
+#endif
+#define MAJ(x,y,w) (2*((x)+WEIGHT*(y)+(w)) > WEIGHT+2)
 #define NOOP 0
 #define ENT(e,v) ((e)*8+(v)+1)          /* log entry; 0 = none */
 #define EPOF(x)  ((x)>>3)
@@ -50,7 +55,11 @@
 #define L(e,i)   ll[((e)-1)*MAXI+(i)-1]
 #define ACK(e,n) acks[((e)-1)*3+(n)]
 #define OWNER(e) ((e)%3)
+#ifdef BUG_HEADS
 #define MAJ3(b)  ((b)==3||(b)==5||(b)==6||(b)==7)
+#else
+#define MAJ3(b)  MAJ((b)&1,((b)>>1)&1,(b)>>2)
+#endif
 #define NEXTE(n) (promised[n]+1+((n+30-promised[n]-1)%3))
 
 byte promised[3]; byte ln[3]; byte log[3*MAXI];                       /* durable */
@@ -84,7 +93,7 @@ hidden byte k; hidden byte c; hidden byte m; hidden byte z;
 #else
 #define HAS(n,e,i) (ACK(e,n)>=i)
 #endif
-#define QUORUM_ACK(e,i) (HAS(0,e,i)+HAS(1,e,i)+HAS(2,e,i) >= 2)
+#define QUORUM_ACK(e,i) MAJ(HAS(0,e,i),HAS(1,e,i),HAS(2,e,i))
 #ifdef BUG_NOPREV
 #define PREVOK(n,e,i) (ln[n]>=i-1)
 #else
@@ -100,8 +109,8 @@ inline check_majority() {               /* every acknowledged entry is on a majo
   k=1;
   do :: k<=MAXI ->
         if :: acked[k-1]!=0 ->
-              c = (ln[0]>=k && LOG(0,k)==acked[k-1]) + (ln[1]>=k && LOG(1,k)==acked[k-1]) + (ln[2]>=k && LOG(2,k)==acked[k-1]);
-              assert(c >= 2)
+              c = MAJ(ln[0]>=k && LOG(0,k)==acked[k-1], ln[1]>=k && LOG(1,k)==acked[k-1], ln[2]>=k && LOG(2,k)==acked[k-1]);
+              assert(c)
            :: else -> skip fi;
         k++
      :: else -> break od;

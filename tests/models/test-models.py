@@ -46,6 +46,8 @@ def main():
         return 77
     runs = [(model, options, False) for model, options in SMALL.items()]
     runs += [(model, SMALL[model] + [f"-D{fault}"], True) for model, faults in FAULTS.items() for fault in faults]
+    runs += [("commit", SMALL["commit"] + [f"-DWEIGHT={weight}"], False) for weight in (2, 3)]
+    runs.append(("commit", SMALL["commit"] + ["-DWEIGHT=3", "-DBUG_HEADS"], True))
     runs.append((*DEEP, True))
     failed = 0
     for model, options, wanted in runs:
