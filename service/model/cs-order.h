@@ -31,7 +31,8 @@ typedef enum
  * @resource_id: whose
  * @config: (nullable): for online, update: `a{sv}` with all that the monitor needs:
  *   Name s, Type s, Group s (its name), Node s (its name), SeparateMonitor b, PendingTimeoutMs u, DeadlockTimeoutMs u,
- *   LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, Maintenance b, Private a{sv}; when it has some: Checkpoints, %CS_CHECKPOINT_GIVEN_TYPE
+ *   LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, Maintenance b, Private a{sv}; when it has some: Checkpoints, %CS_CHECKPOINT_GIVEN_TYPE;
+ *   of what a dead monitor has left, also for terminate: Started a{sv}, which is Private as it was at the start
  *
  * What the engine wants of a resource monitor.
  */

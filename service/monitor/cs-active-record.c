@@ -14,11 +14,13 @@
 /* Lines of one length, each an id or blank: a change is one write within one page, which no death cuts in two. */
 
 #define RECORD_FILE "active"
+#define STARTED_DIRECTORY "started"
 #define LINE_SIZE 32
 
 struct _CsActiveRecord
 {
   char *path;
+  char *started_dir;
   int fd;
   GHashTable *lines;   /* id → number of its line */
   GHashTable *orphans; /* set of ids of which no living monitor is known to have all */
@@ -40,13 +42,13 @@ read_lines (const char *run_dir)
 }
 
 static GError *
-new_error (CsActiveRecord *self)
+new_error (const char *path)
 {
   const char *why = g_strerror (errno);
 
   return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                       _("'%s' cannot be written, so that a restart may not find what a dead resource monitor left: %s; look at the owner and the free space of the run directory"),
-                      self->path, why);
+                      path, why);
 }
 
 static void
@@ -60,7 +62,7 @@ write_line (CsActiveRecord *self,
   g_snprintf (line, sizeof line, "%-*s\n", LINE_SIZE - 1, text);
   if (pwrite (self->fd, line, LINE_SIZE, (off_t) GPOINTER_TO_UINT (number) * LINE_SIZE) == LINE_SIZE)
     return;
-  error = new_error (self);
+  error = new_error (self->path);
   g_warning ("%s", error->message);
 }
 
@@ -97,13 +99,14 @@ cs_active_record_open (const char  *run_dir,
   g_autoptr(GPtrArray) lines = read_lines (run_dir);
 
   self->path = g_build_filename (run_dir, RECORD_FILE, NULL);
+  self->started_dir = g_build_filename (run_dir, STARTED_DIRECTORY, NULL);
   self->lines = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->orphans = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->fd = open (self->path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
   /* Whatever the umask: monitors read it, and are other users. */
   if (self->fd < 0 || fchmod (self->fd, 0644) < 0)
     {
-      g_propagate_error (error, new_error (self));
+      g_propagate_error (error, new_error (self->path));
       return NULL;
     }
   for (guint i = 0; i < lines->len; i++)
@@ -132,6 +135,7 @@ cs_active_record_free (CsActiveRecord *self)
   g_hash_table_unref (self->lines);
   g_hash_table_unref (self->orphans);
   g_free (self->path);
+  g_free (self->started_dir);
   g_free (self);
 }
 
@@ -194,6 +198,7 @@ void
 cs_active_record_remove (CsActiveRecord *self,
                          const char     *resource_id)
 {
+  g_autofree char *started = g_build_filename (self->started_dir, resource_id, NULL);
   gpointer number;
 
   if (g_hash_table_contains (self->orphans, resource_id) || !g_hash_table_lookup_extended (self->lines, resource_id, NULL, &number))
@@ -201,4 +206,56 @@ cs_active_record_remove (CsActiveRecord *self,
   g_hash_table_remove (self->lines, resource_id);
   g_queue_push_tail (&self->blanks, number);
   write_line (self, number, "");
+  unlink (started);
+}
+
+/**
+ * cs_active_record_note_start:
+ * @self: a record
+ * @resource_id: a resource that is about to be added; one that is there keeps what was noted
+ * @properties: `a{sv}`: its private properties, also the secret ones: no other user can read them
+ *
+ * Does not wait for a disk.
+ */
+void
+cs_active_record_note_start (CsActiveRecord *self,
+                             const char     *resource_id,
+                             GVariant       *properties)
+{
+  g_autofree char *path = g_build_filename (self->started_dir, resource_id, NULL);
+  g_autoptr(GError) error = NULL;
+
+  if (g_hash_table_contains (self->lines, resource_id))
+    return;
+  unlink (path); /* of a service that died before it had added the resource */
+  if (g_mkdir_with_parents (self->started_dir, 0700) == 0
+      && g_file_set_contents_full (path, g_variant_get_data (properties), (gssize) g_variant_get_size (properties), G_FILE_SET_CONTENTS_NONE, 0600, NULL))
+    return;
+  error = new_error (path);
+  g_warning ("%s", error->message);
+  unlink (path);
+}
+
+/**
+ * cs_active_record_dup_started:
+ * @self: a record
+ * @resource_id: a resource
+ * @fallback: `a{sv}`: for an orphan of which nothing was noted
+ *
+ * Returns: (transfer full) (nullable): the private properties that an orphan was started with; %NULL: it is none
+ */
+GVariant *
+cs_active_record_dup_started (CsActiveRecord *self,
+                              const char     *resource_id,
+                              GVariant       *fallback)
+{
+  g_autofree char *path = g_build_filename (self->started_dir, resource_id, NULL);
+  char *data;
+  gsize size;
+
+  if (!g_hash_table_contains (self->orphans, resource_id))
+    return NULL;
+  if (!g_file_get_contents (path, &data, &size, NULL))
+    return g_variant_ref (fallback);
+  return g_variant_ref_sink (g_variant_new_from_data (G_VARIANT_TYPE_VARDICT, data, size, FALSE, g_free, data));
 }

@@ -51,6 +51,22 @@ set_config (CsHosted *self,
   self->config = config;
 }
 
+/* Of a start, or of the end of what another monitor has left. */
+static void
+take_config (CsHosted *self,
+             GVariant *config)
+{
+  set_config (self, config);
+  if (config != NULL && is_stopped (self))
+    {
+      g_clear_pointer (&self->started, g_variant_unref);
+      self->started = g_variant_lookup_value (config, "Started", G_VARIANT_TYPE_VARDICT);
+      if (self->started == NULL)
+        self->started = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
+    }
+  cs_hosted_apply_config (self);
+}
+
 static void
 reopened_cb (CsCall   *call,
              gpointer  user_data)
@@ -80,8 +96,7 @@ begin_online (CsHosted *self,
       return;
     }
   self->run = order->run;
-  set_config (self, order->config);
-  cs_hosted_apply_config (self);
+  take_config (self, order->config);
   if (self->state == CS_RESOURCE_ONLINE)
     {
       cs_hosted_enter (self, CS_RESOURCE_ONLINE, NULL);
@@ -285,6 +300,8 @@ cs_hosted_give (CsHosted *self,
     case CS_ORDER_TERMINATE:
       g_clear_pointer (&self->next, cs_order_free);
       self->run = order->run;
+      if (order->config != NULL && is_stopped (self) && !self->is_terminating)
+        take_config (self, order->config);
       g_atomic_int_set (&self->instance.is_left, order->config != NULL);
       cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, NULL);
       return;

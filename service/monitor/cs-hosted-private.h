@@ -11,6 +11,7 @@ struct _CsHosted
   CsInstance             instance;
   const CsHostedContext *context;
   GVariant              *config;            /* (owned) (nullable) */
+  GVariant              *started;           /* (owned) (nullable): the private properties at its last start */
 
   CsResourceState        state;
   guint64                run;

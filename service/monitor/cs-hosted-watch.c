@@ -51,11 +51,35 @@ next_quick (CsHosted *self,
   return round_up (time, self->looks_alive_ms);
 }
 
+/* A module finds what it has started by its properties: with a new MountPoint it would leave the old one mounted. */
+static void
+apply_properties (CsHosted *self,
+                  GVariant *wanted)
+{
+  const ClusterPropertySpec *specs = self->instance.table->properties;
+  g_autoptr(GVariant) values = NULL;
+  GVariantDict dict;
+
+  g_variant_dict_init (&dict, wanted);
+  for (const ClusterPropertySpec *spec = specs; self->started != NULL && spec != NULL && spec->name != NULL; spec++)
+    if ((spec->flags & CLUSTER_PROPERTY_RESTART) != 0)
+      {
+        g_autoptr(GVariant) value = g_variant_lookup_value (self->started, spec->name, NULL);
+
+        if (value != NULL)
+          g_variant_dict_insert_value (&dict, spec->name, value);
+        else
+          g_variant_dict_remove (&dict, spec->name);
+      }
+  values = g_variant_ref_sink (g_variant_dict_end (&dict));
+  cluster_resource_set_properties (self->instance.resource, specs, values);
+}
+
 /**
  * cs_hosted_apply_config:
  * @self: a resource whose configuration has changed
  *
- * Takes intervals, limits and private properties from it. A resource that leaves maintenance is checked at once.
+ * Takes intervals, limits and the private properties that need no restart from it. A resource that leaves maintenance is checked at once.
  */
 void
 cs_hosted_apply_config (CsHosted *self)
@@ -78,7 +102,7 @@ cs_hosted_apply_config (CsHosted *self)
   self->deadlock_timeout_ms = get_number (self, "DeadlockTimeoutMs", table->deadlock_timeout_ms, 300000);
   self->looks_alive_ms = get_number (self, "LooksAlivePollIntervalMs", table->looks_alive_poll_ms, 5000);
   self->is_alive_ms = get_number (self, "IsAlivePollIntervalMs", table->is_alive_poll_ms, 60000);
-  cluster_resource_set_properties (resource, table->properties, private_values);
+  apply_properties (self, private_values);
   g_mutex_lock (&resource->lock);
   resource->pending_timeout_ms = self->pending_timeout_ms;
   g_mutex_unlock (&resource->lock);

@@ -461,6 +461,7 @@ hosted_clear (gpointer data)
   cluster_resource_free (self->instance.resource);
   cs_checkpoints_free (self->instance.checkpoints);
   g_clear_pointer (&self->config, g_variant_unref);
+  g_clear_pointer (&self->started, g_variant_unref);
   g_clear_pointer (&self->next, cs_order_free);
   g_clear_pointer (&self->status, g_tree_unref);
   g_free (self->message);

@@ -130,6 +130,27 @@ route_for_online (CsMonitorPool *pool,
   return add_route (pool, order, type, member);
 }
 
+/* What a dead monitor has left is found by the properties it was started with, whatever they are by now. */
+static void
+keep_started (CsMonitorPool *pool,
+              CsOrder       *order)
+{
+  g_autoptr(GVariant) properties = order->config != NULL ? g_variant_lookup_value (order->config, "Private", G_VARIANT_TYPE_VARDICT) : NULL;
+  g_autoptr(GVariant) started = NULL;
+  GVariantDict config;
+
+  if (properties == NULL)
+    return;
+  cs_active_record_note_start (pool->active, order->resource_id, properties);
+  started = cs_active_record_dup_started (pool->active, order->resource_id, properties);
+  if (started == NULL)
+    return;
+  g_variant_dict_init (&config, order->config);
+  g_variant_dict_insert_value (&config, "Started", started);
+  g_variant_unref (order->config);
+  order->config = g_variant_ref_sink (g_variant_dict_end (&config));
+}
+
 static void
 give_online (CsMonitorPool *pool,
              CsOrder       *order)
@@ -141,6 +162,7 @@ give_online (CsMonitorPool *pool,
     return;
   route->run = order->run;
   route->is_closing = FALSE;
+  keep_started (pool, order);
   cs_pool_route_set_state (route, CS_RESOURCE_ONLINE_PENDING);
   if (cs_monitor_is_usable (route->member->monitor))
     cs_monitor_give (route->member->monitor, g_steal_pointer (&owned));
@@ -161,6 +183,7 @@ give_stop (CsMonitorPool *pool,
       return;
     }
   route->run = order->run;
+  keep_started (pool, order);
   /* Also one that is offline already: its monitor answers. Until then it counts as active, so that a death in between is reported. */
   cs_pool_route_set_state (route, CS_RESOURCE_OFFLINE_PENDING);
   if (cs_monitor_is_usable (route->member->monitor))

@@ -272,8 +272,11 @@ static void
 mock_terminate (ClusterResource *resource)
 {
   Mock *mock = cluster_resource_get_instance (resource);
+  g_autofree char *count = g_strdup_printf ("count %d", (int) cluster_resource_get_integer (resource, "Count"));
 
   misbehave (resource, "terminate");
+  if (behaves (resource, "terminate", "count"))
+    trace (resource, count);
   stop_thread (mock);
   cluster_process_tree_kill (resource);
 }

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <check.h>
+#include <signal.h>
+#include <stdlib.h>
+
+#include "cluster-error.h"
+#include "monitor-fixture.h"
+
+/* Nothing of a resource stays behind unknown: not after a change of its properties, nor when it cannot be ended. */
+
+static MonitorFixture *fixture;
+
+static void
+setup (void)
+{
+  fixture = monitor_fixture_new ();
+  monitor_fixture_start (fixture);
+}
+
+static void
+teardown (void)
+{
+  monitor_fixture_free (fixture);
+}
+
+static void
+give (CsOrderKind  kind,
+      const char  *behaviour,
+      guint        count)
+{
+  g_autofree char *config = g_strdup_printf ("{'Name': <'a'>, 'Type': <'mock'>, 'Private': <{'Trace': <'%s'>, 'Count': <uint32 %u>,"
+                                             " 'Behaviour': <['terminate=count', '%s']>}>}", fixture->trace, count, behaviour);
+
+  monitor_fixture_give (fixture, kind, ID_A, config);
+}
+
+static void
+expect (CsResourceState state)
+{
+  cs_report_free (monitor_fixture_expect_state (fixture, ID_A, state));
+}
+
+static void
+lose_monitor (void)
+{
+  ck_assert_int_eq (kill ((pid_t) cs_monitor_pool_get_process (fixture->pool, ID_A), SIGKILL), 0);
+  cs_report_free (monitor_fixture_expect (fixture, CS_REPORT_LOST, ID_A));
+}
+
+static void
+restart_service (void)
+{
+  monitor_fixture_drop_pool (fixture);
+  monitor_fixture_start (fixture);
+}
+
+/* Bits of the round: its monitor dies; the service is started anew; it is taken over. */
+START_TEST (it_is_ended_as_it_was_started)
+{
+  give (CS_ORDER_ONLINE, "", 1);
+  expect (CS_RESOURCE_ONLINE);
+  give (CS_ORDER_UPDATE, "", 2);
+  if (_i & 1)
+    lose_monitor ();
+  if (_i & 2)
+    restart_service ();
+  if (_i & 4)
+    {
+      give (CS_ORDER_ONLINE, "", 2);
+      expect (CS_RESOURCE_ONLINE);
+    }
+  give (CS_ORDER_TERMINATE, "", 2);
+  expect (CS_RESOURCE_OFFLINE);
+  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "count 1"), 1);
+  give (CS_ORDER_ONLINE, "is_alive=no", 2);
+  expect (CS_RESOURCE_FAILED);
+  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "count 2"), 1);
+}
+END_TEST
+
+int
+main (void)
+{
+  Suite *suite = suite_create ("monitor-remains");
+  TCase *tcase = tcase_create ("remains");
+  SRunner *runner = srunner_create (suite);
+  int n_failed;
+
+  tcase_set_timeout (tcase, 60);
+  tcase_add_checked_fixture (tcase, setup, teardown);
+  tcase_add_loop_test (tcase, it_is_ended_as_it_was_started, 0, 8);
+  suite_add_tcase (suite, tcase);
+  srunner_run_all (runner, CK_NORMAL);
+  n_failed = srunner_ntests_failed (runner);
+  srunner_free (runner);
+  return n_failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+}
