@@ -177,8 +177,12 @@ start_control (CsHosted *self,
   self->call = control;
   /* Whoever asked has given up: the module is not bothered. */
   if (g_get_monotonic_time () >= wait->deadline)
+    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the resource was busy for too long"));
+  else if (self->state != CS_RESOURCE_ONLINE && control->table->arbitrate != NULL && g_str_equal (control->verb, "arbitrate"))
+    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                 _("'arbitrate' could take the device from its owner; ask the node on which the resource is online"));
+  if (control->error != NULL)
     {
-      g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the resource was busy for too long"));
       controlled_cb (control, wait);
       cs_call_free (control);
     }

@@ -80,6 +80,15 @@ START_TEST (it_is_ended_as_it_was_started)
 }
 END_TEST
 
+START_TEST (only_what_is_online_here_is_arbitrated)
+{
+  g_autoptr(GError) error = NULL;
+
+  ck_assert_ptr_null (monitor_fixture_control (fixture, "mock", ID_A, "arbitrate", 5000, &error));
+  ck_assert (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -91,6 +100,7 @@ main (void)
   tcase_set_timeout (tcase, 60);
   tcase_add_checked_fixture (tcase, setup, teardown);
   tcase_add_loop_test (tcase, it_is_ended_as_it_was_started, 0, 8);
+  tcase_add_test (tcase, only_what_is_online_here_is_arbitrated);
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_NORMAL);
   n_failed = srunner_ntests_failed (runner);
