@@ -127,6 +127,23 @@ cluster_resource_renew_cancellable (ClusterResource *resource)
 }
 
 /**
+ * cluster_resource_take_remains: (skip)
+ * @resource: a resource
+ *
+ * Returns: (transfer full) (nullable): what cluster_resource_signal_remains() has said since this was asked last
+ */
+char *
+cluster_resource_take_remains (ClusterResource *resource)
+{
+  char *remains;
+
+  g_mutex_lock (&resource->lock);
+  remains = g_steal_pointer (&resource->remains);
+  g_mutex_unlock (&resource->lock);
+  return remains;
+}
+
+/**
  * cluster_resource_free: (skip)
  * @resource: (transfer full): a resource that was closed
  *
@@ -142,6 +159,7 @@ cluster_resource_free (ClusterResource *resource)
   g_free (resource->group_name);
   g_free (resource->node_name);
   g_free (resource->run_directory);
+  g_free (resource->remains);
   g_strfreev (resource->environment);
   g_hash_table_unref (resource->properties);
   g_object_unref (resource->cancellable);

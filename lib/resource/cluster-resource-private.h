@@ -33,11 +33,13 @@ struct _ClusterResource
   char *node_name;
   char *run_directory;        /* where records of started processes are kept */
   gpointer instance;          /* what @open returned */
+  int was_started;            /* (atomic): see cluster_resource_was_started() */
 
   GMutex lock;                /* guards what is below */
   GHashTable *properties;     /* name -> GVariant, defaults already in */
   GCancellable *cancellable;  /* cancelled by Terminate and Cancel; fresh at each Online and Offline */
   guint pending_timeout_ms;
+  char *remains;              /* (nullable): what Terminate could not end */
   char **environment;         /* (nullable): what every program of it finds in its environment, made for the first one; never changes */
 };
 
@@ -45,6 +47,7 @@ ClusterResource *cluster_resource_new            (const ClusterResourceHost *hos
                                                   const char *type_name, const char *group_name, const char *node_name, const char *run_directory);
 void             cluster_resource_set_properties (ClusterResource *resource, const ClusterPropertySpec *specs, GVariant *values);
 void             cluster_resource_renew_cancellable (ClusterResource *resource);
+char            *cluster_resource_take_remains   (ClusterResource *resource);
 void             cluster_resource_free           (ClusterResource *resource);
 
 G_END_DECLS

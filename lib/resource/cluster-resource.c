@@ -362,6 +362,43 @@ cluster_resource_signal_failure (ClusterResource *resource,
 }
 
 /**
+ * cluster_resource_signal_remains:
+ * @resource: a resource whose @terminate is running
+ * @format: printf() format of what is still there, and what to do about it
+ *
+ * Something could not be ended that must not be on two nodes. The resource does not count as down, its group stays on this node, and
+ * @terminate is called again until it returns without having said this.
+ */
+void
+cluster_resource_signal_remains (ClusterResource *resource,
+                                 const char      *format,
+                                 ...)
+{
+  va_list arguments;
+
+  va_start (arguments, format);
+  g_mutex_lock (&resource->lock);
+  g_free (resource->remains);
+  resource->remains = g_strdup_vprintf (format, arguments);
+  g_mutex_unlock (&resource->lock);
+  va_end (arguments);
+}
+
+/**
+ * cluster_resource_was_started:
+ * @resource: a resource
+ *
+ * Tells a @terminate that has something to end from one after a start that was refused: what is in the way then is somebody else's.
+ *
+ * Returns: whether it came online here, or may have under a monitor that died, and has not been down since
+ */
+gboolean
+cluster_resource_was_started (ClusterResource *resource)
+{
+  return g_atomic_int_get (&resource->was_started);
+}
+
+/**
  * cluster_resource_quorum_lost:
  * @resource: a quorum resource that was arbitrated
  * @format: printf() format of what happened

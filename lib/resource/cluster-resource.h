@@ -135,7 +135,8 @@ typedef struct
  * @close: (nullable): frees the instance; the resource is offline or lost
  * @online: starts the resource. May block, at most PendingTimeoutMs between reports. @error is set for every result but done and pending
  * @offline: stops it gracefully, likewise
- * @terminate: stops it at once and for certain, nothing left behind; must not fail; may run while @online, @offline or a check runs and then makes it return soon.
+ * @terminate: stops it at once and for certain, nothing left behind, or calls cluster_resource_signal_remains();
+ *   may run while @online, @offline or a check runs and then makes it return soon.
  *   Also called right after @open, for what a monitor that died has left behind: a mount, an address
  * @looks_alive: (nullable): quick check, at most 300 ms. %FALSE: @is_alive is called at once. Not called any more once the module has handed over an
  *   event source. %NULL: there is no quick check, and @is_alive is called at its own interval alone
@@ -223,6 +224,8 @@ GCancellable *cluster_resource_get_cancellable (ClusterResource *resource);
 void         cluster_resource_add_source       (ClusterResource *resource, GSource *source);
 void         cluster_resource_suspect          (ClusterResource *resource, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void         cluster_resource_signal_failure   (ClusterResource *resource, const char *format, ...) G_GNUC_PRINTF (2, 3);
+void         cluster_resource_signal_remains   (ClusterResource *resource, const char *format, ...) G_GNUC_PRINTF (2, 3);
+gboolean     cluster_resource_was_started      (ClusterResource *resource);
 void         cluster_resource_quorum_lost      (ClusterResource *resource, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void         cluster_resource_set_status       (ClusterResource *resource, const char *name, GVariant *value);
 

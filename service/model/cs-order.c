@@ -28,6 +28,20 @@ cs_order_new (CsOrderKind  kind,
 }
 
 /**
+ * cs_order_is_confirmed:
+ * @order: an order to terminate
+ *
+ * Returns: whether an operator says that nothing remains of the resource: it is offline then, whatever its module says
+ */
+gboolean
+cs_order_is_confirmed (const CsOrder *order)
+{
+  gboolean is_confirmed = FALSE;
+
+  return order->config != NULL && g_variant_lookup (order->config, "Confirmed", "b", &is_confirmed) && is_confirmed;
+}
+
+/**
  * cs_order_free:
  * @order: (transfer full): an order
  *

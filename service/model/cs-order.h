@@ -32,7 +32,8 @@ typedef enum
  * @config: (nullable): for online, update: `a{sv}` with all that the monitor needs:
  *   Name s, Type s, Group s (its name), Node s (its name), SeparateMonitor b, PendingTimeoutMs u, DeadlockTimeoutMs u,
  *   LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, Maintenance b, Private a{sv}; when it has some: Checkpoints, %CS_CHECKPOINT_GIVEN_TYPE;
- *   of what a dead monitor has left, also for terminate: Started a{sv}, which is Private as it was at the start
+ *   of what a dead monitor has left, also for terminate: Started a{sv}, which is Private as it was at the start;
+ *   for terminate: Confirmed b, see cs_order_is_confirmed()
  *
  * What the engine wants of a resource monitor.
  */
@@ -45,6 +46,7 @@ typedef struct
 } CsOrder;
 
 CsOrder *cs_order_new  (CsOrderKind kind, const char *resource_id, guint64 run, GVariant *config);
+gboolean cs_order_is_confirmed (const CsOrder *order);
 void     cs_order_free (CsOrder *order);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsOrder, cs_order_free)

@@ -33,12 +33,14 @@ typedef enum
  * @CS_VERDICT_NONE: nothing special
  * @CS_VERDICT_NOT_ON_THIS_NODE: trying again here is useless (the original's 127)
  * @CS_VERDICT_NOT_ON_ANY_NODE: trying again anywhere is useless (126)
+ * @CS_VERDICT_REMAINS: with state offline-pending: it was terminated and is still there; its monitor goes on trying
  */
 typedef enum
 {
   CS_VERDICT_NONE,
   CS_VERDICT_NOT_ON_THIS_NODE,
   CS_VERDICT_NOT_ON_ANY_NODE,
+  CS_VERDICT_REMAINS,
 } CsVerdict;
 
 /**
@@ -47,7 +49,7 @@ typedef enum
  * @run: number of the order that caused it (0: none)
  * @resource_id: (nullable): whose
  * @state: for state and attached
- * @verdict: with state failed
+ * @verdict: with state failed or offline-pending
  * @checkpoint: for checkpoint
  * @culprit: for lost: this resource's call hung or crashed the monitor
  * @process: pid of its monitor, 0 when there is none

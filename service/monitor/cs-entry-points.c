@@ -102,6 +102,8 @@ cs_entry_online (CsCall *call)
   call->result = call->table->online (resource, &call->error);
   cs_call_leave (call);
   take_result (call, "online", call->result);
+  if (call->result == CLUSTER_RESOURCE_DONE)
+    g_atomic_int_set (&resource->was_started, TRUE);
 }
 
 /**
@@ -141,6 +143,8 @@ cs_entry_terminate (CsCall *call)
       call->table->terminate (call->instance->resource);
       cs_call_leave (call);
     }
+  else if (call->error != NULL && cluster_resource_was_started (call->instance->resource))
+    cluster_resource_signal_remains (call->instance->resource, "%s", call->error->message);
   cs_entry_kill (call);
 }
 

@@ -61,6 +61,7 @@ take_config (CsHosted *self,
     {
       g_clear_pointer (&self->started, g_variant_unref);
       self->started = g_variant_lookup_value (config, "Started", G_VARIANT_TYPE_VARDICT);
+      g_atomic_int_set (&self->instance.resource->was_started, self->started != NULL);
       if (self->started == NULL)
         self->started = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
     }
@@ -306,6 +307,7 @@ cs_hosted_give (CsHosted *self,
       self->run = order->run;
       if (order->config != NULL && is_stopped (self) && !self->is_terminating)
         take_config (self, order->config);
+      self->is_confirmed = cs_order_is_confirmed (order);
       g_atomic_int_set (&self->instance.is_left, order->config != NULL);
       cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, NULL);
       return;

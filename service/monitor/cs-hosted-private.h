@@ -31,6 +31,9 @@ struct _CsHosted
   CsResourceState        after_terminate;
   gboolean               is_overlapped;     /* terminate ran beside an online or offline: something may have been started behind it */
   gboolean               was_ignored;       /* that online said done all the same */
+  gint64                 terminate_began;
+  gint64                 terminate_due;     /* something remains: when it is tried again; 0: that is not waited for */
+  gboolean               is_confirmed;      /* an operator says that nothing remains */
 
   gint64                 began;             /* when the pending operation began; times in monotonic microseconds, 0: none */
   gint64                 pending_deadline;
@@ -82,6 +85,14 @@ void      cs_hosted_begin_pending   (CsHosted *self);
 void      cs_hosted_tell_saved      (CsHosted *self,
                                      CsCall   *call);
 
+/* cs-hosted-terminate.c: stopping at once, until nothing is left */
+void      cs_hosted_terminate        (CsHosted        *self,
+                                      CsResourceState  after,
+                                      const char      *message);
+void      cs_hosted_finish_terminate (CsHosted        *self);
+gint64    cs_hosted_tick_terminate   (CsHosted        *self,
+                                      gint64           now);
+
 /* cs-hosted-orders.c: what clusterd wants */
 void      cs_hosted_advance         (CsHosted *self);
 
@@ -105,9 +116,6 @@ void      cs_hosted_finish          (CsHosted              *self,
                                      ClusterResourceResult  result,
                                      const GError          *error);
 void      cs_hosted_fail            (CsHosted              *self,
-                                     const char            *message);
-void      cs_hosted_terminate       (CsHosted              *self,
-                                     CsResourceState        after,
                                      const char            *message);
 
 const char      *cs_hosted_get_text     (GVariant   *config,

@@ -354,7 +354,7 @@ cs_hosted_tick (CsHosted *self,
                 gint64    now)
 {
   if (self->is_terminating)
-    return G_MAXINT64;
+    return cs_hosted_tick_terminate (self, now);
   if (self->pending_deadline != 0)
     return tick_pending (self, now);
   return MIN (tick_checks (self, now), tick_checkpoints (self, now));

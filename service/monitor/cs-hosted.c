@@ -84,54 +84,10 @@ cs_hosted_enter (CsHosted        *self,
   char *owned = message == NULL && state == CS_RESOURCE_ONLINE ? cs_hosted_dup_status (self) : g_strdup (message);
 
   self->state = state;
+  g_atomic_int_set (&self->instance.resource->was_started, state == CS_RESOURCE_ONLINE);
   g_free (self->message);
   self->message = owned;
   cs_hosted_report (self, CS_REPORT_STATE, owned);
-}
-
-static void
-terminated_cb (CsCall   *call,
-               gpointer  user_data);
-
-static void
-start_terminate_call (CsHosted *self,
-                      void    (*run) (CsCall *call))
-{
-  self->terminate_call = cs_hosted_new_call (self, run, terminated_cb);
-  cs_call_pool_run (self->context->calls, self->terminate_call);
-}
-
-static void
-finish_terminate (CsHosted *self)
-{
-  g_autofree char *message = NULL;
-
-  if (self->call != NULL || self->terminate_call != NULL)
-    return;
-  cs_hosted_drop_sources (self);
-  if (self->is_overlapped)
-    {
-      self->is_overlapped = FALSE;
-      start_terminate_call (self, self->was_ignored ? cs_entry_terminate : cs_entry_kill);
-      self->was_ignored = FALSE;
-      return;
-    }
-  self->is_terminating = FALSE;
-  message = g_steal_pointer (&self->message);
-  cs_hosted_enter (self, self->after_terminate, message);
-  cs_hosted_advance (self);
-}
-
-static void
-terminated_cb (CsCall   *call,
-               gpointer  user_data)
-{
-  CsHosted *self = user_data;
-
-  cs_hosted_tell_saved (self, call);
-  self->terminate_call = NULL;
-  finish_terminate (self);
-  cs_hosted_unref (self);
 }
 
 /**
@@ -146,45 +102,9 @@ cs_hosted_call_ended (CsHosted *self)
   self->call = NULL;
   self->is_operation = FALSE;
   if (self->is_terminating)
-    finish_terminate (self);
+    cs_hosted_finish_terminate (self);
   else
     cs_hosted_advance (self);
-}
-
-/**
- * cs_hosted_terminate:
- * @self: a resource
- * @after: the state it is in afterwards, offline or failed
- * @message: (nullable): why
- *
- * Stops the resource at once: beside an entry point that is running, which is asked to return.
- */
-void
-cs_hosted_terminate (CsHosted        *self,
-                     CsResourceState  after,
-                     const char      *message)
-{
-  char *owned = g_strdup (message);
-
-  if (self->is_terminating)
-    {
-      /* Offline is what the engine ordered; failed is what this monitor found. */
-      if (after == CS_RESOURCE_OFFLINE)
-        self->after_terminate = after;
-      g_free (owned);
-      return;
-    }
-  self->is_terminating = TRUE;
-  self->after_terminate = after;
-  self->is_waiting = FALSE;
-  self->is_overlapped = self->call != NULL && self->is_operation;
-  g_free (self->message);
-  self->message = owned;
-  self->state = after == CS_RESOURCE_FAILED ? CS_RESOURCE_FAILED : CS_RESOURCE_OFFLINE_PENDING;
-  cs_hosted_unwatch (self);
-  cs_hosted_drop_sources (self);
-  g_cancellable_cancel (self->instance.resource->cancellable);
-  start_terminate_call (self, cs_entry_terminate);
 }
 
 /**
@@ -313,7 +233,7 @@ cs_hosted_operated (CsCall   *call,
   if (self->is_terminating)
     {
       self->was_ignored = call->result == CLUSTER_RESOURCE_DONE || call->result == CLUSTER_RESOURCE_PENDING;
-      finish_terminate (self);
+      cs_hosted_finish_terminate (self);
     }
   else if (call->result == CLUSTER_RESOURCE_PENDING)
     {
@@ -410,7 +330,9 @@ cs_hosted_new (const CsHostedContext      *context,
 GVariant *
 cs_hosted_to_held (CsHosted *self)
 {
-  return g_variant_new ("(stus)", self->instance.resource->id, self->run, self->state, self->message != NULL ? self->message : "");
+  CsResourceState state = self->is_terminating ? CS_RESOURCE_OFFLINE_PENDING : self->state; /* failed would mean down */
+
+  return g_variant_new ("(stus)", self->instance.resource->id, self->run, state, self->message != NULL ? self->message : "");
 }
 
 /**

@@ -127,7 +127,7 @@ cs_report_from_wire (GVariant  *wire,
       return NULL;
     }
   g_variant_get (wire, "(u&stuuu&s)", &kind, &id, &run, &state, &verdict, &checkpoint, &message);
-  if (kind > CS_REPORT_FAILED || state >= CS_RESOURCE_UNKNOWN || verdict > CS_VERDICT_NOT_ON_ANY_NODE || !cs_resource_id_is_valid (id))
+  if (kind > CS_REPORT_FAILED || state >= CS_RESOURCE_UNKNOWN || verdict > CS_VERDICT_REMAINS || !cs_resource_id_is_valid (id))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                    _("the report %u (state %u, verdict %u) for the resource '%.32s' was refused: unknown"), kind, state, verdict, id);

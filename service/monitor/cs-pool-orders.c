@@ -78,7 +78,7 @@ add_route (CsMonitorPool *pool,
   return cs_pool_route_add (pool, order->resource_id, type, member);
 }
 
-/* Its monitor died. Another one is to end what was no process of it; also when these die often, for that is tried once. */
+/* Its monitor died. Another one is to end what was no process of it; also when these die often, for the engine pauses between attempts. */
 static CsPoolRoute *
 route_for_left (CsMonitorPool *pool,
                 const CsOrder *order)
@@ -175,7 +175,12 @@ give_stop (CsMonitorPool *pool,
   g_autoptr(CsOrder) owned = order;
   CsPoolRoute *route = g_hash_table_lookup (pool->routes, order->resource_id);
 
-  if (route == NULL && order->config != NULL)
+  if (route == NULL && cs_order_is_confirmed (order))
+    {
+      cs_active_record_adopt (pool->active, order->resource_id);
+      cs_active_record_remove (pool->active, order->resource_id);
+    }
+  else if (route == NULL && order->config != NULL)
     route = route_for_left (pool, order);
   if (route == NULL)
     {

@@ -57,6 +57,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'cs-entry-points.c',
     'cs-hosted-events.c',
     'cs-hosted-orders.c',
+    'cs-hosted-terminate.c',
     'cs-hosted-watch.c',
     'cs-hosted.c',
     'cs-resource-log.c',

@@ -277,6 +277,8 @@ mock_terminate (ClusterResource *resource)
   misbehave (resource, "terminate");
   if (behaves (resource, "terminate", "count"))
     trace (resource, count);
+  if (behaves (resource, "terminate", "remain") && cluster_resource_was_started (resource))
+    cluster_resource_signal_remains (resource, "it is busy");
   stop_thread (mock);
   cluster_process_tree_kill (resource);
 }

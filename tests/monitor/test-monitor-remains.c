@@ -89,6 +89,62 @@ START_TEST (only_what_is_online_here_is_arbitrated)
 }
 END_TEST
 
+static void
+expect_remains (void)
+{
+  g_autoptr(CsReport) report = monitor_fixture_expect (fixture, CS_REPORT_STATE, ID_A);
+
+  ck_assert_int_eq (report->state, CS_RESOURCE_OFFLINE_PENDING);
+  ck_assert_int_eq (report->verdict, CS_VERDICT_REMAINS);
+  ck_assert_str_eq (report->message, "it is busy");
+}
+
+START_TEST (what_remains_is_terminated_until_it_is_gone)
+{
+  g_autoptr(CsReport) attached = NULL;
+
+  monitor_fixture_online (fixture, ID_A, "terminate=remain is_alive=no");
+  cs_report_free (monitor_fixture_expect (fixture, CS_REPORT_FAILED, ID_A));
+  expect_remains ();
+  restart_service ();
+  attached = monitor_fixture_expect (fixture, CS_REPORT_ATTACHED, ID_A);
+  ck_assert_int_eq (attached->state, CS_RESOURCE_OFFLINE_PENDING);
+  expect_remains ();
+  give (CS_ORDER_UPDATE, "", 1);
+  expect (CS_RESOURCE_FAILED);
+}
+END_TEST
+
+static void
+confirm (void)
+{
+  monitor_fixture_give (fixture, CS_ORDER_TERMINATE, ID_A, "{'Type': <'mock'>, 'Confirmed': <true>, 'Private': <{'Behaviour': <['terminate=crash']>}>}");
+  expect (CS_RESOURCE_OFFLINE);
+  restart_service ();
+  for (GList *link = fixture->reports.head; link != NULL; link = link->next)
+    ck_assert_int_ne (((CsReport *) link->data)->kind, CS_REPORT_LEFT);
+}
+
+START_TEST (the_word_of_an_operator_ends_it)
+{
+  give (CS_ORDER_ONLINE, "", 1);
+  expect (CS_RESOURCE_ONLINE);
+  lose_monitor ();
+  give (CS_ORDER_TERMINATE, "terminate=remain", 1);
+  expect_remains ();
+  confirm ();
+}
+END_TEST
+
+START_TEST (the_word_of_an_operator_needs_no_monitor)
+{
+  give (CS_ORDER_ONLINE, "", 1);
+  expect (CS_RESOURCE_ONLINE);
+  lose_monitor ();
+  confirm ();
+}
+END_TEST
+
 int
 main (void)
 {
@@ -101,6 +157,9 @@ main (void)
   tcase_add_checked_fixture (tcase, setup, teardown);
   tcase_add_loop_test (tcase, it_is_ended_as_it_was_started, 0, 8);
   tcase_add_test (tcase, only_what_is_online_here_is_arbitrated);
+  tcase_add_test (tcase, what_remains_is_terminated_until_it_is_gone);
+  tcase_add_test (tcase, the_word_of_an_operator_ends_it);
+  tcase_add_test (tcase, the_word_of_an_operator_needs_no_monitor);
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_NORMAL);
   n_failed = srunner_ntests_failed (runner);

@@ -15,6 +15,7 @@ struct _ModuleHost
   ClusterResource *resource;
   const ClusterResourceTable *table; /* (nullable) */
   char *run_dir;
+  int is_used;                       /* (atomic): else it stands for the successor of a monitor that died */
 
   GMainContext *context;
   GMainLoop *loop;
@@ -321,19 +322,30 @@ ClusterResourceResult
 module_host_online (ModuleHost  *host,
                     GError     **error)
 {
+  ClusterResourceResult result;
+
+  g_atomic_int_set (&host->is_used, TRUE);
   g_clear_pointer (&host->failure, g_free);
   host->checkpoint = 0;
   cluster_resource_renew_cancellable (host->resource);
-  return host->table->online (host->resource, error);
+  result = host->table->online (host->resource, error);
+  if (result == CLUSTER_RESOURCE_DONE)
+    g_atomic_int_set (&host->resource->was_started, TRUE);
+  return result;
 }
 
 ClusterResourceResult
 module_host_offline (ModuleHost  *host,
                      GError     **error)
 {
+  ClusterResourceResult result;
+
   destroy_sources (host);
   cluster_resource_renew_cancellable (host->resource);
-  return host->table->offline (host->resource, error);
+  result = host->table->offline (host->resource, error);
+  if (result == CLUSTER_RESOURCE_DONE)
+    g_atomic_int_set (&host->resource->was_started, FALSE);
+  return result;
 }
 
 /**
@@ -341,13 +353,25 @@ module_host_offline (ModuleHost  *host,
  * @host: a host, perhaps with another entry point running in another thread
  *
  * As the monitor does: cancels what runs, then terminates.
+ *
+ * Returns: whether it is down; what remains is in the log
  */
-void
+gboolean
 module_host_terminate (ModuleHost *host)
 {
+  g_autofree char *remains = NULL;
+
+  if (!g_atomic_int_get (&host->is_used))
+    g_atomic_int_set (&host->resource->was_started, TRUE);
   destroy_sources (host);
   g_cancellable_cancel (cluster_resource_get_cancellable (host->resource));
   host->table->terminate (host->resource);
+  remains = cluster_resource_take_remains (host->resource);
+  if (remains != NULL)
+    cluster_resource_log (host->resource, G_LOG_LEVEL_WARNING, "%s", remains);
+  else
+    g_atomic_int_set (&host->resource->was_started, FALSE);
+  return remains == NULL;
 }
 
 gboolean

@@ -28,7 +28,7 @@ ClusterResourceResult  module_host_online         (ModuleHost  *host,
                                                    GError     **error);
 ClusterResourceResult  module_host_offline        (ModuleHost  *host,
                                                    GError     **error);
-void                   module_host_terminate      (ModuleHost  *host);
+gboolean               module_host_terminate      (ModuleHost  *host);
 gboolean               module_host_is_alive       (ModuleHost  *host,
                                                    GError     **error);
 ClusterResourceResult  module_host_control        (ModuleHost  *host,
