@@ -26,6 +26,7 @@ static const struct
   { "Fail", NULL },
   { "TestFailover", NULL },
   { "ResetFailures", NULL },
+  { "ConfirmOffline", NULL },
 };
 
 /**

@@ -440,6 +440,21 @@
     </method>
 
     <!--
+      ConfirmOffline:
+      @options: options of every changing method (see org.cluster.Cluster)
+      @job: the operation that goes on, or `/` when nothing is left to do
+      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+
+      The word of the operator that nothing is left of a resource that could not be stopped. Its group
+      may then go to another node. Needs `confirm`; asks for authorization each time.
+    -->
+    <method name="ConfirmOffline">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
       Explain:
       @options: `decision` (t): number of the event of a recorded decision, else the state as it is
         now

@@ -14,6 +14,7 @@ static const struct
   const char *question;
 } questions[] = {
   { "ConfirmDown", N_("Authentication is required to declare that node $(name) is switched off") },
+  { "ConfirmOffline", N_("Authentication is required to declare that resource $(name) is offline") },
   { "Fence", N_("Authentication is required to cut off node $(name)") },
   { "ForceQuorum", N_("Authentication is required to let a minority of cluster $(name) go on alone") },
   { "SetProperties", N_("Authentication is required to let cluster $(name) take groups over without fencing") },

@@ -121,6 +121,8 @@ of_resource (CsEngine   *self,
     begin_restart (self, resource);
   else if (g_str_equal (what, CS_ASKED_FAIL))
     begin_failure (self, resource);
+  else if (g_str_equal (what, CS_ASKED_GONE) && is_meant (self))
+    cs_remains_confirm (self, resource);
   else
     begin_afresh (self, resource);
   if (!g_str_equal (what, CS_ASKED_AFRESH))

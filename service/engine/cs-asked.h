@@ -13,6 +13,7 @@ G_BEGIN_DECLS
 #define CS_ASKED_RESET "reset"     /* of a resource: the same, of it alone */
 #define CS_ASKED_RESTART "restart" /* of a resource: down, then up */
 #define CS_ASKED_FAIL "fail"       /* of a resource: as if it failed */
+#define CS_ASKED_GONE "gone"       /* of a resource that cannot be stopped: it counts as offline */
 #define CS_ASKED_CANCEL "cancel"   /* what has not come to its end stays where it is */
 #define CS_ASKED_SHUTDOWN "shutdown" /* of the cluster: everything goes offline, all services end */
 

@@ -271,6 +271,27 @@ reset_failures (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, afresh, NULL);
 }
 
+static void
+confirm_offline (CsEngine  *self,
+                 CsRequest *request)
+{
+  CsResource *resource = resource_of (self, request);
+  g_autoptr(CsTransaction) change = NULL;
+
+  if (!cs_remains_are_told (resource))
+    {
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s; only what could not be stopped can be confirmed as offline"),
+                                   cs_resource_get_name (resource), cs_resource_state_to_string (resource->state));
+      return;
+    }
+  if (!cs_calls_is_confirmed (self, request, _("If the resource is still there, two nodes may use it and destroy its data")))
+    return;
+  change = cs_engine_new_change (self, request);
+  cs_calls_note_operator (self, change, request, "offline-confirmed", _("It was confirmed to be offline"));
+  ask (self, change, request, CS_ASKED_GONE);
+  cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
+}
+
 const CsCall cs_calls_resource[] = {
   { "org.cluster.Resource", "Online", "()", bring_online, FALSE },
   { "org.cluster.Resource", "Offline", "()", take_offline, FALSE },
@@ -278,5 +299,6 @@ const CsCall cs_calls_resource[] = {
   { "org.cluster.Resource", "Fail", "()", fail, FALSE },
   { "org.cluster.Resource", "SetMaintenance", "(b)", set_maintenance, FALSE },
   { "org.cluster.Resource", "ResetFailures", "()", reset_failures, FALSE },
+  { "org.cluster.Resource", "ConfirmOffline", "()", confirm_offline, FALSE },
   { NULL },
 };

@@ -161,12 +161,13 @@ holds_without (CsEngine   *self,
   return TRUE;
 }
 
-/* Whether a dead monitor has left something of it that no start here will take over. */
+/* Whether a dead monitor has left something of it that no start here will take over, or that may be what keeps another from being stopped. */
 static gboolean
 is_left_to_end (CsEngine   *self,
                 CsResource *resource)
 {
-  return cs_engine_resource_run (resource)->is_left && (!cs_decide_wants (self, resource) || !may_run (self, resource));
+  return cs_engine_resource_run (resource)->is_left &&
+         (!cs_decide_wants (self, resource) || !may_run (self, resource) || cs_remains_find (resource->group) != NULL);
 }
 
 /* Dependents first: whether nobody that runs needs it any more. */

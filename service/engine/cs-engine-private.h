@@ -46,6 +46,8 @@ typedef struct
   gboolean is_failure_asked;   /* the operator's simulated failure: what goes down now has failed */
   gboolean is_failing;         /* it failed; its monitor is making sure that nothing is left of it */
   gboolean is_left;            /* its monitor died: what is no process of that, as a mount, an address or a service of systemd, may still be here */
+  gboolean remains;            /* it was terminated and is not known to be gone; only while it is offline-pending here */
+  gboolean is_confirmed;       /* it remains, and an operator says that it is gone */
   gboolean is_suspended;       /* CancelOperation: leave it as it is until somebody asks again */
   gint64 restart_us;           /* steady time of the next restart, 0: none is due */
   gint64 retry_us;             /* steady time when it is tried again after it was given up, 0: never */
@@ -196,6 +198,15 @@ void           cs_monitoring_changed   (CsEngine *self, CsResource *resource);
 void           cs_monitoring_end_left  (CsEngine *self, CsResource *resource);
 guint          cs_monitoring_expected_ms (CsResource *resource, gboolean online);
 void           cs_monitoring_load_durations (CsEngine *self, CsResource *resource);
+
+/* cs-remains.c */
+void           cs_remains_found        (CsEngine *self, CsResource *resource, const char *what);
+void           cs_remains_lost         (CsEngine *self, CsResource *resource, const char *why);
+void           cs_remains_try_again    (CsEngine *self, CsResource *resource);
+void           cs_remains_confirm      (CsEngine *self, CsResource *resource);
+void           cs_remains_forget       (CsEngine *self, CsResource *resource);
+gboolean       cs_remains_are_told     (CsResource *resource);
+CsResource    *cs_remains_find         (CsGroup *group);
 
 /* cs-jobs.c */
 CsJob         *cs_jobs_begin           (CsEngine *self, const char *kind, CsObjectKind target_kind, const char *target_id, GHashTable *counts);

@@ -97,6 +97,9 @@ reason_of (CsGroup      *group,
 
   if (state == CS_GROUP_ONLINE || state == CS_GROUP_PENDING)
     return NULL;
+  spokesman = state == CS_GROUP_BLOCKED ? cs_remains_find (group) : NULL;
+  if (spokesman != NULL)
+    return g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (spokesman), spokesman->reason);
   for (guint i = 0; i < group->resources->len && (spokesman == NULL || spokesman->state != CS_RESOURCE_FAILED); i++)
     {
       CsResource *resource = group->resources->pdata[i];
@@ -107,13 +110,15 @@ reason_of (CsGroup      *group,
   return spokesman != NULL ? g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (spokesman), spokesman->reason) : NULL;
 }
 
-/* Wanted, down, and what stands in the way is outside: a paused node, a module that is not there. */
+/* Wanted, down, and what stands in the way is outside: a paused node, a module that is not there. Or something of it cannot be stopped. */
 static gboolean
 is_blocked (CsEngine *self,
             CsGroup  *group)
 {
   CsGroupState state = cs_group_derive_state (group);
 
+  if (cs_remains_find (group) != NULL)
+    return TRUE;
   if (!self->is_settled || (state != CS_GROUP_OFFLINE && state != CS_GROUP_PARTIAL))
     return FALSE;
   if (!cs_standing_is_alone (self) && !cs_standing_has_lease (self) && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
@@ -283,6 +288,9 @@ timer_went_off (CsEngine    *self,
       if (resource != NULL)
         cs_failure_forget (self, resource);
       break;
+    case CS_TIMER_TERMINATE:
+      cs_remains_try_again (self, resource);
+      return;
     case CS_TIMER_START:
       if (group != NULL)
         cs_engine_group_run (group)->is_cold_held = FALSE;

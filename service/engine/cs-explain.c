@@ -117,7 +117,10 @@ explain_resource (CsEngine    *self,
       cs_explain_say (explanation, _("It is starting; last starts took %u ms."), cs_monitoring_expected_ms (resource, TRUE));
       break;
     case CS_RESOURCE_OFFLINE_PENDING:
-      cs_explain_say (explanation, _("It is stopping; last stops took %u ms."), cs_monitoring_expected_ms (resource, FALSE));
+      if (cs_remains_are_told (resource))
+        cs_explain_say (explanation, _("“%s”: %s."), cs_resource_get_name (resource), resource->reason);
+      else
+        cs_explain_say (explanation, _("It is stopping; last stops took %u ms."), cs_monitoring_expected_ms (resource, FALSE));
       break;
     case CS_RESOURCE_UNKNOWN:
       cs_explain_say (explanation, _("Its state is not known: %s."), resource->reason != NULL ? resource->reason : _("its owner has not said yet how it is"));
@@ -153,7 +156,7 @@ explain_group (CsEngine    *self,
       CsResource *resource = group->resources->pdata[i];
       gboolean as_wanted = (resource->state == CS_RESOURCE_ONLINE) == cs_decide_wants (self, resource);
 
-      if (as_wanted && resource->state != CS_RESOURCE_FAILED)
+      if (as_wanted && resource->state != CS_RESOURCE_FAILED && !cs_remains_are_told (resource))
         continue;
       explain_resource (self, resource, explanation);
       told++;

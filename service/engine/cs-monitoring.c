@@ -37,6 +37,8 @@ cs_monitoring_config (CsEngine   *self,
   cs_dictionary_add (&config, "Maintenance", g_variant_new_boolean (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE)));
   if (g_variant_n_children (cs_properties_get (&resource->properties, CS_RESOURCE_CHECKPOINTS)) > 0)
     cs_dictionary_add (&config, "Checkpoints", cs_calls_list_checkpoints (self, resource, is_start));
+  if (cs_engine_resource_run (resource)->is_confirmed)
+    cs_dictionary_add (&config, "Confirmed", g_variant_new_boolean (TRUE));
   cs_dictionary_add (&config, "Private", g_variant_builder_end (&private_properties));
   return g_variant_builder_end (&config);
 }
@@ -48,7 +50,7 @@ cs_monitoring_changed (CsEngine   *self,
 {
   if (resource->group != NULL && !cs_ownership_is_mine (self, resource->group))
     return;
-  if (resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING)
+  if (resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING || cs_engine_resource_run (resource)->remains)
     cs_engine_give_order (self, resource, CS_ORDER_UPDATE);
 }
 
@@ -180,7 +182,7 @@ state_failed (CsEngine   *self,
               CsResource *resource,
               CsReport   *report)
 {
-  if (resource->state != CS_RESOURCE_OFFLINE_PENDING)
+  if (resource->state != CS_RESOURCE_OFFLINE_PENDING || cs_engine_resource_run (resource)->remains)
     {
       cs_failure_happened (self, resource, report->verdict, TRUE, report->message);
       return;
@@ -272,18 +274,19 @@ handle_lost (CsEngine   *self,
   resource->monitor_process = 0;
   if (report->culprit)
     separate_culprit (self, resource);
+  if (resource->state == CS_RESOURCE_OFFLINE_PENDING && run->is_left)
+    {
+      cs_remains_lost (self, resource, report->message);
+      return;
+    }
   switch (resource->state)
     {
     case CS_RESOURCE_OFFLINE:
     case CS_RESOURCE_FAILED:
       return;
     case CS_RESOURCE_OFFLINE_PENDING:
-      /* The monitor that was to end what another one left: a third would fare no better. */
-      if (run->is_left)
-        went_offline (self, resource, report);
-      run->is_left = !run->is_left;
-      if (run->is_left)
-        cs_monitoring_end_left (self, resource);
+      run->is_left = TRUE;
+      cs_monitoring_end_left (self, resource);
       return;
     default:
       run->is_left = TRUE;
@@ -335,9 +338,11 @@ handle_foreign (CsEngine   *self,
   CsResourceRun *run = cs_engine_resource_run (resource);
   gboolean is_stopping = run->here == CS_RESOURCE_OFFLINE_PENDING;
 
-  if (report->kind == CS_REPORT_LOST)
+  if (report->kind == CS_REPORT_LOST && is_stopping && run->is_left)
+    cs_remains_lost (self, resource, report->message);
+  else if (report->kind == CS_REPORT_LOST)
     {
-      run->is_left = !run->is_left && !is_nothing (run->here);
+      run->is_left |= !is_nothing (run->here);
       run->here = run->is_left ? CS_RESOURCE_FAILED : CS_RESOURCE_OFFLINE;
       is_stopping = FALSE;
     }
@@ -347,6 +352,8 @@ handle_foreign (CsEngine   *self,
       run->run = MAX (run->run, report->run);
       run->here = report->state;
       run->is_left &= !is_nothing (report->state);
+      if (is_nothing (report->state))
+        cs_remains_forget (self, resource);
     }
   if ((is_nothing (run->here) && !run->is_left) || (is_stopping && run->here == CS_RESOURCE_OFFLINE_PENDING))
     return;
@@ -366,6 +373,9 @@ cs_monitoring_report (CsEngine *self,
       return;
     }
   cs_engine_resource_run (resource)->is_left |= report->kind == CS_REPORT_LEFT;
+  /* Whatever its number: a later order waits behind it. */
+  if (report->verdict == CS_VERDICT_REMAINS && !is_nothing (cs_engine_resource_run (resource)->here))
+    cs_remains_found (self, resource, report->message);
   if (resource->group != NULL && !cs_ownership_is_mine (self, resource->group))
     {
       handle_foreign (self, resource, report);

@@ -184,7 +184,7 @@ cs_engine_give_order (CsEngine    *self,
   CsResourceRun *run = cs_engine_resource_run (resource);
   CsAction *action = g_new0 (CsAction, 1);
   /* A monitor that is to end what another one left does not know the resource. */
-  gboolean needs_config = kind == CS_ORDER_ONLINE || kind == CS_ORDER_UPDATE || (kind == CS_ORDER_TERMINATE && run->is_left);
+  gboolean needs_config = kind == CS_ORDER_ONLINE || kind == CS_ORDER_UPDATE || (kind == CS_ORDER_TERMINATE && (run->is_left || run->is_confirmed));
 
   if (kind != CS_ORDER_UPDATE)
     {
@@ -209,6 +209,8 @@ cs_engine_set_state (CsEngine        *self,
   if (resource->state != state)
     {
       cs_engine_resource_run (resource)->is_failing = FALSE;
+      if (state != CS_RESOURCE_OFFLINE_PENDING)
+        cs_remains_forget (self, resource);
       resource->state = state;
       resource->state_since_us = self->now.wall_us;
     }

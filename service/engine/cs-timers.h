@@ -9,6 +9,7 @@ G_BEGIN_DECLS
  * CsTimerKind:
  * @CS_TIMER_RESTART: restart a failed resource now
  * @CS_TIMER_RETRY: everything failed; start over
+ * @CS_TIMER_TERMINATE: another monitor is to end what remains of a resource
  * @CS_TIMER_START: start delay of a group is over
  * @CS_TIMER_GROUP_UNTIL: a hold or a timed offline of a group may have ended
  * @CS_TIMER_RESOURCE_UNTIL: maintenance or a timed offline of a resource may have ended
@@ -29,6 +30,7 @@ typedef enum
 {
   CS_TIMER_RESTART,
   CS_TIMER_RETRY,
+  CS_TIMER_TERMINATE,
   CS_TIMER_START,
   CS_TIMER_GROUP_UNTIL,
   CS_TIMER_RESOURCE_UNTIL,

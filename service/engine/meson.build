@@ -56,6 +56,7 @@ engine_dep = declare_dependency(
     'cs-plan-votes.c',
     'cs-plan.c',
     'cs-quorum.c',
+    'cs-remains.c',
     'cs-run.c',
     'cs-self-fencing-wait.c',
     'cs-self-fencing.c',

@@ -83,7 +83,8 @@ START_TEST (what_can_cost_data_is_forced)
   {
     const char *interface;
     const char *method;
-  } forced[] = { { "org.cluster.Node", "Fence" }, { "org.cluster.Node", "ConfirmDown" }, { "org.cluster.Quorum", "ForceQuorum" } };
+  } forced[] = { { "org.cluster.Node", "Fence" }, { "org.cluster.Node", "ConfirmDown" }, { "org.cluster.Quorum", "ForceQuorum" },
+                 { "org.cluster.Resource", "ConfirmOffline" } };
 
   for (guint i = 0; i < G_N_ELEMENTS (forced); i++)
     ck_assert_int_eq (cs_bus_rule_lookup (forced[i].interface, forced[i].method)->action, CS_BUS_ACTION_FORCE);

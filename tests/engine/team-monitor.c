@@ -48,6 +48,8 @@ report (TeamNode        *node,
   one->message = g_strdup (message);
   if (state == CS_RESOURCE_FAILED && resource != NULL && g_hash_table_contains (node->refused, cs_resource_get_name (resource)))
     one->verdict = CS_VERDICT_NOT_ON_THIS_NODE;
+  if (kind == CS_REPORT_STATE && state == CS_RESOURCE_OFFLINE_PENDING)
+    one->verdict = CS_VERDICT_REMAINS;
   cs_engine_report (node->engine, one, &node->team->now);
 }
 
@@ -107,8 +109,11 @@ turn_ends (Team     *self,
       monitor->state = MONITOR_UP;
       report (node, CS_REPORT_STATE, monitor, CS_RESOURCE_ONLINE, NULL);
     }
-  else if (monitor->state == MONITOR_STOPPING && cannot_stop (node, monitor))
-    begin_turn (node, monitor, MONITOR_STOPPING, STUCK_MS);
+  else if (monitor->state == MONITOR_STOPPING && cannot_stop (node, monitor) && !monitor->is_confirmed)
+    {
+      begin_turn (node, monitor, MONITOR_STOPPING, STUCK_MS);
+      report (node, CS_REPORT_STATE, monitor, CS_RESOURCE_OFFLINE_PENDING, "it is busy");
+    }
   else if (monitor->state == MONITOR_STOPPING)
     {
       monitor->state = MONITOR_DOWN;
@@ -141,6 +146,7 @@ team_order (TeamNode *node,
 
   team_note (self, "%s %s %s run %" G_GUINT64_FORMAT, node->name, words[order->kind], order->resource_id, order->run);
   node->orders[order->kind]++;
+  monitor->is_confirmed = order->config != NULL && g_variant_lookup (order->config, "Confirmed", "b", NULL);
   switch (order->kind)
     {
     case CS_ORDER_ONLINE:

@@ -41,6 +41,7 @@ typedef struct
   char *id;
   MonitorState state;
   gboolean is_failing;
+  gboolean is_confirmed;
   guint64 run;
   guint generation;
 } TeamMonitor;

@@ -251,6 +251,18 @@ START_TEST (who_is_counted_as_stopped_and_still_runs_something_ends_at_once)
 }
 END_TEST
 
+START_TEST (what_remains_keeps_the_watchdog_armed)
+{
+  begin_with ("hardware");
+  g_hash_table_add (team->nodes[1].stuck, g_strdup ("web-0"));
+  ck_assert_fine (team_do (team, 1, "group:web", "Offline", NULL, NULL));
+  team_run (team, 3000);
+  team_kill_service (team, 2);
+  team_run (team, 2 * WAIT_MS);
+  ck_assert_uint_eq (team->resets, 1);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -260,6 +272,7 @@ main (void)
     a_service_that_hangs_or_is_gone_costs_the_machine, a_node_that_runs_nothing_is_left_alone, a_weak_watchdog_counts_only_where_it_is_allowed,
     who_keeps_its_groups_is_not_counted_on, what_runs_on_without_the_service_is_not_counted_on, the_next_leader_counts_from_when_it_was_made,
     a_node_whose_watchdog_is_gone_says_so_before_it_starts_anything, who_is_counted_as_stopped_and_still_runs_something_ends_at_once,
+    what_remains_keeps_the_watchdog_armed,
   };
 
   return team_check_run ("engine-self-fencing", tests, G_N_ELEMENTS (tests));

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-engine-private.h"
+#include "cs-event.h"
+
+/*
+ * A resource that was terminated and is not known to be gone. It stays offline-pending, and so counts as running wherever that is asked: its group is
+ * not handed over, the watchdog is armed, the node does not leave in order. Source: docs/decisions/0024.
+ */
+
+/* Between two monitors that die of ending it */
+#define AGAIN_US (10 * G_USEC_PER_SEC)
+
+/* Else what is shown of it is its owner's to say. */
+static gboolean
+is_mine (CsEngine   *self,
+         CsResource *resource)
+{
+  return resource->group == NULL || cs_ownership_is_mine (self, resource->group);
+}
+
+void
+cs_remains_found (CsEngine   *self,
+                  CsResource *resource,
+                  const char *what)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_model_get_local_node_id (self->model));
+  g_autofree char *reason = g_strdup_printf (_("cannot be stopped on node “%s”, so no other node may start it: %s. It is tried again by itself; remove the cause, "
+                                               "or reboot that node, or make sure that it is gone and say so with “cluster resource confirm-offline”"),
+                                             node, what != NULL ? what : _("did not go offline by itself"));
+
+  run->here = CS_RESOURCE_OFFLINE_PENDING;
+  if (is_mine (self, resource))
+    {
+      cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, what);
+      cs_engine_set_reason (self, resource, reason);
+    }
+  if (run->remains)
+    return;
+  run->remains = TRUE;
+  run->order_us = 0; /* how long this takes says nothing of the next stop */
+  cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_CRITICAL, "resource-remains", resource->path, cs_resource_get_name (resource), NULL, NULL, reason));
+  cs_monitoring_changed (self, resource); /* what was set while it was stopping may help */
+  cs_engine_mark_group (self, resource->group);
+}
+
+/* The monitor that was to end what another one left has died too. */
+void
+cs_remains_lost (CsEngine   *self,
+                 CsResource *resource,
+                 const char *why)
+{
+  cs_remains_found (self, resource, why != NULL ? why : _("its resource monitor ended"));
+  cs_timers_set (self->timers, CS_TIMER_TERMINATE, resource->id, self->now.steady_us + AGAIN_US);
+}
+
+/* @resource: (nullable) */
+void
+cs_remains_try_again (CsEngine   *self,
+                      CsResource *resource)
+{
+  if (resource != NULL && cs_engine_resource_run (resource)->remains)
+    cs_engine_give_order (self, resource, CS_ORDER_TERMINATE);
+}
+
+/* An operator says that it is gone. */
+void
+cs_remains_confirm (CsEngine   *self,
+                    CsResource *resource)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+
+  run->is_confirmed = run->remains;
+  cs_remains_try_again (self, resource);
+}
+
+/* It is down here. */
+void
+cs_remains_forget (CsEngine   *self,
+                   CsResource *resource)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+
+  if (!run->remains)
+    return;
+  run->remains = run->is_confirmed = FALSE;
+  cs_timers_clear (self->timers, CS_TIMER_TERMINATE, resource->id);
+  if (is_mine (self, resource))
+    cs_engine_set_reason (self, resource, NULL);
+}
+
+/* As every node sees it: an ordinary stop has no reason. */
+gboolean
+cs_remains_are_told (CsResource *resource)
+{
+  return resource->state == CS_RESOURCE_OFFLINE_PENDING && resource->reason != NULL;
+}
+
+/* Returns: (nullable): a resource that remains, of a group of this node */
+CsResource *
+cs_remains_find (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    if (cs_remains_are_told (group->resources->pdata[i]) && cs_engine_resource_run (group->resources->pdata[i])->remains)
+      return group->resources->pdata[i];
+  return NULL;
+}
