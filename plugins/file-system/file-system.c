@@ -253,7 +253,7 @@ file_system_terminate (ClusterResource *resource)
   g_autoptr(GError) error = NULL;
 
   if (options != NULL && !mount_stop (resource, options, TRUE, &error))
-    cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, "%s", error->message);
+    cluster_resource_signal_remains (resource, "%s", error->message);
   cluster_process_tree_kill (resource);
 }
 

@@ -34,7 +34,11 @@ is_mounted (const MountStop *self)
 {
   g_autoptr(MountEntry) entry = mount_table_find_target (self->options->mount_point);
 
-  return entry != NULL && (self->source.path == NULL || mount_entry_is_of (entry, self->source.path));
+  if (entry == NULL)
+    return FALSE;
+  if (self->source.path == NULL)
+    return cluster_resource_was_started (self->resource);
+  return mount_entry_is_of (entry, self->source.path);
 }
 
 static void
@@ -181,7 +185,8 @@ mount_stop (ClusterResource     *resource,
   /* A device that is gone is still mounted; then the mount point alone tells. */
   if (!mount_source_find (options, &self.source, NULL))
     mount_source_clear (&self.source);
-  is_stopped = !is_mounted (&self) || (unmount (&self, error) && wait_until_free (&self, error));
+  /* An earlier attempt may have unmounted it here, and not have got the device back. */
+  is_stopped = (!is_mounted (&self) && !cluster_resource_was_started (resource)) || (unmount (&self, error) && wait_until_free (&self, error));
   mount_source_clear (&self.source);
   return is_stopped;
 }

@@ -122,7 +122,7 @@ START_TEST (users_are_spared)
   name = g_strdup_printf ("sleep (%d)", (int) user);
   ck_assert_int_eq (module_host_offline (host, &error), CLUSTER_RESOURCE_FAILED);
   ck_assert_msg (strstr (error->message, name) != NULL, "%s", error->message);
-  module_host_terminate (host);
+  ck_assert (!module_host_terminate (host));
   ck_assert (fixture_is_mounted ());
   ck_assert (module_host_wait_log (host, name, 0));
   ck_assert_int_eq (kill (user, SIGTERM), 0);
@@ -187,10 +187,35 @@ START_TEST (a_device_that_is_still_in_use_is_told)
   other = start_user ("cd / && exec unshare --mount --propagation private sh -c 'echo && exec sleep 1000'");
   ck_assert_int_eq (module_host_offline (host, &error), CLUSTER_RESOURCE_FAILED);
   ck_assert_msg (strstr (error->message, "in use") != NULL, "%s", error->message);
+  ck_assert (!module_host_terminate (host));
   ck_assert_int_eq (kill (other, SIGKILL), 0);
   end_of (other);
   fixture_bring_online (host);
   fixture_take_offline (host);
+}
+END_TEST
+
+START_TEST (it_remains_while_something_is_mounted_below)
+{
+  g_autoptr(ModuleHost) host = fixture_new_host (", 'KillUsers': <'none'>");
+
+  fixture_bring_online (host);
+  ck_assert (fixture_run ("mount -t tmpfs below %s/lost+found", fixture.mount_point));
+  ck_assert (!module_host_terminate (host));
+  ck_assert (fixture_run ("umount %s/lost+found", fixture.mount_point));
+  ck_assert (module_host_terminate (host));
+  ck_assert (!fixture_is_mounted ());
+}
+END_TEST
+
+START_TEST (a_start_without_the_device_ends_nothing)
+{
+  g_autoptr(ModuleHost) host = fixture_new_host (", 'Device': <'/dev/nothing'>");
+
+  ck_assert (fixture_run ("mkdir %s && mount -t tmpfs other %s", fixture.mount_point, fixture.mount_point));
+  fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "no device");
+  ck_assert (module_host_terminate (host));
+  ck_assert (fixture_is_mounted ());
 }
 END_TEST
 
@@ -218,6 +243,8 @@ main (void)
   tcase_add_test (tests, terminate_kills_at_once);
   tcase_add_test (tests, lazily_when_asked);
   tcase_add_test (tests, a_device_that_is_still_in_use_is_told);
+  tcase_add_test (tests, it_remains_while_something_is_mounted_below);
+  tcase_add_test (tests, a_start_without_the_device_ends_nothing);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);
