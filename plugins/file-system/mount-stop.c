@@ -36,9 +36,10 @@ is_mounted (const MountStop *self)
 
   if (entry == NULL)
     return FALSE;
-  if (self->source.path == NULL)
-    return cluster_resource_was_started (self->resource);
-  return mount_entry_is_of (entry, self->source.path);
+  /* Only a device is known again for certain: a bound directory may have been replaced, and a server's name be spelt otherwise. */
+  if ((self->source.path == NULL || !self->source.is_block) && cluster_resource_was_started (self->resource))
+    return TRUE;
+  return self->source.path != NULL && mount_entry_is_of (entry, self->source.path);
 }
 
 static void
@@ -169,7 +170,7 @@ wait_until_free (MountStop  *self,
  * @is_final: %FALSE: those who use it get StopTimeoutMs to end; %TRUE: none at all, and nothing cancels it
  * @error: %CLUSTER_ERROR_FAILED: it is still mounted, and who uses it; or this node still uses the device
  *
- * Unmounts it where it should be; what is mounted there instead is left alone. With KillUsers, ends the processes that use it.
+ * Unmounts it where it should be; what is mounted there instead of a device is left alone. With KillUsers, ends the processes that use it.
  *
  * Returns: whether it is mounted no longer
  */

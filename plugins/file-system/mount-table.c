@@ -136,7 +136,12 @@ mount_entry_is_of (const MountEntry *entry,
 
   if (g_strcmp0 (entry->source, source) == 0)
     return TRUE;
-  if (*source != '/' || stat (source, &info) < 0 || !S_ISBLK (info.st_mode))
+  if (*source != '/' || stat (source, &info) < 0)
+    return FALSE;
+  /* Of a bound directory the table names the device that it is on. */
+  if (S_ISDIR (info.st_mode))
+    return stat (entry->target, &other) == 0 && other.st_dev == info.st_dev && other.st_ino == info.st_ino;
+  if (!S_ISBLK (info.st_mode))
     return FALSE;
   /* btrfs and others show a number of their own. */
   return entry->device == info.st_rdev

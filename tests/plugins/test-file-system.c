@@ -295,6 +295,21 @@ START_TEST (wizards_are_answered)
 }
 END_TEST
 
+START_TEST (a_bound_directory_comes_and_goes)
+{
+  g_autofree char *more = g_strdup_printf (", 'Device': <'%s/bound'>, 'Options': <'bind'>", fixture.directory);
+  g_autoptr(ModuleHost) host = fixture_new_host (more);
+
+  ck_assert (fixture_run ("mkdir %s/bound", fixture.directory));
+  fixture_bring_online (host);
+  fixture_take_offline (host);
+  ck_assert (fixture_run ("mount --bind %s/bound %s", fixture.directory, fixture.mount_point));
+  fixture_bring_online (host);
+  ck_assert (fixture_run ("cd %s && mv bound old && mkdir bound", fixture.directory));
+  fixture_take_offline (host);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -327,6 +342,7 @@ main (void)
   tcase_add_test (tests, by_label_and_by_nothing);
   tcase_add_test (tests, what_cannot_come_online);
   tcase_add_test (tests, wizards_are_answered);
+  tcase_add_test (tests, a_bound_directory_comes_and_goes);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);
