@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <glib-unix.h>
 #include <glib/gi18n-lib.h>
+#include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -142,6 +143,20 @@ make_mount_point (const MountOptions  *options,
   return FALSE;
 }
 
+/* The kernel's table has the real path. To follow links at each check and stop could wait for a server, or lead elsewhere by then. */
+static gboolean
+check_links (const MountOptions  *options,
+             GError             **error)
+{
+  g_autofree char *real = realpath (options->mount_point, NULL);
+
+  if (real == NULL || g_str_equal (real, options->mount_point))
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' leads through a symbolic link on this node; set MountPoint to '%s'"),
+               options->mount_point, real);
+  return FALSE;
+}
+
 /* A server that was started without the disk would write into what is mounted over its files: PostgreSQL overwrites pg_control there when it stops. */
 static gboolean
 check_covered (const MountOptions  *options,
@@ -197,7 +212,7 @@ mount_it (ClusterResource     *resource,
     result = mount_repair_run (resource, options, source->path, error);
   if (result != CLUSTER_RESOURCE_DONE)
     return result;
-  if (!make_mount_point (options, error) || !check_covered (options, error))
+  if (!make_mount_point (options, error) || !check_links (options, error) || !check_covered (options, error))
     return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
   check_namespace (resource);
   cluster_resource_report (resource, 2, _("mounting '%s' on '%s'"), source->path, options->mount_point);

@@ -310,6 +310,19 @@ START_TEST (a_bound_directory_comes_and_goes)
 }
 END_TEST
 
+START_TEST (nothing_is_mounted_through_a_link)
+{
+  g_autofree char *more = g_strdup_printf (", 'MountPoint': <'%s/link/mount'>", fixture.directory);
+  g_autoptr(ModuleHost) host = fixture_new_host (more);
+
+  ck_assert (fixture_run ("ln -s . %s/link", fixture.directory));
+  ck_assert_int_ne (module_host_online (host, NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert (module_host_terminate (host));
+  ck_assert (!fixture_is_mounted ());
+  fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, fixture.mount_point);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -343,6 +356,7 @@ main (void)
   tcase_add_test (tests, what_cannot_come_online);
   tcase_add_test (tests, wizards_are_answered);
   tcase_add_test (tests, a_bound_directory_comes_and_goes);
+  tcase_add_test (tests, nothing_is_mounted_through_a_link);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);
