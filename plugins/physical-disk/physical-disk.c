@@ -141,16 +141,33 @@ get_hold_of (ClusterResource    *resource,
   return hold->device != NULL;
 }
 
-/* Gives up what @hold is, and what a monitor that died may have held. @hold: (transfer full) */
+static gboolean
+is_in_use (const DiskPlace  *place,
+           GError          **error)
+{
+  g_autoptr(GError) problem = NULL;
+
+  if (disk_place_claim (place, &problem) || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS))
+    return FALSE;
+  g_propagate_error (error, g_steal_pointer (&problem));
+  return TRUE;
+}
+
+/*
+ * Gives up what @hold is, and what a monitor that died may have held; but not while this node uses the disk. A reservation that cannot be released
+ * holds up nobody: the next owner takes it. @hold: (transfer full). @is_kept: (out) (optional): whether it is in use
+ */
 static gboolean
 let_go (ClusterResource    *resource,
         const DiskOptions  *options,
         DiskHold            hold,
         gboolean            is_final,
+        gboolean           *is_kept,
         GError            **error)
 {
   g_auto(DiskPlace) place = { 0 };
-  gboolean is_free = TRUE;
+  gboolean was_started = cluster_resource_was_started (resource);
+  gboolean is_free = TRUE, is_used = FALSE;
 
   disk_place_unlink (resource);
   g_clear_pointer (&hold.defense, disk_defense_free);
@@ -162,7 +179,10 @@ let_go (ClusterResource    *resource,
       if (hold.fd < 0)
         hold.fd = disk_image_lock (options->path, NULL);
       is_free = hold.fd < 0 || disk_image_detach (resource, options->path, is_final, error);
+      is_used = was_started && !is_free;
     }
+  else if (was_started && is_in_use (&place, error))
+    is_used = TRUE;
   else if (!g_str_equal (options->reservation, "none"))
     {
       g_autoptr(DiskReservation) reservation = disk_reservation_new (resource, place.device, RELEASE_MS);
@@ -171,8 +191,12 @@ let_go (ClusterResource    *resource,
       if (hold.reservation != NULL || (disk_reservation_is_supported (reservation, &is_supported, NULL) && is_supported))
         is_free = disk_reservation_release (reservation, error);
     }
+  if (is_used)
+    hold = exchange_hold (resource, hold);
+  if (is_kept != NULL)
+    *is_kept = is_used;
   hold_clear (&hold);
-  return is_free;
+  return is_free && !is_used;
 }
 
 static ClusterResourceResult
@@ -230,7 +254,7 @@ disk_online (ClusterResource  *resource,
     {
       result = get_result (problem);
       g_propagate_error (error, g_steal_pointer (&problem));
-      let_go (resource, options, hold, TRUE, NULL);
+      let_go (resource, options, hold, TRUE, NULL, NULL);
       return result;
     }
   cluster_resource_set_status (resource, "Device", g_variant_new_string (hold.device));
@@ -247,7 +271,7 @@ disk_offline (ClusterResource  *resource,
   g_autoptr(DiskOptions) options = disk_options_read (resource, NULL);
 
   /* With properties that cannot be understood it was never online. */
-  if (options == NULL || let_go (resource, options, exchange_hold (resource, no_hold), FALSE, error))
+  if (options == NULL || let_go (resource, options, exchange_hold (resource, no_hold), FALSE, NULL, error))
     return CLUSTER_RESOURCE_DONE;
   return CLUSTER_RESOURCE_FAILED;
 }
@@ -257,8 +281,13 @@ disk_terminate (ClusterResource *resource)
 {
   g_autoptr(DiskOptions) options = disk_options_read (resource, NULL);
   g_autoptr(GError) error = NULL;
+  gboolean is_kept = FALSE;
 
-  if (options != NULL && !let_go (resource, options, exchange_hold (resource, no_hold), TRUE, &error))
+  if (options != NULL)
+    let_go (resource, options, exchange_hold (resource, no_hold), TRUE, &is_kept, &error);
+  if (is_kept)
+    cluster_resource_signal_remains (resource, "%s", error->message);
+  else if (error != NULL)
     cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, "%s", error->message);
   cluster_process_tree_kill (resource);
 }
@@ -356,7 +385,7 @@ disk_arbitrate (ClusterResource  *resource,
   if (hold.is_online)
     exchange_hold (resource, hold);
   else if (hold.fd >= 0)
-    let_go (resource, options, hold, TRUE, NULL);
+    let_go (resource, options, hold, TRUE, NULL, NULL);
   else
     /* The registration was removed by the node that defends the disk. */
     hold_clear (&hold);

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <check.h>
+#include <fcntl.h>
 #include <glib/gstdio.h>
 #include <stdio.h>
 #include <string.h>
@@ -275,6 +276,23 @@ prepare_program (void)
          && mount (stand_in, PROGRAM, NULL, MS_BIND, NULL) == 0;
 }
 
+START_TEST (it_stays_reserved_while_it_is_in_use)
+{
+  g_autoptr(ModuleHost) host = open_disk ("node1", "scsi");
+  int fd;
+
+  fixture_bring_online (host);
+  fd = open (fixture.device, O_RDONLY | O_EXCL | O_CLOEXEC);
+  ck_assert_int_ge (fd, 0);
+  ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_FAILED);
+  ck_assert (!module_host_terminate (host));
+  ck_assert_uint_eq (count_keys (), 1);
+  close (fd);
+  ck_assert (module_host_terminate (host));
+  ck_assert_uint_eq (count_keys (), 0);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -302,6 +320,7 @@ main (void)
   tcase_add_test (tests, a_quorum_disk_whose_node_died_is_taken);
   tcase_add_test (tests, a_lost_quorum_disk_is_told);
   tcase_add_test (tests, the_real_program_takes_the_same_words);
+  tcase_add_test (tests, it_stays_reserved_while_it_is_in_use);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);

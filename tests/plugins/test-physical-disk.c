@@ -100,6 +100,7 @@ END_TEST
 
 START_TEST (what_is_in_use_stays)
 {
+  g_autoptr(ModuleHost) other = open_disk (path, "");
   g_autoptr(ModuleHost) host = open_disk (path, "");
   g_autofree char *device = NULL;
   g_autoptr(GError) error = NULL;
@@ -111,6 +112,8 @@ START_TEST (what_is_in_use_stays)
   ck_assert_int_ge (fd, 0);
   ck_assert_int_eq (module_host_offline (host, &error), CLUSTER_RESOURCE_FAILED);
   ck_assert_msg (strstr (error->message, "still in use") != NULL, "%s", error->message);
+  ck_assert (!module_host_terminate (host));
+  fixture_fail_online (other, CLUSTER_RESOURCE_FAILED, "locked");
   close (fd);
   fixture_take_offline (host);
   ck_assert (!is_attached ());
@@ -191,6 +194,7 @@ START_TEST (a_block_device_in_use_is_refused)
   ck_assert (fixture_run ("mkfs.ext4 -q -F %s && mkdir -p %s && mount %s %s", fixture.device, fixture.mount_point, fixture.device,
                           fixture.mount_point));
   fixture_fail_online (host, CLUSTER_RESOURCE_FAILED, "in use on this node");
+  ck_assert (module_host_terminate (host));
   ck_assert_int_eq (umount2 (fixture.mount_point, 0), 0);
   fixture_bring_online (host);
   fixture_take_offline (host);
