@@ -113,7 +113,15 @@ script_terminate (ClusterResource *resource)
     return;
   result = script_action_run (resource, "terminate", TERMINATE_LIMIT_MS, NULL, &problem);
   if (result != SCRIPT_DONE && result != SCRIPT_UNKNOWN_VERB)
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s", problem->message);
+    {
+      /* Many a script fails because there is nothing to end. */
+      if (script_action_run (resource, "is-alive", TERMINATE_LIMIT_MS, NULL, NULL) == SCRIPT_DONE)
+        {
+          cluster_resource_signal_remains (resource, "%s", problem->message);
+          return;
+        }
+      cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s", problem->message);
+    }
   clean_up (resource);
 }
 

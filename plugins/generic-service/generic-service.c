@@ -241,7 +241,9 @@ service_terminate (ClusterResource *resource)
     return;
   killed = service_bus_call (NULL, NULL, "KillUnit", g_variant_new ("(ssi)", unit, "all", SIGKILL), NULL, NULL);
   result = service_bus_run_job ("StopUnit", unit, TERMINATE_LIMIT_MS, NULL, &error);
-  if (error != NULL)
+  if (error != NULL && cluster_resource_was_started (resource))
+    cluster_resource_signal_remains (resource, "%s", error->message);
+  else if (error != NULL)
     cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, "%s", error->message);
 }
 

@@ -351,7 +351,11 @@ address_terminate (ClusterResource *resource)
 {
   g_autoptr(GError) error = NULL;
 
-  if (address_offline (resource, &error) != CLUSTER_RESOURCE_DONE)
+  if (address_offline (resource, &error) == CLUSTER_RESOURCE_DONE)
+    return;
+  if (cluster_resource_was_started (resource))
+    cluster_resource_signal_remains (resource, "%s", error->message);
+  else
     cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, "%s", error->message);
 }
 

@@ -156,24 +156,54 @@ agent_offline (ClusterResource  *resource,
   return CLUSTER_RESOURCE_DONE;
 }
 
+static OcfExit
+run_finally (ClusterResource *resource,
+             OcfSetup        *setup,
+             const char      *action,
+             const char      *timeout_property,
+             char           **reason)
+{
+  return run_action (resource, setup, action, MIN (ocf_setup_get_timeout (setup, resource, timeout_property, action), TERMINATE_LIMIT_MS), 0, NULL, reason);
+}
+
+/* What ran is there until the agent says that it is not. An agent that is set up wrongly fails in whatever it is asked, and has started nothing. */
+static gboolean
+is_still_there (ClusterResource *resource,
+                OcfSetup        *setup,
+                OcfExit          stop_code)
+{
+  gboolean was_started = cluster_resource_was_started (resource);
+  g_autofree char *reason = NULL;
+  OcfExit code;
+
+  if (!was_started && stop_code >= OCF_ERR_ARGS && stop_code <= OCF_ERR_CONFIGURED)
+    return FALSE;
+  code = run_finally (resource, setup, "monitor", "MonitorTimeoutMs", &reason);
+  return code != OCF_NOT_RUNNING && (was_started || code == OCF_SUCCESS || code == OCF_DEGRADED || code == OCF_TIMED_OUT);
+}
+
 /* What the agent cleans up (mounts, addresses) nothing else would: its stop runs first, within limits, and then whatever still lives is killed. */
 static void
 agent_terminate (ClusterResource *resource)
 {
   g_autoptr(OcfSetup) setup = take_setup (resource, FALSE, NULL);
+  g_autoptr(GError) error = NULL;
   g_autofree char *reason = NULL;
-  guint timeout_ms;
-  OcfExit code;
+  OcfExit code = OCF_SUCCESS;
 
-  if (setup != NULL && g_file_test (setup->identity->path, G_FILE_TEST_EXISTS))
-    {
-      timeout_ms = MIN (ocf_setup_get_timeout (setup, resource, "StopTimeoutMs", "stop"), TERMINATE_LIMIT_MS);
-      code = run_action (resource, setup, "stop", timeout_ms, 0, NULL, &reason);
-      if (code != OCF_SUCCESS)
-        cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, _("'stop' of agent '%s': %s (exit code %d)%s%s; what it started is killed"),
-                              setup->identity->text, ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "", reason);
-    }
+  if (setup != NULL && (cluster_resource_was_started (resource) || g_file_test (setup->identity->path, G_FILE_TEST_EXISTS)))
+    code = run_finally (resource, setup, "stop", "StopTimeoutMs", &reason);
   cluster_process_tree_kill (resource);
+  if (code == OCF_SUCCESS || code == OCF_NOT_RUNNING)
+    return;
+  if (is_still_there (resource, setup, code))
+    {
+      set_error (&error, setup, "stop", code, reason);
+      cluster_resource_signal_remains (resource, "%s", error->message);
+    }
+  else
+    cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, _("'stop' of agent '%s': %s (exit code %d)%s%s; what it started is killed"),
+                          setup->identity->text, ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "", reason);
 }
 
 static void

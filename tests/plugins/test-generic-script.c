@@ -264,6 +264,17 @@ START_TEST (problems_are_found_before)
 }
 END_TEST
 
+START_TEST (what_is_alive_after_terminate_failed_remains)
+{
+  on_verb ("terminate", "exit 1");
+  ck_assert_int_eq (module_host_online (host, NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert (!module_host_terminate (host));
+  ck_assert (!module_host_terminate (host));
+  on_verb ("is-alive", "exit 1");
+  ck_assert (module_host_terminate (host));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -285,6 +296,7 @@ main (void)
   tcase_add_test (tests, daemons_do_not_outlive_offline);
   tcase_add_test (tests, what_cannot_start);
   tcase_add_test (tests, problems_are_found_before);
+  tcase_add_test (tests, what_is_alive_after_terminate_failed_remains);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);

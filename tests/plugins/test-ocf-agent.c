@@ -332,6 +332,30 @@ START_TEST (a_hundred_come_online_quickly)
 }
 END_TEST
 
+START_TEST (after_a_stop_that_fails_the_monitor_decides)
+{
+  static const struct
+  {
+    int start, stop, monitor;
+    gboolean is_down;
+  } cases[] = {
+    { 0, 1, 0, FALSE }, { 0, 1, 1, FALSE }, { 0, 5, 5, FALSE }, { 0, 1, 7, TRUE }, { 0, 7, 1, TRUE },
+    { 1, 1, 0, FALSE }, { 1, 1, 1, TRUE }, { 2, 2, 2, TRUE }, { 5, 5, 5, TRUE }, { 6, 6, 0, TRUE },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *body = g_strdup_printf ("case $1 in start) exit %d;; stop) exit %d;; monitor) exit %d;; esac", cases[i].start, cases[i].stop,
+                                               cases[i].monitor);
+      g_autoptr(ModuleHost) host = agent_fixture_open ("stubborn", "{'Agent': <'ocf:test:stubborn'>}");
+
+      agent_fixture_make ("stubborn", body);
+      module_host_online (host, NULL);
+      ck_assert_msg (module_host_terminate (host) == cases[i].is_down, "%s", body);
+    }
+}
+END_TEST
+
 int
 main (void)
 {
@@ -360,6 +384,7 @@ main (void)
   tcase_add_test (tests, a_file_system_is_mounted);
   tcase_add_test (tests, pacemakers_tools_are_ours);
   tcase_add_test (tests, a_hundred_come_online_quickly);
+  tcase_add_test (tests, after_a_stop_that_fails_the_monitor_decides);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);
