@@ -200,6 +200,22 @@ remove_address (const AddressOptions  *options,
   return FALSE;
 }
 
+/* An old kernel takes the address and drops its mark: from then on it would pass for one of the node's own, and stay. */
+static gboolean
+check_mark (const AddressOptions  *options,
+            const AddressEntry    *added,
+            GError               **error)
+{
+  AddressPlace place;
+
+  if (!address_place_find (options, &place, NULL) || !place.is_found || place.found.is_ours)
+    return TRUE;
+  if (address_kernel_remove (added, error))
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
+                 _("this kernel cannot mark an address as the cluster's; use Linux 5.18 or later, or the agent ocf:heartbeat:IPaddr2"));
+  return FALSE;
+}
+
 static gboolean
 add_address (ClusterResource       *resource,
              const AddressOptions  *options,
@@ -216,6 +232,8 @@ add_address (ClusterResource       *resource,
       g_prefix_error (error, _("cannot add %s to '%s': "), options->text, place->link.name);
       return FALSE;
     }
+  if (!check_mark (options, &entry, error))
+    return FALSE;
   cluster_resource_report (resource, 2, _("added %s to '%s'"), options->text, place->link.name);
   if (options->family == AF_INET6 && options->is_checked && !wait_for_detection (resource, options, error))
     return FALSE;
@@ -325,10 +343,13 @@ address_online (ClusterResource  *resource,
              && (place.found.flags & (IFA_F_TENTATIVE | IFA_F_DADFAILED)) == 0;
   if (place.is_found && !is_there && !remove_address (options, error))
     return CLUSTER_RESOURCE_FAILED;
-  if (!is_there && (!check_conflict (resource, options, &place, error) || !add_address (resource, options, &place, error)))
+  if (!is_there && (!check_conflict (resource, options, &place, &problem) || !add_address (resource, options, &place, &problem)))
     {
+      gboolean is_hopeless = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED);
+
+      g_propagate_error (error, g_steal_pointer (&problem));
       remove_address (options, NULL);
-      return CLUSTER_RESOURCE_FAILED;
+      return is_hopeless ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
     }
   return watch_address (resource, options, &place, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
 }

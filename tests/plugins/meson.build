@@ -40,6 +40,9 @@ foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic
   endif
 endforeach
 
+test('ip-address-unmarked', executable('test-ip-address-unmarked', 'test-ip-address-unmarked.c', include_directories: root_inc,
+  dependencies: module_host_dep, export_dynamic: true), suite: 'plugins', env: type_env, depends: modules)
+
 test('ocf-compat', find_program('test-ocf-compat.sh'), args: [meson.project_build_root() / 'plugins' / 'ocf-agent' / 'ocf-compat'],
   suite: 'plugins', env: test_env, depends: [modules, ocf_compat])
 test('plugins-road', find_program('road-plugins.sh'), suite: 'plugins', env: test_env, depends: [stray, modules, ocf_compat], timeout: 180,
