@@ -299,12 +299,26 @@ START_TEST (checkpoints)
 }
 END_TEST
 
+START_TEST (a_disk_keeps_a_name_that_is_used)
+{
+  fixture_add_type (fixture, "{'Name': <'physical-disk'>, 'Module': <'/d.so'>}");
+  fixture_add_type (fixture, "{'Name': <'fs'>, 'Module': <'/f.so'>, 'Properties': <[('Device', 's', <''>, int64 0, int64 0, '', '', uint32 0, 'What')]>}");
+  fixture_make (fixture, "g", NULL, NULL);
+  ck_assert_fine (create_resource ("g", "web disk", "physical-disk", "@a{sv} {}", "@a{sv} {}"));
+  ck_assert_fine (create_resource ("g", "data", "fs", "@a{sv} {}", "{'Device': <'/dev/cluster/web_disk'>}"));
+  ck_assert_refused (rename_to ("resource:web disk", "web disk 2"), CLUSTER_ERROR_DEPENDENT_EXISTS);
+  ck_assert_fine (fixture_do (fixture, "resource:data", "SetPrivateProperties", g_variant_new_parsed ("({'Device': <'/dev/cluster/web_disk_2'>},)"), NULL));
+  ck_assert_fine (rename_to ("resource:web disk", "web disk 2"));
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
     a_group_is_made, names_are_refused, properties_are_refused, properties_are_set_and_reset, private_properties, objects_are_renamed,
     objects_are_deleted, a_deleted_resource_no_longer_counts_in_its_group, types_are_made_and_deleted, dependencies_are_refused, owners, checkpoints,
+    a_disk_keeps_a_name_that_is_used,
   };
 
   return engine_check_run ("engine-calls", tests, G_N_ELEMENTS (tests));
