@@ -1,0 +1,38 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# A file system that cannot be unmounted is not called offline, and people are told how to go on.
+set -euo pipefail
+source_dir=${CLUSTER_SOURCE_DIR:?the source directory}
+[ "$(id -u)" = 0 ] || { echo "needs root, to mount file systems"; exit 77; }
+. "$source_dir/tests/service/service.bash"
+
+is_explained () { [[ $(cluster explain web) == *"cannot be unmounted"*confirm-offline* ]]; }
+is_offline () { [ "$(cluster -g State resource show data)" = offline ]; }
+
+# get_stuck DIRECTORY
+get_stuck ()
+{
+  mkdir "$1/below"
+  mount -t tmpfs below "$1/below"
+  cluster offline web --no-wait >/dev/null
+  within $limit_seconds is_explained || die "it says: $(cluster explain web)"
+}
+
+start_one_node
+cluster group create web >/dev/null
+cluster resource create data --group web --type file-system Device=data FileSystemType=tmpfs MountPoint="$place/old" KillUsers=none StopTimeoutMs=0 >/dev/null
+
+step "the cause is removed"
+cluster online web >/dev/null
+cluster resource set data MountPoint="$place/new" >/dev/null
+get_stuck "$place/old"
+umount "$place/old/below"
+within $limit_seconds is_offline || die "it is not tried again"
+! mountpoint -q "$place/old" || die "it is still mounted"
+
+step "the word of an operator"
+cluster online web >/dev/null
+get_stuck "$place/new"
+cluster resource confirm-offline data --confirm="$(cluster -g Name cluster show)" >/dev/null
+within $limit_seconds is_offline || die "it is not believed"
+umount --recursive "$place/new"
