@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "service-bus.h"
 #include "service-choices.h"
+#include "service-order.h"
 #include "service-start.h"
 #include "service-unit.h"
 
@@ -33,6 +34,18 @@ set_watch (ClusterResource *resource,
   g_mutex_unlock (&service->lock);
   if (old != NULL)
     service_watch_free (old);
+}
+
+static gboolean
+is_watched (ClusterResource *resource)
+{
+  Service *service = cluster_resource_get_instance (resource);
+  gboolean has_watch;
+
+  g_mutex_lock (&service->lock);
+  has_watch = service->watch != NULL;
+  g_mutex_unlock (&service->lock);
+  return has_watch;
 }
 
 static gpointer
@@ -188,6 +201,7 @@ service_online (ClusterResource  *resource,
   if (service_unit_is_active (path, &state, error))
     {
       service_start_note (resource, path);
+      service_order_before_cluster (path);
       return CLUSTER_RESOURCE_DONE;
     }
   if (state != NULL)
@@ -198,22 +212,33 @@ service_online (ClusterResource  *resource,
   return CLUSTER_RESOURCE_FAILED;
 }
 
+/* Whether it neither runs nor can be started: systemd refuses to stop such a unit. */
+static gboolean
+is_absent (const char *unit)
+{
+  g_autofree char *path = service_unit_load (unit, NULL);
+  g_autofree char *load = path != NULL ? service_unit_get_property (path, NULL, "LoadState", NULL) : NULL;
+  g_autofree char *state = NULL;
+
+  if (load == NULL || g_str_equal (load, "loaded"))
+    return FALSE;
+  state = service_unit_get_property (path, NULL, "ActiveState", NULL);
+  return g_strcmp0 (state, "inactive") == 0 || g_strcmp0 (state, "failed") == 0;
+}
+
 static ClusterResourceResult
 service_offline (ClusterResource  *resource,
                  GError          **error)
 {
   g_autofree char *unit = get_unit (resource, NULL);
-  g_autofree char *path = NULL;
   g_autofree char *result = NULL;
-  g_autoptr(GError) problem = NULL;
 
   set_watch (resource, NULL);
   service_start_forget (resource);
   /* With a name that cannot be one it was never online. */
   if (unit == NULL)
     return CLUSTER_RESOURCE_DONE;
-  path = service_unit_find (unit, &problem);
-  if (path == NULL && g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
+  if (is_absent (unit))
     return CLUSTER_RESOURCE_DONE;
   result = service_bus_run_job ("StopUnit", unit, JOB_LIMIT_MS, cluster_resource_get_cancellable (resource), error);
   if (result == NULL)
@@ -236,14 +261,16 @@ service_terminate (ClusterResource *resource)
 
   set_watch (resource, NULL);
   service_start_forget (resource);
-  path = unit != NULL ? service_unit_find (unit, NULL) : NULL;
-  if (path == NULL)
+  path = unit != NULL ? service_unit_load (unit, NULL) : NULL;
+  if (path == NULL || is_absent (unit))
     return;
   killed = service_bus_call (NULL, NULL, "KillUnit", g_variant_new ("(ssi)", unit, "all", SIGKILL), NULL, NULL);
   result = service_bus_run_job ("StopUnit", unit, TERMINATE_LIMIT_MS, NULL, &error);
-  if (error != NULL && cluster_resource_was_started (resource))
+  if (error == NULL || is_absent (unit))
+    return;
+  if (cluster_resource_was_started (resource))
     cluster_resource_signal_remains (resource, "%s", error->message);
-  else if (error != NULL)
+  else
     cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, "%s", error->message);
 }
 
@@ -252,13 +279,16 @@ service_is_alive (ClusterResource  *resource,
                   GError          **error)
 {
   g_autofree char *unit = get_unit (resource, error);
-  g_autofree char *path = unit != NULL ? service_unit_find (unit, error) : NULL;
+  g_autofree char *path = unit != NULL ? service_unit_load (unit, error) : NULL;
   g_autofree char *state = NULL;
   g_autofree char *text = NULL;
 
   if (path == NULL)
     return FALSE;
   if (service_unit_is_active (path, &state, error))
+    return TRUE;
+  /* Offline follows, and waits for its end. */
+  if (state != NULL && is_watched (resource) && service_bus_is_going_down ())
     return TRUE;
   if (state != NULL)
     {

@@ -23,6 +23,9 @@
 #define RETURN_US (10 * G_USEC_PER_SEC)
 #define RETURN_TO_ONE_US (4500 * G_TIME_SPAN_MILLISECOND)
 
+/* An operator's wish to cut off a node that is well ends after so many failures: it must not come true days later, when the device is mended. */
+#define MOST_TRIES_ON_REQUEST 5
+
 static char *
 make_id (CsNode *node)
 {
@@ -78,6 +81,13 @@ look_up (CsEngine   *self,
   GVariant *value = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
 
   return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE (type)) ? value : NULL;
+}
+
+gboolean
+cs_fencing_is_intended (CsEngine   *self,
+                        const char *id)
+{
+  return look_up (self, id, "Node", "s") != NULL;
 }
 
 static char *
@@ -195,7 +205,7 @@ is_over (CsDecision      *self,
   if (node == NULL || cs_ownership_is_stopped (node) || g_hash_table_contains (self->stopped, node->id) || cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION) != intent->incarnation)
     return TRUE;
   *is_cancelled = g_str_equal (membership, CS_MEMBERSHIP_UP) && *intent->author == '\0';
-  return *is_cancelled;
+  return *is_cancelled || (intent->tries >= MOST_TRIES_ON_REQUEST && cs_node_is_admitted (node));
 }
 
 static void
@@ -209,6 +219,24 @@ end_intent (CsDecision      *self,
   cs_transaction_delete_tree (cs_decision_get_change (self), key);
   if (is_cancelled)
     add_event (self, node, CS_EVENT_NOTICE, "fencing-cancelled", _("Node “%s” came back before it was cut off"));
+  else if (node != NULL && cs_node_is_admitted (node) && node->incarnation == intent->incarnation)
+    add_event (self, node, CS_EVENT_WARNING, "fencing-cancelled", _("Node “%s” is up, and it is no longer tried to cut it off"));
+}
+
+/* An operator takes back what was asked for. A device that is at work is not stopped; a node that is lost is cut off all the same. */
+void
+cs_fencing_withdraw (CsEngine   *self,
+                     const char *node_id)
+{
+  g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, node_id);
+  CsNode *node = cs_model_get_node (self->model, node_id);
+  CsDecision decision = { self };
+
+  if (intent == NULL || node == NULL || !g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP))
+    return;
+  end_intent (&decision, intent, node, FALSE);
+  cs_ownership_require_node (self, decision.change, node);
+  cs_engine_commit (self, decision.change, NULL);
 }
 
 /* A part of what the node that leads decides: whom a device has cut off is known to have stopped. */
@@ -295,4 +323,51 @@ cs_fencing_describe (CsEngine *self,
   if (intent->tries == 0)
     return g_strdup (_("its fence devices are cutting it off"));
   return g_strdup_printf (_("it could not be cut off (attempt %u): %s"), intent->tries, intent->message);
+}
+
+/*
+ * A device may say that a node is off which is not, and the same service may be lost a second time, under the same id. So the word of a device
+ * ends with its intent, with a failed attempt, and when the node is let in.
+ */
+static void
+outdate_results (CsEngine   *self,
+                 const char *key)
+{
+  gboolean is_intent = g_str_has_prefix (key, FOLDER);
+  g_auto(GStrv) parts = NULL;
+  g_autofree char *prefix = NULL;
+  CsNode *node;
+
+  if (!is_intent && !(g_str_has_prefix (key, "/nodes/") && g_str_has_suffix (key, "/Membership")))
+    return;
+  parts = g_strsplit (key, "/", 4);
+  prefix = g_strconcat (parts[2], is_intent ? "" : "-", NULL);
+  node = cs_model_get_node (self->model, parts[2]);
+  if (is_intent ? g_str_has_suffix (key, "/Tries") || !cs_fencing_is_intended (self, parts[2])
+                : node == NULL || g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP))
+    {
+      cs_fencing_disbelieve (self, prefix);
+      self->standing.is_due = TRUE; /* its node may have been kept out for it */
+    }
+}
+
+/* An intent, a device or a node's levels are others now. */
+void
+cs_fencing_applied (CsEngine   *self,
+                    const char *key)
+{
+  static const char *const settings[] = { "/cluster/FencingPolicy", "/cluster/AllowWeakWatchdog", "/cluster/OnLeaseLost", NULL };
+  gboolean is_device = g_str_has_prefix (key, "/fence-devices/"), is_level = g_str_has_prefix (key, "/nodes/") && g_str_has_suffix (key, "/FenceLevels");
+  g_autoptr(GPtrArray) objects = NULL;
+
+  outdate_results (self, key);
+  if (g_str_has_prefix (key, FOLDER))
+    cs_engine_mark_all (self); /* what its groups wait for is said in other words */
+  if (!is_device && !is_level && !g_str_has_suffix (key, "/SelfFencing") && !g_strv_contains (settings, key))
+    return;
+  self->standing.is_due = self->watch.is_due = TRUE;
+  cs_model_touch (self->model, CS_OBJECT_CLUSTER, "");
+  objects = cs_model_list (self->model, is_device ? CS_OBJECT_NODE : CS_OBJECT_FENCE_DEVICE);
+  for (guint i = 0; i < objects->len; i++)
+    cs_model_touch (self->model, is_device ? CS_OBJECT_NODE : CS_OBJECT_FENCE_DEVICE, *(char **) objects->pdata[i]);
 }

@@ -11,6 +11,9 @@
  * has to wonder what it may still run.
  */
 
+#define LINGER_US (9 * G_TIME_SPAN_MINUTE) /* systemd gives the service ten */
+#define ALL_KNOW_US (5 * G_TIME_SPAN_SECOND) /* by then each node that was told to shut down has said that it does */
+
 /* @with_all: the whole cluster is shut down: nothing is sent to other nodes. */
 void
 cs_leaving_begin (CsEngine   *self,
@@ -23,6 +26,7 @@ cs_leaving_begin (CsEngine   *self,
       return;
     }
   self->is_shutting_down = TRUE;
+  self->standing.leaves_since_us = self->now.steady_us;
   self->standing.leaves_with_all = with_all;
   self->standing.is_sending_due = TRUE;
   cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "shutdown", CS_PATH_ROOT "/Cluster",
@@ -46,6 +50,76 @@ cs_engine_shut_down (CsEngine      *self,
 {
   self->now = *now;
   cs_leaving_begin (self, reason, FALSE);
+}
+
+/**
+ * cs_engine_is_shutting_down:
+ * @self: an engine
+ *
+ * Returns: whether it takes everything offline, so that the others must send it no group
+ */
+gboolean
+cs_engine_is_shutting_down (CsEngine *self)
+{
+  return self->is_shutting_down;
+}
+
+/* Another node is still taking its resources offline. Without the vote of this one its lease might end, and they would be terminated. */
+static gboolean
+is_needed (CsEngine *self)
+{
+  CsMembership *membership = self->standing.membership;
+  gint64 passed_us = self->now.steady_us - self->standing.leaves_since_us;
+
+  if (membership == NULL || passed_us >= LINGER_US || self->standing.lease_from_us == 0 || !cs_standing_has_lease (self))
+    return FALSE;
+  for (guint i = 0; i < membership->members->len; i++)
+    {
+      CsMember *member = membership->members->pdata[i];
+      CsNode *node = cs_model_get_node (self->model, member->node);
+
+      if (node != NULL && !node->is_local && cs_node_is_admitted (node) && (!member->can_host || (self->standing.leaves_with_all && passed_us < ALL_KNOW_US)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A resource may take minutes to stop. A node that leads looks after the others until it has left. */
+gboolean
+cs_leaving_still_decides (CsEngine *self)
+{
+  CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+
+  if (!self->is_shutting_down)
+    return TRUE;
+  return !self->standing.leaves_with_all && !self->has_ended && here != NULL && (cs_node_is_admitted (here) || is_needed (self));
+}
+
+/* Then its resources have ended with its lease. A policy that was set later it knows nothing of. */
+static gboolean
+has_ended_unfenced (CsEngine *self,
+                    CsNode   *node)
+{
+  g_autofree char *key = cs_engine_key (CS_OBJECT_NODE, node->id, "Ended");
+  guint64 ended_at = 0, set_at = 0;
+
+  cs_tree_lookup (cs_model_get_tree (self->model), key, &ended_at);
+  cs_tree_lookup (cs_model_get_tree (self->model), "/cluster/FencingPolicy", &set_at);
+  return set_at < ended_at && g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY), "none");
+}
+
+/*
+ * Whether the last service of another node was stopped in order, and its machine is still there: what it owns runs on, and that is no
+ * failure however long it lasts.
+ */
+gboolean
+cs_leaving_is_unattended (CsEngine *self,
+                          CsNode   *node)
+{
+  guint64 ended = cs_properties_get_uint64 (&node->properties, CS_NODE_ENDED);
+
+  return ended != 0 && ended == cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION) && node->last_incarnation <= ended && !node->is_up &&
+         !cs_standing_is_alone (self) && cs_membership_has_machine (self->standing.membership, node->id) && !has_ended_unfenced (self, node);
 }
 
 /* Whether nothing of any group runs here. */
@@ -119,11 +193,15 @@ is_among_last (CsEngine *self)
 void
 cs_leaving_look (CsEngine *self)
 {
+  CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
   CsAction *action;
 
   if (!self->is_shutting_down || self->has_ended || !self->is_settled || !cs_leaving_is_all_down (self))
     return;
   if (!is_among_last (self) && (self->records_busy > 0 || !has_left (self)))
+    return;
+  /* Two that could not say that they have left would wait for each other. It is looked at with each renewal of the lease. */
+  if (is_needed (self) && !(self->standing.has_left && here != NULL && cs_node_is_admitted (here)))
     return;
   action = g_new0 (CsAction, 1);
   action->kind = CS_ACTION_EXIT;
@@ -136,7 +214,7 @@ cs_leaving_look (CsEngine *self)
  * @self: an engine
  * @now: the time
  *
- * The service ends and leaves running what runs here. The other one of two nodes has to know, or it would wait for this one's vote.
+ * The service ends and leaves running what runs here. The others have to know, or they would cut this node off, and of two wait for its vote.
  *
  * Returns: (transfer full) (nullable): what is to be put into the log before; %NULL: nobody has to know
  */
@@ -149,7 +227,7 @@ cs_engine_take_leave (CsEngine      *self,
 
   self->now = *now;
   cs_engine_send_record (self);
-  if (here == NULL || cs_standing_is_alone (self) || !cs_membership_is_pair (self->standing.membership) || !self->standing.membership->has_quorum || !cs_node_is_admitted (here))
+  if (here == NULL || cs_standing_is_alone (self) || !self->standing.membership->has_quorum || !cs_node_is_admitted (here))
     return NULL;
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_node (self, change, here);

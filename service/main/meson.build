@@ -3,6 +3,7 @@
 service_dep = declare_dependency(
   link_with: static_library('cluster-service', files(
     'cs-add-node.c',
+    'cs-agent-calls.c',
     'cs-checkpoint-keeper.c',
     'cs-clocks.c',
     'cs-cluster.c',
@@ -21,6 +22,7 @@ service_dep = declare_dependency(
     'cs-outer-calls.c',
     'cs-peers.c',
     'cs-raise-level.c',
+    'cs-roll-call.c',
     'cs-rotate-key.c',
     'cs-service-cluster.c',
     'cs-service-events.c',

@@ -32,6 +32,12 @@ if grep -E 'cluster.*(Unknown|Failed to parse|Invalid)' <<<"$output"; then
   failed=1
 fi
 
+grep -q '^After=.*remote-fs-pre\.target' "$build/data/clusterd.service" || wrong "clusterd.service: does not wait for disks on the network"
+! grep '^After=.*remote-fs\.target' "$build/data/clusterd.service" || wrong "clusterd.service: waits for mounts of the cluster's own exports"
+for unit in cluster-fence@ cluster-watchdog cluster-witness@; do
+  ! grep -E '^(ProtectClock|PrivateDevices|DeviceAllow)=' "$build/data/$unit.service" || wrong "$unit.service: is kept from its devices"
+done
+
 for file in "$source"/introspection/org.cluster.*.xml; do
   interface=$(basename "$file" .xml)
   # What clusterd and its monitors say to each other never passes the bus.

@@ -100,6 +100,15 @@ cat >"$tree/etc/systemd/system/lab-sleep.service" <<'U'
 [Service]
 ExecStart=/bin/sleep 471101
 U
+# Each stops slowly: until the test opens its gate.
+cat >"$tree/etc/systemd/system/lab-slow@.service" <<'U'
+[Service]
+ExecStartPre=-/usr/bin/mkfifo /run/gate-%i
+ExecStart=/bin/sleep 471102
+ExecStop=/bin/sh -c 'echo %i-stops >>/var/tmp/stops; cat /run/gate-%i; ip address | grep -q 10.77.1.100/ && echo %i-stopped >>/var/tmp/stops'
+U
+mkdir "$tree/etc/systemd/system/lab-slow@late.service.d"
+printf '[Unit]\nAfter=multi-user.target\n' >"$tree/etc/systemd/system/lab-slow@late.service.d/lab.conf"
 "$lab" up 1 --tree "$tree" "${options[@]}"
 
 step "clusterd runs at boot, as nobody in particular"
@@ -111,6 +120,11 @@ pid=$(process_of_service)
 on grep -q '^CapEff:[[:space:]]*0*$' "/proc/$pid/status" || wrong "clusterd has capabilities"
 on grep -q '^NoNewPrivs:[[:space:]]*1$' "/proc/$pid/status" || wrong "clusterd may get privileges"
 [ "$(on systemctl show --value --property Type clusterd)" = notify ]
+
+step "it brings its helpers along"
+for helper in fence setup witness; do
+  on systemctl is-active --quiet "cluster-$helper.socket" || wrong "cluster-$helper.socket does not listen"
+done
 
 step "an application, an address and a service come online"
 on cluster group create web
@@ -151,6 +165,15 @@ step "a service that dies is started again"
 on systemctl kill --signal KILL lab-sleep.service
 within 30 on systemctl is-active --quiet lab-sleep.service
 within 30 is service online
+
+step "a service whose file is gone is stopped all the same"
+on mv /etc/systemd/system/lab-sleep.service /var/tmp
+on systemctl daemon-reload
+on cluster resource offline service
+[ "$(process_of_unit)" = 0 ] || wrong "the service is offline and runs"
+on mv /var/tmp/lab-sleep.service /etc/systemd/system
+on systemctl daemon-reload
+on cluster resource online service
 
 step "the resource monitor of a service dies: the service runs on"
 unit_process=$(process_of_unit)
@@ -230,6 +253,7 @@ rules=/usr/share/polkit-1/rules.d/org.cluster.rules
 on mv "$rules" /var/tmp
 on systemctl restart polkit
 on systemctl stop clusterd
+within 30 journal_has "would not stop them in order" --unit clusterd --priority warning
 on systemctl stop 'cluster-resource-monitor@physical-disk-*' # one that still runs would be asked
 on sh -c 'rm /run/cluster/monitor/*.types'
 on systemctl start clusterd
@@ -245,16 +269,40 @@ within 30 service_answers
 within 30 runs_once
 within 30 has_address
 
-step "an orderly shutdown ends in time"
-"$lab" stop n1
+step "an orderly shutdown ends in time: slow services end cleanly, each before what it depends on"
+open_gates ()
+{
+  local name
+
+  for name in late front back; do
+    within 30 on grep -q "$name-stops" /var/tmp/stops
+    on timeout 30 sh -c ": >/run/gate-$name" || wrong "$name was killed while it stopped"
+  done
+}
+provider=address
+for name in back front late; do
+  on cluster resource create "$name" --group web --type generic-service "ServiceName=lab-slow@$name"
+  on cluster resource depend "$name" "$provider"
+  provider=$name
+done
+on cluster resource online late
+"$lab" stop n1 &
+shutdown=$!
+open_gates
+wait "$shutdown"
 "$lab" start n1
 within 30 service_answers
 within 30 runs_once
+stops=$(on xargs -a /var/tmp/stops)
+[ "$stops" = "late-stops late-stopped front-stops front-stopped back-stops back-stopped" ] || wrong "the shutdown went: $stops"
+within 30 is late online
+on rm /run/gate-{late,front,back}
 
 step "deleted, it is gone, and so is everything it left"
 on cluster group offline web
 on cluster group delete web --destroy --yes
 [ "$(copies)" = 0 ] || wrong "a copy is left"
 ! has_address || wrong "the address is left"
+[ -z "$(on systemctl list-units --no-legend 'cluster-order-*')" ] || wrong "a unit is left"
 on cluster resource show app && wrong "the resource is left"
 step "done"
