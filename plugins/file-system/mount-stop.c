@@ -34,7 +34,12 @@ is_mounted (const MountStop *self)
 {
   g_autoptr(MountEntry) entry = mount_table_find_target (self->options->mount_point);
 
-  return entry != NULL && (self->source.path == NULL || mount_entry_is_of (entry, self->source.path));
+  if (entry == NULL)
+    return FALSE;
+  /* Only a device is known again for certain: a bound directory may have been replaced, and a server's name be spelt otherwise. */
+  if ((self->source.path == NULL || !self->source.is_block) && cluster_resource_was_started (self->resource))
+    return TRUE;
+  return self->source.path != NULL && mount_entry_is_of (entry, self->source.path);
 }
 
 static void
@@ -165,7 +170,7 @@ wait_until_free (MountStop  *self,
  * @is_final: %FALSE: those who use it get StopTimeoutMs to end; %TRUE: none at all, and nothing cancels it
  * @error: %CLUSTER_ERROR_FAILED: it is still mounted, and who uses it; or this node still uses the device
  *
- * Unmounts it where it should be; what is mounted there instead is left alone. With KillUsers, ends the processes that use it.
+ * Unmounts it where it should be; what is mounted there instead of a device is left alone. With KillUsers, ends the processes that use it.
  *
  * Returns: whether it is mounted no longer
  */
@@ -181,7 +186,8 @@ mount_stop (ClusterResource     *resource,
   /* A device that is gone is still mounted; then the mount point alone tells. */
   if (!mount_source_find (options, &self.source, NULL))
     mount_source_clear (&self.source);
-  is_stopped = !is_mounted (&self) || (unmount (&self, error) && wait_until_free (&self, error));
+  /* An earlier attempt may have unmounted it here, and not have got the device back. */
+  is_stopped = (!is_mounted (&self) && !cluster_resource_was_started (resource)) || (unmount (&self, error) && wait_until_free (&self, error));
   mount_source_clear (&self.source);
   return is_stopped;
 }

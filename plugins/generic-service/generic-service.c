@@ -266,7 +266,11 @@ service_terminate (ClusterResource *resource)
     return;
   killed = service_bus_call (NULL, NULL, "KillUnit", g_variant_new ("(ssi)", unit, "all", SIGKILL), NULL, NULL);
   result = service_bus_run_job ("StopUnit", unit, TERMINATE_LIMIT_MS, NULL, &error);
-  if (error != NULL && !is_absent (unit))
+  if (error == NULL || is_absent (unit))
+    return;
+  if (cluster_resource_was_started (resource))
+    cluster_resource_signal_remains (resource, "%s", error->message);
+  else
     cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, "%s", error->message);
 }
 

@@ -51,6 +51,23 @@ set_config (CsHosted *self,
   self->config = config;
 }
 
+/* Of a start, or of the end of what another monitor has left. */
+static void
+take_config (CsHosted *self,
+             GVariant *config)
+{
+  set_config (self, config);
+  if (config != NULL && is_stopped (self))
+    {
+      g_clear_pointer (&self->started, g_variant_unref);
+      self->started = g_variant_lookup_value (config, "Started", G_VARIANT_TYPE_VARDICT);
+      g_atomic_int_set (&self->instance.resource->was_started, self->started != NULL);
+      if (self->started == NULL)
+        self->started = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
+    }
+  cs_hosted_apply_config (self);
+}
+
 static void
 reopened_cb (CsCall   *call,
              gpointer  user_data)
@@ -80,8 +97,7 @@ begin_online (CsHosted *self,
       return;
     }
   self->run = order->run;
-  set_config (self, order->config);
-  cs_hosted_apply_config (self);
+  take_config (self, order->config);
   if (self->state == CS_RESOURCE_ONLINE)
     {
       cs_hosted_enter (self, CS_RESOURCE_ONLINE, NULL);
@@ -162,8 +178,12 @@ start_control (CsHosted *self,
   self->call = control;
   /* Whoever asked has given up: the module is not bothered. */
   if (g_get_monotonic_time () >= wait->deadline)
+    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the resource was busy for too long"));
+  else if (self->state != CS_RESOURCE_ONLINE && control->table->arbitrate != NULL && g_str_equal (control->verb, "arbitrate"))
+    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                 _("'arbitrate' could take the device from its owner; ask the node on which the resource is online"));
+  if (control->error != NULL)
     {
-      g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the resource was busy for too long"));
       controlled_cb (control, wait);
       cs_call_free (control);
     }
@@ -285,6 +305,9 @@ cs_hosted_give (CsHosted *self,
     case CS_ORDER_TERMINATE:
       g_clear_pointer (&self->next, cs_order_free);
       self->run = order->run;
+      if (order->config != NULL && is_stopped (self) && !self->is_terminating)
+        take_config (self, order->config);
+      self->is_confirmed = cs_order_is_confirmed (order);
       g_atomic_int_set (&self->instance.is_left, order->config != NULL);
       cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, NULL);
       return;

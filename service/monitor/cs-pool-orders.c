@@ -78,7 +78,7 @@ add_route (CsMonitorPool *pool,
   return cs_pool_route_add (pool, order->resource_id, type, member);
 }
 
-/* Its monitor died. Another one is to end what was no process of it; also when these die often, for that is tried once. */
+/* Its monitor died. Another one is to end what was no process of it; also when these die often, for the engine pauses between attempts. */
 static CsPoolRoute *
 route_for_left (CsMonitorPool *pool,
                 const CsOrder *order)
@@ -130,6 +130,27 @@ route_for_online (CsMonitorPool *pool,
   return add_route (pool, order, type, member);
 }
 
+/* What a dead monitor has left is found by the properties it was started with, whatever they are by now. */
+static void
+keep_started (CsMonitorPool *pool,
+              CsOrder       *order)
+{
+  g_autoptr(GVariant) properties = order->config != NULL ? g_variant_lookup_value (order->config, "Private", G_VARIANT_TYPE_VARDICT) : NULL;
+  g_autoptr(GVariant) started = NULL;
+  GVariantDict config;
+
+  if (properties == NULL)
+    return;
+  cs_active_record_note_start (pool->active, order->resource_id, properties);
+  started = cs_active_record_dup_started (pool->active, order->resource_id, properties);
+  if (started == NULL)
+    return;
+  g_variant_dict_init (&config, order->config);
+  g_variant_dict_insert_value (&config, "Started", started);
+  g_variant_unref (order->config);
+  order->config = g_variant_ref_sink (g_variant_dict_end (&config));
+}
+
 static void
 give_online (CsMonitorPool *pool,
              CsOrder       *order)
@@ -141,6 +162,7 @@ give_online (CsMonitorPool *pool,
     return;
   route->run = order->run;
   route->is_closing = FALSE;
+  keep_started (pool, order);
   cs_pool_route_set_state (route, CS_RESOURCE_ONLINE_PENDING);
   if (cs_monitor_is_usable (route->member->monitor))
     cs_monitor_give (route->member->monitor, g_steal_pointer (&owned));
@@ -153,7 +175,12 @@ give_stop (CsMonitorPool *pool,
   g_autoptr(CsOrder) owned = order;
   CsPoolRoute *route = g_hash_table_lookup (pool->routes, order->resource_id);
 
-  if (route == NULL && order->config != NULL)
+  if (route == NULL && cs_order_is_confirmed (order))
+    {
+      cs_active_record_adopt (pool->active, order->resource_id);
+      cs_active_record_remove (pool->active, order->resource_id);
+    }
+  else if (route == NULL && order->config != NULL)
     route = route_for_left (pool, order);
   if (route == NULL)
     {
@@ -161,6 +188,7 @@ give_stop (CsMonitorPool *pool,
       return;
     }
   route->run = order->run;
+  keep_started (pool, order);
   /* Also one that is offline already: its monitor answers. Until then it counts as active, so that a death in between is reported. */
   cs_pool_route_set_state (route, CS_RESOURCE_OFFLINE_PENDING);
   if (cs_monitor_is_usable (route->member->monitor))

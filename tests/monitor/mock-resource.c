@@ -272,8 +272,13 @@ static void
 mock_terminate (ClusterResource *resource)
 {
   Mock *mock = cluster_resource_get_instance (resource);
+  g_autofree char *count = g_strdup_printf ("count %d", (int) cluster_resource_get_integer (resource, "Count"));
 
   misbehave (resource, "terminate");
+  if (behaves (resource, "terminate", "count"))
+    trace (resource, count);
+  if (behaves (resource, "terminate", "remain") && cluster_resource_was_started (resource))
+    cluster_resource_signal_remains (resource, "it is busy");
   stop_thread (mock);
   cluster_process_tree_kill (resource);
 }

@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <check.h>
+#include <signal.h>
+#include <stdlib.h>
+
+#include "cluster-error.h"
+#include "monitor-fixture.h"
+
+/* Nothing of a resource stays behind unknown: not after a change of its properties, nor when it cannot be ended. */
+
+static MonitorFixture *fixture;
+
+static void
+setup (void)
+{
+  fixture = monitor_fixture_new ();
+  monitor_fixture_start (fixture);
+}
+
+static void
+teardown (void)
+{
+  monitor_fixture_free (fixture);
+}
+
+static void
+give (CsOrderKind  kind,
+      const char  *behaviour,
+      guint        count)
+{
+  g_autofree char *config = g_strdup_printf ("{'Name': <'a'>, 'Type': <'mock'>, 'Private': <{'Trace': <'%s'>, 'Count': <uint32 %u>,"
+                                             " 'Behaviour': <['terminate=count', '%s']>}>}", fixture->trace, count, behaviour);
+
+  monitor_fixture_give (fixture, kind, ID_A, config);
+}
+
+static void
+expect (CsResourceState state)
+{
+  cs_report_free (monitor_fixture_expect_state (fixture, ID_A, state));
+}
+
+static void
+lose_monitor (void)
+{
+  ck_assert_int_eq (kill ((pid_t) cs_monitor_pool_get_process (fixture->pool, ID_A), SIGKILL), 0);
+  cs_report_free (monitor_fixture_expect (fixture, CS_REPORT_LOST, ID_A));
+}
+
+static void
+restart_service (void)
+{
+  monitor_fixture_drop_pool (fixture);
+  monitor_fixture_start (fixture);
+}
+
+/* Bits of the round: its monitor dies; the service is started anew; it is taken over. */
+START_TEST (it_is_ended_as_it_was_started)
+{
+  give (CS_ORDER_ONLINE, "", 1);
+  expect (CS_RESOURCE_ONLINE);
+  give (CS_ORDER_UPDATE, "", 2);
+  if (_i & 1)
+    lose_monitor ();
+  if (_i & 2)
+    restart_service ();
+  if (_i & 4)
+    {
+      give (CS_ORDER_ONLINE, "", 2);
+      expect (CS_RESOURCE_ONLINE);
+    }
+  give (CS_ORDER_TERMINATE, "", 2);
+  expect (CS_RESOURCE_OFFLINE);
+  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "count 1"), 1);
+  give (CS_ORDER_ONLINE, "is_alive=no", 2);
+  expect (CS_RESOURCE_FAILED);
+  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "count 2"), 1);
+}
+END_TEST
+
+START_TEST (only_what_is_online_here_is_arbitrated)
+{
+  g_autoptr(GError) error = NULL;
+
+  ck_assert_ptr_null (monitor_fixture_control (fixture, "mock", ID_A, "arbitrate", 5000, &error));
+  ck_assert (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE));
+}
+END_TEST
+
+static void
+expect_remains (void)
+{
+  g_autoptr(CsReport) report = monitor_fixture_expect (fixture, CS_REPORT_STATE, ID_A);
+
+  ck_assert_int_eq (report->state, CS_RESOURCE_OFFLINE_PENDING);
+  ck_assert_int_eq (report->verdict, CS_VERDICT_REMAINS);
+  ck_assert_str_eq (report->message, "it is busy");
+}
+
+START_TEST (what_remains_is_terminated_until_it_is_gone)
+{
+  g_autoptr(CsReport) attached = NULL;
+
+  monitor_fixture_online (fixture, ID_A, "terminate=remain is_alive=no");
+  cs_report_free (monitor_fixture_expect (fixture, CS_REPORT_FAILED, ID_A));
+  expect_remains ();
+  restart_service ();
+  attached = monitor_fixture_expect (fixture, CS_REPORT_ATTACHED, ID_A);
+  ck_assert_int_eq (attached->state, CS_RESOURCE_OFFLINE_PENDING);
+  expect_remains ();
+  give (CS_ORDER_UPDATE, "", 1);
+  expect (CS_RESOURCE_FAILED);
+}
+END_TEST
+
+static void
+confirm (void)
+{
+  monitor_fixture_give (fixture, CS_ORDER_TERMINATE, ID_A, "{'Type': <'mock'>, 'Confirmed': <true>, 'Private': <{'Behaviour': <['terminate=crash']>}>}");
+  expect (CS_RESOURCE_OFFLINE);
+  restart_service ();
+  for (GList *link = fixture->reports.head; link != NULL; link = link->next)
+    ck_assert_int_ne (((CsReport *) link->data)->kind, CS_REPORT_LEFT);
+}
+
+START_TEST (the_word_of_an_operator_ends_it)
+{
+  give (CS_ORDER_ONLINE, "", 1);
+  expect (CS_RESOURCE_ONLINE);
+  lose_monitor ();
+  give (CS_ORDER_TERMINATE, "terminate=remain", 1);
+  expect_remains ();
+  confirm ();
+}
+END_TEST
+
+START_TEST (the_word_of_an_operator_needs_no_monitor)
+{
+  give (CS_ORDER_ONLINE, "", 1);
+  expect (CS_RESOURCE_ONLINE);
+  lose_monitor ();
+  confirm ();
+}
+END_TEST
+
+int
+main (void)
+{
+  Suite *suite = suite_create ("monitor-remains");
+  TCase *tcase = tcase_create ("remains");
+  SRunner *runner = srunner_create (suite);
+  int n_failed;
+
+  tcase_set_timeout (tcase, 60);
+  tcase_add_checked_fixture (tcase, setup, teardown);
+  tcase_add_loop_test (tcase, it_is_ended_as_it_was_started, 0, 8);
+  tcase_add_test (tcase, only_what_is_online_here_is_arbitrated);
+  tcase_add_test (tcase, what_remains_is_terminated_until_it_is_gone);
+  tcase_add_test (tcase, the_word_of_an_operator_ends_it);
+  tcase_add_test (tcase, the_word_of_an_operator_needs_no_monitor);
+  suite_add_tcase (suite, tcase);
+  srunner_run_all (runner, CK_NORMAL);
+  n_failed = srunner_ntests_failed (runner);
+  srunner_free (runner);
+  return n_failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+}
