@@ -47,15 +47,21 @@ turns_fencing_off (CsBusCall *call)
   return FALSE;
 }
 
-/* The files of a node are shown with the rights of a resource monitor, often root's: only to who could run a program with the same. */
+/* A module works on the caller's input with the rights of its monitor, often root's: it shows files, or hands values to a shell script. What is not
+ * known to be harmless is only for who could run a program with the same rights. */
 static gboolean
-shows_files (CsBusCall *call)
+is_harmless_control (CsBusCall *call)
 {
+  static const char *const with_any_input[] = { "choices", "describe", NULL };
+  static const char *const without_input[] = { "arbitrate", "check", "release", NULL };
   GVariant *parameters = g_dbus_method_invocation_get_parameters (call->invocation);
-  g_autoptr(GVariant) verb = g_variant_n_children (parameters) > 0 ? g_variant_get_child_value (parameters, 0) : NULL;
+  g_autoptr(GVariant) input = NULL;
+  const char *verb;
 
-  return g_str_equal (call->rule->method, "Control") && verb != NULL && g_variant_is_of_type (verb, G_VARIANT_TYPE_STRING)
-         && g_str_equal (g_variant_get_string (verb, NULL), "browse");
+  if (!g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(sa{sv}a{sv})")))
+    return FALSE;
+  g_variant_get (parameters, "(&s@a{sv}@a{sv})", &verb, &input, NULL);
+  return g_strv_contains (with_any_input, verb) || (g_strv_contains (without_input, verb) && g_variant_n_children (input) == 0);
 }
 
 /**
@@ -69,7 +75,7 @@ cs_bus_call_get_action (CsBusCall *call)
 {
   if ((call->rule->flags & CS_BUS_RULE_FENCING_POLICY) != 0 && turns_fencing_off (call))
     return CS_BUS_ACTION_FORCE;
-  if (shows_files (call))
+  if (g_str_equal (call->rule->method, "Control") && !is_harmless_control (call))
     return CS_BUS_ACTION_CONFIGURE;
   return call->rule->action;
 }

@@ -317,6 +317,27 @@ START_TEST (check_access_refuses_what_it_does_not_know)
 }
 END_TEST
 
+START_TEST (an_operator_has_only_harmless_verbs)
+{
+  static const char *const cases[][3] = {
+    { "validate", "{'Agent': <'x'>}", "org.cluster.configure" }, { "choices", "{'property': <'x'>}", "org.cluster.operate" },
+    { "check", "{'Agent': <'x'>}", "org.cluster.configure" }, { "check", "@a{sv} {}", "org.cluster.operate" },
+    { "of-a-vendor", "@a{sv} {}", "org.cluster.configure" },
+  };
+
+  bus_fixture_distrust (fixture);
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr(GError) refusal = NULL;
+      GVariant *parameters = g_variant_new_parsed ("(%s, %*, @a{sv} {})", cases[i][0], g_variant_new_parsed (cases[i][1]));
+
+      ck_assert_ptr_null (call (GROUP_PATH, GROUP, "Control", parameters, G_DBUS_CALL_FLAGS_NONE, &refusal));
+      ck_assert_refused (refusal, CLUSTER_ERROR_NOT_AUTHORIZED);
+      ck_assert_str_eq (fixture->polkit->action, cases[i][2]);
+    }
+}
+END_TEST
+
 int
 main (void)
 {
@@ -329,6 +350,7 @@ main (void)
     force_is_asked_each_time_and_names_the_object,
     fencing_policy_none_is_forced,
     files_are_shown_to_who_may_configure,
+    an_operator_has_only_harmless_verbs,
     without_polkit_strangers_are_refused_and_told_why,
     an_error_of_polkit_is_a_no,
     reading_needs_view,
