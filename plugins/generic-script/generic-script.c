@@ -112,7 +112,12 @@ script_terminate (ClusterResource *resource)
   if (!g_atomic_int_get (&script->is_open))
     return;
   result = script_action_run (resource, "terminate", TERMINATE_LIMIT_MS, NULL, &problem);
-  if (result != SCRIPT_DONE && result != SCRIPT_UNKNOWN_VERB)
+  if (result == SCRIPT_UNKNOWN_VERB)
+    {
+      g_clear_error (&problem);
+      result = script_action_run (resource, "offline", TERMINATE_LIMIT_MS, NULL, &problem);
+    }
+  if (result != SCRIPT_DONE)
     {
       /* Many a script fails because there is nothing to end. */
       if (script_action_run (resource, "is-alive", TERMINATE_LIMIT_MS, NULL, NULL) == SCRIPT_DONE)

@@ -275,6 +275,18 @@ START_TEST (what_is_alive_after_terminate_failed_remains)
 }
 END_TEST
 
+START_TEST (offline_stands_in_for_terminate)
+{
+  on_verb ("terminate", "exit 3");
+  on_verb ("offline", "exit 1");
+  ck_assert_int_eq (module_host_online (host, NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert (!module_host_terminate (host));
+  on_verb ("offline", "exit 0");
+  ck_assert (module_host_terminate (host));
+  assert_verbs ("open online terminate offline is-alive terminate offline close");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -297,6 +309,7 @@ main (void)
   tcase_add_test (tests, what_cannot_start);
   tcase_add_test (tests, problems_are_found_before);
   tcase_add_test (tests, what_is_alive_after_terminate_failed_remains);
+  tcase_add_test (tests, offline_stands_in_for_terminate);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);
