@@ -48,6 +48,19 @@ take_setup (ClusterResource  *resource,
   return setup;
 }
 
+/* These wait a minute for their guest unless they are told not to; a node that has lost its lease has only TerminateTimeoutMs. */
+static char **
+add_force (char              **environment,
+           const OcfIdentity  *identity)
+{
+  if (g_str_equal (identity->type, "VirtualDomain"))
+    return g_environ_setenv (environment, "OCF_RESKEY_force_stop", "true", TRUE);
+  if (g_str_equal (identity->type, "podman") || g_str_equal (identity->type, "docker"))
+    return g_environ_setenv (environment, "OCF_RESKEY_force_kill", "true", TRUE);
+  return environment;
+}
+
+/* @cancellable: %NULL for the actions of terminate, and only for them */
 static OcfExit
 run_action (ClusterResource *resource,
             OcfSetup        *setup,
@@ -71,6 +84,8 @@ run_action (ClusterResource *resource,
   g_auto(GStrv) environment = interval_ms == 0 ? ocf_environment_build (&call) : NULL;
   OcfExit code;
 
+  if (cancellable == NULL)
+    environment = add_force (environment, setup->identity);
   g_mutex_lock (&agent->lock);
   code = interval_ms != 0 ? ocf_check_run (resource, setup, &call, cancellable, reason)
                           : ocf_action_run (resource, &call, environment, cancellable, reason);

@@ -356,6 +356,23 @@ START_TEST (after_a_stop_that_fails_the_monitor_decides)
 }
 END_TEST
 
+START_TEST (only_terminate_switches_a_guest_off)
+{
+  static const char *const cases[][2] = { { "VirtualDomain", "force_stop" }, { "podman", "force_kill" }, { "docker", "force_kill" } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *body = g_strdup_printf ("[ $1 != stop ] || $OCF_RESKEY_%s", cases[i][1]);
+      g_autoptr(ModuleHost) host = agent_fixture_open ("guest", "{'Agent': <'test:%s'>, 'Parameters': <{'%s': 'false'}>}", cases[i][0], cases[i][1]);
+
+      agent_fixture_make (cases[i][0], body);
+      agent_fixture_bring_online (host);
+      ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_FAILED);
+      ck_assert (module_host_terminate (host));
+    }
+}
+END_TEST
+
 int
 main (void)
 {
@@ -385,6 +402,7 @@ main (void)
   tcase_add_test (tests, pacemakers_tools_are_ours);
   tcase_add_test (tests, a_hundred_come_online_quickly);
   tcase_add_test (tests, after_a_stop_that_fails_the_monitor_decides);
+  tcase_add_test (tests, only_terminate_switches_a_guest_off);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);
