@@ -12,6 +12,7 @@
 
 #include "application-check.h"
 #include "application-options.h"
+#include "application-progress.h"
 #include "cluster-error.h"
 #include "cluster-process.h"
 #include "cluster-resource-files.h"
@@ -321,6 +322,8 @@ application_offline (ClusterResource  *resource,
   guint timeout_ms = options != NULL ? options->stop_timeout_ms : 0;
   gint64 deadline = g_get_monotonic_time () + (gint64) timeout_ms * 1000;
   int signal_number = options != NULL ? options->stop_signal : SIGTERM;
+  guint n_waits = options != NULL && options->stop_argv != NULL ? 2 : 1;
+  ApplicationProgress *progress = application_progress_start (resource, n_waits * (timeout_ms / 1000));
   g_autoptr(GError) problem = NULL;
 
   if (options != NULL && options->stop_argv != NULL && !cluster_process_tree_is_empty (resource))
@@ -330,8 +333,10 @@ application_offline (ClusterResource  *resource,
       else
         cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("StopCommand failed, the application is signalled instead: %s"), problem->message);
     }
-  if (!cluster_process_tree_stop (resource, signal_number, get_remaining_ms (deadline), cancellable))
+  /* The signal has the whole time, also after a StopCommand that used it up. */
+  if (!cluster_process_tree_stop (resource, signal_number, signal_number != 0 ? timeout_ms : get_remaining_ms (deadline), cancellable))
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the application did not end within %u ms and was killed"), timeout_ms);
+  application_progress_stop (progress);
   set_main (cluster_resource_get_instance (resource), NULL);
   if (cluster_process_tree_is_empty (resource))
     return CLUSTER_RESOURCE_DONE;

@@ -456,3 +456,10 @@ module_host_wait_log (ModuleHost *host,
   g_mutex_unlock (&host->lock);
   return is_there;
 }
+
+/* The highest that was reported since the last online began */
+guint
+module_host_get_checkpoint (ModuleHost *host)
+{
+  return host->checkpoint;
+}

@@ -20,6 +20,7 @@ ModuleHost            *module_host_new            (const char  *module,
 void                   module_host_free           (ModuleHost  *host);
 ClusterResource       *module_host_get_resource   (ModuleHost  *host);
 const char            *module_host_get_run_dir    (ModuleHost  *host);
+guint                  module_host_get_checkpoint (ModuleHost  *host);
 const ClusterResourceTable *module_host_get_table (ModuleHost  *host);
 void                   module_host_set            (ModuleHost  *host,
                                                    const char  *properties);

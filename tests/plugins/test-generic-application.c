@@ -371,6 +371,21 @@ START_TEST (files_are_shown_and_not_read)
 }
 END_TEST
 
+START_TEST (a_stop_command_that_hangs_leaves_the_signal_its_time)
+{
+  g_autoptr(ModuleHost) host =
+    open_application ("{'CommandLine': <'%s ignore-signals say ready'>, 'StopCommand': <'%s'>, 'StopTimeoutMs': <uint32 1900>}", stray, stray);
+  gint64 before;
+
+  bring_online (host);
+  ck_assert (module_host_wait_log (host, "ready\n", 20000));
+  before = g_get_monotonic_time ();
+  take_offline (host);
+  ck_assert_int_ge (g_get_monotonic_time () - before, 3700 * G_TIME_SPAN_MILLISECOND);
+  ck_assert_uint_eq (module_host_get_checkpoint (host), 2);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -397,6 +412,7 @@ main (void)
   tcase_add_test (tests, what_cannot_start);
   tcase_add_test (tests, problems_are_found_before);
   tcase_add_test (tests, files_are_shown_and_not_read);
+  tcase_add_test (tests, a_stop_command_that_hangs_leaves_the_signal_its_time);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);
