@@ -431,3 +431,31 @@ cs_checkpoint_files_write (const char  *path,
     }
   return sweep_rest (path, names, error);
 }
+
+/**
+ * cs_checkpoint_files_keep:
+ * @path: of a checkpoint
+ * @files: %CS_CHECKPOINT_FILES_TYPE: what is about to be written there
+ * @error: what cannot be written, and why
+ *
+ * What a node had before it is overwritten for the first time may never have been saved. It is copied to `.NAME.before-cluster` beside it, hidden
+ * from programs that read all files of a folder; not what could be no checkpoint itself.
+ *
+ * Returns: whether @path may be overwritten
+ */
+gboolean
+cs_checkpoint_files_keep (const char  *path,
+                          GVariant    *files,
+                          GError     **error)
+{
+  const char *name = strrchr (path, '/') + 1;
+  g_autofree char *kept = g_strdup_printf ("%.*s.%s.before-cluster", (int) (name - path), path, name);
+  g_autofree char *unfinished = g_strconcat (kept, "~", NULL);
+  g_autoptr(GVariant) own = g_file_test (kept, G_FILE_TEST_EXISTS) ? NULL : cs_checkpoint_files_read (path, NULL);
+
+  if (own == NULL || g_variant_equal (own, files))
+    return TRUE;
+  if (!cs_checkpoint_files_write (unfinished, own, error))
+    return FALSE;
+  return rename (unfinished, kept) == 0 || fail (error, kept, g_strerror (errno));
+}

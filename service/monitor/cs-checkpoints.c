@@ -217,7 +217,8 @@ cs_checkpoints_restore (CsCheckpoints  *self,
 
       g_clear_pointer (&checkpoint->look, g_free);
       if (g_variant_n_children (checkpoint->files) > 0 && !(checkpoint->is_own && g_file_test (checkpoint->path, G_FILE_TEST_EXISTS)))
-        ok = cs_checkpoint_files_write (checkpoint->path, checkpoint->files, error);
+        ok = cs_checkpoint_files_keep (checkpoint->path, checkpoint->files, error)
+             && cs_checkpoint_files_write (checkpoint->path, checkpoint->files, error);
     }
   self->is_live = ok;
   g_mutex_unlock (&self->lock);

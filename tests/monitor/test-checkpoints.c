@@ -220,11 +220,32 @@ is_place_safe (void)
   return text != NULL || strstr (error->message, g_strerror (ENOENT)) != NULL;
 }
 
+START_TEST (what_was_never_saved_is_kept)
+{
+  g_autofree char *path = path_of ("conf");
+  CsCheckpoints *checkpoints = cs_checkpoints_new ();
+  g_autoptr(GVariant) files = NULL;
+
+  write_text ("conf", "stock", 0600);
+  files = cs_checkpoint_files_read (path, NULL);
+  for (guint revision = 1; revision <= 2; revision++)
+    {
+      write_text ("conf", revision == 1 ? "the only copy" : "later", 0600);
+      give (checkpoints, path, revision, FALSE, files);
+      ck_assert (cs_checkpoints_restore (checkpoints, NULL));
+      ck_assert_text ("conf", "stock");
+      ck_assert_text (".conf.before-cluster", "the only copy");
+    }
+  cs_checkpoints_free (checkpoints);
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = { a_folder_becomes_what_it_was_elsewhere, what_others_could_redirect_is_refused, what_is_too_large_is_refused,
-                                 a_file_is_saved_when_it_changes_and_goes_with_its_resource, a_restart_in_place_keeps_what_was_changed_here };
+                                 a_file_is_saved_when_it_changes_and_goes_with_its_resource, a_restart_in_place_keeps_what_was_changed_here,
+                                 what_was_never_saved_is_kept };
   Suite *suite;
   TCase *tcase;
   SRunner *runner;
