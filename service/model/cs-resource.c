@@ -133,12 +133,25 @@ type_says (CsResourceType *type,
   g_return_val_if_reached (0);
 }
 
+/* A module may wait in its online for as long as the administrator allows the start: that is no hang. */
+static guint
+get_inherited_deadlock (CsResource *self)
+{
+  guint deadlock = type_says (self->type, CS_RESOURCE_DEADLOCK_TIMEOUT);
+  guint64 pending = cs_properties_get_uint (&self->properties, CS_RESOURCE_PENDING_TIMEOUT);
+
+  if (pending == 0 && self->type != NULL)
+    pending = cs_properties_get_uint (&self->type->properties, CS_RESOURCE_TYPE_PENDING_TIMEOUT);
+  return pending < deadlock ? deadlock : (guint) MIN (pending + deadlock, G_MAXUINT32);
+}
+
 /**
  * cs_resource_get_effective:
  * @self: a resource
  * @property: an interval or time limit, %CS_RESOURCE_PENDING_TIMEOUT to %CS_RESOURCE_IS_ALIVE_POLL
  *
- * Returns: milliseconds, at least 10: its own, else its type's in the database, else what the module says, else the original's default
+ * Returns: milliseconds, at least 10: its own, else its type's in the database, else what the module says, else the original's default. A
+ *   DeadlockTimeoutMs that is not its own outlasts a PendingTimeoutMs that was set
  */
 guint
 cs_resource_get_effective (CsResource *self,
@@ -146,5 +159,7 @@ cs_resource_get_effective (CsResource *self,
 {
   guint own = cs_properties_get_uint (&self->properties, property);
 
+  if (own == 0 && property == CS_RESOURCE_DEADLOCK_TIMEOUT)
+    own = get_inherited_deadlock (self);
   return MAX (own != 0 ? own : type_says (self->type, property), SHORTEST_MS);
 }

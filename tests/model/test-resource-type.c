@@ -120,6 +120,12 @@ START_TEST (the_nearest_number_counts)
   ck_assert_uint_eq (cs_resource_get_effective (resource, CS_RESOURCE_PENDING_TIMEOUT), 88);
   cs_properties_load (&resource->properties, tree, "/resources/r/");
   ck_assert_uint_eq (cs_resource_get_effective (resource, CS_RESOURCE_PENDING_TIMEOUT), 99);
+  cs_tree_set (tree, "/resources/r/PendingTimeoutMs", g_variant_new_uint32 (900000), 2);
+  cs_properties_load (&resource->properties, tree, "/resources/r/");
+  ck_assert_uint_eq (cs_resource_get_effective (resource, CS_RESOURCE_DEADLOCK_TIMEOUT), 1200000);
+  cs_tree_set (tree, "/resources/r/DeadlockTimeoutMs", g_variant_new_uint32 (500), 2);
+  cs_properties_load (&resource->properties, tree, "/resources/r/");
+  ck_assert_uint_eq (cs_resource_get_effective (resource, CS_RESOURCE_DEADLOCK_TIMEOUT), 500);
   cs_resource_free (resource);
   cs_resource_type_free (type);
   cs_property_table_clear (&table);
