@@ -108,6 +108,16 @@ check_agent (const ClusterTemplate          *template,
     }
 }
 
+/* An agent is ended by its own limit, whatever PendingTimeoutMs is. */
+static void
+check_database (const ClusterBlueprintResource *resource)
+{
+  guint timeout_ms = 0;
+
+  g_variant_lookup (resource->private_properties, "StartTimeoutMs", "u", &timeout_ms);
+  ck_assert (!g_str_equal (resource->from->type, "ocf-agent") || timeout_ms == 900000);
+}
+
 static void
 check_template (const ClusterTemplate *template,
                 gboolean               answers_all,
@@ -135,6 +145,8 @@ check_template (const ClusterTemplate *template,
     {
       check_required (template, blueprint->resources->pdata[i]);
       check_agent (template, blueprint->resources->pdata[i]);
+      if (g_str_equal (template->category, "database"))
+        check_database (blueprint->resources->pdata[i]);
     }
 }
 
