@@ -83,9 +83,9 @@ X
 try_nfs-share ()
 {
   both 'systemctl start rpcbind'
-  on_disk disk true
+  on_disk disk 'mkdir -m 1777 /mnt/share'
   make share nfs-share disk /srv/disk --set=address=$address --set=clients=10.77.1.0/24
-  on n2 sh -c "mount -t nfs $address:/srv/disk /mnt && echo word >/mnt/file"
+  on n2 sh -c "mount -t nfs $address:/srv/disk/share /mnt && echo word >/mnt/file"
   take_over share
   [ "$(on n2 cat /mnt/file)" = word ] || wrong "the share is not there"
 }

@@ -118,6 +118,18 @@ check_database (const ClusterBlueprintResource *resource)
   ck_assert (!g_str_equal (resource->from->type, "ocf-agent") || timeout_ms == 900000);
 }
 
+/* Root writes nothing where clients do, and a second server finds its name taken. */
+static void
+check_nfs (const ClusterBlueprintResource *resource)
+{
+  g_autofree char *text = g_variant_print (resource->private_properties, FALSE);
+
+  if (strstr (text, ":exportfs") != NULL)
+    ck_assert_msg (strstr (text, "'directory': 'x/share'") != NULL && strstr (text, "'rmtab_backup': '../") != NULL, "%s", text);
+  if (strstr (text, ":nfsserver") != NULL)
+    ck_assert_str_eq (resource->name, "nfs-server");
+}
+
 static void
 check_template (const ClusterTemplate *template,
                 gboolean               answers_all,
@@ -145,6 +157,7 @@ check_template (const ClusterTemplate *template,
     {
       check_required (template, blueprint->resources->pdata[i]);
       check_agent (template, blueprint->resources->pdata[i]);
+      check_nfs (blueprint->resources->pdata[i]);
       if (g_str_equal (template->category, "database"))
         check_database (blueprint->resources->pdata[i]);
     }
