@@ -137,7 +137,7 @@
     <!--
       Control:
       @verb: what to do; `check`, `choices` and `browse` change nothing. `browse` lists a folder of the
-        node and needs the right to configure
+        node. All need the right to configure but `choices`, `describe`, and `check` without input
       @input: what the verb needs
       @options: `node` (o): where it is done, else the owner; `timeout-ms` (u)
       @output: what it answered
