@@ -50,3 +50,7 @@ if [ -x /usr/lib/ocf/resource.d/heartbeat/Dummy ]; then
   cluster group online dummy
   state_is dummy-agent online || die "the agent does not run"
 fi
+
+step "a second NFS server is refused"
+cluster group create one --template=nfs-share --set=address=192.0.2.1 --set=clients='*' --set=device=/dev/one --set=directory=/srv/one
+refused nfs-server cluster group create two --template=nfs-share --set=address=192.0.2.2 --set=clients='*' --set=device=/dev/two --set=directory=/srv/two
