@@ -115,7 +115,7 @@ delete_group (CsEngine  *self,
       g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, NULL);
       g_autofree char *durations = g_strconcat ("/durations/", resource->id, NULL), *checkpoints = cs_checkpoint_build_key (resource->id, NULL);
 
-      if (resource->state != CS_RESOURCE_OFFLINE && resource->state != CS_RESOURCE_FAILED)
+      if (!cs_remains_are_none (self, resource))
         {
           cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s; take group “%s” offline before you delete it"), cs_resource_get_name (resource),
                                        cs_resource_state_to_string (resource->state), cs_group_get_name (group));

@@ -45,7 +45,7 @@ delete_resource (CsEngine  *self,
                                    cs_resource_get_name (resource->dependents->pdata[0]));
       return;
     }
-  if (resource->state != CS_RESOURCE_OFFLINE && resource->state != CS_RESOURCE_FAILED)
+  if (!cs_remains_are_none (self, resource))
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s; take it offline before you delete it"), cs_resource_get_name (resource),
                                    cs_resource_state_to_string (resource->state));

@@ -86,7 +86,7 @@ check_deleted (CsEngine  *self,
     {
       CsResource *resource = resources->pdata[i];
 
-      if (resource->state == CS_RESOURCE_OFFLINE || resource->state == CS_RESOURCE_FAILED || cs_model_get_resource (then, resource->id) != NULL)
+      if (cs_remains_are_none (self, resource) || cs_model_get_resource (then, resource->id) != NULL)
         continue;
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("“%s” would be deleted and is %s; take it offline first"), cs_resource_get_name (resource),
                    cs_resource_state_to_string (resource->state));

@@ -206,6 +206,7 @@ void           cs_remains_try_again    (CsEngine *self, CsResource *resource);
 void           cs_remains_confirm      (CsEngine *self, CsResource *resource);
 void           cs_remains_forget       (CsEngine *self, CsResource *resource);
 gboolean       cs_remains_are_told     (CsResource *resource);
+gboolean       cs_remains_are_none     (CsEngine *self, CsResource *resource);
 CsResource    *cs_remains_find         (CsGroup *group);
 
 /* cs-jobs.c */

@@ -109,3 +109,16 @@ cs_remains_find (CsGroup *group)
       return group->resources->pdata[i];
   return NULL;
 }
+
+/*
+ * Whether nothing of the resource would be left behind if it were deleted. What a dead monitor has left is ended only when it is no longer wanted; other
+ * nodes than the owner see no more than that it has no monitor.
+ */
+gboolean
+cs_remains_are_none (CsEngine   *self,
+                     CsResource *resource)
+{
+  if (resource->state != CS_RESOURCE_FAILED)
+    return resource->state == CS_RESOURCE_OFFLINE;
+  return is_mine (self, resource) ? !cs_engine_resource_run (resource)->is_left : resource->monitor_process != 0 || !cs_decide_wants (self, resource);
+}

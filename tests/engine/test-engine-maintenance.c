@@ -383,6 +383,21 @@ START_TEST (overruled_nodes_can_be_evicted)
 }
 END_TEST
 
+START_TEST (what_a_dead_monitor_has_left_is_not_deleted)
+{
+  begin (3);
+  team_set ("resource:web-0", "{'RestartAction': <'none'>}");
+  team_lose (team, 2, "web-0", TRUE);
+  team_run (team, 1000);
+  ck_assert_seen (1, "web-0", "failed");
+  for (guint number = 1; number <= 2; number++)
+    ck_assert_refused (team_do (team, number, "resource:web-0", "Delete", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "Offline", NULL, NULL));
+  team_run (team, 1000);
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "Delete", NULL, NULL));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -394,6 +409,7 @@ main (void)
     a_group_that_is_offline_can_be_moved, a_resource_is_asked_for_after_a_cold_start, nothing_is_put_into_a_group_on_its_way,
     an_import_moves_neither_nodes_nor_what_runs, a_stopped_service_knows_no_later_policy, after_a_power_cut_a_stopped_service_is_not_waited_for,
     a_wish_to_cut_off_does_not_wait_for_a_mended_device, what_fails_on_a_paused_node_fails_over, overruled_nodes_can_be_evicted,
+    what_a_dead_monitor_has_left_is_not_deleted,
   };
 
   return team_check_run ("engine-maintenance", tests, G_N_ELEMENTS (tests));
