@@ -146,6 +146,15 @@ admin_action_can_confirm_down (ClusterObject *object)
   return has_word (object, "State", "unclean");
 }
 
+/* An ordinary stop has no reason. */
+gboolean
+admin_action_can_confirm_offline (ClusterObject *object)
+{
+  g_autoptr(GVariant) reason = cluster_object_get_value (object, "Reason");
+
+  return has_word (object, "State", "offline-pending") && reason != NULL && *g_variant_get_string (reason, NULL) != '\0';
+}
+
 gboolean
 admin_action_can_fence (ClusterObject *object)
 {

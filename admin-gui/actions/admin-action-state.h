@@ -19,6 +19,7 @@ gboolean admin_action_can_drain           (ClusterObject *object);
 gboolean admin_action_can_resume          (ClusterObject *object);
 gboolean admin_action_can_stop            (ClusterObject *object);
 gboolean admin_action_can_start           (ClusterObject *object);
+gboolean admin_action_can_confirm_offline (ClusterObject *object);
 gboolean admin_action_can_confirm_down    (ClusterObject *object);
 gboolean admin_action_can_fence           (ClusterObject *object);
 gboolean admin_action_can_vote            (ClusterObject *object);

@@ -103,6 +103,14 @@ static const AdminAction actions[] = {
     .command = "%k reset %o", .fuss = ADMIN_FUSS_QUIET,
   },
   {
+    .name = "confirm-offline", .label = N_("Confirm It _Is Gone…"), .verb = N_("It Is Gone"),
+    .description = N_("It could not be stopped. Give your word that nothing is left of it, so that its group can go on. If it still runs, its data will be damaged."),
+    .done = N_("Taken as gone: %s"),
+    .scope = RESOURCE, .is_possible = admin_action_can_confirm_offline,
+    .method = "ConfirmOffline",
+    .command = "%k confirm-offline %o", .fuss = ADMIN_FUSS_GUARD,
+  },
+  {
     .name = "test-failure", .label = N_("Test Fai_lure…"), .verb = N_("Test Failure"),
     .description = N_("Make it fail, to prove that it recovers. It counts as a failure."),
     .done = N_("Made to fail: %s"),

@@ -32,6 +32,8 @@ typedef struct
   char *finding;           /* (nullable): it is stopped because it failed: why */
   gboolean is_maintained;
   gboolean is_broken;      /* it cannot start: what it runs is below /missing/ */
+  gboolean is_stuck;       /* it cannot be stopped without somebody's word: below /stuck/ */
+  gboolean remains;
   guint source_id;         /* what it does takes time */
 } Resource;
 
@@ -84,6 +86,8 @@ report (Resource        *resource,
   if (kind != CS_REPORT_FAILED)
     resource->state = state;
   said->state = state;
+  if (resource->remains && state == CS_RESOURCE_OFFLINE_PENDING)
+    said->verdict = CS_VERDICT_REMAINS;
   said->message = g_strdup (message);
   g_signal_emit_by_name (self, "report", said);
 }
@@ -99,6 +103,8 @@ done_cb (gpointer user_data)
     report (resource, CS_REPORT_STATE, CS_RESOURCE_FAILED, _("The program cannot be started: there is no such file; correct CommandLine"));
   else if (resource->state == CS_RESOURCE_ONLINE_PENDING)
     report (resource, CS_REPORT_STATE, CS_RESOURCE_ONLINE, NULL);
+  else if (resource->remains)
+    report (resource, CS_REPORT_STATE, CS_RESOURCE_OFFLINE_PENDING, NULL);
   else
     report (resource, CS_REPORT_STATE, finding != NULL ? CS_RESOURCE_FAILED : CS_RESOURCE_OFFLINE, finding);
   return G_SOURCE_REMOVE;
@@ -142,6 +148,7 @@ configure (Resource *resource,
   if (values != NULL)
     g_variant_lookup (values, "CommandLine", "&s", &command);
   resource->is_broken = g_str_has_prefix (command, "/missing/");
+  resource->is_stuck = g_str_has_prefix (command, "/stuck/");
   g_free (resource->type);
   resource->type = g_strdup (type);
 }
@@ -165,6 +172,7 @@ cs_demo_monitors_give (CsMonitors *monitors,
   if (order->kind == CS_ORDER_UPDATE || order->kind == CS_ORDER_CANCEL)
     return;
   resource->run = order->run;
+  resource->remains = order->kind == CS_ORDER_ONLINE ? resource->is_stuck : resource->remains && !cs_order_is_confirmed (order);
   g_clear_pointer (&resource->finding, g_free);
   if (order->kind == CS_ORDER_ONLINE)
     take_time (resource, CS_RESOURCE_ONLINE_PENDING, get_time (resource, TRUE));
