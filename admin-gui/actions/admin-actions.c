@@ -103,7 +103,7 @@ static const AdminAction actions[] = {
     .command = "%k reset %o", .fuss = ADMIN_FUSS_QUIET,
   },
   {
-    .name = "confirm-offline", .label = N_("Confirm It _Is Gone…"), .verb = N_("It Is Gone"),
+    .name = "confirm-offline", .label = N_("Mar_k as Gone…"), .verb = N_("It Is Gone"),
     .description = N_("It could not be stopped. Give your word that nothing is left of it, so that its group can go on. If it still runs, its data will be damaged."),
     .done = N_("Taken as gone: %s"),
     .scope = RESOURCE, .is_possible = admin_action_can_confirm_offline,
