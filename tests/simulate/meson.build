@@ -54,4 +54,4 @@ mutants = custom_target('mutants', output: ['mutants.c'] + mutated, depend_files
 simulate_mutants = executable('simulate-mutants', 'simulate-mutants.c', simulate_sources, mutants, include_directories: [root_inc, simulate_inc],
   dependencies: simulate_dep)
 # What the simulation is worth is measured in the ordinary build.
-test('simulate-mutants', simulate_mutants, suite: ['simulation', 'measure'], timeout: 240)
+test('simulate-mutants', simulate_mutants, suite: ['simulation', 'measure'], timeout: 480)

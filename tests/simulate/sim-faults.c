@@ -375,6 +375,8 @@ sim_fault_heal (Sim *self)
     {
       SimNode *node = &self->nodes[i];
 
+      if (node->replica != NULL && cs_replica_is_full (node->replica))
+        self->stall_us = MAX (self->stall_us, CS_REPLICA_RETRY_US); /* until it tries its disk again */
       node->lag_us = node->full_until = node->slow_until = node->blind_until = 0;
       node->fails_next = node->tears_next = FALSE;
       if (node->machine != NULL)
