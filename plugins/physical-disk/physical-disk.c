@@ -169,7 +169,6 @@ let_go (ClusterResource    *resource,
   gboolean was_started = cluster_resource_was_started (resource);
   gboolean is_free = TRUE, is_used = FALSE;
 
-  disk_place_unlink (resource);
   g_clear_pointer (&hold.defense, disk_defense_free);
   if (!disk_place_find (options, &place, NULL))
     is_free = TRUE;
@@ -192,7 +191,9 @@ let_go (ClusterResource    *resource,
         is_free = disk_reservation_release (reservation, error);
     }
   if (is_used)
-    hold = exchange_hold (resource, hold);
+    hold = exchange_hold (resource, hold); /* its name stays too: the file system on it finds its mount by that */
+  else
+    disk_place_unlink (resource);
   if (is_kept != NULL)
     *is_kept = is_used;
   hold_clear (&hold);

@@ -173,7 +173,9 @@ cs_admission_decide (CsDecision *self)
         miss (self, node, g_hash_table_contains (owners, node->id));
     }
   self->is_cold &= g_hash_table_size (self->admitted) > 0;
-  /* Nobody was there to see whether a machine without its service has lost power, too. */
+  /* Nobody was there to see whether a machine without its service has lost power, too. Without fencing nothing would make sure. */
+  if (g_str_equal (cs_properties_get_string (cs_model_get_cluster (engine->model), CS_CLUSTER_FENCING_POLICY), "none"))
+    return;
   for (guint i = 0; i < nodes->len && self->is_cold && g_hash_table_size (self->rebooted) > 0; i++)
     cs_ownership_drop (engine, self->change, CS_OBJECT_NODE, ((CsNode *) nodes->pdata[i])->id, "Ended");
 }

@@ -280,7 +280,7 @@ confirm_offline (CsEngine  *self,
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
 
-  if (!cs_remains_are_told (resource))
+  if (!cs_remains_are_told (resource) && !cs_engine_resource_run (resource)->remains)
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s; only what could not be stopped can be confirmed as offline"),
                                    cs_resource_get_name (resource), cs_resource_state_to_string (resource->state));

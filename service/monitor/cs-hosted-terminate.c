@@ -134,6 +134,6 @@ cs_hosted_tick_terminate (CsHosted *self,
                           gint64    now)
 {
   if (self->terminate_due != 0 && (now >= self->terminate_due || self->is_confirmed))
-    start_terminate_call (self, self->is_confirmed ? cs_entry_kill : cs_entry_terminate);
+    start_terminate_call (self, cs_entry_terminate); /* also a last time when it is confirmed: the module may hold a lock */
   return self->terminate_due != 0 ? self->terminate_due : G_MAXINT64;
 }

@@ -168,6 +168,8 @@ cs_pool_take_held (CsMonitorPool *pool,
         continue;
       route = cs_pool_route_add (pool, id, "", member);
       route->run = run;
+      if (state == CS_RESOURCE_ONLINE_PENDING) /* its monitor lives, and ends it if the start fails */
+        cs_active_record_adopt (pool->active, id);
       cs_pool_route_set_state (route, state);
       report = cs_report_new (CS_REPORT_ATTACHED, id, run);
       report->state = state;
