@@ -73,9 +73,6 @@
          old owner stopped. -->
     <property name="AllowUnfencedTakeover" type="b" access="read"/>
 
-    <!-- StorageFencingSuffices: Whether fencing of its storage is proof enough. -->
-    <property name="StorageFencingSuffices" type="b" access="read"/>
-
     <!-- TerminateTimeoutMs: Milliseconds until what does not go offline is ended by force. -->
     <property name="TerminateTimeoutMs" type="u" access="read"/>
 

@@ -45,7 +45,6 @@ static const Row cluster_rows[] = {
   { "AllowWeakWatchdog", "b", "false", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, FENCING, N_("Trust weak watchdogs"), N_("Count those in software and of virtual machines as protection"), NULL },
   { "OnLeaseLost", "s", "'terminate'", 0, 0, "terminate|keep", N_("Are ended|Go on"), NULL, ADVANCED, ADMIN_ROAD_COMMON, FENCING, N_("Groups of a cut-off node"), N_("What becomes of them when their node has lost contact with the majority"), NULL },
   { "OnFenced", "s", "'panic'", 0, 0, "panic|stop", N_("Reboots at once|Ends its service"), NULL, ADVANCED, ADMIN_ROAD_COMMON, FENCING, N_("A node that was fenced"), N_("What it does when it hears of it"), NULL },
-  { "MaxVoters", "u", "0", 0, 127, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, GENERAL, N_("Voters at most"), N_("How many nodes vote"), N_("all that have votes") },
   { "EventsKept", "u", "100000", 100, 10000000, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, KEPT, N_("Events kept"), "", NULL },
   { "BackupIntervalMs", "u", "86400000", 60000, G_MAXUINT32, NULL, NULL, "ms", 0, ADMIN_ROAD_COMMON, KEPT, N_("Time between backups"), N_("Of the configuration, when something changed"), NULL },
   { "BackupsKept", "u", "10", 1, 1000, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, KEPT, N_("Backups kept"), "", NULL },
@@ -72,7 +71,6 @@ static const Row group_rows[] = {
   { "FailoverThreshold", "u", "4294967295", 0, G_MAXUINT32, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, FAILURE, N_("Moves allowed"), N_("More than that in the period below, and the group stays failed; automatic: one less than there are nodes"), N_("automatic") },
   { "FailoverPeriodMs", "t", "21600000", 0, G_GINT64_CONSTANT (4294800000), NULL, NULL, "ms", 0, ADMIN_ROAD_COMMON, FAILURE, N_("Period"), N_("In which moves after failures are counted"), NULL },
   { "AllowUnfencedTakeover", "b", "false", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, FAILURE, N_("Start elsewhere without proof"), N_("It may then run on two nodes at once: never with a disk that both can write to"), NULL },
-  { "StorageFencingSuffices", "b", "false", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, FAILURE, N_("Storage fencing suffices"), N_("Start elsewhere when the lost node was only cut off from its disks"), NULL },
   { "TerminateTimeoutMs", "u", "5000", 100, 120000, NULL, NULL, "ms", ADVANCED, ADMIN_ROAD_COMMON, FAILURE, N_("Time for a forced stop"), N_("What takes longer counts as stuck"), NULL },
   { NULL },
 };

@@ -21,7 +21,6 @@ const ClusterPropertySpec cs_group_specs[] = {
   [CS_GROUP_START_DELAY] = { "StartDelayMs", "u", "0", 0, 1800000, NULL, "ms", 0, N_("Wait before it is started when the cluster starts") },
   [CS_GROUP_COLD_START] = { "ColdStart", "s", "'always'", 0, 0, "always|never", NULL, 0, N_("Whether it is started when the cluster starts") },
   [CS_GROUP_ALLOW_UNFENCED_TAKEOVER] = { "AllowUnfencedTakeover", "b", "false", 0, 0, NULL, NULL, 0, N_("May be taken over from a lost node that was not fenced") },
-  [CS_GROUP_STORAGE_FENCING_SUFFICES] = { "StorageFencingSuffices", "b", "false", 0, 0, NULL, NULL, 0, N_("May be taken over when only the storage was fenced") },
   [CS_GROUP_TERMINATE_TIMEOUT] = { "TerminateTimeoutMs", "u", "5000", 100, 120000, NULL, "ms", 0, N_("How long a forced stop may take before it counts as stuck") },
   [CS_GROUP_HOLD] = { "Hold", "a{sv}", "@a{sv} {}", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Kept where and as it is: by whom, why, until when") },
   [CS_GROUP_OWNER] = { "Owner", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Node that owns it") },

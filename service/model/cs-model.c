@@ -19,7 +19,6 @@ const ClusterPropertySpec cs_cluster_specs[] = {
   [CS_CLUSTER_ALLOW_WEAK_WATCHDOG] = { "AllowWeakWatchdog", "b", "false", 0, 0, NULL, NULL, 0, N_("Whether watchdogs in software and of virtual machines count as protection") },
   [CS_CLUSTER_ON_LEASE_LOST] = { "OnLeaseLost", "s", "'terminate'", 0, 0, "terminate|keep", NULL, 0, N_("What becomes of the groups of a node that has lost contact with the majority") },
   [CS_CLUSTER_ON_FENCED] = { "OnFenced", "s", "'panic'", 0, 0, "panic|stop", NULL, 0, N_("What a node does that hears that it has been fenced: reboot at once, or end its service") },
-  [CS_CLUSTER_MAX_VOTERS] = { "MaxVoters", "u", "0", 0, 127, NULL, NULL, 0, N_("How many nodes vote at most; 0: all that have votes") },
   [CS_CLUSTER_LAST_NODE_ID] = { "LastNodeId", "u", "0", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Highest number that a node was ever given") },
   { NULL },
 };
