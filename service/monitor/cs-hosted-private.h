@@ -29,8 +29,7 @@ struct _CsHosted
   gboolean               is_terminating;
   CsCall                *terminate_call;
   CsResourceState        after_terminate;
-  gboolean               is_overlapped;     /* terminate ran beside an online or offline: something may have been started behind it */
-  gboolean               was_ignored;       /* that online said done all the same */
+  gboolean               is_overlapped;     /* terminate ran beside an online or offline: something may have been started or kept behind it, so it runs again */
   gint64                 terminate_began;
   gint64                 terminate_due;     /* something remains: when it is tried again; 0: that is not waited for */
   gboolean               is_confirmed;      /* an operator says that nothing remains */

@@ -23,11 +23,10 @@ terminated_cb (CsCall   *call,
 }
 
 static void
-start_terminate_call (CsHosted *self,
-                      void    (*run) (CsCall *call))
+start_terminate_call (CsHosted *self)
 {
   self->terminate_due = 0;
-  self->terminate_call = cs_hosted_new_call (self, run, terminated_cb);
+  self->terminate_call = cs_hosted_new_call (self, cs_entry_terminate, terminated_cb);
   cs_call_pool_run (self->context->calls, self->terminate_call);
 }
 
@@ -85,7 +84,7 @@ cs_hosted_terminate (CsHosted        *self,
   cs_hosted_unwatch (self);
   cs_hosted_drop_sources (self);
   g_cancellable_cancel (self->instance.resource->cancellable);
-  start_terminate_call (self, cs_entry_terminate);
+  start_terminate_call (self);
 }
 
 /**
@@ -105,8 +104,7 @@ cs_hosted_finish_terminate (CsHosted *self)
   if (self->is_overlapped)
     {
       self->is_overlapped = FALSE;
-      start_terminate_call (self, self->was_ignored ? cs_entry_terminate : cs_entry_kill);
-      self->was_ignored = FALSE;
+      start_terminate_call (self);
       return;
     }
   remains = cluster_resource_take_remains (self->instance.resource);
@@ -134,6 +132,6 @@ cs_hosted_tick_terminate (CsHosted *self,
                           gint64    now)
 {
   if (self->terminate_due != 0 && (now >= self->terminate_due || self->is_confirmed))
-    start_terminate_call (self, cs_entry_terminate); /* also a last time when it is confirmed: the module may hold a lock */
+    start_terminate_call (self); /* also a last time when it is confirmed: the module may hold a lock */
   return self->terminate_due != 0 ? self->terminate_due : G_MAXINT64;
 }

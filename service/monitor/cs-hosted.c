@@ -231,10 +231,7 @@ cs_hosted_operated (CsCall   *call,
   self->call = NULL;
   self->is_operation = FALSE;
   if (self->is_terminating)
-    {
-      self->was_ignored = call->result == CLUSTER_RESOURCE_DONE || call->result == CLUSTER_RESOURCE_PENDING;
-      cs_hosted_finish_terminate (self);
-    }
+    cs_hosted_finish_terminate (self);
   else if (call->result == CLUSTER_RESOURCE_PENDING)
     {
       gboolean is_completed;

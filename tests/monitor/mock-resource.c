@@ -253,7 +253,10 @@ mock_offline (ClusterResource  *resource,
   misbehave (resource, "offline");
   if (behaves (resource, "offline", "rubbish"))
     return 4711;
-  if (behaves (resource, "offline", "fail"))
+  if (behaves (resource, "offline", "block"))
+    while (cluster_resource_report (resource, 1, "blocking"))
+      g_usleep (10000);
+  if (behaves (resource, "offline", "fail") || behaves (resource, "offline", "block"))
     {
       g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_FAILED, "will not stop");
       return CLUSTER_RESOURCE_FAILED;

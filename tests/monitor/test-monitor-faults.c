@@ -150,10 +150,10 @@ END_TEST
 static const struct
 {
   const char *behaviour;
-  gboolean is_terminated;
+  guint terminates;
 } stuck[] = {
-  { "online=pending-stuck", TRUE },
-  { "online=block", TRUE },
+  { "online=pending-stuck", 1 },
+  { "online=block", 2 }, /* beside it, and when it has returned */
 };
 
 START_TEST (pending_without_progress_fails)
@@ -164,7 +164,7 @@ START_TEST (pending_without_progress_fails)
   monitor_fixture_run (fixture, ID_A, stuck[_i].behaviour, NULL, ", 'PendingTimeoutMs': <uint32 200>");
   report = monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_FAILED);
   ck_assert_msg (strstr (report->message, "PendingTimeoutMs") != NULL, "%s", report->message);
-  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "terminate"), 1);
+  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "terminate"), stuck[_i].terminates);
 }
 END_TEST
 

@@ -115,6 +115,19 @@ START_TEST (what_remains_is_terminated_until_it_is_gone)
 }
 END_TEST
 
+/* An offline that fails keeps what it could not stop, as the lock of a disk; the terminate beside it has not seen that. */
+START_TEST (what_an_interrupted_offline_leaves_is_terminated)
+{
+  give (CS_ORDER_ONLINE, "offline=block", 1);
+  expect (CS_RESOURCE_ONLINE);
+  give (CS_ORDER_OFFLINE, "offline=block", 1);
+  monitor_fixture_wait_trace (fixture, "offline", 1);
+  give (CS_ORDER_TERMINATE, "offline=block", 1);
+  expect (CS_RESOURCE_OFFLINE);
+  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "terminate"), 2);
+}
+END_TEST
+
 static void
 confirm (void)
 {
@@ -158,6 +171,7 @@ main (void)
   tcase_add_loop_test (tcase, it_is_ended_as_it_was_started, 0, 8);
   tcase_add_test (tcase, only_what_is_online_here_is_arbitrated);
   tcase_add_test (tcase, what_remains_is_terminated_until_it_is_gone);
+  tcase_add_test (tcase, what_an_interrupted_offline_leaves_is_terminated);
   tcase_add_test (tcase, the_word_of_an_operator_ends_it);
   tcase_add_test (tcase, the_word_of_an_operator_needs_no_monitor);
   suite_add_tcase (suite, tcase);
