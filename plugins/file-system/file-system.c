@@ -12,6 +12,7 @@
 #include "cluster-error.h"
 #include "cluster-process.h"
 #include "mount-choices.h"
+#include "mount-note.h"
 #include "mount-repair.h"
 #include "mount-source.h"
 #include "mount-stop.h"
@@ -198,6 +199,7 @@ mount_it (ClusterResource     *resource,
   if (entry != NULL && mount_entry_is_of (entry, source->path))
     {
       cluster_resource_log (resource, G_LOG_LEVEL_INFO, _("'%s' is already mounted on '%s' and is taken over"), source->path, options->mount_point);
+      mount_note_write (resource, source);
       return CLUSTER_RESOURCE_DONE;
     }
   if (entry != NULL)
@@ -215,7 +217,8 @@ mount_it (ClusterResource     *resource,
   if (!make_mount_point (options, error) || !check_links (options, error) || !check_covered (options, error))
     return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
   check_namespace (resource);
-  cluster_resource_report (resource, 2, _("mounting '%s' on '%s'"), source->path, options->mount_point);
+  cluster_resource_report (resource, G_MAXINT, _("mounting '%s' on '%s'"), source->path, options->mount_point); /* above all of fsck */
+  mount_note_write (resource, source);
   return mount_tool_mount (resource, options, source->path, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
 }
 
@@ -267,6 +270,16 @@ file_system_terminate (ClusterResource *resource)
   g_autoptr(MountOptions) options = mount_options_read (resource, NULL);
   g_autoptr(GError) error = NULL;
 
+  /* The kernel goes on with a mount or a write of fsck when the program is killed, as it does while it replays a journal. */
+  if (!cluster_resource_was_started (resource))
+    {
+      cluster_process_tree_kill (resource);
+      if (!cluster_process_tree_is_empty (resource))
+        {
+          cluster_resource_signal_remains (resource, "%s", _("mount or fsck was killed, and still waits for the device"));
+          return;
+        }
+    }
   if (options != NULL && !mount_stop (resource, options, TRUE, &error))
     cluster_resource_signal_remains (resource, "%s", error->message);
   cluster_process_tree_kill (resource);

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <libmount.h>
 #include <string.h>
 
 #include "cluster-error.h"
@@ -94,6 +95,23 @@ check_type (const MountOptions  *options,
   return TRUE;
 }
 
+/* With these the kernel's table names something else than Device, or more than one mount: it could not be unmounted for certain. */
+static gboolean
+check_options (const MountOptions  *options,
+               GError             **error)
+{
+  static const char *const refused[] = { "loop", "offset", "sizelimit", "rbind" };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (refused); i++)
+    if (mnt_optstr_get_option (options->options, refused[i], NULL, NULL) == 0)
+      {
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                     _("what is mounted with the option '%s' could not be unmounted for certain; name the partition itself, or use 'bind'"), refused[i]);
+        return FALSE;
+      }
+  return TRUE;
+}
+
 static gboolean
 check_word (const char  *property,
             const char  *word,
@@ -136,6 +154,8 @@ mount_options_parse (GVariant    *properties,
   options->stop_timeout_ms = lookup_number (properties, "StopTimeoutMs", MOUNT_STOP_MS);
   options->check_timeout_ms = lookup_number (properties, "CheckTimeoutMs", MOUNT_CHECK_MS);
   options->is_read_only = mount_options_has (options, "ro");
+  if (g_str_equal (options->type, "auto"))
+    *options->type = '\0';
 
   if (!check_device (options, error))
     wrong = "Device";
@@ -143,6 +163,8 @@ mount_options_parse (GVariant    *properties,
     wrong = "MountPoint";
   else if (!check_type (options, error))
     wrong = "FileSystemType";
+  else if (!check_options (options, error))
+    wrong = "Options";
   else if (!check_word ("FsckPolicy", options->fsck_policy, MOUNT_FSCK_POLICIES, error))
     wrong = "FsckPolicy";
   else if (!check_word ("KillUsers", options->kill_users, MOUNT_KILL_USERS, error))

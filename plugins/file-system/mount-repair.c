@@ -3,7 +3,10 @@
 
 #include <glib/gi18n-lib.h>
 #include <libmount.h>
+#include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <sys/wait.h>
 
 #include "cluster-error.h"
@@ -13,6 +16,8 @@
 /* fsck(8): the bits of its exit code that mean that the file system can be used */
 #define FSCK_CORRECTED 1
 #define FSCK_REBOOT 2
+
+#define LOOK_MS 1000
 
 /* Returns: (transfer full) (nullable): what is on the device */
 static char *
@@ -44,6 +49,49 @@ judge (const MountToolResult  *result,
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("fsck of '%s' was ended by signal %d"), source, WTERMSIG (result->status));
   return FALSE;
+}
+
+/* Sectors that were read from the device and written to it. Source: the kernel's block/stat.rst. */
+static guint64
+count_sectors (const char *source)
+{
+  g_autofree char *path = NULL, *text = NULL;
+  guint64 read, written;
+  struct stat info;
+
+  if (stat (source, &info) < 0)
+    return 0;
+  path = g_strdup_printf ("/sys/dev/block/%u:%u/stat", major (info.st_rdev), minor (info.st_rdev));
+  if (!g_file_get_contents (path, &text, NULL, NULL) || sscanf (text, "%*s %*s %" G_GUINT64_FORMAT " %*s %*s %*s %" G_GUINT64_FORMAT, &read, &written) != 2)
+    return 0;
+  return read + written;
+}
+
+/* A large file system takes hours, and is not to be left half repaired: PendingTimeoutMs counts only while its device does nothing. */
+static gboolean
+run_fsck (ClusterResource    *resource,
+          const char *const  *argv,
+          const char         *source,
+          MountToolResult    *result,
+          GError            **error)
+{
+  GCancellable *cancellable = cluster_resource_get_cancellable (resource);
+  g_autoptr(ClusterProcess) process = mount_tool_start (resource, argv, error);
+  guint64 before = G_MAXUINT64;
+  guint checkpoint = 0;
+
+  if (process == NULL)
+    return FALSE;
+  do
+    {
+      guint64 sectors = count_sectors (source);
+
+      if (sectors != before)
+        cluster_resource_report (resource, ++checkpoint, _("checking the file system on '%s'"), source);
+      before = sectors;
+    }
+  while (!cluster_process_wait (process, LOOK_MS, cancellable, NULL) && !g_cancellable_is_cancelled (cancellable));
+  return mount_tool_finish (process, G_MAXUINT, cancellable, result, error);
 }
 
 /**
@@ -87,14 +135,12 @@ mount_repair_run (ClusterResource     *resource,
                    _("there is no program '%s' on this node, and FsckPolicy is 'force'; install it or set another policy"), program);
       return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
     }
-  cluster_resource_report (resource, 1, _("checking the file system on '%s'"), source);
   argv[n++] = type;
   argv[n++] = "-a";
   if (is_forced && (g_str_has_prefix (type, "ext") || g_str_equal (type, "xfs") || g_str_equal (type, "f2fs")))
     argv[n++] = "-f";
   argv[n++] = source;
-  if (!mount_tool_run (resource, argv, G_MAXUINT, cluster_resource_get_cancellable (resource), &result, error)
-      || !judge (&result, source, error))
+  if (!run_fsck (resource, argv, source, &result, error) || !judge (&result, source, error))
     return CLUSTER_RESOURCE_FAILED;
   if (WEXITSTATUS (result.status) != 0)
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("fsck corrected the file system on '%s'"), source);

@@ -38,7 +38,7 @@ check_file (const MountOptions  *options,
       return FALSE;
     }
   source->is_block = S_ISBLK (info.st_mode);
-  if (source->is_block || (S_ISDIR (info.st_mode) && (mount_options_has (options, "bind") || mount_options_has (options, "rbind"))))
+  if (source->is_block || (S_ISDIR (info.st_mode) && mount_options_has (options, "bind")))
     return TRUE;
   if (S_ISREG (info.st_mode))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,

@@ -5,6 +5,7 @@
 #include <signal.h>
 
 #include "cluster-error.h"
+#include "mount-note.h"
 #include "mount-source.h"
 #include "mount-stop.h"
 #include "mount-table.h"
@@ -110,6 +111,7 @@ unmount (MountStop  *self,
   GCancellable *cancellable = self->is_final ? NULL : cluster_resource_get_cancellable (self->resource);
   guint timeout_ms = self->is_final ? TERMINATE_UNMOUNT_MS : UNMOUNT_MS;
   guint pause = FIRST_PAUSE_MS;
+  guint checkpoint = 0;
 
   while (is_mounted (self))
     {
@@ -123,6 +125,8 @@ unmount (MountStop  *self,
       users = mount_users_list (self->options->mount_point);
       if (press_users (self, users))
         {
+          if (!self->is_final) /* StopTimeoutMs is its limit */
+            cluster_resource_report (self->resource, ++checkpoint, _("waiting for what uses '%s'"), self->options->mount_point);
           pause_ms (pause, cancellable);
           pause = MIN (2 * pause, LAST_PAUSE_MS);
         }
@@ -184,10 +188,12 @@ mount_stop (ClusterResource     *resource,
   gboolean is_stopped;
 
   /* A device that is gone is still mounted; then the mount point alone tells. */
-  if (!mount_source_find (options, &self.source, NULL))
+  if (!mount_note_read (resource, &self.source) && !mount_source_find (options, &self.source, NULL))
     mount_source_clear (&self.source);
   /* An earlier attempt may have unmounted it here, and not have got the device back. */
   is_stopped = (!is_mounted (&self) && !cluster_resource_was_started (resource)) || (unmount (&self, error) && wait_until_free (&self, error));
   mount_source_clear (&self.source);
+  if (is_stopped)
+    mount_note_remove (resource);
   return is_stopped;
 }

@@ -19,36 +19,46 @@ get_reason (ClusterProcess *process)
 }
 
 /**
- * mount_tool_run:
+ * mount_tool_start:
  * @resource: a resource
  * @argv: a program and its arguments
- * @timeout_ms: how long it may take; %G_MAXUINT: as long as nobody cancels
+ * @error: it could not be started
+ *
+ * Returns: (transfer full): its process, for mount_tool_finish()
+ */
+ClusterProcess *
+mount_tool_start (ClusterResource    *resource,
+                  const char *const  *argv,
+                  GError            **error)
+{
+  const ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
+
+  return cluster_process_spawn (resource, &options, error);
+}
+
+/**
+ * mount_tool_finish:
+ * @process: of mount_tool_start()
+ * @timeout_ms: how long it may still take; %G_MAXUINT: as long as nobody cancels
  * @cancellable: (nullable): ends it early
  * @result: (out): how it ended; cleared by the caller also after an error
- * @error: it could not be started, or did not end in time
+ * @error: it did not end in time
  *
- * One that does not end in time is killed, and not waited for: it may be waiting for a device.
+ * Waits. One that does not end in time is killed, and not waited for: it may be waiting for a device.
  *
  * Returns: whether it ran to its end
  */
 gboolean
-mount_tool_run (ClusterResource    *resource,
-                const char *const  *argv,
-                guint               timeout_ms,
-                GCancellable       *cancellable,
-                MountToolResult    *result,
-                GError            **error)
+mount_tool_finish (ClusterProcess   *process,
+                   guint             timeout_ms,
+                   GCancellable     *cancellable,
+                   MountToolResult  *result,
+                   GError          **error)
 {
-  const ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
-  g_autoptr(ClusterProcess) process = cluster_process_spawn (resource, &options, error);
-
   *result = (MountToolResult) { .status = -1 };
-  if (process == NULL)
-    return FALSE;
   if (!cluster_process_wait (process, timeout_ms, cancellable, error))
     {
       cluster_process_signal_group (process, SIGKILL);
-      g_prefix_error (error, "%s: ", argv[0]);
       return FALSE;
     }
   result->status = cluster_process_get_wait_status (process);
@@ -64,10 +74,16 @@ run_or_fail (ClusterResource    *resource,
              GCancellable       *cancellable,
              GError            **error)
 {
+  g_autoptr(ClusterProcess) process = mount_tool_start (resource, argv, error);
   g_auto(MountToolResult) result = { 0 };
 
-  if (!mount_tool_run (resource, argv, timeout_ms, cancellable, &result, error))
+  if (process == NULL)
     return FALSE;
+  if (!mount_tool_finish (process, timeout_ms, cancellable, &result, error))
+    {
+      g_prefix_error (error, "%s: ", argv[0]);
+      return FALSE;
+    }
   if (result.status == 0)
     return TRUE;
   if (*result.reason != '\0')
@@ -160,7 +176,7 @@ mount_tool_check (ClusterResource     *resource,
   g_autofree char *file = g_strdup_printf ("%s/.cluster-check-%s", options->mount_point, cluster_resource_get_id (resource));
   g_autofree char *output = g_strdup_printf ("of=%s", file);
   const char *stat_argv[] = { "stat", "--file-system", "--format=%T", "--", options->mount_point, NULL };
-  const char *write_argv[] = { "dd", "if=/dev/urandom", output, "bs=512", "count=1", "conv=fsync", "status=none", NULL };
+  const char *write_argv[] = { "dd", "if=/dev/urandom", output, "bs=512", "count=1", "conv=excl,fsync", "status=none", NULL };
   const char *remove_argv[] = { "rm", "-f", "--", file, NULL };
 
   if (!run_or_fail (resource, stat_argv, options->check_timeout_ms, cancellable, error))
@@ -170,7 +186,9 @@ mount_tool_check (ClusterResource     *resource,
     }
   if (!options->is_written || options->is_read_only)
     return TRUE;
-  if (run_or_fail (resource, write_argv, options->check_timeout_ms, cancellable, error)
+  /* Whoever owns the directory may have put a link there, to what only root may write. */
+  if (run_or_fail (resource, remove_argv, options->check_timeout_ms, cancellable, error)
+      && run_or_fail (resource, write_argv, options->check_timeout_ms, cancellable, error)
       && run_or_fail (resource, remove_argv, options->check_timeout_ms, cancellable, error))
     return TRUE;
   g_prefix_error (error, _("the file system on '%s' cannot be written to: "), options->mount_point);

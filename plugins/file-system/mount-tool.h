@@ -19,8 +19,10 @@ typedef struct
   char *reason;
 } MountToolResult;
 
-gboolean mount_tool_run          (ClusterResource     *resource,
+ClusterProcess *mount_tool_start (ClusterResource     *resource,
                                   const char *const   *argv,
+                                  GError             **error);
+gboolean mount_tool_finish       (ClusterProcess      *process,
                                   guint                timeout_ms,
                                   GCancellable        *cancellable,
                                   MountToolResult     *result,

@@ -31,7 +31,7 @@ is_below (const char *path,
 {
   gsize length = strlen (mount_point);
 
-  return strncmp (path, mount_point, length) == 0 && (path[length] == '/' || path[length] == '\0' || path[length] == ' ');
+  return strncmp (path, mount_point, length) == 0 && (path[length] == '/' || path[length] == '\0' || g_str_equal (path + length, " (deleted)"));
 }
 
 /* Asks no server: it might not answer. */

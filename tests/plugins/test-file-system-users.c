@@ -219,6 +219,22 @@ START_TEST (a_start_without_the_device_ends_nothing)
 }
 END_TEST
 
+START_TEST (who_uses_a_folder_of_a_longer_name_is_left_alone)
+{
+  g_autoptr(ModuleHost) host = fixture_new_host ("");
+  pid_t neighbour;
+  pid_t user;
+
+  fixture_bring_online (host);
+  neighbour = start_user ("mkdir -p \"$PWD copy\" && cd \"$PWD copy\" && echo && exec sleep 1000");
+  user = start_user ("echo && exec sleep 1000");
+  fixture_take_offline (host);
+  ck_assert_int_eq (end_of (user), SIGTERM);
+  kill (neighbour, SIGKILL);
+  ck_assert_int_eq (end_of (neighbour), SIGKILL);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -245,6 +261,7 @@ main (void)
   tcase_add_test (tests, a_device_that_is_still_in_use_is_told);
   tcase_add_test (tests, it_remains_while_something_is_mounted_below);
   tcase_add_test (tests, a_start_without_the_device_ends_nothing);
+  tcase_add_test (tests, who_uses_a_folder_of_a_longer_name_is_left_alone);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);

@@ -172,7 +172,7 @@ END_TEST
 
 START_TEST (a_dirty_file_system_is_corrected)
 {
-  g_autoptr(ModuleHost) host = fixture_new_host ("");
+  g_autoptr(ModuleHost) host = fixture_new_host (_i == 0 ? "" : ", 'FileSystemType': <'auto'>");
 
   ck_assert (fixture_run ("debugfs -w -R 'set_super_value state 2' %s 2>/dev/null", fixture.device));
   fixture_bring_online (host);
@@ -233,6 +233,8 @@ START_TEST (what_cannot_come_online)
     { g_strdup ("{'Device': <'/dev/null'>, 'MountPoint': <'srv'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "full path" },
     { g_strdup ("{'Device': <'/dev/null'>, 'MountPoint': <'/srv/..'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "root directory" },
     { g_strdup ("{'Device': <'/dev/null'>, 'MountPoint': <'/srv/x'>, 'FileSystemType': <'a b'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "a b" },
+    { g_strdup ("{'Device': <'/dev/null'>, 'MountPoint': <'/srv/x'>, 'Options': <'ro,offset=512'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "'offset'" },
+    { g_strdup ("{'Device': <'/srv'>, 'MountPoint': <'/srv/x'>, 'Options': <'rbind'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "'rbind'" },
     { g_strdup ("{'Device': <'/dev/null'>, 'MountPoint': <'/srv/x'>}"), CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "not a block device" },
     { g_strdup ("{'Device': <'/dev/missing'>, 'MountPoint': <'/srv/x'>}"), CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "/dev/missing" },
     { g_strdup ("{'Device': <'UUID=no-such'>, 'MountPoint': <'/srv/x'>}"), CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "UUID=no-such" },
@@ -323,6 +325,85 @@ START_TEST (nothing_is_mounted_through_a_link)
 }
 END_TEST
 
+START_TEST (the_write_check_follows_no_link)
+{
+  g_autoptr(ModuleHost) host = fixture_new_host (", 'WriteCheck': <true>");
+
+  fixture_bring_online (host);
+  ck_assert (fixture_run ("echo kept >%s/precious && ln -s %s/precious %s/.cluster-check-%s", fixture.directory, fixture.directory, fixture.mount_point,
+                          cluster_resource_get_id (module_host_get_resource (host))));
+  ck_assert (module_host_is_alive (host, NULL));
+  ck_assert (fixture_run ("grep -qx kept %s/precious", fixture.directory));
+  fixture_take_offline (host);
+}
+END_TEST
+
+/* As when a snapshot with the same UUID appears. */
+START_TEST (what_was_mounted_is_unmounted_wherever_its_name_leads_by_now)
+{
+  g_autofree char *more = g_strdup_printf (", 'Device': <'%s/name'>", fixture.directory);
+  g_autoptr(ModuleHost) host = fixture_new_host (more);
+
+  ck_assert (fixture_run ("cd %s && ln -s %s name && mknod snapshot b 7 4711", fixture.directory, fixture.device));
+  fixture_bring_online (host);
+  ck_assert (fixture_run ("cd %s && ln -sf snapshot name", fixture.directory));
+  fixture_take_offline (host);
+  ck_assert (!fixture_is_mounted ());
+}
+END_TEST
+
+/* In this namespace @script is what runs in place of @program, until umount2() of what is returned. */
+static char *
+replace_program (const char *program,
+                 const char *script)
+{
+  g_autofree char *path = g_build_filename (fixture.directory, "stand-in", NULL), *found = g_find_program_in_path (program);
+
+  ck_assert (g_file_set_contents_full (path, script, -1, G_FILE_SET_CONTENTS_NONE, 0755, NULL));
+  ck_assert_int_eq (mount (path, found, NULL, MS_BIND, NULL), 0);
+  return g_steal_pointer (&found);
+}
+
+static gpointer
+online_in_thread (gpointer host)
+{
+  return GINT_TO_POINTER (module_host_online (host, NULL));
+}
+
+/* Its disk is a file on a frozen file system: mount(2) waits for that, and no signal ends it. It thaws two seconds after it is seen to wait. */
+START_TEST (no_mount_arrives_after_terminate)
+{
+  g_autofree char *more = g_strdup_printf (", 'Device': <'%s/slow'>, 'FsckPolicy': <'never'>", fixture.directory);
+  g_autoptr(ModuleHost) host = fixture_new_host (more);
+  gboolean is_down, is_mounted;
+  GThread *thread;
+
+  ck_assert (fixture_run ("cd %s && mkdir outer && mount %s outer && mkfs.ext4 -q outer/image 4m >/dev/null && ln -s $(losetup --find --show outer/image) slow && fsfreeze -f outer",
+                          fixture.directory, fixture.device));
+  thread = g_thread_new ("online", online_in_thread, host);
+  fixture_run ("cd %s; timeout 20 sh -c 'until pgrep --runstates D --full \"target $PWD\" >/dev/null; do :; done'; setsid sh -c 'sleep 2; fsfreeze -u outer' &", fixture.directory);
+  is_down = module_host_terminate (host);
+  g_thread_join (thread);
+  is_mounted = fixture_is_mounted ();
+  umount2 (fixture.mount_point, 0);
+  ck_assert (fixture_run ("cd %s && losetup -d $(readlink slow) && timeout 20 sh -c 'until umount outer 2>/dev/null; do :; done'", fixture.directory));
+  ck_assert (is_down && !is_mounted);
+}
+END_TEST
+
+START_TEST (an_fsck_that_works_is_given_time)
+{
+  g_autoptr(ModuleHost) host = fixture_new_host ("");
+  g_autofree char *script = g_strdup_printf ("#!/bin/sh\ntimeout 2.5 sh -c 'while dd if=%s of=/dev/null iflag=direct bs=4k count=1; do :; done' 2>/dev/null\nexit 4\n", fixture.device);
+  g_autofree char *replaced = replace_program ("fsck", script);
+  ClusterResourceResult result = module_host_online (host, NULL);
+
+  ck_assert_int_eq (umount2 (replaced, MNT_DETACH), 0);
+  ck_assert_int_eq (result, CLUSTER_RESOURCE_FAILED);
+  ck_assert_uint_ge (module_host_get_checkpoint (host), 2);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -349,7 +430,7 @@ main (void)
   tcase_add_test (tests, a_left_mount_is_taken_over);
   tcase_add_test (tests, what_is_mounted_elsewhere_is_refused);
   tcase_add_test (tests, a_taken_directory_is_refused);
-  tcase_add_test (tests, a_dirty_file_system_is_corrected);
+  tcase_add_loop_test (tests, a_dirty_file_system_is_corrected, 0, 2);
   tcase_add_test (tests, a_damaged_file_system_is_not_mounted);
   tcase_add_test (tests, fsck_can_be_left_out);
   tcase_add_test (tests, by_label_and_by_nothing);
@@ -357,6 +438,10 @@ main (void)
   tcase_add_test (tests, wizards_are_answered);
   tcase_add_test (tests, a_bound_directory_comes_and_goes);
   tcase_add_test (tests, nothing_is_mounted_through_a_link);
+  tcase_add_test (tests, the_write_check_follows_no_link);
+  tcase_add_test (tests, what_was_mounted_is_unmounted_wherever_its_name_leads_by_now);
+  tcase_add_test (tests, no_mount_arrives_after_terminate);
+  tcase_add_test (tests, an_fsck_that_works_is_given_time);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "mount-source.h"
+
+G_BEGIN_DECLS
+
+void     mount_note_write  (ClusterResource   *resource,
+                            const MountSource *source);
+gboolean mount_note_read   (ClusterResource   *resource,
+                            MountSource       *source);
+void     mount_note_remove (ClusterResource   *resource);
+
+G_END_DECLS
