@@ -249,7 +249,7 @@ service_offline (ClusterResource  *resource,
   return CLUSTER_RESOURCE_FAILED;
 }
 
-/* Killed first, so that the stop has nothing to wait for. */
+/* Killed first, so that the stop has nothing to wait for. A unit runs on while systemd does not answer. */
 static void
 service_terminate (ClusterResource *resource)
 {
@@ -261,12 +261,15 @@ service_terminate (ClusterResource *resource)
 
   set_watch (resource, NULL);
   service_start_forget (resource);
-  path = unit != NULL ? service_unit_load (unit, NULL) : NULL;
-  if (path == NULL || is_absent (unit))
+  if (unit == NULL)
     return;
-  killed = service_bus_call (NULL, NULL, "KillUnit", g_variant_new ("(ssi)", unit, "all", SIGKILL), NULL, NULL);
-  result = service_bus_run_job ("StopUnit", unit, TERMINATE_LIMIT_MS, NULL, &error);
-  if (error == NULL || is_absent (unit))
+  path = service_unit_load (unit, &error);
+  if (path != NULL && !is_absent (unit))
+    {
+      killed = service_bus_call (NULL, NULL, "KillUnit", g_variant_new ("(ssi)", unit, "all", SIGKILL), NULL, NULL);
+      result = service_bus_run_job ("StopUnit", unit, TERMINATE_LIMIT_MS, NULL, &error);
+    }
+  if (error == NULL || (path != NULL && is_absent (unit)))
     return;
   if (cluster_resource_was_started (resource))
     cluster_resource_signal_remains (resource, "%s", error->message);

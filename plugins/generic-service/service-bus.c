@@ -177,6 +177,9 @@ filter (GDBusConnection *connection,
 
   if (!is_incoming || g_dbus_message_get_message_type (message) != G_DBUS_MESSAGE_TYPE_SIGNAL || member == NULL || body == NULL)
     return message;
+  /* The rules let only systemd and the bus through, which speak to all; to one connection anybody may send, as that a stop is done. */
+  if (g_dbus_message_get_destination (message) != NULL)
+    return message;
   g_mutex_lock (&bus->lock);
   if (g_str_equal (member, "PropertiesChanged"))
     take_properties (bus, g_dbus_message_get_path (message), body);

@@ -37,6 +37,7 @@ struct _NameMdns
   GMutex lock;
   GCond changed;
   char *group;           /* (nullable): path; guarded by @lock, as are the following */
+  char *avahi;           /* (nullable): its unique name on the bus */
   int state;
   gboolean is_published; /* from then on a change is a failure */
 };
@@ -49,6 +50,7 @@ mdns_clear (gpointer data)
   g_clear_object (&self->connection);
   g_free (self->name);
   g_free (self->group);
+  g_free (self->avahi);
   g_mutex_clear (&self->lock);
   g_cond_clear (&self->changed);
 }
@@ -78,6 +80,7 @@ filter (GDBusConnection *connection,
   NameMdns *self = user_data;
   const char *member = g_dbus_message_get_member (message);
   GVariant *body = g_dbus_message_get_body (message);
+  const char *sender = g_dbus_message_get_sender (message); /* anybody may send a signal to a connection, past its rules */
   const char *owner;
   int state;
 
@@ -85,12 +88,12 @@ filter (GDBusConnection *connection,
     return message;
   g_mutex_lock (&self->lock);
   if (g_str_equal (member, "StateChanged") && g_strcmp0 (g_dbus_message_get_path (message), self->group) == 0
-      && g_variant_is_of_type (body, G_VARIANT_TYPE ("(is)")))
+      && g_strcmp0 (sender, self->avahi) == 0 && g_variant_is_of_type (body, G_VARIANT_TYPE ("(is)")))
     {
       g_variant_get (body, "(i&s)", &state, NULL);
       take_state (self, state);
     }
-  else if (g_str_equal (member, "NameOwnerChanged") && g_variant_is_of_type (body, G_VARIANT_TYPE ("(sss)")))
+  else if (g_str_equal (member, "NameOwnerChanged") && g_strcmp0 (sender, BUS_NAME) == 0 && g_variant_is_of_type (body, G_VARIANT_TYPE ("(sss)")))
     {
       g_variant_get (body, "(&s&s&s)", NULL, NULL, &owner);
       /* A new one does not know what the old one published. */
@@ -178,12 +181,17 @@ commit (NameMdns            *self,
         GError             **error)
 {
   g_autoptr(GVariant) reply = call (self, AVAHI_NAME, "/", SERVER, "EntryGroupNew", NULL, options->timeout_ms, cancellable, error);
+  g_autoptr(GVariant) owner = NULL;
   const char *group;
 
   if (reply == NULL || !g_variant_is_of_type (reply, G_VARIANT_TYPE ("(o)")))
     return FALSE;
+  owner = call (self, BUS_NAME, "/org/freedesktop/DBus", BUS_NAME, "GetNameOwner", g_variant_new ("(s)", AVAHI_NAME), options->timeout_ms, cancellable, error);
+  if (owner == NULL)
+    return FALSE;
   g_variant_get (reply, "(&o)", &group);
   g_mutex_lock (&self->lock);
+  g_variant_get (owner, "(s)", &self->avahi);
   self->group = g_strdup (group);
   g_mutex_unlock (&self->lock);
   for (guint i = 0; options->addresses[i] != NULL; i++)

@@ -168,7 +168,9 @@ take_addresses (NameOptions  *options,
 
       if (inet_pton (family, texts[i], bytes) != 1)
         return fail (wrong, "Addresses", error, _("'%.64s' is not an IPv4 or IPv6 address; write it as 192.0.2.7 or 2001:db8::7"), texts[i]);
-      g_ptr_array_add (addresses, g_strdup (inet_ntop (family, bytes, text, sizeof text)));
+      inet_ntop (family, bytes, text, sizeof text);
+      if (!g_ptr_array_find_with_equal_func (addresses, text, g_str_equal, NULL)) /* DNS has each once */
+        g_ptr_array_add (addresses, g_strdup (text));
     }
   if (addresses->len == 0)
     return fail (wrong, "Addresses", error, _("Addresses is empty; set it to those of the ip-address resources that the name is for"));

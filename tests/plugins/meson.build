@@ -27,7 +27,9 @@ foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic
   if fs.exists('test-' + name + '.c')
     extra = []
     if name == 'generic-service'
-      extra += files('systemd-stand-in.c')
+      extra += files('forged-signal.c', 'systemd-stand-in.c')
+    elif name == 'network-name-mdns'
+      extra += files('forged-signal.c')
     elif name.startswith('ocf-')
       extra += files('agent-fixture.c')
     elif name.startswith('file-system') or name.contains('disk')

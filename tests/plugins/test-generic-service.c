@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "forged-signal.h"
 #include "module-host.h"
 #include "systemd-stand-in.h"
 
@@ -229,6 +230,21 @@ START_TEST (without_systemd)
   systemd = NULL;
   ck_assert_int_eq (module_host_online (host, &error), CLUSTER_RESOURCE_NOT_ON_THIS_NODE);
   ck_assert_msg (strstr (error->message, "systemd does not answer") != NULL, "%s", error->message);
+  ck_assert (module_host_terminate (host));
+}
+END_TEST
+
+START_TEST (it_remains_while_systemd_does_not_answer)
+{
+  g_autoptr(ModuleHost) host = open_service ("good");
+
+  bring_online (host);
+  g_clear_pointer (&systemd, systemd_stand_in_free);
+  ck_assert (!module_host_terminate (host));
+  systemd = systemd_stand_in_new (g_test_dbus_get_bus_address (bus));
+  systemd_stand_in_set_state (systemd, "good.service", "active");
+  ck_assert (module_host_terminate (host));
+  assert_state ("good.service", "inactive");
 }
 END_TEST
 
@@ -278,6 +294,17 @@ START_TEST (wizards_are_answered)
 }
 END_TEST
 
+START_TEST (nobody_else_speaks_for_the_bus)
+{
+  g_autoptr(ModuleHost) host = open_service ("good");
+
+  bring_online (host);
+  forged_signal_send ("/org/freedesktop/DBus", "org.freedesktop.DBus", "NameOwnerChanged", "('org.freedesktop.systemd1', '', ':1.1')");
+  ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert_uint_eq (systemd_stand_in_count (systemd, "Subscribe"), 1);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -298,8 +325,10 @@ main (void)
   tcase_add_loop_test (tests, what_runs_without_its_file_is_stopped, 0, 2);
   tcase_add_test (tests, terminate_ends_a_start);
   tcase_add_test (tests, without_systemd);
+  tcase_add_test (tests, it_remains_while_systemd_does_not_answer);
   tcase_add_test (tests, systemd_starts_anew);
   tcase_add_test (tests, wizards_are_answered);
+  tcase_add_test (tests, nobody_else_speaks_for_the_bus);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);

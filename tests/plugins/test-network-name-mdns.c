@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "forged-signal.h"
 #include "module-host.h"
 
 /* Names in the local network, by Avahi: two machines joined by a virtual cable, each with an avahi-daemon. This process is one of them, with a bus
@@ -298,6 +299,18 @@ START_TEST (a_taken_name_is_refused)
 END_TEST
 
 /* The last one: there is no Avahi any more after it. */
+START_TEST (nobody_else_speaks_for_avahi)
+{
+  g_autoptr(ModuleHost) host = open_name ("web");
+  g_autofree char *message = NULL;
+
+  bring_online (host);
+  forged_signal_send ("/org/freedesktop/DBus", "org.freedesktop.DBus", "NameOwnerChanged", "('" AVAHI "', ':1.1', '')");
+  ck_assert_msg (!module_host_wait_failure (host, 0, &message), "%s", message);
+  ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_DONE);
+}
+END_TEST
+
 START_TEST (the_end_of_avahi_is_an_event)
 {
   g_autoptr(ModuleHost) host = open_name ("web");
@@ -333,6 +346,7 @@ main (void)
   tcase_set_timeout (tests, 60);
   tcase_add_test (tests, it_comes_and_goes);
   tcase_add_test (tests, a_taken_name_is_refused);
+  tcase_add_test (tests, nobody_else_speaks_for_avahi);
   tcase_add_test (tests, the_end_of_avahi_is_an_event);
   suite_add_tcase (suite, tests);
 

@@ -75,7 +75,7 @@ setup (void)
 
 START_TEST (it_comes_and_goes)
 {
-  g_autoptr(ModuleHost) host = open_name ("['192.0.2.7', '2001:DB8::7', '192.0.2.8']", ", 'Ttl': <uint32 77>");
+  g_autoptr(ModuleHost) host = open_name ("['192.0.2.7', '2001:DB8::7', '192.0.2.8', '2001:db8::7']", ", 'Ttl': <uint32 77>");
   g_autoptr(GError) error = NULL;
 
   bring_online (host);
