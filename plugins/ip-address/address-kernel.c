@@ -18,6 +18,9 @@
  * died is known as ours, and the node's own are never touched. */
 #define PROTOCOL_OURS 67
 
+/* So often a list is read that changes meanwhile. */
+#define DUMP_ATTEMPTS 100
+
 typedef struct nl_sock NlSocket;
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (NlSocket, nl_socket_free)
@@ -134,14 +137,18 @@ dump (int                      type,
       GError                 **error)
 {
   g_autoptr(NlSocket) socket = open_socket (error);
-  int result;
+  int result = -NLE_DUMP_INTR;
 
   if (socket == NULL)
     return FALSE;
   nl_socket_modify_cb (socket, NL_CB_VALID, NL_CB_CUSTOM, callback, found);
-  result = nl_send_simple (socket, type, NLM_F_DUMP, (void *) header, size);
-  if (result >= 0)
-    result = nl_recvmsgs_default (socket);
+  for (guint i = 0; i < DUMP_ATTEMPTS && result == -NLE_DUMP_INTR; i++)
+    {
+      g_array_set_size (found, 0);
+      result = nl_send_simple (socket, type, NLM_F_DUMP, (void *) header, size);
+      if (result >= 0)
+        result = nl_recvmsgs_default (socket);
+    }
   if (result >= 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot read the network's state from the kernel: %s"), nl_geterror (result));

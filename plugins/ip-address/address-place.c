@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <net/if.h>
 #include <netinet/in.h>
 #include <string.h>
 
@@ -172,12 +173,13 @@ address_place_fetch (const AddressOptions  *options,
                      GError               **error)
 {
   g_autoptr(GArray) entries = address_kernel_list_entries (options->family, error);
+  int index = is_link_local (options) ? (int) if_nametoindex (options->interface) : 0;
 
   for (guint i = 0; entries != NULL && i < entries->len; i++)
     {
       const AddressEntry *candidate = &g_array_index (entries, AddressEntry, i);
 
-      if (candidate->is_ours && is_same (options, candidate))
+      if (candidate->is_ours && is_same (options, candidate) && (index == 0 || candidate->index == index))
         {
           *entry = *candidate;
           return TRUE;

@@ -30,6 +30,8 @@ foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic
       extra += files('forged-signal.c', 'systemd-stand-in.c')
     elif name == 'network-name-mdns'
       extra += files('forged-signal.c')
+    elif name == 'ip-address'
+      extra += files('cable-fixture.c')
     elif name.startswith('ocf-')
       extra += files('agent-fixture.c')
     elif name.startswith('file-system') or name.contains('disk')

@@ -3,148 +3,19 @@
 
 #include <arpa/inet.h>
 #include <check.h>
-#include <errno.h>
-#include <fcntl.h>
-#include <linux/if_packet.h>
 #include <net/ethernet.h>
-#include <net/if.h>
 #include <poll.h>
-#include <sched.h>
-#include <signal.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
-#include <sys/socket.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
+#include "cable-fixture.h"
 #include "cluster-error.h"
 #include "module-host.h"
-
-/* Two network namespaces joined by a virtual cable: this process is the node (v0, 192.0.2.2/24, 2001:db8::2/64), the peer another machine (v1). */
-
-static pid_t peer;
-
-static gboolean
-run (const char *format,
-     ...) G_GNUC_PRINTF (1, 2);
-
-static gboolean
-run (const char *format,
-     ...)
-{
-  g_autofree char *command = NULL;
-  va_list arguments;
-
-  va_start (arguments, format);
-  command = g_strdup_vprintf (format, arguments);
-  va_end (arguments);
-  return system (command) == 0;
-}
-
-/* The peer stays until its end of the pipe is closed, that is, until this process has ended. */
-static pid_t
-start_peer (void)
-{
-  int ready[2];
-  char byte;
-  pid_t pid;
-
-  if (pipe (ready) != 0)
-    return -1;
-  pid = fork ();
-  if (pid == 0)
-    {
-      prctl (PR_SET_PDEATHSIG, SIGKILL);
-      if (unshare (CLONE_NEWNET) != 0 || write (ready[1], "", 1) != 1)
-        _exit (1);
-      while (TRUE)
-        pause ();
-    }
-  close (ready[1]);
-  if (read (ready[0], &byte, 1) != 1)
-    pid = -1;
-  close (ready[0]);
-  return pid;
-}
-
-/* A child that is the peer. Returns: 0 in it */
-static pid_t
-fork_into_peer (void)
-{
-  g_autofree char *path = g_strdup_printf ("/proc/%d/ns/net", (int) peer);
-  pid_t pid = fork ();
-  int fd;
-
-  if (pid != 0)
-    return pid;
-  fd = open (path, O_RDONLY | O_CLOEXEC);
-  if (fd < 0 || setns (fd, CLONE_NEWNET) != 0)
-    _exit (97);
-  return 0;
-}
-
-static void
-on_peer (const char *command)
-{
-  pid_t pid = fork_into_peer ();
-  int status;
-
-  if (pid == 0)
-    _exit (system (command) == 0 ? 0 : 1);
-  ck_assert_int_eq (waitpid (pid, &status, 0), pid);
-  ck_assert_msg (status == 0, "%s", command);
-}
-
-/* Watches the cable from the peer's end for a frame that holds @needle at any place. Returns: who watches; it is ready */
-static pid_t
-start_listening (guint16       protocol,
-                 const guint8 *needle,
-                 gsize         size)
-{
-  int ready[2];
-  char byte;
-  pid_t pid;
-
-  ck_assert_int_eq (pipe (ready), 0);
-  pid = fork_into_peer ();
-  if (pid == 0)
-    {
-      struct sockaddr_ll address = { .sll_family = AF_PACKET, .sll_protocol = htons (protocol), .sll_ifindex = (int) if_nametoindex ("v1") };
-      struct pollfd fd = { .fd = socket (AF_PACKET, SOCK_RAW, htons (protocol)), .events = POLLIN };
-      guint8 frame[2048];
-
-      if (bind (fd.fd, (struct sockaddr *) &address, sizeof address) != 0 || write (ready[1], "", 1) != 1)
-        _exit (2);
-      while (poll (&fd, 1, 5000) == 1)
-        {
-          ssize_t length = recv (fd.fd, frame, sizeof frame, 0);
-
-          if (length > 0 && memmem (frame, (size_t) length, needle, size) != NULL)
-            _exit (0);
-        }
-      _exit (1);
-    }
-  ck_assert_int_eq (read (ready[0], &byte, 1), 1);
-  close (ready[0]);
-  close (ready[1]);
-  return pid;
-}
-
-static void
-assert_heard (pid_t listener)
-{
-  int status;
-
-  ck_assert_int_eq (waitpid (listener, &status, 0), listener);
-  ck_assert_int_eq (status, 0);
-}
 
 static gboolean
 is_present (const char *address)
 {
-  return run ("ip -o addr show dev v0 | grep -qF ' %s'", address);
+  return cable_run ("ip -o addr show dev v0 | grep -qF ' %s'", address);
 }
 
 static ModuleHost *
@@ -175,21 +46,12 @@ fail_online (const char            *properties,
   ck_assert_msg (result == expected && strstr (error->message, text) != NULL, "%d %s", result, error->message);
 }
 
-static gboolean
-prepare_network (void)
-{
-  peer = start_peer ();
-  return peer > 0
-         && run ("ip link set lo up && ip link add v0 type veth peer name v1 netns %d", (int) peer)
-         && run ("ip addr add 192.0.2.2/24 dev v0 && ip addr add 2001:db8::2/64 dev v0 nodad && ip link set v0 up");
-}
-
 static void
 setup (void)
 {
   /* Each test begins with what prepare_network() made, and nothing else. */
-  ck_assert (run ("ip addr flush dev v0 && ip addr add 192.0.2.2/24 dev v0 && ip addr add 2001:db8::2/64 dev v0 nodad && ip link set v0 up"));
-  on_peer ("ip addr flush dev v1; ip link set v1 up; ip addr add 192.0.2.1/24 dev v1 && ip addr add 2001:db8::1/64 dev v1 nodad");
+  ck_assert (cable_run ("ip addr flush dev v0 && ip addr add 192.0.2.2/24 dev v0 && ip addr add 2001:db8::2/64 dev v0 nodad && ip link set v0 up"));
+  cable_on_peer ("ip addr flush dev v1; ip link set v1 up; ip addr add 192.0.2.1/24 dev v1 && ip addr add 2001:db8::1/64 dev v1 nodad");
 }
 
 START_TEST (ipv4_comes_and_goes)
@@ -197,14 +59,14 @@ START_TEST (ipv4_comes_and_goes)
   g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.7'>, 'ConflictTimeoutMs': <uint32 100>}");
   /* An ARP request that says 192.0.2.7 is at v0's hardware address, to nobody */
   const guint8 announcement[] = { 192, 0, 2, 7, 0, 0, 0, 0, 0, 0, 192, 0, 2, 7 };
-  pid_t listener = start_listening (ETH_P_ARP, announcement, sizeof announcement);
+  pid_t listener = cable_listen (ETH_P_ARP, announcement, sizeof announcement);
   g_autoptr(GError) error = NULL;
 
   bring_online (host);
   ck_assert (is_present ("192.0.2.7/24"));
   ck_assert (module_host_is_alive (host, &error));
   ck_assert (module_host_get_table (host)->looks_alive (module_host_get_resource (host)));
-  assert_heard (listener);
+  cable_assert_heard (listener);
   ck_assert_int_eq (module_host_offline (host, &error), CLUSTER_RESOURCE_DONE);
   ck_assert (!is_present ("192.0.2.7"));
   ck_assert (is_present ("192.0.2.2/24"));
@@ -220,11 +82,11 @@ START_TEST (ipv6_comes_and_goes)
 
   /* A neighbour advertisement: type and code, then, after checksum and flags, the target */
   inet_pton (AF_INET6, "2001:db8::7", announcement + 8);
-  listener = start_listening (ETH_P_IPV6, announcement + 8, 16);
+  listener = cable_listen (ETH_P_IPV6, announcement + 8, 16);
   bring_online (host);
   ck_assert (is_present ("2001:db8::7/64"));
-  ck_assert (!run ("ip -6 addr show dev v0 tentative | grep -q 2001:db8::7"));
-  assert_heard (listener);
+  ck_assert (!cable_run ("ip -6 addr show dev v0 tentative | grep -q 2001:db8::7"));
+  cable_assert_heard (listener);
   ck_assert (module_host_is_alive (host, NULL));
   ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_DONE);
   ck_assert (!is_present ("2001:db8::7"));
@@ -237,7 +99,7 @@ START_TEST (ipv6_without_check_does_not_wait)
 
   bring_online (host);
   ck_assert (is_present ("2001:db8::7/64"));
-  ck_assert (run ("ip -6 addr show dev v0 | grep -q '2001:db8::7/64 .*nodad'"));
+  ck_assert (cable_run ("ip -6 addr show dev v0 | grep -q '2001:db8::7/64 .*nodad'"));
 }
 END_TEST
 
@@ -248,7 +110,7 @@ START_TEST (a_removal_is_an_event)
   g_autoptr(GError) error = NULL;
 
   bring_online (host);
-  ck_assert (run ("ip addr del 192.0.2.7/24 dev v0"));
+  ck_assert (cable_run ("ip addr del 192.0.2.7/24 dev v0"));
   ck_assert (module_host_wait_failure (host, 20000, &message));
   ck_assert_msg (strstr (message, "removed") != NULL, "%s", message);
   ck_assert (!module_host_is_alive (host, &error));
@@ -265,7 +127,7 @@ START_TEST (a_dead_link_is_an_event)
 
   bring_online (host);
   /* The other end of the cable: this end loses its carrier. */
-  on_peer ("ip link set v1 down");
+  cable_on_peer ("ip link set v1 down");
   ck_assert (module_host_wait_failure (host, 20000, &message));
   ck_assert_msg (strstr (message, "carrier") != NULL, "%s", message);
   ck_assert (!module_host_is_alive (host, &error));
@@ -279,7 +141,7 @@ END_TEST
 
 START_TEST (an_ipv4_conflict_is_found)
 {
-  on_peer ("ip addr add 192.0.2.7/24 dev v1");
+  cable_on_peer ("ip addr add 192.0.2.7/24 dev v1");
   fail_online ("{'Address': <'192.0.2.7'>}", CLUSTER_RESOURCE_FAILED, "hardware address");
   ck_assert (!is_present ("192.0.2.7"));
 }
@@ -287,7 +149,7 @@ END_TEST
 
 START_TEST (an_ipv6_conflict_is_found)
 {
-  on_peer ("ip addr add 2001:db8::7/64 dev v1 nodad");
+  cable_on_peer ("ip addr add 2001:db8::7/64 dev v1 nodad");
   fail_online ("{'Address': <'2001:db8::7'>}", CLUSTER_RESOURCE_FAILED, "another machine");
   ck_assert (!is_present ("2001:db8::7"));
 }
@@ -297,7 +159,7 @@ START_TEST (without_check_it_is_taken)
 {
   g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.7'>, 'ConflictCheck': <false>, 'Announce': <uint32 0>}");
 
-  on_peer ("ip addr add 192.0.2.7/24 dev v1");
+  cable_on_peer ("ip addr add 192.0.2.7/24 dev v1");
   bring_online (host);
   ck_assert (is_present ("192.0.2.7/24"));
 }
@@ -383,7 +245,7 @@ terminate (gpointer data)
 {
   Termination *termination = data;
 
-  assert_heard (termination->listener);
+  cable_assert_heard (termination->listener);
   module_host_terminate (termination->host);
   return NULL;
 }
@@ -392,7 +254,7 @@ START_TEST (terminate_ends_a_probe)
 {
   g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.7'>, 'ConflictTimeoutMs': <uint32 20000>}");
   const guint8 probe[] = { 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 192, 0, 2, 7 };
-  Termination termination = { host, start_listening (ETH_P_ARP, probe, sizeof probe) };
+  Termination termination = { host, cable_listen (ETH_P_ARP, probe, sizeof probe) };
   gint64 before = g_get_monotonic_time ();
   g_autoptr(GError) error = NULL;
   GThread *thread = g_thread_new ("terminate", terminate, &termination);
@@ -438,22 +300,36 @@ START_TEST (wizards_are_answered)
 }
 END_TEST
 
-/* As an ordinary user this is root of a namespace of its own. */
-static gboolean
-enter_namespace (void)
+START_TEST (a_link_local_address_is_another_one_on_each_interface)
 {
-  g_autofree char *map = g_strdup_printf ("0 %u 1", (guint) getuid ());
-  gboolean is_mapped;
-  FILE *file;
+  g_autoptr(ModuleHost) one = open_address ("{'Address': <'fe80::47'>, 'PrefixLength': <uint32 64>, 'Interface': <'v0'>}");
+  g_autoptr(ModuleHost) other = open_address ("{'Address': <'fe80::47'>, 'PrefixLength': <uint32 64>, 'Interface': <'w0'>}");
 
-  if (geteuid () == 0)
-    return unshare (CLONE_NEWNET) == 0;
-  if (unshare (CLONE_NEWUSER | CLONE_NEWNET) != 0)
-    return FALSE;
-  file = fopen ("/proc/self/uid_map", "we");
-  is_mapped = file != NULL && fputs (map, file) >= 0;
-  return file != NULL && fclose (file) == 0 && is_mapped;
+  ck_assert (cable_run ("ip link add w0 up type veth peer name w1 && ip link set w1 up"));
+  bring_online (one);
+  bring_online (other);
+  ck_assert_int_eq (module_host_offline (one, NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert (module_host_is_alive (other, NULL));
+  ck_assert_int_eq (module_host_offline (other, NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert (cable_run ("ip link del w0"));
 }
+END_TEST
+
+/* The kernel gives a long list in parts, and says when it has changed between them. */
+START_TEST (other_addresses_may_come_and_go)
+{
+  g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.7'>}");
+  g_autoptr(GError) error = NULL;
+  FILE *changing;
+
+  ck_assert (cable_run ("for i in $(seq 250); do echo addr add 10.1.0.$i/32 dev v0; echo addr add 10.1.1.$i/32 dev v0; done | ip -batch -"));
+  bring_online (host);
+  changing = popen ("for i in $(seq 300); do ip addr add 10.2.0.1/32 dev v0; ip addr del 10.2.0.1/32 dev v0; done", "r");
+  while (poll (&(struct pollfd) { .fd = fileno (changing), .events = POLLIN }, 1, 0) == 0)
+    ck_assert_msg (module_host_is_alive (host, &error), "%s", error != NULL ? error->message : "");
+  pclose (changing);
+}
+END_TEST
 
 int
 main (void)
@@ -463,7 +339,7 @@ main (void)
   SRunner *runner;
   int n_failed;
 
-  if (!enter_namespace () || !prepare_network ())
+  if (!cable_lay ())
     {
       printf ("no network namespace can be made here, or the program 'ip' is missing\n");
       return 77;
@@ -484,12 +360,14 @@ main (void)
   tcase_add_test (tests, what_cannot_come_online);
   tcase_add_test (tests, terminate_ends_a_probe);
   tcase_add_test (tests, wizards_are_answered);
+  tcase_add_test (tests, a_link_local_address_is_another_one_on_each_interface);
+  tcase_add_test (tests, other_addresses_may_come_and_go);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);
   srunner_free (runner);
-  kill (peer, SIGKILL);
+  cable_remove ();
   return n_failed == 0 ? 0 : 1;
 }
