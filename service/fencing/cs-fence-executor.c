@@ -20,7 +20,7 @@ typedef struct
   GVariant *order;
   GVariant *levels; /* NULL: the order has none */
   const char *target;
-  int done;         /* the level that switched the node off */
+  GPtrArray *obeyed; /* (element-type GVariant): devices */
 } Work;
 
 static void
@@ -30,6 +30,7 @@ clear (gpointer data)
 
   cs_fence_client_unref (work->client);
   g_variant_unref (work->order);
+  g_ptr_array_unref (work->obeyed);
   g_clear_pointer (&work->levels, g_variant_unref);
 }
 
@@ -65,7 +66,7 @@ switch_on_in_thread (gpointer data)
   g_autofree char *message = NULL;
 
   g_usleep (ON_AFTER_US);
-  message = cs_fence_plan_switch_on (work->levels, work->done, call_device, work);
+  message = cs_fence_plan_switch_on (work->obeyed, call_device, work);
   if (*message != '\0')
     g_warning (_("Node “%s” was cut off; it could not be switched on again: %s"), work->target, message);
   work_unref (work);
@@ -81,24 +82,24 @@ run_in_thread (GTask        *task,
   Work *work = task_data;
   const char *id = "", *verb = "";
   g_autofree char *device = NULL, *message = NULL;
+  gboolean is_done = FALSE;
   GVariantDict result;
 
   work->levels = g_variant_lookup_value (work->order, "levels", G_VARIANT_TYPE (CS_FENCE_LEVELS_TYPE));
   work->target = "";
-  work->done = -1;
   g_variant_lookup (work->order, "id", "&s", &id);
   g_variant_lookup (work->order, "verb", "&s", &verb);
   g_variant_lookup (work->order, "target", "&s", &work->target);
   if (work->levels != NULL && (g_str_equal (verb, "fence") || g_str_equal (verb, "status") || g_str_equal (verb, "monitor")))
-    work->done = cs_fence_plan_run (verb, work->levels, call_device, work, &device, &message);
+    is_done = cs_fence_plan_run (verb, work->levels, call_device, work, work->obeyed, &device, &message) >= 0;
   else
     message = g_strdup (_("the order cannot be understood; the nodes' services must be of one version"));
   g_variant_dict_init (&result, NULL);
   g_variant_dict_insert (&result, "id", "s", id);
-  g_variant_dict_insert (&result, "ok", "b", work->done >= 0);
+  g_variant_dict_insert (&result, "ok", "b", is_done);
   g_variant_dict_insert (&result, "device", "s", device != NULL ? device : "");
   g_variant_dict_insert (&result, "message", "s", message);
-  if (work->done >= 0 && g_str_equal (verb, "fence"))
+  if (is_done && g_str_equal (verb, "fence"))
     g_thread_unref (g_thread_new ("fence-on", switch_on_in_thread, g_atomic_rc_box_acquire (work)));
   g_task_return_pointer (task, g_variant_ref_sink (g_variant_dict_end (&result)), (GDestroyNotify) g_variant_unref);
 }
@@ -123,6 +124,7 @@ cs_fence_executor_run_async (CsFenceClient       *client,
 
   work->client = cs_fence_client_ref (client);
   work->order = g_variant_ref_sink (order);
+  work->obeyed = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   g_task_set_task_data (task, work, work_unref);
   g_task_run_in_thread (task, run_in_thread);
 }

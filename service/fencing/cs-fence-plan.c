@@ -17,6 +17,7 @@ typedef struct
   gboolean is_fence; /* several devices may be asked */
   GString *names;    /* of the devices of the level */
   GString *problems; /* of all levels */
+  GPtrArray *done;   /* (nullable) (element-type GVariant): devices that did as they were asked */
 } Plan;
 
 static const char *
@@ -57,6 +58,8 @@ ask_all (Plan       *self,
       g_string_append_printf (self->names, "%s%s", i > 0 ? ", " : "", name_of (device));
       if (!ask (self, operation, device))
         return FALSE;
+      if (self->done != NULL)
+        g_ptr_array_add (self->done, g_steal_pointer (&device));
     }
   return g_variant_n_children (level) > 0;
 }
@@ -67,6 +70,7 @@ ask_all (Plan       *self,
  * @levels: %CS_FENCE_LEVELS_TYPE
  * @call: asks one device
  * @user_data: for @call
+ * @obeyed: (nullable) (element-type GVariant): gets the devices that did as they were asked, also in a level that failed
  * @device: (out) (transfer full): names of the devices that did it, or were the last to fail
  * @message: (out) (transfer full): what went wrong, empty: nothing
  *
@@ -79,10 +83,11 @@ cs_fence_plan_run (const char   *verb,
                    GVariant     *levels,
                    CsFenceCall   call,
                    gpointer      user_data,
+                   GPtrArray    *obeyed,
                    char        **device,
                    char        **message)
 {
-  Plan self = { call, user_data, g_str_equal (verb, "fence"), g_string_new (NULL), g_string_new (NULL) };
+  Plan self = { call, user_data, g_str_equal (verb, "fence"), g_string_new (NULL), g_string_new (NULL), obeyed };
   int done = -1;
 
   for (gsize i = 0; i < g_variant_n_children (levels) && done < 0; i++)
@@ -101,8 +106,7 @@ cs_fence_plan_run (const char   *verb,
 
 /**
  * cs_fence_plan_switch_on:
- * @levels: %CS_FENCE_LEVELS_TYPE
- * @done: which of them has switched a node off
+ * @devices: (element-type GVariant): those that have switched a node off
  * @call: asks one device
  * @user_data: for @call
  *
@@ -111,17 +115,15 @@ cs_fence_plan_run (const char   *verb,
  * Returns: (transfer full): what went wrong, empty: nothing
  */
 char *
-cs_fence_plan_switch_on (GVariant    *levels,
-                         int          done,
+cs_fence_plan_switch_on (GPtrArray   *devices,
                          CsFenceCall  call,
                          gpointer     user_data)
 {
-  g_autoptr(GVariant) level = g_variant_get_child_value (levels, done);
   Plan self = { call, user_data, TRUE, NULL, g_string_new (NULL) };
 
-  for (gsize i = 0; i < g_variant_n_children (level); i++)
+  for (guint i = 0; i < devices->len; i++)
     {
-      g_autoptr(GVariant) device = g_variant_get_child_value (level, i);
+      GVariant *device = devices->pdata[i];
       const char *action;
 
       g_variant_get_child (device, 3, "&s", &action);

@@ -74,6 +74,7 @@ static const struct
   { "fence", "pdu-1,pdu-2", "", TRUE, "off:pdu-1 off:pdu-2 on:pdu-1 on:pdu-2", "pdu-1, pdu-2", "" },
   { "fence", "pdu-1,pdu-2", "off:pdu-2", FALSE, "off:pdu-1 off:pdu-2", "pdu-1, pdu-2", "pdu-2: broken" },
   { "fence", "pdu-1,pdu-2|ipmi", "off:pdu-1", TRUE, "off:pdu-1 off:ipmi on:ipmi", "ipmi", "pdu-1: broken" },
+  { "fence", "pdu-1,pdu-2|ipmi", "off:pdu-2", TRUE, "off:pdu-1 off:pdu-2 off:ipmi on:pdu-1 on:ipmi", "ipmi", "pdu-2: broken" },
   { "fence", "ipmi|pdu", "off:ipmi off:pdu", FALSE, "off:ipmi off:pdu", "pdu", "ipmi: broken; pdu: broken" },
   { "fence", "ipmi", "on:ipmi", TRUE, "off:ipmi on:ipmi", "ipmi", "" },
   { "status", "ipmi", "", TRUE, "status:ipmi", "ipmi", "" },
@@ -85,13 +86,14 @@ START_TEST (levels_are_tried_in_order)
   Bench bench = { g_string_new (NULL), rows[_i].broken };
   g_autoptr(GVariant) levels = levels_of (rows[_i].levels);
   g_autofree char *device = NULL, *message = NULL;
-  int done = cs_fence_plan_run (rows[_i].verb, levels, call, &bench, &device, &message);
+  g_autoptr(GPtrArray) obeyed = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  int done = cs_fence_plan_run (rows[_i].verb, levels, call, &bench, obeyed, &device, &message);
 
   ck_assert_int_eq (done >= 0, rows[_i].ok);
   ck_assert_ptr_null (strstr (bench.said->str, "on:")); /* nobody waits for that */
   if (done >= 0 && g_str_equal (rows[_i].verb, "fence"))
     {
-      g_autofree char *problem = cs_fence_plan_switch_on (levels, done, call, &bench);
+      g_autofree char *problem = cs_fence_plan_switch_on (obeyed, call, &bench);
 
       ck_assert_str_eq (problem, strstr (rows[_i].broken, "on:") != NULL ? "ipmi: broken" : "");
     }
@@ -108,7 +110,7 @@ START_TEST (nothing_cannot_be_done)
   g_autoptr(GVariant) levels = g_variant_ref_sink (g_variant_new_array (G_VARIANT_TYPE (&CS_FENCE_LEVELS_TYPE[1]), NULL, 0));
   g_autofree char *device = NULL, *message = NULL;
 
-  ck_assert_int_eq (cs_fence_plan_run ("fence", levels, call, &bench, &device, &message), -1);
+  ck_assert_int_eq (cs_fence_plan_run ("fence", levels, call, &bench, NULL, &device, &message), -1);
   ck_assert_str_ne (message, "");
   g_string_free (bench.said, TRUE);
 }

@@ -138,7 +138,7 @@ follow_plan (Fencing *self)
   Sim *sim = self->executor->sim;
   g_autoptr(GVariant) levels = g_variant_lookup_value (self->order, "levels", NULL);
   g_autofree char *device = NULL, *message = NULL;
-  int level = cs_fence_plan_run (self->target != NULL ? "fence" : "monitor", levels, call_cb, self, &device, &message);
+  int level = cs_fence_plan_run (self->target != NULL ? "fence" : "monitor", levels, call_cb, self, NULL, &device, &message);
 
   sim_machine_visit (self->executor->machine);
   sim->counts[SIM_COUNT_FENCE_LEVEL] += level > 0;
