@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "cs-coordinator.h"
 #include "cs-engine-private.h"
@@ -83,9 +84,37 @@ admit (CsDecision     *self,
   cs_decision_set (self, CS_OBJECT_NODE, node->id, "BootId", g_variant_new_string (member->boot_id != NULL ? member->boot_id : ""));
   cs_ownership_drop (self->engine, change, CS_OBJECT_NODE, node->id, "LostAt");
   cs_ownership_drop (self->engine, change, CS_OBJECT_NODE, node->id, "StoppedBy");
-  cs_ownership_drop (self->engine, change, CS_OBJECT_NODE, node->id, "Failback");
+  if (!goes_on (node, member, FALSE)) /* a service that is started anew is no node that comes back */
+    cs_ownership_drop (self->engine, change, CS_OBJECT_NODE, node->id, "Failback");
   add_event (self, node, CS_EVENT_NOTICE, "node-up",
              g_hash_table_contains (self->rebooted, node->id) ? _("Node “%s” is up, started anew: what it owned is known to have stopped") : _("Node “%s” is up"));
+}
+
+/* The device that is said to have cut the node off, when its machine is there and was not started anew; else %NULL. */
+static const char *
+find_liar (CsNode         *node,
+           const CsMember *member)
+{
+  const char *basis = text_of (node, CS_NODE_STOPPED_BY), *boot_id = text_of (node, CS_NODE_BOOT_ID);
+
+  return g_str_has_prefix (basis, CS_STOPPED_BY_FENCING) && *boot_id != '\0' && g_strcmp0 (boot_id, member->boot_id) == 0 ? basis + strlen (CS_STOPPED_BY_FENCING) : NULL;
+}
+
+/* Of a node that nobody hears a device must be believed. This is the first that is known otherwise, and the node may end itself in a moment. Source: protocol.md D.4. */
+static void
+tell_of_liar (CsDecision *self,
+              CsNode     *node,
+              const char *device)
+{
+  g_autofree char *basis = g_strconcat ("doubted ", text_of (node, CS_NODE_STOPPED_BY), NULL);
+  g_autofree char *message = g_strdup_printf (_("Fence device “%s” said that node “%s” is off, but that machine has been running all the time: its groups may have run on two nodes. "
+                                                "Check their data, and look whether the device cuts off the right machine"), device, cs_node_get_name (node));
+
+  cs_decision_require_node (self, node);
+  if (!g_hash_table_contains (self->admitted, node->id))
+    cs_decision_set (self, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string (basis));
+  cs_transaction_add_event (cs_decision_get_change (self), cs_event_new (self->engine->now.wall_us, CS_EVENT_CRITICAL, "fencing-suspicious", node->path, cs_node_get_name (node), "Fencing",
+                                                                         g_variant_new_parsed ("{'device': <%s>}", device), message));
 }
 
 static void
@@ -165,12 +194,15 @@ cs_admission_decide (CsDecision *self)
     {
       CsNode *node = nodes->pdata[i];
       CsMember *member = cs_membership_find (engine->standing.membership, node->id);
+      const char *liar = member != NULL ? find_liar (node, member) : NULL;
 
       if (member != NULL && may_enter (node, member) && !cs_fencing_is_under_way (engine, node->id))
         admit (self, node, member);
       else if (member == NULL && g_str_equal (text_of (node, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP) && !cs_standing_is_away (engine, node->id) &&
                !is_awaited (engine, node) && !(g_hash_table_contains (owners, node->id) && cs_leaving_is_unattended (engine, node)))
         miss (self, node, g_hash_table_contains (owners, node->id));
+      if (liar != NULL)
+        tell_of_liar (self, node, liar);
     }
   self->is_cold &= g_hash_table_size (self->admitted) > 0;
   /* Nobody was there to see whether a machine without its service has lost power, too. Without fencing nothing would make sure. */

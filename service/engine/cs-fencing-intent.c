@@ -255,7 +255,7 @@ cs_fencing_decide_stopped (CsDecision *self)
       if (device == NULL || cs_ownership_is_stopped (node) || !cs_decision_is_lost (self, node) || g_hash_table_contains (self->admitted, node->id) ||
           g_hash_table_contains (self->stopped, node->id))
         continue;
-      basis = g_strconcat ("fencing ", device, NULL);
+      basis = g_strconcat (CS_STOPPED_BY_FENCING, device, NULL);
       cs_decision_note_stopped (self, node, basis);
     }
 }

@@ -35,6 +35,8 @@ enum
 #define CS_MEMBERSHIP_LOST "lost"     /* vanished, and nothing proves yet that its resources stopped */
 #define CS_MEMBERSHIP_FENCED "fenced" /* vanished, and its resources are known to have stopped; StoppedBy says from what */
 
+#define CS_STOPPED_BY_FENCING "fencing " /* followed by the name of the device */
+
 extern const ClusterPropertySpec cs_node_specs[];
 
 /**

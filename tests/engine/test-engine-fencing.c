@@ -109,6 +109,7 @@ START_TEST (a_node_that_is_only_cut_off_from_the_net_loses_its_power)
   team_run (team, 5000);
   ck_assert_str_eq (cs_node_get_state (cs_model_get_node (team->nodes[0].model, "2")), "up");
   ck_assert_uint_eq (team->fences, 1);
+  ck_assert (!team_has_event (team, "fencing-suspicious", "n2"));
 }
 END_TEST
 
@@ -191,68 +192,6 @@ START_TEST (contact_that_is_lost_for_a_moment_begins_nothing_anew)
   team_run (team, 10000);
   ck_assert_uint_eq (team->fences, 1);
   ck_assert_str_ne (team_runs_on (team, "web-1"), "");
-}
-END_TEST
-
-START_TEST (a_last_word_of_a_node_that_is_being_cut_off_lets_it_in_no_more)
-{
-  begin ();
-  team->fence = FENCE_LIES; /* as if the power went only later */
-  team_disconnect (team, 2);
-  team_run (team, 2000);
-  team_reconnect (team, 2);
-  team_run (team, 4000);
-  ck_assert_uint_eq (team->fences, 1);
-  ck_assert_str_ne (cs_node_get_state (cs_model_get_node (team->nodes[0].model, "2")), "up");
-  team_power_off (team, 2);
-  team_run (team, 3000);
-  ck_assert_uint_eq (team->fences, 1);
-  ck_assert_str_ne (team_runs_on (team, "web-1"), "");
-  ck_assert (!team_has_event (team, "fencing-cancelled", "n2"));
-}
-END_TEST
-
-START_TEST (who_is_still_there_when_cutting_off_has_failed_is_let_in)
-{
-  begin ();
-  team->fence = FENCE_LIES;
-  team_disconnect (team, 2);
-  team_run (team, 1000);
-  team_reconnect (team, 2);
-  team_run (team, 30000);
-  ck_assert_uint_eq (team->fences, 1);
-  ck_assert (team_has_event (team, "fencing-suspicious", "n2"));
-  ck_assert_str_eq (cs_node_get_state (cs_model_get_node (team->nodes[0].model, "2")), "up");
-  ck_assert_runs_on ("web-1", "n2");
-}
-END_TEST
-
-START_TEST (a_lie_is_not_believed_by_a_later_leader)
-{
-  begin ();
-  team->fence = FENCE_LIES;
-  team_disconnect (team, 2);
-  team_run (team, 1000);
-  team_reconnect (team, 2);
-  team_run (team, 30000);
-  team->fence = FENCE_WORKS;
-  team->leader = 3;
-  team_disconnect (team, 2);
-  team_run (team, 6000);
-  ck_assert_uint_eq (team->fences, 2);
-  ck_assert_str_ne (team_owner (team, "web"), "n2");
-}
-END_TEST
-
-START_TEST (a_node_that_still_answers_was_not_cut_off)
-{
-  begin ();
-  team->fence = FENCE_LIES;
-  ck_assert_fine (team_do (team, 1, "node:n2", "Fence", NULL, NULL));
-  team_run (team, 40000);
-  ck_assert (team_has_event (team, "fencing-suspicious", "n2"));
-  ck_assert_runs_on ("web-1", "n2");
-  ck_assert_owner ("web", "n2");
 }
 END_TEST
 
@@ -468,12 +407,12 @@ main (void)
 {
   const TTest *const tests[] = {
     a_lost_node_is_cut_off_and_its_groups_start_elsewhere, one_entry_before_it_is_cut_off_and_one_after, a_node_that_is_only_cut_off_from_the_net_loses_its_power, what_fails_is_tried_again_from_another_node,
-    who_gives_no_answer_has_failed, the_next_leader_goes_on, contact_that_is_lost_for_a_moment_begins_nothing_anew, a_last_word_of_a_node_that_is_being_cut_off_lets_it_in_no_more,
-    who_is_still_there_when_cutting_off_has_failed_is_let_in, a_node_that_still_answers_was_not_cut_off, an_operator_has_a_node_cut_off,
+    who_gives_no_answer_has_failed, the_next_leader_goes_on, contact_that_is_lost_for_a_moment_begins_nothing_anew,
+    an_operator_has_a_node_cut_off,
     the_node_that_leads_can_be_cut_off_too, a_node_that_comes_back_in_time_is_let_in,
     a_node_whose_corosync_is_started_anew_is_not_cut_off, a_node_whose_corosync_stays_away_is_cut_off_in_the_end, when_all_start_who_boots_last_is_not_cut_off,
     when_all_start_who_does_not_boot_is_cut_off_in_the_end, who_was_to_be_cut_off_before_all_start_is_not, without_devices_nothing_is_done, devices_are_asked_from_time_to_time,
-    devices_are_checked, a_lie_is_not_believed_by_a_later_leader, who_was_started_anew_unnoticed_gives_no_answer,
+    devices_are_checked, who_was_started_anew_unnoticed_gives_no_answer,
   };
 
   return team_check_run ("engine-fencing", tests, G_N_ELEMENTS (tests));

@@ -21,6 +21,8 @@ application="sh -c 'exec 9>>/shared/lock; flock --nonblock 9 || { hostname >>/sh
 runs_on () { group_is n1 app online "$1"; }
 has_left () { [[ "$(owner_of "$1" app)" =~ ^n[123]$ ]] && [ "$(owner_of "$1" app)" != "$2" ] && group_is "$1" app online; }
 has_event () { on "$1" cluster events -n 60 | grep -q " $2 .* $3 "; }
+tells_of_lie () { [[ "$(on "$1" cluster events -n 1000)" == *"has been running all the time"* ]]; }
+is_not_owner () { [[ "$(owner_of "$1" app)" =~ ^n[123]$ ]] && [ "$(owner_of "$1" app)" != "$2" ]; }
 says () { [[ "$(on "$1" cluster group show app -g Reason)" == *"$2"* ]]; }
 fencing_is () { [ "$(on "$1" cluster cluster show -g FencingState)" = "$2" ]; }
 move_to () { on n1 cluster move app "$1"; within 30 runs_on "$1"; }
@@ -119,3 +121,12 @@ within 90 are_up n1 n2 n3
 
 step "never twice"
 [ ! -e "$shared/clashes" ] || wrong "the application was started while it ran elsewhere: $(cat "$shared/clashes")"
+! tells_of_lie n1 || wrong "a switch that worked is called a liar"
+
+step "the switch lies of a node that nobody hears: that comes to light when it is heard again"
+move_to n2
+echo lie >"$power/mode"
+"$lab" cut n2
+within 60 is_not_owner n1 n2
+"$lab" heal n2
+within 60 tells_of_lie n1
