@@ -143,7 +143,7 @@
       @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
 
       Keeps groups from coming to the node. What runs there stays unless it is drained. Nothing is
-      started there: a resource that fails takes its group to another node at once, if it may.
+      started there: a resource that is down and wanted takes its group to another node, as soon as it may.
     -->
     <method name="Pause">
       <arg name="options" type="a{sv}" direction="in"/>

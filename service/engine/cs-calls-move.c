@@ -168,14 +168,14 @@ cs_calls_find_host (CsEngine      *self,
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
   g_autoptr(CsPlacement) placement = NULL;
+  g_autofree char *why_not = NULL;
   g_auto(CsPlace) place = { NULL };
 
-  if (cs_standing_is_alone (self) || (owner != NULL && !cs_ownership_is_free (self, group) && !cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED) &&
-                                      !cs_properties_get_boolean (&owner->properties, CS_NODE_PAUSED)))
-    return;
-  if (group->state == CS_GROUP_ONLINE) /* what runs on a paused node stays */
+  if (cs_standing_is_alone (self) || group->state == CS_GROUP_ONLINE) /* what runs on a paused node stays */
     return;
   placement = cs_placement_new (self, NULL);
+  if (owner != NULL && !cs_ownership_is_free (self, group) && (why_not = cs_placement_why_not (placement, group, owner)) == NULL)
+    return;
   if (!cs_placement_choose (placement, group, CS_PLACE_START, cs_group_get_owner (group), &place) || (owner != NULL && !cs_node_is_admitted (owner) && !cs_ownership_is_free (self, group)))
     return;
   cs_calls_send_group (self, change, group, place.node, _("it is to be online, and its node cannot host it"));

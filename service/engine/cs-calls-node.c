@@ -90,6 +90,8 @@ bring_back (CsEngine      *self,
       if (!g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_DRAINED_FROM), node->id))
         continue;
       cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "DrainedFrom");
+      if (g_str_equal (failback, "immediately") && g_str_equal (cs_group_get_owner (group), node->id) && cs_ownership_is_moving (group))
+        cs_ownership_call_back (self, change, group);
       if (!g_str_equal (failback, "immediately") || !may_come_back (self, group, node))
         continue;
       if (!is_required)

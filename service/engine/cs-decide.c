@@ -224,6 +224,8 @@ node_forbids (CsEngine   *self,
     return g_strdup_printf (_("node “%s” is not up"), cs_node_get_name (node));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
     return g_strdup_printf (_("node “%s” is paused; resume it"), cs_node_get_name (node));
+  if (!cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
+    return g_strdup_printf (_("node “%s” hosts no groups (CanHost)"), cs_node_get_name (node));
   if (possible[0] != NULL && !g_strv_contains (possible, node->id))
     return g_strdup_printf (_("node “%s” is not among its possible owners"), cs_node_get_name (node));
   if (!node->is_local && !cs_standing_is_alone (self))
@@ -315,6 +317,16 @@ cs_decide_may_start (CsEngine    *self,
   return *why_not == NULL;
 }
 
+/* Whether only its node may still be what keeps it from starting. */
+static gboolean
+is_due (CsEngine   *self,
+        CsResource *resource)
+{
+  g_autofree char *of_group = owner_forbids (self, resource->group), *of_its_own = held_back (self, resource);
+
+  return of_group == NULL && of_its_own == NULL && !cs_engine_group_run (resource->group)->is_change_asked;
+}
+
 static void
 look_at_stopped (CsEngine   *self,
                  CsResource *resource)
@@ -342,7 +354,7 @@ look_at_stopped (CsEngine   *self,
     }
   if (!cs_decide_may_start (self, resource, &why_not))
     {
-      if (!run->is_given_up)
+      if (!run->is_given_up && !(is_due (self, resource) && cs_failure_leave_barred_node (self, resource)))
         cs_engine_set_reason (self, resource, why_not);
       return;
     }

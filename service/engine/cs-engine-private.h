@@ -189,6 +189,7 @@ void           cs_decide_group         (CsEngine *self, CsGroup *group);
 void           cs_failure_happened     (CsEngine *self, CsResource *resource, CsVerdict verdict, gboolean counts, const char *message);
 void           cs_failure_forget       (CsEngine *self, CsResource *resource);
 void           cs_failure_go_on        (CsEngine *self, CsResource *resource);
+gboolean       cs_failure_leave_barred_node (CsEngine *self, CsResource *resource);
 guint          cs_failure_count        (CsResource *resource, gint64 wall_us);
 
 /* cs-monitoring.c: reports, configuration for monitors, durations */

@@ -52,7 +52,7 @@ explain_wish (CsEngine    *self,
          cs_group_get_name (resource->group));
   if (resource->group != NULL && cs_ownership_is_cold_held (self, resource->group))
     {
-      cs_explain_say (explanation, _("Its group was not started with the cluster (ColdStart, Priority or StartDelayMs)."));
+      cs_explain_say (explanation, _("Its group does not start by itself, or not yet (ColdStart, Priority or StartDelayMs)."));
       cs_explain_advise (explanation, _("Bring the group online."));
     }
 }

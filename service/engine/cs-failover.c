@@ -93,6 +93,40 @@ cs_failover_note (CsEngine      *self,
   cs_calls_set (change, CS_OBJECT_GROUP, group->id, "Failovers", g_variant_builder_end (&builder));
 }
 
+static gboolean
+is_failing_over (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    if (cs_engine_resource_run (group->resources->pdata[i])->is_failing_over)
+      return TRUE;
+  return FALSE;
+}
+
+/* The group does not leave after all: when that was to be a failover, it is none. */
+void
+cs_failover_take_back (CsEngine      *self,
+                       CsTransaction *change,
+                       CsGroup       *group)
+{
+  GVariant *all = cs_properties_get (&group->properties, CS_GROUP_FAILOVERS);
+  gsize count = g_variant_n_children (all);
+  GVariantBuilder builder;
+  const char *from = "";
+
+  if (count > 0)
+    g_variant_get_child (all, count - 1, "(x&sb)", NULL, &from, NULL);
+  if (!g_str_equal (from, cs_group_get_owner (group)) || !is_failing_over (group))
+    return;
+  g_variant_builder_init (&builder, G_VARIANT_TYPE ("a(xsb)"));
+  for (gsize i = 0; i + 1 < count; i++)
+    {
+      g_autoptr(GVariant) one = g_variant_get_child_value (all, i);
+
+      g_variant_builder_add_value (&builder, one);
+    }
+  cs_calls_set (change, CS_OBJECT_GROUP, group->id, "Failovers", g_variant_builder_end (&builder));
+}
+
 static GVariant *
 inputs_of (CsEngine   *self,
            CsGroup    *group,

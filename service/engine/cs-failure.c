@@ -128,17 +128,31 @@ fail_over (CsEngine   *self,
   give_up (self, resource, "FailoverImpossible", text);
 }
 
-/* A paused node starts nothing: where the group may fail over, it does so in place of a restart. */
-static gboolean
-leaves_paused_node (CsEngine   *self,
-                    CsResource *resource)
+/* Why an operator does not let it start on its node; NULL: nothing speaks against it. */
+static const char *
+why_barred (CsNode     *owner,
+            CsResource *resource)
+{
+  g_autofree const char **possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
+
+  if (cs_properties_get_boolean (&owner->properties, CS_NODE_PAUSED))
+    return _("is down, and a paused node starts nothing");
+  if (!cs_properties_get_boolean (&owner->properties, CS_NODE_CAN_HOST) || (possible[0] != NULL && !g_strv_contains (possible, owner->id)))
+    return _("is down, and may not be started on this node");
+  return NULL;
+}
+
+/* What is to be started and may not be here takes its group to another node, if that may fail over. Returns: whether it does */
+gboolean
+cs_failure_leave_barred_node (CsEngine   *self,
+                              CsResource *resource)
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (resource->group));
   CsResourceRun *run = cs_engine_resource_run (resource);
-  const char *why = _("it failed, and a paused node starts nothing");
+  const char *why = owner != NULL && owner->is_local ? why_barred (owner, resource) : NULL;
   g_autofree char *why_not = NULL;
 
-  if (owner == NULL || !cs_properties_get_boolean (&owner->properties, CS_NODE_PAUSED))
+  if (why == NULL || !g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION), "failover"))
     return FALSE;
   run->is_failing_over = cs_failover_begin (self, resource, why, &why_not);
   if (run->is_failing_over)
@@ -158,11 +172,13 @@ act (CsEngine   *self,
 
   if (verdict == CS_VERDICT_NOT_ON_ANY_NODE)
     give_up (self, resource, "NotOnAnyNode", _("its module says that it cannot come online on any node; correct its properties"));
-  else if (verdict == CS_VERDICT_NOT_ON_THIS_NODE)
+  else if (verdict == CS_VERDICT_NOT_ON_THIS_NODE && g_str_equal (action, "failover"))
     fail_over (self, resource, _("its module says that it cannot come online on this node"));
+  else if (verdict == CS_VERDICT_NOT_ON_THIS_NODE)
+    give_up (self, resource, "RestartAction", _("its module says that it cannot come online on this node"));
   else if (g_str_equal (action, "none"))
     give_up (self, resource, "RestartAction", _("RestartAction is “none”: a failure is not answered"));
-  else if (count <= threshold && g_str_equal (action, "failover") && leaves_paused_node (self, resource))
+  else if (count <= threshold && cs_failure_leave_barred_node (self, resource))
     return;
   else if (count <= threshold)
     restart (self, resource, count, threshold);

@@ -63,6 +63,8 @@ counts_as_stopped (CsEngine *self)
 void
 cs_last_resort_look (CsEngine *self)
 {
+  gboolean is_down;
+
   if (self->watch.has_ended || !self->is_started || !self->is_settled || cs_standing_is_alone (self))
     return;
   if (is_stuck (self))
@@ -72,9 +74,10 @@ cs_last_resort_look (CsEngine *self)
     }
   if (!counts_as_stopped (self))
     return;
-  if (!g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_FENCED), "panic"))
+  is_down = cs_leaving_is_all_down (self);
+  if ((!is_down || self->is_shutting_down) && !g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_FENCED), "panic"))
     cs_leaving_begin (self, _("the cluster counts this node as stopped (OnFenced)"), FALSE);
-  else if (cs_leaving_is_all_down (self))
+  else if (is_down)
     end (self, CS_ACTION_RESTART, _("the cluster counted this node as stopped while it was away"));
   else
     end (self, CS_ACTION_REBOOT, _("the cluster counts this node as stopped, but resources still run here"));

@@ -82,9 +82,8 @@ turn_back (CsEngine   *self,
   const char *name = target != NULL ? cs_node_get_name (target) : cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO);
   g_autofree char *message = g_strdup_printf (_("Group “%s” does not go to node “%s”: %s"), cs_group_get_name (group), name, why);
 
-  cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "Owner");
-  cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
-  cs_ownership_keep (self, change, group);
+  cs_ownership_call_back (self, change, group);
+  cs_failover_take_back (self, change, group);
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "move-ended", group->path, cs_group_get_name (group), "NotPossibleOwner", NULL, message));
   cs_moves_commit (self, group, change);
 }

@@ -135,6 +135,8 @@ place_group (CsDecision  *self,
     return;
   if (!choose (self, placement, group, which, from, &place) && owner == NULL)
     return; /* as before */
+  if (owner != NULL && !self->is_cold && cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0) /* it never starts by itself */
+    cs_decision_set (self, CS_OBJECT_GROUP, group->id, "ColdHeld", g_variant_new_uint64 (G_MAXUINT64));
   if (place.node == owner)
     return; /* it comes back where it was */
   if (owner != NULL)

@@ -122,6 +122,17 @@ cs_ownership_send (CsEngine      *self,
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "ChosenOwner");
 }
 
+/* It stays with its owner, if that has not handed it over by then. */
+void
+cs_ownership_call_back (CsEngine      *self,
+                        CsTransaction *change,
+                        CsGroup       *group)
+{
+  cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "Owner");
+  cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
+  cs_ownership_keep (self, change, group);
+}
+
 /* It is on its way nowhere any more. */
 void
 cs_ownership_keep (CsEngine      *self,

@@ -24,6 +24,7 @@ void     cs_ownership_drop         (CsEngine *engine, CsTransaction *change, CsO
 void     cs_ownership_give         (CsEngine *engine, CsTransaction *change, CsGroup *group, CsNode *node);
 void     cs_ownership_give_new     (CsEngine *engine, CsTransaction *change, const char *group_id);
 void     cs_ownership_send         (CsEngine *engine, CsTransaction *change, CsGroup *group, CsNode *node, const char *reason);
+void     cs_ownership_call_back    (CsEngine *engine, CsTransaction *change, CsGroup *group);
 void     cs_ownership_keep         (CsEngine *engine, CsTransaction *change, CsGroup *group);
 void     cs_ownership_add_stopped  (CsEngine *engine, CsTransaction *change, CsNode *node, const char *basis);
 
@@ -32,6 +33,7 @@ gint64   cs_failover_get_barred    (CsEngine *engine, CsGroup *group, CsNode *no
 guint    cs_failover_count         (CsEngine *engine, CsGroup *group);
 char    *cs_failover_why_not_again (CsEngine *engine, CsGroup *group, CsNode *node);
 void     cs_failover_note          (CsEngine *engine, CsTransaction *change, CsGroup *group, gboolean has_failed);
+void     cs_failover_take_back     (CsEngine *self, CsTransaction *change, CsGroup *group);
 gboolean cs_failover_begin         (CsEngine *engine, CsResource *resource, const char *why, char **why_not);
 
 /* cs-moves.c: what the owner does about it */

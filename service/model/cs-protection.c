@@ -86,6 +86,18 @@ is_weak (CsNode *node)
   return !g_str_equal (promise.watchdog, "hardware");
 }
 
+static gboolean
+owns_any (CsModel *model,
+          CsNode  *node)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (model, CS_OBJECT_GROUP);
+
+  for (guint i = 0; i < groups->len; i++)
+    if (g_str_equal (cs_group_get_owner (groups->pdata[i]), node->id))
+      return TRUE;
+  return FALSE;
+}
+
 /**
  * cs_protection_get_state:
  * @model: the model
@@ -106,7 +118,7 @@ cs_protection_get_state (CsModel   *model,
       CsNode *node = nodes->pdata[i];
       gboolean has_devices = cs_protection_has_devices (model, node);
 
-      if (!cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
+      if (!cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST) && !owns_any (model, node))
         continue;
       hosts++;
       if (has_devices || cs_protection_is_trusted (model, node))

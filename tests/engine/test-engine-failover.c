@@ -87,6 +87,7 @@ START_TEST (what_was_left_is_ended_in_order_by_the_next_service)
 {
   team_begin (3);
   team_online ("web", 2);
+  team_set ("group:web", "{'FailoverThreshold': <uint32 0>}");
   ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, NULL));
   team_kill_service (team, 1);
   team_lose (team, 1, "web-0", FALSE);
@@ -314,6 +315,36 @@ START_TEST (it_goes_back_to_where_it_failed_when_the_period_is_over)
 }
 END_TEST
 
+START_TEST (what_is_not_to_affect_its_group_does_not_when_a_node_refuses_it)
+{
+  team_begin (2);
+  team_make (team, "web", 2);
+  team_set ("resource:web-1", "{'RestartAction': <'restart'>}");
+  g_hash_table_add (team->nodes[0].refused, g_strdup ("web-1"));
+  ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, NULL));
+  team_run (team, 3000);
+  ck_assert_runs_on ("web-0", "n1");
+  ck_assert_seen (1, "web-1", "failed");
+}
+END_TEST
+
+START_TEST (a_failover_that_came_to_nothing_does_not_count)
+{
+  team_begin (3);
+  team_online ("web", 2);
+  team_set ("group:web", "{'FailoverThreshold': <uint32 1>}");
+  team_set ("resource:web-1", "{'RestartThreshold': <uint32 0>}");
+  team->offline_ms = 3000;
+  team_fail (team, 1, "web-1");
+  for (guint i = 0; i < 100 && !team_has_event (team, "failover", "web"); i++)
+    team_run (team, 100);
+  team_power_off (team, 2);
+  team_run (team, 20000);
+  ck_assert (team_has_event (team, "move-ended", "web"));
+  ck_assert_runs_on ("web-1", "n3");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -325,6 +356,7 @@ main (void)
     what_was_left_is_ended_in_order_by_the_next_service, a_group_is_not_handed_over_before_its_monitors_are_found,
     a_monitor_that_dies_interrupts_nothing_that_goes_on, it_goes_where_it_prefers_when_that_is_said_after_a_move,
     it_stays_there_when_the_service_of_its_node_is_started_anew, a_choice_ends_when_it_leaves,
+    what_is_not_to_affect_its_group_does_not_when_a_node_refuses_it, a_failover_that_came_to_nothing_does_not_count,
   };
 
   return team_check_run ("engine-failover", tests, G_N_ELEMENTS (tests));

@@ -55,6 +55,10 @@ START_TEST (without_failback_they_stay_where_they_are)
   ck_assert_fine (team_do (team, 1, "node:n1", "Resume", NULL, "{'failback': <'none'>}"));
   team_run (team, 3000);
   ck_assert_runs_on ("web-0", "n2");
+  team_kill_service (team, 1);
+  team_start_service (team, 1);
+  team_run (team, 3000);
+  ck_assert_runs_on ("web-0", "n2");
   ck_assert_fine (team_do (team, 1, "node:n1", "Resume", NULL, NULL));
   team_run (team, 3000);
   ck_assert_runs_on ("web-0", "n1");
@@ -198,6 +202,19 @@ START_TEST (of_two_clocks_that_differ_both_are_named)
 }
 END_TEST
 
+START_TEST (what_has_not_left_yet_stays_when_all_is_to_come_back)
+{
+  team_begin (2);
+  team_online ("web", 1);
+  team->offline_ms = 3000;
+  ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, "{'drain': <true>}"));
+  team_run (team, 1000);
+  ck_assert_fine (team_do (team, 1, "node:n1", "Resume", NULL, "{'failback': <'immediately'>}"));
+  team_run (team, 10000);
+  ck_assert_runs_on ("web-0", "n1");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -206,6 +223,7 @@ main (void)
     what_failed_for_good_comes_online_when_another_node_asks,
     groups_that_share_a_word_are_kept_apart, names_are_given_once, two_nodes_do_not_close_a_circle_together, nodes_are_added_and_evicted,
     of_two_clocks_that_differ_both_are_named,
+    what_has_not_left_yet_stays_when_all_is_to_come_back,
   };
 
   return team_check_run ("engine-members", tests, G_N_ELEMENTS (tests));

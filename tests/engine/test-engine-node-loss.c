@@ -423,6 +423,23 @@ START_TEST (what_runs_stays_known_while_the_database_is_fetched_anew)
 }
 END_TEST
 
+START_TEST (a_group_without_priority_is_taken_over_and_waits_to_be_asked_for)
+{
+  team_begin (3);
+  team_online ("web", 1);
+  team_set ("group:web", "{'Priority': <uint32 0>}");
+  team_power_off (team, 1);
+  team_run (team, 2000);
+  ck_assert_fine (team_do (team, 2, "node:n1", "ConfirmDown", NULL, TEAM_CONFIRM));
+  team_run (team, 2000);
+  ck_assert_str_ne (team_owner (team, "web"), "n1");
+  ck_assert_runs_on ("web-0", "");
+  ck_assert_fine (team_do (team, 2, "group:web", "Online", NULL, NULL));
+  team_run (team, 2000);
+  ck_assert_str_ne (team_runs_on (team, "web-0"), "");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -433,6 +450,7 @@ main (void)
     a_node_that_is_cut_off_stops_when_its_lease_ends, what_is_to_be_kept_outlives_the_lease, a_node_that_is_cut_off_finds_its_groups_gone, when_the_node_that_leads_dies_the_next_one_decides,
     gossip_may_come_late_and_in_any_order, a_cold_start_holds_back_who_is_not_to_start, a_service_that_ends_hands_its_groups_over,
     the_whole_cluster_is_shut_down_from_one_node, monitors_hear_what_a_snapshot_has_changed, what_runs_stays_known_while_the_database_is_fetched_anew,
+    a_group_without_priority_is_taken_over_and_waits_to_be_asked_for,
   };
 
   return team_check_run ("engine-node-loss", tests, G_N_ELEMENTS (tests));

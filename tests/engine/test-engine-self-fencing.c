@@ -76,6 +76,7 @@ END_TEST
 START_TEST (what_a_dead_monitor_left_keeps_the_watchdog_armed)
 {
   begin_with ("hardware");
+  team_set ("group:web", "{'FailoverThreshold': <uint32 0>}");
   ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, NULL));
   team_run (team, 1000);
   team_lose (team, 2, "web-0", FALSE);
@@ -232,11 +233,12 @@ START_TEST (a_node_whose_watchdog_is_gone_says_so_before_it_starts_anything)
 }
 END_TEST
 
-START_TEST (who_is_counted_as_stopped_and_still_runs_something_ends_at_once)
+static void
+confirm_down_wrongly (const char *on_fenced)
 {
-  begin_with ("none");
-  team->watchdog_ms = 0;
-  ck_assert_fine (team_do (team, 1, "cluster", "SetProperties", g_variant_new_parsed ("({'OnLeaseLost': <'keep'>},)"), NULL));
+  team_begin (3);
+  make_online ("web", 2);
+  ck_assert_fine (team_do (team, 1, "cluster", "SetProperties", g_variant_new_parsed ("({'OnLeaseLost': <'keep'>, 'OnFenced': <%s>},)", on_fenced), NULL));
   team->is_taken_over = TRUE; /* the operator is wrong */
   team_run (team, 100);
   team_disconnect (team, 2);
@@ -244,9 +246,38 @@ START_TEST (who_is_counted_as_stopped_and_still_runs_something_ends_at_once)
   ck_assert_fine (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM));
   team_run (team, 1000);
   team_reconnect (team, 2);
+}
+
+START_TEST (who_is_counted_as_stopped_and_still_runs_something_ends_at_once)
+{
+  confirm_down_wrongly ("panic");
   team_run (team, 100);
   ck_assert_uint_eq (team->resets, 1);
   team_run (team, 10000);
+  ck_assert_str_eq (cs_node_get_state (cs_model_get_node (team->nodes[0].model, "2")), "up");
+}
+END_TEST
+
+START_TEST (who_is_counted_as_stopped_and_still_runs_something_may_end_in_order)
+{
+  confirm_down_wrongly ("stop");
+  team_run (team, 20000);
+  ck_assert_uint_eq (team->resets, 0);
+  ck_assert (team->nodes[1].has_exited);
+  ck_assert_str_ne (team_runs_on (team, "web-1"), "n2");
+}
+END_TEST
+
+START_TEST (who_has_stopped_in_time_comes_back_whatever_it_would_do_otherwise)
+{
+  begin_with ("hardware");
+  ck_assert_fine (team_do (team, 1, "cluster", "SetProperties", g_variant_new_parsed ("({'OnFenced': <'stop'>},)"), NULL));
+  team_run (team, 100);
+  team_disconnect (team, 2);
+  team_run (team, 2 * WAIT_MS);
+  team_reconnect (team, 2);
+  team_run (team, 10000);
+  ck_assert (!team->nodes[1].has_exited);
   ck_assert_str_eq (cs_node_get_state (cs_model_get_node (team->nodes[0].model, "2")), "up");
 }
 END_TEST
@@ -299,6 +330,7 @@ main (void)
     a_service_that_hangs_or_is_gone_costs_the_machine, a_node_that_runs_nothing_is_left_alone, a_weak_watchdog_counts_only_where_it_is_allowed,
     who_keeps_its_groups_is_not_counted_on, what_runs_on_without_the_service_is_not_counted_on, the_next_leader_counts_from_when_it_was_made,
     a_node_whose_watchdog_is_gone_says_so_before_it_starts_anything, who_is_counted_as_stopped_and_still_runs_something_ends_at_once,
+    who_is_counted_as_stopped_and_still_runs_something_may_end_in_order, who_has_stopped_in_time_comes_back_whatever_it_would_do_otherwise,
     what_remains_keeps_the_watchdog_armed,
   };
 
