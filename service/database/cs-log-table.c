@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+#include <inttypes.h>
 #include <string.h>
 
 #include "cs-log-table.h"
@@ -118,6 +120,37 @@ read_hash_before (CsSql           *sql,
   return TRUE;
 }
 
+/* The first one is what the node has already, however large it is. */
+static gboolean
+is_enough (GPtrArray *entries,
+           gsize      bytes)
+{
+  return entries->len >= 2 && bytes >= CS_LOG_TABLE_READ_BYTES;
+}
+
+/**
+ * cs_log_table_check_row:
+ * @rows: of the log
+ * @row: which
+ * @entry: what cs_log_table_read_row() made of it
+ * @error: %CS_SQL_ERROR_DAMAGED
+ *
+ * Returns: whether it is what was written
+ */
+gboolean
+cs_log_table_check_row (CsRows         *rows,
+                        guint           row,
+                        const CsEntry  *entry,
+                        GError        **error)
+{
+  g_autoptr(GBytes) stored = cs_rows_get_bytes (rows, row, 7);
+
+  if (g_bytes_get_size (stored) == sizeof entry->hash && memcmp (g_bytes_get_data (stored, NULL), entry->hash, sizeof entry->hash) == 0)
+    return TRUE;
+  g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_DAMAGED, _("entry %" PRIu64 " of the log does not fit its hash"), entry->index);
+  return FALSE;
+}
+
 /**
  * cs_log_table_read:
  * @sql: an open database
@@ -150,7 +183,7 @@ cs_log_table_read (CsSql           *sql,
       g_propagate_error (error, g_steal_pointer (&cause));
       return NULL;
     }
-  while (next <= to && bytes < CS_LOG_TABLE_READ_BYTES)
+  while (next <= to && !is_enough (entries, bytes))
     {
       g_autoptr(CsRows) rows = cs_sql_query (sql, CS_SQL_LOG_READ, error, (gint64) (next - 1));
 
@@ -158,11 +191,13 @@ cs_log_table_read (CsSql           *sql,
         return NULL;
       if (cs_rows_get_count (rows) == 0)
         break;
-      for (guint i = 0; i < cs_rows_get_count (rows) && next <= to && bytes < CS_LOG_TABLE_READ_BYTES; i++)
+      for (guint i = 0; i < cs_rows_get_count (rows) && next <= to && !is_enough (entries, bytes); i++)
         {
           CsEntry *entry = cs_log_table_read_row (rows, i, hash);
 
           g_ptr_array_add (entries, entry);
+          if (!cs_log_table_check_row (rows, i, entry, error))
+            return NULL;
           memcpy (hash, entry->hash, sizeof hash);
           bytes += cs_entry_get_size (entry);
           next = entry->index + 1;

@@ -20,5 +20,6 @@ gboolean   cs_log_table_is_long  (const CsTables *tables);
 gboolean   cs_log_table_compact  (CsSql *sql, CsTables *tables, GError **error);
 GPtrArray *cs_log_table_read     (CsSql *sql, const CsTables *tables, guint64 from, guint64 to, GError **error);
 CsEntry   *cs_log_table_read_row (CsRows *rows, guint row, const guint8 *previous_hash);
+gboolean   cs_log_table_check_row (CsRows *rows, guint row, const CsEntry *entry, GError **error);
 
 G_END_DECLS

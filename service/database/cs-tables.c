@@ -145,12 +145,11 @@ load_entry (CsRows          *rows,
             GError         **error)
 {
   g_autoptr(CsEntry) entry = cs_log_table_read_row (rows, row, hash);
-  g_autoptr(GBytes) stored = cs_rows_get_bytes (rows, row, 7);
 
   if (entry->index != *last + 1)
     return damaged (error, _("entry %" PRIu64 " of the log is missing"), *last + 1);
-  if (g_bytes_get_size (stored) != sizeof entry->hash || memcmp (g_bytes_get_data (stored, NULL), entry->hash, sizeof entry->hash) != 0)
-    return damaged (error, _("entry %" PRIu64 " of the log does not fit its hash"), entry->index);
+  if (!cs_log_table_check_row (rows, row, entry, error))
+    return FALSE;
   memcpy (hash, entry->hash, sizeof entry->hash);
   *last = entry->index;
   tables->log_count++;

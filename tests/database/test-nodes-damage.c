@@ -404,6 +404,25 @@ START_TEST (the_database_of_another_cluster_is_refused)
 }
 END_TEST
 
+START_TEST (a_row_of_the_log_that_has_changed_is_not_passed_on)
+{
+  g_autoptr(CsDatabaseFile) file = NULL;
+  g_autoptr(CsTree) tree = cs_tree_new ();
+  g_autoptr(GPtrArray) entries = NULL;
+  g_autoptr(GError) error = NULL;
+  guint64 last = nodes_set (&nodes, 1, "/applications/a", 1);
+  CsReplicaStart start;
+
+  nodes_close (&nodes, 1);
+  file = cs_database_file_open (nodes.all[1].fixture.directory, CS_DATABASE_NAME, NULL);
+  ck_assert (cs_tables_load (file->sql, &file->tables, &start, tree, NULL));
+  cs_replica_start_clear (&start);
+  ck_assert (cs_sql_run (file->sql, "UPDATE log SET time = time + 1", NULL));
+  entries = cs_log_table_read (file->sql, &file->tables, 1, last, &error);
+  ck_assert (entries == NULL && g_error_matches (error, CS_SQL_ERROR, CS_SQL_ERROR_DAMAGED));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -425,6 +444,7 @@ main (void)
   tcase_add_test (tcase, an_old_copy_is_learnt_anew);
   tcase_add_test (tcase, a_node_without_a_vote_does_not_begin_a_cluster_of_its_own);
   tcase_add_test (tcase, the_database_of_another_cluster_is_refused);
+  tcase_add_test (tcase, a_row_of_the_log_that_has_changed_is_not_passed_on);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_NORMAL);
