@@ -12,6 +12,7 @@ typedef struct
 {
   char *directory; /* (nullable): the usual one */
   gint64 time_us;
+  guint64 applied; /* so far it must reach */
   guint kept;      /* 0: delete none */
   char *path;
   GError *error;
@@ -34,6 +35,12 @@ backup_work (gpointer data)
   BackupWork *work = g_task_get_task_data (data);
   CsDatabase *self = g_task_get_source_object (data);
 
+  if (self->file != NULL && self->file->last_index < work->applied)
+    {
+      g_set_error_literal (&work->error, CLUSTER_ERROR, CLUSTER_ERROR_STORAGE_FULL,
+                           _("The disk of this node is full, and lacks the latest changes; make the backup on another node, or make room first"));
+      return;
+    }
   work->path = cs_backup_write (self->file, work->directory, work->time_us, &work->error);
   if (work->path != NULL && work->kept > 0)
     cs_backup_prune (self->directory, work->kept);
@@ -73,6 +80,7 @@ run_backup (CsDatabase          *self,
                                _("The cluster database is not open; try again when the service has started"));
       return;
     }
+  work->applied = cs_replica_is_full (self->replica) ? cs_replica_get_applied (self->replica) : 0;
   cs_database_ask (self, backup_work, backup_done, g_steal_pointer (&task));
 }
 
@@ -98,7 +106,7 @@ cs_database_backup_async (CsDatabase          *self,
  * cs_database_backup_finish:
  * @self: a database
  * @result: as the callback got it
- * @error: %CLUSTER_ERROR_INVALID_ARGUMENT: the directory cannot be written; %CLUSTER_ERROR_FAILED
+ * @error: %CLUSTER_ERROR_INVALID_ARGUMENT: the directory cannot be written; %CLUSTER_ERROR_STORAGE_FULL: this disk lacks changes; %CLUSTER_ERROR_FAILED
  *
  * Returns: (transfer full): path of the copy, or %NULL
  */

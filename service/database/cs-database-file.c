@@ -220,6 +220,7 @@ write_mark (CsDatabaseFile *self,
   CsMark mark = { .database = self->database, .index = index, .incarnation = self->tables.meta.incarnation };
   g_autoptr(GError) error = NULL;
 
+  self->has_mark = TRUE;
   self->marked = index;
   self->marked_voters = mark.voters = cs_database_file_count_voters (self);
   if (!cs_mark_write (&mark, self->directory, &error))
@@ -262,14 +263,17 @@ cs_database_file_write (CsDatabaseFile    *self,
       if (operation->truncate_from != 0)
         self->last_index = MIN (self->last_index, operation->truncate_from - 1);
       self->last_index += operation->entries->len;
-      if (self->marked != 0 && (self->last_index >= self->marked + CS_DATABASE_FILE_MARK_ENTRIES
-                                || self->marked_voters != cs_database_file_count_voters (self)))
+      if (self->has_mark && (self->last_index >= self->marked + CS_DATABASE_FILE_MARK_ENTRIES
+                             || self->marked_voters != cs_database_file_count_voters (self)))
         cs_database_file_mark (self);
+      if (self->lacks_reserve && cs_reserve_can_be_spared (self->directory))
+        self->lacks_reserve = !cs_reserve_make (self->directory);
       return CS_OUTCOME_STORED;
     }
   if (g_error_matches (cause, CS_SQL_ERROR, CS_SQL_ERROR_FULL))
     {
       cs_reserve_drop (self->directory);
+      self->lacks_reserve = TRUE;
       if (is_untouched (self))
         {
           g_propagate_error (error, g_steal_pointer (&cause));

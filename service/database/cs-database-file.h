@@ -37,7 +37,9 @@ typedef struct
  * @tables: what is known about it
  * @last_index: the last entry on the disk
  * @loaded_index: the last entry that was there when it was opened
- * @marked: index in the mark; 0: this file has none
+ * @has_mark: the mark beside it is of this file
+ * @lacks_reserve: it was given up when the disk was full
+ * @marked: index in the mark
  * @marked_voters: number of voters in the mark
  *
  * An open database. Used by one thread at a time; every function waits for the disk.
@@ -51,6 +53,8 @@ typedef struct
   CsTables tables;
   guint64 last_index;
   guint64 loaded_index;
+  gboolean has_mark;
+  gboolean lacks_reserve;
   guint64 marked;
   guint64 marked_voters;
 } CsDatabaseFile;

@@ -264,7 +264,7 @@ snapshot_done (gpointer data)
 {
   CsDatabaseWork *work = data;
 
-  if (!work->is_carried_out && work->database->store != NULL && !work->database->has_failed)
+  if (!work->is_carried_out && work->database->store != NULL) /* the thread of the store still knows it */
     {
       cs_store_push (work->database->store, snapshot_work, snapshot_done, work);
       return;

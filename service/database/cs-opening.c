@@ -328,7 +328,7 @@ finish (Opening    *opening,
     {
       result->recovery = opening->recovery;
       cs_database_file_mark (result->file);
-      cs_reserve_make (opening->directory);
+      result->file->lacks_reserve = !cs_reserve_make (opening->directory);
     }
   else
     {

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <fcntl.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "cs-reserve.h"
@@ -31,6 +32,20 @@ cs_reserve_make (const char *directory)
   if (!ok)
     unlink (path);
   return ok;
+}
+
+/**
+ * cs_reserve_can_be_spared:
+ * @directory: of the database
+ *
+ * Returns: whether the disk has more room than what giving up the reserve has made
+ */
+gboolean
+cs_reserve_can_be_spared (const char *directory)
+{
+  struct statvfs status;
+
+  return statvfs (directory, &status) == 0 && (guint64) status.f_bavail * status.f_frsize >= 2 * (guint64) CS_RESERVE_BYTES;
 }
 
 /**

@@ -117,6 +117,7 @@ open_new (Install  *install,
   memset (&install->tables, 0, sizeof install->tables);
   file->database = g_strdup (file->tables.meta.database);
   file->last_index = file->loaded_index = file->tables.meta.applied;
+  file->lacks_reserve = old->lacks_reserve;
   install->file = file;
   cs_database_file_mark (file);
   cs_aside_prune (file->path, CS_SNAPSHOT_INSTALL_KEPT);

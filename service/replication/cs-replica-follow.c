@@ -10,6 +10,8 @@
 
 /* A follower takes what its leader has, and says when it is on the disk. */
 
+#define UNSTORED_BYTES_MAX (32 * 1024 * 1024)
+
 /*
  * cs_replica_nack:
  * @code: why what came cannot be taken
@@ -142,10 +144,11 @@ is_same_lineage (CsReplica  *self,
   return cs_log_get_last_index (&self->log) == 0 || (generation == self->generation && g_str_equal (lineage, self->lineage));
 }
 
+/* What a full disk does not take stays in memory, applied or not. */
 static gboolean
 has_too_much (CsReplica *self)
 {
-  return self->is_full && cs_replica_get_waiting_bytes (self) > CS_REPLICA_PENDING_BYTES_MAX;
+  return self->is_full && (cs_replica_get_waiting_bytes (self) > CS_REPLICA_PENDING_BYTES_MAX || self->log.bytes > UNSTORED_BYTES_MAX);
 }
 
 void

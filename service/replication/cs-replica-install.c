@@ -7,6 +7,7 @@
 
 /* A node that is too far behind takes a snapshot in the place of all it has. */
 
+#define RETRY_DOUBLINGS_MAX 5
 #define REFUSED G_MAXUINT32
 
 void
@@ -156,6 +157,7 @@ cs_replica_installed (CsReplica   *self,
   cs_replica_install_drop (self);
   if (outcome == CS_OUTCOME_STORED && operation->start != NULL)
     {
+      self->installs_without_room = 0;
       cs_replica_restart (self, operation->start);
       cs_replica_request_installed (self);
       cs_replica_elect_stored (self);
@@ -165,7 +167,9 @@ cs_replica_installed (CsReplica   *self,
   if (outcome == CS_OUTCOME_FULL)
     {
       self->is_full = TRUE;
-      self->retry_at = self->now.monotonic_us + CS_REPLICA_RETRY_US;
+      /* Room for an entry is no room for a snapshot, and each try fills the disk again. */
+      self->retry_at = self->now.monotonic_us + (CS_REPLICA_RETRY_US << MIN (self->installs_without_room, RETRY_DOUBLINGS_MAX));
+      self->installs_without_room++;
     }
   if (self->leader != 0)
     acknowledge (self, id, REFUSED);

@@ -254,6 +254,7 @@ struct _CsReplica
   gboolean is_reading;
   gboolean is_snapshotting;
   gboolean is_installing;
+  guint installs_without_room;
   GPtrArray *effects;      /* (element-type CsEffect): applied, not yet handed to the disk */
   gint64 flush_at;
   guint unchecked;         /* updates applied since the last CHECK */

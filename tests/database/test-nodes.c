@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cs-database-calls.h"
+#include "cs-mark.h"
 #include "nodes.h"
 
 /* Several databases in one process, with a network between them. */
@@ -157,6 +158,50 @@ START_TEST (it_catches_up_from_a_log_that_is_only_on_the_disk)
   nodes_wait_equal (&nodes);
   ck_assert_uint_eq (nodes_get (&nodes, 3, "/applications/a"), 30);
   ck_assert_uint_eq (nodes.all[3].replaced, 0);
+}
+END_TEST
+
+START_TEST (it_gets_past_an_entry_that_is_larger_than_what_is_read_at_once)
+{
+  CsTransaction *transaction = cs_transaction_new ();
+  g_autofree char *text = g_strnfill (900 * 1000, 'x');
+  Outcome outcome = { 0 };
+
+  nodes_close (&nodes, 3);
+  for (guint i = 0; i < 5; i++)
+    {
+      g_autofree char *key = g_strdup_printf ("/applications/large-%u", i);
+
+      cs_transaction_set (transaction, key, g_variant_new_string (text));
+    }
+  cs_database_submit (nodes.all[1].fixture.database, transaction, 0, outcome_cb, &outcome);
+  fixture_wait (&outcome);
+  ck_assert_ptr_null (outcome.error);
+  for (guint i = 1; i <= 3; i++)
+    nodes_set (&nodes, 1, "/applications/a", i);
+  nodes_close (&nodes, 1);
+  nodes_close (&nodes, 2);
+  for (guint i = 1; i <= 3; i++)
+    nodes_must_open (&nodes, i);
+  nodes_wait_equal (&nodes);
+  ck_assert_uint_eq (nodes_get (&nodes, 3, "/applications/a"), 3);
+}
+END_TEST
+
+static gboolean
+third_is_marked (gpointer data)
+{
+  CsMark mark;
+
+  cs_mark_read (&mark, nodes.all[3].fixture.directory);
+  cs_mark_clear (&mark);
+  return mark.voters == 3 && mark.index > 0;
+}
+
+/* Its power may fail before it ever stops in order; an older copy of its database must be known for that even then. */
+START_TEST (a_node_that_has_joined_has_its_mark_while_it_runs)
+{
+  nodes_run_until (third_is_marked, NULL, "the mark of node 3");
 }
 END_TEST
 
@@ -328,6 +373,8 @@ main (void)
   tcase_add_test (tcase, another_one_leads_when_the_leader_is_gone);
   tcase_add_test (tcase, a_node_that_was_away_catches_up_from_the_log);
   tcase_add_test (tcase, it_catches_up_from_a_log_that_is_only_on_the_disk);
+  tcase_add_test (tcase, it_gets_past_an_entry_that_is_larger_than_what_is_read_at_once);
+  tcase_add_test (tcase, a_node_that_has_joined_has_its_mark_while_it_runs);
   tcase_add_test (tcase, a_node_that_came_back_is_synced);
   tcase_add_test (tcase, alone_it_says_who_is_missing);
   tcase_add_test (tcase, a_linearizable_read_has_all_that_was_done_before);
