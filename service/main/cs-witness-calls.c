@@ -224,7 +224,7 @@ looked_here (GObject      *source,
   Choice *choice = user_data;
   gboolean is_there = cs_witness_client_finish (result, &choice->error);
 
-  if (!is_there && choice->owner->cluster != NULL && !g_error_matches (choice->error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
+  if (!is_there && choice->owner->cluster != NULL && g_error_matches (choice->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     {
       g_clear_error (&choice->error);
       create (choice);
@@ -350,6 +350,8 @@ set_witness (CsWitnessCalls *self,
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("The witness is being changed at this moment"));
   else if (!cs_database_has_contact (self->database))
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM, _("This node is not in contact with the majority"));
+  else if (!cs_database_is_synced (self->database)) /* it would not know the witness that there is, and overwrite it */
+    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("This node has not caught up with the others yet; try again, or ask another node"));
   else if (!g_str_equal (kind, "none") && !g_str_equal (kind, "disk"))
     error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                          _("“%s” is no kind of witness: there are “disk” and “none”. A file on a share that every node has mounted is a “disk”; a third machine votes as a node"), kind);

@@ -11,6 +11,7 @@ struct _CsWitness
   CsDatabase *database;
   CsWitnessChanged changed; /* NULL: nobody listens any more */
   gpointer user_data;
+  gboolean is_exchanging;
   char *problem;     /* (nullable): why it cannot be reached */
 };
 
@@ -40,6 +41,14 @@ note_problem (CsWitness    *self,
   self->problem = g_strdup (message);
 }
 
+/* A disk that is the witness no longer is to be free for other use. */
+static void
+let_go_if_none (CsWitness *self)
+{
+  if (!self->is_exchanging && cs_database_get_witness_state (self->database) == CS_WITNESS_NONE)
+    cs_witness_client_hang_up (self->client);
+}
+
 static void
 exchanged (GObject      *source,
            GAsyncResult *result,
@@ -49,10 +58,12 @@ exchanged (GObject      *source,
   g_autoptr(GError) error = NULL;
   g_autoptr(GArray) blocks = cs_witness_client_exchange_finish (result, &error);
 
+  self->is_exchanging = FALSE;
   if (self->changed != NULL)
     {
       note_problem (self, error);
       cs_database_witness_answered (self->database, blocks);
+      let_go_if_none (self);
     }
   if (self->changed != NULL)
     self->changed (self->user_data);
@@ -72,6 +83,7 @@ witness_cb (CsDatabase           *database,
             const CsWitnessOrder *order,
             CsWitness            *self)
 {
+  self->is_exchanging = TRUE;
   cs_witness_client_exchange_async (self->client, get_path (self), order, exchanged, g_rc_box_acquire (self));
 }
 
@@ -99,6 +111,7 @@ cs_witness_new (const char       *socket_path,
   self->changed = changed;
   self->user_data = user_data;
   g_signal_connect (database, "witness", G_CALLBACK (witness_cb), self);
+  g_signal_connect_swapped (database, "lease-changed", G_CALLBACK (let_go_if_none), self); /* with each heartbeat */
   return self;
 }
 

@@ -51,7 +51,7 @@ cs_corosync_conf_new (const char *cluster_name)
 gboolean
 cs_corosync_conf_has_witness (CsCorosyncConf *self)
 {
-  return self->device != NULL && strstr (self->device, CS_COROSYNC_WITNESS) != NULL;
+  return self->device != NULL && strstr (self->device, " model: " CS_COROSYNC_WITNESS "\n") != NULL;
 }
 
 /**

@@ -67,6 +67,18 @@ cs_witness_client_free (CsWitnessClient *self)
   g_atomic_rc_box_release_full (self, clear);
 }
 
+/**
+ * cs_witness_client_hang_up:
+ * @self: a client with no exchange under way
+ *
+ * Lets cluster-witness end, and so close the disk. The next exchange starts another.
+ */
+void
+cs_witness_client_hang_up (CsWitnessClient *self)
+{
+  g_clear_object (&self->socket);
+}
+
 static void
 call_free (gpointer data)
 {

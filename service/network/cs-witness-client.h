@@ -20,6 +20,7 @@ typedef struct _CsWitnessClient CsWitnessClient;
 
 CsWitnessClient *cs_witness_client_new             (const char *socket_path, const char *cluster);
 void             cs_witness_client_free            (CsWitnessClient *self);
+void             cs_witness_client_hang_up         (CsWitnessClient *self);
 
 void             cs_witness_client_create_async    (CsWitnessClient *self, const char *path, const char *witness, GAsyncReadyCallback callback, gpointer user_data);
 void             cs_witness_client_look_async      (CsWitnessClient *self, const char *path, const char *witness, GAsyncReadyCallback callback, gpointer user_data);

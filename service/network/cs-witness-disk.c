@@ -71,19 +71,20 @@ fail (GError     **error,
       const char  *path,
       int          number)
 {
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, format, path, g_strerror (number));
+  g_set_error (error, CLUSTER_ERROR, number == ENOENT || number == ENODATA ? CLUSTER_ERROR_NOT_FOUND : CLUSTER_ERROR_FAILED, format, path, g_strerror (number));
   return FALSE;
 }
 
 static gboolean
-read_all (CsWitnessDisk  *self,
-          GError        **error)
+read_first (CsWitnessDisk  *self,
+            gsize           size,
+            GError        **error)
 {
   gsize done = 0;
 
-  while (done < CS_WITNESS_BYTES)
+  while (done < size)
     {
-      gssize n = pread (self->fd, self->memory + done, CS_WITNESS_BYTES - done, done);
+      gssize n = pread (self->fd, self->memory + done, size - done, done);
 
       if (n < 0 && errno == EINTR)
         continue;
@@ -181,6 +182,15 @@ make_room (CsWitnessDisk  *self,
   return FALSE;
 }
 
+/* In what was read: what a witness has written. RAID and others leave the first sector of a disk as they find it. */
+static void
+blank_out (CsWitnessDisk *self)
+{
+  for (gsize at = 0; at < CS_WITNESS_BYTES; at += SECTOR)
+    if (at == 0 || ((const Sector *) (self->memory + at))->magic == GUINT64_TO_LE (BLOCK_MAGIC))
+      memset (self->memory + at, 0, sizeof (Sector));
+}
+
 /* Nothing is overwritten but nothing, and what was a witness of this very cluster. */
 static gboolean
 check_free (CsWitnessDisk  *self,
@@ -189,16 +199,16 @@ check_free (CsWitnessDisk  *self,
 {
   const Sector *head = (const Sector *) self->memory;
 
-  if (!read_all (self, error))
+  if (!read_first (self, CS_WITNESS_BYTES, error))
     return FALSE;
-  if (is_sound (head, HEAD_MAGIC) && g_str_equal (head->cluster, cluster))
-    return TRUE;
-  if (is_sound (head, HEAD_MAGIC))
+  if (is_sound (head, HEAD_MAGIC) && !g_str_equal (head->cluster, cluster))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
                    _("%s is the witness of another cluster (%s). If that one is gone for good, empty it: dd if=/dev/zero of=%s bs=4096 count=128 conv=notrunc"), self->path, head->cluster, self->path);
       return FALSE;
     }
+  if (is_sound (head, HEAD_MAGIC))
+    blank_out (self);
   for (gsize i = 0; i < CS_WITNESS_BYTES; i++)
     if (self->memory[i] != 0)
       {
@@ -269,7 +279,7 @@ cs_witness_disk_open (const char  *path,
   g_autoptr(GArray) blocks = NULL;
   const Sector *head;
 
-  if (self == NULL || !read_all (self, error))
+  if (self == NULL || !read_first (self, CS_WITNESS_BYTES, error))
     return NULL;
   self->witness = g_strdup (witness);
   head = (const Sector *) self->memory;
@@ -281,6 +291,22 @@ cs_witness_disk_open (const char  *path,
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
                _("What is at %s on this machine is not the witness of the cluster; every node must have the same disk or file there"), path);
   return NULL;
+}
+
+/* Fails when it is not this witness any more. */
+static gboolean
+read_own (CsWitnessDisk  *self,
+          gsize           size,
+          GError        **error)
+{
+  const Sector *head = (const Sector *) self->memory;
+
+  if (!read_first (self, size, error))
+    return FALSE;
+  if (is_sound (head, HEAD_MAGIC) && g_str_equal (head->witness, self->witness))
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The witness on %s was overwritten"), self->path);
+  return FALSE;
 }
 
 /* The newer of the two sectors of @node; NULL: it has written nothing. */
@@ -313,15 +339,9 @@ cs_witness_disk_read (CsWitnessDisk  *self,
                       GError        **error)
 {
   g_autoptr(GArray) blocks = g_array_new (FALSE, TRUE, sizeof (CsWitnessBlock));
-  const Sector *head = (const Sector *) self->memory;
 
-  if (!read_all (self, error))
+  if (!read_own (self, CS_WITNESS_BYTES, error))
     return NULL;
-  if (!is_sound (head, HEAD_MAGIC) || !g_str_equal (head->witness, self->witness))
-    {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The witness on %s was overwritten"), self->path);
-      return NULL;
-    }
   for (guint32 node = 1; node <= CS_WITNESS_NODES_MAX; node++)
     {
       const Sector *sector = find_newest (self, node);
@@ -361,6 +381,8 @@ cs_witness_disk_write (CsWitnessDisk         *self,
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("A witness has places for the nodes 1 to %d, and this is node %u"), CS_WITNESS_NODES_MAX, block->node);
       return FALSE;
     }
+  if (!read_own (self, SECTOR, error)) /* somebody may have made a file system there */
+    return FALSE;
   sequence = ++self->sequences[block->node];
   memset (self->memory, 0, SECTOR);
   sector->magic = GUINT64_TO_LE (BLOCK_MAGIC);

@@ -88,5 +88,8 @@ step "without a witness again"
 on n2 cluster quorum witness none
 within 30 witness_is n1 none
 within 30 has_voters n1 2
+has_let_go () { ! on "$1" pgrep --exact cluster-witness; }
+within 30 has_let_go n1
+within 30 has_let_go n2
 writes n2 last
 step "done"

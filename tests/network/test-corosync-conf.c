@@ -89,6 +89,10 @@ START_TEST (the_witness_votes_unless_another_device_does)
   read->device = g_strdup ("    model: net\n");
   cs_corosync_conf_set_witness (read, TRUE);
   ck_assert_str_eq (read->device, "    model: net\n");
+  g_free (read->device);
+  read->device = g_strdup ("    model: net\n    net {\n      host: " CS_COROSYNC_WITNESS "\n    }\n");
+  cs_corosync_conf_set_witness (read, FALSE);
+  ck_assert_ptr_nonnull (read->device);
 }
 END_TEST
 

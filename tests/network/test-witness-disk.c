@@ -236,6 +236,46 @@ START_TEST (one_writes_at_a_time)
 }
 END_TEST
 
+START_TEST (a_former_witness_that_has_another_use_is_not_overwritten)
+{
+  g_autoptr(GError) error = NULL;
+
+  create ("c", "w");
+  spoil (1);
+  ck_assert (!cs_witness_disk_create (path, "c", "new", &error));
+  ck_assert_msg (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY), "%s", error->message);
+}
+END_TEST
+
+START_TEST (nothing_is_written_into_what_has_taken_its_place)
+{
+  g_autoptr(CsWitnessDisk) disk = NULL;
+  g_autofree char *before = NULL, *after = NULL;
+  CsWitnessBlock block = { .node = 1, .promised = 100 };
+
+  create ("c", "w");
+  disk = open_it ();
+  spoil (0);
+  ck_assert (g_file_get_contents (path, &before, NULL, NULL));
+  ck_assert (!cs_witness_disk_write (disk, &block, NULL));
+  ck_assert (g_file_get_contents (path, &after, NULL, NULL));
+  ck_assert_int_eq (memcmp (after, before, CS_WITNESS_BYTES), 0);
+}
+END_TEST
+
+/* Only then is a new one made: after any other error the present one may be there. */
+START_TEST (where_there_is_none_that_is_said)
+{
+  g_autoptr(GError) missing = NULL, empty = NULL;
+
+  ck_assert_ptr_null (cs_witness_disk_open (path, "c", "w", &missing));
+  ck_assert (g_error_matches (missing, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND));
+  ck_assert (g_file_set_contents (path, "", 0, NULL));
+  ck_assert_ptr_null (cs_witness_disk_open (path, "c", "w", &empty));
+  ck_assert (g_error_matches (empty, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -251,6 +291,9 @@ main (void)
   tcase_add_test (tcase, a_witness_belongs_to_one_cluster);
   tcase_add_test (tcase, another_one_is_noticed);
   tcase_add_test (tcase, one_writes_at_a_time);
+  tcase_add_test (tcase, a_former_witness_that_has_another_use_is_not_overwritten);
+  tcase_add_test (tcase, nothing_is_written_into_what_has_taken_its_place);
+  tcase_add_test (tcase, where_there_is_none_that_is_said);
   tcase_set_timeout (tcase, 60);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);
