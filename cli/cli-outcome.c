@@ -134,8 +134,12 @@ print_result (const CliOutcome *self,
   g_autofree char *made = NULL;
   g_autofree char *clean = cli_terminal_clean (&context->out, self->call->reference);
   const char *path = "/", *file = NULL, *token = NULL;
+  g_autofree const char **warnings = NULL;
   guint64 revision = 0;
 
+  g_variant_lookup (self->result, "warnings", "^a&s", &warnings);
+  for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
+    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, "%s\n", warnings[i]);
   g_variant_lookup (self->result, "object", "&o", &path);
   g_variant_lookup (self->result, "path", "&s", &file);
   g_variant_lookup (self->result, "revision", "t", &revision);

@@ -173,8 +173,9 @@ cli_setup_run_create (CliCommand  *command,
   g_auto(GStrv) addresses = context->options->address != NULL ? g_strdupv (context->options->address) : no_addresses ();
   g_autofree char *done = g_strdup_printf (_("The cluster “%s” is made"), command->words[0]);
   GVariantDict properties;
+  CliExit code;
 
-  if (!belongs_to_none (context, error))
+  if (!belongs_to_none (context, error) || (*addresses != NULL && !check_machine (context, command->words[0], NULL, (const char *const *) addresses, error)))
     return CLI_EXIT_REFUSED;
   g_variant_dict_init (&properties, NULL);
   g_variant_dict_insert (&properties, "addresses", "^as", addresses);
@@ -183,11 +184,37 @@ cli_setup_run_create (CliCommand  *command,
     g_variant_dict_insert (&properties, "node", "s", context->options->node);
   if (!call (command, "Create", g_variant_new ("(s@a{sv})", command->words[0], g_variant_dict_end (&properties)), error))
     return CLI_EXIT_GENERAL;
-  return show_cluster (context, done, error);
+  code = show_cluster (context, done, error);
+  if (code == CLI_EXIT_DONE && !cli_context_is_json (context))
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", _("Other machines come with “cluster join”. Firewalls must let UDP 5405 to 5412 through between the nodes."));
+  return code;
+}
+
+static const char *
+get_node_name (CliContext *context)
+{
+  return context->options->node != NULL ? context->options->node : g_get_host_name ();
+}
+
+/* What the cluster has found on its way to this machine. */
+static void
+print_warnings (CliContext *context,
+                JsonNode   *answer)
+{
+  g_autoptr(JsonNode) found = json_path_query ("$.items[0].warnings[*]", answer, NULL);
+  JsonArray *warnings = json_node_get_array (found);
+
+  for (guint i = 0; i < json_array_get_length (warnings); i++)
+    {
+      g_autofree char *clean = cli_terminal_clean (&context->err, json_array_get_string_element (warnings, i));
+
+      cli_terminal_print (&context->err, CLI_COLOUR_WARNING, "%s\n", clean);
+    }
 }
 
 static char *
-find_token (const char  *output,
+find_token (CliContext  *context,
+            const char  *output,
             const char  *host,
             GError     **error)
 {
@@ -199,7 +226,10 @@ find_token (const char  *output,
     found = json_path_query ("$.items[0].token", json_parser_get_root (parser), NULL);
   tokens = found != NULL ? json_node_get_array (found) : NULL;
   if (tokens != NULL && json_array_get_length (tokens) == 1)
-    return g_strdup (json_array_get_string_element (tokens, 0));
+    {
+      print_warnings (context, json_parser_get_root (parser));
+      return g_strdup (json_array_get_string_element (tokens, 0));
+    }
   g_clear_error (error);
   g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("version: what “cluster node add” on “%s” answers cannot be understood; both machines must have the same version"), host);
   return NULL;
@@ -241,12 +271,11 @@ fetch_token (CliContext         *context,
              GError            **error)
 {
   g_autoptr(GPtrArray) words = g_ptr_array_new_with_free_func (g_free);
-  const char *name = context->options->node != NULL ? context->options->node : g_get_host_name ();
   g_autofree char *output = NULL, *speaks = NULL;
 
   for (guint i = 0; i < 4; i++)
     g_ptr_array_add (words, g_strdup (((const char *const[]) { "cluster", "--json=short", "node", "add" })[i]));
-  g_ptr_array_add (words, g_strdup (name));
+  g_ptr_array_add (words, g_strdup (get_node_name (context)));
   for (; *addresses != NULL; addresses++)
     g_ptr_array_add (words, g_strdup_printf ("--address=%s", *addresses));
   speaks = make_speaks (context);
@@ -256,7 +285,7 @@ fetch_token (CliContext         *context,
   output = cli_ssh_run (host, (const char *const *) words->pdata, cli_context_may_ask (context), error);
   if (output == NULL && error != NULL)
     make_readable (host, error);
-  return output != NULL ? find_token (output, host, error) : NULL;
+  return output != NULL ? find_token (context, output, host, error) : NULL;
 }
 
 static char *
@@ -303,7 +332,7 @@ get_token (CliContext   *context,
       if (addresses[0] == NULL)
         return NULL;
     }
-  if (!check_machine (context, context->options->node != NULL ? context->options->node : g_get_host_name (), host, (const char *const *) addresses, error))
+  if (!check_machine (context, get_node_name (context), host, (const char *const *) addresses, error))
     return NULL;
   return fetch_token (context, host, (const char *const *) addresses, error);
 }
@@ -331,9 +360,12 @@ cli_setup_run_join (CliCommand  *command,
   g_variant_dict_init (&properties, NULL);
   g_variant_dict_insert (&properties, "token", "s", token);
   g_variant_dict_insert (&properties, "replace", "b", context->options->replace);
-  if (!call (command, "Join", g_variant_new ("(s@a{sv})", host != NULL ? host : "", g_variant_dict_end (&properties)), error))
-    return CLI_EXIT_GENERAL;
-  return show_cluster (context, _("This machine has joined the cluster"), error);
+  if (call (command, "Join", g_variant_new ("(s@a{sv})", host != NULL ? host : "", g_variant_dict_end (&properties)), error))
+    return show_cluster (context, _("This machine has joined the cluster"), error);
+  if (context->options->token == NULL && context->options->token_file == NULL)
+    g_prefix_error (error, _("“%1$s” is in the cluster's list of nodes now, but has not joined (repeat this command, or take it out there with “cluster node evict %1$s”): "),
+                    get_node_name (context));
+  return CLI_EXIT_GENERAL;
 }
 
 /**

@@ -294,7 +294,7 @@
       @options: options of every changing method (see org.cluster.Cluster)
       @job: the operation that goes on, or `/` when nothing is left to do
       @result: `revision` (t), `object` (o) the node, `token` (s): what Setup.Join of the machine needs,
-        a secret; `plan` (a{sv}) when it was asked for
+        a secret; `warnings` (as): what may keep it from joining, as a firewall; `plan` (a{sv}) when it was asked for
 
       Takes a machine into the list of nodes. The machine must be reachable; it becomes a member by
       Setup.Join there. Called again for a node that has not come yet, it gives another token.

@@ -38,6 +38,7 @@ typedef struct
   GVariant *properties; /* without what is not the engine's */
   guint64 revision;
   char *object;         /* (nullable): the new node */
+  GPtrArray *warnings;  /* (element-type utf8): what the checks have found that does not stop it */
   guint n_asked;        /* nodes that have not yet said whether they know it */
   gboolean all_know;
   gint64 limit_us;
@@ -105,6 +106,7 @@ adding_free (Adding *adding)
   cs_request_unref (adding->request);
   g_free (adding->name);
   g_free (adding->object);
+  g_ptr_array_unref (adding->warnings);
   g_clear_error (&adding->error);
   g_variant_unref (adding->properties);
   g_rc_box_release_full (adding->adding, clear);
@@ -146,6 +148,7 @@ key_read (GObject      *source,
     g_variant_dict_insert (&answer, "revision", "t", adding->revision);
   g_variant_dict_insert (&answer, "object", "o", adding->object);
   g_variant_dict_insert (&answer, "token", "s", token);
+  g_variant_dict_insert_value (&answer, "warnings", g_variant_new_strv ((const char *const *) adding->warnings->pdata, adding->warnings->len));
   cs_request_return (adding->request, g_variant_new ("(o@a{sv})", "/", g_variant_dict_end (&answer)));
 }
 
@@ -272,8 +275,10 @@ commit (Adding *adding)
   adding->adding->carry_out (request, adding->adding->user_data);
 }
 
+/* Returns: (transfer full) (nullable): the first error */
 static GError *
-first_error (GVariant *findings)
+read_findings (GVariant  *findings,
+               GPtrArray *warnings)
 {
   for (gsize i = 0; i < g_variant_n_children (findings); i++)
     {
@@ -286,6 +291,8 @@ first_error (GVariant *findings)
       g_variant_lookup (finding, "advice", "&s", &advice);
       if (g_str_equal (severity, "error"))
         return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, "%s: %s; %s", topic, what, advice);
+      if (g_str_equal (severity, "warning"))
+        g_ptr_array_add (warnings, g_strdup_printf ("%s: %s. %s", topic, what, advice));
     }
   return NULL;
 }
@@ -302,7 +309,7 @@ examined (GObject      *source,
   if (told != NULL)
     findings = g_variant_lookup_value (told, "findings", G_VARIANT_TYPE ("aa{sv}"));
   if (findings != NULL)
-    error = first_error (findings);
+    error = read_findings (findings, adding->warnings);
   if (error == NULL && adding->adding->list == NULL)
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The service ends at this moment"));
   if (error != NULL)
@@ -477,6 +484,7 @@ cs_add_node_handle (CsAddNode *self,
   adding->adding = g_rc_box_acquire (self);
   adding->request = cs_request_ref (request);
   adding->name = g_strdup (name);
+  adding->warnings = g_ptr_array_new_with_free_func (g_free);
   adding->properties = take_clock (given, &clock);
   adding->object = waiting != NULL ? g_strdup (waiting->path) : NULL;
   if (request->plan)

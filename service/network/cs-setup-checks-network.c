@@ -156,23 +156,47 @@ cs_setup_check_host (const char      *host,
   g_resolver_free_addresses (addresses);
 }
 
+/* Returns: (transfer full) (nullable): a socket that is connected */
+static GSocket *
+open_socket (const char   *from,
+             const char   *to,
+             guint16       port,
+             GSocketType   type,
+             GError      **error)
+{
+  g_autoptr(GSocketAddress) own = g_inet_socket_address_new_from_string (from, 0), other = g_inet_socket_address_new_from_string (to, port);
+  g_autoptr(GSocket) socket = own != NULL && other != NULL ? g_socket_new (g_socket_address_get_family (own), type, G_SOCKET_PROTOCOL_DEFAULT, NULL) : NULL;
+
+  if (socket == NULL)
+    return NULL;
+  g_socket_set_timeout (socket, REACH_TIMEOUT_S);
+  return g_socket_bind (socket, own, FALSE, NULL) && g_socket_connect (socket, other, NULL, error) ? g_steal_pointer (&socket) : NULL;
+}
+
 /* A refusal, too, comes from a machine that is there. */
 static gboolean
 answers (const char *from,
          const char *to,
          guint16     port)
 {
-  g_autoptr(GSocketAddress) own = g_inet_socket_address_new_from_string (from, 0), other = g_inet_socket_address_new_from_string (to, port);
-  g_autoptr(GSocket) socket = NULL;
   g_autoptr(GError) error = NULL;
+  g_autoptr(GSocket) socket = open_socket (from, to, port, G_SOCKET_TYPE_STREAM, &error);
 
-  if (own == NULL || other == NULL)
-    return FALSE;
-  socket = g_socket_new (g_socket_address_get_family (own), G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, NULL);
-  if (socket == NULL)
-    return FALSE;
-  g_socket_set_timeout (socket, REACH_TIMEOUT_S);
-  return g_socket_bind (socket, own, FALSE, NULL) && (g_socket_connect (socket, other, NULL, &error) || g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED));
+  return socket != NULL || g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED);
+}
+
+/* A firewall that is set up rightly lets nothing but that through. Nobody listens yet, and so the machine says. */
+static gboolean
+refuses_datagram (const char *from,
+                  const char *to,
+                  guint16     port)
+{
+  g_autoptr(GSocket) socket = open_socket (from, to, port, G_SOCKET_TYPE_DATAGRAM, NULL);
+  g_autoptr(GError) error = NULL;
+  char byte = 0;
+
+  return socket != NULL && g_socket_send (socket, &byte, 1, NULL, NULL) == 1 && g_socket_receive (socket, &byte, 1, NULL, &error) < 0
+         && g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED);
 }
 
 /**
@@ -181,7 +205,7 @@ answers (const char *from,
  * @to: (array zero-terminated=1): another machine's, in the same order
  * @findings: gets what is found
  *
- * Whether that machine answers on every network. Waits, at most 4 s for each.
+ * Whether that machine answers on every network. Waits, at most 6 s for each.
  */
 void
 cs_setup_check_peers (const char *const *from,
@@ -190,7 +214,7 @@ cs_setup_check_peers (const char *const *from,
 {
   for (guint i = 0; from[i] != NULL && to[i] != NULL; i++)
     {
-      if (answers (from[i], to[i], COROSYNC_PORT))
+      if (answers (from[i], to[i], COROSYNC_PORT) || refuses_datagram (from[i], to[i], COROSYNC_PORT + i))
         continue;
       if (answers (from[i], to[i], SSH_PORT))
         cs_setup_findings_add (findings, "warning", "network", _("Let UDP 5405 to 5412 through between the nodes"),

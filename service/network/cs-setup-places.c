@@ -69,7 +69,7 @@ cs_setup_places_read_conf (const CsSetupPlaces  *self,
 
   if (bytes == NULL)
     return NULL;
-  text = g_strndup (g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes));
+  text = g_bytes_get_size (bytes) > 0 ? g_strndup (g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes)) : g_strdup ("");
   conf = cs_corosync_conf_parse (text, error);
   if (conf == NULL)
     g_prefix_error (error, "%s/%s: ", file.directory, file.name);

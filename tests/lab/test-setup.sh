@@ -86,6 +86,9 @@ refused 'no cluster' on n1 cluster group create web
 step "what cannot work is refused before anything is changed"
 refused 'network: ' on n1 cluster create Lab --address=10.77.1.9
 refused 'network: ' on n1 cluster create Lab
+on n4 touch /etc/corosync/corosync.conf
+refused 'configuration: ' on n4 cluster create Lab --address=10.77.1.4
+on n4 rm /etc/corosync/corosync.conf
 refused 'name: ' on n2 cluster join no-such-host
 refused 'no cluster' on n2 cluster join n1
 has_nothing n1 || wrong "n1 was changed"
@@ -93,7 +96,7 @@ has_nothing n2 || wrong "n2 was changed"
 on n1 systemctl is-active --quiet corosync && wrong "Corosync runs on n1"
 
 step "a cluster of one"
-on n1 cluster create Lab --address=10.77.1.1 --address=10.77.2.1
+[[ "$(on n1 cluster create Lab --address=10.77.1.1 --address=10.77.2.1)" == *"UDP 5405"* ]] || wrong "it is not made, or there is no word of firewalls"
 is_setup n1 running || wrong "n1 is $(setup_state n1)"
 within 30 is_up n1 n1
 [ "$(on n1 stat -c '%a %U' /etc/corosync/authkey)" = '400 root' ] || wrong "the key is not root's alone"
@@ -112,8 +115,24 @@ on n1 systemctl start ssh
 [ "$(on n1 cluster node list -g Name | wc -l)" = 1 ] || wrong "the list of nodes has changed: $(on n1 cluster node list)"
 has_nothing n2 || wrong "n2 was changed"
 
-step "over ssh, with two networks"
-on n2 cluster join n1 --address=10.77.1.2 --address=10.77.2.2
+step "a firewall is named, and so is what is left of the attempt"
+wall () { on n2 nft "add table inet wall; flush table inet wall; add chain inet wall input { type filter hook input priority 0; }; add rule inet wall input $1 drop"; }
+wall 'th dport 5405-5412'
+! said=$(on n2 cluster join n1 --address=10.77.1.2 --address=10.77.2.2 2>&1) || wrong "it has joined through a firewall"
+echo "$said"
+[[ $said == *"a firewall seems to be between them"*"cluster node evict n2"*"met no other node"* ]] || wrong "that does not say it all"
+has_nothing n2 || wrong "n2 was changed"
+
+step "a node that has not come costs Corosync no quorum"
+conf_of n1 | grep -q 10.77.1.2 || wrong "Corosync does not know n2"
+has_votes n1 1 || wrong "Corosync expects $(votes_of n1) votes"
+on n1 corosync-quorumtool -s | grep -q '^Quorate: *Yes' || wrong "Corosync has lost its quorum"
+
+step "over ssh, with two networks, and through a firewall that is as it was advised"
+wall 'tcp dport 5405-5412'
+said=$(on n2 cluster join n1 --address=10.77.1.2 --address=10.77.2.2 2>&1) || wrong "$said"
+[[ $said != *firewall* ]] || wrong "$said"
+on n2 nft delete table inet wall
 within 30 is_up n1 n2
 within 30 is_up n2 n1
 within 30 has_votes n1 2
