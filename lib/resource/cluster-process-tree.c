@@ -285,7 +285,7 @@ cluster_process_tree_is_empty (ClusterResource *resource)
 {
   const Tree tree = get_tree (resource);
 
-  return is_empty (&tree);
+  return !was_used (&tree) || is_empty (&tree);
 }
 
 /**

@@ -145,20 +145,28 @@ cs_entry_terminate (CsCall *call)
     }
   else if (call->error != NULL && cluster_resource_was_started (call->instance->resource))
     cluster_resource_signal_remains (call->instance->resource, "%s", call->error->message);
+  g_clear_error (&call->error);
   cs_entry_kill (call);
+  if (call->error != NULL)
+    cluster_resource_signal_remains (call->instance->resource, "%s", call->error->message);
 }
 
 /**
  * cs_entry_kill:
  * @call: the call
  *
- * Kills what is left of the resource's processes, and reads its checkpoints as they are then.
+ * Kills what is left of the resource's processes, and reads its checkpoints as they are then. It fails while one is there: that may still finish a write.
  */
 void
 cs_entry_kill (CsCall *call)
 {
   cluster_process_tree_kill (call->instance->resource);
   look (call, TRUE);
+  if (cluster_process_tree_is_empty (call->instance->resource))
+    return;
+  call->result = CLUSTER_RESOURCE_FAILED;
+  g_clear_error (&call->error);
+  g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("its processes were killed and are still there; a device or file server that they wait for does not answer"));
 }
 
 /**

@@ -168,7 +168,9 @@ late_killed_cb (CsCall   *call,
   CsHosted *self = user_data;
 
   cs_hosted_tell_saved (self, call);
-  if (!self->is_terminating)
+  if (call->error != NULL)
+    cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, call->error->message);
+  else if (!self->is_terminating)
     cs_hosted_enter (self, CS_RESOURCE_OFFLINE, NULL);
   cs_hosted_call_ended (self);
   cs_hosted_unref (self);
@@ -328,8 +330,11 @@ GVariant *
 cs_hosted_to_held (CsHosted *self)
 {
   CsResourceState state = self->is_terminating ? CS_RESOURCE_OFFLINE_PENDING : self->state; /* failed would mean down */
+  guint64 run = self->next != NULL ? self->next->run : self->run;
 
-  return g_variant_new ("(stus)", self->instance.resource->id, self->run, state, self->message != NULL ? self->message : "");
+  if (self->next != NULL) /* it waits behind a check, and its outcome is what will be told */
+    state = self->next->kind == CS_ORDER_ONLINE ? CS_RESOURCE_ONLINE_PENDING : CS_RESOURCE_OFFLINE_PENDING;
+  return g_variant_new ("(stus)", self->instance.resource->id, run, state, self->message != NULL ? self->message : "");
 }
 
 /**

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# A file system that cannot be unmounted is not called offline, and people are told how to go on.
+# A file system that cannot be unmounted, or a process that cannot be killed, is not called offline, and people are told how to go on.
 set -euo pipefail
 source_dir=${CLUSTER_SOURCE_DIR:?the source directory}
 [ "$(id -u)" = 0 ] || { echo "needs root, to mount file systems"; exit 77; }
@@ -36,3 +36,20 @@ get_stuck "$place/new"
 cluster resource confirm-offline data --confirm="$(cluster -g Name cluster show)" >/dev/null
 within $limit_seconds is_offline || die "it is not believed"
 umount --recursive "$place/new"
+
+step "a process that no signal ends"
+mkdir "$place/frozen"
+mkfs.ext4 -q "$place/image" 4m >/dev/null
+mount -o loop "$place/image" "$place/frozen"
+fsfreeze --freeze "$place/frozen"
+exec {frost}> >(setsid sh -c "cat; fsfreeze --unfreeze '$place/frozen'; umount --lazy '$place/frozen'") # however this test ends
+cluster group create app >/dev/null
+cluster resource create writer --group app --type generic-application "CommandLine=touch $place/frozen/file" StopTimeoutMs=100 >/dev/null
+cluster online app >/dev/null
+within $limit_seconds pgrep --runstates D --full "^touch $place" >/dev/null || die "it does not wait"
+cluster offline app --no-wait >/dev/null
+tells_of_processes () { [[ $(cluster explain app) == *"killed and are still there"* ]]; }
+within $((limit_seconds + 40)) tells_of_processes || die "it says: $(cluster explain app)"
+exec {frost}>&-
+is_gone () { [ "$(cluster -g State resource show writer)" = offline ]; }
+within $limit_seconds is_gone || die "it is not tried again"
