@@ -174,6 +174,20 @@ cs_active_record_orphan (CsActiveRecord *self,
 }
 
 /**
+ * cs_active_record_is_orphan:
+ * @self: a record
+ * @resource_id: a resource
+ *
+ * Returns: whether a monitor that is gone may have left something of it
+ */
+gboolean
+cs_active_record_is_orphan (CsActiveRecord *self,
+                            const char     *resource_id)
+{
+  return g_hash_table_contains (self->orphans, resource_id);
+}
+
+/**
  * cs_active_record_adopt:
  * @self: a record
  * @resource_id: a resource that its module has brought online or ended

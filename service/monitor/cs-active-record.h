@@ -19,6 +19,7 @@ CsActiveRecord *cs_active_record_open   (const char *run_dir, GError **error);
 void            cs_active_record_free   (CsActiveRecord *self);
 void            cs_active_record_add    (CsActiveRecord *self, const char *resource_id);
 void            cs_active_record_orphan (CsActiveRecord *self, const char *resource_id);
+gboolean        cs_active_record_is_orphan (CsActiveRecord *self, const char *resource_id);
 void            cs_active_record_adopt  (CsActiveRecord *self, const char *resource_id);
 void            cs_active_record_remove (CsActiveRecord *self, const char *resource_id);
 

@@ -24,6 +24,7 @@ typedef struct
   CsMonitorPool *pool;
   gboolean is_awaited;
   gboolean is_asked;
+  gboolean has_attached; /* before, it gets no order */
   guint n_active;
   guint idle_timeout;
 } CsPoolMember;
@@ -113,6 +114,7 @@ CsPoolRoute  *cs_pool_route_add       (CsMonitorPool          *pool,
                                        CsPoolMember           *member);
 void          cs_pool_route_set_state (CsPoolRoute            *route,
                                        CsResourceState         state);
+void          cs_pool_route_leave (CsPoolRoute *route);
 void          cs_pool_route_free      (CsPoolRoute            *route);
 void          cs_pool_emit_report     (CsMonitorPool          *pool,
                                        CsReport               *report);

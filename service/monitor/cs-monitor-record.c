@@ -222,6 +222,31 @@ cs_monitor_record_note_resource (const CsMonitorRecord *self,
 }
 
 /**
+ * cs_monitor_record_forget_resource:
+ * @self: a record
+ * @run_dir: directory of sockets and records
+ * @resource_id: a resource of which the monitor has no process, and will have none
+ *
+ * Undoes cs_monitor_record_note_resource().
+ */
+void
+cs_monitor_record_forget_resource (const CsMonitorRecord *self,
+                                   const char            *run_dir,
+                                   const char            *resource_id)
+{
+  g_autofree char *path = dup_path (run_dir, self->instance, ".held");
+  g_auto(GStrv) noted = cs_monitor_record_list_noted (run_dir, self->instance);
+  g_autoptr(GString) kept = g_string_new (NULL);
+  g_autoptr(GError) error = NULL;
+
+  for (guint i = 0; noted[i] != NULL; i++)
+    if (*noted[i] != '\0' && !g_str_equal (noted[i], resource_id))
+      g_string_append_printf (kept, "%s\n", noted[i]);
+  if (!g_file_set_contents_full (path, kept->str, kept->len, G_FILE_SET_CONTENTS_CONSISTENT, 0644, &error))
+    g_warning ("%s", error->message);
+}
+
+/**
  * cs_monitor_record_list_noted:
  * @run_dir: directory of sockets and records
  * @instance: name of a monitor

@@ -40,6 +40,7 @@ gboolean         cs_monitor_record_write        (const CsMonitorRecord  *self,
 void             cs_monitor_record_note_resource (const CsMonitorRecord *self,
                                                  const char             *run_dir,
                                                  const char             *resource_id);
+void             cs_monitor_record_forget_resource (const CsMonitorRecord *self, const char *run_dir, const char *resource_id);
 GStrv            cs_monitor_record_list_noted   (const char             *run_dir,
                                                  const char             *instance);
 void             cs_monitor_record_remove       (const CsMonitorRecord  *self,

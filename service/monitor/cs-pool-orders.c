@@ -58,16 +58,6 @@ is_separate (CsMonitorPool *pool,
   return separate || g_hash_table_contains (pool->isolated, order->resource_id);
 }
 
-/* The resource moves to another monitor: the one that has it, offline, forgets it. */
-static void
-move_route (CsMonitorPool *pool,
-            CsPoolRoute   *route)
-{
-  if (cs_monitor_is_usable (route->member->monitor))
-    cs_monitor_give (route->member->monitor, cs_order_new (CS_ORDER_CLOSE, route->id, route->run, NULL));
-  g_hash_table_remove (pool->routes, route->id);
-}
-
 static CsPoolRoute *
 add_route (CsMonitorPool *pool,
            const CsOrder *order,
@@ -126,7 +116,7 @@ route_for_online (CsMonitorPool *pool,
   if (route != NULL && route->member == member)
     return route;
   if (route != NULL)
-    move_route (pool, route);
+    cs_pool_route_leave (route);
   return add_route (pool, order, type, member);
 }
 

@@ -154,6 +154,7 @@ attached_cb (CsMonitor  *monitor,
       cs_pool_emit_types (pool, changed);
     }
   member->is_asked = FALSE;
+  member->has_attached = TRUE;
   if (member->is_awaited)
     cs_pool_take_held (pool, member, held);
   member->is_awaited = FALSE;

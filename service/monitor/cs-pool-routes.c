@@ -83,6 +83,24 @@ cs_pool_route_free (CsPoolRoute *route)
 }
 
 /**
+ * cs_pool_route_leave:
+ * @route: of a resource that is down in its monitor, and goes to another
+ *
+ * That monitor forgets it, and what is started for it from now on does not end with that monitor. Frees @route.
+ */
+void
+cs_pool_route_leave (CsPoolRoute *route)
+{
+  CsMonitorPool *pool = route->member->pool;
+  CsMonitor *monitor = route->member->monitor;
+
+  if (cs_monitor_is_usable (monitor))
+    cs_monitor_give (monitor, cs_order_new (CS_ORDER_CLOSE, route->id, route->run, NULL));
+  cs_monitor_record_forget_resource (cs_monitor_process_get_record (cs_monitor_get_process (monitor)), pool->run_dir, route->id);
+  g_hash_table_remove (pool->routes, route->id);
+}
+
+/**
  * cs_pool_emit_report:
  * @pool: a pool
  * @report: (transfer full): what happened
@@ -162,10 +180,12 @@ cs_pool_take_held (CsMonitorPool *pool,
   while (g_variant_iter_next (&iter, "(&stu&s)", &id, &run, &state, &message))
     {
       CsReport *report;
-      CsPoolRoute *route;
+      CsPoolRoute *route = g_hash_table_lookup (pool->routes, id);
 
-      if (!cs_resource_id_is_valid (id) || state >= CS_RESOURCE_UNKNOWN || g_hash_table_contains (pool->routes, id))
+      if (!cs_resource_id_is_valid (id) || state >= CS_RESOURCE_UNKNOWN || (route != NULL && (is_active (route->state) || !is_active (state))))
         continue;
+      if (route != NULL) /* another monitor was only asked about it */
+        cs_pool_route_leave (route);
       route = cs_pool_route_add (pool, id, "", member);
       route->run = run;
       if (state == CS_RESOURCE_ONLINE_PENDING) /* its monitor lives, and ends it if the start fails */
@@ -272,7 +292,15 @@ cs_pool_lose (CsMonitorPool       *pool,
       /* A listener may have changed the table. */
       if (route == NULL || route->member != member)
         continue;
-      if (is_active (route->state))
+      if (is_active (route->state) && !member->has_attached && !cs_active_record_is_orphan (pool->active, ids[i]))
+        {
+          /* No order has reached it: nothing is left that would keep the group on this node. */
+          cs_active_record_remove (pool->active, ids[i]);
+          report = cs_report_new (CS_REPORT_STATE, ids[i], route->run);
+          report->state = route->state == CS_RESOURCE_OFFLINE_PENDING ? CS_RESOURCE_OFFLINE : CS_RESOURCE_FAILED;
+          report->message = cs_pool_dup_death (message, culprit, ids[i]);
+        }
+      else if (is_active (route->state))
         {
           cs_active_record_orphan (pool->active, ids[i]);
           report = cs_report_new (CS_REPORT_LOST, ids[i], route->run);

@@ -158,6 +158,81 @@ START_TEST (the_word_of_an_operator_needs_no_monitor)
 }
 END_TEST
 
+static guint
+come_online_apart (void)
+{
+  monitor_fixture_run (fixture, ID_A, "", "exec sleep 1000", ", 'SeparateMonitor': <true>");
+  monitor_fixture_expect_online (fixture, ID_A);
+  monitor_fixture_wait_marked (ID_A, 1);
+  return cs_monitor_pool_get_process (fixture->pool, ID_A);
+}
+
+static gboolean
+continue_cb (gpointer process)
+{
+  kill (GPOINTER_TO_INT (process), SIGCONT);
+  return G_SOURCE_REMOVE;
+}
+
+/* The shared one comes back first. */
+START_TEST (the_monitor_that_runs_it_counts_not_one_that_was_asked_about_it)
+{
+  g_autoptr(GVariant) answer = monitor_fixture_control (fixture, "mock", ID_A, "anything", 5000, NULL);
+  guint own = come_online_apart ();
+
+  kill (own, SIGSTOP);
+  g_timeout_add (2000, continue_cb, GINT_TO_POINTER (own));
+  restart_service ();
+  ck_assert_uint_eq (cs_monitor_pool_get_process (fixture->pool, ID_A), own);
+}
+END_TEST
+
+START_TEST (it_does_not_end_with_a_monitor_that_it_has_left)
+{
+  guint shared;
+
+  monitor_fixture_online (fixture, ID_B, "");
+  monitor_fixture_expect_online (fixture, ID_B);
+  give (CS_ORDER_ONLINE, "", 1);
+  expect (CS_RESOURCE_ONLINE);
+  shared = cs_monitor_pool_get_process (fixture->pool, ID_A);
+  give (CS_ORDER_OFFLINE, "", 1);
+  expect (CS_RESOURCE_OFFLINE);
+  come_online_apart ();
+  kill (shared, SIGKILL);
+  cs_report_free (monitor_fixture_expect (fixture, CS_REPORT_LOST, ID_B));
+  ck_assert_uint_eq (monitor_fixture_count_marked (ID_A), 1);
+}
+END_TEST
+
+START_TEST (a_monitor_that_never_came_has_left_nothing)
+{
+  cs_monitor_pool_set_program (fixture->pool, "/bin/false");
+  monitor_fixture_run (fixture, ID_A, "", NULL, ", 'SeparateMonitor': <true>");
+  expect (CS_RESOURCE_FAILED);
+  restart_service ();
+  for (GList *link = fixture->reports.head; link != NULL; link = link->next)
+    ck_assert (((CsReport *) link->data)->kind != CS_REPORT_LEFT && ((CsReport *) link->data)->kind != CS_REPORT_LOST);
+}
+END_TEST
+
+START_TEST (the_next_service_hears_of_an_order_that_waits)
+{
+  g_autoptr(CsReport) attached = NULL;
+  g_autoptr(GVariant) answer = NULL;
+  guint64 run;
+
+  monitor_fixture_run (fixture, ID_A, "is_alive=hang", NULL, ", 'IsAlivePollIntervalMs': <uint32 50>");
+  monitor_fixture_wait_trace (fixture, "is_alive", 1);
+  run = monitor_fixture_give (fixture, CS_ORDER_OFFLINE, ID_A, NULL);
+  answer = monitor_fixture_control (fixture, "mock", ID_A, "anything", 200, NULL); /* the order has arrived by then */
+  restart_service ();
+  attached = monitor_fixture_expect (fixture, CS_REPORT_ATTACHED, ID_A);
+  ck_assert_int_eq (attached->state, CS_RESOURCE_OFFLINE_PENDING);
+  ck_assert_uint_eq (attached->run, run);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -174,6 +249,10 @@ main (void)
   tcase_add_test (tcase, what_an_interrupted_offline_leaves_is_terminated);
   tcase_add_test (tcase, the_word_of_an_operator_ends_it);
   tcase_add_test (tcase, the_word_of_an_operator_needs_no_monitor);
+  tcase_add_test (tcase, the_monitor_that_runs_it_counts_not_one_that_was_asked_about_it);
+  tcase_add_test (tcase, it_does_not_end_with_a_monitor_that_it_has_left);
+  tcase_add_test (tcase, a_monitor_that_never_came_has_left_nothing);
+  tcase_add_test (tcase, the_next_service_hears_of_an_order_that_waits);
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_NORMAL);
   n_failed = srunner_ntests_failed (runner);
