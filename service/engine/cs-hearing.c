@@ -83,7 +83,7 @@ take_word (GHashTable *words,
   g_variant_get_child (said, 0, "&s", &id);
   g_variant_get_child (said, 1, "t", &token);
   word = g_hash_table_lookup (words, id);
-  if (word != NULL && (word->number > number || word->token > token))
+  if (word != NULL && word->number > number) /* tokens say nothing: a resource may go to a group with an older one */
     return NULL;
   word = g_new0 (Word, 1);
   word->number = number;

@@ -305,6 +305,7 @@ handle_attached (CsEngine   *self,
 
   run->run = MAX (run->run, report->run);
   cs_engine_set_state (self, resource, report->state, report->message);
+  cs_monitoring_changed (self, resource); /* other nodes may have changed it while this service was away */
 }
 
 /* Of a resource that the database does not know: it was deleted while the service was away, or the database was lost. */

@@ -242,6 +242,17 @@ START_TEST (a_group_is_spoken_of_only_when_there_is_news)
 }
 END_TEST
 
+START_TEST (a_resource_is_heard_of_in_an_older_group)
+{
+  team_begin (2);
+  team_online ("old", 1);
+  team_online ("new", 1);
+  ck_assert_fine (team_do (team, 1, "resource:new-0", "MoveToGroup", g_variant_new ("(o)", team_group (team, 1, "old")->path), NULL));
+  team_run (team, 2000);
+  ck_assert_seen (2, "new-0", "online");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -250,6 +261,7 @@ main (void)
     a_node_that_cannot_own_it_is_refused, of_two_moves_at_once_one_counts, a_newer_move_takes_the_place_of_the_one_under_way, a_move_back_in_time_takes_it_back,
     when_the_target_dies_the_group_stays, calls_on_another_nodes_resources_are_carried_out_there, online_finds_a_node_when_its_own_is_paused,
     a_group_goes_only_where_its_modules_are, a_group_is_spoken_of_only_when_there_is_news,
+    a_resource_is_heard_of_in_an_older_group,
   };
 
   return team_check_run ("engine-moves", tests, G_N_ELEMENTS (tests));

@@ -46,16 +46,18 @@ END_TEST
 
 START_TEST (what_runs_is_attached_and_left_alone)
 {
-  guint before;
+  guint before, updates;
 
   run_group ("g", NULL);
   before = fixture->orders[CS_ORDER_ONLINE];
+  updates = fixture->orders[CS_ORDER_UPDATE];
   fixture_restart (fixture);
   fixture_run (fixture, 10);
   ck_assert_state ("g-b", "online");
   fixture_settle (fixture);
   fixture_run (fixture, 10000);
   ck_assert_uint_eq (fixture->orders[CS_ORDER_ONLINE], before);
+  ck_assert_uint_eq (fixture->orders[CS_ORDER_UPDATE], updates + 2); /* Maintenance, for one, may be another by now */
   ck_assert_uint_eq (fixture_group (fixture, "g")->state, CS_GROUP_ONLINE);
   fake_resource_fail (fixture, fixture_fake (fixture, "g-b"), "died"); /* its reports still count */
   fixture_run (fixture, 10000);
