@@ -315,7 +315,10 @@ examined (GObject      *source,
   if (error != NULL)
     cs_request_return_error (adding->request, error);
   else if (adding->object != NULL)
-    wait_for_all (g_steal_pointer (&adding));
+    {
+      g_ptr_array_set_size (adding->warnings, 0); /* Corosync calls that machine already, and uses up the refusals by which an open firewall is known */
+      wait_for_all (g_steal_pointer (&adding));
+    }
   else
     commit (g_steal_pointer (&adding));
 }

@@ -116,8 +116,8 @@ on n1 systemctl start ssh
 has_nothing n2 || wrong "n2 was changed"
 
 step "a firewall is named, and so is what is left of the attempt"
-wall () { on n2 nft "add table inet wall; flush table inet wall; add chain inet wall input { type filter hook input priority 0; }; add rule inet wall input $1 drop"; }
-wall 'th dport 5405-5412'
+wall () { on "$1" nft "add table inet wall; flush table inet wall; add chain inet wall input { type filter hook input priority 0; }; add rule inet wall input $2 drop"; }
+wall n2 'th dport 5405-5412'
 ! said=$(on n2 cluster join n1 --address=10.77.1.2 --address=10.77.2.2 2>&1) || wrong "it has joined through a firewall"
 echo "$said"
 [[ $said == *"a firewall seems to be between them"*"cluster node evict n2"*"met no other node"* ]] || wrong "that does not say it all"
@@ -128,11 +128,9 @@ conf_of n1 | grep -q 10.77.1.2 || wrong "Corosync does not know n2"
 has_votes n1 1 || wrong "Corosync expects $(votes_of n1) votes"
 on n1 corosync-quorumtool -s | grep -q '^Quorate: *Yes' || wrong "Corosync has lost its quorum"
 
-step "over ssh, with two networks, and through a firewall that is as it was advised"
-wall 'tcp dport 5405-5412'
-said=$(on n2 cluster join n1 --address=10.77.1.2 --address=10.77.2.2 2>&1) || wrong "$said"
-[[ $said != *firewall* ]] || wrong "$said"
+step "over ssh, with two networks"
 on n2 nft delete table inet wall
+on n2 cluster join n1 --address=10.77.1.2 --address=10.77.2.2
 within 30 is_up n1 n2
 within 30 is_up n2 n1
 within 30 has_votes n1 2
@@ -179,7 +177,9 @@ refused 'n3' on n4 cluster join n1 --address=10.77.1.4 --address=10.77.2.4
 has_nothing n4 || wrong "n4 was changed"
 "$lab" start n3
 within 60 is_up n1 n3
-on n4 cluster join n1 --address=10.77.1.4 --address=10.77.2.4
+wall n4 'tcp dport 5405-5412'
+said=$(on n4 cluster join n1 --address=10.77.1.4 --address=10.77.2.4 2>&1) || wrong "$said"
+[[ $said != *firewall* ]] || wrong "a firewall that is as it was advised is complained of: $said"
 for node in n1 n2 n3 n4; do
   within 60 is_up $node n4
   within 60 has_members $node 4
