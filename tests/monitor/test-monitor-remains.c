@@ -177,9 +177,13 @@ continue_cb (gpointer process)
 /* The shared one comes back first. */
 START_TEST (the_monitor_that_runs_it_counts_not_one_that_was_asked_about_it)
 {
-  g_autoptr(GVariant) answer = monitor_fixture_control (fixture, "mock", ID_A, "anything", 5000, NULL);
-  guint own = come_online_apart ();
+  g_autoptr(GVariant) answer = NULL;
+  guint own;
 
+  monitor_fixture_online (fixture, ID_B, "");
+  monitor_fixture_expect_online (fixture, ID_B);
+  answer = monitor_fixture_control (fixture, "mock", ID_A, "anything", 5000, NULL);
+  own = come_online_apart ();
   kill (own, SIGSTOP);
   g_timeout_add (2000, continue_cb, GINT_TO_POINTER (own));
   restart_service ();

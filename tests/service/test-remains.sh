@@ -41,15 +41,20 @@ step "a process that no signal ends"
 mkdir "$place/frozen"
 mkfs.ext4 -q "$place/image" 4m >/dev/null
 mount -o loop "$place/image" "$place/frozen"
-fsfreeze --freeze "$place/frozen"
-exec {frost}> >(setsid sh -c "cat; fsfreeze --unfreeze '$place/frozen'; umount --lazy '$place/frozen'") # however this test ends
 cluster group create app >/dev/null
 cluster resource create writer --group app --type generic-application "CommandLine=touch $place/frozen/file" StopTimeoutMs=100 >/dev/null
-cluster online app >/dev/null
-within $limit_seconds pgrep --runstates D --full "^touch $place" >/dev/null || die "it does not wait"
-cluster offline app --no-wait >/dev/null
 tells_of_processes () { [[ $(cluster explain app) == *"killed and are still there"* ]]; }
-within $((limit_seconds + 40)) tells_of_processes || die "it says: $(cluster explain app)"
-exec {frost}>&-
 is_gone () { [ "$(cluster -g State resource show writer)" = offline ]; }
+is_kept ()
+{
+  cluster online app --no-wait && within $limit_seconds pgrep --runstates D --full "^touch $place" \
+    && cluster offline app --no-wait && within 60 tells_of_processes
+}
+# Nothing ends the test while it is frozen: that process would stay for ever.
+was_kept=yes
+fsfreeze --freeze "$place/frozen"
+is_kept >/dev/null || was_kept=
+fsfreeze --unfreeze "$place/frozen"
+umount --lazy "$place/frozen"
+[ -n "$was_kept" ] || die "it is not told: $(cluster events -n 5)"
 within $limit_seconds is_gone || die "it is not tried again"
