@@ -64,6 +64,7 @@ THREE_NODES = [
     ("… native resources", "move", "move_native", "s", "≤ 1/10", share(10)),
     ("… the ten calls of the agent in it, by a shell without any cluster", "move", "move_agents", "s", "", None),
     ("100 OCF Dummy resources online over 3 nodes", "online_100", "online_100", "s", "≤ 1/15", share(15)),
+    ("… the 100 calls of the agent in it, by shells without any cluster", "online_100", "online_agents", "s", "", None),
     ("… until all are told to be online on the bus", "online_100", "online_100_told", "s", "", None),
     ("1000 OCF Dummy resources online over 3 nodes", "online_1000", "online_1000", "s", "≤ 1/15", share(15)),
     ("1000 native resources online over 3 nodes", "online_1000", "online_1000_native", "s", "≤ 1/15", share(15)),

@@ -160,6 +160,7 @@ class Measurement:
         for count in [100] if self.is_quick else [100, 1000]:
             self.each_kind(count // 10, 10, lambda suffix, count=count: self.keep(
                 f"online_{count}{suffix}", bring_online, 1 if count == 1000 else None), ordered=False)
+        self.keep("online_agents", lambda: measure_agents(self.side.machines[0], "start", 100, 4))
 
 
 def note_quick(figures):
