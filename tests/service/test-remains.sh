@@ -3,7 +3,7 @@
 # A file system that cannot be unmounted, or a process that cannot be killed, is not called offline, and people are told how to go on.
 set -euo pipefail
 source_dir=${CLUSTER_SOURCE_DIR:?the source directory}
-[ "$(id -u)" = 0 ] || { echo "needs root, to mount file systems"; exit 77; }
+{ [ "$(id -u)" = 0 ] && losetup --find >/dev/null; } || { echo "needs root and a loop device, to mount file systems"; exit 77; }
 . "$source_dir/tests/service/service.bash"
 
 is_explained () { [[ $(cluster explain web) == *"cannot be unmounted"*confirm-offline* ]]; }
