@@ -214,7 +214,8 @@
       @job: the operation that goes on, or `/` when nothing is left to do
       @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
 
-      Takes the resource offline and online again, with what depends on it.
+      Takes the resource offline and online again, with what depends on it. Refused where it could
+      not be started, as on a paused node.
     -->
     <method name="Restart">
       <arg name="options" type="a{sv}" direction="in"/>

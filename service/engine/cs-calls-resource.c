@@ -199,11 +199,17 @@ restart (CsEngine  *self,
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
   g_autoptr(GPtrArray) afresh = NULL;
+  g_autofree char *why_not = NULL;
 
   if (!cs_decide_wants (self, resource))
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s and not meant to be online; bring it online instead of restarting it"),
                                    cs_resource_get_name (resource), cs_resource_state_to_string (resource->state));
+      return;
+    }
+  if (cs_decide_is_forbidden (self, resource) && !cs_decide_may_start (self, resource, &why_not))
+    {
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is not stopped, for it could not be started again: %s"), cs_resource_get_name (resource), why_not);
       return;
     }
   change = cs_engine_new_change (self, request);

@@ -317,14 +317,16 @@ cs_decide_may_start (CsEngine    *self,
   return *why_not == NULL;
 }
 
-/* Whether only its node may still be what keeps it from starting. */
+/* Whether only its node may still be what keeps it from starting, and no drain sees to that. */
 static gboolean
 is_due (CsEngine   *self,
         CsResource *resource)
 {
-  g_autofree char *of_group = owner_forbids (self, resource->group), *of_its_own = held_back (self, resource);
+  g_autofree char *of_group = owner_forbids (self, resource->group), *of_its_own = held_back (self, resource), *of_others = waiting_for (self, resource);
+  CsNode *node = owner_of (self, resource);
 
-  return of_group == NULL && of_its_own == NULL && !cs_engine_group_run (resource->group)->is_change_asked;
+  return of_group == NULL && of_its_own == NULL && of_others == NULL && !cs_engine_group_run (resource->group)->is_change_asked && node != NULL &&
+         !g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_DRAIN), "draining");
 }
 
 static void

@@ -53,6 +53,7 @@ typedef struct
   gint64 retry_us;             /* steady time when it is tried again after it was given up, 0: never */
   gboolean is_given_up;        /* no restart in sight */
   gboolean is_failing_over;    /* its group is to leave this node because of it */
+  gboolean is_barred;          /* with that: only because it may not be started here */
   guint64 times_online;        /* how often it came online */
   guint64 said_settled;        /* the token under which the others were last told a state that is not pending; else 0 */
   CsDurations starts, stops;

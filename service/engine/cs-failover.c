@@ -158,7 +158,7 @@ send_away (CsEngine   *self,
 
   cs_ownership_require_node (self, change, place->node);
   cs_ownership_send (self, change, group, place->node, reason);
-  cs_failover_note (self, change, group, TRUE);
+  cs_failover_note (self, change, group, resource->state == CS_RESOURCE_FAILED);
   cs_transaction_add_event (change, event);
   g_variant_unref (event);
   cs_moves_commit (self, group, change);

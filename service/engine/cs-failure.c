@@ -118,6 +118,7 @@ fail_over (CsEngine   *self,
   CsResourceRun *run = cs_engine_resource_run (resource);
   g_autofree char *why_not = NULL, *text = NULL;
 
+  run->is_barred = FALSE;
   run->is_failing_over = cs_failover_begin (self, resource, why, &why_not);
   if (run->is_failing_over)
     {
@@ -154,6 +155,7 @@ cs_failure_leave_barred_node (CsEngine   *self,
 
   if (why == NULL || !g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION), "failover"))
     return FALSE;
+  run->is_barred = TRUE;
   run->is_failing_over = cs_failover_begin (self, resource, why, &why_not);
   if (run->is_failing_over)
     cs_engine_set_reason (self, resource, why);
@@ -224,10 +226,18 @@ void
 cs_failure_go_on (CsEngine   *self,
                   CsResource *resource)
 {
+  CsResourceRun *run = cs_engine_resource_run (resource);
   g_autofree char *why = g_strdup (resource->reason != NULL ? resource->reason : _("cannot be kept online on this node"));
 
-  if (!cs_ownership_is_moving (resource->group) && !cs_engine_group_run (resource->group)->is_change_asked)
-    fail_over (self, resource, why);
+  if (cs_ownership_is_moving (resource->group) || cs_engine_group_run (resource->group)->is_change_asked)
+    return;
+  if (!run->is_barred)
+    {
+      fail_over (self, resource, why);
+      return;
+    }
+  run->is_failing_over = FALSE; /* nothing is given up: it starts wherever it may first */
+  cs_engine_mark_group (self, resource->group);
 }
 
 /* A fresh start: counters, delays and giving up are forgotten. */

@@ -36,7 +36,7 @@ team_dep = declare_dependency(
   dependencies: [engine_dep, check_dep],
 )
 
-foreach name : ['failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'quorum', 'remains', 'self-fencing', 'team-explain', 'weights']
+foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'quorum', 'remains', 'self-fencing', 'team-explain', 'weights']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach

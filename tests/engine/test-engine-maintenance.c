@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include "cs-engine-private.h"
-#include "cs-protection.h"
 #include "team-check.h"
 
 /* Nodes that are stopped, shut down, drained or evicted, while something else happens. */
@@ -399,76 +398,6 @@ START_TEST (what_a_dead_monitor_has_left_is_not_deleted)
 }
 END_TEST
 
-START_TEST (what_fails_where_it_may_not_be_any_more_fails_over)
-{
-  begin (3);
-  ck_assert_fine (team_do (team, 1, "resource:web-0", "RemovePossibleOwner", team_path (team, "n2"), NULL));
-  team_run (team, 500);
-  ck_assert_runs_on ("web-0", "n2");
-  team_fail (team, 2, "web-0");
-  team_run (team, 3000);
-  ck_assert_seen (1, "web-0", "online");
-  ck_assert_str_ne (team_owner (team, "web"), "n2");
-}
-END_TEST
-
-START_TEST (what_loses_its_monitor_on_a_paused_node_fails_over)
-{
-  begin (3);
-  ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, NULL));
-  team_run (team, 500);
-  team_lose (team, 2, "web-0", FALSE);
-  team_run (team, 3000);
-  ck_assert_seen (1, "web-0", "online");
-}
-END_TEST
-
-START_TEST (what_failed_on_a_paused_node_leaves_when_another_can_have_it)
-{
-  team_begin (2);
-  team_online ("web", 1);
-  ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, NULL));
-  ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, NULL));
-  team_run (team, 500);
-  team_fail (team, 1, "web-0");
-  team_run (team, 3000);
-  ck_assert_runs_on ("web-0", "");
-  ck_assert_fine (team_do (team, 1, "node:n2", "Resume", NULL, NULL));
-  team_run (team, 3000);
-  ck_assert_runs_on ("web-0", "n2");
-}
-END_TEST
-
-START_TEST (a_new_resource_takes_no_group_off_a_paused_node)
-{
-  team_begin (2);
-  team_online ("web", 1);
-  ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, NULL));
-  team_run (team, 500);
-  ck_assert_fine (team_do (team, 1, "group:web", "CreateResource", g_variant_new_parsed ("('new', 'app', @a{sv} {}, @a{sv} {})"), NULL));
-  team_run (team, 3000);
-  ck_assert_runs_on ("web-0", "n1");
-}
-END_TEST
-
-START_TEST (a_node_that_hosts_no_groups_starts_none_and_is_unprotected_while_it_owns_one)
-{
-  g_autoptr(GPtrArray) before = g_ptr_array_new (), after = g_ptr_array_new ();
-
-  team_begin (3);
-  team_make (team, "web", 1);
-  team_set ("node:n1", "{'CanHost': <false>}");
-  cs_protection_get_state (team->nodes[0].model, before);
-  ck_assert_uint_eq (before->len, 3);
-  ck_assert_fine (team_do (team, 2, "group:web", "Online", NULL, NULL));
-  team_run (team, 2000);
-  ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
-  ck_assert_str_ne (team_owner (team, "web"), "n1");
-  cs_protection_get_state (team->nodes[0].model, after);
-  ck_assert_uint_eq (after->len, 2);
-}
-END_TEST
-
 int
 main (void)
 {
@@ -481,7 +410,6 @@ main (void)
     an_import_moves_neither_nodes_nor_what_runs, a_stopped_service_knows_no_later_policy, after_a_power_cut_a_stopped_service_is_not_waited_for,
     a_wish_to_cut_off_does_not_wait_for_a_mended_device, what_fails_on_a_paused_node_fails_over, overruled_nodes_can_be_evicted,
     what_a_dead_monitor_has_left_is_not_deleted,
-    what_fails_where_it_may_not_be_any_more_fails_over, what_loses_its_monitor_on_a_paused_node_fails_over, what_failed_on_a_paused_node_leaves_when_another_can_have_it, a_new_resource_takes_no_group_off_a_paused_node, a_node_that_hosts_no_groups_starts_none_and_is_unprotected_while_it_owns_one,
   };
 
   return team_check_run ("engine-maintenance", tests, G_N_ELEMENTS (tests));

@@ -177,8 +177,8 @@ END_TEST
 START_TEST (a_group_that_waits_for_a_paused_node_is_blocked)
 {
   run_group ("g", NULL);
-  ck_assert_fine (fixture_do (fixture, "node:n1", "Pause", NULL, NULL));
   ck_assert_fine (fixture_do (fixture, "resource:g-b", "Restart", NULL, NULL));
+  ck_assert_fine (fixture_do (fixture, "node:n1", "Pause", NULL, NULL)); /* while it stops */
   fixture_run (fixture, 1000);
   ck_assert_uint_eq (fixture_group (fixture, "g")->state, CS_GROUP_BLOCKED);
   ck_assert_ptr_nonnull (strstr (fixture_group (fixture, "g")->reason, "paused"));
