@@ -68,6 +68,15 @@ is_wanted (AdminNews  *news,
   return admin_settings_get_on (setting, TRUE) && (muted == NULL || !g_strv_contains ((const char *const *) muted, key));
 }
 
+/* Over ssh -X there may be no session bus, and GLib takes one for granted. */
+static gboolean
+has_desktop (AdminNotifier *self)
+{
+  GApplication *application = G_APPLICATION (self->application);
+
+  return g_application_get_is_registered (application) && g_application_get_dbus_connection (application) != NULL;
+}
+
 static void
 send (AdminNotifier         *self,
       AdminNews             *news,
@@ -85,7 +94,8 @@ send (AdminNotifier         *self,
   g_notification_set_default_action_and_target (notification, "app.show-object", "s", visit);
   if (admin_settings_get () != NULL)
     g_notification_add_button_with_target (notification, _("Mute This Cluster"), "app.mute", "s", key);
-  g_application_send_notification (G_APPLICATION (self->application), id, notification);
+  if (has_desktop (self))
+    g_application_send_notification (G_APPLICATION (self->application), id, notification);
 }
 
 static void
@@ -95,7 +105,8 @@ withdraw (AdminNotifier *self,
 {
   g_autofree char *id = dup_id (news, what);
 
-  g_application_withdraw_notification (G_APPLICATION (self->application), id);
+  if (has_desktop (self))
+    g_application_withdraw_notification (G_APPLICATION (self->application), id);
 }
 
 static void
