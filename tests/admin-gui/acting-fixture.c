@@ -127,12 +127,24 @@ act (const char *name)
   g_action_group_activate_action (G_ACTION_GROUP (window), name, NULL);
 }
 
+/* The question may stay when the cluster has changed since its plan was made, as while groups of an earlier test still move. */
+static gboolean
+agree_again_cb (gpointer label)
+{
+  GtkWidget *button = get_question () != NULL ? find_widget (get_question (), "GtkButton", label) : NULL;
+
+  if (button != NULL && gtk_widget_get_sensitive (button))
+    g_signal_emit_by_name (button, "clicked");
+  return G_SOURCE_CONTINUE;
+}
+
 /* Presses the button of the question, once it can be pressed. */
 void
 agree (const char *picture,
        const char *label)
 {
   GtkWidget *question, *button;
+  guint again;
 
   wait_for (get_question () != NULL);
   question = get_question ();
@@ -141,7 +153,9 @@ agree (const char *picture,
   wait_for (gtk_widget_get_sensitive (button));
   take_picture (question, picture);
   g_signal_emit_by_name (button, "clicked");
+  again = g_timeout_add_seconds (5, agree_again_cb, (gpointer) label);
   wait_for (get_question () == NULL);
+  g_source_remove (again);
 }
 
 /* Presses the button of the toast that tells what was done, as soon as a person could. */
