@@ -1,6 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Checks that every string people see can be translated, and is, into each language of po/LINGUAS.
+"""Checks that every marked string can be extracted, and that the format specifiers of each translation match.
+
+A missing translation is counted but is not an error: gettext falls back to English.
 
 usage: check-translations.py [--missing LANGUAGE | --write] ROOT
 
@@ -55,15 +57,15 @@ def main():
         if "--missing" in sys.argv:
             print("\n\n".join(find_missing(merge(root, template, sys.argv[2]))))
             return 0
+        counts = []
         for language in languages:
             path = root / "po" / f"{language}.po"
             catalogue = merge(root, template, language)
             if "--write" in sys.argv:
                 path.write_text(subprocess.run(["msgattrib", "--no-obsolete", "--no-location", "-"], input=catalogue, capture_output=True, text=True, check=True).stdout)
             run("msgfmt", "--check-format", "--check-domain", "--output-file=/dev/null", str(path))
-            missing = find_missing(catalogue)
-            problems += [f"po/{language}.po: {len(missing)} strings are not translated; the first: {re.search('^msgid .*$', missing[0], re.MULTILINE)[0]}"] if missing else []
-    print("\n".join(problems) or f"complete: {', '.join(languages)}")
+            counts.append(f"{language} {len(find_missing(catalogue))}")
+    print("\n".join(problems) or f"strings without a translation: {', '.join(counts)}")
     return 1 if problems else 0
 
 

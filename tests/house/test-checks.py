@@ -236,7 +236,7 @@ class Translations(Fixture):
 
     def test_new_string(self):
         self.write("po/de.po", self.HEADER + 'msgid "offline"\nmsgstr "offline"\n')
-        self.assert_refused("translations", "po/de.po: 1 strings are not translated", "online")
+        self.assert_accepted("translations")
 
     def test_string_with_a_hole(self):
         self.write("cli/a.c", 'f (_("%" G_GUINT64_FORMAT " bytes"));\n')
