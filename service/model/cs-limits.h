@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+/* The limits that clients can reach. docs/limits.md has the same table; change both together. */
+
+#define CS_MIB (1024UL * 1024UL)
+
+/* Stored data. The limits on one key and one value are in cs-tree.h. */
+#define CS_LIMIT_NAME_BYTES 255
+#define CS_LIMIT_VALUE_DEPTH 16
+#define CS_LIMIT_PRIVATE_BYTES (32 * 1024)
+#define CS_LIMIT_RESOURCES 12000
+#define CS_LIMIT_GROUPS 12000
+#define CS_LIMIT_FENCE_DEVICES 1000
+#define CS_LIMIT_RESOURCE_TYPES 1000
+#define CS_LIMIT_CONFIGURATION_BYTES (12 * CS_MIB)
+#define CS_LIMIT_APPLICATION_BYTES (128 * CS_MIB)
+#define CS_LIMIT_APPLICATION_KEYS 500000
