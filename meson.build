@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 project('cluster-server', 'c',
-  version: '0.1.0',
+  version: '0.2.0',
   license: ['GPL-2.0-or-later', 'LGPL-2.1-or-later'],
   meson_version: '>= 1.0.0',
   default_options: ['c_std=gnu11', 'warning_level=2', 'buildtype=debugoptimized'],
@@ -41,7 +41,9 @@ gmodule_dep = dependency('gmodule-2.0')
 gda_dep = dependency('libgda-5.0')
 systemd_dep = dependency('libsystemd')
 json_glib_dep = dependency('json-glib-1.0')
-check_dep = dependency('check')
+if get_option('tests')
+  check_dep = dependency('check')
+endif
 threads_dep = dependency('threads')
 
 # What only a node needs.
@@ -80,7 +82,7 @@ configure_file(output: 'config.h', configuration: config)
 
 # The order is the layering: what is below never includes what is above.
 foreach folder : ['introspection', 'lib', 'service', 'cli', 'admin-gui', 'plugins', 'data', 'po', 'docs', 'tests']
-  if fs.exists(folder / 'meson.build')
+  if fs.exists(folder / 'meson.build') and (folder != 'tests' or get_option('tests'))
     subdir(folder)
   endif
 endforeach
