@@ -75,8 +75,8 @@ cluster_sources = files(
 cluster_lib = shared_library('cluster-1', cluster_sources,
   version: '0.0.0',
   gnu_symbol_visibility: 'hidden',
-  # The descriptions of the interfaces are no part of the library's own interface.
-  link_args: ['-Wl,--exclude-libs,libcluster-interface-info.a'],
+  link_args: '-Wl,--version-script=' + meson.current_source_dir() / 'libcluster.map',
+  link_depends: 'libcluster.map',
   include_directories: root_inc,
   dependencies: [gio_dep, gio_unix_dep, cluster_error_dep, introspection_dep],
   install: true,
