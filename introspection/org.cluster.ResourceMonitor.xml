@@ -7,10 +7,23 @@
     org.cluster.ResourceMonitor:
     @short_description: between clusterd and one of its resource monitors
 
-    /org/cluster/ResourceMonitor on the peer to peer connection that a monitor makes to RUN_DIR/monitor.sock. Private: it changes with
-    any release, and is not on the bus.
+    /org/cluster/ResourceMonitor on the peer to peer connection that a monitor makes to RUN_DIR/monitor.sock. Private, and not on the bus.
+
+    Monitors keep running while clusterd is upgraded, so each side must work with every released version of the other. Members, orders and
+    reports are only added, and each addition raises the protocol version. clusterd sends a monitor only what that monitor's version knows.
+    A monitor sends a new kind of report only in answer to a new kind of order.
   -->
   <interface name="org.cluster.ResourceMonitor">
+
+    <!--
+      GetProtocol:
+      @version: the monitor's protocol version
+
+      Sent just before Attach. A monitor of release 0.1 answers UnknownMethod, which means version 1.
+    -->
+    <method name="GetProtocol">
+      <arg name="version" type="u" direction="out"/>
+    </method>
 
     <!--
       Attach:
@@ -19,7 +32,7 @@
       @held: resources opened here: id, run number of the last order, state, message
       @problem: why the module could not be used; empty when it could
 
-      The first call on a connection. Answered when the module is loaded.
+      Starts the session. Answered when the module is loaded.
     -->
     <method name="Attach">
       <annotation name="org.gtk.GDBus.C.UnixFD" value="true"/>

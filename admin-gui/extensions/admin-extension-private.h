@@ -12,7 +12,7 @@ struct _AdminExtension
 
   char *name;                              /* (owned): of the resource type */
   AdminExtensionRecord *record;
-  const ClusterAdminExtensionTable *table; /* (nullable): NULL: not loaded */
+  ClusterAdminExtensionTable *table;       /* (owned) (nullable): NULL: not loaded */
   char *problem;                           /* (owned) (nullable): why it is not */
 };
 

@@ -6,6 +6,7 @@
 
 #include "admin-extension-path.h"
 #include "admin-extension-private.h"
+#include "admin-extension-table.h"
 
 /**
  * AdminExtension:
@@ -21,6 +22,7 @@ admin_extension_finalize (GObject *object)
 
   g_free (self->name);
   g_free (self->problem);
+  g_clear_pointer (&self->table, admin_extension_table_free);
   G_OBJECT_CLASS (admin_extension_parent_class)->finalize (object);
 }
 
@@ -64,34 +66,6 @@ admin_extension_new (const char *name)
   self->record = admin_extension_record_new (name);
   read_state (self);
   return self;
-}
-
-static gboolean
-are_complete (const ClusterAdminAction *actions)
-{
-  for (; actions != NULL && actions->name != NULL; actions++)
-    if (actions->label == NULL || actions->activate == NULL)
-      return FALSE;
-  return TRUE;
-}
-
-/* Only the first two members may be read before they are known to be right. */
-static gboolean
-check_table (AdminExtension                    *self,
-             const ClusterAdminExtensionTable  *table,
-             GError                           **error)
-{
-  if (table->abi != CLUSTER_ADMIN_EXTENSION_ABI || table->size != sizeof *table)
-    g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED,
-                 _("It was built for version %u of the extension interface, and this program has version %u. Install the one for this version."), table->abi,
-                 CLUSTER_ADMIN_EXTENSION_ABI);
-  else if (g_strcmp0 (table->type_name, self->name) != 0 || table->title == NULL || table->version == NULL)
-    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("It does not say that it is for the resource type “%s”, its title and its version."), self->name);
-  else if (!are_complete (table->actions))
-    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("One of its actions has no label, or does nothing."));
-  else
-    return TRUE;
-  return FALSE;
 }
 
 static const ClusterAdminExtensionTable *
@@ -140,9 +114,9 @@ admin_extension_load (AdminExtension *self)
       table = ask_module (self, real, &error);
       admin_extension_record_leave (self->record, before);
     }
-  if (table != NULL && check_table (self, table, &error))
-    self->table = table;
-  else
+  if (table != NULL)
+    self->table = admin_extension_table_import (table, self->name, &error);
+  if (self->table == NULL)
     self->problem = g_strdup (error != NULL ? error->message : _("It does not say why it cannot be used."));
   return self->table != NULL;
 }

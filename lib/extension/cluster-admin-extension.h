@@ -46,8 +46,10 @@ G_BEGIN_DECLS
  * @create_status: (nullable): makes what is shown below the state on the page of one resource, (transfer floating); %NULL with @error: the sentence is shown
  *   instead. Follow the resource's `changed`
  * @actions: (nullable) (array): what is added to the menus, in their order; the last one has no name
+ * @action_size: the size of one entry of @actions; 0: sizeof (ClusterAdminAction). Since 0.2
  *
- * What an extension offers for one type.
+ * What an extension offers for one type. Members are only added at the end, and are optional. The Administrator accepts the table of any version:
+ * members beyond @size count as unset, and members that it does not know are ignored.
  */
 typedef struct
 {
@@ -63,6 +65,9 @@ typedef struct
   char *(*validate) (ClusterAdminForm *form, const char *name, GVariant *value);
   GtkWidget *(*create_status) (ClusterResourceObject *resource, GError **error);
   const ClusterAdminAction *actions;
+
+  /* Since 0.2 */
+  gsize action_size;
 } ClusterAdminExtensionTable;
 
 /**

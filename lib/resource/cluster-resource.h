@@ -20,6 +20,7 @@ G_BEGIN_DECLS
  * CLUSTER_RESOURCE_ABI:
  *
  * The version of #ClusterResourceTable and of the functions here. A monitor refuses a module whose table says another.
+ * Adding an entry point or a function does not change it.
  */
 #define CLUSTER_RESOURCE_ABI 1
 
@@ -102,6 +103,9 @@ typedef enum
  * @description: one line in English
  *
  * One private property of a type. From this table come validation, `cluster type show`, completion and the default property page.
+ *
+ * This structure never changes. A later version can define a larger one that begins with it; a module that uses the larger one says so in
+ * @property_size of its #ClusterResourceTable.
  */
 typedef struct
 {
@@ -147,8 +151,10 @@ typedef struct
  * @resource_type_control: (nullable): verbs of the type, such as `choices`, and `validate` (input: the properties; output key `problems`, type `aa{sv}`
  *   with `property` and `message`)
  * @cancel: (nullable): asks a pending online or offline to end early
+ * @property_size: the size of one entry of @properties; 0: sizeof (ClusterPropertySpec). Since 0.2
  *
- * What a module offers for one type.
+ * What a module offers for one type. Members are only added at the end, and are optional. A monitor accepts the table of any version: members
+ * beyond @size count as unset, and members that the monitor does not know are ignored.
  */
 typedef struct
 {
@@ -178,6 +184,9 @@ typedef struct
   ClusterResourceResult (*resource_control) (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error);
   ClusterResourceResult (*resource_type_control) (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error);
   void (*cancel) (ClusterResource *resource);
+
+  /* Since 0.2 */
+  gsize property_size;
 } ClusterResourceTable;
 
 /**

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cs-module.h"
 #include "cs-type-description.h"
+#include "cs-type-table.h"
 
 struct _CsModule
 {
@@ -27,15 +28,18 @@ ask_type (CsModule               *self,
           const char             *type)
 {
   g_autoptr(GError) error = NULL;
-  const ClusterResourceTable *table;
+  g_autoptr(ClusterResourceTable) table = NULL;
+  const ClusterResourceTable *offered;
 
   cs_call_enter (call, CLUSTER_RESOURCE_STARTUP_SYMBOL);
-  table = startup (type, CLUSTER_RESOURCE_ABI, CLUSTER_RESOURCE_ABI, &error);
+  offered = startup (type, CLUSTER_RESOURCE_ABI, CLUSTER_RESOURCE_ABI, &error);
   /* Still inside: what the table points at may be as wrong as the module likes. */
-  if (table == NULL && error == NULL)
+  if (offered != NULL)
+    table = cs_type_table_import (offered, type, &error);
+  else if (error == NULL)
     g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module '%s' does not serve the type '%s' and does not say why"), self->path, type);
   if (table != NULL && cs_type_table_check (table, type, &error))
-    g_hash_table_insert (self->tables, g_strdup (type), (gpointer) table);
+    g_hash_table_insert (self->tables, g_strdup (type), g_steal_pointer (&table));
   else
     g_hash_table_insert (self->problems, g_strdup (type), g_strdup (error->message));
   cs_call_leave (call);
@@ -106,7 +110,7 @@ cs_module_new (const CsTypeDescriptor *descriptor)
 
   self->path = g_strdup (descriptor->module);
   self->types = g_strdupv (descriptor->types);
-  self->tables = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->tables = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) cs_type_table_free);
   self->problems = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   return self;
 }

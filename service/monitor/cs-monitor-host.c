@@ -345,6 +345,13 @@ handle_control (CsMonitorHost         *self,
 }
 
 static void
+handle_get_protocol (CsMonitorHost         *self,
+                     GDBusMethodInvocation *invocation)
+{
+  g_dbus_method_invocation_return_value (invocation, g_variant_new ("(u)", CS_MONITOR_PROTOCOL));
+}
+
+static void
 handle_ping (CsMonitorHost         *self,
              GDBusMethodInvocation *invocation)
 {
@@ -378,6 +385,7 @@ static const struct
   const char *name;
   void (*handle) (CsMonitorHost *self, GDBusMethodInvocation *invocation);
 } methods[] = {
+  { "GetProtocol", handle_get_protocol },
   { "Attach", handle_attach },
   { "Give", handle_give },
   { "Control", handle_control },

@@ -322,7 +322,7 @@ cs_monitor_pool_set_limits (CsMonitorPool         *self,
  * cs_monitor_pool_get_processes:
  * @self: a pool
  *
- * Returns: (transfer floating): `aa{sv}`, one a monitor: Instance s, Type s (its descriptor), Process u, Active u (resources), Attached b
+ * Returns: (transfer floating): `aa{sv}`, one a monitor: Instance s, Type s (its descriptor), Process u, Active u (resources), Attached b, Protocol u
  */
 GVariant *
 cs_monitor_pool_get_processes (CsMonitorPool *self)
@@ -341,6 +341,7 @@ cs_monitor_pool_get_processes (CsMonitorPool *self)
       g_variant_dict_insert (&dict, "Process", "u", cs_monitor_get_pid (member->monitor));
       g_variant_dict_insert (&dict, "Active", "u", member->n_active);
       g_variant_dict_insert (&dict, "Attached", "b", cs_monitor_is_attached (member->monitor));
+      g_variant_dict_insert (&dict, "Protocol", "u", cs_monitor_get_protocol (member->monitor));
       g_variant_builder_add_value (&builder, g_variant_dict_end (&dict));
     }
   return g_variant_builder_end (&builder);

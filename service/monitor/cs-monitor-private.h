@@ -28,6 +28,7 @@ struct _CsMonitor
   CsMonitorState         state;
   GDBusConnection       *connection;   /* (owned) (nullable) */
   GCancellable          *cancellable;  /* (owned): of calls on the connection */
+  guint                  protocol;     /* the version that both sides know; valid once attached */
   guint                  subscription;
   gulong                 closed_handler;
   guint                  start_timeout;
@@ -52,6 +53,7 @@ typedef struct
 /* cs-monitor-talk.c: what is said over the connection */
 void     cs_monitor_control_free  (CsMonitorControl *control);
 void     cs_monitor_listen        (CsMonitor        *self);
+void     cs_monitor_ask_protocol  (CsMonitor        *self);
 void     cs_monitor_flush_soon    (CsMonitor        *self);
 gboolean cs_monitor_ping          (gpointer          user_data);
 

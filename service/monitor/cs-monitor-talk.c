@@ -245,6 +245,45 @@ cs_monitor_flush_soon (CsMonitor *self)
     self->flush_source = g_idle_add_full (G_PRIORITY_DEFAULT - 1, flush_cb, self, NULL);
 }
 
+static void
+got_protocol_cb (GObject      *source,
+                 GAsyncResult *result,
+                 gpointer      user_data)
+{
+  g_autoptr(CsMonitor) self = CS_MONITOR (user_data);
+  g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, NULL);
+  guint version = CS_MONITOR_PROTOCOL_OLDEST;
+
+  if (reply != NULL)
+    g_variant_get (reply, "(u)", &version);
+  self->protocol = CLAMP (version, CS_MONITOR_PROTOCOL_OLDEST, CS_MONITOR_PROTOCOL);
+}
+
+/**
+ * cs_monitor_ask_protocol:
+ * @self: a monitor with a new connection
+ *
+ * Asks for its protocol version. Call this before Attach: the answer then arrives first, and costs no round trip.
+ */
+void
+cs_monitor_ask_protocol (CsMonitor *self)
+{
+  g_dbus_connection_call (self->connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "GetProtocol", NULL, G_VARIANT_TYPE ("(u)"),
+                          G_DBUS_CALL_FLAGS_NONE, G_MAXINT, self->cancellable, got_protocol_cb, g_object_ref (self));
+}
+
+/**
+ * cs_monitor_get_protocol:
+ * @self: a monitor
+ *
+ * Returns: the highest protocol version that both sides know; 0 until it has connected
+ */
+guint
+cs_monitor_get_protocol (CsMonitor *self)
+{
+  return self->protocol;
+}
+
 /**
  * cs_monitor_listen:
  * @self: a monitor with a new connection

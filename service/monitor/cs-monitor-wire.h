@@ -12,6 +12,10 @@ G_BEGIN_DECLS
 #define CS_MONITOR_PATH "/org/cluster/ResourceMonitor"
 #define CS_MONITOR_SOCKET "monitor.sock"
 
+/* Versions of the protocol; org.cluster.ResourceMonitor.xml has the rules. 1: release 0.1. 2: release 0.2. */
+#define CS_MONITOR_PROTOCOL_OLDEST 1
+#define CS_MONITOR_PROTOCOL 2
+
 #define CS_WIRE_ORDER "(usta{sv})"
 #define CS_WIRE_REPORT "(ustuuus)"
 #define CS_WIRE_HELD "(stus)"

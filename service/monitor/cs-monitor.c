@@ -185,6 +185,7 @@ connected_cb (GObject      *source,
   self->closed_handler = g_signal_connect (self->connection, "closed", G_CALLBACK (closed_cb), self);
   cs_monitor_listen (self);
   g_dbus_connection_start_message_processing (self->connection);
+  cs_monitor_ask_protocol (self);
   g_dbus_connection_call_with_unix_fd_list (self->connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "Attach", NULL,
                                             G_VARIANT_TYPE ("(haa{sv}a(stus)s)"), G_DBUS_CALL_FLAGS_NONE, G_MAXINT, NULL, self->cancellable,
                                             attached_cb, g_object_ref (self));

@@ -56,6 +56,7 @@ void              cs_monitor_end             (CsMonitor              *self,
                                               const char             *message);
 void              cs_monitor_detach          (CsMonitor              *self);
 gboolean          cs_monitor_is_usable       (CsMonitor              *self);
+guint             cs_monitor_get_protocol    (CsMonitor              *self);
 gboolean          cs_monitor_is_attached     (CsMonitor              *self);
 const char       *cs_monitor_get_instance    (CsMonitor              *self);
 const char       *cs_monitor_get_descriptor  (CsMonitor              *self);

@@ -5,8 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-type-description.h"
-
-#define PROPERTIES_MAX 256
+#include "cs-type-table.h"
 
 /* What a module says of a type, key by key; all that is said must be there. */
 static const struct
@@ -68,9 +67,9 @@ check_property (const char                 *type,
 
 /**
  * cs_type_table_check:
- * @table: (nullable): what a module answered
+ * @table: a module's table, from cs_type_table_import()
  * @type: the type it was asked for
- * @error: %CLUSTER_ERROR_INCOMPATIBLE: built for another ABI; %CLUSTER_ERROR_MODULE_FAILED: something else is wrong with it
+ * @error: %CLUSTER_ERROR_MODULE_FAILED: what is wrong with it
  *
  * Returns: whether the table can be used
  */
@@ -81,19 +80,6 @@ cs_type_table_check (const ClusterResourceTable  *table,
 {
   guint n = 0;
 
-  if (table->abi != CLUSTER_RESOURCE_ABI)
-    {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-                   _("the module's table for '%s' is of ABI %u, this service needs %d; build the module against its headers"), type, table->abi, CLUSTER_RESOURCE_ABI);
-      return FALSE;
-    }
-  if (table->size != sizeof (ClusterResourceTable))
-    {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-                   _("the module's table for '%s' has %zu bytes, this service needs %zu; build the module against its headers"), type, table->size,
-                   sizeof (ClusterResourceTable));
-      return FALSE;
-    }
   if (g_strcmp0 (table->type_name, type) != 0)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module was asked for the type '%s' and answered for '%s'"), type,
@@ -106,10 +92,10 @@ cs_type_table_check (const ClusterResourceTable  *table,
       return FALSE;
     }
   for (const ClusterPropertySpec *spec = table->properties; spec != NULL && spec->name != NULL; spec++)
-    if (++n > PROPERTIES_MAX || !check_property (type, spec, error))
+    if (++n > CS_TYPE_PROPERTIES_MAX || !check_property (type, spec, error))
       {
-        if (n > PROPERTIES_MAX)
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the type '%s' declares more than %d properties"), type, PROPERTIES_MAX);
+        if (n > CS_TYPE_PROPERTIES_MAX)
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the type '%s' declares more than %d properties"), type, CS_TYPE_PROPERTIES_MAX);
         return FALSE;
       }
   return TRUE;

@@ -9,9 +9,10 @@ monitor_shared = static_library('cluster-monitor-shared', files(
     'cs-trusted-path.c',
     'cs-type-description.c',
     'cs-type-descriptor.c',
+    'cs-type-table.c',
   ),
   include_directories: root_inc,
-  dependencies: [model_dep, cluster_resource_dep, introspection_dep],
+  dependencies: [model_dep, cluster_resource_dep, cluster_table_dep, introspection_dep],
 )
 
 # clusterd's end.

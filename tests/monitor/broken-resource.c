@@ -46,7 +46,7 @@ static const ClusterPropertySpec bad_name[] = { { "odd name", "s", NULL }, { NUL
 
 static const ClusterResourceTable tables[] = {
   TABLE ("broken-abi", CLUSTER_RESOURCE_ABI + 1, sizeof (ClusterResourceTable), NULL),
-  TABLE ("broken-size", CLUSTER_RESOURCE_ABI, sizeof (ClusterResourceTable) - 8, NULL),
+  TABLE ("broken-size", CLUSTER_RESOURCE_ABI, offsetof (ClusterResourceTable, cancel), NULL),
   TABLE ("broken-property-type", CLUSTER_RESOURCE_ABI, sizeof (ClusterResourceTable), bad_type),
   TABLE ("broken-default", CLUSTER_RESOURCE_ABI, sizeof (ClusterResourceTable), bad_default),
   TABLE ("broken-property-name", CLUSTER_RESOURCE_ABI, sizeof (ClusterResourceTable), bad_name),
