@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <systemd/sd-daemon.h>
 
+#include "cluster-bounded-call.h"
 #include "cluster-error.h"
 #include "cs-corosync-driver.h"
 #include "cs-message.h"
@@ -115,17 +116,30 @@ service_ended (CsService *service,
   quit (program, status);
 }
 
+static gboolean terminate_cb (gpointer user_data);
+
+static gboolean
+ask_again_cb (gpointer user_data)
+{
+  terminate_cb (user_data);
+  return G_SOURCE_REMOVE;
+}
+
 static void
 system_state_read (GObject      *source,
                    GAsyncResult *result,
                    gpointer      user_data)
 {
   Program *program = user_data;
-  g_autoptr(GVariant) answer = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, NULL);
+  g_autoptr(GError) error = NULL;
+  g_autoptr(GVariant) answer = cluster_bounded_call_finish (result, &error);
   g_autoptr(GVariant) boxed = answer != NULL ? g_variant_get_child_value (answer, 0) : NULL;
   g_autoptr(GVariant) state = boxed != NULL ? g_variant_get_variant (boxed) : NULL;
 
-  if (state != NULL && g_strcmp0 (g_variant_get_string (state, NULL), "stopping") == 0)
+  /* Without an answer the machine may be going down, and the resources would be killed with it. */
+  if (cluster_bounded_call_is_transient (error) && !g_dbus_connection_is_closed (program->connection))
+    g_timeout_add (100, ask_again_cb, program);
+  else if (state != NULL && g_strcmp0 (g_variant_get_string (state, NULL), "stopping") == 0)
     {
       sd_notify (0, "STOPPING=1\nSTATUS=The machine goes down: taking resources offline");
       cs_service_shut_down (program->service, _("the machine is shut down"));
@@ -145,9 +159,9 @@ terminate_cb (gpointer user_data)
       quit (program, EXIT_SUCCESS);
       return G_SOURCE_CONTINUE;
     }
-  g_dbus_connection_call (program->connection, "org.freedesktop.systemd1", "/org/freedesktop/systemd1", "org.freedesktop.DBus.Properties", "Get",
-                          g_variant_new ("(ss)", "org.freedesktop.systemd1.Manager", "SystemState"), G_VARIANT_TYPE ("(v)"), G_DBUS_CALL_FLAGS_NONE, 2000, NULL,
-                          system_state_read, program);
+  cluster_bounded_call (program->connection, "org.freedesktop.systemd1", "/org/freedesktop/systemd1", "org.freedesktop.DBus.Properties", "Get",
+                        g_variant_new ("(ss)", "org.freedesktop.systemd1.Manager", "SystemState"), G_VARIANT_TYPE ("(v)"), G_DBUS_CALL_FLAGS_NONE, 25000, NULL,
+                        system_state_read, program);
   return G_SOURCE_CONTINUE;
 }
 

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-bounded-call.h"
 #include "cluster-error.h"
 #include "cs-monitor-unit.h"
 #include "cs-unit-job.h"
@@ -171,8 +172,8 @@ ended_cb (GObject      *source,
     }
   g_clear_error (&error);
   if (self->bus != NULL)
-    g_dbus_connection_call (self->bus, "org.freedesktop.systemd1", "/org/freedesktop/systemd1", "org.freedesktop.systemd1.Manager", "ResetFailedUnit",
-                            g_variant_new ("(s)", self->unit), NULL, G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL, NULL);
+    cluster_bounded_call (self->bus, "org.freedesktop.systemd1", "/org/freedesktop/systemd1", "org.freedesktop.systemd1.Manager", "ResetFailedUnit",
+                          g_variant_new ("(s)", self->unit), NULL, G_DBUS_CALL_FLAGS_NONE, END_TIMEOUT_MS, NULL, NULL, NULL);
   g_task_return_boolean (task, TRUE);
 }
 

@@ -191,18 +191,6 @@ connected_cb (GObject      *source,
                                             attached_cb, g_object_ref (self));
 }
 
-static void
-started_cb (GObject      *source,
-            GAsyncResult *result,
-            gpointer      user_data)
-{
-  g_autoptr(CsMonitor) self = CS_MONITOR (user_data);
-  g_autoptr(GError) error = NULL;
-
-  if (!cs_monitor_process_start_finish (CS_MONITOR_PROCESS (source), result, &error))
-    cs_monitor_end (self, error->message);
-}
-
 static gboolean
 start_timeout_cb (gpointer user_data)
 {
@@ -215,11 +203,17 @@ start_timeout_cb (gpointer user_data)
 }
 
 static void
-await_connection (CsMonitor *self,
-                  guint      timeout_ms)
+started_cb (GObject      *source,
+            GAsyncResult *result,
+            gpointer      user_data)
 {
-  self->state = CS_MONITOR_STARTING;
-  self->start_timeout = g_timeout_add (timeout_ms, start_timeout_cb, self);
+  g_autoptr(CsMonitor) self = CS_MONITOR (user_data);
+  g_autoptr(GError) error = NULL;
+
+  if (!cs_monitor_process_start_finish (CS_MONITOR_PROCESS (source), result, &error))
+    cs_monitor_end (self, error->message);
+  else if (self->state == CS_MONITOR_STARTING || self->state == CS_MONITOR_ATTACHING)
+    self->start_timeout = g_timeout_add (self->limits->start_timeout_ms, start_timeout_cb, self);
 }
 
 static void
@@ -294,12 +288,12 @@ cs_monitor_new (CsMonitorProcess       *process,
  * cs_monitor_start:
  * @self: a new monitor
  *
- * Starts its process and waits for it to connect, for the start's limit.
+ * Starts its process and waits for it to connect. The start's limit counts from when the process runs.
  */
 void
 cs_monitor_start (CsMonitor *self)
 {
-  await_connection (self, self->limits->start_timeout_ms);
+  self->state = CS_MONITOR_STARTING;
   cs_monitor_process_start_async (self->process, started_cb, g_object_ref (self));
 }
 
@@ -312,7 +306,8 @@ cs_monitor_start (CsMonitor *self)
 void
 cs_monitor_await (CsMonitor *self)
 {
-  await_connection (self, self->limits->attach_timeout_ms);
+  self->state = CS_MONITOR_STARTING;
+  self->start_timeout = g_timeout_add (self->limits->attach_timeout_ms, start_timeout_cb, self);
 }
 
 /**

@@ -4,12 +4,18 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cluster-bounded-call.h"
 #include "cluster-error.h"
 #include "cs-unit-job.h"
 
 #define SYSTEMD "org.freedesktop.systemd1"
 #define SYSTEMD_PATH "/org/freedesktop/systemd1"
 #define SYSTEMD_MANAGER "org.freedesktop.systemd1.Manager"
+#define MONITOR_PREFIX "cluster-resource-monitor@"
+
+/* During a shutdown systemd refuses to start a unit with its dependencies, and makes the stop of a monitor wait for the end of clusterd, which waits
+ * for that stop. A job in this mode does neither. */
+#define MODE_ALONE "ignore-dependencies"
 
 /* While polkit reads its rules anew, systemd refuses: it is asked again after 100 ms, 200 ms, 400 ms … 3.2 s; to start something for about 3 s, for it
  * may be refused for good, and be better off elsewhere. */
@@ -20,12 +26,15 @@ typedef struct
 {
   GDBusConnection *bus;
   GCancellable *cancellable; /* (nullable) */
+  GCancellable *calls;       /* cancelled at the end, so that a call still in the queue is not sent */
+  const char *mode;
   char *method;
   char *unit;
   char *job;             /* (nullable): until systemd has answered */
   char *removed_job;     /* (nullable): the last job of @unit that ended, and how */
   char *removed_result;
   guint subscription;
+  guint owner_subscription;
   guint timeout_ms;
   guint timeout;
   guint n_refusals;
@@ -35,10 +44,8 @@ typedef struct
 static void
 unit_job_free (UnitJob *job)
 {
-  if (job->subscription != 0)
-    g_dbus_connection_signal_unsubscribe (job->bus, job->subscription);
-  g_clear_handle_id (&job->timeout, g_source_remove);
   g_clear_object (&job->bus);
+  g_object_unref (job->calls);
   g_clear_object (&job->cancellable);
   g_free (job->method);
   g_free (job->unit);
@@ -62,7 +69,9 @@ complete (GTask  *task,
   job->is_done = TRUE;
   if (job->subscription != 0)
     g_dbus_connection_signal_unsubscribe (job->bus, job->subscription);
-  job->subscription = 0;
+  if (job->owner_subscription != 0)
+    g_dbus_connection_signal_unsubscribe (job->bus, job->owner_subscription);
+  g_cancellable_cancel (job->calls);
   g_clear_handle_id (&job->timeout, g_source_remove);
   if (owned_error != NULL)
     g_task_return_error (task, owned_error);
@@ -102,8 +111,16 @@ job_removed_cb (GDBusConnection *bus,
   if (!g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(uoss)")))
     return;
   g_variant_get (parameters, "(u&o&s&s)", NULL, &job_path, &unit, &result);
-  if (job->is_done || !g_str_equal (unit, job->unit))
+  if (job->is_done)
     return;
+  if (!g_str_equal (unit, job->unit))
+    {
+      /* Time spent in the queue behind other monitors does not count while that queue moves. */
+      if (job->job == NULL && job->n_refusals == 0 && g_str_has_prefix (unit, MONITOR_PREFIX))
+        g_source_set_ready_time (g_main_context_find_source_by_id (NULL, job->timeout),
+                                 g_get_monotonic_time () + job->timeout_ms * G_TIME_SPAN_MILLISECOND);
+      return;
+    }
   /* It may come before the answer that says which job is ours. */
   g_free (job->removed_job);
   g_free (job->removed_result);
@@ -145,6 +162,8 @@ is_worth_another_call (UnitJob      *job,
                        const GError *error,
                        const char   *name)
 {
+  if (cluster_bounded_call_is_transient (error))
+    return !g_dbus_connection_is_closed (job->bus);
   if (!g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_ACCESS_DENIED) && g_strcmp0 (name, "org.freedesktop.DBus.Error.InteractiveAuthorizationRequired") != 0)
     return FALSE;
   return job->n_refusals < N_REFUSALS || g_str_equal (job->method, "StopUnit");
@@ -158,11 +177,14 @@ called_cb (GObject      *source,
   g_autoptr(GTask) task = G_TASK (user_data);
   UnitJob *job = g_task_get_task_data (task);
   g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, &error);
+  g_autoptr(GVariant) reply = cluster_bounded_call_finish (result, &error);
   g_autofree char *name = NULL;
 
+  if (job->is_done)
+    return;
   if (reply != NULL)
     {
+      g_free (job->job);
       g_variant_get (reply, "(o)", &job->job);
       complete_if_removed (task);
       return;
@@ -172,6 +194,12 @@ called_cb (GObject      *source,
   if (g_str_equal (job->method, "StopUnit") && g_strcmp0 (name, "org.freedesktop.systemd1.NoSuchUnit") == 0)
     {
       complete (task, NULL);
+      return;
+    }
+  if (g_strcmp0 (name, SYSTEMD ".TransactionIsDestructive") == 0 && !g_str_equal (job->mode, MODE_ALONE))
+    {
+      job->mode = MODE_ALONE;
+      call_again_cb (task);
       return;
     }
   if (is_worth_another_call (job, error, name))
@@ -193,8 +221,28 @@ call_systemd (GTask *owned_task)
 {
   UnitJob *job = g_task_get_task_data (owned_task);
 
-  g_dbus_connection_call (job->bus, SYSTEMD, SYSTEMD_PATH, SYSTEMD_MANAGER, job->method, g_variant_new ("(ss)", job->unit, "replace"),
-                          G_VARIANT_TYPE ("(o)"), G_DBUS_CALL_FLAGS_NONE, (int) job->timeout_ms, NULL, called_cb, owned_task);
+  /* systemd sends its signals only where somebody subscribed; a second time is refused, and that is as good. */
+  cluster_bounded_call (job->bus, SYSTEMD, SYSTEMD_PATH, SYSTEMD_MANAGER, "Subscribe", NULL, NULL, G_DBUS_CALL_FLAGS_NONE, G_MAXINT, job->calls, NULL, NULL);
+  cluster_bounded_call (job->bus, SYSTEMD, SYSTEMD_PATH, SYSTEMD_MANAGER, job->method, g_variant_new ("(ss)", job->unit, job->mode),
+                        G_VARIANT_TYPE ("(o)"), G_DBUS_CALL_FLAGS_NONE, G_MAXINT, job->calls, called_cb, owned_task);
+}
+
+/* A job that ends while systemd re-executes itself is not announced. A second job joins the first, or ends at once. */
+static void
+owner_changed_cb (GDBusConnection *bus,
+                  const char      *sender,
+                  const char      *path,
+                  const char      *interface,
+                  const char      *signal,
+                  GVariant        *parameters,
+                  gpointer         user_data)
+{
+  UnitJob *job = g_task_get_task_data (user_data);
+  const char *owner;
+
+  g_variant_get (parameters, "(&s&s&s)", NULL, NULL, &owner);
+  if (*owner != '\0' && job->job != NULL)
+    call_again_cb (user_data);
 }
 
 static void
@@ -213,8 +261,9 @@ bus_cb (GObject      *source,
       return;
     }
   job->timeout = g_timeout_add_full (G_PRIORITY_DEFAULT, job->timeout_ms, timeout_cb, g_object_ref (task), g_object_unref);
-  /* systemd sends its signals only where somebody subscribed; a second time is refused, and that is as good. */
-  g_dbus_connection_call (job->bus, SYSTEMD, SYSTEMD_PATH, SYSTEMD_MANAGER, "Subscribe", NULL, NULL, G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL, NULL);
+  job->owner_subscription = g_dbus_connection_signal_subscribe (job->bus, "org.freedesktop.DBus", "org.freedesktop.DBus", "NameOwnerChanged",
+                                                                "/org/freedesktop/DBus", SYSTEMD, G_DBUS_SIGNAL_FLAGS_NONE, owner_changed_cb,
+                                                                g_object_ref (task), g_object_unref);
   job->subscription = g_dbus_connection_signal_subscribe (job->bus, SYSTEMD, SYSTEMD_MANAGER, "JobRemoved", SYSTEMD_PATH, NULL,
                                                           G_DBUS_SIGNAL_FLAGS_NONE, job_removed_cb, g_object_ref (task), g_object_unref);
   call_systemd (g_steal_pointer (&task));
@@ -229,7 +278,7 @@ bus_cb (GObject      *source,
  * @callback: called in the thread's default context, when the unit is started or stopped with all its processes
  * @user_data: for @callback
  *
- * Asks systemd and waits for the job's end.
+ * Asks systemd and waits for the job's end. Works during a shutdown too. A call that gets no answer is repeated.
  */
 void
 cs_unit_job_async (const char          *method,
@@ -243,6 +292,8 @@ cs_unit_job_async (const char          *method,
   UnitJob *job = g_new0 (UnitJob, 1);
 
   job->method = g_strdup (method);
+  job->mode = g_str_equal (method, "StopUnit") ? MODE_ALONE : "replace";
+  job->calls = g_cancellable_new ();
   job->unit = g_strdup (unit);
   job->timeout_ms = timeout_ms;
   g_set_object (&job->cancellable, cancellable);

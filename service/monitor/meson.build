@@ -36,12 +36,12 @@ monitor_lib = static_library('cluster-monitor', files(
     'cs-unit-job.c',
   ),
   include_directories: root_inc,
-  dependencies: [model_dep, cluster_resource_dep, introspection_dep, gio_unix_dep],
+  dependencies: [model_dep, cluster_bounded_call_dep, cluster_resource_dep, introspection_dep, gio_unix_dep],
 )
 monitor_dep = declare_dependency(
   link_with: [monitor_lib, monitor_shared],
   include_directories: monitor_inc,
-  dependencies: [model_dep, cluster_resource_dep, introspection_dep, gio_unix_dep],
+  dependencies: [model_dep, cluster_bounded_call_dep, cluster_resource_dep, introspection_dep, gio_unix_dep],
 )
 
 if not has_service

@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# D-Bus calls that respect the bus's limit on pending replies. Private to the service and the shipped resource types.
+cluster_bounded_call_dep = declare_dependency(
+  link_with: static_library('cluster-bounded-call', 'cluster-bounded-call.c',
+    include_directories: root_inc,
+    dependencies: gio_dep,
+    gnu_symbol_visibility: 'hidden',
+    pic: true,
+  ),
+  include_directories: include_directories('.'),
+  dependencies: gio_dep,
+)
