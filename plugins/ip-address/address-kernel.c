@@ -200,6 +200,18 @@ put_broadcast (struct nl_msg      *message,
   nla_put (message, IFA_BROADCAST, sizeof broadcast, &broadcast);
 }
 
+/* IPv6 has no secondary addresses, and the kernel prefers the newest address as the source of outgoing connections. An address whose preferred
+ * lifetime is over still accepts connections, but is the last choice as a source (RFC 6724, rule 3). */
+static void
+put_lifetimes (struct nl_msg      *message,
+               const AddressEntry *entry)
+{
+  const struct ifa_cacheinfo lifetimes = { .ifa_prefered = 0, .ifa_valid = G_MAXUINT32 };
+
+  if (entry->family == AF_INET6)
+    nla_put (message, IFA_CACHEINFO, sizeof lifetimes, &lifetimes);
+}
+
 /* Returns: 0 or a negative number of libnl */
 static int
 send_change (const AddressEntry  *entry,
@@ -220,6 +232,7 @@ send_change (const AddressEntry  *entry,
   if (type == RTM_NEWADDR)
     {
       put_broadcast (message, entry);
+      put_lifetimes (message, entry);
       nla_put_u32 (message, IFA_FLAGS, entry->flags);
       nla_put_u8 (message, IFA_PROTO, PROTOCOL_OURS);
     }
@@ -252,6 +265,19 @@ address_kernel_add (const AddressEntry  *entry,
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the kernel refuses the address: %s; check the interface"), nl_geterror (result));
   return FALSE;
+}
+
+/**
+ * address_kernel_deprecate:
+ * @entry: an address of ours that is on its interface
+ *
+ * Stops an IPv6 address that version 0.1 added from being chosen as a source address. Existing connections are not affected.
+ */
+void
+address_kernel_deprecate (const AddressEntry *entry)
+{
+  if (entry->family == AF_INET6 && (entry->flags & IFA_F_DEPRECATED) == 0 && send_change (entry, RTM_NEWADDR, NLM_F_REPLACE, NULL) != 0)
+    g_debug ("cannot deprecate the address");
 }
 
 /**

@@ -341,6 +341,8 @@ address_online (ClusterResource  *resource,
     }
   is_there = place.is_found && place.found.index == place.entry.index && place.found.prefix == place.entry.prefix
              && (place.found.flags & (IFA_F_TENTATIVE | IFA_F_DADFAILED)) == 0;
+  if (is_there)
+    address_kernel_deprecate (&place.found);
   if (place.is_found && !is_there && !remove_address (options, error))
     return CLUSTER_RESOURCE_FAILED;
   if (!is_there && (!check_conflict (resource, options, &place, &problem) || !add_address (resource, options, &place, &problem)))

@@ -93,6 +93,16 @@ START_TEST (ipv6_comes_and_goes)
 }
 END_TEST
 
+START_TEST (ipv6_is_not_a_source_address)
+{
+  g_autoptr(ModuleHost) host = open_address ("{'Address': <'2001:db8::7'>, 'ConflictCheck': <false>}");
+
+  bring_online (host);
+  ck_assert (cable_run ("ip -6 route get 2001:db8::6 | grep ' src ' | grep -qv 'src 2001:db8::7 '"));
+  ck_assert (cable_run ("ip -6 addr show dev v0 | grep -A 1 2001:db8::7/ | grep -q 'valid_lft forever preferred_lft 0sec'"));
+}
+END_TEST
+
 START_TEST (ipv6_without_check_does_not_wait)
 {
   g_autoptr(ModuleHost) host = open_address ("{'Address': <'2001:db8::7'>, 'ConflictCheck': <false>}");
@@ -348,6 +358,7 @@ main (void)
   tcase_set_timeout (tests, 30);
   tcase_add_test (tests, ipv4_comes_and_goes);
   tcase_add_test (tests, ipv6_comes_and_goes);
+  tcase_add_test (tests, ipv6_is_not_a_source_address);
   tcase_add_test (tests, ipv6_without_check_does_not_wait);
   tcase_add_test (tests, a_removal_is_an_event);
   tcase_add_test (tests, a_dead_link_is_an_event);
