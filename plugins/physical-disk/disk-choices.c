@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glib/gi18n-lib.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +12,8 @@
 #include "cluster-error.h"
 #include "disk-choices.h"
 #include "disk-options.h"
+#include "disk-persist.h"
+#include "disk-topology.h"
 
 #define BY_ID "/dev/disk/by-id"
 #define SECTOR_BYTES 512
@@ -79,18 +80,6 @@ describe (const char *device)
   return g_string_free (description, FALSE);
 }
 
-/* Whether somebody holds it: a mount of it or of a part, RAID, LVM, swap */
-static gboolean
-is_in_use (const char *device)
-{
-  int fd = open (device, O_RDONLY | O_EXCL | O_CLOEXEC | O_NONBLOCK);
-  gboolean is_busy = fd < 0 && errno == EBUSY;
-
-  if (fd >= 0)
-    close (fd);
-  return is_busy;
-}
-
 /* @value: the name that the property would get; @device: as /dev/sdb */
 static void
 add_choice (GVariantBuilder *choices,
@@ -102,7 +91,7 @@ add_choice (GVariantBuilder *choices,
   g_variant_builder_add (choices, "{sv}", "value", g_variant_new_string (value));
   g_variant_builder_add (choices, "{sv}", "description", g_variant_new_string (description));
   g_variant_builder_add (choices, "{sv}", "state", g_variant_new_string (device));
-  if (is_in_use (device))
+  if (disk_topology_is_in_use (device))
     {
       g_autofree char *problem = g_strdup_printf (_("%s is in use"), device);
 
@@ -209,14 +198,32 @@ add_problem (GVariantBuilder *problems,
 }
 
 static void
+check_reservation (GVariantBuilder   *problems,
+                   const DiskOptions *options)
+{
+  g_autofree char *device = realpath (options->path, NULL);
+  g_autofree char *program = NULL;
+  g_auto(DiskTopology) topology = { 0 };
+
+  if (device != NULL)
+    disk_topology_read (&topology, device);
+  program = g_find_program_in_path (disk_persist_get_program (topology.is_multipath));
+  if (program == NULL && g_str_equal (options->reservation, "scsi"))
+    add_problem (problems, "Reservation", "%s",
+                 topology.is_multipath ? _("there is no program mpathpersist on this node; install multipath-tools")
+                                       : _("there is no program sg_persist on this node; install sg3-utils"));
+  if (topology.is_shared && !g_str_equal (options->reservation, "none"))
+    add_problem (problems, "Path", _("'%s' is a partition or volume, and only a whole disk can be reserved; set Path to the disk, or Reservation to 'none'"),
+                 options->path);
+}
+
+static void
 check_here (GVariantBuilder   *problems,
             const DiskOptions *options)
 {
-  g_autofree char *program = g_find_program_in_path ("sg_persist");
   struct stat info;
 
-  if (program == NULL && g_str_equal (options->reservation, "scsi"))
-    add_problem (problems, "Reservation", _("there is no program sg_persist on this node; install sg3-utils"));
+  check_reservation (problems, options);
   if (stat (options->path, &info) < 0)
     {
       add_problem (problems, "Path", _("there is no '%s' on this node: %s"), options->path, g_strerror (errno));
@@ -228,7 +235,7 @@ check_here (GVariantBuilder   *problems,
     return;
   if (g_str_has_prefix (options->path, "/dev/sd") || g_str_has_prefix (options->path, "/dev/vd"))
     add_problem (problems, "Path", _("'%s' may be another disk after the next start; use its name below /dev/disk/by-id"), options->path);
-  if (is_in_use (options->path))
+  if (disk_topology_is_in_use (options->path))
     add_problem (problems, "Path", _("'%s' is in use on this node; look for what is mounted, RAID, LVM or swap on it"), options->path);
 }
 

@@ -12,6 +12,7 @@
 
 #include "cluster-error.h"
 #include "disk-place.h"
+#include "disk-topology.h"
 
 /* Where the device of a disk that is online has the name of its resource */
 #define LINK_DIRECTORY "/dev/cluster"
@@ -63,18 +64,18 @@ gboolean
 disk_place_claim (const DiskPlace  *place,
                   GError          **error)
 {
-  int fd = open (place->device, O_RDONLY | O_EXCL | O_CLOEXEC);
+  int fd = open (place->device, O_RDONLY | O_CLOEXEC);
 
-  if (fd >= 0)
+  if (fd < 0)
     {
-      close (fd);
-      return TRUE;
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot open '%s': %s"), place->device, g_strerror (errno));
+      return FALSE;
     }
-  if (errno == EBUSY)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-                 _("'%s' is in use on this node; unmount what is on it, and look for RAID, LVM and swap"), place->device);
-  else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot open '%s': %s"), place->device, g_strerror (errno));
+  close (fd);
+  if (!disk_topology_is_in_use (place->device))
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
+               _("'%s' is in use on this node; unmount what is on it, and look for RAID, LVM and swap"), place->device);
   return FALSE;
 }
 

@@ -6,30 +6,24 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "disk-persist.h"
 #include "disk-reservation.h"
 #include "disk-tool.h"
+#include "disk-topology.h"
 
 /* SPC-4: write exclusive, registrants only: everybody may read, those who are registered may write. */
 #define WRITE_EXCLUSIVE_REGISTRANTS_ONLY "--prout-type=5"
 
-/* sg3_utils(8): what an exit code tells */
-#define EXIT_ILLEGAL_REQUEST 5
-#define EXIT_UNIT_ATTENTION 6
-#define EXIT_INVALID_OPERATION 9
-#define EXIT_CONFLICT 24
-#define EXIT_BUSY 26
-#define EXIT_ABORTED 29
-#define EXIT_EINVAL (50 + 22)
-#define EXIT_ENOTTY (50 + 25)
-
 /* A disk may answer with a unit attention for each thing that has happened since it was last asked. */
-#define ATTEMPTS_MAX 5
-#define ATTEMPT_PAUSE_MS 100
+#define ATTEMPTS_MIN 5
+#define FIRST_PAUSE_MS 100
+#define LAST_PAUSE_MS 1000
 
 struct _DiskReservation
 {
   ClusterResource *resource;
   char *device;
+  DiskTopology topology;
   const char *program;
   guint timeout_ms;
   guint64 key;
@@ -45,17 +39,6 @@ hash (const char *text)
   value = g_ascii_strtoull (digest, NULL, 16);
   /* A key of zero means none. */
   return value != 0 ? (guint32) value : 1;
-}
-
-/* A disk with several paths must be told on each of them. */
-static gboolean
-has_several_paths (const char *device)
-{
-  g_autofree char *name = g_path_get_basename (device);
-  g_autofree char *path = g_build_filename ("/sys/class/block", name, "dm/uuid", NULL);
-  g_autofree char *uuid = NULL;
-
-  return g_file_get_contents (path, &uuid, NULL, NULL) && g_str_has_prefix (uuid, "mpath-");
 }
 
 /**
@@ -77,7 +60,8 @@ disk_reservation_new (ClusterResource *resource,
 
   self->resource = resource;
   self->device = g_strdup (device);
-  self->program = has_several_paths (device) ? "mpathpersist" : "sg_persist";
+  disk_topology_read (&self->topology, device);
+  self->program = disk_persist_get_program (self->topology.is_multipath);
   self->timeout_ms = timeout_ms;
   self->key = (guint64) hash (cluster_resource_get_id (resource)) << 32 | hash (cluster_resource_get_node_name (resource));
   return self;
@@ -86,11 +70,19 @@ disk_reservation_new (ClusterResource *resource,
 void
 disk_reservation_free (DiskReservation *self)
 {
+  disk_topology_clear (&self->topology);
   g_free (self->device);
   g_free (self);
 }
 
-/* Runs the program with the arguments given, once more when the disk only had something to tell first.
+static DiskPersistStatus
+get_status (DiskReservation      *self,
+            const DiskToolResult *result)
+{
+  return disk_persist_get_status (self->topology.is_multipath, result->code);
+}
+
+/* Runs the program on the whole disk. After a transient error, as during a controller failover, it is repeated until the timeout is over.
  * Not cancelled: a reservation that is half made or half released is worse than a little patience. */
 static gboolean
 command (DiskReservation    *self,
@@ -99,21 +91,25 @@ command (DiskReservation    *self,
          GError            **error)
 {
   const char *argv[12] = { self->program };
+  gint64 deadline = g_get_monotonic_time () + self->timeout_ms * G_TIME_SPAN_MILLISECOND;
+  guint pause = FIRST_PAUSE_MS;
   guint n = 1;
 
-  if (g_str_equal (self->program, "sg_persist"))
+  if (!self->topology.is_multipath)
     argv[n++] = "--no-inquiry";
   for (guint i = 0; arguments[i] != NULL; i++)
     argv[n++] = arguments[i];
-  argv[n] = self->device;
+  argv[n] = self->topology.disk;
   for (guint attempt = 1; ; attempt++)
     {
       if (!disk_tool_try (self->resource, argv, self->timeout_ms, NULL, result, error))
         return FALSE;
-      if ((result->code != EXIT_UNIT_ATTENTION && result->code != EXIT_BUSY && result->code != EXIT_ABORTED) || attempt == ATTEMPTS_MAX)
+      if (get_status (self, result) != DISK_PERSIST_TRANSIENT || (attempt >= ATTEMPTS_MIN && g_get_monotonic_time () >= deadline))
         return TRUE;
       disk_tool_result_clear (result);
-      disk_tool_pause (ATTEMPT_PAUSE_MS, NULL);
+      disk_tool_pause (pause, NULL);
+      if (attempt >= ATTEMPTS_MIN)
+        pause = MIN (2 * pause, LAST_PAUSE_MS);
     }
 }
 
@@ -127,8 +123,12 @@ command_or_fail (DiskReservation    *self,
 
   if (!command (self, arguments, &result, error))
     return FALSE;
-  if (result.code == EXIT_CONFLICT)
+  if (get_status (self, &result) == DISK_PERSIST_CONFLICT)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("'%s' is reserved by another node"), self->device);
+  else if (get_status (self, &result) == DISK_PERSIST_NO_KEY)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
+                 _("multipathd does not accept the reservation key, so '%s' cannot be reserved; add 'reservation_key file' to the defaults in "
+                   "/etc/multipath.conf, then run: multipathd reconfigure"), self->device);
   else if (result.code != 0)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' refuses a persistent reservation command (%s, exit code %d): %s"),
                  self->device, self->program, result.code, result.reason);
@@ -157,22 +157,24 @@ disk_reservation_is_supported (DiskReservation  *self,
   const char *arguments[] = { "--in", "--read-keys", NULL };
   g_auto(DiskToolResult) result = { 0 };
 
+  *is_supported = FALSE;
+  if (self->topology.disk == NULL || !self->topology.is_scsi)
+    return TRUE;
   if (!command (self, arguments, &result, error))
     return FALSE;
   *is_supported = result.code == 0;
-  if (result.code == 0 || result.code == EXIT_ILLEGAL_REQUEST || result.code == EXIT_INVALID_OPERATION || result.code == EXIT_EINVAL
-      || result.code == EXIT_ENOTTY)
+  if (result.code == 0 || get_status (self, &result) == DISK_PERSIST_UNSUPPORTED)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' does not tell whether it can be reserved (%s, exit code %d): %s"), self->device,
                self->program, result.code, result.reason);
   return FALSE;
 }
 
-/* Keys stand in lines of their own, as 0x1234. */
+/* Keys stand in lines of their own, as 0x1234, once for each path that registered them. Returns: each key once */
 static GArray *
 parse_keys (const char *text)
 {
-  GArray *keys = g_array_new (FALSE, FALSE, sizeof (guint64));
+  DiskReservationState state = { .keys = g_array_new (FALSE, FALSE, sizeof (guint64)) };
   g_auto(GStrv) lines = g_strsplit (text, "\n", -1);
 
   for (guint i = 0; lines[i] != NULL; i++)
@@ -181,10 +183,10 @@ parse_keys (const char *text)
       char *end;
       guint64 key = g_str_has_prefix (line, "0x") ? g_ascii_strtoull (line, &end, 16) : 0;
 
-      if (key != 0 && *end == '\0')
-        g_array_append_val (keys, key);
+      if (key != 0 && *end == '\0' && !disk_reservation_state_has (&state, key))
+        g_array_append_val (state.keys, key);
     }
-  return keys;
+  return state.keys;
 }
 
 /* The holder stands in a line as `Key=0x1234`, with or without blanks. */
@@ -269,7 +271,17 @@ disk_reservation_evict (DiskReservation  *self,
                         guint64           key,
                         GError          **error)
 {
-  return reserve (self, key, error);
+  g_auto(DiskReservationState) state = { 0 };
+  g_autoptr(GError) problem = NULL;
+
+  if (reserve (self, key, &problem))
+    return TRUE;
+  /* Preempting an unknown key is a conflict too: its node may have just unregistered, or a repeated command had already succeeded. */
+  if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT) && disk_reservation_read (self, &state, NULL)
+      && !disk_reservation_state_has (&state, key) && disk_reservation_state_has (&state, self->key))
+    return state.holder != 0 || reserve (self, 0, error);
+  g_propagate_error (error, g_steal_pointer (&problem));
+  return FALSE;
 }
 
 /* Fails when somebody else's software has registered itself: to take the disk from it is not for a cluster to decide. */
@@ -311,7 +323,7 @@ disk_reservation_take (DiskReservation  *self,
 
   if (!disk_reservation_read (self, &state, error) || !check_strangers (self, &state, error) || !disk_reservation_register (self, error))
     return FALSE;
-  if (state.holder != self->key && !reserve (self, state.holder, error))
+  if (state.holder != self->key && !(state.holder == 0 ? reserve (self, 0, error) : disk_reservation_evict (self, state.holder, error)))
     return FALSE;
   for (guint i = 0; i < state.keys->len; i++)
     {
@@ -371,6 +383,32 @@ disk_reservation_release (DiskReservation  *self,
   if (state.holder == self->key && !command_or_fail (self, release, NULL, error))
     return FALSE;
   return !disk_reservation_state_has (&state, self->key) || command_or_fail (self, forget, NULL, error);
+}
+
+/**
+ * disk_reservation_get_topology:
+ * @self: a reservation
+ *
+ * Returns: (transfer none): what is below its device
+ */
+const DiskTopology *
+disk_reservation_get_topology (DiskReservation *self)
+{
+  return &self->topology;
+}
+
+/**
+ * disk_reservation_is_in_force:
+ * @self: a reservation of a disk that supports them
+ *
+ * Returns: whether some node has reserved the disk for this resource
+ */
+gboolean
+disk_reservation_is_in_force (DiskReservation *self)
+{
+  g_auto(DiskReservationState) state = { 0 };
+
+  return disk_reservation_read (self, &state, NULL) && disk_reservation_is_related (self, state.holder);
 }
 
 guint64

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster-resource.h"
+#include "disk-topology.h"
 
 G_BEGIN_DECLS
 
@@ -47,6 +48,8 @@ gboolean         disk_reservation_is_held      (DiskReservation       *self,
                                                 GError               **error);
 gboolean         disk_reservation_release      (DiskReservation       *self,
                                                 GError               **error);
+const DiskTopology *disk_reservation_get_topology (DiskReservation   *self);
+gboolean         disk_reservation_is_in_force  (DiskReservation       *self);
 guint64          disk_reservation_get_key      (DiskReservation       *self);
 gboolean         disk_reservation_is_related   (DiskReservation       *self,
                                                 guint64                key);

@@ -10,6 +10,7 @@
 #include "disk-defense.h"
 #include "disk-image.h"
 #include "disk-place.h"
+#include "disk-policy.h"
 #include "disk-reservation.h"
 #include "disk-tool.h"
 
@@ -80,38 +81,6 @@ disk_close (ClusterResource *resource)
   g_free (disk);
 }
 
-/* Sets @hold's reservation when the disk is to be reserved. */
-static gboolean
-prepare_reservation (ClusterResource    *resource,
-                     const DiskOptions  *options,
-                     DiskHold           *hold,
-                     GError            **error)
-{
-  g_autoptr(DiskReservation) reservation = disk_reservation_new (resource, hold->device, options->check_timeout_ms);
-  gboolean is_required = g_str_equal (options->reservation, "scsi");
-  gboolean is_supported = FALSE;
-  g_autoptr(GError) problem = NULL;
-
-  if (g_str_equal (options->reservation, "none"))
-    return TRUE;
-  if (!disk_reservation_is_supported (reservation, &is_supported, &problem))
-    {
-      if (is_required || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
-        {
-          g_propagate_error (error, g_steal_pointer (&problem));
-          return FALSE;
-        }
-      cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the disk is not reserved, because sg_persist is missing; install sg3-utils: %s"),
-                            problem->message);
-    }
-  if (is_supported)
-    hold->reservation = g_steal_pointer (&reservation);
-  else if (is_required)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                 _("'%s' does not know SCSI persistent reservations; set Reservation to 'auto' or 'none'"), hold->device);
-  return is_supported || !is_required;
-}
-
 /* Finds the disk and makes sure that it can be had. @hold: (out): what is held even when this fails */
 static gboolean
 get_hold_of (ClusterResource    *resource,
@@ -126,7 +95,7 @@ get_hold_of (ClusterResource    *resource,
   if (!place.is_image)
     {
       hold->device = g_strdup (place.device);
-      return disk_place_claim (&place, error) && prepare_reservation (resource, options, hold, error);
+      return disk_place_claim (&place, error) && disk_policy_choose (resource, options, hold->device, &hold->reservation, error);
     }
   if (g_str_equal (options->reservation, "scsi"))
     {

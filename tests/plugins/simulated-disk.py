@@ -1,18 +1,20 @@
-#!/usr/bin/python3
+#!/usr/bin/python3 -S
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""A disk with SCSI-3 persistent reservations, behind the command line of sg_persist(8).
+"""A disk with SCSI-3 persistent reservations, behind the command line of sg_persist(8) or mpathpersist(8).
 
 The test puts a copy of it in the place of that program, with the directory of the disk's state filled in:
   keys, holder   what the disk knows (hexadecimal keys; this disk tells nexuses apart by the keys they use)
   answers        exit codes to answer next, one a line, before anything else is done
   log            every command line
+  last           the program and the device of the last command
 """
 import os
 import sys
 
 # sg3_utils(8)
 SYNTAX_ERROR = 1
-RESERVATION_CONFLICT = 24
+PROGRAM = os.path.basename(sys.argv[0])
+RESERVATION_CONFLICT = 11 if PROGRAM == "mpathpersist" else 24
 TYPE_WRITE_EXCLUSIVE_REGISTRANTS_ONLY = "5"
 
 state = "@STATE@"
@@ -99,6 +101,7 @@ def act(options):
 def main():
     with open(os.path.join(state, "log"), "a") as log:
         log.write(" ".join(sys.argv[1:-1]) + "\n")
+    write("last", [f"{PROGRAM} {sys.argv[-1]}"])
     answers = read("answers")
     if answers:
         write("answers", answers[1:])

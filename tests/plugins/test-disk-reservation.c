@@ -4,6 +4,7 @@
 #include <check.h>
 #include <fcntl.h>
 #include <glib/gstdio.h>
+#include <sched.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mount.h>
@@ -131,6 +132,114 @@ START_TEST (old_registrations_are_removed)
 }
 END_TEST
 
+START_TEST (a_key_on_two_paths_is_preempted_once)
+{
+  g_autoptr(ModuleHost) first = open_disk ("node1", "scsi");
+  g_autoptr(ModuleHost) second = open_disk ("node2", "scsi");
+  g_autofree char *key = NULL;
+  g_autofree char *twice = NULL;
+
+  fixture_bring_online (first);
+  key = read_state ("holder");
+  twice = g_strconcat (key, "\n", key, NULL);
+  write_state ("keys", twice);
+  write_state ("holder", "");
+  fixture_bring_online (second);
+  ck_assert_uint_eq (count_keys (), 1);
+}
+END_TEST
+
+/* Replaces sysfs and mpathpersist for this test, which runs in a process of its own. In @script, $dev is the directory of the loop device. */
+static void
+mock_sysfs (const char *script)
+{
+  ck_assert_int_eq (unshare (CLONE_NEWNS), 0);
+  ck_assert (fixture_run ("mount -t tmpfs none /usr/local/sbin && ln -s %s /usr/local/sbin/mpathpersist", PROGRAM));
+  ck_assert (fixture_run ("mount -t tmpfs none /sys/class/block && cd /sys/class/block && dev=$(basename %s) && mkdir -p $dev && echo 1 >$dev/size && "
+                          "map () { mkdir -p $1/dm && echo $2 >$1/dm/uuid; } && on () { mkdir -p $1/slaves/$2 $2/holders/$1; } && %s",
+                          fixture.device, script));
+}
+
+static void
+assert_last_command (const char *expected)
+{
+  g_autofree char *last = read_state ("last");
+
+  ck_assert_str_eq (last, expected);
+}
+
+START_TEST (the_only_partition_is_reserved_through_its_multipath_disk)
+{
+  g_autoptr(ModuleHost) host = open_disk ("node1", "scsi");
+
+  mock_sysfs ("map $dev part1-mpath-36 && map dm-900 mpath-36 && on $dev dm-900");
+  fixture_bring_online (host);
+  ck_assert_uint_eq (count_keys (), 1);
+  assert_last_command ("mpathpersist /dev/dm-900");
+  fixture_take_offline (host);
+  ck_assert_uint_eq (count_keys (), 0);
+}
+END_TEST
+
+START_TEST (a_part_of_a_shared_multipath_disk_is_refused)
+{
+  g_autoptr(ModuleHost) host = open_disk ("node1", "auto");
+
+  mock_sysfs (_i == 0 ? "map $dev part1-mpath-36 && map dm-900 mpath-36 && on $dev dm-900 && on dm-901 dm-900"
+                      : "map $dev LVM-abc && map dm-900 mpath-36 && on $dev dm-900");
+  fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "only a whole disk");
+  ck_assert_uint_eq (count_keys (), 0);
+}
+END_TEST
+
+START_TEST (a_partition_does_not_reserve_its_siblings)
+{
+  g_autoptr(ModuleHost) relaxed = open_disk ("node1", "auto");
+  g_autoptr(ModuleHost) strict = open_disk ("node1", "scsi");
+
+  mock_sysfs ("mkdir -p mock/sibling && mv $dev mock && ln -s mock/$dev . && touch mock/sibling/partition $dev/partition");
+  fixture_fail_online (strict, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "only a whole disk");
+  fixture_bring_online (relaxed);
+  assert_last_command ("sg_persist /dev/mock");
+  ck_assert (module_host_wait_log (relaxed, "only fencing protects it", 0));
+  ck_assert_uint_eq (count_keys (), 0);
+}
+END_TEST
+
+START_TEST (partition_maps_do_not_count_as_users)
+{
+  g_autoptr(ModuleHost) host = open_disk ("node1", "scsi");
+  int fd = open (fixture.device, O_RDONLY | O_EXCL | O_CLOEXEC);
+
+  ck_assert_int_ge (fd, 0);
+  mock_sysfs ("map $dev mpath-36 && map dm-901 part1-mpath-36 && on dm-901 $dev");
+  fixture_bring_online (host);
+  fixture_take_offline (host);
+  ck_assert (fixture_run ("echo LVM-abc >/sys/class/block/dm-901/dm/uuid"));
+  fixture_fail_online (host, CLUSTER_RESOURCE_FAILED, "in use");
+  close (fd);
+}
+END_TEST
+
+START_TEST (mpathpersist_has_exit_codes_of_its_own)
+{
+  g_autoptr(ModuleHost) host = open_disk ("node1", "auto");
+
+  mock_sysfs ("map $dev mpath-36");
+  write_state ("answers", "9 15 2 8");
+  fixture_bring_online (host);
+  ck_assert_uint_eq (count_keys (), 1);
+  fixture_take_offline (host);
+  write_state ("answers", "0 0 0 1");
+  fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "reservation_key file");
+  write_state ("answers", "0 0 0 0 11");
+  fixture_fail_online (host, CLUSTER_RESOURCE_FAILED, "reserved by another node");
+  ck_assert (fixture_run ("mkdir -p /sys/class/block/$(basename %s)/slaves/nvme0n1", fixture.device));
+  fixture_bring_online (host);
+  ck_assert_uint_eq (count_keys (), 0);
+}
+END_TEST
+
 START_TEST (strangers_are_left_alone)
 {
   g_autoptr(ModuleHost) host = open_disk ("node1", "scsi");
@@ -164,7 +273,7 @@ START_TEST (a_unit_attention_is_no_failure)
 
   write_state ("answers", "6\n6\n0\n6\n26\n0\n");
   fixture_bring_online (host);
-  write_state ("answers", "29");
+  write_state ("answers", "29 2 2 2 11 27");
   ck_assert (module_host_is_alive (host, NULL));
 }
 END_TEST
@@ -312,6 +421,12 @@ main (void)
   tcase_add_test (tests, it_is_reserved_and_released);
   tcase_add_test (tests, an_old_owner_is_pushed_out);
   tcase_add_test (tests, old_registrations_are_removed);
+  tcase_add_test (tests, a_key_on_two_paths_is_preempted_once);
+  tcase_add_test (tests, the_only_partition_is_reserved_through_its_multipath_disk);
+  tcase_add_loop_test (tests, a_part_of_a_shared_multipath_disk_is_refused, 0, 2);
+  tcase_add_test (tests, a_partition_does_not_reserve_its_siblings);
+  tcase_add_test (tests, partition_maps_do_not_count_as_users);
+  tcase_add_test (tests, mpathpersist_has_exit_codes_of_its_own);
   tcase_add_test (tests, strangers_are_left_alone);
   tcase_add_test (tests, a_cleared_reservation_is_found);
   tcase_add_test (tests, a_unit_attention_is_no_failure);
