@@ -12,6 +12,7 @@
 #include "cluster-error.h"
 #include "cluster-process.h"
 #include "mount-choices.h"
+#include "mount-nesting.h"
 #include "mount-note.h"
 #include "mount-repair.h"
 #include "mount-source.h"
@@ -47,13 +48,22 @@ get_source_result (const GError *error)
 
 /* Returns: (nullable): what is wrong with the mount now */
 static char *
-find_fault (const char *mount_point,
-            gboolean    is_read_only)
+find_fault (ClusterResource *resource,
+            const char      *mount_point,
+            gboolean         is_read_only)
 {
-  g_autoptr(MountEntry) entry = mount_table_find_target (mount_point);
+  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr(GError) error = NULL;
+  g_auto(MountSource) source = { 0 };
+  gboolean is_block = mount_note_read (resource, &source);
+  const MountEntry *entry = mount_table_get_own (table, mount_point, source.path, is_block);
 
+  if (entry == NULL && mount_table_get_own (table, mount_point, NULL, FALSE) != NULL)
+    return g_strdup_printf (_("another file system is mounted on '%s' instead of '%s'"), mount_point, source.path);
   if (entry == NULL)
     return g_strdup_printf (_("nothing is mounted on '%s' any more"), mount_point);
+  if (!mount_nesting_check_visible (table, entry, &error))
+    return g_strdup (error->message);
   if (entry->is_shut_down)
     return g_strdup_printf (_("the kernel has shut down the file system on '%s' after an error; its log says which"), mount_point);
   if (entry->is_read_only && !is_read_only)
@@ -67,7 +77,7 @@ table_changed_cb (int          fd,
                   gpointer     user_data)
 {
   MountWatch *watch = user_data;
-  g_autofree char *fault = find_fault (watch->mount_point, watch->is_read_only);
+  g_autofree char *fault = find_fault (watch->resource, watch->mount_point, watch->is_read_only);
 
   if (fault == NULL)
     return G_SOURCE_CONTINUE;
@@ -117,7 +127,7 @@ file_system_is_alive (ClusterResource  *resource,
                       GError          **error)
 {
   g_autoptr(MountOptions) options = mount_options_read (resource, error);
-  g_autofree char *fault = options != NULL ? find_fault (options->mount_point, options->is_read_only) : NULL;
+  g_autofree char *fault = options != NULL ? find_fault (resource, options->mount_point, options->is_read_only) : NULL;
 
   if (options == NULL)
     return FALSE;
@@ -208,7 +218,7 @@ mount_it (ClusterResource     *resource,
                    options->mount_point);
       return CLUSTER_RESOURCE_FAILED;
     }
-  if (!mount_source_claim (source, error))
+  if (!mount_source_claim (source, error) || !mount_nesting_check_hides_nothing (options->mount_point, error))
     return CLUSTER_RESOURCE_FAILED;
   if (source->is_block)
     result = mount_repair_run (resource, options, source->path, error);
@@ -219,7 +229,12 @@ mount_it (ClusterResource     *resource,
   check_namespace (resource);
   cluster_resource_report (resource, G_MAXINT, _("mounting '%s' on '%s'"), source->path, options->mount_point); /* above all of fsck */
   mount_note_write (resource, source);
-  return mount_tool_mount (resource, options, source->path, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
+  if (!mount_tool_mount (resource, options, source->path, error))
+    return CLUSTER_RESOURCE_FAILED;
+  if (mount_nesting_check_hides_nothing (options->mount_point, error))
+    return CLUSTER_RESOURCE_DONE;
+  mount_stop (resource, options, TRUE, NULL);
+  return CLUSTER_RESOURCE_FAILED;
 }
 
 static ClusterResourceResult

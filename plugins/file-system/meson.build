@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-module_sources = files('file-system.c', 'mount-choices.c', 'mount-note.c', 'mount-options.c', 'mount-repair.c', 'mount-source.c', 'mount-stop.c',
-  'mount-table.c', 'mount-tool.c', 'mount-users.c')
+module_sources = files('file-system.c', 'mount-choices.c', 'mount-nesting.c', 'mount-note.c', 'mount-options.c', 'mount-repair.c', 'mount-scope.c',
+  'mount-sockets.c', 'mount-source.c', 'mount-stop.c', 'mount-table.c', 'mount-tool.c', 'mount-users.c')
 module_dependencies = [mount_dep]

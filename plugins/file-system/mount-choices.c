@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "mount-choices.h"
+#include "mount-nesting.h"
 #include "mount-source.h"
 #include "mount-table.h"
 
@@ -162,7 +163,10 @@ check_place (GVariantBuilder    *problems,
 
   if (error != NULL || (!is_there && !mount_source_claim (&source, &error)))
     add_problem (problems, "Device", error->message);
-  if (entry != NULL && !is_there)
+  g_clear_error (&error);
+  if (entry == NULL && !mount_nesting_check_hides_nothing (options->mount_point, &error))
+    message = g_strdup (error->message);
+  else if (entry != NULL && !is_there)
     message = g_strdup_printf (_("'%s' is mounted on '%s' on this node; unmount it or choose another directory"), entry->source, options->mount_point);
   else if (entry == NULL && !options->is_created && !g_file_test (options->mount_point, G_FILE_TEST_IS_DIR))
     message = g_strdup_printf (_("there is no directory '%s' on this node; create it here or set CreateMountPoint"), options->mount_point);

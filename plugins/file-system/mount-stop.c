@@ -5,6 +5,7 @@
 #include <signal.h>
 
 #include "cluster-error.h"
+#include "mount-nesting.h"
 #include "mount-note.h"
 #include "mount-source.h"
 #include "mount-stop.h"
@@ -25,15 +26,18 @@ typedef struct
   ClusterResource *resource;
   const MountOptions *options;
   MountSource source;
+  MountScope *scope;
   gboolean is_final;
   gboolean is_killing;
+  guint checkpoint;
   gint64 deadline; /* monotonic, us; 0: nobody was asked to end yet */
 } MountStop;
 
 static gboolean
 is_mounted (const MountStop *self)
 {
-  g_autoptr(MountEntry) entry = mount_table_find_target (self->options->mount_point);
+  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  const MountEntry *entry = mount_table_get_own (table, self->options->mount_point, self->source.path, self->source.is_block);
 
   if (entry == NULL)
     return FALSE;
@@ -41,6 +45,23 @@ is_mounted (const MountStop *self)
   if ((self->source.path == NULL || !self->source.is_block) && cluster_resource_was_started (self->resource))
     return TRUE;
   return self->source.path != NULL && mount_entry_is_of (entry, self->source.path);
+}
+
+/* umount(8) goes by path, and would take the mount on top instead. */
+static gboolean
+check_visible (const MountStop  *self,
+               GError          **error)
+{
+  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  const MountEntry *entry = mount_table_get_own (table, self->options->mount_point, self->source.path, self->source.is_block);
+
+  return entry == NULL || mount_nesting_check_visible (table, entry, error);
+}
+
+static gboolean
+may_signal (const MountStop *self)
+{
+  return !g_str_equal (self->options->kill_users, "none");
 }
 
 static void
@@ -81,9 +102,16 @@ press_users (MountStop *self,
       cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, _("killing what uses '%s': %s"), self->options->mount_point, text);
       mount_users_signal (users, SIGKILL);
     }
-  else if (users->len > 0 && !g_str_equal (self->options->kill_users, "none"))
+  else if (users->len > 0 && may_signal (self))
     mount_users_signal (users, SIGTERM);
   return TRUE;
+}
+
+static void
+report_waiting (MountStop *self)
+{
+  if (!self->is_final) /* StopTimeoutMs is its limit */
+    cluster_resource_report (self->resource, ++self->checkpoint, _("waiting for what uses '%s'"), self->options->mount_point);
 }
 
 static void
@@ -93,10 +121,15 @@ set_busy_error (const MountStop  *self,
                 GError          **error)
 {
   g_autofree char *text = mount_users_describe (users);
+  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  const MountEntry *below = mount_table_get_below (table, self->options->mount_point, MOUNT_ANY_PARENT);
 
   if (users->len > 0)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' is in use by %s; end these, or set KillUsers to 'kill'"),
                  self->options->mount_point, text);
+  else if (below != NULL)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' has a file system mounted below it and cannot be unmounted; run: umount '%s'"),
+                 self->options->mount_point, below->target);
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                  _("'%s' cannot be unmounted: %s; look for something mounted below it, swap, NFS exports or loop devices"),
@@ -111,22 +144,24 @@ unmount (MountStop  *self,
   GCancellable *cancellable = self->is_final ? NULL : cluster_resource_get_cancellable (self->resource);
   guint timeout_ms = self->is_final ? TERMINATE_UNMOUNT_MS : UNMOUNT_MS;
   guint pause = FIRST_PAUSE_MS;
-  guint checkpoint = 0;
 
   while (is_mounted (self))
     {
       g_autoptr(GError) problem = NULL;
       g_autoptr(GArray) users = NULL;
 
-      if (g_cancellable_set_error_if_cancelled (cancellable, error))
+      if (g_cancellable_set_error_if_cancelled (cancellable, error) || !check_visible (self, error))
         return FALSE;
-      if (mount_tool_unmount (self->resource, self->options, FALSE, timeout_ms, &problem) || !is_mounted (self))
+      /* Without a block device, the users of a copy in another namespace can only be recognized while it is still mounted here. */
+      if (!self->source.is_block && may_signal (self))
+        users = mount_users_list (self->scope);
+      if ((users == NULL || users->len == 0) && (mount_tool_unmount (self->resource, self->options, FALSE, timeout_ms, &problem) || !is_mounted (self)))
         continue;
-      users = mount_users_list (self->options->mount_point);
+      if (users == NULL)
+        users = mount_users_list (self->scope);
       if (press_users (self, users))
         {
-          if (!self->is_final) /* StopTimeoutMs is its limit */
-            cluster_resource_report (self->resource, ++checkpoint, _("waiting for what uses '%s'"), self->options->mount_point);
+          report_waiting (self);
           pause_ms (pause, cancellable);
           pause = MIN (2 * pause, LAST_PAUSE_MS);
         }
@@ -145,6 +180,44 @@ unmount (MountStop  *self,
   return TRUE;
 }
 
+/* Removes the copies that no process uses. Returns: whether there was one */
+static gboolean
+unmount_copies (MountStop *self)
+{
+  GArray *copies = mount_scope_get_copies (self->scope);
+
+  for (guint i = 0; i < copies->len; i++)
+    {
+      const MountCopy *copy = &g_array_index (copies, MountCopy, i);
+
+      if (!mount_tool_unmount_copy (self->resource, copy->pid, copy->target, self->is_final ? TERMINATE_UNMOUNT_MS : UNMOUNT_MS, NULL))
+        continue;
+      cluster_resource_log (self->resource, G_LOG_LEVEL_INFO, _("unmounted the copy of '%s' on '%s' in the mount namespace of process %d"),
+                            self->options->mount_point, copy->target, (int) copy->pid);
+      /* The unmount may have propagated to other copies, and their paths then lead to other mounts. */
+      return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+set_held_error (const MountStop  *self,
+                GArray           *users,
+                GError           *problem,
+                GError          **error)
+{
+  GArray *copies = mount_scope_get_copies (self->scope);
+
+  if (users->len > 0)
+    set_busy_error (self, users, problem, error);
+  else if (copies->len > 0)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("a copy of the mount keeps '%s' in use; end process %d, or run: umount --namespace %d '%s'"),
+                 self->source.path, (int) g_array_index (copies, MountCopy, 0).pid, (int) g_array_index (copies, MountCopy, 0).pid,
+                 g_array_index (copies, MountCopy, 0).target);
+  else
+    g_propagate_prefixed_error (error, g_error_copy (problem), _("'%s' is unmounted, and yet: "), self->options->mount_point);
+}
+
 /* A copy of the mount in another namespace, such as a container's, goes on writing when it is gone here. */
 static gboolean
 wait_until_free (MountStop  *self,
@@ -153,16 +226,29 @@ wait_until_free (MountStop  *self,
   GCancellable *cancellable = self->is_final ? NULL : cluster_resource_get_cancellable (self->resource);
   gint64 deadline = g_get_monotonic_time () + KILL_MS * G_TIME_SPAN_MILLISECOND;
   g_autoptr(GError) problem = NULL;
+  guint pause = FIRST_PAUSE_MS;
 
   while (!self->options->is_lazy && !mount_source_claim (&self->source, &problem))
     {
-      if (g_get_monotonic_time () >= deadline || g_cancellable_is_cancelled (cancellable))
+      g_autoptr(GArray) users = mount_users_list (self->scope);
+      gboolean has_progressed = users->len == 0 && may_signal (self) && unmount_copies (self);
+      gboolean may_wait = users->len > 0 ? press_users (self, users) : has_progressed || g_get_monotonic_time () < deadline;
+
+      if (!may_wait || g_cancellable_is_cancelled (cancellable))
         {
-          g_propagate_prefixed_error (error, g_steal_pointer (&problem), _("'%s' is unmounted, and yet: "), self->options->mount_point);
+          set_held_error (self, users, problem, error);
           return FALSE;
         }
       g_clear_error (&problem);
-      pause_ms (FIRST_PAUSE_MS, cancellable);
+      if (has_progressed)
+        continue;
+      if (users->len > 0)
+        {
+          deadline = g_get_monotonic_time () + KILL_MS * G_TIME_SPAN_MILLISECOND;
+          report_waiting (self);
+        }
+      pause_ms (pause, cancellable);
+      pause = MIN (2 * pause, LAST_PAUSE_MS);
     }
   return TRUE;
 }
@@ -189,9 +275,14 @@ mount_stop (ClusterResource     *resource,
 
   /* A device that is gone is still mounted; then the mount point alone tells. */
   if (!mount_note_read (resource, &self.source) && !mount_source_find (options, &self.source, NULL))
-    mount_source_clear (&self.source);
+    {
+      mount_source_clear (&self.source);
+      self.source.is_block = FALSE;
+    }
+  self.scope = mount_scope_new (options->mount_point, &self.source);
   /* An earlier attempt may have unmounted it here, and not have got the device back. */
   is_stopped = (!is_mounted (&self) && !cluster_resource_was_started (resource)) || (unmount (&self, error) && wait_until_free (&self, error));
+  mount_scope_free (self.scope);
   mount_source_clear (&self.source);
   if (is_stopped)
     mount_note_remove (resource);

@@ -20,6 +20,9 @@ entry_new (struct libmnt_fs *fs)
 {
   MountEntry *entry = g_new0 (MountEntry, 1);
 
+  entry->id = mnt_fs_get_id (fs);
+  entry->parent_id = mnt_fs_get_parent_id (fs);
+  entry->root = g_strdup (mnt_fs_get_root (fs));
   entry->device = mnt_fs_get_devno (fs);
   entry->source = g_strdup (mnt_fs_get_source (fs));
   entry->target = g_strdup (mnt_fs_get_target (fs));
@@ -90,34 +93,139 @@ mount_table_find_source (const char *source)
 }
 
 /**
- * mount_table_has_device:
- * @process: the folder of a process in /proc, which may have a mount namespace of its own
- * @device: as #MountEntry has it
- * @directory: full path
+ * mount_table_read:
+ * @process: the directory of a process in /proc, which may have a mount namespace of its own
  *
- * Returns: whether the process sees the device mounted on the directory or below it
+ * Returns: (transfer full) (element-type MountEntry): the mounts that the process sees, oldest first; empty when it has exited
  */
-gboolean
-mount_table_has_device (const char *process,
-                        dev_t       device,
-                        const char *directory)
+GPtrArray *
+mount_table_read (const char *process)
 {
   struct libmnt_table *table = read_table (process);
-  struct libmnt_iter *iter = mnt_new_iter (MNT_ITER_BACKWARD);
-  gsize length = strlen (directory);
-  gboolean is_there = FALSE;
+  struct libmnt_iter *iter = mnt_new_iter (MNT_ITER_FORWARD);
+  GPtrArray *entries = g_ptr_array_new_with_free_func ((GDestroyNotify) mount_entry_free);
   struct libmnt_fs *fs;
 
-  while (table != NULL && !is_there && mnt_table_next_fs (table, iter, &fs) == 0)
-    {
-      const char *target = mnt_fs_get_target (fs);
-
-      is_there = mnt_fs_get_devno (fs) == device && target != NULL && strncmp (target, directory, length) == 0
-                 && (target[length] == '/' || target[length] == '\0');
-    }
+  while (table != NULL && mnt_table_next_fs (table, iter, &fs) == 0)
+    if (mnt_fs_get_target (fs) != NULL && mnt_fs_get_root (fs) != NULL)
+      g_ptr_array_add (entries, entry_new (fs));
   mnt_free_iter (iter);
   mnt_unref_table (table);
-  return is_there;
+  return entries;
+}
+
+/**
+ * mount_path_is_within:
+ * @path: full path
+ * @directory: full path
+ *
+ * Returns: whether @path is @directory or below it
+ */
+gboolean
+mount_path_is_within (const char *path,
+                      const char *directory)
+{
+  gsize length = g_str_equal (directory, "/") ? 0 : strlen (directory);
+
+  return strncmp (path, directory, length) == 0 && (path[length] == '/' || path[length] == '\0');
+}
+
+/**
+ * mount_table_get_own:
+ * @table: (element-type MountEntry): mounts
+ * @target: the mount point of a resource
+ * @source: (nullable): what the resource mounts
+ * @is_block: whether @source is a block device
+ *
+ * Picks a resource's mount among those that are stacked on its mount point. Only a block device is recognized for certain. Otherwise the lowest
+ * mount is taken, because a resource never mounts over another one.
+ *
+ * Returns: (transfer none) (nullable): the mount
+ */
+MountEntry *
+mount_table_get_own (GPtrArray  *table,
+                     const char *target,
+                     const char *source,
+                     gboolean    is_block)
+{
+  MountEntry *lowest = NULL;
+
+  for (guint i = 0; i < table->len; i++)
+    {
+      MountEntry *entry = table->pdata[i];
+
+      if (!g_str_equal (entry->target, target) || g_strcmp0 (entry->type, "autofs") == 0)
+        continue;
+      if (is_block ? mount_entry_is_of (entry, source) : g_strcmp0 (entry->source, source) == 0)
+        return entry;
+      if (lowest == NULL && !is_block)
+        lowest = entry;
+    }
+  return lowest;
+}
+
+static const MountEntry *
+get_parent (GPtrArray        *table,
+            const MountEntry *entry)
+{
+  for (guint i = 0; i < table->len && entry->parent_id != entry->id; i++)
+    if (((MountEntry *) table->pdata[i])->id == entry->parent_id)
+      return table->pdata[i];
+  return NULL;
+}
+
+/**
+ * mount_table_get_cover:
+ * @table: (element-type MountEntry): mounts
+ * @entry: one of them
+ *
+ * Returns: (transfer none) (nullable): another mount that hides @entry, on its mount point or on a directory above it
+ */
+MountEntry *
+mount_table_get_cover (GPtrArray        *table,
+                       const MountEntry *entry)
+{
+  const MountEntry *step = entry;
+
+  for (guint depth = 0; step != NULL && depth < table->len; depth++, step = get_parent (table, step))
+    for (guint i = 0; i < table->len; i++)
+      {
+        MountEntry *other = table->pdata[i];
+        gboolean is_on_top = other->parent_id == entry->id && g_str_equal (other->target, entry->target);
+        gboolean is_above = other->parent_id == step->parent_id && !g_str_equal (other->target, step->target)
+                            && mount_path_is_within (step->target, other->target);
+
+        /* Path lookup starts below any mount on top of the root directory. The same directory mounted twice hides nothing. */
+        if (g_str_equal (other->target, "/") || (is_on_top && other->device == entry->device && g_str_equal (other->root, entry->root)))
+          continue;
+        if (is_on_top || is_above)
+          return other;
+      }
+  return NULL;
+}
+
+/**
+ * mount_table_get_below:
+ * @table: (element-type MountEntry): mounts
+ * @directory: full path
+ * @parent_id: only what is mounted on this mount; %MOUNT_ANY_PARENT: only what is not hidden
+ *
+ * Returns: (transfer none) (nullable): a mount below the directory
+ */
+MountEntry *
+mount_table_get_below (GPtrArray  *table,
+                       const char *directory,
+                       int         parent_id)
+{
+  for (guint i = 0; i < table->len; i++)
+    {
+      MountEntry *entry = table->pdata[i];
+
+      if (!g_str_equal (entry->target, directory) && mount_path_is_within (entry->target, directory)
+          && (parent_id == MOUNT_ANY_PARENT ? mount_table_get_cover (table, entry) == NULL : entry->parent_id == parent_id))
+        return entry;
+    }
+  return NULL;
 }
 
 /**
@@ -159,6 +267,7 @@ void
 mount_entry_free (MountEntry *entry)
 {
   g_free (entry->source);
+  g_free (entry->root);
   g_free (entry->target);
   g_free (entry->type);
   g_free (entry);

@@ -158,6 +158,31 @@ mount_tool_unmount (ClusterResource     *resource,
 }
 
 /**
+ * mount_tool_unmount_copy:
+ * @resource: a resource
+ * @pid: a process in the mount namespace of the copy
+ * @target: the mount point in that namespace
+ * @timeout_ms: how long umount(8) may take
+ * @error: what it says
+ *
+ * Runs no helper program: in a container that would be the container's.
+ *
+ * Returns: whether the copy is unmounted
+ */
+gboolean
+mount_tool_unmount_copy (ClusterResource  *resource,
+                         pid_t             pid,
+                         const char       *target,
+                         guint             timeout_ms,
+                         GError          **error)
+{
+  g_autofree char *namespace = g_strdup_printf ("--namespace=/proc/%d/ns/mnt", (int) pid);
+  const char *argv[] = { "umount", namespace, "--internal-only", "--no-canonicalize", "--no-mtab", "--", target, NULL };
+
+  return run_or_fail (resource, argv, timeout_ms, NULL, error);
+}
+
+/**
  * mount_tool_check:
  * @resource: a resource whose file system is mounted
  * @options: its properties

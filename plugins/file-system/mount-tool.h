@@ -36,6 +36,11 @@ gboolean mount_tool_unmount      (ClusterResource     *resource,
                                   gboolean             is_lazy,
                                   guint                timeout_ms,
                                   GError             **error);
+gboolean mount_tool_unmount_copy (ClusterResource     *resource,
+                                  pid_t                pid,
+                                  const char          *target,
+                                  guint                timeout_ms,
+                                  GError             **error);
 gboolean mount_tool_check        (ClusterResource     *resource,
                                   const MountOptions  *options,
                                   GError             **error);

@@ -9,30 +9,25 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
-#include "mount-table.h"
+#include "mount-sockets.h"
 #include "mount-users.h"
 
 /* How many are named in a message */
 #define DESCRIBED_MAX 5
 
-/* Where users are looked for. In a container the same path may be something else. */
+#define SOCKET_PREFIX "socket:["
+
+/* Where users are looked for: on the mounts of @scope, or else in a directory on which nothing is mounted yet. */
 typedef struct
 {
+  MountScope *scope;
+  MountSockets *sockets;
   const char *mount_point;
-  const struct statx *directory; /* (nullable): only what is on the same file system as this, and has the same path here */
-  const MountEntry *mount;       /* (nullable): what is mounted there */
+  const struct statx *directory; /* in a container the same path may be something else */
 } Place;
-
-static gboolean
-is_below (const char *path,
-          const char *mount_point)
-{
-  gsize length = strlen (mount_point);
-
-  return strncmp (path, mount_point, length) == 0 && (path[length] == '/' || path[length] == '\0' || g_str_equal (path + length, " (deleted)"));
-}
 
 /* Asks no server: it might not answer. */
 static gboolean
@@ -62,10 +57,12 @@ is_covered (const char         *link,
          && here.stx_ino == file.stx_ino;
 }
 
-/* Reads the link alone and does not follow it: that could wait for a server that does not answer. */
+/* @fd: the descriptor that @link stands for, or -1 */
 static gboolean
-points_below (const char  *link,
-              const Place *place)
+points_into (const char  *link,
+             pid_t        pid,
+             int          fd,
+             const Place *place)
 {
   char target[PATH_MAX];
   ssize_t length = readlink (link, target, sizeof target - 1);
@@ -73,13 +70,20 @@ points_below (const char  *link,
   if (length <= 0)
     return FALSE;
   target[length] = '\0';
-  return is_below (target, place->mount_point) && (place->directory == NULL || is_covered (link, target, place->directory));
+  if (place->scope == NULL)
+    return mount_path_is_within (target, place->mount_point) && is_covered (link, target, place->directory);
+  if (!g_str_has_prefix (target, SOCKET_PREFIX))
+    return *target == '/' && mount_scope_has_file (place->scope, link);
+  target[length - 1] = '\0';
+  return mount_sockets_is_in_scope (place->sockets, place->scope, pid, fd, target + strlen (SOCKET_PREFIX));
 }
 
 static gboolean
-has_open_file (const char  *directory,
+has_open_file (const char  *process,
+               pid_t        pid,
                const Place *place)
 {
+  g_autofree char *directory = g_build_filename (process, "fd", NULL);
   g_autoptr(GDir) files = g_dir_open (directory, 0, NULL);
   const char *name;
 
@@ -87,7 +91,7 @@ has_open_file (const char  *directory,
     {
       g_autofree char *link = g_build_filename (directory, name, NULL);
 
-      if (points_below (link, place))
+      if (points_into (link, pid, atoi (name), place))
         return TRUE;
     }
   return FALSE;
@@ -95,7 +99,7 @@ has_open_file (const char  *directory,
 
 static gboolean
 has_mapped_file (const char *process,
-                 const char *mount_point)
+                 MountScope *scope)
 {
   g_autofree char *path = g_build_filename (process, "maps", NULL);
   g_autofree char *text = NULL;
@@ -106,9 +110,15 @@ has_mapped_file (const char *process,
   lines = g_strsplit (text, "\n", -1);
   for (guint i = 0; lines[i] != NULL; i++)
     {
-      const char *file = strchr (lines[i], '/');
+      g_autofree char *link = NULL;
+      unsigned long long begin, end;
+      unsigned int major, minor;
 
-      if (file != NULL && is_below (file, mount_point))
+      if (strchr (lines[i], '/') == NULL || sscanf (lines[i], "%llx-%llx %*s %*s %x:%x", &begin, &end, &major, &minor) != 4
+          || !mount_scope_has_superblock (scope, makedev (major, minor)))
+        continue;
+      link = g_strdup_printf ("%s/map_files/%llx-%llx", process, begin, end);
+      if (mount_scope_has_file (scope, link))
         return TRUE;
     }
   return FALSE;
@@ -116,30 +126,19 @@ has_mapped_file (const char *process,
 
 static gboolean
 is_user (const char  *process,
+         pid_t        pid,
          const Place *place)
 {
   static const char *const links[] = { "cwd", "root", "exe" };
-  g_autofree char *files = g_build_filename (process, "fd", NULL);
 
   for (gsize i = 0; i < G_N_ELEMENTS (links); i++)
     {
       g_autofree char *link = g_build_filename (process, links[i], NULL);
 
-      if (points_below (link, place))
+      if (points_into (link, pid, -1, place))
         return TRUE;
     }
-  return has_open_file (files, place) || (place->directory == NULL && has_mapped_file (process, place->mount_point));
-}
-
-/* Whether it sees what is mounted there. The kernel's tables alone are asked. */
-static gboolean
-sees_mount (const char  *process,
-            const Place *place)
-{
-  g_autofree char *path = g_build_filename (process, "ns", "mnt", NULL);
-  g_autofree char *own = g_file_read_link ("/proc/self/ns/mnt", NULL), *other = g_file_read_link (path, NULL);
-
-  return place->mount == NULL || g_strcmp0 (own, other) == 0 || mount_table_has_device (process, place->mount->device, place->mount_point);
+  return has_open_file (process, pid, place) || (place->scope != NULL && has_mapped_file (process, place->scope));
 }
 
 /* Whether somebody sits before it, as before a shell */
@@ -170,7 +169,7 @@ list_users (const Place *place)
       if (pid <= 1 || pid == getpid ())
         continue;
       process = g_build_filename ("/proc", name, NULL);
-      if (is_user (process, place) && (place->directory != NULL ? !has_terminal (process) : sees_mount (process, place)))
+      if (is_user (process, pid, place) && (place->scope != NULL || !has_terminal (process)))
         g_array_append_val (users, pid);
     }
   return users;
@@ -178,19 +177,20 @@ list_users (const Place *place)
 
 /**
  * mount_users_list:
- * @mount_point: full path of a directory where something is mounted
+ * @scope: the mounts of a resource; refreshed by this call
  *
- * Looks for processes with an open or mapped file, or a directory of theirs, there. Does not see what the kernel itself does there (swap, NFS
- * exports, loop devices), nor processes for which the directory has another name.
+ * Looks in all mount namespaces for processes that have an open or mapped file, a directory or a Unix socket on these mounts, under any path.
+ * Does not see what the kernel itself does there (swap, NFS exports, loop devices).
  *
  * Returns: (transfer full) (element-type pid_t): the processes; never this one, nor the first
  */
 GArray *
-mount_users_list (const char *mount_point)
+mount_users_list (MountScope *scope)
 {
-  g_autoptr(MountEntry) mount = mount_table_find_target (mount_point);
-  const Place place = { mount_point, NULL, mount };
+  g_autoptr(MountSockets) sockets = mount_sockets_new ();
+  const Place place = { .scope = scope, .sockets = sockets };
 
+  mount_scope_refresh (scope);
   return list_users (&place);
 }
 
@@ -215,7 +215,7 @@ GArray *
 mount_users_list_covered (const char *mount_point)
 {
   struct statx directory;
-  const Place place = { mount_point, &directory, NULL };
+  const Place place = { .mount_point = mount_point, .directory = &directory };
 
   if (is_empty (mount_point) || !ask_kernel (mount_point, &directory))
     return g_array_new (FALSE, FALSE, sizeof (pid_t));

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include <glib.h>
-#include <sys/types.h>
+#include "mount-scope.h"
 
 G_BEGIN_DECLS
 
-GArray *mount_users_list         (const char *mount_point);
+GArray *mount_users_list         (MountScope *scope);
 GArray *mount_users_list_covered (const char *mount_point);
 char   *mount_users_describe     (GArray     *users);
 void    mount_users_signal       (GArray     *users,

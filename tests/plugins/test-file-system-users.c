@@ -179,7 +179,7 @@ END_TEST
 /* Another namespace keeps a copy of the mount, and the device with it. */
 START_TEST (a_device_that_is_still_in_use_is_told)
 {
-  g_autoptr(ModuleHost) host = fixture_new_host ("");
+  g_autoptr(ModuleHost) host = fixture_new_host (", 'KillUsers': <'none'>");
   g_autoptr(GError) error = NULL;
   pid_t other;
 
@@ -192,6 +192,104 @@ START_TEST (a_device_that_is_still_in_use_is_told)
   end_of (other);
   fixture_bring_online (host);
   fixture_take_offline (host);
+}
+END_TEST
+
+static void
+assert_spared (pid_t pid)
+{
+  ck_assert_int_eq (waitpid (pid, NULL, WNOHANG), 0);
+  kill (pid, SIGKILL);
+  ck_assert_int_eq (end_of (pid), SIGKILL);
+}
+
+START_TEST (an_unused_copy_is_unmounted)
+{
+  g_autoptr(ModuleHost) host = fixture_new_host ("");
+  pid_t other;
+
+  fixture_bring_online (host);
+  other = start_user ("cd / && exec unshare --mount --propagation private sh -c 'echo && exec sleep 1000'");
+  fixture_take_offline (host);
+  ck_assert (!fixture_run ("grep -q ' %s ' /proc/%d/mountinfo", fixture.mount_point, (int) other));
+  assert_spared (other);
+}
+END_TEST
+
+#define PYTHON(code) "python3 -c \"import ctypes, os, socket, time; " code "; os.chdir('/'); print(flush=True); time.sleep(1000)\""
+#define LISTEN "s = socket.socket(socket.AF_UNIX); "
+
+static const char *const hidden_users[] = {
+  "exec " PYTHON (LISTEN "s.bind(os.getcwd() + '/socket')"),
+  "exec unshare --net " PYTHON (LISTEN "s.bind('relative'); os.unlink('relative')"),
+  "exec unshare --mount --propagation private sh -c 'mount --bind . /mnt && here=$PWD && cd /mnt && umount $here && echo && exec sleep 1000'",
+  "cp /bin/sh file && exec " PYTHON ("f = os.open('file', 0); ctypes.CDLL(None).mmap(None, 4096, 1, 1, f, 0); os.close(f)"),
+};
+
+/* Each kind of user, on a block device and on a file system without one */
+START_TEST (users_are_found_under_any_path)
+{
+  g_autofree char *memory = g_strdup_printf ("{'Device': <'tmpfs'>, 'MountPoint': <'%s'>, 'FileSystemType': <'tmpfs'>}", fixture.mount_point);
+  g_autoptr(ModuleHost) host = _i % 2 == 0 ? fixture_new_host ("") : module_host_new ("file-system", "file-system", "data", memory);
+  pid_t user;
+
+  fixture_bring_online (host);
+  user = start_user (hidden_users[_i / 2]);
+  fixture_take_offline (host);
+  ck_assert_int_eq (end_of (user), SIGTERM);
+}
+END_TEST
+
+/* fuser -m would name every user of the file system that the directory is on. */
+START_TEST (users_of_the_source_of_a_bind_mount_are_left_alone)
+{
+  g_autofree char *source = g_build_filename (fixture.directory, "source", NULL);
+  g_autofree char *properties = g_strdup_printf ("{'Device': <'%s'>, 'MountPoint': <'%s'>, 'Options': <'bind'>}", source, fixture.mount_point);
+  g_autoptr(ModuleHost) host = module_host_new ("file-system", "file-system", "data", properties);
+  pid_t neighbour;
+  pid_t user;
+
+  g_mkdir (source, 0755);
+  fixture_bring_online (host);
+  neighbour = start_user ("cd ../source && exec unshare --mount sh -c 'echo && exec sleep 1000'");
+  user = start_user ("echo && exec sleep 1000");
+  fixture_take_offline (host);
+  ck_assert_int_eq (end_of (user), SIGTERM);
+  assert_spared (neighbour);
+}
+END_TEST
+
+START_TEST (a_mount_below_is_not_hidden)
+{
+  g_autoptr(ModuleHost) host = fixture_new_host ("");
+
+  ck_assert (fixture_run ("mkdir -p %s/log && mount -t tmpfs inner %s/log", fixture.mount_point, fixture.mount_point));
+  fixture_fail_online (host, CLUSTER_RESOURCE_FAILED, "would hide");
+  ck_assert (!fixture_is_mounted ());
+  ck_assert (fixture_run ("umount %s/log && rmdir %s/log", fixture.mount_point, fixture.mount_point));
+  fixture_bring_online (host);
+  fixture_take_offline (host);
+}
+END_TEST
+
+/* By a mount on the same directory, and by one above it. The other mount is left alone. */
+START_TEST (a_covered_mount_has_failed)
+{
+  g_autofree char *inner = g_build_filename (fixture.mount_point, "inner", NULL);
+  g_autofree char *properties = g_strdup_printf ("{'Device': <'%s'>, 'MountPoint': <'%s'>}", fixture.device, inner);
+  g_autoptr(ModuleHost) host = module_host_new ("file-system", "file-system", "data", properties);
+  const char *covered = _i == 0 ? inner : fixture.mount_point;
+  g_autofree char *message = NULL;
+
+  fixture_bring_online (host);
+  ck_assert (fixture_run ("mount -t tmpfs cover %s", covered));
+  ck_assert (module_host_wait_failure (host, 20000, &message));
+  ck_assert_msg (strstr (message, "hides the file system") != NULL, "%s", message);
+  ck_assert (!module_host_is_alive (host, NULL));
+  ck_assert (!module_host_terminate (host));
+  ck_assert (fixture_run ("grep -q 'tmpfs cover' /proc/self/mountinfo && umount %s", covered));
+  ck_assert (module_host_terminate (host));
+  ck_assert_int_eq (g_rmdir (inner), 0);
 }
 END_TEST
 
@@ -259,6 +357,11 @@ main (void)
   tcase_add_test (tests, terminate_kills_at_once);
   tcase_add_test (tests, lazily_when_asked);
   tcase_add_test (tests, a_device_that_is_still_in_use_is_told);
+  tcase_add_test (tests, an_unused_copy_is_unmounted);
+  tcase_add_loop_test (tests, users_are_found_under_any_path, 0, 2 * G_N_ELEMENTS (hidden_users));
+  tcase_add_test (tests, users_of_the_source_of_a_bind_mount_are_left_alone);
+  tcase_add_test (tests, a_mount_below_is_not_hidden);
+  tcase_add_loop_test (tests, a_covered_mount_has_failed, 0, 2);
   tcase_add_test (tests, it_remains_while_something_is_mounted_below);
   tcase_add_test (tests, a_start_without_the_device_ends_nothing);
   tcase_add_test (tests, who_uses_a_folder_of_a_longer_name_is_left_alone);

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <linux/sockios.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "mount-sockets.h"
+
+/* From linux/un.h, which cannot be included together with sys/un.h */
+#define IOCTL_UNIX_FILE (SIOCPROTOPRIVATE + 0)
+/* In /proc/net/unix the inode follows Num, RefCount, Protocol, Flags, Type and St. */
+#define INODE_COLUMN 6
+
+struct _MountSockets
+{
+  GHashTable *namespaces; /* set of the network namespaces that were read */
+  GHashTable *paths;      /* inode of the socket -> path that it was bound to */
+  pid_t last_pid;         /* its namespace was read */
+};
+
+/**
+ * mount_sockets_new:
+ *
+ * Returns: (transfer full): a cache for one search; it reads each network namespace on first use
+ */
+MountSockets *
+mount_sockets_new (void)
+{
+  MountSockets *self = g_new0 (MountSockets, 1);
+
+  self->namespaces = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->paths = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  return self;
+}
+
+/**
+ * mount_sockets_free:
+ * @self: (transfer full): sockets
+ *
+ * Frees @self.
+ */
+void
+mount_sockets_free (MountSockets *self)
+{
+  g_hash_table_unref (self->namespaces);
+  g_hash_table_unref (self->paths);
+  g_free (self);
+}
+
+static void
+read_line (MountSockets *self, const char *line)
+{
+  gsize length;
+
+  for (guint i = 0; i < INODE_COLUMN; i++)
+    {
+      line += strcspn (line, " ");
+      line += strspn (line, " ");
+    }
+  length = strspn (line, G_CSET_DIGITS);
+  /* An abstract address begins with "@". */
+  if (length > 0 && line[length] == ' ' && line[length + 1] != '@')
+    g_hash_table_insert (self->paths, g_strndup (line, length), g_strdup (line + length + 1));
+}
+
+static void
+read_namespace (MountSockets *self, pid_t pid)
+{
+  g_autofree char *link = g_strdup_printf ("/proc/%d/ns/net", (int) pid);
+  g_autofree char *path = g_strdup_printf ("/proc/%d/net/unix", (int) pid);
+  g_autofree char *namespace = g_file_read_link (link, NULL);
+  g_autofree char *text = NULL;
+  g_auto(GStrv) lines = NULL;
+
+  self->last_pid = pid;
+  if (namespace == NULL || g_hash_table_contains (self->namespaces, namespace)
+      || !g_file_get_contents (path, &text, NULL, NULL))
+    return;
+  g_hash_table_add (self->namespaces, g_steal_pointer (&namespace));
+  lines = g_strsplit (text, "\n", -1);
+  for (guint i = 0; lines[i] != NULL; i++)
+    read_line (self, lines[i]);
+}
+
+/* Also works when the path was relative or the file has been deleted. Needs Linux 5.6. Returns: an O_PATH descriptor,
+ * or -1 */
+static int
+open_bound_file (pid_t pid, int fd)
+{
+  int process = (int) syscall (SYS_pidfd_open, pid, 0);
+  int copy = process >= 0 ? (int) syscall (SYS_pidfd_getfd, process, fd, 0) : -1;
+  int file = copy >= 0 ? ioctl (copy, IOCTL_UNIX_FILE) : -1;
+
+  if (copy >= 0)
+    close (copy);
+  if (process >= 0)
+    close (process);
+  return file;
+}
+
+/**
+ * mount_sockets_is_in_scope:
+ * @self: sockets
+ * @scope: mounts
+ * @pid: a process
+ * @fd: one of its descriptors, a socket
+ * @inode: the inode number of the socket, in decimal
+ *
+ * Returns: whether the socket is bound to a file on one of the mounts
+ */
+gboolean
+mount_sockets_is_in_scope (MountSockets *self, MountScope *scope, pid_t pid, int fd, const char *inode)
+{
+  g_autofree char *link = NULL;
+  const char *path;
+  gboolean is_in_scope;
+  int file;
+
+  if (pid != self->last_pid)
+    read_namespace (self, pid);
+  path = g_hash_table_lookup (self->paths, inode);
+  if (path == NULL)
+    return FALSE;
+  file = open_bound_file (pid, fd);
+  if (file >= 0)
+    link = g_strdup_printf (MOUNT_OWN_PROCESS "/fd/%d", file);
+  else
+    link = g_strdup_printf ("/proc/%d/%s/%s", (int) pid, *path == '/' ? "root" : "cwd", path);
+  is_in_scope = mount_scope_has_file (scope, link);
+  if (file >= 0)
+    close (file);
+  return is_in_scope;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "mount-scope.h"
+
+G_BEGIN_DECLS
+
+/**
+ * MountSockets:
+ *
+ * The Unix sockets that are bound to a file, in any network namespace. Such a socket keeps the file system of that file
+ * busy.
+ */
+typedef struct _MountSockets MountSockets;
+
+MountSockets *mount_sockets_new (void);
+void mount_sockets_free (MountSockets *self);
+gboolean mount_sockets_is_in_scope (MountSockets *self, MountScope *scope, pid_t pid, int fd, const char *inode);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (MountSockets, mount_sockets_free)
+
+G_END_DECLS
