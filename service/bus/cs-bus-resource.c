@@ -3,6 +3,7 @@
 
 #include "cs-bus-render.h"
 #include "cs-bus-values.h"
+#include "cs-mount-order.h"
 
 /* The expression with names for ids: ids are for programs. */
 static char *
@@ -32,12 +33,14 @@ add_dependencies (CsBusTable *values,
                   CsModel    *model,
                   CsResource *resource)
 {
-  g_autoptr(GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : g_ptr_array_new ();
+  g_autoptr(CsExpression) declared = resource->expression != NULL ? cs_mount_order_dup_declared (resource) : NULL;
+  g_autoptr(GPtrArray) ids = declared != NULL ? cs_expression_get_ids (declared) : g_ptr_array_new ();
   g_autoptr(GPtrArray) dependents = g_ptr_array_sized_new (resource->dependents->len);
-  g_autofree char *text = resource->expression != NULL ? expression_of_names (model, resource->expression) : NULL;
+  g_autofree char *text = declared != NULL ? expression_of_names (model, declared) : NULL;
 
   for (guint i = 0; i < resource->dependents->len; i++)
-    g_ptr_array_add (dependents, ((CsResource *) resource->dependents->pdata[i])->id);
+    if (cs_mount_order_is_declared (resource->dependents->pdata[i], resource))
+      g_ptr_array_add (dependents, ((CsResource *) resource->dependents->pdata[i])->id);
   cs_bus_values_add_paths (values, "Dependencies", CS_OBJECT_RESOURCE, (const char *const *) ids->pdata, ids->len);
   cs_bus_values_add_string (values, "DependencyExpression", text);
   cs_bus_values_add_paths (values, "Dependents", CS_OBJECT_RESOURCE, (const char *const *) dependents->pdata, dependents->len);

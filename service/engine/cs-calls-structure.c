@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-checkpoint.h"
 #include "cs-engine-private.h"
+#include "cs-mount-order.h"
 
 /* Calls that change what a resource is: where it belongs, what it depends on, who may run it. */
 
@@ -39,12 +40,13 @@ delete_resource (CsEngine  *self,
   g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, NULL);
   g_autofree char *durations = g_strconcat ("/durations/", resource->id, NULL), *checkpoints = cs_checkpoint_build_key (resource->id, NULL);
 
-  if (resource->dependents->len > 0)
-    {
-      cs_request_return_new_error (request, CLUSTER_ERROR_DEPENDENT_EXISTS, _("“%s” is needed by “%s”; remove that dependency first"), cs_resource_get_name (resource),
-                                   cs_resource_get_name (resource->dependents->pdata[0]));
-      return;
-    }
+  for (guint i = 0; i < resource->dependents->len; i++)
+    if (cs_mount_order_is_declared (resource->dependents->pdata[i], resource))
+      {
+        cs_request_return_new_error (request, CLUSTER_ERROR_DEPENDENT_EXISTS, _("“%s” is needed by “%s”; remove that dependency first"), cs_resource_get_name (resource),
+                                     cs_resource_get_name (resource->dependents->pdata[i]));
+        return;
+      }
   if (!cs_remains_are_none (self, resource))
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s; take it offline before you delete it"), cs_resource_get_name (resource),
@@ -194,8 +196,7 @@ new_expression (CsEngine    *self,
                 CsResource  *resource,
                 GError     **error)
 {
-  g_autofree char *old = resource->expression != NULL ? cs_expression_to_string (resource->expression) : g_strdup ("");
-  g_autoptr(CsExpression) expression = cs_expression_parse (old, NULL);
+  g_autoptr(CsExpression) expression = cs_mount_order_dup_declared (resource);
   const char *argument;
   CsResource *provider;
 

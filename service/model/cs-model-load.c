@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cs-model-private.h"
+#include "cs-mount-order.h"
 
 /* From the committed tree to objects: whatever a transaction touched is read anew, then linked. */
 
@@ -319,6 +320,9 @@ link_touched (CsModel *self,
       g_hash_table_iter_init (&iter, self->resources);
       while (g_hash_table_iter_next (&iter, NULL, &resource))
         cs_model_link_resource (self, resource, touched);
+      g_hash_table_iter_init (&iter, self->groups); /* their implicit dependencies were dropped too */
+      while (g_hash_table_iter_next (&iter, &id, NULL))
+        cs_touched_note (touched, CS_OBJECT_GROUP, id);
       return;
     }
   g_hash_table_iter_init (&iter, touched->ids[CS_OBJECT_RESOURCE]);
@@ -360,6 +364,7 @@ load_touched (CsModel *self,
   for (guint i = 0; i < G_N_ELEMENTS (cs_folders); i++)
     load_folder (self, &cs_folders[i], touched);
   link_touched (self, touched);
+  cs_mount_order_link (self, touched);
   tell_touched (self, touched);
   if (g_hash_table_size (touched->ids[CS_OBJECT_NETWORK_INTERFACE]) > 0)
     cs_model_judge_networks (self);

@@ -15,6 +15,7 @@ model_dep = declare_dependency(
     'cs-model-load.c',
     'cs-model-networks.c',
     'cs-model.c',
+    'cs-mount-order.c',
     'cs-network-interface.c',
     'cs-network.c',
     'cs-node.c',

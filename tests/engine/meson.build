@@ -11,7 +11,7 @@ engine_test_dep = declare_dependency(
   dependencies: [engine_dep, check_dep],
 )
 
-foreach name : ['application', 'calls', 'explain', 'failure', 'jobs', 'order', 'pipeline', 'plan', 'scale', 'start', 'time']
+foreach name : ['application', 'calls', 'explain', 'failure', 'jobs', 'mounts', 'order', 'pipeline', 'plan', 'scale', 'start', 'time']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: engine_test_dep),
     suite: 'engine')
 endforeach
