@@ -343,6 +343,7 @@ cli_call_make_options (CliCommand  *command,
   add_switch (&dict, "drain", options->drain || g_str_equal (command->verb->name, "drain"));
   add_switch (&dict, "destroy", options->destroy);
   add_switch (&dict, "merge", options->merge);
+  add_switch (&dict, "skip-invalid", options->skip_invalid);
   add_switch (&dict, "recursive", options->recursive);
   if (!add_number (&dict, "expect-revision", options->expect_revision, error))
     return NULL;

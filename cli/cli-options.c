@@ -71,6 +71,7 @@ static const Option options[] = {
   { "decision", 0, AT (decision), CLI_OPTION_DECISION, N_("N"), N_("explain the decision that this event recorded") },
   { "at", 0, AT (at), CLI_OPTION_AT, N_("TIME"), N_("the cluster as it was then") },
   { "problems", 0, AT (problems), CLI_OPTION_PROBLEMS, NULL, N_("only what is not well") },
+  { "skip-invalid", 0, AT (skip_invalid), CLI_OPTION_SKIP_INVALID, NULL, N_("leave out invalid values instead of refusing the backup") },
   { "merge", 0, AT (merge), CLI_OPTION_MERGE, NULL, N_("leave alone what the file does not mention") },
   { "recursive", 'r', AT (recursive), CLI_OPTION_RECURSIVE, NULL, N_("all below the key too") },
   { "values", 0, AT (values), CLI_OPTION_VALUES, NULL, N_("with the values") },

@@ -31,6 +31,7 @@ G_BEGIN_DECLS
 #define CLI_OPTION_DECISION (G_GUINT64_CONSTANT (1) << 22)
 #define CLI_OPTION_AT (G_GUINT64_CONSTANT (1) << 23)
 #define CLI_OPTION_PROBLEMS (G_GUINT64_CONSTANT (1) << 24)
+#define CLI_OPTION_SKIP_INVALID (G_GUINT64_CONSTANT (1) << 62)
 #define CLI_OPTION_MERGE (G_GUINT64_CONSTANT (1) << 25)
 #define CLI_OPTION_RECURSIVE (G_GUINT64_CONSTANT (1) << 26)
 #define CLI_OPTION_VALUES (G_GUINT64_CONSTANT (1) << 27)
@@ -104,6 +105,7 @@ typedef struct
   gboolean drain;
   char *failback;
   gboolean destroy;
+  gboolean skip_invalid;
   char *node;
   char *group;
   char *type;

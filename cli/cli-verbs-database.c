@@ -46,7 +46,7 @@ const CliVerb cli_verbs_database[] = {
     N_("Write a copy of the cluster database to a directory of the node that answers."), "database backup\ndatabase backup /var/backups" },
   { "database", "backups", NULL, cli_backups_run, { MAYBE_FILE_NAME ("DIRECTORY") }, 0, NULL,
     N_("List the backups on the node that answers, newest first: those it made by itself, or those in a directory."), "database backups\ndatabase backups /var/backups" },
-  { "database", "restore", "Cluster.Restore", NULL, { FILE_NAME ("PATH") }, CHANGE | CLI_OPTION_NAME_NEEDED,
+  { "database", "restore", "Cluster.Restore", NULL, { FILE_NAME ("PATH") }, CHANGE | CLI_OPTION_NAME_NEEDED | CLI_OPTION_SKIP_INVALID,
     N_("Replace the configuration by a backup?"),
     N_("Put a backup in force, as a new revision."), "database restore /var/lib/cluster/backup/cluster-20260102T030405Z-r214.db --confirm=Finance" },
   { NULL },

@@ -389,11 +389,13 @@
     <!--
       Restore:
       @path: absolute path of a backup on the node that answers
-      @options: options of every changing method (see org.cluster.Cluster)
+      @options: options of every changing method (see org.cluster.Cluster); its own: `skip-invalid`
+        (b): leave out invalid values instead of refusing the backup
       @job: the operation that goes on, or `/` when nothing is left to do
       @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
 
-      Puts a backup in force, as a new revision. Needs `confirm`.
+      Puts a backup in force, as a new revision. Needs `confirm`. Nodes are matched by name, and
+      keep their names and addresses.
     -->
     <method name="Restore">
       <arg name="path" type="s" direction="in"/>
@@ -422,7 +424,9 @@
       @job: the operation that goes on, or `/` when nothing is left to do
       @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
 
-      Makes the configuration equal to the text, in one transaction.
+      Makes the configuration equal to the text, in one transaction. Nodes are matched by name. Each
+      change is validated and authorized as if it were made by the object's own method; an error
+      names the line.
     -->
     <method name="Import">
       <arg name="text" type="s" direction="in"/>

@@ -92,13 +92,18 @@ cs_bus_call_return (CsBusCall    *call,
   cs_bus_objects_run_after (call->bus->objects, send_cb, call);
 }
 
+static void carry_out (CsBusCall *call);
+
 static void
 answer_cb (CsRequest    *request,
            GVariant     *result,
            const GError *error,
            gpointer      user_data)
 {
-  cs_bus_call_return (user_data, result, error);
+  if (request->needed != 0)
+    cs_bus_call_ask_for_right (user_data, request, carry_out);
+  else
+    cs_bus_call_return (user_data, result, error);
 }
 
 static char *
@@ -120,6 +125,8 @@ hand_over (CsBusCall *call,
   request->caller = g_strdup (call->caller->name);
   request->author = g_strdup (call->caller->author);
   request->uid = call->caller->uid;
+  request->unchecked = cs_bus_call_get_unchecked (call);
+  request->denied = call->denied;
   request->new_id = new_id ();
   request->time_us = g_get_real_time ();
   call->bus->handler (request, call->bus->handler_data);

@@ -17,7 +17,10 @@ static const struct
   { "ConfirmOffline", N_("Authentication is required to declare that resource $(name) is offline") },
   { "Fence", N_("Authentication is required to cut off node $(name)") },
   { "ForceQuorum", N_("Authentication is required to let a minority of cluster $(name) go on alone") },
+  { "Import", N_("Authentication is required to let cluster $(name) take groups over without fencing") },
+  { "Restore", N_("Authentication is required to let cluster $(name) take groups over without fencing") },
   { "SetProperties", N_("Authentication is required to let cluster $(name) take groups over without fencing") },
+  { "Undo", N_("Authentication is required to let cluster $(name) take groups over without fencing") },
 };
 
 static gboolean

@@ -65,13 +65,18 @@ typedef struct
   CsBusCaller *caller;
   GVariant *result;
   GError *error;
+  guint granted, denied; /* CsRight: what polkit answered beyond the action of the rule */
 } CsBusCall;
+
+typedef void (*CsBusCallFunc) (CsBusCall *call);
 
 void        cs_bus_call_begin        (CsBus *self, GDBusMethodInvocation *invocation);
 void        cs_bus_call_return       (CsBusCall *call, GVariant *result, const GError *error);
 void        cs_bus_call_answer_here  (CsBusCall *call);
 void        cs_bus_call_check_access (CsBusCall *call, GVariant *parameters);
 CsBusAction cs_bus_call_get_action   (CsBusCall *call);
+guint       cs_bus_call_get_unchecked (CsBusCall *call);
+void        cs_bus_call_ask_for_right (CsBusCall *call, CsRequest *request, CsBusCallFunc again);
 GVariant   *cs_bus_call_get_details  (CsBusCall *call, CsBusAction action);
 
 G_END_DECLS

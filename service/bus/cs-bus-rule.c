@@ -43,7 +43,7 @@ static const CsBusRule cluster_rules[] = {
   { "Validate", VIEW, OPTIONS, "object:o" },
   { "Backup", ADMINISTER, CHANGES },
   { "ListBackups", ADMINISTER, OPTIONS },
-  { "Restore", ADMINISTER, CHANGES },
+  { "Restore", ADMINISTER, CHANGES, "skip-invalid:b" },
   { "Export", VIEW, OPTIONS, "object:o" },
   { "Import", CONFIGURE, CHANGES, "merge:b" },
   { "Events", VIEW, OPTIONS, "since:t until:t after:t before:t limit:u object:o severity:s kind:s" },

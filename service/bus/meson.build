@@ -28,6 +28,7 @@ bus_dep = declare_dependency(
     'cs-bus-render.c',
     'cs-bus-resource-type.c',
     'cs-bus-resource.c',
+    'cs-bus-rights.c',
     'cs-bus-rule.c',
     'cs-bus-table.c',
     'cs-bus-values.c',

@@ -101,7 +101,6 @@ restore_cb (GObject      *source,
     cs_request_return_error (call->request, error);
   else
     {
-      cs_runtime_keep_machines (transaction, cs_database_get_tree (CS_DATABASE (source)));
       cs_runtime_keep (transaction, cs_database_get_tree (CS_DATABASE (source)));
       cs_database_calls_finish (call->calls, call->request, transaction, call->summary, TRUE);
     }
@@ -183,7 +182,8 @@ cs_database_calls_import (CsDatabaseCalls *self,
     return;
   g_variant_get_child (request->parameters, 0, "&s", &text);
   g_variant_lookup (request->options, "merge", "b", &is_merge);
-  transaction = cs_text_import (cs_database_get_tree (self->database), text, is_merge, cs_database_calls_is_exported, self, &error);
+  g_clear_pointer (&request->lines, cs_tree_free);
+  transaction = cs_text_import (cs_database_get_tree (self->database), self->model, text, is_merge, cs_database_calls_is_exported, self, &request->lines, &error);
   if (transaction == NULL)
     cs_request_return_error (request, error);
   else

@@ -20,6 +20,7 @@ struct _CsDatabaseCalls
   gpointer exported_data;
   CsDatabaseCallsCheck check;
   gpointer check_data;
+  CsModel *model; /* (nullable) */
   CsDatabaseCallsState state;
   gpointer state_data;
 };

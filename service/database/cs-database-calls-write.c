@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "cs-database-calls-private.h"
 #include "cs-object-key.h"
+#include "cs-value.h"
 
 /* Changing calls of org.cluster.Database. Applications write what is theirs; cluster objects are changed through themselves. */
 
@@ -49,21 +50,6 @@ check_key (const char  *key,
   return FALSE;
 }
 
-static gboolean
-check_value (const char  *key,
-             GVariant    *value,
-             GError     **error)
-{
-  gsize size = g_variant_get_size (value);
-
-  if (size <= CS_TREE_VALUE_MAX)
-    return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("The value of %s has %zu bytes, at most %d are kept; put it into a file and keep its name here"), key, size,
-               CS_TREE_VALUE_MAX);
-  return FALSE;
-}
-
 void
 cs_database_calls_set (CsDatabaseCalls *self,
                        CsRequest       *request)
@@ -76,7 +62,7 @@ cs_database_calls_set (CsDatabaseCalls *self,
   if (cs_database_calls_is_known (self, request))
     return;
   g_variant_get (request->parameters, "(&sv)", &key, &value);
-  if (!check_key (key, &error) || !check_value (key, value, &error))
+  if (!check_key (key, &error) || !cs_value_check (key, value, &error))
     {
       cs_request_return_error (request, error);
       return;
@@ -186,7 +172,7 @@ read_change (CsTransaction  *transaction,
   switch (find_word (change_words, word))
     {
     case CS_CHANGE_SET:
-      if (!check_key (key, error) || !check_value (key, value, error))
+      if (!check_key (key, error) || !cs_value_check (key, value, error))
         return FALSE;
       cs_transaction_set (transaction, key, value);
       return TRUE;

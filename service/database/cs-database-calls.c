@@ -40,7 +40,7 @@ static const struct
 };
 
 /* Below each of these something may have changed since the revision that the caller expects. */
-static const char *const top_keys[] = { "/applications", "/cluster", "/groups", "/networks", "/nodes", "/resources", "/types" };
+static const char *const top_keys[] = { "/applications", "/cluster", "/fence-devices", "/groups", "/interfaces", "/networks", "/nodes", "/resources", "/types" };
 
 /**
  * cs_database_calls_new:
@@ -114,16 +114,19 @@ cs_database_calls_set_exported (CsDatabaseCalls   *self,
 /**
  * cs_database_calls_set_check:
  * @self: the calls
- * @check: asked before Import, Restore and Undo change anything
+ * @model: (nullable): declares the properties; must outlive the calls
+ * @check: asked before any call changes anything
  * @user_data: for @check
  *
  * Without it every configuration that can be written is taken.
  */
 void
 cs_database_calls_set_check (CsDatabaseCalls      *self,
+                             CsModel              *model,
                              CsDatabaseCallsCheck  check,
                              gpointer              user_data)
 {
+  self->model = model;
   self->check = check;
   self->check_data = user_data;
 }
@@ -352,12 +355,10 @@ return_plan (CsDatabaseCalls *self,
 static gboolean
 try_out (CsDatabaseCalls *self,
          CsRequest       *request,
-         CsTransaction   *transaction,
-         gboolean         is_checked)
+         CsTransaction   *transaction)
 {
   g_autoptr(CsTree) after = cs_tree_new ();
   g_autoptr(CsApplied) applied = NULL;
-  g_autoptr(GError) error = NULL;
 
   cs_tree_visit (cs_database_get_tree (self->database), "", copy_key, after);
   applied = cs_transaction_apply (transaction, after, cs_database_get_revision (self->database) + 1, request->time_us);
@@ -368,11 +369,6 @@ try_out (CsDatabaseCalls *self,
       cs_request_return_new_error (request, CLUSTER_ERROR_CONFLICT,
                                    _("Condition %d on %s does not hold; nothing was changed. Read again what it is about, and decide anew"),
                                    applied->failed_condition + 1, condition->key);
-      return FALSE;
-    }
-  if (is_checked && self->check != NULL && !self->check (transaction, after, self->check_data, &error))
-    {
-      cs_request_return_error (request, error);
       return FALSE;
     }
   if (request->plan)
@@ -413,7 +409,9 @@ cs_database_calls_finish (CsDatabaseCalls *self,
   g_autoptr(CsTransaction) owned = transaction;
 
   expect_revision (request, owned, is_checked);
-  if ((is_checked || request->plan) && !try_out (self, request, owned, is_checked))
+  if (self->check != NULL && !self->check (request, owned, self->check_data))
+    return;
+  if (((is_checked && owned->conditions->len > 0) || request->plan) && !try_out (self, request, owned))
     return;
   if (cs_transaction_is_empty (owned) && request->request_id == NULL)
     {

@@ -2,22 +2,22 @@
 #pragma once
 
 #include "cs-database.h"
+#include "cs-model.h"
 #include "cs-request.h"
 
 G_BEGIN_DECLS
 
 /**
  * CsDatabaseCallsCheck:
- * @transaction: what is about to be submitted by Import, Restore or Undo
- * @after: the tree as it would be then; freed when the call returns
+ * @request: the call
+ * @transaction: what it is about to plan or submit; may be adjusted
  * @user_data: as given
- * @error: why the cluster cannot be like that
  *
  * The say of the layers that know what the keys mean.
  *
- * Returns: %TRUE when it may be done
+ * Returns: %TRUE when it may be done; %FALSE when the check has answered @request, or will dispatch it again
  */
-typedef gboolean (*CsDatabaseCallsCheck) (CsTransaction *transaction, CsTree *after, gpointer user_data, GError **error);
+typedef gboolean (*CsDatabaseCallsCheck) (CsRequest *request, CsTransaction *transaction, gpointer user_data);
 
 /**
  * CsDatabaseCallsState:
@@ -48,6 +48,7 @@ void             cs_database_calls_set_exported (CsDatabaseCalls      *self,
                                                  CsDatabaseVisible     exported,
                                                  gpointer              user_data);
 void             cs_database_calls_set_check    (CsDatabaseCalls      *self,
+                                                 CsModel              *model,
                                                  CsDatabaseCallsCheck  check,
                                                  gpointer              user_data);
 void             cs_database_calls_set_state    (CsDatabaseCalls      *self,

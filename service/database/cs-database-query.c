@@ -8,6 +8,7 @@
 #include "cs-database-private.h"
 #include "cs-inverse.h"
 #include "cs-query.h"
+#include "cs-restore.h"
 
 /* What is asked of the file: carried to the store's thread and back. */
 typedef struct _Question Question;
@@ -397,8 +398,9 @@ cs_database_undo_finish (CsDatabase    *self,
 {
   Question *question = g_task_get_task_data (G_TASK (result));
   g_autoptr(GVariant) difference = g_task_propagate_pointer (G_TASK (result), error);
+  g_autoptr(CsTransaction) undo = difference != NULL ? cs_inverse_of_difference (self->tree, question->revision, difference, error) : NULL;
 
-  return difference != NULL ? cs_inverse_of_difference (self->tree, question->revision, difference, error) : NULL;
+  return undo != NULL && cs_restore_adapt_undo (self->tree, undo, error) ? g_steal_pointer (&undo) : NULL;
 }
 
 static gpointer
@@ -442,7 +444,8 @@ cs_database_restore_finish (CsDatabase    *self,
                             GAsyncResult  *result,
                             GError       **error)
 {
-  g_autoptr(CsTree) wanted = g_task_propagate_pointer (G_TASK (result), error);
+  g_autoptr(CsTree) backup = g_task_propagate_pointer (G_TASK (result), error);
+  g_autoptr(CsTree) wanted = backup != NULL ? cs_restore_adapt_backup (self->tree, backup, error) : NULL;
 
   return wanted != NULL ? cs_inverse_to_tree (self->tree, wanted) : NULL;
 }

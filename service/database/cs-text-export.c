@@ -5,6 +5,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-key.h"
 #include "cs-object-key.h"
 #include "cs-text.h"
 
@@ -14,6 +15,7 @@ typedef struct
   CsTextVisible visible;
   gpointer user_data;
   GTree *sections; /* parent key -> GString of its lines */
+  gboolean has_node_numbers;
 } Export;
 
 static int
@@ -60,8 +62,25 @@ export_key (const char *key,
       g_string_append_printf (section, "# %s is a secret and stays in the database\n", name);
       return TRUE;
     }
+  export->has_node_numbers |= g_str_equal (name, "PreferredOwners") || g_str_equal (name, "PossibleOwners") || g_str_has_prefix (key, "/interfaces/");
   text = g_variant_print (value, TRUE);
   g_string_append_printf (section, "%s = %s\n", name, text);
+  return TRUE;
+}
+
+static gboolean
+append_node (const char *key,
+             GVariant   *value,
+             guint64     revision,
+             gpointer    user_data)
+{
+  g_autofree char *name = NULL;
+  CsKey parts;
+
+  if (!cs_key_parse (key, &parts) || !cs_key_is (&parts, CS_OBJECT_NODE, "Name"))
+    return TRUE;
+  name = g_variant_print (value, FALSE);
+  g_string_append_printf (user_data, CS_TEXT_NODE_COMMENT "%s = %s\n", parts.id, name);
   return TRUE;
 }
 
@@ -96,7 +115,7 @@ cs_text_export (CsTree        *tree,
                 CsTextVisible  visible,
                 gpointer       user_data)
 {
-  Export export = { scope, visible, user_data, NULL };
+  Export export = { scope, visible, user_data, NULL, FALSE };
   GString *text = g_string_new ("# Cluster Server configuration\nformat = 1\n");
 
   if (scope != NULL)
@@ -107,6 +126,8 @@ cs_text_export (CsTree        *tree,
     }
   export.sections = g_tree_new_full (compare_keys, NULL, g_free, section_free);
   cs_tree_visit (tree, "", export_key, &export);
+  if (scope != NULL && export.has_node_numbers)
+    cs_tree_visit (tree, "/nodes/", append_node, text);
   g_tree_foreach (export.sections, append_section, text);
   g_tree_unref (export.sections);
   return g_string_free (text, FALSE);

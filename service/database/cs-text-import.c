@@ -8,7 +8,7 @@
 
 #include "cluster-error.h"
 #include "cs-object-key.h"
-#include "cs-text.h"
+#include "cs-text-private.h"
 
 #define FORMAT "1"
 
@@ -17,35 +17,9 @@ typedef struct
 {
   guint line;
   gboolean has_format;
-  char *scope;    /* (nullable) */
-  char *section;  /* (nullable): key above the lines that follow */
-  GTree *wanted;  /* key -> value */
-  GHashTable *objects; /* key of each object that the text has something of */
+  char *section; /* (nullable): key above the lines that follow */
+  CsTextFile file;
 } Reader;
-
-static int
-compare_keys (gconstpointer a,
-              gconstpointer b,
-              gpointer      user_data)
-{
-  return strcmp (a, b);
-}
-
-static gboolean G_GNUC_PRINTF (3, 4)
-fail (Reader      *reader,
-      GError     **error,
-      const char  *format,
-      ...)
-{
-  g_autofree char *what = NULL;
-  va_list arguments;
-
-  va_start (arguments, format);
-  what = g_strdup_vprintf (format, arguments);
-  va_end (arguments);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Line %u of the configuration: %s. Nothing was changed"), reader->line, what);
-  return FALSE;
-}
 
 /* The object a key belongs to: the first two of three parts or more, the first of two. */
 static char *
@@ -68,12 +42,12 @@ unescape_key (Reader      *reader,
 
   if (key == NULL)
     {
-      fail (reader, error, _("“%s” holds a %% that does not begin an escape such as %%20"), text);
+      cs_text_fail (reader->line, error, _("“%s” holds a %% that does not begin an escape such as %%20"), text);
       return NULL;
     }
   if (cs_tree_key_check (key, &cause))
     return g_steal_pointer (&key);
-  fail (reader, error, "%s", cause->message);
+  cs_text_fail (reader->line, error, "%s", cause->message);
   return NULL;
 }
 
@@ -86,18 +60,18 @@ read_section (Reader  *reader,
   gsize length = strlen (line);
 
   if (!reader->has_format)
-    return fail (reader, error, _("the line “format = %s” is missing before it"), FORMAT);
+    return cs_text_fail (reader->line, error, _("the line “format = %s” is missing before it"), FORMAT);
   if (line[length - 1] != ']')
-    return fail (reader, error, _("a section must end in “]”"));
+    return cs_text_fail (reader->line, error, _("a section must end in “]”"));
   line[length - 1] = '\0';
   g_free (reader->section);
   reader->section = unescape_key (reader, line + 1, error);
   if (reader->section == NULL)
     return FALSE;
-  if (reader->scope != NULL && !cs_object_key_is_below (reader->section, reader->scope) && !cs_object_key_is_below (reader->scope, reader->section))
-    return fail (reader, error, _("the section is outside of the scope %s"), reader->scope);
+  if (reader->file.scope != NULL && !cs_object_key_is_below (reader->section, reader->file.scope) && !cs_object_key_is_below (reader->file.scope, reader->section))
+    return cs_text_fail (reader->line, error, _("the section is outside of the scope %s"), reader->file.scope);
   any_key = g_strconcat (reader->section, "/any", NULL);
-  g_hash_table_add (reader->objects, get_object (any_key));
+  cs_tree_set (reader->file.sections, any_key, g_variant_new_boolean (TRUE), reader->line);
   return TRUE;
 }
 
@@ -110,14 +84,14 @@ read_head (Reader      *reader,
   if (g_str_equal (name, "format") && !reader->has_format)
     {
       reader->has_format = g_str_equal (value, FORMAT);
-      return reader->has_format || fail (reader, error, _("format %s is not known, only %s"), value, FORMAT);
+      return reader->has_format || cs_text_fail (reader->line, error, _("format %s is not known, only %s"), value, FORMAT);
     }
-  if (g_str_equal (name, "scope") && reader->has_format && reader->scope == NULL)
+  if (g_str_equal (name, "scope") && reader->has_format && reader->file.scope == NULL)
     {
-      reader->scope = unescape_key (reader, value, error);
-      return reader->scope != NULL;
+      reader->file.scope = unescape_key (reader, value, error);
+      return reader->file.scope != NULL;
     }
-  return fail (reader, error, _("“%s” cannot be here; first comes “format = %s”, perhaps a scope, then a section such as [/groups/ID]"), name, FORMAT);
+  return cs_text_fail (reader->line, error, _("“%s” cannot be here; first comes “format = %s”, perhaps a scope, then a section such as [/groups/ID]"), name, FORMAT);
 }
 
 static gboolean
@@ -129,24 +103,32 @@ read_value (Reader      *reader,
   g_autofree char *unescaped = g_uri_unescape_string (name, "/");
   g_autofree char *key = NULL;
   g_autoptr(GError) cause = NULL;
-  g_autoptr(GVariant) value = NULL;
 
   if (unescaped == NULL)
-    return fail (reader, error, _("the name “%s” holds a %% that does not begin an escape such as %%20, or a “/”"), name);
+    return cs_text_fail (reader->line, error, _("the name “%s” holds a %% that does not begin an escape such as %%20, or a “/”"), name);
   key = g_strconcat (reader->section, "/", unescaped, NULL);
   if (strchr (unescaped, '/') != NULL || !cs_tree_key_check (key, &cause))
-    return fail (reader, error, "%s", cause != NULL ? cause->message : _("a name holds no “/”; that belongs into the section"));
-  if (g_tree_lookup (reader->wanted, key) != NULL)
-    return fail (reader, error, _("%s is there twice"), key);
-  value = g_variant_parse (NULL, text, NULL, NULL, &cause);
-  if (value == NULL)
-    return fail (reader, error, _("the value of %s cannot be read: %s"), key, cause->message);
-  if (g_variant_get_size (value) > CS_TREE_VALUE_MAX)
-    return fail (reader, error, _("the value of %s has %zu bytes, at most %d are allowed"), key, g_variant_get_size (value),
-                 CS_TREE_VALUE_MAX);
-  g_hash_table_add (reader->objects, get_object (key));
-  g_tree_insert (reader->wanted, g_steal_pointer (&key), g_steal_pointer (&value));
+    return cs_text_fail (reader->line, error, "%s", cause != NULL ? cause->message : _("a name holds no “/”; that belongs into the section"));
+  if (cs_tree_lookup (reader->file.texts, key, NULL) != NULL)
+    return cs_text_fail (reader->line, error, _("%s is there twice"), key);
+  cs_tree_set (reader->file.texts, key, g_variant_new_string (text), reader->line);
   return TRUE;
+}
+
+/* A partial export names the nodes in comments such as `# node 2 = 'n2'`, which release 0.1 skips. */
+static void
+read_node_comment (Reader     *reader,
+                   const char *comment)
+{
+  const char *id = comment + strlen (CS_TEXT_NODE_COMMENT);
+  int length = (int) strspn (id, G_CSET_DIGITS);
+  g_autofree char *key = g_strdup_printf ("/nodes/%.*s/Name", length, id);
+  g_autoptr(GVariant) name = NULL;
+
+  if (length > 0 && g_str_has_prefix (id + length, " = "))
+    name = g_variant_parse (G_VARIANT_TYPE_STRING, id + length + strlen (" = "), NULL, NULL, NULL);
+  if (name != NULL)
+    cs_tree_set (reader->file.nodes, key, name, reader->line);
 }
 
 static gboolean
@@ -157,18 +139,20 @@ read_line (Reader  *reader,
   char *equals;
 
   g_strstrip (line);
+  if (reader->section == NULL && g_str_has_prefix (line, CS_TEXT_NODE_COMMENT))
+    read_node_comment (reader, line);
   if (line[0] == '\0' || line[0] == '#')
     return TRUE;
   if (line[0] == '[')
     return read_section (reader, line, error);
   equals = strchr (line, '=');
   if (equals == NULL)
-    return fail (reader, error, _("this is neither a [section], nor “name = value”, nor a # comment"));
+    return cs_text_fail (reader->line, error, _("this is neither a [section], nor “name = value”, nor a # comment"));
   *equals = '\0';
   g_strchomp (line);
   if (reader->section == NULL)
     return read_head (reader, line, g_strchug (equals + 1), error);
-  return read_value (reader, line, equals + 1, error);
+  return read_value (reader, line, g_strchug (equals + 1), error);
 }
 
 static gboolean
@@ -179,7 +163,7 @@ read_text (Reader      *reader,
   const char *end;
 
   if (strlen (text) > CS_TEXT_MAX || !g_utf8_validate (text, -1, NULL))
-    return fail (reader, error, _("the text is not UTF-8, or longer than %d bytes"), CS_TEXT_MAX);
+    return cs_text_fail (reader->line, error, _("the text is not UTF-8, or longer than %d bytes"), CS_TEXT_MAX);
   for (const char *start = text; start != NULL; start = end != NULL ? end + 1 : NULL)
     {
       g_autofree char *line = NULL;
@@ -187,11 +171,11 @@ read_text (Reader      *reader,
       end = strchr (start, '\n');
       line = end != NULL ? g_strndup (start, end - start) : g_strdup (start);
       if (++reader->line > CS_TEXT_LINES_MAX)
-        return fail (reader, error, _("more than %d lines are not allowed"), CS_TEXT_LINES_MAX);
+        return cs_text_fail (reader->line, error, _("more than %d lines are not allowed"), CS_TEXT_LINES_MAX);
       if (!read_line (reader, line, error))
         return FALSE;
     }
-  return reader->has_format || fail (reader, error, _("the text ends without a line “format = %s”"), FORMAT);
+  return reader->has_format || cs_text_fail (reader->line, error, _("the text ends without a line “format = %s”"), FORMAT);
 }
 
 typedef struct
@@ -201,7 +185,18 @@ typedef struct
   CsTextVisible visible;
   gpointer user_data;
   CsTransaction *transaction;
+  GHashTable *objects; /* key of each object that the text has something of */
 } Comparison;
+
+static gboolean
+note_object (const char *key,
+             GVariant   *value,
+             guint64     line,
+             gpointer    user_data)
+{
+  g_hash_table_add (user_data, get_object (key));
+  return TRUE;
+}
 
 static gboolean
 delete_unmentioned (const char *key,
@@ -213,38 +208,41 @@ delete_unmentioned (const char *key,
   Reader *reader = comparison->reader;
   g_autofree char *object = get_object (key);
 
-  if (reader->scope != NULL ? !cs_object_key_is_below (key, reader->scope) : cs_object_key_is_below (key, CS_TEXT_NOT_CONFIGURATION))
+  if (reader->file.scope != NULL ? !cs_object_key_is_below (key, reader->file.scope) : cs_object_key_is_below (key, CS_TEXT_NOT_CONFIGURATION))
     return TRUE;
-  if (g_tree_lookup (reader->wanted, key) != NULL)
+  if (cs_tree_lookup (reader->file.wanted, key, NULL) != NULL)
     return TRUE;
   if (cs_object_key_is_below (key, "/witness") || cs_object_key_is_below (key, "/checkpoints")) /* no text has them; checkpoints go with their resources */
     return TRUE;
-  if (comparison->visible != NULL && !comparison->visible (key, comparison->user_data) && g_hash_table_contains (reader->objects, object))
+  if (comparison->visible != NULL && !comparison->visible (key, comparison->user_data) && g_hash_table_contains (comparison->objects, object))
     return TRUE;
   cs_transaction_delete (comparison->transaction, key);
   return TRUE;
 }
 
 static gboolean
-set_different (gpointer key,
-               gpointer value,
-               gpointer user_data)
+set_different (const char *key,
+               GVariant   *value,
+               guint64     line,
+               gpointer    user_data)
 {
   Comparison *comparison = user_data;
   GVariant *present = cs_tree_lookup (comparison->tree, key, NULL);
 
   if (present == NULL || !g_variant_equal (present, value))
     cs_transaction_set (comparison->transaction, key, value);
-  return FALSE;
+  return TRUE;
 }
 
 /**
  * cs_text_import:
  * @tree: the tree as it is
+ * @model: (nullable): declares the types of properties; with it, nodes are matched by name
  * @text: what cs_text_export() gave, perhaps edited
  * @merge: leave alone what the text does not mention
  * @visible: (nullable) (scope call): what an export leaves out
  * @user_data: for @visible
+ * @lines: (out) (optional) (transfer full): the keys of the text, with their line numbers as revisions
  * @error: %CLUSTER_ERROR_INVALID_ARGUMENT: with the number of the line
  *
  * Reads a configuration. With a scope in the text, only what is below that is compared.
@@ -253,29 +251,35 @@ set_different (gpointer key,
  */
 CsTransaction *
 cs_text_import (CsTree         *tree,
+                CsModel        *model,
                 const char     *text,
                 gboolean        merge,
                 CsTextVisible   visible,
                 gpointer        user_data,
+                CsTree        **lines,
                 GError        **error)
 {
-  Reader reader = { 0 };
+  Reader reader = { .file = { .texts = cs_tree_new (), .sections = cs_tree_new (), .nodes = cs_tree_new (), .wanted = cs_tree_new () } };
   g_autoptr(CsTransaction) transaction = cs_transaction_new ();
-  Comparison comparison = { &reader, tree, visible, user_data, transaction };
-  gboolean ok;
+  g_autoptr(GHashTable) objects = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  Comparison comparison = { &reader, tree, visible, user_data, transaction, objects };
+  gboolean ok = read_text (&reader, text, error) && cs_text_resolve (&reader.file, tree, model, error);
 
-  reader.wanted = g_tree_new_full (compare_keys, NULL, g_free, (GDestroyNotify) g_variant_unref);
-  reader.objects = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  ok = read_text (&reader, text, error);
-  if (ok)
+  if (ok && !merge)
     {
-      if (!merge)
-        cs_tree_visit (tree, "", delete_unmentioned, &comparison);
-      g_tree_foreach (reader.wanted, set_different, &comparison);
+      cs_tree_visit (reader.file.sections, "", note_object, objects);
+      cs_tree_visit (reader.file.wanted, "", note_object, objects);
+      cs_tree_visit (tree, "", delete_unmentioned, &comparison);
     }
-  g_tree_unref (reader.wanted);
-  g_hash_table_unref (reader.objects);
-  g_free (reader.scope);
+  if (ok)
+    cs_tree_visit (reader.file.wanted, "", set_different, &comparison);
+  if (ok && lines != NULL)
+    *lines = g_steal_pointer (&reader.file.wanted);
+  g_clear_pointer (&reader.file.wanted, cs_tree_free);
+  cs_tree_free (reader.file.texts);
+  cs_tree_free (reader.file.sections);
+  cs_tree_free (reader.file.nodes);
+  g_free (reader.file.scope);
   g_free (reader.section);
   return ok ? g_steal_pointer (&transaction) : NULL;
 }

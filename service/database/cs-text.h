@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cs-model.h"
 #include "cs-transaction.h"
 
 G_BEGIN_DECLS
@@ -8,6 +9,9 @@ G_BEGIN_DECLS
 /* A text is at most so many bytes and lines. */
 #define CS_TEXT_MAX (16 * 1024 * 1024)
 #define CS_TEXT_LINES_MAX 1000000
+
+/* Begins a comment that gives the name of a node number. */
+#define CS_TEXT_NODE_COMMENT "# node "
 
 /* What a whole configuration leaves out: it belongs to the applications. */
 #define CS_TEXT_NOT_CONFIGURATION "/applications"
@@ -23,7 +27,7 @@ G_BEGIN_DECLS
 typedef gboolean (*CsTextVisible) (const char *key, gpointer user_data);
 
 char          *cs_text_export (CsTree *tree, const char *scope, CsTextVisible visible, gpointer user_data);
-CsTransaction *cs_text_import (CsTree *tree, const char *text, gboolean merge, CsTextVisible visible, gpointer user_data,
+CsTransaction *cs_text_import (CsTree *tree, CsModel *model, const char *text, gboolean merge, CsTextVisible visible, gpointer user_data, CsTree **lines,
                                GError **error);
 
 G_END_DECLS

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cs-asked.h"
 #include "cs-engine-private.h"
+#include "cs-gate-private.h"
 
 static void
 find (CsEngine  *self,
@@ -54,15 +55,15 @@ create_group (CsEngine  *self,
   cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_GROUP, name);
 }
 
-static gboolean
-is_type_name (const char *name)
+gboolean
+cs_calls_check_type_name (const char  *name,
+                          GError     **error)
 {
-  if (*name == '\0' || strlen (name) > CLUSTER_RESOURCE_NAME_MAX)
-    return FALSE;
-  for (; *name != '\0'; name++)
-    if (!g_ascii_islower (*name) && !g_ascii_isdigit (*name) && *name != '-')
-      return FALSE;
-  return TRUE;
+  if (*name != '\0' && strlen (name) <= CLUSTER_RESOURCE_NAME_MAX && strspn (name, G_CSET_a_2_z G_CSET_DIGITS "-") == strlen (name))
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("The name of a resource type has 1 to %d lower-case letters, digits and “-”"),
+               CLUSTER_RESOURCE_NAME_MAX);
+  return FALSE;
 }
 
 static void
@@ -82,9 +83,7 @@ create_resource_type (CsEngine  *self,
   if (type != NULL || g_hash_table_contains (self->names, name_key))
     cs_request_return_new_error (request, CLUSTER_ERROR_EXISTS, _("There is a resource type “%s” already, offered by %s"), name,
                                  type != NULL && type->module != NULL ? type->module : _("no module"));
-  else if (!is_type_name (name))
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_NAME, _("The name of a resource type has 1 to %d lower-case letters, digits and “-”"), CLUSTER_RESOURCE_NAME_MAX);
-  else if (!cs_calls_add_properties (self, change, CS_OBJECT_RESOURCE_TYPE, name, values, &error))
+  else if (!cs_calls_check_type_name (name, &error) || !cs_calls_add_properties (self, change, CS_OBJECT_RESOURCE_TYPE, name, values, &error))
     cs_request_return_error (request, error);
   else
     {

@@ -7,12 +7,13 @@
 #include "cs-engine-private.h"
 #include "cs-event.h"
 #include "cs-fencing.h"
+#include "cs-gate-private.h"
 
 /* Calls about fence devices, and about cutting nodes off. */
 
-static gboolean
-check_agent (const char  *agent,
-             GError     **error)
+gboolean
+cs_calls_check_agent (const char  *agent,
+                      GError     **error)
 {
   if (!cs_fence_device_is_agent_name (agent))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is no name of a fence agent; those are programs as /usr/sbin/fence_ipmilan"), agent);
@@ -52,7 +53,7 @@ create_fence_device (CsEngine  *self,
   const char *name, *agent;
 
   g_variant_get (request->parameters, "(&s&s@a{sv})", &name, &agent, &values);
-  if (!cs_calls_check_name (self, CS_OBJECT_FENCE_DEVICE, name, &error) || !check_agent (agent, &error) ||
+  if (!cs_calls_check_name (self, CS_OBJECT_FENCE_DEVICE, name, &error) || !cs_calls_check_agent (agent, &error) ||
       !add_values (self, change, request->new_id, values, &error))
     {
       cs_request_return_error (request, error);

@@ -107,23 +107,6 @@ rename_object (CsEngine  *self,
   cs_calls_submit_named (self, request, g_steal_pointer (&change), request->kind, name, NULL);
 }
 
-/* To do without fencing is dangerous enough to be said twice. */
-static gboolean
-check_policy (CsEngine   *self,
-              CsRequest  *request,
-              GVariant   *values,
-              GError    **error)
-{
-  const char *name = cs_model_get_name (self->model, CS_OBJECT_CLUSTER, ""), *policy = NULL;
-
-  if (request->kind != CS_OBJECT_CLUSTER || request->plan || !g_variant_lookup (values, "FencingPolicy", "&s", &policy) || !g_str_equal (policy, "none") ||
-      g_strcmp0 (request->confirm, name) == 0)
-    return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFIRMATION_NEEDED,
-               _("Without fencing, groups that allow it may run twice when a node is lost, and their data may be damaged; repeat it with the option confirm set to “%s”"), name);
-  return FALSE;
-}
-
 static void
 set_properties (CsEngine  *self,
                 CsRequest *request)
@@ -132,7 +115,7 @@ set_properties (CsEngine  *self,
   g_autoptr(GVariant) values = g_variant_get_child_value (request->parameters, 0);
   g_autoptr(GError) error = NULL;
 
-  if (!check_policy (self, request, values, &error) || !cs_calls_add_properties (self, change, request->kind, request->object_id, values, &error))
+  if (!cs_calls_add_properties (self, change, request->kind, request->object_id, values, &error))
     {
       cs_request_return_error (request, error);
       return;

@@ -7,6 +7,7 @@
 #include "cs-checkpoint.h"
 #include "cs-engine-private.h"
 #include "cs-mount-order.h"
+#include "cs-schema.h"
 
 /* Calls that change what a resource is: where it belongs, what it depends on, who may run it. */
 
@@ -157,6 +158,18 @@ add_or_remove_owner (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
+static gboolean
+fits (CsEngine       *self,
+      CsResource     *resource,
+      CsTransaction  *change,
+      GError        **error)
+{
+  g_autoptr(CsOverlay) after = cs_overlay_new (cs_model_get_tree (self->model), change);
+  g_autofree char *object = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, NULL);
+
+  return cs_schema_check_private_size (after, object, error);
+}
+
 static void
 validate_private (CsEngine  *self,
                   CsRequest *request)
@@ -178,7 +191,7 @@ validate_private (CsEngine  *self,
       g_autoptr(GError) error = NULL;
       GVariantDict problem;
 
-      if (cs_calls_add_private (self, scratch, CS_OBJECT_RESOURCE, resource->id, resource->type, one, &error))
+      if (cs_calls_add_private (self, scratch, CS_OBJECT_RESOURCE, resource->id, resource->type, one, &error) && fits (self, resource, scratch, &error))
         continue;
       g_variant_dict_init (&problem, NULL);
       g_variant_dict_insert (&problem, "property", "s", name);

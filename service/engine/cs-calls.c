@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "cs-engine-private.h"
 #include "cs-event.h"
+#include "cs-gate.h"
 
 /* Calls from the bus: found in tables, checked, made into a transaction (or a plan of it), answered when that is durable. */
 
@@ -218,6 +219,8 @@ cs_calls_submit (CsEngine      *self,
   g_autoptr(CsTransaction) owned = change;
   CsPending *pending;
 
+  if (!cs_gate_admit (self, request, change))
+    return;
   if (request->plan)
     {
       answer_plan (self, request, change, job_kind, afresh);
@@ -244,6 +247,8 @@ cs_calls_submit_named (CsEngine      *self,
   const char *made_id = made != NULL ? strrchr (made, '/') + 1 : request->object_id;
   CsPending *pending;
 
+  if (!cs_gate_admit (self, request, change))
+    return;
   if (request->plan)
     {
       answer_plan (self, request, change, NULL, NULL);

@@ -19,22 +19,10 @@ copy_key (const char *key,
 }
 
 static gboolean
-check_values (const CsProperties  *properties,
-              const char          *name,
-              GError             **error)
-{
-  for (guint i = 0; i < properties->count; i++)
-    if (properties->values[i] != NULL && !cs_property_check (&properties->specs[i], properties->values[i], error))
-      {
-        g_prefix_error (error, _("“%s”: "), name);
-        return FALSE;
-      }
-  return TRUE;
-}
-
-static gboolean
-check_names (CsModel       *then,
+check_names (CsModel       *now,
+             CsModel       *then,
              CsObjectKind   kind,
+             char         **key,
              GError       **error)
 {
   g_autoptr(GPtrArray) objects = cs_model_list (then, kind);
@@ -42,10 +30,12 @@ check_names (CsModel       *then,
 
   for (guint i = 0; i < objects->len; i++)
     {
-      const char *name = cs_model_get_name (then, kind, *(char **) objects->pdata[i]);
+      const char *id = *(char **) objects->pdata[i], *name = cs_model_get_name (then, kind, id);
+      const char *other = g_hash_table_lookup (seen, name);
 
-      if (*name != '\0' && g_hash_table_add (seen, (gpointer) name))
+      if (*name != '\0' && g_hash_table_insert (seen, (gpointer) name, (gpointer) id))
         continue;
+      *key = cs_engine_key (kind, other != NULL && g_strcmp0 (cs_model_get_name (now, kind, id), name) == 0 ? other : id, "Name");
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("The %s name “%s” would be there twice or be empty"), cs_path_kind_to_string (kind), name);
       return FALSE;
     }
@@ -54,20 +44,21 @@ check_names (CsModel       *then,
 
 static gboolean
 check_resource (CsResource  *resource,
+                char       **key,
                 GError     **error)
 {
   const char *name = cs_resource_get_name (resource);
   const char *text = cs_properties_get_string (&resource->properties, CS_RESOURCE_DEPENDENCY_EXPRESSION);
 
-  if (!check_values (&resource->properties, name, error))
-    return FALSE;
   if (resource->group == NULL)
     {
+      *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, "Group");
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” would belong to a group that does not exist"), name);
       return FALSE;
     }
   if (*text != '\0' && resource->expression == NULL)
     {
+      *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, "DependencyExpression");
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The dependency expression of “%s” cannot be read: %s"), name, text);
       return FALSE;
     }
@@ -99,6 +90,7 @@ check_deleted (CsEngine  *self,
 static gboolean
 check_regrouped (CsEngine  *self,
                  CsModel   *then,
+                 char     **key,
                  GError   **error)
 {
   g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
@@ -110,6 +102,7 @@ check_regrouped (CsEngine  *self,
       if (later == NULL || now->group == NULL || now->state == CS_RESOURCE_OFFLINE || g_str_equal (now->group->id, later->group->id) ||
           (g_str_equal (cs_group_get_owner (now->group), cs_group_get_owner (later->group)) && !cs_ownership_is_moving (later->group)))
         continue;
+      *key = cs_engine_key (CS_OBJECT_RESOURCE, now->id, "Group");
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("“%s” would come into a group that its node does not own; take it offline first"),
                    cs_resource_get_name (now));
       return FALSE;
@@ -121,6 +114,7 @@ check_regrouped (CsEngine  *self,
 static gboolean
 check_nodes (CsModel  *one,
              CsModel  *other,
+             char    **key,
              GError  **error)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (one, CS_OBJECT_NODE);
@@ -131,6 +125,7 @@ check_nodes (CsModel  *one,
 
       if (same != NULL && g_variant_equal (cs_properties_get (&node->properties, CS_NODE_ADDRESSES), cs_properties_get (&same->properties, CS_NODE_ADDRESSES)))
         continue;
+      *key = cs_engine_key (CS_OBJECT_NODE, node->id, "Addresses");
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT,
                    _("Node “%s” would come, go or get other addresses; only “cluster join” and “cluster node evict” do that safely. In a text to import, put the "
                      "nodes as an export has them now"), cs_node_get_name (node));
@@ -156,6 +151,7 @@ check_witness (CsTree  *now,
 static gboolean
 check_votes (CsEngine  *self,
              CsModel   *then,
+             char     **key,
              GError   **error)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (then, CS_OBJECT_NODE);
@@ -167,16 +163,64 @@ check_votes (CsEngine  *self,
 
       if ((now != NULL && votes == cs_properties_get_uint (&now->properties, CS_NODE_VOTES)) || cs_quorum_check_votes (self, votes, error))
         continue;
+      *key = cs_engine_key (CS_OBJECT_NODE, node->id, "Votes");
       g_prefix_error (error, _("“%s”: "), cs_node_get_name (node));
       return FALSE;
     }
   return TRUE;
 }
 
+/* Two resources that carried the same file would overwrite each other's. */
+static gboolean
+check_checkpoints (GPtrArray  *resources,
+                   char      **key,
+                   GError    **error)
+{
+  g_autoptr(GHashTable) users = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < resources->len; i++)
+    {
+      CsResource *resource = resources->pdata[i];
+      g_autofree const char **paths = cs_properties_get_strv (&resource->properties, CS_RESOURCE_CHECKPOINTS);
+
+      for (guint j = 0; paths[j] != NULL; j++)
+        {
+          CsResource *user = g_hash_table_lookup (users, paths[j]);
+
+          g_hash_table_insert (users, (gpointer) paths[j], resource);
+          if (user == NULL)
+            continue;
+          *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, "Checkpoints");
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("“%s” is a checkpoint of “%s” already"), paths[j], cs_resource_get_name (user));
+          return FALSE;
+        }
+    }
+  return TRUE;
+}
+
+static gboolean
+check_resources (CsModel  *then,
+                 char    **key,
+                 GError  **error)
+{
+  g_autoptr(CsEngine) scratch = cs_engine_new (then);
+  g_autoptr(GPtrArray) resources = cs_model_list (then, CS_OBJECT_RESOURCE);
+  CsResource *culprit = NULL;
+
+  for (guint i = 0; i < resources->len; i++)
+    if (!check_resource (resources->pdata[i], key, error))
+      return FALSE;
+  if (cs_dependencies_check_all (scratch, resources, &culprit, error))
+    return check_checkpoints (resources, key, error);
+  *key = cs_engine_key (CS_OBJECT_RESOURCE, culprit->id, "DependencyExpression");
+  return FALSE;
+}
+
 /**
  * cs_engine_check_tree:
  * @self: an engine
- * @after: the tree as it would be
+ * @after: the tree as it would be; the gate has checked its single values
+ * @key: (out) (optional) (nullable): the key that @error is about
  * @error: what is wrong with it: %CLUSTER_ERROR_INVALID_ARGUMENT, _EXISTS, _DEPENDENCY_CYCLE, _DIFFERENT_GROUP, _INVALID_STATE, _CORE_OBJECT; of votes _INCOMPATIBLE, _UNSUPPORTED
  *
  * Never waits.
@@ -186,32 +230,26 @@ check_votes (CsEngine  *self,
 gboolean
 cs_engine_check_tree (CsEngine  *self,
                       CsTree    *after,
+                      char     **key,
                       GError   **error)
 {
+  static const CsObjectKind named[] = { CS_OBJECT_NODE, CS_OBJECT_GROUP, CS_OBJECT_RESOURCE, CS_OBJECT_FENCE_DEVICE, CS_OBJECT_NETWORK, CS_OBJECT_NETWORK_INTERFACE };
   g_autoptr(CsModel) then = cs_model_new (cs_model_get_local_node_id (self->model));
-  g_autoptr(CsEngine) scratch = cs_engine_new (then);
-  g_autoptr(GPtrArray) groups = NULL, resources = NULL;
+  g_autofree char *unused = NULL;
 
+  key = key != NULL ? key : &unused;
   cs_tree_visit (after, "", copy_key, cs_model_get_tree (then));
   cs_model_load (then, cs_model_get_revision (self->model));
-  groups = cs_model_list (then, CS_OBJECT_GROUP);
-  resources = cs_model_list (then, CS_OBJECT_RESOURCE);
   if (cs_model_get_node (then, cs_model_get_local_node_id (then)) == NULL)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT, _("This node would no longer be there"));
       return FALSE;
     }
-  if (!check_values (cs_model_get_cluster (then), cs_model_get_name (then, CS_OBJECT_CLUSTER, ""), error) ||
-      !check_names (then, CS_OBJECT_GROUP, error) || !check_names (then, CS_OBJECT_RESOURCE, error))
-    return FALSE;
-  for (guint i = 0; i < groups->len; i++)
-    if (!check_values (&((CsGroup *) groups->pdata[i])->properties, cs_group_get_name (groups->pdata[i]), error))
+  for (guint i = 0; i < G_N_ELEMENTS (named); i++)
+    if (!check_names (self->model, then, named[i], key, error))
       return FALSE;
-  for (guint i = 0; i < resources->len; i++)
-    if (!check_resource (resources->pdata[i], error))
-      return FALSE;
-  if (!cs_dependencies_check_all (scratch, resources, error) || !check_deleted (self, then, error) || !check_votes (self, then, error))
+  if (!check_resources (then, key, error) || !check_deleted (self, then, error) || !check_votes (self, then, key, error))
     return FALSE;
-  return cs_standing_is_alone (self) || (check_nodes (self->model, then, error) && check_nodes (then, self->model, error) && check_regrouped (self, then, error) &&
-                                         check_witness (cs_model_get_tree (self->model), after, error));
+  return cs_standing_is_alone (self) || (check_nodes (self->model, then, key, error) && check_nodes (then, self->model, key, error) &&
+                                         check_regrouped (self, then, key, error) && check_witness (cs_model_get_tree (self->model), after, error));
 }

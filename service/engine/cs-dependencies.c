@@ -160,6 +160,7 @@ cs_dependencies_check (CsEngine      *self,
 gboolean
 cs_dependencies_check_all (CsEngine   *self,
                            GPtrArray  *resources,
+                           CsResource **culprit,
                            GError    **error)
 {
   g_autoptr(GPtrArray) order = cs_dependencies_order (self, resources);
@@ -174,6 +175,7 @@ cs_dependencies_check_all (CsEngine   *self,
         {
           CsResource *provider = cs_model_get_resource (self->model, ids->pdata[j]);
 
+          *culprit = resource;
           if (!check_neighbour (resource, provider, ids->pdata[j], error))
             return FALSE;
           if (!g_hash_table_contains (earlier, provider)) /* providers come first, unless they go round in a circle */

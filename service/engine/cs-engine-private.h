@@ -239,7 +239,7 @@ CsExpression  *cs_dependencies_resolve (CsEngine *self, CsResource *resource, co
 gboolean       cs_dependencies_check   (CsEngine *self, CsResource *resource, CsExpression *expression, GError **error);
 GPtrArray     *cs_dependencies_order   (CsEngine *self, GPtrArray *resources);
 void           cs_dependencies_collect (CsEngine *self, CsResource *resource, CsCollect which, GPtrArray *into);
-gboolean       cs_dependencies_check_all (CsEngine *self, GPtrArray *resources, GError **error);
+gboolean       cs_dependencies_check_all (CsEngine *self, GPtrArray *resources, CsResource **culprit, GError **error);
 char          *cs_dependencies_to_text (CsEngine *self, CsExpression *expression);
 
 /* cs-plan.c, cs-explain.c, cs-validate.c */

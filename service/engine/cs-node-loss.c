@@ -82,6 +82,7 @@ tell (CsDecision *self,
       CsPlace    *place,
       const char *basis)
 {
+  gboolean is_new = g_str_equal (basis, "no-owner"); /* it never had an owner, so nothing has failed */
   g_autofree char *message = NULL;
   GVariantBuilder inputs;
 
@@ -93,8 +94,8 @@ tell (CsDecision *self,
     message = g_strdup_printf (_("Group “%s” is given to node “%s”"), cs_group_get_name (group), cs_node_get_name (place->node));
   else
     message = g_strdup_printf (_("Group “%s” has no owner: %s"), cs_group_get_name (group), place->why_not);
-  cs_transaction_add_event (cs_decision_get_change (self), cs_event_new (self->engine->now.wall_us, place->node != NULL ? CS_EVENT_WARNING : CS_EVENT_ERROR,
-                                                                         place->node != NULL ? "failover" : "group-blocked", group->path, cs_group_get_name (group),
+  cs_transaction_add_event (cs_decision_get_change (self), cs_event_new (self->engine->now.wall_us, place->node == NULL ? CS_EVENT_ERROR : is_new ? CS_EVENT_INFO : CS_EVENT_WARNING,
+                                                                         place->node == NULL ? "group-blocked" : is_new ? "group-placed" : "failover", group->path, cs_group_get_name (group),
                                                                          place->node != NULL ? place->rule : "NoNode", g_variant_builder_end (&inputs), message));
 }
 

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-engine-private.h"
+#include "cs-gate-private.h"
 #include "cs-protection.h"
 
 /* Looks for what would hurt at the next failure. */
@@ -127,6 +128,7 @@ cs_validate (CsEngine   *self,
       validate_resource (self, resources->pdata[i], &findings);
   if (nodes->len > 1)
     validate_protection (self, only_object, &findings);
+  cs_validate_stored (self, only_object, &findings);
   cs_validate_networks (self, only_object, &findings);
   return g_variant_builder_end (&findings);
 }

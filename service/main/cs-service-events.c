@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cs-database-cluster.h"
 #include "cs-event.h"
+#include "cs-gate.h"
 #include "cs-journal.h"
 #include "cs-raise-level.h"
 #include "cs-service-private.h"
@@ -190,12 +191,11 @@ cs_service_handle_request (CsRequest *request,
 }
 
 gboolean
-cs_service_check_tree (CsTransaction  *transaction,
-                       CsTree         *after,
-                       gpointer        user_data,
-                       GError        **error)
+cs_service_admit (CsRequest     *request,
+                  CsTransaction *transaction,
+                  gpointer       user_data)
 {
-  return cs_engine_check_tree (CS_SERVICE (user_data)->engine, after, error);
+  return cs_gate_admit (CS_SERVICE (user_data)->engine, request, transaction);
 }
 
 /* The façade's tree was replaced by another node's: everything is read anew. */

@@ -85,7 +85,7 @@ void     cs_service_show_database  (CsService *self);
 void     cs_service_note           (CsService *self, gboolean is_of_node, const char *severity, const char *kind, const char *message);
 void     cs_service_handle_request (CsRequest *request, gpointer user_data);
 void     cs_service_carry_out      (CsRequest *request, gpointer user_data);
-gboolean cs_service_check_tree     (CsTransaction *transaction, CsTree *after, gpointer user_data, GError **error);
+gboolean cs_service_admit          (CsRequest *request, CsTransaction *transaction, gpointer user_data);
 
 /* cs-service-fences.c: fence devices are asked */
 void     cs_service_begin_fences   (CsService *self);

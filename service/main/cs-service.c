@@ -161,7 +161,7 @@ cs_service_open (CsService        *self,
   self->database_calls = cs_database_calls_new (self->database, node_name_of (self));
   cs_database_calls_set_visible (self->database_calls, cs_exposure_is_visible, self->model);
   cs_database_calls_set_exported (self->database_calls, cs_exposure_is_exported, self->model);
-  cs_database_calls_set_check (self->database_calls, cs_service_check_tree, self);
+  cs_database_calls_set_check (self->database_calls, self->model, cs_service_admit, self);
   cs_database_calls_set_state (self->database_calls, cs_exposure_render_past, self->model);
   cs_service_open_setup (self);
   self->bus = cs_bus_new (self->model, connection, cs_service_handle_request, self);

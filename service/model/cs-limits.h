@@ -7,7 +7,7 @@
 
 /* Stored data. The limits on one key and one value are in cs-tree.h. */
 #define CS_LIMIT_NAME_BYTES 255
-#define CS_LIMIT_VALUE_DEPTH 16
+#define CS_LIMIT_VALUE_DEPTH 32
 #define CS_LIMIT_PRIVATE_BYTES (32 * 1024)
 #define CS_LIMIT_RESOURCES 12000
 #define CS_LIMIT_GROUPS 12000

@@ -5,6 +5,7 @@
 
 #include "cs-model-private.h"
 #include "cs-mount-order.h"
+#include "cs-value.h"
 
 /* From the committed tree to objects: whatever a transaction touched is read anew, then linked. */
 
@@ -22,7 +23,8 @@ read_private (const char *key,
 {
   PrivateReader *reader = user_data;
 
-  g_hash_table_insert (reader->table, g_strdup (key + reader->skip), g_variant_ref (value));
+  if (cs_value_is_sendable (value))
+    g_hash_table_insert (reader->table, g_strdup (key + reader->skip), g_variant_ref (value));
   return TRUE;
 }
 

@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "cs-properties.h"
+#include "cs-value.h"
 
 /**
  * cs_property_table_init:
@@ -193,7 +194,7 @@ cs_properties_clear (CsProperties *self)
  * @tree: the committed tree
  * @prefix: where they are kept, `/groups/ID/`
  *
- * Reads every property anew. A value that no longer fits its type (written by another version) counts as not set.
+ * Reads every property anew. A value that no longer fits its type (written by another version), or that D-Bus cannot carry, counts as not set.
  *
  * Returns: whether any value changed
  */
@@ -212,7 +213,7 @@ cs_properties_load (CsProperties *self,
 
       g_strlcpy (key + length, self->specs[i].name, sizeof key - length);
       value = cs_tree_lookup (tree, key, NULL);
-      if (value != NULL && !g_variant_is_of_type (value, G_VARIANT_TYPE (self->specs[i].type)))
+      if (value != NULL && value != self->values[i] && (!g_variant_is_of_type (value, G_VARIANT_TYPE (self->specs[i].type)) || !cs_value_is_sendable (value)))
         value = NULL;
       if (value == self->values[i])
         continue;

@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-request.h"
+#include "cs-tree.h"
 
 static void
 read_options (CsRequest *self)
@@ -113,6 +114,7 @@ cs_request_unref (CsRequest *self)
   g_free (self->caller);
   g_free (self->author);
   g_free (self->new_id);
+  g_clear_pointer (&self->lines, cs_tree_free);
   g_free (self);
 }
 
@@ -193,4 +195,71 @@ cs_request_return_new_error (CsRequest  *self,
   error = g_error_new_valist (CLUSTER_ERROR, code, format, arguments);
   va_end (arguments);
   request_finish (self, NULL, error);
+}
+
+/**
+ * cs_request_require:
+ * @self: a request not yet answered
+ * @rights: #CsRight flags
+ *
+ * Returns: whether the caller is known to have @rights. If not, @self is answered; the bus then asks polkit and makes the request again
+ */
+gboolean
+cs_request_require (CsRequest *self,
+                    guint      rights)
+{
+  self->needed = rights & self->unchecked;
+  if (self->needed == 0)
+    return TRUE;
+  cs_request_return_new_error (self, CLUSTER_ERROR_NOT_AUTHORIZED, _("The caller is not authorized for this change"));
+  return FALSE;
+}
+
+static gboolean
+note_first_line (const char *key,
+                 GVariant   *value,
+                 guint64     line,
+                 gpointer    user_data)
+{
+  guint64 *first = user_data;
+
+  *first = *first == 0 ? line : MIN (*first, line);
+  return TRUE;
+}
+
+/* The line of @key or, if the file lacks it, the first line of its section. 0: neither is there. */
+static guint
+find_line (CsTree     *lines,
+           const char *key)
+{
+  g_autofree char *section = g_strndup (key, strrchr (key, '/') - key + 1);
+  guint64 line = 0;
+
+  if (cs_tree_lookup (lines, key, &line) == NULL)
+    cs_tree_visit (lines, section, note_first_line, &line);
+  return (guint) line;
+}
+
+/**
+ * cs_request_refuse_key:
+ * @self: a request not yet answered
+ * @key: (nullable): the database key that @error is about
+ * @error: the cause
+ *
+ * Refuses a change. For an import, the message names the line of @key.
+ */
+void
+cs_request_refuse_key (CsRequest    *self,
+                       const char   *key,
+                       const GError *error)
+{
+  guint line = self->lines != NULL && key != NULL ? find_line (self->lines, key) : 0;
+
+  if (line != 0)
+    cs_request_return_new_error (self, error->code, _("Line %u of the configuration: %s. Nothing was changed"), line, error->message);
+  else if (key != NULL && g_str_equal (self->method, "Restore") && error->code == CLUSTER_ERROR_INVALID_ARGUMENT)
+    cs_request_return_new_error (self, error->code, _("The backup is invalid at %s: %s. Nothing was changed. To leave invalid values out, add --skip-invalid"),
+                                 key, error->message);
+  else
+    cs_request_return_error (self, error);
 }

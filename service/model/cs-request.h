@@ -26,7 +26,35 @@ typedef enum
   CS_N_OBJECT_KINDS,
 } CsObjectKind;
 
+/**
+ * CsRight:
+ *
+ * The polkit actions that a request can need beyond the one of its method.
+ */
+typedef enum
+{
+  CS_RIGHT_OPERATE = 1 << 0,
+  CS_RIGHT_CONFIGURE = 1 << 1,
+  CS_RIGHT_DATABASE = 1 << 2,
+  CS_RIGHT_ADMINISTER = 1 << 3,
+  CS_RIGHT_FORCE = 1 << 4,
+} CsRight;
+
 typedef struct _CsRequest CsRequest;
+struct _CsOverlay;
+struct _CsTree;
+
+/**
+ * CsRequestInspect:
+ * @request: the request
+ * @after: the tree as the request would leave it; valid only during this call
+ * @user_data: as given
+ *
+ * Has resource modules and fence agents examine a change.
+ *
+ * Returns: %TRUE if there is nothing to examine; %FALSE if the request will be refused or dispatched again later
+ */
+typedef gboolean (*CsRequestInspect) (CsRequest *request, struct _CsOverlay *after, gpointer user_data);
 
 /**
  * CsRequestAnswer:
@@ -58,6 +86,13 @@ typedef void (*CsRequestAnswer) (CsRequest *request, GVariant *result, const GEr
  * @uid: its uid
  * @new_id: a fresh random id (16 hexadecimal digits) for the object that may be made; the engine uses no other randomness
  * @time_us: when it arrived, microseconds UTC
+ * @unchecked: the #CsRight flags that the caller is not known to have
+ * @denied: those of @unchecked that polkit has denied
+ * @needed: set by cs_request_require(): rights to ask polkit for before the request is made again
+ * @is_need_optional: the request is made again even if polkit denies @needed
+ * @inspect: (nullable): cleared once the change has been examined
+ * @inspect_data: for @inspect
+ * @lines: (nullable) (owned): the keys of an imported file, with their line numbers as revisions
  *
  * A call in flight. Reference counted. Answer it once with cs_request_return() or cs_request_return_error(); a request that is freed
  * without an answer is answered with %CLUSTER_ERROR_FAILED.
@@ -82,6 +117,14 @@ struct _CsRequest
   char *new_id;
   gint64 time_us;
 
+  guint unchecked;
+  guint denied;
+  guint needed;
+  gboolean is_need_optional;
+  CsRequestInspect inspect;
+  gpointer inspect_data;
+  struct _CsTree *lines;
+
   /*< private >*/
   grefcount references;
   gboolean answered;
@@ -98,6 +141,8 @@ void       cs_request_return         (CsRequest *self, GVariant *result);
 void       cs_request_return_changed (CsRequest *self, const char *job_path, guint64 revision, const char *object_path);
 void       cs_request_return_error   (CsRequest *self, const GError *error);
 void       cs_request_return_new_error (CsRequest *self, int code, const char *format, ...) G_GNUC_PRINTF (3, 4);
+gboolean   cs_request_require (CsRequest *self, guint rights);
+void       cs_request_refuse_key (CsRequest *self, const char *key, const GError *error);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsRequest, cs_request_unref)
 

@@ -7,6 +7,5 @@ G_BEGIN_DECLS
 
 gboolean cs_runtime_is_key (const char *key);
 void     cs_runtime_keep   (CsTransaction *change, CsTree *tree);
-void     cs_runtime_keep_machines (CsTransaction *change, CsTree *tree);
 
 G_END_DECLS

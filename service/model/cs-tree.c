@@ -7,10 +7,12 @@
 
 #include "cluster-error.h"
 #include "cs-tree.h"
+#include "cs-usage.h"
 
 struct _CsTree
 {
   GTree *entries; /* key -> CsTreeEntry */
+  CsUsage usage;
 };
 
 typedef struct
@@ -102,6 +104,7 @@ cs_tree_set (CsTree     *self,
 
   entry->value = g_variant_ref_sink (value);
   entry->revision = revision;
+  cs_usage_replace (&self->usage, key, cs_tree_lookup (self, key, NULL), value);
   g_tree_insert (self->entries, g_strdup (key), entry);
 }
 
@@ -116,6 +119,7 @@ gboolean
 cs_tree_remove (CsTree     *self,
                 const char *key)
 {
+  cs_usage_replace (&self->usage, key, cs_tree_lookup (self, key, NULL), NULL);
   return g_tree_remove (self->entries, key);
 }
 
@@ -156,6 +160,18 @@ guint
 cs_tree_get_size (CsTree *self)
 {
   return g_tree_nnodes (self->entries);
+}
+
+/**
+ * cs_tree_get_usage:
+ * @self: a tree
+ *
+ * Returns: (transfer none): how much of the limits on stored data it uses
+ */
+const CsUsage *
+cs_tree_get_usage (CsTree *self)
+{
+  return &self->usage;
 }
 
 /**

@@ -328,20 +328,17 @@ START_TEST (import_and_undo_are_revisions)
 END_TEST
 
 static gboolean
-check_cb (CsTransaction *transaction,
-          CsTree        *after,
-          gpointer       user_data,
-          GError       **error)
+check_cb (CsRequest     *request,
+          CsTransaction *transaction,
+          gpointer       user_data)
 {
-  if (cs_tree_lookup (after, "/cluster/Name", NULL) != NULL)
-    return TRUE;
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, "a cluster has a name");
+  cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, "a cluster has a name");
   return FALSE;
 }
 
 START_TEST (what_makes_no_sense_is_not_imported)
 {
-  cs_database_calls_set_check (calls, check_cb, NULL);
+  cs_database_calls_set_check (calls, NULL, check_cb, NULL);
   refused ("Cluster", "Import", "('format = 1\\n[/groups/a]\\nName = \\'x\\'\\n',)", NULL, CLUSTER_ERROR_INVALID_ARGUMENT);
   ck_assert_ptr_nonnull (cs_tree_lookup (fixture.tree, "/cluster/Name", NULL));
 }

@@ -37,7 +37,7 @@ import (CsTree     *tree,
         gboolean    merge)
 {
   g_autoptr(GError) error = NULL;
-  CsTransaction *transaction = cs_text_import (tree, text, merge, is_visible, NULL, &error);
+  CsTransaction *transaction = cs_text_import (tree, NULL, text, merge, is_visible, NULL, NULL, &error);
 
   ck_assert_msg (transaction != NULL, "%s", error != NULL ? error->message : "");
   return transaction;
@@ -144,7 +144,7 @@ START_TEST (an_error_names_its_line)
     {
       g_autoptr(GError) error = NULL;
       g_autofree char *expected = g_strdup_printf ("Line %u of", cases[i].line);
-      CsTransaction *transaction = cs_text_import (tree, cases[i].text, FALSE, NULL, NULL, &error);
+      CsTransaction *transaction = cs_text_import (tree, NULL, cases[i].text, FALSE, NULL, NULL, NULL, &error);
 
       ck_assert_msg (transaction == NULL, "%u was taken", i);
       ck_assert (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT));
@@ -160,7 +160,7 @@ START_TEST (a_value_that_is_too_large_is_refused)
   g_autofree char *text = g_strdup_printf ("format = 1\n[/cluster]\nName = '%s'\n", filling);
   g_autoptr(GError) error = NULL;
 
-  ck_assert_ptr_null (cs_text_import (tree, text, FALSE, NULL, NULL, &error));
+  ck_assert_ptr_null (cs_text_import (tree, NULL, text, FALSE, NULL, NULL, NULL, &error));
   ck_assert_ptr_nonnull (strstr (error->message, "Line 3"));
 }
 END_TEST

@@ -326,7 +326,7 @@ check_end (Simulation *self)
   g_autoptr(GError) error = NULL;
 
   check_calls (self, TRUE);
-  if (!cs_engine_check_tree (self->fixture->engine, cs_model_get_tree (self->fixture->model), &error))
+  if (!cs_engine_check_tree (self->fixture->engine, cs_model_get_tree (self->fixture->model), NULL, &error))
     fixture_violate (self->fixture, "the configuration is not one that could be imported: %s", error->message);
   for (guint i = 0; i < jobs->len; i++)
     if (((CsJob *) jobs->pdata[i])->state == CS_JOB_RUNNING)

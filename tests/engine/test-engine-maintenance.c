@@ -295,7 +295,7 @@ may_become (const char *key,
   else
     cs_transaction_delete_tree (change, key);
   cs_applied_free (cs_transaction_apply (change, tree, 1000, 0));
-  return cs_engine_check_tree (team->nodes[0].engine, tree, NULL);
+  return cs_engine_check_tree (team->nodes[0].engine, tree, NULL, NULL);
 }
 
 START_TEST (an_import_moves_neither_nodes_nor_what_runs)

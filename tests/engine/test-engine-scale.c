@@ -126,7 +126,7 @@ START_TEST (a_long_chain_is_checked)
 
   furnish (N_MANY, TRUE);
   begin_us = fixture_cpu_us ();
-  ck_assert (cs_engine_check_tree (fixture->engine, cs_model_get_tree (fixture->model), &error));
+  ck_assert (cs_engine_check_tree (fixture->engine, cs_model_get_tree (fixture->model), NULL, &error));
   seconds = (fixture_cpu_us () - begin_us) / 1e6;
   printf ("a chain of %d checked: %.3f s\n", N_MANY, seconds);
   ck_assert_double_lt (seconds, 10 * SLOWNESS);

@@ -83,11 +83,11 @@ START_TEST (an_import_brings_no_weight_before_its_level)
   cs_tree_set (tree, "/nodes/1/Name", g_variant_new_string ("n1"), 1);
   cs_tree_set (tree, "/nodes/2/Name", g_variant_new_string ("n2"), 1);
   cs_tree_set (tree, "/nodes/1/Votes", g_variant_new_uint32 (2), 1);
-  ck_assert (!cs_engine_check_tree (team->nodes[0].engine, tree, &error));
+  ck_assert (!cs_engine_check_tree (team->nodes[0].engine, tree, NULL, &error));
   ck_assert_int_eq (error->code, CLUSTER_ERROR_INCOMPATIBLE);
   team->level = CS_MEMBERSHIP_WEIGHTS_LEVEL;
   team_run (team, 1000);
-  ck_assert (cs_engine_check_tree (team->nodes[0].engine, tree, NULL));
+  ck_assert (cs_engine_check_tree (team->nodes[0].engine, tree, NULL, NULL));
 }
 END_TEST
 

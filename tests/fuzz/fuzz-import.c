@@ -42,7 +42,7 @@ check_again (CsTree        *tree,
   g_assert (copy != NULL);
   applied = cs_transaction_apply (copy, tree, 9, 9);
   text = cs_text_export (tree, NULL, is_visible, NULL);
-  nothing = cs_text_import (tree, text, FALSE, is_visible, NULL, NULL);
+  nothing = cs_text_import (tree, NULL, text, FALSE, is_visible, NULL, NULL, NULL);
   /* NaN is unequal to itself */
   g_assert (strstr (text, "nan") != NULL || (nothing != NULL && nothing->changes->len == 0));
 }
@@ -56,7 +56,7 @@ LLVMFuzzerTestOneInput (const guint8 *data,
   g_autoptr(CsTransaction) transaction = NULL;
   g_autoptr(GError) error = NULL;
 
-  transaction = cs_text_import (tree, text, size % 2 == 0, is_visible, NULL, &error);
+  transaction = cs_text_import (tree, NULL, text, size % 2 == 0, is_visible, NULL, NULL, &error);
   g_assert ((transaction != NULL) == (error == NULL));
   if (transaction != NULL)
     check_again (tree, transaction);

@@ -21,25 +21,6 @@ START_TEST (who_runs_what_is_told_from_configuration)
 }
 END_TEST
 
-START_TEST (a_backup_brings_no_node_and_takes_none)
-{
-  g_autoptr(CsTree) tree = cs_tree_new ();
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
-
-  cs_tree_set (tree, "/nodes/1/Name", g_variant_new_string ("stays"), 1);
-  cs_tree_set (tree, "/nodes/3/Name", g_variant_new_string ("newer"), 1);
-  cs_transaction_set (change, "/nodes/1/Addresses", g_variant_new_parsed ("['10.0.0.1']"));
-  cs_transaction_set (change, "/nodes/1/Description", g_variant_new_string ("rack 4"));
-  cs_transaction_set (change, "/nodes/2/Name", g_variant_new_string ("evicted"));
-  cs_transaction_delete (change, "/nodes/3/FenceLevels");
-  cs_transaction_delete (change, "/nodes/3/Name");
-  cs_transaction_delete (change, "/witness/Id");
-  cs_runtime_keep_machines (change, tree);
-  ck_assert_uint_eq (change->changes->len, 1);
-  ck_assert_str_eq (((CsChange *) change->changes->pdata[0])->key, "/nodes/1/Description");
-}
-END_TEST
-
 START_TEST (a_configuration_of_another_time_does_not_bring_it_back)
 {
   g_autoptr(CsTree) tree = cs_tree_new ();
@@ -87,8 +68,7 @@ END_TEST
 int
 main (void)
 {
-  const TTest *const tests[] = { who_runs_what_is_told_from_configuration, a_configuration_of_another_time_does_not_bring_it_back, nothing_stays_of_what_is_taken_away,
-                                 a_backup_brings_no_node_and_takes_none };
+  const TTest *const tests[] = { who_runs_what_is_told_from_configuration, a_configuration_of_another_time_does_not_bring_it_back, nothing_stays_of_what_is_taken_away };
 
   return model_check_run ("runtime", tests, G_N_ELEMENTS (tests));
 }

@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include <glib/gi18n-lib.h>
+
+#include "cluster-error.h"
+#include "cs-node-map.h"
+#include "cs-schema.h"
+#include "cs-text-private.h"
+
+/* Gives the lines of a configuration file their meaning in this cluster: the declared types, and this cluster's node
+ * numbers. */
+
+typedef struct
+{
+  CsTextFile *file;
+  CsTree *present;
+  CsModel *model; /* (nullable) */
+  CsNodeMap *map;
+  CsTree *target;
+  GError *error;
+} Resolver;
+
+/* Sets @error for a line of the file. Returns %FALSE. */
+gboolean
+cs_text_fail (guint line, GError **error, const char *format, ...)
+{
+  g_autofree char *what = NULL;
+  va_list arguments;
+
+  va_start (arguments, format);
+  what = g_strdup_vprintf (format, arguments);
+  va_end (arguments);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+               _("Line %u of the configuration: %s. Nothing was changed"), line, what);
+  return FALSE;
+}
+
+static char *
+get_type_name (Resolver *self, const char *key, const CsKey *parts)
+{
+  g_autofree char *type_key = cs_key_sibling (key, parts, "Type");
+  GVariant *text = cs_tree_lookup (self->file->texts, type_key, NULL);
+  CsResource *resource = cs_model_get_resource (self->model, parts->id);
+  g_autoptr(GVariant) value = NULL;
+
+  if (text == NULL)
+    return resource != NULL ? g_strdup (cs_resource_get_type_name (resource)) : NULL;
+  value = g_variant_parse (G_VARIANT_TYPE_STRING, g_variant_get_string (text, NULL), NULL, NULL, NULL);
+  return value != NULL ? g_variant_dup_string (value, NULL) : NULL;
+}
+
+static const GVariantType *
+get_declared_type (Resolver *self, const char *key)
+{
+  g_autofree char *type_name = NULL;
+  const ClusterPropertySpec *spec;
+  CsKey parts;
+
+  if (self->model == NULL || !cs_key_parse (key, &parts))
+    return NULL;
+  if (parts.is_private && parts.kind == CS_OBJECT_RESOURCE)
+    type_name = get_type_name (self, key, &parts);
+  spec = cs_schema_find (self->model, &parts, type_name);
+  return spec != NULL ? G_VARIANT_TYPE (spec->type) : NULL;
+}
+
+/* GVariant's parser would read 010 as an octal number. */
+static const char *
+skip_leading_zeros (const char *text)
+{
+  const char *blank = strrchr (text, ' '), *number = blank != NULL ? blank + 1 : text;
+
+  if (*number != '0' || strspn (number, G_CSET_DIGITS) != strlen (number)
+      || (blank != NULL && strchr (text, ' ') != blank))
+    return text;
+  while (number[0] == '0' && number[1] != '\0')
+    number++;
+  return number;
+}
+
+static gboolean
+parse_cb (const char *key, GVariant *source, guint64 line, gpointer user_data)
+{
+  Resolver *self = user_data;
+  const GVariantType *type = get_declared_type (self, key);
+  const char *text = g_variant_get_string (source, NULL);
+  GVariant *stored = cs_tree_lookup (self->present, key, NULL);
+  g_autoptr(GError) cause = NULL;
+  g_autoptr(GVariant) value =
+               g_variant_parse (type, type != NULL ? skip_leading_zeros (text) : text, NULL, NULL, &cause);
+
+  if (value == NULL && stored != NULL)
+    {
+      /* An export contains the invalid values that are stored, and must remain importable. */
+      g_autoptr(GVariant) untyped = g_variant_parse (NULL, text, NULL, NULL, NULL);
+
+      if (untyped != NULL && g_variant_equal (untyped, stored))
+        value = g_steal_pointer (&untyped);
+    }
+  if (value == NULL)
+    return cs_text_fail (line, &self->error, _("the value of %s cannot be read: %s"), key, cause->message);
+  if (g_variant_get_size (value) > CS_TREE_VALUE_MAX)
+    return cs_text_fail (line, &self->error,
+                         _("the value of %s has %zu bytes, at most %d are allowed"), key, g_variant_get_size (value),
+                            CS_TREE_VALUE_MAX);
+  cs_tree_set (self->file->wanted, key, value, line);
+  return TRUE;
+}
+
+static gboolean
+refuse_node (Resolver *self, guint line, const char *node)
+{
+  return cs_text_fail (
+    line, &self->error,
+    _("node “%s” is not in this cluster. Nodes are matched by name; use “cluster join” to add one and “cluster node rename” to rename one"),
+      node);
+}
+
+static gboolean
+is_stored (Resolver *self, const char *key, GVariant *value)
+{
+  GVariant *stored = cs_tree_lookup (self->present, key, NULL);
+
+  return stored != NULL && g_variant_equal (stored, value);
+}
+
+static gboolean
+map_cb (const char *source_key, GVariant *source, guint64 line, gpointer user_data)
+{
+  Resolver *self = user_data;
+  g_autofree char *unknown = NULL;
+  g_autofree char *key = cs_node_map_key (self->map, source_key, &unknown);
+  g_autoptr(GVariant) value = key != NULL ? cs_node_map_value (self->map, key, source, &unknown) : NULL;
+  CsKey parts;
+
+  if (key == NULL || (unknown != NULL && !is_stored (self, key, source)))
+    return refuse_node (self, line, unknown);
+  if (cs_tree_lookup (self->target, key, NULL) != NULL)
+    return cs_text_fail (line, &self->error, _("%s is there twice"), key);
+  /* Owner is the exception: it gives a new group its first node. */
+  if (cs_key_is_internal (key) && !is_stored (self, key, source)
+      && !(cs_key_parse (key, &parts) && cs_key_is (&parts, CS_OBJECT_GROUP, "Owner")))
+    return cs_text_fail (line, &self->error, _("%s is maintained by the service and cannot be imported"), key);
+  cs_tree_set (self->target, key, unknown != NULL ? source : value, line);
+  return TRUE;
+}
+
+static gboolean
+map_tree (Resolver *self, CsTree **tree)
+{
+  self->target = cs_tree_new ();
+  cs_tree_visit (*tree, "", map_cb, self);
+  cs_tree_free (*tree);
+  *tree = g_steal_pointer (&self->target);
+  return self->error == NULL;
+}
+
+static void
+map_scope (Resolver *self)
+{
+  g_autofree char *below = g_strconcat (self->file->scope, "/any", NULL);
+  g_autofree char *unknown = NULL;
+  g_autofree char *mapped = cs_node_map_key (self->map, below, &unknown);
+
+  if (mapped == NULL)
+    {
+      refuse_node (self, 1, unknown);
+      return;
+    }
+  g_free (self->file->scope);
+  self->file->scope = g_path_get_dirname (mapped);
+}
+
+/**
+ * cs_text_resolve:
+ * @file: a file whose lines were read
+ * @present: the tree as it is
+ * @model: (nullable): declares the types; without it, values have the types that they are written with, and nodes are
+ * not matched
+ * @error: %CLUSTER_ERROR_INVALID_ARGUMENT, with the line
+ *
+ * Returns: whether @file->wanted could be filled
+ */
+gboolean
+cs_text_resolve (CsTextFile *file, CsTree *present, CsModel *model, GError **error)
+{
+  g_autoptr(CsNodeMap) map = cs_node_map_new (present);
+  Resolver self = { file, present, model, map, NULL, NULL };
+
+  cs_tree_visit (file->texts, "", parse_cb, &self);
+  if (self.error == NULL && model != NULL)
+    {
+      cs_node_map_add_tree (map, file->wanted);
+      cs_node_map_add_tree (map, file->nodes);
+      cs_node_map_add_numbers (map);
+      if (map_tree (&self, &file->wanted) && map_tree (&self, &file->sections) && file->scope != NULL)
+        map_scope (&self);
+    }
+  if (self.error == NULL)
+    return TRUE;
+  g_propagate_error (error, self.error);
+  return FALSE;
+}

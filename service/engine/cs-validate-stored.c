@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include <glib/gi18n-lib.h>
+
+#include "cluster-error.h"
+#include "cs-gate-private.h"
+#include "cs-schema.h"
+
+/* Finds stored values that would be refused today. Release 0.1 imported them unchecked. */
+
+/* More findings would not help, and could overflow the reply. */
+#define FINDINGS_MAX 1000
+
+typedef struct
+{
+  CsModel *model;
+  const char *only_object;
+  GVariantBuilder *findings;
+  guint count;
+} Audit;
+
+static char *
+build_advice (const CsKey *parts, const char *name, gboolean is_settable)
+{
+  static const char *const nouns[CS_N_OBJECT_KINDS] = {
+    [CS_OBJECT_CLUSTER] = "cluster",
+    [CS_OBJECT_NODE] = "node",
+    [CS_OBJECT_GROUP] = "group",
+    [CS_OBJECT_RESOURCE] = "resource",
+    [CS_OBJECT_RESOURCE_TYPE] = "type",
+    [CS_OBJECT_NETWORK] = "network",
+    [CS_OBJECT_NETWORK_INTERFACE] = "interface",
+    [CS_OBJECT_FENCE_DEVICE] = "fence",
+  };
+  g_autofree char *quoted = g_shell_quote (name);
+
+  if (!is_settable)
+    return g_strdup (_("Run “cluster config export >cluster.conf”, correct or delete the line, then run “cluster config apply cluster.conf”."));
+  return g_strdup_printf (_("Set a valid value, or remove it: cluster %s set %s%s %s="), nouns[parts->kind],
+                             parts->kind == CS_OBJECT_CLUSTER ? "" : quoted, parts->is_private ? " --private" : "",
+                             parts->property);
+}
+
+static gboolean
+check_owners (CsModel *model, const CsKey *parts, GVariant *value, GError **error)
+{
+  g_autofree const char **ids = NULL;
+
+  if (!cs_key_is (parts, CS_OBJECT_GROUP, "PreferredOwners")
+      && !cs_key_is (parts, CS_OBJECT_RESOURCE, "PossibleOwners"))
+    return TRUE;
+  ids = g_variant_get_strv (value, NULL);
+  for (guint i = 0; ids[i] != NULL; i++)
+    if (cs_model_get_node (model, ids[i]) == NULL)
+      {
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
+                     _("%s lists node %s, which is not in this cluster"), parts->property, ids[i]);
+        return FALSE;
+      }
+  return TRUE;
+}
+
+static void
+audit_property (Audit *audit, const char *key, const CsKey *parts, GVariant *value)
+{
+  CsResource *resource = parts->kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (audit->model, parts->id) : NULL;
+  const char *name = cs_model_get_name (audit->model, parts->kind, parts->id);
+  g_autofree char *path = NULL, *advice = NULL;
+  const ClusterPropertySpec *spec;
+  g_autoptr(GError) error = NULL;
+
+  if (name == NULL
+      || (cs_schema_check (audit->model, key, value, resource != NULL ? cs_resource_get_type_name (resource) : NULL,
+                           &error)
+          && check_owners (audit->model, parts, value, &error)))
+    return;
+  path = cs_path_build (parts->kind, parts->id);
+  if (audit->only_object != NULL && !g_str_equal (audit->only_object, path))
+    return;
+  spec = cs_schema_find (audit->model, parts, NULL);
+  advice = build_advice (parts, name,
+                         parts->is_private
+                           || (spec != NULL && (spec->flags & (CS_PROPERTY_READ_ONLY | CS_PROPERTY_HIDDEN)) == 0));
+  cs_validate_find (audit->findings, path, "error", advice,
+                    _("“%s” has an invalid stored value: %s"), name, error->message);
+  audit->count++;
+}
+
+static gboolean
+audit_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
+{
+  Audit *audit = user_data;
+  g_autoptr(GError) error = NULL;
+  CsKey parts;
+
+  if (cs_key_parse (key, &parts))
+    audit_property (audit, key, &parts, value);
+  else if (audit->only_object == NULL && cs_key_is_application (key)
+           && !cs_schema_check (audit->model, key, value, NULL, &error))
+    {
+      g_autofree char *quoted = g_shell_quote (key);
+      g_autofree char *advice =
+        g_strdup_printf (_("Set a valid value, or remove it: cluster database delete %s"), quoted);
+
+      cs_validate_find (audit->findings, CS_PATH_ROOT "/Cluster", "error", advice, "%s", error->message);
+      audit->count++;
+    }
+  return audit->count < FINDINGS_MAX;
+}
+
+void
+cs_validate_stored (CsEngine *self, const char *only_object, GVariantBuilder *findings)
+{
+  Audit audit = { self->model, only_object, findings, 0 };
+
+  cs_tree_visit (cs_model_get_tree (self->model), "", audit_cb, &audit);
+}
+
+/**
+ * cs_gate_audit:
+ * @self: an engine
+ *
+ * Returns: (transfer full): `aa{sv}` as Cluster.Validate answers, one for each invalid value in the database
+ */
+GVariant *
+cs_gate_audit (CsEngine *self)
+{
+  GVariantBuilder findings;
+
+  g_variant_builder_init (&findings, G_VARIANT_TYPE ("aa{sv}"));
+  cs_validate_stored (self, NULL, &findings);
+  return g_variant_ref_sink (g_variant_builder_end (&findings));
+}

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include "cs-key.h"
+#include "cs-runtime.h"
+#include "cs-touched.h"
+
+/* Splits database keys into object and property, and classifies them. */
+
+static const char *
+find_object_end (const char *key, CsKey *parts)
+{
+  if (g_str_has_prefix (key, "/cluster/"))
+    {
+      parts->kind = CS_OBJECT_CLUSTER;
+      parts->id[0] = '\0';
+      return key + strlen ("/cluster");
+    }
+  for (guint i = 0; i < CS_N_FOLDERS; i++)
+    {
+      gsize length = strlen (cs_folders[i].folder);
+      const char *end = strncmp (key, cs_folders[i].folder, length) == 0 ? strchr (key + length, '/') : NULL;
+
+      if (end == NULL)
+        continue;
+      parts->kind = cs_folders[i].kind;
+      g_strlcpy (parts->id, key + length, MIN ((gsize) (end - key) - length + 1, sizeof parts->id));
+      return end;
+    }
+  return NULL;
+}
+
+/**
+ * cs_key_parse:
+ * @key: a database key
+ * @parts: (out): its parts, valid as long as @key
+ *
+ * Returns: whether @key names a property of a cluster object
+ */
+gboolean
+cs_key_parse (const char *key, CsKey *parts)
+{
+  const char *end = find_object_end (key, parts);
+
+  if (end == NULL)
+    return FALSE;
+  parts->object_length = (int) (end - key);
+  parts->is_private = g_str_has_prefix (end, "/private/");
+  parts->property = end + (parts->is_private ? strlen ("/private/") : 1);
+  return TRUE;
+}
+
+/* Whether @parts names the common property @property of an object of @kind. */
+gboolean
+cs_key_is (const CsKey *parts, CsObjectKind kind, const char *property)
+{
+  return parts->kind == kind && !parts->is_private && g_str_equal (parts->property, property);
+}
+
+/* Returns: (transfer full): the key of another property of the same object */
+char *
+cs_key_sibling (const char *key, const CsKey *parts, const char *property)
+{
+  return g_strdup_printf ("%.*s/%s", parts->object_length, key, property);
+}
+
+gboolean
+cs_key_is_application (const char *key)
+{
+  return g_str_has_prefix (key, "/applications/");
+}
+
+/* Whether an operator changes the property in daily work: desired state, maintenance, hold and pause. */
+gboolean
+cs_key_is_operational (const CsKey *parts)
+{
+  static const char *const names[] = {
+    "Hold",       "Maintenance", "MaintenanceUntil", "OfflineUntil", "PauseReason",
+    "PauseUntil", "Paused",      "PersistentState",  NULL,
+  };
+
+  return !parts->is_private && g_strv_contains (names, parts->property);
+}
+
+/* Whether only the service writes @key. */
+gboolean
+cs_key_is_internal (const char *key)
+{
+  CsKey parts;
+
+  if (cs_runtime_is_key (key) || g_str_has_prefix (key, "/witness/") || g_str_has_prefix (key, "/checkpoints/"))
+    return TRUE;
+  if (!cs_key_parse (key, &parts) || parts.is_private)
+    return FALSE;
+  return g_str_equal (parts.property, "Revised") || cs_key_is (&parts, CS_OBJECT_CLUSTER, "Id")
+         || cs_key_is (&parts, CS_OBJECT_FENCE_DEVICE, "LastTest");
+}
