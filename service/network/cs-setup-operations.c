@@ -7,6 +7,7 @@
 #include <sys/random.h>
 
 #include "cluster-error.h"
+#include "cs-corosync-names.h"
 #include "cs-setup-checks.h"
 #include "cs-setup-corosync.h"
 #include "cs-setup-operations.h"
@@ -213,6 +214,7 @@ join (const CsSetupPlaces  *places,
 
   if (token == NULL)
     return NULL;
+  cs_corosync_names_disambiguate (token->conf, token->node, NULL);
   node = cs_corosync_conf_get_node (token->conf, token->node);
   if (!prepare_machine (places, (const char *const *) node->addresses, look_up_flag (fields, "replace"), token->time_us, error))
     return NULL;

@@ -26,6 +26,7 @@ network_dep = declare_dependency(
       'cs-bundle.c',
       'cs-corosync-conf-text.c',
       'cs-corosync-conf.c',
+      'cs-corosync-names.c',
       'cs-driver-facts.c',
       'cs-driver.c',
       'cs-pieces.c',

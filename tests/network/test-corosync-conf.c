@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-corosync-names.h"
 #include "cs-setup-token.h"
 
 /* corosync.conf as text and back, what it refuses, and join tokens. */
@@ -46,6 +47,35 @@ START_TEST (the_text_is_what_corosync_wants)
   ck_assert_ptr_nonnull (strstr (text, "\nnodelist {\n  node {\n    nodeid: 1\n    name: fin-a\n    ring0_addr: 10.0.0.1\n    ring1_addr: fd00::1\n  }\n"));
   ck_assert_ptr_nonnull (strstr (text, "    nodeid: 7\n    name: fin-c\n    quorum_votes: 0\n"));
   ck_assert_ptr_nonnull (strstr (text, "\nquorum {\n  provider: corosync_votequorum\n}\n"));
+}
+END_TEST
+
+START_TEST (no_other_node_has_the_local_host_name)
+{
+  static const struct
+  {
+    const char *host_name;
+    const char *other;
+    const char *expected;
+  } cases[] = {
+    { "image", "image", "nodeid_1" },
+    { "image.example.org", "image", "nodeid_1" },
+    { "image", "image.example.org", "nodeid_1" },
+    { "image", "image2", "image2" },
+    { "db.north", "db.south", "db.south" },
+  };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr(CsCorosyncConf) conf = cs_corosync_conf_new ("test");
+
+      cs_corosync_conf_add_node (conf, 1, cases[i].other, 1, (const char *const[]) { "10.0.0.1", NULL });
+      cs_corosync_conf_add_node (conf, 2, "db.north", 1, (const char *const[]) { "10.0.0.2", NULL });
+      cs_corosync_names_disambiguate (conf, 2, cases[i].host_name);
+      ck_assert_str_eq (cs_corosync_conf_get_node (conf, 1)->name, cases[i].expected);
+      ck_assert_str_eq (cs_corosync_conf_get_node (conf, 2)->name, "db.north");
+      ck_assert (cs_corosync_conf_check (conf, NULL));
+    }
 }
 END_TEST
 
@@ -276,6 +306,7 @@ main (void)
   int failed;
 
   tcase_add_test (tests, the_text_is_what_corosync_wants);
+  tcase_add_test (tests, no_other_node_has_the_local_host_name);
   tcase_add_test (tests, what_is_written_is_read);
   tcase_add_test (tests, a_quorum_device_is_kept_as_it_is);
   tcase_add_test (tests, two_nodes_have_rules_of_their_own);
