@@ -4,6 +4,7 @@
 #include "cli-fence-levels.h"
 #include "cli-explain.h"
 #include "cli-query.h"
+#include "cli-replace.h"
 #include "cli-setup.h"
 #include "cli-verbs-private.h"
 
@@ -35,6 +36,14 @@ const CliVerb cli_verbs_node[] = {
   { "node", "evict", "Node.Evict", NULL, { NODE }, CHANGE | CLI_OPTION_NAME_NEEDED,
     N_("Take %s out of the cluster? This cannot be undone."),
     N_("Take a node out of the cluster."), "node evict B --confirm=Finance" },
+  { "node", "replace", "Node.Replace", cli_replace_run, { NODE }, CHANGE | CLI_OPTION_NAME_NEEDED | CLI_OPTION_ADDRESS,
+    N_("Replace %s? Its present machine leaves the cluster."),
+    N_("Put another machine in the place of a node, and print its join token. The node keeps its name, owner lists and fence levels."),
+    "node replace B --confirm=Finance\nnode replace B --address=10.0.0.7 --confirm=Finance" },
+  { "node", "set-address", "Node.Replace", cli_replace_run, { NODE, { CLI_ARGUMENT_TEXT, NULL, "ADDRESS", CLI_ARGUMENT_MANY } },
+    CHANGE | CLI_OPTION_NAME_NEEDED, N_("Change the addresses of %s? It leaves the cluster until it joins again."),
+    N_("Give a node other addresses, one for each network, and print the token that it joins with again. It keeps its name, owner lists and fence levels."),
+    "node set-address B 10.0.0.7 --confirm=Finance" },
   { "node", "fence", "Node.Fence", NULL, { NODE }, CHANGE, N_("Cut %s off? What runs there is lost."),
     N_("Cut a node off by its fence devices."), "node fence B --yes" },
   { "node", "confirm-down", "Node.ConfirmDown", NULL, { NODE }, CHANGE | CLI_OPTION_NAME_NEEDED,

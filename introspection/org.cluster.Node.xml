@@ -172,9 +172,30 @@
       @job: the operation that goes on, or `/` when nothing is left to do
       @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
 
-      Takes the node out of the cluster. Needs `confirm`.
+      Takes the node out of the cluster, and out of all owner lists and plug maps. The plan warns about
+      groups that lose their failover. Needs `confirm`.
     -->
     <method name="Evict">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      Replace:
+      @properties: as for Cluster.AddNode; without `Addresses`, the new machine has those of the old one
+      @options: options of every changing method (see org.cluster.Cluster)
+      @job: the operation that goes on, or `/` when nothing is left to do
+      @result: as for Cluster.AddNode: `object` (o) is the new node, `token` (s) what its Setup.Join needs
+
+      Takes the node's machine out of the cluster and prepares the node for another machine, or for the
+      same machine with other addresses. The node keeps its name, properties, fence levels, plugs and
+      its places in all owner lists; its number and object path change. It must own no groups, all other
+      nodes must be up, and the call must be made on one of them. Needs `confirm`. Called again for a node
+      that has not joined yet, it gives another token. Since 0.2.
+    -->
+    <method name="Replace">
+      <arg name="properties" type="a{sv}" direction="in"/>
       <arg name="options" type="a{sv}" direction="in"/>
       <arg name="job" type="o" direction="out"/>
       <arg name="result" type="a{sv}" direction="out"/>

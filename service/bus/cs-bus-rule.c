@@ -127,6 +127,7 @@ static const CsBusRule node_rules[] = {
   { "Pause", OPERATE, CHANGES, "drain:b until:t" },
   { "Resume", OPERATE, CHANGES, "failback:s" },
   { "Evict", ADMINISTER, CHANGES },
+  { "Replace", ADMINISTER, CHANGES },
   { "Stop", ADMINISTER, CHANGES },
   { "Start", ADMINISTER, CHANGES },
   { "Fence", FORCE, CHANGES },

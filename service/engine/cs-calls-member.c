@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cs-engine-private.h"
 #include "cs-event.h"
+#include "cs-node-references.h"
 #include "cs-quorum.h"
 
 /* Calls that say who belongs to the cluster, and what is known of who does not answer. */
@@ -39,9 +40,11 @@ next_id (CsEngine *self)
   return (guint) MIN (last, NODE_ID_MAX) + 1;
 }
 
+/* @replaced: (nullable): a node whose addresses may be used again */
 static gboolean
 check_address (CsEngine    *self,
                const char  *address,
+               CsNode      *replaced,
                GError     **error)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
@@ -51,7 +54,7 @@ check_address (CsEngine    *self,
       CsNode *node = nodes->pdata[i];
       g_autofree const char **addresses = cs_properties_get_strv (&node->properties, CS_NODE_ADDRESSES);
 
-      if (!g_strv_contains (addresses, address))
+      if (node == replaced || !g_strv_contains (addresses, address))
         continue;
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("%s is an address of node “%s” already"), address, cs_node_get_name (node));
       return FALSE;
@@ -64,6 +67,7 @@ static gboolean
 set_new_values (CsEngine       *self,
                 CsTransaction  *change,
                 const char     *id,
+                CsNode         *replaced,
                 GVariant       *values,
                 GError        **error)
 {
@@ -79,7 +83,7 @@ set_new_values (CsEngine       *self,
       return FALSE;
     }
   for (guint i = 0; addresses[i] != NULL; i++)
-    if (!check_address (self, addresses[i], error))
+    if (!check_address (self, addresses[i], replaced, error))
       return FALSE;
   g_variant_iter_init (&iter, values);
   while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
@@ -117,7 +121,7 @@ add_node (CsEngine  *self,
   cs_ownership_require_same (self, change, CS_OBJECT_NODE, id, "Name");
   cs_calls_set (change, CS_OBJECT_CLUSTER, "", "LastNodeId", g_variant_new_uint32 (next_id (self)));
   cs_calls_set (change, CS_OBJECT_NODE, id, "Name", g_variant_new_string (name));
-  if (!cs_calls_check_name (self, CS_OBJECT_NODE, name, &error) || !set_new_values (self, change, id, values, &error))
+  if (!cs_calls_check_name (self, CS_OBJECT_NODE, name, &error) || !set_new_values (self, change, id, NULL, values, &error))
     {
       cs_request_return_error (request, error);
       return;
@@ -144,19 +148,23 @@ find_bound (CsEngine *self,
   return NULL;
 }
 
+/* @is_replaced: another machine takes its place in the owner lists */
 static gboolean
 check_evict (CsEngine  *self,
              CsRequest *request,
-             CsNode    *node)
+             CsNode    *node,
+             gboolean   is_replaced)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE), groups = cs_model_list (self->model, CS_OBJECT_GROUP);
   const char *name = cs_node_get_name (node);
-  CsResource *bound = find_bound (self, node);
+  CsResource *bound = is_replaced ? NULL : find_bound (self, node);
   guint owned = 0;
 
   for (guint i = 0; i < groups->len; i++)
     owned += g_str_equal (cs_group_get_owner (groups->pdata[i]), node->id) || g_str_equal (cs_properties_get_string (&((CsGroup *) groups->pdata[i])->properties, CS_GROUP_MOVING_TO), node->id) ? 1 : 0;
-  if (nodes->len == 1)
+  if (nodes->len == 1 && is_replaced)
+    cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("“%s” is the only node, so no node would keep the cluster database; add a second node first with “cluster node add”"), name);
+  else if (nodes->len == 1)
     cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("“%s” is the only node of the cluster; remove the cluster from the machine instead"), name);
   else if (owned > 0)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%s” owns %u groups, or they are on their way to it; drain it first or, when it is off, confirm that with "
@@ -167,71 +175,29 @@ check_evict (CsEngine  *self,
   else if (!cs_quorum_keeps_with (self, node, 0, FALSE))
     cs_request_return_new_error (request, CLUSTER_ERROR_WOULD_LOSE_QUORUM, _("Without node “%s” the nodes that are up would have no majority; bring others up, or evict those that are "
                                                                              "down, first"), name);
+  else if (is_replaced)
+    return cs_calls_is_confirmed (self, request, _("This takes the present machine of the node out of the cluster"));
   else
     return cs_calls_is_confirmed (self, request, _("This takes the node out of the cluster for good"));
   return FALSE;
 }
 
-/* Nobody prefers it or allows it any more. */
-static void
-forget_node (CsTransaction *change,
-             CsObjectKind   kind,
-             const char    *id,
-             const char    *property,
-             const char   **old,
-             const char    *node)
+/* Deletes the node, provided that it is still idle and no node was added meanwhile. @last_id: the highest ID given out */
+static CsTransaction *
+begin_removal (CsEngine  *self,
+               CsRequest *request,
+               CsNode    *node,
+               guint      last_id)
 {
-  g_autoptr(GPtrArray) left = g_ptr_array_new ();
+  g_autofree char *key = cs_engine_key (CS_OBJECT_NODE, node->id, NULL);
+  CsTransaction *change = cs_engine_new_change (self, request);
 
-  if (!g_strv_contains (old, node))
-    return;
-  for (guint i = 0; old[i] != NULL; i++)
-    if (!g_str_equal (old[i], node))
-      g_ptr_array_add (left, (char *) old[i]);
-  cs_calls_set (change, kind, id, property, g_variant_new_strv ((const char *const *) left->pdata, left->len));
-}
-
-static void
-forget_in_lists (CsEngine      *self,
-                 CsTransaction *change,
-                 CsNode        *node)
-{
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP), resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
-
-  for (guint i = 0; i < groups->len; i++)
-    {
-      CsGroup *group = groups->pdata[i];
-      g_autofree const char **preferred = cs_properties_get_strv (&group->properties, CS_GROUP_PREFERRED_OWNERS);
-
-      forget_node (change, CS_OBJECT_GROUP, group->id, "PreferredOwners", preferred, node->id);
-    }
-  for (guint i = 0; i < resources->len; i++)
-    {
-      CsResource *resource = resources->pdata[i];
-      g_autofree const char **possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
-
-      forget_node (change, CS_OBJECT_RESOURCE, resource->id, "PossibleOwners", possible, node->id);
-    }
-}
-
-/* What was said of its network interfaces goes with it. */
-static void
-forget_interfaces (CsEngine      *self,
-                   CsTransaction *change,
-                   CsNode        *node)
-{
-  g_autoptr(GPtrArray) interfaces = cs_model_list_interfaces (self->model, node->id, NULL);
-
-  for (guint i = 0; i < interfaces->len; i++)
-    {
-      CsNetworkInterface *interface = interfaces->pdata[i];
-      g_autofree char *key = cs_engine_key (CS_OBJECT_NETWORK_INTERFACE, interface->id, NULL);
-
-      if (interface->revision == 0)
-        continue;
-      cs_calls_leave_name (self, change, CS_OBJECT_NETWORK_INTERFACE, interface->id);
-      cs_transaction_delete_tree (change, key);
-    }
+  cs_ownership_require_node (self, change, node);
+  cs_ownership_require_idle (self, change, node);
+  cs_ownership_require_same (self, change, CS_OBJECT_CLUSTER, "", "LastNodeId");
+  cs_calls_set (change, CS_OBJECT_CLUSTER, "", "LastNodeId", g_variant_new_uint32 (last_id));
+  cs_transaction_delete_tree (change, key);
+  return change;
 }
 
 static void
@@ -239,23 +205,50 @@ evict (CsEngine  *self,
        CsRequest *request)
 {
   CsNode *node = cs_model_get_node (self->model, request->object_id);
-  g_autofree char *key = cs_engine_key (CS_OBJECT_NODE, node->id, NULL);
   g_autoptr(CsTransaction) change = NULL;
 
-  if (!check_evict (self, request, node))
+  if (!check_evict (self, request, node, FALSE))
     return;
-  change = cs_engine_new_change (self, request);
+  change = begin_removal (self, request, node, next_id (self) - 1);
   change->summary = g_strdup_printf (_("Node “%s” evicted"), cs_node_get_name (node));
-  cs_ownership_require_node (self, change, node);
-  cs_ownership_require_idle (self, change, node);
-  cs_ownership_require_same (self, change, CS_OBJECT_CLUSTER, "", "LastNodeId");
-  cs_calls_set (change, CS_OBJECT_CLUSTER, "", "LastNodeId", g_variant_new_uint32 (next_id (self) - 1));
-  forget_in_lists (self, change, node);
-  forget_interfaces (self, change, node);
+  cs_node_references_remove (self, change, node);
   cs_calls_note_operator (self, change, request, "node-evicted", change->summary);
   cs_calls_leave_name (self, change, CS_OBJECT_NODE, node->id);
-  cs_transaction_delete_tree (change, key);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
+}
+
+/*
+ * The successor gets a new ID. Corosync cannot change the address of an ID while it runs, and the old machine must be rejected if it ever
+ * comes back.
+ */
+static void
+replace (CsEngine  *self,
+         CsRequest *request)
+{
+  CsNode *node = cs_model_get_node (self->model, request->object_id);
+  g_autofree char *id = g_strdup_printf ("%u", next_id (self)), *path = cs_path_build (CS_OBJECT_NODE, id);
+  g_autoptr(CsTransaction) change = begin_removal (self, request, node, next_id (self));
+  g_autoptr(GVariant) given = g_variant_get_child_value (request->parameters, 0), values = NULL;
+  g_autoptr(GError) error = NULL;
+  const char *name = cs_node_get_name (node);
+  GVariantDict dict;
+
+  g_variant_dict_init (&dict, given);
+  if (!g_variant_dict_contains (&dict, "Addresses"))
+    g_variant_dict_insert_value (&dict, "Addresses", cs_properties_get (&node->properties, CS_NODE_ADDRESSES));
+  values = g_variant_ref_sink (g_variant_dict_end (&dict));
+  change->summary = g_strdup_printf (_("Node “%s” replaced; its new number is %s"), name, id);
+  cs_node_references_transfer (self, change, node, id);
+  if (!set_new_values (self, change, id, node, values, &error))
+    {
+      cs_request_return_error (request, error);
+      return;
+    }
+  if (!check_evict (self, request, node, TRUE))
+    return;
+  cs_calls_take_name (self, change, CS_OBJECT_NODE, name, id);
+  cs_calls_note_operator (self, change, request, "node-replaced", change->summary);
+  cs_calls_submit_named (self, request, g_steal_pointer (&change), CS_OBJECT_NODE, name, path);
 }
 
 static void
@@ -303,6 +296,7 @@ confirm_down (CsEngine  *self,
 const CsCall cs_calls_member[] = {
   { "org.cluster.Cluster", "AddNode", "(sa{sv})", add_node, FALSE },
   { "org.cluster.Node", "Evict", "()", evict, TRUE },
+  { "org.cluster.Node", "Replace", "(a{sv})", replace, TRUE },
   { "org.cluster.Node", "ConfirmDown", "()", confirm_down, FALSE },
   { NULL },
 };

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-node-references.h"
 #include "cs-plan.h"
 #include "cs-quorum.h"
 
@@ -101,7 +102,10 @@ cs_plan_votes (CsPlan    *plan,
   else if (g_str_equal (request->method, "AddNode"))
     warn_of_newcomer (plan, request);
   else if (node != NULL && g_str_equal (request->method, "Evict"))
-    warn_of_outweighing (plan, node, 0);
+    {
+      warn_of_outweighing (plan, node, 0);
+      g_ptr_array_extend_and_steal (plan->notes, cs_node_references_warn (plan->engine, node));
+    }
   else if (node != NULL && (g_str_equal (request->method, "Pause") || g_str_equal (request->method, "Stop")))
     warn_of_absence (plan, node);
 }

@@ -51,6 +51,7 @@ engine_dep = declare_dependency(
     'cs-monitoring.c',
     'cs-moves.c',
     'cs-node-loss.c',
+    'cs-node-references.c',
     'cs-ownership-change.c',
     'cs-ownership.c',
     'cs-placement-choose.c',

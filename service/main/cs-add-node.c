@@ -6,8 +6,8 @@
 
 #include "cluster-error.h"
 #include "cs-add-node.h"
+#include "cs-node-candidate.h"
 #include "cs-setup-client.h"
-#include "cs-setup-token.h"
 
 /*
  * A node that is off while another joins would not know it: the two would not hear each other among nodes that hear both, and
@@ -41,6 +41,8 @@ typedef struct
   GPtrArray *warnings;  /* (element-type utf8): what the checks have found that does not stop it */
   guint n_asked;        /* nodes that have not yet said whether they know it */
   gboolean all_know;
+  gboolean may_be_absent; /* it replaces a node that is down, and may not be installed yet */
+  gboolean is_called;     /* Corosync already sends to its addresses */
   gint64 limit_us;
   GError *error;
 } Adding;
@@ -158,12 +160,6 @@ give_token (Adding *adding)
   cs_setup_client_call_async (adding->adding->setup_socket, "read-key", g_variant_new_array (G_VARIANT_TYPE ("{sv}"), NULL, 0), key_read, adding);
 }
 
-static gboolean
-has_come (CsNode *node)
-{
-  return cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION) != 0;
-}
-
 static gboolean ask_all (gpointer user_data);
 
 static void
@@ -219,7 +215,7 @@ ask_all (gpointer user_data)
       g_autoptr(CsRequest) request = NULL;
       CsNode *node = nodes->pdata[i];
 
-      if (!has_come (node) || g_str_equal (node->id, cs_model_get_local_node_id (self->model)))
+      if (!cs_node_candidate_has_come (node) || g_str_equal (node->id, cs_model_get_local_node_id (self->model)))
         continue;
       request = cs_request_new (CS_OBJECT_SETUP, "", SETUP, HAS_NODE, g_variant_new ("(u)", added), NULL, one_said, adding);
       adding->n_asked++;
@@ -264,8 +260,8 @@ static void
 commit (Adding *adding)
 {
   CsRequest *given = adding->request;
-  g_autoptr(CsRequest) request = cs_request_new (given->kind, given->object_id, given->interface, given->method, g_variant_new ("(s@a{sv})", adding->name, adding->properties),
-                                                 given->options, committed, adding);
+  GVariant *arguments = given->kind == CS_OBJECT_NODE ? g_variant_new ("(@a{sv})", adding->properties) : g_variant_new ("(s@a{sv})", adding->name, adding->properties);
+  g_autoptr(CsRequest) request = cs_request_new (given->kind, given->object_id, given->interface, given->method, arguments, given->options, committed, adding);
 
   request->caller = g_strdup (given->caller);
   request->author = g_strdup (given->author);
@@ -310,83 +306,21 @@ examined (GObject      *source,
     findings = g_variant_lookup_value (told, "findings", G_VARIANT_TYPE ("aa{sv}"));
   if (findings != NULL)
     error = read_findings (findings, adding->warnings);
+  if (adding->is_called)
+    g_ptr_array_set_size (adding->warnings, 0); /* Corosync uses up the refusals by which an open firewall is known */
+  if (findings != NULL && error != NULL && adding->may_be_absent)
+    {
+      g_ptr_array_add (adding->warnings, g_strdup (error->message));
+      g_clear_error (&error);
+    }
   if (error == NULL && adding->adding->list == NULL)
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The service ends at this moment"));
   if (error != NULL)
     cs_request_return_error (adding->request, error);
   else if (adding->object != NULL)
-    {
-      g_ptr_array_set_size (adding->warnings, 0); /* Corosync calls that machine already, and uses up the refusals by which an open firewall is known */
-      wait_for_all (g_steal_pointer (&adding));
-    }
+    wait_for_all (g_steal_pointer (&adding));
   else
     commit (g_steal_pointer (&adding));
-}
-
-/* Whether all the others are there, but @waiting, which is to come. */
-static gboolean
-are_all_here (CsAddNode  *self,
-              CsNode     *waiting,
-              GError    **error)
-{
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-
-  for (guint i = 0; i < nodes->len; i++)
-    {
-      CsNode *node = nodes->pdata[i];
-
-      if (node == waiting || (node->is_up && has_come (node)))
-        continue;
-      if (has_come (node))
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN, _("Node “%s” is not up, and would not know the new one when it comes back; bring it up, or evict it, first"), cs_node_get_name (node));
-      else
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” was added before and has not come yet; let it join, or evict it, first"), cs_node_get_name (node));
-      return FALSE;
-    }
-  return TRUE;
-}
-
-/* Whether the list of nodes can be written with it. */
-static gboolean
-fits (CsAddNode          *self,
-      const char         *name,
-      const char *const  *addresses,
-      GError            **error)
-{
-  g_autoptr(CsCorosyncConf) conf = cs_node_list_make (self->list);
-  g_autofree char *corosync_name = cs_setup_token_get_corosync_name (name, "node-new");
-
-  cs_corosync_conf_add_node (conf, CS_COROSYNC_NODE_ID_MAX, corosync_name, 0, addresses);
-  conf->is_two_node = FALSE;
-  return cs_corosync_conf_check (conf, error);
-}
-
-/* A node of that name and those addresses that has never come: it needs what it joins with again. */
-static CsNode *
-find_waiting (CsAddNode         *self,
-              const char        *name,
-              const char *const *addresses)
-{
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-
-  for (guint i = 0; i < nodes->len; i++)
-    {
-      CsNode *node = nodes->pdata[i];
-      g_autofree const char **known = cs_properties_get_strv (&node->properties, CS_NODE_ADDRESSES);
-
-      if (g_str_equal (cs_node_get_name (node), name) && g_strv_equal (known, addresses) && cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION) == 0)
-        return node;
-    }
-  return NULL;
-}
-
-static gboolean
-is_taken (CsAddNode  *self,
-          const char *name)
-{
-  g_autofree char *id = cs_model_find (self->model, CS_OBJECT_NODE, name);
-
-  return id != NULL;
 }
 
 static void
@@ -425,25 +359,12 @@ take_clock (GVariant *given,
   return g_variant_ref_sink (g_variant_dict_end (&properties));
 }
 
-/* A machine that does not say what it understands says no when it joins. */
-static gboolean
-may_speak (CsAddNode  *self,
-           GVariant   *given,
-           GError    **error)
-{
-  const char *version = NULL;
-  guint level;
-
-  g_variant_lookup (given, "Version", "&s", &version);
-  return !g_variant_lookup (given, "ProtocolLevel", "u", &level) || cs_node_list_may_speak (self->list, level, version, error);
-}
-
 /**
  * cs_add_node_handle:
  * @self: an object
  * @request: a call
  *
- * Carries Cluster.AddNode out.
+ * Carries Cluster.AddNode and Node.Replace out.
  *
  * Returns: %FALSE when it is another call
  */
@@ -451,12 +372,10 @@ gboolean
 cs_add_node_handle (CsAddNode *self,
                     CsRequest *request)
 {
-  g_autoptr(GVariant) given = NULL;
+  g_auto(CsNodeCandidate) candidate = { 0 };
   g_autoptr(GError) error = NULL;
-  g_auto(GStrv) addresses = NULL;
-  const char *name;
+  g_autofree const char **old_addresses = NULL;
   gint64 clock = 0;
-  CsNode *waiting;
   Adding *adding;
 
   if (request->caller == NULL && g_str_equal (request->interface, SETUP) && g_str_equal (request->method, HAS_NODE) && g_variant_is_of_type (request->parameters, G_VARIANT_TYPE ("(u)")))
@@ -467,18 +386,9 @@ cs_add_node_handle (CsAddNode *self,
       cs_request_return (request, g_variant_new ("(b)", cs_node_list_has (self->list, node)));
       return TRUE;
     }
-  if (!g_str_equal (request->interface, "org.cluster.Cluster") || !g_str_equal (request->method, "AddNode"))
+  if (!cs_node_candidate_is_call (request))
     return FALSE;
-  g_variant_get (request->parameters, "(&s@a{sv})", &name, &given);
-  if (!g_variant_lookup (given, "Addresses", "^as", &addresses))
-    addresses = g_new0 (char *, 1);
-  waiting = find_waiting (self, name, (const char *const *) addresses);
-  if (waiting == NULL && is_taken (self, name))
-    {
-      cs_request_return_new_error (request, CLUSTER_ERROR_EXISTS, _("name: A node is called “%s” already; give the machine another name (--node), or evict that node first"), name);
-      return TRUE;
-    }
-  if (!may_speak (self, given, &error) || !are_all_here (self, waiting, &error) || (waiting == NULL && !fits (self, name, (const char *const *) addresses, &error)))
+  if (!cs_node_candidate_read (&candidate, self->model, self->list, request, &error))
     {
       cs_request_return_error (request, error);
       return TRUE;
@@ -486,13 +396,16 @@ cs_add_node_handle (CsAddNode *self,
   adding = g_new0 (Adding, 1);
   adding->adding = g_rc_box_acquire (self);
   adding->request = cs_request_ref (request);
-  adding->name = g_strdup (name);
+  adding->name = g_strdup (candidate.name);
   adding->warnings = g_ptr_array_new_with_free_func (g_free);
-  adding->properties = take_clock (given, &clock);
-  adding->object = waiting != NULL ? g_strdup (waiting->path) : NULL;
+  adding->properties = take_clock (candidate.given, &clock);
+  adding->object = candidate.waiting != NULL ? g_strdup (candidate.waiting->path) : NULL;
+  old_addresses = candidate.replaced != NULL ? cs_properties_get_strv (&candidate.replaced->properties, CS_NODE_ADDRESSES) : NULL;
+  adding->is_called = candidate.waiting != NULL || (old_addresses != NULL && g_strv_equal (old_addresses, (const char *const *) candidate.addresses));
+  adding->may_be_absent = request->kind == CS_OBJECT_NODE && (candidate.replaced == NULL || !candidate.replaced->is_up);
   if (request->plan)
     commit (adding);
   else
-    examine (adding, (const char *const *) addresses, clock);
+    examine (adding, (const char *const *) candidate.addresses, clock);
   return TRUE;
 }

@@ -10,7 +10,7 @@ G_BEGIN_DECLS
 /**
  * CsAddNode:
  *
- * Cluster.AddNode, around what the engine does: first it is looked whether the machine can be reached; then what it needs to join is put
+ * Cluster.AddNode and Node.Replace, around what the engine does: first it is looked whether the machine can be reached; then what it needs to join is put
  * together.
  */
 typedef struct _CsAddNode CsAddNode;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-corosync-names.h"
 #include "cs-database-cluster.h"
 #include "cs-node-list.h"
 #include "cs-setup-calls.h"
@@ -138,8 +139,10 @@ keep_voters (CsNodeList     *self,
       guint32 id = ((CsVoter *) voters->voters->pdata[i])->node;
       CsDriverPeer *peer = cs_driver_facts_get_peer (cs_driver_get_facts (self->driver), id);
 
-      if (peer != NULL && cs_corosync_conf_get_node (conf, id) == NULL)
-        cs_corosync_conf_add_node (conf, id, peer->name, peer->votes, (const char *const *) peer->addresses);
+      if (peer == NULL || cs_corosync_conf_get_node (conf, id) != NULL)
+        continue;
+      cs_corosync_names_make_room (conf, peer->name, (const char *const *) peer->addresses);
+      cs_corosync_conf_add_node (conf, id, peer->name, peer->votes, (const char *const *) peer->addresses);
     }
 }
 
@@ -344,6 +347,7 @@ cs_node_list_look (CsNodeList *self)
   if (self->is_under_way || !cs_database_has_contact (self->database))
     return;
   conf = cs_node_list_make (self);
+  cs_corosync_names_disambiguate (conf, self->node, NULL);
   if (cs_corosync_conf_get_node (conf, self->node) != NULL)
     self->was_listed = TRUE;
   else

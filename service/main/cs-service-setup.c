@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "cs-database-cluster.h"
+#include "cs-node-candidate.h"
 #include "cs-service-private.h"
 #include "cs-setup-wire.h"
 
@@ -103,7 +104,7 @@ cs_service_handle_setup (CsService *self,
     return TRUE;
   if (cs_setup_calls_handle (self->setup_calls, request))
     return TRUE;
-  if (self->cluster != NULL || !(g_str_equal (request->method, "AddNode") || g_str_equal (request->method, "RotateKey") || g_str_equal (request->method, "SetWitness")))
+  if (self->cluster != NULL || !(cs_node_candidate_is_call (request) || g_str_equal (request->method, "RotateKey") || g_str_equal (request->method, "SetWitness")))
     return FALSE;
   cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("This cluster was made without a network, of this node alone (--standalone): it has no others, no key and no witness; “cluster create” makes one that does"));
   return TRUE;

@@ -18,6 +18,7 @@ service_dep = declare_dependency(
     'cs-links.c',
     'cs-machine.c',
     'cs-members.c',
+    'cs-node-candidate.c',
     'cs-node-list.c',
     'cs-outer-calls.c',
     'cs-peers.c',

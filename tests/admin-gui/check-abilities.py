@@ -50,6 +50,7 @@ INSTEAD = {
 }
 
 NOT_FOR_PEOPLE = [
+    "Node.Replace",  # its result is a token for the command line of another machine
     "Database.*",  # keys, for programs; people have properties, history, export and import
     "ResourceMonitor.*",  # between the service and its monitors
 ]

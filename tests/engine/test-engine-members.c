@@ -180,6 +180,94 @@ START_TEST (nodes_are_added_and_evicted)
 }
 END_TEST
 
+static gpointer
+find_first (CsObjectKind kind)
+{
+  g_autoptr(GPtrArray) objects = cs_model_list (team->nodes[0].model, kind);
+
+  return objects->pdata[0];
+}
+
+/* n3 has a plug, a fence level and a description; "web" prefers it and can run only there and on n1. */
+static void
+begin_with_references (void)
+{
+  CsGroup *group;
+  g_autofree char *resource = NULL;
+
+  team_begin (3);
+  team_online ("web", 1);
+  team_prefer ("web", "/org/cluster/node/3", "/org/cluster/node/1");
+  group = find_first (CS_OBJECT_GROUP);
+  resource = g_strconcat ("resource:", cs_resource_get_name (group->resources->pdata[0]), NULL);
+  ck_assert_fine (team_do (team, 1, resource, "RemovePossibleOwner", g_variant_new ("(o)", "/org/cluster/node/2"), NULL));
+  ck_assert_fine (team_do (team, 1, "cluster", "CreateFenceDevice", g_variant_new_parsed ("('switch', 'fence_apc', {'Plugs': <{'n1': '1', 'n3': '3'}>})"), NULL));
+  ck_assert_fine (team_do (team, 1, "node:n3", "SetFenceLevels", g_variant_new_parsed ("([['switch']],)"), NULL));
+  team_set ("node:n3", "{'Description': <'rack 4'>}");
+  team_power_off (team, 3);
+  team_run (team, 500);
+}
+
+static void
+assert_value (const CsProperties *properties,
+              guint               property,
+              const char         *expected)
+{
+  g_autofree char *text = g_variant_print (cs_properties_get (properties, property), FALSE);
+
+  ck_assert_str_eq (text, expected);
+}
+
+static gboolean
+plan_warns (const char *node,
+            const char *words)
+{
+  g_autofree char *text = NULL;
+
+  ck_assert_fine (team_do (team, 1, node, "Evict", NULL, "{'plan': <true>}"));
+  text = g_variant_print (team->result, FALSE);
+  return strstr (text, words) != NULL;
+}
+
+START_TEST (evict_warns_and_leaves_no_reference)
+{
+  begin_with_references ();
+  ck_assert (plan_warns ("node:n3", "only “n1” can still run group “web”"));
+  ck_assert_fine (team_do (team, 1, "node:n3", "Evict", NULL, TEAM_CONFIRM));
+  assert_value (&((CsGroup *) find_first (CS_OBJECT_GROUP))->properties, CS_GROUP_PREFERRED_OWNERS, "['1']");
+  assert_value (&((CsResource *) find_first (CS_OBJECT_RESOURCE))->properties, CS_RESOURCE_POSSIBLE_OWNERS, "['1']");
+  assert_value (&((CsFenceDevice *) find_first (CS_OBJECT_FENCE_DEVICE))->properties, CS_FENCE_DEVICE_PLUGS, "{'n1': '1'}");
+  ck_assert (!plan_warns ("node:n2", "web"));
+}
+END_TEST
+
+START_TEST (a_replaced_node_keeps_its_settings)
+{
+  GVariant *address = g_variant_ref_sink (g_variant_new_parsed ("({'Addresses': <['10.0.0.9']>},)"));
+  g_autofree char *id = NULL;
+  CsNode *node;
+
+  begin_with_references ();
+  ck_assert_refused (team_do (team, 2, "node:n1", "Replace", address, TEAM_CONFIRM), CLUSTER_ERROR_NOT_EMPTY);
+  ck_assert_refused (team_do (team, 1, "node:n3", "Replace", address, NULL), CLUSTER_ERROR_CONFIRMATION_NEEDED);
+  ck_assert_fine (team_do (team, 1, "node:n3", "Replace", address, TEAM_CONFIRM));
+  g_variant_unref (address);
+  ck_assert_ptr_null (cs_model_get_node (team->nodes[0].model, "3"));
+  id = cs_model_find (team->nodes[0].model, CS_OBJECT_NODE, "n3");
+  ck_assert_str_eq (id, "4");
+  node = cs_model_get_node (team->nodes[0].model, id);
+  assert_value (&node->properties, CS_NODE_ADDRESSES, "['10.0.0.9']");
+  assert_value (&node->properties, CS_NODE_DESCRIPTION, "'rack 4'");
+  assert_value (&node->properties, CS_NODE_INCARNATION, "0");
+  ck_assert_uint_eq (g_variant_n_children (cs_properties_get (&node->properties, CS_NODE_FENCE_LEVELS)), 1);
+  assert_value (&((CsGroup *) find_first (CS_OBJECT_GROUP))->properties, CS_GROUP_PREFERRED_OWNERS, "['4', '1']");
+  assert_value (&((CsResource *) find_first (CS_OBJECT_RESOURCE))->properties, CS_RESOURCE_POSSIBLE_OWNERS, "['1', '4']");
+  assert_value (&((CsFenceDevice *) find_first (CS_OBJECT_FENCE_DEVICE))->properties, CS_FENCE_DEVICE_PLUGS, "{'n1': '1', 'n3': '3'}");
+  ck_assert_fine (team_do (team, 1, "node:n3", "Replace", g_variant_new_parsed ("(@a{sv} {},)"), TEAM_CONFIRM));
+  assert_value (&cs_model_get_node (team->nodes[0].model, "5")->properties, CS_NODE_ADDRESSES, "['10.0.0.9']");
+}
+END_TEST
+
 /* Whether Validate on n1 names that node, when the clock of n2 is an hour ahead. */
 static gboolean
 is_clock_named (const char *node)
@@ -222,6 +310,7 @@ main (void)
     a_node_is_drained_and_gets_its_groups_back, a_drain_says_what_cannot_go, without_failback_they_stay_where_they_are, a_stopped_node_is_empty_until_it_is_started,
     what_failed_for_good_comes_online_when_another_node_asks,
     groups_that_share_a_word_are_kept_apart, names_are_given_once, two_nodes_do_not_close_a_circle_together, nodes_are_added_and_evicted,
+    evict_warns_and_leaves_no_reference, a_replaced_node_keeps_its_settings,
     of_two_clocks_that_differ_both_are_named,
     what_has_not_left_yet_stays_when_all_is_to_come_back,
   };

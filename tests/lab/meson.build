@@ -20,6 +20,7 @@ test('upgrade', bash, args: [files('test-upgrade.sh'), meson.project_build_root(
 test('witness', bash, args: [files('test-witness.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('remote', bash, args: [files('test-remote.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('quorum', bash, args: [files('test-quorum.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('replace-node', bash, args: [files('test-replace-node.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('qdevice', bash, args: [files('test-qdevice.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 wrong_clock = shared_module('wrong-clock', 'wrong-clock.c', include_directories: root_inc)
 test('bad-nodes', bash, args: [files('test-bad-nodes.sh'), meson.project_build_root()], depends: wrong_clock, suite: 'lab', timeout: 300, priority: 10)

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cli-call.h"
+#include "cli-change.h"
+#include "cli-replace.h"
+
+/* Standard output has the token alone, for scripts. */
+static void
+print_next_steps (CliContext *context, const char *cluster_name, gboolean is_same_machine)
+{
+  g_autofree char *clean = cli_terminal_clean (&context->err, cluster_name);
+  g_autofree char *quoted = g_shell_quote (clean);
+
+  if (is_same_machine)
+    cli_terminal_print (&context->err, CLI_COLOUR_NONE,
+                        _("The node is down until it joins with its new addresses. Run there:\n"
+                          "  cluster setup remove --confirm=%s\n"
+                          "  cluster join --token=TOKEN\n"),
+                           quoted);
+  else
+    cli_terminal_print (&context->err, CLI_COLOUR_NONE,
+                        _("Check that the fence devices of the node control the new machine. Then run there:\n"
+                          "  cluster join --token=TOKEN\n"));
+}
+
+/**
+ * cli_replace_run:
+ * @command: `node replace NODE`, or `node set-address NODE ADDRESS…`
+ * @error: as cli_change_run()
+ *
+ * Prepares a node for another machine or other addresses, and prints the join token.
+ *
+ * Returns: the exit code
+ */
+CliExit
+cli_replace_run (CliCommand *command, GError **error)
+{
+  CliContext *context = command->context;
+  const CliObject *node = cli_call_find_object (command, &command->verb->arguments[0], command->words[0], error);
+  const CliObject *cluster = node != NULL ? cli_model_get_single (cli_context_peek_model (context), "cluster") : NULL;
+  g_autofree char *cluster_name = g_strdup (cluster != NULL ? cli_object_get_string (cluster, "Name") : "");
+  g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  gboolean is_same_machine = command->words[1] != NULL;
+  char **addresses = is_same_machine ? command->words + 1 : context->options->address;
+  GVariantDict properties;
+  CliExit code;
+
+  if (node == NULL)
+    return CLI_EXIT_GENERAL;
+  g_variant_dict_init (&properties, NULL);
+  if (addresses != NULL)
+    g_variant_dict_insert (&properties, "Addresses", "^as", addresses);
+  g_ptr_array_add (
+    calls, cli_call_new_for_object (node, "Replace", g_variant_new ("(@a{sv})", g_variant_dict_end (&properties))));
+  code = cli_change_run (command, calls, TRUE, error);
+  if (code == CLI_EXIT_DONE && !context->options->plan && !cli_context_is_json (context))
+    print_next_steps (context, cluster_name, is_same_machine);
+  return code;
+}

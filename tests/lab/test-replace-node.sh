@@ -1,0 +1,56 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Tests a node that has the host name of another one, gets a new address, and is then reinstalled.
+#
+#   test-replace-node.sh BUILD_DIRECTORY
+set -euo pipefail
+
+here=$(dirname "$(readlink -f "$0")")
+# shellcheck source=tests/lab/machines.sh
+. "$here/machines.sh"
+open_lab replace 3 "$1"
+
+application () { on n1 pgrep --full --exact 'sleep 471113'; }
+
+# rejoin TOKEN: n3 is a member again and has kept its settings, and the application on n1 was not restarted.
+rejoin ()
+{
+  on n3 cluster join --token="$1"
+  within 60 are_up n1 n2 n3
+  within 60 has_voters n1 3
+  [ "$(on n3 cluster resource show app -g PossibleOwners)" = "$owners" ] || wrong "the possible owners changed"
+  [ "$(on n3 cluster node show n3 -g Description)" = "rack 4" ] || wrong "the description is lost"
+  [ "$(application)" = "$process" ] || wrong "the application was restarted"
+}
+
+step "n3 joins with the host name of n1"
+"$lab" up 3 --tree "$tree"
+on n3 sh -ec 'hostname n1; systemctl restart clusterd'
+make_cluster 3
+on n1 sh -ec "cluster group create web
+  cluster resource create app --group web --type generic-application 'CommandLine=sleep 471113'
+  cluster group move web n1
+  cluster resource remove-owner app n2
+  cluster node set n3 'Description=rack 4'
+  cluster group online web"
+owners=$(on n1 cluster resource show app -g PossibleOwners)
+process=$(application)
+
+step "it gets another address"
+on n3 ip address add 10.77.1.33/24 dev eth0
+token=$(on n2 cluster node set-address n3 10.77.1.33 10.77.2.3 --confirm=lab)
+on n3 cluster setup remove --confirm=lab
+rejoin "$token"
+on n1 grep -q 'ring0_addr: 10.77.1.33' /etc/corosync/corosync.conf || wrong "corosync.conf lacks the new address"
+
+step "it is lost, and reinstalled with the same addresses"
+on n3 sh -ec 'systemctl stop clusterd corosync; rm -rf /var/lib/cluster/* /etc/corosync/corosync.conf /etc/corosync/authkey'
+within 60 node_is n1 n3 down
+token=$(on n1 cluster node replace n3 --confirm=lab)
+on n3 systemctl start clusterd
+within 60 on n3 cluster setup show
+rejoin "$token"
+on n1 cluster group move web n3
+within 30 group_is n1 web online n3
+step "done"
