@@ -162,6 +162,27 @@ print_result (const CliOutcome *self,
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: %s done\n"), clean, self->call->method);
 }
 
+/* The message of a probe's job lists what each node found. */
+static void
+print_probe (const CliOutcome *self,
+             CliContext       *context)
+{
+  CliModel *model = cli_context_peek_model (context);
+  g_autofree char *text = NULL, *clean = NULL;
+  g_autoptr(GVariant) result = NULL;
+  const char *message = "";
+  const CliObject *job;
+
+  cli_model_refresh (model, context->connection, self->job);
+  job = cli_model_get (model, self->job);
+  result = job != NULL ? g_variant_lookup_value (job->properties, "Result", G_VARIANT_TYPE_VARDICT) : NULL;
+  if (result != NULL)
+    g_variant_lookup (result, "message", "&s", &message);
+  text = g_strdup_printf ("%s: %s", self->call->reference, message);
+  clean = cli_terminal_clean (&context->out, text);
+  cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
+}
+
 static void
 print_text (const CliOutcome *self,
             CliContext       *context)
@@ -170,6 +191,8 @@ print_text (const CliOutcome *self,
 
   if (context->options->no_wait && operation != NULL)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", operation);
+  else if (operation != NULL && g_str_equal (self->call->method, "Probe"))
+    print_probe (self, context);
   else if (find_run_time (self->call->method) >= 0)
     print_state (self, context, cli_context_peek_model (context));
   else

@@ -11,7 +11,7 @@
   -->
   <interface name="org.cluster.Job">
 
-    <!-- Kind: What it does: `online`, `offline`, `move`, … -->
+    <!-- Kind: What it does: `online`, `offline`, `move`, `probe`, … -->
     <property name="Kind" type="s" access="read"/>
 
     <!-- Target: The object it works on. -->

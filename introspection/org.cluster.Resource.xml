@@ -83,6 +83,10 @@
     <!-- SeparateMonitor: Whether it has a monitor process of its own. -->
     <property name="SeparateMonitor" type="b" access="read"/>
 
+    <!-- OnStrayCopy: What happens to a copy that the cluster did not start: `stop` (it is adopted if
+         possible, otherwise stopped) or `ignore` (the resource is never probed). Since 0.2. -->
+    <property name="OnStrayCopy" type="s" access="read"/>
+
     <!-- PersistentState: Whether it shall be online: `group` (as its group), `online` or `offline`.
          -->
     <property name="PersistentState" type="s" access="read"/>
@@ -435,6 +439,25 @@
       Forgets the failures counted so far and, when it failed for good, tries again.
     -->
     <method name="ResetFailures">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      Probe:
+      @options: options of every changing method (see org.cluster.Cluster)
+      @job: ends when all nodes have answered and stray copies are dealt with; the `message` of its
+        `Result` lists what each node found
+      @result: `revision` (t), `plan` (a{sv}) when it was asked for
+
+      Checks on every possible owner whether the resource runs outside the cluster's control. A
+      single copy is adopted if the resource is down and should be online. Other copies are stopped,
+      unless the resource is in maintenance, its group is on hold, or the cluster has never started
+      it. The job fails if a probe fails, a node does not answer, or a copy cannot be stopped.
+      Since 0.2.
+    -->
+    <method name="Probe">
       <arg name="options" type="a{sv}" direction="in"/>
       <arg name="job" type="o" direction="out"/>
       <arg name="result" type="a{sv}" direction="out"/>

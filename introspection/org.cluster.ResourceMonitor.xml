@@ -64,6 +64,9 @@
       @output: what the module answered
 
       Calls the module's control entry point.
+
+      Since version 2 the verb `org.cluster.probe` calls the module's probe entry point with @config; @output has `result` (u) and `message` (s).
+      A monitor of version 1 answers it as an unknown verb.
     -->
     <method name="Control">
       <arg name="type" type="s" direction="in"/>

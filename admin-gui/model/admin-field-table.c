@@ -89,6 +89,7 @@ static const Row resource_rows[] = {
   { "IsAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, NULL, "ms", ADVANCED, ADMIN_ROAD_COMMON, CHECKS, N_("Time between thorough checks"), "", AS_TYPE },
   { "PendingTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, NULL, "ms", ADVANCED, ADMIN_ROAD_COMMON, CHECKS, N_("Time for a sign of progress"), N_("While it starts or stops"), AS_TYPE },
   { "DeadlockTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, NULL, "ms", ADVANCED, ADMIN_ROAD_COMMON, CHECKS, N_("Time for a call of its module"), N_("What takes longer hangs, and is ended"), AS_TYPE },
+  { "OnStrayCopy", "s", "'stop'", 0, 0, "stop|ignore", N_("Adopt or stop it|Do not probe"), NULL, ADVANCED, ADMIN_ROAD_COMMON, CHECKS, N_("Stray copy"), N_("A copy that the cluster did not start"), NULL },
   { "SeparateMonitor", "b", "false", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, CHECKS, N_("Process of its own"), N_("A crash of its module then harms no other resource"), NULL },
   { NULL },
 };

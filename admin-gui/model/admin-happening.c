@@ -13,6 +13,7 @@ static const AdminHappening happenings[] = {
   { "restart", ADMIN_MARK_NONE, "failed", NULL },
   { "offline-failed", ADMIN_MARK_FAILURE, NULL, NULL },
   { "resource-remains", ADMIN_MARK_FAILURE, NULL, NULL },
+  { "stray-copy", ADMIN_MARK_FAILURE, NULL, NULL },
   { "maintenance-failure", ADMIN_MARK_FAILURE, NULL, NULL },
   { "group-moved", ADMIN_MARK_MOVE, NULL, NULL },
   { "failover", ADMIN_MARK_MOVE, NULL, NULL },

@@ -352,3 +352,69 @@ cluster_resource_object_fail_sync (ClusterResourceObject  *self,
   g_return_val_if_fail (CLUSTER_IS_RESOURCE_OBJECT (self), NULL);
   return cluster_object_call_sync (CLUSTER_OBJECT (self), "Fail", NULL, options, cancellable, error);
 }
+
+/**
+ * cluster_resource_object_probe_async:
+ * @self: a resource
+ * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
+ * @cancellable: (nullable): ends the waiting for the answer
+ * @callback: called when the decision is durable
+ * @user_data: for @callback
+ *
+ * Checks on every possible owner whether the resource runs outside the cluster's control. @options is consumed when it is floating.
+ *
+ * Since: 0.2
+ */
+void
+cluster_resource_object_probe_async (ClusterResourceObject *self,
+                                     GVariant              *options,
+                                     GCancellable          *cancellable,
+                                     GAsyncReadyCallback    callback,
+                                     gpointer               user_data)
+{
+  g_return_if_fail (CLUSTER_IS_RESOURCE_OBJECT (self));
+  cluster_object_call_async (CLUSTER_OBJECT (self), "Probe", NULL, options, cancellable, callback, user_data);
+}
+
+/**
+ * cluster_resource_object_probe_finish:
+ * @self: a resource
+ * @result: what the callback was given
+ * @error: as of [method@Cluster.Object.call_finish]
+ *
+ * Finishes [method@Cluster.ResourceObject.probe_async].
+ *
+ * Returns: (transfer full): what the service answered; wait for its job to know the end
+ *
+ * Since: 0.2
+ */
+ClusterOutcome *
+cluster_resource_object_probe_finish (ClusterResourceObject  *self,
+                                      GAsyncResult           *result,
+                                      GError                **error)
+{
+  return cluster_object_call_finish (CLUSTER_OBJECT (self), result, error);
+}
+
+/**
+ * cluster_resource_object_probe_sync:
+ * @self: a resource
+ * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
+ * @cancellable: (nullable): ends the waiting for the answer
+ * @error: as of [method@Cluster.Object.call_finish]
+ *
+ * Checks on every possible owner whether the resource runs outside the cluster's control, and blocks until the decision is durable.
+ *
+ * Returns: (transfer full): what the service answered; wait for its job to know the end
+ *
+ * Since: 0.2
+ */
+ClusterOutcome *
+cluster_resource_object_probe_sync (ClusterResourceObject  *self,
+                                    GVariant               *options,
+                                    GCancellable           *cancellable,
+                                    GError                **error)
+{
+  g_return_val_if_fail (CLUSTER_IS_RESOURCE_OBJECT (self), NULL);
+  return cluster_object_call_sync (CLUSTER_OBJECT (self), "Probe", NULL, options, cancellable, error);
+}

@@ -62,6 +62,18 @@ ClusterOutcome      *cluster_resource_object_fail_sync         (ClusterResourceO
                                                                 GVariant               *options,
                                                                 GCancellable           *cancellable,
                                                                 GError                **error);
+void                 cluster_resource_object_probe_async       (ClusterResourceObject *self,
+                                                                GVariant              *options,
+                                                                GCancellable          *cancellable,
+                                                                GAsyncReadyCallback    callback,
+                                                                gpointer               user_data);
+ClusterOutcome      *cluster_resource_object_probe_finish      (ClusterResourceObject  *self,
+                                                                GAsyncResult           *result,
+                                                                GError                **error);
+ClusterOutcome      *cluster_resource_object_probe_sync        (ClusterResourceObject  *self,
+                                                                GVariant               *options,
+                                                                GCancellable           *cancellable,
+                                                                GError                **error);
 
 #pragma GCC visibility pop
 G_END_DECLS

@@ -157,6 +157,7 @@ cluster_resource_free (ClusterResource *resource)
   g_free (resource->name);
   g_free (resource->type_name);
   g_free (resource->group_name);
+  g_strfreev (resource->node_addresses);
   g_free (resource->node_name);
   g_free (resource->run_directory);
   g_free (resource->remains);

@@ -34,6 +34,8 @@ struct _ClusterResource
   char *run_directory;        /* where records of started processes are kept */
   gpointer instance;          /* what @open returned */
   int was_started;            /* (atomic): see cluster_resource_was_started() */
+  int was_found;              /* (atomic): see cluster_resource_was_found() */
+  char **node_addresses;      /* (nullable): the cluster addresses of this node; set before a probe */
 
   GMutex lock;                /* guards what is below */
   GHashTable *properties;     /* name -> GVariant, defaults already in */

@@ -437,3 +437,20 @@ cluster_resource_set_status (ClusterResource *resource,
 
   resource->host->set_status (resource, name, owned);
 }
+
+/**
+ * cluster_resource_was_found:
+ * @resource: a resource
+ *
+ * Tells whether the current `online`, `offline` or `terminate` is for a copy that the cluster did not start. `probe` has then just been called on
+ * the same instance. `online` must adopt that copy without restarting it; `offline` and `terminate` must stop it.
+ *
+ * Returns: whether a probe found the resource running
+ *
+ * Since: 0.2
+ */
+gboolean
+cluster_resource_was_found (ClusterResource *resource)
+{
+  return g_atomic_int_get (&resource->was_found);
+}

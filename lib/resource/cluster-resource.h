@@ -58,6 +58,30 @@ typedef enum
 } ClusterResourceResult;
 
 /**
+ * ClusterProbeResult:
+ * @CLUSTER_PROBE_UNKNOWN: the probe could not tell; the error says why. The cluster raises an event and stops nothing
+ * @CLUSTER_PROBE_STOPPED: the resource does not run on this node. Also the answer when its software or device is missing here
+ * @CLUSTER_PROBE_RUNNING: a copy runs here. `online` can adopt it without a restart, and `offline` can stop it
+ * @CLUSTER_PROBE_PRESUMED: like %CLUSTER_PROBE_RUNNING, but the check is the user's own and might pass on every node. The copy is adopted only if
+ *   some probe of the resource has answered %CLUSTER_PROBE_STOPPED
+ * @CLUSTER_PROBE_PARTIAL: a copy is here, but it is starting, stopping or has failed. It is stopped, never adopted
+ * @CLUSTER_PROBE_SHARED: it is present, and that is harmless on several nodes, such as an NFS mount. It is left alone
+ *
+ * What the `probe` entry point found.
+ *
+ * Since: 0.2
+ */
+typedef enum
+{
+  CLUSTER_PROBE_UNKNOWN,
+  CLUSTER_PROBE_STOPPED,
+  CLUSTER_PROBE_RUNNING,
+  CLUSTER_PROBE_PRESUMED,
+  CLUSTER_PROBE_PARTIAL,
+  CLUSTER_PROBE_SHARED,
+} ClusterProbeResult;
+
+/**
  * ClusterResourceFlags:
  * @CLUSTER_RESOURCE_FLAG_NONE: nothing special
  * @CLUSTER_RESOURCE_FLAG_QUORUM: the type implements @arbitrate and @release
@@ -152,6 +176,9 @@ typedef struct
  *   with `property` and `message`)
  * @cancel: (nullable): asks a pending online or offline to end early
  * @property_size: the size of one entry of @properties; 0: sizeof (ClusterPropertySpec). Since 0.2
+ * @probe: (nullable): checks, without changing anything, whether the resource runs on this node although the cluster did not start it here. May set
+ *   `finding` to a newly allocated description of the copy. It may be called on a temporary instance, and should return soon when it is
+ *   cancelled. See cluster_resource_was_found(). Since 0.2
  *
  * What a module offers for one type. Members are only added at the end, and are optional. A monitor accepts the table of any version: members
  * beyond @size count as unset, and members that the monitor does not know are ignored.
@@ -187,6 +214,7 @@ typedef struct
 
   /* Since 0.2 */
   gsize property_size;
+  ClusterProbeResult (*probe) (ClusterResource *resource, char **finding, GError **error);
 } ClusterResourceTable;
 
 /**
@@ -235,6 +263,7 @@ void         cluster_resource_suspect          (ClusterResource *resource, const
 void         cluster_resource_signal_failure   (ClusterResource *resource, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void         cluster_resource_signal_remains   (ClusterResource *resource, const char *format, ...) G_GNUC_PRINTF (2, 3);
 gboolean     cluster_resource_was_started      (ClusterResource *resource);
+gboolean     cluster_resource_was_found        (ClusterResource *resource);
 void         cluster_resource_quorum_lost      (ClusterResource *resource, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void         cluster_resource_set_status       (ClusterResource *resource, const char *name, GVariant *value);
 

@@ -54,7 +54,7 @@ cluster_blueprint_get_common_type (const char *property)
   static const struct { const char *name, *type; } properties[] = {
     { "Description", "s" }, { "RestartAction", "s" }, { "SeparateMonitor", "b" }, { "RestartThreshold", "u" }, { "RestartPeriodMs", "u" },
     { "RestartDelayMs", "u" }, { "RetryPeriodOnFailureMs", "u" }, { "PendingTimeoutMs", "u" }, { "DeadlockTimeoutMs", "u" },
-    { "LooksAlivePollIntervalMs", "u" }, { "IsAlivePollIntervalMs", "u" },
+    { "LooksAlivePollIntervalMs", "u" }, { "IsAlivePollIntervalMs", "u" }, { "OnStrayCopy", "s" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (properties); i++)

@@ -14,6 +14,7 @@
 #include "mount-choices.h"
 #include "mount-nesting.h"
 #include "mount-note.h"
+#include "mount-probe.h"
 #include "mount-repair.h"
 #include "mount-source.h"
 #include "mount-stop.h"
@@ -352,6 +353,7 @@ static const ClusterResourceTable table = {
   .open = file_system_open,
   .online = file_system_online,
   .offline = file_system_offline,
+  .probe = mount_probe,
   .terminate = file_system_terminate,
   .is_alive = file_system_is_alive,
   .resource_type_control = file_system_type_control,

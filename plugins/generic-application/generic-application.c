@@ -11,7 +11,9 @@
 #include <unistd.h>
 
 #include "application-check.h"
+#include "application-copy.h"
 #include "application-options.h"
+#include "application-probe.h"
 #include "application-progress.h"
 #include "cluster-error.h"
 #include "cluster-process.h"
@@ -280,7 +282,11 @@ application_online (ClusterResource  *resource,
 
   if (options == NULL)
     return CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
+  application_copy_claim (resource, options);
+  if (application_copy_watch (resource))
+    return CLUSTER_RESOURCE_DONE;
   /* A second copy beside one that was lost would damage the application's data. */
+  application_copy_stop (resource, SIGKILL, 0, NULL);
   cluster_process_tree_kill (resource);
   remove_old_pid_file (options->pid_file);
   process = spawn (resource, options, options->argv, FALSE, &problem);
@@ -325,8 +331,10 @@ application_offline (ClusterResource  *resource,
   guint n_waits = options != NULL && options->stop_argv != NULL ? 2 : 1;
   ApplicationProgress *progress = application_progress_start (resource, n_waits * (timeout_ms / 1000));
   g_autoptr(GError) problem = NULL;
+  gboolean is_copy_gone;
 
-  if (options != NULL && options->stop_argv != NULL && !cluster_process_tree_is_empty (resource))
+  application_copy_claim (resource, options);
+  if (options != NULL && options->stop_argv != NULL && (!cluster_process_tree_is_empty (resource) || application_copy_is_running (resource)))
     {
       if (run_command (resource, options, options->stop_argv, timeout_ms, cancellable, &problem))
         signal_number = 0;
@@ -334,11 +342,12 @@ application_offline (ClusterResource  *resource,
         cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("StopCommand failed, the application is signalled instead: %s"), problem->message);
     }
   /* The signal has the whole time, also after a StopCommand that used it up. */
+  is_copy_gone = application_copy_stop (resource, signal_number, signal_number != 0 ? timeout_ms : get_remaining_ms (deadline), cancellable);
   if (!cluster_process_tree_stop (resource, signal_number, signal_number != 0 ? timeout_ms : get_remaining_ms (deadline), cancellable))
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the application did not end within %u ms and was killed"), timeout_ms);
   application_progress_stop (progress);
   set_main (cluster_resource_get_instance (resource), NULL);
-  if (cluster_process_tree_is_empty (resource))
+  if (is_copy_gone && cluster_process_tree_is_empty (resource))
     return CLUSTER_RESOURCE_DONE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                _("processes of '%s' cannot be killed; a device or file server they wait for does not answer"),
@@ -349,6 +358,11 @@ application_offline (ClusterResource  *resource,
 static void
 application_terminate (ClusterResource *resource)
 {
+  g_autoptr(ApplicationOptions) options = application_options_read (resource, NULL);
+
+  application_copy_claim (resource, options);
+  if (!application_copy_stop (resource, SIGKILL, 0, NULL))
+    cluster_resource_signal_remains (resource, "%s", _("its processes were killed and are still there; a device or file server that they wait for does not answer"));
   cluster_process_tree_kill (resource);
   set_main (cluster_resource_get_instance (resource), NULL);
 }
@@ -362,7 +376,7 @@ is_main_running (ClusterResource *resource)
   g_mutex_lock (&application->lock);
   is_running = application->main != NULL && cluster_process_is_running (application->main);
   g_mutex_unlock (&application->lock);
-  return is_running;
+  return is_running || application_copy_is_running (resource);
 }
 
 static gboolean
@@ -442,6 +456,7 @@ static const ClusterResourceTable table = {
   .close = application_close,
   .online = application_online,
   .offline = application_offline,
+  .probe = application_probe,
   .terminate = application_terminate,
   .looks_alive = is_main_running,
   .is_alive = application_is_alive,

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cluster-process.h"
 #include "script-action.h"
+#include "script-probe.h"
 
 /* How long the script may take to clean up where the cluster does not wait for its answer */
 #define TERMINATE_LIMIT_MS 10000
@@ -59,6 +60,8 @@ script_online (ClusterResource  *resource,
   ScriptResult result;
 
   g_atomic_int_set (&script->is_open, TRUE);
+  if (cluster_resource_was_found (resource))
+    return CLUSTER_RESOURCE_DONE;
   result = script_action_run (resource, "open", G_MAXUINT, cancellable, &problem);
   if (result == SCRIPT_DONE || result == SCRIPT_UNKNOWN_VERB)
     {
@@ -225,6 +228,7 @@ static const ClusterResourceTable table = {
   .close = script_close,
   .online = script_online,
   .offline = script_offline,
+  .probe = script_probe,
   .terminate = script_terminate,
   .looks_alive = script_looks_alive,
   .is_alive = script_is_alive,

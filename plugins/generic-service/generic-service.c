@@ -8,6 +8,7 @@
 #include "service-bus.h"
 #include "service-choices.h"
 #include "service-order.h"
+#include "service-probe.h"
 #include "service-start.h"
 #include "service-unit.h"
 
@@ -127,7 +128,7 @@ forget_failures (const char *unit)
 
 /*
  * A unit that runs already has not seen what comes before it in the group: it would serve what lies under a file system that is mounted now, or listen
- * without the address. It is started anew, unless the cluster started it and only its resource monitor has ended since.
+ * without the address. It is started anew, unless a probe has found that it can be adopted, or the cluster started it and only its resource monitor has ended since.
  */
 static const char *
 choose_method (ClusterResource *resource,
@@ -142,6 +143,8 @@ choose_method (ClusterResource *resource,
         forget_failures (unit);
       return "StartUnit";
     }
+  if (cluster_resource_was_found (resource))
+    return "StartUnit";
   if (service_start_is_known (resource, path))
     {
       cluster_resource_log (resource, G_LOG_LEVEL_INFO, _("'%s' has run on without a resource monitor, and is taken over"), unit);
@@ -318,7 +321,7 @@ service_type_control (const char  *type_name,
 }
 
 static const ClusterPropertySpec properties[] = {
-  { "ServiceName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | CLUSTER_PROPERTY_RESTART, N_("The systemd service, as nginx.service; if it runs already, the cluster restarts it once") },
+  { "ServiceName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | CLUSTER_PROPERTY_RESTART, N_("The systemd service, as nginx.service") },
   { NULL },
 };
 
@@ -334,6 +337,7 @@ static const ClusterResourceTable table = {
   .close = service_close,
   .online = service_online,
   .offline = service_offline,
+  .probe = service_probe,
   .terminate = service_terminate,
   .looks_alive = service_looks_alive,
   .is_alive = service_is_alive,

@@ -281,6 +281,20 @@ address_kernel_deprecate (const AddressEntry *entry)
 }
 
 /**
+ * address_kernel_mark:
+ * @entry: an address that the interface has
+ *
+ * Asks the kernel to mark the address as ours without removing it. Older kernels accept that for IPv4 and change nothing.
+ *
+ * Returns: whether the kernel accepted the request
+ */
+gboolean
+address_kernel_mark (const AddressEntry *entry)
+{
+  return send_change (entry, RTM_NEWADDR, NLM_F_REPLACE, NULL) == 0;
+}
+
+/**
  * address_kernel_remove:
  * @entry: the address
  * @error: %CLUSTER_ERROR_FAILED

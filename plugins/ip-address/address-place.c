@@ -9,9 +9,10 @@
 #include "address-place.h"
 #include "cluster-error.h"
 
-static gboolean
-is_in_subnet (const AddressOptions *options,
-              const AddressEntry   *entry)
+/* Whether the address is in the subnet of @entry. */
+gboolean
+address_place_is_in_subnet (const AddressOptions *options,
+                            const AddressEntry   *entry)
 {
   guint whole = entry->prefix / 8;
   guint rest = entry->prefix % 8;
@@ -63,7 +64,7 @@ find_subnet (const AddressOptions *options,
     {
       const AddressEntry *entry = &g_array_index (entries, AddressEntry, i);
 
-      if ((index != 0 && entry->index != index) || !is_in_subnet (options, entry) || entry->prefix >= address_options_get_size (options) * 8)
+      if ((index != 0 && entry->index != index) || !address_place_is_in_subnet (options, entry) || entry->prefix >= address_options_get_size (options) * 8)
         continue;
       if (best == NULL || entry->prefix > best->prefix || (entry->prefix == best->prefix && best->is_ours && !entry->is_ours))
         best = entry;

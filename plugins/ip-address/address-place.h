@@ -27,5 +27,7 @@ gboolean address_place_find  (const AddressOptions *options,
 gboolean address_place_fetch (const AddressOptions *options,
                               AddressEntry         *entry,
                               GError              **error);
+gboolean address_place_is_in_subnet (const AddressOptions *options,
+                                     const AddressEntry   *entry);
 
 G_END_DECLS

@@ -14,6 +14,7 @@
 #include "address-choices.h"
 #include "address-options.h"
 #include "address-place.h"
+#include "address-probe.h"
 #include "address-watch.h"
 #include "cluster-error.h"
 
@@ -332,6 +333,8 @@ address_online (ClusterResource  *resource,
 
   if (options == NULL)
     return CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
+  if (!address_probe_claim (resource, options, error))
+    return CLUSTER_RESOURCE_FAILED;
   if (!address_place_find (options, &place, &problem) || !check_place (options, &place, &problem))
     {
       ClusterResourceResult result = get_place_result (problem);
@@ -364,7 +367,7 @@ address_offline (ClusterResource  *resource,
 
   set_watch (resource, NULL);
   /* With properties that cannot be understood it was never online. */
-  if (options == NULL || remove_address (options, error))
+  if (options == NULL || (address_probe_claim (resource, options, error) && remove_address (options, error)))
     return CLUSTER_RESOURCE_DONE;
   return CLUSTER_RESOURCE_FAILED;
 }
@@ -438,6 +441,7 @@ static const ClusterResourceTable table = {
   .close = address_close,
   .online = address_online,
   .offline = address_offline,
+  .probe = address_probe,
   .terminate = address_terminate,
   .looks_alive = address_looks_alive,
   .is_alive = address_is_alive,

@@ -2,3 +2,4 @@
 module_sources = files('address-announce.c', 'address-arp.c', 'address-choices.c', 'address-kernel.c', 'address-options.c', 'address-place.c',
   'address-watch.c', 'ip-address.c')
 module_dependencies = [nl_route_dep]
+module_sources += files('address-probe.c')

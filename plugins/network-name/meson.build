@@ -1,2 +1,3 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 module_sources = files('name-choices.c', 'name-mdns.c', 'name-options.c', 'name-query.c', 'name-update.c', 'network-name.c')
+module_sources += files('name-probe.c')

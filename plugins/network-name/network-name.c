@@ -9,6 +9,7 @@
 #include "name-choices.h"
 #include "name-mdns.h"
 #include "name-options.h"
+#include "name-probe.h"
 #include "name-query.h"
 #include "name-update.h"
 
@@ -248,6 +249,7 @@ static const ClusterResourceTable table = {
   .close = name_close,
   .online = name_online,
   .offline = name_offline,
+  .probe = name_probe,
   .terminate = name_terminate,
   .is_alive = name_is_alive,
   .resource_type_control = name_type_control,

@@ -161,7 +161,7 @@ ocf_action_run (ClusterResource  *resource,
   errors = cluster_process_dup_output (process, 2);
   status = cluster_process_get_wait_status (process);
   *reason = ocf_action_get_reason (errors);
-  if (status != 0 && call->interval_ms == 0)
+  if (status != 0 && call->interval_ms == 0 && !(WIFEXITED (status) && WEXITSTATUS (status) == OCF_NOT_RUNNING && g_str_equal (call->action, "monitor")))
     log_errors (resource, call, errors);
   return WIFEXITED (status) ? (OcfExit) WEXITSTATUS (status) : OCF_ERR_GENERIC;
 }

@@ -7,6 +7,7 @@
 #include "ocf-action.h"
 #include "ocf-check.h"
 #include "ocf-control.h"
+#include "ocf-probe.h"
 #include "ocf-promotable.h"
 #include "ocf-setup.h"
 #include "ocf-shells.h"
@@ -141,6 +142,8 @@ agent_online (ClusterResource  *resource,
       || (setup->metadata != NULL && !ocf_promotable_check (setup->identity, setup->metadata, setup->parameters, error)))
     return CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
   g_atomic_int_set (&agent->is_degraded, FALSE);
+  if (cluster_resource_was_found (resource))
+    return CLUSTER_RESOURCE_DONE;
   code = run_action (resource, setup, "start", ocf_setup_get_timeout (setup, resource, "StartTimeoutMs", "start"), 0,
                      cluster_resource_get_cancellable (resource), &reason);
   result = ocf_action_get_result (code);
@@ -294,6 +297,7 @@ static const ClusterResourceTable table = {
   .close = agent_close,
   .online = agent_online,
   .offline = agent_offline,
+  .probe = ocf_probe,
   .terminate = agent_terminate,
   .is_alive = agent_is_alive,
   .resource_type_control = agent_type_control,

@@ -1,3 +1,4 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 module_sources = files('disk-choices.c', 'disk-defense.c', 'disk-image.c', 'disk-options.c', 'disk-persist.c', 'disk-place.c', 'disk-policy.c', 'disk-reservation.c', 'disk-tool.c',
   'disk-topology.c', 'physical-disk.c')
+module_sources += files('disk-probe.c')

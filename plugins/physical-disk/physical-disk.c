@@ -11,6 +11,7 @@
 #include "disk-image.h"
 #include "disk-place.h"
 #include "disk-policy.h"
+#include "disk-probe.h"
 #include "disk-reservation.h"
 #include "disk-tool.h"
 
@@ -95,7 +96,8 @@ get_hold_of (ClusterResource    *resource,
   if (!place.is_image)
     {
       hold->device = g_strdup (place.device);
-      return disk_place_claim (&place, error) && disk_policy_choose (resource, options, hold->device, &hold->reservation, error);
+      return (cluster_resource_was_found (resource) || disk_place_claim (&place, error)) &&
+             disk_policy_choose (resource, options, hold->device, &hold->reservation, error);
     }
   if (g_str_equal (options->reservation, "scsi"))
     {
@@ -420,6 +422,7 @@ static const ClusterResourceTable table = {
   .close = disk_close,
   .online = disk_online,
   .offline = disk_offline,
+  .probe = disk_probe,
   .terminate = disk_terminate,
   .looks_alive = disk_looks_alive,
   .is_alive = disk_is_alive,

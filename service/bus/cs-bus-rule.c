@@ -167,6 +167,7 @@ static const CsBusRule resource_rules[] = {
   { "ValidatePrivateProperties", VIEW, 0 },
   { "SetMaintenance", OPERATE, CHANGES, "until:t" },
   { "ResetFailures", OPERATE, CHANGES },
+  { "Probe", OPERATE, CHANGES },
   { "ConfirmOffline", FORCE, CHANGES },
   { "Explain", VIEW, OPTIONS, "decision:t" },
   { "Control", OPERATE, OPTIONS, "node:o timeout-ms:u" },

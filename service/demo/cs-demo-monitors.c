@@ -8,6 +8,7 @@
 #include "cs-demo-monitors.h"
 
 #define TERMINATE_MS 40
+#define STRAY_NODE 2
 
 struct _CsDemoMonitors
 {
@@ -153,6 +154,49 @@ configure (Resource *resource,
   resource->type = g_strdup (type);
 }
 
+typedef struct
+{
+  CsDemoMonitors *monitors;
+  CsReport *report;
+} Probe;
+
+static gboolean
+probed_cb (gpointer user_data)
+{
+  Probe *probe = user_data;
+
+  g_signal_emit_by_name (probe->monitors, "report", probe->report);
+  return G_SOURCE_REMOVE;
+}
+
+static void
+probe_free (gpointer data)
+{
+  Probe *probe = data;
+
+  g_object_unref (probe->monitors);
+  cs_report_free (probe->report);
+  g_free (probe);
+}
+
+/* A program below /stray/ runs on the second node until the cluster first starts or stops it there. */
+static void
+give_probe (CsDemoMonitors *self,
+            const CsOrder  *order)
+{
+  g_autoptr(GVariant) values = g_variant_lookup_value (order->config, "Private", G_VARIANT_TYPE_VARDICT);
+  Probe *probe = g_new0 (Probe, 1);
+  const char *command = "";
+  gboolean is_running;
+
+  g_variant_lookup (values, "CommandLine", "&s", &command);
+  is_running = self->node == STRAY_NODE && g_str_has_prefix (command, "/stray/") && !g_hash_table_contains (self->resources, order->resource_id);
+  probe->monitors = g_object_ref (self);
+  probe->report = cs_report_new (CS_REPORT_PROBED, order->resource_id, order->run);
+  probe->report->probe = is_running ? CS_PROBE_RUNNING : CS_PROBE_STOPPED;
+  g_idle_add_full (G_PRIORITY_DEFAULT, probed_cb, probe, probe_free);
+}
+
 static void
 cs_demo_monitors_give (CsMonitors *monitors,
                        CsOrder    *owned)
@@ -161,6 +205,11 @@ cs_demo_monitors_give (CsMonitors *monitors,
   g_autoptr(CsOrder) order = owned;
   Resource *resource;
 
+  if (order->kind == CS_ORDER_PROBE)
+    {
+      give_probe (self, order);
+      return;
+    }
   if (order->kind == CS_ORDER_CLOSE)
     {
       g_hash_table_remove (self->resources, order->resource_id);

@@ -12,7 +12,7 @@
 
 /* Calls from the bus: found in tables, checked, made into a transaction (or a plan of it), answered when that is durable. */
 
-static const CsCall *const tables[] = { cs_calls_common, cs_calls_cluster, cs_calls_application, cs_calls_node, cs_calls_member, cs_calls_group, cs_calls_move, cs_calls_resource, cs_calls_structure, cs_calls_checkpoint, cs_calls_fence, cs_calls_quorum };
+static const CsCall *const tables[] = { cs_calls_common, cs_calls_cluster, cs_calls_application, cs_calls_node, cs_calls_member, cs_calls_group, cs_calls_move, cs_calls_resource, cs_calls_structure, cs_calls_checkpoint, cs_calls_fence, cs_calls_probe, cs_calls_quorum };
 
 static const CsCall *
 find_call (const char *interface,

@@ -422,6 +422,7 @@ cs_engine_applied (CsEngine      *self,
       note_applied_change (self, change, told);
       cs_fencing_applied (self, change->key);
     }
+  cs_probes_applied (self, applied);
   if (!any_node)
     return;
   cs_standing_nodes_changed (self);

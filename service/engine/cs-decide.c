@@ -269,7 +269,7 @@ held_back (CsEngine   *self,
     return g_strdup (_("its group is on hold: nothing is restarted by itself; release it"));
   if (resource->state == CS_RESOURCE_FAILED && cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE))
     return g_strdup (_("is in maintenance: failures are noted, not acted on"));
-  return NULL;
+  return g_strdup (cs_probes_why_no_start (self, resource->group));
 }
 
 /* Whether its node, or the lack of a module there, keeps it from coming online, whatever one waits for. */
@@ -292,7 +292,7 @@ cs_decide_is_blocked (CsEngine   *self,
 
   if (!self->is_settled || run->is_failing_over || (resource->group != NULL && cs_ownership_is_moving (resource->group)))
     return FALSE;
-  if (run->is_given_up || run->is_suspended)
+  if (run->is_given_up || run->is_suspended || cs_probes_is_blocked (self, resource->group))
     return TRUE;
   if (resource->state == CS_RESOURCE_FAILED && (is_held || cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE)))
     return TRUE;

@@ -4,6 +4,7 @@
 #include "cs-engine.h"
 #include "cs-gossip.h"
 #include "cs-ownership.h"
+#include "cs-probes.h"
 #include "cs-self-fencing.h"
 #include "cs-standing.h"
 #include "cs-survivor.h"
@@ -140,6 +141,7 @@ struct _CsEngine
   guint64 last_fence_order;
   gint64 fence_monitor_us;     /* steady time when devices are to be asked again */
   CsStanding standing;
+  CsProbes *probes;
   CsWatch watch;
   CsSurvivor survivor;
   CsClock now;                 /* of the event being handled */
@@ -264,7 +266,7 @@ typedef struct
   gboolean is_shared;          /* adds to the structure: any number at a time */
 } CsCall;
 
-extern const CsCall cs_calls_common[], cs_calls_cluster[], cs_calls_application[], cs_calls_node[], cs_calls_member[], cs_calls_group[], cs_calls_move[], cs_calls_resource[], cs_calls_structure[], cs_calls_checkpoint[], cs_calls_fence[], cs_calls_quorum[];
+extern const CsCall cs_calls_common[], cs_calls_cluster[], cs_calls_application[], cs_calls_node[], cs_calls_member[], cs_calls_group[], cs_calls_move[], cs_calls_resource[], cs_calls_structure[], cs_calls_checkpoint[], cs_calls_fence[], cs_calls_probe[], cs_calls_quorum[];
 
 void           cs_calls_dispatch       (CsEngine *self, CsRequest *request);
 gboolean       cs_calls_knows          (CsRequest *request);

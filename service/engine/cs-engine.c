@@ -44,6 +44,7 @@ cs_engine_new (CsModel *model)
   self->jobs = g_ptr_array_new_with_free_func (cs_jobs_free_run);
   self->on_way = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_queue_init (&self->waiting);
+  self->probes = cs_probes_new ();
   cs_standing_init (&self->standing);
   cs_self_fencing_init (&self->watch);
   cs_fencing_init (self);
@@ -70,6 +71,7 @@ cs_engine_free (CsEngine *self)
   cs_timers_free (self->timers);
   cs_fencing_clear (self);
   cs_survivor_clear (&self->survivor);
+  cs_probes_free (self->probes);
   cs_standing_clear (&self->standing);
   cs_self_fencing_clear (&self->watch);
   g_object_unref (self->model);
@@ -117,7 +119,7 @@ is_blocked (CsEngine *self,
 {
   CsGroupState state = cs_group_derive_state (group);
 
-  if (cs_remains_find (group) != NULL)
+  if (cs_remains_find (group) != NULL || cs_probes_is_blocked (self, group))
     return TRUE;
   if (!self->is_settled || (state != CS_GROUP_OFFLINE && state != CS_GROUP_PARTIAL))
     return FALSE;
@@ -138,8 +140,11 @@ derive_group_state (CsEngine *self,
                     CsGroup  *group)
 {
   CsGroupState state = is_blocked (self, group) ? CS_GROUP_BLOCKED : cs_group_derive_state (group);
-  g_autofree char *reason = reason_of (group, state);
+  g_autofree char *reason = NULL;
 
+  if ((state == CS_GROUP_OFFLINE || state == CS_GROUP_PARTIAL) && cs_probes_why_no_start (self, group) != NULL)
+    state = CS_GROUP_PENDING;
+  reason = reason_of (group, state);
   if (state == group->state && g_strcmp0 (reason, group->reason) == 0)
     return;
   if (state != group->state)
@@ -186,6 +191,7 @@ cs_engine_start (CsEngine      *self,
 
   self->now = *now;
   self->is_started = TRUE;
+  cs_probes_start (self);
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     {
       g_autoptr(GPtrArray) objects = cs_model_list (self->model, kinds[i]);
@@ -255,7 +261,10 @@ cs_engine_report (CsEngine      *self,
       cs_engine_mark_all (self);
       return;
     }
-  cs_monitoring_report (self, report);
+  if (report->kind == CS_REPORT_PROBED)
+    cs_probes_report (self, report);
+  else
+    cs_monitoring_report (self, report);
 }
 
 static void
@@ -296,6 +305,8 @@ timer_went_off (CsEngine    *self,
         cs_engine_group_run (group)->is_cold_held = FALSE;
       if (group != NULL)
         cs_ownership_arm_cold (self, group);
+      break;
+    case CS_TIMER_PROBE:
       break;
     case CS_TIMER_JOB:
       cs_jobs_expired (self, id);
@@ -363,6 +374,7 @@ cs_engine_look (CsEngine      *self,
                 const CsClock *now)
 {
   self->now = *now;
+  cs_probes_note_types (self);
   cs_engine_mark_all (self);
 }
 
@@ -411,6 +423,7 @@ cs_engine_take_actions (CsEngine      *self,
 
   self->now = *now;
   cs_listening_look (self);
+  cs_probes_look (self);
   while (self->dirty->len > 0)
     {
       g_autofree char *id = g_ptr_array_steal_index (self->dirty, 0);
@@ -423,8 +436,10 @@ cs_engine_take_actions (CsEngine      *self,
       if (!cs_ownership_is_mine (self, group))
         {
           cs_gossip_show_group (self, group);
+          cs_probes_look_at_group (self, group);
           continue;
         }
+      cs_probes_look_at_group (self, group);
       cs_decide_group (self, group);
       derive_group_state (self, group);
       cs_moves_look (self, group);
@@ -437,6 +452,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_self_fencing_look (self);
   cs_jobs_look (self);
   cs_engine_flush_record (self);
+  cs_probes_flush (self);
   cs_gossip_flush (self);
   cs_leaving_look (self);
   cs_last_resort_look (self);

@@ -128,6 +128,7 @@ explain_resource (CsEngine    *self,
     default:
       explain_down (self, resource, explanation);
     }
+  cs_probes_explain (self, resource, explanation);
   explain_failures (self, resource, explanation);
   if (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE))
     {

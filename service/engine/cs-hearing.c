@@ -158,6 +158,7 @@ cs_engine_hear (CsEngine      *self,
   Heard *heard;
 
   self->now = *now;
+  cs_probes_hear (self, node, status);
   if (!g_variant_is_of_type (status, G_VARIANT_TYPE_VARDICT) || !g_variant_lookup (status, "incarnation", "t", &incarnation) ||
       !g_variant_lookup (status, "number", "t", &number) || !g_variant_lookup (status, "complete", "b", &is_complete))
     return;

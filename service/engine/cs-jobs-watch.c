@@ -236,6 +236,8 @@ cs_jobs_watch (CsEngine   *self,
     watch_drain (self, run);
   else if (run->waits == CS_WAITS_FENCED)
     watch_fencing (self, run);
+  else if (run->waits == CS_WAITS_PROBED)
+    cs_probes_watch_job (self, run);
   else
     watch_resources (self, run, known);
 }
@@ -248,6 +250,8 @@ cs_jobs_is_there (CsEngine *self,
   g_autoptr(GPtrArray) scope = cs_jobs_scope (self, run);
   CsNode *node = run->kind == CS_OBJECT_NODE ? cs_model_get_node (self->model, run->target_id) : NULL;
 
+  if (run->waits == CS_WAITS_PROBED)
+    return FALSE;
   if (run->waits == CS_WAITS_FENCED)
     {
       g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, run->target_id);

@@ -165,6 +165,8 @@ waits_of (const char *kind)
     return CS_WAITS_DOWN;
   if (g_str_equal (kind, "move"))
     return CS_WAITS_MOVE;
+  if (g_str_equal (kind, "probe"))
+    return CS_WAITS_PROBED;
   if (g_str_equal (kind, "fence"))
     return CS_WAITS_FENCED;
   return g_str_equal (kind, "drain") ? CS_WAITS_EMPTY : CS_WAITS_UP;
@@ -183,7 +185,8 @@ cs_jobs_begin (CsEngine     *self,
   CsJob *job;
   gint64 limit_us;
 
-  cs_jobs_cancel (self, target_kind, target_id, _("a newer request for the same object took its place"));
+  if (waits_of (kind) != CS_WAITS_PROBED) /* a probe does not replace an operation */
+    cs_jobs_cancel (self, target_kind, target_id, _("a newer request for the same object took its place"));
   g_strlcpy (run->target_id, target_id, sizeof run->target_id);
   run->kind = target_kind;
   run->waits = waits_of (kind);
@@ -281,7 +284,7 @@ cs_jobs_stop (CsEngine   *self,
     cancel_move (self, group);
   if (run->waits == CS_WAITS_FENCED)
     cs_fencing_withdraw (self, run->target_id);
-  scope = group == NULL && run->waits != CS_WAITS_EMPTY && run->waits != CS_WAITS_FENCED ? cs_jobs_scope (self, run) : g_ptr_array_new ();
+  scope = group == NULL && run->waits != CS_WAITS_EMPTY && run->waits != CS_WAITS_FENCED && run->waits != CS_WAITS_PROBED ? cs_jobs_scope (self, run) : g_ptr_array_new ();
   for (guint i = 0; i < scope->len; i++)
     {
       CsResource *resource = scope->pdata[i];

@@ -13,6 +13,7 @@ typedef enum
   CS_WAITS_MOVE,     /* the group is with another owner, and there up */
   CS_WAITS_EMPTY,    /* the node owns nothing, or nothing that could go elsewhere */
   CS_WAITS_FENCED,   /* the node is no longer to be cut off */
+  CS_WAITS_PROBED,   /* all nodes have probed the resource, and stray copies are dealt with */
 } CsJobWaits;
 
 /* How a resource was when its restart was asked for; the service that counts may be another one meanwhile. */

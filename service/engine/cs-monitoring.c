@@ -39,6 +39,7 @@ cs_monitoring_config (CsEngine   *self,
     cs_dictionary_add (&config, "Checkpoints", cs_calls_list_checkpoints (self, resource, is_start));
   if (cs_engine_resource_run (resource)->is_confirmed)
     cs_dictionary_add (&config, "Confirmed", g_variant_new_boolean (TRUE));
+  cs_probes_add_config (self, resource, &config);
   cs_dictionary_add (&config, "Private", g_variant_builder_end (&private_properties));
   return g_variant_builder_end (&config);
 }

@@ -184,7 +184,8 @@ cs_engine_give_order (CsEngine    *self,
   CsResourceRun *run = cs_engine_resource_run (resource);
   CsAction *action = g_new0 (CsAction, 1);
   /* A monitor that is to end what another one left does not know the resource. */
-  gboolean needs_config = kind == CS_ORDER_ONLINE || kind == CS_ORDER_UPDATE || (kind == CS_ORDER_TERMINATE && (run->is_left || run->is_confirmed));
+  gboolean needs_config = kind == CS_ORDER_ONLINE || kind == CS_ORDER_UPDATE || (kind == CS_ORDER_TERMINATE && (run->is_left || run->is_confirmed)) ||
+                          (kind == CS_ORDER_OFFLINE && cs_probes_has_copy (self, resource));
 
   if (kind != CS_ORDER_UPDATE)
     {
@@ -195,6 +196,7 @@ cs_engine_give_order (CsEngine    *self,
   action->kind = CS_ACTION_ORDER;
   action->order = cs_order_new (kind, resource->id, run->run, needs_config ? cs_monitoring_config (self, resource, kind == CS_ORDER_ONLINE) : NULL);
   g_ptr_array_add (self->actions, action);
+  cs_probes_note_order (self, resource, kind);
 }
 
 void

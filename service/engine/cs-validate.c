@@ -53,6 +53,7 @@ validate_resource (CsEngine        *self,
   if (cs_properties_get_uint (properties, CS_RESOURCE_RETRY_PERIOD) < cs_properties_get_uint (properties, CS_RESOURCE_RESTART_PERIOD))
     cs_validate_find (findings, resource->path, "warning", _("Make RetryPeriodOnFailureMs at least as long as RestartPeriodMs."),
           _("“%s” would be tried again before its failures are forgotten"), name);
+  cs_probes_validate (self, resource, findings);
   if (resource->state == CS_RESOURCE_FAILED)
     cs_validate_find (findings, resource->path, "error", _("See what cluster explain says."), _("“%s” has failed: %s"), name, resource->detail != NULL ? resource->detail : "");
 }

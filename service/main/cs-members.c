@@ -95,6 +95,7 @@ make_member (guint32   node,
   g_variant_lookup (facts, "level", "u", &member->level);
   g_variant_lookup (facts, "generation", "t", &member->generation);
   g_variant_lookup (facts, "can-host", "b", &member->can_host);
+  g_variant_lookup (facts, "can-probe", "b", &member->can_probe);
   g_variant_lookup (facts, "synced", "b", &member->is_synced);
   g_variant_lookup (facts, "full", "b", &member->is_full);
   member->has_device = g_variant_lookup (facts, "device-votes", "b", &member->has_device_vote);
@@ -256,6 +257,7 @@ cs_members_describe (CsDatabase        *database,
   g_variant_dict_insert (&facts, "level", "u", cs_database_get_understood (database));
   g_variant_dict_insert (&facts, "generation", "t", cs_database_get_generation (database));
   g_variant_dict_insert (&facts, "can-host", "b", can_host);
+  g_variant_dict_insert (&facts, "can-probe", "b", TRUE);
   g_variant_dict_insert (&facts, "synced", "b", cs_database_is_synced (database));
   g_variant_dict_insert (&facts, "full", "b", cs_database_is_full (database));
   g_variant_dict_insert (&facts, "types", "^as", types);

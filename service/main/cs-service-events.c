@@ -12,6 +12,7 @@
 #include "cs-raise-level.h"
 #include "cs-service-private.h"
 #include "cs-severity.h"
+#include "cs-unit-checks.h"
 
 /* What the database, the resource monitors and the bus say, handed to the engine and the model. */
 
@@ -163,7 +164,9 @@ cs_service_carry_out (CsRequest *request,
 
   if (is_forced_elsewhere (self, request))
     return;
-  if (cs_engine_handles (self->engine, request))
+  if (request->kind == CS_OBJECT_CLUSTER && g_str_equal (request->method, "Validate"))
+    cs_unit_checks_validate (self->engine, request, &now, cs_service_carry_out, G_OBJECT (self));
+  else if (cs_engine_handles (self->engine, request))
     {
       cs_engine_request (self->engine, request, &now);
       cs_service_schedule (self);

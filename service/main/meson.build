@@ -35,6 +35,7 @@ service_dep = declare_dependency(
     'cs-service.c',
     'cs-setup-calls.c',
     'cs-unconfigured.c',
+    'cs-unit-checks.c',
     'cs-variant-types.c',
     'cs-witness-calls.c',
     'cs-witness.c',

@@ -24,6 +24,7 @@ G_BEGIN_DECLS
  * @level: highest level of the protocol that it understands
  * @generation: of its database, see #CsMembership; 0 also when it does not say
  * @can_host: its service is made to run resources (a witness is not)
+ * @can_probe: its service probes resources and sends the results; version 0.1 does not
  * @is_synced: its database is up to date, so that it can be given groups
  * @is_full: the disk of its database has no room, so that it is in no majority that stores a change
  * @has_device: its Corosync is set up with a quorum device that is not our witness
@@ -42,6 +43,7 @@ typedef struct
   guint level;
   guint64 generation;
   gboolean can_host;
+  gboolean can_probe;
   gboolean is_synced;
   gboolean is_full;
   gboolean has_device;

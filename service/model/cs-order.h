@@ -13,6 +13,7 @@ G_BEGIN_DECLS
  * @CS_ORDER_CANCEL: ask a pending online or offline to end early
  * @CS_ORDER_UPDATE: new configuration for a resource that is online (intervals, maintenance, private properties that need no restart)
  * @CS_ORDER_CLOSE: the resource was deleted, or is to leave this monitor: forget it
+ * @CS_ORDER_PROBE: check whether a copy runs on this node; answered by exactly one %CS_REPORT_PROBED. Probes have their own run numbers
  */
 typedef enum
 {
@@ -22,6 +23,7 @@ typedef enum
   CS_ORDER_CANCEL,
   CS_ORDER_UPDATE,
   CS_ORDER_CLOSE,
+  CS_ORDER_PROBE,
 } CsOrderKind;
 
 /**
@@ -33,7 +35,9 @@ typedef enum
  *   Name s, Type s, Group s (its name), Node s (its name), SeparateMonitor b, PendingTimeoutMs u, DeadlockTimeoutMs u,
  *   LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, Maintenance b, Private a{sv}; when it has some: Checkpoints, %CS_CHECKPOINT_GIVEN_TYPE;
  *   of what a dead monitor has left, also for terminate: Started a{sv}, which is Private as it was at the start;
- *   for terminate: Confirmed b, see cs_order_is_confirmed()
+ *   for terminate: Confirmed b, see cs_order_is_confirmed();
+ *   for online and offline of a copy that a probe found: Found b; for these and for probe: NodeAddresses as, and Twin b (another resource with the
+ *   same identifying properties belongs on this node)
  *
  * What the engine wants of a resource monitor.
  */

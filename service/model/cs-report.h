@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cs-probe-result.h"
 #include "cs-resource-state.h"
 
 G_BEGIN_DECLS
@@ -16,6 +17,7 @@ G_BEGIN_DECLS
  * @CS_REPORT_SETTLED: after a start of clusterd: every monitor known from before has been attached or is gone; no resource id
  * @CS_REPORT_LEFT: after a start of clusterd, before %CS_REPORT_SETTLED: the resource was not down, and its monitor is gone; as after
  *   %CS_REPORT_LOST something of it may be there
+ * @CS_REPORT_PROBED: the probe order @run has ended with @probe
  */
 typedef enum
 {
@@ -26,6 +28,7 @@ typedef enum
   CS_REPORT_ATTACHED,
   CS_REPORT_SETTLED,
   CS_REPORT_LEFT,
+  CS_REPORT_PROBED,
 } CsReportKind;
 
 /**
@@ -50,6 +53,7 @@ typedef enum
  * @resource_id: (nullable): whose
  * @state: for state and attached
  * @verdict: with state failed or offline-pending
+ * @probe: for probed
  * @checkpoint: for checkpoint
  * @culprit: for lost: this resource's call hung or crashed the monitor
  * @process: pid of its monitor, 0 when there is none
@@ -64,6 +68,7 @@ typedef struct
   char *resource_id;
   CsResourceState state;
   CsVerdict verdict;
+  CsProbeResult probe;
   guint checkpoint;
   gboolean culprit;
   guint process;

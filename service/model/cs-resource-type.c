@@ -120,6 +120,7 @@ cs_resource_type_describe (CsResourceType *self,
 
   clear_description (self);
   self->is_available = description != NULL;
+  self->can_probe = FALSE;
   if (description == NULL)
     return;
   g_variant_lookup (description, "DisplayName", "s", &self->display_name);
@@ -132,6 +133,7 @@ cs_resource_type_describe (CsResourceType *self,
   self->is_available = self->problem == NULL;
   if (!self->is_available)
     return;
+  g_variant_lookup (description, "CanProbe", "b", &self->can_probe);
   g_variant_lookup (description, "LooksAlivePollIntervalMs", "u", &self->looks_alive_poll_ms);
   g_variant_lookup (description, "IsAlivePollIntervalMs", "u", &self->is_alive_poll_ms);
   g_variant_lookup (description, "PendingTimeoutMs", "u", &self->pending_timeout_ms);

@@ -30,6 +30,7 @@ extern const ClusterPropertySpec cs_resource_type_specs[];
  * @resource_count: how many resources have it
  * @owners: (nullable): ids of the nodes whose modules offer it, ended by %NULL; %NULL: there is no other node to hear of
  * @is_available: a module on this node offers it; what follows is then known
+ * @can_probe: the module has a probe entry point
  * @display_name, @description, @module, @version, @class, @run_as: as the module says
  * @looks_alive_poll_ms, @is_alive_poll_ms, @pending_timeout_ms, @deadlock_timeout_ms: as the module says
  * @problem: (nullable): why the module that is there cannot be used
@@ -46,6 +47,7 @@ typedef struct
   char **owners;
 
   gboolean is_available;
+  gboolean can_probe;
   char *display_name;
   char *description;
   char *module;
@@ -61,7 +63,7 @@ typedef struct
 } CsResourceType;
 
 /*
- * What a monitor tells of a type, a{sv}: Name s, DisplayName s, Description s, Module s, Version s, Class s, RunAs s,
+ * What a monitor tells of a type, a{sv}: Name s, DisplayName s, Description s, Module s, Version s, Class s, RunAs s, CanProbe b (optional),
  * LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, PendingTimeoutMs u, DeadlockTimeoutMs u,
  * Properties a(ssvxxssus): name, type, default (of another type than the property's: none), min, max, choices ("" none), unit ("" none), flags, description.
  */

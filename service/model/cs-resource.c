@@ -28,6 +28,7 @@ const ClusterPropertySpec cs_resource_specs[] = {
   [CS_RESOURCE_LOOKS_ALIVE_POLL] = { "LooksAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Between two quick checks; 0: as the type") },
   [CS_RESOURCE_IS_ALIVE_POLL] = { "IsAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Between two thorough checks; 0: as the type") },
   [CS_RESOURCE_SEPARATE_MONITOR] = { "SeparateMonitor", "b", "false", 0, 0, NULL, NULL, 0, N_("Has a resource monitor of its own") },
+  [CS_RESOURCE_ON_STRAY_COPY] = { "OnStrayCopy", "s", "'stop'", 0, 0, "stop|ignore", NULL, 0, N_("A copy that the cluster did not start: stop it unless it can be adopted, or do not probe at all") },
   [CS_RESOURCE_MAINTENANCE] = { "Maintenance", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Failures are noted, not acted on") },
   [CS_RESOURCE_MAINTENANCE_UNTIL] = { "MaintenanceUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_READ_ONLY, N_("When maintenance ends by itself; 0: never") },
   [CS_RESOURCE_OFFLINE_UNTIL] = { "OfflineUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_HIDDEN, N_("When it is brought online again; 0: not by itself") },

@@ -17,6 +17,7 @@ typedef struct _CsCallPool CsCallPool;
  * @checkpoints: (owned): files that go where it goes
  * @is_open: whether @open has succeeded and @close has not been called; atomic
  * @is_left: whether there may be something of it that another monitor started; atomic
+ * @found: (nullable): the configuration of an online or offline for a copy that a probe found; changed only while no call is under way
  *
  * What worker threads know of a resource.
  */
@@ -27,6 +28,7 @@ typedef struct
   CsCheckpoints *checkpoints;
   gint is_open;
   gint is_left;
+  GVariant *found;
 } CsInstance;
 
 /**

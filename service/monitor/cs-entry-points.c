@@ -7,6 +7,7 @@
 #include "cluster-process-private.h"
 #include "cluster-resource-private.h"
 #include "cs-entry-points.h"
+#include "cs-entry-probe.h"
 
 /* A control's answer goes through clusterd to whoever asked: a bound on what a module can make them carry. */
 #define OUTPUT_MAX (1024 * 1024)
@@ -90,7 +91,7 @@ cs_entry_online (CsCall *call)
       call->result = CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
       return;
     }
-  if (!ensure_open (call))
+  if (!ensure_open (call) || (call->instance->found != NULL && !cs_entry_probe_before_online (call)))
     return;
   if (cluster_resource_is_cancelled (resource))
     {
@@ -115,6 +116,13 @@ cs_entry_online (CsCall *call)
 void
 cs_entry_offline (CsCall *call)
 {
+  if (call->instance->found != NULL && !ensure_open (call))
+    return;
+  if (call->instance->found != NULL && !cs_entry_probe_before_offline (call))
+    {
+      cs_entry_kill (call);
+      return;
+    }
   if (!g_atomic_int_get (&call->instance->is_open))
     {
       call->result = CLUSTER_RESOURCE_DONE;

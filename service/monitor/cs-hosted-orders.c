@@ -6,7 +6,9 @@
 #include "cluster-error.h"
 #include "cluster-process-private.h"
 #include "cs-entry-points.h"
+#include "cs-entry-probe.h"
 #include "cs-hosted-private.h"
+#include "cs-monitor-wire.h"
 
 static gboolean
 is_stopped (CsHosted *self)
@@ -90,12 +92,6 @@ begin_online (CsHosted *self,
   g_autoptr(CsOrder) owned = order;
   const char *missing;
 
-  if (self->state != CS_RESOURCE_ONLINE && order->config != NULL && has_new_names (self, order->config))
-    {
-      self->next = g_steal_pointer (&owned);
-      cs_hosted_start_call (self, cs_entry_close, reopened_cb);
-      return;
-    }
   self->run = order->run;
   take_config (self, order->config);
   if (self->state == CS_RESOURCE_ONLINE)
@@ -126,7 +122,9 @@ begin_offline (CsHosted *self,
   g_autoptr(CsOrder) owned = order;
 
   self->run = owned->run;
-  if (is_stopped (self))
+  if (self->instance.found != NULL)
+    take_config (self, owned->config);
+  else if (is_stopped (self))
     {
       cs_hosted_enter (self, CS_RESOURCE_OFFLINE, NULL);
       cs_hosted_advance (self);
@@ -136,6 +134,28 @@ begin_offline (CsHosted *self,
   cs_hosted_unwatch (self);
   cs_hosted_begin_pending (self);
   cs_hosted_start_call (self, cs_entry_offline, cs_hosted_operated);
+}
+
+/* Begins the online or offline that waits. */
+static void
+begin_next (CsHosted *self)
+{
+  CsOrder *order = self->next;
+  gboolean is_found = FALSE;
+
+  if (self->state != CS_RESOURCE_ONLINE && order->config != NULL && has_new_names (self, order->config))
+    {
+      cs_hosted_start_call (self, cs_entry_close, reopened_cb);
+      return;
+    }
+  self->next = NULL;
+  g_clear_pointer (&self->instance.found, g_variant_unref);
+  if (order->config != NULL && is_stopped (self) && g_variant_lookup (order->config, "Found", "b", &is_found) && is_found)
+    self->instance.found = g_variant_ref (order->config);
+  if (order->kind == CS_ORDER_ONLINE)
+    begin_online (self, order);
+  else
+    begin_offline (self, order);
 }
 
 static void
@@ -162,10 +182,17 @@ controlled_cb (CsCall   *call,
                gpointer  user_data)
 {
   ControlWait *wait = user_data;
+  CsHosted *self = wait->hosted;
 
   wait->answer (call, wait->user_data);
-  cs_hosted_call_ended (wait->hosted);
-  cs_hosted_unref (wait->hosted);
+  cs_hosted_call_ended (self);
+  /* clusterd sends no close for a resource that was only probed. */
+  if (call->run == cs_entry_probe && self->run == 0 && cs_hosted_is_idle (self) && !self->is_closing && !g_atomic_int_get (&self->instance.is_open))
+    {
+      self->is_closing = TRUE;
+      self->context->closed (self, self->context->user_data);
+    }
+  cs_hosted_unref (self);
   g_free (wait);
 }
 
@@ -182,6 +209,10 @@ start_control (CsHosted *self,
   else if (self->state != CS_RESOURCE_ONLINE && control->table->arbitrate != NULL && g_str_equal (control->verb, "arbitrate"))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
                  _("'arbitrate' could take the device from its owner; ask the node on which the resource is online"));
+  else if (control->run == cs_entry_probe && !is_stopped (self))
+    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("the cluster already runs the resource on this node"));
+  else if (control->run == cs_entry_probe)
+    cluster_resource_renew_cancellable (self->instance.resource);
   if (control->error != NULL)
     {
       controlled_cb (control, wait);
@@ -210,7 +241,7 @@ cs_hosted_control (CsHosted      *self,
                    CsControlFunc  answer,
                    gpointer       user_data)
 {
-  CsCall *call = cs_hosted_new_call (self, cs_entry_control, controlled_cb);
+  CsCall *call = cs_hosted_new_call (self, g_str_equal (verb, CS_WIRE_PROBE_VERB) ? cs_entry_probe : cs_entry_control, controlled_cb);
   ControlWait *wait = g_new0 (ControlWait, 1);
 
   wait->hosted = self;
@@ -219,6 +250,7 @@ cs_hosted_control (CsHosted      *self,
   wait->deadline = g_get_monotonic_time () + (gint64) timeout_ms * 1000;
   call->verb = g_strdup (verb);
   call->input = g_variant_ref_sink (input);
+  call->is_patient = call->run == cs_entry_probe;
   call->user_data = wait;
   g_queue_push_tail (&self->controls, call);
   cs_hosted_advance (self);
@@ -240,14 +272,7 @@ cs_hosted_advance (CsHosted *self)
   if (self->is_closing)
     cs_hosted_start_call (self, cs_entry_close, closed_cb);
   else if (self->next != NULL)
-    {
-      CsOrder *order = g_steal_pointer (&self->next);
-
-      if (order->kind == CS_ORDER_ONLINE)
-        begin_online (self, order);
-      else
-        begin_offline (self, order);
-    }
+    begin_next (self);
   else if ((control = g_queue_pop_head (&self->controls)) != NULL)
     start_control (self, control);
   else if (self->state == CS_RESOURCE_ONLINE)
@@ -298,6 +323,8 @@ cs_hosted_give (CsHosted *self,
       g_clear_pointer (&self->next, cs_order_free);
       if (order->kind == CS_ORDER_OFFLINE && self->state == CS_RESOURCE_ONLINE_PENDING)
         request_cancel (self);
+      if (self->call != NULL && self->call->run == cs_entry_probe) /* a failover does not wait for a probe */
+        g_cancellable_cancel (self->instance.resource->cancellable);
       self->next = g_steal_pointer (&owned);
       cs_hosted_advance (self);
       return;
@@ -327,6 +354,9 @@ cs_hosted_give (CsHosted *self,
       if (!is_stopped (self))
         cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, NULL);
       cs_hosted_advance (self);
+      return;
+
+    case CS_ORDER_PROBE: /* arrives as a control */
       return;
     }
 }

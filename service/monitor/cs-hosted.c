@@ -85,6 +85,7 @@ cs_hosted_enter (CsHosted        *self,
 
   self->state = state;
   g_atomic_int_set (&self->instance.resource->was_started, state == CS_RESOURCE_ONLINE);
+  g_atomic_int_set (&self->instance.resource->was_found, FALSE);
   g_free (self->message);
   self->message = owned;
   cs_hosted_report (self, CS_REPORT_STATE, owned);
@@ -385,6 +386,7 @@ hosted_clear (gpointer data)
   cluster_resource_free (self->instance.resource);
   cs_checkpoints_free (self->instance.checkpoints);
   g_clear_pointer (&self->config, g_variant_unref);
+  g_clear_pointer (&self->instance.found, g_variant_unref);
   g_clear_pointer (&self->started, g_variant_unref);
   g_clear_pointer (&self->next, cs_order_free);
   g_clear_pointer (&self->status, g_tree_unref);

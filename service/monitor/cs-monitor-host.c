@@ -255,8 +255,8 @@ give (CsMonitorHost *self,
   g_autoptr(GError) error = NULL;
   const char *type = "";
 
-  /* With a configuration, to terminate means to end what a monitor that died has left of the resource. */
-  if (hosted == NULL && (order->kind == CS_ORDER_ONLINE || (order->kind == CS_ORDER_TERMINATE && order->config != NULL)))
+  /* With a configuration, to terminate means to end what a monitor that died has left of the resource, and offline means to stop a stray copy. */
+  if (hosted == NULL && (order->kind == CS_ORDER_ONLINE || ((order->kind == CS_ORDER_TERMINATE || order->kind == CS_ORDER_OFFLINE) && order->config != NULL)))
     {
       if (order->config != NULL)
         g_variant_lookup (order->config, "Type", "&s", &type);
@@ -331,7 +331,7 @@ handle_control (CsMonitorHost         *self,
   if (error != NULL)
     g_dbus_method_invocation_return_gerror (invocation, error);
   else if (hosted != NULL)
-    cs_hosted_control (hosted, verb, input, timeout_ms, controlled_cb, invocation);
+    cs_hosted_control (hosted, verb, g_str_equal (verb, CS_WIRE_PROBE_VERB) ? config : input, timeout_ms, controlled_cb, invocation);
   else
     {
       CsCall *call = cs_call_new (cs_entry_type_control, controlled_cb, invocation);

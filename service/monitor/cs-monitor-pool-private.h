@@ -102,6 +102,10 @@ void          cs_pool_again_free      (CsPoolAgain            *again);
 void          cs_pool_give            (CsMonitors             *monitors,
                                        CsOrder                *order);
 
+/* cs-pool-probe.c */
+void          cs_pool_give_probe      (CsMonitorPool          *pool,
+                                       CsOrder                *order);
+
 /* cs-pool-ready.c: which stay when they have nothing to do */
 void          cs_pool_keep            (CsMonitors             *monitors,
                                        const char *const      *types);

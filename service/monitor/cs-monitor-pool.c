@@ -209,8 +209,11 @@ control_async (CsMonitors          *monitors,
   CsPoolRoute *route = resource_id != NULL ? g_hash_table_lookup (self->routes, resource_id) : NULL;
   const CsTypeDescriptor *descriptor = cs_type_catalog_find (self->catalog, type_name);
   CsPoolMember *member = route != NULL && cs_monitor_is_usable (route->member->monitor) ? route->member : NULL;
-  gboolean is_isolated = resource_id != NULL && g_hash_table_contains (self->isolated, resource_id);
+  gboolean is_isolated = FALSE;
 
+  if (resource_id != NULL && config != NULL)
+    g_variant_lookup (config, "SeparateMonitor", "b", &is_isolated);
+  is_isolated |= resource_id != NULL && g_hash_table_contains (self->isolated, resource_id);
   if (member == NULL && descriptor == NULL)
     {
       g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("no module on this node serves the resource type '%s'"), type_name);

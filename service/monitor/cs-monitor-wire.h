@@ -20,6 +20,9 @@ G_BEGIN_DECLS
 #define CS_WIRE_REPORT "(ustuuus)"
 #define CS_WIRE_HELD "(stus)"
 
+/* A probe travels as Control with this verb, which a monitor of version 0.1 answers as unknown. Output: result u (#CsProbeResult), message s. */
+#define CS_WIRE_PROBE_VERB "org.cluster.probe"
+
 /* The longest message of a report, in bytes: more than anybody reads, less than what would fill clusterd. */
 #define CS_WIRE_MESSAGE_MAX 4096
 

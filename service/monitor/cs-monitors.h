@@ -17,7 +17,7 @@ G_BEGIN_DECLS
  *  - `report` (const CsReport *): see #CsReport
  *  - `type` (GVariant *): a resource type is known, or known better: `a{sv}` with
  *    Name s, DisplayName s, Description s, Module s, Version s, RunAs s (`root`, `dynamic` or a user), Class s (`storage`, `network`, `generic`),
- *    Flags u (#ClusterResourceFlags), LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, PendingTimeoutMs u, DeadlockTimeoutMs u,
+ *    Flags u (#ClusterResourceFlags), CanProbe b (optional), LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, PendingTimeoutMs u, DeadlockTimeoutMs u,
  *    Properties a(ssvxxssus): name, type, default (a value of type `g`: none), minimum, maximum, choices, unit, flags (#ClusterPropertyFlags),
  *    description; and Problem s in place of all but Name, Module and RunAs when the module could not be used
  *  - `types-known` (): every type found at the start has been given by `type`; once

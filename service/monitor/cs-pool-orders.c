@@ -219,6 +219,7 @@ static void (*const givers[]) (CsMonitorPool *pool, CsOrder *order) = {
   [CS_ORDER_CANCEL] = give_hint,
   [CS_ORDER_UPDATE] = give_hint,
   [CS_ORDER_CLOSE] = give_close,
+  [CS_ORDER_PROBE] = cs_pool_give_probe,
 };
 
 /**

@@ -158,6 +158,7 @@ cs_type_description_from_table (const ClusterResourceTable *table)
   g_variant_dict_insert (&dict, "Version", "s", version);
   g_variant_dict_insert (&dict, "Class", "s", class_of (table->flags));
   g_variant_dict_insert (&dict, "Flags", "u", table->flags);
+  g_variant_dict_insert (&dict, "CanProbe", "b", table->probe != NULL);
   g_variant_dict_insert (&dict, "LooksAlivePollIntervalMs", "u", table->looks_alive_poll_ms != 0 ? table->looks_alive_poll_ms : 5000);
   g_variant_dict_insert (&dict, "IsAlivePollIntervalMs", "u", table->is_alive_poll_ms != 0 ? table->is_alive_poll_ms : 60000);
   g_variant_dict_insert (&dict, "PendingTimeoutMs", "u", table->pending_timeout_ms != 0 ? table->pending_timeout_ms : 180000);
@@ -201,12 +202,15 @@ cs_type_description_complete (GVariant               *said,
   g_autofree char *module = g_path_get_basename (descriptor->module);
   const char *name;
   const char *problem = NULL;
+  gboolean can_probe;
   GVariantDict dict;
 
   if (!g_variant_lookup (said, "Name", "&s", &name) || !g_strv_contains ((const char *const *) descriptor->types, name))
     return NULL;
   g_variant_dict_init (&dict, NULL);
   g_variant_lookup (said, "Problem", "&s", &problem);
+  if (g_variant_lookup (said, "CanProbe", "b", &can_probe)) /* a monitor of version 0.1 does not say */
+    g_variant_dict_insert (&dict, "CanProbe", "b", can_probe);
   for (guint i = 0; problem == NULL && i < G_N_ELEMENTS (keys); i++)
     {
       g_autoptr(GVariant) value = g_variant_lookup_value (said, keys[i].key, G_VARIANT_TYPE (keys[i].type));

@@ -28,6 +28,7 @@ team_dep = declare_dependency(
     'team-log.c',
     'team-monitor.c',
     'team-nodes.c',
+    'team-probe.c',
     'team-queue.c',
     'team-watchdog.c',
     'team.c',
@@ -36,7 +37,7 @@ team_dep = declare_dependency(
   dependencies: [engine_dep, check_dep],
 )
 
-foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'quorum', 'remains', 'self-fencing', 'team-explain', 'weights']
+foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'quorum', 'remains', 'self-fencing', 'team-explain', 'weights']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach
@@ -44,5 +45,5 @@ endforeach
 test('engine-team-scale', executable('test-engine-team-scale', 'test-engine-team-scale.c', include_directories: root_inc, dependencies: team_dep),
   suite: ['engine', 'measure'], is_parallel: false, env: ['G_SLICE=always-malloc'])
 
-simulate_team = executable('simulate-team', 'simulate-team.c', 'story.c', 'team-simulation.c', include_directories: root_inc, dependencies: team_dep)
+simulate_team = executable('simulate-team', 'simulate-team.c', 'story.c', 'team-rules.c', 'team-simulation.c', include_directories: root_inc, dependencies: team_dep)
 test('simulate-team', simulate_team, suite: ['engine', 'simulation'], timeout: 120)

@@ -140,12 +140,18 @@ void
 team_order (TeamNode *node,
             CsOrder  *order)
 {
-  static const char *const words[] = { "ONLINE", "OFFLINE", "TERMINATE", "CANCEL", "UPDATE", "CLOSE" };
+  static const char *const words[] = { "ONLINE", "OFFLINE", "TERMINATE", "CANCEL", "UPDATE", "CLOSE", "PROBE" };
   Team *self = node->team;
   TeamMonitor *monitor = monitor_of (node, order->resource_id);
 
   team_note (self, "%s %s %s run %" G_GUINT64_FORMAT, node->name, words[order->kind], order->resource_id, order->run);
   node->orders[order->kind]++;
+  if (order->kind == CS_ORDER_PROBE)
+    {
+      team_probe (node, order);
+      return;
+    }
+  team_probe_take (node, monitor, order);
   monitor->is_confirmed = order->config != NULL && g_variant_lookup (order->config, "Confirmed", "b", NULL);
   switch (order->kind)
     {
@@ -243,7 +249,7 @@ team_check (Team *self)
           TeamMonitor *monitor = value;
           TeamNode *other = g_hash_table_lookup (running, monitor->id);
 
-          if (monitor->state == MONITOR_DOWN)
+          if (monitor->state == MONITOR_DOWN || monitor->is_stray)
             continue;
           if (other != NULL)
             team_violate (self, "%s runs on %s and on %s", monitor->id, other->name, self->nodes[i].name);

@@ -26,6 +26,7 @@ member_of (Team     *self,
   member->level = 1;
   member->generation = node->generation;
   member->can_host = node->engine == NULL || !cs_engine_is_shutting_down (node->engine);
+  member->can_probe = self->has_probes && !node->cannot_probe;
   member->is_synced = node->has_met && (self->log == NULL || node->applied >= self->log->len || node->stall_until_us > self->now.steady_us);
   member->has_device = member->has_device_vote = self->device_wait_ms != 0;
   member->clock_us = node->ahead_us != 0 ? self->now.wall_us + node->ahead_us - self->now.steady_us : 0;
@@ -153,7 +154,7 @@ team_start_engine (TeamNode *node,
                    guint64   revision)
 {
   Team *self = node->team;
-  g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed ("{'Name': <'app'>, 'DisplayName': <'App'>, 'Module': <'/app.so'>}"));
+  g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed ("{'Name': <'app'>, 'DisplayName': <'App'>, 'Module': <'/app.so'>, 'CanProbe': <%b>}", self->has_probes));
   g_autoptr(CsMembership) nobody = cs_membership_new ();
 
   node->engine = cs_engine_new (node->model);
@@ -223,6 +224,7 @@ team_power_off (Team  *self,
   team_note (self, "%s loses power", node->name);
   g_clear_pointer (&node->engine, cs_engine_free);
   g_hash_table_remove_all (node->monitors);
+  g_hash_table_remove_all (node->strays);
   node->is_on = node->is_frozen = node->is_reboot_asked = node->is_restart_asked = FALSE;
   node->freezes += node->freezes % 2;
   node->lease_us = 0;

@@ -7,7 +7,7 @@
 
 /*
  * A random cluster of three to five nodes, or of two that can cut each other off; random calls on any of them, machines that die and come back, services that restart, nodes that
- * are cut off, hang or fall behind, watchdogs that end them, resources that fail or cannot be stopped; operators who say that a node is off only when it is. Then a quiet time in which
+ * are cut off, hang or fall behind, watchdogs that end them, resources that fail, cannot be stopped or are started by hand; operators who say that a node is off only when it is. Then a quiet time in which
  * everything is mended, and everything must come to its end. Each step draws from its own random numbers.
  */
 
@@ -294,68 +294,30 @@ fail_resource (Simulation *self)
     team_fail (self->team, number, name);
 }
 
+/* Somebody starts a resource by hand; sometimes an operator then asks for a probe. */
+static void
+start_stray (Simulation *self)
+{
+  TeamNode *node = some_node (self);
+  g_autofree char *name = g_strdup_printf ("g%u-%u", draw (self, N_GROUPS), draw (self, N_RESOURCES)), *object = g_strconcat ("resource:", name, NULL);
+
+  if (!self->team->has_probes || !node->is_on || node->cannot_probe || team_resource (self->team, node->number, name) == NULL)
+    return;
+  team_stray (self->team, node->number, name, draw (self, 4) == 0 ? CS_PROBE_PARTIAL : CS_PROBE_RUNNING);
+  if (draw (self, 2) == 0)
+    call (self, object, "Probe", NULL, NULL);
+}
+
+static void
+hang_probes (Simulation *self)
+{
+  some_node (self)->is_mute = draw (self, 3) == 0;
+}
+
 static void (*const moves[]) (Simulation *self) = {
   call_group, call_group, call_group, move_group, move_group, move_group, call_resource, call_resource, call_node, call_node, configure, configure, prefer, prefer, confirm_down,
-  confirm_down, confirm_down, hurt, hurt, hurt, mend, mend, mend, stall, break_resource, fail_resource, fail_resource, jam_resource,
+  confirm_down, confirm_down, hurt, hurt, hurt, mend, mend, mend, stall, break_resource, fail_resource, fail_resource, jam_resource, start_stray, start_stray, hang_probes,
 };
-
-static void
-check_calls (Simulation *self,
-             gboolean    at_the_end)
-{
-  for (guint i = 0; i < self->team->calls->len; i++)
-    {
-      TeamCall *one = self->team->calls->pdata[i];
-
-      if (one->answers > 1)
-        team_violate (self->team, "call %u is answered %u times", i, one->answers);
-      else if (at_the_end && one->answers == 0)
-        team_violate (self->team, "call %u is never answered", i);
-    }
-}
-
-static void
-check_jobs (Simulation *self,
-            TeamNode   *node)
-{
-  g_autoptr(GPtrArray) jobs = cs_model_list (node->model, CS_OBJECT_JOB);
-
-  for (guint i = 0; i < jobs->len; i++)
-    {
-      CsJob *job = jobs->pdata[i];
-
-      if (job->state == CS_JOB_RUNNING)
-        team_violate (self->team, "job %s of %s (%s of %s) never ends: %s", job->id, node->name, job->kind, job->target, job->phase);
-    }
-}
-
-/* Everything is mended and asked for: every resource runs, where the log says, and every node says so. */
-static void
-check_end (Simulation *self)
-{
-  check_calls (self, TRUE);
-  for (guint i = 0; i < self->team->n_nodes; i++)
-    {
-      TeamNode *node = &self->team->nodes[i];
-      g_autoptr(GPtrArray) resources = cs_model_list (node->model, CS_OBJECT_RESOURCE);
-
-      check_jobs (self, node);
-      if (!g_str_equal (cs_node_get_state (cs_model_get_node (node->model, node->id)), "up"))
-        team_violate (self->team, "%s is %s for ever", node->name, cs_node_get_state (cs_model_get_node (node->model, node->id)));
-      for (guint j = 0; j < resources->len; j++)
-        {
-          CsResource *resource = resources->pdata[j];
-          const char *where = team_runs_on (self->team, cs_resource_get_name (resource));
-
-          if (*where == '\0' || !g_str_equal (where + 1, cs_group_get_owner (resource->group)))
-            team_violate (self->team, "%s is owned by %s and runs on “%s”: %s", cs_resource_get_name (resource), cs_group_get_owner (resource->group), where,
-                          resource->reason != NULL ? resource->reason : "nobody says why");
-          else if (resource->state != CS_RESOURCE_ONLINE || resource->group->state != CS_GROUP_ONLINE)
-            team_violate (self->team, "%s shows %s as %s, its group as %s", node->name, cs_resource_get_name (resource), cs_resource_state_to_string (resource->state),
-                          cs_group_state_to_string (resource->group->state));
-        }
-    }
-}
 
 /* All machines run, all nets are whole, nothing is broken. */
 static void
@@ -376,6 +338,7 @@ mend_all (Simulation *self)
       g_hash_table_remove_all (node->broken);
       g_hash_table_remove_all (node->refused);
       node->stall_until_us = 0;
+      node->is_mute = FALSE;
       if (!node->is_on)
         team_power_on (team, i + 1);
       else if (node->engine == NULL)
@@ -448,6 +411,8 @@ begin (Simulation *self)
   team->has_leases = self->story->mutation != TEAM_ENDLESS_LEASES;
   team->watchdog_ms = (draw (self, 4) > 0 || self->story->mutation == TEAM_LATE_WATCHDOGS) && team->has_leases ? 5000 : 0;
   team->late_ms = self->story->mutation == TEAM_LATE_WATCHDOGS ? 60000 : 0;
+  team->has_probes = self->story->seed % 3 != 0;
+  team->nodes[1].cannot_probe = self->story->seed % 7 == 0;
   team_start_all (team);
   if (has_two (self->story))
     protect (self);
@@ -485,12 +450,12 @@ team_simulation_run (const Story *story,
       team->chaos = ~self.state;
       moves[draw (&self, G_N_ELEMENTS (moves))](&self);
       team_run (team, draw (&self, 4) == 0 ? draw (&self, 12000) : draw (&self, 300));
-      check_calls (&self, FALSE);
+      team_check_calls (team, FALSE);
     }
   if (team->violation == NULL)
     come_to_rest (&self);
   if (team->violation == NULL)
-    check_end (&self);
+    team_check_end (team);
   if (hash != NULL)
     *hash = team->hash;
   if (trace != NULL)

@@ -17,3 +17,7 @@ typedef enum
 } TeamMutation;
 
 char *team_simulation_run (const Story *story, guint64 *hash, char **trace);
+
+/* team-rules.c */
+void team_check_calls (Team *self, gboolean at_the_end);
+void team_check_end (Team *self);

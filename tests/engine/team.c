@@ -96,6 +96,7 @@ team_new (guint n_nodes)
       node->broken = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
       node->stuck = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
       node->refused = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+      node->strays = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
     }
   return self;
 }
@@ -113,6 +114,7 @@ team_free (Team *self)
       g_hash_table_unref (node->broken);
       g_hash_table_unref (node->stuck);
       g_hash_table_unref (node->refused);
+      g_hash_table_unref (node->strays);
       g_strfreev (node->types);
     }
   g_clear_pointer (&self->queue, g_sequence_free);

@@ -42,6 +42,7 @@ typedef struct
   MonitorState state;
   gboolean is_failing;
   gboolean is_confirmed;
+  gboolean is_stray;      /* it is stopping a copy that the cluster did not start */
   guint64 run;
   guint generation;
 } TeamMonitor;
@@ -79,9 +80,12 @@ typedef struct
   GHashTable *broken;     /* set of names of resources that cannot start here */
   GHashTable *stuck;      /* set of names of resources that cannot be stopped here */
   GHashTable *refused;    /* likewise, and say that trying here is useless */
+  GHashTable *strays;     /* id -> CsProbeResult: copies that the cluster did not start */
+  gboolean cannot_probe;  /* like version 0.1 */
+  gboolean is_mute;       /* its probes hang until this is reset */
   char **types;
   gboolean has_exited;
-  guint orders[CS_ORDER_CLOSE + 1];
+  guint orders[CS_ORDER_PROBE + 1];
   guint gossips;
 } TeamNode;
 
@@ -126,6 +130,9 @@ struct _Team
   guint resets;           /* by watchdogs, or because a node asked for it */
   gint64 leads_since_us;
   guint64 chaos;          /* state of random numbers that delays are drawn from; 0: they are as given */
+  gboolean has_probes;    /* the resource type can be probed; set it before the nodes start */
+  guint adoptions;
+  guint doubled;          /* starts while a stray copy ran */
   gboolean has_leases;    /* FALSE: a deliberate fault: they never end */
   gboolean has_witness;   /* it votes, and everybody reaches it */
   guint level;            /* of the protocol */
@@ -192,6 +199,12 @@ void      team_fail         (Team *self, guint number, const char *name);
 void      team_lose         (Team *self, guint number, const char *name, gboolean is_culprit);
 void      team_check        (Team *self);
 const char *team_runs_on    (Team *self, const char *name);
+
+/* team-probe.c */
+void      team_stray        (Team *self, guint number, const char *name, CsProbeResult result);
+gboolean  team_has_stray    (Team *self, guint number, const char *name);
+void      team_probe        (TeamNode *node, const CsOrder *order);
+void      team_probe_take   (TeamNode *node, TeamMonitor *monitor, const CsOrder *order);
 
 /* team-calls.c */
 TeamCall *team_call         (Team *self, guint number, const char *object, const char *method, GVariant *arguments, const char *options);

@@ -14,6 +14,7 @@ foreach name : ['container', 'virtual-machine', 'nfs-share']
   test('application-' + name, bash, args: [files('test-one-application.sh'), meson.project_build_root(), name], suite: 'lab', timeout: 600, priority: 10)
 endforeach
 test('cluster', bash, args: [files('test-cluster.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('probes', bash, args: [files('test-probes.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('fencing', bash, args: [files('test-fencing.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('watchdogs', bash, args: [files('test-watchdog.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('upgrade', bash, args: [files('test-upgrade.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)

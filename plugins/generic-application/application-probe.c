@@ -1,0 +1,226 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <pwd.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "application-probe.h"
+#include "cluster-process-identity.h"
+
+/*
+ * Finds the application among processes that the cluster did not start. A process matches only if everything that the
+ * resource configures is the same: command line (or PidFile and program), user, working directory and environment.
+ */
+
+/* A scan of /proc is reused for ten times as long as it took, at most one second, so that a thousand probes share a few
+ * scans. */
+#define REUSE_FACTOR 10
+
+/* The kernel's limit for /proc/PID/comm */
+#define COMM_LENGTH 15
+
+/* The interpreter of a script and its optional argument */
+#define INTERPRETER_WORDS_MAX 2
+
+typedef struct
+{
+  int pid;
+  char **argv;
+} Command;
+
+static GMutex scan_lock;
+static GArray *last_scan; /* Command */
+static gint64 last_scan_expires_us;
+
+/* Returns: (nullable): the NUL-separated words of a file in /proc/PID */
+static char **
+read_words (int pid, const char *name)
+{
+  g_autofree char *path = g_strdup_printf ("/proc/%d/%s", pid, name), *text = NULL;
+  g_autoptr(GStrvBuilder) words = g_strv_builder_new ();
+  gsize length;
+
+  if (!g_file_get_contents (path, &text, &length, NULL) || length == 0)
+    return NULL;
+  for (const char *word = text; word < text + length; word += strlen (word) + 1)
+    g_strv_builder_add (words, word);
+  return g_strv_builder_end (words);
+}
+
+static void
+command_clear (gpointer data)
+{
+  g_strfreev (((Command *) data)->argv);
+}
+
+/* Returns: (transfer full) (element-type Command) */
+static GArray *
+list_commands (void)
+{
+  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&scan_lock);
+  gint64 begin_us = g_get_monotonic_time (), end_us;
+  g_autoptr(GDir) directory = NULL;
+  const char *name;
+
+  if (last_scan != NULL && begin_us < last_scan_expires_us)
+    return g_array_ref (last_scan);
+  g_clear_pointer (&last_scan, g_array_unref);
+  last_scan = g_array_new (FALSE, FALSE, sizeof (Command));
+  g_array_set_clear_func (last_scan, command_clear);
+  directory = g_dir_open ("/proc", 0, NULL);
+  while (directory != NULL && (name = g_dir_read_name (directory)) != NULL)
+    {
+      Command command = { .pid = (int) g_ascii_strtoll (name, NULL, 10) };
+
+      command.argv = command.pid > 1 ? read_words (command.pid, "cmdline") : NULL;
+      if (command.argv != NULL)
+        g_array_append_val (last_scan, command);
+    }
+  end_us = g_get_monotonic_time ();
+  last_scan_expires_us = end_us + MIN (REUSE_FACTOR * (end_us - begin_us), G_TIME_SPAN_SECOND);
+  return g_array_ref (last_scan);
+}
+
+/* Whether the link /proc/PID/@name leads to @path. */
+static gboolean
+leads_to (int pid, const char *name, const char *path)
+{
+  g_autofree char *link = g_strdup_printf ("/proc/%d/%s", pid, name);
+  struct stat one, other;
+
+  return path != NULL && stat (link, &one) == 0 && stat (path, &other) == 0 && one.st_dev == other.st_dev
+         && one.st_ino == other.st_ino;
+}
+
+static gboolean
+runs_program (int pid, const char *program)
+{
+  g_autofree char *path = g_find_program_in_path (program);
+
+  return leads_to (pid, "exe", path);
+}
+
+/* The kernel names the process of a script after the script. An editor that has the script open has its own name. */
+static gboolean
+runs_script (int pid, const char *script)
+{
+  g_autofree char *base = g_path_get_basename (script);
+  g_auto(GStrv) name = read_words (pid, "comm");
+
+  return name != NULL && strncmp (g_strchomp (name[0]), base, COMM_LENGTH) == 0;
+}
+
+static gboolean
+has_command_line (const ApplicationOptions *options, int pid, char **argv)
+{
+  guint wanted = g_strv_length (options->argv), length = argv != NULL ? g_strv_length (argv) : 0;
+  g_autofree char *name = NULL, *wanted_name = NULL;
+  char **words;
+
+  if (length < wanted || length > wanted + INTERPRETER_WORDS_MAX)
+    return FALSE;
+  words = argv + (length - wanted);
+  if (!g_strv_equal ((const char *const *) words + 1, (const char *const *) options->argv + 1))
+    return FALSE;
+  if (length > wanted)
+    return g_str_equal (words[0], options->argv[0]) && runs_script (pid, words[0]);
+  if (g_str_equal (words[0], options->argv[0]))
+    return TRUE;
+  name = g_path_get_basename (words[0]);
+  wanted_name = g_path_get_basename (options->argv[0]);
+  return g_str_equal (name, wanted_name) && runs_program (pid, options->argv[0]);
+}
+
+static gboolean
+has_user (const ApplicationOptions *options, int pid)
+{
+  g_autofree char *path = g_strdup_printf ("/proc/%d", pid);
+  struct passwd entry, *user = NULL;
+  struct stat info;
+  char buffer[4096];
+
+  if (stat (path, &info) < 0)
+    return FALSE;
+  if (options->user == NULL)
+    return info.st_uid == geteuid ();
+  return getpwnam_r (options->user, &entry, buffer, sizeof buffer, &user) == 0 && user != NULL
+         && user->pw_uid == info.st_uid;
+}
+
+/* Processes in containers and those of other resources are never a copy. */
+static gboolean
+has_surroundings (const ApplicationOptions *options, int pid)
+{
+  g_auto(GStrv) environment = read_words (pid, "environ");
+
+  if (!has_user (options, pid) || !leads_to (pid, "ns/pid", "/proc/self/ns/pid") || !leads_to (pid, "root", "/")
+      || (options->directory != NULL && !leads_to (pid, "cwd", options->directory)))
+    return FALSE;
+  if (environment != NULL && g_environ_getenv (environment, "CLUSTER_RESOURCE_ID") != NULL)
+    return FALSE;
+  for (guint i = 0; options->environment != NULL && options->environment[i] != NULL; i++)
+    if (environment == NULL || !g_strv_contains ((const char *const *) environment, options->environment[i]))
+      return FALSE;
+  return TRUE;
+}
+
+/* A daemon may have changed its command line. The file alone proves nothing: it may be stale, or come from another
+ * node. */
+static int
+find_by_pid_file (const ApplicationOptions *options)
+{
+  g_autofree char *text = NULL;
+  int pid = options->pid_file != NULL && g_file_get_contents (options->pid_file, &text, NULL, NULL)
+              ? (int) g_ascii_strtoll (text, NULL, 10)
+              : 0;
+
+  return pid > 1 && runs_program (pid, options->argv[0]) && has_surroundings (options, pid) ? pid : 0;
+}
+
+static gboolean
+matches (const ApplicationOptions *options, int pid)
+{
+  g_auto(GStrv) argv = read_words (pid, "cmdline");
+
+  return has_command_line (options, pid, argv) && has_surroundings (options, pid);
+}
+
+/* Returns: (transfer full) (element-type int): the main process of each copy; workers that it forked are not listed */
+GArray *
+application_probe_find (const ApplicationOptions *options)
+{
+  GArray *pids = g_array_new (FALSE, FALSE, sizeof (int));
+  g_autoptr(GArray) commands = NULL;
+  int daemon = find_by_pid_file (options);
+
+  if (daemon != 0)
+    return g_array_append_val (pids, daemon);
+  commands = list_commands ();
+  for (guint i = 0; i < commands->len; i++)
+    {
+      const Command *command = &g_array_index (commands, Command, i);
+      ClusterProcessIdentity identity;
+
+      if (has_command_line (options, command->pid, command->argv) && matches (options, command->pid)
+          && cluster_process_identify (command->pid, &identity) && identity.parent != getpid ()
+          && !matches (options, identity.parent))
+        g_array_append_val (pids, command->pid);
+    }
+  return pids;
+}
+
+ClusterProbeResult
+application_probe (ClusterResource *resource, char **finding, GError **error)
+{
+  g_autoptr(ApplicationOptions) options = application_options_read (resource, NULL);
+  g_autoptr(GArray) pids = options != NULL ? application_probe_find (options) : NULL;
+
+  if (pids == NULL || pids->len == 0)
+    return CLUSTER_PROBE_STOPPED;
+  *finding = g_strdup_printf (_("process %d runs '%.256s'"), g_array_index (pids, int, 0), options->argv[0]);
+  return pids->len == 1 ? CLUSTER_PROBE_RUNNING : CLUSTER_PROBE_PARTIAL;
+}

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "application-options.h"
+
+G_BEGIN_DECLS
+
+ClusterProbeResult application_probe (ClusterResource *resource, char **finding, GError **error);
+GArray *application_probe_find (const ApplicationOptions *options);
+
+G_END_DECLS

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <linux/if_addr.h>
+#include <netinet/in.h>
+#include <string.h>
+
+#include "address-place.h"
+#include "address-probe.h"
+#include "cluster-resource-private.h"
+
+/*
+ * A copy is the address with the cluster's mark, or without it when somebody added it as a virtual IP address: by hand,
+ * by keepalived or by IPaddr2. The node's own addresses are never a copy.
+ */
+
+static gboolean
+is_node_address (ClusterResource *resource, const AddressOptions *options)
+{
+  for (guint i = 0; resource->node_addresses != NULL && resource->node_addresses[i] != NULL; i++)
+    {
+      g_autoptr(GInetAddress) address = g_inet_address_new_from_string (resource->node_addresses[i]);
+      gsize size = address_options_get_size (options);
+
+      if (address != NULL && g_inet_address_get_native_size (address) == size
+          && memcmp (g_inet_address_to_bytes (address), options->bytes, size) == 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether the interface had another address in that subnet before. The kernel lists IPv4 addresses oldest first, and
+ * IPv6 addresses newest first. */
+static gboolean
+is_additional (const AddressOptions *options, const AddressEntry *found)
+{
+  g_autoptr(GArray) entries = address_kernel_list_entries (options->family, NULL);
+
+  for (guint i = 0; entries != NULL && i < entries->len; i++)
+    {
+      const AddressEntry *entry =
+        &g_array_index (entries, AddressEntry, options->family == AF_INET ? i : entries->len - 1 - i);
+
+      if (entry->index != found->index)
+        continue;
+      if (memcmp (entry->bytes, found->bytes, address_options_get_size (options)) == 0)
+        return FALSE;
+      if (!entry->is_ours && address_place_is_in_subnet (options, entry))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+find_copy (ClusterResource *resource, const AddressOptions *options, AddressPlace *place)
+{
+  if (!address_place_find (options, place, NULL) || !place->is_found)
+    return FALSE;
+  return place->found.is_ours
+         || (place->found.index == place->link.index && (place->found.flags & IFA_F_PERMANENT) != 0
+             && !is_node_address (resource, options) && is_additional (options, &place->found));
+}
+
+ClusterProbeResult
+address_probe (ClusterResource *resource, char **finding, GError **error)
+{
+  g_autoptr(AddressOptions) options = address_options_read (resource, NULL);
+  AddressPlace place;
+
+  if (options == NULL || !find_copy (resource, options, &place))
+    return CLUSTER_PROBE_STOPPED;
+  *finding = g_strdup_printf (_("%s is configured on '%s'"), options->text, place.link.name);
+  return (place.found.flags & IFA_F_DADFAILED) == 0 && address_kernel_is_usable (&place.link) ? CLUSTER_PROBE_RUNNING
+                                                                                              : CLUSTER_PROBE_PARTIAL;
+}
+
+/* Puts the cluster's mark on the copy that a probe found, so that online and offline treat it as theirs. Does nothing
+ * if no copy was found. */
+gboolean
+address_probe_claim (ClusterResource *resource, const AddressOptions *options, GError **error)
+{
+  AddressPlace place;
+  AddressEntry marked;
+
+  if (!cluster_resource_was_found (resource) || !find_copy (resource, options, &place) || place.found.is_ours)
+    return TRUE;
+  place.found.flags = (place.found.flags & IFA_F_NOPREFIXROUTE) | (options->family == AF_INET6 ? IFA_F_NODAD : 0);
+  if (address_kernel_mark (&place.found) && address_place_fetch (options, &marked, NULL))
+    return TRUE;
+  /* Older kernels cannot change the mark of an IPv4 address. Open connections survive this gap. */
+  return address_kernel_remove (&place.found, error) && address_kernel_add (&place.found, error);
+}

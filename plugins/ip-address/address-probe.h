@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "address-options.h"
+
+G_BEGIN_DECLS
+
+ClusterProbeResult address_probe (ClusterResource *resource, char **finding, GError **error);
+gboolean address_probe_claim (ClusterResource *resource, const AddressOptions *options, GError **error);
+
+G_END_DECLS

@@ -1,0 +1,374 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-event.h"
+#include "cs-placement.h"
+#include "cs-probe-state.h"
+
+/*
+ * Decides from the answers of all nodes whether a group may start. The owner also decides which copies are adopted and
+ * which must stop. Answers only ever delay a start or lead to an ordinary conditional change of owner, so a lost or
+ * wrong answer cannot give a group two owners.
+ */
+
+typedef struct
+{
+  CsEngine *engine;
+  CsGroup *group;
+  GPtrArray *nodes;
+  GPtrArray *starting; /* CsResource: down, with the desired state online */
+  CsNode *owner;       /* (nullable) */
+  char *why;           /* (nullable) (owned): why the group may not start */
+  gboolean is_blocked;
+} Decision;
+
+/* Steady time until which a start waits for the node's answer; 0: it does not wait. */
+static gint64
+get_wait (CsEngine *self, CsResource *resource, CsNode *node)
+{
+  CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, node->id);
+  gint64 until_us = peer != NULL && peer->joined_us != 0 ? peer->joined_us + CS_PROBE_JOIN_US : 0;
+
+  if (cs_probe_get_answer (self, resource, node) != NULL || !cs_probe_applies (self, resource, node))
+    return 0;
+  if (cs_probe_get_entry (self, resource)->is_awaited && (node->is_local || cs_node_is_admitted (node)))
+    until_us = MAX (until_us, cs_probe_get_deadline (self, resource, node));
+  return until_us;
+}
+
+/* Returns: whether an answer is still waited for */
+static gboolean
+await_answers (Decision *decision)
+{
+  CsEngine *self = decision->engine;
+  CsResource *late_resource = NULL;
+  CsNode *late_node = NULL;
+
+  for (guint i = 0; i < decision->starting->len; i++)
+    for (guint j = 0; j < decision->nodes->len; j++)
+      {
+        CsResource *resource = decision->starting->pdata[i];
+        gint64 until_us = get_wait (self, resource, decision->nodes->pdata[j]);
+
+        if (until_us > self->now.steady_us)
+          {
+            cs_timers_set (self->timers, CS_TIMER_PROBE, decision->group->id, until_us);
+            decision->why = g_strdup (_("waiting for the probes that check whether it already runs"));
+            return TRUE;
+          }
+        if (until_us != 0 && cs_probe_get_entry (self, resource)->is_awaited)
+          {
+            late_resource = resource;
+            late_node = decision->nodes->pdata[j];
+          }
+      }
+  if (late_node != NULL && cs_ownership_is_mine (self, decision->group))
+    cs_probe_record (self, late_resource, CS_EVENT_WARNING, "probe-unanswered",
+                     _("Node “%s” did not answer the probe in time. Continuing without its answer"),
+                        cs_node_get_name (late_node));
+  for (guint i = 0; i < decision->starting->len; i++)
+    cs_probe_get_entry (self, decision->starting->pdata[i])->is_awaited = FALSE;
+  return FALSE;
+}
+
+static guint
+count_copies (Decision *decision, CsResource *resource)
+{
+  guint count = 0;
+
+  for (guint i = 0; i < decision->nodes->len; i++)
+    count += cs_probe_get_copy (decision->engine, resource, decision->nodes->pdata[i]) != NULL ? 1 : 0;
+  return count;
+}
+
+/* A provider that cannot be probed gets the benefit of the doubt. Providers were rated before their dependents. */
+static gboolean
+is_provided (Decision *decision, CsResource *provider, CsNode *node)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (decision->engine, provider);
+  const CsProbeAnswer *answer = cs_probe_get_answer (decision->engine, provider, node);
+
+  if (!cs_probe_is_desired (provider))
+    return FALSE;
+  if (provider->state == CS_RESOURCE_ONLINE || provider->state == CS_RESOURCE_ONLINE_PENDING)
+    return node == decision->owner;
+  if (answer == NULL || answer->result == CS_PROBE_SHARED || answer->result == CS_PROBE_UNKNOWN
+      || answer->result == CS_PROBE_SKIPPED)
+    return TRUE;
+  return entry->pass == decision->engine->probes->last_pass && entry->is_adoptable;
+}
+
+/* A copy that started without its disk or its address must be restarted. */
+static gboolean
+has_providers (Decision *decision, CsResource *resource, CsNode *node)
+{
+  for (guint i = 0; resource->expression != NULL && i < resource->expression->clauses->len; i++)
+    {
+      GPtrArray *clause = resource->expression->clauses->pdata[i];
+      gboolean holds = FALSE;
+
+      for (guint j = 0; j < clause->len && !holds; j++)
+        {
+          CsResource *provider = cs_model_get_resource (decision->engine->model, clause->pdata[j]);
+
+          holds = provider != NULL && is_provided (decision, provider, node);
+        }
+      if (!holds)
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* Sets is_adoptable of every starting resource for @node. Returns: how many of them can be adopted there */
+static guint
+rate_node (Decision *decision, CsNode *node)
+{
+  CsEngine *self = decision->engine;
+  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autofree char *why_not =
+    cs_standing_is_alone (self) ? NULL : cs_placement_why_not (placement, decision->group, node);
+  gboolean is_allowed = why_not == NULL && !cs_ownership_is_moving (decision->group);
+  guint count = 0;
+
+  self->probes->last_pass++;
+  for (guint i = 0; i < decision->starting->len; i++)
+    {
+      CsResource *resource = decision->starting->pdata[i];
+      CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+      const CsProbeAnswer *copy = cs_probe_get_copy (self, resource, node);
+      gboolean is_running =
+        copy != NULL && (copy->result == CS_PROBE_RUNNING || (copy->result == CS_PROBE_PRESUMED && entry->was_stopped));
+
+      entry->pass = self->probes->last_pass;
+      entry->is_adoptable = is_allowed && is_running && !entry->is_rejected && entry->own.rejected_revision == 0
+                            && count_copies (decision, resource) == 1 && has_providers (decision, resource, node);
+      count += entry->is_adoptable ? 1 : 0;
+    }
+  return count;
+}
+
+static gboolean
+is_all_down (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResourceRun *run = cs_engine_resource_run (group->resources->pdata[i]);
+
+      if (!cs_probe_is_down (run->here) || run->is_left)
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* Returns: (nullable): the node on which most copies can be adopted; the owner wins a tie */
+static CsNode *
+choose_node (Decision *decision)
+{
+  CsNode *best = decision->owner;
+  guint best_count = rate_node (decision, best);
+
+  for (guint i = 0; i < decision->nodes->len && is_all_down (decision->group); i++)
+    {
+      CsNode *node = decision->nodes->pdata[i];
+      guint count = node != decision->owner ? rate_node (decision, node) : 0;
+
+      if (count > best_count)
+        {
+          best = node;
+          best_count = count;
+        }
+    }
+  return best;
+}
+
+static void
+hand_over (Decision *decision, CsNode *node)
+{
+  CsEngine *self = decision->engine;
+  CsGroup *group = decision->group;
+  CsTransaction *change = cs_engine_new_change (self, NULL);
+  g_autofree char *message = g_strdup_printf (_("Group “%s” was given to node “%s”, where it already runs"),
+                                                 cs_group_get_name (group), cs_node_get_name (node));
+  GVariantDict inputs;
+
+  g_variant_dict_init (&inputs, NULL);
+  g_variant_dict_insert (&inputs, "node", "s", cs_node_get_name (node));
+  cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
+  cs_ownership_require_node (self, change, node);
+  cs_ownership_give (self, change, group, node);
+  cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "ChosenOwner");
+  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "group-moved", group->path,
+                                                  cs_group_get_name (group), "AlreadyRunning",
+                                                  g_variant_dict_end (&inputs), message));
+  cs_moves_commit (self, group, change);
+}
+
+/* The group stays here: every copy must stop, except those on this node that can be adopted. */
+static void
+reject_copies (Decision *decision)
+{
+  CsEngine *self = decision->engine;
+
+  rate_node (decision, decision->owner);
+  for (guint i = 0; i < decision->starting->len; i++)
+    {
+      CsResource *resource = decision->starting->pdata[i];
+      CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+      gboolean is_elsewhere =
+        count_copies (decision, resource) > (cs_probe_get_copy (self, resource, decision->owner) != NULL ? 1U : 0U);
+
+      entry->is_rejected = cs_probes_has_copy (self, resource) && !entry->is_adoptable;
+      if (is_elsewhere && entry->own.rejected_revision < cs_ownership_get_token (self, decision->group))
+        {
+          entry->own.rejected_revision = cs_model_get_revision (self->model);
+          cs_probe_publish (self, resource);
+        }
+    }
+}
+
+static void
+decide_as_owner (Decision *decision)
+{
+  CsEngine *self = decision->engine;
+  g_autofree char *why_not = cs_standing_why_no_start (self);
+  GPtrArray *ordered;
+  CsNode *node;
+
+  if (why_not != NULL || cs_engine_group_run (decision->group)->is_change_asked)
+    {
+      decision->why = g_strdup (_("a copy already runs, and the cluster is deciding whether to adopt it"));
+      return;
+    }
+  ordered = cs_dependencies_order (self, decision->starting);
+  g_ptr_array_unref (decision->starting);
+  decision->starting = ordered;
+  node = choose_node (decision);
+  if (node == decision->owner)
+    {
+      reject_copies (decision);
+      return;
+    }
+  hand_over (decision, node);
+  decision->why =
+    g_strdup_printf (_("it already runs on node “%s”, which is about to adopt it"), cs_node_get_name (node));
+}
+
+static void
+note_obstacle (Decision *decision, CsResource *resource, CsNode *node, const CsProbeAnswer *copy)
+{
+  const char *name = cs_resource_get_name (resource);
+  gboolean is_blocked = copy->is_kept || copy->result == CS_PROBE_STUCK;
+
+  if (decision->is_blocked || (decision->why != NULL && !is_blocked))
+    return;
+  g_free (decision->why);
+  decision->is_blocked = is_blocked;
+  if (copy->result == CS_PROBE_STUCK)
+    decision->why = g_strdup_printf (
+      _("a stray copy of “%s” on node “%s” cannot be stopped. Stop it there. If it is not a copy, run: "
+                                       "cluster resource set %s OnStrayCopy=ignore"),
+         name, cs_node_get_name (node), name);
+  else if (copy->is_kept)
+    decision->why = g_strdup_printf (
+      _("a stray copy of “%s” on node “%s” is left running during maintenance or a hold. Stop it there, then run: "
+                                       "cluster resource probe %s"),
+         name, cs_node_get_name (node), name);
+  else
+    decision->why =
+      g_strdup_printf (_("waiting for a stray copy of “%s” on node “%s” to stop"), name, cs_node_get_name (node));
+}
+
+/* Every copy of a starting resource is an obstacle, unless the owner is about to adopt it. */
+static void
+find_obstacles (Decision *decision)
+{
+  for (guint i = 0; i < decision->starting->len; i++)
+    for (guint j = 0; j < decision->nodes->len; j++)
+      {
+        CsResource *resource = decision->starting->pdata[i];
+        CsNode *node = decision->nodes->pdata[j];
+        const CsProbeAnswer *copy = cs_probe_get_copy (decision->engine, resource, node);
+
+        if (copy != NULL
+            && (node != decision->owner || !cs_probe_result_is_found (copy->result) || copy->is_kept
+                || cs_probe_get_entry (decision->engine, resource)->is_rejected))
+          note_obstacle (decision, resource, node, copy);
+      }
+}
+
+/* Fills in the starting resources. Returns: whether any node has a copy of any resource of the group */
+static gboolean
+collect (Decision *decision)
+{
+  CsEngine *self = decision->engine;
+  gboolean has_copies = FALSE;
+
+  for (guint i = 0; i < decision->group->resources->len; i++)
+    {
+      CsResource *resource = decision->group->resources->pdata[i];
+      CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+      gboolean is_up = resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING;
+      guint n_copies = count_copies (decision, resource);
+
+      if (is_up || !cs_probe_is_desired (resource))
+        entry->is_awaited = FALSE;
+      else
+        g_ptr_array_add (decision->starting, resource);
+      if (n_copies == 0 && entry->own.rejected_revision != 0)
+        {
+          entry->own.rejected_revision = 0;
+          cs_probe_publish (self, resource);
+        }
+      has_copies |= n_copies > 0;
+    }
+  return has_copies;
+}
+
+static void
+set_gate (Decision *decision, gboolean has_copies)
+{
+  CsEngine *self = decision->engine;
+  CsProbeGate *gate = cs_probe_watch_group (self, decision->group);
+
+  if (g_strcmp0 (gate->why, decision->why) != 0 && cs_ownership_is_mine (self, decision->group))
+    cs_engine_group_run (decision->group)->is_dirty_whole = TRUE;
+  g_free (gate->why);
+  gate->why = g_steal_pointer (&decision->why);
+  gate->is_blocked = decision->is_blocked;
+  if (gate->why != NULL || has_copies)
+    return;
+  cs_timers_clear (self->timers, CS_TIMER_PROBE, decision->group->id);
+  g_hash_table_remove (self->probes->gates, decision->group->id);
+}
+
+/* Runs on every node whenever the group is examined. It costs one lookup while there are no probes and no copies. */
+void
+cs_probes_look_at_group (CsEngine *self, CsGroup *group)
+{
+  Decision decision = { .engine = self, .group = group };
+  gboolean has_copies;
+
+  if ((!g_hash_table_contains (self->probes->gates, group->id) && self->now.steady_us >= self->probes->joins_end_us)
+      || !cs_probe_is_enabled (self) || self->probes->is_start_due)
+    return;
+  decision.nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  decision.starting = g_ptr_array_new ();
+  decision.owner = cs_model_get_node (
+    self->model, cs_standing_is_alone (self) ? cs_model_get_local_node_id (self->model) : cs_group_get_owner (group));
+  has_copies = collect (&decision);
+  if (!await_answers (&decision) && has_copies)
+    {
+      if (decision.owner != NULL && decision.owner->is_local)
+        decide_as_owner (&decision);
+      if (decision.why == NULL)
+        find_obstacles (&decision);
+    }
+  for (guint i = 0; i < group->resources->len && has_copies; i++)
+    if (cs_probes_has_copy (self, group->resources->pdata[i]))
+      cs_probe_stray_look (self, group->resources->pdata[i]);
+  set_gate (&decision, has_copies);
+  g_ptr_array_unref (decision.starting);
+  g_ptr_array_unref (decision.nodes);
+}

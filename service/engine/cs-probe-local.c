@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-event.h"
+#include "cs-probe-state.h"
+
+/* Runs the probes of this node. */
+
+/* Bounds the load, and the number of probes that an urgent order can find in front of it. */
+#define IN_FLIGHT_MAX 64
+
+static void
+answer (CsEngine *self, CsResource *resource, CsProbeResult result, const char *message)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+
+  entry->serial = 0;
+  entry->own.revision = entry->begun_revision;
+  entry->was_stopped |= result == CS_PROBE_STOPPED;
+  g_free (entry->own.message);
+  entry->own.message = g_strdup (message);
+  cs_probe_set_result (self, resource, result);
+}
+
+static void
+give_probe (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+  CsAction *action = g_new0 (CsAction, 1);
+
+  entry->serial = ++self->probes->last_serial;
+  self->probes->in_flight++;
+  action->kind = CS_ACTION_ORDER;
+  action->order =
+    cs_order_new (CS_ORDER_PROBE, resource->id, entry->serial, cs_monitoring_config (self, resource, FALSE));
+  g_ptr_array_add (self->actions, action);
+}
+
+static void
+begin (CsEngine *self, CsResource *resource, CsNode *here)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+  CsResourceRun *run = cs_engine_resource_run (resource);
+
+  entry->is_queued = entry->has_twin = FALSE;
+  entry->begun_revision = cs_model_get_revision (self->model);
+  if (g_hash_table_contains (self->probes->stopping, resource->id))
+    entry->own.revision = entry->begun_revision;
+  else if (resource->type == NULL || !resource->type->is_available) /* it is probed when its module is known */
+    entry->own.result = CS_PROBE_NONE;
+  else if (!cs_probe_applies (self, resource, here))
+    answer (self, resource, CS_PROBE_SKIPPED, NULL);
+  else if (!cs_probe_is_down (run->here) || run->is_left)
+    {
+      entry->own.revision = entry->begun_revision;
+      cs_probe_set_result (self, resource, CS_PROBE_MANAGED);
+    }
+  else
+    give_probe (self, resource);
+}
+
+/* Runs in every turn, before the groups are examined. */
+void
+cs_probes_look (CsEngine *self)
+{
+  CsProbes *probes = self->probes;
+  CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+
+  if (here == NULL || !self->is_started || !cs_probe_is_enabled (self))
+    return;
+  cs_probes_look_at_members (self);
+  cs_probe_stray_follow (self);
+  while (probes->in_flight < IN_FLIGHT_MAX && !g_queue_is_empty (&probes->queue) && !self->is_shutting_down)
+    {
+      g_autofree char *id = g_queue_pop_head (&probes->queue);
+      CsResource *resource = cs_model_get_resource (self->model, id);
+
+      if (resource != NULL)
+        begin (self, resource, here);
+    }
+}
+
+/* Every probe order gets exactly one %CS_REPORT_PROBED. */
+void
+cs_probes_report (CsEngine *self, CsReport *report)
+{
+  CsResource *resource = cs_model_get_resource (self->model, report->resource_id);
+  CsProbeEntry *entry = resource != NULL ? cs_probe_get_entry (self, resource) : NULL;
+
+  self->probes->in_flight -= self->probes->in_flight > 0 ? 1 : 0;
+  cs_probe_get_peer (self, cs_model_get_local_node_id (self->model), 0)->heard_us = self->now.steady_us;
+  if (entry == NULL || entry->serial != report->run)
+    return;
+  /* Twins are searched only after a hit, which is rare. The second probe tells the monitor about the twin. */
+  if (cs_probe_result_is_found (report->probe) && !entry->has_twin && cs_probe_find_twin (self, resource))
+    {
+      entry->has_twin = TRUE;
+      give_probe (self, resource);
+      return;
+    }
+  if (report->probe == CS_PROBE_UNKNOWN && entry->own.result != CS_PROBE_UNKNOWN)
+    cs_probe_record (self, resource, CS_EVENT_WARNING, "probe-failed",
+                     _("The probe failed on node “%s”, so a copy there would not be noticed: %s"),
+                        cs_probe_get_local_name (self),
+                        report->message != NULL ? report->message : _("no reason was given"));
+  answer (self, resource, report->probe, report->message);
+}

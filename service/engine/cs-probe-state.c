@@ -1,0 +1,356 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-dictionary.h"
+#include "cs-event.h"
+#include "cs-probe-state.h"
+
+/* The probe results of all nodes, and the questions that can be answered from them. */
+
+void
+cs_probe_answer_free (gpointer data)
+{
+  g_free (((CsProbeAnswer *) data)->message);
+  g_free (data);
+}
+
+static void
+entry_free (gpointer data)
+{
+  g_free (((CsProbeEntry *) data)->own.message);
+  g_free (data);
+}
+
+static void
+peer_free (gpointer data)
+{
+  g_hash_table_unref (((CsProbePeer *) data)->answers);
+  g_free (data);
+}
+
+static void
+gate_free (gpointer data)
+{
+  g_free (((CsProbeGate *) data)->why);
+  g_free (data);
+}
+
+CsProbes *
+cs_probes_new (void)
+{
+  CsProbes *self = g_new0 (CsProbes, 1);
+
+  self->entries = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, entry_free);
+  self->peers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, peer_free);
+  self->gates = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, gate_free);
+  self->changed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->stopping = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_queue_init (&self->queue);
+  return self;
+}
+
+void
+cs_probes_free (CsProbes *self)
+{
+  g_hash_table_unref (self->entries);
+  g_hash_table_unref (self->peers);
+  g_hash_table_unref (self->gates);
+  g_hash_table_unref (self->changed);
+  g_hash_table_unref (self->stopping);
+  g_queue_clear_full (&self->queue, g_free);
+  g_free (self);
+}
+
+CsProbeEntry *
+cs_probe_get_entry (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = g_hash_table_lookup (self->probes->entries, resource->id);
+
+  if (entry == NULL)
+    {
+      entry = g_new0 (CsProbeEntry, 1);
+      g_hash_table_insert (self->probes->entries, g_strdup (resource->id), entry);
+    }
+  return entry;
+}
+
+/* A higher @incarnation discards the answers of the node's previous service. */
+CsProbePeer *
+cs_probe_get_peer (CsEngine *self, const char *node, guint64 incarnation)
+{
+  CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, node);
+
+  if (peer == NULL || incarnation > peer->incarnation)
+    {
+      peer = g_new0 (CsProbePeer, 1);
+      peer->incarnation = incarnation;
+      peer->answers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, cs_probe_answer_free);
+      g_hash_table_insert (self->probes->peers, g_strdup (node), peer);
+    }
+  return peer;
+}
+
+/* Makes cs_probes_look_at_group() examine the group until nothing is left to do. */
+CsProbeGate *
+cs_probe_watch_group (CsEngine *self, CsGroup *group)
+{
+  CsProbeGate *gate = g_hash_table_lookup (self->probes->gates, group->id);
+
+  if (gate == NULL)
+    {
+      gate = g_new0 (CsProbeGate, 1);
+      g_hash_table_insert (self->probes->gates, g_strdup (group->id), gate);
+    }
+  return gate;
+}
+
+/* This node's answer has changed. */
+void
+cs_probe_publish (CsEngine *self, CsResource *resource)
+{
+  if (!cs_standing_is_alone (self))
+    g_hash_table_add (self->probes->changed, g_strdup (resource->id));
+  if (resource->group == NULL)
+    return;
+  cs_probe_watch_group (self, resource->group);
+  cs_engine_touch_resource (self, resource);
+}
+
+void
+cs_probe_set_result (CsEngine *self, CsResource *resource, CsProbeResult result)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+
+  entry->own.result = result;
+  entry->own.is_kept = FALSE;
+  entry->is_rejected = FALSE;
+  cs_probe_publish (self, resource);
+}
+
+const char *
+cs_probe_get_local_name (CsEngine *self)
+{
+  const char *name = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_model_get_local_node_id (self->model));
+
+  return name != NULL ? name : "";
+}
+
+void
+cs_probe_record (CsEngine *self, CsResource *resource, const char *severity, const char *kind, const char *format, ...)
+{
+  g_autofree char *message = NULL;
+  va_list arguments;
+
+  va_start (arguments, format);
+  message = g_strdup_vprintf (format, arguments);
+  va_end (arguments);
+  cs_engine_record (self, cs_event_new (self->now.wall_us, severity, kind, resource->path,
+                                        cs_resource_get_name (resource), NULL, NULL, message));
+}
+
+/* Whether this node has announced that it probes. The other nodes then rely on its answers. */
+gboolean
+cs_probe_is_enabled (CsEngine *self)
+{
+  CsMember *here;
+
+  if (cs_standing_is_alone (self))
+    return TRUE;
+  here = cs_membership_find (self->standing.membership, cs_model_get_local_node_id (self->model));
+  return here != NULL && here->can_probe;
+}
+
+gboolean
+cs_probe_is_down (CsResourceState state)
+{
+  return state == CS_RESOURCE_OFFLINE || state == CS_RESOURCE_FAILED;
+}
+
+/* The desired state according to the database alone, so that all nodes agree on it. */
+gboolean
+cs_probe_is_desired (CsResource *resource)
+{
+  const char *own = cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE);
+
+  if (resource->group == NULL)
+    return FALSE;
+  if (g_str_equal (own, "group"))
+    return cs_properties_get_boolean (&resource->group->properties, CS_GROUP_PERSISTENT_STATE);
+  return g_str_equal (own, "online");
+}
+
+/* Whether @node is expected to probe the resource. */
+gboolean
+cs_probe_applies (CsEngine *self, CsResource *resource, CsNode *node)
+{
+  g_autofree const char **possible = NULL;
+  CsMember *member;
+
+  if (g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_ON_STRAY_COPY), "ignore")
+      || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
+    return FALSE;
+  possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
+  if (possible[0] != NULL && !g_strv_contains (possible, node->id))
+    return FALSE;
+  if (resource->type != NULL && resource->type->is_available && !resource->type->can_probe)
+    return FALSE;
+  if (node->is_local)
+    return resource->type != NULL && resource->type->is_available;
+  member = cs_standing_is_alone (self) ? NULL : cs_membership_find (self->standing.membership, node->id);
+  if (member == NULL || !member->can_probe || !member->can_host)
+    return FALSE;
+  /* A node that has just booted may not have listed its types yet. */
+  return cs_standing_has_type (self, node->id, cs_resource_get_type_name (resource))
+         || self->now.steady_us < cs_probe_get_peer (self, node->id, node->incarnation)->joined_us + CS_PROBE_JOIN_US;
+}
+
+static gboolean
+has_same_identity (CsResource *one, CsResource *other)
+{
+  for (const ClusterPropertySpec *spec = one->type->specs; spec != NULL && spec->name != NULL; spec++)
+    if ((spec->flags & CLUSTER_PROPERTY_RESTART) != 0)
+      {
+        GVariant *first = g_hash_table_lookup (one->private_properties, spec->name);
+        GVariant *second = g_hash_table_lookup (other->private_properties, spec->name);
+
+        if (first == NULL || second == NULL ? first != second : !g_variant_equal (first, second))
+          return FALSE;
+      }
+  return TRUE;
+}
+
+static gboolean
+belongs_here (CsEngine *self, CsResource *resource)
+{
+  return cs_probe_is_desired (resource) && cs_ownership_is_mine (self, resource->group);
+}
+
+/* Whether a copy on this node could be another resource's: the same unit may be configured in two groups that run on
+ * different nodes. */
+gboolean
+cs_probe_find_twin (CsEngine *self, CsResource *resource)
+{
+  g_autoptr(GPtrArray) all = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  gboolean is_at_home = belongs_here (self, resource);
+
+  for (guint i = 0; i < all->len && resource->type != NULL; i++)
+    {
+      CsResource *other = all->pdata[i];
+
+      if (other == resource || other->type != resource->type || !has_same_identity (resource, other))
+        continue;
+      if (!cs_probe_is_down (cs_engine_resource_run (other)->here) || (!is_at_home && belongs_here (self, other)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Returns: (nullable): the node's answer, unless it is outdated or the node is absent */
+const CsProbeAnswer *
+cs_probe_get_answer (CsEngine *self, CsResource *resource, CsNode *node)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+  const CsProbeAnswer *answer = &entry->own;
+
+  if (!node->is_local)
+    {
+      CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, node->id);
+
+      answer = peer != NULL && node->is_up && peer->incarnation >= node->incarnation
+                 ? g_hash_table_lookup (peer->answers, resource->id)
+                 : NULL;
+    }
+  if (answer == NULL || answer->result == CS_PROBE_NONE)
+    return NULL;
+  return answer->revision >= entry->needed_revision || answer->result == CS_PROBE_STOPPING
+             || answer->result == CS_PROBE_STUCK
+           ? answer
+           : NULL;
+}
+
+/* Returns: (nullable): the node's answer if it has a copy that the cluster did not start */
+const CsProbeAnswer *
+cs_probe_get_copy (CsEngine *self, CsResource *resource, CsNode *node)
+{
+  const CsProbeAnswer *answer = cs_probe_get_answer (self, resource, node);
+
+  if (answer == NULL)
+    return NULL;
+  return cs_probe_result_is_found (answer->result) || answer->result == CS_PROBE_STOPPING
+             || answer->result == CS_PROBE_STUCK
+           ? answer
+           : NULL;
+}
+
+/* Steady time until which the node's answer to the last trigger is waited for. A node that works through many probes
+ * gets more time. */
+gint64
+cs_probe_get_deadline (CsEngine *self, CsResource *resource, CsNode *node)
+{
+  CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, node->id);
+
+  return MAX (cs_probe_get_entry (self, resource)->asked_us, peer != NULL ? peer->heard_us : 0) + CS_PROBE_SILENCE_US;
+}
+
+/* Whether the next online or offline order is for a copy that a probe found on this node. */
+gboolean
+cs_probes_has_copy (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = g_hash_table_lookup (self->probes->entries, resource->id);
+
+  return entry != NULL && cs_probe_result_is_found (entry->own.result) && entry->own.revision >= entry->needed_revision;
+}
+
+/* Adds what the monitor needs for a probe, or for a copy that was found; see #CsOrder. */
+void
+cs_probes_add_config (CsEngine *self, CsResource *resource, GVariantBuilder *config)
+{
+  CsProbeEntry *entry = g_hash_table_lookup (self->probes->entries, resource->id);
+  CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+  gboolean has_copy = cs_probes_has_copy (self, resource);
+
+  if (entry == NULL || here == NULL || (entry->serial == 0 && !has_copy))
+    return;
+  if (has_copy)
+    cs_dictionary_add (config, "Found", g_variant_new_boolean (TRUE));
+  cs_dictionary_add (config, "Twin", g_variant_new_boolean (entry->has_twin));
+  cs_dictionary_add (config, "NodeAddresses", cs_properties_get (&here->properties, CS_NODE_ADDRESSES));
+}
+
+/* The cluster starts or stops the resource on this node. A probe that is still running could see either state, so its
+ * result is dropped. */
+void
+cs_probes_note_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
+{
+  CsProbeEntry *entry = g_hash_table_lookup (self->probes->entries, resource->id);
+  gboolean has_copy = cs_probes_has_copy (self, resource);
+
+  if (entry == NULL || kind == CS_ORDER_UPDATE || (entry->serial == 0 && !cs_probe_result_is_found (entry->own.result)))
+    return;
+  if (kind == CS_ORDER_ONLINE && has_copy)
+    cs_probe_record (self, resource, CS_EVENT_NOTICE, "resource-adopted",
+                     _("Already running on node “%s” and adopted without a restart"), cs_probe_get_local_name (self));
+  entry->serial = 0;
+  entry->own.revision = cs_model_get_revision (self->model);
+  cs_probe_set_result (self, resource, CS_PROBE_MANAGED);
+}
+
+/* Returns: (nullable): why no resource of the group may start now */
+const char *
+cs_probes_why_no_start (CsEngine *self, CsGroup *group)
+{
+  CsProbeGate *gate = group != NULL ? g_hash_table_lookup (self->probes->gates, group->id) : NULL;
+
+  return gate != NULL ? gate->why : NULL;
+}
+
+/* Whether a stray copy that the cluster cannot or may not stop keeps the group from starting. */
+gboolean
+cs_probes_is_blocked (CsEngine *self, CsGroup *group)
+{
+  CsProbeGate *gate = group != NULL ? g_hash_table_lookup (self->probes->gates, group->id) : NULL;
+
+  return gate != NULL && gate->is_blocked;
+}

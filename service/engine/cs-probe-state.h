@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-private.h"
+
+G_BEGIN_DECLS
+
+/* The state that the cs-probe-*.c files share. */
+
+/* A start waits this long for a node that delivers no probe results. */
+#define CS_PROBE_SILENCE_US (10 * G_TIME_SPAN_SECOND)
+
+/* A node that has just joined gets this long for its first probes. This is the most that a probe can delay a failover.
+ */
+#define CS_PROBE_JOIN_US (5 * G_TIME_SPAN_SECOND)
+
+/* The kind of the event that makes every node probe the event's object. */
+#define CS_PROBE_REQUESTED "probe-requested"
+
+/* What one node reports about one resource. */
+typedef struct
+{
+  CsProbeResult result;
+  guint64 revision;          /* of the database when the probe began */
+  guint64 rejected_revision; /* from the owner: when it decided that copies on other nodes must stop; 0: it has not */
+  guint64 number;            /* of the message that carried it */
+  gboolean is_kept;          /* the node leaves its copy running */
+  char *message;             /* (nullable): what was found, or why the probe failed */
+} CsProbeAnswer;
+
+/* Another node. */
+typedef struct
+{
+  guint64 incarnation;
+  gboolean is_member;
+  gboolean is_admitted;
+  gint64 joined_us;    /* steady time when it joined or was admitted */
+  gint64 heard_us;     /* steady time of its last new result */
+  GHashTable *answers; /* resource id -> CsProbeAnswer */
+} CsProbePeer;
+
+/* One resource. */
+typedef struct
+{
+  CsProbeAnswer own;
+  guint64 needed_revision; /* older answers do not count */
+  gint64 asked_us;         /* steady time of the last trigger */
+  guint64 serial;          /* of the probe order whose report counts; 0: none */
+  guint64 begun_revision;  /* of the database when that order was given */
+  gboolean is_desired;     /* its desired state is online */
+  gboolean is_awaited;     /* its next start waits for the answers */
+  gboolean is_queued;
+  gboolean is_offline_asked; /* an operator took it offline */
+  gboolean is_rejected;      /* the copy on this node must stop */
+  gboolean is_presumed;      /* the copy that is being stopped was %CS_PROBE_PRESUMED */
+  gboolean was_stopped;      /* some probe has answered "stopped", so its check can tell nodes apart */
+  gboolean has_twin;         /* another resource with the same identity belongs on this node */
+  guint pass;                /* for which @is_adoptable was computed */
+  gboolean is_adoptable;
+} CsProbeEntry;
+
+/* A group with probes under way or with stray copies. */
+typedef struct
+{
+  char *why;           /* (nullable): why its resources may not start */
+  gboolean is_blocked; /* only an operator can change that */
+} CsProbeGate;
+
+struct _CsProbes
+{
+  GHashTable *entries;  /* resource id -> CsProbeEntry */
+  GHashTable *peers;    /* node id -> CsProbePeer */
+  GHashTable *gates;    /* group id -> CsProbeGate */
+  GHashTable *changed;  /* ids of resources whose answer the other nodes have not been sent yet */
+  GHashTable *stopping; /* ids of resources whose stray copy is being stopped here */
+  GQueue queue;         /* ids of resources to probe */
+  guint in_flight;
+  guint64 last_serial;
+  guint64 last_number;
+  guint last_pass;
+  gint64 joins_end_us;   /* steady time until which some node counts as just joined */
+  gboolean is_start_due; /* the service has started and has not probed yet */
+  gboolean is_rejoin_due;
+  gboolean was_isolated; /* this node has lost its lease since it last probed everything */
+};
+
+void cs_probe_answer_free (gpointer data);
+CsProbeEntry *cs_probe_get_entry (CsEngine *engine, CsResource *resource);
+CsProbePeer *cs_probe_get_peer (CsEngine *engine, const char *node, guint64 incarnation);
+CsProbeGate *cs_probe_watch_group (CsEngine *engine, CsGroup *group);
+void cs_probe_publish (CsEngine *engine, CsResource *resource);
+void cs_probe_set_result (CsEngine *engine, CsResource *resource, CsProbeResult result);
+void cs_probe_record (CsEngine *engine,
+                      CsResource *resource,
+                      const char *severity,
+                      const char *kind,
+                      const char *format,
+                      ...) G_GNUC_PRINTF (5, 6);
+const char *cs_probe_get_local_name (CsEngine *engine);
+
+gboolean cs_probe_is_enabled (CsEngine *engine);
+gboolean cs_probe_is_down (CsResourceState state);
+gboolean cs_probe_is_desired (CsResource *resource);
+gboolean cs_probe_applies (CsEngine *engine, CsResource *resource, CsNode *node);
+gboolean cs_probe_find_twin (CsEngine *engine, CsResource *resource);
+const CsProbeAnswer *cs_probe_get_answer (CsEngine *engine, CsResource *resource, CsNode *node);
+const CsProbeAnswer *cs_probe_get_copy (CsEngine *engine, CsResource *resource, CsNode *node);
+gint64 cs_probe_get_deadline (CsEngine *engine, CsResource *resource, CsNode *node);
+
+/* cs-probe-stray.c: the copies on this node */
+void cs_probe_stray_look (CsEngine *engine, CsResource *resource);
+void cs_probe_stray_follow (CsEngine *engine);
+
+G_END_DECLS

@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-event.h"
+#include "cs-probe-state.h"
+
+/* What a node does with a copy that its own probe found: stop it, leave it running, or hold it for the owner of the
+ * group to decide. */
+
+static gboolean
+was_ever_started (CsResource *resource)
+{
+  return cs_engine_resource_run (resource)->starts.count > 0;
+}
+
+/* Returns: (nullable): why the cluster must not stop the copy, with the command that changes this */
+static char *
+why_kept (CsEngine *self, CsResource *resource)
+{
+  const char *name = cs_resource_get_name (resource);
+
+  if (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE))
+    return g_strdup_printf (
+      _("the resource is in maintenance. To end maintenance, run: cluster resource maintenance %s off"), name);
+  if (cs_group_is_held (resource->group))
+    return g_strdup_printf (_("its group is on hold. To release the group, run: cluster group release %s"),
+                               cs_group_get_name (resource->group));
+  if (!cs_probe_is_desired (resource) && !was_ever_started (resource)
+      && !cs_probe_get_entry (self, resource)->is_offline_asked)
+    return g_strdup_printf (
+      _("the cluster has never started this resource. To adopt the copy, run: cluster resource online %s. "
+                              "To stop it, run: cluster resource offline %s"),
+         name, name);
+  for (guint i = 0; i < resource->dependents->len; i++)
+    if (cs_probes_has_copy (self, resource->dependents->pdata[i])
+        && cs_probe_get_entry (self, resource->dependents->pdata[i])->own.is_kept)
+      return g_strdup_printf (_("a copy of “%s”, which depends on it, is left running"),
+                                 cs_resource_get_name (resource->dependents->pdata[i]));
+  return NULL;
+}
+
+static gboolean
+is_rejected_by (CsEngine *self, CsResource *resource, CsNode *owner)
+{
+  CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, owner->id);
+  const CsProbeAnswer *verdict = peer != NULL ? g_hash_table_lookup (peer->answers, resource->id) : NULL;
+
+  return verdict != NULL && verdict->rejected_revision != 0
+         && verdict->rejected_revision >= cs_probe_get_entry (self, resource)->needed_revision
+         && verdict->rejected_revision >= cs_ownership_get_token (self, resource->group);
+}
+
+static gboolean
+must_stop (CsEngine *self, CsResource *resource)
+{
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (resource->group));
+
+  if (!cs_probe_is_desired (resource) || cs_probe_get_entry (self, resource)->is_rejected)
+    return TRUE;
+  if (owner == NULL || cs_ownership_is_mine (self, resource->group) || cs_ownership_is_free (self, resource->group))
+    return FALSE;
+  if (!owner->is_up) /* it may still be running the resource */
+    return was_ever_started (resource);
+  return resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING
+         || is_rejected_by (self, resource, owner);
+}
+
+/* Dependents stop first, so their probes must have finished too. */
+static gboolean
+is_needed (CsEngine *self, CsResource *resource)
+{
+  for (guint i = 0; i < resource->dependents->len; i++)
+    {
+      CsResource *dependent = resource->dependents->pdata[i];
+      CsProbeEntry *entry = cs_probe_get_entry (self, dependent);
+
+      if (entry->is_queued || entry->serial != 0 || cs_probes_has_copy (self, dependent)
+          || g_hash_table_contains (self->probes->stopping, dependent->id))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static const char *
+get_finding (CsProbeEntry *entry)
+{
+  return entry->own.message != NULL ? entry->own.message : _("its probe reports it");
+}
+
+static void
+stop (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+  CsResourceRun *run = cs_engine_resource_run (resource);
+
+  cs_probe_record (self, resource, CS_EVENT_WARNING, "stray-copy",
+                   _("Stopping a stray copy on node “%s”, which the cluster did not start: %s"),
+                      cs_probe_get_local_name (self), get_finding (entry));
+  entry->is_presumed = entry->own.result == CS_PROBE_PRESUMED;
+  entry->has_twin = cs_probe_find_twin (self, resource);
+  if (cs_ownership_is_mine (self, resource->group))
+    cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING,
+                         _("stopping a copy that the cluster did not start"));
+  run->here = CS_RESOURCE_OFFLINE_PENDING;
+  cs_engine_give_order (self, resource, CS_ORDER_OFFLINE);
+  run->order_us = 0; /* the duration says nothing about an ordinary stop */
+  g_hash_table_add (self->probes->stopping, g_strdup (resource->id));
+  cs_probe_set_result (self, resource, CS_PROBE_STOPPING);
+}
+
+/* @resource: has a copy on this node, see cs_probes_has_copy() */
+void
+cs_probe_stray_look (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+  gboolean is_unwanted = must_stop (self, resource);
+  g_autofree char *why = is_unwanted ? why_kept (self, resource) : NULL;
+
+  if (entry->own.is_kept != (why != NULL))
+    {
+      entry->own.is_kept = why != NULL;
+      cs_probe_publish (self, resource);
+      if (why != NULL)
+        cs_probe_record (self, resource, CS_EVENT_WARNING, "stray-copy",
+                         _("A stray copy runs on node “%s” (%s). It is left running because %s"),
+                            cs_probe_get_local_name (self), get_finding (entry), why);
+    }
+  /* Without a lease the database may be outdated, and a stop that hangs would reset the node. */
+  if (is_unwanted && why == NULL && !is_needed (self, resource) && cs_standing_has_lease (self)
+      && !self->is_shutting_down)
+    stop (self, resource);
+}
+
+/* Returns: whether the stop has ended */
+static gboolean
+follow (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  gboolean is_doubtful = entry->is_presumed && !entry->was_stopped;
+
+  if (cs_probe_is_down (run->here) && !run->is_left)
+    {
+      if (entry->own.result == CS_PROBE_STOPPING)
+        cs_probe_record (self, resource, CS_EVENT_NOTICE, "stray-copy-stopped",
+                         _("The stray copy on node “%s” has stopped"), cs_probe_get_local_name (self));
+      g_free (entry->own.message);
+      entry->own.message = g_strdup (_("a stray copy was stopped"));
+      cs_probe_set_result (self, resource,
+                           is_doubtful ? CS_PROBE_MANAGED : CS_PROBE_STOPPED); /* "stopped" would vouch for the check */
+      return TRUE;
+    }
+  if (run->remains && entry->own.result != CS_PROBE_STUCK)
+    cs_probe_set_result (self, resource, CS_PROBE_STUCK);
+  /* A check that has never failed anywhere may be one that always passes. It must not block the group. */
+  if (run->remains && !run->is_confirmed
+      && (is_doubtful
+          || g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_ON_STRAY_COPY), "ignore")))
+    cs_remains_confirm (self, resource);
+  return FALSE;
+}
+
+/* Follows the stops of stray copies on this node. */
+void
+cs_probe_stray_follow (CsEngine *self)
+{
+  GHashTableIter iter;
+  gpointer id;
+
+  g_hash_table_iter_init (&iter, self->probes->stopping);
+  while (g_hash_table_iter_next (&iter, &id, NULL))
+    {
+      CsResource *resource = cs_model_get_resource (self->model, id);
+
+      if (resource == NULL || follow (self, resource))
+        g_hash_table_iter_remove (&iter);
+    }
+}

@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-asked.h"
+#include "cs-probe-state.h"
+
+/*
+ * When to probe. Every node applies the same log with the same rules, so all nodes probe without being asked, and they
+ * agree on the revision from which an answer counts. A change of owner is not a trigger: a failover starts no probe.
+ */
+
+static void
+enqueue (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+
+  entry->serial = 0;
+  entry->asked_us = self->now.steady_us;
+  if (!entry->is_queued)
+    g_queue_push_tail (&self->probes->queue, g_strdup (resource->id));
+  entry->is_queued = TRUE;
+  if (resource->group == NULL)
+    return;
+  cs_probe_watch_group (self, resource->group);
+  cs_engine_touch_resource (self, resource);
+}
+
+static void
+invalidate (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+
+  entry->needed_revision = cs_model_get_revision (self->model);
+  entry->own.rejected_revision = 0;
+  entry->is_rejected = FALSE;
+}
+
+/* @is_awaited: the next start waits for the answers */
+static void
+probe_everywhere (CsEngine *self, CsResource *resource, gboolean is_awaited)
+{
+  invalidate (self, resource);
+  cs_probe_get_entry (self, resource)->is_awaited |= is_awaited;
+  enqueue (self, resource);
+}
+
+static void
+note_desired (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+  gboolean was_desired = entry->is_desired;
+
+  entry->is_desired = cs_probe_is_desired (resource);
+  if (entry->is_desired && !was_desired)
+    probe_everywhere (self, resource, TRUE);
+}
+
+/* An operator brought the resource online or took it offline. */
+static void
+note_asked (CsEngine *self, CsResource *resource, gboolean means_offline)
+{
+  if (cs_probe_is_desired (resource))
+    probe_everywhere (self, resource, TRUE);
+  else if (means_offline)
+    cs_probe_get_entry (self, resource)->is_offline_asked = TRUE;
+}
+
+static gboolean
+is_afresh (const char *property, GVariant *value)
+{
+  const char *what;
+
+  if (!g_str_equal (property, "Asked") || value == NULL || !g_variant_is_of_type (value, G_VARIANT_TYPE ("(st)")))
+    return FALSE;
+  g_variant_get (value, "(&st)", &what, NULL);
+  return g_str_equal (what, CS_ASKED_AFRESH);
+}
+
+static void
+forget (CsProbes *probes, const char *id)
+{
+  GHashTableIter iter;
+  gpointer peer;
+
+  g_hash_table_remove (probes->entries, id);
+  g_hash_table_iter_init (&iter, probes->peers);
+  while (g_hash_table_iter_next (&iter, NULL, &peer))
+    g_hash_table_remove (((CsProbePeer *) peer)->answers, id);
+}
+
+static void
+resource_changed (CsEngine *self, const char *id, const char *property, GVariant *value)
+{
+  CsResource *resource = cs_model_get_resource (self->model, id);
+
+  if (resource == NULL)
+    {
+      forget (self->probes, id);
+      return;
+    }
+  note_desired (self, resource);
+  if (is_afresh (property, value))
+    note_asked (self, resource, TRUE);
+  if (!g_str_has_prefix (property, "private/") && !g_str_equal (property, "PossibleOwners")
+      && !g_str_equal (property, "OnStrayCopy"))
+    return;
+  if (cs_probe_is_desired (resource))
+    probe_everywhere (self, resource, TRUE);
+  else
+    invalidate (self, resource);
+}
+
+static void
+group_changed (CsEngine *self, const char *id, const char *property, GVariant *value)
+{
+  CsGroup *group = cs_model_get_group (self->model, id);
+  gboolean is_asked = is_afresh (property, value);
+
+  if (group == NULL)
+    {
+      g_hash_table_remove (self->probes->gates, id);
+      return;
+    }
+  for (guint i = 0; i < group->resources->len && (is_asked || g_str_equal (property, "PersistentState")); i++)
+    {
+      note_desired (self, group->resources->pdata[i]);
+      if (is_asked)
+        note_asked (self, group->resources->pdata[i],
+                    !cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE));
+    }
+}
+
+static void
+note_event (CsEngine *self, GVariant *event)
+{
+  const char *kind = NULL, *object = NULL;
+  g_autofree char *id = NULL;
+  CsObjectKind object_kind;
+  CsResource *resource;
+
+  if (!g_variant_lookup (event, "kind", "&s", &kind) || !g_str_equal (kind, CS_PROBE_REQUESTED)
+      || !g_variant_lookup (event, "object", "&o", &object) || !cs_path_parse (object, &object_kind, &id))
+    return;
+  resource = object_kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, id) : NULL;
+  if (resource != NULL)
+    probe_everywhere (self, resource, TRUE);
+}
+
+/* A log entry was applied. */
+void
+cs_probes_applied (CsEngine *self, CsApplied *applied)
+{
+  if (self->probes->is_start_due) /* everything is about to be probed anyway */
+    return;
+  for (guint i = 0; i < applied->changes->len; i++)
+    {
+      const CsAppliedChange *change = applied->changes->pdata[i];
+      g_auto(GStrv) parts = g_strsplit (change->key, "/", 4);
+
+      if (g_strv_length (parts) == 4 && g_str_equal (parts[1], "resources"))
+        resource_changed (self, parts[2], parts[3], change->after);
+      else if (g_strv_length (parts) == 4 && g_str_equal (parts[1], "groups"))
+        group_changed (self, parts[2], parts[3], change->after);
+    }
+  for (guint i = 0; i < applied->events->len; i++)
+    note_event (self, applied->events->pdata[i]);
+}
+
+/* The service has started, or its database was replaced. */
+void
+cs_probes_start (CsEngine *self)
+{
+  self->probes->is_start_due = TRUE;
+}
+
+/* A module has appeared or changed: probe what could not be probed before. */
+void
+cs_probes_note_types (CsEngine *self)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+
+  for (guint i = 0; i < resources->len; i++)
+    {
+      CsResource *resource = resources->pdata[i];
+      CsProbeEntry *entry = g_hash_table_lookup (self->probes->entries, resource->id);
+
+      if (entry == NULL || entry->serial != 0
+          || (entry->own.result != CS_PROBE_NONE && entry->own.result != CS_PROBE_SKIPPED) || resource->type == NULL
+          || !resource->type->can_probe)
+        continue;
+      entry->is_awaited = TRUE;
+      enqueue (self, resource);
+    }
+}
+
+/* Resources that this node owns come first, because their starts wait for this node. */
+static void
+probe_all_here (CsEngine *self, gboolean is_awaited)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+
+  for (guint round = 0; round < 2; round++)
+    for (guint i = 0; i < resources->len; i++)
+      {
+        CsResource *resource = resources->pdata[i];
+        CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+
+        if ((resource->group != NULL && cs_ownership_is_mine (self, resource->group)) != (round == 0))
+          continue;
+        entry->is_desired = cs_probe_is_desired (resource);
+        entry->is_awaited |= is_awaited;
+        enqueue (self, resource);
+      }
+  self->probes->is_start_due = self->probes->is_rejoin_due = self->probes->was_isolated = FALSE;
+}
+
+static void
+note_peer (CsEngine *self, CsNode *node)
+{
+  CsProbePeer *peer = cs_probe_get_peer (self, node->id, node->incarnation);
+  gboolean is_admitted = node->is_up && cs_node_is_admitted (node);
+
+  if ((node->is_up && !peer->is_member) || (is_admitted && !peer->is_admitted))
+    {
+      self->probes->is_rejoin_due |= self->probes->was_isolated && peer->joined_us != 0 && !peer->is_member;
+      peer->joined_us = self->now.steady_us;
+      self->probes->joins_end_us = peer->joined_us + CS_PROBE_JOIN_US;
+    }
+  peer->is_member = node->is_up;
+  peer->is_admitted = is_admitted;
+}
+
+/* Notes which nodes have joined, and probes everything when this node has. */
+void
+cs_probes_look_at_members (CsEngine *self)
+{
+  CsProbes *probes = self->probes;
+  g_autoptr(GPtrArray) nodes = cs_standing_is_alone (self) ? NULL : cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autofree char *why_not = NULL;
+
+  for (guint i = 0; nodes != NULL && i < nodes->len; i++)
+    if (!((CsNode *) nodes->pdata[i])->is_local)
+      note_peer (self, nodes->pdata[i]);
+  probes->was_isolated |= !cs_standing_has_lease (self);
+  if ((!probes->is_start_due && !probes->is_rejoin_due) || !self->is_settled)
+    return;
+  why_not = cs_standing_why_no_start (self);
+  if (why_not == NULL)
+    probe_all_here (self, probes->is_start_due);
+}

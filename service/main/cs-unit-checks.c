@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-path.h"
+#include "cs-unit-checks.h"
+
+/*
+ * The part of Validate that the engine cannot do: asking every possible owner about the units of generic-service
+ * resources. A unit that is enabled at boot becomes a stray copy at the next reboot.
+ */
+
+#define TYPE_NAME "generic-service"
+#define IN_FLIGHT_MAX 16
+#define CHECK_TIMEOUT_MS 5000
+/* No check begins later than this, so that the answer arrives within the 25 s that D-Bus clients wait by default. */
+#define TOTAL_US (15 * G_TIME_SPAN_SECOND)
+
+typedef struct
+{
+  CsRequest *request;
+  CsForwardHandle carry_out;
+  GObject *service;
+  GVariantBuilder findings;
+  GQueue waiting;     /* Check */
+  GHashTable *silent; /* paths of nodes that have failed to answer */
+  guint in_flight;
+  gboolean is_advancing;
+  gint64 deadline_us;
+} Validation;
+
+typedef struct
+{
+  Validation *validation;
+  char *resource_path;
+  char *resource_name;
+  char *node_path;
+  char *node_name;
+  GVariant *unit;
+} Check;
+
+static void
+check_free (Check *check)
+{
+  g_free (check->resource_path);
+  g_free (check->resource_name);
+  g_free (check->node_path);
+  g_free (check->node_name);
+  g_variant_unref (check->unit);
+  g_free (check);
+}
+
+static void
+add_finding (Validation *self, const char *object, const char *severity, const char *what, const char *advice)
+{
+  g_variant_builder_add_parsed (&self->findings, "{'object': <%o>, 'severity': <%s>, 'what': <%s>, 'advice': <%s>}",
+                                object, severity, what, advice);
+}
+
+static void
+add_problems (Check *check, GVariant *result)
+{
+  g_autoptr(GVariant) output = g_variant_get_child_value (result, 0);
+  g_autoptr(GVariant) problems = g_variant_lookup_value (output, "problems", G_VARIANT_TYPE ("aa{sv}"));
+
+  for (gsize i = 0; problems != NULL && i < g_variant_n_children (problems); i++)
+    {
+      g_autoptr(GVariant) problem = g_variant_get_child_value (problems, i);
+      g_autofree char *what = NULL, *advice = g_strdup_printf (_("Correct this on node “%s”."), check->node_name);
+      const char *message = "";
+
+      g_variant_lookup (problem, "message", "&s", &message);
+      what = g_strdup_printf (_("“%s” on node “%s”: %s"), check->resource_name, check->node_name, message);
+      add_finding (check->validation, check->resource_path, "warning", what, advice);
+    }
+}
+
+static void
+note_silent (Check *check, const char *why)
+{
+  g_autofree char *what =
+    g_strdup_printf (_("Not all systemd units on node “%s” were checked: %s"), check->node_name, why);
+
+  if (g_hash_table_add (check->validation->silent, g_strdup (check->node_path)))
+    add_finding (check->validation, check->node_path, "info", what,
+                 _("Validate again, or validate one resource at a time."));
+}
+
+static void advance (Validation *self);
+
+static void
+checked_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
+{
+  Check *check = user_data;
+  Validation *self = check->validation;
+
+  if (result != NULL)
+    add_problems (check, result);
+  else
+    note_silent (check, error->message);
+  check_free (check);
+  self->in_flight--;
+  advance (self);
+}
+
+static void
+begin_check (Validation *self, Check *check)
+{
+  g_autoptr(CsRequest) request = cs_request_new (
+    CS_OBJECT_RESOURCE_TYPE, TYPE_NAME, "org.cluster.ResourceType", "Control",
+    g_variant_new_parsed ("('check', {'ServiceName': <%*>})", check->unit),
+    g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", check->node_path, CHECK_TIMEOUT_MS), checked_cb, check);
+
+  request->author = g_strdup (self->request->author);
+  request->uid = self->request->uid;
+  self->in_flight++;
+  self->carry_out (request, self->service);
+}
+
+/* A check may be answered before begin_check() returns. */
+static void
+advance (Validation *self)
+{
+  if (self->is_advancing)
+    return;
+  self->is_advancing = TRUE;
+  while (self->in_flight < IN_FLIGHT_MAX && !g_queue_is_empty (&self->waiting))
+    {
+      Check *check = g_queue_pop_head (&self->waiting);
+
+      if (g_get_monotonic_time () > self->deadline_us)
+        note_silent (check, _("the checks took too long"));
+      if (g_hash_table_contains (self->silent, check->node_path))
+        check_free (check);
+      else
+        begin_check (self, check);
+    }
+  self->is_advancing = FALSE;
+  if (self->in_flight > 0)
+    return;
+  cs_request_return (self->request, g_variant_new ("(aa{sv})", &self->findings));
+  cs_request_unref (self->request);
+  g_hash_table_unref (self->silent);
+  g_object_unref (self->service);
+  g_free (self);
+}
+
+static void
+plan_checks (Validation *self, CsResource *resource, GPtrArray *nodes)
+{
+  g_autofree const char **possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
+  GVariant *unit = g_hash_table_lookup (resource->private_properties, "ServiceName");
+
+  for (guint i = 0; i < nodes->len && unit != NULL; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+      Check *check;
+
+      if (!node->is_up || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST)
+          || (possible[0] != NULL && !g_strv_contains (possible, node->id)))
+        continue;
+      check = g_new0 (Check, 1);
+      check->validation = self;
+      check->resource_path = g_strdup (resource->path);
+      check->resource_name = g_strdup (cs_resource_get_name (resource));
+      check->node_path = g_strdup (node->path);
+      check->node_name = g_strdup (cs_node_get_name (node));
+      check->unit = g_variant_ref (unit);
+      g_queue_push_tail (&self->waiting, check);
+    }
+}
+
+static void
+engine_answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
+{
+  Validation *self = user_data;
+  g_autoptr(GVariant) findings = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
+
+  for (gsize i = 0; findings != NULL && i < g_variant_n_children (findings); i++)
+    {
+      g_autoptr(GVariant) finding = g_variant_get_child_value (findings, i);
+
+      g_variant_builder_add_value (&self->findings, finding);
+    }
+  if (error != NULL)
+    add_finding (self, CS_PATH_ROOT "/Cluster", "error", error->message, _("Validate again."));
+  self->in_flight--;
+  advance (self);
+}
+
+/* Answers Cluster.Validate. @carry_out: handles a request on the node that its options name; it gets @service */
+void
+cs_unit_checks_validate (CsEngine *engine,
+                         CsRequest *request,
+                         const CsClock *now,
+                         CsForwardHandle carry_out,
+                         GObject *service)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list (cs_engine_get_model (engine), CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) nodes = cs_model_list (cs_engine_get_model (engine), CS_OBJECT_NODE);
+  Validation *self = g_new0 (Validation, 1);
+  g_autoptr(CsRequest) inner = NULL;
+  const char *only_object = NULL;
+
+  self->request = cs_request_ref (request);
+  self->carry_out = carry_out;
+  self->service = g_object_ref (service);
+  self->silent = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->deadline_us = g_get_monotonic_time () + TOTAL_US;
+  self->in_flight = 1;
+  g_variant_builder_init (&self->findings, G_VARIANT_TYPE ("aa{sv}"));
+  g_variant_lookup (request->options, "object", "&o", &only_object);
+  for (guint i = 0; i < resources->len; i++)
+    {
+      CsResource *resource = resources->pdata[i];
+
+      if (g_str_equal (cs_resource_get_type_name (resource), TYPE_NAME)
+          && (only_object == NULL || g_str_equal (only_object, resource->path)))
+        plan_checks (self, resource, nodes);
+    }
+  inner = cs_request_new (request->kind, request->object_id, request->interface, request->method, request->parameters,
+                          request->options, engine_answered_cb, self);
+  cs_engine_request (engine, inner, now);
+}

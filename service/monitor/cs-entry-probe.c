@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cluster-error.h"
+#include "cluster-process-private.h"
+#include "cluster-resource-private.h"
+#include "cs-entry-probe.h"
+#include "cs-monitor-wire.h"
+#include "cs-resource-log.h"
+
+static gboolean
+host_report (ClusterResource *resource, guint checkpoint, const char *message)
+{
+  return !cluster_resource_is_cancelled (resource);
+}
+
+static void
+host_complete (ClusterResource *resource, ClusterResourceResult result, const GError *error)
+{
+}
+
+static void
+host_add_source (ClusterResource *resource, GSource *source)
+{
+}
+
+static void
+host_suspect (ClusterResource *resource, const char *message, gboolean certain)
+{
+}
+
+static void
+host_quorum_lost (ClusterResource *resource, const char *message)
+{
+}
+
+static void
+host_set_status (ClusterResource *resource, const char *name, GVariant *value)
+{
+}
+
+/* A temporary instance has no state in the cluster, so only its log messages go anywhere. */
+static const ClusterResourceHost temporary_host = {
+  .log = cs_resource_log_write,
+  .report = host_report,
+  .complete = host_complete,
+  .add_source = host_add_source,
+  .suspect = host_suspect,
+  .quorum_lost = host_quorum_lost,
+  .set_status = host_set_status,
+};
+
+static CsProbeResult
+call_probe (CsCall *call, ClusterResource *resource, GVariant *config, char **message)
+{
+  static const CsProbeResult results[] = {
+    [CLUSTER_PROBE_UNKNOWN] = CS_PROBE_UNKNOWN, [CLUSTER_PROBE_STOPPED] = CS_PROBE_STOPPED,
+    [CLUSTER_PROBE_RUNNING] = CS_PROBE_RUNNING, [CLUSTER_PROBE_PRESUMED] = CS_PROBE_PRESUMED,
+    [CLUSTER_PROBE_PARTIAL] = CS_PROBE_PARTIAL, [CLUSTER_PROBE_SHARED] = CS_PROBE_SHARED,
+  };
+  g_autoptr(GError) error = NULL;
+  guint result;
+
+  if (call->table->probe == NULL)
+    return CS_PROBE_SKIPPED;
+  g_clear_pointer (&resource->node_addresses, g_strfreev);
+  g_variant_lookup (config, "NodeAddresses", "^as", &resource->node_addresses);
+  cs_call_enter (call, "probe");
+  result = call->table->probe (resource, message, &error);
+  cs_call_leave (call);
+  if (result != CLUSTER_PROBE_UNKNOWN && result < G_N_ELEMENTS (results))
+    return results[result];
+  g_free (*message);
+  *message = error != NULL ? g_strdup (error->message) : NULL;
+  return CS_PROBE_UNKNOWN;
+}
+
+static gboolean
+lacks_required_property (const ClusterResourceTable *table, GVariant *properties)
+{
+  for (const ClusterPropertySpec *spec = table->properties; spec != NULL && spec->name != NULL; spec++)
+    {
+      g_autoptr(GVariant) value = properties != NULL ? g_variant_lookup_value (properties, spec->name, NULL) : NULL;
+
+      if ((spec->flags & CLUSTER_PROPERTY_REQUIRED) != 0 && value == NULL)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Probes on an instance of its own, so that the probe sees the current name and properties and leaves nothing behind.
+ */
+static CsProbeResult
+probe_as (CsCall *call, GVariant *config, const char *id, const char *name, char **message)
+{
+  g_autoptr(GVariant) properties = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
+  ClusterResource *hosted = call->instance->resource, *resource;
+  g_autoptr(GError) error = NULL;
+  CsProbeResult result = CS_PROBE_UNKNOWN;
+  const char *group = "", *node = "";
+
+  if (call->table->probe == NULL || lacks_required_property (call->table, properties))
+    return CS_PROBE_SKIPPED;
+  g_variant_lookup (config, "Group", "&s", &group);
+  g_variant_lookup (config, "Node", "&s", &node);
+  resource =
+    cluster_resource_new (&temporary_host, NULL, id, name, call->table->type_name, group, node, hosted->run_directory);
+  cluster_resource_set_properties (resource, call->table->properties, properties);
+  g_set_object (&resource->cancellable, cluster_resource_get_cancellable (hosted));
+  g_variant_lookup (config, "PendingTimeoutMs", "u", &resource->pending_timeout_ms);
+  cs_call_enter (call, "open");
+  resource->instance = cluster_resource_is_cancelled (resource) ? NULL : call->table->open (resource, &error);
+  cs_call_leave (call);
+  if (resource->instance != NULL)
+    result = call_probe (call, resource, config, message);
+  else if (error != NULL)
+    *message = g_strdup (error->message);
+  if (resource->instance != NULL && call->table->close != NULL)
+    {
+      cs_call_enter (call, "close");
+      call->table->close (resource);
+      cs_call_leave (call);
+    }
+  cluster_process_tree_kill (resource);
+  cluster_process_forget (resource);
+  cluster_resource_free (resource);
+  return result;
+}
+
+/*
+ * Another resource with the same properties belongs on this node. The copy is that resource's, unless the module tells
+ * the two apart by name, as some OCF agents do. A probe under an unused name shows which is the case.
+ */
+static CsProbeResult
+rule_out_twin (CsCall *call, GVariant *config, CsProbeResult result)
+{
+  g_autofree char *id = NULL, *message = NULL;
+  gboolean has_twin = FALSE;
+
+  if (!cs_probe_result_is_found (result) || !g_variant_lookup (config, "Twin", "b", &has_twin) || !has_twin)
+    return result;
+  id = g_strreverse (g_strdup (call->instance->resource->id));
+  return probe_as (call, config, id, id, &message) == CS_PROBE_STOPPED ? result : CS_PROBE_SHARED;
+}
+
+/* @call: its input is the resource's configuration; see %CS_WIRE_PROBE_VERB for its output */
+void
+cs_entry_probe (CsCall *call)
+{
+  g_autofree char *message = NULL, *text = NULL;
+  const char *name = "";
+  CsProbeResult result;
+
+  g_variant_lookup (call->input, "Name", "&s", &name);
+  result =
+    rule_out_twin (call, call->input, probe_as (call, call->input, call->instance->resource->id, name, &message));
+  text = cs_wire_dup_message (message);
+  call->is_quiet = TRUE;
+  call->output = g_variant_ref_sink (g_variant_new_parsed ("{'result': <%u>, 'message': <%s>}", (guint) result, text));
+}
+
+/* The earlier probe may be long ago, so the copy is looked for again right before it is touched. */
+static CsProbeResult
+probe_again (CsCall *call)
+{
+  ClusterResource *resource = call->instance->resource;
+  g_autofree char *message = NULL;
+  CsProbeResult result =
+    rule_out_twin (call, call->instance->found, call_probe (call, resource, call->instance->found, &message));
+
+  g_atomic_int_set (&resource->was_found, cs_probe_result_is_found (result));
+  if (result == CS_PROBE_RUNNING || result == CS_PROBE_PRESUMED)
+    g_atomic_int_set (&resource->was_started, TRUE);
+  return result;
+}
+
+/* Returns: whether to call online. If not, the call has failed, and terminate removes what is left of the copy */
+gboolean
+cs_entry_probe_before_online (CsCall *call)
+{
+  if (probe_again (call) != CS_PROBE_PARTIAL)
+    return TRUE;
+  call->result = CLUSTER_RESOURCE_FAILED;
+  g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                       _("the running copy failed before it could be adopted"));
+  return FALSE;
+}
+
+/* Returns: whether to call offline. If not, the copy is gone and the call is done */
+gboolean
+cs_entry_probe_before_offline (CsCall *call)
+{
+  CsProbeResult result = probe_again (call);
+
+  call->result = CLUSTER_RESOURCE_DONE;
+  return cs_probe_result_is_found (result) || result == CS_PROBE_UNKNOWN;
+}

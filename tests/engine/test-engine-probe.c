@@ -1,0 +1,290 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "team-check.h"
+
+/* Copies of a resource that the cluster did not start. */
+
+/* Three nodes, and a group of two resources that n1 owns and that has never run. web-1 depends on web-0. */
+static void
+begin (void)
+{
+  team = team_new (3);
+  team->has_probes = TRUE;
+  team->watchdog_ms = 5000;
+  team_start_all (team);
+  team_make (team, "web", 2);
+}
+
+static void
+ask (const char *object, const char *method, guint ms)
+{
+  ck_assert_fine (team_do (team, 1, object, method, NULL, NULL));
+  team_run (team, ms);
+}
+
+static guint
+count_orders (CsOrderKind kind)
+{
+  return team->nodes[0].orders[kind] + team->nodes[1].orders[kind] + team->nodes[2].orders[kind];
+}
+
+static void
+assert_runs_once (const char *node)
+{
+  ck_assert_runs_on ("web-0", node);
+  ck_assert_runs_on ("web-1", node);
+  ck_assert_uint_eq (team->doubled, 0);
+  for (guint i = 1; i <= 3; i++)
+    ck_assert (!team->nodes[i - 1].is_on || (!team_has_stray (team, i, "web-0") && !team_has_stray (team, i, "web-1")));
+}
+
+START_TEST (a_single_copy_is_adopted_where_it_runs)
+{
+  begin ();
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  team_stray (team, 2, "web-1", CS_PROBE_RUNNING);
+  ask ("group:web", "Online", 1000);
+  assert_runs_once ("n2");
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
+  ck_assert_uint_eq (team->adoptions, 2);
+  ck_assert_uint_eq (count_orders (CS_ORDER_OFFLINE), 0);
+  ck_assert (team_has_event (team, "resource-adopted", "web-1"));
+}
+END_TEST
+
+START_TEST (two_copies_are_both_stopped_before_the_start)
+{
+  begin ();
+  team_stray (team, 1, "web-0", CS_PROBE_RUNNING);
+  team_stray (team, 3, "web-0", CS_PROBE_RUNNING);
+  ask ("group:web", "Online", 1000);
+  assert_runs_once ("n1");
+  ck_assert_uint_eq (team->adoptions, 0);
+  ck_assert (team_has_event (team, "stray-copy", "web-0"));
+}
+END_TEST
+
+START_TEST (a_copy_without_its_provider_is_restarted)
+{
+  begin ();
+  team_stray (team, 1, "web-1", CS_PROBE_RUNNING);
+  ask ("group:web", "Online", 1000);
+  assert_runs_once ("n1");
+  ck_assert_uint_eq (team->adoptions, 0);
+}
+END_TEST
+
+START_TEST (a_copy_on_a_paused_node_is_stopped)
+{
+  begin ();
+  ask ("node:n2", "Pause", 100);
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  ask ("group:web", "Online", 1000);
+  assert_runs_once ("n1");
+}
+END_TEST
+
+START_TEST (dependents_stop_first)
+{
+  begin ();
+  ask ("group:web", "Online", 1000);
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  team_stray (team, 2, "web-1", CS_PROBE_RUNNING);
+  g_hash_table_add (team->nodes[1].stuck, g_strdup ("web-1"));
+  ask ("group:web", "Online", 3000);
+  ck_assert_uint_eq (count_orders (CS_ORDER_OFFLINE), 1);
+  g_hash_table_remove_all (team->nodes[1].stuck);
+  team_run (team, 3000);
+  assert_runs_once ("n1");
+}
+END_TEST
+
+START_TEST (a_node_that_boots_stops_its_copy)
+{
+  begin ();
+  ask ("group:web", "Online", 1000);
+  team_power_off (team, 3);
+  team_run (team, 2000);
+  team_stray (team, 3, "web-1", CS_PROBE_RUNNING);
+  team_power_on (team, 3);
+  team_run (team, 10000);
+  assert_runs_once ("n1");
+  ck_assert_uint_eq (count_orders (CS_ORDER_ONLINE), 2);
+  ck_assert (team_has_event (team, "stray-copy-stopped", "web-1"));
+}
+END_TEST
+
+START_TEST (a_rebooted_owner_stops_its_copy_before_the_group_starts)
+{
+  begin ();
+  ask ("group:web", "Online", 1000);
+  team_power_off (team, 1);
+  team_run (team, 1000);
+  team_stray (team, 1, "web-1", CS_PROBE_RUNNING);
+  team_power_on (team, 1);
+  team_run (team, 10000);
+  assert_runs_once (team_owner (team, "web"));
+}
+END_TEST
+
+START_TEST (a_request_reports_every_node)
+{
+  begin ();
+  ask ("group:web", "Online", 1000);
+  team_stray (team, 3, "web-1", CS_PROBE_RUNNING);
+  ask ("resource:web-1", "Probe", 1000);
+  assert_runs_once ("n1");
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
+  ck_assert_str_eq (team_job (team)->message, "n1: controlled by the cluster; n2: not running; n3: not running (a stray copy was stopped)");
+}
+END_TEST
+
+START_TEST (a_failover_neither_probes_nor_waits)
+{
+  guint probes;
+
+  begin ();
+  ask ("group:web", "Online", 10000);
+  team->nodes[1].is_mute = team->nodes[2].is_mute = TRUE;
+  ask ("resource:web-0", "Probe", 100);
+  probes = count_orders (CS_ORDER_PROBE);
+  team_set ("resource:web-0", "{'RestartThreshold': <uint32 0>}");
+  team_fail (team, 1, "web-0");
+  team_run (team, 1000);
+  assert_runs_once ("n2");
+  ck_assert_uint_eq (count_orders (CS_ORDER_PROBE), probes);
+}
+END_TEST
+
+START_TEST (a_silent_node_delays_the_first_start_and_is_heard_later)
+{
+  begin ();
+  team->nodes[2].is_mute = TRUE;
+  team_stray (team, 3, "web-0", CS_PROBE_RUNNING);
+  ask ("group:web", "Online", 5000);
+  ck_assert_int_eq (team_group (team, 2, "web")->state, CS_GROUP_PENDING);
+  team_run (team, 7000);
+  ck_assert_runs_on ("web-1", "n1");
+  ck_assert (team_has_event (team, "probe-unanswered", "web-1"));
+  team->nodes[2].is_mute = FALSE;
+  team_run (team, 2000);
+  ck_assert (!team_has_stray (team, 3, "web-0"));
+}
+END_TEST
+
+START_TEST (a_node_that_cannot_probe_is_not_waited_for)
+{
+  begin ();
+  team->nodes[2].cannot_probe = TRUE;
+  team_run (team, 1000);
+  ask ("group:web", "Online", 1000);
+  assert_runs_once ("n1");
+  ck_assert_uint_eq (team->nodes[2].orders[CS_ORDER_PROBE], 0);
+}
+END_TEST
+
+START_TEST (a_resource_that_never_ran_is_stopped_only_on_request)
+{
+  begin ();
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  ask ("resource:web-0", "Probe", 1000);
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
+  ck_assert (team_has_stray (team, 2, "web-0"));
+  ck_assert (team_has_event (team, "stray-copy", "web-0"));
+  ask ("group:web", "Offline", 1000);
+  ck_assert (!team_has_stray (team, 2, "web-0"));
+}
+END_TEST
+
+START_TEST (a_copy_of_an_offline_resource_is_stopped)
+{
+  begin ();
+  ask ("group:web", "Online", 1000);
+  ask ("group:web", "Offline", 1000);
+  team_stray (team, 1, "web-0", CS_PROBE_RUNNING);
+  ask ("resource:web-0", "Probe", 1000);
+  assert_runs_once ("");
+}
+END_TEST
+
+START_TEST (maintenance_protects_a_copy)
+{
+  begin ();
+  ask ("group:web", "Online", 1000);
+  ck_assert_fine (team_do (team, 1, "resource:web-1", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
+  team_stray (team, 2, "web-1", CS_PROBE_RUNNING);
+  ask ("resource:web-1", "Probe", 1000);
+  ck_assert (team_has_stray (team, 2, "web-1"));
+  ck_assert_fine (team_do (team, 1, "resource:web-1", "SetMaintenance", g_variant_new ("(b)", FALSE), NULL));
+  team_run (team, 1000);
+  assert_runs_once ("n1");
+}
+END_TEST
+
+START_TEST (a_copy_that_cannot_be_stopped_blocks_the_start)
+{
+  begin ();
+  team_stray (team, 2, "web-0", CS_PROBE_PARTIAL);
+  g_hash_table_add (team->nodes[1].stuck, g_strdup ("web-0"));
+  ask ("group:web", "Online", 30000);
+  ck_assert_runs_on ("web-0", "");
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_FAILED);
+  ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_BLOCKED);
+  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "on node “n2” cannot be stopped"));
+  g_hash_table_remove_all (team->nodes[1].stuck);
+  team_run (team, 3000);
+  assert_runs_once ("n1");
+}
+END_TEST
+
+START_TEST (a_check_that_passes_everywhere_neither_adopts_nor_blocks)
+{
+  begin ();
+  for (guint i = 1; i <= 3; i++)
+    team_stray (team, i, "web-0", CS_PROBE_PRESUMED);
+  g_hash_table_add (team->nodes[1].stuck, g_strdup ("web-0"));
+  ask ("group:web", "Online", 3000);
+  assert_runs_once ("n1");
+  ck_assert_uint_eq (team->adoptions, 0);
+}
+END_TEST
+
+START_TEST (shared_and_ignored_copies_are_left_alone)
+{
+  begin ();
+  team_set ("resource:web-1", "{'OnStrayCopy': <'ignore'>}");
+  team_stray (team, 2, "web-0", CS_PROBE_SHARED);
+  team_stray (team, 2, "web-1", CS_PROBE_RUNNING);
+  ask ("group:web", "Online", 1000);
+  ck_assert_runs_on ("web-1", "n1");
+  ck_assert_uint_eq (count_orders (CS_ORDER_OFFLINE), 0);
+  ck_assert_refused (team_do (team, 1, "resource:web-1", "Probe", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    a_single_copy_is_adopted_where_it_runs,
+    two_copies_are_both_stopped_before_the_start,
+    a_copy_without_its_provider_is_restarted,
+    a_copy_on_a_paused_node_is_stopped,
+    dependents_stop_first,
+    a_node_that_boots_stops_its_copy,
+    a_rebooted_owner_stops_its_copy_before_the_group_starts,
+    a_request_reports_every_node,
+    a_failover_neither_probes_nor_waits,
+    a_silent_node_delays_the_first_start_and_is_heard_later,
+    a_node_that_cannot_probe_is_not_waited_for,
+    a_resource_that_never_ran_is_stopped_only_on_request,
+    a_copy_of_an_offline_resource_is_stopped,
+    maintenance_protects_a_copy,
+    a_copy_that_cannot_be_stopped_blocks_the_start,
+    a_check_that_passes_everywhere_neither_adopts_nor_blocks,
+    shared_and_ignored_copies_are_left_alone,
+  };
+
+  return team_check_run ("engine-probe", tests, G_N_ELEMENTS (tests));
+}
