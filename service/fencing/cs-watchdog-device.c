@@ -14,8 +14,10 @@
 #include "cs-watchdog-device.h"
 
 #define TIMEOUT_S 5
+#define SHUTDOWN_S 600 /* left to a shutdown by a device that cannot be stopped */
 #define DEVICES_MAX 8
 #define SOFTWARE "Software Watchdog" /* what the kernel's module softdog calls itself */
+#define IPMI_ACTION "/sys/module/ipmi_watchdog/parameters/action"
 
 #if CLUSTER_TEST_BUILD
 /* The lab's machines have no watchdog: a file says until when this one may run, and whoever minds it cuts the power. */
@@ -38,10 +40,42 @@ open_lab (CsWatchdogDevice *self)
 {
   self->fd = open (self->lab, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
   self->kind = self->fd >= 0 ? CS_WATCHDOG_HARDWARE : CS_WATCHDOG_NONE;
-  self->timeout_ms = TIMEOUT_S * 1000;
+  self->timeout_ms = self->reset_ms = TIMEOUT_S * 1000;
   g_strlcpy (self->name, "lab", sizeof self->name);
 }
 #endif
+
+/* Reads the first line of a file in sysfs; @text is empty if there is none. */
+static void
+read_attribute (const char *path,
+                char       *text,
+                gsize       size)
+{
+  int fd = open (path, O_RDONLY | O_CLOEXEC);
+  gssize length = fd >= 0 ? read (fd, text, size - 1) : 0;
+
+  if (fd >= 0)
+    close (fd);
+  text[MAX (length, 0)] = '\0';
+  text[strcspn (text, "\n")] = '\0';
+}
+
+static gboolean
+only_raises_alarm (const struct watchdog_info *info)
+{
+  char action[16] = "";
+
+  if (g_str_equal (info->identity, "IPMI"))
+    read_attribute (IPMI_ACTION, action, sizeof action);
+  return (info->options & WDIOF_ALARMONLY) != 0 || g_str_equal (action, "none");
+}
+
+/* Some Intel TCO timers reset the machine only when they expire twice, and the driver does not tell which. wdat_wdt is their ACPI interface. */
+static gboolean
+may_count_twice (const char *identity)
+{
+  return g_str_equal (identity, "iTCO_wdt") || g_str_equal (identity, "wdat_wdt");
+}
 
 static gboolean
 ask (CsWatchdogDevice *self,
@@ -50,12 +84,19 @@ ask (CsWatchdogDevice *self,
   struct watchdog_info info = { 0 };
   int timeout_s = TIMEOUT_S;
 
+  ioctl (self->fd, WDIOC_GETSUPPORT, &info);
+  info.identity[sizeof info.identity - 1] = '\0';
+  if (only_raises_alarm (&info))
+    {
+      g_strlcpy (self->alarm_only, (const char *) info.identity, sizeof self->alarm_only);
+      return FALSE;
+    }
   ioctl (self->fd, WDIOC_SETTIMEOUT, &timeout_s); /* some have one that is fixed; what counts is what it says then */
   if (ioctl (self->fd, WDIOC_GETTIMEOUT, &timeout_s) < 0 || timeout_s <= 0)
     return FALSE;
-  self->timeout_ms = timeout_s * 1000;
-  ioctl (self->fd, WDIOC_GETSUPPORT, &info);
   g_strlcpy (self->name, (const char *) info.identity, sizeof self->name);
+  self->timeout_ms = timeout_s * 1000;
+  self->reset_ms = self->timeout_ms * (may_count_twice (self->name) ? 2 : 1);
   self->kind = is_virtual ? CS_WATCHDOG_VIRTUAL : g_str_equal (self->name, SOFTWARE) ? CS_WATCHDOG_WEAK : CS_WATCHDOG_HARDWARE;
   return TRUE;
 }
@@ -63,28 +104,21 @@ ask (CsWatchdogDevice *self,
 static gboolean
 is_software (guint number)
 {
-  char path[64], text[40] = "";
-  int fd;
+  char path[64], identity[40];
 
   g_snprintf (path, sizeof path, "/sys/class/watchdog/watchdog%u/identity", number);
-  fd = open (path, O_RDONLY | O_CLOEXEC);
-  if (fd < 0)
-    return FALSE;
-  if (read (fd, text, sizeof text - 1) < 0)
-    text[0] = '\0';
-  close (fd);
-  return g_str_has_prefix (text, SOFTWARE);
+  read_attribute (path, identity, sizeof identity);
+  return g_str_has_prefix (identity, SOFTWARE);
 }
 
 /* Whether it was taken. */
 static gboolean
 take (CsWatchdogDevice *self,
-      guint             number,
+      const char       *path,
       gboolean          is_virtual)
 {
-  char path[32];
+  CsWatchdogKind before = self->kind;
 
-  g_snprintf (path, sizeof path, "/dev/watchdog%u", number);
   self->fd = open (path, O_WRONLY | O_CLOEXEC);
   if (self->fd < 0 && errno == EBUSY)
     self->kind = CS_WATCHDOG_BUSY;
@@ -93,6 +127,23 @@ take (CsWatchdogDevice *self,
   if (ask (self, is_virtual))
     return TRUE;
   cs_watchdog_device_close (self);
+  self->kind = before;
+  return FALSE;
+}
+
+static gboolean
+take_numbered (CsWatchdogDevice *self,
+               gboolean          software,
+               gboolean          is_virtual)
+{
+  for (guint i = 0; i < DEVICES_MAX; i++)
+    {
+      char path[32];
+
+      g_snprintf (path, sizeof path, "/dev/watchdog%u", i);
+      if (is_software (i) == software && take (self, path, is_virtual))
+        return TRUE;
+    }
   return FALSE;
 }
 
@@ -117,10 +168,9 @@ cs_watchdog_device_find (CsWatchdogDevice *self,
       return;
     }
 #endif
-  for (guint pass = 0; pass < 2; pass++)
-    for (guint i = 0; i < DEVICES_MAX; i++)
-      if (is_software (i) == (pass == 1) && take (self, i, is_virtual))
-        return;
+  /* Drivers that predate the kernel's watchdog core, such as ipmi_watchdog, have only the unnumbered device. Otherwise it is watchdog0 again. */
+  if (!take_numbered (self, FALSE, is_virtual) && !take (self, "/dev/watchdog", is_virtual))
+    take_numbered (self, TRUE, is_virtual);
 }
 
 /**
@@ -147,11 +197,26 @@ cs_watchdog_device_feed (CsWatchdogDevice *self)
     perror ("/dev/watchdog");
 }
 
+/* A driver loaded with `nowayout` ignores the request to stop, so give it the longest timeout that it accepts first. */
+static void
+disarm (CsWatchdogDevice *self)
+{
+  for (int wanted_s = SHUTDOWN_S; wanted_s > TIMEOUT_S; wanted_s /= 2)
+    {
+      int timeout_s = wanted_s;
+
+      if (ioctl (self->fd, WDIOC_SETTIMEOUT, &timeout_s) == 0)
+        break;
+    }
+  if (write (self->fd, "V", 1) < 0)
+    perror ("/dev/watchdog");
+}
+
 /**
  * cs_watchdog_device_close:
  * @self: a device
  *
- * Ends it in order: it does nothing any more (unless its driver was told `nowayout`).
+ * Stops the device. If it cannot be stopped, it resets the machine after up to ten minutes.
  */
 void
 cs_watchdog_device_close (CsWatchdogDevice *self)
@@ -163,8 +228,7 @@ cs_watchdog_device_close (CsWatchdogDevice *self)
     write_lab (self, -1);
   else
 #endif
-  if (write (self->fd, "V", 1) < 0)
-    perror ("/dev/watchdog");
+    disarm (self);
   close (self->fd);
   self->fd = -1;
   self->kind = CS_WATCHDOG_NONE;

@@ -11,7 +11,9 @@ G_BEGIN_DECLS
  * @sysrq: the kernel's way to end everything at once, open; -1: none
  * @kind: see #CsWatchdogKind
  * @timeout_ms: as the device says itself
+ * @reset_ms: longest time from the last feed to the reset
  * @name: of it, for people
+ * @alarm_only: name of a device that was skipped because it never resets the machine; empty if there is none
  * @lab: (nullable): test builds: a file that stands for the device, see tests/lab
  *
  * A watchdog of this machine. Whoever opens it has it alone, and must feed it from then on.
@@ -22,7 +24,9 @@ typedef struct
   int sysrq;
   CsWatchdogKind kind;
   guint timeout_ms;
+  guint reset_ms;
   char name[40];
+  char alarm_only[40];
   const char *lab;
 } CsWatchdogDevice;
 

@@ -124,7 +124,7 @@ static void
 tell_kind (Program        *program,
            CsWatchdogKind  kind)
 {
-  program->page->timeout_ms = program->device.timeout_ms;
+  program->page->timeout_ms = program->device.reset_ms;
   __atomic_store_n (&program->page->kind, kind, __ATOMIC_SEQ_CST);
 }
 
@@ -133,6 +133,7 @@ static void
 find_device (Program *program)
 {
   CsWatchdogKind before = program->device.kind;
+  gboolean had_alarm_only = *program->device.alarm_only != '\0';
 
   cs_watchdog_device_find (&program->device, program->is_virtual);
   if (program->device.fd >= 0)
@@ -140,10 +141,12 @@ find_device (Program *program)
   tell_kind (program, program->device.kind);
   if (program->device.fd < 0 && get_deadline (program) != G_MAXINT64)
     end_machine (program);
+  if (!had_alarm_only && *program->device.alarm_only != '\0')
+    g_message (_("The watchdog “%s” only raises an alarm and never resets the machine, so it is not used"), program->device.alarm_only);
   if (program->device.kind == before)
     return;
   if (program->device.fd >= 0)
-    g_message (_("Holds the watchdog “%s”, which acts after %u s"), program->device.name, program->device.timeout_ms / 1000);
+    g_message (_("Holds the watchdog “%s”, which acts after %u s"), program->device.name, program->device.reset_ms / 1000);
   else if (program->device.kind == CS_WATCHDOG_BUSY)
     g_message (_("Another program holds the watchdog (RuntimeWatchdogSec of systemd, corosync or sbd); it is taken as soon as it is free"));
 }

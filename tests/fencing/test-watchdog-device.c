@@ -15,7 +15,8 @@
 
 /* Which watchdog is taken, and what is said to it. The kernel's part is played here: the linker sends open(), ioctl() and reboot() to this file. */
 
-#define DEVICES 3
+#define DEVICES 4
+#define LEGACY (DEVICES - 1) /* /dev/watchdog, without a number */
 
 typedef struct
 {
@@ -25,9 +26,12 @@ typedef struct
   int fd;
   int timeout_s;
   guint feeds;
+  guint options;
+  int most_s;           /* 0: no limit */
 } Fake;
 
 static Fake fakes[DEVICES];
+static const char *ipmi_action = "reset\n";
 static guint reboots;
 
 int __wrap_open (const char *path, int flags, ...);
@@ -52,15 +56,25 @@ __wrap_open (const char *path,
              ...)
 {
   const char *digit = strpbrk (path, "0123456789");
-  Fake *fake = digit != NULL && *digit - '0' < DEVICES ? &fakes[*digit - '0'] : NULL;
+  Fake *fake = digit != NULL && *digit - '0' < LEGACY ? &fakes[*digit - '0'] : NULL;
 
+  if (g_str_has_prefix (path, "/sys/module/"))
+    return make_file (ipmi_action);
+  if (g_str_equal (path, "/dev/watchdog"))
+    fake = &fakes[LEGACY];
   errno = ENOENT;
   if (fake == NULL || fake->identity == NULL)
     return -1;
   if (g_str_has_prefix (path, "/sys/"))
     return make_file (fake->identity);
   errno = EBUSY;
-  return fake->is_busy ? -1 : (fake->fd = make_file (""));
+  if (fake->is_busy)
+    return -1;
+  fake->fd = make_file ("");
+  for (guint i = 0; i < DEVICES; i++)
+    if (&fakes[i] != fake && fakes[i].fd == fake->fd)
+      fakes[i].fd = -1; /* it was closed, and the number is in use again */
+  return fake->fd;
 }
 
 int
@@ -87,8 +101,15 @@ __wrap_ioctl (int           fd,
     if (fakes[i].identity != NULL && fakes[i].fd == fd)
       fake = &fakes[i];
   ck_assert_ptr_nonnull (fake);
+  if (request == WDIOC_SETTIMEOUT && fake->most_s != 0 && *(int *) argument > fake->most_s)
+    return -1;
   if (request == WDIOC_GETSUPPORT)
-    g_strlcpy ((char *) ((struct watchdog_info *) argument)->identity, fake->identity, sizeof ((struct watchdog_info *) argument)->identity);
+    {
+      struct watchdog_info *info = argument;
+
+      g_strlcpy ((char *) info->identity, fake->identity, sizeof info->identity);
+      info->options = fake->options;
+    }
   else if (request == WDIOC_SETTIMEOUT)
     fake->timeout_s = MAX (*(int *) argument, fake->least_s);
   else if (request == WDIOC_GETTIMEOUT)
@@ -167,6 +188,52 @@ START_TEST (one_that_does_not_say_when_it_acts_is_closed_again)
 }
 END_TEST
 
+START_TEST (an_alarm_only_device_is_skipped)
+{
+  CsWatchdogDevice device;
+
+  fakes[0] = (Fake) { "iamt_wdt", FALSE, 120, .options = WDIOF_ALARMONLY };
+  device = find (FALSE);
+  ck_assert_int_eq (device.kind, CS_WATCHDOG_NONE);
+  ck_assert_str_eq (device.alarm_only, "iamt_wdt");
+  fakes[1] = (Fake) { "SP5100 TCO timer", FALSE, 1 };
+  device = find (FALSE);
+  ck_assert_int_eq (device.kind, CS_WATCHDOG_HARDWARE);
+  ck_assert_str_eq (device.name, "SP5100 TCO timer");
+}
+END_TEST
+
+START_TEST (the_ipmi_watchdog_is_preferred_to_software_if_it_resets)
+{
+  fakes[1] = (Fake) { "Software Watchdog", FALSE, 1 };
+  fakes[LEGACY] = (Fake) { "IPMI", FALSE, 1 };
+  ck_assert_int_eq (find (FALSE).kind, CS_WATCHDOG_HARDWARE);
+  ipmi_action = "none\n";
+  ck_assert_int_eq (find (FALSE).kind, CS_WATCHDOG_WEAK);
+}
+END_TEST
+
+START_TEST (a_timer_that_may_expire_twice_gets_twice_the_time)
+{
+  fakes[0] = (Fake) { "iTCO_wdt", FALSE, 1 };
+  ck_assert_uint_eq (find (FALSE).reset_ms, 10000);
+  fakes[0] = (Fake) { "HPE iLO2+ HW Watchdog Timer", FALSE, 1 };
+  ck_assert_uint_eq (find (FALSE).reset_ms, 5000);
+}
+END_TEST
+
+START_TEST (closing_leaves_time_for_a_shutdown)
+{
+  CsWatchdogDevice device;
+
+  fakes[0] = (Fake) { "W83627HF Watchdog", FALSE, 1, .most_s = 255 };
+  device = find (FALSE);
+  ck_assert_int_eq (fakes[0].timeout_s, 5);
+  cs_watchdog_device_close (&device);
+  ck_assert_int_eq (fakes[0].timeout_s, 150);
+}
+END_TEST
+
 START_TEST (the_kernel_is_asked_first_to_end_the_machine)
 {
   CsWatchdogDevice device = { .fd = -1, .sysrq = make_file ("") };
@@ -187,6 +254,8 @@ main (void)
   const TTest *const tests[] = {
     a_device_goes_before_software_and_says_its_timeout, kinds_are_told_apart, one_that_another_program_has_is_busy,
     one_that_does_not_say_when_it_acts_is_closed_again, the_kernel_is_asked_first_to_end_the_machine,
+    an_alarm_only_device_is_skipped, the_ipmi_watchdog_is_preferred_to_software_if_it_resets,
+    a_timer_that_may_expire_twice_gets_twice_the_time, closing_leaves_time_for_a_shutdown,
   };
   Suite *suite = suite_create ("watchdog-device");
   TCase *cases = tcase_create ("watchdog-device");
