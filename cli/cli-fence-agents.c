@@ -144,6 +144,8 @@ cli_fence_agents_run_show (CliCommand  *command,
     return print_json (context, "fence-agent", "agent", agent);
   g_variant_lookup (agent, "description", "&s", &description);
   print_line (context, description);
+  if (g_variant_lookup (agent, "unusable", "&s", &description))
+    print_line (context, description);
   rows = g_variant_lookup_value (agent, "properties", G_VARIANT_TYPE ("aa{sv}"));
   for (gsize i = 0; rows != NULL && i < g_variant_n_children (rows); i++)
     {

@@ -271,7 +271,8 @@
       DescribeFenceAgent:
       @agent: name of a fence agent on the node that answers
       @options: none of its own
-      @description: `name` (s), `description` (s), `actions` (as), `properties` (aa{sv})
+      @description: `name` (s), `description` (s), `actions` (as), `properties` (aa{sv}); if the agent
+        cannot fence a node, `unusable` (s) gives the reason
 
       Tells what the agent says of itself, in English. `properties` are the private properties of its
       devices, in the shape of Properties of org.cluster.ResourceType, without bounds. One may also have

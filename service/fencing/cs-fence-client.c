@@ -7,9 +7,10 @@
 #include "cluster-error.h"
 #include "cs-fence-client.h"
 #include "cs-fence-operations.h"
+#include "cs-fence-parameters.h"
 
 #define ANSWER_MAX (256 * 1024)
-/* Longer than any operation takes; the program keeps the time of the agents. */
+/* Longer than any operation takes beyond the device's own delays and timeouts; the program keeps the time of the agents. */
 #define TIMEOUT_S 900
 
 struct _CsFenceClient
@@ -134,6 +135,9 @@ converse (GSocket   *socket,
           GVariant  *request,
           GError   **error)
 {
+  g_autoptr(GVariant) parameters = g_variant_get_child_value (request, 5);
+
+  g_socket_set_timeout (socket, TIMEOUT_S + cs_fence_parameters_get_wait_s (parameters));
   if (g_socket_send (socket, g_variant_get_data (request), g_variant_get_size (request), NULL, error) < 0)
     return NULL;
   return read_answer (socket, error);

@@ -21,6 +21,7 @@ typedef struct
   GVariant *levels; /* NULL: the order has none */
   const char *target;
   GPtrArray *obeyed; /* (element-type GVariant): devices */
+  GHashTable *rebooted; /* names of the devices that have reset the node, so that no `on` follows */
 } Work;
 
 static void
@@ -31,6 +32,7 @@ clear (gpointer data)
   cs_fence_client_unref (work->client);
   g_variant_unref (work->order);
   g_ptr_array_unref (work->obeyed);
+  g_hash_table_unref (work->rebooted);
   g_clear_pointer (&work->levels, g_variant_unref);
 }
 
@@ -38,6 +40,52 @@ static void
 work_unref (gpointer data)
 {
   g_atomic_rc_box_release_full (data, clear);
+}
+
+/* Devices that share a level, as for two power supplies, must all be off at the same time: a reset by one of them proves nothing. */
+static gboolean
+shares_level (Work     *work,
+              GVariant *device)
+{
+  for (gsize i = 0; i < g_variant_n_children (work->levels); i++)
+    {
+      g_autoptr(GVariant) level = g_variant_get_child_value (work->levels, i);
+      gsize count = g_variant_n_children (level);
+
+      for (gsize j = 0; j < count && count > 1; j++)
+        {
+          g_autoptr(GVariant) member = g_variant_get_child_value (level, j);
+
+          if (g_variant_equal (member, device))
+            return TRUE;
+        }
+    }
+  return FALSE;
+}
+
+/* A device that answers may still not know the plug of a node. */
+static gboolean
+check_plugs (Work        *work,
+             const char  *agent,
+             GVariant    *parameters,
+             GError     **error)
+{
+  g_autoptr(GVariantIter) plugs = NULL;
+  const char *node, *plug;
+
+  if (!g_variant_lookup (work->order, "plugs", "a{ss}", &plugs))
+    return TRUE;
+  while (g_variant_iter_next (plugs, "{&s&s}", &node, &plug))
+    {
+      g_autoptr(GVariant) result = cs_fence_client_call (work->client, g_variant_new ("(ssssu@a{ss})", "status", agent, node, plug, 0, parameters), error);
+
+      if (result == NULL)
+        {
+          g_prefix_error (error, _("node “%s”: "), node);
+          return FALSE;
+        }
+    }
+  return TRUE;
 }
 
 static gboolean
@@ -49,13 +97,23 @@ call_device (const char  *operation,
   Work *work = user_data;
   const char *name, *agent, *plug, *action;
   g_autoptr(GVariant) parameters = NULL, result = NULL;
+  gboolean is_rebooted = FALSE;
   guint delay_ms;
 
   g_variant_get (device, "(&s&s&s&su@a{ss})", &name, &agent, &plug, &action, &delay_ms, &parameters);
+  if (g_str_equal (operation, "on") && g_hash_table_contains (work->rebooted, name))
+    return TRUE;
   if (g_str_equal (operation, "off"))
-    g_usleep ((gulong) delay_ms * 1000);
+    {
+      g_usleep ((gulong) delay_ms * 1000);
+      operation = shares_level (work, device) ? "hold-off" : g_str_equal (action, "reboot") ? "reboot" : "off";
+    }
   result = cs_fence_client_call (work->client, g_variant_new ("(ssssu@a{ss})", operation, agent, work->target, plug, 0, parameters), error);
-  return result != NULL;
+  if (result == NULL)
+    return FALSE;
+  if (g_variant_lookup (result, "rebooted", "b", &is_rebooted) && is_rebooted)
+    g_hash_table_add (work->rebooted, g_strdup (name));
+  return !g_str_equal (operation, "monitor") || check_plugs (work, agent, parameters, error);
 }
 
 /* The cluster goes on meanwhile: a machine may take long to be switched on. */
@@ -125,6 +183,7 @@ cs_fence_executor_run_async (CsFenceClient       *client,
   work->client = cs_fence_client_ref (client);
   work->order = g_variant_ref_sink (order);
   work->obeyed = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  work->rebooted = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_task_set_task_data (task, work, work_unref);
   g_task_run_in_thread (task, run_in_thread);
 }

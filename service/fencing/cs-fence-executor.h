@@ -5,6 +5,8 @@
 
 G_BEGIN_DECLS
 
+/* An order to `monitor` may have `plugs` (a{ss}, node name and plug): the device must also report the power state of each. */
+
 /* What became of an order: `id` (s), `ok` (b), `device` (s), `message` (s). */
 
 void      cs_fence_executor_run_async  (CsFenceClient *client, GVariant *order, GAsyncReadyCallback callback, gpointer user_data);

@@ -83,6 +83,26 @@ take_content (Reader      *self,
 }
 
 static void
+take_action (Reader      *self,
+             const char **names,
+             const char **values)
+{
+  const char *name = attribute (names, values, "name"), *timeout = attribute (names, values, "timeout");
+
+  g_ptr_array_add (self->metadata->actions, g_strdup (name));
+  if (g_str_equal (name, "on"))
+    self->metadata->needs_unfencing = g_strcmp0 (attribute (names, values, "automatic"), "1") == 0 || g_strcmp0 (attribute (names, values, "on_target"), "1") == 0;
+  if (timeout != NULL && (g_str_equal (name, "off") || g_str_equal (name, "reboot")))
+    {
+      char *unit;
+      guint64 number = g_ascii_strtoull (timeout, &unit, 10);
+      guint unit_ms = g_str_has_prefix (unit, "ms") ? 1 : *unit == 'm' ? 60000 : *unit == 'h' ? 3600000 : 1000;
+
+      self->metadata->fence_timeout_s = MAX (self->metadata->fence_timeout_s, MIN (number, 1000000) * unit_ms / 1000);
+    }
+}
+
+static void
 start_element (GMarkupParseContext *context,
                const char          *element,
                const char         **names,
@@ -105,7 +125,7 @@ start_element (GMarkupParseContext *context,
   else if (g_str_equal (element, "option") && self->parameter != NULL && attribute (names, values, "value") != NULL)
     g_ptr_array_add (self->parameter->choices, g_strdup (attribute (names, values, "value")));
   else if (g_str_equal (element, "action") && name != NULL && self->metadata->actions->len < PARAMETERS_MAX)
-    g_ptr_array_add (self->metadata->actions, g_strdup (name));
+    take_action (self, names, values);
   else if (g_str_equal (element, "shortdesc") && self->parameter != NULL && self->parameter->description == NULL && self->text == NULL)
     self->text = g_string_new (NULL);
 }

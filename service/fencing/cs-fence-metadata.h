@@ -34,6 +34,8 @@ typedef struct
  * @description: one line in English
  * @parameters: (element-type CsFenceParameter)
  * @actions: (element-type utf8): `off`, `on`, `status`, …
+ * @needs_unfencing: `on` is automatic or runs on the target, as for an agent that only blocks access to storage or a network
+ * @fence_timeout_s: the longest timeout that `off` or `reboot` advertises; 0 if there is none
  *
  * What a fence agent says about itself.
  */
@@ -43,6 +45,8 @@ typedef struct
   char *description;
   GPtrArray *parameters;
   GPtrArray *actions;
+  gboolean needs_unfencing;
+  guint fence_timeout_s;
 } CsFenceMetadata;
 
 CsFenceMetadata  *cs_fence_metadata_parse      (const char *text, gssize size, GError **error);

@@ -9,12 +9,12 @@
 #include "cs-fence-agent.h"
 #include "cs-fence-device.h"
 #include "cs-fence-operations.h"
+#include "cs-fence-parameters.h"
 #include "cs-fence-schema.h"
+#include "cs-fence-usage.h"
 
 /* What cluster-fence does with a fence agent. */
 
-#define LIMIT_MS 60000
-#define LIMIT_MOST_MS 600000
 #define METADATA_MS 20000
 #define TRIES 3
 #define LOOK_AGAIN_US (G_USEC_PER_SEC / 2)
@@ -79,17 +79,6 @@ get_metadata (Request  *self,
   return metadata;
 }
 
-/* The last line tells most. */
-static char *
-last_line_of (char *output)
-{
-  const char *end;
-
-  g_strchomp (output);
-  end = strrchr (output, '\n');
-  return g_utf8_substring (end != NULL ? end + 1 : output, 0, MIN (g_utf8_strlen (end != NULL ? end + 1 : output, -1), 300));
-}
-
 static gboolean
 is_given (Request          *self,
           CsFenceParameter *parameter)
@@ -113,7 +102,7 @@ make_agent (Request          *self,
     return NULL;
   g_variant_iter_init (&iter, self->parameters);
   while (g_variant_iter_next (&iter, "{&s&s}", &key, &value))
-    if (!cs_fence_agent_add (agent, key, value, self->places->secrets, error))
+    if (cs_fence_usage_is_passed (metadata, key, value) && !cs_fence_agent_add (agent, key, value, self->places->secrets, error))
       return NULL;
   if (*self->node != '\0' && !cs_fence_agent_add (agent, "nodename", self->node, self->places->secrets, error))
     return NULL;
@@ -154,11 +143,11 @@ run (Request       *self,
             *output = g_steal_pointer (&said);
           return status;
         }
-      line = said != NULL ? last_line_of (said) : NULL;
+      line = said != NULL ? cs_fence_usage_find_reason (said) : NULL;
       if (status >= 0)
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s failed at “%s” (exit status %d): %s"), self->agent, action, status,
                      line != NULL && *line != '\0' ? line : _("it says nothing more"));
-      if (g_get_monotonic_time () - begun_us > (gint64) self->limit_ms * 700)
+      if (g_get_monotonic_time () - begun_us > (agent->deadline_us - begun_us) * 7 / 10)
         break;
       g_usleep (LOOK_AGAIN_US);
     }
@@ -192,26 +181,87 @@ verify_off (Request          *self,
   return FALSE;
 }
 
+static gboolean
+is (Request    *self,
+    const char *operation)
+{
+  return g_str_equal (self->operation, operation);
+}
+
+static GVariant *
+make_result (const char *status,
+             const char *output,
+             gboolean    is_verified,
+             gboolean    is_rebooted)
+{
+  return g_variant_new_parsed ("{'status': <%s>, 'output': <%s>, 'verified': <%b>, 'rebooted': <%b>}", status, output, is_verified, is_rebooted);
+}
+
+static GVariant *
+fence (Request          *self,
+       CsFenceMetadata  *metadata,
+       CsFenceAgent     *agent,
+       GError          **error)
+{
+  gboolean has_off = cs_fence_metadata_has_action (metadata, "off"), is_verified = FALSE;
+  g_autofree char *output = NULL;
+
+  if (!has_off && is (self, "hold-off"))
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("%s has no “off” action, so it cannot share a fence level with another device"), self->agent);
+      return NULL;
+    }
+  if (!has_off || (is (self, "reboot") && cs_fence_usage_prefers_reboot (metadata, self->parameters)))
+    {
+      g_autoptr(GError) problem = NULL;
+
+      if (run (self, agent, "reboot", &output, &problem) >= 0)
+        return make_result ("", output, FALSE, TRUE);
+      /* Some devices refuse to cycle a machine that is already off. */
+      if (!has_off || g_get_monotonic_time () >= agent->deadline_us)
+        {
+          g_propagate_error (error, g_steal_pointer (&problem));
+          return NULL;
+        }
+    }
+  if (run (self, agent, "off", &output, error) < 0 || !verify_off (self, metadata, agent, &is_verified, error))
+    return NULL;
+  return make_result ("", output, is_verified, FALSE);
+}
+
 static GVariant *
 run_operation (Request          *self,
                CsFenceMetadata  *metadata,
                GError          **error)
 {
-  g_autoptr(CsFenceAgent) agent = make_agent (self, metadata, g_get_monotonic_time () + (gint64) self->limit_ms * 1000, error);
+  gboolean fences = is (self, "off") || is (self, "hold-off") || is (self, "reboot");
+  guint limit_ms = self->limit_ms != 0 ? self->limit_ms : cs_fence_usage_get_limit_ms (metadata, self->parameters, fences || is (self, "on"));
+  const char *action = is (self, "status") || is (self, "monitor") ? cs_fence_usage_choose_test (metadata, self->operation) : self->operation;
+  g_autoptr(CsFenceAgent) agent = make_agent (self, metadata, g_get_monotonic_time () + (gint64) limit_ms * 1000, error);
   g_autofree char *output = NULL;
-  gboolean is_verified = FALSE;
-  GVariantDict result;
   int status;
 
   if (agent == NULL)
     return NULL;
-  status = run (self, agent, self->operation, &output, error);
-  if (status < 0 || (g_str_equal (self->operation, "off") && !verify_off (self, metadata, agent, &is_verified, error)))
+  if (fences)
+    return fence (self, metadata, agent, error);
+  status = run (self, agent, action, &output, error);
+  if (status < 0)
     return NULL;
-  g_variant_dict_init (&result, NULL);
-  g_variant_dict_insert (&result, "status", "s", !g_str_equal (self->operation, "status") ? "" : status == CS_FENCE_AGENT_OFF ? "off" : "on");
-  g_variant_dict_insert (&result, "output", "s", output);
-  g_variant_dict_insert (&result, "verified", "b", is_verified);
+  return make_result (!g_str_equal (action, "status") ? "" : status == CS_FENCE_AGENT_OFF ? "off" : "on", output, FALSE, FALSE);
+}
+
+/* The schema of the agent, with `unusable` (s) if it cannot fence. */
+static GVariant *
+describe (Request         *self,
+          CsFenceMetadata *metadata)
+{
+  g_autoptr(GVariant) schema = g_variant_ref_sink (cs_fence_schema_new (metadata));
+  g_auto(GVariantDict) result = G_VARIANT_DICT_INIT (schema);
+  g_autoptr(GError) error = NULL;
+
+  if (!cs_fence_usage_check_agent (metadata, self->agent, &error))
+    g_variant_dict_insert (&result, "unusable", "s", error->message);
   return g_variant_dict_end (&result);
 }
 
@@ -237,7 +287,7 @@ list_agents (const char  *folder,
     {
       g_autoptr(CsFenceAgent) agent = cs_fence_agent_new (folder, name, 0, NULL);
 
-      if (agent != NULL && cs_fence_device_cuts_power (name))
+      if (agent != NULL && cs_fence_device_cuts_power (name) && !g_str_equal (name, CS_FENCE_AGENT_DUMMY))
         g_ptr_array_add (names, g_strdup (name));
     }
   g_ptr_array_sort (names, compare_names);
@@ -259,14 +309,13 @@ cs_fence_operations_run (const CsFencePlaces  *places,
                          GVariant             *request,
                          GError              **error)
 {
-  static const char *const operations[] = { "metadata", "monitor", "status", "off", "on", "list", NULL };
+  static const char *const operations[] = { "metadata", "monitor", "status", "off", "hold-off", "reboot", "on", "list", NULL };
   Request self = { places };
   g_autoptr(GVariant) parameters = NULL;
   CsFenceMetadata *metadata;
 
   g_variant_get (request, "(&s&s&s&su@a{ss})", &self.operation, &self.agent, &self.node, &self.plug, &self.limit_ms, &parameters);
   self.parameters = parameters;
-  self.limit_ms = self.limit_ms != 0 ? MIN (self.limit_ms, LIMIT_MOST_MS) : LIMIT_MS;
   if (g_str_equal (self.operation, "agents"))
     return list_agents (places->agents, error);
   if (!g_strv_contains (operations, self.operation))
@@ -277,5 +326,7 @@ cs_fence_operations_run (const CsFencePlaces  *places,
   metadata = get_metadata (&self, error);
   if (metadata == NULL)
     return NULL;
-  return g_str_equal (self.operation, "metadata") ? cs_fence_schema_new (metadata) : run_operation (&self, metadata, error);
+  if (is (&self, "metadata"))
+    return describe (&self, metadata);
+  return cs_fence_usage_check_agent (metadata, self.agent, error) ? run_operation (&self, metadata, error) : NULL;
 }

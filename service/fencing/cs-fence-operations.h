@@ -8,7 +8,12 @@ G_BEGIN_DECLS
 /* Where cluster-fence listens; systemd holds the socket, which only the service's user may open. */
 #define CS_FENCE_SOCKET CLUSTER_RUN_DIR "-fence.socket"
 
-/* Operation, agent, name of the node, plug, time limit in ms (0: 60 s), parameters; then a #ClusterError and one more, or 0, a message, what came of it. */
+/*
+ * Three operations fence a node. `off` powers it off, or resets it if the agent cannot do more. `hold-off` never falls back to a reset. `reboot` is
+ * like `off`, but resets the node if the agent prefers that. The result has `rebooted` (b) when no `on` has to follow.
+ */
+
+/* Operation, agent, name of the node, plug, time limit in ms (0: from the agent's timeouts), parameters; then a #ClusterError and one more, or 0, a message, what came of it. */
 #define CS_FENCE_REQUEST_TYPE G_VARIANT_TYPE ("(ssssua{ss})")
 #define CS_FENCE_ANSWER_TYPE G_VARIANT_TYPE ("(usa{sv})")
 

@@ -11,6 +11,7 @@ fencing_dep = declare_dependency(
       'cs-fence-operations.c',
       'cs-fence-plan.c',
       'cs-fence-schema.c',
+      'cs-fence-usage.c',
       'cs-watchdog.c',
     ),
     include_directories: root_inc, dependencies: fencing_deps),

@@ -164,6 +164,43 @@ check_device (Call           *call,
   return cs_fence_check_complete (call->agent, rows, device->private_properties, NULL, cs_fence_device_get_name (device), error);
 }
 
+static gboolean
+shares_level (CsRequest     *request,
+              CsFenceDevice *device)
+{
+  g_autoptr(GVariant) levels = g_variant_get_child_value (request->parameters, 0);
+
+  for (gsize i = 0; i < g_variant_n_children (levels); i++)
+    {
+      g_autofree const char **names = NULL;
+
+      g_variant_get_child (levels, i, "^a&s", &names);
+      if (g_strv_length ((char **) names) > 1 && (g_strv_contains (names, cs_fence_device_get_name (device)) || g_strv_contains (names, device->id)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A device is created or put into a level only if its agent can fence. @device is NULL for a new one. */
+static gboolean
+check_actions (Call           *call,
+               CsFenceDevice  *device,
+               GVariant       *schema,
+               GError        **error)
+{
+  gboolean sets_levels = is (call->request, "SetFenceLevels");
+  g_autofree const char **actions = NULL;
+  const char *why;
+
+  if ((sets_levels || is (call->request, "CreateFenceDevice")) && g_variant_lookup (schema, "unusable", "&s", &why))
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, why);
+  else if (sets_levels && device != NULL && g_variant_lookup (schema, "actions", "^a&s", &actions) && !g_strv_contains (actions, "off") && shares_level (call->request, device))
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("%s has no “off” action, so it cannot share a fence level with another device"), call->agent);
+  else
+    return TRUE;
+  return FALSE;
+}
+
 /*
  * An agent that is missing here, or silent, gets no new device and no new parameter. All else goes on unchecked, as everything does when cluster-fence
  * cannot be reached: other nodes may well run the agent, and fencing may have to be mended in a hurry.
@@ -188,6 +225,8 @@ check (CsAgentCalls  *self,
     g_message ("the parameters of %s are not checked: %s", call->agent, problem->message);
   if (rows == NULL)
     return TRUE;
+  if (!check_actions (call, device, schema, error))
+    return FALSE;
   return id == NULL ? check_new (call, rows, error) : device == NULL || check_device (call, device, rows, error);
 }
 

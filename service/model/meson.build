@@ -7,6 +7,8 @@ model_dep = declare_dependency(
     'cs-dictionary.c', 'cs-event.c',
     'cs-expression.c',
     'cs-fence-device.c',
+    'cs-fence-parameters.c',
+    'cs-fence-targets.c',
     'cs-group.c',
     'cs-job.c',
     'cs-key.c',

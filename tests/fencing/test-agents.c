@@ -13,6 +13,7 @@
 
 #include "cluster-error.h"
 #include "cs-fence-client.h"
+#include "cs-fence-executor.h"
 #include "cs-fence-operations.h"
 
 /* cluster-fence as a program, with agents that do as a file says. */
@@ -130,6 +131,7 @@ START_TEST (agents_that_can_be_used_are_listed)
 
   put (fixture.folder, "fence_apc", agent, 0755);
   put (fixture.folder, "fence_scsi", agent, 0755);
+  put (fixture.folder, "fence_dummy", agent, 0755);
   put (fixture.folder, "fence_of_everybody", agent, 0777);
   put (fixture.folder, "fence_notes", agent, 0644);
   result = ask ("agents", "", 0, "@a{ss} {}", NULL);
@@ -235,6 +237,71 @@ START_TEST (the_program_waits_for_the_next_call)
 }
 END_TEST
 
+/* Installs an agent that has @actions, logs what it is asked for, and knows every plug but 9. */
+static void
+put_plain_agent (const char *actions)
+{
+  g_autofree char *text = g_strdup_printf ("#!/bin/sh\n"
+                                           "d=${0%%/*}\n"
+                                           "while IFS== read -r key value; do eval \"$key=\\$value\"; done\n"
+                                           "if [ $action = metadata ]; then\n"
+                                           "  echo '<resource-agent name=\"fence_plain\"><parameter name=\"plug\"/>'\n"
+                                           "  for a in %s; do echo \"<action name='$a'/>\"; done\n"
+                                           "  echo '</resource-agent>'; exit\n"
+                                           "fi\n"
+                                           "printf '%%s ' $action >>$d/said\n"
+                                           "[ \"$plug\" != 9 ] || { echo 'no such plug'; exit 1; }\n", actions);
+  g_autoptr(GVariant) metadata = NULL;
+
+  put (fixture.folder, "fence_plain", text, 0755);
+  metadata = ask ("metadata", "fence_plain", 0, "@a{ss} {}", NULL);
+  ck_assert_ptr_nonnull (metadata);
+}
+
+static void
+keep_result (GObject      *source,
+             GAsyncResult *result,
+             gpointer      outcome)
+{
+  *(GVariant **) outcome = cs_fence_executor_run_finish (result);
+}
+
+#define DEVICE(name, action, parameters) "('" name "', 'fence_plain', '7', '" action "', uint32 0, @a{ss} {" parameters "})"
+
+static const struct
+{
+  const char *actions, *verb, *level, *plugs, *said, *message;
+} orders[] = {
+  { "reboot", "fence", DEVICE ("a", "off", ""), "", "reboot ", "" },
+  { "reboot", "fence", DEVICE ("a", "reboot", ""), "", "reboot ", "" },
+  { "reboot", "fence", DEVICE ("a", "off", "") "," DEVICE ("b", "off", ""), "", "", "cannot share a fence level" },
+  { "on off reboot", "fence", DEVICE ("a", "reboot", "'method': 'cycle'"), "", "reboot ", "" },
+  { "on off reboot", "fence", DEVICE ("a", "off", "'method': 'cycle'"), "", "off ", "" },
+  { "on status", "fence", DEVICE ("a", "off", ""), "", "", "cannot fence a node" },
+  { "on off monitor", "status", DEVICE ("a", "off", ""), "", "monitor ", "" },
+  { "on off status", "monitor", DEVICE ("a", "off", ""), "'n1': '1'", "status ", "" },
+  { "on off status monitor", "monitor", DEVICE ("a", "off", ""), "'n1': '1', 'n2': '9'", "monitor status status status status ", "no such plug" },
+};
+
+START_TEST (an_agent_is_asked_for_the_actions_that_it_has)
+{
+  g_autofree char *order = g_strdup_printf ("{'verb': <'%s'>, 'target': <'n2'>, 'levels': <[[%s]]>, 'plugs': <@a{ss} {%s}>}", orders[_i].verb, orders[_i].level, orders[_i].plugs);
+  g_autoptr(GVariant) outcome = NULL;
+  g_autofree char *said = NULL;
+  const char *message;
+  gboolean ok;
+
+  put_plain_agent (orders[_i].actions);
+  cs_fence_executor_run_async (fixture.client, g_variant_new_parsed (order), keep_result, &outcome);
+  while (outcome == NULL)
+    g_main_context_iteration (NULL, TRUE);
+  ck_assert (g_variant_lookup (outcome, "ok", "b", &ok) && g_variant_lookup (outcome, "message", "&s", &message));
+  ck_assert_msg (ok == (*orders[_i].message == '\0') && strstr (message, orders[_i].message) != NULL, "%s", message);
+  said = get ("said");
+  ck_assert_str_eq (said, orders[_i].said);
+}
+END_TEST
+
 static const struct
 {
   const char *operation, *agent, *parameters;
@@ -291,6 +358,7 @@ main (int    argc,
   tcase_add_test (tcase, an_agent_that_hangs_is_killed_with_all_it_started);
   tcase_add_test (tcase, what_it_says_is_told_without_secrets);
   tcase_add_test (tcase, the_program_waits_for_the_next_call);
+  tcase_add_loop_test (tcase, an_agent_is_asked_for_the_actions_that_it_has, 0, G_N_ELEMENTS (orders));
   tcase_add_loop_test (tcase, the_rest_is_refused, 0, G_N_ELEMENTS (refused));
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);

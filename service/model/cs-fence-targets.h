@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-model.h"
+
+G_BEGIN_DECLS
+
+gboolean cs_fence_targets_has (CsFenceDevice *device, CsNode *node);
+char *cs_fence_targets_find_fault (CsModel *model, CsFenceDevice *device, CsNode *node);
+gboolean cs_fence_targets_check_plugs (CsModel *model, const char *device_id, GVariant *values, GError **error);
+
+G_END_DECLS
