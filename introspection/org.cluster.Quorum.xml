@@ -37,6 +37,10 @@
     <!-- SurvivesNext: Whether the cluster goes on by itself whichever one node that votes fails next. -->
     <property name="SurvivesNext" type="b" access="read"/>
 
+    <!-- NetworkProblem: What is wrong with Corosync on this node, one line for each problem; empty when
+         it is healthy. The text is translated and meant for people. -->
+    <property name="NetworkProblem" type="s" access="read"/>
+
     <!--
       SetWitness:
       @kind: `disk`, or `none`

@@ -30,6 +30,7 @@ static const struct
   { QUORUM, "Members", "ao", "[]" },
   { QUORUM, "Witness", "a{sv}", "{'kind': <'none'>, 'state': <'none'>}" },
   { QUORUM, "SurvivesNext", "b", "false" },
+  { QUORUM, "NetworkProblem", "s", "''" },
   { DATABASE, "Path", "s", "''" },
   { DATABASE, "Digest", "s", "''" },
   { SETUP, "State", "s", "'running'" },

@@ -146,3 +146,27 @@ cs_links_describe (CsDriverFacts *facts,
     freeifaddrs (entries);
   return g_variant_builder_end (&links);
 }
+
+/**
+ * cs_links_is_unplugged:
+ * @facts: what the network driver knows
+ *
+ * Asks the kernel, because the driver may learn of a lost link later than of the lost node.
+ *
+ * Returns: whether this node has cluster addresses, and none of them is on an adapter with a link
+ */
+gboolean
+cs_links_is_unplugged (CsDriverFacts *facts)
+{
+  g_autoptr(GVariant) links = g_variant_ref_sink (cs_links_describe (facts, NULL));
+
+  for (gsize i = 0; i < g_variant_n_children (links); i++)
+    {
+      const char *state;
+
+      g_variant_get_child (links, i, "(u&su&s&sa(uu))", NULL, NULL, NULL, NULL, &state, NULL);
+      if (g_str_equal (state, "up"))
+        return FALSE;
+    }
+  return g_variant_n_children (links) > 0;
+}

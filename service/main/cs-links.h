@@ -6,5 +6,6 @@
 G_BEGIN_DECLS
 
 GVariant *cs_links_describe (CsDriverFacts *facts, GVariant *before);
+gboolean  cs_links_is_unplugged (CsDriverFacts *facts);
 
 G_END_DECLS

@@ -302,14 +302,16 @@ write_nodes (CsNodeList     *self,
 }
 
 static void
-wait_or (CsNodeList *self,
-         gint64      wait_us,
-         const char *operation)
+reload_after (CsNodeList     *self,
+              gint64          wait_us,
+              CsCorosyncConf *conf)
 {
   gint64 left = self->written_us + wait_us - g_get_monotonic_time ();
+  guint known = cs_driver_get_facts (self->driver)->peers->len;
 
+  /* The token timeout grows with each node above two. */
   if (left <= 0)
-    ask (self, operation, g_variant_new_array (G_VARIANT_TYPE ("{sv}"), NULL, 0));
+    ask (self, "reload", g_variant_new_parsed ("{'changes-token': <%b>}", MAX (known, 2) != MAX (conf->nodes->len, 2)));
   else if (self->again_id == 0)
     self->again_id = g_timeout_add (left / 1000 + 1, again_cb, self);
 }
@@ -361,12 +363,12 @@ cs_node_list_look (CsNodeList *self)
     return;
   nodes = g_variant_ref_sink (cs_corosync_conf_nodes_to_variant (conf));
   if (self->written == NULL && self->problem != NULL && g_get_monotonic_time () < self->written_us + OTHERS_WAIT_US)
-    wait_or (self, OTHERS_WAIT_US, "reload"); /* it failed just now: not at once again */
+    reload_after (self, OTHERS_WAIT_US, conf); /* it failed just now: not at once again */
   else if (self->written == NULL || !g_variant_equal (nodes, self->written) || self->is_two_node != conf->is_two_node || self->has_witness != cs_corosync_conf_has_witness (conf)
            || memcmp (self->priorities, conf->priorities, sizeof self->priorities) != 0)
     write_nodes (self, conf, nodes);
   else
-    wait_or (self, cs_database_leads (self->database) ? LEADER_WAITS_US : OTHERS_WAIT_US, "reload");
+    reload_after (self, cs_database_leads (self->database) ? LEADER_WAITS_US : OTHERS_WAIT_US, conf);
 }
 
 /**

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-database-cluster.h"
+#include "cs-links.h"
 #include "cs-roll-call.h"
 
 /* Since when the nodes that are gone are silent, for the one that decides about them. No answer of theirs can come before the next view. */
@@ -45,6 +46,8 @@ add_votes (CsDatabase   *database,
       cs_membership_add_voter (membership, voter->node, voter->votes);
     }
   membership->level = cs_database_get_level (database);
+  /* Only the fencing race of two nodes needs it, and a node that hears another has a link. */
+  membership->is_unplugged = facts != NULL && cs_membership_is_pair (membership) && membership->members->len < 2 && cs_links_is_unplugged (facts);
 }
 
 /**
@@ -67,5 +70,6 @@ cs_roll_call_take (CsMembers  *members,
   add_silent_nodes (model, database, peers, membership);
   add_votes (database, peers, membership);
   cs_peers_add_left (peers, membership);
+  membership->was_wedged = cs_driver_was_wedged (cs_peers_get_driver (peers));
   return membership;
 }

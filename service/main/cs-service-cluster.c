@@ -229,6 +229,7 @@ cs_service_look_at_cluster (CsService *self)
   show_votes (self);
   set_lease (self);
   show_links (self);
+  cs_service_show_network (self);
   cs_members_show_types (cs_cluster_get_members (self->cluster), self->model);
   cs_service_show_witness (self);
   found (self);
@@ -299,15 +300,6 @@ request_cb (CsCluster *cluster,
   cs_service_handle_request (request, self);
 }
 
-static void
-problem_cb (CsDriver   *driver,
-            const char *text,
-            CsService  *self)
-{
-  if (text != NULL)
-    g_warning ("%s", text);
-}
-
 gboolean
 cs_service_open_cluster (CsService  *self,
                          GError    **error)
@@ -326,7 +318,7 @@ cs_service_open_cluster (CsService  *self,
   g_signal_connect_object (self->cluster, "stranger", G_CALLBACK (stranger_cb), self, 0);
   cs_service_watch_fences (self);
   g_signal_connect_object (driver, "links", G_CALLBACK (cs_service_look_at_cluster), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (driver, "problem", G_CALLBACK (problem_cb), self, 0);
+  cs_service_watch_network (self);
   cs_service_open_node_list (self, driver);
   cs_service_tell_types (self);
   return cs_cluster_open (self->cluster, error);

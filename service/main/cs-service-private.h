@@ -63,6 +63,7 @@ struct _CsService
   guint lease_ms;          /* as it follows from the network's times; 0: they are not known yet */
   gboolean is_recovery_told; /* what opening the database found is recorded */
   gboolean is_full_told;     /* that its disk is full is recorded */
+  gboolean has_restarted_corosync; /* and that is not recorded yet */
   GTask *starting;         /* of cs_service_start_async() */
   gboolean is_attached;
   gboolean are_types_known;
@@ -109,6 +110,10 @@ gboolean cs_service_open_cluster   (CsService *self, GError **error);
 void     cs_service_look_at_cluster (CsService *self);
 void     cs_service_tell_types     (CsService *self);
 void     cs_service_show_witness   (gpointer service);
+
+/* cs-service-network.c: problems of the network driver */
+void     cs_service_watch_network  (CsService *self);
+void     cs_service_show_network   (CsService *self);
 
 /* cs-service-ready.c: what the other nodes run may come here */
 void     cs_service_be_ready       (CsService *self, CsApplied *applied);

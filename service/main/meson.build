@@ -28,6 +28,7 @@ service_dep = declare_dependency(
     'cs-service-cluster.c',
     'cs-service-events.c',
     'cs-service-fences.c',
+    'cs-service-network.c',
     'cs-service-ready.c',
     'cs-service-setup.c',
     'cs-service-turn.c',

@@ -116,6 +116,8 @@ cs_membership_copy (const CsMembership *self)
   copy->has_witness = self->has_witness;
   copy->device_wait_ms = self->device_wait_ms;
   copy->detection_ms = self->detection_ms;
+  copy->is_unplugged = self->is_unplugged;
+  copy->was_wedged = self->was_wedged;
   copy->leader = g_strdup (self->leader);
   for (guint i = 0; i < self->members->len; i++)
     g_ptr_array_add (copy->members, cs_member_copy (self->members->pdata[i]));

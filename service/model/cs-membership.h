@@ -73,6 +73,8 @@ typedef struct
  * @has_witness: the cluster has a witness, and this node reaches it
  * @device_wait_ms: by so much leases are longer for a quorum device of Corosync; 0: there is none
  * @detection_ms: from a node's death to the view without it; 0: not known
+ * @is_unplugged: none of the adapters that connect this node to the cluster has a link
+ * @was_wedged: Corosync was wedged a moment ago, so a missing node may only be restarting it
  */
 typedef struct
 {
@@ -92,6 +94,8 @@ typedef struct
   gboolean has_witness;
   guint device_wait_ms;
   guint detection_ms;
+  gboolean is_unplugged;
+  gboolean was_wedged;
 } CsMembership;
 
 CsMember     *cs_member_new          (const char *node);

@@ -6,6 +6,7 @@
 #include "cs-boot-time.h"
 #include "cs-corosync-driver.h"
 #include "cs-corosync-thread.h"
+#include "cs-stall.h"
 
 /* The main loop gets back to others after so many messages. */
 #define MESSAGES_AT_ONCE 64
@@ -25,6 +26,8 @@ struct _CsCorosyncDriver
   CsView *view;             /* (owned) (nullable): the one told last */
   char *problem;            /* (owned) (nullable): the thread's */
   gboolean is_silent;       /* Corosync keeps the thread waiting; a view without nodes was told in place of @view */
+  gboolean is_explained;    /* @problem says why nothing is delivered */
+  CsStall stall;
 };
 
 G_DEFINE_FINAL_TYPE (CsCorosyncDriver, cs_corosync_driver, CS_TYPE_DRIVER)
@@ -34,7 +37,11 @@ tell_problem (CsCorosyncDriver *self)
 {
   g_autofree char *text = NULL;
 
-  if (self->is_silent)
+  if (self->stall.is_wedged)
+    text = g_strconcat (_("Corosync is wedged: it runs on this node but does not answer or deliver messages, so the node has no quorum. The nodes restart Corosync in turn; "
+                          "if this message stays, see “journalctl -u clusterd” and run: systemctl restart corosync"),
+                        self->problem != NULL ? "\n" : NULL, self->problem, NULL);
+  else if (self->is_silent)
     text = g_strconcat (cs_driver_get_timing (CS_DRIVER (self))->device_wait_ms != 0
                           ? _("Corosync does not answer on this node: it may wait for its quorum device. If that lasts, look whether it was stopped or hangs")
                           : _("Corosync does not answer on this node, so that it is in no cluster: look whether it was stopped or hangs"),
@@ -98,9 +105,21 @@ take_message (CsCorosyncDriver *self,
 }
 
 static void
+end_stall (CsCorosyncDriver *self)
+{
+  gboolean was_wedged = self->stall.is_wedged;
+
+  cs_stall_end (&self->stall);
+  if (was_wedged)
+    tell_problem (self);
+}
+
+static void
 take_event (CsCorosyncDriver *self,
             CsCorosyncEvent  *event)
 {
+  if (event->frame != NULL || (event->view != NULL && event->view->nodes->len > 0))
+    end_stall (self);
   if (event->view != NULL)
     take_view (self, event);
   else if (event->frame != NULL)
@@ -111,6 +130,9 @@ take_event (CsCorosyncDriver *self,
     {
       g_free (self->problem);
       self->problem = g_steal_pointer (&event->problem);
+      self->is_explained = event->explains_silence;
+      if (self->is_explained)
+        cs_stall_end (&self->stall);
       tell_problem (self);
     }
 }
@@ -138,6 +160,20 @@ take_events (gpointer user_data)
   return G_SOURCE_CONTINUE;
 }
 
+static void
+watch_stall (CsCorosyncDriver *self)
+{
+  gboolean needs_restart;
+
+  if (self->is_explained && !self->is_silent)
+    cs_stall_end (&self->stall);
+  else if (self->is_silent || self->view == NULL || self->view->nodes->len == 0)
+    cs_stall_expect (&self->stall);
+  needs_restart = cs_stall_tick (&self->stall, cs_driver_get_facts (CS_DRIVER (self)));
+  tell_problem (self);
+  cs_driver_tell_wedged (CS_DRIVER (self), self->stall.recovering_s > 0, needs_restart && self->port != NULL);
+}
+
 /* A Corosync that was stopped keeps its clients waiting without a word, while the others go on without this node. */
 static gboolean
 watch_cb (gpointer user_data)
@@ -154,6 +190,8 @@ watch_cb (gpointer user_data)
       end_silence (self);
       tell_view (self);
     }
+  if (self->port != NULL)
+    watch_stall (self);
   return G_SOURCE_CONTINUE;
 }
 
@@ -184,6 +222,7 @@ static void
 cs_corosync_driver_send (CsDriver *driver,
                          GBytes   *frame)
 {
+  cs_stall_expect (&CS_COROSYNC_DRIVER (driver)->stall);
   cs_corosync_port_send (CS_COROSYNC_DRIVER (driver)->port, frame);
 }
 
@@ -205,7 +244,8 @@ cs_corosync_driver_close (CsDriver *driver)
   g_clear_pointer (&self->port, cs_corosync_port_unref);
   g_clear_pointer (&self->view, cs_view_free);
   g_clear_pointer (&self->problem, g_free);
-  self->is_silent = FALSE;
+  self->is_silent = self->is_explained = FALSE;
+  self->stall = (CsStall) { 0 };
 }
 
 static void

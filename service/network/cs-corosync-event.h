@@ -14,6 +14,7 @@ G_BEGIN_DECLS
  * @facts: (nullable): facts
  * @is_problem: @problem says what is wrong now
  * @problem: (nullable): text
+ * @explains_silence: the problem is a known reason why nothing is delivered
  *
  * Something the thread tells; exactly one of the four.
  */
@@ -25,6 +26,7 @@ typedef struct
   CsDriverFacts *facts;
   gboolean is_problem;
   char *problem;
+  gboolean explains_silence;
 } CsCorosyncEvent;
 
 CsCorosyncEvent *cs_corosync_event_new_view    (CsView *view);

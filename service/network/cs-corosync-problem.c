@@ -72,3 +72,17 @@ cs_corosync_problem_to_string (const CsCorosyncProblem *self)
                       "set 'crypto_cipher: aes256' and 'crypto_hash: sha256' in 'totem' of corosync.conf"));
   return text->len > 0 ? g_string_free (g_steal_pointer (&text), FALSE) : NULL;
 }
+
+/**
+ * cs_corosync_problem_explains_silence:
+ * @self: what is wrong
+ *
+ * Returns: whether nothing is delivered for a reason other than a wedged Corosync
+ */
+gboolean
+cs_corosync_problem_explains_silence (const CsCorosyncProblem *self)
+{
+  gboolean is_busy = self->code == CS_OK || self->code == CS_ERR_TRY_AGAIN || self->code == CS_ERR_TIMEOUT || self->code == CS_ERR_BUSY;
+
+  return !is_busy || self->is_slow || self->double_node != 0 || self->has_no_votes;
+}

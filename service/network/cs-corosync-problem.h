@@ -29,6 +29,7 @@ typedef struct
   guint pause_ms;
 } CsCorosyncProblem;
 
-char *cs_corosync_problem_to_string (const CsCorosyncProblem *self);
+char    *cs_corosync_problem_to_string        (const CsCorosyncProblem *self);
+gboolean cs_corosync_problem_explains_silence (const CsCorosyncProblem *self);
 
 G_END_DECLS

@@ -100,6 +100,8 @@ tell_facts (CsCorosyncRound *self,
 static void
 tell_problem (CsCorosyncRound *self)
 {
+  CsCorosyncEvent *event;
+
   self->problem.has_no_votes = FALSE;
   self->problem.double_node = 0;
   if (self->group != NULL)
@@ -108,7 +110,9 @@ tell_problem (CsCorosyncRound *self)
   if (memcmp (&self->problem, &self->told_problem, sizeof (self->problem)) == 0)
     return;
   self->told_problem = self->problem;
-  cs_corosync_port_put_event (self->port, cs_corosync_event_new_problem (cs_corosync_problem_to_string (&self->problem)));
+  event = cs_corosync_event_new_problem (cs_corosync_problem_to_string (&self->problem));
+  event->explains_silence = cs_corosync_problem_explains_silence (&self->problem);
+  cs_corosync_port_put_event (self->port, event);
 }
 
 static void

@@ -9,6 +9,7 @@ typedef struct
   gboolean is_open;
   CsDriverFacts *facts; /* (owned) */
   char *problem;        /* (owned) (nullable) */
+  gboolean was_wedged;
 } CsDriverPrivate;
 
 G_DEFINE_ABSTRACT_TYPE_WITH_PRIVATE (CsDriver, cs_driver, G_TYPE_OBJECT)
@@ -19,6 +20,7 @@ enum
   SIGNAL_MESSAGE,
   SIGNAL_LINKS,
   SIGNAL_PROBLEM,
+  SIGNAL_WEDGED,
   N_SIGNALS
 };
 
@@ -52,6 +54,7 @@ cs_driver_class_init (CsDriverClass *class)
   signals[SIGNAL_MESSAGE] = g_signal_new ("message", CS_TYPE_DRIVER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 2, G_TYPE_UINT, G_TYPE_BYTES);
   signals[SIGNAL_LINKS] = g_signal_new ("links", CS_TYPE_DRIVER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   signals[SIGNAL_PROBLEM] = g_signal_new ("problem", CS_TYPE_DRIVER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_STRING);
+  signals[SIGNAL_WEDGED] = g_signal_new ("wedged", CS_TYPE_DRIVER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
 }
 
 static void
@@ -231,6 +234,20 @@ cs_driver_get_problem (CsDriver *self)
 }
 
 /**
+ * cs_driver_was_wedged:
+ * @self: a driver
+ *
+ * Returns: whether the network is wedged, or was so recently that a missing node may only be restarting its part of it
+ */
+gboolean
+cs_driver_was_wedged (CsDriver *self)
+{
+  CsDriverPrivate *priv = cs_driver_get_instance_private (self);
+
+  return priv->was_wedged;
+}
+
+/**
  * cs_driver_tell_view:
  * @self: a driver
  * @view: a view
@@ -307,4 +324,24 @@ cs_driver_tell_problem (CsDriver   *self,
   g_free (priv->problem);
   priv->problem = g_strdup (text);
   g_signal_emit (self, signals[SIGNAL_PROBLEM], 0, text);
+}
+
+/**
+ * cs_driver_tell_wedged:
+ * @self: a driver
+ * @was_wedged: see cs_driver_was_wedged()
+ * @needs_restart: emit `wedged`
+ *
+ * For drivers.
+ */
+void
+cs_driver_tell_wedged (CsDriver *self,
+                       gboolean  was_wedged,
+                       gboolean  needs_restart)
+{
+  CsDriverPrivate *priv = cs_driver_get_instance_private (self);
+
+  priv->was_wedged = was_wedged;
+  if (needs_restart)
+    g_signal_emit (self, signals[SIGNAL_WEDGED], 0);
 }

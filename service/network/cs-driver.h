@@ -43,6 +43,7 @@ typedef enum
  * `message` (guint node, GBytes *frame): in the order that all nodes have, each sender's own order included.
  * `links` (): what cs_driver_get_facts() and the like answer has changed.
  * `problem` (const char *text): what an operator must know, a line for each; %NULL: nothing any more. Translated; not for programs.
+ * `wedged` (): the network runs but delivers nothing, and it is this node's turn to restart it.
  */
 #define CS_TYPE_DRIVER (cs_driver_get_type ())
 G_DECLARE_DERIVABLE_TYPE (CsDriver, cs_driver, CS, DRIVER, GObject)
@@ -78,11 +79,13 @@ const CsDriverTiming *cs_driver_get_timing   (CsDriver *self);
 const CsDriverQuorum *cs_driver_get_quorum   (CsDriver *self);
 GPtrArray            *cs_driver_get_links    (CsDriver *self);
 const char           *cs_driver_get_problem  (CsDriver *self);
+gboolean              cs_driver_was_wedged   (CsDriver *self);
 
 /* For drivers. */
 void                  cs_driver_tell_view    (CsDriver *self, const CsView *view);
 void                  cs_driver_tell_message (CsDriver *self, guint32 node, GBytes *frame);
 void                  cs_driver_tell_facts   (CsDriver *self, CsDriverFacts *facts);
 void                  cs_driver_tell_problem (CsDriver *self, const char *text);
+void                  cs_driver_tell_wedged  (CsDriver *self, gboolean was_wedged, gboolean needs_restart);
 
 G_END_DECLS

@@ -93,6 +93,43 @@ cs_setup_corosync_stop (const CsSetupPlaces  *places,
   return succeed (control (places, "stop", stop, error)) && (places->control != NULL || succeed (run (disable, error)));
 }
 
+static gboolean
+has_lockspaces (void)
+{
+  g_autoptr(GDir) lockspaces = g_dir_open ("/sys/kernel/dlm", 0, NULL);
+
+  return lockspaces != NULL && g_dir_read_name (lockspaces) != NULL;
+}
+
+/**
+ * cs_setup_corosync_restart:
+ * @places: where
+ * @error: it is not safe, or it failed
+ *
+ * Restarts a wedged Corosync, but never starts one that was stopped. It is killed first, because a clean stop needs a working ring. Waits.
+ *
+ * Returns: whether it was restarted
+ */
+gboolean
+cs_setup_corosync_restart (const CsSetupPlaces  *places,
+                           GError              **error)
+{
+  static const char *const is_active[] = { "systemctl", "--quiet", "is-active", "corosync.service", NULL };
+  static const char *const kill[] = { "systemctl", "kill", "--signal=KILL", "corosync.service", NULL };
+  static const char *const restart[] = { "systemctl", "restart", "corosync.service", NULL };
+
+  if (places->control != NULL)
+    return succeed (control (places, "restart", restart, error));
+  if (has_lockspaces ())
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                         _("DLM lockspaces (GFS2, lvmlockd) are in use on this node and would not survive a restart of Corosync. Reboot the node: systemctl reboot"));
+  else if (!succeed (run (is_active, NULL)))
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("corosync.service is not active. Start it with: systemctl start corosync"));
+  else
+    return succeed (run (kill, error)) && succeed (run (restart, error));
+  return FALSE;
+}
+
 /**
  * cs_setup_corosync_reload:
  * @places: where

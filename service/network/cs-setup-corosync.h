@@ -7,6 +7,7 @@ G_BEGIN_DECLS
 
 gboolean cs_setup_corosync_start        (const CsSetupPlaces *places, GError **error);
 gboolean cs_setup_corosync_stop         (const CsSetupPlaces *places, GError **error);
+gboolean cs_setup_corosync_restart      (const CsSetupPlaces *places, GError **error);
 gboolean cs_setup_corosync_reload       (const CsSetupPlaces *places, GError **error);
 gboolean cs_setup_corosync_meets_others (const CsSetupPlaces *places, guint timeout_ms);
 char    *cs_setup_corosync_get_version  (const CsSetupPlaces *places, GError **error);

@@ -307,7 +307,18 @@ reload (const CsSetupPlaces  *places,
         GVariant             *fields,
         GError              **error)
 {
-  return cs_setup_corosync_reload (places, error) ? empty () : NULL;
+  if (!cs_setup_corosync_reload (places, error))
+    return NULL;
+  /* Up to 3.1.9, a reload derives knet's ping timers from the previous token timeout, which depends on the number of nodes. */
+  return !look_up_flag (fields, "changes-token") || cs_setup_corosync_reload (places, error) ? empty () : NULL;
+}
+
+static GVariant *
+restart (const CsSetupPlaces  *places,
+         GVariant             *fields,
+         GError              **error)
+{
+  return cs_setup_corosync_restart (places, error) ? empty () : NULL;
 }
 
 /* First what says that it is a node: whenever it is cut off, it can be done again. */
@@ -335,7 +346,7 @@ static const struct
   GVariant *(*run) (const CsSetupPlaces *places, GVariant *fields, GError **error);
 } operations[] = {
   { "check", check }, { "found", found }, { "join", join }, { "update", update }, { "read-key", read_key }, { "write-key", write_key }, { "reload", reload },
-  { "leave", leave }, { "remove", take_out },
+  { "restart", restart }, { "leave", leave }, { "remove", take_out },
 };
 
 /**

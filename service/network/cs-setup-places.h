@@ -10,7 +10,7 @@ G_BEGIN_DECLS
  * CsSetupPlaces:
  * @corosync_dir: where corosync.conf and authkey are
  * @state_dir: where the cluster database is
- * @control: (nullable): a program that is run with `start`, `stop`, `reload`, `test FILE` or `members` instead of systemd's and Corosync's own
+ * @control: (nullable): a program that is run with `start`, `stop`, `restart`, `reload`, `test FILE` or `members` instead of systemd's and Corosync's own
  * @owner: the user that the service runs as
  * @group: and its group
  *

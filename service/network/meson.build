@@ -35,6 +35,7 @@ network_dep = declare_dependency(
       'cs-setup-client.c',
       'cs-setup-token.c',
       'cs-setup-wire.c',
+      'cs-stall.c',
       'cs-standalone-driver.c',
       'cs-view-builder.c',
       'cs-witness-client.c',

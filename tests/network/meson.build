@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-foreach name : ['corosync-conf', 'pieces', 'send-limit', 'views']
+foreach name : ['corosync-conf', 'pieces', 'send-limit', 'stall', 'views']
   test('network-' + name, executable('test-network-' + name, 'test-' + name + '.c', include_directories: root_inc,
     dependencies: [network_dep, check_dep]), suite: 'network')
 endforeach

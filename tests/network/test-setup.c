@@ -341,12 +341,14 @@ START_TEST (a_node_joins_and_follows_the_list)
   g_variant_dict_insert_value (&fields, "nodes", cs_corosync_conf_nodes_to_variant (list));
   assert_done ("update", g_variant_dict_end (&fields));
   assert_done ("reload", no_fields ());
+  assert_done ("restart", no_fields ());
+  assert_done ("reload", g_variant_new_parsed ("{'changes-token': <true>}"));
   assert_done ("leave", no_fields ());
   conf = get ("corosync/corosync.conf");
   ck_assert_ptr_null (strstr (conf, "fin-a"));
   ck_assert_ptr_nonnull (strstr (conf, "token: 3000\n"));
   calls = get ("calls");
-  ck_assert_str_eq (calls, "version\nversion\nstart\nmembers\nreload\nstop\n");
+  ck_assert_str_eq (calls, "version\nversion\nstart\nmembers\nreload\nrestart\nreload\nreload\nstop\n");
 }
 END_TEST
 
