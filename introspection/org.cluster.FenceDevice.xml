@@ -30,14 +30,15 @@
     <property name="Action" type="s" access="read"/>
 
     <!-- Plugs: What the device calls each node, by the node's name; without one, as the cluster
-         does. -->
+         does. A new key that matches no node is refused unless every node has an entry. -->
     <property name="Plugs" type="a{ss}" access="read"/>
 
     <!-- State: `unknown`, `ready`, `failed`. -->
     <property name="State" type="s" access="read"/>
 
     <!-- LastTest: `time` (t), `ok` (b), `message` (s), `node` (s, which asked the device); empty
-         before the first test. The service asks every device each ten minutes. -->
+         before the first test. The service checks every device that is in a fence level after
+         each change of the fencing configuration, and every ten minutes. -->
     <property name="LastTest" type="a{sv}" access="read"/>
 
     <!-- Description: What the administrator wrote about the fence device. -->

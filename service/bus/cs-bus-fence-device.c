@@ -3,21 +3,7 @@
 
 #include "cs-bus-render.h"
 #include "cs-bus-values.h"
-
-static gboolean
-is_named_in (GVariant   *levels,
-             const char *id)
-{
-  for (gsize i = 0; i < g_variant_n_children (levels); i++)
-    {
-      g_autoptr(GVariant) level = g_variant_get_child_value (levels, i);
-      g_autofree const char **devices = g_variant_get_strv (level, NULL);
-
-      if (g_strv_contains (devices, id))
-        return TRUE;
-    }
-  return FALSE;
-}
+#include "cs-fence-targets.h"
 
 static void
 add_nodes (CsBusTable    *values,
@@ -31,7 +17,7 @@ add_nodes (CsBusTable    *values,
     {
       CsNode *node = nodes->pdata[i];
 
-      if (is_named_in (cs_properties_get (&node->properties, CS_NODE_FENCE_LEVELS), device->id))
+      if (cs_fence_targets_has (device, node))
         g_ptr_array_add (ids, node->id);
     }
   cs_bus_values_add_paths (values, "Nodes", CS_OBJECT_NODE, (const char *const *) ids->pdata, ids->len);

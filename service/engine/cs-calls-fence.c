@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-engine-private.h"
 #include "cs-event.h"
+#include "cs-fence-targets.h"
 #include "cs-fencing.h"
 #include "cs-gate-private.h"
 
@@ -66,25 +67,14 @@ create_fence_device (CsEngine  *self,
 }
 
 static CsNode *
-find_user (CsEngine   *self,
-           const char *device)
+find_user (CsEngine      *self,
+           CsFenceDevice *device)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
-    {
-      CsNode *node = nodes->pdata[i];
-      GVariant *levels = cs_properties_get (&node->properties, CS_NODE_FENCE_LEVELS);
-
-      for (gsize j = 0; j < g_variant_n_children (levels); j++)
-        {
-          g_autoptr(GVariant) level = g_variant_get_child_value (levels, j);
-          g_autofree const char **ids = g_variant_get_strv (level, NULL);
-
-          if (g_strv_contains (ids, device))
-            return node;
-        }
-    }
+    if (cs_fence_targets_has (device, nodes->pdata[i]))
+      return nodes->pdata[i];
   return NULL;
 }
 
@@ -94,7 +84,7 @@ delete_fence_device (CsEngine  *self,
 {
   CsFenceDevice *device = cs_model_get_fence_device (self->model, request->object_id);
   g_autofree char *key = cs_engine_key (CS_OBJECT_FENCE_DEVICE, device->id, NULL);
-  CsNode *user = find_user (self, device->id);
+  CsNode *user = find_user (self, device);
   g_autoptr(CsTransaction) change = NULL;
 
   if (user != NULL)

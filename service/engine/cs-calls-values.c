@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-fence-targets.h"
 #include "cs-gate-private.h"
 #include "cs-limits.h"
 #include "cs-schema.h"
@@ -84,7 +85,7 @@ cs_calls_add_properties (CsEngine       *self,
       g_variant_unref (value);
       return FALSE;
     }
-  return TRUE;
+  return kind != CS_OBJECT_FENCE_DEVICE || cs_fence_targets_check_plugs (self->model, id, values, error);
 }
 
 /* Private properties; @type: of a resource. */

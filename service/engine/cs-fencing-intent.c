@@ -363,6 +363,8 @@ cs_fencing_applied (CsEngine   *self,
   outdate_results (self, key);
   if (g_str_has_prefix (key, FOLDER))
     cs_engine_mark_all (self); /* what its groups wait for is said in other words */
+  if (is_level || (is_device && !g_str_has_suffix (key, "/LastTest")))
+    cs_fencing_monitor_soon (self);
   if (!is_device && !is_level && !g_str_has_suffix (key, "/SelfFencing") && !g_strv_contains (settings, key))
     return;
   self->standing.is_due = self->watch.is_due = TRUE;

@@ -2,12 +2,14 @@
 #include "config.h"
 
 #include "cs-engine-private.h"
+#include "cs-fence-parameters.h"
+#include "cs-fence-targets.h"
 #include "cs-fencing.h"
 
 /* What is to be asked of fence devices, complete, so that whoever carries it out needs nothing else. */
 
 #define BASE_MS 30000     /* for what is not the agents' time */
-#define DEVICE_MS 400000  /* off, status and on, each with its time limit and what is left of it for another try */
+#define DEVICE_MS 400000  /* more than cluster-fence gives an agent beyond the device's own delays and timeouts */
 
 static CsFenceDevice *
 find_device (CsEngine   *self,
@@ -117,6 +119,63 @@ cs_fencing_make_level_of (CsFenceDevice *device,
   return g_variant_builder_end (&builder);
 }
 
+/* The longest time that the devices of @levels wait before they act; @with_timeouts adds all that their agents may take afterwards. */
+static guint
+sum_waits_ms (GVariant *levels,
+              gboolean  with_timeouts)
+{
+  guint64 sum_ms = 0;
+
+  for (gsize i = 0; i < g_variant_n_children (levels); i++)
+    {
+      g_autoptr(GVariant) level = g_variant_get_child_value (levels, i);
+
+      for (gsize j = 0; j < g_variant_n_children (level); j++)
+        {
+          g_autoptr(GVariant) parameters = NULL;
+          const char *delay = NULL;
+          guint delay_ms;
+
+          g_variant_get_child (level, j, "(&s&s&s&su@a{ss})", NULL, NULL, NULL, NULL, &delay_ms, &parameters);
+          g_variant_lookup (parameters, "delay", "&s", &delay);
+          sum_ms += delay_ms + (with_timeouts ? DEVICE_MS + cs_fence_parameters_get_wait_s (parameters) * 1000 : cs_fence_parameter_get_wait_s ("delay", delay) * 1000);
+        }
+    }
+  return (guint) MIN (sum_ms, G_MAXINT / 8);
+}
+
+/* How long the fence devices of @target are configured to wait before they act. */
+guint
+cs_fencing_get_device_delay_ms (CsEngine *self,
+                                CsNode   *target)
+{
+  g_autoptr(GVariant) levels = g_variant_ref_sink (cs_fencing_make_levels (self, target));
+
+  return sum_waits_ms (levels, FALSE);
+}
+
+/* (transfer floating): `a{ss}`, the name and the plug of each node that the only device of @levels fences */
+static GVariant *
+make_plugs (CsEngine *self,
+            GVariant *levels)
+{
+  g_autoptr(GVariant) level = g_variant_get_child_value (levels, 0), entry = g_variant_get_child_value (level, 0);
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autofree char *id = NULL;
+  CsFenceDevice *device;
+  GVariantBuilder plugs;
+  const char *name;
+
+  g_variant_get_child (entry, 0, "&s", &name);
+  id = cs_model_find (self->model, CS_OBJECT_FENCE_DEVICE, name);
+  device = id != NULL ? find_device (self, id) : NULL;
+  g_variant_builder_init (&plugs, G_VARIANT_TYPE ("a{ss}"));
+  for (guint i = 0; i < nodes->len && device != NULL; i++)
+    if (cs_fence_targets_has (device, nodes->pdata[i]))
+      g_variant_builder_add (&plugs, "{ss}", cs_node_get_name (nodes->pdata[i]), cs_fence_device_get_plug (device, cs_node_get_name (nodes->pdata[i])));
+  return g_variant_builder_end (&plugs);
+}
+
 /* Returns: the longest time, in ms, that it can take. @target: (nullable); @levels: floating */
 guint
 cs_fencing_give_order (CsEngine   *self,
@@ -128,23 +187,18 @@ cs_fencing_give_order (CsEngine   *self,
 {
   g_autoptr(GVariant) owned = g_variant_ref_sink (levels);
   CsAction *action = g_new0 (CsAction, 1);
-  guint limit_ms = BASE_MS;
   GVariantDict order;
 
-  for (gsize i = 0; i < g_variant_n_children (owned); i++)
-    {
-      g_autoptr(GVariant) level = g_variant_get_child_value (owned, i);
-
-      limit_ms += g_variant_n_children (level) * DEVICE_MS;
-    }
   g_variant_dict_init (&order, NULL);
   g_variant_dict_insert (&order, "id", "s", id);
   g_variant_dict_insert (&order, "verb", "s", verb);
   g_variant_dict_insert (&order, "executor", "s", executor);
   g_variant_dict_insert (&order, "target", "s", target != NULL ? cs_node_get_name (target) : "");
   g_variant_dict_insert_value (&order, "levels", owned);
+  if (g_str_equal (verb, "monitor"))
+    g_variant_dict_insert_value (&order, "plugs", make_plugs (self, owned));
   action->kind = CS_ACTION_FENCE;
   action->status = g_variant_ref_sink (g_variant_dict_end (&order));
   g_ptr_array_add (self->actions, action);
-  return limit_ms;
+  return BASE_MS + sum_waits_ms (owned, TRUE);
 }

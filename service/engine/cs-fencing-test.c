@@ -7,12 +7,14 @@
 #include "cluster-error.h"
 #include "cs-engine-private.h"
 #include "cs-event.h"
+#include "cs-fence-targets.h"
 #include "cs-fencing.h"
 
 /* Whether fence devices answer: asked by an operator, and by the node that leads from time to time. Nothing is cut off. */
 
 #define PREFIX "test:"
 #define PERIOD_US (600 * G_USEC_PER_SEC)
+#define AFTER_CHANGE_US (2 * G_USEC_PER_SEC) /* changes often come in a row */
 #define AFTER_LOSS_US (10 * G_USEC_PER_SEC) /* what a lost node ran comes first */
 
 static char *
@@ -35,7 +37,29 @@ cs_fencing_test (CsEngine      *self,
   cs_fencing_give_order (self, id, "status", cs_model_get_local_node_id (self->model), node, cs_fencing_make_level_of (device, node));
 }
 
-/* All devices are asked each ten minutes. */
+static gboolean
+is_in_use (CsEngine      *self,
+           CsFenceDevice *device)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+
+  for (guint i = 0; i < nodes->len; i++)
+    if (cs_fence_targets_has (device, nodes->pdata[i]))
+      return TRUE;
+  return FALSE;
+}
+
+/* The fencing configuration has changed, so the results of the last checks no longer say whether the nodes are protected. */
+void
+cs_fencing_monitor_soon (CsEngine *self)
+{
+  if (self->fence_monitor_us <= self->now.steady_us + AFTER_CHANGE_US)
+    return;
+  self->fence_monitor_us = self->now.steady_us + AFTER_CHANGE_US;
+  cs_timers_set (self->timers, CS_TIMER_FENCING, "", self->fence_monitor_us);
+}
+
+/* All devices that are in a fence level are asked each ten minutes. */
 void
 cs_fencing_monitor (CsEngine *self)
 {
@@ -53,8 +77,11 @@ cs_fencing_monitor (CsEngine *self)
   devices = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE);
   for (guint i = 0; i < devices->len; i++)
     {
-      char *id = new_id (self, devices->pdata[i]);
+      char *id;
 
+      if (!is_in_use (self, devices->pdata[i]))
+        continue;
+      id = new_id (self, devices->pdata[i]);
       g_hash_table_insert (self->fence_tests, id, NULL);
       cs_fencing_give_order (self, id, "monitor", cs_model_get_local_node_id (self->model), NULL, cs_fencing_make_level_of (devices->pdata[i], NULL));
     }
@@ -114,6 +141,8 @@ answer (CsEngine      *self,
   note (self, change, device, ok, message);
   if (ok)
     {
+      if (g_str_equal (cs_fence_device_get_state (device), "failed"))
+        cs_fencing_monitor_soon (self); /* it may have failed for another node */
       cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
       return;
     }

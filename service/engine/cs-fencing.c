@@ -15,6 +15,7 @@
 
 #define RETRY_FIRST_US (10 * G_USEC_PER_SEC)
 #define RETRY_MOST_US (300 * G_USEC_PER_SEC)
+#define RESTART_US (10 * G_USEC_PER_SEC) /* for a node that restarts its wedged Corosync */
 #define SILENCE_US (20 * G_USEC_PER_SEC) /* that the network takes to notice a node's end, at most */
 
 /* One attempt, or the wait for it. */
@@ -294,7 +295,7 @@ find_run (CsEngine        *self,
   if (lost != NULL)
     run->next_us += (gint64) cs_survivor_get_delay_ms (self, lost) * 1000;
   else if (*intent->author == '\0')
-    run->next_us += (gint64) cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY) * 1000;
+    run->next_us += (gint64) cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY) * 1000 + (self->standing.membership->was_wedged ? RESTART_US : 0);
   if (*intent->author == '\0')
     run->next_us = MAX (run->next_us, MAX (cs_fencing_get_return (self, intent->node), cs_standing_get_awaited (self, intent->node)));
   device = lost == NULL ? g_hash_table_lookup (self->fence_results, intent->id) : NULL; /* another node led when that was done */

@@ -46,6 +46,7 @@ gboolean  cs_fencing_has_levels    (CsEngine *engine, CsNode *node);
 guint     cs_fencing_give_order    (CsEngine *engine, const char *id, const char *verb, const char *executor, CsNode *target, GVariant *levels);
 GVariant *cs_fencing_make_levels   (CsEngine *engine, CsNode *target);
 GVariant *cs_fencing_make_level_of (CsFenceDevice *device, CsNode *target);
+guint     cs_fencing_get_device_delay_ms (CsEngine *engine, CsNode *target);
 
 /* cs-fencing.c: how it goes */
 void      cs_fencing_init          (CsEngine *engine);
@@ -59,6 +60,7 @@ void      cs_fencing_disbelieve    (CsEngine *engine, const char *prefix);
 /* cs-fencing-test.c */
 void      cs_fencing_test          (CsEngine *engine, CsRequest *request, CsFenceDevice *device, CsNode *node);
 void      cs_fencing_monitor       (CsEngine *engine);
+void      cs_fencing_monitor_soon  (CsEngine *engine);
 gboolean  cs_fencing_tested        (CsEngine *engine, const char *id, gboolean ok, const char *message);
 
 G_END_DECLS

@@ -100,35 +100,49 @@ cs_survivor_runs_on (CsEngine *self)
   return other != NULL && is_synced (self) && cs_fencing_has_levels (self, other) && !g_str_equal (policy, "none");
 }
 
+/* @failed: (out) (optional): the part of the sum that belongs to failed groups */
 static guint
 sum_priorities (CsEngine   *self,
-                const char *node)
+                const char *node,
+                guint      *failed)
 {
   g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
-  guint sum = 0;
+  guint sum = 0, failed_sum = 0;
 
   for (guint i = 0; i < groups->len; i++)
     {
       CsGroup *group = groups->pdata[i];
+      guint priority = cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY);
 
-      if (g_str_equal (cs_group_get_owner (group), node) && group->resources->len > 0 && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
-        sum += cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY);
+      if (!g_str_equal (cs_group_get_owner (group), node) || group->resources->len == 0 || !cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
+        continue;
+      sum += priority;
+      failed_sum += group->state == CS_GROUP_FAILED ? priority : 0;
     }
+  if (failed != NULL)
+    *failed = failed_sum;
   return sum;
 }
 
-/* When both live and only do not hear each other, the one that runs less gives the other the time to be first. */
+/*
+ * When both nodes are alive but partitioned, each waits for its turn before it fences the other. The replicated configuration gives one node an
+ * even turn and the other an odd one, so they never act together. A node that knows it is the worse survivor moves back by whole rounds: one if
+ * its healthy groups no longer outweigh the other node's, two if it has no link. It also outwaits the delay of the devices that fence it.
+ * After a wedge, one more round lets the other node finish restarting Corosync.
+ */
 guint
 cs_survivor_get_delay_ms (CsEngine *self,
                           CsNode   *lost)
 {
   const char *here = cs_model_get_local_node_id (self->model);
-  guint own = sum_priorities (self, here), other = sum_priorities (self, lost->id), delay_ms = cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY);
+  CsNode *node = cs_model_get_node (self->model, here);
+  guint failed, own = sum_priorities (self, here, &failed), other = sum_priorities (self, lost->id, NULL);
+  guint turn_ms = cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY);
   gboolean is_first = own != other ? own > other : g_ascii_strtoull (here, NULL, 10) < g_ascii_strtoull (lost->id, NULL, 10);
+  guint rounds = self->standing.membership->is_unplugged ? 2 : failed > 0 && own - failed <= other ? 1 : 0;
+  guint delay_ms = (2 * (rounds + self->standing.membership->was_wedged) + (is_first ? 0 : 1)) * (turn_ms != 0 ? turn_ms : SECOND_WAITS_MS);
 
-  if (is_first)
-    return 0;
-  return delay_ms != 0 ? delay_ms : SECOND_WAITS_MS;
+  return rounds > 0 && node != NULL ? delay_ms + cs_fencing_get_device_delay_ms (self, node) : delay_ms;
 }
 
 void

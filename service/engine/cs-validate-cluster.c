@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
+#include "cs-fence-targets.h"
 #include "cs-quorum.h"
 
 /* What nodes have together: votes, ways to each other, versions, and what cuts them off. */
@@ -74,6 +75,23 @@ validate_versions (GPtrArray       *nodes,
     }
   if (is_mixed)
     cs_validate_find (findings, CLUSTER, "warning", _("Bring all of them to the newest."), _("The nodes have different versions of the service: %s"), text->str);
+}
+
+static void
+validate_targets (CsEngine        *self,
+                  CsFenceDevice   *device,
+                  GPtrArray       *nodes,
+                  GVariantBuilder *findings)
+{
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+      g_autofree char *fault = cs_fence_targets_has (device, node) ? cs_fence_targets_find_fault (self->model, device, node) : NULL;
+
+      if (fault != NULL)
+        cs_validate_find (findings, device->path, "error", _("Use an agent that cuts the power, and give each node its own plug (cluster-fence(8))."),
+                          _("Fence device “%s” does not protect node “%s”: %s"), cs_fence_device_get_name (device), cs_node_get_name (node), fault);
+    }
 }
 
 static void
@@ -148,5 +166,8 @@ cs_validate_cluster (CsEngine        *self,
       validate_member (self, nodes->pdata[i], findings);
   for (guint i = 0; i < devices->len; i++)
     if (only_object == NULL || g_str_equal (only_object, ((CsFenceDevice *) devices->pdata[i])->path))
-      validate_device (devices->pdata[i], findings);
+      {
+        validate_device (devices->pdata[i], findings);
+        validate_targets (self, devices->pdata[i], nodes, findings);
+      }
 }

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-fence-targets.h"
 #include "cs-protection.h"
 
 /* How well a node that fails is kept away from what it owned. */
 
 static gboolean
 is_level_usable (CsModel  *model,
+                 CsNode   *node,
                  GVariant *level)
 {
   GVariantIter iter;
@@ -16,8 +18,9 @@ is_level_usable (CsModel  *model,
   while (g_variant_iter_next (&iter, "&s", &id))
     {
       CsFenceDevice *device = cs_model_get_fence_device (model, id);
+      g_autofree char *fault = device != NULL ? cs_fence_targets_find_fault (model, device, node) : NULL;
 
-      if (device == NULL || g_str_equal (cs_fence_device_get_state (device), "failed"))
+      if (device == NULL || fault != NULL || g_str_equal (cs_fence_device_get_state (device), "failed"))
         return FALSE;
     }
   return g_variant_n_children (level) > 0;
@@ -28,7 +31,7 @@ is_level_usable (CsModel  *model,
  * @model: the model
  * @node: a node
  *
- * Returns: whether there is a level of fence devices none of which is known to have failed
+ * Returns: whether there is a level of fence devices none of which is known to have failed or to miss @node
  */
 gboolean
 cs_protection_has_devices (CsModel *model,
@@ -40,7 +43,7 @@ cs_protection_has_devices (CsModel *model,
     {
       g_autoptr(GVariant) level = g_variant_get_child_value (levels, i);
 
-      if (is_level_usable (model, level))
+      if (is_level_usable (model, node, level))
         return TRUE;
     }
   return FALSE;

@@ -42,6 +42,9 @@ foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening
     suite: 'engine')
 endforeach
 
+test('engine-protection', executable('test-engine-protection', 'test-engine-protection.c', include_directories: root_inc, dependencies: team_dep),
+  suite: 'engine')
+
 test('engine-team-scale', executable('test-engine-team-scale', 'test-engine-team-scale.c', include_directories: root_inc, dependencies: team_dep),
   suite: ['engine', 'measure'], is_parallel: false, env: ['G_SLICE=always-malloc'])
 

@@ -76,6 +76,8 @@ membership_of (Team     *self,
   membership->device_wait_ms = self->device_wait_ms;
   membership->detection_ms = self->detection_ms;
   membership->generation = node->generation;
+  membership->is_unplugged = node->is_unplugged;
+  membership->was_wedged = node->was_wedged;
   for (guint i = 0; i < self->n_nodes; i++)
     if (self->nodes[i].has_vote)
       cs_membership_add_voter (membership, self->nodes[i].number, self->nodes[i].weight);

@@ -87,6 +87,8 @@ typedef struct
   gboolean has_exited;
   guint orders[CS_ORDER_PROBE + 1];
   guint gossips;
+  gboolean is_unplugged;  /* it has no link */
+  gboolean was_wedged;    /* its Corosync, a moment ago */
 } TeamNode;
 
 typedef struct

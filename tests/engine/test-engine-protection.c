@@ -1,0 +1,246 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-protection.h"
+#include "team-check.h"
+
+/* When a fence device counts as protection, and which of two partitioned nodes survives. */
+
+static void
+protect (const char *agent)
+{
+  ck_assert_fine (
+    team_do (team, 1, "cluster", "CreateFenceDevice", g_variant_new_parsed ("('pdu', %s, @a{sv} {})", agent), NULL));
+  for (guint i = 1; i <= team->n_nodes; i++)
+    {
+      g_autofree char *node = g_strdup_printf ("node:n%u", i);
+
+      ck_assert_fine (team_do (team, 1, node, "SetFenceLevels", g_variant_new_parsed ("([['pdu']],)"), NULL));
+    }
+  team_run (team, 100);
+}
+
+static int
+set_plugs (const char *plugs)
+{
+  return team_do (team, 1, "fence-device:pdu", "SetProperties",
+                  g_variant_new_parsed ("({'Plugs': <%@a{ss}>},)", g_variant_new_parsed (plugs)), NULL);
+}
+
+static const char *
+get_state (void)
+{
+  team_run (team, 100);
+  return cs_protection_get_state (team->nodes[0].model, NULL);
+}
+
+static gboolean
+validate_says (const char *words)
+{
+  g_autofree char *findings = NULL;
+
+  ck_assert_fine (team_do (team, 1, "cluster", "Validate", NULL, NULL));
+  findings = g_variant_print (team->result, FALSE);
+  return strstr (findings, words) != NULL;
+}
+
+START_TEST (misspelled_plugs_are_refused)
+{
+  team_begin (2);
+  protect ("fence_apc");
+  ck_assert_refused (set_plugs ("{'N1': '1', 'n2.example.org': '2'}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_ptr_nonnull (strstr (team_last_error (team), "n2.example.org"));
+  ck_assert_refused (set_plugs ("{'n1': '', 'n2': '2'}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_fine (set_plugs ("{'n1': '1', 'n2': '2', 'future': '3'}"));
+  ck_assert_str_eq (get_state (), "protected");
+  ck_assert_fine (set_plugs ("{'n1': '1', 'future': '3'}"));
+  ck_assert_str_eq (get_state (), "partly-protected");
+  ck_assert (validate_says ("future"));
+}
+END_TEST
+
+START_TEST (nodes_that_share_a_plug_are_not_protected)
+{
+  team_begin (3);
+  protect ("fence_apc");
+  ck_assert_fine (set_plugs ("{'n1': '1', 'n2': '1', 'n3': '3'}"));
+  ck_assert_str_eq (get_state (), "partly-protected");
+  ck_assert (validate_says ("has the same plug"));
+  ck_assert_fine (
+    team_do (team, 1, "fence-device:pdu", "SetPrivateProperties", g_variant_new_parsed ("({'plug': <'4'>},)"), NULL));
+  ck_assert_str_eq (get_state (), "not-protected");
+}
+END_TEST
+
+START_TEST (the_dummy_agent_protects_nothing)
+{
+  team_begin (2);
+  protect ("fence_dummy");
+  ck_assert_str_eq (get_state (), "not-protected");
+  ck_assert (validate_says ("fence_dummy does not power off"));
+}
+END_TEST
+
+START_TEST (a_device_is_checked_after_each_change)
+{
+  team_begin (3);
+  team->fence = FENCE_FAILS;
+  protect ("fence_apc");
+  team_run (team, 5000);
+  ck_assert_str_eq (get_state (), "not-protected");
+  team->fence = FENCE_WORKS;
+  ck_assert_fine (
+    team_do (team, 1, "fence-device:pdu", "SetPrivateProperties", g_variant_new_parsed ("({'ip': <'pdu-2'>},)"), NULL));
+  team_run (team, 5000);
+  ck_assert_str_eq (get_state (), "protected");
+}
+END_TEST
+
+START_TEST (a_slow_device_is_not_asked_twice)
+{
+  team_begin (3);
+  protect ("fence_apc");
+  ck_assert_fine (team_do (team, 1, "fence-device:pdu", "SetPrivateProperties",
+                           g_variant_new_parsed ("({'power_timeout': <'900'>},)"), NULL));
+  team_online ("web", 1);
+  team->fence_ms = 800000;
+  team_power_off (team, 1);
+  team_run (team, 810000);
+  ck_assert_uint_eq (team->fences, 1);
+  ck_assert_str_ne (team_runs_on (team, "web-0"), "");
+}
+END_TEST
+
+/* n1 owns the only group, so it is first in the race while it is healthy. */
+static void
+begin_pair (void)
+{
+  team_begin (2);
+  team->fence_ms = 1000;
+  team->fence_boot_ms = 0;
+  protect ("fence_apc");
+  team_online ("web", 1);
+  ck_assert_runs_on ("web-0", "n1");
+}
+
+static void
+fail_group (const char *resource)
+{
+  g_autofree char *object = g_strconcat ("resource:", resource, NULL);
+
+  team_set (object, "{'RestartAction': <'none'>}");
+  ck_assert_fine (team_do (team, 1, object, "Fail", NULL, NULL));
+  team_run (team, 500);
+}
+
+static void
+assert_survivor (guint number)
+{
+  team_disconnect (team, 2);
+  team_run (team, 40000);
+  ck_assert_uint_eq (team->fences, 1);
+  ck_assert (team->nodes[number - 1].is_on);
+  ck_assert (!team->nodes[2 - number].is_on);
+}
+
+START_TEST (the_healthy_owner_wins)
+{
+  begin_pair ();
+  assert_survivor (1);
+}
+END_TEST
+
+START_TEST (the_node_without_a_link_loses)
+{
+  begin_pair ();
+  team->nodes[0].is_unplugged = TRUE;
+  assert_survivor (2);
+}
+END_TEST
+
+START_TEST (the_node_whose_groups_have_failed_loses)
+{
+  begin_pair ();
+  fail_group ("web-0");
+  assert_survivor (2);
+}
+END_TEST
+
+START_TEST (a_healthy_group_outweighs_a_failed_one)
+{
+  begin_pair ();
+  team_online ("db", 1);
+  if (!g_str_equal (team_owner (team, "db"), "n1"))
+    ck_assert_fine (team_do (team, 1, "group:db", "Move", team_path (team, "n1"), NULL));
+  team_run (team, 1000);
+  fail_group ("web-0");
+  assert_survivor (1);
+}
+END_TEST
+
+START_TEST (no_link_is_worse_than_failed_groups)
+{
+  begin_pair ();
+  fail_group ("web-0");
+  team->nodes[1].is_unplugged = TRUE;
+  assert_survivor (1);
+}
+END_TEST
+
+START_TEST (one_of_two_nodes_without_a_link_survives)
+{
+  begin_pair ();
+  team->nodes[0].is_unplugged = team->nodes[1].is_unplugged = TRUE;
+  assert_survivor (1);
+}
+END_TEST
+
+static void
+assert_restart_is_not_fenced (guint n_nodes)
+{
+  team_begin (n_nodes);
+  protect ("fence_apc");
+  team_online ("web", 1);
+  for (guint i = 0; i < team->n_nodes; i++)
+    team->nodes[i].was_wedged = TRUE;
+  team_disconnect (team, 1);
+  team_run (team, 7000);
+  team_reconnect (team, 1);
+  team_run (team, 30000);
+  ck_assert_uint_eq (team->fences, 0);
+  ck_assert_runs_on ("web-0", "n1");
+}
+
+START_TEST (one_of_two_nodes_may_restart_a_wedged_corosync)
+{
+  assert_restart_is_not_fenced (2);
+}
+END_TEST
+
+START_TEST (one_of_three_nodes_may_restart_a_wedged_corosync)
+{
+  assert_restart_is_not_fenced (3);
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    misspelled_plugs_are_refused,
+    nodes_that_share_a_plug_are_not_protected,
+    the_dummy_agent_protects_nothing,
+    a_device_is_checked_after_each_change,
+    a_slow_device_is_not_asked_twice,
+    the_healthy_owner_wins,
+    the_node_without_a_link_loses,
+    the_node_whose_groups_have_failed_loses,
+    a_healthy_group_outweighs_a_failed_one,
+    no_link_is_worse_than_failed_groups,
+    one_of_two_nodes_without_a_link_survives,
+    one_of_two_nodes_may_restart_a_wedged_corosync,
+    one_of_three_nodes_may_restart_a_wedged_corosync,
+  };
+
+  return team_check_run ("engine-protection", tests, G_N_ELEMENTS (tests));
+}
