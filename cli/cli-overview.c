@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cli-failover-advice.h"
 #include "cli-overview.h"
 #include "cli-state.h"
 #include "cli-time.h"
@@ -269,6 +270,23 @@ print_head (const CliOverview *self,
 }
 
 static void
+print_warnings (const CliOverview *self)
+{
+  const CliObject *quorum = cli_model_get_single (self->model, "quorum");
+  g_autofree char *advice = cli_failover_advice_new (self->model, self->is_new);
+  g_autofree char *text = g_strjoin ("\n", quorum != NULL ? cli_object_get_string (quorum, "NetworkProblem") : "", advice, NULL);
+  g_auto(GStrv) lines = g_strsplit (text, "\n", -1);
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      g_autofree char *clean = cli_terminal_clean (&self->context->out, lines[i]);
+
+      if (*clean != '\0')
+        cli_terminal_print (&self->context->out, CLI_COLOUR_WARNING, "%s\n", clean);
+    }
+}
+
+static void
 print_problems (const CliOverview *self)
 {
   const CliTerminal *out = &self->context->out;
@@ -333,6 +351,7 @@ cli_overview_print (CliOverview *self)
       return;
     }
   print_head (self, cluster);
+  print_warnings (self);
   print_problems (self);
   print_nodes (self);
   if (self->by_node)

@@ -12,6 +12,7 @@ G_BEGIN_DECLS
  * @problems: only what is not well
  * @by_node: groups below their nodes
  * @filter: (nullable): only groups and resources with this in their names, whatever the case
+ * @is_new: the cluster has just been created or joined
  *
  * The whole cluster at a glance, as `status` and `watch` show it.
  */
@@ -22,6 +23,7 @@ typedef struct
   gboolean problems;
   gboolean by_node;
   const char *filter;
+  gboolean is_new;
 
   /*< private >*/
   GHashTable *members; /* (element-type char* GPtrArray) resources by path of their group */

@@ -183,6 +183,15 @@ take_common (CliSettings  *self,
   return value != NULL;
 }
 
+/* `delay` is also a parameter of fence agents, where a number means seconds. */
+static gboolean
+is_agent_delay (const CliKind *kind,
+                const char    *written,
+                const char    *text)
+{
+  return g_str_equal (kind->noun, "fence") && g_str_equal (written, "delay") && strpbrk (text, "0123456789") != NULL && text[strspn (text, "0123456789. ")] == '\0';
+}
+
 static gboolean
 take_word (CliSettings      *self,
            CliContext       *context,
@@ -204,6 +213,12 @@ take_word (CliSettings      *self,
   declared = find_declared (type, written);
   if (!context->options->private)
     signature = find_common (kind, object, written, &name);
+  if (signature != NULL && is_agent_delay (kind, written, equals + 1))
+    {
+      g_autofree char *number = g_strstrip (g_strdup (equals + 1)), *seconds = g_strconcat (number, "s", NULL);
+
+      return take_common (self, name, signature, seconds, error);
+    }
   if (signature != NULL)
     return take_common (self, name, signature, equals + 1, error);
   if (declared != NULL)

@@ -137,6 +137,7 @@ show_cluster (CliContext  *context,
     }
   cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", done);
   overview.model = context->model;
+  overview.is_new = TRUE;
   cli_overview_print (&overview);
   return CLI_EXIT_DONE;
 }

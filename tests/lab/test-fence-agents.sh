@@ -25,6 +25,9 @@ refused ()
 "$lab" up 2 --tree "$tree"
 make_cluster 2
 
+step "status says that fencing is missing"
+[[ $(on n2 cluster status) == *"not set up for n1, n2, so no failover"*"cluster fence create"* ]] || wrong "status does not say that no failover will happen"
+
 step "what is installed"
 agents=$(on n2 cluster fence agents)
 [[ $agents == *fence_ipmilan* && $agents != *fence_scsi* ]] || wrong "other agents: $agents"
@@ -39,15 +42,34 @@ refused "no parameter" fence set board version=1
 refused "onoff, cycle" fence set board method=hard
 refused "another name" fence set board login=root
 
+step "a fabric agent is recognized under any name"
+on n2 cp /usr/sbin/fence_scsi /usr/sbin/fence_san
+refused "does not cut the power" fence create san --agent=fence_san
+
+# The hypervisor is each node's own sshd with a mock of virsh that knows one guest.
+for node in n1 n2; do
+  on $node sh -c 'cat >/usr/local/bin/virsh; chmod 755 /usr/local/bin/virsh' <<'END'
+#!/bin/sh
+[ "$1" != domstate ] || [ "$2" = guest1 ] || { echo "error: failed to get domain $2"; exit 1; }
+echo running
+END
+done
+
 step "fence_virsh requires a plug, and each parameter under both its names"
 on n2 cluster fence create host --agent=fence_virsh
 refused "these: ip, username" node fence-levels n1 host
-on n2 cluster fence set host ipaddr=192.0.2.2 username=root
+on n2 cluster fence set host ipaddr=127.0.0.1 username=root identity_file=/root/.ssh/id_ed25519 Plugs=n1=guest1
 on n2 cluster node fence-levels n1 host
 refused "cannot work without" fence set host username=
 
+step "the agent reads root's key, a false boolean stays false, and the agent's reason is shown"
+on n2 cluster fence test host n1
+on n2 cluster fence set host missing_as_off=false
+refused "existing name" fence test host n2
+
 step "fence_dummy"
-on n2 cluster fence create dummy --agent=fence_dummy status_file=/run/dummy.status
+on n2 cluster fence create dummy --agent=fence_dummy status_file=/run/dummy.status delay=5
+[ "$(on n2 cluster fence show dummy -g DelayMs)" = 5000 ] || wrong "delay=5 is not five seconds"
 on n2 cluster fence test dummy n1
 
 step "a node that has lost an agent, or cluster-fence, can still mend fencing"
