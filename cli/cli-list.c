@@ -195,7 +195,7 @@ static void
 drop_healthy (GPtrArray *objects)
 {
   for (guint i = objects->len; i > 0; i--)
-    if (cli_state_find (cli_object_get_string (objects->pdata[i - 1], "State"))->severity == 0)
+    if (cli_state_get_severity (objects->pdata[i - 1]) == 0)
       g_ptr_array_remove_index (objects, i - 1);
 }
 

@@ -72,7 +72,7 @@ describe_group (const CliOverview *self,
       g_string_append (text, _("  held"));
       append_details (text, hold);
     }
-  if (cli_state_find (cli_object_get_string (group, "State"))->severity > 0)
+  if (cli_state_get_severity (group) > 0)
     g_string_append_printf (text, "  %s", cli_object_get_string (group, "Reason"));
   return g_string_free (text, FALSE);
 }
@@ -93,7 +93,7 @@ describe_resource (const CliOverview *self,
       if (time != NULL)
         g_string_append_printf (text, _(" until %s"), time);
     }
-  if (cli_state_find (cli_object_get_string (resource, "State"))->severity > 0)
+  if (cli_state_get_severity (resource) > 0)
     g_string_append_printf (text, "  %s", *reason != '\0' ? reason : cli_object_get_string (resource, "StateDetail"));
   return g_string_free (text, FALSE);
 }
@@ -138,7 +138,7 @@ list_resources (const CliOverview *self,
     {
       const CliObject *resource = all->pdata[i];
 
-      if (self->problems && cli_state_find (cli_object_get_string (resource, "State"))->severity == 0)
+      if (self->problems && cli_state_get_severity (resource) == 0)
         continue;
       if (name_matches (self, resource) || name_matches (self, group))
         g_ptr_array_add (chosen, (gpointer) resource);
@@ -177,7 +177,7 @@ print_group (const CliOverview *self,
   g_autofree char *text = describe_group (self, group), *deeper = g_strconcat (indent, "  ", NULL);
   const char *state = cli_object_get_string (group, "State");
 
-  if (resources->len == 0 && (!name_matches (self, group) || (self->problems && cli_state_find (state)->severity == 0)))
+  if (resources->len == 0 && (!name_matches (self, group) || (self->problems && cli_state_get_severity (group) == 0)))
     return;
   line (self, indent, state, cli_object_get_name (group), text);
   for (guint i = 0; i < resources->len; i++)
@@ -212,7 +212,7 @@ print_nodes (const CliOverview *self)
       const CliObject *node = nodes->pdata[i];
       g_autofree char *text = describe_node (self, node);
 
-      if (!self->problems || cli_state_find (cli_object_get_string (node, "State"))->severity > 0 || self->by_node)
+      if (!self->problems || cli_state_get_severity (node) > 0 || self->by_node)
         line (self, "  ", cli_object_get_string (node, "State"), cli_object_get_name (node), text);
       if (self->by_node)
         print_groups (self, node->path, "    ");
@@ -325,7 +325,7 @@ cli_overview_list_problems (CliModel *model)
       g_autoptr(GPtrArray) objects = cli_model_list (model, cli_kind_find (nouns[i]));
 
       for (guint j = 0; j < objects->len; j++)
-        if (cli_state_find (cli_object_get_string (objects->pdata[j], "State"))->severity > 0)
+        if (cli_state_get_severity (objects->pdata[j]) > 0)
           g_ptr_array_add (problems, objects->pdata[j]);
     }
   return problems;

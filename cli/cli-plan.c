@@ -98,6 +98,26 @@ print_steps (CliContext *context,
 }
 
 static void
+print_moves (CliContext *context,
+             GVariant   *plan)
+{
+  g_autoptr(GVariant) moves = g_variant_lookup_value (plan, "moves", G_VARIANT_TYPE ("aa{sv}"));
+
+  for (gsize i = 0; moves != NULL && i < g_variant_n_children (moves); i++)
+    {
+      g_autoptr(GVariant) move = g_variant_get_child_value (moves, i);
+      g_autofree char *text = NULL, *clean = NULL;
+      const char *name = "", *to = "";
+
+      g_variant_lookup (move, "name", "&s", &name);
+      g_variant_lookup (move, "to", "&s", &to);
+      text = *to != '\0' ? g_strdup_printf (_("Group %s moves to %s."), name, to) : g_strdup_printf (_("Group %s is left without an owner."), name);
+      clean = cli_terminal_clean (&context->out, text);
+      cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
+    }
+}
+
+static void
 print_interruptions (CliContext *context,
                      GVariant   *plan)
 {
@@ -155,6 +175,7 @@ print_text (CliContext *context,
   guint duration_ms = 0;
 
   print_steps (context, plan);
+  print_moves (context, plan);
   g_variant_lookup (plan, "duration-ms", "u", &duration_ms);
   time = cli_time_format_duration ((gint64) duration_ms * 1000);
   if (duration_ms > 0)

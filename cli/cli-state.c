@@ -43,6 +43,24 @@ cli_state_find (const char *name)
 }
 
 /**
+ * cli_state_get_severity:
+ * @object: any object
+ *
+ * An offline group is a problem if its desired state is online.
+ *
+ * Returns: the severity of its state, see #CliState
+ */
+int
+cli_state_get_severity (const CliObject *object)
+{
+  const char *state = cli_object_get_string (object, "State");
+
+  if (g_str_has_prefix (object->path, "/org/cluster/group/") && g_str_equal (state, "offline") && cli_object_get_boolean (object, "PersistentState"))
+    return 2;
+  return cli_state_find (state)->severity;
+}
+
+/**
  * cli_state_mark:
  * @self: a state
  * @terminal: where it is shown

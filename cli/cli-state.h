@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cli-model.h"
 #include "cli-terminal.h"
 
 G_BEGIN_DECLS
@@ -25,6 +26,7 @@ typedef struct
 } CliState;
 
 const CliState *cli_state_find   (const char        *name);
+int             cli_state_get_severity (const CliObject *object);
 const char     *cli_state_mark   (const CliState    *self,
                                   const CliTerminal *terminal);
 char           *cli_state_format (const char        *name,

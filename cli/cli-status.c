@@ -210,12 +210,8 @@ count_kind (CliModel   *model,
     {
       const CliObject *object = objects->pdata[i];
       const char *state = cli_object_get_string (object, "State");
-      int severity = cli_state_find (state)->severity;
+      int severity = cli_state_get_severity (object);
 
-      /* A group that is to be online and is not is a problem, though being offline by will is none. */
-      if (g_str_equal (noun, "group") && g_str_equal (state, "offline")
-          && cli_object_get_boolean (object, "PersistentState"))
-        severity = 2;
       count->total++;
       count->well += severity == 0 && !g_str_equal (state, "offline") && !g_str_equal (state, "stopped");
       count->warning += severity == 1;

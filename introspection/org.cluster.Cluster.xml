@@ -315,7 +315,9 @@
       @plan: `steps` (a(sossu), in order, of each: what is done (online, offline or configure), the
         object, its name or of configure what is changed, the name of the node (empty for
         configure), expected milliseconds), `duration-ms` (u, expected), `interruption-ms` (a{su} by
-        group; 4294967295: until it is brought online again), `warnings` (as), `revision` (t); of a
+        group; 4294967295: until it is brought online again), `moves` (aa{sv}, of each group that
+        gets another owner: `object` o, `name` s, and the node names `from` s and `to` s, empty for
+        none), `warnings` (as), `revision` (t); of a
         method that only changes the database, as Import, Undo and those of org.cluster.Database,
         `changes` (aa{sv}: `action` s: set or delete, `key` s and, unless it is secret, `before` and
         `after`)

@@ -32,8 +32,9 @@
     <!-- PersistentState: Whether it shall be online: what was last asked for. -->
     <property name="PersistentState" type="b" access="read"/>
 
-    <!-- FailoverThreshold: Failovers allowed in FailoverPeriodMs; 4294967295 is one less than there
-         are nodes. -->
+    <!-- FailoverThreshold: After this many failovers in FailoverPeriodMs, the group returns to a
+         node where it failed only with the next retry. Other nodes are always tried.
+         4294967295: each node is tried once per retry. -->
     <property name="FailoverThreshold" type="u" access="read"/>
 
     <!-- FailoverPeriodMs: Milliseconds in which failovers are counted. -->

@@ -62,9 +62,13 @@
     <!-- RestartDelayMs: Milliseconds between the failure and the restart. -->
     <property name="RestartDelayMs" type="u" access="read"/>
 
-    <!-- RetryPeriodOnFailureMs: Milliseconds after which it is tried again when everything failed;
-         4294967295 never. -->
+    <!-- RetryPeriodOnFailureMs: Longest wait, in milliseconds, between retries after restarts and
+         failovers have failed. The wait doubles from 5 s; 4294967295: never retry. -->
     <property name="RetryPeriodOnFailureMs" type="u" access="read"/>
+
+    <!-- OnStopFailure: What happens when it cannot be stopped: `block` (its group waits), `fence`
+         (its node is fenced) or `cluster` (the cluster's setting of this name applies). -->
+    <property name="OnStopFailure" type="s" access="read"/>
 
     <!-- PendingTimeoutMs: Milliseconds between two reports of progress while it goes online or
          offline; 0: the type's. -->

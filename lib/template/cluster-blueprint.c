@@ -55,6 +55,7 @@ cluster_blueprint_get_common_type (const char *property)
     { "Description", "s" }, { "RestartAction", "s" }, { "SeparateMonitor", "b" }, { "RestartThreshold", "u" }, { "RestartPeriodMs", "u" },
     { "RestartDelayMs", "u" }, { "RetryPeriodOnFailureMs", "u" }, { "PendingTimeoutMs", "u" }, { "DeadlockTimeoutMs", "u" },
     { "LooksAlivePollIntervalMs", "u" }, { "IsAlivePollIntervalMs", "u" }, { "OnStrayCopy", "s" },
+    { "OnStopFailure", "s" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (properties); i++)

@@ -21,6 +21,8 @@ struct _CsDatabaseCalls
   CsDatabaseCallsCheck check;
   gpointer check_data;
   CsModel *model; /* (nullable) */
+  CsDatabaseCallsPlanner planner;
+  gpointer planner_data;
   CsDatabaseCallsState state;
   gpointer state_data;
 };

@@ -132,6 +132,23 @@ cs_database_calls_set_check (CsDatabaseCalls      *self,
 }
 
 /**
+ * cs_database_calls_set_planner:
+ * @self: the calls
+ * @planner: asked for the steps of a plan
+ * @user_data: for @planner
+ *
+ * Without it a plan lists only the keys that change.
+ */
+void
+cs_database_calls_set_planner (CsDatabaseCalls        *self,
+                               CsDatabaseCallsPlanner  planner,
+                               gpointer                user_data)
+{
+  self->planner = planner;
+  self->planner_data = user_data;
+}
+
+/**
  * cs_database_calls_set_state:
  * @self: the calls
  * @state: makes objects of a tree, for StateAt
@@ -335,16 +352,15 @@ render_changes (CsDatabaseCalls *self,
 static void
 return_plan (CsDatabaseCalls *self,
              CsRequest       *request,
+             CsTransaction   *transaction,
              CsApplied       *applied)
 {
+  static const char no_steps[] = "{'steps': <@a(sossu) []>, 'duration-ms': <uint32 0>, 'interruption-ms': <@a{su} {}>, 'warnings': <@as []>}";
+  g_autoptr(GVariant) effects = g_variant_ref_sink (self->planner != NULL ? self->planner (transaction, self->planner_data) : g_variant_new_parsed (no_steps));
   GVariantDict plan, result;
 
-  g_variant_dict_init (&plan, NULL);
-  g_variant_dict_insert_value (&plan, "steps", g_variant_new_array (G_VARIANT_TYPE ("(sossu)"), NULL, 0));
+  g_variant_dict_init (&plan, effects);
   g_variant_dict_insert_value (&plan, "changes", render_changes (self, applied));
-  g_variant_dict_insert (&plan, "duration-ms", "u", 0);
-  g_variant_dict_insert_value (&plan, "interruption-ms", g_variant_new_array (G_VARIANT_TYPE ("{su}"), NULL, 0));
-  g_variant_dict_insert_value (&plan, "warnings", g_variant_new_strv (NULL, 0));
   g_variant_dict_insert (&plan, "revision", "t", cs_database_get_revision (self->database));
   g_variant_dict_init (&result, NULL);
   g_variant_dict_insert_value (&result, "plan", g_variant_dict_end (&plan));
@@ -372,7 +388,7 @@ try_out (CsDatabaseCalls *self,
       return FALSE;
     }
   if (request->plan)
-    return_plan (self, request, applied);
+    return_plan (self, request, transaction, applied);
   return !request->plan;
 }
 

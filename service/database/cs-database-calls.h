@@ -38,6 +38,15 @@ typedef GVariant *(*CsDatabaseCallsState) (CsTree *tree, const char *object, gpo
  */
 typedef struct _CsDatabaseCalls CsDatabaseCalls;
 
+/**
+ * CsDatabaseCallsPlanner:
+ * @transaction: a change
+ * @user_data: as given
+ *
+ * Returns: (transfer floating): what it would stop, start and move, `a{sv}` as org.cluster.Cluster.Plan answers
+ */
+typedef GVariant *(*CsDatabaseCallsPlanner) (CsTransaction *transaction, gpointer user_data);
+
 CsDatabaseCalls *cs_database_calls_new          (CsDatabase           *database,
                                                  const char           *host);
 void             cs_database_calls_free         (CsDatabaseCalls      *self);
@@ -50,6 +59,9 @@ void             cs_database_calls_set_exported (CsDatabaseCalls      *self,
 void             cs_database_calls_set_check    (CsDatabaseCalls      *self,
                                                  CsModel              *model,
                                                  CsDatabaseCallsCheck  check,
+                                                 gpointer              user_data);
+void             cs_database_calls_set_planner  (CsDatabaseCalls      *self,
+                                                 CsDatabaseCallsPlanner planner,
                                                  gpointer              user_data);
 void             cs_database_calls_set_state    (CsDatabaseCalls      *self,
                                                  CsDatabaseCallsState  state,

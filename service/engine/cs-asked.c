@@ -39,6 +39,7 @@ begin_afresh (CsEngine   *self,
   else
     {
       run->is_given_up = run->is_suspended = FALSE;
+      cs_retry_reset (resource);
       cs_gossip_ask_anew (self, resource);
     }
 }

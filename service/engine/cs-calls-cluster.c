@@ -153,8 +153,7 @@ shut_down (CsEngine  *self,
     }
   change = cs_engine_new_change (self, request);
   cs_calls_note_operator (self, change, request, "shutdown-requested", _("Shutdown of the cluster was asked for"));
-  if (!request->plan)
-    cs_asked_add (self, change, CS_OBJECT_CLUSTER, "", CS_ASKED_SHUTDOWN);
+  cs_asked_add (self, change, CS_OBJECT_CLUSTER, "", CS_ASKED_SHUTDOWN);
   cs_calls_submit (self, request, g_steal_pointer (&change), "shutdown", NULL, NULL);
 }
 

@@ -51,8 +51,6 @@ ask_afresh (CsEngine      *self,
             CsTransaction *change,
             CsRequest     *request)
 {
-  if (request->plan)
-    return;
   cs_asked_add (self, change, CS_OBJECT_GROUP, request->object_id, CS_ASKED_AFRESH);
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, request->object_id, "ColdHeld");
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, request->object_id, "Failovers");

@@ -77,8 +77,7 @@ ask (CsEngine      *self,
      CsRequest     *request,
      const char    *what)
 {
-  if (!request->plan)
-    cs_asked_add (self, change, CS_OBJECT_RESOURCE, request->object_id, what);
+  cs_asked_add (self, change, CS_OBJECT_RESOURCE, request->object_id, what);
 }
 
 static void
@@ -173,32 +172,13 @@ take_offline (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), "offline", NULL, NULL);
 }
 
-/* What begins anew with it: itself, and of those that go down with it what runs. */
-static GPtrArray *
-collect_afresh (CsEngine   *self,
-                CsResource *resource)
-{
-  g_autoptr(GPtrArray) gone = g_ptr_array_new ();
-  GPtrArray *afresh = g_ptr_array_new ();
-
-  collect_gone (self, resource, gone);
-  for (guint i = 0; i < gone->len; i++)
-    {
-      CsResource *one = gone->pdata[i];
-
-      if (one == resource || one->state == CS_RESOURCE_ONLINE || one->state == CS_RESOURCE_ONLINE_PENDING)
-        g_ptr_array_add (afresh, one);
-    }
-  return afresh;
-}
-
 static void
 restart (CsEngine  *self,
          CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
-  g_autoptr(GPtrArray) afresh = NULL;
+  g_autoptr(GPtrArray) afresh = g_ptr_array_new ();
   g_autofree char *why_not = NULL;
 
   if (!cs_decide_wants (self, resource))
@@ -213,7 +193,7 @@ restart (CsEngine  *self,
       return;
     }
   change = cs_engine_new_change (self, request);
-  afresh = collect_afresh (self, resource);
+  g_ptr_array_add (afresh, resource);
   cs_calls_note_operator (self, change, request, "restart-requested", _("A restart was asked for"));
   ask (self, change, request, CS_ASKED_RESTART);
   cs_calls_submit (self, request, g_steal_pointer (&change), "restart", afresh, NULL);
@@ -225,7 +205,7 @@ fail (CsEngine  *self,
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
-  g_autoptr(GPtrArray) afresh = NULL;
+  g_autoptr(GPtrArray) afresh = g_ptr_array_new ();
 
   if (resource->state != CS_RESOURCE_ONLINE)
     {
@@ -234,10 +214,10 @@ fail (CsEngine  *self,
       return;
     }
   change = cs_engine_new_change (self, request);
-  afresh = collect_afresh (self, resource);
+  g_ptr_array_add (afresh, resource);
   cs_calls_note_operator (self, change, request, "failure-requested", _("Its failure was asked for, as a test"));
   ask (self, change, request, CS_ASKED_FAIL);
-  cs_calls_submit (self, request, g_steal_pointer (&change), request->plan ? "fail" : NULL, afresh, NULL);
+  cs_calls_submit (self, request, g_steal_pointer (&change), NULL, afresh, NULL);
 }
 
 static void
@@ -268,15 +248,11 @@ static void
 reset_failures (CsEngine  *self,
                 CsRequest *request)
 {
-  CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
-  g_autoptr(GPtrArray) afresh = g_ptr_array_new ();
 
-  if (resource->state == CS_RESOURCE_FAILED)
-    g_ptr_array_add (afresh, resource);
   cs_calls_note_operator (self, change, request, "failures-reset", _("Its failures were reset"));
   ask (self, change, request, CS_ASKED_RESET);
-  cs_calls_submit (self, request, g_steal_pointer (&change), NULL, afresh, NULL);
+  cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
 static void

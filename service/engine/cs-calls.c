@@ -149,7 +149,6 @@ static void
 answer_plan (CsEngine      *self,
              CsRequest     *request,
              CsTransaction *change,
-             const char    *job_kind,
              GPtrArray     *afresh)
 {
   GVariantDict result;
@@ -165,7 +164,7 @@ answer_plan (CsEngine      *self,
       return;
     }
   g_variant_dict_init (&result, NULL);
-  g_variant_dict_insert_value (&result, "plan", cs_plan_make (self, change, request, job_kind, afresh));
+  g_variant_dict_insert_value (&result, "plan", cs_plan_make (self, change, request, afresh));
   cs_request_return (request, g_variant_new ("(o@a{sv})", "/", g_variant_dict_end (&result)));
 }
 
@@ -223,7 +222,7 @@ cs_calls_submit (CsEngine      *self,
     return;
   if (request->plan)
     {
-      answer_plan (self, request, change, job_kind, afresh);
+      answer_plan (self, request, change, afresh);
       return;
     }
   pending = new_pending (self, request, change);
@@ -251,7 +250,7 @@ cs_calls_submit_named (CsEngine      *self,
     return;
   if (request->plan)
     {
-      answer_plan (self, request, change, NULL, NULL);
+      answer_plan (self, request, change, NULL);
       return;
     }
   pending = new_pending (self, request, change);
@@ -395,5 +394,5 @@ cs_calls_plan (CsEngine   *self,
   sink->summary = g_string_free (g_steal_pointer (&self->plan_summary), FALSE);
   self->plan_sink = NULL;
   self->plan_afresh = NULL;
-  return is_fine ? cs_plan_make (self, sink, outer, "plan", afresh) : NULL;
+  return is_fine ? cs_plan_make (self, sink, outer, afresh) : NULL;
 }

@@ -308,7 +308,7 @@ note_group (CsEngine   *self,
             CsGroup    *group,
             const char *property)
 {
-  static const char *const matter_for_failback[] = { "Owner", "MovingTo", "PreferredOwners", "AutoFailback", "FailbackWindow", "FailoverPeriodMs", "Hold", NULL };
+  static const char *const matter_for_failback[] = { "Owner", "MovingTo", "PreferredOwners", "AutoFailback", "FailbackWindow", "FailoverPeriodMs", "Failovers", "Hold", NULL };
 
   if (group == NULL)
     return;
@@ -341,8 +341,13 @@ note_applied_change (CsEngine              *self,
     note_asked (self, change, parts);
   if (g_str_has_prefix (change->key, "/durations/") && (resource = cs_model_get_resource (self->model, parts[2])) != NULL)
     cs_monitoring_load_durations (self, resource);
+  if (g_str_equal (change->key, "/cluster/OnStopFailure"))
+    cs_engine_mark_all (self);
   if (g_strv_length (parts) < 4)
     return;
+  /* These can make a node possible for a group that waits to fail back or to leave. */
+  if (g_str_equal (parts[3], "AntiAffinity") || g_str_equal (parts[3], "PossibleOwners") || (g_str_equal (parts[3], "Group") && change->before != NULL))
+    cs_standing_look_again (self);
   if (g_str_equal (parts[1], "resources") && g_str_equal (parts[3], "Group"))
     mark_former_group (self, change);
   if (g_str_equal (parts[1], "groups"))
@@ -358,6 +363,7 @@ note_applied_change (CsEngine              *self,
         self->standing.is_due = TRUE;
       cs_engine_mark_group (self, resource->group);
       cs_gossip_note_resource (self, resource);
+      cs_retry_note_configuration (self, resource, parts[3]);
       cs_deadlines_arm (self, CS_OBJECT_RESOURCE, parts[2]);
       if (g_hash_table_add (told, resource->id))
         cs_monitoring_changed (self, resource);

@@ -118,7 +118,9 @@ static gboolean
 stays_online (CsEngine   *self,
               CsResource *provider)
 {
-  if (provider->state == CS_RESOURCE_FAILED && cs_properties_get_boolean (&provider->properties, CS_RESOURCE_MAINTENANCE))
+  gboolean has_failed = provider->state == CS_RESOURCE_FAILED || cs_engine_resource_run (provider)->is_failure_asked;
+
+  if (has_failed && cs_properties_get_boolean (&provider->properties, CS_RESOURCE_MAINTENANCE))
     return cs_decide_wants (self, provider);
   return is_online_to_stay (self, provider);
 }
@@ -179,7 +181,10 @@ cs_decide_may_stop (CsEngine   *self,
     {
       CsResource *dependent = resource->dependents->pdata[i];
 
-      if ((!is_down (dependent) || is_left_to_end (self, dependent)) && dependent->expression != NULL && !holds_without (self, dependent, resource))
+      if ((is_down (dependent) && !is_left_to_end (self, dependent)) || dependent->expression == NULL || holds_without (self, dependent, resource))
+        continue;
+      /* An alternative that has failed in maintenance keeps the dependent online, and waiting for that would never end. */
+      if (!is_online_to_stay (self, dependent))
         return FALSE;
     }
   return TRUE;
@@ -346,6 +351,8 @@ look_at_stopped (CsEngine   *self,
     {
       if (resource->state == CS_RESOURCE_FAILED && !run->is_suspended)
         cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE, NULL);
+      if (run->is_given_up)
+        cs_retry_cancel (self, resource);
       cs_engine_set_reason (self, resource, NULL);
       return;
     }
@@ -356,11 +363,10 @@ look_at_stopped (CsEngine   *self,
     }
   if (!cs_decide_may_start (self, resource, &why_not))
     {
-      if (!run->is_given_up && !(is_due (self, resource) && cs_failure_leave_barred_node (self, resource)))
+      if (run->is_given_up ? resource->reason == NULL : !(is_due (self, resource) && cs_failure_leave_barred_node (self, resource)))
         cs_engine_set_reason (self, resource, why_not);
       return;
     }
-  cs_engine_set_reason (self, resource, NULL);
   cs_engine_set_state (self, resource, CS_RESOURCE_ONLINE_PENDING, NULL);
   cs_engine_give_order (self, resource, CS_ORDER_ONLINE);
 }
@@ -407,6 +413,8 @@ look_at (CsEngine   *self,
     look_at_stopped (self, resource);
   else if (resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING)
     look_at_running (self, resource);
+  else
+    cs_remains_look (self, resource);
 }
 
 /* Looks at the resources of a group of which something changed, and does what can be done now. */

@@ -5,6 +5,7 @@
 #include "cs-gossip.h"
 #include "cs-ownership.h"
 #include "cs-probes.h"
+#include "cs-retry.h"
 #include "cs-self-fencing.h"
 #include "cs-standing.h"
 #include "cs-survivor.h"
@@ -27,9 +28,13 @@ typedef struct
 typedef struct
 {
   guint plan;                  /* number of that plan; what follows says nothing about another */
-  guint is_touched : 1;        /* the change has keys in it */
+  guint is_retried : 1;        /* it no longer counts as given up */
+  guint fails : 1;             /* its failure is simulated */
+  guint is_gone : 1;           /* it cannot be stopped, and is confirmed to be offline */
   guint begins_afresh : 1;     /* what runs of it goes down first, whatever is wanted */
   guint goes_down : 1;
+  guint is_missed : 1;         /* it should be online, and is down or goes down */
+  guint is_due : 1;            /* with that: only its node could still keep it from starting */
   guint comes_up : 1;
   guint ready_ms;              /* when that is done, from the beginning of all stops, or of all starts */
 } CsOutlook;
@@ -49,10 +54,12 @@ typedef struct
   gboolean is_left;            /* its monitor died: what is no process of that, as a mount, an address or a service of systemd, may still be here */
   gboolean remains;            /* it was terminated and is not known to be gone; only while it is offline-pending here */
   gboolean is_confirmed;       /* it remains, and an operator says that it is gone */
+  gboolean is_fencing_asked;   /* it remains, and this node has asked to be fenced for that */
   gboolean is_suspended;       /* CancelOperation: leave it as it is until somebody asks again */
   gint64 restart_us;           /* steady time of the next restart, 0: none is due */
   gint64 retry_us;             /* steady time when it is tried again after it was given up, 0: never */
   gboolean is_given_up;        /* no restart in sight */
+  CsRetry retry;
   gboolean is_failing_over;    /* its group is to leave this node because of it */
   gboolean is_barred;          /* with that: only because it may not be started here */
   guint64 times_online;        /* how often it came online */
@@ -81,6 +88,9 @@ typedef struct
   gboolean is_cold_held;       /* not started when the cluster started, until somebody asks */
   gint64 since_us;             /* wall time of the last change of state */
   guint64 token;               /* index of the log entry that gave it to its owner; 0: not looked up yet */
+  gboolean has_given_up;       /* one of its resources may be waiting for a retry */
+  guint64 candidates;          /* with that: the last result of cs_retry_get_candidates() */
+  gint64 round_us;             /* agreed time of the last retry; earlier failures bar no node from a failover */
   gboolean is_mine;            /* this node ran it when it was looked at last */
   GVariant *decision;
   GVariant *said;              /* what the others were told of it last; NULL: nothing */
@@ -193,6 +203,7 @@ void           cs_failure_happened     (CsEngine *self, CsResource *resource, Cs
 void           cs_failure_forget       (CsEngine *self, CsResource *resource);
 void           cs_failure_go_on        (CsEngine *self, CsResource *resource);
 gboolean       cs_failure_leave_barred_node (CsEngine *self, CsResource *resource);
+gboolean       cs_failure_must_leave   (CsNode *owner, CsResource *resource);
 guint          cs_failure_count        (CsResource *resource, gint64 wall_us);
 
 /* cs-monitoring.c: reports, configuration for monitors, durations */
@@ -205,6 +216,7 @@ void           cs_monitoring_load_durations (CsEngine *self, CsResource *resourc
 
 /* cs-remains.c */
 void           cs_remains_found        (CsEngine *self, CsResource *resource, const char *what);
+void           cs_remains_look         (CsEngine *self, CsResource *resource);
 void           cs_remains_lost         (CsEngine *self, CsResource *resource, const char *why);
 void           cs_remains_try_again    (CsEngine *self, CsResource *resource);
 void           cs_remains_confirm      (CsEngine *self, CsResource *resource);
@@ -245,7 +257,7 @@ gboolean       cs_dependencies_check_all (CsEngine *self, GPtrArray *resources, 
 char          *cs_dependencies_to_text (CsEngine *self, CsExpression *expression);
 
 /* cs-plan.c, cs-explain.c, cs-validate.c */
-GVariant      *cs_plan_make            (CsEngine *self, CsTransaction *change, CsRequest *request, const char *kind, GPtrArray *afresh);
+GVariant      *cs_plan_make            (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afresh);
 GVariant      *cs_explain_object       (CsEngine *self, CsObjectKind kind, const char *id);
 GVariant      *cs_validate             (CsEngine *self, const char *only_object);
 void           cs_validate_find        (GVariantBuilder *findings, const char *object, const char *severity, const char *advice, const char *format, ...) G_GNUC_PRINTF (5, 6);

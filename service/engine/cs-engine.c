@@ -8,6 +8,7 @@
 #include "cs-engine-private.h"
 #include "cs-event.h"
 #include "cs-fencing.h"
+#include "cs-reason.h"
 
 /**
  * cs_action_free:
@@ -90,28 +91,6 @@ cs_engine_get_model (CsEngine *self)
   return self->model;
 }
 
-/* Why the group is not as it is to be, in the words of one resource; that which failed says more than one that waits for it. */
-static char *
-reason_of (CsGroup      *group,
-           CsGroupState  state)
-{
-  CsResource *spokesman = NULL;
-
-  if (state == CS_GROUP_ONLINE || state == CS_GROUP_PENDING)
-    return NULL;
-  spokesman = state == CS_GROUP_BLOCKED ? cs_remains_find (group) : NULL;
-  if (spokesman != NULL)
-    return g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (spokesman), spokesman->reason);
-  for (guint i = 0; i < group->resources->len && (spokesman == NULL || spokesman->state != CS_RESOURCE_FAILED); i++)
-    {
-      CsResource *resource = group->resources->pdata[i];
-
-      if (resource->reason != NULL && (spokesman == NULL || resource->state == CS_RESOURCE_FAILED))
-        spokesman = resource;
-    }
-  return spokesman != NULL ? g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (spokesman), spokesman->reason) : NULL;
-}
-
 /* Wanted, down, and what stands in the way is outside: a paused node, a module that is not there. Or something of it cannot be stopped. */
 static gboolean
 is_blocked (CsEngine *self,
@@ -144,7 +123,7 @@ derive_group_state (CsEngine *self,
 
   if ((state == CS_GROUP_OFFLINE || state == CS_GROUP_PARTIAL) && cs_probes_why_no_start (self, group) != NULL)
     state = CS_GROUP_PENDING;
-  reason = reason_of (group, state);
+  reason = cs_reason_of_group (self, group, state);
   if (state == group->state && g_strcmp0 (reason, group->reason) == 0)
     return;
   if (state != group->state)
@@ -295,7 +274,7 @@ timer_went_off (CsEngine    *self,
       break;
     case CS_TIMER_RETRY:
       if (resource != NULL)
-        cs_failure_forget (self, resource);
+        cs_retry_now (self, resource);
       break;
     case CS_TIMER_TERMINATE:
       cs_remains_try_again (self, resource);
@@ -440,6 +419,7 @@ cs_engine_take_actions (CsEngine      *self,
           continue;
         }
       cs_probes_look_at_group (self, group);
+      cs_retry_look (self, group);
       cs_decide_group (self, group);
       derive_group_state (self, group);
       cs_moves_look (self, group);

@@ -88,8 +88,10 @@ void       cs_engine_report       (CsEngine *self, CsReport *report, const CsClo
 void       cs_engine_tick         (CsEngine *self, const CsClock *now);
 void       cs_engine_reload       (CsEngine *self, guint64 revision, const CsClock *now);
 void       cs_engine_look         (CsEngine *self, const CsClock *now);
+void       cs_engine_machine_changed (CsEngine *self, gboolean may_be_own, const CsClock *now);
 GVariant  *cs_engine_get_config   (CsEngine *self, const char *resource_id);
 gboolean   cs_engine_check_tree   (CsEngine *self, CsTree *after, char **key, GError **error);
+GVariant  *cs_engine_plan         (CsEngine *self, CsTransaction *change, const CsClock *now);
 void       cs_engine_shut_down    (CsEngine *self, const char *reason, const CsClock *now);
 
 /* a cluster of several nodes; without cs_engine_set_membership() this node is by itself */

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-engine-private.h"
 #include "cs-explain.h"
+#include "cs-reason.h"
 
 /* Why something is in the state it is in: what is wanted and by whose word, what stands in the way, what was decided last. */
 
@@ -52,7 +53,9 @@ explain_wish (CsEngine    *self,
          cs_group_get_name (resource->group));
   if (resource->group != NULL && cs_ownership_is_cold_held (self, resource->group))
     {
-      cs_explain_say (explanation, _("Its group does not start by itself, or not yet (ColdStart, Priority or StartDelayMs)."));
+      g_autofree char *why = cs_reason_not_started (self, resource->group);
+
+      cs_explain_say (explanation, _("Its group is not started: %s."), why);
       cs_explain_advise (explanation, _("Bring the group online."));
     }
 }
@@ -84,11 +87,15 @@ explain_down (CsEngine    *self,
 
   if (!cs_decide_wants (self, resource))
     {
+      if (resource->state == CS_RESOURCE_OFFLINE && resource->group != NULL && cs_ownership_is_cold_held (self, resource->group))
+        return;
       if (resource->state == CS_RESOURCE_OFFLINE)
         cs_explain_say (explanation, _("So it is."));
       return;
     }
-  if (cs_decide_may_start (self, resource, &why_not))
+  if (!cs_ownership_is_mine (self, resource->group) && resource->reason != NULL) /* only the owner knows of leases and delays */
+    cs_explain_say (explanation, _("It is not online: %s."), resource->reason);
+  else if (cs_decide_may_start (self, resource, &why_not))
     cs_explain_say (explanation, _("It is about to be started."));
   else
     cs_explain_say (explanation, _("It is not online: %s."), why_not);
@@ -162,6 +169,8 @@ explain_group (CsEngine    *self,
       explain_resource (self, resource, explanation);
       told++;
     }
+  if (told == 0 && group->reason != NULL)
+    cs_explain_say (explanation, _("Reason: %s."), group->reason);
 }
 
 static void

@@ -94,12 +94,22 @@ better_node (CsEngine    *self,
   return NULL;
 }
 
-static gboolean
-may_go (CsEngine *self,
-        CsGroup  *group)
+/* Returns: (nullable): the node that the group should go back to now. @wait_us: (inout): lowered when it may go back in so much time. */
+CsNode *
+cs_failback_get_target (CsEngine    *self,
+                        CsPlacement *placement,
+                        CsGroup     *group,
+                        gint64      *wait_us)
 {
-  return cs_ownership_is_mine (self, group) && cs_properties_get_boolean (&group->properties, CS_GROUP_AUTO_FAILBACK) && !cs_group_is_held (group) &&
-         !cs_ownership_is_moving (group) && !cs_engine_group_run (group)->is_change_asked;
+  CsNode *node;
+
+  if (!cs_properties_get_boolean (&group->properties, CS_GROUP_AUTO_FAILBACK) || cs_group_is_held (group) || cs_ownership_is_moving (group))
+    return NULL;
+  node = better_node (self, placement, group, wait_us);
+  if (node == NULL || is_in_window (self, group))
+    return node;
+  *wait_us = MIN (*wait_us, LOOK_AGAIN_US);
+  return NULL;
 }
 
 static void
@@ -133,22 +143,18 @@ cs_failback_look (CsEngine *self)
     return;
   self->standing.is_failback_due = FALSE;
   groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  placement = cs_placement_new (self, NULL);
   for (guint i = 0; i < groups->len; i++)
     {
       CsNode *node;
 
-      if (!may_go (self, groups->pdata[i]))
+      if (!cs_ownership_is_mine (self, groups->pdata[i]) || cs_engine_group_run (groups->pdata[i])->is_change_asked)
         continue;
-      if (placement == NULL)
-        placement = cs_placement_new (self, NULL);
-      node = better_node (self, placement, groups->pdata[i], &wait_us);
-      if (node != NULL && is_in_window (self, groups->pdata[i]))
-        {
-          go_back (self, groups->pdata[i], node);
-          cs_placement_assign (placement, groups->pdata[i], node);
-        }
-      else if (node != NULL)
-        wait_us = MIN (wait_us, LOOK_AGAIN_US);
+      node = cs_failback_get_target (self, placement, groups->pdata[i], &wait_us);
+      if (node == NULL)
+        continue;
+      go_back (self, groups->pdata[i], node);
+      cs_placement_assign (placement, groups->pdata[i], node);
     }
   if (wait_us != G_MAXINT64) /* the wall clock may be set meanwhile */
     cs_timers_set (self->timers, CS_TIMER_FAILBACK, "", self->now.steady_us + MIN (wait_us, LOOK_AGAIN_US));

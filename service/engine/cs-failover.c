@@ -2,16 +2,15 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <inttypes.h>
 
 #include "cs-engine-private.h"
 #include "cs-event.h"
 #include "cs-placement.h"
 
 /*
- * What becomes of a group when a resource of it cannot be kept online on its node. Source: Microsoft's rules for FailoverThreshold and
- * FailoverPeriod: so many failovers within a sliding window; after that it is left where it is. As long as the threshold was not set, a
- * group does not come back to a node on which it failed within the window, so that each node gets one try.
+ * What becomes of a group when a resource of it cannot be kept online on its node. A group may always go to a node that it has not tried
+ * in this round, so no threshold keeps it down while a healthy node could run it. FailoverThreshold limits how often within FailoverPeriod
+ * it may go back to a node on which it has failed, without waiting for a retry (cs-retry.c), which begins the next round.
  */
 
 static gint64
@@ -42,13 +41,13 @@ has_threshold (CsGroup *group)
   return cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD) != G_MAXUINT32;
 }
 
-/* Microseconds until the last failure of the group on the node has left the window; 0: none is in it. */
-gint64
-cs_failover_get_barred (CsEngine *self,
-                        CsGroup  *group,
-                        CsNode   *node)
+/* Agreed time of the last failure of the group on the node, or @begin_us if that is later. */
+static gint64
+last_failure_us (CsGroup *group,
+                 CsNode  *node,
+                 gint64   begin_us)
 {
-  gint64 begin_us = period_begin_us (self, group), last_us = begin_us, when;
+  gint64 last_us = begin_us, when;
   GVariantIter iter;
   const char *from;
   gboolean has_failed;
@@ -57,7 +56,18 @@ cs_failover_get_barred (CsEngine *self,
   while (g_variant_iter_next (&iter, "(x&sb)", &when, &from, &has_failed))
     if (has_failed && g_str_equal (from, node->id))
       last_us = MAX (last_us, when);
-  return (gint64) MIN ((guint64) last_us - (guint64) begin_us, G_MAXINT64);
+  return last_us;
+}
+
+/* Microseconds until the last failure of the group on the node has left the window; 0: none is in it. */
+gint64
+cs_failover_get_barred (CsEngine *self,
+                        CsGroup  *group,
+                        CsNode   *node)
+{
+  gint64 begin_us = period_begin_us (self, group);
+
+  return (gint64) MIN ((guint64) last_failure_us (group, node, begin_us) - (guint64) begin_us, G_MAXINT64);
 }
 
 /* Why a failover does not go to the node, having tried it; NULL: it may. */
@@ -66,9 +76,12 @@ cs_failover_why_not_again (CsEngine *self,
                            CsGroup  *group,
                            CsNode   *node)
 {
-  if (has_threshold (group) || cs_failover_get_barred (self, group, node) == 0)
+  guint threshold = cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD);
+  gint64 begin_us = MAX (period_begin_us (self, group), cs_engine_group_run (group)->round_us - 1);
+
+  if (last_failure_us (group, node, begin_us) == begin_us || (has_threshold (group) && cs_failover_count (self, group) < threshold))
     return NULL;
-  return g_strdup_printf (_("the group failed there within FailoverPeriodMs, %" PRIu64 " ms"), cs_properties_get_uint64 (&group->properties, CS_GROUP_FAILOVER_PERIOD));
+  return g_strdup (has_threshold (group) ? _("the group failed there too, and FailoverThreshold is reached") : _("the group failed there too"));
 }
 
 /* Counts a failover from the present owner. */
@@ -164,36 +177,64 @@ send_away (CsEngine   *self,
   cs_moves_commit (self, group, change);
 }
 
+/* @may_return: if no untried node is left, take one on which the group has failed. */
+static gboolean
+choose (CsEngine *self,
+        CsGroup  *group,
+        gboolean  may_return,
+        CsPlace  *place)
+{
+  g_autoptr(CsPlacement) placement = NULL;
+
+  if (cs_standing_is_alone (self) || cs_group_is_held (group))
+    {
+      place->why_not = g_strdup (cs_standing_is_alone (self) ? _("no other node can own its group") : _("its group is on hold"));
+      return FALSE;
+    }
+  placement = cs_placement_new (self, NULL);
+  if (cs_placement_choose (placement, group, CS_PLACE_FAILURE, cs_group_get_owner (group), place) || !may_return)
+    return place->node != NULL;
+  cs_place_clear (place);
+  return cs_placement_choose (placement, group, CS_PLACE_NODE_LOSS, cs_group_get_owner (group), place);
+}
+
+/* Returns: (transfer full) (nullable): why the group cannot fail over now */
+char *
+cs_failover_why_not (CsEngine *self,
+                     CsGroup  *group)
+{
+  g_auto(CsPlace) place = { NULL };
+
+  choose (self, group, FALSE, &place);
+  return g_steal_pointer (&place.why_not);
+}
+
+/* Returns: (nullable): the node to which cs_failover_begin() would send the group */
+CsNode *
+cs_failover_get_target (CsEngine *self,
+                        CsGroup  *group,
+                        gboolean  may_return)
+{
+  g_auto(CsPlace) place = { NULL };
+
+  choose (self, group, may_return, &place);
+  return place.node;
+}
+
 /*
  * The resource cannot be kept online here, and that affects its group: sends the group to the next node, if there is one. @why: what is the
- * matter; @why_not: (out): with FALSE, why it stays.
+ * matter; @may_return: also to a node on which it has failed, if no other is left.
  */
 gboolean
-cs_failover_begin (CsEngine    *self,
-                   CsResource  *resource,
-                   const char  *why,
-                   char       **why_not)
+cs_failover_begin (CsEngine   *self,
+                   CsResource *resource,
+                   const char *why,
+                   gboolean    may_return)
 {
-  CsGroup *group = resource->group;
-  g_autoptr(CsPlacement) placement = NULL;
   g_auto(CsPlace) place = { NULL };
-  guint threshold = cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD);
 
-  if (cs_standing_is_alone (self))
-    *why_not = g_strdup (_("no other node can own its group"));
-  else if (cs_group_is_held (group))
-    *why_not = g_strdup (_("its group is on hold"));
-  else if (has_threshold (group) && cs_failover_count (self, group) >= threshold)
-    *why_not = g_strdup_printf (_("its group failed over %u times within FailoverPeriodMs already, %u are allowed"), cs_failover_count (self, group), threshold);
-  else
-    {
-      placement = cs_placement_new (self, NULL);
-      if (cs_placement_choose (placement, group, CS_PLACE_FAILURE, cs_group_get_owner (group), &place))
-        {
-          send_away (self, resource, &place, why);
-          return TRUE;
-        }
-      *why_not = g_steal_pointer (&place.why_not);
-    }
-  return FALSE;
+  if (!choose (self, resource->group, may_return, &place))
+    return FALSE;
+  send_away (self, resource, &place, why);
+  return TRUE;
 }

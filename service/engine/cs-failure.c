@@ -8,8 +8,8 @@
 
 /*
  * What a failure does. Source: Microsoft's rules for RestartAction, RestartThreshold, RestartPeriod and RetryPeriodOnFailure: so many
- * failures within a sliding window are answered by a restart in place; the next one affects the group, or not; after everything failed
- * it is tried again much later.
+ * failures within a sliding window are answered by a restart in place; the next one affects the group, or not; cs-retry.c takes over
+ * when neither helps.
  */
 
 static void
@@ -70,23 +70,26 @@ give_up (CsEngine   *self,
          const char *rule,
          const char *why)
 {
-  CsResourceRun *run = cs_engine_resource_run (resource);
-  gboolean is_answered = !g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION), "none");
-  guint retry_ms = cs_properties_get_uint (&resource->properties, CS_RESOURCE_RETRY_PERIOD);
   g_autofree char *message = NULL;
 
-  run->is_given_up = TRUE;
-  run->retry_us = 0;
-  if (is_answered && retry_ms != G_MAXUINT32)
-    {
-      run->retry_us = self->now.steady_us + (gint64) retry_ms * 1000;
-      cs_timers_set (self->timers, CS_TIMER_RETRY, resource->id, run->retry_us);
-      message = g_strdup_printf (_("%s; it is tried again in %u s, or when you bring it online"), why, retry_ms / 1000);
-    }
-  else
-    message = g_strdup_printf (_("%s; bring it online when the cause is gone"), why);
+  cs_retry_give_up (self, resource, why);
+  message = cs_retry_describe (self, resource, g_str_equal (rule, "FailoverImpossible"));
   cs_engine_set_reason (self, resource, message);
   decide (self, resource, CS_EVENT_ERROR, "gave-up", rule, message);
+}
+
+/* Returns: (transfer full): when the restart will happen, for the event */
+static char *
+describe_restart (CsEngine   *self,
+                  CsResource *resource)
+{
+  g_autofree char *why_not = NULL;
+
+  if (cs_engine_resource_run (resource)->restart_us != 0 && !cs_decide_is_forbidden (self, resource))
+    return g_strdup (_("to be restarted after RestartDelayMs"));
+  if (cs_decide_is_forbidden (self, resource) || !cs_decide_is_satisfied (self, resource) || !cs_standing_has_lease (self))
+    cs_decide_may_start (self, resource, &why_not);
+  return why_not != NULL ? g_strdup_printf (_("not restarted yet: %s"), why_not) : g_strdup (_("restarted at once"));
 }
 
 static void
@@ -97,15 +100,17 @@ restart (CsEngine   *self,
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
   guint delay_ms = count > 1 ? cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_DELAY) : 0;
-  g_autofree char *message = g_strdup_printf (_("failure %u of %u allowed within %u s: restarted %s"), count, threshold,
-                                              cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD) / 1000,
-                                              delay_ms > 0 ? _("after RestartDelayMs") : _("at once"));
+  g_autofree char *when = NULL, *message = NULL;
 
   if (delay_ms > 0)
     {
       run->restart_us = self->now.steady_us + (gint64) delay_ms * 1000;
       cs_timers_set (self->timers, CS_TIMER_RESTART, resource->id, run->restart_us);
     }
+  self->mark++;
+  when = describe_restart (self, resource);
+  message = g_strdup_printf (_("failure %u of %u allowed within %u s: %s"), count, threshold,
+                             cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD) / 1000, when);
   decide (self, resource, CS_EVENT_WARNING, "restart", "RestartThreshold", message);
 }
 
@@ -116,17 +121,13 @@ fail_over (CsEngine   *self,
            const char *why)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autofree char *why_not = NULL, *text = NULL;
 
   run->is_barred = FALSE;
-  run->is_failing_over = cs_failover_begin (self, resource, why, &why_not);
+  run->is_failing_over = cs_failover_begin (self, resource, why, FALSE);
   if (run->is_failing_over)
-    {
-      cs_engine_set_reason (self, resource, why);
-      return;
-    }
-  text = g_strdup_printf (_("%s, and %s"), why, why_not);
-  give_up (self, resource, "FailoverImpossible", text);
+    cs_engine_set_reason (self, resource, why);
+  else
+    give_up (self, resource, "FailoverImpossible", why);
 }
 
 /* Why an operator does not let it start on its node; NULL: nothing speaks against it. */
@@ -143,6 +144,14 @@ why_barred (CsNode     *owner,
   return NULL;
 }
 
+/* Whether the resource takes its group away from @owner when it has to be started. */
+gboolean
+cs_failure_must_leave (CsNode     *owner,
+                       CsResource *resource)
+{
+  return why_barred (owner, resource) != NULL && g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION), "failover");
+}
+
 /* What is to be started and may not be here takes its group to another node, if that may fail over. Returns: whether it does */
 gboolean
 cs_failure_leave_barred_node (CsEngine   *self,
@@ -150,13 +159,13 @@ cs_failure_leave_barred_node (CsEngine   *self,
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (resource->group));
   CsResourceRun *run = cs_engine_resource_run (resource);
-  const char *why = owner != NULL && owner->is_local ? why_barred (owner, resource) : NULL;
-  g_autofree char *why_not = NULL;
+  const char *why;
 
-  if (why == NULL || !g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION), "failover"))
+  if (owner == NULL || !owner->is_local || !cs_failure_must_leave (owner, resource))
     return FALSE;
+  why = why_barred (owner, resource);
   run->is_barred = TRUE;
-  run->is_failing_over = cs_failover_begin (self, resource, why, &why_not);
+  run->is_failing_over = cs_failover_begin (self, resource, why, TRUE);
   if (run->is_failing_over)
     cs_engine_set_reason (self, resource, why);
   return run->is_failing_over;
@@ -172,7 +181,9 @@ act (CsEngine   *self,
   guint count = cs_failure_count (resource, self->now.wall_us);
   g_autofree char *why = NULL;
 
-  if (verdict == CS_VERDICT_NOT_ON_ANY_NODE)
+  if (cs_group_is_held (resource->group) && !g_str_equal (action, "none"))
+    decide (self, resource, CS_EVENT_WARNING, "restart-held", "Hold", _("not restarted, because its group is on hold"));
+  else if (verdict == CS_VERDICT_NOT_ON_ANY_NODE)
     give_up (self, resource, "NotOnAnyNode", _("its module says that it cannot come online on any node; correct its properties"));
   else if (verdict == CS_VERDICT_NOT_ON_THIS_NODE && g_str_equal (action, "failover"))
     fail_over (self, resource, _("its module says that it cannot come online on this node"));
@@ -249,12 +260,11 @@ cs_failure_forget (CsEngine   *self,
 
   g_array_set_size (resource->failures, 0);
   run->restart_us = 0;
-  run->retry_us = 0;
-  run->is_given_up = FALSE;
+  cs_retry_cancel (self, resource);
+  cs_retry_reset (resource);
   run->is_failing_over = FALSE;
   run->is_suspended = FALSE;
   cs_timers_clear (self->timers, CS_TIMER_RESTART, resource->id);
-  cs_timers_clear (self->timers, CS_TIMER_RETRY, resource->id);
   cs_engine_set_reason (self, resource, NULL);
   cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
   cs_gossip_note_resource (self, resource);

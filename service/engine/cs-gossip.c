@@ -79,7 +79,7 @@ add_resource (CsEngine        *self,
   g_variant_builder_add_value (resources, g_variant_new_fixed_array (G_VARIANT_TYPE_INT64, resource->failures->data, resource->failures->len, sizeof (gint64)));
   g_variant_builder_add (resources, "t", run->times_online);
   g_variant_builder_add (resources, "x", retry_us);
-  g_variant_builder_add (resources, "b", run->is_given_up);
+  g_variant_builder_add (resources, "b", run->is_given_up || (run->is_suspended && resource->state != CS_RESOURCE_ONLINE));
   g_variant_builder_close (resources);
 }
 
@@ -164,7 +164,9 @@ cs_gossip_flush (CsEngine *self)
   g_variant_dict_insert (&status, "complete", "b", standing->says_all);
   g_variant_dict_insert_value (&status, "groups", g_variant_builder_end (&groups));
   g_variant_dict_insert_value (&status, "resources", g_variant_builder_end (&resources));
-  standing->says_all = FALSE;
+  if (standing->has_machine_changed)
+    g_variant_dict_insert (&status, "machine-changed", "b", TRUE);
+  standing->says_all = standing->has_machine_changed = FALSE;
   action = g_new0 (CsAction, 1);
   action->kind = CS_ACTION_GOSSIP;
   action->status = g_variant_ref_sink (g_variant_dict_end (&status));

@@ -170,6 +170,8 @@ cs_engine_hear (CsEngine      *self,
     return;
   take_groups (self, heard, groups, number, revision);
   take_resources (self, heard, resources, number, revision);
+  if (g_variant_lookup (status, "machine-changed", "b", NULL))
+    cs_retry_note_remote_change (self);
   if (!is_complete)
     return;
   g_hash_table_foreach_remove (heard->groups, is_older, &number);
@@ -222,6 +224,7 @@ set_state (CsEngine        *self,
 {
   if (resource->state == state && (since_us == 0 || resource->state_since_us == since_us))
     return;
+  cs_retry_note_leaving_state (self, resource);
   resource->state = state;
   resource->state_since_us = since_us != 0 ? since_us : self->now.wall_us;
   *is_changed = TRUE;
@@ -251,13 +254,15 @@ show_said (CsEngine   *self,
   g_autoptr(GVariant) failures = NULL;
   const char *detail, *reason;
   gint64 since_us, retry_us;
-  gboolean is_changed = FALSE;
+  gboolean is_changed = FALSE, was_given_up = run->is_given_up;
   guint process;
   guchar state;
 
   g_variant_get (word->said, "(&styx&s&su@axtxb)", NULL, NULL, &state, &since_us, &detail, &reason, &process, &failures, &run->times_online, &retry_us,
                  &run->is_given_up);
   run->is_given_up = run->is_given_up && !word->is_asked_anew;
+  if (run->is_given_up && !was_given_up)
+    cs_retry_note_remote_give_up (self, resource->group);
   set_state (self, resource, MIN (state, CS_RESOURCE_UNKNOWN), since_us, &is_changed);
   set_text (&resource->detail, detail, &is_changed);
   set_text (&resource->reason, reason, &is_changed);
@@ -319,7 +324,7 @@ cs_gossip_show_group (CsEngine *self,
   gboolean can_ask = cs_standing_is_member (self, cs_group_get_owner (group)), is_down = FALSE;
   const Word *said = can_ask ? last_word (self, group, group->id, FALSE) : NULL;
   CsGroupState state = CS_GROUP_UNKNOWN;
-  g_autofree char *why = can_ask ? NULL : cs_ownership_why_silent (self, group, &state, &is_down);
+  g_autofree char *why = can_ask ? g_strdup (_("its owner has not said yet how it is")) : cs_ownership_why_silent (self, group, &state, &is_down);
   const char *reason = NULL;
   gint64 since_us = 0;
   guchar code;
@@ -332,7 +337,7 @@ cs_gossip_show_group (CsEngine *self,
       const Word *word = can_ask ? last_word (self, group, resource->id, TRUE) : NULL;
 
       cs_engine_resource_run (resource)->is_touched = FALSE;
-      if (word != NULL ? show_said (self, resource, word) : show_silence (self, resource, can_ask ? _("its owner has not said yet how it is") : why, is_down))
+      if (word != NULL ? show_said (self, resource, word) : show_silence (self, resource, why, is_down))
         cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
     }
   if (said != NULL)

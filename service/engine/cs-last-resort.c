@@ -61,6 +61,14 @@ counts_as_stopped (CsEngine *self)
 }
 
 void
+cs_last_resort_reboot (CsEngine   *self,
+                       const char *why)
+{
+  if (!self->watch.has_ended)
+    end (self, CS_ACTION_REBOOT, why);
+}
+
+void
 cs_last_resort_look (CsEngine *self)
 {
   gboolean is_down;

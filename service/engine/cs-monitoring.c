@@ -154,7 +154,6 @@ came_online (CsEngine   *self,
   note_duration (self, resource, TRUE);
   cs_engine_resource_run (resource)->times_online++;
   cs_engine_set_state (self, resource, CS_RESOURCE_ONLINE, report->message);
-  cs_engine_set_reason (self, resource, NULL);
   cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_INFO, "resource-online", resource->path, cs_resource_get_name (resource), NULL, NULL,
                                         _("is online")));
 }

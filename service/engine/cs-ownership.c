@@ -157,9 +157,11 @@ begin (CsEngine *self,
       CsResourceRun *run = cs_engine_resource_run (resource);
 
       g_array_set_size (resource->failures, 0);
-      run->is_given_up = run->is_suspended = run->is_failing_over = FALSE;
-      run->restart_us = run->retry_us = 0;
-      cs_engine_set_state (self, resource, run->here, NULL);
+      cs_retry_cancel (self, resource);
+      run->is_suspended = run->is_failing_over = FALSE;
+      run->restart_us = 0;
+      /* A failure from the last time that the group was here is over. */
+      cs_engine_set_state (self, resource, run->here == CS_RESOURCE_FAILED ? CS_RESOURCE_OFFLINE : run->here, NULL);
       cs_engine_set_reason (self, resource, NULL);
     }
 }
@@ -174,9 +176,9 @@ end (CsEngine *self,
       CsResourceRun *run = cs_engine_resource_run (resource);
 
       cs_timers_clear (self->timers, CS_TIMER_RESTART, resource->id);
-      cs_timers_clear (self->timers, CS_TIMER_RETRY, resource->id);
-      run->restart_us = run->retry_us = 0;
-      run->is_restart_asked = run->is_failure_asked = run->is_failing = run->is_suspended = run->is_given_up = run->is_failing_over = FALSE;
+      cs_retry_cancel (self, resource);
+      run->restart_us = 0;
+      run->is_restart_asked = run->is_failure_asked = run->is_failing = run->is_suspended = run->is_failing_over = FALSE;
       if ((run->here == CS_RESOURCE_OFFLINE || run->here == CS_RESOURCE_FAILED) && !run->is_left)
         continue;
       run->here = CS_RESOURCE_OFFLINE_PENDING;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-engine.h"
+#include "cs-placement.h"
 
 G_BEGIN_DECLS
 
@@ -34,7 +35,9 @@ guint    cs_failover_count         (CsEngine *engine, CsGroup *group);
 char    *cs_failover_why_not_again (CsEngine *engine, CsGroup *group, CsNode *node);
 void     cs_failover_note          (CsEngine *engine, CsTransaction *change, CsGroup *group, gboolean has_failed);
 void     cs_failover_take_back     (CsEngine *self, CsTransaction *change, CsGroup *group);
-gboolean cs_failover_begin         (CsEngine *engine, CsResource *resource, const char *why, char **why_not);
+char    *cs_failover_why_not       (CsEngine *engine, CsGroup *group);
+CsNode  *cs_failover_get_target    (CsEngine *engine, CsGroup *group, gboolean may_return);
+gboolean cs_failover_begin         (CsEngine *engine, CsResource *resource, const char *why, gboolean may_return);
 
 /* cs-moves.c: what the owner does about it */
 void     cs_moves_look             (CsEngine *engine, CsGroup *group);
@@ -43,6 +46,7 @@ void     cs_moves_commit           (CsEngine *engine, CsGroup *group, CsTransact
 /* cs-drain.c, cs-failback.c, cs-leaving.c: groups that go by themselves */
 void     cs_drain_forget           (CsEngine *engine, CsTransaction *change, CsNode *node);
 void     cs_drain_look             (CsEngine *engine);
+CsNode  *cs_failback_get_target    (CsEngine *engine, CsPlacement *placement, CsGroup *group, gint64 *wait_us);
 void     cs_failback_look          (CsEngine *engine);
 void     cs_leaving_begin          (CsEngine *engine, const char *reason, gboolean with_all);
 void     cs_leaving_look           (CsEngine *engine);

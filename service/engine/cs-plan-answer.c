@@ -15,7 +15,7 @@ owner_of (CsPlan   *plan,
 {
   if (group == NULL)
     return NULL;
-  return then ? cs_plan_get_place (plan, group) : cs_model_get_node (plan->engine->model, cs_group_get_owner (group));
+  return then ? cs_model_get_node (plan->engine->model, cs_group_get_owner (group)) : cs_plan_get_group_outlook (plan, group)->origin;
 }
 
 /* The first of the alternatives counts; one that is online and stays is there from the beginning. */
@@ -100,6 +100,15 @@ add_steps (CsPlan    *plan,
   return total_ms;
 }
 
+static gboolean
+changes_configuration (CsTransaction *change)
+{
+  for (guint i = 0; i < change->changes->len; i++)
+    if (!g_str_has_suffix (((CsChange *) change->changes->pdata[i])->key, "/Asked"))
+      return TRUE;
+  return FALSE;
+}
+
 static void
 add_configuration_step (CsRequest     *request,
                         CsTransaction *change,
@@ -107,7 +116,7 @@ add_configuration_step (CsRequest     *request,
 {
   g_autofree char *path = cs_path_build (request->kind, request->object_id);
 
-  if (change->changes->len > 0)
+  if (changes_configuration (change))
     g_ptr_array_add (steps, new_step (g_variant_new_string ("configure"), g_variant_new_object_path (path),
                                       g_variant_new_string (change->summary != NULL ? change->summary : request->method), g_variant_new_string (""),
                                       g_variant_new_uint32 (0)));
@@ -130,6 +139,26 @@ interruptions (CsPlan *plan,
       if (resource->group != NULL && g_hash_table_add (seen, resource->group))
         g_variant_builder_add (&builder, "{su}", cs_group_get_name (resource->group),
                                cs_plan_get_outlook (plan, resource)->comes_up ? stop_ms + start_ms : G_MAXUINT32);
+    }
+  return g_variant_builder_end (&builder);
+}
+
+/* Also of groups that are offline, and so have no steps. */
+static GVariant *
+moves (CsPlan *plan)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
+  GVariantBuilder builder;
+
+  g_variant_builder_init (&builder, G_VARIANT_TYPE ("aa{sv}"));
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *group = groups->pdata[i];
+      CsNode *from = owner_of (plan, group, FALSE), *to = owner_of (plan, group, TRUE);
+
+      if (from != to && cs_plan_get_group_outlook (plan, group)->existed && cs_plan_concerns (plan, group))
+        g_variant_builder_add_parsed (&builder, "{'object': <%o>, 'name': <%s>, 'from': <%s>, 'to': <%s>}", group->path, cs_group_get_name (group),
+                                      from != NULL ? cs_node_get_name (from) : "", to != NULL ? cs_node_get_name (to) : "");
     }
   return g_variant_builder_end (&builder);
 }
@@ -164,12 +193,23 @@ is_on_paused_node (CsPlan     *plan,
 }
 
 static gboolean
-is_left_alone (CsPlan     *plan,
-               CsResource *resource)
+is_not_possible_there (CsPlan     *plan,
+                       CsResource *resource)
 {
-  gboolean is_held = resource->group != NULL && g_variant_n_children (cs_properties_get (&resource->group->properties, CS_GROUP_HOLD)) > 0;
+  CsNode *node = owner_of (plan, resource->group, TRUE);
+  g_autofree const char **possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
 
-  return resource->state == CS_RESOURCE_FAILED && (is_held || cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE));
+  return node == NULL || cs_ownership_is_stopped (node) || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST) ||
+         (possible[0] != NULL && !g_strv_contains (possible, node->id));
+}
+
+static gboolean
+is_not_restarted (CsPlan     *plan,
+                  CsResource *resource)
+{
+  CsOutlook *outlook = cs_plan_get_outlook (plan, resource);
+
+  return outlook->fails && !outlook->is_due && !cs_plan_is_left_alone (plan, resource) && cs_plan_is_supported (plan, resource);
 }
 
 static gboolean
@@ -179,6 +219,7 @@ lacks_support (CsPlan     *plan,
   return !cs_plan_is_supported (plan, resource);
 }
 
+/* The first is about resources that start; the others say why a resource does not. */
 static const struct
 {
   Concern concern;
@@ -187,7 +228,9 @@ static const struct
   { was_never_online, N_("no time is known for what has never been online here: %s") },
   { lacks_module, N_("there is no module for its type, it will not come online: %s") },
   { is_on_paused_node, N_("its node is paused, it will not come online there: %s") },
-  { is_left_alone, N_("it failed in maintenance or on hold, and is left alone until that ends: %s") },
+  { is_not_possible_there, N_("no available node may run it, so it will not come online: %s") },
+  { is_not_restarted, N_("its restart policy leaves it failed: %s") },
+  { cs_plan_is_left_alone, N_("it failed in maintenance or on hold, and is left alone until that ends: %s") },
   { lacks_support, N_("what it depends on is not online, it waits for that: %s") },
 };
 
@@ -211,9 +254,12 @@ warnings (CsPlan *plan)
   GVariantBuilder builder;
 
   for (guint i = 0; i < plan->starts->len; i++)
-    for (guint j = 0; j < G_N_ELEMENTS (concerns); j++)
-      if (concerns[j].concern (plan, plan->starts->pdata[i]) && counts[j]++ == 0)
-        firsts[j] = plan->starts->pdata[i];
+    if (concerns[0].concern (plan, plan->starts->pdata[i]) && counts[0]++ == 0)
+      firsts[0] = plan->starts->pdata[i];
+  for (guint i = 0; i < plan->blocked->len; i++)
+    for (guint j = 1; j < G_N_ELEMENTS (concerns); j++)
+      if (concerns[j].concern (plan, plan->blocked->pdata[i]) && counts[j]++ == 0)
+        firsts[j] = plan->blocked->pdata[i];
   g_variant_builder_init (&builder, G_VARIANT_TYPE_STRING_ARRAY);
   for (guint i = 0; i < plan->notes->len; i++)
     g_variant_builder_add (&builder, "s", plan->notes->pdata[i]);
@@ -223,7 +269,7 @@ warnings (CsPlan *plan)
   return g_variant_builder_end (&builder);
 }
 
-/* The plan, a{sv}. */
+/* The plan without its revision, a{sv}. @request: (nullable) */
 GVariant *
 cs_plan_answer (CsPlan        *plan,
                 CsRequest     *request,
@@ -233,7 +279,8 @@ cs_plan_answer (CsPlan        *plan,
   GVariantDict result;
   guint stop_ms, start_ms;
 
-  add_configuration_step (request, change, steps);
+  if (request != NULL)
+    add_configuration_step (request, change, steps);
   stop_ms = add_steps (plan, plan->stops, FALSE, steps);
   start_ms = add_steps (plan, plan->starts, TRUE, steps);
   g_variant_dict_init (&result, NULL);
@@ -241,6 +288,6 @@ cs_plan_answer (CsPlan        *plan,
   g_variant_dict_insert (&result, "duration-ms", "u", stop_ms + start_ms);
   g_variant_dict_insert_value (&result, "interruption-ms", interruptions (plan, stop_ms, start_ms));
   g_variant_dict_insert_value (&result, "warnings", warnings (plan));
-  g_variant_dict_insert (&result, "revision", "t", cs_model_get_revision (plan->engine->model));
+  g_variant_dict_insert_value (&result, "moves", moves (plan));
   return g_variant_dict_end (&result);
 }

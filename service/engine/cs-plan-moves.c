@@ -2,112 +2,281 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <string.h>
 
+#include "cs-coordinator.h"
 #include "cs-placement.h"
 #include "cs-plan.h"
 
-/* Which groups a change sends to other nodes: those that it names, and those of a node that is drained or stopped by it. */
+/* Which groups a change moves. The decisions of the owners and of the coordinator are applied on trial, until none is left to make. */
 
-/* `/groups/ID/PROPERTY` → ID, when it is that property of such an object. */
-static char *
-id_in (const char *key,
-       const char *folder,
-       const char *property)
+/* One move may cause another, as when it makes room for a failback. This only guards against a circle. */
+#define MOST_ROUNDS 32
+
+/* Adds to @change what the owner of @group would decide. */
+typedef void (*Rule) (CsPlan *plan, CsPlacement *placement, CsGroup *group, CsTransaction *change);
+
+static CsNode *
+get_owner (CsPlan  *plan,
+           CsGroup *group)
 {
-  gsize length = strlen (folder);
-  const char *end = g_str_has_prefix (key, folder) ? strchr (key + length, '/') : NULL;
-
-  return end != NULL && g_str_equal (end + 1, property) ? g_strndup (key + length, end - key - length) : NULL;
+  return cs_model_get_node (plan->engine->model, cs_group_get_owner (group));
 }
 
 static void
-note_named (CsPlan     *plan,
-            const char *key,
-            GVariant   *value)
+add_note (CsPlan *plan,
+          char   *note)
 {
-  CsModel *model = plan->engine->model;
-  g_autofree char *moving = id_in (key, "/groups/", "MovingTo"), *given = id_in (key, "/groups/", "Owner");
-  const char *id = moving != NULL ? moving : given;
-  CsGroup *group = id != NULL ? cs_model_get_group (model, id) : NULL;
-  CsNode *node = group != NULL && value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? cs_model_get_node (model, g_variant_get_string (value, NULL)) : NULL;
+  if (g_ptr_array_find_with_equal_func (plan->notes, note, g_str_equal, NULL))
+    g_free (note);
+  else
+    g_ptr_array_add (plan->notes, note);
+}
 
-  if (node != NULL && !g_str_equal (node->id, cs_group_get_owner (group)))
-    g_hash_table_insert (plan->targets, group, node);
+static void
+send (CsPlan        *plan,
+      CsPlacement   *placement,
+      CsGroup       *group,
+      CsNode        *node,
+      CsTransaction *change)
+{
+  cs_ownership_send (plan->engine, change, group, node, "");
+  cs_placement_assign (placement, group, node);
+  cs_plan_get_group_outlook (plan, group)->is_touched = TRUE;
 }
 
 static gboolean
-is_emptied_by (const char *key,
-               GVariant   *value,
-               char      **node)
-{
-  *node = id_in (key, "/nodes/", "Drain");
-  if (*node != NULL && value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) && g_str_equal (g_variant_get_string (value, NULL), "draining"))
-    return TRUE;
-  g_free (*node);
-  *node = id_in (key, "/nodes/", "Stopped");
-  return *node != NULL && value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN) && g_variant_get_boolean (value);
-}
-
-static void
-send_away (CsPlan      *plan,
-           CsPlacement *placement,
-           CsGroup     *group)
-{
-  g_auto(CsPlace) place = { NULL };
-
-  if (group->resources->len == 0 || g_hash_table_contains (plan->targets, group))
-    return;
-  if (cs_group_is_held (group))
-    g_ptr_array_add (plan->notes, g_strdup_printf (_("“%s” is on hold and does not leave its node"), cs_group_get_name (group)));
-  else if (cs_placement_choose (placement, group, CS_PLACE_BEST, cs_group_get_owner (group), &place))
-    {
-      g_hash_table_insert (plan->targets, group, place.node);
-      cs_placement_assign (placement, group, place.node);
-    }
-  else
-    g_ptr_array_add (plan->notes, g_strdup_printf (_("“%s” can go to no other node: %s"), cs_group_get_name (group), place.why_not));
-}
-
-static void
-empty (CsPlan     *plan,
-       const char *node)
-{
-  g_autoptr(GPtrArray) groups = cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
-  g_autoptr(CsPlacement) placement = cs_placement_new (plan->engine, NULL);
-
-  g_ptr_array_sort (groups, cs_engine_compare_priorities);
-  for (guint i = 0; i < groups->len; i++)
-    if (g_str_equal (cs_group_get_owner (groups->pdata[i]), node))
-      send_away (plan, placement, groups->pdata[i]);
-}
-
-/* Fills the targets of the plan from what is laid over the tree. */
-void
-cs_plan_moves (CsPlan *plan)
-{
-  GHashTableIter iter;
-  gpointer key, value;
-
-  g_hash_table_iter_init (&iter, plan->overlay);
-  while (g_hash_table_iter_next (&iter, &key, &value))
-    note_named (plan, key, value);
-  g_hash_table_iter_init (&iter, plan->overlay);
-  while (!cs_standing_is_alone (plan->engine) && g_hash_table_iter_next (&iter, &key, &value))
-    {
-      g_autofree char *node = NULL;
-
-      if (is_emptied_by (key, value, &node))
-        empty (plan, node);
-    }
-}
-
-/* The node that has the group then. */
-CsNode *
-cs_plan_get_place (CsPlan  *plan,
+cannot_be_stopped (CsPlan  *plan,
                    CsGroup *group)
 {
-  CsNode *target = g_hash_table_lookup (plan->targets, group);
+  for (guint i = 0; i < group->resources->len && !cs_plan_get_group_outlook (plan, group)->has_moved; i++)
+    if (cs_remains_are_told (group->resources->pdata[i]) && !cs_plan_get_outlook (plan, group->resources->pdata[i])->is_gone)
+      return TRUE;
+  return FALSE;
+}
 
-  return target != NULL ? target : cs_model_get_node (plan->engine->model, cs_group_get_owner (group));
+/* As cs_moves_look(). */
+static void
+hand_over (CsPlan        *plan,
+           CsPlacement   *placement,
+           CsGroup       *group,
+           CsTransaction *change)
+{
+  CsNode *target = cs_model_get_node (plan->engine->model, cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO));
+  g_autofree char *why_not = target != NULL ? cs_placement_why_not (placement, group, target) : NULL;
+
+  if (target == NULL || why_not != NULL)
+    cs_ownership_keep (plan->engine, change, group);
+  else if (!cannot_be_stopped (plan, group))
+    cs_ownership_give (plan->engine, change, group, target);
+  else if (cs_plan_concerns (plan, group))
+    add_note (plan, g_strdup_printf (_("“%s” has a resource that cannot be stopped, and moves only after that has stopped"), cs_group_get_name (group)));
+}
+
+/* Whether a simulated failure of the resource is one too many for its node. */
+static gboolean
+exceeds_threshold (CsPlan     *plan,
+                   CsResource *resource)
+{
+  const CsProperties *properties = &resource->properties;
+
+  return cs_plan_get_outlook (plan, resource)->fails && !cs_plan_get_group_outlook (plan, resource->group)->has_moved && !cs_plan_is_left_alone (plan, resource) &&
+         g_str_equal (cs_properties_get_string (properties, CS_RESOURCE_RESTART_ACTION), "failover") &&
+         cs_failure_count (resource, plan->engine->now.wall_us) >= cs_properties_get_uint (properties, CS_RESOURCE_RESTART_THRESHOLD);
+}
+
+static gboolean
+fail_over (CsPlan        *plan,
+           CsPlacement   *placement,
+           CsResource    *resource,
+           gboolean       may_return,
+           CsTransaction *change)
+{
+  CsGroup *group = resource->group;
+  CsNode *node = cs_failover_get_target (plan->engine, group, may_return);
+
+  if (node == NULL)
+    return FALSE;
+  send (plan, placement, group, node, change);
+  cs_failover_note (plan->engine, change, group, resource->state == CS_RESOURCE_FAILED || cs_plan_get_outlook (plan, resource)->fails);
+  return TRUE;
+}
+
+static gboolean
+is_draining (CsNode *node)
+{
+  return g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_DRAIN), "draining");
+}
+
+/* As cs_failure_happened() and cs_failure_leave_barred_node(). */
+static void
+answer_failure (CsPlan        *plan,
+                CsPlacement   *placement,
+                CsGroup       *group,
+                CsTransaction *change)
+{
+  CsResource *barred;
+
+  if (!cs_plan_concerns (plan, group))
+    return;
+  for (guint i = 0; i < group->resources->len; i++)
+    if (exceeds_threshold (plan, group->resources->pdata[i]) && fail_over (plan, placement, group->resources->pdata[i], FALSE, change))
+      return;
+  barred = is_draining (get_owner (plan, group)) ? NULL : cs_plan_find_barred (plan, group);
+  if (barred != NULL)
+    fail_over (plan, placement, barred, TRUE, change);
+}
+
+/* As cs_drain_look(). */
+static void
+drain (CsPlan        *plan,
+       CsPlacement   *placement,
+       CsGroup       *group,
+       CsTransaction *change)
+{
+  CsNode *owner = get_owner (plan, group);
+  g_auto(CsPlace) place = { NULL };
+
+  if (!is_draining (owner) && !cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED))
+    return;
+  if (!cs_group_is_held (group) && cs_placement_choose (placement, group, CS_PLACE_BEST, owner->id, &place))
+    send (plan, placement, group, place.node, change);
+  else if (group->resources->len == 0 || !cs_plan_concerns (plan, group))
+    return;
+  else if (cs_group_is_held (group))
+    add_note (plan, g_strdup_printf (_("“%s” is on hold and does not leave its node"), cs_group_get_name (group)));
+  else
+    add_note (plan, g_strdup_printf (_("“%s” can go to no other node: %s"), cs_group_get_name (group), place.why_not));
+}
+
+/* As cs_failback_look(). */
+static void
+fail_back (CsPlan        *plan,
+           CsPlacement   *placement,
+           CsGroup       *group,
+           CsTransaction *change)
+{
+  gint64 wait_us = G_MAXINT64;
+  CsNode *node = cs_failback_get_target (plan->engine, placement, group, &wait_us);
+
+  if (node != NULL)
+    send (plan, placement, group, node, change);
+  else if (wait_us != G_MAXINT64 && cs_plan_get_group_outlook (plan, group)->is_touched)
+    add_note (plan, g_strdup_printf (_("“%s” will fail back later, when FailbackWindow and FailoverPeriodMs allow it"), cs_group_get_name (group)));
+}
+
+/* As cs_retry_look(). */
+static void
+retry (CsPlan        *plan,
+       CsPlacement   *placement,
+       CsGroup       *group,
+       CsTransaction *change)
+{
+  CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
+  guint64 gained = outlook->has_given_up && !outlook->has_moved ? cs_retry_get_candidates (plan->engine, group) & ~outlook->candidates : 0;
+  gboolean is_on_owner = (gained & cs_retry_get_node_bit (cs_group_get_owner (group))) != 0;
+
+  for (guint i = 0; i < group->resources->len && gained != 0; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (cs_engine_resource_run (resource)->retry_us == 0 || cs_plan_get_outlook (plan, resource)->is_retried || !cs_decide_wants (plan->engine, resource))
+        continue;
+      if (is_on_owner)
+        cs_plan_get_outlook (plan, resource)->is_retried = outlook->is_touched = TRUE;
+      else if (cs_retry_awaits_failover (resource) && fail_over (plan, placement, resource, TRUE, change))
+        return;
+    }
+}
+
+/* Returns: whether anything changed */
+static gboolean
+apply (CsPlan        *plan,
+       GPtrArray     *groups,
+       CsTransaction *change)
+{
+  gboolean is_changed = cs_trial_apply (plan->trial, change);
+
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, groups->pdata[i]);
+
+      outlook->has_moved |= get_owner (plan, groups->pdata[i]) != outlook->origin;
+      cs_engine_group_run (groups->pdata[i])->token = 0;
+    }
+  return is_changed;
+}
+
+static gboolean
+ask_owners (CsPlan    *plan,
+            GPtrArray *groups,
+            Rule       rule)
+{
+  g_autoptr(CsPlacement) placement = cs_placement_new (plan->engine, NULL);
+  g_autoptr(CsTransaction) change = cs_transaction_new ();
+
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *group = groups->pdata[i];
+      CsNode *owner = get_owner (plan, group);
+
+      if (owner != NULL && cs_node_is_admitted (owner) && cs_ownership_is_moving (group) == (rule == hand_over) && !cs_trial_is_deleted (plan->trial, group->id))
+        rule (plan, placement, group, change);
+    }
+  return change->changes->len > 0 && apply (plan, groups, change);
+}
+
+static gboolean
+ask_coordinator (CsPlan    *plan,
+                 GPtrArray *groups)
+{
+  g_autoptr(GHashTable) none = g_hash_table_new (g_str_hash, g_str_equal), required = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr(CsTransaction) change = cs_transaction_new ();
+  CsDecision decision = { .engine = plan->engine, .change = change, .admitted = none, .rebooted = none, .lost = none, .stopped = none, .required = required };
+
+  cs_node_loss_decide (&decision);
+  return change->changes->len > 0 && apply (plan, groups, change);
+}
+
+/* What follows from @change without a choice: a node that is to be fenced stops, and the only node of a cluster owns every group. */
+static void
+add_certainties (CsPlan        *plan,
+                 GPtrArray     *groups,
+                 CsTransaction *change)
+{
+  g_autoptr(CsTransaction) follows = cs_transaction_new ();
+
+  for (guint i = 0; i < change->changes->len; i++)
+    {
+      CsChange *one = change->changes->pdata[i];
+      const char *node;
+
+      if (!g_str_has_prefix (one->key, "/fencings/") || !g_str_has_suffix (one->key, "/Node") || one->value == NULL || !g_variant_is_of_type (one->value, G_VARIANT_TYPE_STRING))
+        continue;
+      node = g_variant_get_string (one->value, NULL);
+      cs_calls_set (follows, CS_OBJECT_NODE, node, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
+      for (guint j = 0; j < groups->len; j++)
+        cs_plan_get_group_outlook (plan, groups->pdata[j])->is_touched |= g_str_equal (cs_group_get_owner (groups->pdata[j]), node);
+    }
+  for (guint i = 0; i < groups->len && cs_standing_is_alone (plan->engine); i++)
+    if (get_owner (plan, groups->pdata[i]) == NULL)
+      cs_calls_set (follows, CS_OBJECT_GROUP, ((CsGroup *) groups->pdata[i])->id, "Owner", g_variant_new_string (cs_model_get_local_node_id (plan->engine->model)));
+  apply (plan, groups, follows);
+}
+
+/* Gives each group its final owner, on trial. @change has been applied. */
+void
+cs_plan_moves (CsPlan        *plan,
+               CsTransaction *change)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) by_priority = g_ptr_array_copy (groups, NULL, NULL);
+  gboolean is_changed = !cs_standing_is_alone (plan->engine);
+
+  g_ptr_array_sort (by_priority, cs_engine_compare_priorities);
+  add_certainties (plan, groups, change);
+  if (cs_standing_is_alone (plan->engine))
+    ask_owners (plan, groups, retry);
+  for (guint round = 0; round < MOST_ROUNDS && is_changed; round++)
+    is_changed = ask_coordinator (plan, groups) || ask_owners (plan, by_priority, answer_failure) || ask_owners (plan, by_priority, drain) ||
+                 ask_owners (plan, groups, fail_back) || ask_owners (plan, groups, hand_over) || ask_owners (plan, groups, retry);
 }

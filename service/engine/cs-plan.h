@@ -2,36 +2,52 @@
 #pragma once
 
 #include "cs-engine-private.h"
+#include "cs-trial.h"
 
 G_BEGIN_DECLS
+
+/* What a plan knows about a group. */
+typedef struct
+{
+  gboolean existed;      /* the change does not create it */
+  CsNode *origin;        /* nullable: its owner before the change */
+  CsNode *destination;   /* nullable: the node that it was already moving to */
+  gboolean is_touched;   /* the change concerns it, one of its resources or its owner */
+  gboolean is_asked;     /* the change asks for an action on it or on one of its resources */
+  gboolean has_moved;    /* it gets a new owner */
+  gboolean was_cold;     /* its is_cold_held before the change */
+  gboolean has_given_up; /* one of its resources waits for a retry */
+  guint64 candidates;    /* with that: cs_retry_get_candidates() before the change */
+} CsGroupOutlook;
 
 /**
  * CsPlan:
  *
- * What a change would do, while it is being found out (cs-plan.c) and told (cs-plan-answer.c).
+ * The effects of a change, while they are worked out (cs-plan.c) and reported (cs-plan-answer.c).
  */
 typedef struct
 {
   CsEngine *engine;
-  GHashTable *overlay;   /* key -> GVariant, or NULL: deleted */
-  GHashTable *touched;   /* set of ids of objects with keys in it; of resources, the outlook knows too */
-  GHashTable *prospects; /* CsGroup -> what is known of it already, bits of cs-plan.c */
-  GHashTable *woken;     /* set of CsGroup: held back since the start of the cluster, and no longer then */
-  GHashTable *targets;   /* CsGroup -> CsNode: groups that go to another node */
+  CsTrial *trial;
+  GHashTable *groups;    /* CsGroup -> CsGroupOutlook */
   GPtrArray *notes;      /* what else is to be said */
   GPtrArray *stops;      /* CsResource, in the order they stop */
   GPtrArray *starts;
-  gboolean has_job;      /* something is to come online or go offline, not only to be configured */
+  GPtrArray *blocked;    /* CsResource: asked for or stopped, and cannot come online */
   gboolean is_shutdown;
 } CsPlan;
 
-/* cs-plan.c */
-CsOutlook *cs_plan_get_outlook (CsPlan *plan, CsResource *resource);
-gboolean  cs_plan_is_supported (CsPlan *plan, CsResource *resource);
+/* cs-plan-resources.c */
+CsOutlook      *cs_plan_get_outlook       (CsPlan *plan, CsResource *resource);
+CsGroupOutlook *cs_plan_get_group_outlook (CsPlan *plan, CsGroup *group);
+gboolean        cs_plan_is_supported      (CsPlan *plan, CsResource *resource);
+gboolean        cs_plan_is_left_alone     (CsPlan *plan, CsResource *resource);
+gboolean        cs_plan_concerns          (CsPlan *plan, CsGroup *group);
+CsResource     *cs_plan_find_barred       (CsPlan *plan, CsGroup *group);
+void            cs_plan_resources         (CsPlan *plan);
 
 /* cs-plan-moves.c */
-void      cs_plan_moves        (CsPlan *plan);
-CsNode   *cs_plan_get_place    (CsPlan *plan, CsGroup *group);
+void      cs_plan_moves        (CsPlan *plan, CsTransaction *change);
 
 /* cs-plan-votes.c */
 void      cs_plan_votes        (CsPlan *plan, CsRequest *request);

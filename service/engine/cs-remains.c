@@ -5,6 +5,7 @@
 
 #include "cs-engine-private.h"
 #include "cs-event.h"
+#include "cs-stop-failure.h"
 
 /*
  * A resource that was terminated and is not known to be gone. It stays offline-pending, and so counts as running wherever that is asked: its group is
@@ -22,16 +23,48 @@ is_mine (CsEngine   *self,
   return resource->group == NULL || cs_ownership_is_mine (self, resource->group);
 }
 
+static char *
+describe (CsEngine   *self,
+          CsResource *resource,
+          const char *what)
+{
+  const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_model_get_local_node_id (self->model));
+  g_autofree char *reason = g_strdup_printf (_("cannot be stopped on node “%s”, so no other node may start it: %s. It is tried again by itself; remove the cause, "
+                                               "or reboot that node, or make sure that it is gone and say so with “cluster resource confirm-offline”"),
+                                             node, what != NULL ? what : _("did not go offline by itself"));
+
+  switch (cs_stop_failure_choose (self, resource))
+    {
+    case CS_STOP_FAILURE_BLOCK:
+      return g_steal_pointer (&reason);
+    case CS_STOP_FAILURE_CANNOT_FENCE:
+      return g_strdup_printf (_("%s. OnStopFailure is “fence”, but that needs a second node and a fence device or watchdog"), reason);
+    default:
+      return g_strdup_printf (_("%s. OnStopFailure is “fence”, so fencing of the node is requested"), reason);
+    }
+}
+
+/* Of a resource of this node that is stopping: the policy or the means of fencing may have changed. */
+void
+cs_remains_look (CsEngine   *self,
+                 CsResource *resource)
+{
+  g_autofree char *reason = NULL;
+
+  if (!cs_engine_resource_run (resource)->remains)
+    return;
+  reason = describe (self, resource, resource->detail);
+  cs_engine_set_reason (self, resource, reason);
+  cs_stop_failure_look (self, resource);
+}
+
 void
 cs_remains_found (CsEngine   *self,
                   CsResource *resource,
                   const char *what)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_model_get_local_node_id (self->model));
-  g_autofree char *reason = g_strdup_printf (_("cannot be stopped on node “%s”, so no other node may start it: %s. It is tried again by itself; remove the cause, "
-                                               "or reboot that node, or make sure that it is gone and say so with “cluster resource confirm-offline”"),
-                                             node, what != NULL ? what : _("did not go offline by itself"));
+  g_autofree char *reason = describe (self, resource, what);
 
   run->here = CS_RESOURCE_OFFLINE_PENDING;
   if (is_mine (self, resource))
@@ -44,6 +77,7 @@ cs_remains_found (CsEngine   *self,
   run->remains = TRUE;
   run->order_us = 0; /* how long this takes says nothing of the next stop */
   cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_CRITICAL, "resource-remains", resource->path, cs_resource_get_name (resource), NULL, NULL, reason));
+  cs_stop_failure_look (self, resource);
   cs_monitoring_changed (self, resource); /* what was set while it was stopping may help */
   cs_engine_mark_group (self, resource->group);
 }
@@ -87,7 +121,7 @@ cs_remains_forget (CsEngine   *self,
 
   if (!run->remains)
     return;
-  run->remains = run->is_confirmed = FALSE;
+  run->remains = run->is_confirmed = run->is_fencing_asked = FALSE;
   cs_timers_clear (self->timers, CS_TIMER_TERMINATE, resource->id);
   if (is_mine (self, resource))
     cs_engine_set_reason (self, resource, NULL);

@@ -12,6 +12,7 @@ resource_run_free (gpointer data)
 {
   CsResourceRun *run = data;
 
+  g_free (run->retry.cause);
   g_clear_pointer (&run->decision, g_variant_unref);
   g_free (run);
 }
@@ -213,6 +214,11 @@ cs_engine_set_state (CsEngine        *self,
       cs_engine_resource_run (resource)->is_failing = FALSE;
       if (state != CS_RESOURCE_OFFLINE_PENDING)
         cs_remains_forget (self, resource);
+      if (state != CS_RESOURCE_OFFLINE && state != CS_RESOURCE_FAILED)
+        cs_engine_set_reason (self, resource, NULL); /* it said why the resource was down */
+      if ((state == CS_RESOURCE_ONLINE || state == CS_RESOURCE_ONLINE_PENDING) && cs_engine_resource_run (resource)->retry.cause != NULL)
+        cs_retry_cancel (self, resource);
+      cs_retry_note_leaving_state (self, resource);
       resource->state = state;
       resource->state_since_us = self->now.wall_us;
     }

@@ -48,6 +48,7 @@ char     *cs_self_fencing_describe (CsEngine *engine, CsNode *node);
 int       cs_self_fencing_get_rest (CsEngine *engine, CsNode *node);
 
 /* cs-last-resort.c: when this node has to end itself */
+void      cs_last_resort_reboot    (CsEngine *engine, const char *why);
 void      cs_last_resort_look      (CsEngine *engine);
 
 G_END_DECLS

@@ -27,6 +27,7 @@ G_BEGIN_DECLS
  * @said_resources: set of ids of resources to be told of in the next gossip
  * @said_groups: likewise of groups
  * @says_all: the next gossip is complete
+ * @has_machine_changed: the next gossip says that this machine has gained a link, an address or a disk
  * @last_said: number of the last gossip
  * @absent_since: node → gint64, steady time when this one noticed that it was gone
  * @cold_us: steady time when this one saw last that the whole cluster was starting; 0: it did not since its service started
@@ -58,6 +59,7 @@ typedef struct
   GHashTable *said_resources;
   GHashTable *said_groups;
   gboolean says_all;
+  gboolean has_machine_changed;
   guint64 last_said;
   GHashTable *absent_since;
   gint64 cold_us;

@@ -50,9 +50,6 @@ validate_resource (CsEngine        *self,
     cs_validate_find (findings, resource->path, "warning", _("Set RestartAction to restart or failover, unless that is meant."), _("“%s” stays down after a failure: RestartAction is none"), name);
   if (cs_properties_get_boolean (properties, CS_RESOURCE_MAINTENANCE) && cs_properties_get_uint64 (properties, CS_RESOURCE_MAINTENANCE_UNTIL) == 0)
     cs_validate_find (findings, resource->path, "warning", _("End the maintenance when the work is done."), _("“%s” is in maintenance without an end: a failure is not answered"), name);
-  if (cs_properties_get_uint (properties, CS_RESOURCE_RETRY_PERIOD) < cs_properties_get_uint (properties, CS_RESOURCE_RESTART_PERIOD))
-    cs_validate_find (findings, resource->path, "warning", _("Make RetryPeriodOnFailureMs at least as long as RestartPeriodMs."),
-          _("“%s” would be tried again before its failures are forgotten"), name);
   cs_probes_validate (self, resource, findings);
   if (resource->state == CS_RESOURCE_FAILED)
     cs_validate_find (findings, resource->path, "error", _("See what cluster explain says."), _("“%s” has failed: %s"), name, resource->detail != NULL ? resource->detail : "");

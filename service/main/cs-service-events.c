@@ -132,6 +132,23 @@ type_cb (CsMonitors *monitors,
   cs_service_schedule (self);
 }
 
+static void
+device_cb (gboolean is_link,
+           gpointer user_data)
+{
+  CsService *self = user_data;
+  CsClock now = cs_service_read_clock ();
+
+  cs_engine_machine_changed (self->engine, !is_link, &now);
+  cs_service_schedule (self);
+}
+
+void
+cs_service_watch_devices (CsService *self)
+{
+  self->device_monitor = cs_device_monitor_new (device_cb, self);
+}
+
 /* What only one node can answer is answered there. */
 static gboolean
 is_forwarded (CsService *self,
@@ -199,6 +216,15 @@ cs_service_admit (CsRequest     *request,
                   gpointer       user_data)
 {
   return cs_gate_admit (CS_SERVICE (user_data)->engine, request, transaction);
+}
+
+GVariant *
+cs_service_plan (CsTransaction *transaction,
+                 gpointer       user_data)
+{
+  CsClock now = cs_service_read_clock ();
+
+  return cs_engine_plan (CS_SERVICE (user_data)->engine, transaction, &now);
 }
 
 /* The façade's tree was replaced by another node's: everything is read anew. */

@@ -8,6 +8,7 @@
 #include "cs-cluster.h"
 #include "cs-database-calls.h"
 #include "cs-database.h"
+#include "cs-device-monitor.h"
 #include "cs-engine.h"
 #include "cs-fences.h"
 #include "cs-identity.h"
@@ -50,6 +51,7 @@ struct _CsService
   CsWitnessCalls *witness_calls;
   CsLinkNews *link_news;   /* NULL: this node alone */
   guint link_news_id;      /* source that tells them */
+  CsDeviceMonitor *device_monitor;
   CsOuterCalls outer_calls;
   guint flush_id;          /* source that carries out what the engine decided */
   guint leaving_id;        /* source that ends the service, which leaves its resources running */
@@ -82,11 +84,13 @@ void     cs_service_schedule       (CsService *self);
 /* cs-service-events.c: what the database, the monitors and the bus say */
 void     cs_service_watch_database (CsService *self);
 void     cs_service_watch_monitors (CsService *self);
+void     cs_service_watch_devices  (CsService *self);
 void     cs_service_show_database  (CsService *self);
 void     cs_service_note           (CsService *self, gboolean is_of_node, const char *severity, const char *kind, const char *message);
 void     cs_service_handle_request (CsRequest *request, gpointer user_data);
 void     cs_service_carry_out      (CsRequest *request, gpointer user_data);
 gboolean cs_service_admit          (CsRequest *request, CsTransaction *transaction, gpointer user_data);
+GVariant *cs_service_plan         (CsTransaction *transaction, gpointer user_data);
 
 /* cs-service-fences.c: fence devices are asked */
 void     cs_service_begin_fences   (CsService *self);

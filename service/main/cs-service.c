@@ -162,6 +162,7 @@ cs_service_open (CsService        *self,
   cs_database_calls_set_visible (self->database_calls, cs_exposure_is_visible, self->model);
   cs_database_calls_set_exported (self->database_calls, cs_exposure_is_exported, self->model);
   cs_database_calls_set_check (self->database_calls, self->model, cs_service_admit, self);
+  cs_database_calls_set_planner (self->database_calls, cs_service_plan, self);
   cs_database_calls_set_state (self->database_calls, cs_exposure_render_past, self->model);
   cs_service_open_setup (self);
   self->bus = cs_bus_new (self->model, connection, cs_service_handle_request, self);
@@ -232,6 +233,7 @@ cs_service_start_async (CsService           *self,
   cs_service_look_at_watchdog (self);
   cs_engine_start (self->engine, &now);
   self->is_running = TRUE;
+  cs_service_watch_devices (self);
   if (self->identity != NULL && !cs_service_open_cluster (self, &error))
     {
       cs_service_look_whether_started (self, error);
@@ -358,6 +360,7 @@ cs_service_close (CsService *self)
   g_clear_handle_id (&self->leaving_id, g_source_remove);
   g_clear_handle_id (&self->end_id, g_source_remove);
   self->is_running = FALSE;
+  g_clear_pointer (&self->device_monitor, cs_device_monitor_free);
   g_clear_object (&self->starting);
   g_clear_pointer (&self->agent_calls, cs_agent_calls_free);
   if (self->bus != NULL)

@@ -8,6 +8,7 @@ service_dep = declare_dependency(
     'cs-clocks.c',
     'cs-cluster.c',
     'cs-copies.c',
+    'cs-device-monitor.c',
     'cs-exposure.c',
     'cs-fences.c',
     'cs-first-start.c',

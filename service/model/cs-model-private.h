@@ -28,6 +28,7 @@ struct _CsModel
   GHashTable *jobs;            /* id -> CsJob */
   GHashTable *missing;         /* set of ids that do not exist: resources that an expression names, groups that a resource names */
   GHashTable *names;           /* "KIND/NAME" -> id */
+  gboolean is_on_trial;        /* see cs-trial.h */
   CsTouched touched;           /* by the last transaction */
 };
 

@@ -19,6 +19,7 @@ const ClusterPropertySpec cs_cluster_specs[] = {
   [CS_CLUSTER_ALLOW_WEAK_WATCHDOG] = { "AllowWeakWatchdog", "b", "false", 0, 0, NULL, NULL, 0, N_("Whether watchdogs in software and of virtual machines count as protection") },
   [CS_CLUSTER_ON_LEASE_LOST] = { "OnLeaseLost", "s", "'terminate'", 0, 0, "terminate|keep", NULL, 0, N_("What becomes of the groups of a node that has lost contact with the majority") },
   [CS_CLUSTER_ON_FENCED] = { "OnFenced", "s", "'panic'", 0, 0, "panic|stop", NULL, 0, N_("What a node does that hears that it has been fenced: reboot at once, or end its service") },
+  [CS_CLUSTER_ON_STOP_FAILURE] = { "OnStopFailure", "s", "'block'", 0, 0, "block|fence", NULL, 0, N_("When a resource cannot be stopped: block its group, or fence its node") },
   [CS_CLUSTER_LAST_NODE_ID] = { "LastNodeId", "u", "0", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Highest number that a node was ever given") },
   { NULL },
 };
@@ -189,7 +190,8 @@ cs_model_emit_added (CsModel      *self,
                      CsObjectKind  kind,
                      const char   *id)
 {
-  g_signal_emit (self, signals[ADDED], 0, kind, id);
+  if (!self->is_on_trial)
+    g_signal_emit (self, signals[ADDED], 0, kind, id);
 }
 
 void
@@ -197,7 +199,8 @@ cs_model_emit_removed (CsModel      *self,
                        CsObjectKind  kind,
                        const char   *id)
 {
-  g_signal_emit (self, signals[REMOVED], 0, kind, id);
+  if (!self->is_on_trial)
+    g_signal_emit (self, signals[REMOVED], 0, kind, id);
 }
 
 /**
@@ -213,7 +216,8 @@ cs_model_touch (CsModel      *self,
                 CsObjectKind  kind,
                 const char   *id)
 {
-  g_signal_emit (self, signals[CHANGED], 0, kind, id);
+  if (!self->is_on_trial)
+    g_signal_emit (self, signals[CHANGED], 0, kind, id);
 }
 
 /**

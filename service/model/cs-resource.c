@@ -22,7 +22,7 @@ const ClusterPropertySpec cs_resource_specs[] = {
   [CS_RESOURCE_RESTART_THRESHOLD] = { "RestartThreshold", "u", "3", 0, G_MAXUINT32, NULL, NULL, 0, N_("Failures tolerated within RestartPeriodMs") },
   [CS_RESOURCE_RESTART_PERIOD] = { "RestartPeriodMs", "u", "900000", 0, G_MAXUINT32, NULL, "ms", 0, N_("Sliding window in which failures are counted") },
   [CS_RESOURCE_RESTART_DELAY] = { "RestartDelayMs", "u", "500", 0, G_MAXUINT32, NULL, "ms", 0, N_("Wait before a restart; the first within RestartPeriodMs is immediate") },
-  [CS_RESOURCE_RETRY_PERIOD] = { "RetryPeriodOnFailureMs", "u", "3600000", 0, G_MAXUINT32, NULL, "ms", 0, N_("After everything failed, try again this much later; 4294967295: never") },
+  [CS_RESOURCE_RETRY_PERIOD] = { "RetryPeriodOnFailureMs", "u", "3600000", 0, G_MAXUINT32, NULL, "ms", 0, N_("Longest wait between retries after restarts and failovers failed; 4294967295: never retry") },
   [CS_RESOURCE_PENDING_TIMEOUT] = { "PendingTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Time between two signs of progress while it starts or stops; 0: as the type") },
   [CS_RESOURCE_DEADLOCK_TIMEOUT] = { "DeadlockTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("A call that takes longer means that its monitor hangs; 0: as the type") },
   [CS_RESOURCE_LOOKS_ALIVE_POLL] = { "LooksAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Between two quick checks; 0: as the type") },
@@ -32,6 +32,7 @@ const ClusterPropertySpec cs_resource_specs[] = {
   [CS_RESOURCE_MAINTENANCE] = { "Maintenance", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Failures are noted, not acted on") },
   [CS_RESOURCE_MAINTENANCE_UNTIL] = { "MaintenanceUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_READ_ONLY, N_("When maintenance ends by itself; 0: never") },
   [CS_RESOURCE_OFFLINE_UNTIL] = { "OfflineUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_HIDDEN, N_("When it is brought online again; 0: not by itself") },
+  [CS_RESOURCE_ON_STOP_FAILURE] = { "OnStopFailure", "s", "'cluster'", 0, 0, "cluster|block|fence", NULL, 0, N_("When it cannot be stopped: follow the cluster's setting, block its group, or fence its node") },
   { NULL },
 };
 

@@ -33,6 +33,7 @@ enum
   CS_RESOURCE_MAINTENANCE,
   CS_RESOURCE_MAINTENANCE_UNTIL,
   CS_RESOURCE_OFFLINE_UNTIL,
+  CS_RESOURCE_ON_STOP_FAILURE,
 };
 
 extern const ClusterPropertySpec cs_resource_specs[];

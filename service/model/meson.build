@@ -38,6 +38,7 @@ model_dep = declare_dependency(
     'cs-touched.c',
     'cs-transaction.c',
     'cs-tree.c',
+    'cs-trial.c',
     'cs-usage.c',
     'cs-value.c',
   ), include_directories: [root_inc, include_directories('../../lib/resource')], dependencies: [gio_dep, cluster_error_dep]),

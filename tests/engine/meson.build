@@ -45,6 +45,14 @@ endforeach
 test('engine-protection', executable('test-engine-protection', 'test-engine-protection.c', include_directories: root_inc, dependencies: team_dep),
   suite: 'engine')
 
+foreach name : ['retry', 'stop-failure']
+  test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
+    suite: 'engine')
+endforeach
+
+test('simulate-plans', executable('simulate-plans', 'plan-check.c', 'simulate-plans.c', 'story.c', include_directories: root_inc, dependencies: team_dep),
+  env: ['CLUSTER_SIMULATION_SEEDS=16'], suite: ['engine', 'simulation'], timeout: 300)
+
 test('engine-team-scale', executable('test-engine-team-scale', 'test-engine-team-scale.c', include_directories: root_inc, dependencies: team_dep),
   suite: ['engine', 'measure'], is_parallel: false, env: ['G_SLICE=always-malloc'])
 

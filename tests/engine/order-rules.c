@@ -59,6 +59,14 @@ is_up (Fixture    *fixture,
   return provider != NULL && provider->told == FAKE_UP && (provider->state == FAKE_UP || provider->in_flight > 0);
 }
 
+/* A failure in maintenance is not acted on: the dependents keep running. */
+static gboolean
+is_excused (Fixture    *fixture,
+            const char *id)
+{
+  return is_true (fixture, "resources", id, "Maintenance") && order_rules_wants (fixture, id);
+}
+
 /* Whether all clauses hold; @without: (nullable): does not count. */
 gboolean
 order_rules_holds (Fixture    *fixture,
@@ -74,7 +82,7 @@ order_rules_holds (Fixture    *fixture,
       gboolean any = FALSE;
 
       for (guint j = 0; j < clause->len; j++)
-        any |= g_strcmp0 (clause->pdata[j], without) != 0 && is_up (fixture, clause->pdata[j]);
+        any |= g_strcmp0 (clause->pdata[j], without) != 0 && (is_up (fixture, clause->pdata[j]) || (without != NULL && is_excused (fixture, clause->pdata[j])));
       if (!any)
         return FALSE;
     }

@@ -56,10 +56,10 @@ START_TEST (what_failed)
   fixture_make (fixture, "g", "r", NULL);
   fixture_fake (fixture, "r")->fail_online = 100;
   bring ("group:g", "Online");
-  assert_explained ("resource:r", "failed 4 times");
+  assert_explained ("resource:r", "failed 5 times"); /* the start, three restarts and a retry */
   assert_explained ("resource:r", "cannot start");
   assert_explained ("resource:r", "tried again in");
-  assert_explained ("cluster", "failed 4 times");
+  assert_explained ("cluster", "failed 5 times");
 }
 END_TEST
 
@@ -104,7 +104,7 @@ START_TEST (a_group_says_why)
   fixture_fake (fixture, "a")->fail_online = 100;
   bring ("group:g", "Online");
   ck_assert_uint_eq (group->state, CS_GROUP_FAILED);
-  ck_assert_ptr_nonnull (strstr (group->reason, "“a”: failed 4 times"));
+  ck_assert_ptr_nonnull (strstr (group->reason, "“a”: failed 5 times"));
   fixture_fake (fixture, "a")->fail_online = 0;
   bring ("group:g", "Online");
   ck_assert_uint_eq (group->state, CS_GROUP_ONLINE);
@@ -136,13 +136,13 @@ START_TEST (validation_finds_what_would_hurt)
   ck_assert_uint_eq (findings (NULL), 1);
   path = fixture_path (fixture, CS_OBJECT_RESOURCE, "r");
   ck_assert_uint_eq (findings (path), 0);
-  ck_assert_fine (fixture_do (fixture, "resource:r", "SetProperties", g_variant_new_parsed ("({'RestartAction': <'none'>, 'RetryPeriodOnFailureMs': <uint32 5>},)"), NULL));
-  ck_assert_uint_eq (findings (path), 2);
+  ck_assert_fine (fixture_do (fixture, "resource:r", "SetProperties", g_variant_new_parsed ("({'RestartAction': <'none'>},)"), NULL));
+  ck_assert_uint_eq (findings (path), 1);
   ck_assert_fine (fixture_do (fixture, "resource:r", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
-  ck_assert_uint_eq (findings (path), 3);
+  ck_assert_uint_eq (findings (path), 2);
   ck_assert_fine (fixture_do (fixture, "group:g", "Hold", NULL, NULL));
   ck_assert_fine (fixture_do (fixture, "node:n1", "Pause", NULL, NULL));
-  ck_assert_uint_eq (findings (NULL), 6);
+  ck_assert_uint_eq (findings (NULL), 5);
 }
 END_TEST
 

@@ -26,7 +26,7 @@ START_TEST (each_node_is_tried_once_and_then_it_waits)
   for (guint number = 1; number <= 3; number++)
     team_break (number, "web-0");
   team_fail (team, 1, "web-0");
-  team_run (team, 60000);
+  team_run (team, 8000);
   ck_assert_owner ("web", "n3");
   ck_assert_runs_on ("web-0", "");
   ck_assert_uint_eq (team_group (team, 1, "web")->failovers->len, 2);
@@ -34,12 +34,12 @@ START_TEST (each_node_is_tried_once_and_then_it_waits)
   ck_assert_ptr_nonnull (strstr (team_resource (team, 1, "web-0")->reason, "no node can own it now"));
   for (guint number = 1; number <= 3; number++)
     g_hash_table_remove_all (team->nodes[number - 1].broken);
-  team_run (team, 3600 * 1000); /* RetryPeriodOnFailure */
+  team_run (team, 5000); /* the first retry */
   ck_assert_runs_on ("web-0", "n3");
 }
 END_TEST
 
-START_TEST (no_more_failovers_than_allowed)
+START_TEST (beyond_the_threshold_only_untried_nodes_get_it)
 {
   team_begin (3);
   team_online ("web", 1);
@@ -47,10 +47,10 @@ START_TEST (no_more_failovers_than_allowed)
   for (guint number = 1; number <= 3; number++)
     team_break (number, "web-0");
   team_fail (team, 1, "web-0");
-  team_run (team, 60000);
-  ck_assert_owner ("web", "n2");
-  ck_assert_uint_eq (team_group (team, 1, "web")->failovers->len, 1);
-  ck_assert_ptr_nonnull (strstr (team_resource (team, 3, "web-0")->reason, "failed over 1 times"));
+  team_run (team, 8000);
+  ck_assert_owner ("web", "n3");
+  ck_assert_uint_eq (team_group (team, 1, "web")->failovers->len, 2);
+  ck_assert_ptr_nonnull (strstr (team_resource (team, 3, "web-0")->reason, "FailoverThreshold is reached"));
 }
 END_TEST
 
@@ -87,7 +87,7 @@ START_TEST (what_was_left_is_ended_in_order_by_the_next_service)
 {
   team_begin (3);
   team_online ("web", 2);
-  team_set ("group:web", "{'FailoverThreshold': <uint32 0>}");
+  team_set ("resource:web-0", "{'RestartAction': <'restart'>}");
   ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, NULL));
   team_kill_service (team, 1);
   team_lose (team, 1, "web-0", FALSE);
@@ -349,7 +349,7 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    a_resource_that_fails_again_and_again_takes_its_group_to_the_next_node, each_node_is_tried_once_and_then_it_waits, no_more_failovers_than_allowed,
+    a_resource_that_fails_again_and_again_takes_its_group_to_the_next_node, each_node_is_tried_once_and_then_it_waits, beyond_the_threshold_only_untried_nodes_get_it,
     a_node_that_refuses_is_passed_over_at_once, a_group_on_hold_stays, a_group_goes_back_when_its_node_comes_back, it_goes_back_only_in_its_window,
     it_goes_back_to_where_it_failed_when_the_period_is_over, it_stays_where_an_operator_sent_it_until_its_node_comes_back, it_goes_back_when_its_node_is_resumed,
     what_a_dead_monitor_left_is_ended_before_the_group_leaves, a_monitor_that_dies_while_it_stops_something_is_no_end_of_that,

@@ -49,9 +49,8 @@ START_TEST (the_threshold_is_how_many_are_tolerated)
   ck_assert_ptr_nonnull (resource->reason);
   ck_assert_uint_eq (resource->failures->len, 3);
   ck_assert_uint_eq (fixture_group (fixture, "g")->state, CS_GROUP_FAILED);
-  fixture_run (fixture, 3600 * 1000);
-  ck_assert_state ("r", "online"); /* RetryPeriodOnFailureMs */
-  ck_assert_uint_eq (resource->failures->len, 0);
+  fixture_run (fixture, 5000);
+  ck_assert_state ("r", "online"); /* the first retry */
   ck_assert_ptr_null (resource->reason);
 }
 END_TEST
@@ -126,7 +125,7 @@ START_TEST (a_verdict_spares_useless_restarts)
       fake->fail_online = 10;
       fake->verdict = verdicts[i];
       ck_assert_fine (fixture_do (fixture, "group:g", "Online", NULL, NULL));
-      fixture_run (fixture, 60000);
+      fixture_run (fixture, 4000); /* until just before the first retry */
       ck_assert_state ("r", "failed");
       ck_assert_uint_eq (fixture->orders[CS_ORDER_ONLINE] - before, 1);
     }
@@ -149,7 +148,7 @@ START_TEST (a_module_that_goes_offline_instead_of_online_is_given_up)
   fixture_make (fixture, "g", "r", NULL);
   fixture_fake (fixture, "r")->lie_offline = 100000;
   ck_assert_fine (fixture_do (fixture, "group:g", "Online", NULL, NULL));
-  fixture_run (fixture, 60000);
+  fixture_run (fixture, 5000); /* the restarts, but no retry */
   ck_assert_state ("r", "failed");
   ck_assert_uint_eq (fixture->orders[CS_ORDER_ONLINE], 4);
 }
@@ -215,7 +214,7 @@ START_TEST (a_start_whose_monitor_is_lost_counts)
       ck_assert_state ("r", "online-pending");
       fake_resource_lose (fixture, fake, FALSE);
     }
-  fixture_run (fixture, 60000);
+  fixture_run (fixture, 4000); /* until just before the first retry */
   ck_assert_state ("r", "failed");
   ck_assert_uint_eq (fixture->orders[CS_ORDER_ONLINE], 4);
 }

@@ -98,7 +98,7 @@ assert_plan (const char *object,
   ck_assert_ptr_nonnull (plan);
   steps = steps_of (plan);
   ck_assert_str_eq (steps, expected);
-  fixture_run (fixture, 10000);
+  fixture_run (fixture, 100); /* less than the wait for a retry */
   ck_assert_uint_eq (cs_model_get_revision (fixture->model), revision); /* nothing was changed */
   ck_assert_uint_eq (fixture->orders[CS_ORDER_ONLINE] + fixture->orders[CS_ORDER_OFFLINE] + fixture->orders[CS_ORDER_TERMINATE] + fixture->orders[CS_ORDER_UPDATE], orders);
 }
@@ -251,10 +251,10 @@ START_TEST (what_keeps_it_from_coming_is_told)
   bring ("group:web", "Offline");
   fixture_fake (fixture, "disk")->fail_online = 100;
   bring ("group:web", "Online");
-  assert_plan ("resource:server", "Restart", NULL, "+server ");
+  assert_plan ("resource:server", "Restart", NULL, "");
   assert_warned (1, "it waits for that: “server”");
   ck_assert_fine (fixture_do (fixture, "resource:disk", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
-  assert_plan ("resource:disk", "Restart", NULL, "+disk +server ");
+  assert_plan ("resource:disk", "Restart", NULL, "");
   assert_warned (1, "in maintenance");
 }
 END_TEST
@@ -320,6 +320,78 @@ START_TEST (values_of_a_wrong_type_do_no_harm)
 }
 END_TEST
 
+static void
+count (guint *counter)
+{
+  (*counter)++;
+}
+
+static gboolean
+print_key (const char *key,
+           GVariant   *value,
+           guint64     revision,
+           gpointer    user_data)
+{
+  g_string_append_printf (user_data, "%s@%" G_GUINT64_FORMAT "=", key, revision);
+  g_variant_print_string (value, user_data, TRUE);
+  return TRUE;
+}
+
+static char *
+print_model (void)
+{
+  GString *text = g_string_new (NULL);
+  g_autoptr(GPtrArray) resources = cs_model_list (fixture->model, CS_OBJECT_RESOURCE);
+
+  cs_tree_visit (cs_model_get_tree (fixture->model), "", print_key, text);
+  for (guint i = 0; i < resources->len; i++)
+    {
+      CsResource *resource = resources->pdata[i];
+      g_autofree char *id = cs_model_find (fixture->model, CS_OBJECT_RESOURCE, cs_resource_get_name (resource));
+
+      g_string_append_printf (text, "%s %d %u %" G_GUINT64_FORMAT "\n", id, resource->state, resource->dependents->len, resource->revision);
+    }
+  return g_string_free (text, FALSE);
+}
+
+/* As an import does it: a running resource is replaced by a new one of the same name, in a new group. */
+START_TEST (a_change_of_the_database_is_planned_and_leaves_no_trace)
+{
+  g_autoptr(CsTransaction) change = cs_transaction_new ();
+  g_autoptr(GVariant) plan = NULL, steps = NULL;
+  g_autofree char *key = NULL, *before = NULL, *after = NULL;
+  const char *action, *path;
+  guint signals = 0;
+
+  make_stack ();
+  bring ("group:web", "Online");
+  key = g_strconcat ("/resources/", fixture_resource (fixture, "server")->id, NULL);
+  cs_transaction_delete_tree (change, key);
+  cs_transaction_set (change, "/groups/00000000000000aa/Name", g_variant_new_string ("new"));
+  cs_transaction_set (change, "/groups/00000000000000aa/PersistentState", g_variant_new_boolean (TRUE));
+  cs_transaction_set (change, "/resources/00000000000000bb/Name", g_variant_new_string ("server"));
+  cs_transaction_set (change, "/resources/00000000000000bb/Type", g_variant_new_string ("app"));
+  cs_transaction_set (change, "/resources/00000000000000bb/Group", g_variant_new_string ("00000000000000aa"));
+  before = print_model ();
+  g_signal_connect_swapped (fixture->model, "added", G_CALLBACK (count), &signals);
+  g_signal_connect_swapped (fixture->model, "changed", G_CALLBACK (count), &signals);
+  g_signal_connect_swapped (fixture->model, "removed", G_CALLBACK (count), &signals);
+  plan = g_variant_ref_sink (cs_engine_plan (fixture->engine, change, &fixture->now));
+  g_signal_handlers_disconnect_by_data (fixture->model, &signals);
+  steps = g_variant_lookup_value (plan, "steps", NULL);
+  ck_assert_uint_eq (g_variant_n_children (steps), 2);
+  g_variant_get_child (steps, 0, "(&s&o&s&su)", &action, &path, NULL, NULL, NULL);
+  ck_assert_str_eq (action, "offline");
+  ck_assert_str_eq (path, fixture_resource (fixture, "server")->path);
+  g_variant_get_child (steps, 1, "(&s&o&s&su)", &action, &path, NULL, NULL, NULL);
+  ck_assert_str_eq (action, "online");
+  ck_assert (g_str_has_suffix (path, "00000000000000bb"));
+  after = print_model ();
+  ck_assert_str_eq (after, before);
+  ck_assert_uint_eq (signals, 0);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -327,7 +399,7 @@ main (void)
     going_online, times_are_those_seen, times_outlive_the_service, the_fastest_of_several_is_waited_for, going_offline_and_failing,
     plain_configuration_starts_nothing, moving_to_a_group_that_is_offline_stops, what_failed_elsewhere_is_not_part_of_it, what_failed_is_tried_again,
     what_keeps_it_from_coming_is_told, what_was_not_started_with_the_cluster_stays_offline, calls_are_planned_together,
-    moving_to_where_it_is_does_nothing, values_of_a_wrong_type_do_no_harm,
+    moving_to_where_it_is_does_nothing, values_of_a_wrong_type_do_no_harm, a_change_of_the_database_is_planned_and_leaves_no_trace,
   };
 
   return engine_check_run ("engine-plan", tests, G_N_ELEMENTS (tests));

@@ -76,7 +76,7 @@ END_TEST
 START_TEST (what_a_dead_monitor_left_keeps_the_watchdog_armed)
 {
   begin_with ("hardware");
-  team_set ("group:web", "{'FailoverThreshold': <uint32 0>}");
+  team_set ("resource:web-0", "{'RestartAction': <'restart'>}");
   ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, NULL));
   team_run (team, 1000);
   team_lose (team, 2, "web-0", FALSE);

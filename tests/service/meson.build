@@ -6,6 +6,9 @@ endforeach
 
 test('service-copies', executable('test-copies', 'test-copies.c', include_directories: root_inc, dependencies: [check_dep, service_dep]), suite: 'service')
 
+test('service-device-monitor', executable('test-device-monitor', 'test-device-monitor.c', include_directories: root_inc, dependencies: [check_dep, service_dep]),
+  suite: 'service')
+
 test('service-link-news', executable('test-link-news', 'test-link-news.c', include_directories: root_inc, dependencies: [model_test_dep, service_dep]),
   suite: 'service')
 

@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-plan.h"
+
+/*
+ * Which resources a change stops and starts. This is the outcome that cs-decide.c reaches step by
+ * step; tests/engine/simulate-plans compares the two.
+ */
+
+typedef gboolean (*Supports) (CsPlan *plan, CsResource *provider);
+
+/* What is known of the resource in this plan. */
+CsOutlook *
+cs_plan_get_outlook (CsPlan *plan, CsResource *resource)
+{
+  CsOutlook *outlook = &cs_engine_resource_run (resource)->outlook;
+
+  if (outlook->plan != plan->engine->last_plan)
+    *outlook = (CsOutlook){ .plan = plan->engine->last_plan };
+  return outlook;
+}
+
+/* What is known of the group in this plan. */
+CsGroupOutlook *
+cs_plan_get_group_outlook (CsPlan *plan, CsGroup *group)
+{
+  CsGroupOutlook *outlook = g_hash_table_lookup (plan->groups, group);
+
+  if (outlook == NULL)
+    {
+      outlook = g_new0 (CsGroupOutlook, 1);
+      g_hash_table_insert (plan->groups, group, outlook);
+    }
+  return outlook;
+}
+
+/* Whether the change affects the group. A move that is already under way is not its effect. */
+gboolean
+cs_plan_concerns (CsPlan *plan, CsGroup *group)
+{
+  CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
+  const char *moving_to = cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO);
+  const char *place = *moving_to != '\0' ? moving_to : cs_group_get_owner (group);
+
+  if (plan->is_shutdown || outlook->is_asked)
+    return TRUE;
+  if (outlook->destination != NULL && g_str_equal (outlook->destination->id, place))
+    return FALSE;
+  return outlook->is_touched || outlook->has_moved;
+}
+
+static gboolean
+is_running (CsResource *resource)
+{
+  return resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING;
+}
+
+static gboolean
+is_maintained (CsResource *resource)
+{
+  return cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE);
+}
+
+static gboolean
+is_wanted (CsPlan *plan, CsResource *resource)
+{
+  return !plan->is_shutdown && !cs_trial_is_deleted (plan->trial, resource->id)
+         && cs_decide_wants (plan->engine, resource);
+}
+
+static gboolean
+clauses_hold (CsPlan *plan, CsResource *resource, Supports supports)
+{
+  for (guint i = 0; resource->expression != NULL && i < resource->expression->clauses->len; i++)
+    {
+      GPtrArray *clause = resource->expression->clauses->pdata[i];
+      gboolean holds = FALSE;
+
+      for (guint j = 0; j < clause->len && !holds; j++)
+        {
+          CsResource *provider = cs_model_get_resource (plan->engine->model, clause->pdata[j]);
+
+          holds = provider != NULL && supports (plan, provider);
+        }
+      if (!holds)
+        return FALSE;
+    }
+  return TRUE;
+}
+
+static gboolean
+keeps_dependents_running (CsPlan *plan, CsResource *provider)
+{
+  CsOutlook *outlook = cs_plan_get_outlook (plan, provider);
+
+  if ((provider->state == CS_RESOURCE_FAILED || outlook->fails) && is_maintained (provider))
+    return is_wanted (plan, provider);
+  return is_running (provider) && !outlook->goes_down;
+}
+
+static gboolean
+will_be_online (CsPlan *plan, CsResource *provider)
+{
+  CsOutlook *outlook = cs_plan_get_outlook (plan, provider);
+
+  return outlook->comes_up || (is_running (provider) && !outlook->goes_down);
+}
+
+/* Whether the dependencies of the resource will be online. */
+gboolean
+cs_plan_is_supported (CsPlan *plan, CsResource *resource)
+{
+  return clauses_hold (plan, resource, will_be_online);
+}
+
+/* Whether a hold or maintenance keeps the resource down after a failure. */
+gboolean
+cs_plan_is_left_alone (CsPlan *plan, CsResource *resource)
+{
+  return (resource->state == CS_RESOURCE_FAILED || cs_plan_get_outlook (plan, resource)->fails)
+         && (cs_group_is_held (resource->group) || is_maintained (resource))
+         && !cs_plan_get_group_outlook (plan, resource->group)->has_moved;
+}
+
+static gboolean
+survives_failure (CsPlan *plan, CsResource *resource)
+{
+  const CsProperties *properties = &resource->properties;
+
+  if (g_str_equal (cs_properties_get_string (properties, CS_RESOURCE_RESTART_ACTION), "none"))
+    return FALSE;
+  return cs_retry_is_allowed (resource)
+         || cs_failure_count (resource, plan->engine->now.wall_us)
+              < cs_properties_get_uint (properties, CS_RESOURCE_RESTART_THRESHOLD);
+}
+
+/* Whether the state or the history of the resource on its present owner keeps it down. */
+static gboolean
+is_held_back (CsPlan *plan, CsResource *resource)
+{
+  CsOutlook *outlook = cs_plan_get_outlook (plan, resource);
+  CsResourceRun *run = cs_engine_resource_run (resource);
+
+  if (resource->state == CS_RESOURCE_UNKNOWN || cs_plan_is_left_alone (plan, resource)
+      || (cs_remains_are_told (resource) && !outlook->is_gone))
+    return TRUE;
+  if (outlook->fails)
+    return !survives_failure (plan, resource);
+  return (run->is_given_up || run->is_suspended) && !outlook->is_retried;
+}
+
+/*
+ * Fills in the outlook of each resource of the group.
+ *
+ * Returns: (transfer container): the resources, providers first
+ */
+static GPtrArray *
+foresee (CsPlan *plan, CsGroup *group)
+{
+  GPtrArray *order = cs_dependencies_order (plan->engine, group->resources);
+  gboolean has_moved = cs_plan_get_group_outlook (plan, group)->has_moved;
+  gboolean cannot_run = cs_ownership_is_moving (group) || cs_ownership_is_free (plan->engine, group)
+                        || cs_trial_is_deleted (plan->trial, group->id);
+
+  for (guint i = 0; i < order->len; i++)
+    {
+      CsResource *resource = order->pdata[i];
+      CsOutlook *outlook = cs_plan_get_outlook (plan, resource);
+      gboolean wanted = is_wanted (plan, resource);
+
+      outlook->goes_down = is_running (resource)
+                           && (!wanted || has_moved || cannot_run || outlook->begins_afresh
+                               || !clauses_hold (plan, resource, keeps_dependents_running));
+      outlook->is_missed = wanted && (outlook->goes_down || !is_running (resource));
+      outlook->is_due = outlook->is_missed && !cannot_run && (has_moved || !is_held_back (plan, resource))
+                        && cs_plan_is_supported (plan, resource);
+      outlook->comes_up = outlook->is_due && !cs_decide_is_forbidden (plan->engine, resource);
+    }
+  return order;
+}
+
+/* Returns: (nullable): a resource that has to start and may not on the owner of its group */
+CsResource *
+cs_plan_find_barred (CsPlan *plan, CsGroup *group)
+{
+  CsNode *owner = cs_model_get_node (plan->engine->model, cs_group_get_owner (group));
+  g_autoptr(GPtrArray) order = foresee (plan, group);
+
+  for (guint i = 0; i < order->len && owner != NULL; i++)
+    {
+      CsOutlook *outlook = cs_plan_get_outlook (plan, order->pdata[i]);
+
+      if (outlook->is_due && !outlook->comes_up && cs_failure_must_leave (owner, order->pdata[i]))
+        return order->pdata[i];
+    }
+  return NULL;
+}
+
+static void
+add_group (CsPlan *plan, CsGroup *group)
+{
+  g_autoptr(GPtrArray) order = foresee (plan, group);
+  gboolean has_moved = cs_plan_get_group_outlook (plan, group)->has_moved;
+
+  for (guint i = 0; i < order->len; i++)
+    {
+      CsOutlook *outlook = cs_plan_get_outlook (plan, order->pdata[i]);
+
+      if (outlook->comes_up)
+        g_ptr_array_add (plan->starts, order->pdata[i]);
+      else if (outlook->is_missed && (outlook->goes_down || outlook->is_retried || has_moved))
+        g_ptr_array_add (plan->blocked, order->pdata[i]);
+    }
+  for (guint i = order->len; i-- > 0;)
+    if (cs_plan_get_outlook (plan, order->pdata[i])->goes_down)
+      g_ptr_array_add (plan->stops, order->pdata[i]);
+}
+
+/* Fills the lists of the plan. The groups must be on their final owners. */
+void
+cs_plan_resources (CsPlan *plan)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
+
+  for (guint i = 0; i < groups->len; i++)
+    if (cs_plan_concerns (plan, groups->pdata[i]))
+      add_group (plan, groups->pdata[i]);
+}

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-engine-private.h"
+#include "cs-reason.h"
+
+/* The Reason of a group on its owner. A group that should be online and is not always has one. */
+
+/* Returns: (transfer full) (nullable): why @group is not started automatically */
+char *
+cs_reason_not_started (CsEngine *self, CsGroup *group)
+{
+  const CsProperties *properties = &group->properties;
+  const char *name = cs_group_get_name (group);
+
+  if (!cs_ownership_is_cold_held (self, group))
+    return NULL;
+  if (cs_properties_get_uint (properties, CS_GROUP_PRIORITY) == 0)
+    return g_strdup_printf (_("its Priority is 0, so it is not started automatically; "
+                              "run “cluster group online %s”"),
+                               name);
+  if (g_str_equal (cs_properties_get_string (properties, CS_GROUP_COLD_START), "never"))
+    return g_strdup_printf (_("its ColdStart is “never”, so it was not started with the cluster; "
+                              "run “cluster group online %s”"),
+                               name);
+  if (cs_properties_get_uint64 (properties, CS_GROUP_COLD_HELD) != G_MAXUINT64
+      && cs_properties_get_uint (properties, CS_GROUP_START_DELAY) > 0)
+    return g_strdup_printf (_("it waits for its StartDelayMs after the start of the cluster; "
+                              "to start it now, run “cluster group online %s”"),
+                               name);
+  return g_strdup_printf (_("an earlier Priority or ColdStart setting kept it from starting; "
+                            "run “cluster group online %s”"),
+                             name);
+}
+
+/* A failed resource says more than a resource that waits for it. */
+static CsResource *
+find_resource_with_reason (CsGroup *group)
+{
+  CsResource *found = NULL;
+
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (resource->reason != NULL && resource->state == CS_RESOURCE_FAILED)
+        return resource;
+      if (resource->reason != NULL && found == NULL)
+        found = resource;
+    }
+  return found;
+}
+
+static char *
+describe_owner (CsEngine *self, CsGroup *group)
+{
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+
+  if (owner == NULL)
+    return g_strdup (_("no node owns it"));
+  if (cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED))
+    return g_strdup_printf (_("node “%s” is stopped; run “cluster node start %s”"), cs_node_get_name (owner),
+                               cs_node_get_name (owner));
+  if (self->is_shutting_down)
+    return g_strdup_printf (_("node “%s” is shutting down"), cs_node_get_name (owner));
+  return NULL;
+}
+
+static char *
+describe_offline_resource (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+      const char *name = cs_resource_get_name (resource);
+      const char *desired = cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE);
+
+      if (resource->state != CS_RESOURCE_ONLINE && g_str_equal (desired, "offline"))
+        return g_strdup_printf (_("the desired state of “%s” is offline; "
+                                  "run “cluster resource online %s”"),
+                                   name, name);
+    }
+  return NULL;
+}
+
+/* Returns: (transfer full) (nullable): why @group, which this node owns, is in @state */
+char *
+cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state)
+{
+  CsResource *resource;
+  char *reason;
+
+  if (state == CS_GROUP_ONLINE || state == CS_GROUP_PENDING)
+    return NULL;
+  resource = state == CS_GROUP_BLOCKED ? cs_remains_find (group) : NULL;
+  if (resource == NULL)
+    resource = find_resource_with_reason (group);
+  if (resource != NULL)
+    return g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (resource), resource->reason);
+  if (!cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
+    return NULL;
+  reason = describe_owner (self, group);
+  if (reason == NULL)
+    reason = cs_reason_not_started (self, group);
+  return reason != NULL ? reason : describe_offline_resource (group);
+}

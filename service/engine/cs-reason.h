@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine.h"
+
+G_BEGIN_DECLS
+
+char *cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state);
+char *cs_reason_not_started (CsEngine *self, CsGroup *group);
+
+G_END_DECLS

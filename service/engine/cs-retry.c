@@ -1,0 +1,332 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-engine-private.h"
+#include "cs-placement.h"
+#include "cs-retry.h"
+
+/*
+ * Retries of a resource that could be neither restarted nor failed over. The wait doubles from a
+ * few seconds up to RetryPeriodOnFailureMs. An event that may have removed the cause brings the
+ * retry forward. Each retry begins a new round, in which every possible owner gets one attempt.
+ */
+
+#define FIRST_WAIT_MS 5000
+
+/* A resource that stayed online this long has ended its outage. */
+#define STABLE_US (30 * G_TIME_SPAN_SECOND)
+
+/* Events come in bursts: a carrier, then its addresses. */
+#define SETTLE_US (300 * G_TIME_SPAN_MILLISECOND)
+
+/*
+ * The first events of an outage also restart the back-off, because a link or a disk is often usable
+ * only some seconds after it appears. Later events are rate-limited.
+ */
+#define PROMPT_RETRIES 5
+#define EVENT_INTERVAL_US (30 * G_TIME_SPAN_SECOND)
+
+static gboolean
+is_owned_here (CsEngine *self, CsResource *resource)
+{
+  return resource->group != NULL && cs_ownership_is_mine (self, resource->group);
+}
+
+static void
+schedule (CsEngine *self, CsResource *resource, gint64 when_us)
+{
+  cs_engine_resource_run (resource)->retry_us = when_us;
+  cs_timers_set (self->timers, CS_TIMER_RETRY, resource->id, when_us);
+  cs_gossip_note_resource (self, resource);
+}
+
+/* Whether the configuration of @resource allows automatic retries. */
+gboolean
+cs_retry_is_allowed (CsResource *resource)
+{
+  const CsProperties *properties = &resource->properties;
+
+  return !g_str_equal (cs_properties_get_string (properties, CS_RESOURCE_RESTART_ACTION), "none")
+         && cs_properties_get_uint (properties, CS_RESOURCE_RETRY_PERIOD) != G_MAXUINT32;
+}
+
+/* Whether @resource was given up because no other node could take its group. Valid on any node. */
+gboolean
+cs_retry_awaits_failover (CsResource *resource)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  const char *rule = NULL;
+
+  return run->is_given_up && run->decision != NULL && g_variant_lookup (run->decision, "rule", "&s", &rule)
+         && g_str_equal (rule, "FailoverImpossible");
+}
+
+/* Stops restarting @resource, and schedules the next retry if its configuration allows one. */
+void
+cs_retry_give_up (CsEngine *self, CsResource *resource, const char *cause)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  CsGroupRun *group_run = cs_engine_group_run (resource->group);
+  guint limit_ms = cs_properties_get_uint (&resource->properties, CS_RESOURCE_RETRY_PERIOD);
+  guint64 wait_ms = (guint64) FIRST_WAIT_MS << MIN (run->retry.waits, 20);
+
+  cs_retry_cancel (self, resource);
+  run->is_given_up = TRUE;
+  run->retry.cause = g_strdup (cause);
+  if (!group_run->has_given_up)
+    group_run->candidates = cs_retry_get_candidates (self, resource->group);
+  group_run->has_given_up = TRUE;
+  if (!cs_retry_is_allowed (resource))
+    return;
+  run->retry.wait_ms = (guint) MIN (wait_ms, limit_ms);
+  run->retry.waits++;
+  schedule (self, resource, self->now.steady_us + (gint64) run->retry.wait_ms * 1000);
+}
+
+static char *
+describe_next_step (CsResource *resource)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+
+  if (cs_group_is_held (resource->group) && run->retry_us != 0)
+    return g_strdup_printf (_("it is retried after “cluster group release %s”"), cs_group_get_name (resource->group));
+  if (run->retry_us == 0)
+    return g_strdup_printf (_("remove the cause, then run “cluster resource online %s”"),
+                               cs_resource_get_name (resource));
+  return g_strdup_printf (_("it is retried automatically (current back-off: %u s)"),
+                             (run->retry.wait_ms + 999) / 1000);
+}
+
+/* Returns: (transfer full): the current reason of a resource that this node has given up */
+char *
+cs_retry_describe (CsEngine *self, CsResource *resource, gboolean awaits_failover)
+{
+  const char *cause = cs_engine_resource_run (resource)->retry.cause;
+  g_autofree char *next_step = describe_next_step (resource);
+  g_autofree char *why_not = awaits_failover ? cs_failover_why_not (self, resource->group) : NULL;
+
+  if (why_not != NULL)
+    return g_strdup_printf (_("%s, and %s; %s"), cause, why_not, next_step);
+  return g_strdup_printf (_("%s; %s"), cause, next_step);
+}
+
+/* The resource no longer counts as given up. The back-off is kept. */
+void
+cs_retry_cancel (CsEngine *self, CsResource *resource)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+
+  run->is_given_up = FALSE;
+  run->retry_us = 0;
+  run->retry.prefers_failover = FALSE;
+  g_clear_pointer (&run->retry.cause, g_free);
+  cs_timers_clear (self->timers, CS_TIMER_RETRY, resource->id);
+  cs_gossip_note_resource (self, resource);
+}
+
+/* The outage is over, or an operator has intervened: the next back-off is the shortest again. */
+void
+cs_retry_reset (CsResource *resource)
+{
+  CsRetry *retry = &cs_engine_resource_run (resource)->retry;
+
+  retry->waits = 0;
+  retry->early_retries = 0;
+}
+
+/* Retries @resource, if this node has given it up. */
+void
+cs_retry_now (CsEngine *self, CsResource *resource)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  CsGroup *group = resource->group;
+  g_autofree char *cause = NULL;
+  gboolean fails_over;
+
+  if (!is_owned_here (self, resource) || run->retry.cause == NULL)
+    return;
+  fails_over =
+    run->retry.prefers_failover && !cs_ownership_is_moving (group) && !cs_engine_group_run (group)->is_change_asked;
+  cause = g_steal_pointer (&run->retry.cause);
+  cs_retry_cancel (self, resource);
+  run->is_barred = FALSE;
+  run->is_failing_over = fails_over && cs_failover_begin (self, resource, cause, TRUE);
+  cs_engine_group_run (group)->round_us = cs_agreed_time_get (self);
+  cs_engine_set_reason (self, resource, run->is_failing_over ? cause : NULL);
+  cs_engine_mark_group (self, group);
+}
+
+/* An event may have removed the cause. Every node does this, because any may be the next owner. */
+static void
+bring_forward (CsEngine *self, CsResource *resource, gboolean is_on_owner)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  CsRetry *retry = &run->retry;
+  gboolean is_first_in_burst = retry->early_us <= self->now.steady_us;
+
+  if (run->retry_us == 0 || (!is_on_owner && !cs_retry_awaits_failover (resource)))
+    return;
+  if (is_first_in_burst)
+    {
+      gboolean is_prompt = retry->early_retries++ < PROMPT_RETRIES;
+      gint64 earliest_us = is_prompt ? 0 : retry->early_us + EVENT_INTERVAL_US;
+
+      retry->early_us = MAX (self->now.steady_us + SETTLE_US, earliest_us);
+      retry->waits = is_prompt ? 0 : retry->waits;
+    }
+  if (!is_owned_here (self, resource))
+    return;
+  retry->prefers_failover = !is_on_owner && (is_first_in_burst || retry->prefers_failover);
+  schedule (self, resource, MIN (run->retry_us, retry->early_us));
+}
+
+/* The bit that stands for a node in the result of cs_retry_get_candidates(). */
+guint64
+cs_retry_get_node_bit (const char *node_id)
+{
+  return G_GUINT64_CONSTANT (1) << (g_ascii_strtoull (node_id, NULL, 10) % 64);
+}
+
+/* The set of nodes on which a retry of @group could run now. */
+guint64
+cs_retry_get_candidates (CsEngine *self, CsGroup *group)
+{
+  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  guint64 candidates = 0;
+
+  for (guint i = 0; i < placement->nodes->len && !cs_group_is_held (group); i++)
+    {
+      CsNode *node = placement->nodes->pdata[i];
+      g_autofree char *why_not = cs_placement_why_not (placement, group, node);
+
+      if (why_not == NULL)
+        candidates |= cs_retry_get_node_bit (node->id);
+    }
+  return candidates;
+}
+
+/* Notices new possible owners for a group of this node, and keeps the reasons current. */
+void
+cs_retry_look (CsEngine *self, CsGroup *group)
+{
+  CsGroupRun *group_run = cs_engine_group_run (group);
+  guint64 candidates, gained;
+
+  if (!group_run->has_given_up || !group_run->is_dirty_whole)
+    return;
+  candidates = cs_retry_get_candidates (self, group);
+  gained = candidates & ~group_run->candidates;
+  group_run->candidates = candidates;
+  group_run->has_given_up = FALSE;
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+      g_autofree char *reason = NULL;
+
+      if (cs_engine_resource_run (resource)->retry.cause == NULL)
+        continue;
+      group_run->has_given_up = TRUE;
+      if (gained != 0)
+        bring_forward (self, resource, (gained & cs_retry_get_node_bit (cs_group_get_owner (group))) != 0);
+      if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
+        continue;
+      reason = cs_retry_describe (self, resource, cs_retry_awaits_failover (resource));
+      cs_engine_set_reason (self, resource, reason);
+    }
+}
+
+/* Whether a change of @property, the part of a key below the resource, is worth a retry. */
+gboolean
+cs_retry_is_triggered_by (const char *property)
+{
+  static const char *const properties[] = { "RestartAction", "RetryPeriodOnFailureMs", "Group", NULL };
+
+  return g_str_has_prefix (property, "private/") || g_strv_contains (properties, property);
+}
+
+/* A committed change has set or removed @property of @resource. */
+void
+cs_retry_note_configuration (CsEngine *self, CsResource *resource, const char *property)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+
+  if (!cs_retry_is_triggered_by (property))
+    return;
+  cs_retry_reset (resource);
+  if (run->retry.cause == NULL || resource->group == NULL)
+    return;
+  run->retry.prefers_failover = FALSE;
+  run->retry_us = 0;
+  cs_timers_clear (self->timers, CS_TIMER_RETRY, resource->id);
+  cs_engine_group_run (resource->group)->has_given_up = TRUE;
+  if (cs_retry_is_allowed (resource))
+    cs_retry_now (self, resource);
+}
+
+/* Call this before the state of @resource changes, whichever node owns it. */
+void
+cs_retry_note_leaving_state (CsEngine *self, CsResource *resource)
+{
+  if (resource->state == CS_RESOURCE_ONLINE && self->now.wall_us - resource->state_since_us >= STABLE_US)
+    cs_retry_reset (resource);
+}
+
+/* The owner of @group has given up. If the group comes here, it does so in a new round. */
+void
+cs_retry_note_remote_give_up (CsEngine *self, CsGroup *group)
+{
+  cs_engine_group_run (group)->round_us = cs_agreed_time_get (self);
+}
+
+/* Another node reports that it has gained a link, an address or a disk. */
+void
+cs_retry_note_remote_change (CsEngine *self)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+
+  for (guint i = 0; i < resources->len; i++)
+    bring_forward (self, resources->pdata[i], FALSE);
+}
+
+static gboolean
+is_any_pending (GPtrArray *resources)
+{
+  for (guint i = 0; i < resources->len; i++)
+    {
+      CsResourceState state = cs_engine_resource_run (resources->pdata[i])->here;
+
+      if (state == CS_RESOURCE_ONLINE_PENDING || state == CS_RESOURCE_OFFLINE_PENDING)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/**
+ * cs_engine_machine_changed:
+ * @self: an engine
+ * @may_be_own: a resource could have caused the change, as with an address or a mapped device
+ * @now: the time
+ *
+ * This machine has gained a link, an address or a disk. Failed resources are retried early, and the
+ * other nodes are told if a group waits for a node. A change that @may_be_own is ignored while a resource
+ * starts or stops here, or one retry would trigger the next.
+ */
+void
+cs_engine_machine_changed (CsEngine *self, gboolean may_be_own, const CsClock *now)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+
+  self->now = *now;
+  if (may_be_own && is_any_pending (resources))
+    return;
+  for (guint i = 0; i < resources->len; i++)
+    {
+      CsResource *resource = resources->pdata[i];
+
+      bring_forward (self, resource, is_owned_here (self, resource));
+      if (cs_retry_awaits_failover (resource))
+        self->standing.says_all = self->standing.has_machine_changed = TRUE;
+    }
+}

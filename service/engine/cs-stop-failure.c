@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-engine-private.h"
+#include "cs-event.h"
+#include "cs-fencing.h"
+#include "cs-stop-failure.h"
+
+/*
+ * OnStopFailure=fence: a node that cannot stop a resource has itself fenced, so that the group can
+ * start on another node. A hold or maintenance suspends this like every other automatic action.
+ */
+
+static gboolean
+wants_fencing (CsEngine *self, CsResource *resource)
+{
+  const char *policy = cs_properties_get_string (&resource->properties, CS_RESOURCE_ON_STOP_FAILURE);
+
+  if (g_str_equal (policy, "cluster"))
+    policy = cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_STOP_FAILURE);
+  return g_str_equal (policy, "fence") && resource->group != NULL && !cs_group_is_held (resource->group)
+         && !cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE);
+}
+
+static CsNode *
+get_local_node (CsEngine *self)
+{
+  return cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+}
+
+/* What this node would do now if @resource could not be stopped. */
+CsStopFailure
+cs_stop_failure_choose (CsEngine *self, CsResource *resource)
+{
+  CsNode *here = get_local_node (self);
+
+  if (!wants_fencing (self, resource))
+    return CS_STOP_FAILURE_BLOCK;
+  if (here == NULL || cs_standing_is_alone (self) || !cs_node_is_admitted (here)
+      || self->standing.membership->members->len < 2)
+    return CS_STOP_FAILURE_CANNOT_FENCE;
+  if (cs_fencing_has_levels (self, here))
+    return CS_STOP_FAILURE_FENCE;
+  return self->watch.timeout_ms != 0 ? CS_STOP_FAILURE_RESET : CS_STOP_FAILURE_CANNOT_FENCE;
+}
+
+static void
+committed (CsEngine *self, const char *resource_id, const GError *error)
+{
+  CsResource *resource = cs_model_get_resource (self->model, resource_id);
+
+  if (resource == NULL || !cs_engine_resource_run (resource)->remains)
+    return;
+  if (error != NULL)
+    {
+      cs_engine_resource_run (resource)->is_fencing_asked = FALSE;
+      cs_engine_try_again (self);
+    }
+  else if (cs_stop_failure_choose (self, resource) == CS_STOP_FAILURE_RESET)
+    cs_last_resort_reboot (self, _("a resource cannot be stopped, and OnStopFailure is “fence”"));
+}
+
+/* Asks once for this node to be fenced, if @resource cannot be stopped and the policy says so. */
+void
+cs_stop_failure_look (CsEngine *self, CsResource *resource)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  CsNode *here = get_local_node (self);
+  g_autofree char *message = NULL;
+  CsTransaction *change;
+  CsStopFailure action;
+
+  if (!run->remains || run->is_fencing_asked || run->is_confirmed)
+    return;
+  action = cs_stop_failure_choose (self, resource);
+  if (action != CS_STOP_FAILURE_FENCE && action != CS_STOP_FAILURE_RESET)
+    return;
+  run->is_fencing_asked = TRUE;
+  message = g_strdup_printf (_("Node “%s” cannot stop “%s” and is to be fenced (OnStopFailure)"),
+                                cs_node_get_name (here), cs_resource_get_name (resource));
+  cs_engine_send_record (self);
+  change = cs_engine_new_change (self, NULL);
+  cs_ownership_require_node (self, change, here);
+  if (action == CS_STOP_FAILURE_FENCE)
+    cs_fencing_intend (self, change, here, "OnStopFailure");
+  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_CRITICAL, "fencing-wanted", here->path,
+                                                  cs_node_get_name (here), "OnStopFailure", NULL, message));
+  cs_engine_commit_own (self, change, committed, resource->id);
+}

@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "team-check.h"
+
+/* OnStopFailure: what happens to a node that cannot stop a resource. */
+
+#define FENCE "{'OnStopFailure': <'fence'>}"
+
+static void
+begin_with_device (guint n_nodes)
+{
+  team_begin (n_nodes);
+  team_online ("web", 2);
+  team->fence_ms = 500;
+  ck_assert_fine (team_do (team, 1, "cluster", "CreateFenceDevice",
+                           g_variant_new_parsed ("('switch', 'fence_apc', @a{sv} {})"), NULL));
+  for (guint i = 0; i < n_nodes; i++)
+    {
+      g_autofree char *node = g_strconcat ("node:", team->nodes[i].name, NULL);
+
+      ck_assert_fine (team_do (team, 1, node, "SetFenceLevels", g_variant_new_parsed ("([['switch']],)"), NULL));
+    }
+}
+
+static void
+fail_to_stop (void)
+{
+  g_hash_table_add (team->nodes[0].stuck, g_strdup ("web-0"));
+  ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, "n2"), NULL));
+  team_run (team, 60000);
+}
+
+static void
+assert_blocked (void)
+{
+  ck_assert_uint_eq (team->fences + team->resets, 0);
+  ck_assert_owner ("web", "n1");
+  ck_assert_int_eq (team_group (team, 2, "web")->state, CS_GROUP_BLOCKED);
+}
+
+START_TEST (the_default_blocks_until_the_policy_is_set)
+{
+  begin_with_device (3);
+  fail_to_stop ();
+  assert_blocked ();
+  team_set ("cluster", FENCE);
+  team_run (team, 30000);
+  ck_assert_runs_on ("web-1", "n2");
+}
+END_TEST
+
+START_TEST (the_node_is_fenced_and_the_group_moves)
+{
+  for (guint n_nodes = 2; n_nodes <= 3; n_nodes++)
+    {
+      begin_with_device (n_nodes);
+      team_set ("resource:web-0", FENCE);
+      fail_to_stop ();
+      /* The survivor of a pair makes sure with an order of its own. */
+      ck_assert_uint_eq (team->fences, n_nodes == 2 ? 2 : 1);
+      ck_assert (!team->nodes[0].is_on);
+      ck_assert_runs_on ("web-1", "n2");
+      ck_assert_ptr_null (team->violation);
+    }
+}
+END_TEST
+
+START_TEST (a_resource_overrides_the_cluster)
+{
+  begin_with_device (3);
+  team_set ("cluster", FENCE);
+  team_set ("resource:web-0", "{'OnStopFailure': <'block'>}");
+  fail_to_stop ();
+  assert_blocked ();
+}
+END_TEST
+
+START_TEST (a_hold_suspends_it)
+{
+  begin_with_device (3);
+  team_set ("cluster", FENCE);
+  ck_assert_fine (team_do (team, 1, "group:web", "Hold", NULL, NULL));
+  fail_to_stop ();
+  assert_blocked ();
+}
+END_TEST
+
+START_TEST (without_a_device_the_watchdog_resets_the_node)
+{
+  team = team_new (3);
+  team->watchdog_ms = 5000;
+  team_start_all (team);
+  team_online ("web", 2);
+  team_set ("cluster", FENCE);
+  fail_to_stop ();
+  ck_assert_uint_eq (team->resets, 1);
+  ck_assert_runs_on ("web-1", "n2");
+}
+END_TEST
+
+START_TEST (without_any_fencing_the_reason_says_so)
+{
+  team_begin (3);
+  team_online ("web", 2);
+  team_set ("cluster", FENCE);
+  fail_to_stop ();
+  assert_blocked ();
+  ck_assert_ptr_nonnull (strstr (team_group (team, 2, "web")->reason, "fence device or watchdog"));
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    the_default_blocks_until_the_policy_is_set,
+    the_node_is_fenced_and_the_group_moves,
+    a_resource_overrides_the_cluster,
+    a_hold_suspends_it,
+    without_a_device_the_watchdog_resets_the_node,
+    without_any_fencing_the_reason_says_so,
+  };
+
+  return team_check_run ("engine-stop-failure", tests, G_N_ELEMENTS (tests));
+}
