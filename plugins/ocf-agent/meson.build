@@ -2,4 +2,5 @@
 module_sources = files('ocf-action.c', 'ocf-agent.c', 'ocf-catalog.c', 'ocf-check.c', 'ocf-control.c', 'ocf-environment.c', 'ocf-identity.c', 'ocf-metadata.c',
   'ocf-promotable.c', 'ocf-setup.c', 'ocf-shell.c', 'ocf-shells.c')
 subdir('ocf-compat')
+module_sources += files('ocf-compat/compat-attribute.c', 'ocf-health.c')
 module_sources += files('ocf-probe.c')

@@ -71,7 +71,7 @@ ocf_action_get_reason (const char *errors)
     }
   if (reason == NULL)
     reason = last;
-  return g_strstrip (g_strndup (reason, MIN (strcspn (reason, "\n"), 500)));
+  return g_strstrip (g_utf8_make_valid (reason, (gssize) MIN (strcspn (reason, "\n"), 500)));
 }
 
 /* What the agent had to say goes to the journal; its reason is in the error. */

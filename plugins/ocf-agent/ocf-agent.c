@@ -7,6 +7,7 @@
 #include "ocf-action.h"
 #include "ocf-check.h"
 #include "ocf-control.h"
+#include "ocf-health.h"
 #include "ocf-probe.h"
 #include "ocf-promotable.h"
 #include "ocf-setup.h"
@@ -22,6 +23,7 @@ typedef struct
   GMutex setup_lock;
   OcfSetup *setup; /* (owned) (nullable): the last one */
   int is_degraded; /* (atomic) */
+  guint refused_depth; /* a MonitorDepth that the agent does not implement; only checks use it */
 } Agent;
 
 /* Read anew for every action but the recurring one, which is run for ever and finds what it needs as the action before left it. */
@@ -47,6 +49,28 @@ take_setup (ClusterResource  *resource,
   agent->setup = ocf_setup_ref (setup);
   g_mutex_unlock (&agent->setup_lock);
   return setup;
+}
+
+/* As take_setup(), for an action that can wait for metadata that the agent has failed to give so far. */
+static OcfSetup *
+take_described_setup (ClusterResource  *resource,
+                      gboolean          is_recurring,
+                      GError          **error)
+{
+  g_autoptr(OcfSetup) setup = take_setup (resource, is_recurring, error);
+
+  if (setup != NULL && setup->metadata == NULL && ocf_setup_retry_metadata (setup, resource, is_recurring))
+    return take_setup (resource, FALSE, error);
+  return g_steal_pointer (&setup);
+}
+
+static guint
+get_depth (ClusterResource *resource)
+{
+  Agent *agent = cluster_resource_get_instance (resource);
+  guint depth = (guint) cluster_resource_get_integer (resource, "MonitorDepth");
+
+  return depth != agent->refused_depth ? depth : 0;
 }
 
 /* These wait a minute for their guest unless they are told not to; a node that has lost its lease has only TerminateTimeoutMs. */
@@ -79,7 +103,7 @@ run_action (ClusterResource *resource,
     .parameters = setup->parameters,
     .timeout_ms = timeout_ms,
     .interval_ms = interval_ms,
-    .depth = interval_ms != 0 ? (guint) cluster_resource_get_integer (resource, "MonitorDepth") : 0,
+    .depth = interval_ms != 0 ? get_depth (resource) : 0,
   };
   Agent *agent = cluster_resource_get_instance (resource);
   g_auto(GStrv) environment = interval_ms == 0 ? ocf_environment_build (&call) : NULL;
@@ -132,7 +156,7 @@ static ClusterResourceResult
 agent_online (ClusterResource  *resource,
               GError          **error)
 {
-  g_autoptr(OcfSetup) setup = take_setup (resource, FALSE, error);
+  g_autoptr(OcfSetup) setup = take_described_setup (resource, FALSE, error);
   Agent *agent = cluster_resource_get_instance (resource);
   g_autofree char *reason = NULL;
   ClusterResourceResult result;
@@ -142,6 +166,7 @@ agent_online (ClusterResource  *resource,
       || (setup->metadata != NULL && !ocf_promotable_check (setup->identity, setup->metadata, setup->parameters, error)))
     return CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
   g_atomic_int_set (&agent->is_degraded, FALSE);
+  agent->refused_depth = 0;
   if (cluster_resource_was_found (resource))
     return CLUSTER_RESOURCE_DONE;
   code = run_action (resource, setup, "start", ocf_setup_get_timeout (setup, resource, "StartTimeoutMs", "start"), 0,
@@ -149,6 +174,8 @@ agent_online (ClusterResource  *resource,
   result = ocf_action_get_result (code);
   if (result != CLUSTER_RESOURCE_DONE)
     set_error (error, setup, "start", code, reason);
+  else if (!ocf_health_check (resource, setup, error))
+    result = CLUSTER_RESOURCE_FAILED;
   return result;
 }
 
@@ -156,7 +183,7 @@ static ClusterResourceResult
 agent_offline (ClusterResource  *resource,
                GError          **error)
 {
-  g_autoptr(OcfSetup) setup = take_setup (resource, FALSE, error);
+  g_autoptr(OcfSetup) setup = take_described_setup (resource, FALSE, error);
   g_autofree char *reason = NULL;
   OcfExit code;
 
@@ -243,7 +270,8 @@ static gboolean
 agent_is_alive (ClusterResource  *resource,
                 GError          **error)
 {
-  g_autoptr(OcfSetup) setup = take_setup (resource, TRUE, error);
+  g_autoptr(OcfSetup) setup = take_described_setup (resource, TRUE, error);
+  Agent *agent = cluster_resource_get_instance (resource);
   g_autofree char *reason = NULL;
   OcfExit code;
 
@@ -251,11 +279,23 @@ agent_is_alive (ClusterResource  *resource,
     return FALSE;
   code = run_action (resource, setup, "monitor", ocf_setup_get_timeout (setup, resource, "MonitorTimeoutMs", "monitor"), MONITOR_INTERVAL_MS,
                      cluster_resource_get_cancellable (resource), &reason);
-  /* A depth the agent does not know is no failure of what it watches. */
-  if (code == OCF_SUCCESS || code == OCF_DEGRADED || code == OCF_ERR_UNIMPLEMENTED)
+  /* Exit code 3 can mean an unknown depth, or a dead service if it comes from an init script. The basic check tells which. */
+  if (code == OCF_ERR_UNIMPLEMENTED && get_depth (resource) != 0)
+    {
+      agent->refused_depth = get_depth (resource);
+      if (agent_is_alive (resource, error))
+        {
+          cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("agent '%s' does not implement MonitorDepth %u, so it is checked at depth 0"),
+                                setup->identity->text, agent->refused_depth);
+          return TRUE;
+        }
+      agent->refused_depth = 0;
+      return FALSE;
+    }
+  if (code == OCF_SUCCESS || code == OCF_DEGRADED)
     {
       set_degraded (resource, code == OCF_DEGRADED, reason);
-      return TRUE;
+      return ocf_health_check (resource, setup, error);
     }
   set_error (error, setup, "monitor", code, reason);
   return FALSE;

@@ -10,11 +10,12 @@
 
 #define METADATA_LIMIT_MS 10000
 
-/* What one agent said, and of which file. An agent is asked again when its file has changed. */
+/* What one agent said, and of which file. An agent is asked again when its file has changed, or after a failure. */
 typedef struct
 {
   OcfMetadata *metadata; /* (nullable) */
-  char *problem;         /* (nullable): in place of it */
+  GError *problem;       /* (nullable): in place of it */
+  gint64 asked_until;    /* when it answered or failed, monotonic microseconds */
   gint64 modified_ns;
   gint64 size;
   gboolean is_loading;
@@ -194,7 +195,7 @@ entry_free (gpointer data)
 
   if (entry->metadata != NULL)
     ocf_metadata_unref (entry->metadata);
-  g_free (entry->problem);
+  g_clear_error (&entry->problem);
   g_free (entry);
 }
 
@@ -202,6 +203,7 @@ entry_free (gpointer data)
 static Entry *
 find_entry (const char        *path,
             const struct stat *file,
+            gint64             failed_since,
             gboolean          *is_mine)
 {
   gint64 modified_ns = (gint64) file->st_mtim.tv_sec * 1000000000 + file->st_mtim.tv_nsec;
@@ -211,7 +213,8 @@ find_entry (const char        *path,
     entries = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, entry_free);
   while ((entry = g_hash_table_lookup (entries, path)) != NULL && entry->is_loading)
     g_cond_wait (&loaded, &lock);
-  *is_mine = entry == NULL || entry->modified_ns != modified_ns || entry->size != file->st_size;
+  *is_mine = entry == NULL || entry->modified_ns != modified_ns || entry->size != file->st_size
+             || (entry->metadata == NULL && entry->asked_until < failed_since);
   if (!*is_mine)
     return entry;
   entry = g_new0 (Entry, 1);
@@ -228,22 +231,26 @@ answer (const Entry *entry,
 {
   if (entry->metadata != NULL)
     return ocf_metadata_ref (entry->metadata);
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, entry->problem);
+  g_set_error_literal (error, CLUSTER_ERROR,
+                       g_error_matches (entry->problem, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT) ? CLUSTER_ERROR_TIMED_OUT : CLUSTER_ERROR_MODULE_FAILED,
+                       entry->problem->message);
   return NULL;
 }
 
 /**
- * ocf_catalog_get:
+ * ocf_catalog_get_since:
  * @identity: an agent
- * @error: %CLUSTER_ERROR_NOT_FOUND: it is not on this node; %CLUSTER_ERROR_MODULE_FAILED: it does not describe itself
+ * @failed_since: a failure at or after this monotonic time is returned without asking the agent again
+ * @error: %CLUSTER_ERROR_NOT_FOUND: it is not on this node; %CLUSTER_ERROR_TIMED_OUT; %CLUSTER_ERROR_MODULE_FAILED: it does not describe itself
  *
  * Asks an agent for its metadata, once for each version of its file (time of change and size). Waits at most some 10 seconds, and for no other agent.
  *
  * Returns: (transfer full): the metadata
  */
 OcfMetadata *
-ocf_catalog_get (const OcfIdentity  *identity,
-                 GError            **error)
+ocf_catalog_get_since (const OcfIdentity  *identity,
+                       gint64              failed_since,
+                       GError            **error)
 {
   g_autoptr(GError) problem = NULL;
   OcfMetadata *metadata;
@@ -258,20 +265,29 @@ ocf_catalog_get (const OcfIdentity  *identity,
       return NULL;
     }
   g_mutex_lock (&lock);
-  entry = find_entry (identity->path, &file, &is_mine);
+  entry = find_entry (identity->path, &file, failed_since, &is_mine);
   if (is_mine)
     {
       g_mutex_unlock (&lock);
       metadata = load (identity, &problem);
       g_mutex_lock (&lock);
       entry->metadata = metadata;
-      entry->problem = problem != NULL ? g_strdup (problem->message) : NULL;
+      entry->problem = g_steal_pointer (&problem);
+      entry->asked_until = g_get_monotonic_time ();
       entry->is_loading = FALSE;
       g_cond_broadcast (&loaded);
     }
   metadata = answer (entry, error);
   g_mutex_unlock (&lock);
   return metadata;
+}
+
+/* As ocf_catalog_get_since(), but an agent that has failed is always asked again. */
+OcfMetadata *
+ocf_catalog_get (const OcfIdentity  *identity,
+                 GError            **error)
+{
+  return ocf_catalog_get_since (identity, g_get_monotonic_time (), error);
 }
 
 /**

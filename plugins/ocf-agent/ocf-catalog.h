@@ -8,6 +8,9 @@ G_BEGIN_DECLS
 
 OcfMetadata *ocf_catalog_get     (const OcfIdentity  *identity,
                                   GError            **error);
+OcfMetadata *ocf_catalog_get_since (const OcfIdentity  *identity,
+                                    gint64              failed_since,
+                                    GError            **error);
 OcfMetadata *ocf_catalog_peek    (const OcfIdentity  *identity);
 gboolean     ocf_catalog_execute (const OcfCall      *call,
                                   int                *exit_code,

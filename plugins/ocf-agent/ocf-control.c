@@ -100,7 +100,7 @@ list_choices (GVariant  *input,
   return CLUSTER_RESOURCE_DONE;
 }
 
-/* The parameters in the form of a type's property table */
+/* The parameters in the form of a type's property table, in which an empty `av` means that there is no default */
 static GVariant *
 build_table (const OcfMetadata *metadata)
 {
@@ -109,7 +109,7 @@ build_table (const OcfMetadata *metadata)
   for (guint i = 0; i < metadata->parameters->len; i++)
     {
       const OcfParameter *parameter = g_ptr_array_index (metadata->parameters, i);
-      GVariant *fallback = parameter->fallback != NULL ? g_variant_new_string (parameter->fallback) : g_variant_new_tuple (NULL, 0);
+      GVariant *fallback = parameter->fallback != NULL ? g_variant_new_string (parameter->fallback) : g_variant_new_array (G_VARIANT_TYPE_VARIANT, NULL, 0);
       guint flags = CLUSTER_PROPERTY_RESTART | (parameter->is_required ? CLUSTER_PROPERTY_REQUIRED : 0);
       const char *choices = parameter->choices != NULL ? parameter->choices : "";
 
@@ -305,6 +305,8 @@ find_problems (GVariantBuilder *problems,
       report (problems, "Parameters", "%s", error->message);
       return;
     }
+  if (is_local && g_str_equal (identity->type, "storage-mon"))
+    report (problems, "Agent", _("agent '%s' reports only to Pacemaker, so a failed disk moves no group; use a resource of type physical-disk"), identity->text);
   check_parameters (problems, metadata, parameters);
   if (ocf_metadata_find_action (metadata, "validate-all") != NULL)
     ask_agent (problems, identity, parameters, is_local ? 10 : 0);

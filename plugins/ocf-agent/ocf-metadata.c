@@ -347,3 +347,30 @@ ocf_metadata_find_action (const OcfMetadata *metadata,
     }
   return NULL;
 }
+
+/**
+ * ocf_metadata_find_action_at_depth:
+ * @metadata: metadata
+ * @name: an action
+ * @depth: a check level
+ *
+ * An agent runs the next lower level in place of one that it lacks. Source: OCF resource agent API 1.1, "Check Levels".
+ *
+ * Returns: (transfer none) (nullable): the description for that level; without one, the first
+ */
+const OcfAction *
+ocf_metadata_find_action_at_depth (const OcfMetadata *metadata,
+                                   const char        *name,
+                                   guint              depth)
+{
+  const OcfAction *best = NULL;
+
+  for (guint i = 0; i < metadata->actions->len; i++)
+    {
+      const OcfAction *action = g_ptr_array_index (metadata->actions, i);
+
+      if (g_str_equal (action->name, name) && action->depth <= depth && (best == NULL || action->depth > best->depth))
+        best = action;
+    }
+  return best != NULL ? best : ocf_metadata_find_action (metadata, name);
+}

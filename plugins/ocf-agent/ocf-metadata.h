@@ -64,6 +64,9 @@ const OcfParameter *ocf_metadata_find_parameter (const OcfMetadata  *metadata,
                                                  const char         *name);
 const OcfAction    *ocf_metadata_find_action    (const OcfMetadata  *metadata,
                                                  const char         *name);
+const OcfAction    *ocf_metadata_find_action_at_depth (const OcfMetadata *metadata,
+                                                       const char        *name,
+                                                       guint              depth);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (OcfMetadata, ocf_metadata_unref)
 

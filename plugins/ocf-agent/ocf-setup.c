@@ -1,18 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
+#include "cluster-error.h"
 #include "ocf-catalog.h"
 #include "ocf-setup.h"
 
 /* Where neither the administrator nor the agent says how long an action may take; also the least that is believed of an agent */
 #define TIMEOUT_DEFAULT_MS 20000
+/* How often the checks of a running resource ask again an agent that has not described itself */
+#define METADATA_RETRY_US (5 * G_TIME_SPAN_MINUTE)
 
 /**
  * ocf_setup_read:
  * @resource: a resource
  * @error: %CLUSTER_ERROR_INVALID_ARGUMENT, %CLUSTER_ERROR_UNSUPPORTED: what is wrong with its properties
  *
- * Reads the properties and asks the agent to describe itself.
+ * Reads the properties and asks the agent to describe itself, unless that has failed before: a stop must not wait for it. See
+ * ocf_setup_retry_metadata().
  *
  * Returns: (transfer full): all that an action needs
  */
@@ -31,8 +37,33 @@ ocf_setup_read (ClusterResource  *resource,
   setup->instance = ocf_environment_build_instance (cluster_resource_get_name (resource), cluster_resource_get_id (resource));
   if (setup->identity == NULL || !ocf_environment_check_parameters (setup->parameters, error))
     return NULL;
-  setup->metadata = ocf_catalog_get (setup->identity, NULL);
+  setup->metadata = ocf_catalog_get_since (setup->identity, 0, NULL);
   return g_steal_pointer (&setup);
+}
+
+/**
+ * ocf_setup_retry_metadata:
+ * @setup: a setup without metadata
+ * @resource: its resource
+ * @is_recurring: it is for a check, which does not ask every time
+ *
+ * Asks the agent to describe itself again.
+ *
+ * Returns: whether it did, so that the next ocf_setup_read() has its metadata
+ */
+gboolean
+ocf_setup_retry_metadata (const OcfSetup  *setup,
+                          ClusterResource *resource,
+                          gboolean         is_recurring)
+{
+  g_autoptr(GError) error = NULL;
+  g_autoptr(OcfMetadata) metadata = ocf_catalog_get_since (setup->identity, g_get_monotonic_time () - (is_recurring ? METADATA_RETRY_US : 0), &error);
+
+  if (!is_recurring && g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
+                          _("meta-data: %s; its actions get %u ms unless StartTimeoutMs, StopTimeoutMs or MonitorTimeoutMs is set"), error->message,
+                          TIMEOUT_DEFAULT_MS);
+  return metadata != NULL;
 }
 
 /**
@@ -70,11 +101,12 @@ ocf_setup_get_timeout (const OcfSetup  *setup,
                        const char      *action)
 {
   guint timeout_ms = (guint) cluster_resource_get_integer (resource, property);
+  guint depth = (guint) cluster_resource_get_integer (resource, "MonitorDepth");
   const OcfAction *advice;
 
   if (timeout_ms != 0)
     return timeout_ms;
-  advice = setup->metadata != NULL ? ocf_metadata_find_action (setup->metadata, action) : NULL;
+  advice = setup->metadata != NULL ? ocf_metadata_find_action_at_depth (setup->metadata, action, depth) : NULL;
   return advice != NULL ? MAX (advice->timeout_ms, TIMEOUT_DEFAULT_MS) : TIMEOUT_DEFAULT_MS;
 }
 

@@ -36,6 +36,9 @@ typedef struct
 
 OcfSetup    *ocf_setup_read        (ClusterResource  *resource,
                                     GError          **error);
+gboolean     ocf_setup_retry_metadata (const OcfSetup  *setup,
+                                       ClusterResource *resource,
+                                       gboolean         is_recurring);
 gboolean     ocf_setup_is_current  (const OcfSetup   *setup,
                                     ClusterResource  *resource);
 guint        ocf_setup_get_timeout (const OcfSetup   *setup,

@@ -254,9 +254,25 @@ cs_entry_cancel (CsCall *call)
   cs_call_leave (call);
 }
 
+/* D-Bus has no maybe types and no empty structures. GDBus would drop such a reply, and the caller would wait in vain. */
+static gboolean
+check_is_sendable (GVariant  *output,
+                   GError   **error)
+{
+  g_autoptr(GDBusMessage) message = g_dbus_message_new_signal ("/", "org.cluster.Check", "Check");
+  g_autofree guchar *blob = NULL;
+  gsize size;
+
+  g_dbus_message_set_body (message, g_variant_new_tuple (&output, 1));
+  blob = g_dbus_message_to_blob (message, &size, G_DBUS_CAPABILITY_FLAGS_NONE, error);
+  return blob != NULL;
+}
+
 static void
 take_control_result (CsCall *call)
 {
+  g_autoptr(GError) problem = NULL;
+
   if (call->result == CLUSTER_RESOURCE_UNKNOWN_VERB)
     {
       g_clear_error (&call->error);
@@ -277,6 +293,9 @@ take_control_result (CsCall *call)
   else if (call->output != NULL && g_variant_get_size (call->output) > OUTPUT_MAX)
     g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module answered '%s' with %zu bytes; at most %d are carried"), call->verb,
                  g_variant_get_size (call->output), OUTPUT_MAX);
+  else if (call->output != NULL && !check_is_sendable (call->output, &problem))
+    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module answered '%s' with a value that D-Bus cannot carry: %s"), call->verb,
+                 problem->message);
   if (call->error != NULL)
     call->result = CLUSTER_RESOURCE_FAILED;
 }

@@ -367,6 +367,11 @@ mock_type_control (const char  *type_name,
       g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_FAILED, "no choices");
       return CLUSTER_RESOURCE_FAILED;
     }
+  if (g_str_equal (verb, "unsendable"))
+    {
+      *output = g_variant_new_parsed ("{'default': <()>}");
+      return CLUSTER_RESOURCE_DONE;
+    }
   if (!g_str_equal (verb, "choices"))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   g_variant_dict_init (&dict, NULL);

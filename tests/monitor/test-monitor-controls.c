@@ -33,6 +33,16 @@ static const struct
   { "release", "release" },
 };
 
+START_TEST (an_answer_that_dbus_cannot_carry)
+{
+  g_autoptr(GError) error = NULL;
+
+  monitor_fixture_start (fixture);
+  ck_assert_ptr_null (monitor_fixture_control (fixture, "mock", NULL, "unsendable", 20000, &error));
+  ck_assert_msg (strstr (error->message, "cannot carry") != NULL, "%s", error->message);
+}
+END_TEST
+
 /* Of entry points that are called while a resource is online because somebody asks. */
 START_TEST (a_control_of_a_resource_that_is_online)
 {
@@ -100,6 +110,7 @@ main (void)
 
   tcase_set_timeout (tcase, 60);
   tcase_add_checked_fixture (tcase, setup, teardown);
+  tcase_add_test (tcase, an_answer_that_dbus_cannot_carry);
   tcase_add_loop_test (tcase, a_control_of_a_resource_that_is_online, 0, 2 * G_N_ELEMENTS (asked));
   tcase_add_loop_test (tcase, an_end_that_goes_wrong, 0, G_N_ELEMENTS (ends));
   suite_add_tcase (suite, tcase);

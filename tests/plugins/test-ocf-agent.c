@@ -91,6 +91,67 @@ START_TEST (exit_codes)
 }
 END_TEST
 
+START_TEST (only_documented_codes_are_alive)
+{
+  static const struct
+  {
+    int basic, deep;
+    guint depth;
+    gboolean is_alive;
+  } cases[] = {
+    { 0, 1, 0, TRUE }, { 190, 1, 0, TRUE }, { 3, 0, 0, FALSE }, { 8, 0, 0, FALSE }, { 191, 0, 0, FALSE },
+    { 0, 3, 10, TRUE }, { 3, 3, 10, FALSE }, { 7, 3, 10, FALSE }, { 0, 1, 10, FALSE },
+  };
+
+  agent_fixture_make ("checks", "[ $1 = monitor ] || exit 0; [ $OCF_CHECK_LEVEL = 0 ] && exit $OCF_RESKEY_basic; exit $OCF_RESKEY_deep");
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr(ModuleHost) host = agent_fixture_open ("checks", "{'Agent': <'ocf:test:checks'>, 'Parameters': <{'basic': '%d', 'deep': '%d'}>,"
+                                                       " 'MonitorDepth': <uint32 %u>}", cases[i].basic, cases[i].deep, cases[i].depth);
+
+      ck_assert_msg (module_host_is_alive (host, NULL) == cases[i].is_alive, "case %zu", i);
+    }
+}
+END_TEST
+
+/* Its first meta-data fails; each action succeeds only with the time that the agent advises. */
+START_TEST (advised_timeouts_are_used)
+{
+  static const guint cases[][2] = { { 0, 30000 }, { 15, 45000 }, { 20, 60000 } };
+
+  agent_fixture_make ("advising", "[ $1 = start ] && exec test $OCF_RESKEY_CRM_meta_timeout = 120000\n"
+                      "[ $1 = monitor ] && exec test $OCF_RESKEY_CRM_meta_timeout = $OCF_RESKEY_expected\n"
+                      "[ -e $0.asked ] || { touch $0.asked; exit 1; }\n"
+                      "echo '<resource-agent name=\"advising\"><actions><action name=\"start\" timeout=\"120s\"/>"
+                      "<action name=\"monitor\" depth=\"20\" timeout=\"60s\"/><action name=\"monitor\" timeout=\"30s\"/>"
+                      "<action name=\"monitor\" depth=\"10\" timeout=\"45s\"/></actions></resource-agent>'");
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr(ModuleHost) host = agent_fixture_open ("advising", "{'Agent': <'ocf:test:advising'>, 'MonitorDepth': <uint32 %u>,"
+                                                       " 'Parameters': <{'expected': '%u'}>}", cases[i][0], cases[i][1]);
+
+      agent_fixture_bring_online (host);
+      ck_assert_msg (module_host_is_alive (host, NULL), "depth %u", cases[i][0]);
+    }
+}
+END_TEST
+
+START_TEST (lost_connectivity_is_a_failure)
+{
+  g_autoptr(ModuleHost) host = agent_fixture_open ("link", "{'Agent': <'ocf:test:ethmonitor'>, 'Parameters': <{'interface': 'eth7'}>}");
+  g_autofree char *folder = g_build_filename (module_host_get_run_dir (host), "node-attributes", "node1", NULL);
+  g_autofree char *parent = g_path_get_dirname (folder);
+
+  agent_fixture_make ("ethmonitor", "case $1 in start) attrd_updater -n ethmonitor-eth7 -v 1;; monitor) attrd_updater -n ethmonitor-eth7 -v 0;;\n"
+                      "stop) attrd_updater -D -n ethmonitor-eth7;; esac");
+  agent_fixture_bring_online (host);
+  agent_fixture_assert_dead (host, "ethmonitor-eth7=0");
+  agent_fixture_take_offline (host);
+  ck_assert_int_eq (rmdir (folder), 0);
+  rmdir (parent);
+}
+END_TEST
+
 START_TEST (the_environment)
 {
   g_autofree char *out = g_build_filename (agent_fixture_directory, "out", NULL);
@@ -389,6 +450,9 @@ main (void)
   tcase_add_test (tests, conformance);
   tcase_add_test (tests, any_name_and_value);
   tcase_add_test (tests, exit_codes);
+  tcase_add_test (tests, only_documented_codes_are_alive);
+  tcase_add_test (tests, advised_timeouts_are_used);
+  tcase_add_test (tests, lost_connectivity_is_a_failure);
   tcase_add_test (tests, the_environment);
   tcase_add_test (tests, a_monitor_follows_the_properties);
   tcase_add_test (tests, a_monitor_may_print_much);

@@ -5,6 +5,8 @@ tools=$1
 CLUSTER_RUN_DIR=$(mktemp -d)
 trap 'rm -rf "$CLUSTER_RUN_DIR"' EXIT
 export CLUSTER_RUN_DIR CLUSTER_NODE=node1 OCF_RESOURCE_INSTANCE=db
+# No Cluster Service answers here.
+export DBUS_SYSTEM_BUS_ADDRESS="unix:path=$CLUSTER_RUN_DIR/no-bus"
 failures=0
 
 # expect CODE OUTPUT TOOL ARGUMENTS…
@@ -32,10 +34,12 @@ expect 64 '' crm_attribute -G
 expect 64 '' crm_attribute --no-such-option
 
 expect 0 '' attrd_updater -n pingd -v 100 -d 5s -q
-expect 0 'name="pingd" host="node1" value="100"' attrd_updater --name pingd --query -A
+expect 0 'name="pingd" host="node1" value="100"' attrd_updater --name pingd --query
 expect 0 '' attrd_updater -n pingd -U 200 -p
 expect 0 'name="pingd" host="node1" value="200"' attrd_updater -n pingd -Q -N node1
-expect 105 '' attrd_updater -n pingd -Q -N node2
+expect 3 '' attrd_updater -n pingd -Q -N node2
+expect 3 '' attrd_updater -n pingd -Q -A
+expect 3 '' crm_attribute -n pingd -G -N node2 -d 0
 expect 0 '' attrd_updater -D -n pingd
 expect 105 '' attrd_updater -n pingd -Q
 
@@ -49,10 +53,10 @@ expect 0 '' crm_master -D
 expect 105 '' crm_attribute -p -G -q
 
 expect 0 node1 crm_node -n
-expect 0 '1 node1 member' crm_node -l
-expect 0 node1 crm_node -p
+expect 3 '' crm_node -l
+expect 3 '' crm_node -p
 expect 0 1 crm_node -q
-expect 0 1 crm_node -i
+expect 3 '' crm_node -i
 
 # What cannot be known or kept here fails, and nothing is printed that an agent could take for an answer.
 expect 3 '' crm_attribute -l forever -n data-status -v LATEST

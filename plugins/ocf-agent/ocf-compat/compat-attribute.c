@@ -11,19 +11,20 @@
  * as node attributes of lifetime `reboot` are. */
 
 static char *
-build_folder (const char *node)
+build_folder (const char *run_dir,
+              const char *node)
 {
-  const char *run_dir = g_getenv ("CLUSTER_RUN_DIR");
-  g_autofree char *escaped = node != NULL ? g_uri_escape_string (node, NULL, FALSE) : NULL;
+  g_autofree char *escaped = g_uri_escape_string (node, NULL, FALSE);
 
   return g_build_filename (run_dir != NULL && *run_dir != '\0' ? run_dir : CLUSTER_RUN_DIR, "node-attributes", escaped, NULL);
 }
 
 static char *
-build_path (const char *node,
+build_path (const char *run_dir,
+            const char *node,
             const char *name)
 {
-  g_autofree char *folder = build_folder (node);
+  g_autofree char *folder = build_folder (run_dir, node);
   g_autofree char *escaped = g_uri_escape_string (name, NULL, FALSE);
   /* '.' is not escaped, and a name such as '..' must stay in its folder. */
   g_autofree char *file = g_strconcat ("=", escaped, NULL);
@@ -33,6 +34,7 @@ build_path (const char *node,
 
 /**
  * compat_attribute_set:
+ * @run_dir: (nullable): the run directory
  * @node: a node's name
  * @name: the attribute
  * @value: (nullable): its value; %NULL: it is removed
@@ -41,13 +43,14 @@ build_path (const char *node,
  * Returns: whether it is so now
  */
 gboolean
-compat_attribute_set (const char  *node,
+compat_attribute_set (const char  *run_dir,
+                      const char  *node,
                       const char  *name,
                       const char  *value,
                       GError     **error)
 {
-  g_autofree char *folder = build_folder (node);
-  g_autofree char *path = build_path (node, name);
+  g_autofree char *folder = build_folder (run_dir, node);
+  g_autofree char *path = build_path (run_dir, node, name);
 
   if (value == NULL)
     {
@@ -62,35 +65,19 @@ compat_attribute_set (const char  *node,
 
 /**
  * compat_attribute_get:
+ * @run_dir: (nullable): the run directory
  * @node: a node's name
  * @name: the attribute
  *
  * Returns: (transfer full) (nullable): its value; %NULL when it is not set
  */
 char *
-compat_attribute_get (const char *node,
+compat_attribute_get (const char *run_dir,
+                      const char *node,
                       const char *name)
 {
-  g_autofree char *path = build_path (node, name);
+  g_autofree char *path = build_path (run_dir, node, name);
   char *value = NULL;
 
   return g_file_get_contents (path, &value, NULL, NULL) ? value : NULL;
-}
-
-/**
- * compat_attribute_list_nodes:
- *
- * Returns: (transfer full) (element-type utf8): the nodes that have attributes here
- */
-GPtrArray *
-compat_attribute_list_nodes (void)
-{
-  GPtrArray *nodes = g_ptr_array_new_with_free_func (g_free);
-  g_autofree char *path = build_folder (NULL);
-  g_autoptr(GDir) folder = g_dir_open (path, 0, NULL);
-  const char *name;
-
-  while (folder != NULL && (name = g_dir_read_name (folder)) != NULL)
-    g_ptr_array_add (nodes, g_uri_unescape_string (name, NULL));
-  return nodes;
 }

@@ -5,12 +5,13 @@
 
 G_BEGIN_DECLS
 
-gboolean   compat_attribute_set     (const char  *node,
-                                     const char  *name,
-                                     const char  *value,
-                                     GError     **error);
-char      *compat_attribute_get     (const char  *node,
-                                     const char  *name);
-GPtrArray *compat_attribute_list_nodes (void);
+gboolean compat_attribute_set (const char  *run_dir,
+                               const char  *node,
+                               const char  *name,
+                               const char  *value,
+                               GError     **error);
+char    *compat_attribute_get (const char  *run_dir,
+                               const char  *node,
+                               const char  *name);
 
 G_END_DECLS

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "compat-attribute.h"
+#include "compat-nodes.h"
 
 /* Stands in for the tools of Pacemaker that resource agents call, under the name it is called by. What a cluster of this version can answer it
  * answers in the tools' own words; the rest fails and says so: an agent must not believe something that is not so.
@@ -57,6 +58,18 @@ refuse (const Request *request,
   return EXIT_UNIMPLEMENTED;
 }
 
+/* Returns: (transfer full) (nullable): as compat_nodes_list(); the error is printed */
+static GPtrArray *
+list_nodes (const Request *request)
+{
+  g_autoptr(GError) error = NULL;
+  GPtrArray *nodes = compat_nodes_list (get_own_node (), &error);
+
+  if (nodes == NULL)
+    fprintf (stderr, _("%s: the nodes of the cluster are unknown: %s\n"), request->tool, error->message);
+  return nodes;
+}
+
 /* Only what lasts until the next boot, on this node */
 static gboolean
 is_kept (const Request *request)
@@ -84,7 +97,7 @@ static int
 query_node (const Request *request,
             const char    *node)
 {
-  g_autofree char *value = is_kept (request) ? compat_attribute_get (node, request->name) : NULL;
+  g_autofree char *value = is_kept (request) ? compat_attribute_get (g_getenv ("CLUSTER_RUN_DIR"), node, request->name) : NULL;
 
   if (value != NULL)
     return print_value (request, node, value);
@@ -96,18 +109,13 @@ query_node (const Request *request,
 static int
 query (const Request *request)
 {
-  g_autoptr(GPtrArray) nodes = NULL;
-  int result = EXIT_NO_SUCH;
+  g_autoptr(GPtrArray) nodes = request->is_all_nodes ? list_nodes (request) : NULL;
+  int result;
 
-  if (request->is_all_nodes)
-    {
-      nodes = compat_attribute_list_nodes ();
-      for (guint i = 0; i < nodes->len; i++)
-        if (query_node (request, g_ptr_array_index (nodes, i)) == EXIT_OK)
-          result = EXIT_OK;
-    }
-  else
-    result = query_node (request, request->node);
+  /* Each node keeps its own attributes, so "not set" could be wrong for another one. */
+  if (request->is_all_nodes ? nodes == NULL || nodes->len > 1 : !g_str_equal (request->node, get_own_node ()))
+    return refuse (request, _("an attribute of another node"));
+  result = query_node (request, get_own_node ());
   if (result != EXIT_OK && !request->is_quiet)
     fprintf (stderr, _("%s: attribute '%s' is not set\n"), request->tool, request->name);
   return result;
@@ -122,7 +130,7 @@ change (const Request *request)
     return refuse (request, _("an attribute that outlives the next boot"));
   if (!g_str_equal (request->node, get_own_node ()))
     return refuse (request, _("an attribute of another node"));
-  if (compat_attribute_set (request->node, request->name, request->is_delete ? NULL : request->value, &error))
+  if (compat_attribute_set (g_getenv ("CLUSTER_RUN_DIR"), request->node, request->name, request->is_delete ? NULL : request->value, &error))
     return EXIT_OK;
   fprintf (stderr, "%s: %s\n", request->tool, error->message);
   return EXIT_ERROR;
@@ -277,6 +285,35 @@ run_attrd_updater (Request  *request,
   return run_attribute_tool (request);
 }
 
+/* @option: `l`: all nodes; `p`: the names of the members; `i`: the id of this node */
+static int
+print_nodes (const Request *request,
+             int            option)
+{
+  g_autoptr(GPtrArray) nodes = list_nodes (request);
+  const char *separator = "";
+
+  if (nodes == NULL)
+    return EXIT_UNIMPLEMENTED;
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      const CompatNode *node = nodes->pdata[i];
+
+      if (option == 'l')
+        printf ("%" G_GUINT64_FORMAT " %s %s\n", node->id, node->name, node->is_member ? "member" : "lost");
+      else if (option == 'i' && node->is_local)
+        printf ("%" G_GUINT64_FORMAT "\n", node->id);
+      else if (option == 'p' && node->is_member)
+        {
+          printf ("%s%s", separator, node->name);
+          separator = " ";
+        }
+    }
+  if (option == 'p')
+    putchar ('\n');
+  return EXIT_OK;
+}
+
 static int
 run_crm_node (Request  *request,
               int       argc,
@@ -286,20 +323,22 @@ run_crm_node (Request  *request,
     { "name", no_argument, NULL, 'n' },    { "list", no_argument, NULL, 'l' },    { "partition", no_argument, NULL, 'p' },
     { "cluster-id", no_argument, NULL, 'i' }, { "quorum", no_argument, NULL, 'q' }, { NULL },
   };
-  int option = getopt_long (argc, argv, "nlpiq", options, NULL);
   const char *node = get_own_node ();
+  int option = -1;
 
+  /* The last one counts, as in `crm_node -l -p`. */
+  for (int next; option != '?' && (next = getopt_long (argc, argv, "nlpiq", options, NULL)) != -1;)
+    option = next;
   switch (option)
     {
     case 'n':
-    case 'p':
       printf ("%s\n", node);
       return EXIT_OK;
-    case 'l':
-      printf ("1 %s member\n", node);
-      return EXIT_OK;
-    /* A resource is only started where there is quorum. */
     case 'i':
+    case 'l':
+    case 'p':
+      return print_nodes (request, option);
+    /* A resource is only started where there is quorum. */
     case 'q':
       printf ("1\n");
       return EXIT_OK;
