@@ -24,6 +24,7 @@ places = configuration_data({
 foreach file, folder : {
   'clusterd.service': systemdunitdir,
   'cluster-resource-monitor@.service': systemdunitdir,
+  'cluster-mount-order@.target': systemdunitdir,
   'cluster-fence.socket': systemdunitdir,
   'cluster-fence@.service': systemdunitdir,
   'cluster-setup.service': systemdunitdir,

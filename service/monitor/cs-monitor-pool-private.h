@@ -5,6 +5,7 @@
 #include "cs-monitor-listener.h"
 #include "cs-monitor-pool.h"
 #include "cs-monitor.h"
+#include "cs-mount-guard.h"
 #include "cs-type-catalog.h"
 
 G_BEGIN_DECLS
@@ -62,6 +63,7 @@ struct _CsMonitorPool
   CsTypeCatalog      *catalog;          /* (owned) */
   CsMonitorListener  *listener;         /* (owned) (nullable) */
   CsActiveRecord     *active;           /* (owned) (nullable): once it is started */
+  CsMountGuard       *mount_guard;      /* (owned) (nullable): under systemd */
   GPtrArray          *members;          /* (owned): CsPoolMember */
   GHashTable         *routes;           /* (owned): id → CsPoolRoute */
   GHashTable         *isolated;         /* (owned): ids of resources that took a monitor down: they get one of their own */

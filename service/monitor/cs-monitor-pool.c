@@ -38,6 +38,7 @@ cs_monitor_pool_dispose (GObject *object)
   g_clear_pointer (&self->listener, cs_monitor_listener_free);
   g_hash_table_remove_all (self->routes);
   g_ptr_array_set_size (self->members, 0);
+  g_clear_pointer (&self->mount_guard, cs_mount_guard_free);
   G_OBJECT_CLASS (cs_monitor_pool_parent_class)->dispose (object);
 }
 
@@ -279,6 +280,7 @@ cs_monitor_pool_new (const char *run_dir,
   self->type_dir = g_canonicalize_filename (resource_type_dir, NULL);
   self->program = g_build_filename (CLUSTER_LIBEXEC_DIR, "cluster-resource-monitor", NULL);
   self->use_systemd = use_systemd;
+  self->mount_guard = use_systemd ? cs_mount_guard_new () : NULL;
   self->catalog = cs_type_catalog_new (self->type_dir, self->run_dir);
   return self;
 }

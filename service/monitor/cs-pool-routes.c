@@ -50,6 +50,8 @@ cs_pool_route_set_state (CsPoolRoute     *route,
 {
   gboolean was_active = is_active (route->state);
 
+  if (state != route->state && (state == CS_RESOURCE_ONLINE || !is_active (state)) && route->member->pool->mount_guard != NULL)
+    cs_mount_guard_update (route->member->pool->mount_guard);
   route->state = state;
   if (route->run != 0 && (state == CS_RESOURCE_ONLINE || state == CS_RESOURCE_OFFLINE))
     cs_active_record_adopt (route->member->pool->active, route->id);

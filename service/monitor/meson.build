@@ -26,6 +26,8 @@ monitor_lib = static_library('cluster-monitor', files(
     'cs-monitor-unit.c',
     'cs-monitor.c',
     'cs-monitors.c',
+    'cs-mount-guard.c',
+    'cs-network-mounts.c',
     'cs-pool-again.c',
     'cs-pool-orders.c',
     'cs-pool-probe.c',

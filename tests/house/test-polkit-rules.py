@@ -37,6 +37,8 @@ QUESTIONS = [
     ("cluster", UNIT, {"unit": "cluster-resource-monitor@12.service", "verb": "reset-failed"}, True),
     ("cluster", UNIT, {"unit": "cluster-resource-monitor@12.service", "verb": "set-property"}, False),
     ("cluster", UNIT, {"unit": "cluster-resource-monitor@1.service.evil.service", "verb": "start"}, False),
+    ("cluster", UNIT, {"unit": "cluster-mount-order@srv-db.target", "verb": "start"}, True),
+    ("cluster", UNIT, {"unit": "cluster-mount-order@srv-db.service", "verb": "start"}, False),
     ("cluster", UNIT, {"unit": "ssh.service", "verb": "stop"}, False),
     ("cluster", UNIT, {}, False),
     ("cluster", "org.cluster.operate", {}, False),

@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include <glib.h>
+
+G_BEGIN_DECLS
+
+GHashTable *cs_network_mounts_find (const char *mountinfo, const char *utab, const char *fstab);
+
+G_END_DECLS
