@@ -19,6 +19,8 @@ typedef struct
   void (*suspect) (ClusterResource *resource, const char *message, gboolean certain);
   void (*quorum_lost) (ClusterResource *resource, const char *message);
   void (*set_status) (ClusterResource *resource, const char *name, GVariant *value);
+  /* (nullable): whether other nodes may start the resource soon, so that terminate must not wait for a clean stop */
+  gboolean (*is_urgent) (ClusterResource *resource);
 } ClusterResourceHost;
 
 struct _ClusterResource

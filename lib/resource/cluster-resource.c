@@ -224,6 +224,7 @@ cluster_resource_log (ClusterResource *resource,
  * @format: printf() format of what is going on, for people
  *
  * Shows that a pending online or offline makes progress. PendingTimeout starts anew only when @checkpoint is greater than the last one.
+ * A @terminate that takes a while after a failure may report too: the resource is then shown as offline-pending until it returns.
  *
  * Returns: %FALSE when the module shall stop what it is doing (the resource is being terminated or the operation was cancelled)
  */

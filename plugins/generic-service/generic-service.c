@@ -2,29 +2,34 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <signal.h>
 
 #include "cluster-error.h"
 #include "service-bus.h"
 #include "service-choices.h"
-#include "service-order.h"
+#include "service-launch.h"
+#include "service-member.h"
 #include "service-probe.h"
 #include "service-start.h"
+#include "service-stop.h"
 #include "service-unit.h"
 
-/* A job ends by the limits in its unit file; the cluster's own limit is PendingTimeout. */
-#define JOB_LIMIT_MS (24u * 3600 * 1000)
-#define TERMINATE_LIMIT_MS 15000
+#define TERMINATE_LIMIT_US (15 * G_TIME_SPAN_SECOND)
+/* One call of terminate waits this long for a clean stop, well within DeadlockTimeoutMs; the next call goes on waiting. */
+#define GRACE_SLICE_US (120 * G_TIME_SPAN_SECOND)
 
 typedef struct
 {
   GMutex lock;
-  ServiceWatch *watch; /* (nullable) (owned): guarded by @lock */
+  ServiceWatch *watch; /* (nullable) (owned): guarded by @lock, as what follows */
+  GPtrArray *vital;    /* (nullable) (owned): ServiceMember: the units that @watch is for */
+  gint64 grace_until;  /* until when a clean stop may take, monotonic microseconds; 0: none has begun */
+  int is_unknown;      /* (atomic): systemd did not answer the last check */
 } Service;
 
 static void
 set_watch (ClusterResource *resource,
-           ServiceWatch    *watch)
+           ServiceWatch    *watch,
+           GPtrArray       *vital)
 {
   Service *service = cluster_resource_get_instance (resource);
   ServiceWatch *old;
@@ -32,21 +37,46 @@ set_watch (ClusterResource *resource,
   g_mutex_lock (&service->lock);
   old = service->watch;
   service->watch = watch;
+  g_clear_pointer (&service->vital, g_ptr_array_unref);
+  service->vital = vital != NULL ? g_ptr_array_ref (vital) : NULL;
   g_mutex_unlock (&service->lock);
   if (old != NULL)
     service_watch_free (old);
 }
 
-static gboolean
-is_watched (ClusterResource *resource)
+/* Returns: (transfer full) (nullable): the units that must stay active; %NULL unless the resource is online */
+static GPtrArray *
+ref_vital (ClusterResource *resource)
 {
   Service *service = cluster_resource_get_instance (resource);
-  gboolean has_watch;
+  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
 
-  g_mutex_lock (&service->lock);
-  has_watch = service->watch != NULL;
-  g_mutex_unlock (&service->lock);
-  return has_watch;
+  return service->vital != NULL ? g_ptr_array_ref (service->vital) : NULL;
+}
+
+static gint64
+get_grace (ClusterResource *resource)
+{
+  Service *service = cluster_resource_get_instance (resource);
+  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
+
+  return service->grace_until;
+}
+
+static void
+set_grace (ClusterResource *resource,
+           gint64           until)
+{
+  Service *service = cluster_resource_get_instance (resource);
+  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
+
+  service->grace_until = until;
+}
+
+static void
+begin_grace (ClusterResource *resource)
+{
+  set_grace (resource, g_get_monotonic_time () + cluster_resource_get_pending_timeout_ms (resource) * G_TIME_SPAN_MILLISECOND);
 }
 
 static gpointer
@@ -64,7 +94,7 @@ service_close (ClusterResource *resource)
 {
   Service *service = cluster_resource_get_instance (resource);
 
-  set_watch (resource, NULL);
+  set_watch (resource, NULL, NULL);
   g_mutex_clear (&service->lock);
   g_free (service);
 }
@@ -79,99 +109,96 @@ get_unit (ClusterResource  *resource,
 }
 
 static gboolean
-state_cb (const char *state,
+state_cb (const char *path,
+          const char *state,
           gpointer    user_data)
 {
   ClusterResource *resource = user_data;
-  g_autofree char *unit = get_unit (resource, NULL);
+  g_autoptr(GPtrArray) vital = ref_vital (resource);
 
-  if (*state == '\0')
+  if (path == NULL)
     cluster_resource_suspect (resource, _("systemd was started anew"));
-  else
-    cluster_resource_signal_failure (resource, _("'%s' is %s; 'journalctl -u %s' has what it printed"), unit, state, unit);
+  for (guint i = 0; vital != NULL && i < vital->len; i++)
+    {
+      const ServiceMember *member = vital->pdata[i];
+
+      if (g_strcmp0 (member->path, path) == 0)
+        cluster_resource_signal_failure (resource, _("'%s' is %s; 'journalctl -u %s' has what it printed"), member->name, state, member->name);
+    }
   return G_SOURCE_CONTINUE;
 }
 
 static void
-watch_unit (ClusterResource *resource,
-            const char      *path)
+watch_units (ClusterResource *resource,
+             GPtrArray       *vital)
 {
-  ServiceWatch *watch = service_watch_new (path);
-  GSource *source = service_watch_get_source (watch);
+  g_autofree const char **paths = g_new0 (const char *, vital->len + 1);
+  ServiceWatch *watch;
+  GSource *source;
 
+  for (guint i = 0; i < vital->len; i++)
+    paths[i] = ((ServiceMember *) vital->pdata[i])->path;
+  watch = service_watch_new (paths);
+  source = service_watch_get_source (watch);
   g_source_set_callback (source, G_SOURCE_FUNC (state_cb), resource, NULL);
-  set_watch (resource, watch);
+  set_watch (resource, watch, vital);
   cluster_resource_add_source (resource, source);
 }
 
-/* Why a unit is not active, in systemd's words */
-static void
-set_inactive_error (GError     **error,
-                    const char  *unit,
-                    const char  *path,
-                    const char  *what)
+/* @error: %CLUSTER_ERROR_FAILED if a unit is known not to be active; with any other error its state is unknown */
+static gboolean
+check_units (GPtrArray  *units,
+             GError    **error)
 {
-  g_autofree char *result = service_unit_get_property (path, "org.freedesktop.systemd1.Service", "Result", NULL);
+  for (guint i = 0; i < units->len; i++)
+    {
+      const ServiceMember *member = units->pdata[i];
+      g_autofree char *state = NULL, *text = NULL;
 
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' %s (%s); 'journalctl -u %s' has what it printed"), unit, what,
-               result != NULL ? result : "", unit);
+      if (service_unit_is_active (member->path, &state, error))
+        continue;
+      if (state != NULL)
+        {
+          text = g_strdup_printf (_("is %s"), state);
+          service_unit_set_inactive_error (error, member->name, member->path, text);
+        }
+      return FALSE;
+    }
+  return TRUE;
 }
 
-/* Forgets how often the unit failed, or systemd may refuse to start it so soon. It is started also when this fails. */
-static void
-forget_failures (const char *unit)
+/* While systemd does not answer, online and offline keep trying until PendingTimeoutMs cancels them. */
+static gboolean
+should_try_again (ClusterResource  *resource,
+                  GError          **problem)
 {
-  GVariant *reply = service_bus_call (NULL, NULL, "ResetFailedUnit", g_variant_new ("(s)", unit), NULL, NULL);
-
-  g_clear_pointer (&reply, g_variant_unref);
-}
-
-/*
- * A unit that runs already has not seen what comes before it in the group: it would serve what lies under a file system that is mounted now, or listen
- * without the address. It is started anew, unless a probe has found that it can be adopted, or the cluster started it and only its resource monitor has ended since.
- */
-static const char *
-choose_method (ClusterResource *resource,
-               const char      *unit,
-               const char      *path)
-{
-  g_autofree char *state = NULL;
-
-  if (!service_unit_is_active (path, &state, NULL))
-    {
-      if (g_strcmp0 (state, "failed") == 0)
-        forget_failures (unit);
-      return "StartUnit";
-    }
-  if (cluster_resource_was_found (resource))
-    return "StartUnit";
-  if (service_start_is_known (resource, path))
-    {
-      cluster_resource_log (resource, G_LOG_LEVEL_INFO, _("'%s' has run on without a resource monitor, and is taken over"), unit);
-      return "StartUnit";
-    }
-  cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("'%s' was running already and is restarted; only the cluster should start it"), unit);
-  return "RestartUnit";
+  if (!g_error_matches (*problem, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT) || cluster_resource_is_cancelled (resource))
+    return FALSE;
+  cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s", (*problem)->message);
+  g_clear_error (problem);
+  return TRUE;
 }
 
 static gboolean
-start_unit (ClusterResource  *resource,
+try_online (ClusterResource  *resource,
             const char       *unit,
-            const char       *path,
+            gboolean         *is_started,
             GError          **error)
 {
-  g_autofree char *result = NULL;
-  g_autofree char *text = NULL;
+  g_autofree char *path = service_unit_find (unit, error);
+  g_autoptr(GPtrArray) vital = NULL;
 
-  result = service_bus_run_job (choose_method (resource, unit, path), unit, JOB_LIMIT_MS, cluster_resource_get_cancellable (resource), error);
-  if (result == NULL)
+  if (path == NULL)
     return FALSE;
-  if (!g_str_equal (result, "done"))
-    {
-      text = g_strdup_printf (_("was not started: %s"), result);
-      set_inactive_error (error, unit, path, text);
-      return FALSE;
-    }
+  cluster_resource_report (resource, 1, _("systemd starts '%s'"), unit);
+  vital = service_launch (resource, unit, is_started, error);
+  if (vital == NULL)
+    return FALSE;
+  watch_units (resource, vital);
+  /* The watch sees what happens from now on; this, what happened before. */
+  if (!check_units (vital, error))
+    return FALSE;
+  service_start_note (resource, path);
   return TRUE;
 }
 
@@ -179,128 +206,154 @@ static ClusterResourceResult
 service_online (ClusterResource  *resource,
                 GError          **error)
 {
+  Service *service = cluster_resource_get_instance (resource);
   g_autofree char *unit = get_unit (resource, error);
-  g_autofree char *path = NULL;
-  g_autofree char *state = NULL;
-  g_autofree char *text = NULL;
-  g_autoptr(GError) problem = NULL;
+  ClusterResourceResult result = CLUSTER_RESOURCE_FAILED;
+  gboolean is_started = FALSE;
+  GError *problem = NULL;
 
   if (unit == NULL)
     return CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
-  path = service_unit_find (unit, &problem);
-  if (path == NULL)
-    {
-      gboolean is_impossible = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND)
-                               || g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY);
-
-      g_propagate_error (error, g_steal_pointer (&problem));
-      return is_impossible ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
-    }
-  cluster_resource_report (resource, 1, _("systemd starts '%s'"), unit);
-  if (!start_unit (resource, unit, path, error))
-    return CLUSTER_RESOURCE_FAILED;
-  watch_unit (resource, path);
-  /* The watch sees what happens from now on; this, what happened before. */
-  if (service_unit_is_active (path, &state, error))
-    {
-      service_start_note (resource, path);
-      service_order_before_cluster (path);
+  set_grace (resource, 0);
+  g_atomic_int_set (&service->is_unknown, FALSE);
+  do
+    if (try_online (resource, unit, &is_started, &problem))
       return CLUSTER_RESOURCE_DONE;
-    }
-  if (state != NULL)
-    {
-      text = g_strdup_printf (_("was started and is %s now"), state);
-      set_inactive_error (error, unit, path, text);
-    }
-  return CLUSTER_RESOURCE_FAILED;
-}
-
-/* Whether it neither runs nor can be started: systemd refuses to stop such a unit. */
-static gboolean
-is_absent (const char *unit)
-{
-  g_autofree char *path = service_unit_load (unit, NULL);
-  g_autofree char *load = path != NULL ? service_unit_get_property (path, NULL, "LoadState", NULL) : NULL;
-  g_autofree char *state = NULL;
-
-  if (load == NULL || g_str_equal (load, "loaded"))
-    return FALSE;
-  state = service_unit_get_property (path, NULL, "ActiveState", NULL);
-  return g_strcmp0 (state, "inactive") == 0 || g_strcmp0 (state, "failed") == 0;
+  while (should_try_again (resource, &problem));
+  if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND) || g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY))
+    result = CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
+  else if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT))
+    result = CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
+  g_propagate_error (error, problem);
+  return result;
 }
 
 static ClusterResourceResult
 service_offline (ClusterResource  *resource,
                  GError          **error)
 {
+  const ServiceLimit limit = { .cancellable = cluster_resource_get_cancellable (resource) };
   g_autofree char *unit = get_unit (resource, NULL);
-  g_autofree char *result = NULL;
+  GError *problem = NULL;
 
-  set_watch (resource, NULL);
+  set_watch (resource, NULL, NULL);
   service_start_forget (resource);
+  begin_grace (resource);
   /* With a name that cannot be one it was never online. */
-  if (unit == NULL)
-    return CLUSTER_RESOURCE_DONE;
-  if (is_absent (unit))
-    return CLUSTER_RESOURCE_DONE;
-  result = service_bus_run_job ("StopUnit", unit, JOB_LIMIT_MS, cluster_resource_get_cancellable (resource), error);
-  if (result == NULL)
-    return CLUSTER_RESOURCE_FAILED;
-  if (g_str_equal (result, "done"))
-    return CLUSTER_RESOURCE_DONE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' was not stopped: %s; 'systemctl status %s' says more"), unit, result, unit);
-  return CLUSTER_RESOURCE_FAILED;
+  while (unit != NULL && !service_stop_cleanly (resource, unit, &limit, &problem))
+    if (!should_try_again (resource, &problem))
+      {
+        g_propagate_error (error, problem);
+        return CLUSTER_RESOURCE_FAILED;
+      }
+  set_grace (resource, 0);
+  return CLUSTER_RESOURCE_DONE;
 }
 
-/* Killed first, so that the stop has nothing to wait for. A unit runs on while systemd does not answer. */
+/* A clean stop that has begun, ours or anyone's, may take PendingTimeoutMs, unless the node loses its lease. Otherwise the processes are killed. */
+static gboolean
+terminate_unit (ClusterResource  *resource,
+                const char       *unit,
+                GError          **error)
+{
+  ServiceLimit grace = { .resource = resource }, limit = { .resource = resource };
+  g_autoptr(GError) problem = NULL;
+
+  if (get_grace (resource) == 0 && service_stop_is_under_way (resource, unit, &problem))
+    begin_grace (resource);
+  if (service_bus_is_unanswered (problem))
+    {
+      g_propagate_error (error, g_steal_pointer (&problem));
+      return FALSE;
+    }
+  g_clear_error (&problem);
+  grace.deadline = get_grace (resource);
+  if (grace.deadline != 0 && service_limit_check (&grace, unit, NULL))
+    {
+      cluster_resource_report (resource, 1, _("systemd is stopping '%s'"), unit);
+      limit.deadline = MIN (grace.deadline, g_get_monotonic_time () + GRACE_SLICE_US);
+      if (service_stop_cleanly (resource, unit, &limit, &problem))
+        return TRUE;
+      if (service_bus_is_unanswered (problem) && service_limit_check (&grace, unit, NULL))
+        {
+          g_propagate_error (error, g_steal_pointer (&problem));
+          return FALSE;
+        }
+    }
+  /* The next call must not take the stop job that follows the kill for a clean stop. */
+  set_grace (resource, g_get_monotonic_time ());
+  limit = (ServiceLimit) { .deadline = g_get_monotonic_time () + TERMINATE_LIMIT_US };
+  return service_stop_by_force (resource, unit, &limit, error);
+}
+
+/* A unit runs on while systemd does not answer. */
 static void
 service_terminate (ClusterResource *resource)
 {
   g_autofree char *unit = get_unit (resource, NULL);
-  g_autofree char *path = NULL;
-  g_autofree char *result = NULL;
-  g_autoptr(GVariant) killed = NULL;
   g_autoptr(GError) error = NULL;
 
-  set_watch (resource, NULL);
+  set_watch (resource, NULL, NULL);
   service_start_forget (resource);
-  if (unit == NULL)
-    return;
-  path = service_unit_load (unit, &error);
-  if (path != NULL && !is_absent (unit))
-    {
-      killed = service_bus_call (NULL, NULL, "KillUnit", g_variant_new ("(ssi)", unit, "all", SIGKILL), NULL, NULL);
-      result = service_bus_run_job ("StopUnit", unit, TERMINATE_LIMIT_MS, NULL, &error);
-    }
-  if (error == NULL || (path != NULL && is_absent (unit)))
-    return;
-  if (cluster_resource_was_started (resource))
+  if (unit == NULL || terminate_unit (resource, unit, &error))
+    set_grace (resource, 0);
+  else if (cluster_resource_was_started (resource) || (error->domain == CLUSTER_ERROR && error->code != CLUSTER_ERROR_NOT_READY))
     cluster_resource_signal_remains (resource, "%s", error->message);
   else
     cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, "%s", error->message);
 }
 
+/* @problem: (nullable): why systemd did not answer a check */
+static void
+set_unknown (ClusterResource *resource,
+             const GError    *problem)
+{
+  Service *service = cluster_resource_get_instance (resource);
+
+  if (!g_atomic_int_compare_and_exchange (&service->is_unknown, problem == NULL, problem != NULL))
+    return;
+  cluster_resource_set_status (resource, "Unknown", problem != NULL ? g_variant_new_string (problem->message) : NULL);
+  if (problem != NULL)
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the unit's state is unknown, so it is left running: %s"), problem->message);
+}
+
+static GPtrArray *
+read_own_unit (ClusterResource  *resource,
+               GError          **error)
+{
+  g_autofree char *unit = get_unit (resource, error);
+  ServiceMember *member = unit != NULL ? service_member_read (unit, error) : NULL;
+  GPtrArray *units;
+
+  if (member == NULL)
+    return NULL;
+  units = g_ptr_array_new_with_free_func (service_member_unref);
+  g_ptr_array_add (units, member);
+  return units;
+}
+
+/* Only systemd's word that a unit is not active is a failure. An error is not. */
 static gboolean
 service_is_alive (ClusterResource  *resource,
                   GError          **error)
 {
-  g_autofree char *unit = get_unit (resource, error);
-  g_autofree char *path = unit != NULL ? service_unit_load (unit, error) : NULL;
-  g_autofree char *state = NULL;
-  g_autofree char *text = NULL;
+  g_autoptr(GPtrArray) units = ref_vital (resource);
+  g_autoptr(GError) problem = NULL, silence = NULL;
 
-  if (path == NULL)
-    return FALSE;
-  if (service_unit_is_active (path, &state, error))
-    return TRUE;
-  /* Offline follows, and waits for its end. */
-  if (state != NULL && is_watched (resource) && service_bus_is_going_down ())
-    return TRUE;
-  if (state != NULL)
+  if (units == NULL)
     {
-      text = g_strdup_printf (_("is %s"), state);
-      set_inactive_error (error, unit, path, text);
+      units = read_own_unit (resource, error);
+      return units != NULL && check_units (units, error);
     }
+  if (check_units (units, &problem) || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED))
+    {
+      set_unknown (resource, problem);
+      return TRUE;
+    }
+  /* Offline follows, and waits for its end. */
+  if (service_bus_is_going_down (&silence) || service_bus_is_unanswered (silence))
+    return TRUE;
+  g_propagate_error (error, g_steal_pointer (&problem));
   return FALSE;
 }
 

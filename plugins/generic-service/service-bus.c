@@ -4,8 +4,10 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cluster-bounded-call.h"
 #include "cluster-error.h"
 #include "service-bus.h"
+#include "service-limit.h"
 
 #define SYSTEMD_NAME "org.freedesktop.systemd1"
 #define SYSTEMD_PATH "/org/freedesktop/systemd1"
@@ -22,11 +24,12 @@ typedef struct
 {
   GSource parent;
   char *state; /* (nullable): guarded by the bus's lock */
+  char *path;  /* (nullable): of the unit that is in @state; likewise */
 } StateSource;
 
 struct _ServiceWatch
 {
-  char *path;
+  GStrv paths;
   StateSource *source;
 };
 
@@ -34,6 +37,7 @@ struct _ServiceWatch
 typedef struct
 {
   GMutex lock;
+  GMutex connecting;           /* taken before @lock */
   GCond changed;
   GDBusConnection *connection; /* (nullable) */
   GHashTable *results;         /* job -> result: of all jobs that end while somebody waits for one */
@@ -47,6 +51,7 @@ create_bus (gpointer data)
   Bus *bus = g_new0 (Bus, 1);
 
   g_mutex_init (&bus->lock);
+  g_mutex_init (&bus->connecting);
   g_cond_init (&bus->changed);
   bus->results = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   bus->watches = g_hash_table_new (NULL, NULL);
@@ -78,21 +83,33 @@ system_state_read (GObject      *source,
 {
   ServiceWatch *watch = user_data; /* may be gone by now */
   Bus *bus = get_bus ();
-  g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, NULL);
+  g_autoptr(GError) error = NULL;
+  g_autoptr(GVariant) reply = cluster_bounded_call_finish (result, &error);
 
   g_mutex_lock (&bus->lock);
   if (!says_stopping (reply) && g_hash_table_contains (bus->watches, watch))
-    g_source_set_ready_time ((GSource *) watch->source, 0);
+    {
+      if (cluster_bounded_call_is_transient (error))
+        g_clear_pointer (&watch->source->path, g_free); /* only a check can tell */
+      g_source_set_ready_time ((GSource *) watch->source, 0);
+    }
   g_mutex_unlock (&bus->lock);
 }
 
 static void
 tell (ServiceWatch *watch,
+      const char   *path,
       const char   *state)
 {
+  if (watch->source->path != NULL) /* the first failure is the cause of the others */
+    return;
   g_free (watch->source->state);
   watch->source->state = g_strdup (state);
-  g_dbus_connection_call (get_bus ()->connection, SYSTEMD_NAME, SYSTEMD_PATH, PROPERTIES, "Get", g_variant_new ("(ss)", MANAGER, "SystemState"), NULL,
+  watch->source->path = g_strdup (path);
+  if (path == NULL)
+    g_source_set_ready_time ((GSource *) watch->source, 0);
+  else
+    cluster_bounded_call (get_bus ()->connection, SYSTEMD_NAME, SYSTEMD_PATH, PROPERTIES, "Get", g_variant_new ("(ss)", MANAGER, "SystemState"), NULL,
                           G_DBUS_CALL_FLAGS_NONE, CALL_LIMIT_MS, NULL, system_state_read, watch);
 }
 
@@ -110,8 +127,8 @@ tell_all (Bus        *bus,
     {
       ServiceWatch *watch = key;
 
-      if (path == NULL || g_str_equal (watch->path, path))
-        tell (watch, state);
+      if (path == NULL || g_strv_contains ((const char *const *) watch->paths, path))
+        tell (watch, path, state);
     }
 }
 
@@ -129,7 +146,7 @@ take_properties (Bus        *bus,
   g_variant_get (body, "(&s@a{sv}as)", &interface, &properties, NULL);
   if (!g_str_equal (interface, UNIT) || !g_variant_lookup (properties, "ActiveState", "&s", &state))
     return;
-  if (!g_str_equal (state, "active") && !g_str_equal (state, "reloading") && !g_str_equal (state, "refreshing"))
+  if (!service_bus_is_active_state (state))
     tell_all (bus, path, state);
 }
 
@@ -161,7 +178,7 @@ take_owner (Bus             *bus,
   g_variant_get (body, "(&ss&s)", &name, NULL, &owner);
   if (!g_str_equal (name, SYSTEMD_NAME) || *owner == '\0')
     return;
-  g_dbus_connection_call (connection, SYSTEMD_NAME, SYSTEMD_PATH, MANAGER, "Subscribe", NULL, NULL, G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL, NULL);
+  cluster_bounded_call (connection, SYSTEMD_NAME, SYSTEMD_PATH, MANAGER, "Subscribe", NULL, NULL, G_DBUS_CALL_FLAGS_NONE, G_MAXINT, NULL, NULL, NULL);
   tell_all (bus, NULL, "");
 }
 
@@ -240,7 +257,7 @@ get_connection (GError **error)
 {
   Bus *bus = get_bus ();
   g_autoptr(GDBusConnection) connection = NULL;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr(GMutexLocker) only_one = g_mutex_locker_new (&bus->connecting);
 
   g_mutex_lock (&bus->lock);
   if (bus->connection != NULL && !g_dbus_connection_is_closed (bus->connection))
@@ -249,15 +266,12 @@ get_connection (GError **error)
   if (connection != NULL)
     return g_steal_pointer (&connection);
 
-  connection = open_connection (bus, &problem);
+  connection = open_connection (bus, error);
   if (connection == NULL)
-    {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("systemd does not answer on the system bus: %s; this type needs systemd"),
-                   problem->message);
-      return NULL;
-    }
+    return NULL;
   g_mutex_lock (&bus->lock);
   g_set_object (&bus->connection, connection);
+  tell_all (bus, NULL, "");
   g_mutex_unlock (&bus->lock);
   return g_steal_pointer (&connection);
 }
@@ -266,12 +280,12 @@ get_connection (GError **error)
  * service_bus_call:
  * @path: (nullable): an object of systemd; %NULL: its manager
  * @interface: (nullable): %NULL: the manager's
- * @method: a method
+ * @method: a method that is safe to call twice
  * @arguments: (nullable): a floating reference is taken over
  * @reply_type: (nullable): what must come back
- * @error: %CLUSTER_ERROR_NOT_READY: there is no systemd; or systemd's own
+ * @error: %CLUSTER_ERROR_NOT_READY: there is no systemd; %CLUSTER_ERROR_TIMED_OUT: it does not answer now; or systemd's own
  *
- * Calls systemd and waits for the answer, at most 25 seconds.
+ * Calls systemd and waits for the answer, at most 25 seconds. A call that is lost, as during daemon-reexec, is repeated.
  *
  * Returns: (transfer full): the answer
  */
@@ -283,129 +297,85 @@ service_bus_call (const char  *path,
                   const char  *reply_type,
                   GError     **error)
 {
+  const ServiceLimit limit = { .deadline = g_get_monotonic_time () + CALL_LIMIT_MS * G_TIME_SPAN_MILLISECOND };
   g_autoptr(GVariant) owned = arguments != NULL ? g_variant_ref_sink (arguments) : NULL;
-  g_autoptr(GDBusConnection) connection = get_connection (error);
-  GVariant *reply;
+  g_autoptr(GDBusConnection) connection = NULL;
+  g_autoptr(GError) problem = NULL;
+  GVariant *reply = NULL;
 
-  if (connection == NULL)
-    return NULL;
-  reply = g_dbus_connection_call_sync (connection, SYSTEMD_NAME, path != NULL ? path : SYSTEMD_PATH, interface != NULL ? interface : MANAGER, method,
-                                       owned, reply_type != NULL ? G_VARIANT_TYPE (reply_type) : NULL, G_DBUS_CALL_FLAGS_NONE, CALL_LIMIT_MS, NULL,
-                                       error);
-  if (reply == NULL && error != NULL)
-    g_dbus_error_strip_remote_error (*error);
-  return reply;
+  do
+    {
+      g_clear_error (&problem);
+      g_clear_object (&connection);
+      connection = get_connection (&problem);
+      if (connection != NULL)
+        reply = cluster_bounded_call_sync (connection, SYSTEMD_NAME, path != NULL ? path : SYSTEMD_PATH, interface != NULL ? interface : MANAGER, method, owned,
+                                           reply_type != NULL ? G_VARIANT_TYPE (reply_type) : NULL, G_DBUS_CALL_FLAGS_NONE, CALL_LIMIT_MS, NULL, &problem);
+      if (reply != NULL)
+        return reply;
+    }
+  while (cluster_bounded_call_is_transient (problem) && service_limit_pause (&limit, method, NULL));
+  g_dbus_error_strip_remote_error (problem);
+  if (cluster_bounded_call_is_transient (problem))
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("systemd does not answer: %s"), problem->message);
+  else if (connection == NULL || g_error_matches (problem, G_DBUS_ERROR, G_DBUS_ERROR_SERVICE_UNKNOWN))
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("systemd does not answer on the system bus: %s; this type needs systemd"), problem->message);
+  else
+    g_propagate_error (error, g_steal_pointer (&problem));
+  return NULL;
+}
+
+/* Whether @error, which may be NULL, is the lack of an answer or of a result, and not a refusal. */
+gboolean
+service_bus_is_unanswered (const GError *error)
+{
+  return g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT) || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY);
+}
+
+gboolean
+service_bus_is_active_state (const char *state)
+{
+  return g_strcmp0 (state, "active") == 0 || g_strcmp0 (state, "reloading") == 0 || g_strcmp0 (state, "refreshing") == 0;
 }
 
 /**
  * service_bus_is_going_down:
- *
- * Waits as service_bus_call().
+ * @error: as service_bus_call()
  *
  * Returns: whether systemd says that the machine is shut down
  */
 gboolean
-service_bus_is_going_down (void)
+service_bus_is_going_down (GError **error)
 {
-  g_autoptr(GVariant) reply = service_bus_call (NULL, PROPERTIES, "Get", g_variant_new ("(ss)", MANAGER, "SystemState"), NULL, NULL);
+  g_autoptr(GVariant) reply = service_bus_call (NULL, PROPERTIES, "Get", g_variant_new ("(ss)", MANAGER, "SystemState"), NULL, error);
 
   return says_stopping (reply);
 }
 
-/* At a shutdown the unit's stop waits for the end of clusterd, which waits for the unit. This is merged into that job, and lets it run now. */
-static void
-release_stop (const char *unit)
+/* Returns: (transfer full) (nullable): how @job ended, if it does within one step of a limit */
+char *
+service_bus_wait_for_result (const char *job)
 {
-  GVariant *reply = service_bus_call (NULL, NULL, "StopUnit", g_variant_new ("(ss)", unit, "ignore-dependencies"), NULL, NULL);
+  Bus *bus = get_bus ();
+  gint64 deadline = g_get_monotonic_time () + SERVICE_LIMIT_STEP_US;
+  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&bus->lock);
 
-  g_clear_pointer (&reply, g_variant_unref);
+  while (!g_hash_table_contains (bus->results, job) && g_cond_wait_until (&bus->changed, &bus->lock, deadline))
+    continue;
+  return g_strdup (g_hash_table_lookup (bus->results, job));
 }
 
-static void
-wake_waiters (GCancellable *cancellable,
-              gpointer      user_data)
+/* Results of jobs are kept from a call with @by = 1 until the matching call with -1. */
+void
+service_bus_keep_results (int by)
 {
-  Bus *bus = user_data;
+  Bus *bus = get_bus ();
 
-  g_mutex_lock (&bus->lock);
-  g_cond_broadcast (&bus->changed);
-  g_mutex_unlock (&bus->lock);
-}
-
-/* Returns: (transfer full) (nullable): how @job ended */
-static char *
-wait_for_job (Bus          *bus,
-              const char   *job,
-              guint         timeout_ms,
-              GCancellable *cancellable)
-{
-  gint64 deadline = g_get_monotonic_time () + (gint64) timeout_ms * 1000;
-  const char *result;
-  char *copy;
-
-  g_mutex_lock (&bus->lock);
-  while ((result = g_hash_table_lookup (bus->results, job)) == NULL && !g_cancellable_is_cancelled (cancellable))
-    if (!g_cond_wait_until (&bus->changed, &bus->lock, deadline))
-      break;
-  copy = g_strdup (g_hash_table_lookup (bus->results, job));
-  g_mutex_unlock (&bus->lock);
-  return copy;
-}
-
-static void
-change_waiting (Bus *bus,
-                int  by)
-{
   g_mutex_lock (&bus->lock);
   bus->n_waiting += (guint) by;
   if (bus->n_waiting == 0)
     g_hash_table_remove_all (bus->results);
   g_mutex_unlock (&bus->lock);
-}
-
-/**
- * service_bus_run_job:
- * @method: `StartUnit`, `RestartUnit` or `StopUnit`
- * @unit: a unit's name
- * @timeout_ms: the longest to wait
- * @cancellable: (nullable): ends the wait early; the job goes on
- * @error: %CLUSTER_ERROR_TIMED_OUT, %G_IO_ERROR_CANCELLED, or as service_bus_call()
- *
- * Gives systemd a job and waits until that very job is over.
- *
- * Source: org.freedesktop.systemd1(5), JobRemoved.
- *
- * Returns: (transfer full): its result, `done` when it went well
- */
-char *
-service_bus_run_job (const char    *method,
-                     const char    *unit,
-                     guint          timeout_ms,
-                     GCancellable  *cancellable,
-                     GError       **error)
-{
-  Bus *bus = get_bus ();
-  g_autoptr(GVariant) reply = NULL;
-  char *result = NULL;
-  const char *job;
-  gulong handler;
-
-  /* From here on results are kept: the job may be over before its name has arrived. */
-  change_waiting (bus, 1);
-  reply = service_bus_call (NULL, NULL, method, g_variant_new ("(ss)", unit, "replace"), "(o)", error);
-  if (reply != NULL)
-    {
-      g_variant_get (reply, "(&o)", &job);
-      if (g_str_equal (method, "StopUnit") && service_bus_is_going_down ())
-        release_stop (unit);
-      handler = cancellable != NULL ? g_cancellable_connect (cancellable, G_CALLBACK (wake_waiters), bus, NULL) : 0;
-      result = wait_for_job (bus, job, timeout_ms, cancellable);
-      g_cancellable_disconnect (cancellable, handler);
-    }
-  change_waiting (bus, -1);
-  if (reply != NULL && result == NULL && !g_cancellable_set_error_if_cancelled (cancellable, error))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("systemd did not finish %s of '%s' within %u ms"), method, unit, timeout_ms);
-  return result;
 }
 
 static gboolean
@@ -414,38 +384,40 @@ state_source_dispatch (GSource     *source,
                        gpointer     user_data)
 {
   StateSource *self = (StateSource *) source;
-  g_autofree char *state = NULL;
+  g_autofree char *state = NULL, *path = NULL;
 
   g_mutex_lock (&get_bus ()->lock);
   g_source_set_ready_time (source, -1);
   state = g_steal_pointer (&self->state);
+  path = g_steal_pointer (&self->path);
   g_mutex_unlock (&get_bus ()->lock);
   if (state == NULL || callback == NULL)
     return G_SOURCE_CONTINUE;
-  return ((ServiceWatchFunc) (gpointer) callback) (state, user_data);
+  return ((ServiceWatchFunc) (gpointer) callback) (path, state, user_data);
 }
 
 static void
 state_source_finalize (GSource *source)
 {
   g_free (((StateSource *) source)->state);
+  g_free (((StateSource *) source)->path);
 }
 
 static GSourceFuncs state_source_funcs = { .dispatch = state_source_dispatch, .finalize = state_source_finalize };
 
 /**
  * service_watch_new:
- * @path: a unit's object
+ * @paths: the objects of units
  *
  * Returns: (transfer full): a watch
  */
 ServiceWatch *
-service_watch_new (const char *path)
+service_watch_new (const char *const *paths)
 {
   Bus *bus = get_bus ();
   ServiceWatch *watch = g_new0 (ServiceWatch, 1);
 
-  watch->path = g_strdup (path);
+  watch->paths = g_strdupv ((char **) paths);
   watch->source = (StateSource *) g_source_new (&state_source_funcs, sizeof (StateSource));
   g_mutex_lock (&bus->lock);
   g_hash_table_add (bus->watches, watch);
@@ -457,8 +429,8 @@ service_watch_new (const char *path)
  * service_watch_get_source:
  * @watch: a watch
  *
- * Returns: (transfer none): a source, not attached, whose callback is a #ServiceWatchFunc; it is told the state that is not active any more, or an
- *   empty string when something may have been missed; nothing while the machine goes down
+ * Returns: (transfer none): a source, not attached, whose callback is a #ServiceWatchFunc; it is told which unit is not active any more, or a
+ *   %NULL path when something may have been missed; nothing while the machine goes down
  */
 GSource *
 service_watch_get_source (ServiceWatch *watch)
@@ -482,6 +454,6 @@ service_watch_free (ServiceWatch *watch)
   g_mutex_unlock (&bus->lock);
   g_source_destroy ((GSource *) watch->source);
   g_source_unref ((GSource *) watch->source);
-  g_free (watch->path);
+  g_strfreev (watch->paths);
   g_free (watch);
 }

@@ -5,13 +5,14 @@
 
 G_BEGIN_DECLS
 
-typedef gboolean (*ServiceWatchFunc) (const char *state,
+typedef gboolean (*ServiceWatchFunc) (const char *path,
+                                      const char *state,
                                       gpointer    user_data);
 
 /**
  * ServiceWatch:
  *
- * Hears at once when a unit is no longer active.
+ * Hears at once when one of its units is no longer active.
  */
 typedef struct _ServiceWatch ServiceWatch;
 
@@ -21,13 +22,12 @@ GVariant     *service_bus_call             (const char          *path,
                                             GVariant            *arguments,
                                             const char          *reply_type,
                                             GError             **error);
-gboolean      service_bus_is_going_down    (void);
-char         *service_bus_run_job          (const char          *method,
-                                            const char          *unit,
-                                            guint                timeout_ms,
-                                            GCancellable        *cancellable,
-                                            GError             **error);
-ServiceWatch *service_watch_new            (const char          *path);
+gboolean      service_bus_is_unanswered    (const GError        *error);
+gboolean      service_bus_is_active_state  (const char          *state);
+gboolean      service_bus_is_going_down    (GError             **error);
+void          service_bus_keep_results     (int                  by);
+char         *service_bus_wait_for_result  (const char          *job);
+ServiceWatch *service_watch_new            (const char *const   *paths);
 GSource      *service_watch_get_source     (ServiceWatch        *watch);
 void          service_watch_free           (ServiceWatch        *watch);
 

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "service-bus.h"
 #include "service-choices.h"
+#include "service-family.h"
 #include "service-unit.h"
 
 typedef struct
@@ -85,7 +86,7 @@ add_service (GVariantBuilder *choices,
   g_variant_builder_close (choices);
 }
 
-/* Output: `choices` aa{sv} of `value`, `description` and `state`: every service on this node */
+/* Output: `choices` aa{sv} of `value`, `description` and `state`: every unit on this node that a resource can have */
 static ClusterResourceResult
 list_services (GVariant **output,
                GError   **error)
@@ -105,11 +106,50 @@ list_services (GVariant **output,
     {
       g_autofree char *name = g_path_get_basename (path);
 
-      if (g_str_has_suffix (name, ".service") && strstr (name, "@.") == NULL && !g_str_equal (state, "masked"))
+      if (service_unit_has_supported_type (name) && strstr (name, "@.") == NULL && !g_str_equal (state, "masked"))
         add_service (&choices, units, path, name, state);
     }
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'choices': <%*>}", g_variant_builder_end (&choices)));
   return CLUSTER_RESOURCE_DONE;
+}
+
+/* Returns: (transfer full) (nullable): a target outside @family that starts @member at boot */
+static char *
+find_boot_target (GPtrArray           *family,
+                  const ServiceMember *member)
+{
+  g_autofree const char **names = service_member_get_list (member, "WantedBy");
+
+  for (guint i = 0; names[i] != NULL; i++)
+    {
+      g_autoptr(ServiceMember) target = service_family_find (family, names[i]) == NULL ? service_member_read (names[i], NULL) : NULL;
+
+      if (target != NULL && service_member_is_system_target (target))
+        return g_strdup (names[i]);
+    }
+  return NULL;
+}
+
+static char *
+find_family_problem (const char *unit)
+{
+  g_autoptr(GError) error = NULL;
+  g_autoptr(GPtrArray) family = service_family_read (NULL, unit, &error);
+
+  if (family != NULL && service_member_is_system_target (family->pdata[0]))
+    service_unit_set_system_target_error (&error, unit);
+  if (error != NULL)
+    return g_strdup (error->message);
+  for (guint i = 1; i < family->len; i++)
+    {
+      const ServiceMember *member = family->pdata[i];
+      g_autofree char *target = find_boot_target (family, member);
+
+      if (target != NULL)
+        return g_strdup_printf (_("'%s' belongs to '%s' and is started at boot by %s, so it runs on every node; on each node, run: systemctl disable --now %s"),
+                                member->name, unit, target, member->name);
+    }
+  return NULL;
 }
 
 /* Returns: (transfer full) (nullable): what is wrong with the service on this node */
@@ -128,7 +168,7 @@ find_local_problem (const char *unit)
                               "(PostgreSQL of Debian: 'manual' in start.conf)"), unit);
   if (g_str_equal (file_state, "enabled"))
     return g_strdup_printf (_("'%s' is started by systemd at boot, on every node at once; run 'systemctl disable %s' on each"), unit, unit);
-  return NULL;
+  return find_family_problem (unit);
 }
 
 static GVariant *

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "service-bus.h"
+#include "service-member.h"
 #include "service-order.h"
 #include "service-unit.h"
 
@@ -44,29 +45,37 @@ may_follow (const char *unit,
 
 /**
  * service_order_before_cluster:
- * @path: the object of a unit that runs
+ * @family: (element-type ServiceMember): the family of a unit that runs
  *
- * Keeps systemd from stopping it at a shutdown before the cluster does, in the order of its group. An empty transient unit stands between it and
- * clusterd until it is stopped; a drop-in would take a reload of systemd at every online.
+ * Keeps systemd from stopping them at a shutdown before the cluster does, in the order of their group. An empty transient unit stands between them and
+ * clusterd until the first is stopped; a drop-in would take a reload of systemd at every online.
  *
  * A unit that is ordered after clusterd is left alone: systemd would break the ring by leaving out the stop of any one of them. Then, and when systemd
  * refuses, the unit is only stopped sooner, which is not worth an error. Waits as service_bus_call(), several times.
  */
 void
-service_order_before_cluster (const char *path)
+service_order_before_cluster (GPtrArray *family)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autofree char *unit = service_unit_get_property (path, NULL, "Id", NULL); /* ServiceName may be an alias */
+  g_autoptr(GPtrArray) held = g_ptr_array_new_null_terminated (family->len, NULL, TRUE);
+  const char *unit = ((ServiceMember *) family->pdata[0])->name;
   g_autofree char *name = NULL;
   GVariant *reply;
 
-  if (unit == NULL || may_follow (unit, CLUSTERD, seen))
+  for (guint i = 0; i < family->len; i++)
+    {
+      g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+      const ServiceMember *member = family->pdata[i];
+
+      if (service_member_get_flag (member, "CanStop", TRUE) && !may_follow (member->name, CLUSTERD, seen))
+        g_ptr_array_add (held, member->name);
+    }
+  if (held->len == 0)
     return;
-  name = g_strdelimit (g_strconcat ("cluster-order-", unit, NULL), "@", ':');
+  name = g_strdelimit (g_strconcat (SERVICE_ORDER_PREFIX, unit, g_str_has_suffix (unit, ".service") ? "" : ".service", NULL), "@", ':');
   reply = service_bus_call (NULL, NULL, "StartTransientUnit",
-                            g_variant_new_parsed ("(%s, 'fail', [('After', <[%s]>), ('PartOf', <[%s]>), ('Before', <[%s]>), ('RemainAfterExit', <true>),"
+                            g_variant_new_parsed ("(%s, 'fail', [('After', <%^as>), ('PartOf', <[%s]>), ('Before', <[%s]>), ('RemainAfterExit', <true>),"
                                                   " ('CollectMode', <'inactive-or-failed'>), ('ExecStart', <[('/bin/true', ['true'], true)]>)], @a(sa(sv)) [])",
-                                                  name, unit, unit, CLUSTERD),
+                                                  name, held->pdata, unit, CLUSTERD),
                             NULL, NULL);
   g_clear_pointer (&reply, g_variant_unref);
 }

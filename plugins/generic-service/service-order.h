@@ -5,6 +5,8 @@
 
 G_BEGIN_DECLS
 
-void service_order_before_cluster (const char *path);
+#define SERVICE_ORDER_PREFIX "cluster-order-"
+
+void service_order_before_cluster (GPtrArray *family);
 
 G_END_DECLS

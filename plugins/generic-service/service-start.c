@@ -44,17 +44,42 @@ service_start_note (ClusterResource *resource,
 /**
  * service_start_is_known:
  * @resource: a resource that is to come online
- * @path: its unit's object
+ * @invocation: (nullable): the current run of its unit
  *
  * Returns: whether the cluster itself started what runs now, for this resource, and did not stop it since
  */
 gboolean
 service_start_is_known (ClusterResource *resource,
-                        const char      *path)
+                        const char      *invocation)
 {
-  g_autofree char *file = build_file (resource), *known = NULL, *invocation = service_unit_get_invocation (path);
+  g_autofree char *file = build_file (resource), *known = NULL;
 
   return invocation != NULL && g_file_get_contents (file, &known, NULL, NULL) && g_str_equal (known, invocation);
+}
+
+/**
+ * service_start_is_foreign:
+ * @resource: a resource
+ * @invocation: (nullable): the current run of a unit
+ *
+ * Returns: whether that unit is online as another resource
+ */
+gboolean
+service_start_is_foreign (ClusterResource *resource,
+                          const char      *invocation)
+{
+  g_autofree char *folder = build_folder (resource);
+  g_autoptr(GDir) entries = invocation != NULL ? g_dir_open (folder, 0, NULL) : NULL;
+  const char *id;
+
+  while (entries != NULL && (id = g_dir_read_name (entries)) != NULL)
+    {
+      g_autofree char *file = g_build_filename (folder, id, NULL), *known = NULL;
+
+      if (!g_str_equal (id, resource->id) && g_file_get_contents (file, &known, NULL, NULL) && g_str_equal (known, invocation))
+        return TRUE;
+    }
+  return FALSE;
 }
 
 /**

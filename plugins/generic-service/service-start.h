@@ -8,7 +8,9 @@ G_BEGIN_DECLS
 void     service_start_note     (ClusterResource *resource,
                                  const char      *path);
 gboolean service_start_is_known (ClusterResource *resource,
-                                 const char      *path);
+                                 const char      *invocation);
+gboolean service_start_is_foreign (ClusterResource *resource,
+                                   const char      *invocation);
 void     service_start_forget   (ClusterResource *resource);
 
 G_END_DECLS

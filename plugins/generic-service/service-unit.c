@@ -13,9 +13,28 @@
 /* systemd.unit(5) */
 #define NAME_MAX_BYTES 255
 
+static const char *const supported_types[] = { ".service", ".socket", ".timer", ".path", ".target", NULL };
+static const char *const other_types[] = { ".automount", ".device", ".mount", ".scope", ".slice", ".swap", NULL };
+
+static gboolean
+has_type (const char        *name,
+          const char *const *types)
+{
+  const char *suffix = strrchr (name, '.');
+
+  return suffix != NULL && g_strv_contains (types, suffix);
+}
+
+/* Whether a resource can have a unit of this type. */
+gboolean
+service_unit_has_supported_type (const char *name)
+{
+  return has_type (name, supported_types);
+}
+
 /**
  * service_unit_parse_name:
- * @name: (nullable): `nginx` or `nginx.service`
+ * @name: (nullable): `nginx`, `nginx.service`, or the name of a socket, timer, path or target unit
  * @error: %CLUSTER_ERROR_INVALID_ARGUMENT
  *
  * Returns: (transfer full): the name with its suffix
@@ -39,7 +58,13 @@ service_unit_parse_name (const char  *name,
                    _("ServiceName '%.64s' is a template; name an instance of it, as getty@tty1.service"), name);
       return NULL;
     }
-  if (g_str_has_suffix (name, ".service"))
+  if (has_type (name, other_types))
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("ServiceName '%.64s' is not a service, socket, timer, path or target unit; for a mount, use the resource type file-system"), name);
+      return NULL;
+    }
+  if (has_type (name, supported_types))
     return g_strdup (name);
   return g_strconcat (name, ".service", NULL);
 }
@@ -70,6 +95,86 @@ service_unit_get_property (const char  *path,
 }
 
 /**
+ * service_unit_get_own:
+ * @unit: a unit's name
+ * @path: its object
+ * @property: a property of the interface of its type, such as org.freedesktop.systemd1.Service
+ * @type: the property's type
+ * @error: set only if systemd does not answer
+ *
+ * Returns: (transfer full) (nullable): its value; %NULL also if the unit has no such property
+ */
+GVariant *
+service_unit_get_own (const char  *unit,
+                      const char  *path,
+                      const char  *property,
+                      const char  *type,
+                      GError     **error)
+{
+  const char *suffix = strrchr (unit, '.') + 1;
+  g_autofree char *interface = g_strdup_printf ("org.freedesktop.systemd1.%c%s", g_ascii_toupper (*suffix), suffix + 1);
+  g_autoptr(GError) problem = NULL;
+  g_autoptr(GVariant) reply = service_bus_call (path, "org.freedesktop.DBus.Properties", "Get", g_variant_new ("(ss)", interface, property), "(v)", &problem);
+  g_autoptr(GVariant) value = NULL;
+
+  if (service_bus_is_unanswered (problem))
+    g_propagate_error (error, g_steal_pointer (&problem));
+  if (reply == NULL)
+    return NULL;
+  g_variant_get (reply, "(v)", &value);
+  return g_variant_is_of_type (value, G_VARIANT_TYPE (type)) ? g_steal_pointer (&value) : NULL;
+}
+
+/* Returns how the unit last ended, such as `success` or `signal`; NULL for a target, or if systemd does not say. */
+char *
+service_unit_dup_result (const char *unit,
+                         const char *path)
+{
+  g_autoptr(GVariant) result = service_unit_get_own (unit, path, "Result", "s", NULL);
+
+  return result != NULL ? g_variant_dup_string (result, NULL) : NULL;
+}
+
+/* Why a unit is not active, in systemd's words */
+void
+service_unit_set_inactive_error (GError     **error,
+                                 const char  *unit,
+                                 const char  *path,
+                                 const char  *what)
+{
+  g_autofree char *result = service_unit_dup_result (unit, path);
+
+  if (result != NULL)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' %s (%s); 'journalctl -u %s' has what it printed"), unit, what, result, unit);
+  else
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' %s; for details, run: systemctl list-dependencies %s"), unit, what, unit);
+}
+
+void
+service_unit_set_system_target_error (GError     **error,
+                                      const char  *unit)
+{
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+               _("'%s' belongs to the operating system, so the cluster must not stop it; set ServiceName to a unit of the application"), unit);
+}
+
+/* Returns the InvocationID @value, which may be NULL, in hexadecimal; NULL if there is none. */
+char *
+service_unit_format_invocation (GVariant *value)
+{
+  g_autoptr(GString) text = g_string_new (NULL);
+  const guint8 *bytes;
+  gsize length;
+
+  if (value == NULL || !g_variant_is_of_type (value, G_VARIANT_TYPE_BYTESTRING))
+    return NULL;
+  bytes = g_variant_get_fixed_array (value, &length, 1);
+  for (gsize i = 0; i < length; i++)
+    g_string_append_printf (text, "%02x", bytes[i]);
+  return length > 0 ? g_string_free (g_steal_pointer (&text), FALSE) : NULL;
+}
+
+/**
  * service_unit_get_invocation:
  * @path: a unit's object
  *
@@ -80,19 +185,10 @@ service_unit_get_invocation (const char *path)
 {
   g_autoptr(GVariant) reply = service_bus_call (path, "org.freedesktop.DBus.Properties", "Get", g_variant_new ("(ss)", UNIT, "InvocationID"), "(v)", NULL);
   g_autoptr(GVariant) value = NULL;
-  g_autoptr(GString) text = g_string_new (NULL);
-  const guint8 *bytes;
-  gsize length;
 
-  if (reply == NULL)
-    return NULL;
-  g_variant_get (reply, "(v)", &value);
-  if (!g_variant_is_of_type (value, G_VARIANT_TYPE_BYTESTRING))
-    return NULL;
-  bytes = g_variant_get_fixed_array (value, &length, 1);
-  for (gsize i = 0; i < length; i++)
-    g_string_append_printf (text, "%02x", bytes[i]);
-  return length > 0 ? g_string_free (g_steal_pointer (&text), FALSE) : NULL;
+  if (reply != NULL)
+    g_variant_get (reply, "(v)", &value);
+  return service_unit_format_invocation (value);
 }
 
 /**
@@ -161,7 +257,7 @@ service_unit_is_active (const char  *path,
                         GError     **error)
 {
   g_autofree char *active = service_unit_get_property (path, NULL, "ActiveState", error);
-  gboolean is_active = g_strcmp0 (active, "active") == 0 || g_strcmp0 (active, "reloading") == 0 || g_strcmp0 (active, "refreshing") == 0;
+  gboolean is_active = service_bus_is_active_state (active);
 
   if (state != NULL)
     *state = g_steal_pointer (&active);

@@ -182,7 +182,7 @@ state_failed (CsEngine   *self,
               CsResource *resource,
               CsReport   *report)
 {
-  if (resource->state != CS_RESOURCE_OFFLINE_PENDING || cs_engine_resource_run (resource)->remains)
+  if (resource->state != CS_RESOURCE_OFFLINE_PENDING || cs_engine_resource_run (resource)->remains || cs_engine_resource_run (resource)->is_failing)
     {
       cs_failure_happened (self, resource, report->verdict, TRUE, report->message);
       return;
@@ -219,6 +219,13 @@ handle_state (CsEngine   *self,
         state_failed (self, resource, report);
       break;
     default:
+      /* It has failed and takes a while to stop. It is not shown as online meanwhile. */
+      if (report->state == CS_RESOURCE_OFFLINE_PENDING && cs_engine_resource_run (resource)->is_failing)
+        {
+          cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, report->message);
+          cs_engine_resource_run (resource)->is_failing = TRUE;
+          break;
+        }
       cs_engine_set_state (self, resource, resource->state, report->message);
     }
 }

@@ -2,9 +2,11 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <time.h>
 
 #include "cluster-error.h"
 #include "cs-hosted-private.h"
+#include "cs-lease-record.h"
 #include "cs-resource-log.h"
 
 /* The longest value of a volatile property. */
@@ -66,6 +68,15 @@ take_progress (CsHosted *self,
 {
   gint64 now = g_get_monotonic_time ();
 
+  if (self->is_terminating && checkpoint > self->checkpoint && self->state == CS_RESOURCE_FAILED)
+    {
+      CsReport *report = cs_report_new (CS_REPORT_STATE, self->instance.resource->id, self->run);
+
+      self->checkpoint = checkpoint;
+      report->state = CS_RESOURCE_OFFLINE_PENDING;
+      report->message = g_strdup (self->message);
+      self->context->report (report, self->context->user_data);
+    }
   if (self->pending_deadline == 0 || checkpoint <= self->checkpoint)
     return;
   self->checkpoint = checkpoint;
@@ -331,6 +342,16 @@ host_set_status (ClusterResource *resource,
   g_idle_add_full (G_PRIORITY_DEFAULT, direct_event_cb, event, direct_event_free);
 }
 
+static gboolean
+host_is_urgent (ClusterResource *resource)
+{
+  CsHosted *self = resource->host_data;
+  struct timespec now;
+
+  clock_gettime (CLOCK_BOOTTIME, &now);
+  return cs_lease_record_load_end (self->context->run_dir) <= now.tv_sec * G_TIME_SPAN_SECOND + now.tv_nsec / 1000;
+}
+
 const ClusterResourceHost cs_hosted_host = {
   .log = host_log,
   .report = host_report,
@@ -339,4 +360,5 @@ const ClusterResourceHost cs_hosted_host = {
   .suspect = host_suspect,
   .quorum_lost = host_quorum_lost,
   .set_status = host_set_status,
+  .is_urgent = host_is_urgent,
 };

@@ -81,6 +81,10 @@ cs_hosted_terminate (CsHosted        *self,
   g_free (self->message);
   self->message = owned;
   self->state = after == CS_RESOURCE_FAILED ? CS_RESOURCE_FAILED : CS_RESOURCE_OFFLINE_PENDING;
+  /* A module that reports progress from here on takes a while to terminate. */
+  g_mutex_lock (&self->lock);
+  self->checkpoint = self->new_checkpoint = 0;
+  g_mutex_unlock (&self->lock);
   cs_hosted_unwatch (self);
   cs_hosted_drop_sources (self);
   g_cancellable_cancel (self->instance.resource->cancellable);

@@ -18,6 +18,7 @@ typedef struct _CsHosted CsHosted;
 /**
  * CsHostedContext:
  * @calls: the worker threads
+ * @run_dir: has the record of the lease
  * @run_directory: for records of processes
  * @report: (transfer full): tells clusterd
  * @quorum_lost: a quorum device was lost
@@ -31,6 +32,7 @@ typedef struct _CsHosted CsHosted;
 typedef struct
 {
   CsCallPool *calls;
+  const char *run_dir;
   const char *run_directory;
   void (*report) (CsReport *report, gpointer user_data);
   void (*quorum_lost) (const char *resource_id, const char *message, gpointer user_data);

@@ -460,6 +460,7 @@ cs_monitor_host_run (const CsTypeDescriptor *descriptor,
   g_source_attach (self->ticker, NULL);
   self->context = (CsHostedContext) {
     .calls = cs_call_pool_new (self->board, deadlock_cb, self),
+    .run_dir = run_dir,
     .run_directory = run_directory,
     .report = report_cb,
     .quorum_lost = quorum_lost_cb,

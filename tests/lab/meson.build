@@ -7,6 +7,7 @@ foreach cgroups : ['hybrid', 'unified']
 endforeach
 test('setup', bash, args: [files('test-setup.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('fence-agents', bash, args: [files('test-fence-agents.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
+test('units', bash, args: [files('test-units.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('demo-group', bash, args: [files('test-demo-group.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('applications', bash, args: [files('test-applications.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 # Skipped, by name, where there is no libvirt, which brings a network of its own, or no NFS server in the kernel.

@@ -14,6 +14,7 @@ struct _SystemdStandIn
   GMainLoop *loop;
   GThread *thread;
   GDBusConnection *connection;
+  GDBusNodeInfo *unit_info; /* GDBus uses it after unit_introspect() without a reference */
 
   GMutex lock;
   GCond changed;
@@ -23,6 +24,8 @@ struct _SystemdStandIn
   char *address;
   gboolean is_ready;
   guint n_jobs;
+  int refusal;    /* (atomic): a GDBusError */
+  int n_refusals; /* (atomic): so many reads of a property fail with it */
 };
 
 static const char manager_xml[] =
@@ -86,6 +89,8 @@ run_job (SystemdStandIn        *self,
   const char *result = is_start && g_str_has_prefix (unit, "bad") ? "failed" : "done";
 
   g_dbus_method_invocation_return_value (invocation, g_variant_new ("(o)", job));
+  if (g_str_has_prefix (unit, "lingering") && !is_start && systemd_stand_in_count (self, "KillUnit") == 0)
+    return;
   if (g_str_has_prefix (unit, "slow") && is_start)
     return;
   if (!is_start)
@@ -177,6 +182,12 @@ unit_get (GDBusConnection *connection,
   g_autofree char *name = g_strdup (unit);
   g_autofree char *state = NULL;
 
+  if (g_atomic_int_get (&self->n_refusals) > 0)
+    {
+      g_atomic_int_add (&self->n_refusals, -1);
+      g_set_error_literal (error, G_DBUS_ERROR, g_atomic_int_get (&self->refusal), "not now");
+      return NULL;
+    }
   /* good_2_service -> good-2.service */
   g_strdelimit (name, "_", '-');
   name[strlen (name) - strlen (".service")] = '.';
@@ -211,7 +222,7 @@ unit_introspect (GDBusConnection *connection,
                  const char      *node,
                  gpointer         user_data)
 {
-  g_autoptr(GDBusNodeInfo) info = g_dbus_node_info_new_for_xml (unit_xml, NULL);
+  GDBusNodeInfo *info = ((SystemdStandIn *) user_data)->unit_info;
   GDBusInterfaceInfo **interfaces = g_new0 (GDBusInterfaceInfo *, 3);
 
   interfaces[0] = g_dbus_interface_info_ref (info->interfaces[0]);
@@ -273,6 +284,7 @@ systemd_stand_in_new (const char *address)
   SystemdStandIn *self = g_new0 (SystemdStandIn, 1);
 
   self->address = g_strdup (address);
+  self->unit_info = g_dbus_node_info_new_for_xml (unit_xml, NULL);
   self->context = g_main_context_new ();
   self->loop = g_main_loop_new (self->context, FALSE);
   self->states = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
@@ -359,6 +371,16 @@ systemd_stand_in_count (SystemdStandIn *self,
   return n_calls;
 }
 
+/* The next @n_reads reads of a unit's property fail with @code. */
+void
+systemd_stand_in_refuse (SystemdStandIn *self,
+                         GDBusError      code,
+                         int             n_reads)
+{
+  g_atomic_int_set (&self->refusal, code);
+  g_atomic_int_set (&self->n_refusals, n_reads);
+}
+
 static gboolean
 quit_cb (gpointer user_data)
 {
@@ -379,6 +401,7 @@ systemd_stand_in_free (SystemdStandIn *self)
   g_hash_table_unref (self->n_calls);
   g_mutex_clear (&self->lock);
   g_cond_clear (&self->changed);
+  g_dbus_node_info_unref (self->unit_info);
   g_free (self->address);
   g_free (self);
 }

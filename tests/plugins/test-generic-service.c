@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-resource-private.h"
 #include "forged-signal.h"
 #include "module-host.h"
 #include "systemd-stand-in.h"
@@ -179,6 +180,7 @@ START_TEST (what_cannot_start)
   fail_online ("../etc", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "../etc");
   fail_online ("dïenst", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "dïenst");
   fail_online ("getty@.service", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "template");
+  fail_online ("srv.mount", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "file-system");
 }
 END_TEST
 
@@ -248,6 +250,49 @@ START_TEST (it_remains_while_systemd_does_not_answer)
 }
 END_TEST
 
+START_TEST (an_error_is_no_failure)
+{
+  g_autoptr(ModuleHost) host = open_service ("good");
+
+  bring_online (host);
+  systemd_stand_in_refuse (systemd, G_DBUS_ERROR_ACCESS_DENIED, 1);
+  ck_assert (module_host_is_alive (host, NULL));
+  ck_assert (module_host_wait_log (host, "state is unknown", 0));
+  /* A lost call is repeated, so the check still finds a failure. */
+  systemd_stand_in_set_state (systemd, "good.service", "failed");
+  systemd_stand_in_refuse (systemd, G_DBUS_ERROR_NO_REPLY, 2);
+  ck_assert (!module_host_is_alive (host, NULL));
+  g_clear_pointer (&systemd, systemd_stand_in_free);
+  ck_assert (module_host_is_alive (host, NULL));
+}
+END_TEST
+
+static gboolean
+is_urgent_once_stopping (ClusterResource *resource)
+{
+  return systemd_stand_in_count (systemd, "StopUnit") > 0;
+}
+
+/* 0: the stop ends by itself; 1: PendingTimeoutMs ends it; 2: the end of the lease does. */
+START_TEST (a_clean_stop_gets_its_time)
+{
+  const char *unit = _i == 0 ? "good.service" : "lingering.service";
+  g_autoptr(ModuleHost) host = open_service (unit);
+  ClusterResource *resource = module_host_get_resource (host);
+  const ClusterResourceHost *original = resource->host;
+  ClusterResourceHost functions = *original;
+
+  functions.is_urgent = _i == 2 ? is_urgent_once_stopping : NULL;
+  resource->host = &functions;
+  resource->pending_timeout_ms = _i == 1 ? 200 : G_MAXINT;
+  systemd_stand_in_set_state (systemd, unit, "deactivating");
+  ck_assert (module_host_terminate (host));
+  resource->host = original;
+  assert_state (unit, "inactive");
+  ck_assert_uint_eq (systemd_stand_in_count (systemd, "KillUnit"), _i == 0 ? 0 : 1);
+}
+END_TEST
+
 /* As at `systemctl daemon-reexec` */
 START_TEST (systemd_starts_anew)
 {
@@ -280,7 +325,8 @@ START_TEST (wizards_are_answered)
   ck_assert_int_eq (module_host_type_control (host, "choices", "{}", &choices, NULL), CLUSTER_RESOURCE_DONE);
   text = g_variant_print (choices, FALSE);
   ck_assert_str_eq (text, "{'choices': <[{'value': <'good.service'>, 'description': <'A good service'>, 'state': <'running'>},"
-                          " {'value': <'idle.service'>, 'description': <''>, 'state': <'stopped, starts at boot'>}]>}");
+                          " {'value': <'idle.service'>, 'description': <''>, 'state': <'stopped, starts at boot'>},"
+                          " {'value': <'x.timer'>, 'description': <''>, 'state': <'stopped, starts at boot'>}]>}");
   ck_assert_int_eq (module_host_type_control (host, "check", "{'ServiceName': <'enabled'>}", &enabled, NULL), CLUSTER_RESOURCE_DONE);
   enabled_text = g_variant_print (enabled, FALSE);
   ck_assert_msg (strstr (enabled_text, "systemctl disable") != NULL, "%s", enabled_text);
@@ -326,6 +372,8 @@ main (void)
   tcase_add_test (tests, terminate_ends_a_start);
   tcase_add_test (tests, without_systemd);
   tcase_add_test (tests, it_remains_while_systemd_does_not_answer);
+  tcase_add_test (tests, an_error_is_no_failure);
+  tcase_add_loop_test (tests, a_clean_stop_gets_its_time, 0, 3);
   tcase_add_test (tests, systemd_starts_anew);
   tcase_add_test (tests, wizards_are_answered);
   tcase_add_test (tests, nobody_else_speaks_for_the_bus);

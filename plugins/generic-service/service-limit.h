@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cluster-resource.h"
+
+G_BEGIN_DECLS
+
+/**
+ * ServiceLimit:
+ * @deadline: monotonic microseconds; 0 for none
+ * @cancellable: (nullable): ends the wait
+ * @resource: (nullable): the wait ends when this resource must stop at once
+ *
+ * How long to wait for systemd.
+ */
+typedef struct
+{
+  gint64 deadline;
+  GCancellable *cancellable;
+  ClusterResource *resource;
+} ServiceLimit;
+
+/* The longest time between two checks of a limit */
+#define SERVICE_LIMIT_STEP_US (100 * G_TIME_SPAN_MILLISECOND)
+
+gboolean service_limit_check (const ServiceLimit *limit, const char *unit, GError **error);
+gboolean service_limit_pause (const ServiceLimit *limit, const char *unit, GError **error);
+
+G_END_DECLS

@@ -1,0 +1,260 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <signal.h>
+
+#include "cluster-error.h"
+#include "service-bus.h"
+#include "service-family.h"
+#include "service-job.h"
+#include "service-stop.h"
+#include "service-unit.h"
+
+/* A unit that runs after this many stops is being restarted by something outside its family. */
+#define MAX_STOPS 3
+
+typedef struct
+{
+  const ServiceLimit *limit;
+  gboolean is_forced;
+  GHashTable *n_stops; /* unit -> number of stop jobs so far */
+} Stop;
+
+/* systemd refuses this for a unit without processes, which is not an error here. */
+static void
+send_signal (const ServiceMember *member, int signal_number)
+{
+  GVariant *reply =
+    service_bus_call (NULL, NULL, "KillUnit", g_variant_new ("(ssi)", member->name, "all", signal_number), NULL, NULL);
+
+  g_clear_pointer (&reply, g_variant_unref);
+}
+
+static guint
+count_stops (Stop *stop, const ServiceMember *member)
+{
+  return GPOINTER_TO_UINT (g_hash_table_lookup (stop->n_stops, member->name));
+}
+
+/* The resource's own unit always gets one stop job, which systemd propagates to its parts. */
+static gboolean
+needs_job (Stop *stop, GPtrArray *family, const ServiceMember *member)
+{
+  if (member != family->pdata[0])
+    return service_member_is_running (member) && service_member_get_flag (member, "CanStop", TRUE);
+  return service_member_is_running (member)
+         || (count_stops (stop, member) == 0
+             && g_str_equal (service_member_get_string (member, "LoadState"), "loaded"));
+}
+
+static gboolean
+must_wait (const ServiceMember *member, GPtrArray *others)
+{
+  for (guint i = 0; i < others->len; i++)
+    {
+      const ServiceMember *other = others->pdata[i];
+
+      if (other->is_trigger != member->is_trigger ? other->is_trigger
+                                                  : service_member_lists (member, "Before", other->name))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Returns the members to stop next: the triggers first, then the others in the reverse of their start order. */
+static GPtrArray *
+choose_next (Stop *stop, GPtrArray *family)
+{
+  g_autoptr(GPtrArray) left = g_ptr_array_new ();
+  g_autoptr(GPtrArray) next = g_ptr_array_new ();
+
+  for (guint i = 0; i < family->len; i++)
+    if (needs_job (stop, family, family->pdata[i]))
+      g_ptr_array_add (left, family->pdata[i]);
+  for (guint i = 0; i < left->len; i++)
+    if (!must_wait (left->pdata[i], left))
+      g_ptr_array_add (next, left->pdata[i]);
+  /* With an ordering cycle, all of them wait for each other. */
+  return next->len > 0 ? g_steal_pointer (&next) : g_steal_pointer (&left);
+}
+
+static gboolean
+run_jobs (Stop *stop, GPtrArray *members, GError **error)
+{
+  for (guint i = 1; i < members->len; i++)
+    service_job_queue_stop (((ServiceMember *) members->pdata[i])->name);
+  for (guint i = 0; i < members->len; i++)
+    {
+      const ServiceMember *member = members->pdata[i];
+      guint n_stops = count_stops (stop, member);
+      g_autoptr(GError) problem = NULL;
+      g_autofree char *result = NULL;
+
+      if (n_stops == MAX_STOPS)
+        {
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                       _("'%s' is started again after each stop; to see which units need it, run: "
+                         "systemctl list-dependencies --reverse %s"),
+                          member->name, member->name);
+          return FALSE;
+        }
+      g_hash_table_replace (stop->n_stops, g_strdup (member->name), GUINT_TO_POINTER (n_stops + 1));
+      /* The next round judges by the unit's state. A unit that has stopped and was unloaded meanwhile refuses a job. */
+      result = service_job_run ("StopUnit", member->name, stop->limit, &problem);
+      if (result == NULL
+          && (service_bus_is_unanswered (problem) || n_stops + 1 == MAX_STOPS
+              || g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_CANCELLED)))
+        {
+          g_propagate_error (error, g_steal_pointer (&problem));
+          return FALSE;
+        }
+    }
+  return TRUE;
+}
+
+/* Ends the processes that outlived their unit as systemd would: SIGTERM, then SIGKILL after TimeoutStopSec=. */
+static gboolean
+end_processes (Stop *stop, const ServiceMember *member, GError **error)
+{
+  g_autoptr(GError) problem = NULL;
+  g_autoptr(GVariant) timeout = NULL;
+  gint64 began = 0;
+
+  while (service_member_has_processes (member, &problem) && service_limit_check (stop->limit, member->name, &problem))
+    {
+      if (began == 0 && !stop->is_forced)
+        {
+          began = g_get_monotonic_time ();
+          timeout = service_unit_get_own (member->name, member->path, "TimeoutStopUSec", "t", NULL);
+          send_signal (member, SIGTERM);
+        }
+      else if (stop->is_forced
+               || (timeout != NULL && (guint64) (g_get_monotonic_time () - began) >= g_variant_get_uint64 (timeout)))
+        send_signal (member, SIGKILL);
+      g_usleep (SERVICE_LIMIT_STEP_US);
+    }
+  if (problem == NULL)
+    return TRUE;
+  g_propagate_error (error, g_steal_pointer (&problem));
+  return FALSE;
+}
+
+/* A socket with a stop job does not start its service again. */
+static void
+kill_family (GPtrArray *family)
+{
+  for (guint i = 0; i < family->len; i++)
+    if (((ServiceMember *) family->pdata[i])->is_trigger && service_member_is_running (family->pdata[i]))
+      service_job_queue_stop (((ServiceMember *) family->pdata[i])->name);
+  for (guint i = 0; i < family->len; i++)
+    send_signal (family->pdata[i], SIGKILL);
+}
+
+static const ServiceMember *
+find_running (GPtrArray *family)
+{
+  for (guint i = 0; i < family->len; i++)
+    if (service_member_is_running (family->pdata[i]))
+      return family->pdata[i];
+  return NULL;
+}
+
+static gboolean
+stop_family (ClusterResource *resource, const char *unit, const ServiceLimit *limit, gboolean is_forced, GError **error)
+{
+  g_autoptr(GHashTable) n_stops = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr(GPtrArray) family = service_family_read (resource, unit, error);
+  Stop stop = { limit, is_forced, n_stops };
+
+  if (family == NULL)
+    return FALSE;
+  /* It is refused at online, so the cluster has not started it. */
+  if (service_member_is_system_target (family->pdata[0]))
+    return TRUE;
+  if (is_forced)
+    kill_family (family);
+  for (;;)
+    {
+      g_autoptr(GPtrArray) next = choose_next (&stop, family);
+      const ServiceMember *running = find_running (family);
+
+      if (next->len == 0 && running == NULL)
+        break;
+      /* A member with RefuseManualStop= takes no job of ours, and stops with the unit that it is part of. */
+      if (next->len > 0 ? !run_jobs (&stop, next, error) : !service_limit_pause (limit, running->name, error))
+        return FALSE;
+      g_ptr_array_unref (family);
+      family = service_family_read (resource, unit, error);
+      if (family == NULL)
+        return FALSE;
+    }
+  for (guint i = 0; i < family->len; i++)
+    if (!end_processes (&stop, family->pdata[i], error))
+      return FALSE;
+  return TRUE;
+}
+
+/**
+ * service_stop_cleanly:
+ * @resource: a resource
+ * @unit: its unit
+ * @limit: how long to wait
+ * @error: as service_job_run(); %CLUSTER_ERROR_FAILED if a unit keeps being started
+ *
+ * Stops the unit's whole family.
+ *
+ * Returns: whether every member has stopped and has no process left
+ */
+gboolean
+service_stop_cleanly (ClusterResource *resource, const char *unit, const ServiceLimit *limit, GError **error)
+{
+  return stop_family (resource, unit, limit, FALSE, error);
+}
+
+/**
+ * service_stop_by_force:
+ *
+ * As service_stop_cleanly(), but kills all processes first.
+ */
+gboolean
+service_stop_by_force (ClusterResource *resource, const char *unit, const ServiceLimit *limit, GError **error)
+{
+  return stop_family (resource, unit, limit, TRUE, error);
+}
+
+/* A unit is also `deactivating` while systemd cleans up after a crash; its result tells the difference. */
+static gboolean
+is_stopping_cleanly (const ServiceMember *member)
+{
+  const char *job = service_member_get_job (member);
+  g_autofree char *type =
+    job != NULL ? service_unit_get_property (job, "org.freedesktop.systemd1.Job", "JobType", NULL) : NULL;
+  g_autofree char *result = NULL;
+
+  if (g_strcmp0 (type, "stop") == 0 || g_strcmp0 (type, "restart") == 0)
+    return TRUE;
+  if (!g_str_equal (service_member_get_string (member, "ActiveState"), "deactivating"))
+    return FALSE;
+  result = service_unit_dup_result (member->name, member->path);
+  return result == NULL || g_str_equal (result, "success");
+}
+
+/**
+ * service_stop_is_under_way:
+ * @resource: a resource
+ * @unit: its unit
+ * @error: as service_bus_call()
+ *
+ * Returns: whether systemd is cleanly stopping a member of the unit's family
+ */
+gboolean
+service_stop_is_under_way (ClusterResource *resource, const char *unit, GError **error)
+{
+  g_autoptr(GPtrArray) family = service_family_read (resource, unit, error);
+
+  for (guint i = 0; family != NULL && i < family->len; i++)
+    if (is_stopping_cleanly (family->pdata[i]))
+      return TRUE;
+  return FALSE;
+}
