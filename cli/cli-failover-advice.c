@@ -26,7 +26,7 @@ requires_fencing (const CliObject *cluster)
 }
 
 static char *
-advise_on_nodes (CliModel *model, const CliObject *cluster)
+advise_on_nodes (CliModel *model, const CliObject *cluster, gboolean is_alone)
 {
   g_autoptr(GVariant) paths = cli_object_get (cluster, "UnprotectedNodes");
   g_autoptr(GString) names = g_string_new (NULL);
@@ -37,7 +37,8 @@ advise_on_nodes (CliModel *model, const CliObject *cluster)
       g_autoptr(GVariant) path = g_variant_get_child_value (paths, i);
       const CliObject *node = cli_model_get (model, g_variant_get_string (path, NULL));
 
-      if (node == NULL)
+      /* A watchdog counts from the moment a second node votes. */
+      if (node == NULL || (is_alone && g_str_equal (cli_object_get_string (node, "Watchdog"), "hardware")))
         continue;
       g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", cli_object_get_name (node));
       has_devices |= has_fence_levels (node);
@@ -81,7 +82,7 @@ cli_failover_advice_new (CliModel *model, gboolean even_for_one_node)
 
   if (cluster == NULL || (nodes->len < 2 && !even_for_one_node))
     return NULL;
-  advice = requires_fencing (cluster) ? advise_on_nodes (model, cluster) : NULL;
+  advice = requires_fencing (cluster) ? advise_on_nodes (model, cluster, nodes->len < 2) : NULL;
   if (advice != NULL || !is_unfenced_pair (model, nodes))
     return advice;
   return g_strdup (_("Two nodes need fence devices or a witness to keep quorum, so no failover will happen after a node failure; add them with "

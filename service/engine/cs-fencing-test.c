@@ -14,14 +14,17 @@
 
 #define PREFIX "test:"
 #define PERIOD_US (600 * G_USEC_PER_SEC)
+#define AFTER_FAILURE_US (60 * G_USEC_PER_SEC)
 #define AFTER_CHANGE_US (2 * G_USEC_PER_SEC) /* changes often come in a row */
 #define AFTER_LOSS_US (10 * G_USEC_PER_SEC) /* what a lost node ran comes first */
 
+/* Ends with the id of the node that runs the agent. */
 static char *
 new_id (CsEngine      *self,
-        CsFenceDevice *device)
+        CsFenceDevice *device,
+        const char    *executor)
 {
-  return g_strdup_printf (PREFIX "%s/%s-%" G_GUINT64_FORMAT, device->id, cs_model_get_local_node_id (self->model), ++self->last_fence_order);
+  return g_strdup_printf (PREFIX "%s/%s-%" G_GUINT64_FORMAT "@%s", device->id, cs_model_get_local_node_id (self->model), ++self->last_fence_order, executor);
 }
 
 /* Answers @request when the device has. */
@@ -31,35 +34,82 @@ cs_fencing_test (CsEngine      *self,
                  CsFenceDevice *device,
                  CsNode        *node)
 {
-  char *id = new_id (self, device);
+  char *id = new_id (self, device, cs_model_get_local_node_id (self->model));
 
   g_hash_table_insert (self->fence_tests, id, cs_request_ref (request));
   cs_fencing_give_order (self, id, "status", cs_model_get_local_node_id (self->model), node, cs_fencing_make_level_of (device, node));
 }
 
 static gboolean
-is_in_use (CsEngine      *self,
-           CsFenceDevice *device)
+fences_another_node (CsEngine      *self,
+                     CsFenceDevice *device)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
-    if (cs_fence_targets_has (device, nodes->pdata[i]))
+    if (!g_str_equal (((CsNode *) nodes->pdata[i])->id, cs_model_get_local_node_id (self->model)) && cs_fence_targets_has (device, nodes->pdata[i]))
       return TRUE;
   return FALSE;
 }
 
-/* The fencing configuration has changed, so the results of the last checks no longer say whether the nodes are protected. */
-void
-cs_fencing_monitor_soon (CsEngine *self)
+static void
+check_from (CsEngine      *self,
+            CsFenceDevice *device,
+            const char    *executor)
 {
-  if (self->fence_monitor_us <= self->now.steady_us + AFTER_CHANGE_US)
+  char *id = new_id (self, device, executor);
+
+  g_hash_table_insert (self->fence_tests, id, NULL);
+  cs_fencing_give_order (self, id, "monitor", executor, NULL, cs_fencing_make_level_of (device, NULL));
+}
+
+/* This node is fenced by another one, which needs the agent, the secrets and a route to the device. Returns: whether a check has begun there */
+static gboolean
+check_from_another_node (CsEngine      *self,
+                         CsFenceDevice *device)
+{
+  CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+  GPtrArray *members;
+
+  if (here == NULL || !cs_fence_targets_has (device, here) || cs_standing_is_alone (self))
+    return FALSE;
+  members = self->standing.membership->members;
+  for (guint i = 0; i < members->len; i++)
+    if (!g_str_equal (((CsMember *) members->pdata[i])->node, here->id))
+      {
+        check_from (self, device, ((CsMember *) members->pdata[i])->node);
+        return TRUE;
+      }
+  return FALSE;
+}
+
+static gboolean
+is_unrequested (gpointer id,
+                gpointer request,
+                gpointer user_data)
+{
+  return request == NULL;
+}
+
+static void
+monitor_within (CsEngine *self,
+                gint64    wait_us)
+{
+  if (self->fence_monitor_us <= self->now.steady_us + wait_us)
     return;
-  self->fence_monitor_us = self->now.steady_us + AFTER_CHANGE_US;
+  self->fence_monitor_us = self->now.steady_us + wait_us;
   cs_timers_set (self->timers, CS_TIMER_FENCING, "", self->fence_monitor_us);
 }
 
-/* All devices that are in a fence level are asked each ten minutes. */
+/* The fencing configuration has changed, so earlier checks, also those that are still running, no longer say whether the nodes are protected. */
+void
+cs_fencing_monitor_soon (CsEngine *self)
+{
+  g_hash_table_foreach_remove (self->fence_tests, is_unrequested, NULL);
+  monitor_within (self, AFTER_CHANGE_US);
+}
+
+/* All devices that are in a fence level are checked every ten minutes, from the nodes that would use them. */
 void
 cs_fencing_monitor (CsEngine *self)
 {
@@ -76,15 +126,10 @@ cs_fencing_monitor (CsEngine *self)
   cs_timers_set (self->timers, CS_TIMER_FENCING, "", self->fence_monitor_us);
   devices = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE);
   for (guint i = 0; i < devices->len; i++)
-    {
-      char *id;
-
-      if (!is_in_use (self, devices->pdata[i]))
-        continue;
-      id = new_id (self, devices->pdata[i]);
-      g_hash_table_insert (self->fence_tests, id, NULL);
-      cs_fencing_give_order (self, id, "monitor", cs_model_get_local_node_id (self->model), NULL, cs_fencing_make_level_of (devices->pdata[i], NULL));
-    }
+    if (fences_another_node (self, devices->pdata[i]))
+      check_from (self, devices->pdata[i], cs_model_get_local_node_id (self->model));
+    else
+      check_from_another_node (self, devices->pdata[i]);
 }
 
 static gboolean
@@ -106,10 +151,11 @@ static void
 note (CsEngine      *self,
       CsTransaction *change,
       CsFenceDevice *device,
+      const char    *executor,
       gboolean       ok,
       const char    *message)
 {
-  CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+  CsNode *node = cs_model_get_node (self->model, executor);
   const char *before = cs_fence_device_get_state (device);
   g_autofree char *text = NULL;
   GVariantDict test;
@@ -117,7 +163,7 @@ note (CsEngine      *self,
   g_variant_dict_init (&test, NULL);
   g_variant_dict_insert (&test, "ok", "b", ok);
   g_variant_dict_insert (&test, "message", "s", message);
-  g_variant_dict_insert (&test, "node", "s", here != NULL ? cs_node_get_name (here) : "");
+  g_variant_dict_insert (&test, "node", "s", node != NULL ? cs_node_get_name (node) : "");
   g_variant_dict_insert (&test, "time", "t", (guint64) self->now.wall_us);
   cs_calls_set (change, CS_OBJECT_FENCE_DEVICE, device->id, "LastTest", g_variant_dict_end (&test));
   if (g_str_equal (before, ok ? "ready" : "failed"))
@@ -138,7 +184,7 @@ answer (CsEngine      *self,
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
   change->summary = g_strdup_printf (_("Fence device “%s” tested"), cs_fence_device_get_name (device));
-  note (self, change, device, ok, message);
+  note (self, change, device, cs_model_get_local_node_id (self->model), ok, message);
   if (ok)
     {
       if (g_str_equal (cs_fence_device_get_state (device), "failed"))
@@ -148,6 +194,29 @@ answer (CsEngine      *self,
     }
   cs_engine_commit (self, g_steal_pointer (&change), NULL);
   cs_request_return_new_error (request, CLUSTER_ERROR_FAILED, _("Fence device “%s” failed: %s"), cs_fence_device_get_name (device), message);
+}
+
+static void
+take_check (CsEngine      *self,
+            CsFenceDevice *device,
+            const char    *executor,
+            gboolean       ok,
+            const char    *message)
+{
+  gboolean is_local = g_str_equal (executor, cs_model_get_local_node_id (self->model));
+  CsNode *node = cs_model_get_node (self->model, executor);
+  g_autofree char *text = ok || is_local || node == NULL ? g_strdup (message) : g_strdup_printf (_("asked from node “%s”: %s"), cs_node_get_name (node), message);
+  CsTransaction *change;
+
+  if (ok && is_local && check_from_another_node (self, device))
+    return;
+  if (!ok)
+    monitor_within (self, AFTER_FAILURE_US);
+  if (!is_news (device, ok, text))
+    return;
+  change = cs_engine_new_change (self, NULL);
+  note (self, change, device, executor, ok, text);
+  cs_engine_commit (self, change, NULL);
 }
 
 /* Returns: %FALSE when the order was no test of this node */
@@ -174,12 +243,7 @@ cs_fencing_tested (CsEngine   *self,
     return TRUE;
   if (request != NULL)
     answer (self, request, device, ok, message);
-  else if (is_news (device, ok, message))
-    {
-      CsTransaction *change = cs_engine_new_change (self, NULL);
-
-      note (self, change, device, ok, message);
-      cs_engine_commit (self, change, NULL);
-    }
+  else
+    take_check (self, device, strrchr (id, '@') + 1, ok, message);
   return TRUE;
 }

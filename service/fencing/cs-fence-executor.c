@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-error.h"
 #include "cs-fence-client.h"
 #include "cs-fence-device.h"
 #include "cs-fence-executor.h"
@@ -63,25 +64,32 @@ shares_level (Work     *work,
   return FALSE;
 }
 
-/* A device that answers may still not know the plug of a node. */
+/* A device that answers may still not know the plug of a node, or control only one machine whatever the plug. */
 static gboolean
 check_plugs (Work        *work,
+             GVariant    *plugs,
              const char  *agent,
              GVariant    *parameters,
              GError     **error)
 {
-  g_autoptr(GVariantIter) plugs = NULL;
   const char *node, *plug;
+  GVariantIter iter;
 
-  if (!g_variant_lookup (work->order, "plugs", "a{ss}", &plugs))
-    return TRUE;
-  while (g_variant_iter_next (plugs, "{&s&s}", &node, &plug))
+  g_variant_iter_init (&iter, plugs);
+  while (g_variant_iter_next (&iter, "{&s&s}", &node, &plug))
     {
       g_autoptr(GVariant) result = cs_fence_client_call (work->client, g_variant_new ("(ssssu@a{ss})", "status", agent, node, plug, 0, parameters), error);
+      gboolean ignores_plug = FALSE;
 
       if (result == NULL)
         {
-          g_prefix_error (error, _("node “%s”: "), node);
+          g_prefix_error (error, _("checking the plug of node “%s”: "), node);
+          return FALSE;
+        }
+      if (g_variant_n_children (plugs) > 1 && g_variant_lookup (result, "ignores-plug", "b", &ignores_plug) && ignores_plug)
+        {
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                       _("%s controls a single machine, but the device is in the fence levels of several nodes. Create one device for each node"), agent);
           return FALSE;
         }
     }
@@ -96,11 +104,13 @@ call_device (const char  *operation,
 {
   Work *work = user_data;
   const char *name, *agent, *plug, *action;
-  g_autoptr(GVariant) parameters = NULL, result = NULL;
+  g_autoptr(GVariant) parameters = NULL, result = NULL, plugs = g_variant_lookup_value (work->order, "plugs", G_VARIANT_TYPE ("a{ss}"));
   gboolean is_rebooted = FALSE;
   guint delay_ms;
 
   g_variant_get (device, "(&s&s&s&su@a{ss})", &name, &agent, &plug, &action, &delay_ms, &parameters);
+  if (g_str_equal (operation, "monitor") && plugs != NULL && g_variant_n_children (plugs) > 0)
+    return check_plugs (work, plugs, agent, parameters, error);
   if (g_str_equal (operation, "on") && g_hash_table_contains (work->rebooted, name))
     return TRUE;
   if (g_str_equal (operation, "off"))
@@ -113,7 +123,7 @@ call_device (const char  *operation,
     return FALSE;
   if (g_variant_lookup (result, "rebooted", "b", &is_rebooted) && is_rebooted)
     g_hash_table_add (work->rebooted, g_strdup (name));
-  return !g_str_equal (operation, "monitor") || check_plugs (work, agent, parameters, error);
+  return TRUE;
 }
 
 /* The cluster goes on meanwhile: a machine may take long to be switched on. */

@@ -5,7 +5,7 @@
 
 G_BEGIN_DECLS
 
-/* An order to `monitor` may have `plugs` (a{ss}, node name and plug): the device must also report the power state of each. */
+/* An order to `monitor` may have `plugs` (a{ss}, node name and plug): the device must then report the power state of each. */
 
 /* What became of an order: `id` (s), `ok` (b), `device` (s), `message` (s). */
 

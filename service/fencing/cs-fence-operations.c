@@ -189,12 +189,11 @@ is (Request    *self,
 }
 
 static GVariant *
-make_result (const char *status,
-             const char *output,
+make_fenced (const char *output,
              gboolean    is_verified,
              gboolean    is_rebooted)
 {
-  return g_variant_new_parsed ("{'status': <%s>, 'output': <%s>, 'verified': <%b>, 'rebooted': <%b>}", status, output, is_verified, is_rebooted);
+  return g_variant_new_parsed ("{'status': <''>, 'output': <%s>, 'verified': <%b>, 'rebooted': <%b>}", output, is_verified, is_rebooted);
 }
 
 static GVariant *
@@ -216,7 +215,7 @@ fence (Request          *self,
       g_autoptr(GError) problem = NULL;
 
       if (run (self, agent, "reboot", &output, &problem) >= 0)
-        return make_result ("", output, FALSE, TRUE);
+        return make_fenced (output, FALSE, TRUE);
       /* Some devices refuse to cycle a machine that is already off. */
       if (!has_off || g_get_monotonic_time () >= agent->deadline_us)
         {
@@ -226,7 +225,7 @@ fence (Request          *self,
     }
   if (run (self, agent, "off", &output, error) < 0 || !verify_off (self, metadata, agent, &is_verified, error))
     return NULL;
-  return make_result ("", output, is_verified, FALSE);
+  return make_fenced (output, is_verified, FALSE);
 }
 
 static GVariant *
@@ -248,7 +247,8 @@ run_operation (Request          *self,
   status = run (self, agent, action, &output, error);
   if (status < 0)
     return NULL;
-  return make_result (!g_str_equal (action, "status") ? "" : status == CS_FENCE_AGENT_OFF ? "off" : "on", output, FALSE, FALSE);
+  return g_variant_new_parsed ("{'status': <%s>, 'output': <%s>, 'ignores-plug': <%b>}", !g_str_equal (action, "status") ? "" : status == CS_FENCE_AGENT_OFF ? "off" : "on", output,
+                               cs_fence_usage_ignores_plug (metadata, self->parameters));
 }
 
 /* The schema of the agent, with `unusable` (s) if it cannot fence. */

@@ -126,6 +126,25 @@ cs_fence_usage_prefers_reboot (CsFenceMetadata *metadata, GVariant *parameters)
 }
 
 /**
+ * cs_fence_usage_ignores_plug:
+ * @metadata: of an agent
+ * @parameters: `a{ss}`, of a device
+ *
+ * Agents for management boards offer `port_as_ip`, and use the plug only when it is set. Two other agents offer it too.
+ *
+ * Returns: whether the device acts on the same machine whichever node is to be fenced
+ */
+gboolean
+cs_fence_usage_ignores_plug (CsFenceMetadata *metadata, GVariant *parameters)
+{
+  const char *value = NULL;
+
+  g_variant_lookup (parameters, "port_as_ip", "&s", &value);
+  return cs_fence_metadata_find (metadata, "port_as_ip") != NULL && !means (value, TRUE)
+         && !g_str_equal (metadata->name, "fence_vmware") && !g_str_equal (metadata->name, "fence_powerman");
+}
+
+/**
  * cs_fence_usage_choose_test:
  * @metadata: of an agent
  * @wanted: `status` or `monitor`

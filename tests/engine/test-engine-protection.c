@@ -96,6 +96,38 @@ START_TEST (a_device_is_checked_after_each_change)
 }
 END_TEST
 
+START_TEST (a_device_is_checked_from_both_of_two_nodes)
+{
+  g_autoptr(GPtrArray) devices = NULL;
+  const char *node = "";
+
+  team_begin (2);
+  protect ("fence_apc");
+  team_run (team, 5000);
+  devices = cs_model_list (team->nodes[0].model, CS_OBJECT_FENCE_DEVICE);
+  g_variant_lookup (cs_properties_get (&((CsFenceDevice *) devices->pdata[0])->properties, CS_FENCE_DEVICE_LAST_TEST),
+                    "node", "&s", &node);
+  ck_assert_uint_eq (team->fence_tests, 2);
+  ck_assert_str_eq (node, team->nodes[2 - team->leader].name);
+}
+END_TEST
+
+START_TEST (a_check_of_the_old_parameters_is_ignored)
+{
+  team_begin (2);
+  team->fence_ms = 30000;
+  protect ("fence_apc");
+  team_run (team, 5000);
+  team->fence_ms = 100;
+  ck_assert_fine (
+    team_do (team, 1, "fence-device:pdu", "SetPrivateProperties", g_variant_new_parsed ("({'ip': <'pdu-2'>},)"), NULL));
+  team_run (team, 5000);
+  team->fence = FENCE_FAILS;
+  team_run (team, 30000);
+  ck_assert_str_eq (get_state (), "protected");
+}
+END_TEST
+
 START_TEST (a_slow_device_is_not_asked_twice)
 {
   team_begin (3);
@@ -231,6 +263,8 @@ main (void)
     nodes_that_share_a_plug_are_not_protected,
     the_dummy_agent_protects_nothing,
     a_device_is_checked_after_each_change,
+    a_device_is_checked_from_both_of_two_nodes,
+    a_check_of_the_old_parameters_is_ignored,
     a_slow_device_is_not_asked_twice,
     the_healthy_owner_wins,
     the_node_without_a_link_loses,

@@ -237,7 +237,7 @@ START_TEST (the_program_waits_for_the_next_call)
 }
 END_TEST
 
-/* Installs an agent that has @actions, logs what it is asked for, and knows every plug but 9. */
+/* Installs an agent that has @actions (words with `_` are parameters), logs what it is asked for, and knows every plug but 9. */
 static void
 put_plain_agent (const char *actions)
 {
@@ -246,7 +246,7 @@ put_plain_agent (const char *actions)
                                            "while IFS== read -r key value; do eval \"$key=\\$value\"; done\n"
                                            "if [ $action = metadata ]; then\n"
                                            "  echo '<resource-agent name=\"fence_plain\"><parameter name=\"plug\"/>'\n"
-                                           "  for a in %s; do echo \"<action name='$a'/>\"; done\n"
+                                           "  for a in %s; do case $a in *_*) echo \"<parameter name='$a'/>\" ;; *) echo \"<action name='$a'/>\" ;; esac; done\n"
                                            "  echo '</resource-agent>'; exit\n"
                                            "fi\n"
                                            "printf '%%s ' $action >>$d/said\n"
@@ -280,7 +280,10 @@ static const struct
   { "on status", "fence", DEVICE ("a", "off", ""), "", "", "cannot fence a node" },
   { "on off monitor", "status", DEVICE ("a", "off", ""), "", "monitor ", "" },
   { "on off status", "monitor", DEVICE ("a", "off", ""), "'n1': '1'", "status ", "" },
-  { "on off status monitor", "monitor", DEVICE ("a", "off", ""), "'n1': '1', 'n2': '9'", "monitor status status status status ", "no such plug" },
+  { "on off status monitor", "monitor", DEVICE ("a", "off", ""), "'n1': '1', 'n2': '9'", "status status status status ", "no such plug" },
+  { "on off monitor", "monitor", DEVICE ("a", "off", ""), "'n1': '1', 'n2': '2'", "monitor monitor ", "" },
+  { "on off status port_as_ip", "monitor", DEVICE ("a", "off", ""), "'n1': '1', 'n2': '2'", "status ", "controls a single machine" },
+  { "on off status port_as_ip", "monitor", DEVICE ("a", "off", "'port_as_ip': '1'"), "'n1': '1', 'n2': '2'", "status status ", "" },
 };
 
 START_TEST (an_agent_is_asked_for_the_actions_that_it_has)

@@ -17,6 +17,7 @@ endforeach
 test('cluster', bash, args: [files('test-cluster.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('probes', bash, args: [files('test-probes.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('fencing', bash, args: [files('test-fencing.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('wedged-corosync', bash, args: [files('test-wedged-corosync.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('watchdogs', bash, args: [files('test-watchdog.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('upgrade', bash, args: [files('test-upgrade.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('witness', bash, args: [files('test-witness.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
