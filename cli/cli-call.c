@@ -258,6 +258,21 @@ add_single_call (CliCommand  *command,
   return TRUE;
 }
 
+/* A verb that takes any number of objects, and is given none, means all of them. */
+static gboolean
+add_calls_for_all (CliCommand  *command,
+                   GPtrArray   *calls,
+                   GError     **error)
+{
+  CliModel *model = cli_context_get_model (command->context, error);
+  g_autoptr(GPtrArray) objects = model != NULL ? cli_model_list (model, cli_kind_find (command->verb->noun)) : NULL;
+
+  for (guint i = 0; objects != NULL && i < objects->len; i++)
+    if (!add_calls (command, objects->pdata[i], 0, calls, error))
+      return FALSE;
+  return objects != NULL;
+}
+
 /**
  * cli_call_build:
  * @command: a command whose verb names its method
@@ -277,6 +292,8 @@ cli_call_build (CliCommand  *command,
 
   if (self->form != CLI_ARGUMENT_SELF)
     return add_single_call (command, calls, error) ? g_steal_pointer (&calls) : NULL;
+  if (many && command->words[0] == NULL)
+    return add_calls_for_all (command, calls, error) ? g_steal_pointer (&calls) : NULL;
   for (guint i = 0; command->words[i] != NULL && (many || i == 0); i++)
     {
       const CliObject *object = cli_call_find_object (command, self, command->words[i], error);

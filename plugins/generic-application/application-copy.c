@@ -120,8 +120,10 @@ add_descendants (GArray *members)
 void
 application_copy_claim (ClusterResource *resource, const ApplicationOptions *options)
 {
-  g_autoptr(GArray) pids =
-               options != NULL && cluster_resource_was_found (resource) ? application_probe_find (options) : NULL;
+  int supervised;
+  g_autoptr(GArray) pids = options != NULL && cluster_resource_was_found (resource)
+                              ? application_probe_find (options, &supervised)
+                              : NULL;
   g_autoptr(GArray) members = g_array_new (FALSE, FALSE, sizeof (Member));
 
   for (guint i = 0; pids != NULL && i < pids->len; i++)

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "application-probe.h"
+#include "cluster-error.h"
 #include "cluster-process-identity.h"
 
 /*
@@ -25,6 +26,9 @@
 
 /* The interpreter of a script and its optional argument */
 #define INTERPRETER_WORDS_MAX 2
+
+/* The entry command of a container starts within this time of its init process. */
+#define ENTRY_COMMAND_S 60
 
 typedef struct
 {
@@ -57,6 +61,14 @@ command_clear (gpointer data)
   g_strfreev (((Command *) data)->argv);
 }
 
+static gboolean
+belongs_to_resource (int pid)
+{
+  g_auto(GStrv) environment = read_words (pid, "environ");
+
+  return environment != NULL && g_environ_getenv (environment, "CLUSTER_RESOURCE_ID") != NULL;
+}
+
 /* Returns: (transfer full) (element-type Command) */
 static GArray *
 list_commands (void)
@@ -76,7 +88,7 @@ list_commands (void)
     {
       Command command = { .pid = (int) g_ascii_strtoll (name, NULL, 10) };
 
-      command.argv = command.pid > 1 ? read_words (command.pid, "cmdline") : NULL;
+      command.argv = command.pid > 1 && !belongs_to_resource (command.pid) ? read_words (command.pid, "cmdline") : NULL;
       if (command.argv != NULL)
         g_array_append_val (last_scan, command);
     }
@@ -160,12 +172,49 @@ has_surroundings (const ApplicationOptions *options, int pid)
   if (!has_user (options, pid) || !leads_to (pid, "ns/pid", "/proc/self/ns/pid") || !leads_to (pid, "root", "/")
       || (options->directory != NULL && !leads_to (pid, "cwd", options->directory)))
     return FALSE;
-  if (environment != NULL && g_environ_getenv (environment, "CLUSTER_RESOURCE_ID") != NULL)
+  if (belongs_to_resource (pid))
     return FALSE;
   for (guint i = 0; options->environment != NULL && options->environment[i] != NULL; i++)
     if (environment == NULL || !g_strv_contains ((const char *const *) environment, options->environment[i]))
       return FALSE;
   return TRUE;
+}
+
+/* Whether the process is in a transient unit, such as those that systemd-run creates. */
+static gboolean
+is_in_transient_unit (int pid)
+{
+  g_auto(GStrv) text = read_words (pid, "cgroup");
+  g_auto(GStrv) parts = g_strsplit_set (text != NULL ? text[0] : "", "/\n", -1);
+
+  for (guint i = 0; parts[i] != NULL; i++)
+    {
+      g_autofree char *path = g_build_filename ("/run/systemd/transient", parts[i], NULL);
+
+      if (g_str_has_suffix (parts[i], ".service") && g_file_test (path, G_FILE_TEST_EXISTS))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether the process does the work of a systemd service, or is the entry command of the container that this node runs
+ * in. */
+static gboolean
+is_supervised (int pid)
+{
+  g_auto(GStrv) environment = read_words (pid, "environ");
+  const char *executed = environment != NULL ? g_environ_getenv (environment, "SYSTEMD_EXEC_PID") : NULL;
+  gint64 executed_pid = executed != NULL ? g_ascii_strtoll (executed, NULL, 10) : 0;
+  ClusterProcessIdentity identity, init;
+
+  if (cluster_process_identify (pid, &identity) && cluster_process_identify (1, &init) && identity.parent == 1
+      && identity.session == init.session
+      && identity.start_time <= init.start_time + (guint64) sysconf (_SC_CLK_TCK) * ENTRY_COMMAND_S)
+    return TRUE;
+  for (int ancestor = pid; ancestor > 1 && cluster_process_identify (ancestor, &identity); ancestor = identity.parent)
+    if (ancestor == executed_pid)
+      return !is_in_transient_unit (pid);
+  return FALSE;
 }
 
 /* A daemon may have changed its command line. The file alone proves nothing: it may be stale, or come from another
@@ -189,9 +238,9 @@ matches (const ApplicationOptions *options, int pid)
   return has_command_line (options, pid, argv) && has_surroundings (options, pid);
 }
 
-/* Returns: (transfer full) (element-type int): the main process of each copy; workers that it forked are not listed */
-GArray *
-application_probe_find (const ApplicationOptions *options)
+/* Returns: (transfer full) (element-type int): the main process of each match; workers that it forked are not listed */
+static GArray *
+find_matches (const ApplicationOptions *options)
 {
   GArray *pids = g_array_new (FALSE, FALSE, sizeof (int));
   g_autoptr(GArray) commands = NULL;
@@ -213,12 +262,38 @@ application_probe_find (const ApplicationOptions *options)
   return pids;
 }
 
+/* @supervised: (out): a match that belongs to something else, or 0. Returns: (transfer full) (element-type int): the
+ * main process of each copy */
+GArray *
+application_probe_find (const ApplicationOptions *options, int *supervised)
+{
+  GArray *pids = find_matches (options);
+
+  *supervised = 0;
+  for (guint i = pids->len; i-- > 0;)
+    if (is_supervised (g_array_index (pids, int, i)))
+      {
+        *supervised = g_array_index (pids, int, i);
+        g_array_remove_index (pids, i);
+      }
+  return pids;
+}
+
 ClusterProbeResult
 application_probe (ClusterResource *resource, char **finding, GError **error)
 {
   g_autoptr(ApplicationOptions) options = application_options_read (resource, NULL);
-  g_autoptr(GArray) pids = options != NULL ? application_probe_find (options) : NULL;
+  int supervised = 0;
+  g_autoptr(GArray) pids = options != NULL ? application_probe_find (options, &supervised) : NULL;
 
+  if (supervised != 0 && pids->len == 0)
+    {
+      g_set_error (
+        error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
+        _("process %d has the same command line, but belongs to another service and is left alone. To see which, run: systemctl status %d"),
+          supervised, supervised);
+      return CLUSTER_PROBE_UNKNOWN;
+    }
   if (pids == NULL || pids->len == 0)
     return CLUSTER_PROBE_STOPPED;
   *finding = g_strdup_printf (_("process %d runs '%.256s'"), g_array_index (pids, int, 0), options->argv[0]);

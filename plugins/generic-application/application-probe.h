@@ -6,6 +6,6 @@
 G_BEGIN_DECLS
 
 ClusterProbeResult application_probe (ClusterResource *resource, char **finding, GError **error);
-GArray *application_probe_find (const ApplicationOptions *options);
+GArray *application_probe_find (const ApplicationOptions *options, int *supervised);
 
 G_END_DECLS

@@ -68,6 +68,8 @@ address_kernel_parse_entry (const struct nlmsghdr *message,
   entry->family = header->ifa_family;
   entry->prefix = header->ifa_prefixlen;
   entry->flags = attributes[IFA_FLAGS] != NULL ? nla_get_u32 (attributes[IFA_FLAGS]) : header->ifa_flags;
+  if (attributes[IFA_CACHEINFO] != NULL && nla_len (attributes[IFA_CACHEINFO]) >= (int) sizeof (struct ifa_cacheinfo))
+    entry->created = ((const struct ifa_cacheinfo *) nla_data (attributes[IFA_CACHEINFO]))->cstamp;
   entry->is_ours = attributes[IFA_PROTO] != NULL && nla_get_u8 (attributes[IFA_PROTO]) == PROTOCOL_OURS;
   if (address == NULL || nla_len (address) != (int) get_size (entry->family))
     return FALSE;

@@ -34,6 +34,7 @@ typedef struct
  * @bytes: in network order
  * @prefix: length of the subnet's prefix
  * @flags: `IFA_F_…`
+ * @created: when it was added, in hundredths of a second since boot
  * @is_ours: this module added it, in this process or an earlier one
  *
  * An address on an interface.
@@ -45,6 +46,7 @@ typedef struct
   guint8 bytes[16];
   guint prefix;
   guint32 flags;
+  guint32 created;
   gboolean is_ours;
 } AddressEntry;
 

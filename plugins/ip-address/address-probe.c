@@ -30,23 +30,20 @@ is_node_address (ClusterResource *resource, const AddressOptions *options)
   return FALSE;
 }
 
-/* Whether the interface had another address in that subnet before. The kernel lists IPv4 addresses oldest first, and
- * IPv6 addresses newest first. */
+/* Whether the interface had an address of its own in that subnet before this one was added. */
 static gboolean
 is_additional (const AddressOptions *options, const AddressEntry *found)
 {
   g_autoptr(GArray) entries = address_kernel_list_entries (options->family, NULL);
+  gboolean is_secondary = options->family == AF_INET && (found->flags & IFA_F_SECONDARY) != 0;
 
   for (guint i = 0; entries != NULL && i < entries->len; i++)
     {
-      const AddressEntry *entry =
-        &g_array_index (entries, AddressEntry, options->family == AF_INET ? i : entries->len - 1 - i);
+      const AddressEntry *entry = &g_array_index (entries, AddressEntry, i);
 
-      if (entry->index != found->index)
-        continue;
-      if (memcmp (entry->bytes, found->bytes, address_options_get_size (options)) == 0)
-        return FALSE;
-      if (!entry->is_ours && address_place_is_in_subnet (options, entry))
+      if (entry->index == found->index && !entry->is_ours && address_place_is_in_subnet (options, entry)
+          && memcmp (entry->bytes, found->bytes, sizeof entry->bytes) != 0
+          && (is_secondary || entry->created < found->created))
         return TRUE;
     }
   return FALSE;

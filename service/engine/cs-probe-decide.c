@@ -21,21 +21,88 @@ typedef struct
   GPtrArray *starting; /* CsResource: down, with the desired state online */
   CsNode *owner;       /* (nullable) */
   char *why;           /* (nullable) (owned): why the group may not start */
+  gboolean is_partly_up;
   gboolean is_blocked;
 } Decision;
 
+static gboolean
+is_up (CsResource *resource)
+{
+  return resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING;
+}
+
+static gboolean
+is_partly_up (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    if (is_up (group->resources->pdata[i]))
+      return TRUE;
+  return FALSE;
+}
+
+/* A node that joins again and again must not keep a group down, so the wait has a fixed end. A group that is partly
+ * online does not wait. */
+static gint64
+get_join_wait (Decision *decision, CsNode *node)
+{
+  CsEngine *self = decision->engine;
+  CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, node->id);
+  CsProbeGate *gate = cs_probe_watch_group (self, decision->group);
+
+  if (decision->is_partly_up || peer == NULL || peer->joined_us == 0
+      || peer->joined_us + CS_PROBE_JOIN_US <= self->now.steady_us)
+    return 0;
+  if (gate->join_limit_us == 0)
+    gate->join_limit_us = self->now.steady_us + CS_PROBE_JOIN_US;
+  return MIN (peer->joined_us + CS_PROBE_JOIN_US, gate->join_limit_us);
+}
+
 /* Steady time until which a start waits for the node's answer; 0: it does not wait. */
 static gint64
-get_wait (CsEngine *self, CsResource *resource, CsNode *node)
+get_wait (Decision *decision, CsResource *resource, CsNode *node)
 {
-  CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, node->id);
-  gint64 until_us = peer != NULL && peer->joined_us != 0 ? peer->joined_us + CS_PROBE_JOIN_US : 0;
+  CsEngine *self = decision->engine;
 
   if (cs_probe_get_answer (self, resource, node) != NULL || !cs_probe_applies (self, resource, node))
     return 0;
   if (cs_probe_get_entry (self, resource)->is_awaited && (node->is_local || cs_node_is_admitted (node)))
-    until_us = MAX (until_us, cs_probe_get_deadline (self, resource, node));
-  return until_us;
+    return MAX (get_join_wait (decision, node), cs_probe_get_deadline (self, resource, node));
+  return get_join_wait (decision, node);
+}
+
+static void
+wait_for (Decision *decision, CsResource *resource, CsNode *node, gint64 until_us)
+{
+  CsProbeGate *gate = cs_probe_watch_group (decision->engine, decision->group);
+
+  cs_timers_set (decision->engine->timers, CS_TIMER_PROBE, decision->group->id, until_us);
+  decision->why = g_strdup (_("waiting for the probes that check whether it already runs"));
+  gate->awaited_resource = g_strdup (resource->id);
+  gate->awaited_node = g_strdup (node->id);
+}
+
+/* Checks only the answer that is expected last, so that a group of a thousand resources is not examined in full for
+ * each answer. */
+static gboolean
+is_still_waiting (Decision *decision, CsProbeGate *gate)
+{
+  CsEngine *self = decision->engine;
+  CsResource *resource =
+    gate->awaited_resource != NULL ? cs_model_get_resource (self->model, gate->awaited_resource) : NULL;
+  CsNode *node = resource != NULL ? cs_model_get_node (self->model, gate->awaited_node) : NULL;
+  gint64 until_us = 0;
+
+  if (node != NULL && !gate->has_copies && resource->group == decision->group && cs_probe_is_down (resource->state)
+      && cs_probe_is_desired (resource))
+    until_us = get_wait (decision, resource, node);
+  if (until_us > self->now.steady_us)
+    {
+      cs_timers_set (self->timers, CS_TIMER_PROBE, decision->group->id, until_us);
+      return TRUE;
+    }
+  g_clear_pointer (&gate->awaited_resource, g_free);
+  g_clear_pointer (&gate->awaited_node, g_free);
+  return FALSE;
 }
 
 /* Returns: whether an answer is still waited for */
@@ -46,16 +113,15 @@ await_answers (Decision *decision)
   CsResource *late_resource = NULL;
   CsNode *late_node = NULL;
 
-  for (guint i = 0; i < decision->starting->len; i++)
+  for (guint i = decision->starting->len; i-- > 0;)
     for (guint j = 0; j < decision->nodes->len; j++)
       {
         CsResource *resource = decision->starting->pdata[i];
-        gint64 until_us = get_wait (self, resource, decision->nodes->pdata[j]);
+        gint64 until_us = get_wait (decision, resource, decision->nodes->pdata[j]);
 
         if (until_us > self->now.steady_us)
           {
-            cs_timers_set (self->timers, CS_TIMER_PROBE, decision->group->id, until_us);
-            decision->why = g_strdup (_("waiting for the probes that check whether it already runs"));
+            wait_for (decision, resource, decision->nodes->pdata[j], until_us);
             return TRUE;
           }
         if (until_us != 0 && cs_probe_get_entry (self, resource)->is_awaited)
@@ -92,7 +158,7 @@ is_provided (Decision *decision, CsResource *provider, CsNode *node)
 
   if (!cs_probe_is_desired (provider))
     return FALSE;
-  if (provider->state == CS_RESOURCE_ONLINE || provider->state == CS_RESOURCE_ONLINE_PENDING)
+  if (is_up (provider))
     return node == decision->owner;
   if (answer == NULL || answer->result == CS_PROBE_SHARED || answer->result == CS_PROBE_UNKNOWN
       || answer->result == CS_PROBE_SKIPPED)
@@ -309,10 +375,9 @@ collect (Decision *decision)
     {
       CsResource *resource = decision->group->resources->pdata[i];
       CsProbeEntry *entry = cs_probe_get_entry (self, resource);
-      gboolean is_up = resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING;
       guint n_copies = count_copies (decision, resource);
 
-      if (is_up || !cs_probe_is_desired (resource))
+      if (is_up (resource) || !cs_probe_is_desired (resource))
         entry->is_awaited = FALSE;
       else
         g_ptr_array_add (decision->starting, resource);
@@ -337,6 +402,7 @@ set_gate (Decision *decision, gboolean has_copies)
   g_free (gate->why);
   gate->why = g_steal_pointer (&decision->why);
   gate->is_blocked = decision->is_blocked;
+  gate->has_copies = has_copies;
   if (gate->why != NULL || has_copies)
     return;
   cs_timers_clear (self->timers, CS_TIMER_PROBE, decision->group->id);
@@ -347,11 +413,15 @@ set_gate (Decision *decision, gboolean has_copies)
 void
 cs_probes_look_at_group (CsEngine *self, CsGroup *group)
 {
+  CsProbeGate *gate = g_hash_table_lookup (self->probes->gates, group->id);
   Decision decision = { .engine = self, .group = group };
   gboolean has_copies;
 
-  if ((!g_hash_table_contains (self->probes->gates, group->id) && self->now.steady_us >= self->probes->joins_end_us)
-      || !cs_probe_is_enabled (self) || self->probes->is_start_due)
+  if ((gate == NULL && self->now.steady_us >= self->probes->joins_end_us) || !cs_probe_is_enabled (self)
+      || self->probes->is_start_due)
+    return;
+  decision.is_partly_up = is_partly_up (group);
+  if (gate != NULL ? is_still_waiting (&decision, gate) : decision.is_partly_up)
     return;
   decision.nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   decision.starting = g_ptr_array_new ();

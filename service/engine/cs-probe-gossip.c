@@ -80,7 +80,7 @@ take_answer (CsEngine *self, CsProbePeer *peer, GVariant *value, guint64 number)
   if (resource == NULL || resource->group == NULL)
     return;
   cs_probe_get_entry (self, resource)->was_stopped |= heard.result == CS_PROBE_STOPPED;
-  cs_probe_watch_group (self, resource->group);
+  cs_probe_watch_group (self, resource->group)->has_copies |= cs_probe_result_is_found (heard.result);
   cs_engine_touch_resource (self, resource);
 }
 

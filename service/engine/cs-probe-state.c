@@ -33,8 +33,12 @@ peer_free (gpointer data)
 static void
 gate_free (gpointer data)
 {
-  g_free (((CsProbeGate *) data)->why);
-  g_free (data);
+  CsProbeGate *gate = data;
+
+  g_free (gate->why);
+  g_free (gate->awaited_resource);
+  g_free (gate->awaited_node);
+  g_free (gate);
 }
 
 CsProbes *
@@ -114,7 +118,7 @@ cs_probe_publish (CsEngine *self, CsResource *resource)
     g_hash_table_add (self->probes->changed, g_strdup (resource->id));
   if (resource->group == NULL)
     return;
-  cs_probe_watch_group (self, resource->group);
+  cs_probe_watch_group (self, resource->group)->has_copies |= cs_probes_has_copy (self, resource);
   cs_engine_touch_resource (self, resource);
 }
 
@@ -301,6 +305,15 @@ cs_probes_has_copy (CsEngine *self, CsResource *resource)
   CsProbeEntry *entry = g_hash_table_lookup (self->probes->entries, resource->id);
 
   return entry != NULL && cs_probe_result_is_found (entry->own.result) && entry->own.revision >= entry->needed_revision;
+}
+
+/* Whether the only evidence for the copy that is being stopped is a user's check. Fencing for that could repeat after
+ * every boot. */
+gboolean
+cs_probes_stops_presumed_copy (CsEngine *self, CsResource *resource)
+{
+  return g_hash_table_contains (self->probes->stopping, resource->id)
+         && cs_probe_get_entry (self, resource)->is_presumed;
 }
 
 /* Adds what the monitor needs for a probe, or for a copy that was found; see #CsOrder. */

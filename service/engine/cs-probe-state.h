@@ -62,8 +62,12 @@ typedef struct
 /* A group with probes under way or with stray copies. */
 typedef struct
 {
-  char *why;           /* (nullable): why its resources may not start */
-  gboolean is_blocked; /* only an operator can change that */
+  char *why;              /* (nullable): why its resources may not start */
+  gboolean is_blocked;    /* only an operator can change that */
+  gint64 join_limit_us;   /* steady time after which joining nodes are not waited for; 0: none was waited for */
+  gboolean has_copies;    /* some node has a copy of one of its resources */
+  char *awaited_resource; /* (nullable): ids of the answer that is expected to come last */
+  char *awaited_node;
 } CsProbeGate;
 
 struct _CsProbes

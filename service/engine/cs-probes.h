@@ -15,6 +15,7 @@ typedef struct _CsProbes CsProbes;
 CsProbes *cs_probes_new (void);
 void cs_probes_free (CsProbes *self);
 gboolean cs_probes_has_copy (CsEngine *engine, CsResource *resource);
+gboolean cs_probes_stops_presumed_copy (CsEngine *engine, CsResource *resource);
 void cs_probes_add_config (CsEngine *engine, CsResource *resource, GVariantBuilder *config);
 void cs_probes_note_order (CsEngine *engine, CsResource *resource, CsOrderKind kind);
 const char *cs_probes_why_no_start (CsEngine *engine, CsGroup *group);

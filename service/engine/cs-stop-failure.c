@@ -21,7 +21,8 @@ wants_fencing (CsEngine *self, CsResource *resource)
   if (g_str_equal (policy, "cluster"))
     policy = cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_STOP_FAILURE);
   return g_str_equal (policy, "fence") && resource->group != NULL && !cs_group_is_held (resource->group)
-         && !cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE);
+         && !cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE)
+         && !cs_probes_stops_presumed_copy (self, resource);
 }
 
 static CsNode *

@@ -136,7 +136,8 @@ START_TEST (a_request_reports_every_node)
   ask ("resource:web-1", "Probe", 1000);
   assert_runs_once ("n1");
   ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
-  ck_assert_str_eq (team_job (team)->message, "n1: controlled by the cluster; n2: not running; n3: not running (a stray copy was stopped)");
+  ck_assert_str_eq (team_job (team)->message,
+                    "n1: controlled by the cluster; n2: not running; n3: not running (a stray copy was stopped)");
 }
 END_TEST
 
@@ -157,6 +158,41 @@ START_TEST (a_failover_neither_probes_nor_waits)
 }
 END_TEST
 
+START_TEST (a_node_that_keeps_joining_does_not_block_a_failover)
+{
+  begin ();
+  ask ("group:web", "Online", 10000);
+  team_set ("resource:web-0", "{'RestartThreshold': <uint32 0>}");
+  team->nodes[2].is_mute = TRUE;
+  for (guint second = 0; second < 7; second++)
+    {
+      team_kill_service (team, 3);
+      team_start_service (team, 3);
+      if (second == 0)
+        team_fail (team, 1, "web-0");
+      team_run (team, 1000);
+    }
+  assert_runs_once ("n2");
+}
+END_TEST
+
+START_TEST (many_resources_are_probed_once_on_each_node)
+{
+  begin ();
+  for (guint i = 0; i < 150; i++)
+    {
+      g_autofree char *name = g_strdup_printf ("r%u", i);
+
+      team_call (team, 1, "group:web", "CreateResource",
+                 g_variant_new_parsed ("(%s, 'app', @a{sv} {}, @a{sv} {})", name), NULL);
+    }
+  team_run (team, 5000);
+  ask ("group:web", "Online", 5000);
+  ck_assert_int_eq (team_group (team, 1, "web")->state, CS_GROUP_ONLINE);
+  ck_assert_uint_eq (count_orders (CS_ORDER_PROBE), 3 * 152);
+}
+END_TEST
+
 START_TEST (a_silent_node_delays_the_first_start_and_is_heard_later)
 {
   begin ();
@@ -166,7 +202,7 @@ START_TEST (a_silent_node_delays_the_first_start_and_is_heard_later)
   ck_assert_int_eq (team_group (team, 2, "web")->state, CS_GROUP_PENDING);
   team_run (team, 7000);
   ck_assert_runs_on ("web-1", "n1");
-  ck_assert (team_has_event (team, "probe-unanswered", "web-1"));
+  ck_assert (team_has_event (team, "probe-unanswered", "web-0"));
   team->nodes[2].is_mute = FALSE;
   team_run (team, 2000);
   ck_assert (!team_has_stray (team, 3, "web-0"));
@@ -241,11 +277,13 @@ END_TEST
 START_TEST (a_check_that_passes_everywhere_neither_adopts_nor_blocks)
 {
   begin ();
+  team_set ("resource:web-0", "{'OnStopFailure': <'fence'>}");
   for (guint i = 1; i <= 3; i++)
     team_stray (team, i, "web-0", CS_PROBE_PRESUMED);
   g_hash_table_add (team->nodes[1].stuck, g_strdup ("web-0"));
   ask ("group:web", "Online", 3000);
   assert_runs_once ("n1");
+  ck_assert (!team_has_event (team, "fencing-wanted", "n2"));
   ck_assert_uint_eq (team->adoptions, 0);
 }
 END_TEST
@@ -276,6 +314,8 @@ main (void)
     a_rebooted_owner_stops_its_copy_before_the_group_starts,
     a_request_reports_every_node,
     a_failover_neither_probes_nor_waits,
+    a_node_that_keeps_joining_does_not_block_a_failover,
+    many_resources_are_probed_once_on_each_node,
     a_silent_node_delays_the_first_start_and_is_heard_later,
     a_node_that_cannot_probe_is_not_waited_for,
     a_resource_that_never_ran_is_stopped_only_on_request,

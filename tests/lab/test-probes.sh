@@ -79,7 +79,7 @@ on n1 sh -ec '
   cluster group create others
   cluster resource create other-user --group others --type generic-application "CommandLine=sleep 471203"
   cluster resource create own-address --group others --type ip-address Address=10.77.1.2
-  cluster resource probe unit data address script agent program other-user own-address
+  cluster resource probe
   cluster offline others'
 runs_nothing n1 || wrong "still on n1: $(on n1 /opt/list)"
 is_unchanged || wrong "the group was interrupted"

@@ -12,8 +12,9 @@
  *
  *   view RING QUORATE EVICTED NODE...        message NODE SIZE TEXT        problem TEXT        links NODE/LINK=UP...
  *
- * Lines on its input: "send TEXT", "large BYTES TEXT" (a frame of that size that begins with TEXT), "many N TEXT" (TEXT 1 … TEXT N),
- * "hang MS" (the main loop does nothing for so long), "facts", "close". Usage: network-probe [BYTES that may be unread]
+ * Lines on its input: "send TEXT", "large BYTES TEXT" (a frame of that size that begins with TEXT), "many N TEXT" (TEXT
+ * 1 … TEXT N), "hang MS" (the main loop does nothing for so long), "facts", "close". Usage: network-probe [BYTES that
+ * may be unread]
  */
 
 typedef struct
@@ -23,22 +24,17 @@ typedef struct
 } Probe;
 
 static void
-view_cb (CsDriver     *driver,
-         const CsView *view,
-         Probe        *probe)
+view_cb (CsDriver *driver, const CsView *view, Probe *probe)
 {
-  printf ("view %u.%" G_GUINT64_FORMAT " %s %s", view->ring_node, view->ring_sequence, view->is_quorate ? "quorate" : "inquorate",
-          view->was_evicted ? "evicted" : "present");
+  printf ("view %u.%" G_GUINT64_FORMAT " %s %s", view->ring_node, view->ring_sequence,
+          view->is_quorate ? "quorate" : "inquorate", view->was_evicted ? "evicted" : "present");
   for (guint i = 0; i < view->nodes->len; i++)
     printf (" %u", g_array_index (view->nodes, guint32, i));
   printf ("\n");
 }
 
 static void
-message_cb (CsDriver *driver,
-            guint     node,
-            GBytes   *frame,
-            Probe    *probe)
+message_cb (CsDriver *driver, guint node, GBytes *frame, Probe *probe)
 {
   gsize size;
   const char *text = g_bytes_get_data (frame, &size);
@@ -47,9 +43,7 @@ message_cb (CsDriver *driver,
 }
 
 static void
-problem_cb (CsDriver   *driver,
-            const char *text,
-            Probe      *probe)
+problem_cb (CsDriver *driver, const char *text, Probe *probe)
 {
   g_autofree char *line = g_strdelimit (g_strdup (text != NULL ? text : "none"), "\n", '|');
 
@@ -57,8 +51,7 @@ problem_cb (CsDriver   *driver,
 }
 
 static void
-links_cb (CsDriver *driver,
-          Probe    *probe)
+links_cb (CsDriver *driver, Probe *probe)
 {
   GPtrArray *links = cs_driver_get_links (driver);
 
@@ -77,8 +70,9 @@ print_facts (CsDriver *driver)
 {
   const CsDriverFacts *facts = cs_driver_get_facts (driver);
 
-  printf ("facts node=%u cluster=%s encrypted=%d token=%u consensus=%u detection=%u votes=%u/%u needed=%u\n", facts->node, facts->cluster, facts->is_encrypted,
-          facts->timing.token_ms, facts->timing.consensus_ms, facts->timing.detection_ms, facts->quorum.votes, facts->quorum.expected, facts->quorum.needed);
+  printf ("facts node=%u cluster=%s encrypted=%d token=%u consensus=%u detection=%u votes=%u/%u needed=%u\n",
+          facts->node, facts->cluster, facts->is_encrypted, facts->timing.token_ms, facts->timing.consensus_ms,
+          facts->timing.detection_ms, facts->quorum.votes, facts->quorum.expected, facts->quorum.needed);
   for (guint i = 0; i < facts->peers->len; i++)
     {
       const CsDriverPeer *peer = facts->peers->pdata[i];
@@ -90,15 +84,13 @@ print_facts (CsDriver *driver)
     {
       const CsDriverLink *link = facts->links->pdata[i];
 
-      printf ("link %u/%u %s->%s connected=%d mtu=%u latency=%u down=%u\n", link->node, link->link, link->local_address, link->address, link->is_connected,
-              link->mtu, link->latency_us, link->down_count);
+      printf ("link %u/%u %s->%s connected=%d mtu=%u latency=%u down=%u\n", link->node, link->link, link->local_address,
+              link->address, link->is_connected, link->mtu, link->latency_us, link->down_count);
     }
 }
 
 static void
-send_text (CsDriver   *driver,
-           const char *text,
-           gsize       size)
+send_text (CsDriver *driver, const char *text, gsize size)
 {
   g_autofree char *data = g_malloc0 (size);
   g_autoptr(GBytes) frame = NULL;
@@ -109,8 +101,7 @@ send_text (CsDriver   *driver,
 }
 
 static void
-obey (Probe      *probe,
-      const char *line)
+obey (Probe *probe, const char *line)
 {
   char text[200];
   unsigned long number;
@@ -137,9 +128,7 @@ obey (Probe      *probe,
 }
 
 static gboolean
-input_cb (GIOChannel   *channel,
-          GIOCondition  condition,
-          gpointer      user_data)
+input_cb (GIOChannel *channel, GIOCondition condition, gpointer user_data)
 {
   g_autofree char *line = NULL;
 
@@ -153,8 +142,7 @@ input_cb (GIOChannel   *channel,
 }
 
 int
-main (int    argc,
-      char **argv)
+main (int argc, char **argv)
 {
   CsCorosyncDriverOptions options = { .unread_max = argc > 1 ? g_ascii_strtoull (argv[1], NULL, 10) : 0 };
   g_autoptr(GMainLoop) loop = g_main_loop_new (NULL, FALSE);

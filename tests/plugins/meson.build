@@ -44,6 +44,11 @@ foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic
   endif
 endforeach
 
+test('type-probes', executable('test-type-probes', 'test-type-probes.c', 'cable-fixture.c', 'mount-fixture.c', include_directories: root_inc,
+  dependencies: module_host_dep), suite: 'plugins', env: type_env, depends: [stray, modules], timeout: 120)
+test('ocf-probe', executable('test-ocf-probe', 'test-ocf-probe.c', 'agent-fixture.c', include_directories: root_inc,
+  dependencies: module_host_dep), suite: 'plugins', env: type_env, depends: [modules, ocf_compat], timeout: 120)
+
 test('ip-address-unmarked', executable('test-ip-address-unmarked', 'test-ip-address-unmarked.c', include_directories: root_inc,
   dependencies: module_host_dep, export_dynamic: true), suite: 'plugins', env: type_env, depends: modules)
 

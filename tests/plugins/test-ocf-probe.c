@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <check.h>
+
+#include "agent-fixture.h"
+
+static const struct
+{
+  int code;
+  ClusterProbeResult result;
+} exits[] = {
+  { 0, CLUSTER_PROBE_RUNNING }, { 190, CLUSTER_PROBE_RUNNING }, { 7, CLUSTER_PROBE_STOPPED },
+  { 5, CLUSTER_PROBE_STOPPED }, { 2, CLUSTER_PROBE_STOPPED },   { 1, CLUSTER_PROBE_PARTIAL },
+  { 8, CLUSTER_PROBE_PARTIAL }, { 3, CLUSTER_PROBE_UNKNOWN },   { 6, CLUSTER_PROBE_UNKNOWN },
+};
+
+START_TEST (a_probe_is_a_monitor_with_interval_0)
+{
+  g_autofree char *body =
+    g_strdup_printf ("[ \"$1 $OCF_RESKEY_CRM_meta_interval\" = 'monitor 0' ] && exit %d; exit 99", exits[_i].code);
+  g_autoptr(ModuleHost) host = agent_fixture_open ("probed", "{'Agent': <'ocf:test:probed'>}");
+  g_autofree char *finding = NULL;
+  g_autoptr(GError) error = NULL;
+
+  agent_fixture_make ("probed", body);
+  ck_assert_int_eq (module_host_get_table (host)->probe (module_host_get_resource (host), &finding, &error),
+                    exits[_i].result);
+  ck_assert ((error != NULL) == (exits[_i].result == CLUSTER_PROBE_UNKNOWN));
+}
+END_TEST
+
+int
+main (void)
+{
+  Suite *suite;
+  TCase *tests;
+  SRunner *runner;
+  int n_failed;
+
+  if (agent_fixture_prepare () != 0)
+    return 77;
+  suite = suite_create ("ocf-probe");
+  tests = tcase_create ("all");
+  tcase_add_checked_fixture (tests, agent_fixture_setup, agent_fixture_teardown);
+  tcase_set_timeout (tests, 60);
+  tcase_add_loop_test (tests, a_probe_is_a_monitor_with_interval_0, 0, G_N_ELEMENTS (exits));
+  suite_add_tcase (suite, tests);
+  runner = srunner_create (suite);
+  srunner_run_all (runner, CK_ENV);
+  n_failed = srunner_ntests_failed (runner);
+  srunner_free (runner);
+  return n_failed == 0 ? 0 : 1;
+}
