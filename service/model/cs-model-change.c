@@ -5,6 +5,22 @@
 
 /* What is not in the tree: what modules say, what the engine notes. */
 
+/* What a resource shows depends on its type: until that is described, every private property counts as a secret. */
+static void
+touch_resources_of (CsModel        *self,
+                    CsResourceType *type)
+{
+  g_autoptr(GPtrArray) resources = type->resource_count > 0 ? cs_model_list (self, CS_OBJECT_RESOURCE) : NULL;
+
+  for (guint i = 0; resources != NULL && i < resources->len; i++)
+    {
+      CsResource *resource = resources->pdata[i];
+
+      if (resource->type == type)
+        cs_model_touch (self, CS_OBJECT_RESOURCE, resource->id);
+    }
+}
+
 /**
  * cs_model_describe_type:
  * @self: the model
@@ -31,6 +47,7 @@ cs_model_describe_type (CsModel  *self,
     cs_model_emit_added (self, CS_OBJECT_RESOURCE_TYPE, name);
   else
     cs_model_touch (self, CS_OBJECT_RESOURCE_TYPE, name);
+  touch_resources_of (self, type);
 }
 
 /**

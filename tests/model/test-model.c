@@ -270,6 +270,7 @@ START_TEST (types_come_from_modules_and_from_the_tree)
   type = cs_model_get_type_by_name (world.model, "app");
   ck_assert_ptr_eq (cs_model_get_resource (world.model, "r2")->type, type);
   ck_assert_uint_eq (type->resource_count, 1);
+  ck_assert (was_told (&world, "~resource/r2")); /* its private properties are no longer hidden */
   apply (&world, "/types/app/Description=text", NULL);
   ck_assert (was_told (&world, "~resource_type/app"));
   apply (&world, "!/types/app", NULL);
