@@ -61,6 +61,15 @@ user menu group web 'Where the _Files Are' 'here: /run/here'
 user menu type presence-file 'Where the _Files Are' 'here: /run/here'
 ! user menu resource app 'Where the _Files Are' 2>/dev/null || die "an action is there for a resource of another type"
 
+step "an extension that was built against the headers of release 0.1"
+mkdir "$place/released"
+# shellcheck disable=SC2046
+cc -shared -fPIC -I "$source_dir/tests/compat/0.1/include" -o "$place/released/presence-file.so" \
+  "$source_dir/tests/compat/0.1/examples/presence-file-page.c" $(pkg-config --cflags --libs gtk4 gio-unix-2.0)
+CLUSTER_ADMIN_EXTENSION_DIR=$place/released
+user page here 'There will be /run/here'
+user menu group web 'Where the _Files Are' 'here: /run/here'
+
 if [ -x /usr/lib/ocf/resource.d/heartbeat/Dummy ]; then
   step "an OCF agent describes itself"
   cluster resource create agent --group=web --type=ocf-agent Agent=ocf:heartbeat:Dummy

@@ -19,6 +19,8 @@ FORBIDDEN_NAME = re.compile(r"(^|[-_])(util|utils|common|helper|helpers|manager|
 # In two parts, so that this file passes its own check.
 LEFT_OVER = re.compile(r"\b(TO" r"DO|FIX" r"ME|X" r"XX)\b")
 LICENCE = re.compile(r"SPDX-License-Identifier: (\S+)")
+# Copies of what a release installed.
+RELEASE_FIXTURE = re.compile(r"tests/compat/\d")
 NO_LICENCE = {"POTFILES.in"}
 
 
@@ -85,7 +87,7 @@ def check_file(root, path):
 def main():
     root = pathlib.Path(sys.argv[1]).resolve()
     problems, owners = [], {}
-    files = [path for path in list_files(root) if is_code(path)]
+    files = [path for path in list_files(root) if is_code(path) and not RELEASE_FIXTURE.match(str(path))]
     for path in files:
         problems += [f"{path}: {problem}" for problem in check_file(root, path)]
         if path.suffix in (".c", ".h"):

@@ -1,9 +1,9 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Tests a rolling update: three machines get a service that understands a higher level of the protocol, one after the
-# other, under load and without the group being interrupted; then the cluster raises itself, and an old service does
-# not start any more.
+# Tests a rolling upgrade from the binaries of release 0.1, with a vendor's module built against its headers. Three nodes
+# are upgraded one at a time under load, and no resource is restarted. Then the protocol level is raised, after which a
+# service that does not know the new level refuses to start.
 #
 #   test-upgrade.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -11,6 +11,8 @@ set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=tests/lab/machines.sh
 . "$here/machines.sh"
+need_lab
+released=$("$here/../compat/build-release.sh" ee51772)
 open_lab upgrade 3 "$1"
 writer=
 at_end () { [ -z "$writer" ] || kill "$writer"; }
@@ -24,11 +26,45 @@ starts () { grep --count . "$shared/starts"; }
 uninterrupted () { [ "$(starts)" = 1 ] || wrong "the application was started $(starts) times"; }
 leader () { on n1 cluster cluster show -g Coordinator; }
 
-# A newer version, as far as the others can tell.
+# What an upgrade must not touch: the monitors, the application and Corosync.
+running_on ()
+{
+  on "$1" systemctl show --value --property MainPID corosync 'cluster-resource-monitor@'{generic-application,ip-address,presence-file}
+  on "$1" pgrep --full '^sleep 471104'
+  on "$1" stat --format=%y /run/present
+}
+version_of () { on "$1" cluster node show "$1" -g Version; }
+
+install_vendor_module ()
+{
+  local fixture=$here/../compat/0.1 types flags
+
+  types=$tree/vendor/$(cd "$released" && find usr -name resource-types)
+  read -ra flags < <(pkg-config --cflags --libs gio-unix-2.0)
+  install -D -m 644 -t "$types" "$fixture/examples/presence-file.type"
+  cc -shared -fPIC -I "$fixture/include" -o "$types/libpresence-file.so" "$fixture/examples/presence-file.c" "${flags[@]}"
+}
+
+# Puts each file in place by renaming it, as dpkg does: polkit reads a rule file as soon as it appears.
+upgrade ()
+{
+  on "$1" mkdir /var/tmp/new
+  tar -C "$tree" -cf - usr etc | on "$1" tar -C /var/tmp/new -xf - --no-same-owner
+  # shellcheck disable=SC2016
+  on "$1" sh -ec 'cd /var/tmp/new; find . -type d -printf "/%P\n" | xargs mkdir --parents
+    find . ! -type d | while read -r file; do mv --no-target-directory "$file" "/$file"; done'
+  on "$1" sh -c 'systemd-sysusers; systemd-tmpfiles --create --prefix=/run/cluster; systemctl daemon-reload; systemctl reload dbus
+    systemctl restart clusterd'
+  within 60 are_up n1 n2 n3
+  [ "$(version_of "$1")" != 0.1.0 ] || wrong "$1 still runs the old version"
+  uninterrupted
+}
+
+# Makes the node's service announce a protocol level that no release has yet.
 update ()
 {
   on "$1" sh -c "mkdir --parents /etc/systemd/system/clusterd.service.d
-    printf '[Service]\nExecStart=\nExecStart=/$clusterd --protocol-level=3\n' >/etc/systemd/system/clusterd.service.d/level.conf
+    printf '[Service]\nExecStart=\nExecStart=/$clusterd --protocol-level=9\n' >/etc/systemd/system/clusterd.service.d/level.conf
     systemctl daemon-reload; systemctl restart clusterd"
   within 60 are_up n1 n2 n3
   uninterrupted
@@ -49,14 +85,23 @@ write_all_the_time ()
   done
 }
 
-step "three machines, a group, and somebody who writes all the time"
-"$lab" up 3 --tree "$tree"
+step "three nodes of release 0.1, a group, and a client that writes all the time"
+install_vendor_module
+"$lab" up 3 --tree "$released" --tree "$tree/vendor"
 make_cluster 3
+[ "$(version_of n1)" = 0.1.0 ] || wrong "n1 runs version $(version_of n1)"
 on n1 cluster group create app
 on n1 cluster resource create app-sleep --group app --type generic-application \
   "CommandLine=sh -c 'hostname >>/shared/starts; exec sleep 471104'"
+on n1 cluster resource create app-vendor --group app --type presence-file Path=/run/present
+on n1 cluster resource create app-address --group app --type ip-address Address=10.77.1.100 PrefixLength=24
 on n1 cluster group online app --wait
+on n1 cluster group create mover
+on n1 cluster resource create mover-vendor --group mover --type presence-file Path=/run/mover
+on n1 cluster group online mover --wait
 uninterrupted
+owner=$(owner_of n1 app)
+before=$(running_on "$owner")
 write_all_the_time &
 writer=$!
 
@@ -64,7 +109,24 @@ step "no node understands more than what is in force"
 on n1 cluster cluster raise-level --yes
 on n1 cluster cluster raise-level --yes && wrong "it was raised to nothing"
 
-step "the followers are updated, then who leads"
+step "the nodes are upgraded, the coordinator last, and a group moves between the versions"
+last=$(leader)
+for node in $(printf '%s\n' n1 n2 n3 | grep --invert-match "$last") "$last"; do
+  upgrade "$node"
+  for target in "$node" "$last"; do
+    [ "$(owner_of "$last" mover)" = "$target" ] || on "$last" cluster move mover "$target"
+    [ "$(on "$target" cat /run/mover)" = "$target" ] || wrong "the vendor's resource does not run on $target"
+  done
+done
+group_is n1 app online "$owner" || wrong "the group is not online on $owner any more"
+[ "$(running_on "$owner")" = "$before" ] || wrong "something was restarted on $owner: $before became $(running_on "$owner")"
+
+step "a monitor of release 0.1 reports a failure to the new service, and restarts the resource"
+on "$owner" rm /run/present
+within 60 on "$owner" test -e /run/present
+within 60 group_is n1 app online "$owner"
+
+step "the followers announce a higher protocol level, then the coordinator"
 last=$(leader) first=
 for node in n1 n2 n3; do
   [ "$node" != "$last" ] || continue
@@ -80,7 +142,7 @@ level_is n1 2 || wrong "the level rose by itself"
 
 step "the cluster raises itself"
 on n2 cluster cluster raise-level --yes
-for node in n1 n2 n3; do within 20 level_is "$node" 3; done
+for node in n1 n2 n3; do within 20 level_is "$node" 9; done
 uninterrupted
 
 step "an old service does not start any more, says why, and leaves its database as it is"
@@ -89,7 +151,7 @@ owner=$(owner_of n1 app) old=n3
 on "$old" sh -c 'rm /etc/systemd/system/clusterd.service.d/level.conf; systemctl daemon-reload; systemctl restart clusterd || true'
 has_given_up () { [ "$(on "$old" systemctl show --value --property ExecMainStatus clusterd)" = 5 ] && on "$old" systemctl is-failed clusterd; }
 within 30 has_given_up
-on "$old" journalctl --no-pager -u clusterd | grep --quiet "raised its protocol to level 3" || wrong "it does not say why"
+on "$old" journalctl --no-pager -u clusterd | grep --quiet "raised its protocol to level 9" || wrong "it does not say why"
 update "$old"
 
 step "nothing that was acknowledged is lost"

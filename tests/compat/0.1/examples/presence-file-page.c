@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * A complete extension of Cluster Administrator, for the resource type of ../resource-type: an entry for the file among the properties and in the wizard for
+ * new resources, a check of what is written, a line on the page of the resource, and two actions in the menus. Build with `make`, install with `make install`; see ../../administrator-extensions.md.
+ */
+
+#include <cluster-admin-extension.h>
+
+/* ---- properties ---- */
+
+static void
+entry_changed_cb (GtkEditable      *entry,
+                  ClusterAdminForm *form)
+{
+  cluster_admin_form_write (form, "Path", g_variant_new_string (gtk_editable_get_text (entry)));
+}
+
+/* Whoever changed it: this entry, the row of the Administrator, Undo, or somebody else. */
+static void
+path_changed_cb (ClusterAdminForm *form,
+                 const char       *name,
+                 GtkWidget        *entry)
+{
+  GVariant *path = cluster_admin_form_get_value (form, "Path");
+  const char *text = path != NULL ? g_variant_get_string (path, NULL) : "";
+
+  if (!g_str_equal (gtk_editable_get_text (GTK_EDITABLE (entry)), text))
+    gtk_editable_set_text (GTK_EDITABLE (entry), text);
+}
+
+static GtkWidget *
+create_properties (ClusterAdminForm  *form,
+                   GError           **error)
+{
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6);
+  GtkWidget *label = gtk_label_new_with_mnemonic ("_File that tells other programs that the group is here");
+  GtkWidget *entry = gtk_entry_new ();
+
+  gtk_label_set_wrap (GTK_LABEL (label), TRUE);
+  gtk_label_set_xalign (GTK_LABEL (label), 0);
+  gtk_label_set_mnemonic_widget (GTK_LABEL (label), entry);
+  gtk_widget_set_name (entry, "presence-file-path");
+  gtk_box_append (GTK_BOX (box), label);
+  gtk_box_append (GTK_BOX (box), entry);
+
+  path_changed_cb (form, "Path", entry);
+  /* Both end with the entry. */
+  g_signal_connect_object (form, "changed::Path", G_CALLBACK (path_changed_cb), entry, 0);
+  g_signal_connect_object (entry, "changed", G_CALLBACK (entry_changed_cb), form, 0);
+  return box;
+}
+
+static char *
+validate (ClusterAdminForm *form,
+          const char       *name,
+          GVariant         *value)
+{
+  if (g_str_equal (name, "Path") && value != NULL && !g_path_is_absolute (g_variant_get_string (value, NULL)))
+    return g_strdup ("Write the whole path of the file; it begins with “/”.");
+  return NULL;
+}
+
+/* ---- the wizard for new resources ---- */
+
+static void
+look_for_path (ClusterAdminForm *form,
+               const char       *name,
+               ClusterAdminPage *page)
+{
+  GVariant *path = cluster_admin_form_get_value (form, "Path");
+  gboolean is_there = path != NULL && *g_variant_get_string (path, NULL) != '\0';
+
+  cluster_admin_page_set_problem (page, is_there ? NULL : "Say which file it is to be.");
+}
+
+/* The same entry on a page of its own, which nobody leaves without a path. Without this function the wizard would show the entry, too. */
+static GListModel *
+create_pages (ClusterAdminForm  *form,
+              GError           **error)
+{
+  GListStore *pages = g_list_store_new (CLUSTER_TYPE_ADMIN_PAGE);
+  g_autoptr(ClusterAdminPage) page = cluster_admin_page_new ("The File", create_properties (form, error));
+
+  g_signal_connect_object (form, "changed::Path", G_CALLBACK (look_for_path), page, 0);
+  look_for_path (form, "Path", page);
+  g_list_store_append (pages, page);
+  return G_LIST_MODEL (pages);
+}
+
+/* ---- the page of the resource ---- */
+
+static void
+resource_changed_cb (ClusterObject  *resource,
+                     char          **names,
+                     GtkWidget      *label)
+{
+  g_autoptr(GVariant) properties = cluster_object_get_value (resource, "PrivateProperties");
+  const char *path = "";
+  g_autofree char *text = NULL;
+
+  g_variant_lookup (properties, "Path", "&s", &path);
+  text = g_strdup_printf ("%s %s", g_str_equal (cluster_resource_object_get_state (CLUSTER_RESOURCE_OBJECT (resource)), "online") ? "There is" : "There will be", path);
+  gtk_label_set_text (GTK_LABEL (label), text);
+}
+
+static GtkWidget *
+create_status (ClusterResourceObject  *resource,
+               GError                **error)
+{
+  GtkWidget *label = gtk_label_new (NULL);
+
+  gtk_label_set_wrap (GTK_LABEL (label), TRUE);
+  gtk_label_set_xalign (GTK_LABEL (label), 0);
+  g_signal_connect_object (resource, "changed", G_CALLBACK (resource_changed_cb), label, 0);
+  resource_changed_cb (CLUSTER_OBJECT (resource), NULL, label);
+  return label;
+}
+
+/* ---- the menus ---- */
+
+static void
+looked_cb (GObject      *resource,
+           GAsyncResult *result,
+           gpointer      user_data)
+{
+  g_autoptr(ClusterAdminRequest) request = user_data;
+  g_autoptr(GError) error = NULL;
+  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (resource), result, &error);
+  g_autoptr(GVariant) answer = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  gboolean exists = FALSE;
+
+  if (answer == NULL)
+    {
+      cluster_admin_request_fail (request, error->message);
+      return;
+    }
+  g_variant_lookup (answer, "exists", "b", &exists);
+  cluster_admin_request_tell (request, exists ? "The file is there" : "There is no file yet");
+}
+
+/* Asks the module, where the resource is. The request stays until it answers. */
+static void
+look (ClusterAdminRequest *request)
+{
+  g_autoptr(ClusterObject) resource = g_list_model_get_item (cluster_admin_request_get_objects (request), 0);
+
+  cluster_object_query_async (resource, "Control", g_variant_new_parsed ("('check', @a{sv} {}, @a{sv} {})"), NULL, NULL, looked_cb, g_object_ref (request));
+}
+
+static gboolean
+is_one (GListModel *objects)
+{
+  return g_list_model_get_n_items (objects) == 1;
+}
+
+/* Whether @object is the resource, its group or its type. */
+static gboolean
+is_about (ClusterObject         *object,
+          ClusterResourceObject *resource)
+{
+  return object == CLUSTER_OBJECT (resource) || object == CLUSTER_OBJECT (cluster_resource_object_get_group (resource))
+         || object == CLUSTER_OBJECT (cluster_resource_object_get_resource_type (resource));
+}
+
+static void
+list_files (ClusterAdminRequest *request)
+{
+  GListModel *objects = cluster_admin_request_get_objects (request);
+  g_autoptr(ClusterObject) object = g_list_model_get_item (objects, 0);
+  GListModel *resources = cluster_client_get_resources (cluster_object_get_client (object));
+  g_autoptr(GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < g_list_model_get_n_items (resources); i++)
+    {
+      g_autoptr(ClusterResourceObject) resource = g_list_model_get_item (resources, i);
+      g_autoptr(GVariant) properties = cluster_object_get_value (CLUSTER_OBJECT (resource), "PrivateProperties");
+      const char *path;
+
+      if (is_about (object, resource) && g_variant_lookup (properties, "Path", "&s", &path))
+        g_string_append_printf (text, "%s%s: %s", text->len > 0 ? ", " : "", cluster_object_get_name (CLUSTER_OBJECT (resource)), path);
+    }
+  cluster_admin_request_tell (request, text->len > 0 ? text->str : "There is none");
+}
+
+static const ClusterAdminAction actions[] = {
+  { "look", "_Look for the File", NULL, CLUSTER_ADMIN_SCOPE_RESOURCES, is_one, look },
+  { "list", "Where the _Files Are", NULL, CLUSTER_ADMIN_SCOPE_RESOURCES | CLUSTER_ADMIN_SCOPE_GROUPS | CLUSTER_ADMIN_SCOPE_TYPE, is_one, list_files },
+  { NULL }
+};
+
+static const ClusterAdminExtensionTable table = {
+  .abi = CLUSTER_ADMIN_EXTENSION_ABI,
+  .size = sizeof (ClusterAdminExtensionTable),
+  .type_name = "presence-file",
+  .title = "Presence File",
+  .version = "1.0",
+  .create_properties = create_properties,
+  .create_pages = create_pages,
+  .validate = validate,
+  .create_status = create_status,
+  .actions = actions,
+};
+
+const ClusterAdminExtensionTable *
+cluster_admin_extension_startup (const char  *type_name,
+                                 guint        abi_min,
+                                 guint        abi_max,
+                                 GError     **error)
+{
+  return &table;
+}

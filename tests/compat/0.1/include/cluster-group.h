@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "cluster-client.h"
+
+G_BEGIN_DECLS
+#pragma GCC visibility push(default)
+
+#define CLUSTER_TYPE_GROUP (cluster_group_get_type ())
+G_DECLARE_FINAL_TYPE (ClusterGroup, cluster_group, CLUSTER, GROUP, ClusterObject)
+
+const char     *cluster_group_get_state      (ClusterGroup *self);
+const char     *cluster_group_get_reason     (ClusterGroup *self);
+ClusterNode    *cluster_group_get_owner      (ClusterGroup *self);
+void            cluster_group_online_async   (ClusterGroup        *self,
+                                              GVariant            *options,
+                                              GCancellable        *cancellable,
+                                              GAsyncReadyCallback  callback,
+                                              gpointer             user_data);
+ClusterOutcome *cluster_group_online_finish  (ClusterGroup  *self,
+                                              GAsyncResult  *result,
+                                              GError       **error);
+ClusterOutcome *cluster_group_online_sync    (ClusterGroup  *self,
+                                              GVariant      *options,
+                                              GCancellable  *cancellable,
+                                              GError       **error);
+void            cluster_group_offline_async  (ClusterGroup        *self,
+                                              GVariant            *options,
+                                              GCancellable        *cancellable,
+                                              GAsyncReadyCallback  callback,
+                                              gpointer             user_data);
+ClusterOutcome *cluster_group_offline_finish (ClusterGroup  *self,
+                                              GAsyncResult  *result,
+                                              GError       **error);
+ClusterOutcome *cluster_group_offline_sync   (ClusterGroup  *self,
+                                              GVariant      *options,
+                                              GCancellable  *cancellable,
+                                              GError       **error);
+void            cluster_group_move_async     (ClusterGroup        *self,
+                                              ClusterNode         *node,
+                                              GVariant            *options,
+                                              GCancellable        *cancellable,
+                                              GAsyncReadyCallback  callback,
+                                              gpointer             user_data);
+ClusterOutcome *cluster_group_move_finish    (ClusterGroup  *self,
+                                              GAsyncResult  *result,
+                                              GError       **error);
+ClusterOutcome *cluster_group_move_sync      (ClusterGroup  *self,
+                                              ClusterNode   *node,
+                                              GVariant      *options,
+                                              GCancellable  *cancellable,
+                                              GError       **error);
+
+void            cluster_group_create_resource_async (ClusterGroup        *self,
+                                                     const char          *name,
+                                                     const char          *type,
+                                                     GVariant            *properties,
+                                                     GVariant            *private_properties,
+                                                     GVariant            *options,
+                                                     GCancellable        *cancellable,
+                                                     GAsyncReadyCallback  callback,
+                                                     gpointer             user_data);
+ClusterResourceObject *cluster_group_create_resource_finish (ClusterGroup  *self,
+                                                             GAsyncResult  *result,
+                                                             GError       **error);
+ClusterResourceObject *cluster_group_create_resource_sync   (ClusterGroup  *self,
+                                                             const char    *name,
+                                                             const char    *type,
+                                                             GVariant      *properties,
+                                                             GVariant      *private_properties,
+                                                             GVariant      *options,
+                                                             GCancellable  *cancellable,
+                                                             GError       **error);
+
+#pragma GCC visibility pop
+G_END_DECLS

@@ -1,0 +1,21 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Each release, with its commit. docs/compatibility.md says how to add one.
+releases = {'0.1': 'ee51772'}
+
+test('compat-type-table', executable('test-type-table', 'test-type-table.c', include_directories: root_inc, dependencies: [monitor_dep, check_dep]),
+  suite: 'compat')
+
+test_frames = executable('test-frames', 'test-frames.c', include_directories: root_inc, dependencies: [replication_dep, check_dep])
+
+foreach version, commit : releases
+  test('compat-frames-' + version, test_frames, args: files(version / 'frames.txt'), suite: 'compat')
+
+  # These compile and run programs that do not link to the sanitizers.
+  if get_option('b_sanitize') == 'none'
+    release_test = [files('../monitor/contained.sh'), python3.full_path(), '-B', files('test-release.py'), version, commit]
+    test('compat-interfaces-' + version, bash, args: [release_test, 'Interfaces'], suite: 'compat', timeout: 120)
+    test('compat-data-' + version, bash, args: [release_test, 'StoredData'], suite: 'compat', timeout: 120)
+    # The first run builds the release.
+    test('compat-old-client-' + version, bash, args: [release_test, 'OldClient'], suite: ['compat', 'lab'], timeout: 600)
+  endif
+endforeach

@@ -1,0 +1,151 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Records what a release offers and stores, using its own binaries. Run it once per release, as root:
+
+    unshare --net --pid --fork --kill-child --mount-proc tests/compat/record.py COMMIT INSTALLED-TREE tests/compat/X.Y
+
+INSTALLED-TREE is a DESTDIR of that commit, built with the Administrator.
+"""
+import json
+import pathlib
+import re
+import shlex
+import shutil
+import sys
+import tempfile
+
+import interfaces
+from interfaces import output_of
+from programs import SOURCE, Tree
+
+CONFIGURATION = """
+group create web Priority=3000 AutoFailback=yes 'Description=Web shop, "Zürich"'
+resource create app --group=web --type=generic-application 'CommandLine=sleep 100000'
+resource create worker --group=web --type=generic-application 'CommandLine=sleep 100001' RestartThreshold=5
+resource depend worker app
+group create files AntiAffinity=storage
+resource create address --group=files --type=ip-address Address=192.0.2.10 PrefixLength=24
+resource create disk --group=files --type=file-system Device=/dev/vdz1 MountPoint=/srv/files
+group create deleted
+group delete deleted --yes
+database set /applications/shop/motto 'always open'
+database set /applications/shop/count 42 --signature=u
+group online web
+"""
+NOUNS = ("group", "resource", "node", "type", "network", "interface", "fence", "template")
+# The output of a command with -g must stay the same. Of JSON, the keys and their types must.
+STORED_SAMPLES = """
+group list -g Name,State,OwnerNode,Priority,AutoFailback,AntiAffinity,Description
+resource list -g Name,Type,Group,State,RestartThreshold
+resource show address --json
+events web --json
+node list -g Name,State
+cluster show -g Name,ProtocolLevel,Coordinator
+database get /applications/shop/motto /applications/shop/count --json
+database show --json
+database list /applications/shop --json
+config log --json
+group show web --json
+resource show worker --json
+group offline web --plan --json
+group show missing --json
+group create web --json
+group frobnicate web
+group delete files
+"""
+DEMO_SAMPLES = "".join(f"{noun} list --json\n" for noun in NOUNS) + """
+status --json
+cluster show --json
+quorum show --json
+node show oak --json
+group show database --json
+type show ip-address --json
+explain database --json
+move database oak --plan --json
+node list -g Name,State
+network list -g Name,State
+check
+"""
+
+
+def commands(text):
+    return [shlex.split(line) for line in text.splitlines() if line]
+
+
+def write_json(path, value):
+    path.write_text(json.dumps(value, indent=1, ensure_ascii=False) + "\n")
+
+
+def samples(cluster, text):
+    recorded = []
+    for words in commands(text):
+        done = cluster(*words, check=False)
+        sample = {"command": words, "exit": done.returncode}
+        if "--json" in words:
+            sample["json"] = json.loads(done.stdout or done.stderr)
+        elif "-g" in words:
+            sample["output"] = done.stdout
+        recorded.append(sample)
+    return recorded
+
+
+def record_interfaces(source, tree, target):
+    shutil.copytree(source / "introspection", target / "introspection", ignore=lambda _, names: [
+        name for name in names if not name.endswith(".xml")])
+    shutil.copytree(tree.find("cluster.h").parent, target / "include")
+    for example in ("resource-type", "administrator-extension"):
+        shutil.copytree(source / "docs/examples" / example, target / "examples", dirs_exist_ok=True,
+                        ignore=shutil.ignore_patterns("Makefile"))
+    declared = set(re.findall(r"\w+", " ".join(interfaces.declarations(
+        target / "include", sorted((target / "include").iterdir())))))
+    write_json(target / "symbols.json", {library: sorted(declared & symbols.keys())
+                                         for library, symbols in interfaces.exported_symbols(tree.root).items()})
+
+
+def record_frames(source, work, target):
+    (work / "config.h").write_text('#define GETTEXT_PACKAGE "cluster-server"\n')
+    replication = source / "service/replication"
+    output_of("gcc", "-o", work / "write-frames", SOURCE / "tests/compat/write-frames.c", replication / "cs-message.c",
+              replication / "cs-checksum.c", source / "lib/error/cluster-error.c", f"-I{work}", f"-I{replication}",
+              f"-I{source}/lib/error", *output_of("pkg-config", "--cflags", "--libs", "gio-2.0").split())
+    (target / "frames.txt").write_text(output_of(work / "write-frames"))
+
+
+def record_data(tree, work, target):
+    state = work / "state"
+    state.mkdir(mode=0o700)
+    with tree.service(state) as address:
+        cluster = tree.client(address)
+        for words in commands(CONFIGURATION):
+            cluster(*words)
+        write_json(target / "commands.json", interfaces.command_words(cluster))
+        write_json(target / "stored-samples.json", samples(cluster, STORED_SAMPLES))
+        (target / "export.txt").write_text(cluster("config", "export").stdout)
+        cluster("database", "backup", work)
+        shutil.copy(next(work.glob("cluster-*.db")), target / "backup.db")
+    shutil.copytree(state, target / "state", ignore=lambda _, names: set(names) - {"cluster.db", "cluster.mark"})
+
+    with tree.demo() as address:
+        cluster = tree.client(address)
+        write_json(target / "demo-samples.json", samples(cluster, DEMO_SAMPLES))
+        cluster("snapshot", "save", target / "demo.snapshot")
+        write_json(target / "snapshot-samples.json", samples(
+            lambda *words, check: cluster("snapshot", "show", target / "demo.snapshot", *words, check=check),
+            "".join(f"{noun} list -g Name,State\n" for noun in ("group", "resource", "node"))))
+
+
+def main():
+    commit, tree, target = sys.argv[1], Tree(sys.argv[2]), pathlib.Path(sys.argv[3]).resolve()
+    with tempfile.TemporaryDirectory() as folder:
+        work = pathlib.Path(folder)
+        source = work / "source"
+        source.mkdir()
+        output_of("git", "-C", SOURCE, "archive", "--output", work / "source.tar", commit)
+        output_of("tar", "-xf", work / "source.tar", "-C", source)
+        record_interfaces(source, tree, target)
+        record_frames(source, work, target)
+        record_data(tree, work, target)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,186 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Checks this build against what a release offered and stored.
+
+usage: test-release.py VERSION COMMIT Interfaces|StoredData|OldClient
+"""
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+import interfaces
+from interfaces import output_of
+from programs import SOURCE, Tree
+
+VERSION, COMMIT, PART = sys.argv[1:]
+RELEASE = SOURCE / "tests/compat" / VERSION
+
+
+def recorded(name):
+    return json.loads((RELEASE / name).read_text())
+
+
+class Installed(unittest.TestCase):
+    maxDiff = None
+
+    @classmethod
+    def setUpClass(cls):
+        root = cls.enterClassContext(tempfile.TemporaryDirectory())
+        os.chmod(root, 0o755)
+        output_of("meson", "install", "-C", os.environ["CLUSTER_BUILD_DIR"], "--no-rebuild", "--destdir", root)
+        cls.tree = Tree(root)
+
+    def setUp(self):
+        self.place = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.place.chmod(0o755)
+
+    def assert_keeps(self, old, new):
+        self.assertTrue(old)
+        self.assertEqual(sorted(set(old) - set(new)), [], f"release {VERSION} had these")
+
+    def assert_samples(self, cluster, name):
+        for sample in recorded(name):
+            with self.subTest(command=" ".join(sample["command"])):
+                done = cluster(*sample["command"], check=False)
+                self.assertEqual(done.returncode, sample["exit"], done.stderr)
+                if "json" in sample:
+                    self.assert_keeps(interfaces.json_shape(sample["json"]),
+                                      interfaces.json_shape(json.loads(done.stdout or done.stderr)))
+                if "output" in sample:
+                    self.assertEqual(done.stdout, sample["output"])
+
+    def open_database(self, program=None, extra_types=()):
+        """Starts this build's service on a copy of the release's database."""
+        shutil.copytree(RELEASE / "state", self.place / "state")
+        (self.place / "state").chmod(0o700)
+        cluster = self.tree.client(self.enterContext(self.tree.service(self.place / "state", extra_types)), program)
+        cluster("group", "online", "web")
+        self.addCleanup(cluster, "group", "offline", "web", "--yes")
+        return cluster
+
+
+class Interfaces(Installed):
+    def test_bus_members(self):
+        self.assert_keeps(interfaces.bus_members(RELEASE / "introspection"),
+                          interfaces.bus_members(SOURCE / "introspection"))
+
+    def test_symbols_keep_their_version(self):
+        for library, symbols in interfaces.exported_symbols(self.tree.root).items():
+            old = recorded("symbols.json")[library]
+            released = [name for name, version in symbols.items() if re.search(r"\d$", version)
+                        and tuple(map(int, re.findall(r"\d+", version))) <= tuple(map(int, VERSION.split(".")))]
+            self.assertEqual(sorted(released), old)
+
+    def test_only_declared_symbols_are_public(self):
+        include = self.tree.find("cluster.h").parent
+        prototypes = [line for line in interfaces.declarations(include, sorted(include.glob("*.h"))) if "(" in line]
+        declared = {re.search(r"(\w+) \(", line)[1] for line in prototypes}
+        exported = {name for symbols in interfaces.exported_symbols(self.tree.root).values()
+                    for name, version in symbols.items() if not version.endswith("_PRIVATE")}
+        # Modules define the two startup functions.
+        self.assertEqual(sorted(exported), sorted(name for name in declared if not name.endswith("_startup")))
+
+    def test_headers(self):
+        include = self.tree.find("cluster.h").parent
+        has_administrator = (include / "cluster-admin-extension.h").exists()
+        headers = [path for path in sorted((RELEASE / "include").iterdir())
+                   if has_administrator or "admin" not in path.name]
+        self.assert_keeps(interfaces.declarations(RELEASE / "include", headers),
+                          interfaces.declarations(include, headers))
+
+    def test_verbs_and_options(self):
+        cluster = self.tree.client("unix:path=/nonexistent")
+        for verb, options in recorded("commands.json").items():
+            with self.subTest(verb=verb):
+                words = ["cluster", *verb.split(), "--"]
+                offered = cluster("--complete", str(len(words) - 1), *words).stdout.split()
+                self.assert_keeps(options, [option.rstrip("=") for option in offered])
+                self.assertIn(words[-2], cluster("--complete", str(len(words) - 2), *words[:-1]).stdout.split())
+
+    def test_output_for_several_nodes(self):
+        with self.tree.demo() as address:
+            self.assert_samples(self.tree.client(address), "demo-samples.json")
+
+    def test_snapshot(self):
+        cluster = self.tree.client("unix:path=/nonexistent")
+        self.assert_samples(
+            lambda *words, check: cluster("snapshot", "show", RELEASE / "demo.snapshot", *words, check=check),
+            "snapshot-samples.json")
+
+
+class StoredData(Installed):
+    def assert_configuration(self, cluster):
+        def settings(text):
+            """Each line of an export, with the section that it is in."""
+            return [f"{section.splitlines()[0]} {line}" for section in text.split("\n\n")[1:]
+                    for line in section.splitlines() if not line.startswith("#")]
+
+        self.assert_keeps(settings((RELEASE / "export.txt").read_text()), settings(cluster("config", "export").stdout))
+
+    def test_database(self):
+        cluster = self.open_database()
+        self.assert_configuration(cluster)
+        self.assert_samples(cluster, "stored-samples.json")
+        self.assertEqual(cluster("database", "get", "/applications/shop/motto").stdout, "always open\n")
+        self.assertEqual(list((self.place / "state").glob("*damaged*")), [])
+
+    def test_history_can_be_undone(self):
+        cluster = self.open_database()
+        revisions = json.loads(cluster("config", "log", "--json").stdout)["items"]
+        deletion = next(item for item in revisions if "“deleted”" in item["summary"])
+        cluster("undo", str(deletion["revision"]), "--yes")
+        self.assertEqual(cluster("group", "show", "deleted", "-g", "State").stdout, "offline\n")
+
+    def test_backup(self):
+        cluster = self.open_database()
+        cluster("resource", "delete", "address", "disk", "--yes")
+        cluster("database", "set", "/applications/shop/motto", "closed")
+        cluster("database", "restore", shutil.copy(RELEASE / "backup.db", self.place), "--yes", "--confirm=fixture")
+        self.assert_configuration(cluster)
+        self.assertEqual(cluster("database", "get", "/applications/shop/motto").stdout, "always open\n")
+
+    def test_export(self):
+        cluster = self.open_database()
+        cluster("resource", "delete", "address", "disk", "--yes")
+        cluster("config", "apply", RELEASE / "export.txt", "--yes")
+        self.assert_configuration(cluster)
+
+    def test_module_built_against_the_headers(self):
+        module = self.place / "libpresence-file.so"
+        output_of("gcc", "-shared", "-fPIC", "-o", module, RELEASE / "examples/presence-file.c", f"-I{RELEASE}/include",
+                  *output_of("pkg-config", "--cflags", "--libs", "gio-unix-2.0").split())
+        cluster = self.open_database(extra_types=[module, RELEASE / "examples/presence-file.type"])
+        cluster("resource", "create", "here", "--group=web", "--type=presence-file", f"Path={self.place}/here")
+        cluster("resource", "online", "here")
+        self.assertEqual((self.place / "here").read_text(), "n1")
+        cluster("resource", "offline", "here")
+        self.assertFalse((self.place / "here").exists())
+
+
+class OldClient(Installed):
+    def test_released_command_with_this_library_and_service(self):
+        cluster = self.open_database(program=Tree(old_tree()).command)
+        self.assert_samples(cluster, "stored-samples.json")
+
+
+def old_tree():
+    built = subprocess.run([SOURCE / "tests/compat/build-release.sh", COMMIT], stdout=subprocess.PIPE, text=True,
+                           check=False)
+    if built.returncode != 0:
+        sys.exit(built.returncode)
+    return built.stdout.strip()
+
+
+if __name__ == "__main__":
+    if PART != "Interfaces" and os.geteuid() != 0:
+        print("needs root: the resource monitors run as root")
+        sys.exit(77)
+    if PART == "OldClient":
+        old_tree()
+    unittest.main(argv=[sys.argv[0], PART])

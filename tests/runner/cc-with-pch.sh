@@ -1,0 +1,45 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+#   cc-with-pch.sh COMPILER ARGUMENT...
+#
+# A compiler wrapper for development builds. Parsing the GIO and GTK headers takes most of the time for a typical file,
+# so this precompiles them once for each set of options, in pch/ of the build directory. Meson's own c_pch works per
+# target, which does not help hundreds of one-file tests.
+#
+# Every file then sees those headers whether it includes them or not. The package build, which does not use this
+# wrapper, finds a missing #include.
+
+# Leave linking, meson's checks and the introspection scanner alone.
+[[ " $* " == *" -MD "* && " $* " == *"/glib-2.0 "* ]] || exec "$@"
+
+header=gio/gio.h
+options=()
+includes=()
+for argument in "${@:2}"; do
+  case $argument in
+    -I*/gtk-4.0) [ $header = adwaita.h ] || header=gtk/gtk.h ;;
+    -I*/libadwaita-1) header=adwaita.h ;;
+  esac
+  case $argument in
+    -I/*) includes+=("$argument") ;;
+    -D* | -O* | -f* | -g* | -m* | -std=* | -pthread | -Wwrite-strings) options+=("$argument") ;;
+  esac
+done
+
+key=$(cksum <<<"$1 $header ${options[*]}")
+pch=$PWD/pch/${key%% *}.h
+
+# Installing any package may have changed the headers.
+is_current () { [ "$pch.gch" -nt /var/lib/dpkg/status ]; }
+
+if ! is_current; then
+  mkdir -p pch
+  (
+    flock 9
+    is_current && exit
+    [ -e "$pch" ] || echo "#include <$header>" >"$pch"
+    "$1" "${options[@]}" "${includes[@]}" -x c-header "$pch" -o "$pch.new" && mv "$pch.new" "$pch.gch"
+  ) 9>"$pch.lock" || exit
+fi
+exec "$@" -include "$pch"
