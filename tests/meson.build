@@ -18,7 +18,7 @@ test_env = environment({
   'NO_COLOR': '1',
 })
 
-add_test_setup('plain', is_default: true, env: test_env, timeout_multiplier: 3, exclude_suites: ['bench'])
+add_test_setup('plain', is_default: true, env: test_env, timeout_multiplier: 3, exclude_suites: ['bench', 'long'])
 
 # GLib's slices hide leaks of objects.
 sanitizer_env = test_env
@@ -31,7 +31,7 @@ sanitizer_env.set('LSAN_OPTIONS', 'print_suppressions=0:suppressions='
 sanitizer_env.set('CK_TIMEOUT_MULTIPLIER', '6')
 sanitizer_env.set('CLUSTER_TEST_SANITIZED', '1')
 add_test_setup('sanitizer', env: sanitizer_env, timeout_multiplier: 6,
-  exclude_suites: ['bench', 'fault', 'house', 'lab', 'measure'])
+  exclude_suites: ['bench', 'fault', 'house', 'lab', 'lint', 'long', 'measure'])
 
 folders = run_command(bash, '-c', 'cd "$1" && for f in */meson.build; do echo "${f%/*}"; done',
   'tests', meson.current_source_dir(), check: true).stdout().strip().split('\n')

@@ -5,9 +5,10 @@
 usage: summary.py NAME=BUILD_DIRECTORY...
        summary.py --failed BUILD_DIRECTORY
 
-Names every test that was skipped (with the reason it printed last) or failed, says before that how those that failed
-ended, and ends with one line of counts. A test that failed and then passed (the record of the second try is again.json)
-counts as passed, and is named. A build that left no record counts as one failure. Exit code: 0 when nothing failed.
+Lists the slowest tests, names every test that was skipped (with the reason it printed last) or failed, shows the end of
+the output of those that failed, and ends with the counts. A test that failed and then passed (the record of the second
+try is again.json) counts as passed, and is also named and counted in the last line. A build that left no record counts as one failure. Exit code: 0
+when nothing failed.
 
 With --failed: prints the names of the tests that failed, for `meson test`.
 """
@@ -22,14 +23,15 @@ LINES_ALL = 90
 LINES_EACH = 60
 LINES_LEAST = 5
 WIDTH = 240
+SLOWEST = 20
 
 
 def read_records(directory, base="testlog"):
-    """The records of the last test run in DIRECTORY; None when there was none."""
+    """The records of all passes of the last test run in DIRECTORY; None when there was none."""
     logs = sorted(pathlib.Path(directory, "meson-logs").glob(f"{base}*.json"))
     if not logs:
         return None
-    return [json.loads(line) for line in logs[-1].read_text(errors="replace").splitlines() if line.strip()]
+    return [json.loads(line) for log in logs for line in log.read_text(errors="replace").splitlines() if line.strip()]
 
 
 def has_failed(record):
@@ -55,6 +57,7 @@ class Summary:
         self.skipped = []
         self.failed = []
         self.passed_later = []
+        self.durations = []  # (seconds, title)
         self.outputs = []  # (title, record) of each test that failed, at whichever try
 
     def add_build(self, name, directory):
@@ -68,6 +71,8 @@ class Summary:
 
     def add_test(self, name, record, second):
         title = f"{name}: {record['name']}"
+        if "duration" in record:
+            self.durations.append((record["duration"], title))
         if not has_failed(record):
             self.passed += record["result"] in PASSED
             if record["result"] in SKIPPED:
@@ -90,12 +95,20 @@ class Summary:
         if len(shown) < len(self.outputs):
             print(f"--- and {len(self.outputs) - len(shown)} more failed; meson-logs/testlog.txt has what they printed")
 
+    def print_slowest(self):
+        if self.durations:
+            print("the slowest tests:")
+        for seconds, title in sorted(self.durations, reverse=True)[:SLOWEST]:
+            print(f"{seconds:7.1f} s  {title}")
+
     def print(self):
+        self.print_slowest()
         print("".join(f"skipped  {line}\n" for line in self.skipped), end="")
         self.print_outputs()
         print("".join(f"passed at the second try: {line}\n" for line in self.passed_later), end="")
         print("".join(f"FAILED   {line}\n" for line in self.failed), end="")
-        print(f"{self.passed} passed, {len(self.failed)} failed, {len(self.skipped)} skipped")
+        later = f", {len(self.passed_later)} passed only on a second try" if self.passed_later else ""
+        print(f"{self.passed} passed, {len(self.failed)} failed, {len(self.skipped)} skipped{later}")
 
 
 def print_failed(directory):

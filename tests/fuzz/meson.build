@@ -18,10 +18,13 @@ fuzzers = {
 }
 
 if get_option('fuzz')
+  fuzzer_programs = []
   foreach name, dependencies : fuzzers
     fuzzer = executable(name, name + '.c', include_directories: root_inc, dependencies: dependencies,
       link_args: '-fsanitize=fuzzer')
     test(name, bash, args: [files('run-fuzzer.sh'), fuzzer, meson.current_source_dir() / name + '.corpus'],
       suite: 'fuzz', timeout: 300)
+    fuzzer_programs += fuzzer
   endforeach
+  alias_target('fuzzers', fuzzer_programs)
 endif

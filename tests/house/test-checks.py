@@ -238,6 +238,10 @@ class Translations(Fixture):
         self.write("po/de.po", self.HEADER + 'msgid "offline"\nmsgstr "offline"\n')
         self.assert_accepted("translations")
 
+    def test_format_specifiers_must_match(self):
+        self.write("po/de.po", self.HEADER + '#, c-format\nmsgid "%s is online"\nmsgstr "%d ist online"\n')
+        self.assert_refused("translations", "format specifications")
+
     def test_string_with_a_hole(self):
         self.write("cli/a.c", 'f (_("%" G_GUINT64_FORMAT " bytes"));\n')
         self.write("po/de.po", self.HEADER + 'msgid "%"\nmsgstr "%"\n')

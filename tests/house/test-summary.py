@@ -74,13 +74,21 @@ class Summary(unittest.TestCase):
         self.assertEqual(lines[-4:], ["passed at the second try: first: cluster-server:area / late",
                                       "FAILED   first: cluster-server:area / bad (fail)",
                                       "FAILED   first: cluster-server:area / gone (timeout)",
-                                      "2 passed, 2 failed, 0 skipped"])
+                                      "2 passed, 2 failed, 0 skipped, 1 passed only on a second try"])
         self.assertIn("  too late", lines)
 
     def test_what_passed_is_not_taken_from_the_second_try(self):
         self.record("a", {"good": ("OK", "")})
         self.record("a", {"good": ("FAIL", "")}, base="again")
         self.assertEqual(self.run_summary("first=a"), (0, ["1 passed, 0 failed, 0 skipped"]))
+
+    def test_all_passes_count_and_the_slowest_are_listed(self):
+        self.record("a", {"quick": ("OK", "")})
+        (self.root / "a/meson-logs/testlog-lab.json").write_text("".join(
+            json.dumps({"name": f"t{seconds}", "result": "OK", "duration": seconds}) + "\n" for seconds in range(30)))
+        _, lines = self.run_summary("first=a")
+        self.assertEqual(lines, ["the slowest tests:", *(f"{s:5}.0 s  first: t{s}" for s in range(29, 9, -1)),
+                                 "31 passed, 0 failed, 0 skipped"])
 
     def test_names_for_meson(self):
         self.record("a", {"good": ("OK", ""), "bad": ("FAIL", ""), "gone": ("TIMEOUT", ""), "none": ("SKIP", "")})

@@ -43,12 +43,15 @@ on () { "$lab" exec "$@"; }
 # within SECONDS COMMAND...: far more than it takes; a machine with much else to do is slow.
 within ()
 {
-  local end=$((SECONDS + $1)) limit=$1
+  local end=$((SECONDS + $1)) limit=$1 pause_ms=50 pause
   shift
 
   until "$@" >/dev/null 2>&1; do
     [ $SECONDS -lt $end ] || wrong "not within $limit s: $*"
-    read -r -t 0.05 <> <(:) || true
+    # Each try starts several processes: poll less often during a long wait, since other labs need the processors.
+    printf -v pause '0.%03d' $pause_ms
+    read -r -t "$pause" <> <(:) || true
+    [ $pause_ms -ge 400 ] || pause_ms=$((pause_ms + 50))
   done
 }
 

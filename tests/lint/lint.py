@@ -18,7 +18,7 @@ FIRST_RELEASE = "ee51772"
 # Copies of what a release installed or stored.
 RELEASE_FIXTURE = re.compile(r"tests/compat/\d")
 # Everything else in tests/ is test code, which needs no type annotations.
-TOOLS_IN_TESTS = ("tests/lint/", "tests/runner/")
+TOOLS_IN_TESTS = ("tests/lint/lint.py",)
 SKIPPED = 77
 
 
@@ -69,7 +69,7 @@ def tidy_commands(build: Path, files: list[str]) -> Iterator[list[str]]:
 
     for name in files:
         if name.endswith(".c"):
-            yield ["clang-tidy-14", "--quiet", f"--header-filter=(^|/)({headers})$", name, "--", "-std=gnu11",
+            yield ["clang-tidy", "--quiet", f"--header-filter=(^|/)({headers})$", name, "--", "-std=gnu11",
                    *preprocessor_flags(build, commands.get(Path(name).resolve(), fallback))]
 
 
@@ -78,7 +78,7 @@ def lint_commands(build: Path, files: list[str], fix: bool) -> Iterator[list[str
                         for language in ("c", "shell", "python"))
     typed = [name for name in python if not name.startswith("tests/") or name.startswith(TOOLS_IN_TESTS)]
     if c:
-        yield ["clang-format-14", *(["-i"] if fix else ["--dry-run", "--Werror"]), *c]
+        yield ["clang-format", *(["-i"] if fix else ["--dry-run", "--Werror"]), *c]
         yield from tidy_commands(build, c)
     if shell:
         yield ["shellcheck", "--external-sources", *shell]

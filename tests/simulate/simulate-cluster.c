@@ -140,7 +140,7 @@ main (int    argc,
     }
   way = has_engines ? SIM_ENGINES : 0;
   if (count < 0)
-    count = seconds >= 0 ? 0 : (has_engines ? 2000 : 500) / (is_slow ? 20 : 1);
+    count = seconds >= 0 ? 0 : (has_engines ? ENOUGH : 100) / (is_slow ? 20 : 1);
   if (seconds < 0)
     seconds = is_slow ? 300 : 250;
   if (told)

@@ -1,0 +1,136 @@
+# shellcheck shell=bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# The passes of ./dev test and their order. Sourced by dev, which provides say, configure and configure_for_tests.
+
+cores=$(nproc)
+# Lab tests mostly wait, and so do many of the others.
+lab_jobs=$((cores * 2 + 1))
+test_jobs=$((cores + 1))
+is_long=false
+
+# run_tests DIRECTORY RECORD ARGUMENT...: leaves DIRECTORY/meson-logs/RECORD.json for summary.py.
+run_tests ()
+{
+  local directory=$1 record=$2 scratch
+  shift 2
+
+  # The path must be short, because sockets are created in it, and other users' processes need access.
+  scratch=$(mktemp -d /tmp/cl.XXXXXX)
+  chmod 755 "$scratch"
+  TMPDIR=$scratch meson test -C "$directory" --logbase "$record" --no-rebuild --print-errorlogs --no-stdsplit "$@" \
+    </dev/null || true
+  rm -rf --one-file-system "$scratch"
+}
+
+# Runs a few failed tests again, one at a time, to tell a flaky test from a broken one. The summary names both.
+run_failed_again ()
+{
+  local names
+
+  mapfile -t names < <(/usr/bin/python3 tests/summary.py --failed "$1")
+  { [ ${#names[@]} = 0 ] || [ ${#names[@]} -gt 5 ]; } && return
+  say "second try: ${names[*]}"
+  run_tests "$1" again --num-processes 1 "${names[@]}"
+}
+
+forget_records ()
+{
+  rm -f build{,-asan,-fuzz}/meson-logs/{testlog,again}*
+}
+
+build_ordinary ()
+{
+  configure_for_tests gcc build && ninja -C build
+}
+
+build_with_sanitizers ()
+{
+  configure_for_tests gcc build-asan -Dgir=false -Db_sanitize=address,undefined -Db_lundef=false -Doptimization=1 \
+    -Ddebug=false -Dc_args=-g1 \
+    && ninja -C build-asan
+}
+
+build_fuzzers ()
+{
+  local target=fuzzers
+
+  # Building every target also shows clang's warnings.
+  ! $is_long || target=all
+  configure_for_tests clang build-fuzz -Dgir=false -Dadministrator=disabled -Dfuzz=true -Db_sanitize=address,undefined \
+    -Db_lundef=false -Doptimization=1 -Ddebug=false -Dc_args='-g1 -fsanitize=fuzzer-no-link' \
+    && ninja -C build-fuzz $target
+}
+
+# Work that only computes, so that no timeout in it depends on getting a processor. It fills the gaps in the lab pass.
+use_idle_time ()
+{
+  renice -n 19 -p "$BASHPID" >/dev/null
+  build_with_sanitizers >build-ahead.log 2>&1 || true # an error is shown when the pass builds again
+  build_fuzzers >build-ahead.log 2>&1 || true
+  rm -f build-ahead.log
+  run_tests build testlog-compute --suite simulation --suite lint --no-suite long --num-processes "$cores" \
+    --timeout-multiplier 12
+}
+
+run_ordinary_passes ()
+{
+  local idle_work
+
+  say "lab tests, beside simulations, lint and the other builds"
+  use_idle_time &
+  idle_work=$!
+  run_tests build testlog-lab --suite lab --no-suite long --num-processes "$lab_jobs"
+
+  say "the other tests of the ordinary build"
+  run_tests build testlog --no-suite lab --no-suite simulation --no-suite lint --num-processes "$test_jobs"
+  wait "$idle_work" || true
+
+  if $is_long; then
+    say "the long tests"
+    run_tests build testlog-long --suite long
+  fi
+  run_failed_again build
+}
+
+test_all ()
+{
+  say "the ordinary build"
+  build_ordinary && run_ordinary_passes
+
+  say "the build with sanitizers"
+  build_with_sanitizers && run_tests build-asan testlog --setup sanitizer --num-processes "$test_jobs"
+
+  say "the fuzzers"
+  build_fuzzers && run_tests build-fuzz testlog --setup sanitizer --suite fuzz --num-processes "$test_jobs"
+
+  /usr/bin/python3 tests/summary.py ordinary=build sanitizers=build-asan fuzzers=build-fuzz
+}
+
+# test_ordinary ARGUMENT...: one pass over the ordinary build.
+test_ordinary ()
+{
+  build_ordinary && run_tests build testlog --num-processes "$test_jobs" "$@" && run_failed_again build
+  /usr/bin/python3 tests/summary.py ordinary=build
+}
+
+# run_passes [--quick | --long | ARGUMENT...]
+run_passes ()
+{
+  forget_records
+  case ${1:-} in
+    '')
+      test_all
+      ;;
+    --long)
+      is_long=true
+      export CLUSTER_FUZZ_SECONDS=${CLUSTER_FUZZ_SECONDS:-60}
+      test_all
+      ;;
+    --quick)
+      test_ordinary --no-suite lab --no-suite simulation --no-suite fault --no-suite lint --no-suite slow "${@:2}"
+      ;;
+    *)
+      test_ordinary "$@"
+      ;;
+  esac
+}
