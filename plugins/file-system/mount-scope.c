@@ -19,9 +19,10 @@ struct _MountScope
   char *mount_point;
   const MountSource *source;
   gboolean is_exclusive;
-  dev_t device;    /* of the superblock */
-  GHashTable *ids; /* set of mount IDs */
-  GArray *copies;  /* (element-type MountCopy) */
+  dev_t device;        /* of the superblock */
+  GHashTable *ids;     /* set of mount IDs */
+  GArray *copies;      /* (element-type MountCopy) */
+  GHashTable *holders; /* set of the mount namespaces that have a copy */
 };
 
 static void
@@ -50,6 +51,7 @@ mount_scope_new (const char *mount_point, const MountSource *source)
   self->mount_point = g_strdup (mount_point);
   self->source = source;
   self->ids = g_hash_table_new (NULL, NULL);
+  self->holders = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->copies = g_array_new (FALSE, FALSE, sizeof (MountCopy));
   g_array_set_clear_func (self->copies, copy_clear);
   self->is_exclusive = source->is_block && stat (source->path, &info) == 0;
@@ -72,6 +74,7 @@ mount_scope_free (MountScope *self)
   g_free (self->mount_point);
   g_hash_table_unref (self->ids);
   g_array_unref (self->copies);
+  g_hash_table_unref (self->holders);
   g_free (self);
 }
 
@@ -106,6 +109,15 @@ is_chrooted (const char *process)
   g_autofree char *root = g_file_read_link (link, NULL);
 
   return g_strcmp0 (root, "/") != 0;
+}
+
+/* @name: an entry of /proc. Returns: (nullable): the identity of its mount namespace */
+static char *
+read_namespace (const char *name)
+{
+  g_autofree char *link = g_build_filename ("/proc", name, "ns", "mnt", NULL);
+
+  return g_file_read_link (link, NULL);
 }
 
 static void
@@ -145,6 +157,7 @@ mount_scope_refresh (MountScope *self)
   const char *name;
 
   g_hash_table_remove_all (self->ids);
+  g_hash_table_remove_all (self->holders);
   g_array_set_size (self->copies, 0);
   if (own != NULL)
     g_hash_table_add (self->ids, GINT_TO_POINTER (own->id));
@@ -153,12 +166,14 @@ mount_scope_refresh (MountScope *self)
   while (processes != NULL && (name = g_dir_read_name (processes)) != NULL)
     {
       g_autofree char *process = g_build_filename ("/proc", name, NULL);
-      g_autofree char *link = g_build_filename (process, "ns", "mnt", NULL);
-      g_autofree char *namespace = g_ascii_isdigit (*name) ? g_file_read_link (link, NULL) : NULL;
+      g_autofree char *namespace = g_ascii_isdigit (*name) ? read_namespace (name) : NULL;
+      guint n_before = g_hash_table_size (self->ids);
 
       if (namespace == NULL || g_hash_table_contains (seen, namespace))
         continue;
       add_namespace (self, (pid_t) g_ascii_strtoll (name, NULL, 10), process, table, own);
+      if (g_hash_table_size (self->ids) > n_before)
+        g_hash_table_add (self->holders, g_strdup (namespace));
       if (!is_chrooted (process))
         g_hash_table_add (seen, g_steal_pointer (&namespace));
     }
@@ -228,4 +243,37 @@ GArray *
 mount_scope_get_copies (MountScope *self)
 {
   return self->copies;
+}
+
+/**
+ * mount_scope_list_holders:
+ * @self: a scope
+ *
+ * A mount namespace ends with its last process, and its mounts with it. That is the only way to remove a copy that is
+ * locked in a user namespace or hidden under another mount.
+ *
+ * Returns: (transfer full) (element-type pid_t): the processes of the namespaces in which the last refresh found a
+ * copy; none if the node's own namespace has one
+ */
+GArray *
+mount_scope_list_holders (MountScope *self)
+{
+  GArray *holders = g_array_new (FALSE, FALSE, sizeof (pid_t));
+  g_autoptr(GDir) processes = g_dir_open ("/proc", 0, NULL);
+  g_autofree char *own = read_namespace ("self");
+  g_autofree char *init = read_namespace ("1");
+  const char *name;
+
+  if (own == NULL || g_hash_table_contains (self->holders, own)
+      || (init != NULL && g_hash_table_contains (self->holders, init)))
+    return holders;
+  while (processes != NULL && (name = g_dir_read_name (processes)) != NULL)
+    {
+      g_autofree char *namespace = g_ascii_isdigit (*name) ? read_namespace (name) : NULL;
+      pid_t pid = (pid_t) g_ascii_strtoll (name, NULL, 10);
+
+      if (namespace != NULL && g_hash_table_contains (self->holders, namespace))
+        g_array_append_val (holders, pid);
+    }
+  return holders;
 }

@@ -32,6 +32,7 @@ void mount_scope_refresh (MountScope *self);
 gboolean mount_scope_has_file (MountScope *self, const char *link);
 gboolean mount_scope_has_superblock (MountScope *self, dev_t device);
 GArray *mount_scope_get_copies (MountScope *self);
+GArray *mount_scope_list_holders (MountScope *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (MountScope, mount_scope_free)
 

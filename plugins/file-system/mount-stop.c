@@ -20,6 +20,9 @@
 /* umount(8) itself waits until everything is written. */
 #define UNMOUNT_MS 120000
 #define TERMINATE_UNMOUNT_MS 10000
+#define STUCK_ROUNDS 3
+/* Ends the attempts if something keeps making copies. */
+#define COPIES_MAX 1000
 
 typedef struct
 {
@@ -30,6 +33,8 @@ typedef struct
   gboolean is_final;
   gboolean is_killing;
   guint checkpoint;
+  guint n_copies; /* unmounted so far */
+  guint n_stuck;  /* rounds in which no user was found and no copy could be unmounted */
   gint64 deadline; /* monotonic, us; 0: nobody was asked to end yet */
 } MountStop;
 
@@ -180,13 +185,13 @@ unmount (MountStop  *self,
   return TRUE;
 }
 
-/* Removes the copies that no process uses. Returns: whether there was one */
+/* Returns: whether a copy that no process uses was removed */
 static gboolean
-unmount_copies (MountStop *self)
+unmount_copy (MountStop *self)
 {
   GArray *copies = mount_scope_get_copies (self->scope);
 
-  for (guint i = 0; i < copies->len; i++)
+  for (guint i = 0; i < copies->len && self->n_copies < COPIES_MAX; i++)
     {
       const MountCopy *copy = &g_array_index (copies, MountCopy, i);
 
@@ -194,10 +199,29 @@ unmount_copies (MountStop *self)
         continue;
       cluster_resource_log (self->resource, G_LOG_LEVEL_INFO, _("unmounted the copy of '%s' on '%s' in the mount namespace of process %d"),
                             self->options->mount_point, copy->target, (int) copy->pid);
+      self->n_copies++;
       /* The unmount may have propagated to other copies, and their paths then lead to other mounts. */
       return TRUE;
     }
   return FALSE;
+}
+
+/*
+ * One round of getting the device back. A copy that cannot be unmounted may just have lost its last user, so the processes of its namespace
+ * count as users only when it has stayed for a while. Returns: (transfer full) (nullable): who is in the way; NULL: a copy was removed
+ */
+static GArray *
+find_obstacles (MountStop *self)
+{
+  g_autoptr(GArray) users = mount_users_list (self->scope);
+
+  if (users->len > 0 || !may_signal (self))
+    self->n_stuck = 0;
+  else if (unmount_copy (self))
+    return NULL;
+  else if (++self->n_stuck > STUCK_ROUNDS)
+    return mount_scope_list_holders (self->scope);
+  return g_steal_pointer (&users);
 }
 
 static void
@@ -230,23 +254,20 @@ wait_until_free (MountStop  *self,
 
   while (!self->options->is_lazy && !mount_source_claim (&self->source, &problem))
     {
-      g_autoptr(GArray) users = mount_users_list (self->scope);
-      gboolean has_progressed = users->len == 0 && may_signal (self) && unmount_copies (self);
-      gboolean may_wait = users->len > 0 ? press_users (self, users) : has_progressed || g_get_monotonic_time () < deadline;
+      g_autoptr(GArray) users = find_obstacles (self);
 
-      if (!may_wait || g_cancellable_is_cancelled (cancellable))
+      if (users != NULL && (g_cancellable_is_cancelled (cancellable) || !(users->len > 0 ? press_users (self, users) : g_get_monotonic_time () < deadline)))
         {
           set_held_error (self, users, problem, error);
           return FALSE;
         }
       g_clear_error (&problem);
-      if (has_progressed)
+      if (users == NULL || users->len > 0)
+        deadline = g_get_monotonic_time () + KILL_MS * G_TIME_SPAN_MILLISECOND;
+      if (users == NULL)
         continue;
       if (users->len > 0)
-        {
-          deadline = g_get_monotonic_time () + KILL_MS * G_TIME_SPAN_MILLISECOND;
-          report_waiting (self);
-        }
+        report_waiting (self);
       pause_ms (pause, cancellable);
       pause = MIN (2 * pause, LAST_PAUSE_MS);
     }

@@ -216,6 +216,18 @@ START_TEST (an_unused_copy_is_unmounted)
 }
 END_TEST
 
+START_TEST (a_copy_that_cannot_be_unmounted_ends_with_its_namespace)
+{
+  g_autoptr(ModuleHost) host = fixture_new_host ("");
+  pid_t other;
+
+  fixture_bring_online (host);
+  other = start_user ("exec unshare --mount --propagation private sh -c 'here=$PWD && cd / && mount -t tmpfs cover $here && echo && exec sleep 1000'");
+  fixture_take_offline (host);
+  ck_assert_int_eq (end_of (other), SIGTERM);
+}
+END_TEST
+
 #define PYTHON(code) "python3 -c \"import ctypes, os, socket, time; " code "; os.chdir('/'); print(flush=True); time.sleep(1000)\""
 #define LISTEN "s = socket.socket(socket.AF_UNIX); "
 
@@ -358,6 +370,7 @@ main (void)
   tcase_add_test (tests, lazily_when_asked);
   tcase_add_test (tests, a_device_that_is_still_in_use_is_told);
   tcase_add_test (tests, an_unused_copy_is_unmounted);
+  tcase_add_test (tests, a_copy_that_cannot_be_unmounted_ends_with_its_namespace);
   tcase_add_loop_test (tests, users_are_found_under_any_path, 0, 2 * G_N_ELEMENTS (hidden_users));
   tcase_add_test (tests, users_of_the_source_of_a_bind_mount_are_left_alone);
   tcase_add_test (tests, a_mount_below_is_not_hidden);
