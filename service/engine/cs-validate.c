@@ -6,6 +6,7 @@
 #include "cs-engine-private.h"
 #include "cs-gate-private.h"
 #include "cs-protection.h"
+#include "cs-validate-mounts.h"
 
 /* Looks for what would hurt at the next failure. */
 
@@ -127,6 +128,7 @@ cs_validate (CsEngine   *self,
   if (nodes->len > 1)
     validate_protection (self, only_object, &findings);
   cs_validate_stored (self, only_object, &findings);
+  cs_validate_mounts (resources, only_object, &findings);
   cs_validate_networks (self, only_object, &findings);
   return g_variant_builder_end (&findings);
 }

@@ -80,6 +80,7 @@ engine_dep = declare_dependency(
     'cs-survivor.c',
     'cs-timers.c',
     'cs-validate-cluster.c',
+    'cs-validate-mounts.c',
     'cs-validate-network.c',
     'cs-validate-stored.c',
     'cs-validate.c',

@@ -69,15 +69,8 @@ cs_mount_order_dup_path (CsResource *resource)
   return dup_path (resource, "MountPoint", "directory");
 }
 
-/**
- * cs_mount_order_is_within:
- * @path: a canonical path
- * @directory: another one
- *
- * Returns: whether @path is @directory or below it
- */
-gboolean
-cs_mount_order_is_within (const char *path, const char *directory)
+static gboolean
+is_within (const char *path, const char *directory)
 {
   gsize length = strlen (directory);
 
@@ -183,7 +176,7 @@ find_container (GArray *mounts, const Mount *inner, const char *path)
     {
       const Mount *outer = &g_array_index (mounts, Mount, i);
 
-      if (!cs_mount_order_is_within (path, outer->path) || g_str_equal (outer->path, inner->path))
+      if (!is_within (path, outer->path) || g_str_equal (outer->path, inner->path))
         continue;
       if ((is_wanted (outer->resource) || !is_wanted (inner->resource))
           && (best == NULL || strlen (outer->path) > strlen (best->path)))

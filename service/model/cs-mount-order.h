@@ -15,6 +15,5 @@ void cs_mount_order_link (CsModel *model, CsTouched *touched);
 CsExpression *cs_mount_order_dup_declared (CsResource *resource);
 gboolean cs_mount_order_is_declared (CsResource *dependent, CsResource *provider);
 char *cs_mount_order_dup_path (CsResource *resource);
-gboolean cs_mount_order_is_within (const char *path, const char *directory);
 
 G_END_DECLS

@@ -106,6 +106,33 @@ START_TEST (the_order_is_not_stored)
 }
 END_TEST
 
+static gboolean
+is_warned_about (void)
+{
+  g_autofree char *text = NULL;
+
+  call ("cluster", "Validate");
+  text = g_variant_print (fixture->result, FALSE);
+  return strstr (text, "“log” is mounted below “data” of another group") != NULL;
+}
+
+START_TEST (nesting_across_groups_is_reported)
+{
+  make_mount ("data", "/dev/a", "/srv/db");
+  make_mount ("log", "/dev/b", "/var/log/db");
+  fixture_make (fixture, "h", NULL, NULL);
+  ck_assert_fine (fixture_do (fixture, "resource:log", "MoveToGroup",
+                              g_variant_new ("(o)", fixture_group (fixture, "h")->path), NULL));
+  ck_assert (!is_warned_about ());
+  ck_assert_fine (fixture_do (fixture, "resource:log", "SetPrivateProperties",
+                              g_variant_new_parsed ("({'MountPoint': <'/srv/db/a/log'>},)"), NULL));
+  ck_assert (is_warned_about ());
+  ck_assert_fine (fixture_do (fixture, "resource:log", "MoveToGroup",
+                              g_variant_new ("(o)", fixture_group (fixture, "g")->path), NULL));
+  ck_assert (!is_warned_about ());
+}
+END_TEST
+
 int
 main (void)
 {
@@ -114,6 +141,7 @@ main (void)
     a_bind_mount_waits_for_its_source_and_a_longer_name_does_not,
     a_new_outer_one_stops_nothing_until_it_is_asked_for,
     the_order_is_not_stored,
+    nesting_across_groups_is_reported,
   };
 
   return engine_check_run ("engine-mounts", tests, G_N_ELEMENTS (tests));
