@@ -43,6 +43,7 @@ cli_replace_run (CliCommand *command, GError **error)
   const CliObject *cluster = node != NULL ? cli_model_get_single (cli_context_peek_model (context), "cluster") : NULL;
   g_autofree char *cluster_name = g_strdup (cluster != NULL ? cli_object_get_string (cluster, "Name") : "");
   g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  gboolean is_local = cluster != NULL && g_str_equal (cli_object_get_string (cluster, "LocalNode"), node->path);
   gboolean is_same_machine = command->words[1] != NULL;
   char **addresses = is_same_machine ? command->words + 1 : context->options->address;
   GVariantDict properties;
@@ -56,7 +57,8 @@ cli_replace_run (CliCommand *command, GError **error)
   g_ptr_array_add (
     calls, cli_call_new_for_object (node, "Replace", g_variant_new ("(@a{sv})", g_variant_dict_end (&properties))));
   code = cli_change_run (command, calls, TRUE, error);
-  if (code == CLI_EXIT_DONE && !context->options->plan && !cli_context_is_json (context))
+  /* The local node is accepted only if it is the only one, and then it need not join again. */
+  if (code == CLI_EXIT_DONE && !is_local && !context->options->plan && !cli_context_is_json (context))
     print_next_steps (context, cluster_name, is_same_machine);
   return code;
 }

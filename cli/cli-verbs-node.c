@@ -41,7 +41,7 @@ const CliVerb cli_verbs_node[] = {
     N_("Put another machine in the place of a node, and print its join token. The node keeps its name, owner lists and fence levels."),
     "node replace B --confirm=Finance\nnode replace B --address=10.0.0.7 --confirm=Finance" },
   { "node", "set-address", "Node.Replace", cli_replace_run, { NODE, { CLI_ARGUMENT_TEXT, NULL, "ADDRESS", CLI_ARGUMENT_MANY } },
-    CHANGE | CLI_OPTION_NAME_NEEDED, N_("Change the addresses of %s? It leaves the cluster until it joins again."),
+    CHANGE | CLI_OPTION_NAME_NEEDED, N_("Change the addresses of %s? Unless it is the only node, it must then join again."),
     N_("Give a node other addresses, one for each network, and print the token that it joins with again. It keeps its name, owner lists and fence levels."),
     "node set-address B 10.0.0.7 --confirm=Finance" },
   { "node", "fence", "Node.Fence", NULL, { NODE }, CHANGE, N_("Cut %s off? What runs there is lost."),

@@ -190,9 +190,10 @@
 
       Takes the node's machine out of the cluster and prepares the node for another machine, or for the
       same machine with other addresses. The node keeps its name, properties, fence levels, plugs and
-      its places in all owner lists; its number and object path change. It must own no groups, all other
+      its places in all owner lists; its number and object path change. It must run no groups, all other
       nodes must be up, and the call must be made on one of them. Needs `confirm`. Called again for a node
-      that has not joined yet, it gives another token. Since 0.2.
+      that has not joined yet, it gives another token. The only node of a cluster can change its
+      addresses; it keeps its number and its groups, and the result has no token. Since 0.2.
     -->
     <method name="Replace">
       <arg name="properties" type="a{sv}" direction="in"/>

@@ -148,6 +148,48 @@ find_bound (CsEngine *self,
   return NULL;
 }
 
+/* A group that can run nowhere else cannot be drained. It can wait without an owner, if it is offline and its node is there to say so. */
+static gboolean
+can_be_released (CsGroup *group,
+                 CsNode  *node)
+{
+  if (!node->is_up || !g_str_equal (cs_group_get_owner (group), node->id) || cs_ownership_is_moving (group)
+      || cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
+    return FALSE;
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (resource->state != CS_RESOURCE_OFFLINE || g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE), "online"))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+static void
+release_groups (CsEngine      *self,
+                CsTransaction *change,
+                CsNode        *node,
+                const char    *successor)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *group = groups->pdata[i];
+
+      if (!can_be_released (group, node))
+        continue;
+      cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "Owner");
+      cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
+      cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "PersistentState");
+      for (guint j = 0; j < group->resources->len; j++)
+        cs_ownership_require_same (self, change, CS_OBJECT_RESOURCE, ((CsResource *) group->resources->pdata[j])->id, "PersistentState");
+      cs_calls_set (change, CS_OBJECT_GROUP, group->id, "Owner", g_variant_new_string (""));
+      cs_calls_set (change, CS_OBJECT_GROUP, group->id, "LastOwner", g_variant_new_string (successor));
+    }
+}
+
 /* @is_replaced: another machine takes its place in the owner lists */
 static gboolean
 check_evict (CsEngine  *self,
@@ -161,11 +203,12 @@ check_evict (CsEngine  *self,
   guint owned = 0;
 
   for (guint i = 0; i < groups->len; i++)
-    owned += g_str_equal (cs_group_get_owner (groups->pdata[i]), node->id) || g_str_equal (cs_properties_get_string (&((CsGroup *) groups->pdata[i])->properties, CS_GROUP_MOVING_TO), node->id) ? 1 : 0;
-  if (nodes->len == 1 && is_replaced)
-    cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("“%s” is the only node, so no node would keep the cluster database; add a second node first with “cluster node add”"), name);
-  else if (nodes->len == 1)
+    if (!is_replaced || !can_be_released (groups->pdata[i], node))
+      owned += g_str_equal (cs_group_get_owner (groups->pdata[i]), node->id) || g_str_equal (cs_properties_get_string (&((CsGroup *) groups->pdata[i])->properties, CS_GROUP_MOVING_TO), node->id) ? 1 : 0;
+  if (nodes->len == 1)
     cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("“%s” is the only node of the cluster; remove the cluster from the machine instead"), name);
+  else if (owned > 0 && is_replaced && node->is_up)
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%1$s” still runs groups, so it cannot leave. Take those offline that cannot move, then run: cluster node drain %1$s"), name);
   else if (owned > 0)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%s” owns %u groups, or they are on their way to it; drain it first or, when it is off, confirm that with "
                                                                     "“cluster node confirm-down”"), name, owned);
@@ -217,15 +260,40 @@ evict (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
+/* The only node has no peer that could take it in again, and none that would mind a restart of its Corosync: it changes in place. */
+static void
+change_own_addresses (CsEngine  *self,
+                      CsRequest *request,
+                      CsNode    *node)
+{
+  g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
+  g_autoptr(GVariant) values = g_variant_get_child_value (request->parameters, 0);
+  g_autoptr(GVariant) addresses = g_variant_lookup_value (values, "Addresses", NULL);
+  g_autoptr(GError) error = NULL;
+
+  if (addresses == NULL)
+    cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("“%s” is the only node, so no node would keep the cluster database; add a second node first with “cluster node add”"),
+                                 cs_node_get_name (node));
+  else if (!set_new_values (self, change, node->id, node, values, &error))
+    cs_request_return_error (request, error);
+  else if (cs_calls_is_confirmed (self, request, _("This restarts Corosync")))
+    {
+      change->summary = g_strdup_printf (_("Addresses of node “%s” changed"), cs_node_get_name (node));
+      cs_ownership_require_same (self, change, CS_OBJECT_CLUSTER, "", "LastNodeId");
+      cs_calls_note_operator (self, change, request, "node-readdressed", change->summary);
+      cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
+    }
+}
+
 /*
  * The successor gets a new ID. Corosync cannot change the address of an ID while it runs, and the old machine must be rejected if it ever
  * comes back.
  */
 static void
-replace (CsEngine  *self,
-         CsRequest *request)
+add_successor (CsEngine  *self,
+               CsRequest *request,
+               CsNode    *node)
 {
-  CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autofree char *id = g_strdup_printf ("%u", next_id (self)), *path = cs_path_build (CS_OBJECT_NODE, id);
   g_autoptr(CsTransaction) change = begin_removal (self, request, node, next_id (self));
   g_autoptr(GVariant) given = g_variant_get_child_value (request->parameters, 0), values = NULL;
@@ -239,6 +307,7 @@ replace (CsEngine  *self,
   values = g_variant_ref_sink (g_variant_dict_end (&dict));
   change->summary = g_strdup_printf (_("Node “%s” replaced; its new number is %s"), name, id);
   cs_node_references_transfer (self, change, node, id);
+  release_groups (self, change, node, id);
   if (!set_new_values (self, change, id, node, values, &error))
     {
       cs_request_return_error (request, error);
@@ -249,6 +318,19 @@ replace (CsEngine  *self,
   cs_calls_take_name (self, change, CS_OBJECT_NODE, name, id);
   cs_calls_note_operator (self, change, request, "node-replaced", change->summary);
   cs_calls_submit_named (self, request, g_steal_pointer (&change), CS_OBJECT_NODE, name, path);
+}
+
+static void
+replace (CsEngine  *self,
+         CsRequest *request)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  CsNode *node = cs_model_get_node (self->model, request->object_id);
+
+  if (nodes->len == 1)
+    change_own_addresses (self, request, node);
+  else
+    add_successor (self, request, node);
 }
 
 static void

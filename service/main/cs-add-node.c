@@ -324,9 +324,9 @@ examined (GObject      *source,
 }
 
 static void
-examine (Adding            *adding,
-         const char *const *addresses,
-         gint64             clock)
+examine (Adding                *adding,
+         const CsNodeCandidate *candidate,
+         gint64                 clock)
 {
   CsAddNode *self = adding->adding;
   g_autofree char *id = g_strdup_printf ("%" PRIu32, self->node);
@@ -336,9 +336,9 @@ examine (Adding            *adding,
 
   g_variant_dict_init (&fields, NULL);
   g_variant_dict_insert (&fields, "is-member", "b", TRUE);
-  if (own_addresses != NULL)
+  if (own_addresses != NULL && !candidate->is_in_place)
     g_variant_dict_insert (&fields, "addresses", "^as", own_addresses);
-  g_variant_dict_insert (&fields, "peers", "^as", addresses);
+  g_variant_dict_insert (&fields, candidate->is_in_place ? "addresses" : "peers", "^as", candidate->addresses);
   if (clock != 0)
     g_variant_dict_insert (&fields, "clock", "x", clock);
   cs_setup_client_call_async (self->setup_socket, "check", g_variant_dict_end (&fields), examined, adding);
@@ -406,6 +406,6 @@ cs_add_node_handle (CsAddNode *self,
   if (request->plan)
     commit (adding);
   else
-    examine (adding, (const char *const *) candidate.addresses, clock);
+    examine (adding, &candidate, clock);
   return TRUE;
 }

@@ -134,13 +134,15 @@ is_waiting (CsNodeCandidate *self, CsNode *node)
 gboolean
 cs_node_candidate_read (CsNodeCandidate *self, CsModel *model, CsNodeList *list, CsRequest *request, GError **error)
 {
+  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   CsNode *node = read_arguments (self, model, request);
 
   self->waiting = node != NULL && is_waiting (self, node) ? node : NULL;
   self->replaced = is_replace (request) && self->waiting == NULL ? node : NULL;
+  self->is_in_place = self->replaced != NULL && nodes->len == 1;
   if (is_replace (request) && node == NULL)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The node is no longer in the cluster"));
-  else if (self->replaced != NULL && node->is_local)
+  else if (self->replaced != NULL && node->is_local && !self->is_in_place)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
       _("“%s” is this machine, which leaves the cluster and could not issue the join token; run the same command on another node"),

@@ -13,6 +13,7 @@ G_BEGIN_DECLS
  * @given: the properties of the call, `a{sv}`
  * @replaced: (nullable): the node whose place the machine takes; valid until the model changes
  * @waiting: (nullable): the node that was already added for this machine and has not joined yet; valid as long
+ * @is_in_place: it is this machine, the only node, and just its addresses change
  *
  * The machine that a Cluster.AddNode or Node.Replace call is about.
  */
@@ -23,6 +24,7 @@ typedef struct
   GVariant *given;
   CsNode *replaced;
   CsNode *waiting;
+  gboolean is_in_place;
 } CsNodeCandidate;
 
 gboolean cs_node_candidate_is_call (CsRequest *request);

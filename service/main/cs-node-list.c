@@ -301,6 +301,17 @@ write_nodes (CsNodeList     *self,
   ask (self, "update", g_variant_dict_end (&fields));
 }
 
+/* Corosync refuses to reload a changed address. Only a node without peers changes its own. */
+static gboolean
+needs_restart (CsNodeList     *self,
+               CsCorosyncConf *conf)
+{
+  CsDriverPeer *own = cs_driver_facts_get_peer (cs_driver_get_facts (self->driver), self->node);
+
+  return self->written != NULL && conf->nodes->len == 1 && own != NULL
+         && !g_strv_equal ((const char *const *) own->addresses, (const char *const *) ((CsCorosyncConfNode *) conf->nodes->pdata[0])->addresses);
+}
+
 static void
 reload_after (CsNodeList     *self,
               gint64          wait_us,
@@ -309,8 +320,9 @@ reload_after (CsNodeList     *self,
   gint64 left = self->written_us + wait_us - g_get_monotonic_time ();
   guint known = cs_driver_get_facts (self->driver)->peers->len;
 
-  /* The token timeout grows with each node above two. */
-  if (left <= 0)
+  if (left <= 0 && needs_restart (self, conf))
+    ask (self, "restart", g_variant_new_array (G_VARIANT_TYPE ("{sv}"), NULL, 0));
+  else if (left <= 0) /* The token timeout grows with each node above two. */
     ask (self, "reload", g_variant_new_parsed ("{'changes-token': <%b>}", MAX (known, 2) != MAX (conf->nodes->len, 2)));
   else if (self->again_id == 0)
     self->again_id = g_timeout_add (left / 1000 + 1, again_cb, self);

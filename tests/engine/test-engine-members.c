@@ -268,6 +268,21 @@ START_TEST (a_replaced_node_keeps_its_settings)
 }
 END_TEST
 
+START_TEST (an_offline_group_waits_for_the_successor)
+{
+  CsGroup *group;
+
+  begin_with_references ();
+  ck_assert_fine (team_do (team, 1, "node:n3", "Evict", NULL, TEAM_CONFIRM));
+  ck_assert_fine (team_do (team, 1, "group:web", "Offline", NULL, NULL));
+  team_run (team, 2000);
+  ck_assert_fine (team_do (team, 2, "node:n1", "Replace", g_variant_new_parsed ("({'Addresses': <['10.0.0.9']>},)"), TEAM_CONFIRM));
+  group = cs_model_get_group (team->nodes[1].model, ((CsGroup *) find_first (CS_OBJECT_GROUP))->id);
+  assert_value (&group->properties, CS_GROUP_OWNER, "''");
+  assert_value (&((CsResource *) group->resources->pdata[0])->properties, CS_RESOURCE_POSSIBLE_OWNERS, "['4']");
+}
+END_TEST
+
 /* Whether Validate on n1 names that node, when the clock of n2 is an hour ahead. */
 static gboolean
 is_clock_named (const char *node)
@@ -310,7 +325,7 @@ main (void)
     a_node_is_drained_and_gets_its_groups_back, a_drain_says_what_cannot_go, without_failback_they_stay_where_they_are, a_stopped_node_is_empty_until_it_is_started,
     what_failed_for_good_comes_online_when_another_node_asks,
     groups_that_share_a_word_are_kept_apart, names_are_given_once, two_nodes_do_not_close_a_circle_together, nodes_are_added_and_evicted,
-    evict_warns_and_leaves_no_reference, a_replaced_node_keeps_its_settings,
+    evict_warns_and_leaves_no_reference, a_replaced_node_keeps_its_settings, an_offline_group_waits_for_the_successor,
     of_two_clocks_that_differ_both_are_named,
     what_has_not_left_yet_stays_when_all_is_to_come_back,
   };

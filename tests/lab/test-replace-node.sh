@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Tests a node that has the host name of another one, gets a new address, and is then reinstalled.
+# Tests address changes, a node that has the host name of another one, and the replacement of a machine.
 #
 #   test-replace-node.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -24,8 +24,21 @@ rejoin ()
   [ "$(application)" = "$process" ] || wrong "the application was restarted"
 }
 
-step "n3 joins with the host name of n1"
+step "the only node of a cluster changes its address in place"
 "$lab" up 3 --tree "$tree"
+within 60 on n3 cluster setup show
+on n3 sh -ec "cluster create solo --address=10.77.1.3
+  cluster group create web
+  cluster resource create app --group web --type generic-application 'CommandLine=sleep 471114'
+  cluster group online web"
+process=$(on n3 pgrep --full --exact 'sleep 471114')
+on n3 cluster node set-address n3 10.77.2.3 --confirm=solo
+within 60 on n3 sh -c 'corosync-cfgtool -s | grep -q 10.77.2.3'
+within 60 on n3 cluster node set n3 Description=moved
+[ "$(on n3 pgrep --full --exact 'sleep 471114')" = "$process" ] || wrong "the application was restarted"
+on n3 sh -ec 'cluster group offline web; cluster setup remove --confirm=solo'
+
+step "n3 joins with the host name of n1"
 on n3 sh -ec 'hostname n1; systemctl restart clusterd'
 make_cluster 3
 on n1 sh -ec "cluster group create web
