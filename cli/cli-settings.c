@@ -193,6 +193,42 @@ is_agent_delay (const CliKind *kind,
 }
 
 static gboolean
+reads_secret_itself (const CliKind   *kind,
+                     const CliObject *type,
+                     const char      *word)
+{
+  g_autofree char *written = g_strndup (word, strcspn (word, "="));
+  g_autoptr(GVariant) declared = find_declared (type, written);
+
+  return g_str_equal (kind->noun, "fence") || (declared != NULL && has_flag (declared, "secret"));
+}
+
+/* A property that the user marked as secret can be read from a file too. Returns: (transfer full) (nullable): @word with the value */
+static char *
+read_marked (CliContext       *context,
+             const CliObject  *object,
+             const char       *word,
+             GError          **error)
+{
+  g_autoptr(GVariant) settings = object != NULL ? cli_object_get (object, "Settings") : NULL;
+  g_autoptr(GVariant) marks = settings != NULL ? g_variant_lookup_value (settings, "SecretProperties", NULL)
+                              : object != NULL ? cli_object_get (object, "SecretProperties") : NULL;
+  g_autofree const char **names = marks != NULL ? g_variant_get_strv (marks, NULL) : NULL;
+  g_auto(GStrv) parts = g_strsplit (word, "=", 2);
+
+  if (names == NULL || g_strv_length (parts) < 2 || (*parts[1] != '@' && !g_str_equal (parts[1], "-") && !g_str_equal (parts[1], "?")))
+    return g_strdup (word);
+  for (guint i = 0; names[i] != NULL; i++)
+    if (g_ascii_strcasecmp (names[i], parts[0]) == 0)
+      {
+        g_autofree char *secret = cli_value_read_secret (context, parts[0], parts[1], error);
+
+        return secret != NULL ? g_strconcat (parts[0], "=", secret, NULL) : NULL;
+      }
+  return g_strdup (word);
+}
+
+static gboolean
 take_word (CliSettings      *self,
            CliContext       *context,
            const CliKind    *kind,
@@ -265,8 +301,12 @@ cli_settings_parse (CliContext       *context,
   self->private = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
   self->reset = g_ptr_array_new_with_free_func (g_free);
   for (; *words != NULL; words++)
-    if (!take_word (self, context, kind, object, type, *words, error))
-      return NULL;
+    {
+      g_autofree char *word = reads_secret_itself (kind, type, *words) ? g_strdup (*words) : read_marked (context, object, *words, error);
+
+      if (word == NULL || !take_word (self, context, kind, object, type, word, error))
+        return NULL;
+    }
   return g_steal_pointer (&self);
 }
 

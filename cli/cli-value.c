@@ -11,6 +11,7 @@
 #include "cli-exit.h"
 #include "cli-time.h"
 #include "cli-value.h"
+#include "cluster-secret.h"
 
 #define SECRET_MAX_BYTES (64 * 1024)
 
@@ -348,28 +349,51 @@ cli_value_format_input (const char *name,
 }
 
 static char *
-read_line (FILE       *file,
-           const char *name,
-           GError    **error)
+decode_secret (CliContext  *context,
+               const char  *name,
+               const char  *data,
+               gsize        length,
+               GError     **error)
 {
-  g_autofree char *text = g_malloc0 (SECRET_MAX_BYTES + 1);
-  gsize length = fread (text, 1, SECRET_MAX_BYTES, file);
+  g_autoptr(GError) cause = NULL;
+  gboolean had_blanks = FALSE;
+  g_autofree char *secret = cluster_secret_decode (data, length, &had_blanks, &cause);
 
-  if (memchr (text, '\0', length) != NULL || !g_utf8_validate (text, (gssize) length, NULL))
+  if (secret == NULL || !g_utf8_validate (secret, -1, NULL))
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s: the secret is not text in UTF-8"), name);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s: %s. Nothing was changed. To remove the value, write %s="), name,
+                   cause != NULL ? cause->message : _("the secret is not text in UTF-8"), name);
       return NULL;
     }
-  /* The end of the line belongs to the file, not to the secret. */
-  if (length > 0 && text[length - 1] == '\n')
-    text[length - 1] = '\0';
-  return g_steal_pointer (&text);
+  if (had_blanks)
+    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("%s: blanks around the secret were removed\n"), name);
+  return g_steal_pointer (&secret);
 }
 
 static char *
-prompt (const CliTerminal *terminal,
-        const char        *name)
+read_stream (CliContext  *context,
+             FILE        *file,
+             const char  *name,
+             GError     **error)
 {
+  g_autofree char *data = g_malloc (SECRET_MAX_BYTES + 1);
+  gsize length = fread (data, 1, SECRET_MAX_BYTES + 1, file);
+
+  if (ferror (file))
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s: the secret cannot be read: %s. Nothing was changed"), name, g_strerror (errno));
+  else if (length > SECRET_MAX_BYTES)
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s: the secret is larger than %d bytes. Nothing was changed"), name, SECRET_MAX_BYTES);
+  else
+    return decode_secret (context, name, data, length, error);
+  return NULL;
+}
+
+static char *
+prompt (CliContext  *context,
+        const char  *name,
+        GError     **error)
+{
+  const CliTerminal *terminal = &context->err;
   struct termios before, silent;
   char line[4096] = "";
 
@@ -384,15 +408,14 @@ prompt (const CliTerminal *terminal,
     line[0] = '\0';
   tcsetattr (STDIN_FILENO, TCSAFLUSH, &before);
   fputc ('\n', terminal->file);
-  line[strcspn (line, "\n")] = '\0';
-  return g_strdup (line);
+  return decode_secret (context, name, line, strlen (line), error);
 }
 
 /**
  * cli_value_read_secret:
  * @context: a context
  * @name: a property that is a secret
- * @source: `@FILE`, `-` for standard input, or `?` to be asked
+ * @source: `@FILE`, `-` for standard input, `?` to be asked, or `secret:NAME`, which the node resolves
  * @error: %CLI_EXIT_USAGE for anything else: a secret on the command line is seen by everybody on the machine
  *
  * Returns: (transfer full): the secret
@@ -406,10 +429,12 @@ cli_value_read_secret (CliContext  *context,
   char *text;
   FILE *file;
 
+  if (g_str_has_prefix (source, "secret:"))
+    return g_strdup (source);
   if (g_str_equal (source, "-"))
-    return read_line (stdin, name, error);
+    return read_stream (context, stdin, name, error);
   if (g_str_equal (source, "?") && cli_context_may_ask (context))
-    return prompt (&context->err, name);
+    return prompt (context, name, error);
   if (*source != '@')
     {
       g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
@@ -423,7 +448,7 @@ cli_value_read_secret (CliContext  *context,
                    g_strerror (errno));
       return NULL;
     }
-  text = read_line (file, name, error);
+  text = read_stream (context, file, name, error);
   fclose (file);
   return text;
 }

@@ -44,6 +44,10 @@
     <!-- Description: What the administrator wrote about the fence device. -->
     <property name="Description" type="s" access="read"/>
 
+    <!-- SecretProperties: Names of private properties, and of entries in them, whose values are
+         never shown. They read as `(secret)`; writing that back keeps the stored value. -->
+    <property name="SecretProperties" type="as" access="read"/>
+
     <!-- PrivateProperties: Parameters of the fence agent. A secret one is shown as the boolean
          `true` when it is set. The value `secret:NAME` stands for the content of the file
          /etc/cluster/secrets.d/NAME of the node that runs the agent. One that was set as a boolean is

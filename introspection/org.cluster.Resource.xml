@@ -113,6 +113,10 @@
     <!-- Description: What the administrator wrote about the resource. -->
     <property name="Description" type="s" access="read"/>
 
+    <!-- SecretProperties: Names of private properties, and of entries in them, whose values are
+         never shown. They read as `(secret)`; writing that back keeps the stored value. -->
+    <property name="SecretProperties" type="as" access="read"/>
+
     <!-- PrivateProperties: What its type declares. A secret one is shown as the boolean `true` when
          it is set. -->
     <property name="PrivateProperties" type="a{sv}" access="read"/>

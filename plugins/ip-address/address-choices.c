@@ -115,22 +115,45 @@ address_choices_list (GVariant  *input,
   return CLUSTER_RESOURCE_DONE;
 }
 
-/* @error: (nullable): what is wrong, of which property the message tells */
+/* Returns: (nullable): the first property that cannot be parsed together with those before it */
+static const char *
+find_malformed (GVariant *input)
+{
+  static const char *const names[] = { "Address", "PrefixLength", "Interface" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_auto(GVariantDict) dict = G_VARIANT_DICT_INIT (input);
+      g_autoptr(GVariant) first = NULL;
+      g_autoptr(AddressOptions) options = NULL;
+
+      for (guint j = i + 1; j < G_N_ELEMENTS (names); j++)
+        g_variant_dict_remove (&dict, names[j]);
+      first = g_variant_ref_sink (g_variant_dict_end (&dict));
+      options = address_options_parse (first, NULL);
+      if (options == NULL)
+        return names[i];
+    }
+  return NULL;
+}
+
+/* @error: (nullable): what is wrong with @input */
 static GVariant *
-build_problems (const GError *error)
+build_problems (GVariant     *input,
+                const GError *error)
 {
   g_auto(GVariantBuilder) problems = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
   if (error != NULL)
     {
-      const char *property = "Address";
+      const char *property = "Address", *malformed = find_malformed (input);
 
       if (strstr (error->message, "PrefixLength") != NULL && strstr (error->message, "Address") == NULL)
         property = "PrefixLength";
       if (strstr (error->message, "Interface") != NULL && strstr (error->message, "PrefixLength") == NULL)
         property = "Interface";
       g_variant_builder_open (&problems, G_VARIANT_TYPE_VARDICT);
-      g_variant_builder_add (&problems, "{sv}", "property", g_variant_new_string (property));
+      g_variant_builder_add (&problems, "{sv}", "property", g_variant_new_string (malformed != NULL ? malformed : property));
       g_variant_builder_add (&problems, "{sv}", "message", g_variant_new_string (error->message));
       g_variant_builder_close (&problems);
     }
@@ -156,7 +179,7 @@ address_choices_validate (GVariant  *input,
   AddressOptions *options = address_options_parse (input, &problem);
 
   g_clear_pointer (&options, address_options_free);
-  *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", build_problems (problem)));
+  *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", build_problems (input, problem)));
   return CLUSTER_RESOURCE_DONE;
 }
 
@@ -207,8 +230,8 @@ address_choices_check (GVariant  *input,
   gboolean free = options != NULL && is_free (options, &message, &problem);
 
   if (problem != NULL)
-    *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", build_problems (problem)));
+    *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", build_problems (input, problem)));
   else
-    *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>, 'free': <%b>, 'message': <%s>}", build_problems (NULL), free, message));
+    *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>, 'free': <%b>, 'message': <%s>}", build_problems (input, NULL), free, message));
   return CLUSTER_RESOURCE_DONE;
 }

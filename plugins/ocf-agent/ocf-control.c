@@ -325,9 +325,27 @@ validate (GVariant  *input,
   return CLUSTER_RESOURCE_DONE;
 }
 
+/* As validate, but without asking the agent, so that the answer is the same on every node */
+static ClusterResourceResult
+validate_syntax (GVariant  *input,
+                 GVariant **output)
+{
+  g_auto(GVariantBuilder) problems = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr(GVariant) parameters = g_variant_lookup_value (input, "Parameters", G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr(GError) agent_error = NULL, parameter_error = NULL;
+  g_autoptr(OcfIdentity) identity = read_identity (input, &agent_error);
+
+  if (identity == NULL)
+    report (&problems, "Agent", "%s", agent_error->message);
+  if (!ocf_environment_check_parameters (parameters, &parameter_error))
+    report (&problems, "Parameters", "%s", parameter_error->message);
+  *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", g_variant_builder_end (&problems)));
+  return CLUSTER_RESOURCE_DONE;
+}
+
 /**
  * ocf_control_run:
- * @verb: `choices`, `describe`, `validate` or `check`
+ * @verb: `choices`, `describe`, `validate`, `validate-syntax` or `check`
  * @input: see each
  * @output: (out): see each
  * @error: what is wrong with @input
@@ -348,5 +366,7 @@ ocf_control_run (const char  *verb,
     return describe (input, output, error);
   if (g_str_equal (verb, "validate") || g_str_equal (verb, "check"))
     return validate (input, output, g_str_equal (verb, "check"));
+  if (g_str_equal (verb, "validate-syntax"))
+    return validate_syntax (input, output);
   return CLUSTER_RESOURCE_UNKNOWN_VERB;
 }

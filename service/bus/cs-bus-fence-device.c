@@ -4,6 +4,7 @@
 #include "cs-bus-render.h"
 #include "cs-bus-values.h"
 #include "cs-fence-targets.h"
+#include "cs-secret.h"
 
 static void
 add_nodes (CsBusTable    *values,
@@ -28,7 +29,7 @@ static GVariant *
 show_parameter (const char *name,
                 GVariant   *value)
 {
-  if (cs_fence_device_is_secret (name))
+  if (value == NULL || cs_fence_device_is_secret (name))
     return g_variant_new_boolean (TRUE);
   return g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN) ? g_variant_new_take_string (cs_fence_device_to_parameter (value)) : value;
 }
@@ -38,11 +39,16 @@ add_parameters (CsBusTable    *values,
                 CsFenceDevice *device)
 {
   g_autoptr(GList) names = g_list_sort (g_hash_table_get_keys (device->private_properties), (GCompareFunc) g_strcmp0);
+  CsSecretRules rules = cs_secret_rules_of_object (&device->properties, FALSE);
   GVariantBuilder builder;
 
   g_variant_builder_init (&builder, G_VARIANT_TYPE_VARDICT);
   for (GList *l = names; l != NULL; l = l->next)
-    g_variant_builder_add (&builder, "{sv}", l->data, show_parameter (l->data, g_hash_table_lookup (device->private_properties, l->data)));
+    {
+      g_autoptr(GVariant) shown = cs_secret_mask (&rules, l->data, g_hash_table_lookup (device->private_properties, l->data));
+
+      g_variant_builder_add (&builder, "{sv}", l->data, show_parameter (l->data, shown));
+    }
   cs_bus_table_add (values, "PrivateProperties", g_variant_builder_end (&builder));
 }
 

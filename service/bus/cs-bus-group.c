@@ -30,7 +30,7 @@ cs_bus_render_group (CsBusTable *values,
 
   cs_bus_values_add_string (values, "Id", group->id);
   cs_bus_values_add_common (values, &group->properties);
-  cs_bus_values_add_private (values, group->private_properties, FALSE, NULL);
+  cs_bus_values_add_private (values, &group->properties, group->private_properties, FALSE, NULL);
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (group->revision));
   cs_bus_values_add_string (values, "State", cs_group_state_to_string (group->state));
   cs_bus_values_add_string (values, "Reason", group->reason);

@@ -39,7 +39,7 @@ cs_bus_render_network (CsBusTable *values,
   cs_bus_values_add_string (values, "Address", network->address);
   cs_bus_values_add_string (values, "State", network->state);
   add_interfaces (values, "Interfaces", interfaces);
-  cs_bus_values_add_private (values, network->private_properties, FALSE, NULL);
+  cs_bus_values_add_private (values, &network->properties, network->private_properties, FALSE, NULL);
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (network->revision));
 }
 
@@ -81,6 +81,6 @@ cs_bus_render_network_interface (CsBusTable         *values,
   cs_bus_values_add_path (values, "Node", CS_OBJECT_NODE, interface->node);
   cs_bus_values_add_path (values, "Network", CS_OBJECT_NETWORK, interface->network);
   cs_bus_values_add_string (values, "Adapter", interface->adapter);
-  cs_bus_values_add_private (values, interface->private_properties, FALSE, NULL);
+  cs_bus_values_add_private (values, &interface->properties, interface->private_properties, FALSE, NULL);
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (interface->revision));
 }

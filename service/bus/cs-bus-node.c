@@ -100,7 +100,7 @@ cs_bus_render_node (CsBusTable *values,
   cs_protection_get_promise (node, &promise);
   cs_bus_values_add_string (values, "Id", node->id);
   cs_bus_values_add_common (values, &node->properties);
-  cs_bus_values_add_private (values, node->private_properties, FALSE, NULL);
+  cs_bus_values_add_private (values, &node->properties, node->private_properties, FALSE, NULL);
   add_fence_levels (values, model, node);
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (node->revision));
   cs_bus_values_add_string (values, "State", cs_node_get_state (node));

@@ -3,6 +3,7 @@
 
 #include "cs-bus-past.h"
 #include "cs-bus-render.h"
+#include "cs-secret.h"
 
 /* The cluster as it was: objects made from a tree of another time. What ran then is in the events, not in the tree. */
 
@@ -13,13 +14,22 @@ static const char *const run_time[] = { "Adapter", "CanHost", "Coordinator", "De
 static const CsObjectKind kinds[] = { CS_OBJECT_NODE, CS_OBJECT_GROUP, CS_OBJECT_RESOURCE, CS_OBJECT_RESOURCE_TYPE, CS_OBJECT_FENCE_DEVICE,
                                       CS_OBJECT_NETWORK, CS_OBJECT_NETWORK_INTERFACE };
 
+typedef struct
+{
+  CsTree *present; /* has the marks, which may be newer than the values */
+  CsTree *past;
+} Copy;
+
 static gboolean
 copy_value (const char *key,
             GVariant   *value,
             guint64     revision,
             gpointer    user_data)
 {
-  cs_tree_set (user_data, key, value, revision);
+  Copy *copy = user_data;
+  g_autoptr(GVariant) shown = cs_secret_show (copy->present, key, value, TRUE);
+
+  cs_tree_set (copy->past, key, shown != NULL ? shown : g_variant_new_boolean (TRUE), revision);
   return TRUE;
 }
 
@@ -120,9 +130,10 @@ cs_bus_past_render (CsModel *now,
 {
   g_autoptr(CsModel) model = cs_model_new (cs_model_get_local_node_id (now));
   g_autoptr(CsBusFacts) facts = cs_bus_facts_new ();
+  Copy copy = { cs_model_get_tree (now), cs_model_get_tree (model) };
   GVariantBuilder objects;
 
-  cs_tree_visit (tree, "", copy_value, cs_model_get_tree (model));
+  cs_tree_visit (tree, "", copy_value, &copy);
   cs_model_load (model, 0);
   describe_types (model, now);
   g_variant_builder_init (&objects, G_VARIANT_TYPE ("a{oa{sa{sv}}}"));

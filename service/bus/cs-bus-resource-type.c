@@ -64,7 +64,7 @@ cs_bus_render_resource_type (CsBusTable     *values,
   cs_bus_values_add_string (values, "Class", type->class_name);
   cs_bus_values_add_string (values, "RunAs", type->run_as);
   cs_bus_values_add_string (values, "Problem", type->problem);
-  cs_bus_values_add_private (values, type->private_properties, FALSE, NULL);
+  cs_bus_values_add_private (values, &type->properties, type->private_properties, FALSE, NULL);
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (type->revision));
   cs_bus_table_add (values, "Properties", cs_resource_type_get_specs (type));
   cs_bus_table_add (values, "AdminExtensions", cs_properties_get (&type->properties, CS_RESOURCE_TYPE_ADMIN_EXTENSIONS));

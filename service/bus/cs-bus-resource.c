@@ -64,7 +64,7 @@ cs_bus_render_resource (CsBusTable *values,
 
   cs_bus_values_add_string (values, "Id", resource->id);
   cs_bus_values_add_common (values, &resource->properties);
-  cs_bus_values_add_private (values, resource->private_properties, TRUE, resource->type);
+  cs_bus_values_add_private (values, &resource->properties, resource->private_properties, TRUE, resource->type);
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (resource->revision));
   cs_bus_values_add_string (values, "State", cs_resource_state_to_string (resource->state));
   cs_bus_values_add_string (values, "StateDetail", resource->detail);

@@ -3,6 +3,7 @@
 
 #include "cs-bus-values.h"
 #include "cs-dictionary.h"
+#include "cs-secret.h"
 
 /**
  * cs_bus_values_add_common:
@@ -23,6 +24,7 @@ cs_bus_values_add_common (CsBusTable         *values,
 /**
  * cs_bus_values_add_private:
  * @values: a table that is being filled
+ * @common: the common properties of the object, which mark secrets
  * @properties: private properties, name → value
  * @is_declared: whether a type declares them, and so may call some secret
  * @type: (nullable): that type; %NULL while no module offers it: then every value is kept back
@@ -31,20 +33,22 @@ cs_bus_values_add_common (CsBusTable         *values,
  */
 void
 cs_bus_values_add_private (CsBusTable     *values,
+                           const CsProperties *common,
                            GHashTable     *properties,
                            gboolean        is_declared,
                            CsResourceType *type)
 {
   g_autoptr(GList) names = g_list_sort (g_hash_table_get_keys (properties), (GCompareFunc) g_strcmp0);
+  CsSecretRules rules = cs_secret_rules_of_object (common, is_declared);
   GVariantBuilder builder;
 
   g_variant_builder_init (&builder, G_VARIANT_TYPE_VARDICT);
   for (GList *l = names; l != NULL; l = l->next)
     {
       gboolean is_secret = is_declared && cs_resource_type_is_secret (type, l->data);
+      g_autoptr(GVariant) shown = is_secret ? NULL : cs_secret_mask (&rules, l->data, g_hash_table_lookup (properties, l->data));
 
-      cs_dictionary_add (&builder, l->data,
-                         is_secret ? g_variant_new_boolean (TRUE) : g_hash_table_lookup (properties, l->data));
+      cs_dictionary_add (&builder, l->data, shown != NULL ? shown : g_variant_new_boolean (TRUE));
     }
   cs_bus_table_add (values, "PrivateProperties", g_variant_builder_end (&builder));
 }

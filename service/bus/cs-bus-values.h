@@ -9,7 +9,7 @@ G_BEGIN_DECLS
 /* What the property dictionaries of several kinds of objects are made of. */
 
 void cs_bus_values_add_common  (CsBusTable *values, const CsProperties *properties);
-void cs_bus_values_add_private (CsBusTable *values, GHashTable *properties, gboolean is_declared, CsResourceType *type);
+void cs_bus_values_add_private (CsBusTable *values, const CsProperties *common, GHashTable *properties, gboolean is_declared, CsResourceType *type);
 void cs_bus_values_add_path    (CsBusTable *values, const char *name, CsObjectKind kind, const char *id);
 void cs_bus_values_add_paths   (CsBusTable *values, const char *name, CsObjectKind kind, const char *const *ids,
                                 gssize n_ids);

@@ -8,6 +8,8 @@
 #include "cluster-error.h"
 #include "cs-database-calls-private.h"
 #include "cs-object-key.h"
+#include "cs-secret.h"
+#include "cs-value.h"
 
 /* Reading calls of org.cluster.Database, of what is here. With the option `linearizable` they come when all that was done elsewhere is. */
 
@@ -39,9 +41,11 @@ collection_add (Collection *self,
                 const char *key,
                 GVariant   *value)
 {
+  g_autoptr(GVariant) shown = cs_secret_show (cs_database_get_tree (self->calls->database), key, value, FALSE);
+
   self->size += strlen (key) + 16 + g_variant_get_size (value);
-  if (self->size <= CS_DATABASE_CALLS_REPLY_MAX && cs_database_calls_is_visible (self->calls, key))
-    g_variant_builder_add (&self->values, "{sv}", key, value);
+  if (self->size <= CS_DATABASE_CALLS_REPLY_MAX && shown != NULL && cs_database_calls_is_visible (self->calls, key))
+    g_variant_builder_add (&self->values, "{sv}", key, shown);
   return self->size <= CS_DATABASE_CALLS_REPLY_MAX;
 }
 
@@ -72,6 +76,7 @@ void
 cs_database_calls_get (CsDatabaseCalls *self,
                        CsRequest       *request)
 {
+  g_autoptr(GVariant) shown = NULL;
   const char *key;
   GVariant *value;
 
@@ -79,12 +84,15 @@ cs_database_calls_get (CsDatabaseCalls *self,
   if (!check_top (request, key))
     return;
   value = cs_tree_lookup (cs_database_get_tree (self->database), key, NULL);
+  shown = value != NULL ? cs_secret_show (cs_database_get_tree (self->database), key, value, FALSE) : NULL;
   if (value == NULL)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("The database has no key %s; List shows what is there"), key);
-  else if (!cs_database_calls_is_visible (self, key))
+  else if (!cs_value_is_sendable (value))
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("D-Bus cannot carry the stored value of %s. To see how to remove it, run: cluster validate"), key);
+  else if (shown == NULL || !cs_database_calls_is_visible (self, key))
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_AUTHORIZED, _("%s is a secret: it is set, and is never sent back. Set it anew if it is lost"), key);
   else
-    cs_request_return (request, g_variant_new ("(vt)", value, cs_database_get_revision (self->database)));
+    cs_request_return (request, g_variant_new ("(vt)", shown, cs_database_get_revision (self->database)));
 }
 
 void

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cs-database-calls-private.h"
 #include "cs-database-cluster.h"
+#include "cs-masked-changes.h"
 
 #define DATABASE "org.cluster.Database"
 #define CLUSTER "org.cluster.Cluster"
@@ -353,6 +354,7 @@ static void
 return_plan (CsDatabaseCalls *self,
              CsRequest       *request,
              CsTransaction   *transaction,
+             CsTree          *after,
              CsApplied       *applied)
 {
   static const char no_steps[] = "{'steps': <@a(sossu) []>, 'duration-ms': <uint32 0>, 'interruption-ms': <@a{su} {}>, 'warnings': <@as []>}";
@@ -360,7 +362,7 @@ return_plan (CsDatabaseCalls *self,
   GVariantDict plan, result;
 
   g_variant_dict_init (&plan, effects);
-  g_variant_dict_insert_value (&plan, "changes", render_changes (self, applied));
+  g_variant_dict_insert_value (&plan, "changes", cs_masked_changes_new (after, render_changes (self, applied)));
   g_variant_dict_insert (&plan, "revision", "t", cs_database_get_revision (self->database));
   g_variant_dict_init (&result, NULL);
   g_variant_dict_insert_value (&result, "plan", g_variant_dict_end (&plan));
@@ -388,7 +390,7 @@ try_out (CsDatabaseCalls *self,
       return FALSE;
     }
   if (request->plan)
-    return_plan (self, request, transaction, applied);
+    return_plan (self, request, transaction, after, applied);
   return !request->plan;
 }
 

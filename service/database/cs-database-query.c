@@ -7,6 +7,7 @@
 #include "cs-backup.h"
 #include "cs-database-private.h"
 #include "cs-inverse.h"
+#include "cs-masked-changes.h"
 #include "cs-query.h"
 #include "cs-restore.h"
 
@@ -218,7 +219,7 @@ hide_revision (Question *question,
       g_variant_builder_add_value (&builder, shown);
     }
   g_variant_dict_init (&dict, revision);
-  g_variant_dict_insert_value (&dict, "changes", g_variant_builder_end (&builder));
+  g_variant_dict_insert_value (&dict, "changes", cs_masked_changes_new (question->database->tree, g_variant_builder_end (&builder)));
   return g_variant_dict_end (&dict);
 }
 

@@ -7,6 +7,7 @@
 
 #include "cs-key.h"
 #include "cs-object-key.h"
+#include "cs-secret.h"
 #include "cs-text.h"
 
 typedef struct
@@ -16,6 +17,7 @@ typedef struct
   gpointer user_data;
   GTree *sections; /* parent key -> GString of its lines */
   gboolean has_node_numbers;
+  CsTree *tree;
 } Export;
 
 static int
@@ -45,6 +47,7 @@ export_key (const char *key,
   g_autofree char *text = NULL;
   gboolean is_visible = export->visible == NULL || export->visible (key, export->user_data);
   gboolean is_secret = !is_visible && strstr (key, "/private/") != NULL;
+  g_autoptr(GVariant) shown = cs_secret_show (export->tree, key, value, FALSE);
   GString *section;
 
   if (!is_visible && !is_secret)
@@ -62,8 +65,13 @@ export_key (const char *key,
       g_string_append_printf (section, "# %s is a secret and stays in the database\n", name);
       return TRUE;
     }
+  if (shown == NULL)
+    {
+      g_string_append_printf (section, "# %s has a value that cannot be exported\n", name);
+      return TRUE;
+    }
   export->has_node_numbers |= g_str_equal (name, "PreferredOwners") || g_str_equal (name, "PossibleOwners") || g_str_has_prefix (key, "/interfaces/");
-  text = g_variant_print (value, TRUE);
+  text = g_variant_print (shown, TRUE);
   g_string_append_printf (section, "%s = %s\n", name, text);
   return TRUE;
 }
@@ -115,7 +123,7 @@ cs_text_export (CsTree        *tree,
                 CsTextVisible  visible,
                 gpointer       user_data)
 {
-  Export export = { scope, visible, user_data, NULL, FALSE };
+  Export export = { scope, visible, user_data, NULL, FALSE, tree };
   GString *text = g_string_new ("# Cluster Server configuration\nformat = 1\n");
 
   if (scope != NULL)

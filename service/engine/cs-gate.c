@@ -184,6 +184,8 @@ examine (CsGate *gate, CsTransaction *change)
       skip_invalid (gate, change);
       gate->request->inspect = NULL;
     }
+  if (!cs_gate_keep_secrets (gate, change))
+    return FALSE;
   gate->after = cs_overlay_new (cs_model_get_tree (gate->engine->model), change);
   return check_keys (gate) && cs_gate_authorize (gate) && pass_inspection (gate) && check_whole (gate);
 }

@@ -7,6 +7,7 @@
 #include "cs-dictionary.h"
 #include "cs-engine-private.h"
 #include "cs-event.h"
+#include "cs-secret.h"
 
 /* Between the engine and the resource monitors: configuration out, reports in, and how long things took. */
 
@@ -16,6 +17,8 @@ cs_monitoring_config (CsEngine   *self,
                       gboolean    is_start)
 {
   CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+  CsSecretRules rules = cs_secret_rules_of_object (&resource->properties, TRUE);
+  g_autoptr(GPtrArray) secrets = g_ptr_array_new_with_free_func (g_free);
   GVariantBuilder config, private_properties;
   GHashTableIter iter;
   gpointer name, value;
@@ -23,7 +26,10 @@ cs_monitoring_config (CsEngine   *self,
   g_variant_builder_init (&private_properties, G_VARIANT_TYPE_VARDICT);
   g_hash_table_iter_init (&iter, resource->private_properties);
   while (g_hash_table_iter_next (&iter, &name, &value))
-    cs_dictionary_add (&private_properties, name, value);
+    {
+      cs_dictionary_add (&private_properties, name, value);
+      cs_secret_collect (&rules, resource->type, name, value, secrets);
+    }
   g_variant_builder_init (&config, G_VARIANT_TYPE_VARDICT);
   cs_dictionary_add (&config, "Name", g_variant_new_string (cs_resource_get_name (resource)));
   cs_dictionary_add (&config, "Type", g_variant_new_string (cs_resource_get_type_name (resource)));
@@ -40,6 +46,8 @@ cs_monitoring_config (CsEngine   *self,
   if (cs_engine_resource_run (resource)->is_confirmed)
     cs_dictionary_add (&config, "Confirmed", g_variant_new_boolean (TRUE));
   cs_probes_add_config (self, resource, &config);
+  if (secrets->len > 0)
+    cs_dictionary_add (&config, "Secrets", g_variant_new_strv ((const char *const *) secrets->pdata, secrets->len));
   cs_dictionary_add (&config, "Private", g_variant_builder_end (&private_properties));
   return g_variant_builder_end (&config);
 }

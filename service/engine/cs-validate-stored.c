@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "cs-gate-private.h"
 #include "cs-schema.h"
+#include "cs-secret.h"
 
 /* Finds stored values that would be refused today. Release 0.1 imported them unchecked. */
 
@@ -63,6 +64,15 @@ check_owners (CsModel *model, const CsKey *parts, GVariant *value, GError **erro
   return TRUE;
 }
 
+static gboolean
+check_secret_is_set (const CsKey *parts, GVariant *value, GError **error)
+{
+  if (!parts->is_private || !cs_secret_has_placeholder (value))
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("a secret in %s is not set, because exports do not contain secrets"), parts->property);
+  return FALSE;
+}
+
 static void
 audit_property (Audit *audit, const char *key, const CsKey *parts, GVariant *value)
 {
@@ -75,7 +85,7 @@ audit_property (Audit *audit, const char *key, const CsKey *parts, GVariant *val
   if (name == NULL
       || (cs_schema_check (audit->model, key, value, resource != NULL ? cs_resource_get_type_name (resource) : NULL,
                            &error)
-          && check_owners (audit->model, parts, value, &error)))
+          && check_owners (audit->model, parts, value, &error) && check_secret_is_set (parts, value, &error)))
     return;
   path = cs_path_build (parts->kind, parts->id);
   if (audit->only_object != NULL && !g_str_equal (audit->only_object, path))

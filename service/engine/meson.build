@@ -39,6 +39,7 @@ engine_dep = declare_dependency(
     'cs-fencing.c',
     'cs-gate-references.c',
     'cs-gate-rights.c',
+    'cs-gate-secrets.c',
     'cs-gate.c',
     'cs-gathering.c',
     'cs-gossip.c',

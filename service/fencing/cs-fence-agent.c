@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-secret.h"
 #include "cs-fence-agent.h"
 #include "cs-fence-device.h"
 
@@ -24,7 +25,6 @@
  */
 
 #define OUTPUT_MAX (1024 * 1024)
-#define SECRET_MAX 4096
 #define SECRET_PREFIX "secret:"
 
 /* Only root can change it, or anything on the way to it. */
@@ -114,29 +114,6 @@ is_key (const char *key)
   return TRUE;
 }
 
-/* The first line of a file that only root can read. */
-static char *
-read_secret (const char  *folder,
-             const char  *name,
-             GError     **error)
-{
-  g_autofree char *path = g_build_filename (folder, name, NULL), *text = NULL;
-  struct stat info;
-
-  if (*name == '\0' || *name == '.' || strchr (name, '/') != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("“%s” is no name of a file in %s"), name, folder);
-  else if (lstat (path, &info) < 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The secret %s cannot be read on this node: %s"), path, g_strerror (errno));
-  else if (!S_ISREG (info.st_mode) || info.st_uid != geteuid () || (info.st_mode & 0077) != 0 || info.st_size > SECRET_MAX)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("%s must be a small file of root's that nobody else can read; run: chmod 600 %s"), path, path);
-  else if (g_file_get_contents (path, &text, NULL, error))
-    {
-      text[strcspn (text, "\r\n")] = '\0';
-      return g_steal_pointer (&text);
-    }
-  return NULL;
-}
-
 /**
  * cs_fence_agent_add:
  * @self: an agent
@@ -163,7 +140,7 @@ cs_fence_agent_add (CsFenceAgent  *self,
     }
   if (g_str_has_prefix (value, SECRET_PREFIX))
     {
-      secret = read_secret (secrets_folder, value + strlen (SECRET_PREFIX), error);
+      secret = cluster_secret_read (secrets_folder, value + strlen (SECRET_PREFIX), error);
       if (secret == NULL)
         return FALSE;
       value = secret;

@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-secret.h"
 #include "cs-fence-metadata.h"
 #include "cs-fence-operations.h"
 
@@ -219,7 +220,7 @@ main (int    argc,
     }
   program.places.agents = program.agents != NULL ? program.agents : "/usr/sbin";
   program.places.known = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) cs_fence_metadata_free);
-  program.places.secrets = program.secrets != NULL ? program.secrets : "/etc/cluster/secrets.d";
+  program.places.secrets = program.secrets != NULL ? program.secrets : CLUSTER_SECRET_FOLDER;
   if (program.show_version)
     g_print ("cluster-fence %s\n", PACKAGE_VERSION);
   else

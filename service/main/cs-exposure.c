@@ -8,6 +8,7 @@
 #include "cs-bus-past.h"
 #include "cs-exposure.h"
 #include "cs-model.h"
+#include "cs-secret.h"
 
 /* Which values of the database leave the service: what is secret never, what is state not in an export. */
 
@@ -38,6 +39,23 @@ cs_exposure_is_visible (const char *key,
   return resource != NULL && !cs_resource_type_is_secret (resource->type, parts[4]);
 }
 
+/* Whether the user marked a property that has no room for a placeholder, such as a number. */
+static gboolean
+is_marked_whole (CsTree     *tree,
+                 const char *key)
+{
+  g_autoptr(GVariant) shown = NULL;
+  CsSecretRules rules;
+  GVariant *value;
+  CsKey parts;
+
+  if (!cs_key_parse (key, &parts) || !parts.is_private || (value = cs_tree_lookup (tree, key, NULL)) == NULL)
+    return FALSE;
+  rules = cs_secret_rules_of_key (tree, key, &parts, FALSE);
+  shown = cs_secret_mask (&rules, parts.property, value);
+  return shown == NULL;
+}
+
 /**
  * cs_exposure_is_exported:
  * @key: a key of the database
@@ -58,7 +76,7 @@ cs_exposure_is_exported (const char *key,
   for (guint i = 0; i < G_N_ELEMENTS (folders); i++)
     if (g_str_has_prefix (key, folders[i]))
       return FALSE;
-  if (!cs_exposure_is_visible (key, model))
+  if (!cs_exposure_is_visible (key, model) || is_marked_whole (cs_model_get_tree (model), key))
     return FALSE;
   return g_str_has_prefix (key, "/applications/") || strstr (key, "/private/") != NULL || name == NULL || !g_strv_contains (state, name + 1);
 }

@@ -196,6 +196,17 @@ cs_service_carry_out (CsRequest *request,
     cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("%s.%s is not part of this version"), request->interface, request->method);
 }
 
+/* Finds the part of the service that is responsible for a call. */
+void
+cs_service_dispatch (CsRequest *request,
+                     gpointer   user_data)
+{
+  CsService *self = user_data;
+
+  if (!cs_raise_level_handle (self->model, self->database, request) && !cs_service_handle_setup (self, request) && !cs_agent_calls_handle (self->agent_calls, request))
+    cs_service_carry_out (request, self);
+}
+
 /* A call that may be carried out: the gate let it through, here or on the node that was called. */
 void
 cs_service_handle_request (CsRequest *request,
@@ -206,8 +217,8 @@ cs_service_handle_request (CsRequest *request,
   request->time_us = g_get_real_time ();
   if (!self->is_running)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY, _("The service is still starting; try again in a moment"));
-  else if (!cs_raise_level_handle (self->model, self->database, request) && !cs_service_handle_setup (self, request) && !cs_agent_calls_handle (self->agent_calls, request))
-    cs_service_carry_out (request, self);
+  else
+    cs_inspector_handle (self->inspector, request);
 }
 
 gboolean

@@ -12,6 +12,7 @@
 #include "cs-engine.h"
 #include "cs-fences.h"
 #include "cs-identity.h"
+#include "cs-inspector.h"
 #include "cs-link-news.h"
 #include "cs-monitors.h"
 #include "cs-node-list.h"
@@ -39,6 +40,7 @@ struct _CsService
   CsCluster *cluster;      /* NULL: this node alone */
   CsFences *fences;
   CsAgentCalls *agent_calls;
+  CsInspector *inspector;
   CsWatchdog *watchdog;    /* NULL: this node alone */
   CsMonitors *monitors;
   CsCheckpointKeeper *checkpoint_keeper;
@@ -89,6 +91,7 @@ void     cs_service_show_database  (CsService *self);
 void     cs_service_note           (CsService *self, gboolean is_of_node, const char *severity, const char *kind, const char *message);
 void     cs_service_handle_request (CsRequest *request, gpointer user_data);
 void     cs_service_carry_out      (CsRequest *request, gpointer user_data);
+void     cs_service_dispatch       (CsRequest *request, gpointer user_data);
 gboolean cs_service_admit          (CsRequest *request, CsTransaction *transaction, gpointer user_data);
 GVariant *cs_service_plan         (CsTransaction *transaction, gpointer user_data);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -8,10 +9,12 @@
 #include "cs-database-cluster.h"
 #include "cs-exposure.h"
 #include "cs-first-start.h"
+#include "cs-gate.h"
 #include "cs-lease-record.h"
 #include "cs-service-private.h"
 
 #define TAKE_LEAVE_MS 2000
+#define REPORTED_VALUES_MAX 10
 #define LAST_WORDS_MS 200
 
 G_DEFINE_FINAL_TYPE (CsService, cs_service, G_TYPE_OBJECT)
@@ -173,6 +176,24 @@ cs_service_open (CsService        *self,
   return cs_bus_export (self->bus, error);
 }
 
+static void
+report_invalid_values (CsService *self)
+{
+  g_autoptr(GVariant) findings = cs_gate_audit (self->engine);
+
+  for (gsize i = 0; i < MIN (g_variant_n_children (findings), REPORTED_VALUES_MAX); i++)
+    {
+      g_autoptr(GVariant) finding = g_variant_get_child_value (findings, i);
+      const char *what = "", *advice = "";
+
+      g_variant_lookup (finding, "what", "&s", &what);
+      g_variant_lookup (finding, "advice", "&s", &advice);
+      g_warning ("%s. %s", what, advice);
+    }
+  if (g_variant_n_children (findings) > REPORTED_VALUES_MAX)
+    g_warning ("%s", _("The database holds more invalid values. List them with: cluster validate"));
+}
+
 /* Answers the task of cs_service_start_async() once monitors are attached and types known, or at once with an error. */
 void
 cs_service_look_whether_started (CsService *self,
@@ -187,7 +208,10 @@ cs_service_look_whether_started (CsService *self,
   if (error != NULL)
     g_task_return_error (task, error);
   else
-    g_task_return_boolean (task, TRUE);
+    {
+      report_invalid_values (self);
+      g_task_return_boolean (task, TRUE);
+    }
 }
 
 static void
@@ -225,6 +249,7 @@ cs_service_start_async (CsService           *self,
   self->outer_calls = (CsOuterCalls) { self->model, self->engine, self->database, self->monitors };
   cs_service_begin_fences (self);
   self->agent_calls = cs_agent_calls_new (self->options.fence_socket, self->model, cs_service_carry_out, self);
+  self->inspector = cs_inspector_new (self->model, self->monitors, self->agent_calls, cs_service_dispatch, self);
   cs_engine_set_utc_offset (self->engine, cs_service_get_utc_offset ());
   if (self->identity != NULL)
     cs_engine_set_membership (self->engine, membership, &now); /* it is not by itself, even while it knows of nobody */
@@ -362,6 +387,8 @@ cs_service_close (CsService *self)
   self->is_running = FALSE;
   g_clear_pointer (&self->device_monitor, cs_device_monitor_free);
   g_clear_object (&self->starting);
+  if (self->inspector != NULL)
+    cs_inspector_cancel (self->inspector);
   g_clear_pointer (&self->agent_calls, cs_agent_calls_free);
   if (self->bus != NULL)
     cs_bus_close (self->bus);
@@ -380,6 +407,7 @@ cs_service_close (CsService *self)
   g_clear_object (&cluster); /* it fails the calls to other nodes, and nobody must go on with the next */
   g_clear_pointer (&self->database_calls, cs_database_calls_free);
   g_clear_pointer (&self->engine, cs_engine_free);
+  g_clear_pointer (&self->inspector, cs_inspector_free);
   g_clear_object (&self->database);
   g_clear_object (&self->bus);
   g_clear_object (&self->model);

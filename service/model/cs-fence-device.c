@@ -13,6 +13,7 @@
 const ClusterPropertySpec cs_fence_device_specs[] = {
   [CS_FENCE_DEVICE_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the fence device") },
   [CS_FENCE_DEVICE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free text") },
+  [CS_FENCE_DEVICE_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Private properties and parameters whose values are never shown") },
   [CS_FENCE_DEVICE_AGENT] = { "Agent", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the fence agent") },
   [CS_FENCE_DEVICE_ACTION] = { "Action", "s", "'reboot'", 0, 0, "reboot|off", NULL, 0, N_("Whether a node is switched on again once it was off") },
   [CS_FENCE_DEVICE_DELAY] = { "DelayMs", "u", "0", 0, 600000, NULL, "ms", 0, N_("Wait before it acts, so that of two nodes one wins") },

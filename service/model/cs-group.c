@@ -10,6 +10,7 @@
 const ClusterPropertySpec cs_group_specs[] = {
   [CS_GROUP_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the group") },
   [CS_GROUP_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free text") },
+  [CS_GROUP_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Private properties and parameters whose values are never shown") },
   [CS_GROUP_PERSISTENT_STATE] = { "PersistentState", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Is to be online, also after a restart") },
   [CS_GROUP_PREFERRED_OWNERS] = { "PreferredOwners", "as", "@as []", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Nodes in order of preference") },
   [CS_GROUP_FAILOVER_THRESHOLD] = { "FailoverThreshold", "u", "4294967295", 0, G_MAXUINT32, NULL, NULL, 0, N_("Failovers within FailoverPeriodMs after which it waits before it returns to a node where it failed") },

@@ -10,6 +10,7 @@ const ClusterPropertySpec cs_cluster_specs[] = {
   [CS_CLUSTER_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the cluster") },
   [CS_CLUSTER_ID] = { "Id", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Identity of the cluster, stable for life") },
   [CS_CLUSTER_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free text") },
+  [CS_CLUSTER_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Private properties and parameters whose values are never shown") },
   [CS_CLUSTER_EVENTS_KEPT] = { "EventsKept", "u", "100000", 100, 10000000, NULL, NULL, 0, N_("How many events are kept") },
   [CS_CLUSTER_BACKUP_INTERVAL] = { "BackupIntervalMs", "u", "86400000", 60000, G_MAXUINT32, NULL, "ms", 0, N_("Time between two automatic backups of the database, when something changed") },
   [CS_CLUSTER_BACKUPS_KEPT] = { "BackupsKept", "u", "10", 1, 1000, NULL, NULL, 0, N_("How many automatic backups are kept") },

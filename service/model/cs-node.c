@@ -10,6 +10,7 @@
 const ClusterPropertySpec cs_node_specs[] = {
   [CS_NODE_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the node") },
   [CS_NODE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free text") },
+  [CS_NODE_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Private properties and parameters whose values are never shown") },
   [CS_NODE_PAUSED] = { "Paused", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Takes no new groups; survives a restart") },
   [CS_NODE_STOPPED] = { "Stopped", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Hosts nothing until it is started again") },
   [CS_NODE_PAUSE_REASON] = { "PauseReason", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Why it is paused") },

@@ -12,6 +12,7 @@
 const ClusterPropertySpec cs_resource_specs[] = {
   [CS_RESOURCE_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the resource") },
   [CS_RESOURCE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free text") },
+  [CS_RESOURCE_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Private properties and parameters whose values are never shown") },
   [CS_RESOURCE_TYPE] = { "Type", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Resource type") },
   [CS_RESOURCE_GROUP] = { "Group", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Group it belongs to") },
   [CS_RESOURCE_DEPENDENCY_EXPRESSION] = { "DependencyExpression", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("What it depends on") },

@@ -7,8 +7,17 @@
 #include "cluster-process-private.h"
 #include "cluster-resource-private.h"
 #include "cs-entry-probe.h"
+#include "cs-hosted-secrets.h"
 #include "cs-monitor-wire.h"
 #include "cs-resource-log.h"
+
+static void
+host_log (ClusterResource *resource, GLogLevelFlags level, const char *message)
+{
+  g_autofree char *scrubbed = cs_hosted_secrets_scrub (resource->host_data, message);
+
+  cs_resource_log_write (resource, level, scrubbed);
+}
 
 static gboolean
 host_report (ClusterResource *resource, guint checkpoint, const char *message)
@@ -43,7 +52,7 @@ host_set_status (ClusterResource *resource, const char *name, GVariant *value)
 
 /* A temporary instance has no state in the cluster, so only its log messages go anywhere. */
 static const ClusterResourceHost temporary_host = {
-  .log = cs_resource_log_write,
+  .log = host_log,
   .report = host_report,
   .complete = host_complete,
   .add_source = host_add_source,
@@ -90,6 +99,16 @@ lacks_required_property (const ClusterResourceTable *table, GVariant *properties
   return FALSE;
 }
 
+static void
+set_properties (ClusterResource *resource, const ClusterResourceTable *table, GVariant *config, GVariant *properties)
+{
+  g_autoptr(GVariant) resolved =
+               properties != NULL ? cs_hosted_secrets_resolve (resource->host_data, properties) : NULL;
+
+  cs_hosted_secrets_take_config (resource->host_data, config, FALSE);
+  cluster_resource_set_properties (resource, table->properties, resolved);
+}
+
 /* Probes on an instance of its own, so that the probe sees the current name and properties and leaves nothing behind.
  */
 static CsProbeResult
@@ -99,24 +118,25 @@ probe_as (CsCall *call, GVariant *config, const char *id, const char *name, char
   ClusterResource *hosted = call->instance->resource, *resource;
   g_autoptr(GError) error = NULL;
   CsProbeResult result = CS_PROBE_UNKNOWN;
+  g_autoptr(CsHostedSecrets) secrets = cs_hosted_secrets_new ();
+  g_autofree char *said = NULL;
   const char *group = "", *node = "";
 
   if (call->table->probe == NULL || lacks_required_property (call->table, properties))
     return CS_PROBE_SKIPPED;
   g_variant_lookup (config, "Group", "&s", &group);
   g_variant_lookup (config, "Node", "&s", &node);
-  resource =
-    cluster_resource_new (&temporary_host, NULL, id, name, call->table->type_name, group, node, hosted->run_directory);
-  cluster_resource_set_properties (resource, call->table->properties, properties);
+  resource = cluster_resource_new (&temporary_host, secrets, id, name, call->table->type_name, group, node,
+                                   hosted->run_directory);
+  set_properties (resource, call->table, config, properties);
   g_set_object (&resource->cancellable, cluster_resource_get_cancellable (hosted));
   g_variant_lookup (config, "PendingTimeoutMs", "u", &resource->pending_timeout_ms);
   cs_call_enter (call, "open");
   resource->instance = cluster_resource_is_cancelled (resource) ? NULL : call->table->open (resource, &error);
   cs_call_leave (call);
   if (resource->instance != NULL)
-    result = call_probe (call, resource, config, message);
-  else if (error != NULL)
-    *message = g_strdup (error->message);
+    result = call_probe (call, resource, config, &said);
+  *message = cs_hosted_secrets_scrub (secrets, error != NULL ? error->message : said);
   if (resource->instance != NULL && call->table->close != NULL)
     {
       cs_call_enter (call, "close");

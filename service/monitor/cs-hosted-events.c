@@ -152,7 +152,10 @@ host_log (ClusterResource *resource,
           GLogLevelFlags   level,
           const char      *message)
 {
-  cs_resource_log_write (resource, level, message);
+  CsHosted *self = resource->host_data;
+  g_autofree char *scrubbed = cs_hosted_secrets_scrub (self->secrets, message);
+
+  cs_resource_log_write (resource, level, scrubbed);
 }
 
 static gboolean

@@ -100,6 +100,13 @@ begin_online (CsHosted *self,
       cs_hosted_advance (self);
       return;
     }
+  missing = cs_hosted_secrets_get_problem (self->secrets, &self->verdict);
+  if (missing != NULL)
+    {
+      cs_hosted_enter (self, CS_RESOURCE_FAILED, missing);
+      cs_hosted_advance (self);
+      return;
+    }
   missing = find_missing_property (self);
   if (missing != NULL)
     {

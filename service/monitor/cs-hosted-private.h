@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster-resource-private.h"
+#include "cs-hosted-secrets.h"
 #include "cs-hosted.h"
 
 G_BEGIN_DECLS
@@ -12,6 +13,7 @@ struct _CsHosted
   const CsHostedContext *context;
   GVariant              *config;            /* (owned) (nullable) */
   GVariant              *started;           /* (owned) (nullable): the private properties at its last start */
+  CsHostedSecrets       *secrets;           /* (owned) */
 
   CsResourceState        state;
   guint64                run;

@@ -46,7 +46,7 @@ try_later (CsHosted   *self,
   report = cs_report_new (CS_REPORT_STATE, self->instance.resource->id, self->run);
   report->state = CS_RESOURCE_OFFLINE_PENDING;
   report->verdict = CS_VERDICT_REMAINS;
-  report->message = g_strdup (remains);
+  report->message = cs_hosted_secrets_scrub (self->secrets, remains);
   self->context->report (report, self->context->user_data);
 }
 

@@ -57,7 +57,7 @@ apply_properties (CsHosted *self,
                   GVariant *wanted)
 {
   const ClusterPropertySpec *specs = self->instance.table->properties;
-  g_autoptr(GVariant) values = NULL;
+  g_autoptr(GVariant) values = NULL, resolved = NULL;
   GVariantDict dict;
 
   g_variant_dict_init (&dict, wanted);
@@ -72,7 +72,9 @@ apply_properties (CsHosted *self,
           g_variant_dict_remove (&dict, spec->name);
       }
   values = g_variant_ref_sink (g_variant_dict_end (&dict));
-  cluster_resource_set_properties (self->instance.resource, specs, values);
+  cs_hosted_secrets_take_config (self->secrets, self->config, self->state == CS_RESOURCE_OFFLINE || self->state == CS_RESOURCE_FAILED);
+  resolved = cs_hosted_secrets_resolve (self->secrets, values);
+  cluster_resource_set_properties (self->instance.resource, specs, resolved);
 }
 
 /**

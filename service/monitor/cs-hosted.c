@@ -64,7 +64,7 @@ cs_hosted_report (CsHosted     *self,
   report->state = self->state;
   report->verdict = kind == CS_REPORT_STATE && self->state == CS_RESOURCE_FAILED ? self->verdict : CS_VERDICT_NONE;
   report->checkpoint = self->checkpoint;
-  report->message = g_strdup (message);
+  report->message = cs_hosted_secrets_scrub (self->secrets, message);
   self->context->report (report, self->context->user_data);
 }
 
@@ -81,13 +81,13 @@ cs_hosted_enter (CsHosted        *self,
                  CsResourceState  state,
                  const char      *message)
 {
-  char *owned = message == NULL && state == CS_RESOURCE_ONLINE ? cs_hosted_dup_status (self) : g_strdup (message);
+  g_autofree char *owned = message == NULL && state == CS_RESOURCE_ONLINE ? cs_hosted_dup_status (self) : g_strdup (message);
 
   self->state = state;
   g_atomic_int_set (&self->instance.resource->was_started, state == CS_RESOURCE_ONLINE);
   g_atomic_int_set (&self->instance.resource->was_found, FALSE);
   g_free (self->message);
-  self->message = owned;
+  self->message = cs_hosted_secrets_scrub (self->secrets, owned);
   cs_hosted_report (self, CS_REPORT_STATE, owned);
 }
 
@@ -309,6 +309,7 @@ cs_hosted_new (const CsHostedContext      *context,
   CsHosted *self = g_atomic_rc_box_new0 (CsHosted);
 
   self->context = context;
+  self->secrets = cs_hosted_secrets_new ();
   self->config = config != NULL ? g_variant_ref_sink (config) : NULL;
   self->instance.table = table;
   self->instance.resource = cs_hosted_new_resource (self, id);
@@ -392,6 +393,7 @@ hosted_clear (gpointer data)
   g_clear_pointer (&self->status, g_tree_unref);
   g_free (self->message);
   g_free (self->suspicion);
+  cs_hosted_secrets_free (self->secrets);
   g_mutex_clear (&self->lock);
 }
 

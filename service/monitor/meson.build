@@ -62,6 +62,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'cs-entry-probe.c',
     'cs-hosted-events.c',
     'cs-hosted-orders.c',
+    'cs-hosted-secrets.c',
     'cs-hosted-terminate.c',
     'cs-hosted-watch.c',
     'cs-hosted.c',
@@ -74,7 +75,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
   ),
   include_directories: root_inc,
   link_with: monitor_shared,
-  dependencies: [model_dep, cluster_resource_dep, introspection_dep, gio_unix_dep, gmodule_dep],
+  dependencies: [model_dep, cluster_resource_dep, cluster_secret_dep, introspection_dep, gio_unix_dep, gmodule_dep],
   install: true,
   install_dir: libexecdir,
 )

@@ -31,11 +31,30 @@ has_owner () { [ -n "$(cluster group show web -g OwnerNode)" ]; }
 within "$limit_seconds" has_owner || die "the group gets no owner"
 [ -z "$(cluster events --kind=failover)" ] || die "a failover was reported"
 
+step "a value that works on no node is refused"
+refused banana cluster resource create ip --group web --type ip-address Address=banana
+cluster resource create ip --group web --type ip-address >/dev/null
+cluster resource set ip Address=192.0.2.7 >/dev/null
+refused banana cluster resource set ip Address=banana
+refused banana cluster resource check ip Address=banana
+refused PrefixLength cluster resource set ip PrefixLength=33
+refused 'Line 3' merge "[/resources/$(cluster resource show ip -g Id)/private]" "Address = 'banana'"
+refused MountPoint cluster resource create data --group web --type file-system Device=/dev/sdz MountPoint=data
+refused Agent cluster resource create db --group web --type ocf-agent Agent=mysql
+cluster resource create db --group web --type ocf-agent Agent=ocf:elsewhere:mysql >/dev/null
+[[ $(cluster config export) == *"Address = '192.0.2.7'"* ]] || die "a refused value was stored"
+
+step "validate finds a stored value that has become invalid"
+cluster resource set ip Address=2001:db8::7 PrefixLength=64 >/dev/null
+cluster resource set ip Address=192.0.2.7 >/dev/null
+refused 'PrefixLength of “ip” is invalid' cluster validate
+cluster resource set ip PrefixLength=24 >/dev/null
+
 step "export, restore and undo are accepted"
 cluster config export >"$place/all.conf"
 backup=$(cluster database backup)
-cluster group delete web --yes >/dev/null
+cluster group delete web --destroy --yes >/dev/null
 cluster config undo >/dev/null
-cluster group delete web --yes >/dev/null
+cluster group delete web --destroy --yes >/dev/null
 cluster database restore "$backup" --confirm="$(cluster cluster show -g Name)" >/dev/null
 cluster config diff "$place/all.conf"

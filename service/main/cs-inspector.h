@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-agent-calls.h"
+#include "cs-monitors.h"
+
+G_BEGIN_DECLS
+
+/**
+ * CsInspector:
+ *
+ * The asynchronous half of validation. It has resource modules and fence agents examine each change that the gate would
+ * admit, and adds their findings to the answers of Validate and ValidatePrivateProperties.
+ */
+typedef struct _CsInspector CsInspector;
+
+CsInspector *cs_inspector_new (CsModel *model,
+                               CsMonitors *monitors,
+                               CsAgentCalls *agents,
+                               CsAgentCallsPass pass,
+                               gpointer user_data);
+void cs_inspector_cancel (CsInspector *self);
+void cs_inspector_free (CsInspector *self);
+void cs_inspector_handle (CsInspector *self, CsRequest *request);
+
+G_END_DECLS

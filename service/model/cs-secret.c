@@ -1,0 +1,297 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include "cs-entries.h"
+#include "cs-secret.h"
+#include "cs-value.h"
+
+/* Secrets inside private properties: passwords among the parameters of an agent, and whatever the user marked. */
+
+/* Masking a shorter secret would garble every message. */
+#define SCRUBBED_LENGTH_MIN 3
+
+typedef struct
+{
+  const CsSecretRules *rules;
+  gboolean is_all_secret;
+  GVariant *stored;
+  GPtrArray *texts;
+  gboolean is_found;
+} Visit;
+
+static gboolean
+has_any (const char *text, const char *const *words, gboolean (*match) (const char *, const char *))
+{
+  for (; *words != NULL; words++)
+    if (match (text, *words))
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
+contains (const char *text, const char *word)
+{
+  return strstr (text, word) != NULL;
+}
+
+/* OCF metadata has no flag for passwords, so their names decide. */
+static gboolean
+looks_like_password (const char *name)
+{
+  static const char *const anywhere[] = { "passwd", "password", "passphrase", "secret",
+                                          "apikey", "api_key",  "access_key", NULL };
+  static const char *const endings[] = {
+    "_pass", "_pw", "_pwd", "_token", "_cookie", "_credentials", "_community", NULL
+  };
+  static const char *const harmless[] = { "file", "_path", "_dir", "_script", "_command", "_use_empty", NULL };
+  g_autofree char *lower = g_ascii_strdown (name, -1);
+  g_autofree char *words = g_strdelimit (g_strconcat ("_", lower, NULL), "-.", '_');
+
+  if (has_any (words, harmless, g_str_has_suffix) || g_str_equal (name, "PWD"))
+    return FALSE;
+  return has_any (words, anywhere, contains) || has_any (words, endings, g_str_has_suffix);
+}
+
+static gboolean
+is_marked (const CsSecretRules *rules, const char *name)
+{
+  for (gsize i = 0; rules->marks != NULL && i < g_variant_n_children (rules->marks); i++)
+    {
+      g_autoptr(GVariant) mark = g_variant_get_child_value (rules->marks, i);
+
+      if (g_ascii_strcasecmp (g_variant_get_string (mark, NULL), name) == 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+is_secret_entry (const Visit *visit, const char *name)
+{
+  return visit->is_all_secret
+         || (name != NULL && (is_marked (visit->rules, name) || (visit->rules->guesses && looks_like_password (name))));
+}
+
+/* An empty value and the name of a file give nothing away. */
+static gboolean
+is_worth_hiding (const char *text)
+{
+  return *text != '\0' && !g_str_has_prefix (text, CS_SECRET_FILE_PREFIX);
+}
+
+CsSecretRules
+cs_secret_rules_of_object (const CsProperties *properties, gboolean is_resource)
+{
+  CsSecretRules rules = { NULL, is_resource };
+
+  for (guint i = 0; i < properties->count; i++)
+    if (properties->values[i] != NULL && g_str_equal (properties->specs[i].name, CS_SECRET_MARKS))
+      rules.marks = properties->values[i];
+  return rules;
+}
+
+/*
+ * The history outlives marks and objects, so every name that was ever marked is kept under this key.
+ * Release 0.1 neither exports nor restores what is under /names.
+ */
+char *
+cs_secret_build_past_marks_key (const char *key, const CsKey *parts)
+{
+  return g_strdup_printf ("/names/secret%.*s", parts->object_length, key);
+}
+
+/* The rules for the object of @key. With @is_past, they cover its former values too. */
+CsSecretRules
+cs_secret_rules_of_key (CsTree *tree, const char *key, const CsKey *parts, gboolean is_past)
+{
+  g_autofree char *marks_key =
+    is_past ? cs_secret_build_past_marks_key (key, parts) : cs_key_sibling (key, parts, CS_SECRET_MARKS);
+  GVariant *marks = cs_tree_lookup (tree, marks_key, NULL);
+
+  return (CsSecretRules){ marks != NULL && g_variant_is_of_type (marks, G_VARIANT_TYPE_STRING_ARRAY) ? marks : NULL,
+                          parts->kind == CS_OBJECT_RESOURCE };
+}
+
+static const char *
+mask_cb (const char *name, const char *text, gpointer user_data)
+{
+  return is_secret_entry (user_data, name) && is_worth_hiding (text) ? CS_SECRET_PLACEHOLDER : NULL;
+}
+
+/* Returns: (transfer full) (nullable): the private property @name with placeholders for its secrets; %NULL if it must
+ * be hidden as a whole */
+GVariant *
+cs_secret_mask (const CsSecretRules *rules, const char *name, GVariant *value)
+{
+  Visit visit = { .rules = rules, .is_all_secret = is_marked (rules, name) };
+
+  return visit.is_all_secret && !cs_entries_are_addressable (value) ? NULL : cs_entries_map (value, mask_cb, &visit);
+}
+
+/**
+ * cs_secret_show:
+ * @tree: the tree that has the marks
+ * @key: any key
+ * @value: its value
+ * @is_past: whether @value may be a former one
+ *
+ * The caller must still hide the properties that a resource type or a fence agent declares secret.
+ *
+ * Returns: (transfer full) (nullable): @value as clients may see it; %NULL if it is secret as a whole, or D-Bus cannot
+ * carry it
+ */
+GVariant *
+cs_secret_show (CsTree *tree, const char *key, GVariant *value, gboolean is_past)
+{
+  CsSecretRules rules;
+  CsKey parts;
+
+  if (!cs_value_is_sendable (value))
+    return NULL;
+  if (!cs_key_parse (key, &parts) || !parts.is_private)
+    return g_variant_ref (value);
+  rules = cs_secret_rules_of_key (tree, key, &parts, is_past);
+  return cs_secret_mask (&rules, parts.property, value);
+}
+
+static const char *
+unmask_cb (const char *name, const char *text, gpointer user_data)
+{
+  Visit *visit = user_data;
+  char *stored = g_str_equal (text, CS_SECRET_PLACEHOLDER) ? cs_entries_lookup (visit->stored, name) : NULL;
+
+  if (stored != NULL)
+    g_ptr_array_add (visit->texts, stored);
+  return stored;
+}
+
+/* Returns: (transfer full): @value with each placeholder replaced from @stored (nullable). A placeholder without a
+ * stored secret stays. */
+GVariant *
+cs_secret_unmask (GVariant *value, GVariant *stored)
+{
+  g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
+  Visit visit = { .stored = stored, .texts = texts };
+
+  return cs_entries_map (value, unmask_cb, &visit);
+}
+
+static const char *
+find_emptied_cb (const char *name, const char *text, gpointer user_data)
+{
+  Visit *visit = user_data;
+  g_autofree char *stored =
+    *text == '\0' && is_secret_entry (visit, name) ? cs_entries_lookup (visit->stored, name) : NULL;
+
+  visit->is_found |= stored != NULL && *stored != '\0';
+  return NULL;
+}
+
+/* Whether @value has an empty string where @stored has a secret. @name is %NULL if the whole property is declared
+ * secret. */
+gboolean
+cs_secret_is_emptied (const CsSecretRules *rules, const char *name, GVariant *value, GVariant *stored)
+{
+  Visit visit = { .rules = rules, .is_all_secret = name == NULL || is_marked (rules, name), .stored = stored };
+
+  cs_entries_foreach (value, find_emptied_cb, &visit);
+  return visit.is_found;
+}
+
+static const char *
+collect_cb (const char *name, const char *text, gpointer user_data)
+{
+  Visit *visit = user_data;
+
+  if (is_secret_entry (visit, name) && is_worth_hiding (text) && !g_str_equal (text, CS_SECRET_PLACEHOLDER))
+    g_ptr_array_add (visit->texts, g_strdup (text));
+  return NULL;
+}
+
+/* Adds the secrets in a private property of a resource of @type (nullable) to @texts, for cs_secret_scrub(). */
+void
+cs_secret_collect (const CsSecretRules *rules,
+                   CsResourceType *type,
+                   const char *name,
+                   GVariant *value,
+                   GPtrArray *texts)
+{
+  const ClusterPropertySpec *spec = type != NULL ? cs_resource_type_find_spec (type, name) : NULL;
+  Visit visit = { .rules = rules,
+                  .is_all_secret =
+                    (spec != NULL && (spec->flags & CLUSTER_PROPERTY_SECRET) != 0) || is_marked (rules, name),
+                  .texts = texts };
+
+  cs_entries_foreach (value, collect_cb, &visit);
+}
+
+static const char *
+find_placeholder_cb (const char *name, const char *text, gpointer user_data)
+{
+  *(gboolean *) user_data |= g_str_equal (text, CS_SECRET_PLACEHOLDER);
+  return NULL;
+}
+
+gboolean
+cs_secret_has_placeholder (GVariant *value)
+{
+  gboolean is_found = FALSE;
+
+  cs_entries_foreach (value, find_placeholder_cb, &is_found);
+  return is_found;
+}
+
+static const char *
+find_file_cb (const char *name, const char *text, gpointer user_data)
+{
+  *(gboolean *) user_data |= g_str_has_prefix (text, CS_SECRET_FILE_PREFIX);
+  return NULL;
+}
+
+/* Whether @value has an entry of the form `secret:NAME`. */
+gboolean
+cs_secret_has_file (GVariant *value)
+{
+  gboolean is_found = FALSE;
+
+  cs_entries_foreach (value, find_file_cb, &is_found);
+  return is_found;
+}
+
+static void
+cover (const char *message, const char *secret, char *covered)
+{
+  gsize length = strlen (secret);
+
+  for (const char *at = message; length >= SCRUBBED_LENGTH_MIN && (at = strstr (at, secret)) != NULL; at++)
+    memset (covered + (at - message), TRUE, length);
+}
+
+/* Returns: (transfer full) (nullable): @message (nullable) with `***` for each of @texts in it, and for each of their
+ * lines */
+char *
+cs_secret_scrub (const char *message, GPtrArray *texts)
+{
+  g_autofree char *covered = NULL;
+  GString *scrubbed;
+
+  if (message == NULL || texts->len == 0)
+    return g_strdup (message);
+  covered = g_malloc0 (strlen (message) + 1);
+  for (guint i = 0; i < texts->len; i++)
+    {
+      g_auto(GStrv) lines = g_strsplit (texts->pdata[i], "\n", -1);
+
+      for (guint j = 0; lines[j] != NULL; j++)
+        cover (message, lines[j], covered);
+    }
+  scrubbed = g_string_new (NULL);
+  for (gsize i = 0; message[i] != '\0'; i++)
+    if (!covered[i])
+      g_string_append_c (scrubbed, message[i]);
+    else if (i == 0 || !covered[i - 1])
+      g_string_append (scrubbed, "***");
+  return g_string_free (scrubbed, FALSE);
+}

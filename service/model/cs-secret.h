@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-key.h"
+#include "cs-model.h"
+
+G_BEGIN_DECLS
+
+/* Shown in place of a secret. Writing it back keeps the stored value. */
+#define CS_SECRET_PLACEHOLDER "(secret)"
+/* Begins a value that stands for the content of a file on each node. */
+#define CS_SECRET_FILE_PREFIX "secret:"
+/* The common property in which users mark secrets. */
+#define CS_SECRET_MARKS "SecretProperties"
+
+/**
+ * CsSecretRules:
+ * @marks: (nullable): `as`, the names of private properties and of entries in them that the user marked
+ * @guesses: whether entries with names like `password` count as secrets without a mark
+ *
+ * What is secret in the private properties of one object, apart from the properties that are declared secret.
+ */
+typedef struct
+{
+  GVariant *marks;
+  gboolean guesses;
+} CsSecretRules;
+
+CsSecretRules cs_secret_rules_of_object (const CsProperties *properties, gboolean is_resource);
+CsSecretRules cs_secret_rules_of_key (CsTree *tree, const char *key, const CsKey *parts, gboolean is_past);
+char *cs_secret_build_past_marks_key (const char *key, const CsKey *parts);
+
+GVariant *cs_secret_mask (const CsSecretRules *rules, const char *name, GVariant *value);
+GVariant *cs_secret_show (CsTree *tree, const char *key, GVariant *value, gboolean is_past);
+GVariant *cs_secret_unmask (GVariant *value, GVariant *stored);
+gboolean cs_secret_is_emptied (const CsSecretRules *rules, const char *name, GVariant *value, GVariant *stored);
+void cs_secret_collect (const CsSecretRules *rules,
+                        CsResourceType *type,
+                        const char *name,
+                        GVariant *value,
+                        GPtrArray *texts);
+gboolean cs_secret_has_placeholder (GVariant *value);
+gboolean cs_secret_has_file (GVariant *value);
+char *cs_secret_scrub (const char *message, GPtrArray *texts);
+
+G_END_DECLS

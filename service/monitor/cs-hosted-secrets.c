@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include <glib/gi18n-lib.h>
+
+#include "cluster-secret.h"
+#include "cs-entries.h"
+#include "cs-hosted-secrets.h"
+#include "cs-secret.h"
+
+struct _CsHostedSecrets
+{
+  GHashTable
+    *files; /* NAME -> secret. Kept while the resource runs, so that it can be stopped after the file has changed. */
+  char *problem; /* (nullable): why the resource cannot start */
+  CsVerdict verdict;
+  const char *property; /* the one being resolved */
+
+  GMutex lock;      /* guards @texts, which the module's threads read when they log */
+  GPtrArray *texts; /* every secret that the resource was ever given */
+};
+
+CsHostedSecrets *
+cs_hosted_secrets_new (void)
+{
+  CsHostedSecrets *self = g_new0 (CsHostedSecrets, 1);
+
+  self->files = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->texts = g_ptr_array_new_with_free_func (g_free);
+  g_mutex_init (&self->lock);
+  return self;
+}
+
+void
+cs_hosted_secrets_free (CsHostedSecrets *self)
+{
+  g_hash_table_unref (self->files);
+  g_ptr_array_unref (self->texts);
+  g_mutex_clear (&self->lock);
+  g_free (self->problem);
+  g_free (self);
+}
+
+static void
+remember (CsHostedSecrets *self, const char *text)
+{
+  g_mutex_lock (&self->lock);
+  if (!g_ptr_array_find_with_equal_func (self->texts, text, g_str_equal, NULL))
+    g_ptr_array_add (self->texts, g_strdup (text));
+  g_mutex_unlock (&self->lock);
+}
+
+/* @config (nullable) lists the secrets that are stored in the database under `Secrets`. */
+void
+cs_hosted_secrets_take_config (CsHostedSecrets *self, GVariant *config, gboolean is_stopped)
+{
+  g_autofree const char **texts = NULL;
+
+  if (config != NULL)
+    g_variant_lookup (config, "Secrets", "^a&s", &texts);
+  for (guint i = 0; texts != NULL && texts[i] != NULL; i++)
+    remember (self, texts[i]);
+  if (is_stopped)
+    g_hash_table_remove_all (self->files);
+}
+
+static void
+set_problem (CsHostedSecrets *self, CsVerdict verdict, char *message)
+{
+  g_free (self->problem);
+  self->problem = message;
+  self->verdict = verdict;
+}
+
+static const char *
+read_file (CsHostedSecrets *self, const char *name)
+{
+  const char *folder = g_getenv ("CLUSTER_SECRETS_DIR");
+  g_autoptr(GError) error = NULL;
+  char *secret = g_hash_table_lookup (self->files, name);
+
+  if (secret != NULL)
+    return secret;
+  secret = cluster_secret_read (folder != NULL ? folder : CLUSTER_SECRET_FOLDER, name, &error);
+  if (secret == NULL || !g_utf8_validate (secret, -1, NULL))
+    {
+      set_problem (self, CS_VERDICT_NOT_ON_THIS_NODE,
+                   error != NULL ? g_strdup (error->message)
+                                 : g_strdup_printf (_("The secret %s is not text in UTF-8"), name));
+      g_free (secret);
+      return NULL;
+    }
+  remember (self, secret);
+  g_hash_table_insert (self->files, g_strdup (name), secret);
+  return secret;
+}
+
+static const char *
+resolve_cb (const char *name, const char *text, gpointer user_data)
+{
+  CsHostedSecrets *self = user_data;
+
+  if (g_str_equal (text, CS_SECRET_PLACEHOLDER))
+    set_problem (
+      self, CS_VERDICT_NOT_ON_ANY_NODE,
+      g_strdup_printf (
+        _("The secret %s is not set, because exports do not contain secrets. Set it with “cluster resource set”"),
+           name != NULL ? name : self->property));
+  return g_str_has_prefix (text, CS_SECRET_FILE_PREFIX) ? read_file (self, text + strlen (CS_SECRET_FILE_PREFIX))
+                                                        : NULL;
+}
+
+/* Returns: (transfer full): @values (`a{sv}`) with the content of the file in place of each `secret:NAME` that can be
+ * read */
+GVariant *
+cs_hosted_secrets_resolve (CsHostedSecrets *self, GVariant *values)
+{
+  GVariantBuilder resolved;
+  GVariantIter iter;
+  GVariant *value;
+
+  g_clear_pointer (&self->problem, g_free);
+  g_variant_builder_init (&resolved, G_VARIANT_TYPE_VARDICT);
+  g_variant_iter_init (&iter, values);
+  while (g_variant_iter_loop (&iter, "{&sv}", &self->property, &value))
+    {
+      g_autoptr(GVariant) plain = cs_entries_map (value, resolve_cb, self);
+
+      g_variant_builder_add (&resolved, "{sv}", self->property, plain);
+    }
+  return g_variant_ref_sink (g_variant_builder_end (&resolved));
+}
+
+/* Returns: (transfer none) (nullable): why the last cs_hosted_secrets_resolve() was incomplete; @verdict is set only
+ * then */
+const char *
+cs_hosted_secrets_get_problem (CsHostedSecrets *self, CsVerdict *verdict)
+{
+  if (self->problem != NULL)
+    *verdict = self->verdict;
+  return self->problem;
+}
+
+/* Returns: (transfer full) (nullable): @message (nullable) without secrets. Safe from any thread. */
+char *
+cs_hosted_secrets_scrub (CsHostedSecrets *self, const char *message)
+{
+  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+
+  return cs_secret_scrub (message, self->texts);
+}

@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include "cluster-secret.h"
+#include "cs-secret.h"
+#include "gate-fixture.h"
+
+#define BYTES(text) text, sizeof (text) - 1
+
+static void
+assert_text (GVariant *owned, const char *expected)
+{
+  g_autoptr(GVariant) value = owned;
+  g_autofree char *text = value != NULL ? g_variant_print (value, FALSE) : g_strdup ("hidden");
+
+  ck_assert_str_eq (text, expected);
+}
+
+static void
+assert_shown (CsTree *tree, const char *key, const char *expected)
+{
+  assert_text (cs_secret_show (tree, key, cs_tree_lookup (tree, key, NULL), FALSE), expected);
+}
+
+START_TEST (passwords_are_recognized_by_name)
+{
+  static const char *const secret[] = { "password",      "replication_passwd", "monpassword", "test_pass",
+                                        "erlang_cookie", "PGPASSWORD",         "MYSQL_PWD",   "api-key" };
+  static const char *const plain[] = {
+    "user", "erlang_cookie_file", "check_passwd_use_empty", "smb_passdb_backend", "keyfile", "bypass", "PWD"
+  };
+  CsSecretRules rules = { NULL, TRUE };
+
+  for (guint i = 0; i < G_N_ELEMENTS (secret) + G_N_ELEMENTS (plain); i++)
+    {
+      gboolean is_secret = i < G_N_ELEMENTS (secret);
+      const char *name = is_secret ? secret[i] : plain[i - G_N_ELEMENTS (secret)];
+      g_autoptr(GVariant) value = g_variant_ref_sink (g_variant_new_parsed ("{%s: 'x'}", name)),
+                           shown = cs_secret_mask (&rules, "Parameters", value);
+
+      ck_assert_msg (cs_secret_has_placeholder (shown) == is_secret, "%s", name);
+    }
+}
+END_TEST
+
+START_TEST (marked_values_are_masked)
+{
+  g_autoptr(CsTree) tree = gate_tree_new (
+    "[/resources/r]\nSecretProperties = ['options', 'Pin', 'dsn']\n[/resources/r/private]\nOptions = 'a'\nPin = 1234\n"
+    "Parameters = {'dsn': 'b', 'user': 'c', 'passwd': 'secret:db'}\nEnvironment = ['DSN=d=e', 'LANG=C']\n");
+
+  assert_shown (tree, "/resources/r/private/Options", "'(secret)'");
+  assert_shown (tree, "/resources/r/private/Pin", "hidden");
+  assert_shown (tree, "/resources/r/private/Parameters", "{'dsn': '(secret)', 'user': 'c', 'passwd': 'secret:db'}");
+  assert_shown (tree, "/resources/r/private/Environment", "['DSN=(secret)', 'LANG=C']");
+}
+END_TEST
+
+START_TEST (placeholders_keep_the_stored_value)
+{
+  g_autoptr(GVariant) stored = g_variant_parse (NULL, "['A=old', 'B=old']", NULL, NULL, NULL);
+  g_autoptr(GVariant) given = g_variant_parse (NULL, "['B=new', 'A=(secret)', 'C=(secret)']", NULL, NULL, NULL);
+
+  assert_text (cs_secret_unmask (given, stored), "['B=new', 'A=old', 'C=(secret)']");
+}
+END_TEST
+
+START_TEST (overlapping_secrets_are_scrubbed)
+{
+  g_autoptr(GPtrArray) texts = g_ptr_array_new ();
+  g_autofree char *scrubbed = NULL;
+
+  g_ptr_array_add (texts, (gpointer) "abc");
+  g_ptr_array_add (texts, (gpointer) "abcdef\nsecond");
+  scrubbed = cs_secret_scrub ("-p abcdef and second", texts);
+  ck_assert_str_eq (scrubbed, "-p *** and ***");
+}
+END_TEST
+
+START_TEST (files_are_read_as_editors_save_them)
+{
+  static const struct
+  {
+    const char *data;
+    gsize length;
+    const char *secret;
+  } cases[] = {
+    { BYTES ("a b"), "a b" },
+    { BYTES ("\xef\xbb\xbfxy\r\n"), "xy" },
+    { BYTES (" xy \n\n"), "xy" },
+    { BYTES ("x\r\ny\r\n"), "x\ny" },
+    { BYTES ("\xff\xfex\0y\0\r\0\n\0"), "xy" },
+    { BYTES ("\xfe\xff\0x\0y"), "xy" },
+    { BYTES (""), NULL },
+    { BYTES ("\xef\xbb\xbf\r\n"), NULL },
+    { BYTES ("x\0y"), NULL },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *secret = cluster_secret_decode (cases[i].data, cases[i].length, NULL, NULL);
+
+      ck_assert_pstr_eq (secret, cases[i].secret);
+    }
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    passwords_are_recognized_by_name,    marked_values_are_masked,
+    placeholders_keep_the_stored_value,  overlapping_secrets_are_scrubbed,
+    files_are_read_as_editors_save_them,
+  };
+
+  return gate_check_run ("secrets", tests, G_N_ELEMENTS (tests));
+}
