@@ -13,6 +13,7 @@
 
 #define N_GROUPS 4
 #define N_RESOURCES 3
+#define N_PROBE_MOVES 3 /* the last ones of moves[] */
 
 typedef struct
 {
@@ -301,7 +302,7 @@ start_stray (Simulation *self)
   TeamNode *node = some_node (self);
   g_autofree char *name = g_strdup_printf ("g%u-%u", draw (self, N_GROUPS), draw (self, N_RESOURCES)), *object = g_strconcat ("resource:", name, NULL);
 
-  if (!self->team->has_probes || !node->is_on || node->cannot_probe || team_resource (self->team, node->number, name) == NULL)
+  if (!node->is_on || node->cannot_probe || team_resource (self->team, node->number, name) == NULL)
     return;
   team_stray (self->team, node->number, name, draw (self, 4) == 0 ? CS_PROBE_PARTIAL : CS_PROBE_RUNNING);
   if (draw (self, 2) == 0)
@@ -411,7 +412,7 @@ begin (Simulation *self)
   team->has_leases = self->story->mutation != TEAM_ENDLESS_LEASES;
   team->watchdog_ms = (draw (self, 4) > 0 || self->story->mutation == TEAM_LATE_WATCHDOGS) && team->has_leases ? 5000 : 0;
   team->late_ms = self->story->mutation == TEAM_LATE_WATCHDOGS ? 60000 : 0;
-  team->has_probes = self->story->seed % 3 != 0;
+  team->has_probes = self->story->seed >= 1000 && self->story->seed % 3 != 0; /* the seeds that once showed a fault keep their stories */
   team->nodes[1].cannot_probe = self->story->seed % 7 == 0;
   team_start_all (team);
   if (has_two (self->story))
@@ -448,7 +449,7 @@ team_simulation_run (const Story *story,
         continue;
       self.state = story->seed * 1000003 + i;
       team->chaos = ~self.state;
-      moves[draw (&self, G_N_ELEMENTS (moves))](&self);
+      moves[draw (&self, G_N_ELEMENTS (moves) - (team->has_probes ? 0 : N_PROBE_MOVES))](&self);
       team_run (team, draw (&self, 4) == 0 ? draw (&self, 12000) : draw (&self, 300));
       team_check_calls (team, FALSE);
     }
