@@ -7,7 +7,8 @@
 #include "service-probe.h"
 #include "service-unit.h"
 
-/* Returns what runs of @member, or NULL. While a node boots, an enabled unit can be inactive with its start job queued. */
+/* Returns what runs of @member, or NULL. While a node boots, an enabled unit can be inactive with its start job queued.
+ */
 static char *
 describe_member (const ServiceMember *member, GError **error)
 {

@@ -50,6 +50,7 @@ is_unchanged () { [ "$(on n2 /opt/list)" = "$by_hand" ]; }
 step "two nodes; n1 owns a group that has never run"
 "$lab" up 2 --tree "$tree"
 make_cluster 2
+# shellcheck disable=SC2016 # expanded on the node
 on n1 sh -ec '
   cluster group create app
   create () { name=$1 type=$2; shift 2; cluster resource create "$name" --group app --type "$type" "$@"; }
