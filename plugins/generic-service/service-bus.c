@@ -18,6 +18,8 @@
 
 /* systemd answers at once; what takes time is its jobs. */
 #define CALL_LIMIT_MS 25000
+/* The bus allows a connection 512 match rules. Beyond this many units, one rule covers all. */
+#define MAX_MATCHED 32
 
 /* The source that a watch hands out: ready when a signal says so. */
 typedef struct
@@ -43,6 +45,7 @@ typedef struct
   GHashTable *results;         /* job -> result: of all jobs that end while somebody waits for one */
   guint n_waiting;
   GHashTable *watches;         /* ServiceWatch* as keys */
+  GHashTable *matched;         /* paths of the units whose signals @connection receives */
 } Bus;
 
 static gpointer
@@ -55,6 +58,7 @@ create_bus (gpointer data)
   g_cond_init (&bus->changed);
   bus->results = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   bus->watches = g_hash_table_new (NULL, NULL);
+  bus->matched = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   return bus;
 }
 
@@ -213,7 +217,6 @@ subscribe (GDBusConnection  *connection,
            GError          **error)
 {
   static const char *const rules[] = {
-    "type='signal',sender='" SYSTEMD_NAME "',path_namespace='" SYSTEMD_PATH "/unit',member='PropertiesChanged'",
     "type='signal',sender='" SYSTEMD_NAME "',path='" SYSTEMD_PATH "',member='JobRemoved'",
     "type='signal',sender='" BUS_NAME "',member='NameOwnerChanged',arg0='" SYSTEMD_NAME "'",
   };
@@ -230,6 +233,37 @@ subscribe (GDBusConnection  *connection,
   reply = g_dbus_connection_call_sync (connection, SYSTEMD_NAME, SYSTEMD_PATH, MANAGER, "Subscribe", NULL, NULL, G_DBUS_CALL_FLAGS_NONE, CALL_LIMIT_MS,
                                        NULL, error);
   return reply != NULL;
+}
+
+/* Locked. With hundreds of separate monitors, sending each of them every unit's signals would overload the bus. The bus applies a rule before it
+ * forwards any later call, so nothing has to wait for the reply. */
+static void
+match_units (Bus                *bus,
+             const ServiceWatch *watch)
+{
+  for (guint i = 0; watch->paths[i] != NULL && g_hash_table_size (bus->matched) <= MAX_MATCHED; i++)
+    if (g_hash_table_add (bus->matched, g_strdup (watch->paths[i])))
+      {
+        g_autofree char *rule = g_strdup_printf ("type='signal',sender='" SYSTEMD_NAME "',member='PropertiesChanged',arg0='" UNIT "',path_namespace='%s'",
+                                                 g_hash_table_size (bus->matched) > MAX_MATCHED ? SYSTEMD_PATH "/unit" : watch->paths[i]);
+
+        g_dbus_connection_call (bus->connection, BUS_NAME, "/org/freedesktop/DBus", BUS_NAME, "AddMatch", g_variant_new ("(s)", rule), NULL,
+                                G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL, NULL);
+      }
+}
+
+/* Locked. */
+static void
+take_connection (Bus             *bus,
+                 GDBusConnection *connection)
+{
+  g_autoptr(GList) watches = g_hash_table_get_keys (bus->watches);
+
+  g_set_object (&bus->connection, connection);
+  g_hash_table_remove_all (bus->matched);
+  for (GList *link = watches; link != NULL; link = link->next)
+    match_units (bus, link->data);
+  tell_all (bus, NULL, "");
 }
 
 static GDBusConnection *
@@ -270,8 +304,7 @@ get_connection (GError **error)
   if (connection == NULL)
     return NULL;
   g_mutex_lock (&bus->lock);
-  g_set_object (&bus->connection, connection);
-  tell_all (bus, NULL, "");
+  take_connection (bus, connection);
   g_mutex_unlock (&bus->lock);
   return g_steal_pointer (&connection);
 }
@@ -407,7 +440,7 @@ static GSourceFuncs state_source_funcs = { .dispatch = state_source_dispatch, .f
 
 /**
  * service_watch_new:
- * @paths: the objects of units
+ * @paths: the objects of units, from service_bus_call()
  *
  * Returns: (transfer full): a watch
  */
@@ -421,6 +454,7 @@ service_watch_new (const char *const *paths)
   watch->source = (StateSource *) g_source_new (&state_source_funcs, sizeof (StateSource));
   g_mutex_lock (&bus->lock);
   g_hash_table_add (bus->watches, watch);
+  match_units (bus, watch);
   g_mutex_unlock (&bus->lock);
   return watch;
 }

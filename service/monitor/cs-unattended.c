@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib-unix.h>
 #include <glib/gi18n-lib.h>
 #include <time.h>
 #include <unistd.h>
@@ -68,6 +69,17 @@ orphan_cb (gpointer user_data)
   self->orphan_id = 0;
   self->leave (self->user_data);
   return G_SOURCE_REMOVE;
+}
+
+/* A monitor that was started during a shutdown has no stop job. systemd ends it last, by SIGTERM, and waits for it. */
+static gboolean
+sigterm_cb (gpointer user_data)
+{
+  CsUnattended *self = user_data;
+
+  if (self->orphan_id != 0 && is_idle (self))
+    self->leave (self->user_data);
+  return G_SOURCE_CONTINUE;
 }
 
 /* Under systemd all that is in the unit ends with it; elsewhere it has to be looked for. */
@@ -145,6 +157,7 @@ cs_unattended_new (const char *run_dir,
   self->hosted = hosted;
   self->leave = leave;
   self->user_data = user_data;
+  g_unix_signal_add (SIGTERM, sigterm_cb, self);
   return self;
 }
 

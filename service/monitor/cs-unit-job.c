@@ -115,8 +115,9 @@ job_removed_cb (GDBusConnection *bus,
     return;
   if (!g_str_equal (unit, job->unit))
     {
-      /* Time spent in the queue behind other monitors does not count while that queue moves. */
-      if (job->job == NULL && job->n_refusals == 0 && g_str_has_prefix (unit, MONITOR_PREFIX))
+      /* Time spent behind other monitors, in our queue or in systemd's, does not count while that queue moves. A stop that systemd has accepted keeps
+       * its limit, which must end before systemd gives up on the processes. */
+      if ((job->job == NULL || !g_str_equal (job->method, "StopUnit")) && g_str_has_prefix (unit, MONITOR_PREFIX))
         g_source_set_ready_time (g_main_context_find_source_by_id (NULL, job->timeout),
                                  g_get_monotonic_time () + job->timeout_ms * G_TIME_SPAN_MILLISECOND);
       return;

@@ -153,6 +153,24 @@ START_TEST (an_automatic_restart_is_a_failure)
 }
 END_TEST
 
+/* Beyond 32 units, the module stops subscribing to each one. */
+START_TEST (many_units_are_watched)
+{
+  g_autoptr(GPtrArray) hosts = g_ptr_array_new_with_free_func ((GDestroyNotify) module_host_free);
+
+  for (guint i = 0; i < 35; i++)
+    {
+      g_autofree char *name = g_strdup_printf ("good-%u", i);
+
+      g_ptr_array_add (hosts, open_service (name));
+      bring_online (hosts->pdata[i]);
+    }
+  systemd_stand_in_set_state (systemd, "good-34.service", "failed");
+  ck_assert (module_host_wait_failure (hosts->pdata[34], 20000, NULL));
+  ck_assert (!module_host_wait_failure (hosts->pdata[0], 0, NULL));
+}
+END_TEST
+
 START_TEST (a_reload_is_no_failure)
 {
   g_autoptr(ModuleHost) host = open_service ("good");
@@ -366,6 +384,7 @@ main (void)
   tcase_add_test (tests, what_the_cluster_started_is_taken_over);
   tcase_add_test (tests, an_end_is_an_event);
   tcase_add_test (tests, an_automatic_restart_is_a_failure);
+  tcase_add_test (tests, many_units_are_watched);
   tcase_add_test (tests, a_reload_is_no_failure);
   tcase_add_test (tests, what_cannot_start);
   tcase_add_loop_test (tests, what_runs_without_its_file_is_stopped, 0, 2);
