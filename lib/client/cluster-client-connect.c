@@ -431,7 +431,7 @@ cluster_client_new_sync (const char    *address,
  * @callback: called when the lists are complete
  * @user_data: for @callback
  *
- * Connects to the cluster over a connection that the caller has made. Finish with [ctor@Cluster.Client.new_finish].
+ * Connects to the cluster over a connection that the caller has made. Finish with [ctor@Cluster.Client.new_for_connection_finish].
  */
 void
 cluster_client_new_for_connection_async (GDBusConnection     *connection,
@@ -441,6 +441,24 @@ cluster_client_new_for_connection_async (GDBusConnection     *connection,
 {
   g_return_if_fail (G_IS_DBUS_CONNECTION (connection));
   g_async_initable_new_async (CLUSTER_TYPE_CLIENT, G_PRIORITY_DEFAULT, cancellable, callback, user_data, "connection", connection, NULL);
+}
+
+/**
+ * cluster_client_new_for_connection_finish:
+ * @result: the result that was passed to the callback
+ * @error: the same errors as [ctor@Cluster.Client.new_for_connection_sync]
+ *
+ * Finishes [func@Cluster.Client.new_for_connection_async]. [ctor@Cluster.Client.new_finish] does the same.
+ *
+ * Returns: (transfer full): a client whose lists are complete
+ *
+ * Since: 0.2
+ */
+ClusterClient *
+cluster_client_new_for_connection_finish (GAsyncResult  *result,
+                                          GError       **error)
+{
+  return cluster_client_new_finish (result, error);
 }
 
 /**

@@ -44,7 +44,7 @@ cluster_client_learn_addresses (ClusterClient *self)
  * @callback: called when the lists are complete
  * @user_data: for @callback
  *
- * Connects to a cluster on other machines. Finish with [ctor@Cluster.Client.new_finish]; the error says what to do, and [method@Cluster.Remote.get_step] how far
+ * Connects to a cluster on other machines. Finish with [ctor@Cluster.Client.new_remote_finish]; the error says what to do, and [method@Cluster.Remote.get_step] how far
  * it came. polkit may ask questions if @remote may, see [method@Cluster.Client.set_interactive].
  */
 void
@@ -56,6 +56,24 @@ cluster_client_new_remote_async (ClusterRemote       *remote,
   g_return_if_fail (CLUSTER_IS_REMOTE (remote));
   g_async_initable_new_async (CLUSTER_TYPE_CLIENT, G_PRIORITY_DEFAULT, cancellable, callback, user_data, "remote", remote,
                               "interactive", cluster_remote_get_interactive (remote), NULL);
+}
+
+/**
+ * cluster_client_new_remote_finish:
+ * @result: the result that was passed to the callback
+ * @error: the same errors as [ctor@Cluster.Client.new_remote_sync]
+ *
+ * Finishes [func@Cluster.Client.new_remote_async]. [ctor@Cluster.Client.new_finish] does the same.
+ *
+ * Returns: (transfer full): a client whose lists are complete
+ *
+ * Since: 0.2
+ */
+ClusterClient *
+cluster_client_new_remote_finish (GAsyncResult  *result,
+                                  GError       **error)
+{
+  return cluster_client_new_finish (result, error);
 }
 
 /**

@@ -35,6 +35,8 @@ void             cluster_client_new_for_connection_async (GDBusConnection     *c
                                                          GCancellable         *cancellable,
                                                          GAsyncReadyCallback   callback,
                                                          gpointer              user_data);
+ClusterClient   *cluster_client_new_for_connection_finish (GAsyncResult         *result,
+                                                         GError              **error);
 ClusterClient   *cluster_client_new_for_connection_sync (GDBusConnection      *connection,
                                                          GCancellable         *cancellable,
                                                          GError              **error);
@@ -42,6 +44,8 @@ void             cluster_client_new_remote_async        (ClusterRemote        *r
                                                          GCancellable         *cancellable,
                                                          GAsyncReadyCallback   callback,
                                                          gpointer              user_data);
+ClusterClient   *cluster_client_new_remote_finish        (GAsyncResult         *result,
+                                                         GError              **error);
 ClusterClient   *cluster_client_new_remote_sync         (ClusterRemote        *remote,
                                                          GCancellable         *cancellable,
                                                          GError              **error);

@@ -159,7 +159,7 @@ START_TEST (a_given_connection_stays_open)
 
   cluster_client_new_for_connection_async (fixture.tester, NULL, keep_result_cb, &result);
   fixture_wait (is_set, &result);
-  client = cluster_client_new_finish (result, &error);
+  client = cluster_client_new_for_connection_finish (result, &error);
   ck_assert_ptr_nonnull (client);
   check_lists (client);
   g_clear_object (&client);

@@ -85,7 +85,7 @@ connect_async (ClusterRemote  *remote,
 
   cluster_client_new_remote_async (remote, NULL, keep_result_cb, &result);
   fixture_wait (is_set, &result);
-  return cluster_client_new_finish (result, error);
+  return cluster_client_new_remote_finish (result, error);
 }
 
 START_TEST (it_is_a_client_like_others)
