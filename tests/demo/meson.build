@@ -10,7 +10,12 @@ if has_service
     dependencies: [check_dep, gmodule_dep, monitor_dep],
   )
   test('demo-types', demo_types_test, suite: 'demo', depends: modules)
-  # It makes a build of its own, without sanitizers: where those are on, that is one without GTK.
+  # It links this build's objects in a build of its own. With sanitizers, that build is the one without GTK.
   with_window = has_administrator and get_option('b_sanitize') == 'none'
-  test('without-service', bash, args: [files('test-without-service.sh'), with_window.to_string()], suite: 'demo', timeout: 1200)
+  same_options = ['-Dsysconfdir=' + sysconfdir, '-Db_sanitize=' + get_option('b_sanitize')]
+  foreach name : ['b_coverage', 'b_lundef', 'test-build']
+    same_options += '-D@0@=@1@'.format(name, get_option(name))
+  endforeach
+  test('without-service', bash, args: [files('test-without-service.sh'), with_window.to_string(), ' '.join(cc.cmd_array()), same_options],
+    suite: 'demo', timeout: 1200)
 endif

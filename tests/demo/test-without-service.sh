@@ -1,10 +1,15 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # A workstation: built with -Dservice=false, without the libraries that only a node needs, there are the command and the demo, and nothing of a node.
+#
+#   test-without-service.sh WITH_ADMINISTRATOR COMPILER MESON_OPTION...
+#
+# The options are those of the build under test, so that its object files can be linked again instead of being compiled twice.
 set -euo pipefail
 . "${CLUSTER_SOURCE_DIR:?the source directory}/tests/demo/demo.bash"
 
 with_window=${1:?with Cluster Administrator: true or false}
+compiler=${2:?the C compiler}
 installed=$place/installed
 
 step "it is built where there is no Corosync"
@@ -15,10 +20,32 @@ for word; do
 done
 exec pkg-config "$@"
 T
-chmod +x "$place/pkg-config"
-PKG_CONFIG=$place/pkg-config meson setup "$place/build" "$CLUSTER_SOURCE_DIR" --prefix=/usr --buildtype=plain -Dservice=false -Dadministrator="$with_window" -Dgir=false \
-  >"$place/setup.log" 2>&1 || die "meson: $(tail -n 20 "$place/setup.log")"
+cat >"$place/cc" <<T
+#!/bin/sh
+previous= object= depfile=
+for word; do
+  case \$previous in
+    -o) object=\$word ;;
+    -MF) depfile=\$word ;;
+  esac
+  previous=\$word
+done
+[ -n "\$depfile" ] && [ -e "$place/reused" ] && [ -f "$build/\$object" ] || exec $compiler "\$@"
+echo "\$object" >>"$place/reused"
+echo "\$object:" >"\$depfile"
+exec cp "$build/\$object" "\$object"
+T
+chmod +x "$place/pkg-config" "$place/cc"
+CC=$place/cc PKG_CONFIG=$place/pkg-config meson setup "$place/build" "$CLUSTER_SOURCE_DIR" --prefix=/usr --buildtype=plain "${@:3}" \
+  -Dservice=false -Dadministrator="$with_window" -Dgir=false -Dtests=false >"$place/setup.log" 2>&1 || die "meson: $(tail -n 20 "$place/setup.log")"
+# Objects that were compiled with another configuration are not reused.
+! cmp --silent "$build/config.h" "$place/build/config.h" || touch "$place/reused"
 DESTDIR=$installed nice meson install -C "$place/build" >"$place/install.log" 2>&1 || die "install: $(tail -n 40 "$place/install.log")"
+if [ -s "$place/reused" ]; then
+  xargs ninja -C "$build" -t deps <"$place/reused" >"$place/headers"
+  grep -q '/glib\.h$' "$place/headers" || die "ninja does not list the headers of the objects"
+  ! grep -E '/include/(corosync|libmount|libnl3|polkit-1)/' "$place/headers" || die "a workstation needs headers of a node's libraries"
+fi
 
 step "what is installed"
 programs=$(cd "$installed" && find . -type f -perm -u+x ! -name '*.so*' ! -name 'cluster-administrator' ! -name '*askpass' | sort)
