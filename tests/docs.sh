@@ -16,9 +16,9 @@ while IFS= read -r page; do
   name=${page#docs/}
   mkdir -p "$pages/$(dirname "$name")"
   sed -E 's/\]\(([^):]*)\.md(#[^)]*)?\)/](\1.html\2)/g' "$page" | lowdown -s -T html -o "$pages/${name%.md}.html"
-done < <(git ls-files 'docs/*.md')
+done < <(find docs -name '*.md')
 # Pictures and examples are linked from the pages.
-git ls-files docs | grep -E '\.(svg|png|c|py)$' | while IFS= read -r file; do
+find docs -type f | grep -E '\.(svg|png|c|py)$' | while IFS= read -r file; do
   install -D -m 644 "$file" "$pages/${file#docs/}"
 done || true
 

@@ -15,6 +15,7 @@ admin_metainfo = i18n.merge_file(input: admin_metainfo_source, output: 'org.clus
 install_data('org.cluster.Administrator.gschema.xml', install_dir: datadir / 'glib-2.0' / 'schemas')
 install_data('org.cluster.Administrator.svg', install_dir: datadir / 'icons' / 'hicolor' / 'scalable' / 'apps')
 install_data('org.cluster.Administrator-symbolic.svg', install_dir: datadir / 'icons' / 'hicolor' / 'symbolic' / 'apps')
+install_man('../man/cluster-administrator.1')
 admin_schemas = gnome.compile_schemas(depend_files: files('org.cluster.Administrator.gschema.xml'))
 # Packages of a distribution do this by themselves.
 gnome.post_install(

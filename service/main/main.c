@@ -8,6 +8,7 @@
 #include <locale.h>
 #include <stdlib.h>
 #include <systemd/sd-daemon.h>
+#include <unistd.h>
 
 #include "cluster-bounded-call.h"
 #include "cluster-error.h"
@@ -125,6 +126,15 @@ ask_again_cb (gpointer user_data)
   return G_SOURCE_REMOVE;
 }
 
+/* Removing the package creates this file before it stops the unit. The request applies to one stop only. */
+static gboolean
+take_stop_resources_request (Program *program)
+{
+  g_autofree char *path = g_build_filename (program->options.run_dir, "stop-resources", NULL);
+
+  return unlink (path) == 0;
+}
+
 static void
 system_state_read (GObject      *source,
                    GAsyncResult *result,
@@ -143,6 +153,11 @@ system_state_read (GObject      *source,
     {
       sd_notify (0, "STOPPING=1\nSTATUS=The machine goes down: taking resources offline");
       cs_service_shut_down (program->service, _("the machine is shut down"));
+    }
+  else if (take_stop_resources_request (program))
+    {
+      sd_notify (0, "STOPPING=1\nSTATUS=Taking resources offline");
+      cs_service_shut_down (program->service, _("the Cluster Service is stopped together with its resources"));
     }
   else
     cs_service_leave (program->service);

@@ -25,6 +25,7 @@
 # that all of them reach. demo-group.sh makes a group that uses one.
 #
 # CLUSTER_LAB names the lab (default: lab): several can be up at the same time.
+# CLUSTER_LAB_ROOT names a directory with another system for the nodes to boot, such as a debootstrap.
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")

@@ -17,7 +17,7 @@ furnish ()
 
   disk=$(cat "$base/disk")/$node
   mkdir -p "$disk/layer" "$disk/work" "$root"
-  mount -t overlay overlay -o "lowerdir=/,upperdir=$disk/layer,workdir=$disk/work" "$root"
+  mount -t overlay overlay -o "lowerdir=${CLUSTER_LAB_ROOT:-/},upperdir=$disk/layer,workdir=$disk/work" "$root"
 
   tr -d - </proc/sys/kernel/random/uuid >"$home/machine-id"
   rm -f "$root/etc/machine-id" "$root/etc/hostname" "$root/etc/hosts" "$root/etc/resolv.conf"

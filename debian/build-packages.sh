@@ -1,0 +1,33 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Builds the Debian packages from this source tree, including uncommitted changes. It needs no root.
+#
+#   build-packages.sh DIRECTORY
+#
+# The packages replace those in DIRECTORY, and the debug symbols go to DIRECTORY/debug. The build runs on a copy, so the
+# source tree stays clean. DEB_BUILD_OPTIONS applies as usual.
+set -euo pipefail
+
+here=$(dirname "$(readlink -f "$0")")
+mkdir -p "${1:?usage: build-packages.sh DIRECTORY}"
+output=$(readlink -f "$1")
+work=$output/work
+
+umask 022
+rm -rf "$work"
+rm -f "$output"/{,debug/}cluster-*.deb
+mkdir -p "$work/cluster-server"
+"$here/archive-sources.sh" | tar --extract --touch --directory="$work/cluster-server"
+
+# Debian's Python tools must not find an interpreter from a virtual environment first.
+(cd "$work/cluster-server" && PATH=/usr/sbin:/usr/bin:/sbin:/bin dpkg-buildpackage --build=binary --no-sign --no-pre-clean)
+
+for package in "$work"/*.deb; do
+  case $package in
+    *-dbgsym_*) install -D -m 644 -t "$output/debug" "$package" ;;
+    *) mv "$package" "$output" ;;
+  esac
+done
+rm -rf "$work"
+ls -1 "$output"/*.deb

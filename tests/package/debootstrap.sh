@@ -1,0 +1,44 @@
+# shellcheck shell=bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Minimal Debian systems for the long tests. Sourced after packages.sh.
+
+# Prints the Debian mirror that apt uses on this machine.
+find_mirror ()
+{
+  # shellcheck disable=SC2016 # apt expands it
+  apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' 'Label: Debian' | sed -n 1p
+}
+
+need_debootstrap ()
+{
+  [ "$(id -u)" = 0 ] || skip "needs root, to run debootstrap"
+  command -v debootstrap >/dev/null || skip "needs debootstrap: apt-get install debootstrap"
+  unshare --mount true 2>/dev/null || skip "needs the right to create mount namespaces"
+  [ -n "$(find_mirror)" ] || skip "needs a Debian mirror in apt's sources, and its lists: apt-get update"
+}
+
+# bootstrap SUITE ROOT
+bootstrap ()
+{
+  local http_proxy=${http_proxy:-}
+
+  eval "$(apt-config shell http_proxy Acquire::http::Proxy)"
+  env ${http_proxy:+"http_proxy=$http_proxy"} unshare --mount debootstrap --variant=minbase "$1" "$2" "$(find_mirror)" >"$2.log" 2>&1 \
+    || { tail "$2.log"; wrong "debootstrap failed"; }
+  apt-config dump | grep -E '^Acquire::(https?::Proxy|Check-)' >"$2/etc/apt/apt.conf.d/50host" || true
+  echo force-unsafe-io >"$2/etc/dpkg/dpkg.cfg.d/unsafe-io"
+  cp /etc/hosts "$2/etc/hosts"
+  printf '#!/bin/sh\nexit 101\n' | install /dev/stdin "$2/usr/sbin/policy-rc.d"
+  in_root "$2" apt-get --quiet update
+}
+
+in_root ()
+{
+  "$(dirname "${BASH_SOURCE[0]}")/in-root.sh" "$@"
+}
+
+# install_in ROOT ARGUMENT...
+install_in ()
+{
+  in_root "$1" apt-get --yes --quiet --no-install-recommends install "${@:2}" >"$1.log" 2>&1 || { tail -n 30 "$1.log"; wrong "cannot install: ${*:2}"; }
+}

@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# The first three share one build of the packages (build-once.sh). It takes minutes, so they start early.
+test('package-contents', bash, args: [files('test-package-contents.sh'), meson.project_build_root(), meson.project_version()],
+  suite: ['package', 'lab'], timeout: 1200, priority: 20)
+test('package-lifecycle', bash, args: [files('test-package-lifecycle.sh'), meson.project_build_root()],
+  suite: ['package', 'lab'], timeout: 1200, priority: 5)
+# These download Debian or build with optimization.
+test('package-minimal', bash, args: [files('test-package-minimal.sh'), meson.project_build_root()], suite: 'long', timeout: 2400)
+test('package-clone', bash, args: files('test-package-clone.sh'), suite: 'long', timeout: 2400)
+test('debian-13', bash, args: files('test-debian-13.sh'), suite: 'long', timeout: 7200)
