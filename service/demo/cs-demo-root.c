@@ -137,6 +137,8 @@ run_agent (CsDemoRoot *self,
     }
   if (g_str_equal (operation, "list"))
     return refuse (operation);
+  if (g_str_equal (operation, "reboot") || g_str_equal (operation, "hold-off"))
+    operation = "off"; /* the simulated agents never prefer a reset */
   if (g_str_equal (operation, "off") || g_str_equal (operation, "on"))
     g_usleep (SWITCH_US);
   if (!g_str_equal (operation, "monitor"))
