@@ -35,10 +35,12 @@ typedef struct
 
 #define NAME(help) { "Name", "s", NULL, 0, 0, NULL, NULL, NULL, SINGLE | ADMIN_FIELD_REQUIRED, ADMIN_ROAD_NAME, GENERAL, N_("Name"), help, NULL }
 #define DESCRIPTION { "Description", "s", "''", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, GENERAL, N_("Description"), N_("For whoever looks at it next"), NULL }
+#define SECRETS { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, GENERAL, N_("Secret properties"), N_("Private properties and parameters whose values are never shown; one name a line"), NULL }
 
 static const Row cluster_rows[] = {
   NAME (N_("What the cluster is called everywhere")),
   DESCRIPTION,
+  SECRETS,
   { "FencingPolicy", "s", "'required'", 0, 0, "required|none", N_("Always|Where groups do not allow otherwise"), NULL, 0, ADMIN_ROAD_COMMON, FENCING, N_("Wait for proof"), N_("Groups of a lost node start elsewhere once it is proved that their resources stopped there"), NULL },
   { "UnfencedTakeoverDelayMs", "u", "30000", 0, G_MAXUINT32, NULL, NULL, "ms", 0, ADMIN_ROAD_COMMON, FENCING, N_("Wait without proof"), N_("Before groups that allow it are taken over from a lost node that was not fenced"), NULL },
   { "FenceDelayMs", "u", "0", 0, 600000, NULL, NULL, "ms", ADVANCED, ADMIN_ROAD_COMMON, FENCING, N_("Delay of fencing"), N_("Before a lost node is fenced, so that of two nodes one is first"), NULL },
@@ -55,6 +57,7 @@ static const Row cluster_rows[] = {
 static const Row node_rows[] = {
   NAME (N_("What the cluster calls the machine")),
   DESCRIPTION,
+  SECRETS,
   { "CanHost", "b", "true", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, GENERAL, N_("Runs groups"), N_("Off: it only votes. What runs there already stays until it is moved"), NULL },
   { NULL },
 };
@@ -62,6 +65,7 @@ static const Row node_rows[] = {
 static const Row group_rows[] = {
   NAME (N_("No other group has it")),
   DESCRIPTION,
+  SECRETS,
   { "Priority", "u", "2000", 0, 4999, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, START, N_("Priority"), N_("Higher starts first: 1000 low, 2000 medium, 3000 high; 0 never starts by itself"), NULL },
   { "ColdStart", "s", "'always'", 0, 0, "always|never", N_("Start the group|Leave it offline"), NULL, 0, ADMIN_ROAD_COMMON, START, N_("When the cluster starts"), "", NULL },
   { "StartDelayMs", "u", "0", 0, 1800000, NULL, NULL, "ms", ADVANCED, ADMIN_ROAD_COMMON, START, N_("Start delay"), N_("Before it starts with the cluster"), NULL },
@@ -79,6 +83,7 @@ static const Row group_rows[] = {
 static const Row resource_rows[] = {
   NAME (N_("No other resource has it")),
   DESCRIPTION,
+  SECRETS,
   { "DependencyExpression", "s", "''", 0, 0, NULL, NULL, NULL, SINGLE, ADMIN_ROAD_DEPENDENCIES, DEPENDENCIES, N_("Starts after"), N_("Resources of its group. All lines must be online first; in a line with | one of them suffices"), N_("nothing else") },
   { "PossibleOwners", "as", "@as []", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_POSSIBLE, OWNERS, N_("Possible nodes"), N_("The group runs only where all its resources may"), N_("all nodes") },
   { "RestartAction", "s", "'failover'", 0, 0, "none|restart|failover", N_("Leave it failed|Restart it|Restart it, then move the group"), NULL, 0, ADMIN_ROAD_COMMON, FAILURE, N_("After a failure"), "", NULL },
@@ -124,6 +129,7 @@ static const Row interface_rows[] = {
 static const Row fence_rows[] = {
   NAME (N_("No other fence device has it")),
   DESCRIPTION,
+  SECRETS,
   { "Action", "s", "'reboot'", 0, 0, "reboot|off", N_("Is switched on again|Stays off"), NULL, 0, ADMIN_ROAD_COMMON, GENERAL, N_("A node that was fenced"), "", NULL },
   { "DelayMs", "u", "0", 0, 600000, NULL, NULL, "ms", 0, ADMIN_ROAD_COMMON, GENERAL, N_("Delay"), N_("Before it acts, so that of two nodes one wins"), NULL },
   { "Plugs", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, GENERAL, N_("Plugs"), N_("What the device calls each node, as {'node-a': '3'}"), NULL },

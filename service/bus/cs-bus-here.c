@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-bus-private.h"
+#include "cs-limits.h"
 
 /* Calls that the bus layer answers from what it has rendered. */
 
@@ -13,7 +14,7 @@ return_managed (CsBusCall *call,
                 GVariant  *parameters)
 {
   g_autoptr(GError) error = NULL;
-  GVariant *objects = cs_bus_objects_get_managed (call->bus->objects, &error);
+  GVariant *objects = cs_bus_objects_get_managed (call->bus->objects, CS_BUS_REPLY_SIZE_MAX, &error);
 
   cs_bus_call_return (call, objects != NULL ? g_variant_new_tuple (&objects, 1) : NULL, error);
 }
@@ -23,7 +24,8 @@ return_packed (CsBusCall *call,
                GVariant  *parameters)
 {
   g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) objects = cs_bus_objects_get_managed (call->bus->objects, &error);
+  /* Bytes do not grow on the wire, so they may come close to the 32 MiB that the system bus allows. */
+  g_autoptr(GVariant) objects = cs_bus_objects_get_managed (call->bus->objects, CS_LIMIT_LISTING_REPLY_BYTES, &error);
   g_autoptr(GVariant) swapped = NULL;
   g_autoptr(GBytes) bytes = NULL;
 

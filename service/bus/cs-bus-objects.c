@@ -341,12 +341,14 @@ cs_bus_objects_share (CsBusObjects *self,
 /**
  * cs_bus_objects_get_managed:
  * @self: the list
+ * @size_max: the most bytes that the caller can send
  * @error: %CLUSTER_ERROR_UNSUPPORTED when the objects do not fit one message
  *
  * Returns: (transfer floating) (nullable): GetManagedObjects' `a{oa{sa{sv}}}`
  */
 GVariant *
 cs_bus_objects_get_managed (CsBusObjects *self,
+                            gsize         size_max,
                             GError      **error)
 {
   g_autoptr(GPtrArray) entries = g_ptr_array_new ();
@@ -367,11 +369,11 @@ cs_bus_objects_get_managed (CsBusObjects *self,
           size += g_variant_get_size (object->entry);
         }
     }
-  if (size <= CS_BUS_REPLY_SIZE_MAX)
+  if (size <= size_max)
     return g_variant_new_array (G_VARIANT_TYPE ("{oa{sa{sv}}}"), (GVariant *const *) entries->pdata, entries->len);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
                _("The cluster's %u objects are %zu bytes, more than the %d of one answer. Read them one by one, "
-                 "by introspection and GetAll."), entries->len, size, CS_BUS_REPLY_SIZE_MAX);
+                 "by introspection and GetAll."), entries->len, size, (int) size_max);
   return NULL;
 }
 

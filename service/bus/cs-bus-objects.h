@@ -32,7 +32,7 @@ void          cs_bus_objects_remove      (CsBusObjects *self, CsObjectKind kind,
 gboolean      cs_bus_objects_has         (CsBusObjects *self, CsObjectKind kind, const char *id);
 GVariant     *cs_bus_objects_get         (CsBusObjects *self, CsObjectKind kind, const char *id, const char *interface);
 gboolean      cs_bus_objects_share       (CsBusObjects *self, CsObjectKind kind, const char *id, const char *text);
-GVariant     *cs_bus_objects_get_managed (CsBusObjects *self, GError **error);
+GVariant     *cs_bus_objects_get_managed (CsBusObjects *self, gsize size_max, GError **error);
 char        **cs_bus_objects_list        (CsBusObjects *self, CsObjectKind kind);
 void          cs_bus_objects_run_after   (CsBusObjects *self, GSourceFunc function, gpointer user_data);
 void          cs_bus_objects_run_later   (CsBusObjects *self, GSourceFunc function, gpointer user_data);

@@ -136,7 +136,8 @@ map_cb (const char *source_key, GVariant *source, guint64 line, gpointer user_da
   g_autoptr(GVariant) value = key != NULL ? cs_node_map_value (self->map, key, source, &unknown) : NULL;
   CsKey parts;
 
-  if (key == NULL || (unknown != NULL && !is_stored (self, key, source)))
+  /* A plug map may name a node that has yet to join. The gate checks it as it does for SetProperties. */
+  if (key == NULL || (unknown != NULL && !is_stored (self, key, source) && !g_str_has_prefix (key, "/fence-devices/")))
     return refuse_node (self, line, unknown);
   if (cs_tree_lookup (self->target, key, NULL) != NULL)
     return cs_text_fail (line, &self->error, _("%s is there twice"), key);

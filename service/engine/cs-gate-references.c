@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cs-checkpoint.h"
+#include "cs-fence-targets.h"
 #include "cs-gate-private.h"
 #include "cs-schema.h"
 
@@ -161,6 +162,17 @@ check_checkpoints (CsGate *gate, GVariant *list)
   return TRUE;
 }
 
+/* A restore has adapted its plug maps to this cluster's nodes, and an undo may rename a node together with its plugs.
+ */
+static gboolean
+check_plugs (CsGate *gate, const CsKey *parts, GVariant *plugs)
+{
+  g_autoptr(GVariant) values = g_variant_ref_sink (g_variant_new_parsed ("{'Plugs': %v}", plugs));
+
+  return gate->source != CS_GATE_IMPORT
+         || cs_fence_targets_check_plugs (gate->engine->model, parts->id, values, &gate->error);
+}
+
 /* Checks a key that is being set. @value has its declared type. */
 gboolean
 cs_gate_check_references (CsGate *gate, const char *key, const CsKey *parts, GVariant *value)
@@ -175,6 +187,8 @@ cs_gate_check_references (CsGate *gate, const char *key, const CsKey *parts, GVa
     return cs_calls_check_agent (g_variant_get_string (value, NULL), &gate->error);
   if (cs_key_is (parts, CS_OBJECT_GROUP, "PreferredOwners") || cs_key_is (parts, CS_OBJECT_RESOURCE, "PossibleOwners"))
     return check_list (gate, CS_OBJECT_NODE, value);
+  if (cs_key_is (parts, CS_OBJECT_FENCE_DEVICE, "Plugs"))
+    return check_plugs (gate, parts, value);
   if (cs_key_is (parts, CS_OBJECT_NODE, "FenceLevels"))
     return check_fence_levels (gate, value);
   return !cs_key_is (parts, CS_OBJECT_RESOURCE, "Checkpoints") || check_checkpoints (gate, value);

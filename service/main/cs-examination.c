@@ -161,8 +161,11 @@ agent_answered_cb (CsRequest *request, GVariant *result, const GError *error, gp
   g_autoptr(GVariant) schema = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
   g_autoptr(GVariant) rows =
                schema != NULL ? g_variant_lookup_value (schema, "properties", G_VARIANT_TYPE ("aa{sv}")) : NULL;
+  const char *why;
 
-  if (rows != NULL)
+  if (question->subject->needs_examiner && schema != NULL && g_variant_lookup (schema, "unusable", "&s", &why))
+    add_problem (question, "", why);
+  else if (rows != NULL)
     check_parameters (question, rows);
   else if (question->subject->needs_examiner && g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     add_problem (question, "", error->message);

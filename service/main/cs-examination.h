@@ -32,7 +32,7 @@ typedef struct
  * @values: `a{sv}`, all its private properties
  * @changed: `a{sv}`, those to report on
  * @secrets: (element-type utf8): texts that must not be in a message
- * @needs_examiner: whether a fence agent that is not installed is a problem
+ * @needs_examiner: whether a fence agent that is not installed, or cannot fence, is a problem
  */
 typedef struct
 {

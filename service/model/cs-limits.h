@@ -14,5 +14,10 @@
 #define CS_LIMIT_FENCE_DEVICES 1000
 #define CS_LIMIT_RESOURCE_TYPES 1000
 #define CS_LIMIT_CONFIGURATION_BYTES (12 * CS_MIB)
+/* The list of all objects is the configuration plus the defaults and the state of each object. It must fit one reply.
+ */
+#define CS_LIMIT_LISTED_OBJECT_BYTES 1024
+#define CS_LIMIT_LISTING_BYTES (24 * CS_MIB)
+#define CS_LIMIT_LISTING_REPLY_BYTES (31 * CS_MIB)
 #define CS_LIMIT_APPLICATION_BYTES (128 * CS_MIB)
 #define CS_LIMIT_APPLICATION_KEYS 500000

@@ -37,6 +37,16 @@ cs_usage_replace (CsUsage *self, const char *key, GVariant *before, GVariant *af
     }
 }
 
+static gint64
+get_listing_bytes (const CsUsage *self)
+{
+  gint64 objects = 0;
+
+  for (guint i = 0; i < CS_N_OBJECT_KINDS; i++)
+    objects += self->objects[i];
+  return self->configuration_bytes + objects * CS_LIMIT_LISTED_OBJECT_BYTES;
+}
+
 /**
  * cs_usage_check:
  * @before: usage now
@@ -64,11 +74,13 @@ cs_usage_check (const CsUsage *before, const CsUsage *after, GError **error)
                 after->objects[CS_OBJECT_RESOURCE_TYPE], CS_LIMIT_RESOURCE_TYPES },
             { N_("size of the configuration in bytes"), before->configuration_bytes, after->configuration_bytes,
                   CS_LIMIT_CONFIGURATION_BYTES },
-              { N_("size of the application data in bytes"), before->application_bytes, after->application_bytes,
-                    CS_LIMIT_APPLICATION_BYTES },
-                { N_("number of application keys"), before->application_keys, after->application_keys,
-                      CS_LIMIT_APPLICATION_KEYS },
-              };
+              { N_("size of the object list in bytes"), get_listing_bytes (before), get_listing_bytes (after),
+                    CS_LIMIT_LISTING_BYTES },
+                { N_("size of the application data in bytes"), before->application_bytes, after->application_bytes,
+                      CS_LIMIT_APPLICATION_BYTES },
+                  { N_("number of application keys"), before->application_keys, after->application_keys,
+                        CS_LIMIT_APPLICATION_KEYS },
+                };
 
   for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
     {

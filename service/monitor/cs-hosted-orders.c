@@ -191,6 +191,12 @@ controlled_cb (CsCall   *call,
   ControlWait *wait = user_data;
   CsHosted *self = wait->hosted;
 
+  if (call->error != NULL)
+    {
+      g_autofree char *message = call->error->message;
+
+      call->error->message = cs_hosted_secrets_scrub (self->secrets, message);
+    }
   wait->answer (call, wait->user_data);
   cs_hosted_call_ended (self);
   /* clusterd sends no close for a resource that was only probed. */

@@ -55,6 +55,8 @@ handle (CsRequest *request,
 
   self->n_requests++;
   g_clear_pointer (&self->last, cs_request_unref);
+  if (!cs_request_require (request, self->required_rights))
+    return;
   switch (self->mode)
     {
     case FIXTURE_HOLD:

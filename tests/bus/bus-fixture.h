@@ -35,6 +35,7 @@ typedef enum
 
 /**
  * BusFixture:
+ * @required_rights: #CsRight flags that the handler demands
  * @last: (nullable): the last request that reached the handler
  * @held: requests kept
  * @n_requests: how many reached it
@@ -53,6 +54,7 @@ typedef struct
   guint64 revision;
 
   FixtureMode mode;
+  guint required_rights;
   CsRequest *last;
   GPtrArray *held;
   guint n_requests;

@@ -73,6 +73,26 @@ START_TEST (yes_is_remembered_for_its_action_only)
 }
 END_TEST
 
+START_TEST (an_import_is_asked_about_for_each_right_it_needs)
+{
+  g_autoptr(GVariant) refused = NULL, accepted = NULL;
+  g_autoptr(GError) refusal = NULL;
+
+  bus_fixture_distrust (fixture);
+  fixture->required_rights = CS_RIGHT_ADMINISTER | CS_RIGHT_FORCE;
+  fake_polkit_answer (fixture->polkit, "org.cluster.configure", FAKE_YES);
+  fake_polkit_answer (fixture->polkit, "org.cluster.administer", FAKE_YES);
+  refused = call (CLUSTER_PATH, "org.cluster.Cluster", "Import", g_variant_new ("(sa{sv})", "", NULL), G_DBUS_CALL_FLAGS_NONE, &refusal);
+  ck_assert_refused (refusal, CLUSTER_ERROR_NOT_AUTHORIZED);
+  ck_assert_ptr_nonnull (strstr (refusal->message, "org.cluster.force"));
+  ck_assert_uint_eq (fixture->polkit->n_checks, 3);
+  fake_polkit_answer (fixture->polkit, "org.cluster.force", FAKE_YES);
+  accepted = call (CLUSTER_PATH, "org.cluster.Cluster", "Import", g_variant_new ("(sa{sv})", "", NULL), G_DBUS_CALL_FLAGS_NONE, NULL);
+  ck_assert_ptr_nonnull (accepted);
+  ck_assert_str_eq (fixture->polkit->action, "org.cluster.force");
+}
+END_TEST
+
 START_TEST (no_is_not_remembered)
 {
   g_autoptr(GError) refusal = NULL;
@@ -345,6 +365,7 @@ main (void)
     root_and_own_user_are_not_asked_about,
     a_stranger_is_asked_about_and_refused,
     yes_is_remembered_for_its_action_only,
+    an_import_is_asked_about_for_each_right_it_needs,
     no_is_not_remembered,
     only_a_call_that_allows_it_asks_somebody,
     force_is_asked_each_time_and_names_the_object,

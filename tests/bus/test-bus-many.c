@@ -152,6 +152,9 @@ START_TEST (a_list_beyond_one_message_is_refused)
   reply = bus_fixture_call (fixture, "/org/cluster", "org.freedesktop.DBus.ObjectManager", "GetManagedObjects", NULL,
                             G_DBUS_CALL_FLAGS_NONE, &error);
   ck_assert_refused (error, CLUSTER_ERROR_UNSUPPORTED);
+  /* As bytes, the same objects still fit. */
+  reply = bus_fixture_call (fixture, CLUSTER_PATH, "org.cluster.Cluster", "GetObjects", NULL, G_DBUS_CALL_FLAGS_NONE, NULL);
+  ck_assert_ptr_nonnull (reply);
 }
 END_TEST
 

@@ -115,6 +115,7 @@ START_TEST (import_names_the_bad_line)
     { "[/nodes/1]\nFenceLevels = [['other']]", "no fence_device" },
     { "[/fence-devices/f]\nAgent = '../bin/sh'", "fence agent" },
     { "[/fence-devices/f]\nAction = 'on'", "one of" },
+    { "[/fence-devices/f]\nPlugs = {'typo': '1'}", "match no node" },
     { "[/networks/5]\nMetric = 1", "no network" },
   };
 
@@ -261,13 +262,24 @@ START_TEST (limits_stop_growth_only)
 }
 END_TEST
 
+START_TEST (all_objects_must_fit_one_list)
+{
+  begin (STORED);
+  store_many ("/groups", "Name", CS_LIMIT_GROUPS - 1, 1);
+  store_many ("/resources", "Name", CS_LIMIT_RESOURCES - 1, 1);
+  ck_assert (!change_with ("SetProperties", NULL, "/groups/g/Description",
+                           g_variant_new_take_string (g_strnfill (CS_MIB - 1, 'x'))));
+  ck_assert_ptr_nonnull (strstr (refusal, "object list"));
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
     import_names_the_bad_line,       import_uses_declared_types,    import_needs_the_rights_of_its_changes,
     required_keys_cannot_be_deleted, only_dbus_values_are_sendable, stored_bad_values_are_reported_and_removable,
-    restore_can_skip_invalid_values, limits_stop_growth_only,
+    restore_can_skip_invalid_values, limits_stop_growth_only,       all_objects_must_fit_one_list,
   };
 
   return gate_check_run ("gate", tests, G_N_ELEMENTS (tests));

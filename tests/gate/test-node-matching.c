@@ -78,7 +78,6 @@ START_TEST (import_refuses_unknown_nodes)
   static const char *const texts[] = {
     "format = 1\n[/nodes/1]\nName = 'c'\n",
     "format = 1\n[/groups/g]\nPreferredOwners = ['7']\n",
-    "format = 1\n[/fence-devices/f]\nPlugs = {'c': '3'}\n",
   };
   g_autoptr(CsTree) tree = gate_tree_new (PRESENT);
 
