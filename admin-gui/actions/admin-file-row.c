@@ -5,6 +5,7 @@
 
 #include "admin-accessible.h"
 #include "admin-file-row.h"
+#include "cluster-text-file.h"
 
 /* The most that a request may carry. */
 #define MAX_BYTES (16 * 1024 * 1024)
@@ -112,16 +113,20 @@ admin_file_row_init (AdminFileRow *self)
   adw_action_row_set_activatable_widget (ADW_ACTION_ROW (self), button);
 }
 
-/* What is wrong with it, or nothing. */
+/* Returns what is wrong with the file, or NULL and its text in @text. */
 static char *
-check (const char *content,
-       gsize       length)
+decode (const char  *content,
+        gsize        length,
+        char       **text)
 {
+  g_autoptr(GError) error = NULL;
+
   if (length > MAX_BYTES)
     return g_strdup (_("The file is larger than 16 MiB: it is no configuration."));
   if (length == 0)
     return g_strdup (_("The file is empty."));
-  return g_utf8_validate (content, (gssize) length, NULL) ? NULL : g_strdup (_("The file is no text in UTF-8."));
+  *text = cluster_text_decode (content, length, &error);
+  return *text != NULL ? NULL : g_strdup (error->message);
 }
 
 static void
@@ -138,9 +143,8 @@ read_cb (GObject      *source,
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
     return;
   g_clear_object (&self->reading);
-  problem = error != NULL ? g_strdup (error->message) : check (content, length);
-  g_free (self->content);
-  self->content = problem == NULL ? g_steal_pointer (&content) : NULL;
+  g_clear_pointer (&self->content, g_free);
+  problem = error != NULL ? g_strdup (error->message) : decode (content, length, &self->content);
   adw_action_row_set_subtitle (ADW_ACTION_ROW (self), problem != NULL ? problem : self->path);
   g_signal_emit (self, read_signal, 0);
 }

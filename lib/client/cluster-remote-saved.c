@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-key-file.h"
 #include "cluster-remote-private.h"
 
 /*
@@ -25,14 +26,14 @@ get_path (void)
 static GKeyFile *
 read_file (GError **error)
 {
+  static const char *const keys[] = { "Hosts", "Addresses", "Last", NULL };
   g_autofree char *path = get_path ();
   g_autoptr(GKeyFile) file = g_key_file_new ();
   g_autoptr(GError) fault = NULL;
 
-  if (g_key_file_load_from_file (file, path, G_KEY_FILE_KEEP_COMMENTS | G_KEY_FILE_KEEP_TRANSLATIONS, &fault)
-      || g_error_matches (fault, G_FILE_ERROR, G_FILE_ERROR_NOENT))
+  if (cluster_key_file_read (file, path, keys, &fault) || g_error_matches (fault, G_FILE_ERROR, G_FILE_ERROR_NOENT))
     return g_steal_pointer (&file);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the saved connections in %s cannot be read: %s"), path, fault->message);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The saved connections are not available. %s"), fault->message);
   return NULL;
 }
 
@@ -54,13 +55,13 @@ static ClusterRemote *
 read_group (GKeyFile   *file,
             const char *name)
 {
-  g_auto(GStrv) hosts = g_key_file_get_string_list (file, name, "Hosts", NULL, NULL);
+  g_auto(GStrv) hosts = cluster_key_file_get_list (file, name, "Hosts");
   ClusterRemote *self;
 
-  if (hosts == NULL || hosts[0] == NULL)
+  if (hosts[0] == NULL)
     return NULL;
   self = cluster_remote_new ((const char * const *) hosts);
-  cluster_remote_set_saved (self, name, g_key_file_get_string_list (file, name, "Addresses", NULL, NULL),
+  cluster_remote_set_saved (self, name, cluster_key_file_get_list (file, name, "Addresses"),
                             g_key_file_get_string (file, name, "Last", NULL));
   return self;
 }

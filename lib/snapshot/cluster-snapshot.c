@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cluster-snapshot-kind.h"
 #include "cluster-snapshot.h"
+#include "cluster-text-file.h"
 
 /* Raised when an older program could not read it any more. */
 #define FORMAT 1
@@ -159,16 +160,9 @@ ClusterSnapshot *
 cluster_snapshot_read (const char  *path,
                        GError     **error)
 {
-  g_autoptr(GMappedFile) file = g_mapped_file_new (path, FALSE, error);
+  g_autofree char *text = cluster_text_read_file (path, MAX_BYTES, error);
 
-  if (file == NULL)
-    return NULL;
-  if (g_mapped_file_get_length (file) > MAX_BYTES)
-    {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("This file is too large to be a snapshot of a cluster."));
-      return NULL;
-    }
-  return cluster_snapshot_new_parsed (g_mapped_file_get_contents (file), g_mapped_file_get_length (file), error);
+  return text != NULL ? cluster_snapshot_new_parsed (text, strlen (text), error) : NULL;
 }
 
 /**

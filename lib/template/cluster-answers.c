@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "cluster-answers.h"
+#include "cluster-plain-value.h"
+#include "cluster-spelling.h"
 
 /* A default may name a question whose default names another one, and so on. */
 #define DEPTH_MAX 8
@@ -29,6 +31,26 @@ cluster_answers_new (void)
   return g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
 }
 
+/* Spells a switch or a choice as the template does. A switch that is off counts as no answer. */
+static char *
+normalize (const ClusterTemplateQuestion *question,
+           const char                    *answer)
+{
+  g_autofree char *trimmed = cluster_spelling_trim (answer);
+  g_autoptr(GVariant) is_on = question->form == CLUSTER_TEMPLATE_SWITCH ? cluster_plain_value_parse (question->id, "b", NULL, trimmed, NULL) : NULL;
+
+  if (is_on != NULL)
+    return g_strdup (g_variant_get_boolean (is_on) ? "yes" : "");
+  for (guint i = 0; question->form == CLUSTER_TEMPLATE_CHOICE && i < question->choices->len; i++)
+    {
+      const ClusterTemplateChoice *choice = question->choices->pdata[i];
+
+      if (g_ascii_strcasecmp (choice->value, trimmed) == 0)
+        return g_strdup (choice->value);
+    }
+  return g_steal_pointer (&trimmed);
+}
+
 static char *
 get (GHashTable            *answers,
      const ClusterTemplate *template,
@@ -40,10 +62,10 @@ get (GHashTable            *answers,
 
   if (depth > DEPTH_MAX || (question != NULL && !hold (answers, template, question->when, depth + 1)))
     return g_strdup ("");
-  if (question != NULL && question->form == CLUSTER_TEMPLATE_SWITCH && g_strcmp0 (answer, "no") == 0)
-    return g_strdup ("");
-  if ((answer != NULL && *answer != '\0') || question == NULL)
+  if (question == NULL)
     return g_strstrip (g_strdup (answer != NULL ? answer : ""));
+  if (answer != NULL && *answer != '\0')
+    return normalize (question, answer);
   return expand (answers, template, question->fallback, depth + 1);
 }
 

@@ -7,6 +7,8 @@
 #include "cluster-answers.h"
 #include "cluster-blueprint.h"
 #include "cluster-error.h"
+#include "cluster-plain-value.h"
+#include "cluster-spelling.h"
 #include "cluster-text-value.h"
 
 typedef struct
@@ -42,6 +44,40 @@ cluster_blueprint_free (ClusterBlueprint *self)
   g_free (self);
 }
 
+typedef struct
+{
+  const char *name;
+  const char *type; /* (nullable): there is no such property */
+  const char *unit; /* (nullable) */
+} Property;
+
+/* @table: (nullable): what the type declares; NULL: the common properties */
+static Property
+find_property (GVariant   *table,
+               const char *written)
+{
+  static const Property common[] = {
+    { "Description", "s" }, { "RestartAction", "s" }, { "SeparateMonitor", "b" }, { "RestartThreshold", "u" }, { "RestartPeriodMs", "u" },
+    { "RestartDelayMs", "u" }, { "RetryPeriodOnFailureMs", "u" }, { "PendingTimeoutMs", "u" }, { "DeadlockTimeoutMs", "u" },
+    { "LooksAlivePollIntervalMs", "u" }, { "IsAlivePollIntervalMs", "u" }, { "OnStrayCopy", "s" }, { "OnStopFailure", "s" },
+  };
+
+  for (guint i = 0; table == NULL && i < G_N_ELEMENTS (common); i++)
+    if (cluster_spelling_is_property (common[i].name, written))
+      return common[i];
+  for (gsize i = 0; table != NULL && i < g_variant_n_children (table); i++)
+    {
+      g_autoptr(GVariant) row = g_variant_get_child_value (table, i);
+      const char *name = "", *type = NULL, *unit = NULL;
+
+      g_variant_lookup (row, "name", "&s", &name);
+      g_variant_lookup (row, "unit", "&s", &unit);
+      if (cluster_spelling_is_property (name, written) && g_variant_lookup (row, "type", "&s", &type))
+        return (Property) { g_intern_string (name), g_intern_string (type), g_intern_string (unit) };
+    }
+  return (Property) { written };
+}
+
 /**
  * cluster_blueprint_get_common_type:
  * @property: name of a common property of resources
@@ -51,36 +87,7 @@ cluster_blueprint_free (ClusterBlueprint *self)
 const char *
 cluster_blueprint_get_common_type (const char *property)
 {
-  static const struct { const char *name, *type; } properties[] = {
-    { "Description", "s" }, { "RestartAction", "s" }, { "SeparateMonitor", "b" }, { "RestartThreshold", "u" }, { "RestartPeriodMs", "u" },
-    { "RestartDelayMs", "u" }, { "RetryPeriodOnFailureMs", "u" }, { "PendingTimeoutMs", "u" }, { "DeadlockTimeoutMs", "u" },
-    { "LooksAlivePollIntervalMs", "u" }, { "IsAlivePollIntervalMs", "u" }, { "OnStrayCopy", "s" },
-    { "OnStopFailure", "s" },
-  };
-
-  for (guint i = 0; i < G_N_ELEMENTS (properties); i++)
-    if (g_str_equal (properties[i].name, property))
-      return properties[i].type;
-  return NULL;
-}
-
-/* @table: (nullable): what the type declares; NULL: the common properties */
-static const char *
-find_type (GVariant   *table,
-           const char *property)
-{
-  if (table == NULL)
-    return cluster_blueprint_get_common_type (property);
-  for (gsize i = 0; i < g_variant_n_children (table); i++)
-    {
-      g_autoptr(GVariant) row = g_variant_get_child_value (table, i);
-      const char *name = "", *type = NULL;
-
-      g_variant_lookup (row, "name", "&s", &name);
-      if (g_str_equal (name, property) && g_variant_lookup (row, "type", "&s", &type))
-        return g_intern_string (type);
-    }
-  return NULL;
+  return find_property (NULL, property).type;
 }
 
 /* All pieces of a list, or the one text. */
@@ -99,6 +106,29 @@ expand (Making                       *making,
   return (char **) g_ptr_array_free (g_steal_pointer (&texts), FALSE);
 }
 
+static gboolean
+add_setting (Making                        *making,
+             const ClusterTemplateSetting  *setting,
+             const Property                *property,
+             GHashTable                    *values,
+             GError                       **error)
+{
+  g_auto(GStrv) texts = expand (making, setting, property->type);
+  g_autofree char *warning = NULL;
+  GVariant *value = NULL;
+
+  if ((texts[0] != NULL && !cluster_plain_value_check_unit (property->name, setting->name, texts[0], &warning, error))
+      || !cluster_text_value_parse (property->name, property->type, property->unit, texts, &value, error))
+    {
+      if (*property->type == 'a')
+        g_prefix_error (error, "%s: ", setting->name);
+      return FALSE;
+    }
+  if (value != NULL)
+    g_hash_table_replace (values, g_strdup (property->name), value);
+  return TRUE;
+}
+
 /* What has no value is left out: then it has its default. */
 static GVariant *
 build_properties (Making                         *making,
@@ -107,30 +137,31 @@ build_properties (Making                         *making,
                   GVariant                       *table,
                   GError                        **error)
 {
-  g_auto(GVariantDict) values = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr(GHashTable) values = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
+  g_auto(GVariantDict) dict = G_VARIANT_DICT_INIT (NULL);
+  GHashTableIter iter;
+  gpointer name, value;
 
   for (guint i = 0; i < settings->len; i++)
     {
       const ClusterTemplateSetting *setting = settings->pdata[i];
-      const char *type = find_type (table, setting->name);
-      g_auto(GStrv) texts = type != NULL ? expand (making, setting, type) : NULL;
-      GVariant *value = NULL;
+      Property property = find_property (table, setting->name);
 
-      if (type == NULL)
+      if (property.type == NULL)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The template “%s” sets the property %s, which the resource type “%s” of this cluster does not have"),
                        making->template->label, setting->name, from->type);
           return NULL;
         }
-      if (!cluster_text_value_parse (type, texts, &value, error))
-        {
-          g_prefix_error (error, "%s: ", setting->name);
-          return NULL;
-        }
-      if (value != NULL)
-        g_variant_dict_insert_value (&values, setting->name, value);
+      if (!add_setting (making, setting, &property, values, error))
+        return NULL;
     }
-  return g_variant_ref_sink (g_variant_dict_end (&values));
+  if (find_property (table, "PrefixLength").type != NULL && !cluster_plain_value_split_address (values, error))
+    return NULL;
+  g_hash_table_iter_init (&iter, values);
+  while (g_hash_table_iter_next (&iter, &name, &value))
+    g_variant_dict_insert_value (&dict, name, value);
+  return g_variant_ref_sink (g_variant_dict_end (&dict));
 }
 
 /* What is not made does not count. */

@@ -8,6 +8,7 @@
 #include "cluster-answers.h"
 #include "cluster-blueprint.h"
 #include "cluster-error.h"
+#include "cluster-key-file.h"
 #include "cluster-template-private.h"
 
 /* Reads a template from its file. What is wrong there is told with the file, the section and the key. */
@@ -73,9 +74,7 @@ read_list (Reader     *reader,
            const char *section,
            const char *key)
 {
-  char **list = g_key_file_get_string_list (reader->file, section, key, NULL, NULL);
-
-  return list != NULL ? list : g_new0 (char *, 1);
+  return cluster_key_file_get_list (reader->file, section, key);
 }
 
 /* @words: what may stand there, in the order of an enumeration */
@@ -92,7 +91,7 @@ read_word (Reader            *reader,
   if (*word == '\0')
     return TRUE;
   for (guint i = 0; words[i] != NULL; i++)
-    if (g_str_equal (words[i], word))
+    if (g_ascii_strcasecmp (words[i], word) == 0)
       {
         *value = i;
         return TRUE;
@@ -107,12 +106,12 @@ read_switch (Reader     *reader,
              const char *key,
              gboolean   *value)
 {
-  static const char *const words[] = { "false", "true", NULL };
+  static const char *const words[] = { "false", "true", "no", "yes", "off", "on", "0", "1", NULL };
   guint index;
 
   if (!read_word (reader, section, key, words, &index))
     return FALSE;
-  *value = index == 1;
+  *value = index % 2 == 1;
   return TRUE;
 }
 
@@ -339,12 +338,16 @@ static GKeyFile *
 load (const char  *path,
       GError     **error)
 {
+  static const char *const words[] = {
+    "Template", "Preparation", "Question", "Choice", "Resource", "Common", "Properties", "Name", "Comment", "Icon", "Category", "Parts", "Page", "Form",
+    "Default", "Suggestions", "When", "Needs", "Required", "Advanced", "Choices", "Type", "NamePattern", "Depends", "Check", NULL,
+  };
   g_autoptr(GKeyFile) file = g_key_file_new ();
   g_autoptr(GError) cause = NULL;
 
-  if (g_key_file_load_from_file (file, path, G_KEY_FILE_NONE, &cause))
+  if (cluster_key_file_read (file, path, words, &cause))
     return g_steal_pointer (&file);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, "%s: %s", path, cause->message);
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, cause->message);
   return NULL;
 }
 

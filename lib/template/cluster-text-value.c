@@ -5,47 +5,10 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-plain-value.h"
 #include "cluster-text-value.h"
 
 /* Values of properties from the plain text of templates and answers. */
-
-static gboolean
-parse_number (const char  *type,
-              const char  *text,
-              GVariant   **value,
-              GError     **error)
-{
-  gint64 number = 0;
-  guint64 large = 0;
-  gboolean is_number = *type == 't' ? g_ascii_string_to_unsigned (text, 10, 0, G_MAXUINT64, &large, NULL)
-                       : g_ascii_string_to_signed (text, 10, *type == 'u' ? 0 : *type == 'i' ? G_MININT32 : G_MININT64,
-                                                   *type == 'u' ? G_MAXUINT32 : *type == 'i' ? G_MAXINT32 : G_MAXINT64, &number, NULL);
-
-  if (!is_number)
-    {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is no number that is possible there"), text);
-      return FALSE;
-    }
-  *value = *type == 't' ? g_variant_new_uint64 (large) : *type == 'u' ? g_variant_new_uint32 ((guint32) number)
-           : *type == 'i' ? g_variant_new_int32 ((gint32) number) : g_variant_new_int64 (number);
-  return TRUE;
-}
-
-static gboolean
-parse_switch (const char  *text,
-              GVariant   **value,
-              GError     **error)
-{
-  gboolean is_on = g_str_equal (text, "yes") || g_str_equal (text, "true");
-
-  if (!is_on && !g_str_equal (text, "no") && !g_str_equal (text, "false"))
-    {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is neither “yes” nor “no”"), text);
-      return FALSE;
-    }
-  *value = g_variant_new_boolean (is_on);
-  return TRUE;
-}
 
 /* `NAME=VALUE`; one without a value is as if it were not there. */
 static gboolean
@@ -97,21 +60,25 @@ parse_list (const char  *type,
         }
     }
   if (count > 0)
-    *value = g_variant_builder_end (&builder);
+    *value = g_variant_ref_sink (g_variant_builder_end (&builder));
   return TRUE;
 }
 
 /**
  * cluster_text_value_parse:
- * @type: type of the property on the bus
+ * @name: a property
+ * @type: its type on the bus
+ * @unit: (nullable): its declared unit
  * @texts: its value; of a list several, each a line or more: `NAME=VALUE` for a dictionary
- * @value: (out) (nullable): floating; %NULL: there is nothing in @texts
+ * @value: (out) (nullable) (transfer full): the value; %NULL: there is nothing in @texts
  * @error: %CLUSTER_ERROR_INVALID_ARGUMENT
  *
  * Returns: whether the text could be read
  */
 gboolean
-cluster_text_value_parse (const char  *type,
+cluster_text_value_parse (const char  *name,
+                          const char  *type,
+                          const char  *unit,
                           char       **texts,
                           GVariant   **value,
                           GError     **error)
@@ -123,13 +90,6 @@ cluster_text_value_parse (const char  *type,
     return parse_list (type, texts, value, error);
   if (*text == '\0')
     return TRUE;
-  if (g_str_equal (type, "s"))
-    *value = g_variant_new_string (text);
-  else if (g_str_equal (type, "b"))
-    return parse_switch (text, value, error);
-  else if (strlen (type) == 1 && strchr ("uixt", *type) != NULL)
-    return parse_number (type, text, value, error);
-  else
-    *value = g_variant_parse (G_VARIANT_TYPE (type), text, NULL, NULL, error);
+  *value = cluster_plain_value_parse (name, type, unit, text, error);
   return *value != NULL;
 }

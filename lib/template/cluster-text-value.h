@@ -5,7 +5,9 @@
 
 G_BEGIN_DECLS
 
-gboolean cluster_text_value_parse (const char  *type,
+gboolean cluster_text_value_parse (const char  *name,
+                                   const char  *type,
+                                   const char  *unit,
                                    char       **texts,
                                    GVariant   **value,
                                    GError     **error);

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <glib.h>
+
+G_BEGIN_DECLS
+
+gint64 cluster_plain_value_get_time_unit (const char *name, const char *unit);
+GVariant *
+cluster_plain_value_parse (const char *name, const char *type, const char *unit, const char *text, GError **error);
+char *cluster_plain_value_format (const char *name, const char *unit, GVariant *value);
+gboolean cluster_plain_value_check_unit (const char *name,
+                                         const char *written,
+                                         const char *text,
+                                         char **warning,
+                                         GError **error);
+gboolean cluster_plain_value_split_address (GHashTable *values, GError **error);
+
+G_END_DECLS
