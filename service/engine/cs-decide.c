@@ -395,13 +395,12 @@ assign_owner (CsEngine *self,
 
   if (!cs_standing_is_alone (self) || run->is_change_asked || cs_model_get_node (self->model, cs_group_get_owner (group)) != NULL)
     return;
-  run->is_change_asked = TRUE;
   change = cs_engine_new_change (self, NULL);
   cs_transaction_add_condition (change, CS_CONDITION_EXISTS, name_key, NULL, 0);
   cs_transaction_set (change, key, g_variant_new_string (cs_model_get_local_node_id (self->model)));
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_INFO, "owner-assigned", group->path, cs_group_get_name (group), "OnlyNode", NULL,
                                                   _("It had no owner; the only node of the cluster owns it now")));
-  cs_engine_commit (self, change, NULL);
+  cs_moves_commit (self, group, change);
 }
 
 static void
