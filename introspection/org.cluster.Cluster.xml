@@ -130,6 +130,9 @@
 
       Changes common properties of the cluster, all or none. An unknown name, a wrong type or a
       value out of range is refused with InvalidArgument.
+
+      The options `private` (a{sv}) and `reset` (as) do what SetPrivateProperties and ResetProperties do,
+      in the same transaction.
     -->
     <method name="SetProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -409,7 +412,9 @@
 
     <!--
       Export:
-      @options: `object` (o): only this one and what is below it
+      @options: `object` (o): only this one and what is below it; `format` (u): 1, the default, or 2, which
+        uses names and plain values; `proposed` (s): a text for Import, to export the configuration as it
+        would be after importing it; `merge` (b): as for Import, with `proposed`
       @text: the configuration; it holds no secrets
 
       Gives the configuration as text that people can read and Import takes.
@@ -421,13 +426,14 @@
 
     <!--
       Import:
-      @text: what Export gave, perhaps edited
+      @text: a configuration in format 1 or 2
       @options: options of every changing method (see org.cluster.Cluster); its own: `merge` (b):
         leave alone what the text does not mention
       @job: the operation that goes on, or `/` when nothing is left to do
       @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
 
-      Makes the configuration equal to the text, in one transaction. Nodes are matched by name. Each
+      Makes the configuration equal to the text, in one transaction. The result also has `changed` (b), which
+      is false if it already was, and may have `warnings` (as). Nodes are matched by name. Each
       change is validated and authorized as if it were made by the object's own method; an error
       names the line.
     -->

@@ -98,6 +98,9 @@
 
       Changes common properties of the node, all or none. An unknown name, a wrong type or a value
       out of range is refused with InvalidArgument.
+
+      The options `private` (a{sv}) and `reset` (as) do what SetPrivateProperties and ResetProperties do,
+      in the same transaction.
     -->
     <method name="SetProperties">
       <arg name="properties" type="a{sv}" direction="in"/>

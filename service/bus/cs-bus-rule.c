@@ -28,7 +28,7 @@ static const CsBusRule cluster_rules[] = {
   { "Find", VIEW, 0 },
   { "GetObjects", VIEW, HERE },
   { "Rename", CONFIGURE, CHANGES },
-  { "SetProperties", CONFIGURE, CHANGES | FENCING_POLICY },
+  { "SetProperties", CONFIGURE, CHANGES | FENCING_POLICY, "private:a{sv} reset:as" },
   { "ResetProperties", CONFIGURE, CHANGES },
   { "SetPrivateProperties", CONFIGURE, CHANGES },
   { "CreateGroup", CONFIGURE, CHANGES },
@@ -44,7 +44,7 @@ static const CsBusRule cluster_rules[] = {
   { "Backup", ADMINISTER, CHANGES },
   { "ListBackups", ADMINISTER, OPTIONS },
   { "Restore", ADMINISTER, CHANGES, "skip-invalid:b" },
-  { "Export", VIEW, OPTIONS, "object:o" },
+  { "Export", VIEW, OPTIONS, "object:o format:u proposed:s merge:b" },
   { "Import", CONFIGURE, CHANGES, "merge:b" },
   { "Events", VIEW, OPTIONS, "since:t until:t after:t before:t limit:u object:o severity:s kind:s" },
   { "History", VIEW, OPTIONS, "since:t until:t after:t before:t limit:u object:o" },
@@ -72,7 +72,7 @@ static const CsBusRule database_rules[] = {
 
 static const CsBusRule fence_device_rules[] = {
   { "Rename", ADMINISTER, CHANGES },
-  { "SetProperties", ADMINISTER, CHANGES },
+  { "SetProperties", ADMINISTER, CHANGES, "private:a{sv} reset:as" },
   { "ResetProperties", ADMINISTER, CHANGES },
   { "SetPrivateProperties", ADMINISTER, CHANGES },
   { "Test", ADMINISTER, CHANGES },
@@ -81,7 +81,7 @@ static const CsBusRule fence_device_rules[] = {
 
 static const CsBusRule group_rules[] = {
   { "Rename", CONFIGURE, CHANGES },
-  { "SetProperties", CONFIGURE, CHANGES },
+  { "SetProperties", CONFIGURE, CHANGES, "private:a{sv} reset:as" },
   { "ResetProperties", CONFIGURE, CHANGES },
   { "SetPrivateProperties", CONFIGURE, CHANGES },
   { "Online", OPERATE, CHANGES },
@@ -105,7 +105,7 @@ static const CsBusRule job_rules[] = {
 
 static const CsBusRule network_rules[] = {
   { "Rename", CONFIGURE, CHANGES },
-  { "SetProperties", CONFIGURE, CHANGES },
+  { "SetProperties", CONFIGURE, CHANGES, "private:a{sv} reset:as" },
   { "ResetProperties", CONFIGURE, CHANGES },
   { "SetPrivateProperties", CONFIGURE, CHANGES },
   { "Control", OPERATE, OPTIONS, "node:o timeout-ms:u" },
@@ -113,7 +113,7 @@ static const CsBusRule network_rules[] = {
 
 static const CsBusRule network_interface_rules[] = {
   { "Rename", CONFIGURE, CHANGES },
-  { "SetProperties", CONFIGURE, CHANGES },
+  { "SetProperties", CONFIGURE, CHANGES, "private:a{sv} reset:as" },
   { "ResetProperties", CONFIGURE, CHANGES },
   { "SetPrivateProperties", CONFIGURE, CHANGES },
   { "Control", OPERATE, OPTIONS, "node:o timeout-ms:u" },
@@ -121,7 +121,7 @@ static const CsBusRule network_interface_rules[] = {
 
 static const CsBusRule node_rules[] = {
   { "Rename", CONFIGURE, CHANGES },
-  { "SetProperties", CONFIGURE, CHANGES },
+  { "SetProperties", CONFIGURE, CHANGES, "private:a{sv} reset:as" },
   { "ResetProperties", CONFIGURE, CHANGES },
   { "SetPrivateProperties", CONFIGURE, CHANGES },
   { "Pause", OPERATE, CHANGES, "drain:b until:t" },
@@ -147,7 +147,7 @@ static const CsBusRule quorum_rules[] = {
 
 static const CsBusRule resource_rules[] = {
   { "Rename", CONFIGURE, CHANGES },
-  { "SetProperties", CONFIGURE, CHANGES },
+  { "SetProperties", CONFIGURE, CHANGES, "private:a{sv} reset:as" },
   { "ResetProperties", CONFIGURE, CHANGES },
   { "SetPrivateProperties", CONFIGURE, CHANGES },
   { "Online", OPERATE, CHANGES },
@@ -174,7 +174,7 @@ static const CsBusRule resource_rules[] = {
 };
 
 static const CsBusRule resource_type_rules[] = {
-  { "SetProperties", CONFIGURE, CHANGES },
+  { "SetProperties", CONFIGURE, CHANGES, "private:a{sv} reset:as" },
   { "ResetProperties", CONFIGURE, CHANGES },
   { "SetPrivateProperties", CONFIGURE, CHANGES },
   { "Delete", CONFIGURE, CHANGES },

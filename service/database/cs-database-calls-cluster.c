@@ -154,14 +154,13 @@ cs_database_calls_export (CsDatabaseCalls *self,
 {
   g_autoptr(GError) error = NULL;
   g_autofree char *scope = get_scope (request, &error);
-  g_autofree char *text = NULL;
+  g_autofree char *text = error == NULL ? cs_database_calls_write_text (self, request, scope, &error) : NULL;
 
-  if (error != NULL)
+  if (text == NULL)
     {
       cs_request_return_error (request, error);
       return;
     }
-  text = cs_text_export (cs_database_get_tree (self->database), scope, cs_database_calls_is_exported, self);
   if (strlen (text) > CS_DATABASE_CALLS_REPLY_MAX)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("The text would be larger than %d MiB; export the objects one by one"),
                                  CS_DATABASE_CALLS_REPLY_MAX / 1024 / 1024);
@@ -182,15 +181,11 @@ cs_database_calls_import (CsDatabaseCalls *self,
     return;
   g_variant_get_child (request->parameters, 0, "&s", &text);
   g_variant_lookup (request->options, "merge", "b", &is_merge);
-  g_clear_pointer (&request->lines, cs_tree_free);
-  transaction = cs_text_import (cs_database_get_tree (self->database), self->model, text, is_merge, cs_database_calls_is_exported, self, &request->lines, &error);
+  transaction = cs_database_calls_read_text (self, request, text, &error);
   if (transaction == NULL)
     cs_request_return_error (request, error);
   else
-    {
-      cs_runtime_keep (transaction, cs_database_get_tree (self->database));
-      cs_database_calls_finish (self, request, transaction, is_merge ? "Import (merged)" : "Import", TRUE);
-    }
+    cs_database_calls_finish (self, request, transaction, is_merge ? "Import (merged)" : "Import", TRUE);
 }
 
 static void

@@ -69,4 +69,8 @@ void            cs_database_calls_history      (CsDatabaseCalls *self, CsRequest
 void            cs_database_calls_state_at     (CsDatabaseCalls *self, CsRequest *request);
 void            cs_database_calls_undo         (CsDatabaseCalls *self, CsRequest *request);
 
+/* cs-database-calls-config.c */
+CsTransaction  *cs_database_calls_read_text    (CsDatabaseCalls *self, CsRequest *request, const char *written, GError **error);
+char           *cs_database_calls_write_text   (CsDatabaseCalls *self, CsRequest *request, const char *scope, GError **error);
+
 G_END_DECLS

@@ -316,16 +316,6 @@ submitted_cb (guint64       index,
   cs_database_call_free (call);
 }
 
-static gboolean
-copy_key (const char *key,
-          GVariant   *value,
-          guint64     revision,
-          gpointer    user_data)
-{
-  cs_tree_set (user_data, key, value, revision);
-  return TRUE;
-}
-
 static GVariant *
 render_changes (CsDatabaseCalls *self,
                 CsApplied       *applied)
@@ -350,6 +340,23 @@ render_changes (CsDatabaseCalls *self,
   return g_variant_builder_end (&changes);
 }
 
+/* Adds the warnings about an imported file to those of its plan. */
+static void
+add_warnings (GVariantDict *plan,
+              CsRequest    *request)
+{
+  g_autoptr(GStrvBuilder) all = g_strv_builder_new ();
+  g_auto(GStrv) of_file = NULL, of_plan = NULL, joined = NULL;
+
+  if (request->result == NULL || !g_variant_lookup (request->result, "warnings", "^as", &of_file))
+    return;
+  g_strv_builder_addv (all, (const char **) of_file);
+  if (g_variant_dict_lookup (plan, "warnings", "^as", &of_plan))
+    g_strv_builder_addv (all, (const char **) of_plan);
+  joined = g_strv_builder_end (all);
+  g_variant_dict_insert (plan, "warnings", "^as", joined);
+}
+
 static void
 return_plan (CsDatabaseCalls *self,
              CsRequest       *request,
@@ -363,6 +370,7 @@ return_plan (CsDatabaseCalls *self,
 
   g_variant_dict_init (&plan, effects);
   g_variant_dict_insert_value (&plan, "changes", cs_masked_changes_new (after, render_changes (self, applied)));
+  add_warnings (&plan, request);
   g_variant_dict_insert (&plan, "revision", "t", cs_database_get_revision (self->database));
   g_variant_dict_init (&result, NULL);
   g_variant_dict_insert_value (&result, "plan", g_variant_dict_end (&plan));
@@ -375,10 +383,9 @@ try_out (CsDatabaseCalls *self,
          CsRequest       *request,
          CsTransaction   *transaction)
 {
-  g_autoptr(CsTree) after = cs_tree_new ();
+  g_autoptr(CsTree) after = cs_tree_copy (cs_database_get_tree (self->database));
   g_autoptr(CsApplied) applied = NULL;
 
-  cs_tree_visit (cs_database_get_tree (self->database), "", copy_key, after);
   applied = cs_transaction_apply (transaction, after, cs_database_get_revision (self->database) + 1, request->time_us);
   if (applied->failed_condition >= 0)
     {
@@ -431,6 +438,8 @@ cs_database_calls_finish (CsDatabaseCalls *self,
     return;
   if (((is_checked && owned->conditions->len > 0) || request->plan) && !try_out (self, request, owned))
     return;
+  if (is_checked)
+    cs_request_add_result (request, "changed", g_variant_new_boolean (owned->changes->len > 0));
   if (cs_transaction_is_empty (owned) && request->request_id == NULL)
     {
       cs_request_return_changed (request, NULL, cs_database_get_revision (self->database), NULL);

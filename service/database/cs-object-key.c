@@ -18,6 +18,7 @@ static const char *const folders[CS_N_OBJECT_KINDS] = {
   [CS_OBJECT_RESOURCE_TYPE] = "/types",
   [CS_OBJECT_NETWORK] = "/networks",
   [CS_OBJECT_NETWORK_INTERFACE] = "/interfaces",
+  [CS_OBJECT_FENCE_DEVICE] = "/fence-devices",
 };
 
 /**

@@ -9,7 +9,9 @@ endif
 
 database_dep = declare_dependency(
   link_with: static_library('cluster-database',
-    files('cs-aside.c', 'cs-backup.c', 'cs-database-answers.c', 'cs-database-backup.c', 'cs-database-calls-cluster.c',
+    files('cs-aside.c', 'cs-backup.c',
+      'cs-config-objects.c', 'cs-config-read.c', 'cs-config-schema.c', 'cs-config-syntax.c', 'cs-config-values.c', 'cs-config-write.c',
+      'cs-database-calls-config.c', 'cs-database-answers.c', 'cs-database-backup.c', 'cs-database-calls-cluster.c',
       'cs-database-calls-read.c', 'cs-database-calls-write.c', 'cs-database-calls.c', 'cs-database-clock.c', 'cs-database-cluster.c',
       'cs-database-file.c', 'cs-database-pump.c', 'cs-database-query.c', 'cs-database-renew.c', 'cs-database-submit.c',
       'cs-database-witness.c', 'cs-database-work.c', 'cs-database.c', 'cs-discarded.c', 'cs-durable.c', 'cs-inverse.c', 'cs-log-table.c', 'cs-mark.c', 'cs-masked-changes.c', 'cs-meta.c',

@@ -107,23 +107,6 @@ rename_object (CsEngine  *self,
   cs_calls_submit_named (self, request, g_steal_pointer (&change), request->kind, name, NULL);
 }
 
-static void
-set_properties (CsEngine  *self,
-                CsRequest *request)
-{
-  g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
-  g_autoptr(GVariant) values = g_variant_get_child_value (request->parameters, 0);
-  g_autoptr(GError) error = NULL;
-
-  if (!cs_calls_add_properties (self, change, request->kind, request->object_id, values, &error))
-    {
-      cs_request_return_error (request, error);
-      return;
-    }
-  change->summary = g_strdup_printf (_("Properties of “%s” changed"), cs_model_get_name (self->model, request->kind, request->object_id));
-  cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
-}
-
 static gboolean
 reset_one (CsEngine       *self,
            CsTransaction  *change,
@@ -151,6 +134,44 @@ reset_one (CsEngine       *self,
       return FALSE;
     }
   return TRUE;
+}
+
+/* The options of SetProperties put private properties and defaults into the same transaction. */
+static gboolean
+add_optional_changes (CsEngine       *self,
+                      CsTransaction  *change,
+                      CsRequest      *request,
+                      GError        **error)
+{
+  g_autoptr(GVariant) values = g_variant_lookup_value (request->options, "private", G_VARIANT_TYPE_VARDICT);
+  CsResource *resource = request->kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, request->object_id) : NULL;
+  g_autofree const char **names = NULL;
+
+  if (values != NULL && !cs_calls_add_private (self, change, request->kind, request->object_id, resource != NULL ? resource->type : NULL, values, error))
+    return FALSE;
+  g_variant_lookup (request->options, "reset", "^a&s", &names);
+  for (guint i = 0; names != NULL && names[i] != NULL; i++)
+    if (!reset_one (self, change, request, names[i], error))
+      return FALSE;
+  return TRUE;
+}
+
+static void
+set_properties (CsEngine  *self,
+                CsRequest *request)
+{
+  g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
+  g_autoptr(GVariant) values = g_variant_get_child_value (request->parameters, 0);
+  g_autoptr(GError) error = NULL;
+
+  if (!cs_calls_add_properties (self, change, request->kind, request->object_id, values, &error) ||
+      !add_optional_changes (self, change, request, &error))
+    {
+      cs_request_return_error (request, error);
+      return;
+    }
+  change->summary = g_strdup_printf (_("Properties of “%s” changed"), cs_model_get_name (self->model, request->kind, request->object_id));
+  cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
 static void

@@ -71,15 +71,16 @@ cs_calls_add_properties (CsEngine       *self,
     {
       int at = cs_property_table_find (table, name);
       gboolean is_hidden = at < 0 || (table->specs[at].flags & CS_PROPERTY_HIDDEN) != 0;
+      g_autoptr(GVariant) spelled = cs_property_spell (at >= 0 ? &table->specs[at] : NULL, value);
 
       if (is_hidden)
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A %s has no common property “%s” that can be set; private ones are set with SetPrivateProperties"),
                      cs_path_kind_to_string (kind), name);
       else if (table->specs[at].flags & CS_PROPERTY_READ_ONLY)
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not set as a property; a method of its own changes it"), name);
-      else if (cs_property_check (&table->specs[at], value, error))
+      else if (cs_property_check (&table->specs[at], spelled, error))
         {
-          cs_calls_set (change, kind, id, name, value);
+          cs_calls_set (change, kind, id, name, spelled);
           continue;
         }
       g_variant_unref (value);
@@ -106,13 +107,14 @@ cs_calls_add_private (CsEngine        *self,
   while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
     {
       g_autofree char *property = g_strconcat ("private/", name, NULL);
+      g_autoptr(GVariant) spelled = cs_property_spell (type != NULL ? cs_resource_type_find_spec (type, name) : NULL, value);
 
-      if (!cs_schema_check_private (type, name, value, error))
+      if (!cs_schema_check_private (type, name, spelled, error))
         {
           g_variant_unref (value);
           return FALSE;
         }
-      cs_calls_set (change, kind, id, property, value);
+      cs_calls_set (change, kind, id, property, spelled);
     }
   return TRUE;
 }

@@ -173,19 +173,6 @@ find_object (CsModel      *self,
 }
 
 static void
-forget_name (CsModel      *self,
-             CsObjectKind  kind,
-             const char   *id)
-{
-  const char *name = cs_model_get_name (self, kind, id);
-  g_autofree char *key = g_strdup_printf ("%u/%s", kind, name);
-  const char *known = g_hash_table_lookup (self->names, key);
-
-  if (known != NULL && g_str_equal (known, id))
-    g_hash_table_remove (self->names, key);
-}
-
-static void
 remove_object (CsModel      *self,
                CsObjectKind  kind,
                const char   *id,
@@ -196,7 +183,7 @@ remove_object (CsModel      *self,
   CsResource *resource;
 
   if (kind != CS_OBJECT_RESOURCE_TYPE)
-    forget_name (self, kind, id);
+    cs_model_forget_name (self, kind, id);
   switch (kind)
     {
     case CS_OBJECT_RESOURCE_TYPE:
@@ -251,7 +238,7 @@ load_object (CsModel      *self,
       g_hash_table_add (touched->added[kind], g_strdup (id));
     }
   else if (kind != CS_OBJECT_RESOURCE_TYPE)
-    forget_name (self, kind, id);
+    cs_model_forget_name (self, kind, id);
   parts = parts_of (object, kind);
   cs_properties_load (parts.properties, self->tree, prefix);
   load_private (self, parts.private_properties, prefix);
@@ -261,7 +248,7 @@ load_object (CsModel      *self,
     cs_model_follow_node (self, object);
   *parts.revision = touched->revision != 0 && !follows_nodes (kind) ? touched->revision : newest_below (self, prefix);
   if (kind != CS_OBJECT_RESOURCE_TYPE)
-    g_hash_table_insert (self->names, g_strdup_printf ("%u/%s", kind, cs_model_get_name (self, kind, id)), g_strdup (id));
+    cs_model_index_name (self, kind, id);
   cs_touched_note (touched, kind, id);
 }
 

@@ -44,6 +44,10 @@ void            cs_model_link_type        (CsModel *self, CsResource *resource, 
 void            cs_model_unlink_providers (CsModel *self, CsResource *resource, CsTouched *touched);
 void            cs_model_unlink_type      (CsModel *self, CsResourceType *type);
 
+/* cs-model-names.c */
+void            cs_model_index_name       (CsModel *self, CsObjectKind kind, const char *id);
+void            cs_model_forget_name      (CsModel *self, CsObjectKind kind, const char *id);
+
 /* cs-model-networks.c */
 gboolean        cs_model_has_network      (CsModel *self, const char *id);
 gboolean        cs_model_has_interface    (CsModel *self, const char *id);

@@ -445,28 +445,6 @@ cs_model_get_name (CsModel      *self,
 }
 
 /**
- * cs_model_find:
- * @self: the model
- * @kind: node, group, resource, resource type, fence device, network, network interface or job
- * @name: a name or an id; capitals count
- *
- * Returns: (transfer full) (nullable): the object's id
- */
-char *
-cs_model_find (CsModel      *self,
-               CsObjectKind  kind,
-               const char   *name)
-{
-  GHashTable *table = cs_model_get_objects (self, kind);
-  g_autofree char *key = g_strdup_printf ("%u/%s", kind, name);
-  const char *id = g_hash_table_lookup (self->names, key);
-
-  if (id != NULL)
-    return g_strdup (id);
-  return table != NULL && g_hash_table_contains (table, name) ? g_strdup (name) : NULL;
-}
-
-/**
  * cs_model_get_table:
  * @self: the model
  * @kind: cluster, node, group, resource, resource type, fence device, network, network interface

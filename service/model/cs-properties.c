@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include "cluster-error.h"
+#include "cluster-spelling.h"
 #include "cs-properties.h"
 #include "cs-value.h"
 
@@ -113,6 +114,24 @@ choice_is_known (const char *choices,
   g_auto(GStrv) words = g_strsplit (choices, "|", -1);
 
   return g_strv_contains ((const char *const *) words, text);
+}
+
+/**
+ * cs_property_spell:
+ * @spec: (nullable): a property
+ * @value: a value for it
+ *
+ * Returns: (transfer full): @value; a choice that differs only in letter case or blanks is spelled as in the table
+ */
+GVariant *
+cs_property_spell (const ClusterPropertySpec *spec,
+                   GVariant                  *value)
+{
+  char *choice = NULL;
+
+  if (spec != NULL && spec->choices != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
+    choice = cluster_spelling_find_choice (spec->choices, g_variant_get_string (value, NULL));
+  return choice != NULL ? g_variant_ref_sink (g_variant_new_take_string (choice)) : g_variant_ref (value);
 }
 
 /**

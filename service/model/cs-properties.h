@@ -51,6 +51,7 @@ void         cs_property_table_init   (CsPropertyTable *table, const ClusterProp
 void         cs_property_table_clear  (CsPropertyTable *table);
 int          cs_property_table_find   (const CsPropertyTable *table, const char *name);
 
+GVariant    *cs_property_spell        (const ClusterPropertySpec *spec, GVariant *value);
 gboolean     cs_property_check        (const ClusterPropertySpec *spec, GVariant *value, GError **error);
 
 void         cs_properties_init       (CsProperties *self, const CsPropertyTable *table);

@@ -114,6 +114,7 @@ cs_request_unref (CsRequest *self)
   g_free (self->caller);
   g_free (self->author);
   g_free (self->new_id);
+  g_clear_pointer (&self->result, g_variant_unref);
   g_clear_pointer (&self->lines, cs_tree_free);
   g_free (self);
 }
@@ -130,6 +131,26 @@ cs_request_return (CsRequest *self,
                    GVariant  *result)
 {
   request_finish (self, result, NULL);
+}
+
+/**
+ * cs_request_add_result:
+ * @self: a request for a changing method
+ * @name: a key of its result
+ * @value: the value; a floating reference is taken over
+ *
+ * Sets an entry that cs_request_return_changed() will add to the result.
+ */
+void
+cs_request_add_result (CsRequest  *self,
+                       const char *name,
+                       GVariant   *value)
+{
+  g_autoptr(GVariantDict) result = g_variant_dict_new (self->result);
+
+  g_variant_dict_insert_value (result, name, value);
+  g_clear_pointer (&self->result, g_variant_unref);
+  self->result = g_variant_ref_sink (g_variant_dict_end (result));
 }
 
 /**
@@ -150,6 +171,12 @@ cs_request_return_changed (CsRequest  *self,
   GVariantBuilder result;
 
   g_variant_builder_init (&result, G_VARIANT_TYPE_VARDICT);
+  for (gsize i = 0; self->result != NULL && i < g_variant_n_children (self->result); i++)
+    {
+      g_autoptr(GVariant) entry = g_variant_get_child_value (self->result, i);
+
+      g_variant_builder_add_value (&result, entry);
+    }
   if (revision != 0)
     g_variant_builder_add (&result, "{sv}", "revision", g_variant_new_uint64 (revision));
   if (object_path != NULL)

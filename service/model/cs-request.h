@@ -93,6 +93,7 @@ typedef void (*CsRequestAnswer) (CsRequest *request, GVariant *result, const GEr
  * @inspect: (nullable): cleared once the change has been examined
  * @inspect_data: for @inspect
  * @lines: (nullable) (owned): the keys of an imported file, with their line numbers as revisions
+ * @result: (nullable) (owned): `a{sv}`, see cs_request_add_result()
  *
  * A call in flight. Reference counted. Answer it once with cs_request_return() or cs_request_return_error(); a request that is freed
  * without an answer is answered with %CLUSTER_ERROR_FAILED.
@@ -124,6 +125,7 @@ struct _CsRequest
   CsRequestInspect inspect;
   gpointer inspect_data;
   struct _CsTree *lines;
+  GVariant *result;
 
   /*< private >*/
   grefcount references;
@@ -138,6 +140,7 @@ CsRequest *cs_request_new            (CsObjectKind kind, const char *object_id, 
 CsRequest *cs_request_ref            (CsRequest *self);
 void       cs_request_unref          (CsRequest *self);
 void       cs_request_return         (CsRequest *self, GVariant *result);
+void       cs_request_add_result     (CsRequest *self, const char *name, GVariant *value);
 void       cs_request_return_changed (CsRequest *self, const char *job_path, guint64 revision, const char *object_path);
 void       cs_request_return_error   (CsRequest *self, const GError *error);
 void       cs_request_return_new_error (CsRequest *self, int code, const char *format, ...) G_GNUC_PRINTF (3, 4);

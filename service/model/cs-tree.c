@@ -208,3 +208,28 @@ cs_tree_key_check (const char  *key,
     }
   return TRUE;
 }
+
+static gboolean
+copy_key (const char *key,
+          GVariant   *value,
+          guint64     revision,
+          gpointer    user_data)
+{
+  cs_tree_set (user_data, key, value, revision);
+  return TRUE;
+}
+
+/**
+ * cs_tree_copy:
+ * @self: a tree
+ *
+ * Returns: (transfer full): a tree with the same keys, values and revisions
+ */
+CsTree *
+cs_tree_copy (CsTree *self)
+{
+  CsTree *copy = cs_tree_new ();
+
+  cs_tree_visit (self, "", copy_key, copy);
+  return copy;
+}

@@ -31,6 +31,7 @@ typedef struct _CsTree CsTree;
 typedef gboolean (*CsTreeVisitor) (const char *key, GVariant *value, guint64 revision, gpointer user_data);
 
 CsTree   *cs_tree_new        (void);
+CsTree   *cs_tree_copy       (CsTree *self);
 void      cs_tree_free       (CsTree *self);
 GVariant *cs_tree_lookup     (CsTree *self, const char *key, guint64 *revision);
 void      cs_tree_set        (CsTree *self, const char *key, GVariant *value, guint64 revision);

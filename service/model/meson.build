@@ -17,6 +17,7 @@ model_dep = declare_dependency(
     'cs-model-change.c',
     'cs-model-links.c',
     'cs-model-load.c',
+    'cs-model-names.c',
     'cs-model-networks.c',
     'cs-model.c',
     'cs-mount-order.c',
@@ -43,7 +44,7 @@ model_dep = declare_dependency(
     'cs-trial.c',
     'cs-usage.c',
     'cs-value.c',
-  ), include_directories: [root_inc, include_directories('../../lib/resource')], dependencies: [gio_dep, cluster_error_dep]),
+  ), include_directories: [root_inc, include_directories('../../lib/resource')], dependencies: [gio_dep, cluster_error_dep, cluster_text_dep]),
   include_directories: [include_directories('.'), include_directories('../../lib/resource')],
-  dependencies: [gio_dep, cluster_error_dep],
+  dependencies: [gio_dep, cluster_error_dep, cluster_text_dep],
 )

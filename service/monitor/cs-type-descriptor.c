@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include "cluster-error.h"
+#include "cluster-key-file.h"
 #include "cluster-resource.h"
 #include "cs-trusted-path.h"
 #include "cs-type-descriptor.h"
@@ -15,7 +16,8 @@
 #define TEXT_MAX (64 * 1024)
 #define TYPES_MAX 64
 
-static const char *const keys[] = { "Module", "Types", "RunAs", "Capabilities", "Replaces", "Priority", NULL };
+/* The name of the group, then its keys. */
+static const char *const words[] = { GROUP, "Module", "Types", "RunAs", "Capabilities", "Replaces", "Priority", NULL };
 
 /**
  * cs_type_name_is_valid:
@@ -42,7 +44,7 @@ check_keys (GKeyFile    *file,
   g_auto(GStrv) present = g_key_file_get_keys (file, GROUP, NULL, NULL);
 
   for (guint i = 0; present != NULL && present[i] != NULL; i++)
-    if (!g_strv_contains (keys, present[i]) && !g_str_has_prefix (present[i], "X-"))
+    if (!g_strv_contains (words + 1, present[i]) && !g_str_has_prefix (present[i], "X-"))
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
                      _("'%s.type' has the unknown key '%s'; a key of your own begins with X-"), name, present[i]);
@@ -72,15 +74,6 @@ check_types (const char  *name,
   return TRUE;
 }
 
-static char **
-get_list (GKeyFile   *file,
-          const char *key)
-{
-  char **list = g_key_file_get_string_list (file, GROUP, key, NULL, NULL);
-
-  return list != NULL ? list : g_new0 (char *, 1);
-}
-
 /**
  * cs_type_descriptor_parse:
  * @name: the descriptor's name
@@ -102,7 +95,7 @@ cs_type_descriptor_parse (const char  *name,
   g_autoptr(CsTypeDescriptor) self = g_new0 (CsTypeDescriptor, 1);
   g_autoptr(GError) local_error = NULL;
 
-  if (length > TEXT_MAX || !g_key_file_load_from_data (file, text, length, G_KEY_FILE_NONE, &local_error))
+  if (length > TEXT_MAX || !cluster_key_file_load (file, text, length, words, &local_error))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s.type' is not a key file: %s"), name,
                    local_error != NULL ? local_error->message : _("it is too long"));
@@ -112,10 +105,10 @@ cs_type_descriptor_parse (const char  *name,
     return NULL;
   self->name = g_strdup (name);
   self->module = g_key_file_get_string (file, GROUP, "Module", NULL);
-  self->types = get_list (file, "Types");
+  self->types = cluster_key_file_get_list (file, GROUP, "Types");
   self->run_as = g_key_file_get_string (file, GROUP, "RunAs", NULL);
-  self->capabilities = get_list (file, "Capabilities");
-  self->replaces = get_list (file, "Replaces");
+  self->capabilities = cluster_key_file_get_list (file, GROUP, "Capabilities");
+  self->replaces = cluster_key_file_get_list (file, GROUP, "Replaces");
   self->priority = g_key_file_get_integer (file, GROUP, "Priority", NULL);
   if (self->run_as == NULL)
     self->run_as = g_strdup ("dynamic");

@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include "cluster-plain-value.h"
+#include "cs-config-syntax.h"
+#include "cs-config-write.h"
+
+typedef struct
+{
+  const CsConfigKind *kind;
+  char *id;
+  char *key;
+  const char *name;
+  const char *group; /* the name of the group that it is, or belongs to; otherwise empty */
+} Object;
+
+typedef struct
+{
+  const CsConfigSource *source;
+  GString *text;
+  GPtrArray *objects;               /* (element-type Object) */
+  const CsConfigKind *kind;         /* of the objects that are being collected or written */
+  const ClusterPropertySpec *specs; /* (nullable): what the type of the resource that is being written declares */
+} Writer;
+
+static void
+free_object (gpointer data)
+{
+  Object *object = data;
+
+  g_free (object->id);
+  g_free (object->key);
+  g_free (object);
+}
+
+static const char *
+get_string (const CsConfigSource *source, const CsConfigKind *kind, const char *id, const char *property)
+{
+  g_autofree char *key = cs_config_kind_build_key (kind, id, property);
+  GVariant *value = cs_tree_lookup (source->tree, key, NULL);
+
+  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? g_variant_get_string (value, NULL) : "";
+}
+
+/* An id without an object is written as it is, so that applying the file reports it. */
+static const char *
+id_to_name (CsObjectKind kind, const char *id, gpointer user_data, GError **error)
+{
+  const Writer *self = user_data;
+  const char *name = get_string (self->source, cs_config_kind_get (kind), id, "Name");
+
+  return *name != '\0' ? name : id;
+}
+
+static gboolean
+collect_object (const char *key, GVariant *value, guint64 revision, gpointer user_data)
+{
+  Writer *self = user_data;
+  const char *start = key + strlen (self->kind->folder);
+  g_autofree char *id = g_strndup (start, strcspn (start, "/"));
+  const Object *last = self->objects->len > 0 ? self->objects->pdata[self->objects->len - 1] : NULL;
+  Object *object;
+
+  if (last != NULL && last->kind == self->kind && g_str_equal (last->id, id))
+    return TRUE;
+  object = g_new0 (Object, 1);
+  object->kind = self->kind;
+  object->id = g_steal_pointer (&id);
+  object->key = cs_config_kind_build_key (self->kind, object->id, NULL);
+  object->name = cs_config_kind_get_fixed_name (self->kind, self->source->model, object->id);
+  if (object->name == NULL)
+    object->name =
+      (self->kind->flags & CS_CONFIG_RENAMED) == 0 ? get_string (self->source, self->kind, object->id, "Name") : "";
+  object->group = self->kind->kind == CS_OBJECT_GROUP ? object->name : "";
+  if (self->kind->kind == CS_OBJECT_RESOURCE)
+    object->group =
+      id_to_name (CS_OBJECT_GROUP, get_string (self->source, self->kind, object->id, "Group"), self, NULL);
+  g_ptr_array_add (self->objects, object);
+  return TRUE;
+}
+
+/* Each group is followed by its resources. The order depends neither on ids nor on the locale. */
+static int
+compare_objects (gconstpointer a, gconstpointer b)
+{
+  const Object *first = *(const Object *const *) a, *second = *(const Object *const *) b;
+  int order = strcmp (first->group, second->group);
+
+  if (order == 0 && first->kind != second->kind)
+    order = first->kind < second->kind ? -1 : 1;
+  return order != 0 ? order : strcmp (first->name, second->name);
+}
+
+static void
+end_line (GString *text, const char *value)
+{
+  g_string_append (text, " = ");
+  cs_config_syntax_append_value (text, value);
+  g_string_append_c (text, '\n');
+}
+
+/* A dictionary has one line for each entry. A duration shows its unit in the value, not in the name. */
+static void
+write_property (GString *text, const ClusterPropertySpec *specs, const ClusterPropertySpec *spec, GVariant *value)
+{
+  g_autofree char *name =
+    g_strndup (spec->name, strlen (spec->name) - (g_str_has_suffix (spec->name, "Ms") ? strlen ("Ms") : 0));
+  g_autofree char *plain = cluster_plain_value_format (spec->name, spec->unit, value);
+  g_autoptr(GVariant) sorted = NULL;
+  const char *key, *item;
+  GVariantIter iter;
+
+  if (!g_variant_is_of_type (value, G_VARIANT_TYPE ("a{ss}")) || g_variant_n_children (value) == 0)
+    {
+      gboolean has_unit = *plain != '\0' && g_ascii_isalpha (plain[strlen (plain) - 1]);
+
+      g_string_append (text,
+                       has_unit && *name != '\0' && cs_config_find_spec (specs, name) == spec ? name : spec->name);
+      end_line (text, plain);
+      return;
+    }
+  sorted = cs_config_sort (value);
+  g_variant_iter_init (&iter, sorted);
+  while (g_variant_iter_next (&iter, "{&s&s}", &key, &item))
+    {
+      g_string_append (text, spec->name);
+      cs_config_syntax_append_member (text, key);
+      end_line (text, item);
+    }
+}
+
+static void
+write_common (Writer *self, const Object *object, const ClusterPropertySpec *specs, const ClusterPropertySpec *spec)
+{
+  g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, spec->name);
+  GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
+  const CsConfigReference *reference = cs_config_find_reference (object->kind->kind, spec->name);
+  g_autoptr(GVariant) named = NULL, sorted = NULL;
+
+  if (stored == NULL || !g_variant_is_of_type (stored, G_VARIANT_TYPE (spec->type))
+      || !cs_config_has_property (self->source, object->kind, spec) || cs_config_is_default (spec, stored))
+    return;
+  named = reference != NULL ? cs_config_translate (reference, stored, id_to_name, self, NULL) : NULL;
+  if (named != NULL && reference->is_set)
+    stored = sorted = cs_config_sort (named);
+  else if (named != NULL)
+    stored = named;
+  write_property (self->text, specs, spec, stored);
+}
+
+static gboolean
+write_private (const char *key, GVariant *value, guint64 revision, gpointer user_data)
+{
+  Writer *self = user_data;
+  const char *name = strrchr (key, '/') + 1;
+  const ClusterPropertySpec *common = cs_model_get_table (self->source->model, self->kind->kind)->specs;
+  const ClusterPropertySpec *spec = cs_config_find_spec (self->specs, name);
+  g_autofree char *plain = NULL;
+
+  if (spec != NULL && (!g_str_equal (spec->name, name) || !g_variant_is_of_type (value, G_VARIANT_TYPE (spec->type))))
+    spec = NULL;
+  if (!self->source->exported (key, self->source->user_data))
+    {
+      g_string_append (self->text, "# ");
+      cs_config_syntax_append_value (self->text, name);
+      g_string_append (self->text, " is a secret and stays in the database\n");
+    }
+  else if (cs_config_is_default (spec, value))
+    return TRUE;
+  else if (spec != NULL && cs_config_syntax_is_word (name) && cs_config_find_spec (common, name) == NULL
+           && g_ascii_strcasecmp (name, "private") != 0)
+    write_property (self->text, self->specs, spec, value);
+  else
+    {
+      g_string_append (self->text, "private");
+      cs_config_syntax_append_member (self->text, name);
+      if (spec == NULL && !g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
+        g_string_append_printf (self->text, ":%s", g_variant_get_type_string (value));
+      plain = cluster_plain_value_format (name, spec != NULL ? spec->unit : NULL, value);
+      end_line (self->text, plain);
+    }
+  return TRUE;
+}
+
+static void
+append_header (GString *text, const Object *object)
+{
+  g_string_append (text, object->kind->word);
+  if (object->kind->kind == CS_OBJECT_CLUSTER)
+    return;
+  g_string_append_c (text, ' ');
+  cs_config_syntax_append_value (text, object->name);
+}
+
+static void
+write_object (Writer *self, const Object *object)
+{
+  const ClusterPropertySpec *specs = cs_model_get_table (self->source->model, object->kind->kind)->specs;
+  g_autofree char *folder = cs_config_kind_build_key (object->kind, object->id, "private/");
+  CsResourceType *type = NULL;
+  gsize start = self->text->len, header_end;
+
+  if (object->kind->kind == CS_OBJECT_RESOURCE)
+    type = cs_model_get_type_by_name (self->source->model, get_string (self->source, object->kind, object->id, "Type"));
+  self->kind = object->kind;
+  self->specs = type != NULL ? type->specs : NULL;
+  g_string_append (self->text, "\n[");
+  append_header (self->text, object);
+  header_end = g_string_append (self->text, "]\n")->len;
+  for (const ClusterPropertySpec *spec = specs; spec->name != NULL; spec++)
+    write_common (self, object, specs, spec);
+  cs_tree_visit (self->source->tree, folder, write_private, self);
+  /* For these kinds, an empty section means the same as none. */
+  if (self->text->len == header_end && (object->kind->flags & (CS_CONFIG_CREATED | CS_CONFIG_KEPT)) == 0)
+    g_string_truncate (self->text, start);
+}
+
+/* Returns the object with the key @scope. An object that has only defaults is not in the tree, and is added. */
+static const Object *
+find_scope (Writer *self, const char *scope)
+{
+  for (guint i = 0; i < self->objects->len; i++)
+    if (g_str_equal (((const Object *) self->objects->pdata[i])->key, scope))
+      return self->objects->pdata[i];
+  for (self->kind = cs_config_kinds; self->kind->word != NULL; self->kind++)
+    if (g_str_has_prefix (scope, self->kind->folder) && collect_object (scope, NULL, 0, self))
+      return self->objects->pdata[self->objects->len - 1];
+  return NULL;
+}
+
+/**
+ * cs_config_write:
+ * @source: a configuration
+ * @scope: (nullable): the key of the only object to write; a group includes its resources
+ *
+ * Writes the configuration in format 2, without secrets and defaults. See docs/configuration.md.
+ *
+ * Returns: (transfer full): the text
+ */
+char *
+cs_config_write (const CsConfigSource *source, const char *scope)
+{
+  g_autoptr(GPtrArray) objects = g_ptr_array_new_with_free_func (free_object);
+  Writer self = { source, g_string_new ("# Cluster Server configuration\nformat = 2\n"), objects };
+  const Object *only;
+
+  for (self.kind = cs_config_kinds; self.kind->word != NULL; self.kind++)
+    cs_tree_visit (source->tree, self.kind->kind == CS_OBJECT_CLUSTER ? "/cluster/" : self.kind->folder, collect_object,
+                   &self);
+  only = scope != NULL ? find_scope (&self, scope) : NULL;
+  if (only != NULL)
+    {
+      g_string_append (self.text, "scope = ");
+      append_header (self.text, only);
+      g_string_append_c (self.text, '\n');
+    }
+  g_ptr_array_sort (objects, compare_objects);
+  for (guint i = 0; i < objects->len; i++)
+    {
+      const Object *object = objects->pdata[i];
+      gboolean is_in_scope = only == NULL || object == only
+                             || (only->kind->kind == CS_OBJECT_GROUP && g_str_equal (object->group, only->name));
+
+      if (is_in_scope && (*object->name != '\0' || object->kind->kind == CS_OBJECT_CLUSTER))
+        write_object (&self, object);
+    }
+  return g_string_free (self.text, FALSE);
+}

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "cluster-text-file.h"
+#include "cs-config-read.h"
+#include "cs-config-syntax.h"
+#include "cs-config-write.h"
+#include "cs-database-calls-private.h"
+#include "cs-key.h"
+#include "cs-runtime.h"
+
+/* Chooses between the formats of configuration files for Export and Import. */
+
+#define LATEST_FORMAT 2
+
+/* The configuration as it would be after a file is applied. */
+typedef struct
+{
+  CsDatabaseCalls *calls;
+  CsTree *tree;
+} Proposal;
+
+static CsTransaction *
+read_format_2 (CsDatabaseCalls *self, CsRequest *request, const char *text, gboolean is_merge, GError **error)
+{
+  g_autoptr(GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
+  CsConfigSource source = { self->model, cs_database_get_tree (self->database), cs_database_calls_is_exported, self };
+  CsConfigImport import = { is_merge, request->new_id != NULL ? request->new_id : "", NULL, warnings };
+  CsTransaction *change;
+
+  if (strlen (text) > CS_TEXT_MAX)
+    {
+      cs_config_syntax_refuse (error, _("The configuration is longer than %d bytes. Nothing was changed"),
+                                         CS_TEXT_MAX);
+      return NULL;
+    }
+  import.lines = request->lines = cs_tree_new ();
+  change = cs_config_read (&source, text, &import, error);
+  if (warnings->len > 0)
+    cs_request_add_result (request, "warnings",
+                           g_variant_new_strv ((const char *const *) warnings->pdata, warnings->len));
+  return change;
+}
+
+/* Returns the transaction that applies a file of either format, and notes the lines of its keys in @request. */
+CsTransaction *
+cs_database_calls_read_text (CsDatabaseCalls *self, CsRequest *request, const char *written, GError **error)
+{
+  g_autofree char *text = cluster_text_decode (written, strlen (written), error);
+  CsTree *tree = cs_database_get_tree (self->database);
+  gboolean is_merge = FALSE;
+  CsTransaction *change;
+
+  if (text == NULL)
+    return NULL;
+  g_variant_lookup (request->options, "merge", "b", &is_merge);
+  g_clear_pointer (&request->lines, cs_tree_free);
+  if (cluster_text_get_format (text) > LATEST_FORMAT)
+    {
+      cs_config_syntax_refuse (
+        error, _("The configuration has format %u, and this release reads formats 1 and 2. Nothing was changed"),
+                  cluster_text_get_format (text));
+      return NULL;
+    }
+  if (cluster_text_get_format (text) == 2 && self->model != NULL)
+    change = read_format_2 (self, request, text, is_merge, error);
+  else
+    change =
+      cs_text_import (tree, self->model, text, is_merge, cs_database_calls_is_exported, self, &request->lines, error);
+  if (change != NULL)
+    cs_runtime_keep (change, tree);
+  return change;
+}
+
+/* The model does not know the resources that the file would create, so their types are asked directly. */
+static gboolean
+is_proposal_exported (const char *key, gpointer user_data)
+{
+  Proposal *proposal = user_data;
+  CsModel *model = proposal->calls->model;
+  g_autofree char *type_key = NULL;
+  GVariant *type;
+  CsKey parts;
+
+  if (model == NULL || !cs_key_parse (key, &parts) || parts.kind != CS_OBJECT_RESOURCE || !parts.is_private
+      || cs_tree_lookup (cs_database_get_tree (proposal->calls->database), key, NULL) != NULL)
+    return cs_database_calls_is_exported (key, proposal->calls);
+  type_key = cs_key_sibling (key, &parts, "Type");
+  type = cs_tree_lookup (proposal->tree, type_key, NULL);
+  return type != NULL && g_variant_is_of_type (type, G_VARIANT_TYPE_STRING)
+         && !cs_resource_type_is_secret (cs_model_get_type_by_name (model, g_variant_get_string (type, NULL)),
+                                         parts.property);
+}
+
+static char *
+write_text (const CsConfigSource *source, guint format, const char *scope)
+{
+  return format == 2 ? cs_config_write (source, scope)
+                     : cs_text_export (source->tree, scope, source->exported, source->user_data);
+}
+
+static char *
+write_proposal (CsDatabaseCalls *self, CsTransaction *change, guint format, const char *scope)
+{
+  g_autoptr(CsTree) after = cs_tree_copy (cs_database_get_tree (self->database));
+  Proposal proposal = { self, after };
+  CsConfigSource source = { self->model, after, is_proposal_exported, &proposal };
+
+  cs_applied_free (cs_transaction_apply (change, after, 0, 0));
+  return write_text (&source, format, scope);
+}
+
+/* Returns the export that the options `format` and `proposed` of @request ask for. @scope: (nullable): the key of one
+ * object */
+char *
+cs_database_calls_write_text (CsDatabaseCalls *self, CsRequest *request, const char *scope, GError **error)
+{
+  CsConfigSource source = { self->model, cs_database_get_tree (self->database), cs_database_calls_is_exported, self };
+  g_autoptr(CsTransaction) change = NULL;
+  const char *proposed = NULL;
+  guint format = 1;
+
+  g_variant_lookup (request->options, "format", "u", &format);
+  if (format != 1 && (format != 2 || self->model == NULL))
+    {
+      cs_config_syntax_refuse (error, _("This release writes formats 1 and 2, not format %u"), format);
+      return NULL;
+    }
+  if (!g_variant_lookup (request->options, "proposed", "&s", &proposed))
+    return write_text (&source, format, scope);
+  change = cs_database_calls_read_text (self, request, proposed, error);
+  return change != NULL ? write_proposal (self, change, format, scope) : NULL;
+}
