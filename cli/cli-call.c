@@ -9,6 +9,7 @@
 #include "cli-contract.h"
 #include "cli-time.h"
 #include "cli-value.h"
+#include "cluster-spelling.h"
 
 /**
  * cli_call_new:
@@ -73,6 +74,7 @@ cli_call_free (CliCall *self)
   g_free (self->method);
   g_free (self->state);
   g_variant_unref (self->arguments);
+  g_clear_pointer (&self->options, g_variant_unref);
   g_free (self);
 }
 
@@ -91,9 +93,13 @@ cli_call_find_object (CliCommand         *command,
                       const char         *word,
                       GError            **error)
 {
-  CliModel *model = cli_context_get_model (command->context, error);
+  CliModel *model = cli_context_open_model (command->context, error);
 
-  return model != NULL ? cli_model_find (model, argument->nouns, word, error) : NULL;
+  if (model == NULL)
+    return NULL;
+  if (command->verb->question != NULL || (command->verb->options & CLI_OPTION_IF_EXISTS) != 0)
+    return cli_model_find_exactly (model, argument->nouns, word, error);
+  return cli_model_find (model, argument->nouns, word, error);
 }
 
 /* The paths of all words from @position on, as `ao`. */
@@ -151,14 +157,12 @@ make_argument (CliCommand         *command,
     }
   if (argument->form == CLI_ARGUMENT_CHOICE)
     {
-      g_auto(GStrv) choices = g_strsplit (argument->nouns, ",", -1);
+      g_autofree char *choice = cluster_spelling_find_choice (argument->nouns, word);
 
-      if (!g_strv_contains ((const char *const *) choices, word))
-        {
-          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s is one of %s, not “%s”"), argument->label,
-                       argument->nouns, word);
-          return NULL;
-        }
+      if (choice != NULL)
+        return cli_value_parse (argument->label, type, NULL, choice, error);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s is one of %s, not “%s”"), argument->label, argument->nouns, word);
+      return NULL;
     }
   return cli_value_parse (argument->label, type, NULL, word, error);
 }
@@ -203,6 +207,31 @@ find_method (CliCommand     *command,
   return method;
 }
 
+/* With --if-exists, adds a needless call if @word names no object. */
+static gboolean
+skip_missing (CliCommand        *command,
+              const CliArgument *argument,
+              const char        *word,
+              GPtrArray         *calls)
+{
+  const CliKind *kind = command->context->options->if_exists ? cli_kind_find (argument->nouns) : NULL;
+  CliModel *model = kind != NULL ? cli_context_open_model (command->context, NULL) : NULL;
+  g_autofree char *prefix = NULL, *reference = NULL;
+  CliCall *call;
+
+  if (model == NULL)
+    return FALSE;
+  prefix = g_strconcat (kind->noun, "/", NULL);
+  word += g_str_has_prefix (word, prefix) ? strlen (prefix) : 0;
+  if (strchr (word, '/') != NULL || !cli_model_lacks (model, kind, word))
+    return FALSE;
+  reference = g_strconcat (prefix, word, NULL);
+  call = cli_call_new (kind, "/", reference, strchr (command->verb->call, '.') + 1, NULL);
+  call->is_needless = TRUE;
+  g_ptr_array_add (calls, call);
+  return TRUE;
+}
+
 /* Adds the calls for one object: one, or one a word where the last argument may be repeated and the method takes one at a time. */
 static gboolean
 add_calls (CliCommand       *command,
@@ -226,8 +255,14 @@ add_calls (CliCommand       *command,
                                                                                           "o");
   do
     {
-      GVariant *arguments = make_arguments (command, method, position, error);
+      GVariant *arguments;
 
+      if (repeat && skip_missing (command, argument, command->words[position], calls))
+        {
+          position++;
+          continue;
+        }
+      arguments = make_arguments (command, method, position, error);
       if (arguments == NULL)
         return FALSE;
       g_ptr_array_add (calls, cli_call_new_for_object (object, method->name, arguments));
@@ -296,8 +331,11 @@ cli_call_build (CliCommand  *command,
     return add_calls_for_all (command, calls, error) ? g_steal_pointer (&calls) : NULL;
   for (guint i = 0; command->words[i] != NULL && (many || i == 0); i++)
     {
-      const CliObject *object = cli_call_find_object (command, self, command->words[i], error);
+      const CliObject *object;
 
+      if (skip_missing (command, self, command->words[i], calls))
+        continue;
+      object = cli_call_find_object (command, self, command->words[i], error);
       if (object == NULL || !add_calls (command, object, many ? g_strv_length (command->words) : 1, calls, error))
         return NULL;
     }
@@ -401,6 +439,31 @@ cli_call_join (GVariant *arguments,
     }
   g_variant_builder_add_value (&builder, options);
   return g_variant_builder_end (&builder);
+}
+
+/**
+ * cli_call_get_parameters:
+ * @self: a call
+ * @options: the options of the command line, a{sv}; a floating reference is taken
+ *
+ * Returns: (transfer floating): its arguments, followed by @options together with its own
+ */
+GVariant *
+cli_call_get_parameters (const CliCall *self,
+                         GVariant      *options)
+{
+  g_autoptr(GVariant) given = g_variant_ref_sink (options);
+  g_auto(GVariantDict) all = G_VARIANT_DICT_INIT (given);
+
+  for (gsize i = 0; self->options != NULL && i < g_variant_n_children (self->options); i++)
+    {
+      g_autoptr(GVariant) value = NULL;
+      const char *name;
+
+      g_variant_get_child (self->options, i, "{&sv}", &name, &value);
+      g_variant_dict_insert_value (&all, name, value);
+    }
+  return cli_call_join (self->arguments, g_variant_dict_end (&all));
 }
 
 /**

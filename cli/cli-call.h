@@ -13,6 +13,8 @@ G_BEGIN_DECLS
  * @method: the method
  * @arguments: its arguments without the options, a tuple
  * @state: the object's state before, empty where it has none
+ * @is_needless: the call is skipped because of --if-exists or --if-not-exists
+ * @options: (nullable): `a{sv}`, options of its own beside those of the command line
  *
  * A changing call that is not yet made.
  */
@@ -24,6 +26,8 @@ typedef struct
   char *method;
   GVariant *arguments;
   char *state;
+  gboolean is_needless;
+  GVariant *options;
 } CliCall;
 
 CliCall         *cli_call_new            (const CliKind    *kind,
@@ -39,6 +43,8 @@ GPtrArray       *cli_call_build          (CliCommand       *command,
                                           GError          **error);
 GVariant        *cli_call_make_options   (CliCommand       *command,
                                           GError          **error);
+GVariant        *cli_call_get_parameters (const CliCall    *self,
+                                          GVariant         *options);
 GVariant        *cli_call_join           (GVariant         *arguments,
                                           GVariant         *options);
 CliExit          cli_call_run            (CliCommand       *command,

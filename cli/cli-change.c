@@ -10,6 +10,7 @@
 #include "cli-outcome.h"
 #include "cli-plan.h"
 #include "cli-wait.h"
+#include "cluster-error.h"
 
 /* Where an option makes the act grave, there is no question without it. */
 static gboolean
@@ -100,6 +101,50 @@ check_warnings (CliContext  *context,
   return FALSE;
 }
 
+/* Whether a refusal only says that the cluster already is as --if-exists or --if-not-exists wants it. */
+static gboolean
+is_excused (CliContext   *context,
+            CliCall      *call,
+            const GError *error)
+{
+  g_auto(GStrv) parts = g_strsplit (call->reference, "/", 2);
+  CliModel *model;
+
+  if (context->options->if_exists)
+    return g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND) || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_DEPENDENCY_MISSING)
+           || g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_OBJECT);
+  if (!context->options->if_not_exists || !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS))
+    return FALSE;
+  if (!g_str_equal (call->method, "CreateApplication"))
+    return TRUE;
+  /* The name that is taken may be that of a resource of the template, instead of the group. */
+  model = cli_context_open_model (context, NULL);
+  return model != NULL && cli_model_lookup (model, cli_kind_find (parts[0]), parts[1]) != NULL;
+}
+
+/* Returns the calls that are not needless. With @options, asks the service about each one first. */
+static GPtrArray *
+choose_needed (CliContext *context,
+               GPtrArray  *calls,
+               GVariant   *options)
+{
+  GPtrArray *needed = g_ptr_array_new ();
+
+  for (guint i = 0; i < calls->len; i++)
+    {
+      CliCall *call = calls->pdata[i];
+      g_autoptr(GVariant) plan = NULL;
+      g_autoptr(GError) error = NULL;
+
+      if (options != NULL && !call->is_needless)
+        plan = cli_plan_fetch_one (context, call, options, &error);
+      call->is_needless |= error != NULL && is_excused (context, call, error);
+      if (!call->is_needless)
+        g_ptr_array_add (needed, call);
+    }
+  return needed;
+}
+
 static void
 make_call (CliContext *context,
            CliCall    *call,
@@ -109,12 +154,17 @@ make_call (CliContext *context,
   g_autoptr(GVariant) reply = NULL;
 
   cli_context_set_subject (context, call->reference);
-  reply = cli_context_call (context, call->path, call->kind->interface, call->method,
-                            cli_call_join (call->arguments, options),
-                            "(oa{sv})", &outcome->error);
-  if (reply == NULL)
-    return;
-  g_variant_get (reply, "(o@a{sv})", &outcome->job, &outcome->result);
+  if (!call->is_needless)
+    reply = cli_context_call (context, call->path, call->kind->interface, call->method, cli_call_get_parameters (call, options),
+                              "(oa{sv})", &outcome->error);
+  if (reply != NULL)
+    g_variant_get (reply, "(o@a{sv})", &outcome->job, &outcome->result);
+  else if (call->is_needless || is_excused (context, call, outcome->error))
+    {
+      call->is_needless = TRUE;
+      outcome->job = g_strdup ("/");
+      g_clear_error (&outcome->error);
+    }
 }
 
 /* All calls first, then all waits: what can be done at the same time is. */
@@ -203,16 +253,23 @@ cli_change_run (CliCommand  *command,
   CliContext *context = command->context;
   g_autoptr(GVariant) options = cli_call_make_options (command, error), confirmed = NULL;
   g_autoptr(GPtrArray) outcomes = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_outcome_free);
+  g_autoptr(GPtrArray) needed = NULL;
+  gboolean is_conditional;
 
   if (options == NULL || cli_context_connect (context, error) == NULL)
     return CLI_EXIT_GENERAL;
   cli_context_set_subject (context, ((CliCall *) calls->pdata[0])->reference);
+  is_conditional = context->options->if_exists || context->options->if_not_exists;
+  needed = choose_needed (context, calls, is_conditional && (context->options->plan || context->options->strict) ? options : NULL);
   if (context->options->plan)
-    return cli_plan_run_calls (context, calls, options, error);
-  confirmed = confirm (command, calls, options, error);
-  if (confirmed == NULL || !check_warnings (context, calls, confirmed, error))
-    return CLI_EXIT_GENERAL;
-  warn_of_votes (context, calls, confirmed);
+    return cli_plan_run_calls (context, needed, options, error);
+  if (needed->len > 0)
+    {
+      confirmed = confirm (command, needed, options, error);
+      if (confirmed == NULL || !check_warnings (context, needed, confirmed, error))
+        return CLI_EXIT_GENERAL;
+      warn_of_votes (context, needed, confirmed);
+    }
   make_calls (context, calls, confirmed, stop_at_error, outcomes);
   cli_outcome_report (outcomes, context);
   return conclude (context, outcomes, error);

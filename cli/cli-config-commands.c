@@ -7,308 +7,400 @@
 #include "cli-config.h"
 #include "cli-contract.h"
 #include "cli-json.h"
-#include "cli-value.h"
+#include "cli-script.h"
+#include "cluster-plain-value.h"
+
+/* `cluster config commands`: the commands that recreate the configuration in an empty cluster with the same nodes. */
 
 typedef struct
 {
-  CliContext *context;
   CliModel *model;
-  GVariant *tree;     /* a{sv}: the keys of the configuration that are set */
-  GPtrArray *commands;
+  GVariantDict *tree; /* the keys that are set */
+  GPtrArray *nodes; /* (element-type CliObject) */
+  CliScript *script;
+  const CliObject *object; /* the one that is being written */
+  const char *folder; /* where objects of its kind are in @tree */
 } Writer;
 
-static void
-add_word (GString    *line,
-          const char *word)
-{
-  static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:=,@%+";
-  g_autofree char *quoted = NULL;
+typedef void (*WriteObject) (Writer *self);
 
-  if (*word == '\0' || strspn (word, plain) != strlen (word))
-    word = quoted = g_shell_quote (word);
-  g_string_append_printf (line, "%s%s", line->len > 0 ? " " : "", word);
+static GVariant *
+get_stored (Writer *self, const char *section, const char *property)
+{
+  const char *id = cli_kind_is_single (self->object->kind) ? "" : cli_object_get_id (self->object);
+  g_autofree char *key = NULL;
+
+  if (g_str_equal (self->object->kind->noun, "type"))
+    id = cli_object_get_name (self->object);
+  key = g_strconcat (self->folder, id, "/", section, property, NULL);
+  return g_variant_dict_lookup_value (self->tree, key, NULL);
 }
 
+/* Starts `cluster NOUN VERB NAME`. */
 static void
-add_assignment (GString    *line,
-                const char *name,
-                const char *unit,
-                GVariant   *value)
+begin (Writer *self, const char *verb)
 {
-  g_autofree char *text = cli_value_format_input (name, unit, value), *word = g_strdup_printf ("%s=%s", name, text);
-
-  add_word (line, word);
+  cli_script_begin (self->script, self->object->kind->noun, verb);
+  if (!cli_kind_is_single (self->object->kind))
+    cli_script_add_word (self->script, cli_object_get_name (self->object));
 }
 
+/* Writes `cluster NOUN VERB NAME WORD`. */
 static void
-finish (Writer  *self,
-        GString *line)
+write_command (Writer *self, const char *verb, const char *word)
 {
-  g_ptr_array_add (self->commands, g_string_free (line, FALSE));
+  begin (self, verb);
+  if (word != NULL)
+    cli_script_add_word (self->script, word);
+  cli_script_end (self->script, TRUE);
 }
 
-static void
-add_command (Writer *self,
-             ...) G_GNUC_NULL_TERMINATED;
-
-static void
-add_command (Writer *self,
-             ...)
+/* Returns whether it added a word. An empty string cannot be given on the command line, where it means the default. */
+static gboolean
+add_assignment (Writer *self, const char *name, const char *unit, GVariant *value)
 {
-  GString *line = g_string_new ("cluster");
-  va_list words;
-  const char *word;
+  g_autofree char *text = cluster_plain_value_format (name, unit, value), *word = g_strconcat (name, "=", text, NULL);
 
-  va_start (words, self);
-  while ((word = va_arg (words, const char *)) != NULL)
-    add_word (line, word);
-  va_end (words);
-  finish (self, line);
-}
-
-/* The common properties of an object that are not the default, as NAME=VALUE. */
-static void
-add_common (Writer          *self,
-            GString         *line,
-            const CliObject *object,
-            const char      *prefix)
-{
-  GDBusInterfaceInfo *interface = cli_contract_get_interface (object->kind);
-
-  for (guint i = 0; interface->properties[i] != NULL; i++)
-    {
-      const char *name = interface->properties[i]->name;
-      g_autofree char *key = g_strconcat (prefix, name, NULL);
-      g_autoptr(GVariant) value = g_variant_lookup_value (self->tree, key, NULL);
-
-      if (value != NULL && cli_contract_is_settable (interface->properties[i])
-          && g_variant_is_of_type (value, G_VARIANT_TYPE (interface->properties[i]->signature)))
-        add_assignment (line, name, NULL, value);
-    }
+  if (*text != '\0')
+    cli_script_add_word (self->script, word);
+  return *text != '\0';
 }
 
 static gboolean
-is_secret (const CliObject  *type,
-           const char       *name,
-           char            **unit)
+add_common (Writer *self)
+{
+  g_autoptr(GVariant) settings = cli_object_get (self->object, "Settings");
+  gboolean has_added = FALSE;
+
+  for (GDBusPropertyInfo **property = cli_contract_get_interface (self->object->kind)->properties; *property != NULL; property++)
+    {
+      g_autoptr(GVariant) value = cli_contract_is_settable (*property) ? get_stored (self, "", (*property)->name) : NULL;
+
+      if (value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE ((*property)->signature)))
+        has_added |= add_assignment (self, (*property)->name, NULL, value);
+    }
+  for (gsize i = 0; settings != NULL && i < g_variant_n_children (settings); i++)
+    {
+      g_autoptr(GVariant) value = NULL;
+      const char *name;
+
+      g_variant_get_child (settings, i, "{&sv}", &name, NULL);
+      value = get_stored (self, "", name);
+      if (value != NULL)
+        has_added |= add_assignment (self, name, NULL, value);
+    }
+  return has_added;
+}
+
+static GVariant *
+find_declared (const CliObject *type, const char *name)
 {
   g_autoptr(GVariant) all = type != NULL ? cli_object_get (type, "Properties") : NULL;
 
   for (gsize i = 0; all != NULL && i < g_variant_n_children (all); i++)
     {
       g_autoptr(GVariant) declared = g_variant_get_child_value (all, i);
-      g_autoptr(GVariant) flags = g_variant_lookup_value (declared, "flags", G_VARIANT_TYPE_STRING_ARRAY);
-      g_autofree const char **words = flags != NULL ? g_variant_get_strv (flags, NULL) : NULL;
       const char *declared_name = "";
 
-      g_variant_lookup (declared, "name", "&s", &declared_name);
-      if (!g_str_equal (declared_name, name))
-        continue;
-      g_variant_lookup (declared, "unit", "s", unit);
-      return words != NULL && g_strv_contains (words, "secret");
+      if (g_variant_lookup (declared, "name", "&s", &declared_name) && g_str_equal (declared_name, name))
+        return g_steal_pointer (&declared);
     }
+  return NULL;
+}
+
+/* Whether NAME=VALUE gives an undeclared private property this value. */
+static gboolean
+is_expressible (Writer *self, const char *name, GVariant *value)
+{
+  const char *text = g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? g_variant_get_string (value, NULL) : NULL;
+
+  if (text == NULL || strchr (name, '=') != NULL)
+    return FALSE;
+  return !g_str_equal (self->object->kind->noun, "fence") || (*text != '@' && !g_str_equal (text, "-") && !g_str_equal (text, "?"));
+}
+
+/* The service shows a secret as a boolean that says whether it is set. */
+static gboolean
+add_one_private (Writer *self, const CliObject *type, const char *name, GVariant *shown)
+{
+  g_autoptr(GVariant) stored = get_stored (self, "private/", name), declared = find_declared (type, name);
+  g_autofree char *reference = cli_object_get_reference (self->object), *text = NULL;
+  const char *unit = NULL, *signature = stored != NULL ? g_variant_get_type_string (stored) : "s";
+
+  if (declared != NULL)
+    {
+      g_variant_lookup (declared, "unit", "&s", &unit);
+      g_variant_lookup (declared, "type", "&s", &signature);
+    }
+  if (g_variant_is_of_type (shown, G_VARIANT_TYPE_BOOLEAN) && !g_str_equal (signature, "b"))
+    {
+      if (!g_variant_get_boolean (shown))
+        return FALSE;
+      text = g_strconcat (name, "=@FILE", NULL);
+      cli_script_add_word (self->script, text);
+      return TRUE;
+    }
+  if (stored == NULL)
+    return FALSE;
+  if (declared != NULL || is_expressible (self, name, shown))
+    return add_assignment (self, name, unit, shown);
+  text = g_strdup_printf (_("The private property %s of %s cannot be set by a command. “cluster config export” includes it."), name, reference);
+  cli_script_add_comment (self->script, text);
   return FALSE;
 }
 
-/* The private properties that are set. A secret is not shown: whoever runs the command gives it from a file. */
-static void
-add_private (Writer          *self,
-             GString         *line,
-             const CliObject *object,
-             const CliObject *type,
-             const char      *prefix)
+/* @is_plain: add those that need no --private, instead of those that do */
+static gboolean
+add_private (Writer *self, gboolean is_plain)
 {
-  g_autoptr(GVariant) values = cli_object_get (object, "PrivateProperties");
-  GVariantIter iter;
-  const char *name;
-  GVariant *value;
+  const char *noun = self->object->kind->noun;
+  const CliObject *type = g_str_equal (noun, "resource") ? cli_model_get_type (self->model, self->object) : NULL;
+  g_autoptr(GVariant) values = cli_object_get (self->object, "PrivateProperties");
+  gboolean has_added = FALSE;
 
-  if (values == NULL)
+  for (gsize i = 0; values != NULL && i < g_variant_n_children (values); i++)
+    {
+      g_autoptr(GVariant) value = NULL;
+      const char *name;
+
+      g_variant_get_child (values, i, "{&sv}", &name, &value);
+      if (is_plain == ((type != NULL || g_str_equal (noun, "fence")) && cli_contract_find_property (self->object->kind, name) == NULL))
+        has_added |= add_one_private (self, type, name, value);
+    }
+  return has_added;
+}
+
+static void
+write_private (Writer *self)
+{
+  begin (self, "set");
+  cli_script_add_option (self->script, "private", NULL);
+  cli_script_end (self->script, add_private (self, FALSE));
+}
+
+/* For an object that exists without a command. */
+static void
+write_settings (Writer *self)
+{
+  g_autoptr(GVariant) policy = get_stored (self, "", "FencingPolicy");
+
+  begin (self, "set");
+  if (policy != NULL && g_variant_is_of_type (policy, G_VARIANT_TYPE_STRING) && g_str_equal (g_variant_get_string (policy, NULL), "none"))
+    cli_script_add_option (self->script, "confirm", cli_object_get_name (self->object));
+  cli_script_end (self->script, add_common (self));
+  write_private (self);
+}
+
+/* Ends a `create` command. */
+static void
+end_creation (Writer *self)
+{
+  add_common (self);
+  add_private (self, TRUE);
+  cli_script_end (self->script, TRUE);
+  write_private (self);
+}
+
+/* A network or an interface is addressed by its id, which does not depend on an earlier rename. */
+static void
+write_network (Writer *self)
+{
+  g_autoptr(GVariant) name = get_stored (self, "", "Name");
+
+  cli_script_begin (self->script, self->object->kind->noun, "rename");
+  cli_script_add_word (self->script, cli_object_get_id (self->object));
+  cli_script_add_word (self->script, cli_object_get_name (self->object));
+  cli_script_end (self->script, name != NULL);
+  write_settings (self);
+}
+
+static void
+write_fence_device (Writer *self)
+{
+  begin (self, "create");
+  cli_script_add_option (self->script, "agent", cli_object_get_string (self->object, "Agent"));
+  end_creation (self);
+}
+
+static void
+write_node (Writer *self)
+{
+  g_autoptr(GVariant) levels = cli_object_get (self->object, "FenceLevels"), votes = get_stored (self, "", "Votes");
+  g_autofree char *number = votes != NULL ? g_variant_print (votes, FALSE) : NULL;
+
+  write_settings (self);
+  begin (self, "fence-levels");
+  for (gsize i = 0; levels != NULL && i < g_variant_n_children (levels); i++)
+    {
+      g_auto(GStrv) devices = NULL;
+      g_autofree char *word = NULL;
+
+      g_variant_get_child (levels, i, "^as", &devices);
+      word = g_strjoinv (",", devices);
+      cli_script_add_word (self->script, word);
+    }
+  cli_script_end (self->script, levels != NULL && g_variant_n_children (levels) > 0);
+  if (number == NULL || g_str_equal (number, "1"))
     return;
-  g_variant_iter_init (&iter, values);
-  while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
-    {
-      g_autofree char *key = g_strconcat (prefix, "private/", name, NULL), *unit = NULL;
-      g_autofree char *word = g_strdup_printf ("%s=@FILE", name);
-      g_autoptr(GVariant) set = g_variant_lookup_value (self->tree, key, NULL);
+  cli_script_begin (self->script, "quorum", "votes");
+  cli_script_add_word (self->script, cli_object_get_name (self->object));
+  cli_script_add_word (self->script, number);
+  cli_script_end (self->script, TRUE);
+}
 
-      if (is_secret (type, name, &unit))
-        {
-          if (g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN) && g_variant_get_boolean (value))
-            add_word (line, word);
-        }
-      else if (set != NULL)
-        add_assignment (line, name, unit, value);
+static void
+write_witness (Writer *self)
+{
+  g_autoptr(GVariant) witness = cli_object_get (self->object, "Witness");
+  g_autoptr(GVariant) path = witness != NULL ? g_variant_lookup_value (witness, "path", G_VARIANT_TYPE_STRING) : NULL;
+
+  begin (self, "witness");
+  cli_script_add_word (self->script, "disk");
+  cli_script_end (self->script, path != NULL && add_assignment (self, "Path", NULL, path));
+}
+
+static void
+write_type (Writer *self)
+{
+  g_autoptr(GVariant) module = get_stored (self, "", "Module");
+
+  if (module != NULL && g_variant_is_of_type (module, G_VARIANT_TYPE_STRING))
+    {
+      begin (self, "create");
+      cli_script_add_option (self->script, "module", g_variant_get_string (module, NULL));
+      cli_script_add_option (self->script, "if-not-exists", NULL);
+      cli_script_end (self->script, TRUE);
     }
+  write_settings (self);
 }
 
-/* `cluster NOUN set NAME …` for an object that is not made by a command, or for what is not given when it is made. */
-static void
-add_set (Writer          *self,
-         const CliObject *object,
-         const char      *prefix,
-         gboolean         private)
+static const char *
+get_name (Writer *self, const char *path)
 {
-  GString *line = g_string_new ("cluster");
-  gsize empty;
+  const CliObject *object = cli_model_get (self->model, path);
 
-  add_word (line, object->kind->noun);
-  add_word (line, "set");
-  if (!cli_kind_is_single (object->kind))
-    add_word (line, cli_object_get_name (object));
-  if (private)
-    add_word (line, "--private");
-  empty = line->len;
-  if (private)
-    add_private (self, line, object, NULL, prefix);
-  else
-    add_common (self, line, object, prefix);
-  if (line->len > empty)
-    finish (self, line);
-  else
-    g_string_free (line, TRUE);
+  return object != NULL ? cli_object_get_name (object) : path;
 }
 
-/* Both kinds of properties of all objects of a kind that is not made by commands. */
 static void
-write_kind (Writer     *self,
-            const char *noun,
-            const char *folder)
+write_group (Writer *self)
 {
-  g_autoptr(GPtrArray) objects = cli_model_list (self->model, cli_kind_find (noun));
+  g_autofree const char **owners = NULL;
 
-  for (guint i = 0; i < objects->len; i++)
+  begin (self, "create");
+  end_creation (self);
+  g_variant_lookup (self->object->properties, "PreferredOwners", "^a&o", &owners);
+  begin (self, "owners");
+  for (guint i = 0; owners != NULL && owners[i] != NULL; i++)
+    cli_script_add_word (self->script, get_name (self, owners[i]));
+  cli_script_end (self->script, owners != NULL && owners[0] != NULL);
+}
+
+/* A new resource may run on every node, so the other nodes are removed. */
+static void
+write_possible_owners (Writer *self, const char *const *owners)
+{
+  gboolean has_removed = FALSE;
+
+  begin (self, "remove-owner");
+  for (guint i = 0; i < self->nodes->len; i++)
     {
-      g_autofree char *prefix = g_strdup_printf ("%s/%s/", folder, cli_object_get_id (objects->pdata[i]));
+      const CliObject *node = self->nodes->pdata[i];
 
-      add_set (self, objects->pdata[i], prefix, FALSE);
-      add_set (self, objects->pdata[i], prefix, TRUE);
+      if (g_strv_contains (owners, node->path))
+        continue;
+      cli_script_add_word (self->script, cli_object_get_name (node));
+      has_removed = TRUE;
     }
-}
-
-/* `cluster NOUN VERB NAME NODE…` for a list of nodes that is not empty. */
-static void
-add_nodes (Writer          *self,
-           const CliObject *object,
-           const char      *property,
-           const char      *verb)
-{
-  g_autoptr(GVariant) nodes = cli_object_get (object, property);
-  GString *line;
-
-  if (nodes == NULL || g_variant_n_children (nodes) == 0)
-    return;
-  line = g_string_new ("cluster");
-  add_word (line, object->kind->noun);
-  add_word (line, verb);
-  add_word (line, cli_object_get_name (object));
-  for (gsize i = 0; i < g_variant_n_children (nodes); i++)
+  cli_script_end (self->script, has_removed);
+  /* A list of all present nodes differs from no list: it excludes the nodes that join later. */
+  if (!has_removed && owners[1] != NULL)
     {
-      const char *path;
-      g_autofree char *name = NULL;
-
-      g_variant_get_child (nodes, i, "&o", &path);
-      name = cli_model_describe (self->model, path);
-      add_word (line, strchr (name, '/') != NULL ? strrchr (name, '/') + 1 : name);
-    }
-  finish (self, line);
-}
-
-static void
-write_groups (Writer *self)
-{
-  g_autoptr(GPtrArray) groups = cli_model_list (self->model, cli_kind_find ("group"));
-
-  for (guint i = 0; i < groups->len; i++)
-    {
-      const CliObject *group = groups->pdata[i];
-      g_autofree char *prefix = g_strdup_printf ("/groups/%s/", cli_object_get_id (group));
-      GString *line = g_string_new ("cluster group create");
-
-      add_word (line, cli_object_get_name (group));
-      add_common (self, line, group, prefix);
-      finish (self, line);
-      add_set (self, group, prefix, TRUE);
-      add_nodes (self, group, "PreferredOwners", "owners");
+      write_command (self, "remove-owner", get_name (self, owners[0]));
+      write_command (self, "add-owner", get_name (self, owners[0]));
     }
 }
 
 static void
-write_resources (Writer *self)
+write_resource (Writer *self)
 {
-  g_autoptr(GPtrArray) resources = cli_model_list (self->model, cli_kind_find ("resource"));
+  g_autofree const char **owners = NULL, **checkpoints = NULL;
 
-  for (guint i = 0; i < resources->len; i++)
-    {
-      const CliObject *resource = resources->pdata[i];
-      const CliObject *type = cli_model_get_type (self->model, resource);
-      const CliObject *group = cli_model_get (self->model, cli_object_get_string (resource, "Group"));
-      g_autofree char *prefix = g_strdup_printf ("/resources/%s/", cli_object_get_id (resource));
-      g_autofree char *group_word = g_strconcat ("--group=", group != NULL ? cli_object_get_name (group) : "", NULL);
-      g_autofree char *type_word = g_strconcat ("--type=", cli_object_get_string (resource, "Type"), NULL);
-      GString *line = g_string_new ("cluster resource create");
-
-      add_word (line, cli_object_get_name (resource));
-      add_word (line, group_word);
-      add_word (line, type_word);
-      add_common (self, line, resource, prefix);
-      add_private (self, line, resource, type, prefix);
-      finish (self, line);
-      add_nodes (self, resource, "PossibleOwners", "add-owner");
-    }
-  /* only now are all there that others may depend on */
-  for (guint i = 0; i < resources->len; i++)
-    {
-      const CliObject *resource = resources->pdata[i];
-      const char *expression = cli_object_get_string (resource, "DependencyExpression");
-
-      if (*expression != '\0')
-        add_command (self, "resource", "set-dependencies", cli_object_get_name (resource), expression, NULL);
-    }
+  begin (self, "create");
+  cli_script_add_option (self->script, "group", get_name (self, cli_object_get_string (self->object, "Group")));
+  cli_script_add_option (self->script, "type", cli_object_get_string (self->object, "Type"));
+  end_creation (self);
+  if (g_variant_lookup (self->object->properties, "PossibleOwners", "^a&o", &owners) && owners[0] != NULL)
+    write_possible_owners (self, owners);
+  g_variant_lookup (self->object->properties, "Checkpoints", "^a&s", &checkpoints);
+  for (guint i = 0; checkpoints != NULL && checkpoints[i] != NULL; i++)
+    write_command (self, "add-checkpoint", checkpoints[i]);
 }
 
 static void
-write_states (Writer *self)
+write_dependencies (Writer *self)
 {
-  g_autoptr(GPtrArray) groups = cli_model_list (self->model, cli_kind_find ("group"));
+  const char *expression = cli_object_get_string (self->object, "DependencyExpression");
 
-  for (guint i = 0; i < groups->len; i++)
-    if (cli_object_get_boolean (groups->pdata[i], "PersistentState"))
-      add_command (self, "group", "online", cli_object_get_name (groups->pdata[i]), NULL);
+  if (*expression != '\0')
+    write_command (self, "set-dependencies", expression);
 }
 
-/* The settings of the cluster that are not the default. */
 static void
-write_cluster (Writer *self)
+write_desired_state (Writer *self)
 {
-  const CliObject *cluster = cli_model_get_single (self->model, "cluster");
-  g_autoptr(GVariant) settings = cluster != NULL ? cli_object_get (cluster, "Settings") : NULL;
-  GString *line = g_string_new ("cluster cluster set");
-  gsize empty = line->len;
-  GVariantIter iter;
-  const char *name;
-  GVariant *value;
+  const char *state = cli_object_get_string (self->object, "PersistentState");
 
-  if (cluster != NULL)
-    add_common (self, line, cluster, "/cluster/");
-  if (settings != NULL)
+  if (cli_object_get_boolean (self->object, "PersistentState"))
+    state = "online";
+  if (g_str_equal (state, "online") || g_str_equal (state, "offline"))
+    write_command (self, state, NULL);
+}
+
+/* In this order, each command finds the objects that it refers to. */
+static const struct
+{
+  const char *noun;
+  const char *folder;
+  WriteObject write;
+} steps[] = {
+  { "cluster", "/cluster", write_settings },
+  { "network", "/networks/", write_network },
+  { "interface", "/interfaces/", write_network },
+  { "fence", "/fence-devices/", write_fence_device },
+  { "node", "/nodes/", write_node },
+  { "quorum", "/witness", write_witness },
+  { "type", "/types/", write_type },
+  { "group", "/groups/", write_group },
+  { "resource", "/resources/", write_resource },
+  { "resource", "/resources/", write_dependencies },
+  { "group", "/groups/", write_desired_state },
+  { "resource", "/resources/", write_desired_state },
+};
+
+static void
+print_lines (CliContext *context, GPtrArray *lines)
+{
+  JsonObject *document;
+  JsonArray *items;
+
+  if (!cli_context_is_json (context))
     {
-      g_variant_iter_init (&iter, settings);
-      while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
-        {
-          g_autofree char *key = g_strconcat ("/cluster/", name, NULL);
-          g_autoptr(GVariant) set = g_variant_lookup_value (self->tree, key, NULL);
-
-          if (set != NULL)
-            add_assignment (line, name, NULL, value);
-        }
+      for (guint i = 0; i < lines->len; i++)
+        fprintf (context->out.file, "%s\n", (const char *) lines->pdata[i]);
+      return;
     }
-  if (line->len > empty)
-    finish (self, line);
-  else
-    g_string_free (line, TRUE);
-  if (cluster != NULL)
-    add_set (self, cluster, "/cluster/", TRUE);
+  document = cli_json_document ("command-list");
+  items = json_array_new ();
+  for (guint i = 0; i < lines->len; i++)
+    {
+      JsonObject *item = json_object_new ();
+
+      json_object_set_string_member (item, "command", lines->pdata[i]);
+      json_array_add_object_element (items, item);
+    }
+  json_object_set_array_member (document, "items", items);
+  cli_json_print (context, document);
 }
 
 /**
@@ -321,45 +413,34 @@ write_cluster (Writer *self)
  * Returns: the exit code
  */
 CliExit
-cli_config_run_commands (CliCommand  *command,
-                         GError     **error)
+cli_config_run_commands (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
-  g_autoptr(GPtrArray) commands = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GVariant) reply = NULL, tree = NULL;
-  Writer self = { context, cli_context_get_model (context, error), NULL, commands };
-  JsonObject *document;
-  JsonArray *items;
+  g_autoptr(CliScript) script = cli_script_new ();
+  g_autoptr(GVariant) reply = NULL, keys = NULL;
+  g_autoptr(GVariantDict) tree = NULL;
+  g_autoptr(GPtrArray) nodes = NULL;
+  Writer self = { .model = cli_context_get_model (context, error), .script = script };
 
   if (self.model == NULL)
     return CLI_EXIT_GENERAL;
-  reply = cli_context_call (context, "/org/cluster/Database", "Database", "Snapshot", g_variant_new ("(a{sv})", NULL),
-                            "(a{sv}t)", error);
+  reply = cli_context_call (context, "/org/cluster/Database", "Database", "Snapshot", g_variant_new ("(a{sv})", NULL), "(a{sv}t)", error);
   if (reply == NULL)
     return CLI_EXIT_GENERAL;
-  self.tree = tree = g_variant_get_child_value (reply, 0);
-  write_cluster (&self);
-  write_kind (&self, "node", "/nodes");
-  write_kind (&self, "type", "/types");
-  write_groups (&self);
-  write_resources (&self);
-  write_states (&self);
-  if (!cli_context_is_json (context))
+  keys = g_variant_get_child_value (reply, 0);
+  self.tree = tree = g_variant_dict_new (keys);
+  self.nodes = nodes = cli_model_list (self.model, cli_kind_find ("node"));
+  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
     {
-      for (guint i = 0; i < commands->len; i++)
-        fprintf (context->out.file, "%s\n", (const char *) commands->pdata[i]);
-      return CLI_EXIT_DONE;
-    }
-  document = cli_json_document ("command-list");
-  items = json_array_new ();
-  for (guint i = 0; i < commands->len; i++)
-    {
-      JsonObject *item = json_object_new ();
+      g_autoptr(GPtrArray) objects = cli_model_list (self.model, cli_kind_find (steps[i].noun));
 
-      json_object_set_string_member (item, "command", commands->pdata[i]);
-      json_array_add_object_element (items, item);
+      self.folder = steps[i].folder;
+      for (guint j = 0; j < objects->len; j++)
+        {
+          self.object = objects->pdata[j];
+          steps[i].write (&self);
+        }
     }
-  json_object_set_array_member (document, "items", items);
-  cli_json_print (context, document);
+  print_lines (context, cli_script_get_lines (script));
   return CLI_EXIT_DONE;
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <errno.h>
 #include <glib/gi18n-lib.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,15 +13,19 @@
 #include "cli-json.h"
 #include "cli-time.h"
 #include "cli-value.h"
+#include "cluster-text-file.h"
 
 #define CLUSTER_PATH "/org/cluster/Cluster"
 
 /* The most that a request may carry. */
 #define FILE_MAX_BYTES (16 * 1024 * 1024)
 
+/* @proposed: (nullable): a file; the export then shows the configuration as it would be after applying it */
 static char *
 export_text (CliCommand  *command,
              const char  *path,
+             guint        format,
+             const char  *proposed,
              GError     **error)
 {
   g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
@@ -31,6 +34,12 @@ export_text (CliCommand  *command,
 
   if (path != NULL)
     g_variant_dict_insert (&options, "object", "o", path);
+  if (format != 1)
+    g_variant_dict_insert (&options, "format", "u", format);
+  if (proposed != NULL)
+    g_variant_dict_insert (&options, "proposed", "s", proposed);
+  if (proposed != NULL && command->context->options->merge)
+    g_variant_dict_insert (&options, "merge", "b", TRUE);
   reply = cli_context_call (command->context, CLUSTER_PATH, "Cluster", "Export",
                             g_variant_new ("(@a{sv})", g_variant_dict_end (&options)), "(s)", error);
   if (reply == NULL)
@@ -44,25 +53,11 @@ static char *
 read_file (const char  *name,
            GError     **error)
 {
-  FILE *file = g_str_equal (name, "-") ? stdin : fopen (name, "re");
-  g_autofree char *text = NULL;
-  gsize length;
+  char *text = g_str_equal (name, "-") ? cluster_text_read_stream (stdin, FILE_MAX_BYTES, error) : cluster_text_read_file (name, FILE_MAX_BYTES, error);
 
-  if (file == NULL)
-    {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("cannot read “%s”: %s"), name, g_strerror (errno));
-      return NULL;
-    }
-  text = g_malloc (FILE_MAX_BYTES + 1);
-  length = fread (text, 1, FILE_MAX_BYTES + 1, file);
-  if (file != stdin)
-    fclose (file);
-  if (length > FILE_MAX_BYTES || !g_utf8_validate (text, (gssize) length, NULL))
-    {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is larger than 16 MiB, or not text in UTF-8"), name);
-      return NULL;
-    }
-  return g_strndup (text, length);
+  if (text == NULL)
+    cli_exit_make_usage_error (error);
+  return text;
 }
 
 /**
@@ -81,12 +76,18 @@ cli_config_run_export (CliCommand  *command,
   CliContext *context = command->context;
   g_autofree char *text = NULL;
   const CliObject *object = NULL;
+  const char *format = context->options->format != NULL ? context->options->format : "1";
   JsonObject *document;
 
+  if (!g_str_equal (format, "1") && !g_str_equal (format, "2"))
+    {
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--format is 1 or 2, not “%s”"), format);
+      return CLI_EXIT_USAGE;
+    }
   if (command->words[0] != NULL && (object = cli_call_find_object (command, &command->verb->arguments[0],
                                                                    command->words[0], error)) == NULL)
     return CLI_EXIT_NOT_FOUND;
-  text = export_text (command, object != NULL ? object->path : NULL, error);
+  text = export_text (command, object != NULL ? object->path : NULL, g_ascii_digit_value (*format), NULL, error);
   if (text == NULL)
     return CLI_EXIT_GENERAL;
   if (!cli_context_is_json (context))
@@ -141,12 +142,19 @@ cli_config_run_diff (CliCommand  *command,
                      GError     **error)
 {
   CliContext *context = command->context;
-  g_autofree char *theirs = read_file (command->words[0], error), *ours = NULL, *difference = NULL;
+  g_autofree char *theirs = read_file (command->words[0], error), *ours = NULL, *proposed = NULL, *difference = NULL;
+  guint format;
   JsonObject *document;
 
-  if (theirs == NULL || (ours = export_text (command, NULL, error)) == NULL)
+  if (theirs == NULL)
     return CLI_EXIT_USAGE;
-  difference = make_difference (ours, command->words[0], theirs, error);
+  format = cluster_text_get_format (theirs) == 2 ? 2 : 1;
+  ours = export_text (command, NULL, format, NULL, error);
+  if (ours == NULL)
+    return CLI_EXIT_GENERAL;
+  /* A service of release 0.1 cannot interpret the file, so the texts are compared. */
+  proposed = cli_context_has_first_release (context) ? g_strdup (theirs) : export_text (command, NULL, format, theirs, error);
+  difference = proposed != NULL ? make_difference (ours, command->words[0], proposed, error) : NULL;
   if (difference == NULL)
     return CLI_EXIT_GENERAL;
   if (cli_context_is_json (context))
@@ -180,7 +188,7 @@ cli_config_run_apply (CliCommand  *command,
   if (text == NULL)
     return CLI_EXIT_USAGE;
   /* names for the plan */
-  if (cli_context_get_model (command->context, error) == NULL)
+  if (cli_context_open_model (command->context, error) == NULL)
     return CLI_EXIT_GENERAL;
   g_ptr_array_add (calls, cli_call_new (cli_kind_find ("cluster"), CLUSTER_PATH, "cluster", "Import",
                                         g_variant_new ("(s)", text)));
@@ -252,7 +260,7 @@ cli_config_run_log (CliCommand  *command,
   const CliObject *object;
   JsonObject *document;
 
-  if (!cli_events_add_filter (context, &filter, error) || cli_context_get_model (context, error) == NULL)
+  if (!cli_events_add_filter (context, &filter, error) || cli_context_open_model (context, error) == NULL)
     return CLI_EXIT_USAGE;
   if (command->words[0] != NULL)
     {

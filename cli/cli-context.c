@@ -24,6 +24,7 @@ cli_context_clear (CliContext *self)
   g_clear_pointer (&self->snapshot, cluster_snapshot_free);
   g_clear_pointer (&self->options, cli_options_free);
   g_clear_pointer (&self->subject, g_free);
+  g_clear_pointer (&self->warnings, g_ptr_array_unref);
 }
 
 static CliConnection *
@@ -186,11 +187,33 @@ cli_context_get_model (CliContext  *self,
 {
   if (self->model == NULL && self->snapshot != NULL)
     self->model = cli_model_new_from_objects (self->snapshot->objects);
-  if (self->model != NULL || cli_context_connect (self, error) == NULL)
-    return self->model;
+  if (self->model != NULL)
+    return cli_model_complete (self->model, error) ? self->model : NULL;
+  if (cli_context_connect (self, error) == NULL)
+    return NULL;
   self->model = cli_model_load (self->connection, error);
   if (self->model != NULL)
     cli_context_learn_addresses (self, self->model);
+  return self->model;
+}
+
+/**
+ * cli_context_open_model:
+ * @self: a context
+ * @error: as cli_model_open()
+ *
+ * For commands about a few objects, which are read on demand.
+ *
+ * Returns: (nullable) (transfer none): the objects
+ */
+CliModel *
+cli_context_open_model (CliContext  *self,
+                        GError     **error)
+{
+  if (self->model == NULL && self->snapshot != NULL)
+    return cli_context_get_model (self, error);
+  if (self->model == NULL && cli_context_connect (self, error) != NULL)
+    self->model = cli_model_open (self->connection, error);
   return self->model;
 }
 
@@ -274,6 +297,23 @@ cli_context_call (CliContext  *self,
 }
 
 /**
+ * cli_context_has_first_release:
+ * @self: a context
+ *
+ * May wait.
+ *
+ * Returns: whether the service that answers is of release 0.1, which refuses the options that were added later
+ */
+gboolean
+cli_context_has_first_release (CliContext *self)
+{
+  CliModel *model = cli_context_open_model (self, NULL);
+  const CliObject *cluster = model != NULL ? cli_model_get_single (model, "cluster") : NULL;
+
+  return cluster != NULL && g_str_has_prefix (cli_object_get_string (cluster, "Version"), "0.1.");
+}
+
+/**
  * cli_context_is_json:
  * @self: a context
  *
@@ -283,6 +323,26 @@ gboolean
 cli_context_is_json (CliContext *self)
 {
   return self->options->json_form != CLI_JSON_NONE;
+}
+
+/**
+ * cli_context_warn:
+ * @self: a context
+ * @message: a warning about the command line
+ *
+ * Prints the warning on standard error. In JSON it becomes part of the `change` document instead.
+ */
+void
+cli_context_warn (CliContext *self,
+                  const char *message)
+{
+  g_autofree char *clean = cli_terminal_clean (&self->err, message);
+
+  if (self->warnings == NULL)
+    self->warnings = g_ptr_array_new_with_free_func (g_free);
+  g_ptr_array_add (self->warnings, g_strdup (message));
+  if (!cli_context_is_json (self))
+    cli_terminal_print (&self->err, CLI_COLOUR_WARNING, _("Warning: %s\n"), clean);
 }
 
 /**

@@ -18,6 +18,7 @@ G_BEGIN_DECLS
  * @snapshot: (nullable): the cluster is the one in this file, and there is no connection
  * @budget_ms: how long a call may take while a word is completed, and nobody is asked; 0: as long as the options say
  * @subject: (nullable): the object that is worked on, as `group/SQL`, for messages
+ * @warnings: (nullable) (element-type utf8): see cli_context_warn()
  *
  * What a verb works with.
  */
@@ -31,6 +32,7 @@ typedef struct
   ClusterSnapshot *snapshot;
   int budget_ms;
   char *subject;
+  GPtrArray *warnings;
 } CliContext;
 
 void           cli_context_clear      (CliContext   *self);
@@ -41,6 +43,8 @@ gboolean       cli_context_connect_again (CliContext *self,
 void           cli_context_learn_addresses (CliContext *self,
                                             CliModel   *model);
 CliModel      *cli_context_get_model  (CliContext   *self,
+                                       GError      **error);
+CliModel      *cli_context_open_model (CliContext   *self,
                                        GError      **error);
 CliModel      *cli_context_peek_model (CliContext   *self);
 void           cli_context_forget     (CliContext   *self);
@@ -53,7 +57,10 @@ GVariant      *cli_context_call       (CliContext   *self,
                                        GVariant     *parameters,
                                        const char   *reply_type,
                                        GError      **error);
+gboolean       cli_context_has_first_release (CliContext *self);
 gboolean       cli_context_is_json    (CliContext   *self);
+void           cli_context_warn       (CliContext   *self,
+                                       const char   *message);
 gboolean       cli_context_may_ask    (CliContext   *self);
 gboolean       cli_context_ask        (CliContext   *self,
                                        const char   *question,

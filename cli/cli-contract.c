@@ -5,6 +5,7 @@
 
 #include "cli-contract.h"
 #include "cli-interfaces.h"
+#include "cluster-spelling.h"
 
 /* The file of an interface as it was at build time. */
 static GBytes *
@@ -54,18 +55,6 @@ cli_contract_get_method (const CliKind *kind,
   return g_dbus_interface_info_lookup_method (cli_contract_get_interface (kind), method);
 }
 
-/* Lower case without `-` and `_`. */
-static char *
-simplify (const char *name)
-{
-  GString *simple = g_string_new (NULL);
-
-  for (; *name != '\0'; name++)
-    if (*name != '-' && *name != '_')
-      g_string_append_c (simple, g_ascii_tolower (*name));
-  return g_string_free (simple, FALSE);
-}
-
 /**
  * cli_contract_names_match:
  * @property: name of a property as on the bus, as `FailoverPeriodMs`
@@ -77,14 +66,7 @@ gboolean
 cli_contract_names_match (const char *property,
                           const char *written)
 {
-  g_autofree char *a = simplify (property), *b = simplify (written);
-
-  if (g_str_equal (a, b))
-    return TRUE;
-  if (!g_str_has_suffix (property, "Ms"))
-    return FALSE;
-  a[strlen (a) - 2] = '\0';
-  return g_str_equal (a, b);
+  return cluster_spelling_is_property (property, written);
 }
 
 /**
@@ -127,7 +109,7 @@ cli_contract_is_settable (const GDBusPropertyInfo *property)
 
   if (g_strv_contains (others, property->name))
     return FALSE;
-  return *property->signature != 'o' && (*property->signature != 'a' || g_str_equal (property->signature, "as"));
+  return *property->signature != 'o' && (*property->signature != 'a' || g_str_equal (property->signature, "as") || g_str_equal (property->signature, "a{ss}"));
 }
 
 /**

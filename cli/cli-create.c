@@ -37,7 +37,7 @@ find_option (CliCommand  *command,
                    noun);
       return NULL;
     }
-  model = cli_context_get_model (command->context, error);
+  model = cli_context_open_model (command->context, error);
   return model != NULL ? cli_model_find (model, noun, given, error) : NULL;
 }
 

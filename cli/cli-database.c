@@ -421,7 +421,8 @@ changed_cb (GDBusConnection *bus,
       json_object_set_string_member (document, "key", keys[i]);
       cli_json_print_line (self->context, document);
     }
-  fflush (self->context->out.file);
+  if (fflush (self->context->out.file) != 0 || ferror (self->context->out.file))
+    g_main_loop_quit (self->loop);
 }
 
 static void

@@ -12,8 +12,8 @@ static const struct
   const char *folder;
   const char *noun;
 } folders[] = {
-  { "/groups/", "group" }, { "/resources/", "resource" }, { "/nodes/", "node" }, { "/types/", "type" }, { "/networks/",
-                                                                                                          "network" },
+  { "/groups/", "group" }, { "/resources/", "resource" }, { "/nodes/", "node" }, { "/types/", "type" }, { "/networks/", "network" },
+  { "/interfaces/", "interface" }, { "/fence-devices/", "fence" },
 };
 
 /* `group/SQL Priority` for /groups/ID/Priority; the key itself where it is about no object, or about one that is gone. */
@@ -30,7 +30,7 @@ describe_key (CliModel   *model,
       if (!g_str_has_prefix (key, folders[i].folder) || (slash = strchr (id, '/')) == NULL)
         continue;
       name = g_strndup (id, slash - id);
-      object = cli_model_find (model, folders[i].noun, name, NULL);
+      object = cli_model_lookup (model, cli_kind_find (folders[i].noun), name);
       if (object == NULL)
         return g_strdup (key);
       reference = cli_object_get_reference (object);

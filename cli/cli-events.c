@@ -6,10 +6,14 @@
 #include <signal.h>
 
 #include "cli-call.h"
+#include "cli-event-kinds.h"
 #include "cli-events.h"
 #include "cli-json.h"
 #include "cli-time.h"
 #include "cli-value.h"
+
+/* How often a stream that lost the service tries to continue. */
+#define RECONNECT_INTERVAL_MS 250
 
 /* From the least to the most severe. */
 static const struct
@@ -33,6 +37,7 @@ typedef struct
   guint64 last;       /* number of the last event that was shown */
   GMainLoop *loop;
   gboolean is_lost;
+  gboolean is_interrupted;
 } Stream;
 
 static guint
@@ -85,7 +90,11 @@ show_event (Stream   *self,
       cli_json_add (document, self->model, "event", event);
       cli_json_print_line (self->context, document);
     }
-  fflush (self->context->out.file);
+  if (fflush (self->context->out.file) != 0 || ferror (self->context->out.file))
+    {
+      self->is_interrupted = TRUE;
+      g_main_loop_quit (self->loop);
+    }
 }
 
 /* The service tells every event; the same filter as in Events is done here. */
@@ -139,6 +148,15 @@ quit_cb (gpointer user_data)
 {
   g_main_loop_quit (user_data);
   return G_SOURCE_CONTINUE;
+}
+
+static gboolean
+interrupt_cb (gpointer user_data)
+{
+  Stream *self = user_data;
+
+  self->is_interrupted = TRUE;
+  return quit_cb (self->loop);
 }
 
 /**
@@ -239,37 +257,7 @@ show_recorded (Stream    *self,
   return TRUE;
 }
 
-static gboolean
-run (Stream    *self,
-     GVariant  *filter,
-     GError   **error)
-{
-  GDBusConnection *bus;
-  guint subscription, interrupt;
-  gboolean shown;
-
-  if (!self->context->options->follow)
-    return show_recorded (self, filter, error);
-  if (cli_context_connect (self->context, error) == NULL)
-    return FALSE;
-  bus = self->context->connection->bus;
-  subscription = g_dbus_connection_signal_subscribe (bus, CLI_SERVICE_NAME, "org.cluster.Cluster", "Event", NULL,
-                                                         NULL,
-                                                         G_DBUS_SIGNAL_FLAGS_NONE, event_cb, self, NULL);
-  cli_connection_watch (self->context->connection, lost, self);
-  shown = show_recorded (self, filter, error);
-  if (shown)
-    {
-      interrupt = g_unix_signal_add (SIGINT, quit_cb, self->loop);
-      g_main_loop_run (self->loop);
-      g_source_remove (interrupt);
-    }
-  cli_connection_watch (self->context->connection, NULL, NULL);
-  g_dbus_connection_signal_unsubscribe (bus, subscription);
-  return shown;
-}
-
-/* For another node: what came after the last that was shown. */
+/* The filter for the events that have not been shown yet, oldest first. */
 static GVariant *
 make_next_filter (Stream   *self,
                   GVariant *filter)
@@ -277,37 +265,116 @@ make_next_filter (Stream   *self,
   g_auto(GVariantDict) next = G_VARIANT_DICT_INIT (filter);
 
   g_variant_dict_remove (&next, "limit");
-  if (self->last > 0)
+  if (self->last > 0 || !g_variant_dict_contains (&next, "after"))
     g_variant_dict_insert (&next, "after", "t", self->last);
-  else
+  if (self->last == 0 && !g_variant_dict_contains (&next, "since"))
     g_variant_dict_insert (&next, "since", "t", self->began_us);
   return g_variant_ref_sink (g_variant_dict_end (&next));
 }
 
-/* Goes on with another node when the one that told them is gone. */
-static void
-go_on (Stream    *self,
-       GVariant  *filter,
-       GError   **error)
+/* Shows what was recorded while the stream was disconnected. One answer holds only a page of it. */
+static gboolean
+catch_up (Stream    *self,
+          GVariant  *filter,
+          GError   **error)
 {
-  gboolean goes_on = run (self, filter, error);
+  guint64 before;
 
-  while (goes_on && self->is_lost)
+  do
     {
       g_autoptr(GVariant) next = make_next_filter (self, filter);
 
-      self->is_lost = FALSE;
-      self->model = cli_context_connect_again (self->context, error) ? cli_context_get_model (self->context, error) : NULL;
-      goes_on = self->model != NULL && run (self, next, error);
+      before = self->last;
+      if (!show_recorded (self, next, error))
+        return FALSE;
     }
+  while (self->last > before && !self->is_interrupted);
+  return TRUE;
+}
+
+/* Shows the recorded events, then new ones until the service goes away or the user interrupts. */
+static gboolean
+follow (Stream    *self,
+        GVariant  *filter,
+        gboolean   is_resumed,
+        GError   **error)
+{
+  GDBusConnection *bus = self->context->connection->bus;
+  guint subscription = g_dbus_connection_signal_subscribe (bus, CLI_SERVICE_NAME, "org.cluster.Cluster", "Event", NULL, NULL,
+                                                           G_DBUS_SIGNAL_FLAGS_NONE, event_cb, self, NULL);
+  gboolean shown;
+
+  self->is_lost = FALSE;
+  cli_connection_watch (self->context->connection, lost, self);
+  shown = is_resumed ? catch_up (self, filter, error) : show_recorded (self, filter, error);
+  if (shown && !self->is_interrupted)
+    g_main_loop_run (self->loop);
+  cli_connection_watch (self->context->connection, NULL, NULL);
+  g_dbus_connection_signal_unsubscribe (bus, subscription);
+  return shown;
+}
+
+/* Waits for the service as long as its bus is there. Over ssh, tries the other nodes first. */
+static gboolean
+reconnect (Stream  *self,
+           GError **error)
+{
+  CliContext *context = self->context;
+  gboolean is_told = FALSE;
+
+  if (context->connection->remote != NULL && !cli_context_connect_again (context, error))
+    return FALSE;
+  while (!self->is_interrupted)
+    {
+      g_autoptr(GError) fault = NULL;
+      guint timer;
+
+      cli_context_forget (context);
+      self->model = cli_context_get_model (context, &fault);
+      if (self->model != NULL)
+        return TRUE;
+      if (cli_exit_from_error (fault) != CLI_EXIT_UNREACHABLE || g_dbus_connection_is_closed (context->connection->bus))
+        {
+          g_propagate_error (error, g_steal_pointer (&fault));
+          return FALSE;
+        }
+      if (!is_told && !cli_context_is_json (context))
+        cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("The cluster service stopped. Waiting for it to return; no event will be lost.\n"));
+      is_told = TRUE;
+      timer = g_timeout_add (RECONNECT_INTERVAL_MS, quit_cb, self->loop);
+      g_main_loop_run (self->loop);
+      g_source_remove (timer);
+    }
+  return FALSE;
+}
+
+static void
+follow_across_restarts (Stream    *self,
+                        GVariant  *filter,
+                        GError   **error)
+{
+  guint interrupt = g_unix_signal_add (SIGINT, interrupt_cb, self);
+  gboolean goes_on = follow (self, filter, FALSE, error);
+
+  while (goes_on && self->is_lost && !self->is_interrupted && reconnect (self, error))
+    {
+      g_autoptr(GError) fault = NULL;
+
+      if (follow (self, filter, TRUE, &fault))
+        continue;
+      goes_on = self->is_lost = cli_exit_from_error (fault) == CLI_EXIT_UNREACHABLE;
+      if (!goes_on)
+        g_propagate_error (error, g_steal_pointer (&fault));
+    }
+  g_source_remove (interrupt);
 }
 
 /**
  * cli_events_run:
  * @command: a command: an object, else all
- * @error: %CLI_EXIT_USAGE; as the service answers; %CLI_EXIT_UNREACHABLE when the service goes away while it is followed, and no other node answers
+ * @error: %CLI_EXIT_USAGE; as the service answers; %CLI_EXIT_UNREACHABLE when the bus goes away while it is followed, and no other node answers
  *
- * Lists recorded events, and with --follow goes on with those that come.
+ * Lists recorded events, and with --follow goes on with those that come, also after a restart of the service.
  *
  * Returns: the exit code
  */
@@ -318,10 +385,12 @@ cli_events_run (CliCommand  *command,
   CliContext *context = command->context;
   g_autoptr(GMainLoop) loop = g_main_loop_new (NULL, FALSE);
   g_autofree char *path = NULL;
-  Stream self = { context, cli_context_get_model (context, error), .began_us = (guint64) g_get_real_time (), .loop = loop };
+  /* Reading all objects also teaches a remote connection the addresses of the other nodes. */
+  CliModel *model = context->options->follow ? cli_context_get_model (context, error) : cli_context_open_model (context, error);
+  Stream self = { context, model, .began_us = (guint64) g_get_real_time (), .loop = loop };
   g_autoptr(GVariant) filter = NULL;
 
-  if (self.model == NULL)
+  if (self.model == NULL || !cli_event_kinds_check (context, error))
     return CLI_EXIT_GENERAL;
   if (command->words[0] != NULL)
     {
@@ -335,6 +404,9 @@ cli_events_run (CliCommand  *command,
   if (filter == NULL)
     return CLI_EXIT_USAGE;
   g_variant_ref_sink (filter);
-  go_on (&self, filter, error);
+  if (!context->options->follow)
+    show_recorded (&self, filter, error);
+  else if (cli_context_connect (context, error) != NULL)
+    follow_across_restarts (&self, filter, error);
   return CLI_EXIT_DONE;
 }

@@ -159,3 +159,22 @@ cli_exit_get_description (CliExit code)
 {
   return _(exits[code].description);
 }
+
+/**
+ * cli_exit_make_usage_error:
+ * @error: (nullable): an error from reading the command line or a file that it names
+ *
+ * Turns the error into %CLI_EXIT_USAGE, and keeps its message.
+ *
+ * Returns: %FALSE
+ */
+gboolean
+cli_exit_make_usage_error (GError **error)
+{
+  if (error != NULL && *error != NULL)
+    {
+      (*error)->domain = CLI_EXIT_ERROR;
+      (*error)->code = CLI_EXIT_USAGE;
+    }
+  return FALSE;
+}

@@ -53,5 +53,6 @@ CliExit     cli_exit_from_error      (const GError *error);
 const char *cli_exit_get_error_name  (const GError *error);
 const char *cli_exit_get_remedy      (CliExit       code);
 const char *cli_exit_get_description (CliExit       code);
+gboolean    cli_exit_make_usage_error (GError      **error);
 
 G_END_DECLS

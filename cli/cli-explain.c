@@ -155,7 +155,7 @@ cli_explain_run (CliCommand  *command,
                  GError     **error)
 {
   CliContext *context = command->context;
-  CliModel *model = cli_context_get_model (context, error);
+  CliModel *model = cli_context_open_model (context, error);
   const CliArgument *argument = &command->verb->arguments[0];
   const char *number = context->options->decision;
   const CliObject *object;

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cli-line.h"
+#include "cluster-spelling.h"
 
 /* Whether a word is a kind of objects that can stand before a name, as in `pause node B`. */
 static gboolean
@@ -32,15 +33,52 @@ join_kind (const CliVerb *verb,
   return g_strv_builder_end (builder);
 }
 
-static gboolean
-complain (const char  *word,
-          const char  *after,
-          GError     **error)
+/* Words from other cluster managers and tools, and the verbs that do the same here. */
+static const struct
 {
-  g_autofree char *line = after != NULL ? g_strconcat ("cluster help ", after, NULL) : g_strdup ("cluster help");
+  const char *word;
+  const char *verb;
+} synonyms[] = {
+  { "start", "online" }, { "enable", "online" }, { "stop", "offline" }, { "disable", "offline" }, { "remove", "delete" }, { "rm", "delete" },
+  { "add", "create" }, { "ls", "list" }, { "migrate", "move" }, { "relocate", "move" }, { "update", "set" }, { "standby", "drain" },
+  { "unstandby", "resume" }, { "cleanup", "reset" }, { "import", "apply" }, { "status", "show" },
+};
 
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not known here, or not clear; see “%s”"), word, line);
+/* @noun: the chapter that has no verb @word; the first one also stands for the nouns */
+static gboolean
+complain (const char     *word,
+          const CliNoun  *noun,
+          GError        **error)
+{
+  g_autofree char *line = noun->name != NULL ? g_strconcat ("cluster help ", noun->name, NULL) : g_strdup ("cluster help");
+  ClusterSuggestion suggestion = { word };
+
+  for (const CliVerb *verb = noun->verbs; verb->name != NULL; verb++)
+    cluster_suggestion_consider (&suggestion, verb->name);
+  for (const CliNoun *other = cli_nouns + 1; noun->name == NULL && other->verbs != NULL; other++)
+    cluster_suggestion_consider (&suggestion, other->name);
+  for (guint i = 0; i < G_N_ELEMENTS (synonyms); i++)
+    if (g_str_equal (synonyms[i].word, word) && cli_verb_find (noun, synonyms[i].verb, FALSE) != NULL)
+      suggestion.best = synonyms[i].verb;
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not a command here; see “%s”"), word, line);
+  cluster_suggestion_add_to_error (&suggestion, error);
   return FALSE;
+}
+
+/* The name that a new or renamed object gets has no stray blanks. */
+static void
+trim_new_names (CliCommand *command)
+{
+  for (guint i = 0; command->words[i] != NULL; i++)
+    {
+      const CliArgument *argument = cli_verb_get_argument (command->verb, i);
+      g_autofree char *written = NULL;
+
+      if (argument->form != CLI_ARGUMENT_TEXT || !g_str_equal (argument->label, "NAME"))
+        continue;
+      written = command->words[i];
+      command->words[i] = cluster_spelling_trim (written);
+    }
 }
 
 /**
@@ -77,7 +115,7 @@ cli_line_parse (CliContext  *context,
       else
         command->verb = cli_verb_find (noun, words[1], prefix);
       if (command->verb == NULL)
-        return complain (words[1] != NULL ? words[1] : words[0], noun->name, error);
+        return complain (words[1] != NULL ? words[1] : words[0], noun, error);
       words += words[1] != NULL ? 2 : 1;
     }
   else if (words[0] != NULL)
@@ -85,7 +123,7 @@ cli_line_parse (CliContext  *context,
       if (command->verb == NULL)
         command->verb = cli_verb_find (cli_nouns, words[0], prefix);
       if (command->verb == NULL)
-        return complain (words[0], NULL, error);
+        return complain (words[0], cli_nouns, error);
       words++;
     }
   command->words = join_kind (command->verb, words);
@@ -94,5 +132,6 @@ cli_line_parse (CliContext  *context,
       g_clear_pointer (&command->words, g_strfreev);
       return FALSE;
     }
+  trim_new_names (command);
   return TRUE;
 }

@@ -9,6 +9,7 @@
 #include "cli-state.h"
 #include "cli-table.h"
 #include "cli-value.h"
+#include "cluster-spelling.h"
 
 /* The property that a field means, as on the bus; `Id` is a field of every kind. */
 static const char *
@@ -17,6 +18,7 @@ find_field (const CliKind  *kind,
             GError        **error)
 {
   GDBusPropertyInfo *property = cli_contract_find_property (kind, written);
+  ClusterSuggestion suggestion = { written };
 
   if (property != NULL)
     return property->name;
@@ -24,6 +26,9 @@ find_field (const CliKind  *kind,
     return "Id";
   g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("a %s has no field “%s”; “cluster %s show” lists them"),
                kind->noun, written, kind->noun);
+  for (GDBusPropertyInfo **known = cli_contract_get_interface (kind)->properties; *known != NULL; known++)
+    cluster_suggestion_consider (&suggestion, (*known)->name);
+  cluster_suggestion_add_to_error (&suggestion, error);
   return NULL;
 }
 

@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <errno.h>
 #include <glib/gi18n-lib.h>
 #include <locale.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
 
 #include "cluster-error.h"
 #include "cli-call.h"
@@ -130,6 +134,37 @@ run_hidden (CliContext  *context,
   return FALSE;
 }
 
+/* A script with CRLF line ends passes the carriage return as part of its last word. */
+static void
+drop_carriage_return (char **words)
+{
+  guint count = g_strv_length (words);
+
+  if (count < 2 || !g_str_has_suffix (words[count - 1], "\r"))
+    return;
+  words[count - 1][strlen (words[count - 1]) - 1] = '\0';
+  if (words[count - 1][0] == '\0')
+    g_clear_pointer (&words[count - 1], g_free);
+}
+
+/* Output that could not be written is a failure. A reader that closed the pipe, such as head(1), needs no message. */
+static CliExit
+finish_output (CliContext *context,
+               CliExit     code)
+{
+  struct pollfd output = { .fd = STDOUT_FILENO };
+  int cause = fflush (stdout) != 0 ? errno : 0;
+  g_autoptr(GError) error = NULL;
+
+  if (!ferror (stdout))
+    return code;
+  error = g_error_new (CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("cannot write to standard output, so the output is incomplete%s%s"),
+                       cause != 0 ? ": " : "", cause != 0 ? g_strerror (cause) : "");
+  if (poll (&output, 1, 0) <= 0 || (output.revents & (POLLERR | POLLHUP)) == 0)
+    report (context, error);
+  return code == CLI_EXIT_DONE ? CLI_EXIT_GENERAL : code;
+}
+
 int
 main (int    argc,
       char **argv)
@@ -147,13 +182,12 @@ main (int    argc,
   cli_terminal_init (&context.err, stderr, "never", NULL);
   if (!run_hidden (&context, words, &code))
     {
+      drop_carriage_return (words);
       code = run (&context, &words, &error);
       if (error != NULL)
         code = report (&context, error);
     }
+  code = finish_output (&context, code);
   cli_context_clear (&context);
-  /* What could not be written was not answered. */
-  if (fflush (stdout) != 0 && code == CLI_EXIT_DONE)
-    code = CLI_EXIT_GENERAL;
   return code;
 }

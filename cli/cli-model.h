@@ -27,11 +27,15 @@ typedef void (*CliModelChanged) (CliModel        *model,
 /**
  * CliModel:
  *
- * All objects of the cluster, as one GetManagedObjects told them; kept up to date while it is watched.
+ * The objects of the cluster, read all at once or on demand; kept up to date while it is watched.
  */
 CliModel        *cli_model_new               (void);
 CliModel        *cli_model_new_from_objects  (GVariant         *objects);
 CliModel        *cli_model_load              (CliConnection    *connection,
+                                              GError          **error);
+CliModel        *cli_model_open              (CliConnection    *connection,
+                                              GError          **error);
+gboolean         cli_model_complete          (CliModel         *self,
                                               GError          **error);
 CliModel        *cli_model_load_at           (CliConnection    *connection,
                                               gint64            time_us,
@@ -50,6 +54,16 @@ const CliObject *cli_model_find              (CliModel         *self,
                                               const char       *nouns,
                                               const char       *name,
                                               GError          **error);
+const CliObject *cli_model_find_exactly      (CliModel         *self,
+                                              const char       *nouns,
+                                              const char       *name,
+                                              GError          **error);
+const CliObject *cli_model_lookup            (CliModel         *self,
+                                              const CliKind    *kind,
+                                              const char       *name);
+gboolean         cli_model_lacks             (CliModel         *self,
+                                              const CliKind    *kind,
+                                              const char       *name);
 const CliObject *cli_model_get_type          (CliModel         *self,
                                               const CliObject  *resource);
 char            *cli_model_describe          (CliModel         *self,

@@ -7,6 +7,7 @@
 
 #include "cli-exit.h"
 #include "cli-options.h"
+#include "cluster-spelling.h"
 
 typedef struct
 {
@@ -40,6 +41,10 @@ static const Option options[] = {
   { "version", 0, AT (version), 0, NULL, N_("the version of this program") },
   { "plan", 0, AT (plan), CLI_OPTION_PLAN, NULL,
     N_("only tell what would happen; exits with 5 if it would be refused") },
+  { "dry-run", 0, AT (plan), CLI_OPTION_PLAN, NULL, N_("the same as --plan") },
+  { "if-exists", 0, AT (if_exists), CLI_OPTION_IF_EXISTS, NULL, N_("succeed without a change if it does not exist") },
+  { "if-not-exists", 0, AT (if_not_exists), CLI_OPTION_IF_NOT_EXISTS, NULL, N_("succeed without a change if it already exists") },
+  { "format", 0, AT (format), CLI_OPTION_FORMAT, N_("1|2"), N_("1, the default, lists database keys; 2 uses names and plain values") },
   { "wait", 0, AT (wait), CLI_OPTION_WAIT, N_("[=TIME]"),
     N_("wait for the operation to end (the default), at most that long") },
   { "no-wait", 0, AT (no_wait), CLI_OPTION_WAIT, NULL, N_("do not wait; print the number of the operation") },
@@ -185,6 +190,53 @@ note_given (CliOptions *self)
     }
 }
 
+/* Adds a hint for the first option that is not in the table. */
+static void
+suggest_option (char   **arguments,
+                GError **error)
+{
+  for (; *arguments != NULL && !g_str_equal (*arguments, "--"); arguments++)
+    {
+      g_autofree char *written = g_strndup (*arguments, strcspn (*arguments, "=")), *best = NULL;
+      ClusterSuggestion suggestion = { written };
+      gboolean is_known = !g_str_has_prefix (written, "--");
+
+      for (guint i = 0; !is_known && i < G_N_ELEMENTS (options); i++)
+        {
+          is_known = g_str_equal (written + 2, options[i].name);
+          cluster_suggestion_consider (&suggestion, options[i].name);
+        }
+      if (is_known)
+        continue;
+      suggestion.best = best = suggestion.best != NULL ? g_strconcat ("--", suggestion.best, NULL) : NULL;
+      cluster_suggestion_add_to_error (&suggestion, error);
+      return;
+    }
+}
+
+/* Where the help lists the choices of an option, they are accepted in any letter case. */
+static void
+normalize_choices (CliOptions *self)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (options); i++)
+    {
+      char **given = G_STRUCT_MEMBER_P (self, options[i].offset);
+      g_autofree char *choices = NULL;
+      char *choice;
+
+      /* The argument of --output may also be the field "Name", which is not the choice "name". */
+      if (options[i].argument == NULL || strchr (options[i].argument, '|') == NULL || given == &self->output || *given == NULL || **given == '\0')
+        continue;
+      choices = g_strdelimit (g_strdup (options[i].argument), "[=]", '|');
+      choice = cluster_spelling_find_choice (choices, *given);
+      if (choice != NULL)
+        {
+          g_free (*given);
+          *given = choice;
+        }
+    }
+}
+
 /**
  * cli_options_parse:
  * @self: options none of which was given
@@ -213,7 +265,10 @@ cli_options_parse (CliOptions   *self,
   g_option_context_set_help_enabled (context, FALSE);
   g_option_context_add_main_entries (context, entries, NULL);
   parsed = g_option_context_parse_strv (context, arguments, error);
+  if (!parsed && error != NULL && g_error_matches (*error, G_OPTION_ERROR, G_OPTION_ERROR_UNKNOWN_OPTION))
+    suggest_option (*arguments, error);
   note_given (self);
+  normalize_choices (self);
   drop_separator (*arguments);
   if (!parsed)
     {

@@ -46,6 +46,9 @@ G_BEGIN_DECLS
 #define CLI_OPTION_REPLACE (G_GUINT64_CONSTANT (1) << 36)
 #define CLI_OPTION_CLOCK (G_GUINT64_CONSTANT (1) << 37)
 #define CLI_OPTION_TEMPLATE (G_GUINT64_CONSTANT (1) << 38)
+#define CLI_OPTION_IF_EXISTS (G_GUINT64_CONSTANT (1) << 50)
+#define CLI_OPTION_IF_NOT_EXISTS (G_GUINT64_CONSTANT (1) << 51)
+#define CLI_OPTION_FORMAT (G_GUINT64_CONSTANT (1) << 52)
 
 /* No option, but a property of a verb: the service wants the name of the cluster repeated. */
 #define CLI_OPTION_NAME_NEEDED (G_GUINT64_CONSTANT (1) << 63)
@@ -118,6 +121,9 @@ typedef struct
   char *at;
   gboolean problems;
   gboolean merge;
+  gboolean if_exists;
+  gboolean if_not_exists;
+  char *format;
   gboolean recursive;
   gboolean values;
   gboolean linearizable;

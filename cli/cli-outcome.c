@@ -93,8 +93,11 @@ static gboolean
 was_already (const CliOutcome *self)
 {
   int i = find_run_time (self->call->method);
+  gboolean is_changed = !self->call->is_needless;
 
-  return i >= 0 && run_time[i].state != NULL && g_str_equal (self->call->state, run_time[i].state);
+  if (self->result != NULL)
+    g_variant_lookup (self->result, "changed", "b", &is_changed);
+  return !is_changed || (i >= 0 && run_time[i].state != NULL && g_str_equal (self->call->state, run_time[i].state));
 }
 
 static char *
@@ -155,6 +158,8 @@ print_result (const CliOutcome *self,
     }
   else if (g_str_equal (self->call->method, "Delete") && !g_str_equal (self->call->kind->noun, "database"))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s deleted\n"), clean);
+  else if (was_already (self))
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: nothing to change\n"), clean);
   else if (revision != 0)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: %s done, revision %" PRIu64 "\n"), clean,
                         self->call->method, revision);
@@ -188,8 +193,15 @@ print_text (const CliOutcome *self,
             CliContext       *context)
 {
   g_autofree char *operation = get_operation (self);
+  g_autofree char *clean = cli_terminal_clean (&context->out, self->call->reference);
 
-  if (context->options->no_wait && operation != NULL)
+  if (self->call->is_needless && g_str_has_prefix (self->call->method, "Create"))
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s already exists; nothing was changed\n"), clean);
+  else if (self->call->is_needless && g_str_equal (self->call->path, "/"))
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s does not exist; nothing was changed\n"), clean);
+  else if (self->call->is_needless)
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: nothing to change\n"), clean);
+  else if (context->options->no_wait && operation != NULL)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", operation);
   else if (operation != NULL && g_str_equal (self->call->method, "Probe"))
     print_probe (self, context);
@@ -217,6 +229,7 @@ make_json (const CliOutcome *self,
   json_object_set_boolean_member (json, "done", self->error == NULL
                                   && (operation == NULL || !context->options->no_wait));
   json_object_set_boolean_member (json, "already", self->error == NULL && was_already (self));
+  json_object_set_boolean_member (json, "changed", self->error == NULL && !was_already (self));
   if (operation != NULL)
     json_object_set_string_member (json, "operation", operation);
   else
@@ -255,6 +268,9 @@ report_json (GPtrArray  *outcomes,
   for (guint i = 0; i < outcomes->len; i++)
     json_array_add_object_element (items, make_json (outcomes->pdata[i], context));
   json_object_set_array_member (document, "items", items);
+  if (context->warnings != NULL)
+    cli_json_add (document, cli_context_peek_model (context), "warnings",
+                  g_variant_new_strv ((const char *const *) context->warnings->pdata, context->warnings->len));
   cli_json_print (context, document);
 }
 

@@ -74,7 +74,7 @@ print_steps (CliContext *context,
 
   /* For the names; without them there are ids. */
   if (n_changes > 0)
-    cli_context_get_model (context, NULL);
+    cli_context_open_model (context, NULL);
   if (n_steps + n_changes == 0)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("Nothing would start, stop or change.\n"));
   for (gsize i = 0; i < n_steps; i++)
@@ -254,11 +254,20 @@ cli_plan_print (CliContext *context,
   cli_json_print (context, document);
 }
 
-static GVariant *
-fetch_one (CliContext  *context,
-           CliCall     *call,
-           GVariant    *options,
-           GError     **error)
+/**
+ * cli_plan_fetch_one:
+ * @context: a context
+ * @call: a changing call
+ * @options: its options, a{sv}
+ * @error: as the call itself would answer
+ *
+ * Returns: (transfer full): the plan of the call
+ */
+GVariant *
+cli_plan_fetch_one (CliContext  *context,
+                    CliCall     *call,
+                    GVariant    *options,
+                    GError     **error)
 {
   g_auto(GVariantDict) dict = G_VARIANT_DICT_INIT (options);
   g_autoptr(GVariant) reply = NULL, result = NULL;
@@ -266,7 +275,7 @@ fetch_one (CliContext  *context,
 
   g_variant_dict_insert (&dict, "plan", "b", TRUE);
   reply = cli_context_call (context, call->path, call->kind->interface, call->method,
-                            cli_call_join (call->arguments, g_variant_dict_end (&dict)), "(oa{sv})", error);
+                            cli_call_get_parameters (call, g_variant_dict_end (&dict)), "(oa{sv})", error);
   if (reply == NULL)
     return NULL;
   result = g_variant_get_child_value (reply, 1);
@@ -297,7 +306,7 @@ cli_plan_fetch (CliContext  *context,
   g_autoptr(GVariant) reply = NULL;
 
   if (calls->len == 1)
-    return fetch_one (context, calls->pdata[0], options, error);
+    return cli_plan_fetch_one (context, calls->pdata[0], options, error);
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a(osav)"));
   for (guint i = 0; i < calls->len; i++)
     {

@@ -22,5 +22,9 @@ GVariant *cli_plan_fetch         (CliContext   *context,
 /* the verb `plan` */
 CliExit   cli_plan_run           (CliCommand   *command,
                                   GError      **error);
+GVariant *cli_plan_fetch_one (CliContext  *context,
+                              CliCall     *call,
+                              GVariant    *options,
+                              GError     **error);
 
 G_END_DECLS

@@ -25,7 +25,7 @@ cli_query_run_log (CliCommand  *command,
                    GError     **error)
 {
   CliContext *context = command->context;
-  CliModel *model = cli_context_get_model (context, error);
+  CliModel *model = cli_context_open_model (context, error);
   g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
   g_autoptr(GVariant) reply = NULL, priority = NULL;
   g_autofree const char **lines = NULL;
@@ -134,7 +134,7 @@ cli_query_run_validate (CliCommand  *command,
   g_autoptr(GVariant) reply = NULL, findings = NULL;
   const CliObject *object;
 
-  if (cli_context_get_model (context, error) == NULL)
+  if (cli_context_open_model (context, error) == NULL)
     return CLI_EXIT_GENERAL;
   if (command->words[0] != NULL)
     {

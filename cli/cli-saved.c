@@ -134,7 +134,14 @@ cli_saved_run_remove (CliCommand  *command,
                       GError     **error)
 {
   for (guint i = 0; command->words[i] != NULL; i++)
-    if (!cluster_remote_delete_saved (command->words[i], error))
+    {
+      g_autoptr(GError) fault = NULL;
+
+      if (cluster_remote_delete_saved (command->words[i], &fault)
+          || (command->context->options->if_exists && cli_exit_from_error (fault) == CLI_EXIT_NOT_FOUND))
+        continue;
+      g_propagate_error (error, g_steal_pointer (&fault));
       return CLI_EXIT_GENERAL;
+    }
   return cli_context_is_json (command->context) ? cli_saved_run_list (command, error) : CLI_EXIT_DONE;
 }

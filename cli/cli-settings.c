@@ -9,6 +9,8 @@
 #include "cli-json.h"
 #include "cli-settings.h"
 #include "cli-value.h"
+#include "cluster-plain-value.h"
+#include "cluster-spelling.h"
 
 /**
  * cli_settings_free:
@@ -64,7 +66,7 @@ take_declared (CliSettings  *self,
                GError      **error)
 {
   const char *name = "", *type = "s", *unit = NULL;
-  g_autofree char *secret = NULL;
+  g_autofree char *secret = NULL, *trimmed = NULL;
   GVariant *value;
 
   g_variant_lookup (declared, "name", "&s", &name);
@@ -82,6 +84,8 @@ take_declared (CliSettings  *self,
         return FALSE;
       text = secret;
     }
+  else
+    text = trimmed = cluster_spelling_trim (text);
   value = cli_value_parse (name, type, unit, text, error);
   if (value != NULL)
     g_hash_table_replace (self->private, g_strdup (name), value);
@@ -192,6 +196,54 @@ is_agent_delay (const CliKind *kind,
   return g_str_equal (kind->noun, "fence") && g_str_equal (written, "delay") && strpbrk (text, "0123456789") != NULL && text[strspn (text, "0123456789. ")] == '\0';
 }
 
+/* Refuses, or warns about, a number of milliseconds that was probably meant as seconds. */
+static gboolean
+check_unit (CliContext  *context,
+            const char  *name,
+            const char  *written,
+            const char  *text,
+            GError     **error)
+{
+  g_autofree char *warning = NULL;
+
+  if (!cluster_plain_value_check_unit (name, written, text, &warning, error))
+    return cli_exit_make_usage_error (error);
+  if (warning != NULL)
+    cli_context_warn (context, warning);
+  return TRUE;
+}
+
+static void
+suggest_property (const CliKind    *kind,
+                  const CliObject  *object,
+                  const CliObject  *type,
+                  const char       *written,
+                  GError          **error)
+{
+  GDBusPropertyInfo **properties = cli_contract_get_interface (kind)->properties;
+  g_autoptr(GVariant) settings = object != NULL ? cli_object_get (object, "Settings") : NULL;
+  g_autoptr(GVariant) declared = type != NULL ? cli_object_get (type, "Properties") : NULL;
+  ClusterSuggestion suggestion = { written };
+  const char *name;
+
+  for (guint i = 0; properties[i] != NULL; i++)
+    if (cli_contract_is_settable (properties[i]))
+      cluster_suggestion_consider (&suggestion, properties[i]->name);
+  for (gsize i = 0; settings != NULL && i < g_variant_n_children (settings); i++)
+    {
+      g_variant_get_child (settings, i, "{&sv}", &name, NULL);
+      cluster_suggestion_consider (&suggestion, g_intern_string (name));
+    }
+  for (gsize i = 0; declared != NULL && i < g_variant_n_children (declared); i++)
+    {
+      g_autoptr(GVariant) row = g_variant_get_child_value (declared, i);
+
+      if (g_variant_lookup (row, "name", "&s", &name))
+        cluster_suggestion_consider (&suggestion, g_intern_string (name));
+    }
+  cluster_suggestion_add_to_error (&suggestion, error);
+}
+
 static gboolean
 reads_secret_itself (const CliKind   *kind,
                      const CliObject *type,
@@ -238,7 +290,7 @@ take_word (CliSettings      *self,
            GError          **error)
 {
   const char *equals = strchr (word, '=');
-  g_autofree char *written = equals != NULL ? g_strndup (word, equals - word) : NULL, *name = NULL, *signature = NULL;
+  g_autofree char *written = equals != NULL ? g_strstrip (g_strndup (word, equals - word)) : NULL, *name = NULL, *signature = NULL;
   g_autoptr(GVariant) declared = NULL;
 
   if (equals == NULL || equals == word)
@@ -256,9 +308,9 @@ take_word (CliSettings      *self,
       return take_common (self, name, signature, seconds, error);
     }
   if (signature != NULL)
-    return take_common (self, name, signature, equals + 1, error);
-  if (declared != NULL)
-    return take_declared (self, context, declared, equals + 1, error);
+    return check_unit (context, name, written, equals + 1, error) && take_common (self, name, signature, equals + 1, error);
+  if (declared != NULL && g_variant_lookup (declared, "name", "s", &name))
+    return check_unit (context, name, written, equals + 1, error) && take_declared (self, context, declared, equals + 1, error);
   if (g_str_equal (kind->noun, "fence"))
     return take_parameter (self, context, written, equals + 1, error);
   if (context->options->private)
@@ -271,6 +323,7 @@ take_word (CliSettings      *self,
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
                  _("a %s has no property “%s”; “cluster help %s set” lists them, --private sets a private one"),
                  kind->noun, written, kind->noun);
+  suggest_property (kind, object, type, written, error);
   return FALSE;
 }
 
@@ -296,6 +349,7 @@ cli_settings_parse (CliContext       *context,
                     GError          **error)
 {
   g_autoptr(CliSettings) self = g_new0 (CliSettings, 1);
+  g_autoptr(GVariant) prefix_length = find_declared (type, "PrefixLength");
 
   self->common = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
   self->private = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
@@ -306,6 +360,11 @@ cli_settings_parse (CliContext       *context,
 
       if (word == NULL || !take_word (self, context, kind, object, type, word, error))
         return NULL;
+    }
+  if (prefix_length != NULL && !cluster_plain_value_split_address (self->private, error))
+    {
+      cli_exit_make_usage_error (error);
+      return NULL;
     }
   return g_steal_pointer (&self);
 }
@@ -338,7 +397,7 @@ find_target (CliCommand       *command,
              char           ***words,
              GError          **error)
 {
-  CliModel *model = cli_context_get_model (command->context, error);
+  CliModel *model = cli_context_open_model (command->context, error);
   const CliObject *object;
 
   *type = NULL;
@@ -359,12 +418,26 @@ find_target (CliCommand       *command,
   return object;
 }
 
+/* Replaces @calls by one call of SetProperties that makes all their changes in one transaction. */
+static void
+join_calls (GPtrArray       *calls,
+            const CliObject *object,
+            CliSettings     *settings)
+{
+  CliCall *call = cli_call_new_for_object (object, "SetProperties", g_variant_new ("(@a{sv})", cli_settings_to_variant (settings->common)));
+
+  call->options = g_variant_ref_sink (g_variant_new_parsed ("{'private': <%@a{sv}>, 'reset': <%@as>}", cli_settings_to_variant (settings->private),
+                                                            g_variant_new_strv ((const char *const *) settings->reset->pdata, settings->reset->len)));
+  g_ptr_array_set_size (calls, 0);
+  g_ptr_array_add (calls, call);
+}
+
 /**
  * cli_settings_run_set:
  * @command: a command: an object, unless there is one only, and NAME=VALUE words
  * @error: as cli_settings_parse() and cli_change_run()
  *
- * Changes common and private properties, and resets others: up to three changes, each atomic; the first that is refused ends it.
+ * Changes common and private properties, and resets others, all or nothing. A service of release 0.1 needs up to three calls for that.
  *
  * Returns: the exit code
  */
@@ -395,6 +468,8 @@ cli_settings_run_set (CliCommand  *command,
     g_ptr_array_add (calls, cli_call_new_for_object (object, "ResetProperties",
                                                      g_variant_new ("(@as)",
                                                                     g_variant_new_strv ((const char *const *) settings->reset->pdata, settings->reset->len))));
+  if (calls->len > 1 && !cli_context_has_first_release (command->context))
+    join_calls (calls, object, settings);
   if (calls->len > 1 && command->context->options->expect_revision != NULL)
     {
       g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,

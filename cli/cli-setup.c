@@ -12,6 +12,7 @@
 #include "cli-settings.h"
 #include "cli-setup.h"
 #include "cli-ssh.h"
+#include "cluster-text-file.h"
 
 #define SETUP "/org/cluster/Setup"
 #define START_LIMIT_US (90 * G_USEC_PER_SEC)
@@ -290,22 +291,6 @@ fetch_token (CliContext         *context,
 }
 
 static char *
-read_token (const char  *path,
-            GError     **error)
-{
-  char *text = NULL;
-  gsize size;
-
-  if (!g_file_get_contents (path, &text, &size, error))
-    return NULL;
-  if (size <= TOKEN_MAX)
-    return text;
-  g_free (text);
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s is too large for a join token"), path);
-  return NULL;
-}
-
-static char *
 get_token (CliContext   *context,
            const char   *host,
            GError      **error)
@@ -320,7 +305,7 @@ get_token (CliContext   *context,
   if (context->options->token != NULL)
     return g_strdup (context->options->token);
   if (context->options->token_file != NULL)
-    return read_token (context->options->token_file, error);
+    return cluster_text_read_file (context->options->token_file, TOKEN_MAX, error);
   if (host == NULL)
     {
       g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("give a node of the cluster, or --token or --token-file with what “cluster node add” printed there"));

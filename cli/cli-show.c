@@ -11,6 +11,7 @@
 #include "cli-state.h"
 #include "cli-table.h"
 #include "cli-value.h"
+#include "cluster-plain-value.h"
 
 static int
 compare_names (gconstpointer a,
@@ -109,7 +110,7 @@ print_declared (CliContext *context,
       inner = g_variant_is_of_type (value,
                                     G_VARIANT_TYPE_VARIANT) ? g_variant_get_variant (value) : g_variant_ref (value);
       text = g_str_equal (facts[i], "default") && g_variant_type_is_basic (g_variant_get_type (inner))
-               ? cli_value_format_input (name, unit, inner) : cli_value_format (model, "", inner);
+               ? cluster_plain_value_format (name, unit, inner) : cli_value_format (model, "", inner);
       if (*text != '\0' && !(g_str_has_suffix (facts[i], "imum") && g_str_equal (text, "0")))
         g_string_append_printf (line, "%s%s %s", line->len > 0 ? "; " : "", facts[i], text);
     }
@@ -156,7 +157,7 @@ cli_show_run (CliCommand  *command,
               GError     **error)
 {
   CliContext *context = command->context;
-  CliModel *model = cli_context_get_model (context, error);
+  CliModel *model = cli_context_open_model (context, error);
   const CliObject *object;
   g_autofree char *document_kind = NULL;
   JsonObject *document;

@@ -115,8 +115,8 @@ read_snapshot (const char  *path,
   g_autoptr(GError) problem = NULL;
   ClusterSnapshot *snapshot = cluster_snapshot_read (path, &problem);
 
-  /* That of the file names it already. */
-  if (snapshot == NULL && problem->domain == G_FILE_ERROR)
+  /* Errors from reading the file name it already. */
+  if (snapshot == NULL && strstr (problem->message, path) != NULL)
     g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, problem->message);
   else if (snapshot == NULL)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("cannot read “%s”: %s"), path, problem->message);

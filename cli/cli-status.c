@@ -105,6 +105,8 @@ changed_cb (CliModel        *model,
     g_variant_lookup (before, "State", "&s", &from);
   if (!g_str_equal (from, to) && *to != '\0')
     print_change (follow->context, model, object, from, to);
+  if (ferror (follow->context->out.file))
+    g_main_loop_quit (follow->loop);
 }
 
 static gboolean
@@ -134,7 +136,7 @@ follow_node (Follow  *self,
     cli_overview_print (&overview);
   fflush (context->out.file);
   interrupt = g_unix_signal_add (SIGINT, quit_cb, self->loop);
-  if (!self->lost)
+  if (!self->lost && !ferror (context->out.file))
     g_main_loop_run (self->loop);
   g_source_remove (interrupt);
   return TRUE;

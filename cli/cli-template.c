@@ -11,6 +11,7 @@
 #include "cli-template.h"
 #include "cluster-answers.h"
 #include "cluster-blueprint.h"
+#include "cluster-spelling.h"
 #include "cluster-template-list.h"
 
 static void
@@ -170,9 +171,28 @@ cli_template_run_show (CliCommand  *command,
   return CLI_EXIT_DONE;
 }
 
+/* The id of the question that the user means, or the word itself when there is none. */
+static char *
+find_question (const ClusterTemplate *template,
+               const char            *word,
+               gsize                  length)
+{
+  g_autofree char *written = g_strndup (word, length);
+
+  for (guint i = 0; cluster_template_find_question (template, written) == NULL && i < template->questions->len; i++)
+    {
+      const ClusterTemplateQuestion *question = template->questions->pdata[i];
+
+      if (cluster_spelling_is_property (question->id, written))
+        return g_strdup (question->id);
+    }
+  return g_steal_pointer (&written);
+}
+
 static GHashTable *
-read_answers (CliCommand  *command,
-              GError     **error)
+read_answers (CliCommand             *command,
+              const ClusterTemplate  *template,
+              GError                **error)
 {
   g_autoptr(GHashTable) answers = cluster_answers_new ();
   char **given = command->context->options->set;
@@ -188,23 +208,25 @@ read_answers (CliCommand  *command,
                        command->context->options->template);
           return NULL;
         }
-      g_hash_table_insert (answers, g_strndup (given[i], equals - given[i]), g_strdup (equals + 1));
+      g_hash_table_insert (answers, find_question (template, given[i], equals - given[i]), g_strdup (equals + 1));
     }
   return g_steal_pointer (&answers);
 }
 
 static GHashTable *
-list_types (CliModel *model)
+list_types (CliModel              *model,
+            const ClusterTemplate *template)
 {
   GHashTable *types = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
-  g_autoptr(GPtrArray) objects = cli_model_list (model, cli_kind_find ("type"));
 
-  for (guint i = 0; i < objects->len; i++)
+  for (guint i = 0; i < template->resources->len; i++)
     {
-      GVariant *table = cli_object_get (objects->pdata[i], "Properties");
+      const ClusterTemplateResource *resource = template->resources->pdata[i];
+      const CliObject *type = cli_model_lookup (model, cli_kind_find ("type"), resource->type);
+      GVariant *table = type != NULL ? cli_object_get (type, "Properties") : NULL;
 
       if (table != NULL)
-        g_hash_table_insert (types, g_strdup (cli_object_get_name (objects->pdata[i])), table);
+        g_hash_table_insert (types, g_strdup (resource->type), table);
     }
   return types;
 }
@@ -224,8 +246,8 @@ cli_template_run_create (CliCommand  *command,
 {
   CliContext *context = command->context;
   g_autoptr(ClusterTemplate) template = cluster_template_list_find (context->options->template, error);
-  g_autoptr(GHashTable) answers = template != NULL ? read_answers (command, error) : NULL, types = NULL;
-  CliModel *model = answers != NULL ? cli_context_get_model (context, error) : NULL;
+  g_autoptr(GHashTable) answers = template != NULL ? read_answers (command, template, error) : NULL, types = NULL;
+  CliModel *model = answers != NULL ? cli_context_open_model (context, error) : NULL;
   g_autoptr(CliSettings) settings = model != NULL ? cli_settings_parse (context, cli_kind_find ("group"), NULL, NULL, command->words + 1, error) : NULL;
   g_autoptr(ClusterBlueprint) blueprint = NULL;
   g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
@@ -238,7 +260,7 @@ cli_template_run_create (CliCommand  *command,
       g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("only common properties of the group can be given here; answers to the template are given with --set"));
       return CLI_EXIT_USAGE;
     }
-  types = list_types (model);
+  types = list_types (model, template);
   blueprint = cluster_blueprint_new (template, answers, types, error);
   if (blueprint == NULL)
     return CLI_EXIT_USAGE;

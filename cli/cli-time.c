@@ -2,43 +2,15 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "cli-exit.h"
 #include "cli-time.h"
+#include "cluster-duration.h"
 
 #define MILLISECOND ((gint64) 1000)
 #define SECOND (1000 * MILLISECOND)
-#define MINUTE (60 * SECOND)
-#define HOUR (60 * MINUTE)
-#define DAY (24 * HOUR)
-#define WEEK (7 * DAY)
-
-static const struct
-{
-  const char *name;
-  gint64 us;
-} units[] = {
-  { "us", 1 }, { "µs", 1 },
-  { "ms", MILLISECOND },
-  { "s", SECOND }, { "sec", SECOND }, { "seconds", SECOND }, { "second", SECOND },
-  { "m", MINUTE }, { "min", MINUTE }, { "minutes", MINUTE }, { "minute", MINUTE },
-  { "h", HOUR }, { "hours", HOUR }, { "hour", HOUR },
-  { "d", DAY }, { "days", DAY }, { "day", DAY },
-  { "w", WEEK }, { "weeks", WEEK }, { "week", WEEK },
-};
-
-static gint64
-find_unit (const char *name,
-           gsize       length)
-{
-  for (guint i = 0; i < G_N_ELEMENTS (units); i++)
-    if (strlen (units[i].name) == length && strncmp (units[i].name, name, length) == 0)
-      return units[i].us;
-  return 0;
-}
 
 /**
  * cli_time_parse_duration:
@@ -55,41 +27,7 @@ cli_time_parse_duration (const char  *text,
                          gint64      *duration_us,
                          GError     **error)
 {
-  double sum = 0;
-  const char *p = text;
-
-  while (*p == ' ')
-    p++;
-  do
-    {
-      char *end = NULL;
-      gboolean is_hexadecimal = p[0] == '0' && (p[1] == 'x' || p[1] == 'X');
-      double number = g_ascii_isdigit (*p) && !is_hexadecimal ? g_ascii_strtod (p, &end) : -1;
-      gint64 unit = unit_us;
-      gsize length;
-
-      if (end == NULL || !isfinite (number))
-        break;
-      for (p = end; *p == ' '; p++)
-        ;
-      length = strcspn (p, " 0123456789");
-      if (length > 0)
-        unit = find_unit (p, length);
-      if (unit == 0)
-        break;
-      sum += number * unit;
-      for (p += length; *p == ' '; p++)
-        ;
-      if (*p == '\0' && sum < (double) G_MAXINT64)
-        {
-          *duration_us = (gint64) (sum + 0.5);
-          return TRUE;
-        }
-    }
-  while (*p != '\0');
-
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not a duration: write 10s, 5min, 2h or 250ms"), text);
-  return FALSE;
+  return cluster_duration_parse (text, unit_us, duration_us, error) || cli_exit_make_usage_error (error);
 }
 
 /**
@@ -101,31 +39,7 @@ cli_time_parse_duration (const char  *text,
 char *
 cli_time_format_duration (gint64 duration_us)
 {
-  static const struct { const char *name; gint64 us; } parts[] = {
-    { "d", DAY }, { "h", HOUR }, { "min", MINUTE },
-  };
-  GString *text = g_string_new (NULL);
-
-  if (duration_us < MILLISECOND && duration_us > 0)
-    g_string_printf (text, "%" G_GINT64_FORMAT "us", duration_us);
-  else if (duration_us < SECOND && duration_us > 0)
-    g_string_printf (text, "%" G_GINT64_FORMAT "ms", duration_us / MILLISECOND);
-  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
-    if (duration_us >= parts[i].us)
-      {
-        g_string_append_printf (text, "%s%" G_GINT64_FORMAT "%s", text->len > 0 ? " " : "", duration_us / parts[i].us,
-                                parts[i].name);
-        duration_us %= parts[i].us;
-      }
-  if (duration_us >= SECOND || text->len == 0)
-    {
-      char number[G_ASCII_DTOSTR_BUF_SIZE];
-      gint64 whole_ms = duration_us / MILLISECOND;
-
-      g_ascii_formatd (number, sizeof number, "%.6g", (double) whole_ms / 1000);
-      g_string_append_printf (text, "%s%ss", text->len > 0 ? " " : "", number);
-    }
-  return g_string_free (text, FALSE);
+  return cluster_duration_format (duration_us);
 }
 
 /* `18:00` or `18:00:30` of the day that is nearest in the wanted direction. */

@@ -11,158 +11,13 @@
 #include "cli-exit.h"
 #include "cli-time.h"
 #include "cli-value.h"
+#include "cluster-plain-value.h"
 #include "cluster-secret.h"
 
 #define SECRET_MAX_BYTES (64 * 1024)
 
 static const char *const moments[] = { "Started", "Deadline", "MaintenanceUntil", "time", "since", "until", "last",
                                        NULL };
-
-static const struct
-{
-  const char *word;
-  gboolean value;
-} booleans[] = {
-  { "yes", TRUE }, { "true", TRUE }, { "on", TRUE }, { "1", TRUE },
-  { "no", FALSE }, { "false", FALSE }, { "off", FALSE }, { "0", FALSE },
-};
-
-/* The length of the unit in microseconds when a property counts time, else 0. */
-static gint64
-get_time_unit (const char *name,
-               const char *unit)
-{
-  if (unit == NULL || *unit == '\0')
-    return g_str_has_suffix (name, "Ms") || g_str_has_suffix (name, "-ms") ? 1000 : g_str_has_suffix (name,
-                                                                                                      "Us") ? 1 : 0;
-  if (g_str_equal (unit, "ms") || g_str_equal (unit, "milliseconds"))
-    return 1000;
-  if (g_str_equal (unit, "s") || g_str_equal (unit, "seconds"))
-    return G_USEC_PER_SEC;
-  return 0;
-}
-
-static GVariant *
-parse_boolean (const char  *name,
-               const char  *text,
-               GError     **error)
-{
-  for (guint i = 0; i < G_N_ELEMENTS (booleans); i++)
-    if (g_ascii_strcasecmp (text, booleans[i].word) == 0)
-      return g_variant_new_boolean (booleans[i].value);
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s is yes or no, not “%s”"), name, text);
-  return NULL;
-}
-
-static GVariant *
-parse_number (const char  *name,
-              const char  *type,
-              gint64       unit_us,
-              const char  *text,
-              GError     **error)
-{
-  g_autofree char *digits = NULL;
-  gint64 duration_us;
-
-  if (g_str_equal (text, "never") && (*type == 'u' || *type == 't'))
-    return *type == 'u' ? g_variant_new_uint32 (G_MAXUINT32) : g_variant_new_uint64 (G_MAXUINT64);
-  if (unit_us != 0)
-    {
-      if (!cli_time_parse_duration (text, unit_us, &duration_us, error))
-        {
-          g_prefix_error (error, "%s: ", name);
-          return NULL;
-        }
-      digits = g_strdup_printf ("%" G_GINT64_FORMAT, duration_us / unit_us);
-      text = digits;
-    }
-  return g_variant_parse (G_VARIANT_TYPE (type), text, NULL, NULL, error);
-}
-
-/* `a,b,c`; a backslash keeps a comma from separating. */
-static GVariant *
-parse_list (const char *text)
-{
-  g_autoptr(GPtrArray) words = g_ptr_array_new_with_free_func (g_free);
-  GString *word = g_string_new (NULL);
-
-  for (const char *p = text; *p != '\0'; p++)
-    {
-      if (*p == '\\' && p[1] != '\0')
-        g_string_append_c (word, *++p);
-      else if (*p == ',')
-        {
-          g_ptr_array_add (words, g_string_free (word, FALSE));
-          word = g_string_new (NULL);
-        }
-      else
-        g_string_append_c (word, *p);
-    }
-  if (word->len > 0 || words->len > 0)
-    g_ptr_array_add (words, g_string_free (word, FALSE));
-  else
-    g_string_free (word, TRUE);
-  return g_variant_new_strv ((const char *const *) words->pdata, words->len);
-}
-
-/* `a=1,b=2`. */
-static GVariant *
-parse_pairs (const char  *name,
-             const char  *text,
-             GError     **error)
-{
-  g_auto(GStrv) words = g_strsplit (text, ",", -1);
-  g_auto(GVariantBuilder) pairs = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
-
-  for (guint i = 0; words[i] != NULL; i++)
-    {
-      char *equals = strchr (words[i], '=');
-
-      if (equals == NULL || equals == words[i])
-        {
-          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s is a list as a=1,b=2, not “%s”"), name, text);
-          return NULL;
-        }
-      *equals = '\0';
-      g_variant_builder_add (&pairs, "{ss}", words[i], equals + 1);
-    }
-  return g_variant_builder_end (&pairs);
-}
-
-/* Two hours of the day, `22-6`, or `none`. */
-static GVariant *
-parse_window (const char  *name,
-              const char  *text,
-              GError     **error)
-{
-  int first, last, length = 0;
-
-  if (g_str_equal (text, "none"))
-    return g_variant_new ("(ii)", -1, -1);
-  if (sscanf (text, "%d-%d%n", &first, &last, &length) == 2 && text[length] == '\0')
-    return g_variant_new ("(ii)", first, last);
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-               _("%s is the first and the last hour, as 22-6, or none; not “%s”"), name, text);
-  return NULL;
-}
-
-/* Types of the bus are no words for people. */
-static void
-set_type_error (const char  *name,
-                const char  *type,
-                const char  *text,
-                GError     **error)
-{
-  const char *format = _("%s: “%s” is not a value of the type “%s”, written as GVariant text");
-
-  if (g_str_equal (type, "s"))
-    format = _("%s: “%s” is not UTF-8");
-  else if (strlen (type) == 1 && strchr ("yqut", *type) != NULL)
-    format = _("%s is a whole number, 0 or more, not “%s”, or it is too large");
-  else if (strlen (type) == 1 && strchr ("nix", *type) != NULL)
-    format = _("%s is a whole number, not “%s”, or it is too large");
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, format, name, text, type);
-}
 
 /**
  * cli_value_parse:
@@ -183,54 +38,11 @@ cli_value_parse (const char  *name,
                  const char  *text,
                  GError     **error)
 {
-  g_autoptr(GError) local = NULL;
-  GVariant *value;
+  GVariant *value = cluster_plain_value_parse (name, type, unit, text, error);
 
-  if (!g_variant_type_string_is_valid (type) || !g_variant_type_is_definite (G_VARIANT_TYPE (type)))
-    {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not a type on the bus"), type);
-      return NULL;
-    }
-  if (g_str_equal (type, "s"))
-    value = g_utf8_validate (text, -1, NULL) ? g_variant_new_string (text) : NULL;
-  else if (g_str_equal (type, "b"))
-    value = parse_boolean (name, text, &local);
-  else if (strlen (type) == 1 && strchr ("ynqiuxt", *type) != NULL)
-    value = parse_number (name, type, get_time_unit (name, unit), text, &local);
-  else if (g_str_equal (type, "a{ss}") && *text != '{')
-    value = parse_pairs (name, text, &local);
-  else if (g_str_equal (type, "as") && *text != '[')
-    value = parse_list (text);
-  else if (g_str_equal (type, "(ii)") && *text != '(')
-    value = parse_window (name, text, &local);
-  else
-    value = g_variant_parse (G_VARIANT_TYPE (type), text, NULL, NULL, &local);
-
-  if (value != NULL)
-    return g_variant_take_ref (value); /* floating or not: some of the above is, some is not */
-  if (local != NULL && local->domain == CLI_EXIT_ERROR)
-    g_propagate_error (error, g_steal_pointer (&local));
-  else
-    set_type_error (name, type, text, error);
-  return NULL;
-}
-
-static char *
-format_number (const char *name,
-               const char *unit,
-               GVariant   *value)
-{
-  g_autofree char *text = g_variant_print (value, FALSE);
-  gint64 unit_us = get_time_unit (name, unit);
-  guint64 number = g_ascii_strtoull (text, NULL, 10);
-
-  if (unit_us > 0 && g_variant_is_of_type (value, G_VARIANT_TYPE_UINT32) && number == G_MAXUINT32)
-    return g_strdup ("never");
-  if (unit_us > 0 && g_variant_is_of_type (value, G_VARIANT_TYPE_UINT64) && number == G_MAXUINT64)
-    return g_strdup ("never");
-  if (unit_us > 0 && number < (guint64) G_MAXINT64 / unit_us)
-    return cli_time_format_duration ((gint64) number * unit_us);
-  return g_steal_pointer (&text);
+  if (value == NULL)
+    cli_exit_make_usage_error (error);
+  return value;
 }
 
 static char *
@@ -313,39 +125,10 @@ cli_value_format (CliModel   *model,
     default:
       if (g_strv_contains (moments, name) && g_variant_is_of_type (value, G_VARIANT_TYPE_UINT64))
         return g_variant_get_uint64 (value) == 0 ? g_strdup ("") : cli_time_format ((gint64) g_variant_get_uint64 (value), g_get_real_time ());
-      if (g_variant_is_of_type (value, G_VARIANT_TYPE ("(ii)")))
-        return cli_value_format_input (name, NULL, value);
-      return format_number (name, NULL, value);
+      if (g_str_has_suffix (name, "Us") && g_variant_is_of_type (value, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (value) < G_MAXUINT32)
+        return cli_time_format_duration (g_variant_get_uint32 (value)); /* a measurement, which may be rounded */
+      return cluster_plain_value_format (name, NULL, value);
     }
-}
-
-/**
- * cli_value_format_input:
- * @name: a property
- * @unit: (nullable): its unit, as a resource type declares it
- * @value: its value
- *
- * Returns: (transfer full): what one would write to set it, not quoted for a shell
- */
-char *
-cli_value_format_input (const char *name,
-                        const char *unit,
-                        GVariant   *value)
-{
-  if (g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
-    return g_variant_dup_string (value, NULL);
-  if (g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN))
-    return g_strdup (g_variant_get_boolean (value) ? "yes" : "no");
-  if (g_variant_is_of_type (value, G_VARIANT_TYPE ("(ii)")))
-    {
-      int first, last;
-
-      g_variant_get (value, "(ii)", &first, &last);
-      return first < 0 && last < 0 ? g_strdup ("none") : g_strdup_printf ("%d-%d", first, last);
-    }
-  if (strlen (g_variant_get_type_string (value)) == 1 && strchr ("ynqiuxt", *g_variant_get_type_string (value)) != NULL)
-    return format_number (name, unit, value);
-  return g_variant_print (value, FALSE);
 }
 
 static char *

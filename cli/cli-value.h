@@ -13,9 +13,6 @@ GVariant *cli_value_parse        (const char    *name,
 char     *cli_value_format       (CliModel      *model,
                                   const char    *name,
                                   GVariant      *value);
-char     *cli_value_format_input (const char    *name,
-                                  const char    *unit,
-                                  GVariant      *value);
 char     *cli_value_read_secret  (CliContext    *context,
                                   const char    *name,
                                   const char    *source,

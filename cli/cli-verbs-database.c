@@ -18,7 +18,7 @@ const CliVerb cli_verbs_database[] = {
     CHANGE | CLI_OPTION_SIGNATURE, NULL,
     N_("Write a value: a string, unless --signature names another D-Bus type."),
     "database set /applications/shop/color blue\ndatabase set /applications/shop/limit 12 --signature=u" },
-  { "database", "delete", "Database.Delete", NULL, { KEY ("KEY") }, CHANGE | CLI_OPTION_RECURSIVE,
+  { "database", "delete", "Database.Delete", NULL, { KEY ("KEY") }, CHANGE | CLI_OPTION_IF_EXISTS | CLI_OPTION_RECURSIVE,
     N_("Delete the key with all below?"),
     N_("Delete a key; with --recursive, all below too."), "database delete /applications/shop --recursive --yes" },
   { "database", "list", NULL, cli_database_run_list, { MAYBE_KEY ("KEY") },
@@ -64,10 +64,10 @@ const CliVerb cli_verbs_event[] = {
 
 const CliVerb cli_verbs_config[] = {
   { "config", "export", NULL, cli_config_run_export,
-    { MAYBE_SELF ("group,resource,node,type,network,fence", "OBJECT") }, 0, NULL,
-    N_("Write the configuration as text, without secrets."), "config export > cluster.conf\nconfig export SQL" },
-  { "config", "diff", NULL, cli_config_run_diff, { FILE_NAME ("FILE") }, 0, NULL,
-    N_("Compare the configuration with a file; exits with 1 when they differ."), "config diff cluster.conf" },
+    { MAYBE_SELF ("group,resource,node,type,network,fence", "OBJECT") }, CLI_OPTION_FORMAT, NULL,
+    N_("Write the configuration as text, without secrets."), "config export > cluster.conf\nconfig export --format=2 > cluster.conf\nconfig export SQL" },
+  { "config", "diff", NULL, cli_config_run_diff, { FILE_NAME ("FILE") }, CLI_OPTION_MERGE, NULL,
+    N_("Show what applying a file would change; exits with 1 if it would change something."), "config diff cluster.conf" },
   { "config", "apply", "Cluster.Import", cli_config_run_apply, { FILE_NAME ("FILE") }, CHANGE | CLI_OPTION_MERGE,
     N_("Make the configuration equal to the file?"),
     N_("Make the configuration equal to a file, in one transaction."), "config apply cluster.conf --plan\nconfig apply cluster.conf --merge --yes" },

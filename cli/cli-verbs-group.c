@@ -12,11 +12,11 @@ const CliVerb cli_verbs_group[] = {
     "group list\ngroup list -o wide\ngroup list -g Name,State" },
   { "group", "show", NULL, cli_show_run, { SELF ("group", "GROUP") }, 0, NULL, N_("Show all properties of a group."),
     "group show SQL\ngroup show SQL -g State" },
-  { "group", "create", "Cluster.CreateGroup", cli_create_run_group, { TEXT ("NAME"), MAYBE_PROPERTIES }, CHANGE | CLI_OPTION_TEMPLATE, NULL,
+  { "group", "create", "Cluster.CreateGroup", cli_create_run_group, { TEXT ("NAME"), MAYBE_PROPERTIES }, CHANGE | CLI_OPTION_IF_NOT_EXISTS | CLI_OPTION_TEMPLATE, NULL,
     N_("Make a group: an empty one, or a whole application by a template. It stays offline."),
     "group create SQL\ngroup create Files Priority=3000 AutoFailback=yes FailbackWindow=22-6\n"
     "group create web --template=web-server --set=address=192.0.2.10 --set=unit=nginx.service" },
-  { "group", "delete", "Group.Delete", NULL, { SELVES ("group", "GROUP") }, CHANGE | CLI_OPTION_DESTROY,
+  { "group", "delete", "Group.Delete", NULL, { SELVES ("group", "GROUP") }, CHANGE | CLI_OPTION_IF_EXISTS | CLI_OPTION_DESTROY,
     N_("Delete %s with all its resources?"),
     N_("Delete groups. A group that has resources is deleted with --destroy only: they go offline and are deleted too."),
     "group delete SQL\ngroup delete SQL --destroy --yes" },

@@ -4,7 +4,7 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [one-node|three-nodes|decision|administrator]... [pacemaker|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [one-node|three-nodes|decision|verbs|administrator]... [pacemaker|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. --record keeps the tables in docs/measured.md; --quick measures less often, and nothing with
@@ -20,11 +20,11 @@ arguments=()
 for argument; do
   case $argument in
     --record) record=(--record "$here/../../docs/measured.md") ;;
-    one-node | three-nodes | decision | administrator) whole+=("$argument") ;;
+    one-node | three-nodes | decision | verbs | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(one-node three-nodes decision administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(one-node three-nodes decision verbs administrator)
 
 figures=$build/bench
 tree=$build/tree
@@ -67,13 +67,22 @@ measure_decision ()
   "$lab" down
 }
 
+# Needs no lab machine. Its table is printed at once; a verb over its limit fails the run at the end.
+verbs_status=0
+measure_verbs ()
+{
+  CLUSTER_BUILD_DIR=$build CLUSTER_SOURCE_DIR=$here/../.. "$here/../cli/on-private-bus.sh" "$here/verbs.py" |
+    tee "$figures/verbs.md" || verbs_status=$?
+}
+
 measure_administrator ()
 {
   /usr/bin/python3 "$here/administrator.py" "$figures/administrator.json" "$build" "${arguments[@]}"
 }
 
-[ "${whole[*]}" = administrator ] || install_tree
+[ "${whole[*]}" = administrator ] || [ "${whole[*]}" = verbs ] || install_tree
 for part in "${whole[@]}"; do
   "measure_$part"
 done
 /usr/bin/python3 "$here/report.py" "$figures" "${record[@]}"
+exit "$verbs_status"

@@ -220,7 +220,7 @@ class Service:
         after = arguments[0].get("after", 0)
         return ([{"id": variant("t", number), "time": variant("t", NOW), "severity": variant("s", "warning"),
                   "kind": variant("s", "resource-failed"), "object": variant("o", path_of("group", f"{1:016x}")),
-                  "name": variant("s", "SQL"), "message": variant("s", "it failed")} for number in ([after + 1] if after else [1, 2])],)
+                  "name": variant("s", "SQL"), "message": variant("s", "it failed")} for number in ([1, 2] if not after else [3] if after == 2 else [])],)
 
     @staticmethod
     def answer_History(arguments):
@@ -267,6 +267,15 @@ class Service:
     def answer_ChangesSince(arguments):
         return ([(214, ["/a", "/b"])],)
 
+    def answer_Find(self, arguments):
+        for key in ("Name", "Id"):
+            for path, interfaces in self.objects.items():
+                for values in interfaces.values():
+                    word = values[key].unpack() if key in values else path.rsplit("/", 1)[1]
+                    if path.startswith(path_of(arguments[0], "")) and word == arguments[1]:
+                        return (path,)
+        raise ValueError("NotFound", f"there is no {arguments[0]} {arguments[1]}")
+
     def answer_GetObjects(self, arguments):
         return (self.managed().get_child_value(0).get_data_as_bytes().get_data(),)
 
@@ -298,7 +307,7 @@ class Service:
         interface = interface.removeprefix("org.cluster.")
         arguments = parameters.unpack()
         options = arguments[-1] if arguments and isinstance(arguments[-1], dict) else {}
-        if method != "GetObjects":  # that comes before everything
+        if method not in ("Find", "GetObjects"):  # these come before everything
             self.log.write(json.dumps({"path": path, "call": f"{interface}.{method}", "arguments": parameters.print_(True)}) + "\n")
         try:
             invocation.return_value(self.answer(path, interface, method, arguments, options))

@@ -9,6 +9,7 @@
 #include "cli-json.h"
 #include "cli-table.h"
 #include "cli-value.h"
+#include "cluster-plain-value.h"
 
 START_TEST (values_are_understood)
 {
@@ -75,7 +76,7 @@ START_TEST (what_is_shown_can_be_written)
     {
       g_autoptr(GVariant) value = g_variant_parse (G_VARIANT_TYPE (cases[i].type), cases[i].value, NULL, NULL, NULL);
       g_autoptr(GVariant) again = NULL;
-      g_autofree char *text = cli_value_format_input (cases[i].name, NULL, value);
+      g_autofree char *text = cluster_plain_value_format (cases[i].name, NULL, value);
 
       again = cli_value_parse (cases[i].name, cases[i].type, NULL, text, NULL);
       ck_assert_msg (again != NULL && g_variant_equal (value, again), "%s: %s", cases[i].value, text);

@@ -413,9 +413,11 @@ class Streams(ClusterCase):
         while not Exits.is_waiting(waiting.pid):
             select.select([], [], [], 0.01)
         self.service.kill()
-        for process in (stream, events, waiting):
+        for process in (stream, waiting):
             _, talk = process.communicate(timeout=LIMIT_S)
             self.assertEqual(process.returncode, 9, talk)
+        self.addClassCleanup(self.end, self.start_service())
+        self.assertEqual(json.loads(events.stdout.readline())["event"]["id"], 3)
 
     def test_watch_needs_a_terminal(self):
         self.check_line("watch", 2)

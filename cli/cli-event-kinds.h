@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cli-context.h"
+
+G_BEGIN_DECLS
+
+gboolean cli_event_kinds_check (CliContext *context, GError **error);
+
+G_END_DECLS

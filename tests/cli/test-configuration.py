@@ -1,0 +1,191 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Configuration files and `config commands`, against the real service."""
+import json
+import os
+import random
+import shlex
+import subprocess
+import unittest
+
+from real_service import ENVIRONMENT, LIMIT_S, SOURCE, ServiceCase
+
+FIXTURE = (SOURCE / "tests/compat/0.2/format-2.conf").read_text()
+EXPORTED = (SOURCE / "tests/compat/0.2/format-2.exported").read_text()
+WEB = "format = 2\n[group web]\n[resource app]\nGroup = web\nType = generic-application\nCommandLine = /bin/true\n"
+
+
+class Format2(ServiceCase):
+    def changed(self, text, options=""):
+        item = json.loads(self.apply(text, f"--json {options}"))["items"][0]
+        self.assertEqual(item["already"], not item["changed"])
+        return item["changed"]
+
+    def test_file_of_release_0_2(self):
+        self.assertTrue(self.changed(FIXTURE))
+        self.assertEqual(self.export(), EXPORTED)
+        self.assertEqual(self.get("fence/ipmi", "DelayMs"), "5000")
+        values = json.loads(self.check("resource show 'web server' --json"))["resource"]["private_properties"]
+        self.assertEqual((values["Environment"], values["StopTimeoutMs"]), (["ACCOUNT=CORP\\anna", "LIST=a,b"], 60500))
+        revision = self.get("group/web", "Revision")
+        for text in (FIXTURE, EXPORTED, self.check("config export")):
+            self.assertFalse(self.changed(text))
+        self.assertEqual(self.get("group/web", "Revision"), revision)
+
+    def test_new_group_can_be_started(self):
+        self.apply(WEB.replace("/bin/true", "/bin/sleep 600"))
+        self.check("group online web")
+        self.check("group offline web")
+
+    def test_default_export_is_format_1(self):
+        self.assertIn("\nformat = 1\n", self.check("config export"))
+        self.check("config export --format=3", 2)
+
+    def test_diff_compares_meaning(self):
+        self.apply(FIXTURE)
+        for text in (FIXTURE, self.check("config export")):
+            saved = "\ufeff# kept in git\r\n" + text.replace("\n", " \r\n")
+            for encoding in ("utf-8", "utf-16-le", "utf-16-be"):
+                self.assertEqual(self.check("config diff -", 0, saved.encode(encoding)), "")
+        self.check("config diff -", 0, FIXTURE.replace("[group web]", "[Group WEB]").encode())
+        difference = self.check("config diff -", 1, FIXTURE.replace("03000", "7").encode())
+        self.assertEqual([line for line in difference.splitlines()[2:] if line[0] in "+-"],
+                         ["-Priority = 3000", "+Priority = 7"])
+        self.assertIn("+CommandLine = /bin/true", self.check("config diff - --merge", 1, WEB.encode()))
+        self.assertIn("Line 3", self.check("config diff -", 2, b"format = 2\n[group x]\nDescription = caf\xe9\n"))
+
+    def test_errors_name_the_line(self):
+        for lines, words in [
+            ("RestartTreshold = 2", "Did you mean “RestartThreshold”?"),
+            ("PendingTimeout = 30", "PendingTimeout=30s"),
+            ("RestartAction = sometimes", "none|restart|failover"),
+            ("commandline = again", "already set in line 6"),
+            ("PossibleOwners = Z", "no node “Z”"),
+            ("DependencyExpression = ap", "Did you mean “app”?"),
+            ("Checkpoints = relative/path", "relative/path"),
+            ("Maintenance = yes", "cannot be set"),
+            ('Description = "C:\\data"', "backslash"),
+            ("just words", "neither"),
+            ("[resource app]", "line 3"),
+            ("[resouce x]", "Did you mean “resource”?"),
+            ("[node Z]", "no node “Z”"),
+            ("[resource x]\nGroup = web", "no Type"),
+            ("[fence x]", "no Agent"),
+        ]:
+            with self.subTest(lines):
+                message = self.apply(WEB + lines, code=2)
+                self.assertIn("Line 7", message)
+                self.assertIn(words, message)
+        self.assertIn("Line 8", self.apply(WEB + "[fence x]\nAgent = /bin/sh", code=2))
+        self.assertEqual(self.export(), self.empty)
+
+    def test_number_without_unit_gets_a_warning(self):
+        self.assertIn("Line 7: PendingTimeout=30000 has no unit", self.apply(WEB + "PendingTimeout = 30000"))
+
+    def test_merge_and_scope(self):
+        self.apply(FIXTURE)
+        self.apply("format = 2\n[group other]\n[group web]\nPriority =\n[resource data]\nParameters.motd = hi\n",
+                   "--merge")
+        merged = EXPORTED.replace("Priority = 3000\n", "").replace('"two\\nlines"', "hi")
+        self.assertEqual(self.export(), merged.replace("[group web]", "[group other]\n\n[group web]"))
+        part = self.check("config export group/other --format=2")
+        self.assertIn("outside of the scope", self.apply(part + "[group web]\n", code=2))
+        self.apply(part + "Priority = 1\n")
+        self.assertEqual(self.export(), merged.replace("[group web]", "[group other]\nPriority = 1\n\n[group web]"))
+        self.assertFalse(self.changed(self.check("config export group/web --format=2")))
+
+    def test_secrets_stay(self):
+        self.check("fence create ipmi --agent=fence_ipmilan ip=192.0.2.11 username=admin password=-", given=b"sesame\n")
+        text = self.export()
+        self.assertNotIn("sesame", text + self.check("config commands"))
+        self.assertFalse(self.changed(text))
+        self.assertFalse(self.changed(text + "password = sesame\n"))
+        self.assertIn("is a secret", self.apply(text + "password =\n", code=2))
+        self.assertIn("password=@FILE", self.check("config commands"))
+
+
+class RoundTrips(ServiceCase):
+    """Random configurations, made by commands, come back from an export and from `config commands`."""
+
+    PIECES = ["a", "B", "é", "日本", " ", " # ", "#", "'", '"', "\\", ",", ";", "=", "[", "]", "$HOME", "&", "|", "-",
+              "(", "."]
+
+    def text(self):
+        return "".join(self.random.choices(self.PIECES, k=self.random.randint(1, 5)))
+
+    def names(self, count):
+        return [f"{self.text().strip()}{number}" for number in range(count)]
+
+    def some(self, **values):
+        return [f"{name}={value}" for name, value in values.items() if self.random.random() < 0.6]
+
+    def do(self, verb, *words):
+        self.check(f"{verb} -- {shlex.join(words)}")
+
+    def duration(self):
+        return f"{self.random.choice([1001, 60500, 3600000, self.random.randint(1000, 86400000)])}ms"
+
+    def make_resources(self, group, names):
+        for number, name in enumerate(names):
+            common = self.some(Description=self.text() + "\n", RestartPeriod=self.duration(), SeparateMonitor="on",
+                               RestartAction=self.random.choice(["none", "restart", "failover"]))
+            environment = json.dumps([f"A={self.text()}", f"B={self.text()}"], ensure_ascii=False)
+            parameters = json.dumps({"z": self.text(), "a": ""}, ensure_ascii=False)
+            kind, private = self.random.choice([
+                ("generic-application",
+                 ["CommandLine=/bin/true", *self.some(Environment=environment, StopTimeout=self.duration())]),
+                ("generic-script", ["ScriptPath=/bin/true", *self.some(Parameters=parameters)]),
+                ("ip-address", [f"Address=192.0.2.{self.random.randint(1, 254)}/24", *self.some(ConflictCheck="no")])])
+            self.do(f"resource create --type={kind} --group={shlex.quote(group)}", name, *common, *private)
+            if number > 0:
+                quoted = [json.dumps(other, ensure_ascii=False) for other in names[:number]]
+                self.do("resource set-dependencies", name, self.random.choice([" & ", " | "]).join(quoted))
+        self.do("resource add-checkpoint", names[0], f"/etc/a, {self.random.random()}.conf")
+
+    def make_configuration(self):
+        devices = ["pdu 1", "pdu'2", "ipmi"]
+        for device in devices:
+            self.do("fence create --agent=fence_apc", device, "ip=192.0.2.1", f"username=u{self.text()}",
+                    *self.some(DelayMs="7s", Action="off", Plugs="A=7", Description=self.text()))
+        self.random.shuffle(devices)
+        self.do("node fence-levels", "A", devices[0], ",".join(devices[1:]))
+        self.do("cluster set", f"Description={self.text()}", *self.some(BackupsKept=3, OnFenced="stop"))
+        self.do("node set --private", "A", f"rack={self.text()}")
+        self.do("type set", "ip-address", f"IsAlivePollInterval={self.duration()}")
+        resources = self.names(6)
+        for number, group in enumerate(self.names(2)):
+            self.do("group create", group, *self.some(Priority=self.random.randint(0, 4999), FailbackWindow="22-6",
+                                                      AntiAffinity=json.dumps([self.text()], ensure_ascii=False)))
+            self.do("group set --private", group, f"k {self.text().replace('=', '')}k={self.text()}")
+            self.do("group owners", group, "A")
+            self.make_resources(group, resources[3 * number:3 * number + 3])
+
+    def describe(self):
+        """What the service shows of the objects, independently of the export."""
+        def strip(value):
+            if isinstance(value, dict):
+                return {key: strip(item) for key, item in value.items()
+                        if key not in ("id", "revision", "owner_node", "monitor_process")}
+            return sorted((strip(item) for item in value), key=repr) if isinstance(value, list) else value
+        return [strip(json.loads(self.check(f"{noun} list --json"))["items"]) for noun in ("resource", "fence")]
+
+    def test_round_trips(self):
+        first = int(os.environ.get("CLUSTER_TEST_SEED", "1"))
+        for seed in range(first, first + 3):
+            with self.subTest(seed=seed):
+                self.random = random.Random(seed)
+                self.apply(self.empty)
+                self.make_configuration()
+                text, commands, shown = self.export(), self.check("config commands"), self.describe()
+                self.assertEqual(self.check("config diff -", 0, text.encode()), "")
+                self.apply(self.empty)
+                self.apply(text)
+                self.assertEqual((self.export(), self.describe()), (text, shown))
+                self.apply(self.empty)
+                subprocess.run(["sh", "-ec", commands], env=ENVIRONMENT, stdout=subprocess.DEVNULL, timeout=LIMIT_S,
+                               check=True)
+                self.assertEqual((self.export(), self.describe()), (text, shown))
+
+
+if __name__ == "__main__":
+    unittest.main()
