@@ -6,6 +6,7 @@
 
 #include "cli-change.h"
 #include "cli-contract.h"
+#include "cli-hints.h"
 #include "cli-json.h"
 #include "cli-settings.h"
 #include "cli-value.h"
@@ -196,54 +197,6 @@ is_agent_delay (const CliKind *kind,
   return g_str_equal (kind->noun, "fence") && g_str_equal (written, "delay") && strpbrk (text, "0123456789") != NULL && text[strspn (text, "0123456789. ")] == '\0';
 }
 
-/* Refuses, or warns about, a number of milliseconds that was probably meant as seconds. */
-static gboolean
-check_unit (CliContext  *context,
-            const char  *name,
-            const char  *written,
-            const char  *text,
-            GError     **error)
-{
-  g_autofree char *warning = NULL;
-
-  if (!cluster_plain_value_check_unit (name, written, text, &warning, error))
-    return cli_exit_make_usage_error (error);
-  if (warning != NULL)
-    cli_context_warn (context, warning);
-  return TRUE;
-}
-
-static void
-suggest_property (const CliKind    *kind,
-                  const CliObject  *object,
-                  const CliObject  *type,
-                  const char       *written,
-                  GError          **error)
-{
-  GDBusPropertyInfo **properties = cli_contract_get_interface (kind)->properties;
-  g_autoptr(GVariant) settings = object != NULL ? cli_object_get (object, "Settings") : NULL;
-  g_autoptr(GVariant) declared = type != NULL ? cli_object_get (type, "Properties") : NULL;
-  ClusterSuggestion suggestion = { written };
-  const char *name;
-
-  for (guint i = 0; properties[i] != NULL; i++)
-    if (cli_contract_is_settable (properties[i]))
-      cluster_suggestion_consider (&suggestion, properties[i]->name);
-  for (gsize i = 0; settings != NULL && i < g_variant_n_children (settings); i++)
-    {
-      g_variant_get_child (settings, i, "{&sv}", &name, NULL);
-      cluster_suggestion_consider (&suggestion, g_intern_string (name));
-    }
-  for (gsize i = 0; declared != NULL && i < g_variant_n_children (declared); i++)
-    {
-      g_autoptr(GVariant) row = g_variant_get_child_value (declared, i);
-
-      if (g_variant_lookup (row, "name", "&s", &name))
-        cluster_suggestion_consider (&suggestion, g_intern_string (name));
-    }
-  cluster_suggestion_add_to_error (&suggestion, error);
-}
-
 static gboolean
 reads_secret_itself (const CliKind   *kind,
                      const CliObject *type,
@@ -308,9 +261,9 @@ take_word (CliSettings      *self,
       return take_common (self, name, signature, seconds, error);
     }
   if (signature != NULL)
-    return check_unit (context, name, written, equals + 1, error) && take_common (self, name, signature, equals + 1, error);
+    return cli_hints_check_unit (context, name, written, equals + 1, error) && take_common (self, name, signature, equals + 1, error);
   if (declared != NULL && g_variant_lookup (declared, "name", "s", &name))
-    return check_unit (context, name, written, equals + 1, error) && take_declared (self, context, declared, equals + 1, error);
+    return cli_hints_check_unit (context, name, written, equals + 1, error) && take_declared (self, context, declared, equals + 1, error);
   if (g_str_equal (kind->noun, "fence"))
     return take_parameter (self, context, written, equals + 1, error);
   if (context->options->private)
@@ -323,7 +276,7 @@ take_word (CliSettings      *self,
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
                  _("a %s has no property “%s”; “cluster help %s set” lists them, --private sets a private one"),
                  kind->noun, written, kind->noun);
-  suggest_property (kind, object, type, written, error);
+  cli_hints_suggest_property (kind, object, type, written, error);
   return FALSE;
 }
 

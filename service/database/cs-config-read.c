@@ -6,6 +6,7 @@
 
 #include "cs-config-read.h"
 #include "cs-config-values.h"
+#include "cs-secret.h"
 
 /* Compares a file in format 2 with the configuration in force, and makes the transaction that applies it. */
 
@@ -95,6 +96,7 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   const CsConfigReference *reference = cs_config_find_reference (object->kind->kind, path);
   g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, path);
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
+  g_autoptr(GVariant) meant = NULL;
   gboolean is_empty;
 
   if (!cs_tree_key_check (key, error))
@@ -110,9 +112,10 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
     return cs_config_syntax_refuse (
       error, _("%s is a secret, which an empty value does not delete. Remove the line to keep it"),
                 strrchr (key, '/') + 1);
+  meant = is_empty ? NULL : cs_secret_unmask (wanted->value, g_str_has_prefix (path, "private/") ? stored : NULL);
   if (is_empty)
     reset (self, key, wanted->spec);
-  else if (stored == NULL || !is_equivalent (stored, wanted->value, reference != NULL && reference->is_set))
+  else if (stored == NULL || !is_equivalent (stored, meant, reference != NULL && reference->is_set))
     {
       if (wanted->spec != NULL && !cs_property_check (wanted->spec, wanted->value, error))
         return FALSE;

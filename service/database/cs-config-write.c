@@ -6,6 +6,7 @@
 #include "cluster-plain-value.h"
 #include "cs-config-syntax.h"
 #include "cs-config-write.h"
+#include "cs-secret.h"
 
 typedef struct
 {
@@ -157,11 +158,12 @@ write_private (const char *key, GVariant *value, guint64 revision, gpointer user
   const char *name = strrchr (key, '/') + 1;
   const ClusterPropertySpec *common = cs_model_get_table (self->source->model, self->kind->kind)->specs;
   const ClusterPropertySpec *spec = cs_config_find_spec (self->specs, name);
+  g_autoptr(GVariant) shown = cs_secret_show (self->source->tree, key, value, FALSE);
   g_autofree char *plain = NULL;
 
   if (spec != NULL && (!g_str_equal (spec->name, name) || !g_variant_is_of_type (value, G_VARIANT_TYPE (spec->type))))
     spec = NULL;
-  if (!self->source->exported (key, self->source->user_data))
+  if (shown == NULL || !self->source->exported (key, self->source->user_data))
     {
       g_string_append (self->text, "# ");
       cs_config_syntax_append_value (self->text, name);
@@ -171,14 +173,14 @@ write_private (const char *key, GVariant *value, guint64 revision, gpointer user
     return TRUE;
   else if (spec != NULL && cs_config_syntax_is_word (name) && cs_config_find_spec (common, name) == NULL
            && g_ascii_strcasecmp (name, "private") != 0)
-    write_property (self->text, self->specs, spec, value);
+    write_property (self->text, self->specs, spec, shown);
   else
     {
       g_string_append (self->text, "private");
       cs_config_syntax_append_member (self->text, name);
       if (spec == NULL && !g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
         g_string_append_printf (self->text, ":%s", g_variant_get_type_string (value));
-      plain = cluster_plain_value_format (name, spec != NULL ? spec->unit : NULL, value);
+      plain = cluster_plain_value_format (name, spec != NULL ? spec->unit : NULL, shown);
       end_line (self->text, plain);
     }
   return TRUE;

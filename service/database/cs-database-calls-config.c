@@ -11,6 +11,7 @@
 #include "cs-database-calls-private.h"
 #include "cs-key.h"
 #include "cs-runtime.h"
+#include "cs-secret.h"
 
 /* Chooses between the formats of configuration files for Export and Import. */
 
@@ -24,10 +25,15 @@ typedef struct
 } Proposal;
 
 static CsTransaction *
-read_format_2 (CsDatabaseCalls *self, CsRequest *request, const char *text, gboolean is_merge, GError **error)
+read_format_2 (CsDatabaseCalls *self,
+               CsTree *tree,
+               CsRequest *request,
+               const char *text,
+               gboolean is_merge,
+               GError **error)
 {
   g_autoptr(GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
-  CsConfigSource source = { self->model, cs_database_get_tree (self->database), cs_database_calls_is_exported, self };
+  CsConfigSource source = { self->model, tree, cs_database_calls_is_exported, self };
   CsConfigImport import = { is_merge, request->new_id != NULL ? request->new_id : "", NULL, warnings };
   CsTransaction *change;
 
@@ -45,12 +51,10 @@ read_format_2 (CsDatabaseCalls *self, CsRequest *request, const char *text, gboo
   return change;
 }
 
-/* Returns the transaction that applies a file of either format, and notes the lines of its keys in @request. */
-CsTransaction *
-cs_database_calls_read_text (CsDatabaseCalls *self, CsRequest *request, const char *written, GError **error)
+static CsTransaction *
+read_text (CsDatabaseCalls *self, CsTree *tree, CsRequest *request, const char *written, GError **error)
 {
   g_autofree char *text = cluster_text_decode (written, strlen (written), error);
-  CsTree *tree = cs_database_get_tree (self->database);
   gboolean is_merge = FALSE;
   CsTransaction *change;
 
@@ -66,7 +70,7 @@ cs_database_calls_read_text (CsDatabaseCalls *self, CsRequest *request, const ch
       return NULL;
     }
   if (cluster_text_get_format (text) == 2 && self->model != NULL)
-    change = read_format_2 (self, request, text, is_merge, error);
+    change = read_format_2 (self, tree, request, text, is_merge, error);
   else
     change =
       cs_text_import (tree, self->model, text, is_merge, cs_database_calls_is_exported, self, &request->lines, error);
@@ -102,15 +106,47 @@ write_text (const CsConfigSource *source, guint format, const char *scope)
                      : cs_text_export (source->tree, scope, source->exported, source->user_data);
 }
 
-static char *
-write_proposal (CsDatabaseCalls *self, CsTransaction *change, guint format, const char *scope)
+static gboolean
+copy_masked (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
-  g_autoptr(CsTree) after = cs_tree_copy (cs_database_get_tree (self->database));
-  Proposal proposal = { self, after };
-  CsConfigSource source = { self->model, after, is_proposal_exported, &proposal };
+  Proposal *proposal = user_data;
+  g_autoptr(GVariant) shown = cs_secret_show (cs_database_get_tree (proposal->calls->database), key, value, FALSE);
 
-  cs_applied_free (cs_transaction_apply (change, after, 0, 0));
+  if (shown == NULL || !cs_database_calls_is_visible (proposal->calls, key))
+    cs_tree_set (proposal->tree, key, g_variant_new_string (CS_SECRET_PLACEHOLDER), revision);
+  else
+    cs_tree_set (proposal->tree, key, shown, revision);
+  return TRUE;
+}
+
+/* The caller may only view, and the file could remove the marks of secrets. So it is applied to a copy that has no
+ * secrets. */
+static char *
+write_proposal (CsDatabaseCalls *self,
+                CsRequest *request,
+                const char *text,
+                guint format,
+                const char *scope,
+                GError **error)
+{
+  g_autoptr(CsTree) copy = cs_tree_new ();
+  Proposal proposal = { self, copy };
+  CsConfigSource source = { self->model, copy, is_proposal_exported, &proposal };
+  g_autoptr(CsTransaction) change = NULL;
+
+  cs_tree_visit (cs_database_get_tree (self->database), "", copy_masked, &proposal);
+  change = read_text (self, copy, request, text, error);
+  if (change == NULL)
+    return NULL;
+  cs_applied_free (cs_transaction_apply (change, copy, 0, 0));
   return write_text (&source, format, scope);
+}
+
+/* Returns the transaction that applies a file of either format, and notes the lines of its keys in @request. */
+CsTransaction *
+cs_database_calls_read_text (CsDatabaseCalls *self, CsRequest *request, const char *written, GError **error)
+{
+  return read_text (self, cs_database_get_tree (self->database), request, written, error);
 }
 
 /* Returns the export that the options `format` and `proposed` of @request ask for. @scope: (nullable): the key of one
@@ -119,7 +155,6 @@ char *
 cs_database_calls_write_text (CsDatabaseCalls *self, CsRequest *request, const char *scope, GError **error)
 {
   CsConfigSource source = { self->model, cs_database_get_tree (self->database), cs_database_calls_is_exported, self };
-  g_autoptr(CsTransaction) change = NULL;
   const char *proposed = NULL;
   guint format = 1;
 
@@ -131,6 +166,5 @@ cs_database_calls_write_text (CsDatabaseCalls *self, CsRequest *request, const c
     }
   if (!g_variant_lookup (request->options, "proposed", "&s", &proposed))
     return write_text (&source, format, scope);
-  change = cs_database_calls_read_text (self, request, proposed, error);
-  return change != NULL ? write_proposal (self, change, format, scope) : NULL;
+  return write_proposal (self, request, proposed, format, scope, error);
 }

@@ -103,6 +103,19 @@ class Format2(ServiceCase):
         self.assertIn("is a secret", self.apply(text + "password =\n", code=2))
         self.assertIn("password=@FILE", self.check("config commands"))
 
+    def test_masked_secrets_stay(self):
+        text = WEB + "SecretProperties = StopCommand\nStopCommand = /bin/true sesame\n"
+        text += "Environment = DB_PASSWORD=sesame\n"
+        self.apply(text)
+        self.assertIn("Environment = DB_PASSWORD=(secret)", self.export())
+        for export in (self.export(), self.check("config export")):
+            self.assertNotIn("sesame", export)
+            self.assertFalse(self.changed(export))
+            self.check("config diff -", 0, export.encode())
+        self.assertFalse(self.changed(text))
+        unmarked = self.check("config diff - --merge", 1, b"format = 2\n[resource app]\nSecretProperties =\n")
+        self.assertNotIn("sesame", unmarked + self.check("config commands"))
+
 
 class RoundTrips(ServiceCase):
     """Random configurations, made by commands, come back from an export and from `config commands`."""
