@@ -21,6 +21,7 @@ typedef struct
 gboolean cs_gate_check_references (CsGate *gate, const char *key, const CsKey *parts, GVariant *value);
 gboolean cs_gate_check_deletion (CsGate *gate, const char *key, const CsKey *parts);
 gboolean cs_gate_keep_secrets (CsGate *gate, CsTransaction *change);
+void cs_gate_remember_marks (CsGate *gate, CsTransaction *change);
 gboolean cs_gate_authorize (CsGate *gate);
 
 gboolean cs_calls_check_agent (const char *agent, GError **error);

@@ -63,7 +63,7 @@ remember_marks (CsTree *tree, CsTransaction *change, const CsChange *one, const 
     cs_transaction_set (change, key, g_variant_new_strv ((const char *const *) names->pdata, names->len));
 }
 
-/* Puts the stored secrets in place of placeholders, and records new marks. */
+/* Puts the stored secrets in place of placeholders. */
 gboolean
 cs_gate_keep_secrets (CsGate *gate, CsTransaction *change)
 {
@@ -78,8 +78,6 @@ cs_gate_keep_secrets (CsGate *gate, CsTransaction *change)
 
       if (one->kind != CS_CHANGE_SET || !cs_key_parse (one->key, &parts))
         continue;
-      if (cs_key_is (&parts, parts.kind, CS_SECRET_MARKS))
-        remember_marks (tree, change, one, &parts);
       stored = is_user_input && parts.is_private ? cs_tree_lookup (tree, one->key, NULL) : NULL;
       if (stored == NULL)
         continue;
@@ -92,4 +90,19 @@ cs_gate_keep_secrets (CsGate *gate, CsTransaction *change)
         g_ptr_array_remove_index (change->changes, i);
     }
   return TRUE;
+}
+
+/* Records new marks. This comes after the checks, because a file may not write the key that holds them. */
+void
+cs_gate_remember_marks (CsGate *gate, CsTransaction *change)
+{
+  for (guint i = change->changes->len; i-- > 0;)
+    {
+      CsChange *one = change->changes->pdata[i];
+      CsKey parts;
+
+      if (one->kind == CS_CHANGE_SET && cs_key_parse (one->key, &parts)
+          && cs_key_is (&parts, parts.kind, CS_SECRET_MARKS))
+        remember_marks (cs_model_get_tree (gate->engine->model), change, one, &parts);
+    }
 }
