@@ -122,7 +122,11 @@ state_cb (const char *path,
     {
       const ServiceMember *member = vital->pdata[i];
 
-      if (g_strcmp0 (member->path, path) == 0)
+      if (g_strcmp0 (member->path, path) != 0)
+        continue;
+      if (g_str_equal (state, "exited"))
+        cluster_resource_suspect (resource, _("the processes of '%s' have ended"), member->name);
+      else
         cluster_resource_signal_failure (resource, _("'%s' is %s; 'journalctl -u %s' has what it printed"), member->name, state, member->name);
     }
   return G_SOURCE_CONTINUE;
@@ -154,15 +158,19 @@ check_units (GPtrArray  *units,
     {
       const ServiceMember *member = units->pdata[i];
       g_autofree char *state = NULL, *text = NULL;
+      GError *problem = NULL;
 
-      if (service_unit_is_active (member->path, &state, error))
-        continue;
-      if (state != NULL)
+      if (!service_unit_is_active (member->path, &state, &problem))
+        text = state != NULL ? g_strdup_printf (_("is %s"), state) : NULL;
+      else if (service_member_has_lost_daemon (member, &problem))
+        text = g_strdup (_("is active, but its daemon has ended"));
+      if (text != NULL)
+        service_unit_set_inactive_error (&problem, member->name, member->path, text);
+      if (problem != NULL)
         {
-          text = g_strdup_printf (_("is %s"), state);
-          service_unit_set_inactive_error (error, member->name, member->path, text);
+          g_propagate_error (error, problem);
+          return FALSE;
         }
-      return FALSE;
     }
   return TRUE;
 }

@@ -105,10 +105,11 @@ tell (ServiceWatch *watch,
       const char   *path,
       const char   *state)
 {
-  if (watch->source->path != NULL) /* the first failure is the cause of the others */
+  if (watch->source->path != NULL && !g_str_equal (watch->source->state, "exited")) /* the first failure is the cause of the others */
     return;
   g_free (watch->source->state);
   watch->source->state = g_strdup (state);
+  g_free (watch->source->path);
   watch->source->path = g_strdup (path);
   if (path == NULL)
     g_source_set_ready_time ((GSource *) watch->source, 0);
@@ -151,6 +152,8 @@ take_properties (Bus        *bus,
   if (!g_str_equal (interface, UNIT) || !g_variant_lookup (properties, "ActiveState", "&s", &state))
     return;
   if (!service_bus_is_active_state (state))
+    tell_all (bus, path, state);
+  else if (g_variant_lookup (properties, "SubState", "&s", &state) && g_str_equal (state, "exited"))
     tell_all (bus, path, state);
 }
 
@@ -463,7 +466,7 @@ service_watch_new (const char *const *paths)
  * service_watch_get_source:
  * @watch: a watch
  *
- * Returns: (transfer none): a source, not attached, whose callback is a #ServiceWatchFunc; it is told which unit is not active any more, or a
+ * Returns: (transfer none): a source, not attached, whose callback is a #ServiceWatchFunc; it is told which unit is not active or has `exited`, or a
  *   %NULL path when something may have been missed; nothing while the machine goes down
  */
 GSource *

@@ -66,6 +66,14 @@ read_description (const char *path)
   return g_key_file_get_string (file, "Unit", "Description", NULL);
 }
 
+static gboolean
+is_system_target (const char *path)
+{
+  g_autofree char *text = NULL;
+
+  return g_str_has_suffix (path, ".target") && g_file_get_contents (path, &text, NULL, NULL) && strstr (text, "man:systemd.special(7)") != NULL;
+}
+
 static void
 add_service (GVariantBuilder *choices,
              GHashTable      *units,
@@ -106,7 +114,7 @@ list_services (GVariant **output,
     {
       g_autofree char *name = g_path_get_basename (path);
 
-      if (service_unit_has_supported_type (name) && strstr (name, "@.") == NULL && !g_str_equal (state, "masked"))
+      if (service_unit_has_supported_type (name) && strstr (name, "@.") == NULL && !g_str_equal (state, "masked") && !is_system_target (path))
         add_service (&choices, units, path, name, state);
     }
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'choices': <%*>}", g_variant_builder_end (&choices)));

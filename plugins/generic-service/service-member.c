@@ -155,6 +155,28 @@ service_member_stands_for_others (const ServiceMember *member, GError **error)
 }
 
 /**
+ * service_member_has_lost_daemon:
+ * @member: a unit as it was when it came online
+ * @error: as service_bus_call()
+ *
+ * A forking service with RemainAfterExit=yes, as every unit made from an init script is, stays active when its daemon dies.
+ *
+ * Returns: whether it is such a service, and its daemon ran then and has ended since
+ */
+gboolean
+service_member_has_lost_daemon (const ServiceMember *member, GError **error)
+{
+  g_autofree char *state = NULL;
+  g_autoptr(GVariant) type = NULL;
+
+  if (g_str_equal (service_member_get_string (member, "SubState"), "running"))
+    state = service_unit_get_property (member->path, NULL, "SubState", error);
+  if (g_strcmp0 (state, "exited") == 0)
+    type = service_unit_get_own (member->name, member->path, "Type", "s", error);
+  return type != NULL && g_str_equal (g_variant_get_string (type, NULL), "forking");
+}
+
+/**
  * service_member_has_processes:
  * @member: a unit
  * @error: set if systemd does not answer

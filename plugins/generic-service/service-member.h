@@ -40,6 +40,7 @@ gboolean service_member_is_active (const ServiceMember *member);
 gboolean service_member_is_running (const ServiceMember *member);
 gboolean service_member_is_system_target (const ServiceMember *member);
 gboolean service_member_stands_for_others (const ServiceMember *member, GError **error);
+gboolean service_member_has_lost_daemon (const ServiceMember *member, GError **error);
 gboolean service_member_has_processes (const ServiceMember *member, GError **error);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ServiceMember, service_member_unref)

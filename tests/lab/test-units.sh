@@ -33,13 +33,13 @@ offline_stops ()
   done
 }
 
-# restarts_after_kill RESOURCE UNIT
+# restarts_after_kill RESOURCE UNIT [SIGNAL]
 restarts_after_kill ()
 {
   local before
 
   before=$(process_of_service n1 "$2")
-  on n1 systemctl kill --signal=KILL "$2"
+  on n1 systemctl kill --signal="${3:-KILL}" "$2"
   within 60 is_another_process n1 "$2" "$before"
   within 60 is_online "$1"
 }
@@ -59,8 +59,9 @@ unit common.service '[Service]' "$idle"
 ln -s ../common.service "$tree/etc/systemd/system/multi-user.target.wants/"
 unit broken.target '[Unit]' Wants=broken.service
 unit broken.service '[Service]' Type=exec ExecStart=/nowhere
-unit web.socket '[Socket]' ListenStream=/run/web.socket
+unit web.socket '[Socket]' ListenStream=/run/web.socket '[Install]' WantedBy=sockets.target
 unit web.service '[Service]' KillMode=process "ExecStart=/bin/sh -c 'sleep 471200 & exec sleep infinity'"
+unit legacy.service '[Service]' Type=forking RemainAfterExit=yes "ExecStart=/bin/sh -c 'sleep infinity &'"
 unit job.timer '[Timer]' OnActiveSec=0 AccuracySec=1us
 unit job.service '[Service]' "$idle"
 unit inbox.path '[Path]' PathExists=/run
@@ -102,12 +103,18 @@ is_active common.service || wrong "a unit that the machine needs was stopped"
 offline_stops db db.service db@main.service
 
 step "offline stops the socket that would start the service again, and the processes that KillMode=process leaves"
-on n1 systemctl start web.socket
+on n1 systemctl enable --now web.socket
+[[ $(on n1 cluster type control generic-service check ServiceName=web) == *"disable --now web.socket"* ]] || wrong "check does not name the enabled socket"
 resource web web
 on n1 cluster online web
 within 60 has_process '^sleep 471200'
 offline_stops web web.service web.socket
 ! has_process '^sleep 471200' || wrong "a process is left"
+
+step "a daemon that ends is restarted although its unit stays active"
+resource legacy legacy
+on n1 cluster online legacy
+restarts_after_kill legacy legacy.service TERM
 
 step "timer and path units take the services that they have started with them"
 for name in job.timer inbox.path; do
