@@ -159,7 +159,8 @@ service_member_stands_for_others (const ServiceMember *member, GError **error)
  * @member: a unit as it was when it came online
  * @error: as service_bus_call()
  *
- * A forking service with RemainAfterExit=yes, as every unit made from an init script is, stays active when its daemon dies.
+ * A forking service with RemainAfterExit=yes, as every unit made from an init script is, stays active when its daemon
+ * dies.
  *
  * Returns: whether it is such a service, and its daemon ran then and has ended since
  */

@@ -33,6 +33,33 @@ static const struct
   { "release", "release" },
 };
 
+static gboolean
+is_ended_by_sigterm (gpointer data)
+{
+  kill (GPOINTER_TO_INT (data), SIGTERM);
+  return !monitor_fixture_is_process (GPOINTER_TO_UINT (data));
+}
+
+/* As at the end of a shutdown */
+START_TEST (sigterm_ends_only_an_idle_monitor_without_a_service)
+{
+  g_autoptr(CsReport) online = NULL;
+  guint monitor;
+
+  monitor_fixture_start (fixture);
+  monitor_fixture_run (fixture, ID_A, "", "exec sleep 1000", NULL);
+  online = monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_ONLINE);
+  monitor = online->process;
+  ck_assert_uint_gt (monitor, 1);
+  kill ((pid_t) monitor, SIGTERM);
+  monitor_fixture_give (fixture, CS_ORDER_OFFLINE, ID_A, NULL);
+  cs_report_free (monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_OFFLINE));
+  ck_assert (monitor_fixture_is_process (monitor));
+  monitor_fixture_drop_pool (fixture);
+  monitor_fixture_wait (is_ended_by_sigterm, GUINT_TO_POINTER (monitor), "the end of the monitor");
+}
+END_TEST
+
 START_TEST (an_answer_that_dbus_cannot_carry)
 {
   g_autoptr(GError) error = NULL;
@@ -111,6 +138,7 @@ main (void)
   tcase_set_timeout (tcase, 60);
   tcase_add_checked_fixture (tcase, setup, teardown);
   tcase_add_test (tcase, an_answer_that_dbus_cannot_carry);
+  tcase_add_test (tcase, sigterm_ends_only_an_idle_monitor_without_a_service);
   tcase_add_loop_test (tcase, a_control_of_a_resource_that_is_online, 0, 2 * G_N_ELEMENTS (asked));
   tcase_add_loop_test (tcase, an_end_that_goes_wrong, 0, G_N_ELEMENTS (ends));
   suite_add_tcase (suite, tcase);

@@ -74,29 +74,6 @@ START_TEST (resources_outlive_the_service)
 }
 END_TEST
 
-static gboolean
-is_ended_by_sigterm (gpointer data)
-{
-  kill (GPOINTER_TO_INT (data), SIGTERM);
-  return !monitor_fixture_is_process (GPOINTER_TO_UINT (data));
-}
-
-/* As at the end of a shutdown */
-START_TEST (sigterm_ends_only_an_idle_monitor_without_a_service)
-{
-  guint monitor;
-
-  monitor_fixture_start (fixture);
-  monitor = start_application (ID_A);
-  kill ((pid_t) monitor, SIGTERM);
-  monitor_fixture_give (fixture, CS_ORDER_OFFLINE, ID_A, NULL);
-  cs_report_free (monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_OFFLINE));
-  ck_assert (monitor_fixture_is_process (monitor));
-  monitor_fixture_drop_pool (fixture);
-  monitor_fixture_wait (is_ended_by_sigterm, GUINT_TO_POINTER (monitor), "the end of the monitor");
-}
-END_TEST
-
 START_TEST (an_application_that_died_meanwhile)
 {
   g_autoptr(CsReport) report = NULL;
@@ -484,7 +461,6 @@ main (void)
   tcase_add_checked_fixture (tcase, setup, teardown);
   tcase_add_test (tcase, resources_outlive_the_service);
   tcase_add_test (tcase, an_application_that_died_meanwhile);
-  tcase_add_test (tcase, sigterm_ends_only_an_idle_monitor_without_a_service);
   tcase_add_loop_test (tcase, the_lease_ends_while_the_service_is_away, 0, 2); /* it is over; it ends soon */
   tcase_add_test (tcase, resources_run_on_as_long_as_they_may);
   tcase_add_test (tcase, a_resource_that_does_not_end_with_the_lease);
