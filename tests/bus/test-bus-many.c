@@ -114,11 +114,12 @@ START_TEST (a_read_does_not_wait_for_all_signals)
 {
   g_autoptr(GPtrArray) resources = NULL;
   Watch watch = { 0 };
+  guint subscription;
 
   make_many ();
   bus_fixture_settle (fixture);
-  g_dbus_connection_signal_subscribe (fixture->client, NULL, "org.freedesktop.DBus.Properties", "PropertiesChanged", NULL,
-                                      "org.cluster.Resource", G_DBUS_SIGNAL_FLAGS_NONE, changed_cb, &watch, NULL);
+  subscription = g_dbus_connection_signal_subscribe (fixture->client, NULL, "org.freedesktop.DBus.Properties", "PropertiesChanged", NULL,
+                                                     "org.cluster.Resource", G_DBUS_SIGNAL_FLAGS_NONE, changed_cb, &watch, NULL);
   bus_fixture_settle (fixture);
   resources = cs_model_list (fixture->model, CS_OBJECT_RESOURCE);
   for (guint i = 0; i < resources->len; i++)
@@ -131,6 +132,7 @@ START_TEST (a_read_does_not_wait_for_all_signals)
   g_dbus_connection_call (fixture->client, g_dbus_connection_get_unique_name (fixture->service), GROUP_PATH,
                           "org.freedesktop.DBus.Peer", "Ping", NULL, NULL, G_DBUS_CALL_FLAGS_NONE, -1, NULL, answered_cb, &watch);
   ck_assert (bus_fixture_wait (all_are_told, &watch));
+  g_dbus_connection_signal_unsubscribe (fixture->client, subscription);
   ck_assert_uint_lt (watch.n_before_answer, N_RESOURCES);
 }
 END_TEST
