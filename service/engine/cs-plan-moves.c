@@ -116,8 +116,6 @@ answer_failure (CsPlan        *plan,
 {
   CsResource *barred;
 
-  if (!cs_plan_concerns (plan, group))
-    return;
   for (guint i = 0; i < group->resources->len; i++)
     if (exceeds_threshold (plan, group->resources->pdata[i]) && fail_over (plan, placement, group->resources->pdata[i], FALSE, change))
       return;

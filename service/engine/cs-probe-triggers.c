@@ -138,12 +138,14 @@ note_event (CsEngine *self, GVariant *event)
   CsObjectKind object_kind;
   CsResource *resource;
 
-  if (!g_variant_lookup (event, "kind", "&s", &kind) || !g_str_equal (kind, CS_PROBE_REQUESTED)
+  if (!g_variant_lookup (event, "kind", "&s", &kind)
+      || (!g_str_equal (kind, CS_PROBE_REQUESTED) && !g_str_equal (kind, CS_RETRY_EVENT))
       || !g_variant_lookup (event, "object", "&o", &object) || !cs_path_parse (object, &object_kind, &id))
     return;
   resource = object_kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, id) : NULL;
+  /* A stray copy can be the reason why every start fails. The retry does not wait for the answers. */
   if (resource != NULL)
-    probe_everywhere (self, resource, TRUE);
+    probe_everywhere (self, resource, g_str_equal (kind, CS_PROBE_REQUESTED));
 }
 
 /* A log entry was applied. */

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-engine-private.h"
+#include "cs-event.h"
 #include "cs-placement.h"
 #include "cs-retry.h"
 
@@ -151,6 +152,9 @@ cs_retry_now (CsEngine *self, CsResource *resource)
     run->retry.prefers_failover && !cs_ownership_is_moving (group) && !cs_engine_group_run (group)->is_change_asked;
   cause = g_steal_pointer (&run->retry.cause);
   cs_retry_cancel (self, resource);
+  if (!cs_group_is_held (group))
+    cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, CS_RETRY_EVENT, resource->path,
+                                          cs_resource_get_name (resource), NULL, NULL, _("is being retried")));
   run->is_barred = FALSE;
   run->is_failing_over = fails_over && cs_failover_begin (self, resource, cause, TRUE);
   cs_engine_group_run (group)->round_us = cs_agreed_time_get (self);

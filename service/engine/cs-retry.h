@@ -5,6 +5,9 @@
 
 G_BEGIN_DECLS
 
+/* The kind of the event that records a retry. */
+#define CS_RETRY_EVENT "retry"
+
 /**
  * CsRetry:
  * @cause: (nullable): why restarts were given up, for people

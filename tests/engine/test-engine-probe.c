@@ -301,6 +301,23 @@ START_TEST (shared_and_ignored_copies_are_left_alone)
 }
 END_TEST
 
+/* As with a stray address, which makes the start fail on every node. */
+START_TEST (a_retry_finds_a_copy_that_is_in_the_way)
+{
+  begin ();
+  ask ("group:web", "Online", 15000);
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  team_stray (team, 3, "web-0", CS_PROBE_RUNNING);
+  team_set ("resource:web-0", "{'RestartAction': <'restart'>}");
+  team_break (1, "web-0");
+  team_fail (team, 1, "web-0");
+  team_run (team, 4000);
+  ck_assert (team_has_stray (team, 2, "web-0"));
+  team_run (team, 5000);
+  ck_assert (!team_has_stray (team, 2, "web-0") && !team_has_stray (team, 3, "web-0"));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -314,6 +331,7 @@ main (void)
     a_rebooted_owner_stops_its_copy_before_the_group_starts,
     a_request_reports_every_node,
     a_failover_neither_probes_nor_waits,
+    a_retry_finds_a_copy_that_is_in_the_way,
     a_node_that_keeps_joining_does_not_block_a_failover,
     many_resources_are_probed_once_on_each_node,
     a_silent_node_delays_the_first_start_and_is_heard_later,

@@ -81,9 +81,10 @@ START_TEST (a_group_that_fails_everywhere_backs_off)
   guint before;
 
   begin (3);
-  fail_everywhere (12 * 60 * MINUTE_MS);
+  team_set ("resource:web-0", "{'RetryPeriodOnFailureMs': <uint32 60000>}");
+  fail_everywhere (10 * MINUTE_MS);
   before = count_starts ();
-  team_run (team, 60 * MINUTE_MS + 1000);
+  team_run (team, MINUTE_MS + 500);
   ck_assert_uint_eq (count_starts (), before + 3);
 }
 END_TEST
@@ -120,7 +121,7 @@ START_TEST (a_link_on_any_node_triggers_a_retry)
   for (guint healthy = 1; healthy <= 3; healthy++)
     {
       begin (3);
-      fail_everywhere (30 * MINUTE_MS);
+      fail_everywhere (9 * MINUTE_MS);
       repair (healthy);
       team_run (team, 2000);
       ck_assert_runs_on ("web-0", "");
@@ -136,7 +137,7 @@ START_TEST (a_link_that_works_only_later_is_not_missed)
   guint owner;
 
   begin (2);
-  owner = fail_everywhere (30 * MINUTE_MS);
+  owner = fail_everywhere (9 * MINUTE_MS);
   gain_link (owner);
   team_run (team, 2000);
   repair (owner);
@@ -165,7 +166,7 @@ START_TEST (a_new_possible_owner_gets_the_group)
 {
   begin (3);
   ck_assert_fine (team_do (team, 1, "node:n3", "Pause", NULL, NULL));
-  fail_everywhere (30 * MINUTE_MS);
+  fail_everywhere (9 * MINUTE_MS);
   assert_reason ("it is paused");
   repair (3);
   ck_assert_fine (team_do (team, 1, "node:n3", "Resume", NULL, NULL));
@@ -177,11 +178,11 @@ END_TEST
 START_TEST (a_corrected_property_triggers_a_retry)
 {
   begin (1);
-  fail_everywhere (30 * MINUTE_MS);
+  fail_everywhere (9 * MINUTE_MS);
   repair (1);
   team_set ("resource:web-0", "{'RetryPeriodOnFailureMs': <uint32 4294967295>}");
   gain_link (1);
-  team_run (team, 120 * MINUTE_MS);
+  team_run (team, 30 * MINUTE_MS);
   assert_reason ("cluster resource online web-0");
   team_set ("resource:web-0", "{'RetryPeriodOnFailureMs': <uint32 60000>}");
   team_run (team, 500);
