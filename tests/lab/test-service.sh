@@ -139,7 +139,7 @@ within 30 is address online
 within 30 is service online
 has_address || wrong "the address is not there"
 on systemctl is-active --quiet lab-sleep.service || wrong "the service does not run"
-[ "$(process_of_unit)" != "$unit_process" ] || wrong "the service was not restarted, and has not seen the address"
+[ "$(process_of_unit)" = "$unit_process" ] || wrong "the service, which depends on nothing, was restarted and not adopted"
 
 step "the rights of monitors are those their types state"
 on systemctl list-units --no-legend 'cluster-resource-monitor@*' | grep -q running || wrong "no monitor is a unit"
