@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-relay.h"
 #include "cli-connection.h"
 #include "cli-exit.h"
 
@@ -13,6 +14,7 @@ take_bus (GDBusConnection *bus)
   CliConnection *self = g_new0 (CliConnection, 1);
 
   g_dbus_connection_set_exit_on_close (bus, FALSE);
+  cluster_relay_accept (bus);
   self->bus = bus;
   self->timeout_ms = CLI_CALL_TIMEOUT_MS;
   self->may_ask = TRUE;

@@ -74,12 +74,12 @@ cli_lib = static_library('cluster-cli',
   'cli-witness.c',
   cli_interfaces,
   include_directories: root_inc,
-  dependencies: [gio_dep, gio_unix_dep, json_glib_dep, cluster_demo_dep, cluster_secret_dep, cluster_snapshot_dep, cluster_template_dep, cluster_dep],
+  dependencies: [gio_dep, gio_unix_dep, json_glib_dep, cluster_demo_dep, cluster_relay_dep, cluster_secret_dep, cluster_snapshot_dep, cluster_template_dep, cluster_dep],
 )
 cli_dep = declare_dependency(
   link_with: cli_lib,
   include_directories: include_directories('.'),
-  dependencies: [gio_dep, gio_unix_dep, json_glib_dep, cluster_demo_dep, cluster_secret_dep, cluster_snapshot_dep, cluster_template_dep, cluster_dep],
+  dependencies: [gio_dep, gio_unix_dep, json_glib_dep, cluster_demo_dep, cluster_relay_dep, cluster_secret_dep, cluster_snapshot_dep, cluster_template_dep, cluster_dep],
 )
 
 cluster_command = executable('cluster', 'cli-main.c',

@@ -10,3 +10,15 @@ cluster_bounded_call_dep = declare_dependency(
   include_directories: include_directories('.'),
   dependencies: gio_dep,
 )
+
+# Signals for clients that the bus's policy does not send broadcasts to.
+cluster_relay_dep = declare_dependency(
+  link_with: static_library('cluster-relay', 'cluster-relay.c',
+    include_directories: root_inc,
+    dependencies: gio_dep,
+    gnu_symbol_visibility: 'hidden',
+    pic: true,
+  ),
+  include_directories: include_directories('.'),
+  dependencies: gio_dep,
+)

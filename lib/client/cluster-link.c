@@ -3,6 +3,7 @@
 
 #include "cluster-client-private.h"
 #include "cluster-link.h"
+#include "cluster-relay.h"
 #include "cluster-listing.h"
 
 struct _ClusterLink
@@ -206,6 +207,7 @@ cluster_link_new (GDBusConnection       *connection,
 {
   ClusterLink *self = g_new0 (ClusterLink, 1);
 
+  cluster_relay_accept (connection);
   self->connection = g_object_ref (connection);
   self->news = news;
   self->user_data = user_data;

@@ -2,17 +2,64 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <malloc.h>
 
 #include "cluster-error.h"
 #include "cs-bus-kind.h"
 #include "cs-bus-options.h"
 #include "cs-bus-private.h"
+#include "cs-bus-wire.h"
 
 /* The road of every call: known to the table → who calls → the gate → options → the handler → the answer. */
+
+/* An error may quote what the caller sent. */
+#define ERROR_TEXT_MAX (1024 * 1024)
+#define LARGE_CALL_SIZE (256 * 1024)
+
+static gboolean
+trim_memory_cb (gpointer user_data)
+{
+  CsBus *self = user_data;
+
+  self->trim_source = 0;
+  malloc_trim (0);
+  return G_SOURCE_REMOVE;
+}
+
+/* Counts a call against its user's quota until polkit has answered. */
+static gboolean
+start_waiting (CsBusCall  *call,
+               GError    **error)
+{
+  gsize size = MAX (call->size, CS_BUS_WAITING_CALL_MIN);
+
+  if (!cs_bus_quota_take (call->bus->waiting, call->caller->uid, size))
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
+                   _("Too many calls are waiting for authorization. Wait for the answers to the calls of %s, then try again."), call->caller->author);
+      return FALSE;
+    }
+  call->waiting_size = size;
+  /* Serializing the arguments frees their tree of values. */
+  g_variant_get_data (g_dbus_method_invocation_get_parameters (call->invocation));
+  return TRUE;
+}
+
+static void
+stop_waiting (CsBusCall *call)
+{
+  if (call->waiting_size > 0)
+    cs_bus_quota_release (call->bus->waiting, call->caller->uid, call->waiting_size);
+  call->waiting_size = 0;
+}
 
 static void
 call_free (CsBusCall *call)
 {
+  stop_waiting (call);
+  /* GDBus unpacks a call into up to a hundred times its size, and malloc keeps what is freed. */
+  if (call->size > LARGE_CALL_SIZE && call->bus->trim_source == 0)
+    call->bus->trim_source = g_timeout_add_seconds (1, trim_memory_cb, call->bus);
   call->caller->n_calls--;
   cs_bus_caller_unref (call->caller);
   g_free (call->id);
@@ -42,16 +89,12 @@ static void
 send_error (GDBusMethodInvocation *owned_invocation,
             const GError          *error)
 {
-  g_autofree char *text = NULL;
+  g_autofree char *text = g_utf8_make_valid (error->message, (gssize) strnlen (error->message, ERROR_TEXT_MAX));
 
   if (error->domain == CLUSTER_ERROR)
-    {
-      g_dbus_method_invocation_return_gerror (owned_invocation, error);
-      return;
-    }
-  /* Whatever else went wrong has a name of ours too: clients know those. */
-  text = g_utf8_make_valid (error->message, -1);
-  g_dbus_method_invocation_return_dbus_error (owned_invocation, cluster_error_get_name (CLUSTER_ERROR_FAILED), text);
+    g_dbus_method_invocation_return_error_literal (owned_invocation, CLUSTER_ERROR, error->code, text);
+  else /* Whatever else went wrong has a name of ours too: clients know those. */
+    g_dbus_method_invocation_return_dbus_error (owned_invocation, cluster_error_get_name (CLUSTER_ERROR_FAILED), text);
 }
 
 static gboolean
@@ -59,6 +102,10 @@ send_cb (gpointer user_data)
 {
   CsBusCall *call = user_data;
   GDBusMethodInvocation *invocation = g_steal_pointer (&call->invocation);
+
+  if (call->error == NULL && call->result != NULL && !cs_bus_wire_check (call->result, &call->error))
+    g_prefix_error (&call->error, _("The answer to %s cannot be sent; ask for less at a time. The cause: "),
+                    g_dbus_method_invocation_get_method_name (invocation));
 
   if (call->error != NULL)
     send_error (invocation, call->error);
@@ -159,6 +206,8 @@ carry_out (CsBusCall *call)
   g_autoptr(GVariant) options = NULL;
   g_autoptr(GError) error = NULL;
 
+  if (call->caller->granted_until_us[CS_BUS_ACTION_VIEW] != 0)
+    cs_bus_signals_add_viewer (call->bus->signals, call->caller);
   if (!is_there (call, &error) || !cs_bus_options_check_depth (parameters, &error)
       || !cs_bus_options_split (call->rule, parameters, &arguments, &options, &error))
     {
@@ -179,6 +228,7 @@ check_cb (GObject      *source,
   CsBusCall *call = user_data;
   g_autoptr(GError) error = NULL;
 
+  stop_waiting (call);
   if (cs_bus_gate_check_finish (CS_BUS_GATE (source), result, &error))
     carry_out (call);
   else
@@ -191,8 +241,14 @@ authorize (CsBusCall *call)
   GDBusMessage *message = g_dbus_method_invocation_get_message (call->invocation);
   CsBusAction action = cs_bus_call_get_action (call);
   gboolean may_ask = (g_dbus_message_get_flags (message) & G_DBUS_MESSAGE_FLAGS_ALLOW_INTERACTIVE_AUTHORIZATION) != 0;
+  gboolean is_open = cs_bus_gate_is_open (call->bus->gate, call->caller, action);
+  /* CheckAccess needs no action, but waits for polkit too. */
+  gboolean waits = !is_open || (action == CS_BUS_ACTION_NONE && !call->caller->is_trusted);
+  g_autoptr(GError) error = NULL;
 
-  if (cs_bus_gate_is_open (call->bus->gate, call->caller, action))
+  if (waits && !start_waiting (call, &error))
+    cs_bus_call_return (call, NULL, error);
+  else if (is_open)
     carry_out (call);
   else
     cs_bus_gate_check_async (call->bus->gate, call->caller, action, may_ask, cs_bus_call_get_details (call, action), check_cb, call);
@@ -253,6 +309,7 @@ cs_bus_call_begin (CsBus                 *self,
 
   call->bus = g_object_ref (self);
   call->invocation = invocation;
+  call->size = g_variant_get_size (g_dbus_method_invocation_get_parameters (invocation));
   call->rule = cs_bus_rule_lookup (g_dbus_method_invocation_get_interface_name (invocation),
                                    g_dbus_method_invocation_get_method_name (invocation));
   cs_bus_kind_parse_path (path, &call->kind, &call->id);

@@ -15,6 +15,7 @@ G_BEGIN_DECLS
  * @name: unique name on the bus
  * @is_known: the bus has said who it is; what follows is then filled in
  * @is_trusted: root, or the service's own user: not asked about
+ * @receives_signals: by the bus's policy for one of its groups, or by relay
  * @uid: its uid
  * @author: who that is, for the log
  * @n_calls: calls under way
@@ -29,6 +30,7 @@ typedef struct
   char *name;
   gboolean is_known;
   gboolean is_trusted;
+  gboolean receives_signals;
   guint uid;
   char *author;
   guint n_calls;

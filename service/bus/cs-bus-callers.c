@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <grp.h>
 #include <pwd.h>
 #include <unistd.h>
 
@@ -24,6 +25,7 @@ struct _CsBusCallers
   GDBusConnection *connection;
   GHashTable *callers; /* unique name → CsBusCaller */
   guint subscription;
+  GArray *signal_gids; /* guint32: the groups that org.cluster.Service.conf lets receive signals */
 };
 
 G_DEFINE_FINAL_TYPE (CsBusCallers, cs_bus_callers, G_TYPE_OBJECT)
@@ -131,6 +133,32 @@ look_up_account (Lookup *owned_lookup)
   g_task_run_in_thread (task, account_thread);
 }
 
+static gboolean
+is_in_signal_group (CsBusCallers *self,
+                    GVariant     *credentials)
+{
+  g_autoptr(GVariant) groups = g_variant_lookup_value (credentials, "UnixGroupIDs", G_VARIANT_TYPE ("au"));
+  gsize n_gids = 0;
+  const guint32 *gids = groups != NULL ? g_variant_get_fixed_array (groups, &n_gids, sizeof *gids) : NULL;
+
+  for (gsize i = 0; i < n_gids; i++)
+    for (guint j = 0; j < self->signal_gids->len; j++)
+      if (gids[i] == g_array_index (self->signal_gids, guint32, j))
+        return TRUE;
+  return FALSE;
+}
+
+static void
+add_signal_group (CsBusCallers *self,
+                  const char   *name)
+{
+  char buffer[16384];
+  struct group entry, *found = NULL;
+
+  if (getgrnam_r (name, &entry, buffer, sizeof buffer, &found) == 0 && found != NULL)
+    g_array_append_val (self->signal_gids, entry.gr_gid);
+}
+
 static void
 credentials_cb (GObject      *source,
                 GAsyncResult *result,
@@ -156,6 +184,7 @@ credentials_cb (GObject      *source,
       return;
     }
   caller->is_trusted = caller->uid == 0 || caller->uid == geteuid ();
+  caller->receives_signals = is_in_signal_group (lookup->callers, credentials);
   look_up_account (g_steal_pointer (&lookup));
 }
 
@@ -202,6 +231,7 @@ cs_bus_callers_finalize (GObject *object)
   CsBusCallers *self = CS_BUS_CALLERS (object);
 
   g_hash_table_unref (self->callers);
+  g_array_unref (self->signal_gids);
   G_OBJECT_CLASS (cs_bus_callers_parent_class)->finalize (object);
 }
 
@@ -216,6 +246,9 @@ static void
 cs_bus_callers_init (CsBusCallers *self)
 {
   self->callers = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_bus_caller_unref);
+  self->signal_gids = g_array_new (FALSE, FALSE, sizeof (guint32));
+  add_signal_group (self, "cluster-admin");
+  add_signal_group (self, "cluster-monitor");
 }
 
 /**

@@ -15,7 +15,7 @@
  */
 struct _CsBusChanges
 {
-  GDBusConnection *connection; /* (owned) */
+  CsBusSignals *signals;
   CsBusObjects *objects;       /* lives longer than what waits in its queue */
   GHashTable *keys;            /* (element-type utf8): not told yet */
   guint64 revision;
@@ -23,18 +23,18 @@ struct _CsBusChanges
 
 /**
  * cs_bus_changes_new:
- * @connection: where the signals go
+ * @signals: sends the signals; must live as long
  * @objects: whose queue they wait in; must live as long, and be flushed before
  *
  * Returns: (transfer full): no changes
  */
 CsBusChanges *
-cs_bus_changes_new (GDBusConnection *connection,
+cs_bus_changes_new (CsBusSignals    *signals,
                     CsBusObjects    *objects)
 {
   CsBusChanges *self = g_new0 (CsBusChanges, 1);
 
-  self->connection = g_object_ref (connection);
+  self->signals = signals;
   self->objects = objects;
   self->keys = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   return self;
@@ -48,7 +48,6 @@ void
 cs_bus_changes_free (CsBusChanges *self)
 {
   g_hash_table_unref (self->keys);
-  g_object_unref (self->connection);
   g_free (self);
 }
 
@@ -78,9 +77,8 @@ tell_cb (gpointer user_data)
   g_autofree const char **keys = (const char **) g_hash_table_get_keys_as_array (self->keys, &n);
   g_autofree char *path = path_above (keys, n);
 
-  g_dbus_connection_emit_signal (self->connection, NULL, "/org/cluster/Database", "org.cluster.Database", "Changed",
-                                 g_variant_new ("(st@as)", path, self->revision, g_variant_new_strv (keys, n > KEYS_MAX ? 0 : n)),
-                                 NULL);
+  cs_bus_signals_emit (self->signals, "/org/cluster/Database", "org.cluster.Database", "Changed",
+                       g_variant_new ("(st@as)", path, self->revision, g_variant_new_strv (keys, n > KEYS_MAX ? 0 : n)));
   g_hash_table_remove_all (self->keys);
   return G_SOURCE_REMOVE;
 }

@@ -7,7 +7,7 @@ G_BEGIN_DECLS
 
 typedef struct _CsBusChanges CsBusChanges;
 
-CsBusChanges *cs_bus_changes_new  (GDBusConnection *connection, CsBusObjects *objects);
+CsBusChanges *cs_bus_changes_new  (CsBusSignals *signals, CsBusObjects *objects);
 void          cs_bus_changes_free (CsBusChanges *self);
 void          cs_bus_changes_add  (CsBusChanges *self, guint64 revision, const char *const *keys);
 

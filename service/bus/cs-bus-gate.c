@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-bus-gate.h"
+#include "cs-bus-quota.h"
 
 #define POLKIT_NAME "org.freedesktop.PolicyKit1"
 #define POLKIT_PATH "/org/freedesktop/PolicyKit1/Authority"
@@ -27,6 +28,8 @@ struct _CsBusGate
 
   GDBusConnection *connection;
   GPtrArray *checks; /* Check, under way and open to others; not owned */
+  GQueue queued;     /* Check, not sent to polkit yet */
+  CsBusQuota *asked; /* questions that polkit has not answered */
   guint64 last_check;
 };
 
@@ -40,6 +43,7 @@ typedef struct
   CsBusAction action;
   gboolean may_ask;
   char *cancellation_id;
+  GVariant *details;
   GPtrArray *tasks;
 } Check;
 
@@ -50,6 +54,7 @@ check_free (Check *check)
   g_object_unref (check->gate);
   cs_bus_caller_unref (check->caller);
   g_free (check->cancellation_id);
+  g_clear_pointer (&check->details, g_variant_unref);
   g_ptr_array_unref (check->tasks);
   g_free (check);
 }
@@ -100,6 +105,8 @@ refusal_of_caller (Check   *check,
                         "cluster-admin."), check->caller->author, action);
 }
 
+static void ask_queued (CsBusGate *self);
+
 static void
 check_cb (GObject      *source,
           GAsyncResult *result,
@@ -110,6 +117,9 @@ check_cb (GObject      *source,
   g_autoptr(GError) refusal = NULL;
   g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, &error);
   gboolean is_authorized = FALSE, is_challenge = FALSE;
+
+  cs_bus_quota_release (check->gate->asked, check->caller->uid, 1);
+  ask_queued (check->gate);
 
   if (reply != NULL)
     g_variant_get (reply, "((bb@a{ss}))", &is_authorized, &is_challenge, NULL);
@@ -151,8 +161,7 @@ find_check (CsBusGate   *self,
 }
 
 static void
-ask_polkit (Check    *check,
-            GVariant *details)
+ask_polkit (Check *check)
 {
   GVariantBuilder subject;
 
@@ -161,10 +170,27 @@ ask_polkit (Check    *check,
   g_dbus_connection_call (check->gate->connection, POLKIT_NAME, POLKIT_PATH, POLKIT_INTERFACE, "CheckAuthorization",
                           g_variant_new ("((sa{sv})s@a{ss}us)", "system-bus-name", &subject,
                                          cs_bus_action_get_id (check->action),
-                                         details != NULL ? details : g_variant_new ("a{ss}", NULL),
+                                         check->details != NULL ? check->details : g_variant_new ("a{ss}", NULL),
                                          check->may_ask ? POLKIT_ALLOW_USER_INTERACTION : 0, check->cancellation_id),
                           G_VARIANT_TYPE ("((bba{ss}))"), G_DBUS_CALL_FLAGS_NONE,
                           check->may_ask ? QUESTION_TIMEOUT_MS : CHECK_TIMEOUT_MS, check->caller->gone, check_cb, check);
+}
+
+/* Sends the oldest questions that fit the limits. A user at the limit does not hold up the others. */
+static void
+ask_queued (CsBusGate *self)
+{
+  for (GList *link = self->queued.head, *next; link != NULL; link = next)
+    {
+      Check *check = link->data;
+
+      next = link->next;
+      if (cs_bus_quota_take (self->asked, check->caller->uid, 1))
+        {
+          g_queue_delete_link (&self->queued, link);
+          ask_polkit (check);
+        }
+    }
 }
 
 static void
@@ -174,6 +200,7 @@ cs_bus_gate_finalize (GObject *object)
 
   g_object_unref (self->connection);
   g_ptr_array_unref (self->checks);
+  cs_bus_quota_free (self->asked);
   G_OBJECT_CLASS (cs_bus_gate_parent_class)->finalize (object);
 }
 
@@ -187,6 +214,7 @@ static void
 cs_bus_gate_init (CsBusGate *self)
 {
   self->checks = g_ptr_array_new ();
+  self->asked = cs_bus_quota_new (CS_BUS_GATE_USER_QUESTIONS_MAX, CS_BUS_GATE_QUESTIONS_MAX);
 }
 
 /**
@@ -273,7 +301,9 @@ cs_bus_gate_check_async (CsBusGate           *self,
   g_ptr_array_add (check->tasks, task);
   if (action != CS_BUS_ACTION_FORCE)
     g_ptr_array_add (self->checks, check);
-  ask_polkit (check, owned_details);
+  check->details = g_steal_pointer (&owned_details);
+  g_queue_push_tail (&self->queued, check);
+  ask_queued (self);
 }
 
 /**

@@ -5,6 +5,10 @@
 
 G_BEGIN_DECLS
 
+/* Questions that polkit has at once; the others wait. The bus allows the service 128 pending replies in all. */
+#define CS_BUS_GATE_USER_QUESTIONS_MAX 8
+#define CS_BUS_GATE_QUESTIONS_MAX 64
+
 #define CS_TYPE_BUS_GATE (cs_bus_gate_get_type ())
 G_DECLARE_FINAL_TYPE (CsBusGate, cs_bus_gate, CS, BUS_GATE, GObject)
 

@@ -84,32 +84,21 @@ cs_bus_object_get_entry (CsBusObject *self)
 }
 
 static void
-emit (GDBusConnection *connection,
-      const char      *path,
-      const char      *interface,
-      const char      *signal,
-      GVariant        *arguments)
-{
-  /* Fails when the connection is closed, which is told elsewhere, and never else. */
-  g_dbus_connection_emit_signal (connection, NULL, path, interface, signal, arguments, NULL);
-}
-
-static void
-tell_added (CsBusObject     *self,
-            GDBusConnection *connection)
+tell_added (CsBusObject  *self,
+            CsBusSignals *signals)
 {
   g_autoptr(GVariant) interfaces = g_variant_ref_sink (cs_bus_table_to_variant (self->values));
 
   self->is_told = TRUE;
-  emit (connection, CS_PATH_ROOT, OBJECT_MANAGER, "InterfacesAdded", g_variant_new ("(o@a{sa{sv}})", self->path, interfaces));
+  cs_bus_signals_emit (signals, CS_PATH_ROOT, OBJECT_MANAGER, "InterfacesAdded", g_variant_new ("(o@a{sa{sv}})", self->path, interfaces));
   /* The first GetManagedObjects is not to put all of them together in one turn of the loop. A job changes before that. */
   if (self->kind != CS_OBJECT_JOB)
     keep_entry (self, interfaces);
 }
 
 static void
-tell_changed (CsBusObject     *self,
-              GDBusConnection *connection)
+tell_changed (CsBusObject  *self,
+              CsBusSignals *signals)
 {
   const char *interface;
 
@@ -120,13 +109,13 @@ tell_changed (CsBusObject     *self,
       if (changed == NULL)
         continue;
       g_clear_pointer (&self->entry, g_variant_unref);
-      emit (connection, self->path, PROPERTIES, "PropertiesChanged", g_variant_new ("(s@a{sv}@as)", interface, changed, g_variant_new_strv (NULL, 0)));
+      cs_bus_signals_emit (signals, self->path, PROPERTIES, "PropertiesChanged", g_variant_new ("(s@a{sv}@as)", interface, changed, g_variant_new_strv (NULL, 0)));
     }
 }
 
 static void
-tell_finished (CsBusObject     *self,
-               GDBusConnection *connection)
+tell_finished (CsBusObject  *self,
+               CsBusSignals *signals)
 {
   const char *state = g_variant_get_string (cs_bus_table_lookup (self->values, JOB, "State"), NULL);
   GVariant *result = cs_bus_table_lookup (self->values, JOB, "Result");
@@ -137,38 +126,38 @@ tell_finished (CsBusObject     *self,
   self->is_finished = TRUE;
   g_variant_lookup (result, "error", "&s", &error);
   g_variant_lookup (result, "message", "&s", &message);
-  emit (connection, self->path, JOB, "Finished", g_variant_new ("(bss)", g_str_equal (state, "done"), error, message));
+  cs_bus_signals_emit (signals, self->path, JOB, "Finished", g_variant_new ("(bss)", g_str_equal (state, "done"), error, message));
 }
 
 /**
  * cs_bus_object_tell:
  * @self: an object whose values were just filled in
- * @connection: where to tell it
+ * @signals: where to tell it
  *
  * Tells what is new: InterfacesAdded the first time, then PropertiesChanged with what differs; of a job, Finished.
  */
 void
-cs_bus_object_tell (CsBusObject     *self,
-                    GDBusConnection *connection)
+cs_bus_object_tell (CsBusObject  *self,
+                    CsBusSignals *signals)
 {
   if (self->is_told)
-    tell_changed (self, connection);
+    tell_changed (self, signals);
   else
-    tell_added (self, connection);
+    tell_added (self, signals);
   if (self->kind == CS_OBJECT_JOB)
-    tell_finished (self, connection);
+    tell_finished (self, signals);
 }
 
 /**
  * cs_bus_object_tell_removed:
  * @self: an object that is gone
- * @connection: where to tell it
+ * @signals: where to tell it
  *
  * Tells InterfacesRemoved, unless nobody was told of @self.
  */
 void
-cs_bus_object_tell_removed (CsBusObject     *self,
-                            GDBusConnection *connection)
+cs_bus_object_tell_removed (CsBusObject  *self,
+                            CsBusSignals *signals)
 {
   GVariantBuilder names;
   const char *interface;
@@ -178,5 +167,5 @@ cs_bus_object_tell_removed (CsBusObject     *self,
   g_variant_builder_init (&names, G_VARIANT_TYPE_STRING_ARRAY);
   for (guint i = 0; (interface = cs_bus_table_get_interface (self->values, i)) != NULL; i++)
     g_variant_builder_add (&names, "s", interface);
-  emit (connection, CS_PATH_ROOT, OBJECT_MANAGER, "InterfacesRemoved", g_variant_new ("(oas)", self->path, &names));
+  cs_bus_signals_emit (signals, CS_PATH_ROOT, OBJECT_MANAGER, "InterfacesRemoved", g_variant_new ("(oas)", self->path, &names));
 }

@@ -3,6 +3,7 @@
 
 #include <gio/gio.h>
 
+#include "cs-bus-signals.h"
 #include "cs-bus-table.h"
 #include "cs-path.h"
 
@@ -39,7 +40,7 @@ CsBusObject *cs_bus_object_new          (CsObjectKind kind, const char *id);
 void         cs_bus_object_free         (CsBusObject *self);
 GVariant    *cs_bus_object_get          (CsBusObject *self, const char *interface);
 GVariant    *cs_bus_object_get_entry    (CsBusObject *self);
-void         cs_bus_object_tell         (CsBusObject *self, GDBusConnection *connection);
-void         cs_bus_object_tell_removed (CsBusObject *self, GDBusConnection *connection);
+void         cs_bus_object_tell         (CsBusObject *self, CsBusSignals *signals);
+void         cs_bus_object_tell_removed (CsBusObject *self, CsBusSignals *signals);
 
 G_END_DECLS

@@ -21,7 +21,7 @@ struct _CsBusObjects
 {
   GObject parent_instance;
 
-  GDBusConnection *connection;
+  CsBusSignals *signals;
   CsBusRender render;
   gpointer user_data;
 
@@ -48,7 +48,7 @@ tell (CsBusObjects *self,
       CsBusObject  *object)
 {
   if (self->render (object->values, object->kind, object->id, self->user_data))
-    cs_bus_object_tell (object, self->connection);
+    cs_bus_object_tell (object, self->signals);
 }
 
 static GQueue *
@@ -179,7 +179,6 @@ cs_bus_objects_finalize (GObject *object)
 
   for (guint i = 0; i < CS_N_OBJECT_KINDS; i++)
     g_hash_table_unref (self->objects[i]);
-  g_object_unref (self->connection);
   G_OBJECT_CLASS (cs_bus_objects_parent_class)->finalize (object);
 }
 
@@ -206,20 +205,20 @@ cs_bus_objects_init (CsBusObjects *self)
 
 /**
  * cs_bus_objects_new:
- * @connection: where signals go
+ * @signals: sends the signals; must outlive the list
  * @render: gives an object's properties
  * @user_data: for @render
  *
  * Returns: (transfer full): the list, empty; it works in the main context that is the thread's default when it changes
  */
 CsBusObjects *
-cs_bus_objects_new (GDBusConnection *connection,
+cs_bus_objects_new (CsBusSignals    *signals,
                     CsBusRender      render,
                     gpointer         user_data)
 {
   CsBusObjects *self = g_object_new (CS_TYPE_BUS_OBJECTS, NULL);
 
-  self->connection = g_object_ref (connection);
+  self->signals = signals;
   self->render = render;
   self->user_data = user_data;
   return self;
@@ -267,7 +266,7 @@ cs_bus_objects_remove (CsBusObjects *self,
   if (object == NULL)
     return;
   take_out (self, object);
-  cs_bus_object_tell_removed (object, self->connection);
+  cs_bus_object_tell_removed (object, self->signals);
   g_hash_table_remove (self->objects[kind], id);
 }
 

@@ -4,6 +4,7 @@
 #include <gio/gio.h>
 
 #include "cs-bus-pace.h"
+#include "cs-bus-signals.h"
 #include "cs-bus-table.h"
 #include "cs-path.h"
 
@@ -26,7 +27,7 @@ typedef gboolean (*CsBusRender) (CsBusTable *values, CsObjectKind kind, const ch
 #define CS_TYPE_BUS_OBJECTS (cs_bus_objects_get_type ())
 G_DECLARE_FINAL_TYPE (CsBusObjects, cs_bus_objects, CS, BUS_OBJECTS, GObject)
 
-CsBusObjects *cs_bus_objects_new         (GDBusConnection *connection, CsBusRender render, gpointer user_data);
+CsBusObjects *cs_bus_objects_new         (CsBusSignals *signals, CsBusRender render, gpointer user_data);
 void          cs_bus_objects_change      (CsBusObjects *self, CsObjectKind kind, const char *id);
 void          cs_bus_objects_remove      (CsBusObjects *self, CsObjectKind kind, const char *id);
 gboolean      cs_bus_objects_has         (CsBusObjects *self, CsObjectKind kind, const char *id);

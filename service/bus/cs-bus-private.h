@@ -6,12 +6,18 @@
 #include "cs-bus-facts.h"
 #include "cs-bus-gate.h"
 #include "cs-bus-objects.h"
+#include "cs-bus-quota.h"
 #include "cs-bus-rule.h"
 #include "cs-bus.h"
 
 G_BEGIN_DECLS
 
 /* What cs-bus.c (objects, signals) and the files that carry calls share. */
+
+/* Bytes in calls that wait for polkit. Each call counts as at least CS_BUS_WAITING_CALL_MIN, which limits their number too. */
+#define CS_BUS_WAITING_USER_MAX (32 * 1024 * 1024)
+#define CS_BUS_WAITING_TOTAL_MAX (128 * 1024 * 1024)
+#define CS_BUS_WAITING_CALL_MIN (16 * 1024)
 
 /* One registration with GDBus: it covers a path and what is right below it. */
 typedef struct
@@ -32,11 +38,14 @@ struct _CsBus
   gpointer handler_data;
 
   CsBusFacts *facts;
+  CsBusSignals *signals;
   CsBusObjects *objects;
   CsBusChanges *changes;
   GQueue events; /* (element-type GVariant): not told yet */
   CsBusCallers *callers;
   CsBusGate *gate;
+  CsBusQuota *waiting;    /* calls that are not authorized yet */
+  guint trim_source;
   gboolean is_alone;      /* there is no cluster: the Setup object alone is shown */
   GDBusNodeInfo *manager; /* the standard interface that the root has */
   CsBusSubtree subtrees[CS_N_OBJECT_KINDS + 1];
@@ -65,6 +74,8 @@ typedef struct
   CsBusCaller *caller;
   GVariant *result;
   GError *error;
+  gsize size;            /* of its arguments */
+  gsize waiting_size;    /* what it holds of its user's quota */
   guint granted, denied; /* CsRight: what polkit answered beyond the action of the rule */
 } CsBusCall;
 

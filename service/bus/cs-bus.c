@@ -239,8 +239,11 @@ cs_bus_finalize (GObject *object)
     cs_bus_objects_flush (self->objects); /* what waits there needs the rest of this */
   g_clear_object (&self->objects);
   g_clear_pointer (&self->changes, cs_bus_changes_free);
+  g_clear_pointer (&self->signals, cs_bus_signals_free);
+  g_clear_pointer (&self->waiting, cs_bus_quota_free);
   g_clear_object (&self->callers);
   g_clear_object (&self->gate);
+  g_clear_handle_id (&self->trim_source, g_source_remove);
   g_clear_object (&self->connection);
   g_clear_object (&self->model);
   g_clear_pointer (&self->facts, cs_bus_facts_free);
@@ -259,6 +262,7 @@ static void
 cs_bus_init (CsBus *self)
 {
   self->facts = cs_bus_facts_new ();
+  self->waiting = cs_bus_quota_new (CS_BUS_WAITING_USER_MAX, CS_BUS_WAITING_TOTAL_MAX);
   self->manager = g_dbus_node_info_new_for_xml (manager_xml, NULL);
 }
 
@@ -294,8 +298,9 @@ cs_bus_new (CsModel         *model,
   self->connection = g_object_ref (connection);
   self->handler = handler;
   self->handler_data = user_data;
-  self->objects = cs_bus_objects_new (connection, render_cb, self);
-  self->changes = cs_bus_changes_new (connection, self->objects);
+  self->signals = cs_bus_signals_new (connection);
+  self->objects = cs_bus_objects_new (self->signals, render_cb, self);
+  self->changes = cs_bus_changes_new (self->signals, self->objects);
   self->callers = cs_bus_callers_new (connection);
   self->gate = cs_bus_gate_new (connection);
   set_facts_of_one_node (self);
@@ -412,7 +417,7 @@ tell_event_cb (gpointer user_data)
   CsBus *self = user_data;
   g_autoptr(GVariant) event = g_queue_pop_head (&self->events);
 
-  g_dbus_connection_emit_signal (self->connection, NULL, CS_PATH_ROOT "/Cluster", "org.cluster.Cluster", "Event", g_variant_new_tuple (&event, 1), NULL);
+  cs_bus_signals_emit (self->signals, CS_PATH_ROOT "/Cluster", "org.cluster.Cluster", "Event", g_variant_new_tuple (&event, 1));
   return G_SOURCE_REMOVE;
 }
 

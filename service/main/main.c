@@ -12,6 +12,7 @@
 
 #include "cluster-bounded-call.h"
 #include "cluster-error.h"
+#include "cs-bus-signals.h"
 #include "cs-corosync-driver.h"
 #include "cs-message.h"
 #include "cs-monitor-pool.h"
@@ -288,6 +289,7 @@ run (Program *program)
       return EXIT_FAILURE;
     }
   g_dbus_connection_set_exit_on_close (program->connection, FALSE);
+  cs_bus_signals_require_name (program->connection);
   if (!begin (program, &error))
     {
       g_printerr (_("clusterd: cannot start: %s\n"), error->message);

@@ -12,7 +12,7 @@ bus_test_dep = declare_dependency(
 )
 
 bus_test_args = {'many': get_option('b_sanitize') == 'none' ? [] : ['-DN_RESOURCES=1000']}
-foreach name : ['calls', 'caller', 'fuzz', 'gate', 'introspection', 'many', 'objects', 'pace', 'rules', 'signals']
+foreach name : ['calls', 'caller', 'fuzz', 'gate', 'introspection', 'limits', 'many', 'objects', 'pace', 'rules', 'signals']
   test('bus-' + name, executable('test-bus-' + name, 'test-bus-' + name + '.c',
       c_args: bus_test_args.get(name, []),
       include_directories: root_inc, dependencies: bus_test_dep),
@@ -24,7 +24,7 @@ endforeach
 test('bus-arguments', bash, args: [files('test-arguments.sh'), interface_files], suite: 'bus')
 
 # The service as it is built, when it is.
-executable('rubbish-caller', 'rubbish-caller.c', include_directories: root_inc, dependencies: bus_test_dep)
+executable('rubbish-caller', 'rubbish-caller.c', 'extreme-values.c', include_directories: root_inc, dependencies: bus_test_dep)
 foreach road : ['busctl', 'gdbus', 'rubbish']
   test('road-' + road, bash, args: files('road-' + road + '.sh'), suite: 'bus', timeout: 120)
 endforeach

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-bus-kind.h"
 #include "cs-path.h"
+#include "extreme-values.h"
 #include "variant-maker.h"
 
 /*
@@ -61,8 +62,14 @@ make_arguments (const GDBusMethodInfo *method,
       const GVariantType *type = G_VARIANT_TYPE (method->in_args[i]->signature);
       gboolean is_last = method->in_args[i + 1] == NULL;
 
-      g_variant_builder_add_value (&builder, is_last && g_rand_int_range (random, 0, 4) > 0 ? variant_maker_empty (type)
-                                                                                           : variant_maker_random (type, random, 0));
+      if (is_last && g_rand_int_range (random, 0, 4) > 0)
+        g_variant_builder_add_value (&builder, variant_maker_empty (type));
+      else if (g_rand_int_range (random, 0, 16) == 0) /* a wrong type */
+        g_variant_builder_add_value (&builder, variant_maker_random (G_VARIANT_TYPE ("(uv)"), random, 0));
+      else if (g_rand_int_range (random, 0, 6) == 0)
+        g_variant_builder_add_value (&builder, extreme_value_new (type, random));
+      else
+        g_variant_builder_add_value (&builder, variant_maker_random (type, random, 0));
     }
   return g_variant_builder_end (&builder);
 }
@@ -89,7 +96,7 @@ call (GDBusConnection       *connection,
   if (reply != NULL || is_answer (error))
     return;
   text = g_variant_print (arguments, TRUE);
-  g_printerr ("%s %s.%s %s: %s\n", path, interface, method->name, text, error->message);
+  g_printerr ("%s %s.%s %.1000s: %.1000s\n", path, interface, method->name, text, error->message);
   exit (EXIT_FAILURE);
 }
 

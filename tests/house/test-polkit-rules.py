@@ -22,12 +22,15 @@ BUS = """<!DOCTYPE busconfig PUBLIC "-//freedesktop//DTD D-BUS Bus Configuration
 """
 UNIT = "org.freedesktop.systemd1.manage-units"
 # People of the test: in the mount namespace /etc/passwd and /etc/group name them.
-USERS = {"cluster": 64001, "anna": 64002, "bob": 64003}
+USERS = {"cluster": 64001, "anna": 64002, "bob": 64003, "mona": 64004}
 ADMINISTRATORS = "anna"
 # (user, action, details, allowed)
 QUESTIONS = [
     ("bob", "org.cluster.operate", {}, False),
     ("bob", "org.cluster.view", {}, False),
+    ("mona", "org.cluster.view", {}, True),
+    ("mona", "org.cluster.operate", {}, False),
+    ("mona", "org.cluster.database", {}, False),
     ("anna", "org.cluster.operate", {}, True),
     ("anna", "org.cluster.force", {}, True),
     ("anna", "org.freedesktop.systemd1.reload-daemon", {}, False),
@@ -54,7 +57,8 @@ def prepare(place, build, source):
     shutil.copy("/usr/share/polkit-1/actions/org.freedesktop.systemd1.policy", place / "actions")
     (place / "passwd").write_text(pathlib.Path("/etc/passwd").read_text() + "".join(
         f"{name}:x:{number}:{number}::/:/bin/false\n" for name, number in USERS.items()))
-    (place / "group").write_text(pathlib.Path("/etc/group").read_text() + f"cluster-admin:x:64000:{ADMINISTRATORS}\n")
+    (place / "group").write_text(pathlib.Path("/etc/group").read_text() + f"cluster-admin:x:64000:{ADMINISTRATORS}\n"
+                                 "cluster-monitor:x:64010:mona\n")
     (place / "bus.conf").write_text(BUS.format(place=place))
     subprocess.run(["chmod", "-R", "a+rX", place], check=True)
 

@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include "bus-check.h"
+#include "cluster-relay.h"
+#include "cs-bus-private.h"
+#include "cs-bus-wire.h"
+#include "signal-log.h"
+#include "variant-maker.h"
+
+static GVariant *
+new_bytes (gsize size)
+{
+  g_autoptr(GBytes) bytes = g_bytes_new_take (g_malloc0 (size), size);
+
+  return g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, bytes, TRUE);
+}
+
+static gboolean
+fits (GVariant *value, gsize padding)
+{
+  g_autoptr(GVariant) body = g_variant_ref_sink (g_variant_new ("(v@ay)", value, new_bytes (padding)));
+
+  return cs_bus_wire_check (body, NULL);
+}
+
+/* The size of what fits() builds without padding, as GDBus encodes it. */
+static gsize
+encoded_size (GVariant *value)
+{
+  g_autoptr(GDBusMessage) message = g_dbus_message_new_signal ("/", "a.b", "C");
+  g_autofree guchar *blob = NULL;
+  guint32 body_size;
+  gsize size;
+
+  g_dbus_message_set_body (message, g_variant_new ("(v@ay)", value, new_bytes (0)));
+  blob = g_dbus_message_to_blob (message, &size, G_DBUS_CAPABILITY_FLAGS_NONE, NULL);
+  ck_assert_ptr_nonnull (blob);
+  memcpy (&body_size, blob + 4, sizeof body_size);
+  return body_size;
+}
+
+START_TEST (the_wire_size_is_exact)
+{
+  g_autoptr(GRand) random = g_rand_new_with_seed (1);
+
+  for (guint i = 0; i < 40; i++)
+    {
+      g_autoptr(GVariant) value =
+                   g_variant_ref_sink (variant_maker_random (G_VARIANT_TYPE ("(a{sv}yaba(yt)gnav)"), random, 0));
+      gsize room = CS_BUS_WIRE_SIZE_MAX - encoded_size (value);
+
+      ck_assert (fits (value, room));
+      ck_assert (!fits (value, room + 1));
+    }
+}
+END_TEST
+
+START_TEST (deep_and_foreign_values_do_not_fit)
+{
+  GVariant *deep = g_variant_new_boolean (TRUE);
+
+  for (guint i = 0; i < 64; i++)
+    deep = g_variant_new_variant (deep);
+  ck_assert (!fits (deep, 0));
+  ck_assert (!fits (g_variant_new ("()"), 0));
+  ck_assert (!fits (g_variant_new ("ms", "maybe"), 0));
+}
+END_TEST
+
+static void
+count_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  g_autoptr(GError) error = NULL;
+  g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, &error);
+
+  g_ptr_array_add (user_data, g_steal_pointer (&error));
+}
+
+static void
+clear_error (gpointer error)
+{
+  g_clear_error ((GError **) &error);
+}
+
+/* Each call of ConfirmDown is a question of its own. */
+static void
+confirm_down (gsize size, GPtrArray *errors)
+{
+  g_dbus_connection_call (fixture->client, g_dbus_connection_get_unique_name (fixture->service), NODE_PATH,
+                          "org.cluster.Node", "ConfirmDown",
+                          g_variant_new_parsed ("({'x': <%@ay>},)", new_bytes (size)), NULL, G_DBUS_CALL_FLAGS_NONE,
+                          G_MAXINT, NULL, count_cb, errors);
+}
+
+static gboolean
+has_answer (gpointer errors)
+{
+  return ((GPtrArray *) errors)->len > 0;
+}
+
+static gboolean
+has_thirteen_answers (gpointer errors)
+{
+  return ((GPtrArray *) errors)->len == 13;
+}
+
+static gboolean
+polkit_is_full (gpointer user_data)
+{
+  return fixture->polkit->n_checks >= CS_BUS_GATE_USER_QUESTIONS_MAX;
+}
+
+START_TEST (one_user_has_few_questions_and_little_memory)
+{
+  g_autoptr(GPtrArray) errors = g_ptr_array_new_with_free_func (clear_error);
+
+  bus_fixture_distrust (fixture);
+  fake_polkit_answer (fixture->polkit, "org.cluster.force", FAKE_HANG);
+  for (guint i = 0; i < 13; i++)
+    confirm_down (i < 10 ? 0 : 11 * 1024 * 1024, errors);
+
+  /* The last call is beyond the user's quota. */
+  ck_assert (bus_fixture_wait (has_answer, errors));
+  ck_assert_refused ((GError *) errors->pdata[0], CLUSTER_ERROR_BUSY);
+  ck_assert (bus_fixture_wait (polkit_is_full, NULL));
+  bus_fixture_settle (fixture);
+  ck_assert_uint_eq (fixture->polkit->n_checks, CS_BUS_GATE_USER_QUESTIONS_MAX);
+
+  fake_polkit_answer (fixture->polkit, "org.cluster.force", FAKE_NO);
+  fake_polkit_resume (fixture->polkit, FALSE);
+  ck_assert (bus_fixture_wait (has_thirteen_answers, errors));
+  ck_assert_uint_eq (fixture->polkit->n_checks, 12);
+  ck_assert (cs_bus_quota_take (fixture->bus->waiting, 4711, CS_BUS_WAITING_USER_MAX));
+}
+END_TEST
+
+START_TEST (a_quota_has_a_limit_for_all_users)
+{
+  CsBusQuota *quota = cs_bus_quota_new (2, 3);
+
+  ck_assert (cs_bus_quota_take (quota, 1, 2));
+  ck_assert (!cs_bus_quota_take (quota, 1, 1));
+  ck_assert (cs_bus_quota_take (quota, 2, 1));
+  ck_assert (!cs_bus_quota_take (quota, 3, 1));
+  cs_bus_quota_release (quota, 1, 1);
+  ck_assert (cs_bus_quota_take (quota, 3, 1));
+  cs_bus_quota_free (quota);
+}
+END_TEST
+
+/* This bus has no policy, so the viewer gets the broadcast and the relayed copy. */
+START_TEST (a_viewer_sees_each_signal_once)
+{
+  g_autoptr(GVariant) properties = NULL;
+  guint count = 0;
+
+  bus_fixture_distrust (fixture);
+  cluster_relay_accept (fixture->client);
+  fake_polkit_answer (fixture->polkit, "org.cluster.view", FAKE_YES);
+  properties = bus_fixture_get_all (fixture, GROUP_PATH, "org.cluster.Group", NULL);
+  ck_assert_ptr_nonnull (properties);
+
+  signal_log_begin (fixture);
+  cs_bus_emit_event (fixture->bus, g_variant_new_parsed ("{'id': <uint64 1>}"));
+  bus_fixture_settle (fixture);
+  ck_assert_ptr_nonnull (signal_log_find (CLUSTER_PATH, "Event", &count));
+  ck_assert_uint_eq (count, 1);
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    the_wire_size_is_exact,
+    deep_and_foreign_values_do_not_fit,
+    one_user_has_few_questions_and_little_memory,
+    a_quota_has_a_limit_for_all_users,
+    a_viewer_sees_each_signal_once,
+  };
+
+  return bus_check_run ("bus-limits", tests, G_N_ELEMENTS (tests), 60);
+}
