@@ -45,6 +45,13 @@ refused "another name" fence set board login=root
 step "a fabric agent is recognized under any name"
 on n2 cp /usr/sbin/fence_scsi /usr/sbin/fence_san
 refused "does not cut the power" fence create san --agent=fence_san
+on n2 tee /root/san.conf <<'END'
+format = 1
+[/fence-devices/0123456789abcdef]
+Name = 'san'
+Agent = 'fence_san'
+END
+refused "does not cut the power" config apply /root/san.conf --merge --yes
 
 # The hypervisor is each node's own sshd with a mock of virsh that knows one guest.
 for node in n1 n2; do
