@@ -3,6 +3,7 @@
 
 #include "cli-listing.h"
 #include "cli-model-private.h"
+#include "cluster-error.h"
 
 /* A command that needs more objects than this reads all of them at once. */
 #define SINGLE_READS_MAX 100
@@ -144,7 +145,7 @@ cli_model_open (CliConnection  *connection,
   self->source = connection;
   if (cluster != NULL)
     g_hash_table_replace (self->objects, cluster->path, cluster);
-  else if (fault->domain != G_DBUS_ERROR)
+  else if (fault->domain != G_DBUS_ERROR && !g_error_matches (fault, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY))
     {
       g_propagate_error (error, g_steal_pointer (&fault));
       return NULL;
