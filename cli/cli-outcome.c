@@ -167,24 +167,34 @@ print_result (const CliOutcome *self,
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: %s done\n"), clean, self->call->method);
 }
 
-/* The message of a probe's job lists what each node found. */
-static void
-print_probe (const CliOutcome *self,
-             CliContext       *context)
+/* Returns: (nullable): what each node found, if the call was a probe that has succeeded */
+static char *
+read_probe_results (const CliOutcome *self,
+                    CliContext       *context)
 {
   CliModel *model = cli_context_peek_model (context);
-  g_autofree char *text = NULL, *clean = NULL;
   g_autoptr(GVariant) result = NULL;
-  const char *message = "";
   const CliObject *job;
+  char *message = NULL;
 
+  if (!g_str_equal (self->call->method, "Probe") || self->error != NULL || context->options->no_wait)
+    return NULL;
   cli_model_refresh (model, context->connection, self->job);
   job = cli_model_get (model, self->job);
   result = job != NULL ? g_variant_lookup_value (job->properties, "Result", G_VARIANT_TYPE_VARDICT) : NULL;
   if (result != NULL)
-    g_variant_lookup (result, "message", "&s", &message);
-  text = g_strdup_printf ("%s: %s", self->call->reference, message);
-  clean = cli_terminal_clean (&context->out, text);
+    g_variant_lookup (result, "message", "s", &message);
+  return message;
+}
+
+static void
+print_probe (const CliOutcome *self,
+             CliContext       *context,
+             const char       *results)
+{
+  g_autofree char *text = g_strdup_printf ("%s: %s", self->call->reference, results);
+  g_autofree char *clean = cli_terminal_clean (&context->out, text);
+
   cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
 }
 
@@ -192,8 +202,8 @@ static void
 print_text (const CliOutcome *self,
             CliContext       *context)
 {
-  g_autofree char *operation = get_operation (self);
   g_autofree char *clean = cli_terminal_clean (&context->out, self->call->reference);
+  g_autofree char *operation = get_operation (self), *results = read_probe_results (self, context);
 
   if (self->call->is_needless && g_str_has_prefix (self->call->method, "Create"))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s already exists; nothing was changed\n"), clean);
@@ -203,8 +213,8 @@ print_text (const CliOutcome *self,
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: nothing to change\n"), clean);
   else if (context->options->no_wait && operation != NULL)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", operation);
-  else if (operation != NULL && g_str_equal (self->call->method, "Probe"))
-    print_probe (self, context);
+  else if (results != NULL)
+    print_probe (self, context, results);
   else if (find_run_time (self->call->method) >= 0)
     print_state (self, context, cli_context_peek_model (context));
   else
@@ -217,7 +227,7 @@ make_json (const CliOutcome *self,
 {
   CliModel *model = cli_context_peek_model (context);
   JsonObject *json = json_object_new (), *made = NULL;
-  g_autofree char *operation = self->job != NULL ? get_operation (self) : NULL;
+  g_autofree char *operation = self->job != NULL ? get_operation (self) : NULL, *results = read_probe_results (self, context);
   const CliObject *object = cli_model_get (model, self->call->path);
   const char *path = "/";
   GVariantIter iter;
@@ -238,6 +248,8 @@ make_json (const CliOutcome *self,
     json_object_set_string_member (json, "state", cli_object_get_string (object, "State"));
   else
     json_object_set_null_member (json, "state");
+  if (results != NULL)
+    json_object_set_string_member (json, "message", results);
   json_object_set_null_member (json, "revision");
   if (self->result != NULL)
     {

@@ -38,6 +38,7 @@ struct _ClusterResource
   int was_started;            /* (atomic): see cluster_resource_was_started() */
   int was_found;              /* (atomic): see cluster_resource_was_found() */
   char **node_addresses;      /* (nullable): the cluster addresses of this node; set before a probe */
+  char **disks;               /* (nullable): likewise the name, then the Path, of each physical-disk that it depends on */
 
   GMutex lock;                /* guards what is below */
   GHashTable *properties;     /* name -> GVariant, defaults already in */

@@ -2,8 +2,11 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
 
 #include "cluster-error.h"
+#include "cluster-resource-private.h"
 #include "mount-probe.h"
 #include "mount-source.h"
 #include "mount-table.h"
@@ -19,6 +22,50 @@ is_shareable (const MountOptions *options, const MountEntry *entry)
          || (options->is_read_only && entry->is_read_only);
 }
 
+/* /dev/cluster/NAME exists only while the physical-disk NAME is online. Returns: (nullable): the Path of that disk */
+static const char *
+find_disk (ClusterResource *resource, const char *device)
+{
+  for (guint i = 0; resource->disks != NULL && resource->disks[i] != NULL && resource->disks[i + 1] != NULL; i += 2)
+    {
+      g_autofree char *name = g_strdelimit (g_strdup (resource->disks[i]), "/ \t", '_');
+      g_autofree char *link = g_build_filename ("/dev/cluster", name, NULL);
+
+      if (g_str_equal (link, device))
+        return resource->disks[i + 1];
+    }
+  return NULL;
+}
+
+/* @disk: a block device, or a file that a loop device may be attached to */
+static gboolean
+is_on_disk (const MountEntry *entry, const char *disk)
+{
+  g_autofree char *path = g_strdup_printf ("/sys/dev/block/%u:%u/loop/backing_file", major (entry->device),
+                                           minor (entry->device)),
+                  *file = NULL;
+  struct stat wanted, attached;
+
+  if (stat (disk, &wanted) < 0)
+    return FALSE;
+  if (!S_ISREG (wanted.st_mode))
+    return mount_entry_is_of (entry, disk);
+  return g_file_get_contents (path, &file, NULL, NULL) && stat (g_strchomp (file), &attached) == 0
+         && attached.st_dev == wanted.st_dev && attached.st_ino == wanted.st_ino;
+}
+
+/* Something is mounted on MountPoint, and Device does not exist on this node. */
+static ClusterProbeResult
+probe_without_device (ClusterResource *resource, const MountOptions *options, const MountEntry *entry, char **finding)
+{
+  const char *disk = find_disk (resource, options->device);
+
+  if (disk == NULL || !is_on_disk (entry, disk))
+    return CLUSTER_PROBE_STOPPED;
+  *finding = g_strdup_printf (_("'%s' is mounted on '%s'"), disk, options->mount_point);
+  return is_shareable (options, entry) ? CLUSTER_PROBE_SHARED : CLUSTER_PROBE_RUNNING;
+}
+
 /* A copy is Device mounted on MountPoint. Any other mount is somebody else's and is at most reported. */
 ClusterProbeResult
 mount_probe (ClusterResource *resource, char **finding, GError **error)
@@ -31,14 +78,7 @@ mount_probe (ClusterResource *resource, char **finding, GError **error)
   if (options == NULL)
     return CLUSTER_PROBE_STOPPED;
   if (!mount_source_find (options, &source, NULL))
-    {
-      if (entry == NULL)
-        return CLUSTER_PROBE_STOPPED;
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                   _("'%s' is mounted on '%s', but '%s' does not exist here, so the two cannot be compared"),
-                      entry->source, options->mount_point, options->device);
-      return CLUSTER_PROBE_UNKNOWN;
-    }
+    return entry != NULL ? probe_without_device (resource, options, entry, finding) : CLUSTER_PROBE_STOPPED;
   if (entry != NULL && mount_entry_is_of (entry, source.path))
     {
       *finding = g_strdup_printf (_("'%s' is mounted on '%s'"), source.path, options->mount_point);

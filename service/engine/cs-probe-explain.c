@@ -108,7 +108,7 @@ cs_probes_watch_job (CsEngine *self, CsJobRun *run)
 {
   CsResource *resource = cs_model_get_resource (self->model, run->target_id);
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  g_autofree char *results = NULL;
+  g_autofree char *results = NULL, *failure = NULL;
   int code = -1;
 
   if (resource == NULL)
@@ -137,7 +137,9 @@ cs_probes_watch_job (CsEngine *self, CsJobRun *run)
         code = CLUSTER_ERROR_FAILED;
     }
   results = describe_nodes (self, resource, nodes);
-  cs_jobs_finish (self, run, code < 0 ? CS_JOB_DONE : CS_JOB_FAILED, MAX (code, 0), results);
+  failure = g_strdup_printf (_("“%s” may still run outside the cluster's control: %s"),
+                                cs_resource_get_name (resource), results);
+  cs_jobs_finish (self, run, code < 0 ? CS_JOB_DONE : CS_JOB_FAILED, MAX (code, 0), code < 0 ? results : failure);
 }
 
 /* Mentions the probes only when they found a copy or failed. */

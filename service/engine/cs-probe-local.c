@@ -82,6 +82,28 @@ cs_probes_look (CsEngine *self)
     }
 }
 
+static void
+probe_neighbour (CsEngine *self, CsResource *neighbour, guint64 revision)
+{
+  CsProbeEntry *entry = neighbour != NULL ? cs_probe_get_entry (self, neighbour) : NULL;
+
+  if (entry != NULL && entry->serial == 0 && entry->own.revision < revision && !cs_probes_has_copy (self, neighbour))
+    cs_probe_enqueue (self, neighbour);
+}
+
+/* A copy is rarely alone, and its dependents must stop before it does. */
+static void
+probe_neighbours (CsEngine *self, CsResource *resource)
+{
+  g_autoptr(GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
+  guint64 revision = cs_probe_get_entry (self, resource)->own.revision;
+
+  for (guint i = 0; i < resource->dependents->len; i++)
+    probe_neighbour (self, resource->dependents->pdata[i], revision);
+  for (guint i = 0; ids != NULL && i < ids->len; i++)
+    probe_neighbour (self, cs_model_get_resource (self->model, ids->pdata[i]), revision);
+}
+
 /* Every probe order gets exactly one %CS_REPORT_PROBED. */
 void
 cs_probes_report (CsEngine *self, CsReport *report)
@@ -106,4 +128,6 @@ cs_probes_report (CsEngine *self, CsReport *report)
                         cs_probe_get_local_name (self),
                         report->message != NULL ? report->message : _("no reason was given"));
   answer (self, resource, report->probe, report->message);
+  if (cs_probe_result_is_found (report->probe))
+    probe_neighbours (self, resource);
 }

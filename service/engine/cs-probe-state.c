@@ -110,6 +110,23 @@ cs_probe_watch_group (CsEngine *self, CsGroup *group)
   return gate;
 }
 
+/* Has this node probe the resource. */
+void
+cs_probe_enqueue (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+
+  entry->serial = 0;
+  entry->asked_us = self->now.steady_us;
+  if (!entry->is_queued)
+    g_queue_push_tail (&self->probes->queue, g_strdup (resource->id));
+  entry->is_queued = TRUE;
+  if (resource->group == NULL)
+    return;
+  cs_probe_watch_group (self, resource->group);
+  cs_engine_touch_resource (self, resource);
+}
+
 /* This node's answer has changed. */
 void
 cs_probe_publish (CsEngine *self, CsResource *resource)
@@ -316,6 +333,29 @@ cs_probes_stops_presumed_copy (CsEngine *self, CsResource *resource)
          && cs_probe_get_entry (self, resource)->is_presumed;
 }
 
+/* A file system refers to its disk by a link that exists only while the disk is online. Returns: `as`, a name and a
+ * Path for each such provider */
+static GVariant *
+list_provider_paths (CsEngine *self, CsResource *resource)
+{
+  g_autoptr(GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
+  GVariantBuilder paths;
+
+  g_variant_builder_init (&paths, G_VARIANT_TYPE_STRING_ARRAY);
+  for (guint i = 0; ids != NULL && i < ids->len; i++)
+    {
+      CsResource *provider = cs_model_get_resource (self->model, ids->pdata[i]);
+      GVariant *path = provider != NULL ? g_hash_table_lookup (provider->private_properties, "Path") : NULL;
+
+      if (path == NULL || !g_variant_is_of_type (path, G_VARIANT_TYPE_STRING)
+          || !g_str_equal (cs_resource_get_type_name (provider), "physical-disk"))
+        continue;
+      g_variant_builder_add (&paths, "s", cs_resource_get_name (provider));
+      g_variant_builder_add_value (&paths, path);
+    }
+  return g_variant_builder_end (&paths);
+}
+
 /* Adds what the monitor needs for a probe, or for a copy that was found; see #CsOrder. */
 void
 cs_probes_add_config (CsEngine *self, CsResource *resource, GVariantBuilder *config)
@@ -330,6 +370,7 @@ cs_probes_add_config (CsEngine *self, CsResource *resource, GVariantBuilder *con
     cs_dictionary_add (config, "Found", g_variant_new_boolean (TRUE));
   cs_dictionary_add (config, "Twin", g_variant_new_boolean (entry->has_twin));
   cs_dictionary_add (config, "NodeAddresses", cs_properties_get (&here->properties, CS_NODE_ADDRESSES));
+  cs_dictionary_add (config, "Disks", list_provider_paths (self, resource));
 }
 
 /* The cluster starts or stops the resource on this node. A probe that is still running could see either state, so its

@@ -92,6 +92,7 @@ void cs_probe_answer_free (gpointer data);
 CsProbeEntry *cs_probe_get_entry (CsEngine *engine, CsResource *resource);
 CsProbePeer *cs_probe_get_peer (CsEngine *engine, const char *node, guint64 incarnation);
 CsProbeGate *cs_probe_watch_group (CsEngine *engine, CsGroup *group);
+void cs_probe_enqueue (CsEngine *engine, CsResource *resource);
 void cs_probe_publish (CsEngine *engine, CsResource *resource);
 void cs_probe_set_result (CsEngine *engine, CsResource *resource, CsProbeResult result);
 void cs_probe_record (CsEngine *engine,

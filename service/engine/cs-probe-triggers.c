@@ -10,22 +10,6 @@
  */
 
 static void
-enqueue (CsEngine *self, CsResource *resource)
-{
-  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
-
-  entry->serial = 0;
-  entry->asked_us = self->now.steady_us;
-  if (!entry->is_queued)
-    g_queue_push_tail (&self->probes->queue, g_strdup (resource->id));
-  entry->is_queued = TRUE;
-  if (resource->group == NULL)
-    return;
-  cs_probe_watch_group (self, resource->group);
-  cs_engine_touch_resource (self, resource);
-}
-
-static void
 invalidate (CsEngine *self, CsResource *resource)
 {
   CsProbeEntry *entry = cs_probe_get_entry (self, resource);
@@ -41,7 +25,7 @@ probe_everywhere (CsEngine *self, CsResource *resource, gboolean is_awaited)
 {
   invalidate (self, resource);
   cs_probe_get_entry (self, resource)->is_awaited |= is_awaited;
-  enqueue (self, resource);
+  cs_probe_enqueue (self, resource);
 }
 
 static void
@@ -191,7 +175,7 @@ cs_probes_note_types (CsEngine *self)
           || !resource->type->can_probe)
         continue;
       entry->is_awaited = TRUE;
-      enqueue (self, resource);
+      cs_probe_enqueue (self, resource);
     }
 }
 
@@ -211,7 +195,7 @@ probe_all_here (CsEngine *self, gboolean is_awaited)
           continue;
         entry->is_desired = cs_probe_is_desired (resource);
         entry->is_awaited |= is_awaited;
-        enqueue (self, resource);
+        cs_probe_enqueue (self, resource);
       }
   self->probes->is_start_due = self->probes->is_rejoin_due = self->probes->was_isolated = FALSE;
 }

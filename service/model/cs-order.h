@@ -36,7 +36,7 @@ typedef enum
  *   LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, Maintenance b, Private a{sv}; when it has some: Checkpoints, %CS_CHECKPOINT_GIVEN_TYPE;
  *   of what a dead monitor has left, also for terminate: Started a{sv}, which is Private as it was at the start;
  *   for terminate: Confirmed b, see cs_order_is_confirmed();
- *   for online and offline of a copy that a probe found: Found b; for these and for probe: NodeAddresses as, and Twin b (another resource with the
+ *   for online and offline of a copy that a probe found: Found b; for these and for probe: NodeAddresses as, Disks as, and Twin b (another resource with the
  *   same identifying properties belongs on this node)
  *
  * What the engine wants of a resource monitor.

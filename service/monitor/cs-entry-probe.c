@@ -76,6 +76,8 @@ call_probe (CsCall *call, ClusterResource *resource, GVariant *config, char **me
     return CS_PROBE_SKIPPED;
   g_clear_pointer (&resource->node_addresses, g_strfreev);
   g_variant_lookup (config, "NodeAddresses", "^as", &resource->node_addresses);
+  g_clear_pointer (&resource->disks, g_strfreev);
+  g_variant_lookup (config, "Disks", "^as", &resource->disks);
   cs_call_enter (call, "probe");
   result = call->table->probe (resource, message, &error);
   cs_call_leave (call);

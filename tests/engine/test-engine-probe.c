@@ -92,8 +92,9 @@ START_TEST (dependents_stop_first)
   team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
   team_stray (team, 2, "web-1", CS_PROBE_RUNNING);
   g_hash_table_add (team->nodes[1].stuck, g_strdup ("web-1"));
-  ask ("group:web", "Online", 3000);
+  ask ("resource:web-0", "Probe", 3000);
   ck_assert_uint_eq (count_orders (CS_ORDER_OFFLINE), 1);
+  ck_assert (team_has_stray (team, 2, "web-0"));
   g_hash_table_remove_all (team->nodes[1].stuck);
   team_run (team, 3000);
   assert_runs_once ("n1");

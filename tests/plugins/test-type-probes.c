@@ -33,6 +33,7 @@ probe (ModuleHost *host)
   ClusterProbeResult result = module_host_get_table (host)->probe (resource, &finding, &error);
 
   resource->was_found = result == CLUSTER_PROBE_RUNNING || result == CLUSTER_PROBE_PARTIAL;
+  resource->was_started = result == CLUSTER_PROBE_RUNNING;
   return result;
 }
 
@@ -102,6 +103,23 @@ START_TEST (a_mounted_disk_is_a_copy)
   module_host_set (image, "{'Path': <'/nowhere'>}"); /* or freeing the host would detach the fixture's loop device */
   ck_assert_int_eq (probe (mount), CLUSTER_PROBE_RUNNING);
   fixture_take_offline (mount);
+  ck_assert (!fixture_is_mounted ());
+}
+END_TEST
+
+START_TEST (a_mount_is_found_while_its_disk_is_offline)
+{
+  g_autoptr(ModuleHost) host = open_resource (
+    "file-system", "{'Device': <'/dev/cluster/a_disk'>, 'MountPoint': <'%s'>}", fixture.mount_point);
+  ClusterResource *resource = module_host_get_resource (host);
+  const char *disks[] = { "a disk", _i == 0 ? fixture.image : fixture.device, NULL };
+
+  fixture_renew ();
+  ck_assert (fixture_run ("mkdir %s && mount %s %s", fixture.mount_point, fixture.device, fixture.mount_point));
+  ck_assert_int_eq (probe (host), CLUSTER_PROBE_STOPPED);
+  resource->disks = g_strdupv ((char **) disks);
+  ck_assert_int_eq (probe (host), CLUSTER_PROBE_RUNNING);
+  fixture_take_offline (host);
   ck_assert (!fixture_is_mounted ());
 }
 END_TEST
@@ -190,6 +208,7 @@ main (void)
   tcase_add_test (tests, only_an_additional_address_is_a_copy);
   tcase_add_test (tests, a_cluster_address_of_the_node_is_no_copy);
   tcase_add_test (tests, a_mounted_disk_is_a_copy);
+  tcase_add_loop_test (tests, a_mount_is_found_while_its_disk_is_offline, 0, 2);
   tcase_add_loop_test (tests, only_a_matching_process_is_stopped, 0, G_N_ELEMENTS (processes));
   tcase_add_test (tests, a_daemon_is_adopted_by_its_pid_file_and_watched);
   suite_add_tcase (suite, tests);
