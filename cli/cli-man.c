@@ -38,6 +38,7 @@ static const char head[] =
   "durations as 10s, 5min, 1h 30min, 250ms or never; yes and no, lists with commas, hours as 22\\-6.\n"
   "\\fINAME\\fR= gives the default back. A secret is never written on the command line:\n"
   "\\fINAME\\fR=@\\fIFILE\\fR reads it from a file, \\fINAME\\fR=\\- from standard input, \\fINAME\\fR=? asks for it.\n"
+  "Empty input is an error. \\fINAME\\fR=secret:\\fIFILE\\fR makes each node read /etc/cluster/secrets.d/\\fIFILE\\fR.\n"
   ".PP\n"
   "A verb that changes something waits for the operation to end, until its deadline and 10 seconds more, unless \\-\\-no\\-wait is given.\n"
   "Ctrl-C stops waiting, never the operation.\n";

@@ -147,7 +147,7 @@ check_witness (CsTree  *now,
   return FALSE;
 }
 
-/* No weight comes this way that SetVotes would refuse as such. A machine by itself takes any backup: nobody counts with it. */
+/* Refuses the votes that SetVotes would refuse. A machine by itself takes any backup: nobody counts with it. */
 static gboolean
 check_votes (CsEngine  *self,
              CsModel   *then,
@@ -161,8 +161,15 @@ check_votes (CsEngine  *self,
       CsNode *node = nodes->pdata[i], *now = cs_model_get_node (self->model, node->id);
       guint votes = cs_properties_get_uint (&node->properties, CS_NODE_VOTES);
 
-      if ((now != NULL && votes == cs_properties_get_uint (&now->properties, CS_NODE_VOTES)) || cs_quorum_check_votes (self, votes, error))
+      if (now != NULL && votes == cs_properties_get_uint (&now->properties, CS_NODE_VOTES))
         continue;
+      if (cs_quorum_check_votes (self, votes, error))
+        {
+          if (now == NULL || (votes == 1 && cs_quorum_get_votes (self, now) <= 1) || cs_quorum_keeps_in (self, then))
+            continue;
+          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_WOULD_LOSE_QUORUM,
+                               _("With these votes the nodes that are up would have no majority. Start the other nodes first"));
+        }
       *key = cs_engine_key (CS_OBJECT_NODE, node->id, "Votes");
       g_prefix_error (error, _("“%s”: "), cs_node_get_name (node));
       return FALSE;
@@ -221,7 +228,7 @@ check_resources (CsModel  *then,
  * @self: an engine
  * @after: the tree as it would be; the gate has checked its single values
  * @key: (out) (optional) (nullable): the key that @error is about
- * @error: what is wrong with it: %CLUSTER_ERROR_INVALID_ARGUMENT, _EXISTS, _DEPENDENCY_CYCLE, _DIFFERENT_GROUP, _INVALID_STATE, _CORE_OBJECT; of votes _INCOMPATIBLE, _UNSUPPORTED
+ * @error: what is wrong with it: %CLUSTER_ERROR_INVALID_ARGUMENT, _EXISTS, _DEPENDENCY_CYCLE, _DIFFERENT_GROUP, _INVALID_STATE, _CORE_OBJECT; of votes _INCOMPATIBLE, _UNSUPPORTED, _WOULD_LOSE_QUORUM
  *
  * Never waits.
  *

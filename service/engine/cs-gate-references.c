@@ -71,6 +71,19 @@ check_object (CsGate *gate, const CsKey *parts)
     }
 }
 
+/* Whether another object keeps the same name in another Unicode normal form. */
+static gboolean
+has_look_alike (CsGate *gate, const CsKey *parts, const char *name)
+{
+  g_autofree char *other = cs_model_find (gate->engine->model, parts->kind, name);
+  g_autofree char *object = other != NULL ? cs_engine_key (parts->kind, other, NULL) : NULL;
+  const char *kept = other != NULL ? cs_overlay_get_string (gate->after, object, "Name") : NULL;
+  g_autofree char *kept_form = kept != NULL ? g_utf8_normalize (kept, -1, G_NORMALIZE_NFC) : NULL;
+  g_autofree char *new_form = g_utf8_normalize (name, -1, G_NORMALIZE_NFC);
+
+  return g_strcmp0 (kept_form, new_form) == 0 && !g_str_equal (kept, name);
+}
+
 static gboolean
 check_name (CsGate *gate, const char *key, const CsKey *parts, const char *name)
 {
@@ -81,6 +94,9 @@ check_name (CsGate *gate, const char *key, const CsKey *parts, const char *name)
 
   if (cs_overlay_lookup (gate->after, required_key) == NULL)
     return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” lacks the property %s"), name, required);
+  if (gate->source == CS_GATE_IMPORT && has_look_alike (gate, parts, name))
+    return refuse (gate, CLUSTER_ERROR_EXISTS,
+                   _("The name “%s” is in use already, in another Unicode normal form"), name);
   return cs_calls_check_name_syntax (name, &gate->error);
 }
 

@@ -86,12 +86,13 @@ cs_quorum_judge (CsEngine      *self,
   return missing != NULL && may_fence && cs_fencing_has_levels (self, missing) ? CS_QUORUM_NEEDS_FENCING : CS_QUORUM_IS_LOST;
 }
 
-/* Whether those that are there have the majority when that node has so many votes; @one_fails: also without the heaviest of them. */
-gboolean
-cs_quorum_keeps_with (CsEngine *self,
-                      CsNode   *changed,
-                      guint     new_votes,
-                      gboolean  one_fails)
+/* The votes are those of @then (nullable), or the present ones; @changed (nullable) gets @new_votes. */
+static gboolean
+keeps_majority (CsEngine *self,
+                CsModel  *then,
+                CsNode   *changed,
+                guint     new_votes,
+                gboolean  one_fails)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   guint all = 0, here = 0, most = 0;
@@ -100,9 +101,10 @@ cs_quorum_keeps_with (CsEngine *self,
     {
       CsNode *node = nodes->pdata[i];
       CsMember *member = self->standing.membership != NULL ? cs_membership_find (self->standing.membership, node->id) : NULL;
-      guint votes = node == changed ? new_votes : get_configured (node);
+      CsNode *later = then != NULL ? cs_model_get_node (then, node->id) : NULL;
+      guint votes = node == changed ? new_votes : get_configured (later != NULL ? later : node);
 
-      if (node != changed && !node->is_up && cs_quorum_get_votes (self, node) == 0)
+      if (node != changed && votes == get_configured (node) && !node->is_up && cs_quorum_get_votes (self, node) == 0)
         continue; /* as after ForceQuorum: it votes again only when it is back */
       all += votes;
       if (!node->is_up || (member != NULL && member->is_full))
@@ -116,6 +118,24 @@ cs_quorum_keeps_with (CsEngine *self,
       here++;
     }
   return here > all / 2 + (one_fails ? most : 0);
+}
+
+/* Whether those that are there have the majority when that node has so many votes; @one_fails: also without the heaviest of them. */
+gboolean
+cs_quorum_keeps_with (CsEngine *self,
+                      CsNode   *changed,
+                      guint     new_votes,
+                      gboolean  one_fails)
+{
+  return keeps_majority (self, NULL, changed, new_votes, one_fails);
+}
+
+/* Whether the nodes that are up would have a majority with the votes of the configuration @then. */
+gboolean
+cs_quorum_keeps_in (CsEngine *self,
+                    CsModel  *then)
+{
+  return keeps_majority (self, then, NULL, 0, FALSE);
 }
 
 /*

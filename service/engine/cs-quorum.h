@@ -34,6 +34,7 @@ typedef struct
 guint           cs_quorum_get_votes            (CsEngine *engine, CsNode *node);
 GPtrArray      *cs_quorum_list_voters          (CsEngine *engine);
 CsQuorumOutlook cs_quorum_judge                (CsEngine *engine, GHashTable *down, CsQuorumCount *count);
+gboolean        cs_quorum_keeps_in             (CsEngine *engine, CsModel *then);
 gboolean        cs_quorum_keeps_with           (CsEngine *engine, CsNode *changed, guint new_votes, gboolean one_fails);
 CsNode         *cs_quorum_find_outweighing     (CsEngine *engine, CsNode *changed, guint new_votes);
 char           *cs_quorum_describe_outweighing (const char *name);

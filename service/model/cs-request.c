@@ -287,6 +287,8 @@ cs_request_refuse_key (CsRequest    *self,
   else if (key != NULL && g_str_equal (self->method, "Restore") && error->code == CLUSTER_ERROR_INVALID_ARGUMENT)
     cs_request_return_new_error (self, error->code, _("The backup is invalid at %s: %s. Nothing was changed. To leave invalid values out, add --skip-invalid"),
                                  key, error->message);
+  else if (key != NULL && g_str_equal (self->method, "Undo") && error->code == CLUSTER_ERROR_INVALID_ARGUMENT)
+    cs_request_return_new_error (self, error->code, _("The undo would make %s invalid: %s. Nothing was changed"), key, error->message);
   else
     cs_request_return_error (self, error);
 }

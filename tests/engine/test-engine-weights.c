@@ -88,6 +88,12 @@ START_TEST (an_import_brings_no_weight_before_its_level)
   team->level = CS_MEMBERSHIP_WEIGHTS_LEVEL;
   team_run (team, 1000);
   ck_assert (cs_engine_check_tree (team->nodes[0].engine, tree, NULL, NULL));
+  cs_tree_set (tree, "/nodes/1/Votes", g_variant_new_uint32 (0), 1);
+  ck_assert (cs_engine_check_tree (team->nodes[0].engine, tree, NULL, NULL));
+  cs_tree_set (tree, "/nodes/2/Votes", g_variant_new_uint32 (0), 1);
+  g_clear_error (&error);
+  ck_assert (!cs_engine_check_tree (team->nodes[0].engine, tree, NULL, &error));
+  ck_assert_int_eq (error->code, CLUSTER_ERROR_WOULD_LOSE_QUORUM);
 }
 END_TEST
 

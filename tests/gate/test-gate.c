@@ -129,6 +129,23 @@ START_TEST (import_names_the_bad_line)
 }
 END_TEST
 
+START_TEST (import_refuses_look_alike_names)
+{
+  begin (STORED "[/groups/h]\nName = 'caf\\u00e9'\n");
+  ck_assert (!import_as (0, NULL, "[/groups/i]\nName = 'cafe\\u0301'"));
+  ck_assert (import_as (0, NULL, "[/groups/h]\nName = 'cafe\\u0301'"));
+}
+END_TEST
+
+START_TEST (import_can_mark_secrets)
+{
+  begin (STORED);
+  ck_assert (import_as (0, NULL, "[/groups/g]\nSecretProperties = ['pin']"));
+  ck_assert (import_as (0, NULL, "[/groups/g]\nSecretProperties = ['key']"));
+  gate_assert_value (cs_model_get_tree (model), "/names/secret/groups/g", "['pin', 'key']");
+}
+END_TEST
+
 START_TEST (import_uses_declared_types)
 {
   begin (STORED);
@@ -277,9 +294,17 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    import_names_the_bad_line,       import_uses_declared_types,    import_needs_the_rights_of_its_changes,
-    required_keys_cannot_be_deleted, only_dbus_values_are_sendable, stored_bad_values_are_reported_and_removable,
-    restore_can_skip_invalid_values, limits_stop_growth_only,       all_objects_must_fit_one_list,
+    import_names_the_bad_line,
+    import_refuses_look_alike_names,
+    import_can_mark_secrets,
+    import_uses_declared_types,
+    import_needs_the_rights_of_its_changes,
+    required_keys_cannot_be_deleted,
+    only_dbus_values_are_sendable,
+    stored_bad_values_are_reported_and_removable,
+    restore_can_skip_invalid_values,
+    limits_stop_growth_only,
+    all_objects_must_fit_one_list,
   };
 
   return gate_check_run ("gate", tests, G_N_ELEMENTS (tests));

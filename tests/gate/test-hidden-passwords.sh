@@ -55,7 +55,7 @@ grep -q 'login failed: \*\*\* \*\*\*' "$place/failure" || die "the failure says:
 
 step "nothing shows a secret"
 cluster snapshot save "$place/all.cluster-snapshot" >/dev/null
-cluster config export >"$place/shown"
+{ cluster config export && cluster config export --format=2; } >"$place/shown"
 cluster group set g --private licence= >/dev/null
 cluster group set g SecretProperties= >/dev/null
 {
