@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-secret.h"
 #include "cs-text.h"
 
 /* A configuration as text. What is taken must be the same after an export and a second import. */
@@ -42,6 +43,9 @@ check_again (CsTree        *tree,
   g_assert (copy != NULL);
   applied = cs_transaction_apply (copy, tree, 9, 9);
   text = cs_text_export (tree, NULL, is_visible, NULL);
+  /* An export masks secrets, which the gate restores, and omits values that the gate refuses. */
+  if (strstr (text, CS_SECRET_PLACEHOLDER) != NULL || strstr (text, "cannot be exported") != NULL)
+    return;
   nothing = cs_text_import (tree, NULL, text, FALSE, is_visible, NULL, NULL, NULL);
   /* NaN is unequal to itself */
   g_assert (strstr (text, "nan") != NULL || (nothing != NULL && nothing->changes->len == 0));
