@@ -29,6 +29,7 @@ find_option (CliCommand  *command,
              const char  *given,
              GError     **error)
 {
+  const CliObject *type;
   CliModel *model;
 
   if (given == NULL)
@@ -38,7 +39,10 @@ find_option (CliCommand  *command,
       return NULL;
     }
   model = cli_context_open_model (command->context, error);
-  return model != NULL ? cli_model_find (model, noun, given, error) : NULL;
+  if (model == NULL)
+    return NULL;
+  type = g_str_equal (noun, "type") ? cli_model_lookup_type (model, given) : NULL;
+  return type != NULL ? type : cli_model_find (model, noun, given, error);
 }
 
 static gboolean

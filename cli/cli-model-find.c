@@ -56,19 +56,28 @@ lookup_loaded (CliModel *self, const CliKind *kind, const char *name)
   return g_hash_table_lookup (self->names, key);
 }
 
+/* Returns: (transfer full) (nullable): the path of the object */
+static char *
+ask_path (CliModel *self, const CliKind *kind, const char *name, GError **error)
+{
+  g_autofree char *word = g_path_get_basename (kind->path);
+  g_autoptr(GVariant) reply = cli_connection_call (self->source, "/org/cluster/Cluster", "org.cluster.Cluster", "Find",
+                                                    g_variant_new ("(ss)", word, name), "(o)", error);
+  char *path = NULL;
+
+  if (reply != NULL)
+    g_variant_get (reply, "(o)", &path);
+  return path;
+}
+
 /* Asks the service. Returns FALSE if it could not say whether the object exists. */
 static gboolean
 lookup_remotely (CliModel *self, const CliKind *kind, const char *name, const CliObject **object)
 {
-  g_autofree char *word = g_path_get_basename (kind->path);
   g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cli_connection_call (self->source, "/org/cluster/Cluster", "org.cluster.Cluster", "Find",
-                                                    g_variant_new ("(ss)", word, name), "(o)", &error);
-  const char *path = "/";
+  g_autofree char *path = ask_path (self, kind, name, &error);
 
-  if (reply != NULL)
-    g_variant_get (reply, "(&o)", &path);
-  *object = cli_model_get (self, path);
+  *object = path != NULL ? cli_model_get (self, path) : NULL;
   return *object != NULL || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND);
 }
 
@@ -206,6 +215,34 @@ cli_model_lacks (CliModel *self, const CliKind *kind, const char *name)
 }
 
 /**
+ * cli_model_lookup_type:
+ * @self: a model
+ * @name: the name of a resource type
+ *
+ * Avoids reading the type's list of resources, which grows with the cluster. May wait.
+ *
+ * Returns: (nullable) (transfer none): the type, possibly with only its `Name` and `Properties`
+ */
+const CliObject *
+cli_model_lookup_type (CliModel *self, const char *name)
+{
+  const CliKind *kind = cli_kind_find ("type");
+  g_autofree char *path = self->source != NULL ? ask_path (self, kind, name, NULL) : NULL;
+  g_autoptr(GVariant) reply = NULL, declared = NULL;
+  CliObject *type;
+
+  if (path != NULL)
+    reply = cli_connection_call (self->source, path, "org.freedesktop.DBus.Properties", "Get",
+                                 g_variant_new ("(ss)", "org.cluster.ResourceType", "Properties"), "(v)", NULL);
+  if (reply == NULL)
+    return cli_model_lookup (self, kind, name);
+  g_variant_get (reply, "(v)", &declared);
+  type = cli_object_new (path, kind, g_variant_new_parsed ("{'Name': <%s>, 'Properties': %v}", name, declared));
+  self->brief_types = g_slist_prepend (self->brief_types, type);
+  return type;
+}
+
+/**
  * cli_model_get_type:
  * @self: a model
  * @resource: (nullable): a resource
@@ -215,8 +252,7 @@ cli_model_lacks (CliModel *self, const CliKind *kind, const char *name)
 const CliObject *
 cli_model_get_type (CliModel *self, const CliObject *resource)
 {
-  return resource != NULL ? cli_model_lookup (self, cli_kind_find ("type"), cli_object_get_string (resource, "Type"))
-                          : NULL;
+  return resource != NULL ? cli_model_lookup_type (self, cli_object_get_string (resource, "Type")) : NULL;
 }
 
 /**

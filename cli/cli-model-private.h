@@ -9,6 +9,7 @@ struct _CliModel
 {
   GHashTable *objects;       /* (element-type char* CliObject) by path */
   GHashTable *names;         /* (nullable): index of @objects by kind and name or id; rebuilt after a change */
+  GSList *brief_types;       /* (element-type CliObject): see cli_model_lookup_type() */
   CliObject *quorum;         /* (nullable): shares its path with the cluster */
   CliConnection *source;     /* (nullable): set while objects are read on demand */
   guint n_reads;             /* calls made to @source */

@@ -38,6 +38,7 @@ cli_model_free (CliModel *self)
         g_dbus_connection_signal_unsubscribe (self->connection->bus, self->subscriptions[i]);
     }
   g_hash_table_unref (self->objects);
+  g_slist_free_full (self->brief_types, (GDestroyNotify) cli_object_free);
   g_clear_pointer (&self->names, g_hash_table_unref);
   g_clear_pointer (&self->quorum, cli_object_free);
   g_free (self);

@@ -64,6 +64,8 @@ const CliObject *cli_model_lookup            (CliModel         *self,
 gboolean         cli_model_lacks             (CliModel         *self,
                                               const CliKind    *kind,
                                               const char       *name);
+const CliObject *cli_model_lookup_type       (CliModel         *self,
+                                              const char       *name);
 const CliObject *cli_model_get_type          (CliModel         *self,
                                               const CliObject  *resource);
 char            *cli_model_describe          (CliModel         *self,

@@ -222,7 +222,7 @@ list_types (CliModel              *model,
   for (guint i = 0; i < template->resources->len; i++)
     {
       const ClusterTemplateResource *resource = template->resources->pdata[i];
-      const CliObject *type = cli_model_lookup (model, cli_kind_find ("type"), resource->type);
+      const CliObject *type = cli_model_lookup_type (model, resource->type);
       GVariant *table = type != NULL ? cli_object_get (type, "Properties") : NULL;
 
       if (table != NULL)

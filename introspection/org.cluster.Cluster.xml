@@ -414,7 +414,7 @@
       Export:
       @options: `object` (o): only this one and what is below it; `format` (u): 1, the default, or 2, which
         uses names and plain values; `proposed` (s): a text for Import, to export the configuration as it
-        would be after importing it; `merge` (b): as for Import, with `proposed`
+        would be after importing it (not with `object`); `merge` (b): as for Import, with `proposed`
       @text: the configuration; it holds no secrets
 
       Gives the configuration as text that people can read and Import takes.

@@ -219,17 +219,32 @@ write_object (Writer *self, const Object *object)
     g_string_truncate (self->text, start);
 }
 
-/* Returns the object with the key @scope. An object that has only defaults is not in the tree, and is added. */
-static const Object *
-find_scope (Writer *self, const char *scope)
+/* Collects the object with the key @scope, and the resources that the model has in it. */
+static void
+collect_scope (Writer *self, const char *scope)
 {
-  for (guint i = 0; i < self->objects->len; i++)
-    if (g_str_equal (((const Object *) self->objects->pdata[i])->key, scope))
-      return self->objects->pdata[i];
-  for (self->kind = cs_config_kinds; self->kind->word != NULL; self->kind++)
-    if (g_str_has_prefix (scope, self->kind->folder) && collect_object (scope, NULL, 0, self))
-      return self->objects->pdata[self->objects->len - 1];
-  return NULL;
+  const Object *object;
+  CsGroup *group;
+
+  for (self->kind = cs_config_kinds; self->kind->word != NULL && !g_str_has_prefix (scope, self->kind->folder);
+       self->kind++)
+    ;
+  if (self->kind->word == NULL)
+    return;
+  collect_object (scope, NULL, 0, self);
+  object = self->objects->pdata[0];
+  g_string_append (self->text, "scope = ");
+  append_header (self->text, object);
+  g_string_append_c (self->text, '\n');
+  group = self->kind->kind == CS_OBJECT_GROUP ? cs_model_get_group (self->source->model, object->id) : NULL;
+  self->kind = cs_config_kind_get (CS_OBJECT_RESOURCE);
+  for (guint i = 0; group != NULL && i < group->resources->len; i++)
+    {
+      g_autofree char *key =
+        cs_config_kind_build_key (self->kind, ((CsResource *) group->resources->pdata[i])->id, NULL);
+
+      collect_object (key, NULL, 0, self);
+    }
 }
 
 /**
@@ -246,26 +261,18 @@ cs_config_write (const CsConfigSource *source, const char *scope)
 {
   g_autoptr(GPtrArray) objects = g_ptr_array_new_with_free_func (free_object);
   Writer self = { source, g_string_new ("# Cluster Server configuration\nformat = 2\n"), objects };
-  const Object *only;
 
-  for (self.kind = cs_config_kinds; self.kind->word != NULL; self.kind++)
+  if (scope != NULL)
+    collect_scope (&self, scope);
+  for (self.kind = cs_config_kinds; scope == NULL && self.kind->word != NULL; self.kind++)
     cs_tree_visit (source->tree, self.kind->kind == CS_OBJECT_CLUSTER ? "/cluster/" : self.kind->folder, collect_object,
                    &self);
-  only = scope != NULL ? find_scope (&self, scope) : NULL;
-  if (only != NULL)
-    {
-      g_string_append (self.text, "scope = ");
-      append_header (self.text, only);
-      g_string_append_c (self.text, '\n');
-    }
   g_ptr_array_sort (objects, compare_objects);
   for (guint i = 0; i < objects->len; i++)
     {
       const Object *object = objects->pdata[i];
-      gboolean is_in_scope = only == NULL || object == only
-                             || (only->kind->kind == CS_OBJECT_GROUP && g_str_equal (object->group, only->name));
 
-      if (is_in_scope && (*object->name != '\0' || object->kind->kind == CS_OBJECT_CLUSTER))
+      if (*object->name != '\0' || object->kind->kind == CS_OBJECT_CLUSTER)
         write_object (&self, object);
     }
   return g_string_free (self.text, FALSE);

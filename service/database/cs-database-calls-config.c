@@ -122,12 +122,7 @@ copy_masked (const char *key, GVariant *value, guint64 revision, gpointer user_d
 /* The caller may only view, and the file could remove the marks of secrets. So it is applied to a copy that has no
  * secrets. */
 static char *
-write_proposal (CsDatabaseCalls *self,
-                CsRequest *request,
-                const char *text,
-                guint format,
-                const char *scope,
-                GError **error)
+write_proposal (CsDatabaseCalls *self, CsRequest *request, const char *text, guint format, GError **error)
 {
   g_autoptr(CsTree) copy = cs_tree_new ();
   Proposal proposal = { self, copy };
@@ -139,7 +134,7 @@ write_proposal (CsDatabaseCalls *self,
   if (change == NULL)
     return NULL;
   cs_applied_free (cs_transaction_apply (change, copy, 0, 0));
-  return write_text (&source, format, scope);
+  return write_text (&source, format, NULL);
 }
 
 /* Returns the transaction that applies a file of either format, and notes the lines of its keys in @request. */
@@ -166,5 +161,8 @@ cs_database_calls_write_text (CsDatabaseCalls *self, CsRequest *request, const c
     }
   if (!g_variant_lookup (request->options, "proposed", "&s", &proposed))
     return write_text (&source, format, scope);
-  return write_proposal (self, request, proposed, format, scope, error);
+  if (scope == NULL)
+    return write_proposal (self, request, proposed, format, error);
+  cs_config_syntax_refuse (error, _("The options “object” and “proposed” cannot be combined"));
+  return NULL;
 }

@@ -133,7 +133,7 @@ cs_text_export (CsTree        *tree,
       g_string_append_printf (text, "scope = %s\n", escaped);
     }
   export.sections = g_tree_new_full (compare_keys, NULL, g_free, section_free);
-  cs_tree_visit (tree, "", export_key, &export);
+  cs_tree_visit (tree, scope != NULL ? scope : "", export_key, &export);
   if (scope != NULL && export.has_node_numbers)
     cs_tree_visit (tree, "/nodes/", append_node, text);
   g_tree_foreach (export.sections, append_section, text);

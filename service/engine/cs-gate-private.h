@@ -27,6 +27,7 @@ gboolean cs_gate_authorize (CsGate *gate);
 gboolean cs_calls_check_agent (const char *agent, GError **error);
 gboolean cs_calls_check_name_syntax (const char *name, GError **error);
 gboolean cs_calls_check_type_name (const char *name, GError **error);
+GPtrArray *cs_validate_list (CsEngine *self, CsObjectKind kind, const char *only_object);
 void cs_validate_stored (CsEngine *self, const char *only_object, GVariantBuilder *findings);
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-engine-private.h"
+#include "cs-gate-private.h"
 
 /* What is wrong with networks, and with addresses for clients in one that is not theirs. */
 
@@ -45,7 +46,8 @@ cs_validate_networks (CsEngine        *self,
                       GVariantBuilder *findings)
 {
   g_autoptr(GPtrArray) networks = cs_model_list (self->model, CS_OBJECT_NETWORK);
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  gboolean is_network = only_object != NULL && g_str_has_prefix (only_object, CS_PATH_ROOT "/network/");
+  g_autoptr(GPtrArray) resources = cs_validate_list (self, CS_OBJECT_RESOURCE, is_network ? NULL : only_object);
 
   for (guint i = 0; i < networks->len; i++)
     {

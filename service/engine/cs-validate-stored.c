@@ -69,7 +69,8 @@ check_secret_is_set (const CsKey *parts, GVariant *value, GError **error)
 {
   if (!parts->is_private || !cs_secret_has_placeholder (value))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("a secret in %s is not set, because exports do not contain secrets"), parts->property);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+               _("a secret in %s is not set, because exports do not contain secrets"), parts->property);
   return FALSE;
 }
 
@@ -125,8 +126,13 @@ void
 cs_validate_stored (CsEngine *self, const char *only_object, GVariantBuilder *findings)
 {
   Audit audit = { self->model, only_object, findings, 0 };
+  g_autofree char *id = NULL, *prefix = NULL;
+  CsObjectKind kind;
 
-  cs_tree_visit (cs_model_get_tree (self->model), "", audit_cb, &audit);
+  if (only_object != NULL && cs_path_parse (only_object, &kind, &id)
+      && (kind == CS_OBJECT_GROUP || kind == CS_OBJECT_RESOURCE))
+    prefix = cs_engine_key (kind, id, "");
+  cs_tree_visit (cs_model_get_tree (self->model), prefix != NULL ? prefix : "", audit_cb, &audit);
 }
 
 /**

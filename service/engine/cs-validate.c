@@ -33,6 +33,27 @@ cs_validate_find (GVariantBuilder *findings,
   g_variant_builder_add_value (findings, g_variant_dict_end (&finding));
 }
 
+/* The groups or resources that a validation of @only_object (nullable) looks at: all of @kind, that one, or none. */
+GPtrArray *
+cs_validate_list (CsEngine     *self,
+                  CsObjectKind  kind,
+                  const char   *only_object)
+{
+  g_autofree char *id = NULL;
+  gpointer object = NULL;
+  CsObjectKind only_kind;
+  GPtrArray *list;
+
+  if (only_object == NULL)
+    return cs_model_list (self->model, kind);
+  if (cs_path_parse (only_object, &only_kind, &id) && only_kind == kind)
+    object = kind == CS_OBJECT_GROUP ? (gpointer) cs_model_get_group (self->model, id) : (gpointer) cs_model_get_resource (self->model, id);
+  list = g_ptr_array_new ();
+  if (object != NULL)
+    g_ptr_array_add (list, object);
+  return list;
+}
+
 static void
 validate_resource (CsEngine        *self,
                    CsResource      *resource,
@@ -108,8 +129,11 @@ cs_validate (CsEngine   *self,
              const char *only_object)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) groups = cs_validate_list (self, CS_OBJECT_GROUP, only_object);
+  g_autoptr(GPtrArray) resources = cs_validate_list (self, CS_OBJECT_RESOURCE, only_object);
+  /* A file system is compared with all others. */
+  gboolean is_mount = resources->len == 1 && g_str_equal (cs_resource_get_type_name (resources->pdata[0]), "file-system");
+  g_autoptr(GPtrArray) mounts = is_mount ? cs_model_list (self->model, CS_OBJECT_RESOURCE) : g_ptr_array_ref (resources);
   GVariantBuilder findings;
 
   g_variant_builder_init (&findings, G_VARIANT_TYPE ("aa{sv}"));
@@ -120,15 +144,13 @@ cs_validate (CsEngine   *self,
     if (only_object == NULL || g_str_equal (only_object, ((CsNode *) nodes->pdata[i])->path))
       validate_node (nodes->pdata[i], &findings);
   for (guint i = 0; i < groups->len; i++)
-    if (only_object == NULL || g_str_equal (only_object, ((CsGroup *) groups->pdata[i])->path))
-      validate_group (self, groups->pdata[i], &findings);
+    validate_group (self, groups->pdata[i], &findings);
   for (guint i = 0; i < resources->len; i++)
-    if (only_object == NULL || g_str_equal (only_object, ((CsResource *) resources->pdata[i])->path))
-      validate_resource (self, resources->pdata[i], &findings);
+    validate_resource (self, resources->pdata[i], &findings);
   if (nodes->len > 1)
     validate_protection (self, only_object, &findings);
   cs_validate_stored (self, only_object, &findings);
-  cs_validate_mounts (resources, only_object, &findings);
+  cs_validate_mounts (mounts, only_object, &findings);
   cs_validate_networks (self, only_object, &findings);
   return g_variant_builder_end (&findings);
 }
