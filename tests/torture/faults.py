@@ -8,10 +8,15 @@ PROGRAMS = {"service": "clusterd", "corosync": "corosync", "monitor": "cluster-r
 DATABASE = "/var/lib/cluster"
 
 
+def address_of(group):
+    return f"10.77.1.{100 + int(group[1:])}"
+
+
 class Faults:
     def __init__(self, machines, tell):
         self.machines, self.tell = machines, tell
         self.taken_out = set()  # nodes that may have been evicted
+        self.strays = set()  # resources with a stray copy that no probe may have seen yet
 
     def run_round(self, faults):
         """All faults of a round, each in a thread of its own; returns when the last is over."""
@@ -73,6 +78,37 @@ class Faults:
         time.sleep(fault.lasts)
         self.machines.lab("heal", fault.node)
 
+    def do_unplug_all(self, fault):
+        """The switch of the clients' network reboots, or both switches do."""
+        cables = [(node, cable) for node in self.machines.names for cable in fault.detail.split()]
+        for node, cable in cables:
+            self.machines.lab("cut", node, cable)
+        time.sleep(fault.lasts)
+        for node, cable in cables:
+            self.machines.lab("heal", node, cable)
+
+    def do_reexec(self, fault):
+        self.machines.inside(fault.node, "systemctl", "daemon-reexec")
+
+    def do_stray(self, fault):
+        """Somebody starts a resource by hand. The cluster looks for such a copy only when it is asked to probe."""
+        group, kind = fault.detail.split("-")
+        if kind == "address":
+            self.machines.inside(fault.node, "ip", "address", "add", f"{address_of(group)}/24", "dev", "eth0")
+        else:
+            self.machines.inside(fault.node, "systemctl", "start", f"{fault.detail}.service")
+        self.strays.add(fault.detail)
+        self.machines.inside(fault.node, "cluster", "resource", "probe", fault.detail, "--no-wait")
+
+    def probe_strays(self):
+        """Repeats the requests of do_stray(), which other faults may have swallowed. Call it when all nodes are up."""
+        self.strays = {name for name in self.strays if not self.machines.inside("n1", "cluster", "resource", "probe", name, "--no-wait")[0]}
+
+    def do_stray_at_boot(self, fault):
+        """A unit is enabled and its machine reboots. The cluster has to find the copy by itself."""
+        self.machines.inside(fault.node, "systemctl", "enable", "--no-reload", f"{fault.detail}.service")
+        self.do_power(fault)
+
     def do_partition(self, fault):
         self.machines.lab("partition", *fault.detail.split())
         time.sleep(fault.lasts)
@@ -124,16 +160,16 @@ class Faults:
         return number if good else None
 
     def bring_back(self, node):
-        """Lets a node join that was evicted; tried until it works, since anything else may be broken meanwhile."""
+        """Lets a node join that was evicted; tried until it works, since anything else may be broken meanwhile. Returns whether it joined."""
         place = node[1:]
         if not self.machines.inside(node, "cluster", "setup", "show")[0]:
-            return
+            return False
         for other in self.others(node):
             if not self.machines.inside(other, "cluster", "node", "show", other)[0]:
                 continue
             number = self.number_of(node, other)
             if number and number == self.number_of(node, node):
-                return  # it was never evicted, or is back
+                return False  # it was never evicted, or is back
             if number:  # it was to join, and did not get that far
                 self.machines.inside(other, "cluster", "node", "evict", node, "--confirm=lab")
             self.machines.inside(node, "cluster", "setup", "remove", "--confirm=lab")
@@ -141,7 +177,8 @@ class Faults:
             if good and self.machines.inside(node, "cluster", "join", f"--token={token}", timeout=90)[0]:
                 self.machines.inside(other, "cluster", "node", "fence-levels", node, "switch")
                 self.tell(f"{node} has joined again")
-                return
+                return True
+        return False
 
     def do_storm(self, fault):
         """The same program dies again and again."""
@@ -160,6 +197,6 @@ class Faults:
             self.machines.lab("thaw", node)
             self.machines.lab("heal", node)
             self.machines.turn_on(node)
-            self.machines.inside(node, "rm", "-f", f"{DATABASE}/filler")
+            self.machines.inside(node, "sh", "-c", f"rm -f {DATABASE}/filler /etc/systemd/system/multi-user.target.wants/g?-service.service")
             if self.taken_out:  # nobody joins with a token from the future
                 self.machines.inside(node, "sh", "-c", "rm /run/systemd/system/clusterd.service.d/clock.conf && systemctl daemon-reload && systemctl --no-block restart clusterd")

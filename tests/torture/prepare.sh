@@ -22,6 +22,9 @@ RestartSec=1
 WantedBy=multi-user.target
 U
 systemctl --root="$root" --quiet enable torture.service
+for group in g1 g2 g3; do
+  printf '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n' >"$root/etc/systemd/system/$group-service.service"
+done
 
 # Journals that outlive a power cut.
 printf '[Journal]\nStorage=persistent\nSyncIntervalSec=1\nSystemMaxUse=200M\nRateLimitBurst=0\n' >"$root/etc/systemd/journald.conf.d/torture.conf"

@@ -3,6 +3,7 @@
 import random
 
 ROUND_SECONDS = 60
+GROUPS = ["g1", "g2", "g3"]
 
 # Kind of fault: how often it is drawn, and how long it lasts (0: it is a moment).
 KINDS = {
@@ -21,6 +22,10 @@ KINDS = {
     "stop-monitor": (3, 0.2, 15),
     "cable": (5, 1, 30),
     "unplug": (6, 0.5, 30),
+    "unplug-all": (3, 1, 30),
+    "reexec": (4, 0, 0),
+    "stray": (3, 0, 0),
+    "stray-at-boot": (2, 1, 10),
     "partition": (8, 0.5, 30),
     "loss": (5, 5, 30),
     "full-disk": (4, 5, 30),
@@ -44,7 +49,13 @@ def draw_detail(source, kind, nodes):
     if kind == "cable":
         return source.randrange(2)
     if kind == "loss":
-        return source.choice([2, 5, 10, 20, 30])
+        return source.choice([2, 5, 10, 20, 30, 50])
+    if kind == "unplug-all":
+        return source.choice(["0", "0 1"])
+    if kind == "stray":
+        return f"{source.choice(GROUPS)}-{source.choice(['address', 'service'])}"
+    if kind == "stray-at-boot":
+        return f"{source.choice(GROUPS)}-service"
     if kind == "clock":
         return source.choice([-3600, -60, 60, 3600])
     if kind == "partition":
@@ -69,7 +80,7 @@ def draw_round(source, nodes, kinds):
             faults.append(Fault(at, lasts, kind, source.choice(nodes), draw_detail(source, kind, nodes)))
 
 
-def draw(seed, number, nodes):
+def draw(seed, number, nodes, kinds=None):
     """One round of a run. Each has kinds of its own: what never happens together hides what it does together."""
     source = random.Random(f"{seed}.{number}")
-    return draw_round(source, nodes, sorted(source.sample(sorted(KINDS), source.randint(3, len(KINDS)))))
+    return draw_round(source, nodes, kinds or sorted(source.sample(sorted(KINDS), source.randint(3, len(KINDS)))))

@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Torments a cluster of booted machines, and says whether it kept its word.
 
-usage: torture.py BUILD_DIRECTORY MINUTES [--seed N] [--nodes N] [--keep]
+usage: torture.py BUILD_DIRECTORY MINUTES [--seed N] [--nodes N] [--kinds KIND,...] [--recovery-seconds N] [--keep]
 
 Clients on each node write and read, groups are moved about, and what the schedule of the seed says goes wrong. After each round everything is
-healed, and must work again. In the end the power is cut everywhere, and what is left is read and checked against what was promised.
+healed. Every group must then be online within a minute, without an operator, and everything else must work again.
+In the end the power is cut everywhere, and what is left is read and checked against what was promised.
 """
 import argparse
+import collections
 import json
 import pathlib
 import random
@@ -22,7 +24,9 @@ import machines
 import schedule
 
 HERE = pathlib.Path(__file__).resolve().parent
-GROUPS = ["g1", "g2", "g3"]
+GROUPS = schedule.GROUPS
+# From the end of the last fault until every group is online.
+RECOVERY_SECONDS = 60
 # Far more than it takes: the machines share this one, which may have much else to do.
 HEALED_SECONDS = 240
 # What a service that has run for long may hold at most.
@@ -31,8 +35,9 @@ BAD_LINES = "CRITICAL|Assertion|core dump|Sanitizer|double free|corrupted"
 
 
 class Torture:
-    def __init__(self, build, seed, count):
-        self.build, self.seed = build, seed
+    def __init__(self, build, seed, count, recovery_seconds):
+        self.build, self.seed, self.recovery_seconds = build, seed, recovery_seconds
+        self.recoveries = []  # seconds, one for each round
         self.results = build / "torture" / str(seed)
         shutil.rmtree(self.results, ignore_errors=True)
         self.results.mkdir(parents=True)
@@ -74,17 +79,61 @@ class Torture:
         self.must("n1", "cluster", "fence", "set", "switch", "passwd=secret:switch")
         for node in self.lab.names:
             self.must("n1", "cluster", "node", "fence-levels", node, "switch")
-        for number, group in enumerate(GROUPS, 1):
-            # Never given up: what is to be found is what cannot come back, not what failed often.
-            self.must("n1", "cluster", "group", "create", group, "TerminateTimeoutMs=2s", "FailoverThreshold=1000000")
+        for group in GROUPS:
+            # The restart, failover and retry policies are the defaults.
+            self.must("n1", "cluster", "group", "create", group, "TerminateTimeoutMs=2s")
             self.must("n1", "cluster", "resource", "create", f"{group}-address", "--group", group, "--type", "ip-address",
-                      f"Address=10.77.1.{100 + number}", "PrefixLength=24", "RestartThreshold=1000000")
+                      f"Address={faults.address_of(group)}", "PrefixLength=24")
             self.must("n1", "cluster", "resource", "create", f"{group}-holder", "--group", group, "--type", "generic-application",
-                      f"CommandLine=/opt/torture/hold.sh {group}", "RestartThreshold=1000000")
+                      f"CommandLine=/opt/torture/hold.sh {group}")
+            self.must("n1", "cluster", "resource", "create", f"{group}-service", "--group", group, "--type", "generic-service",
+                      f"ServiceName={group}-service.service")
             self.must("n1", "cluster", "resource", "depend", f"{group}-holder", f"{group}-address")
+            self.must("n1", "cluster", "group", "online", group)
 
-    def missing(self):
-        """What does not work although nothing is broken: a sentence, or None."""
+    def list_running(self):
+        """The nodes on which each resource really runs."""
+        script = "".join(f"""
+            pgrep -f '^tail -f /shared/torture/locks/{group}$' >/dev/null && echo {group}-holder
+            ip -4 -o address | grep -qF ' {faults.address_of(group)}/' && echo {group}-address
+            systemctl --quiet is-active {group}-service.service && echo {group}-service""" for group in GROUPS)
+        places = collections.defaultdict(list)
+        for node in self.lab.names:
+            for name in self.lab.inside(node, "sh", "-c", script)[1].split():
+                places[name].append(node)
+        return places
+
+    def list_groups(self):
+        """The first node that has quorum, or None, and its view: {group: [state, owner, desired state, reason]}."""
+        for node in self.lab.names:
+            good, text = self.lab.inside(node, "sh", "-c", """[ "$(cluster quorum show -g Quorate)" = yes ] &&
+                                         cluster group list -g Name,State,OwnerNode,PersistentState,Reason""")
+            if good:
+                rows = [(line.split("\t") + [""] * 4)[:5] for line in text.splitlines()]
+                return node, {row[0]: row[1:] for row in rows}
+        return None, {}
+
+    def find_outage(self):
+        """Returns (a sentence about a group that is not online, a sentence about a stray copy); either may be None."""
+        viewer, groups = self.list_groups()
+        if viewer is None:
+            return "no node has quorum", None
+        places, outage, stray = self.list_running(), None, None
+        for group in GROUPS:
+            state, owner, is_desired, reason = groups.get(group, ["missing", "", "", ""])
+            if is_desired == "no":  # the workload took it offline, and a fault swallowed its next call
+                self.lab.inside(viewer, "cluster", "group", "online", group, "--no-wait", "--timeout", "5s")
+            if state != "online":
+                outage = f"{group} is {state}: {reason}"
+                continue
+            for name in (f"{group}-holder", f"{group}-address", f"{group}-service"):
+                if owner not in places[name]:
+                    outage = f"{group} is online on {owner}, but {name} runs on {places[name] or 'no node'}"
+                elif len(places[name]) > 1:
+                    stray = f"{group} is online on {owner}, but {name} runs on {places[name]}"
+        return outage, stray
+
+    def find_node_problem(self):
         for node in self.lab.names:
             good, text = self.lab.inside(node, "cluster", "database", "set", f"/applications/torture/quiet/{node}", "1", "--timeout", "5s")
             if not good:
@@ -93,31 +142,41 @@ class Torture:
                 good, text = self.lab.inside(node, "cluster", "node", "show", other, "-g", "State")
                 if text != "up":
                     return f"{node} says that {other} is {text}"
-        for group in GROUPS:
-            self.lab.inside("n1", "cluster", "group", "online", group, "--no-wait")
-            _good, text = self.lab.inside("n1", "cluster", "group", "show", group, "-g", "State,OwnerNode,Reason")
-            state, owner, *_reason = text.split("\t") + [""]
-            if state != "online":
-                return f"{group} is not online: {text}"
-            places = [node for node in self.lab.names
-                      if self.lab.inside(node, "pgrep", "-f", f"^tail -f /shared/torture/locks/{group}$")[0]]
-            if places != [owner]:
-                return f"{group} is online on {owner}, but its application runs on {places or 'no node'}"
-            address = f"10.77.1.{100 + int(group[1:])}/"
-            places = [node for node in self.lab.names if address in self.lab.inside(node, "ip", "-4", "-o", "address")[1]]
-            if places != [owner]:
-                return f"{group} is online on {owner}, but its address is on {places or 'no node'}"
         return None
+
+    def await_recovery(self, hand):
+        """Waits until everything works, and judges how long the groups were down. Returns whether it works."""
+        began, online_after, is_late = time.monotonic(), None, False
+        while True:
+            elapsed = time.monotonic() - began
+            outage, stray = self.find_outage()
+            if outage:
+                online_after = None
+            elif online_after is None:
+                online_after = time.monotonic() - began
+            if outage and elapsed > self.recovery_seconds and not is_late:
+                is_late = True
+                self.wrong(f"{elapsed:.0f} s after the last fault ended {outage}")
+            problem = outage or self.find_node_problem()
+            if not problem:
+                hand.probe_strays()
+                if not stray:
+                    break
+            # An eviction lasts until its node has joined again.
+            if [node for node in sorted(hand.taken_out) if hand.bring_back(node)]:
+                began, online_after = time.monotonic(), None
+            elif elapsed > HEALED_SECONDS:
+                self.wrong(f"{HEALED_SECONDS} s after everything was healed {problem or stray}")
+                return False
+            time.sleep(0.2)
+        self.recoveries.append(online_after)
+        self.tell(f"every group was online {online_after:.1f} s after the last fault ended")
+        return True
 
     def await_health(self, hand):
         began = time.monotonic()
-        while problem := self.missing():
-            for node in sorted(hand.taken_out):
-                hand.bring_back(node)
-            if time.monotonic() - began > HEALED_SECONDS:
-                self.wrong(f"{HEALED_SECONDS} s after everything was healed {problem}")
-                return False
-            time.sleep(0.2)
+        if not self.await_recovery(hand):
+            return False
         sizes = [self.size_of_service(node) for node in self.lab.names]
         self.tell(f"all is well {time.monotonic() - began:.1f} s after it was healed; " + ", ".join(
             f"{node}: {files} files, {memory} MB" for node, (files, memory) in zip(self.lab.names, sizes)))
@@ -131,12 +190,12 @@ class Torture:
             ls /proc/$p/fd | wc -l; awk '/^VmRSS/ { print int ($2 / 1024) }' /proc/$p/status""")
         return tuple(map(int, text.split())) if good else (0, 0)
 
-    def torment(self, hand, minutes):
+    def torment(self, hand, minutes, kinds):
         """Round after round until the time is over, or something does not come back."""
         end, number = time.monotonic() + minutes * 60, 0
         while time.monotonic() < end:
             number += 1
-            planned = [fault for fault in schedule.draw(self.seed, number, self.lab.names) if time.monotonic() + fault.at < end]
+            planned = [fault for fault in schedule.draw(self.seed, number, self.lab.names, kinds) if time.monotonic() + fault.at < end]
             self.tell(f"round {number}: {len(planned)} faults")
             (self.folder / "quiet").unlink(missing_ok=True)
             hand.run_round(planned)
@@ -165,6 +224,8 @@ class Torture:
     def collect(self):
         """Keeps the histories and journals; complains about what no program should ever say."""
         self.switch.is_over = True
+        for node in self.lab.names:  # after a failed round the clients are still writing
+            self.lab.inside(node, "systemctl", "stop", "torture.service")
         shutil.copytree(self.folder / "history", self.results / "history", dirs_exist_ok=True)
         complaints = (self.results / "history" / "journal.jsonl").open("w")
         for node in self.lab.names:
@@ -178,22 +239,31 @@ class Torture:
                       file=complaints, flush=True)
 
 
+def parse_kinds(text):
+    kinds = text.split(",")
+    if unknown := [kind for kind in kinds if kind not in schedule.KINDS]:
+        raise argparse.ArgumentTypeError(f"unknown kind of fault: {unknown[0]}")
+    return kinds
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("build", type=pathlib.Path)
     parser.add_argument("minutes", type=float)
     parser.add_argument("--seed", type=int, default=random.randrange(1, 1000000))
-    parser.add_argument("--nodes", type=int, default=3)
+    parser.add_argument("--nodes", type=int, default=3, choices=range(2, 10), metavar="N")
+    parser.add_argument("--kinds", type=parse_kinds, help="only these faults, separated by commas: " + ", ".join(schedule.KINDS))
+    parser.add_argument("--recovery-seconds", type=float, default=RECOVERY_SECONDS, help="time allowed until every group is online again")
     parser.add_argument("--keep", action="store_true", help="leave the machines as they are in the end")
     arguments = parser.parse_args()
-    run = Torture(arguments.build.resolve(), arguments.seed, arguments.nodes)
+    run = Torture(arguments.build.resolve(), arguments.seed, arguments.nodes, arguments.recovery_seconds)
     run.tell(f"seed {arguments.seed}, {arguments.nodes} nodes")
     try:
         run.build_cluster()
         (run.folder / "go").touch()
         hand = faults.Faults(run.lab, run.tell)
         if run.await_health(hand):
-            run.torment(hand, arguments.minutes)
+            run.torment(hand, arguments.minutes, arguments.kinds)
         run.collect()
     finally:
         if not arguments.keep:
@@ -203,8 +273,11 @@ def main():
     for problem in problems[:30]:
         run.tell(problem)
     run.tell(judge.summary())
+    if run.recoveries:
+        run.tell(f"{len(run.recoveries)} recoveries, the slowest after {max(run.recoveries):.1f} s")
     run.tell(f"{len(problems)} rules broken" if problems else "it kept its word")
-    run.tell(f"again: ./dev torture {arguments.minutes:g} --seed {arguments.seed}; histories and journals: {run.results}")
+    kinds = f" --kinds {','.join(arguments.kinds)}" if arguments.kinds else ""
+    run.tell(f"again: ./dev torture {arguments.minutes:g} --seed {arguments.seed} --nodes {arguments.nodes}{kinds}; histories and journals: {run.results}")
     return 1 if problems else 0
 
 
