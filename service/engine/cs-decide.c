@@ -44,7 +44,7 @@ static gboolean
 may_run (CsEngine   *self,
          CsResource *resource)
 {
-  if (cs_ownership_is_moving (resource->group))
+  if (cs_ownership_is_moving (resource->group) && !cs_engine_group_run (resource->group)->is_turning_back)
     return FALSE;
   return cs_standing_has_lease (self) || cs_standing_is_alone (self) || cs_standing_runs_on (self) || !cs_ownership_is_mine (self, resource->group);
 }

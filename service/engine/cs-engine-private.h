@@ -85,6 +85,7 @@ typedef struct
   gboolean is_dirty_whole;     /* all its resources, not only those in @touched */
   GPtrArray *touched;          /* CsResource; not to be used when the whole group is looked at: they may be gone */
   gboolean is_change_asked;    /* a change of its ownership is under way into the log */
+  gboolean is_turning_back;    /* with that: it ends a move whose target cannot own the group */
   gboolean is_cold_held;       /* not started when the cluster started, until somebody asks */
   gint64 since_us;             /* wall time of the last change of state */
   guint64 token;               /* index of the log entry that gave it to its owner; 0: not looked up yet */

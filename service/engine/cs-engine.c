@@ -419,6 +419,7 @@ cs_engine_take_actions (CsEngine      *self,
           continue;
         }
       cs_probes_look_at_group (self, group);
+      cs_moves_check_target (self, group);
       cs_retry_look (self, group);
       cs_decide_group (self, group);
       derive_group_state (self, group);

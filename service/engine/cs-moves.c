@@ -22,6 +22,7 @@ committed (CsEngine     *self,
   if (group == NULL)
     return;
   cs_engine_group_run (group)->is_change_asked = FALSE;
+  cs_engine_group_run (group)->is_turning_back = FALSE;
   if (error == NULL || cs_engine_may_repeat (error))
     cs_engine_mark_group (self, group);
   else
@@ -88,12 +89,19 @@ turn_back (CsEngine   *self,
   cs_moves_commit (self, group, change);
 }
 
-/* A group of this node, after its resources were looked at. */
-void
-cs_moves_look (CsEngine *self,
-               CsGroup  *group)
+static CsNode *
+get_target (CsEngine *self,
+            CsGroup  *group)
 {
-  CsNode *target = cs_model_get_node (self->model, cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO));
+  return cs_model_get_node (self->model, cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO));
+}
+
+/* A group of this node, before its resources are looked at: nothing is stopped for a move that cannot succeed. */
+void
+cs_moves_check_target (CsEngine *self,
+                       CsGroup  *group)
+{
+  CsNode *target = get_target (self, group);
   g_autoptr(CsPlacement) placement = NULL;
   g_autofree char *why_not = NULL;
 
@@ -101,8 +109,19 @@ cs_moves_look (CsEngine *self,
     return;
   placement = cs_placement_new (self, NULL);
   why_not = target == NULL ? g_strdup (_("it is no longer there")) : cs_placement_why_not (placement, group, target);
-  if (why_not != NULL)
-    turn_back (self, group, target, why_not);
-  else if (self->is_settled && is_all_down (group)) /* before, what has not been found yet only looks down */
-    hand_over (self, group, target);
+  if (why_not == NULL)
+    return;
+  cs_engine_group_run (group)->is_turning_back = TRUE;
+  turn_back (self, group, target, why_not);
+}
+
+/* The same group, after its resources were looked at. */
+void
+cs_moves_look (CsEngine *self,
+               CsGroup  *group)
+{
+  if (!cs_ownership_is_moving (group) || cs_engine_group_run (group)->is_change_asked)
+    return;
+  if (self->is_settled && is_all_down (group)) /* before, what has not been found yet only looks down */
+    hand_over (self, group, get_target (self, group));
 }

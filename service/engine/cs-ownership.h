@@ -40,6 +40,7 @@ CsNode  *cs_failover_get_target    (CsEngine *engine, CsGroup *group, gboolean m
 gboolean cs_failover_begin         (CsEngine *engine, CsResource *resource, const char *why, gboolean may_return);
 
 /* cs-moves.c: what the owner does about it */
+void     cs_moves_check_target     (CsEngine *engine, CsGroup *group);
 void     cs_moves_look             (CsEngine *engine, CsGroup *group);
 void     cs_moves_commit           (CsEngine *engine, CsGroup *group, CsTransaction *change);
 

@@ -313,7 +313,7 @@ run (const Story *story, guint64 *hash, char **trace)
 int
 main (int argc, char **argv)
 {
-  static const guint64 known_seeds[] = { 1022, 1032, 1050 }; /* each once showed a fault */
+  static const guint64 known_seeds[] = { 1022, 1032, 1050, 2034 }; /* each once showed a fault */
   const StoryKind kind = { run, N_STEPS, N_MUTATIONS, 5, known_seeds, G_N_ELEMENTS (known_seeds) };
 
   return story_main (&kind, argc, argv);
