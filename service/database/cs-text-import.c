@@ -7,6 +7,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-text-file.h"
 #include "cs-object-key.h"
 #include "cs-text-private.h"
 
@@ -81,10 +82,12 @@ read_head (Reader      *reader,
            const char  *value,
            GError     **error)
 {
-  if (g_str_equal (name, "format") && !reader->has_format)
+  if (g_ascii_strcasecmp (name, "format") == 0 && !reader->has_format)
     {
-      reader->has_format = g_str_equal (value, FORMAT);
-      return reader->has_format || cs_text_fail (reader->line, error, _("format %s is not known, only %s"), value, FORMAT);
+      g_autofree char *line = g_strconcat ("format = ", value, NULL);
+
+      reader->has_format = cluster_text_get_format (line) == 1;
+      return reader->has_format || cs_text_fail (reader->line, error, _("format %s is not known, only 1 and 2"), value);
     }
   if (g_str_equal (name, "scope") && reader->has_format && reader->file.scope == NULL)
     {

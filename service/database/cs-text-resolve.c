@@ -6,6 +6,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-plain-value.h"
 #include "cs-node-map.h"
 #include "cs-schema.h"
 #include "cs-text-private.h"
@@ -52,19 +53,17 @@ get_type_name (Resolver *self, const char *key, const CsKey *parts)
   return value != NULL ? g_variant_dup_string (value, NULL) : NULL;
 }
 
-static const GVariantType *
-get_declared_type (Resolver *self, const char *key)
+static const ClusterPropertySpec *
+find_declaration (Resolver *self, const char *key)
 {
   g_autofree char *type_name = NULL;
-  const ClusterPropertySpec *spec;
   CsKey parts;
 
   if (self->model == NULL || !cs_key_parse (key, &parts))
     return NULL;
   if (parts.is_private && parts.kind == CS_OBJECT_RESOURCE)
     type_name = get_type_name (self, key, &parts);
-  spec = cs_schema_find (self->model, &parts, type_name);
-  return spec != NULL ? G_VARIANT_TYPE (spec->type) : NULL;
+  return cs_schema_find (self->model, &parts, type_name);
 }
 
 /* GVariant's parser would read 010 as an octal number. */
@@ -85,13 +84,17 @@ static gboolean
 parse_cb (const char *key, GVariant *source, guint64 line, gpointer user_data)
 {
   Resolver *self = user_data;
-  const GVariantType *type = get_declared_type (self, key);
+  const ClusterPropertySpec *spec = find_declaration (self, key);
+  const GVariantType *type = spec != NULL ? G_VARIANT_TYPE (spec->type) : NULL;
   const char *text = g_variant_get_string (source, NULL);
   GVariant *stored = cs_tree_lookup (self->present, key, NULL);
   g_autoptr(GError) cause = NULL;
   g_autoptr(GVariant) value =
                g_variant_parse (type, type != NULL ? skip_leading_zeros (text) : text, NULL, NULL, &cause);
 
+  /* A boolean or a number may also be written as on the command line: yes, 30s. */
+  if (value == NULL && spec != NULL && strchr ("buixt", *spec->type) != NULL)
+    value = cluster_plain_value_parse (spec->name, spec->type, spec->unit, text, NULL);
   if (value == NULL && stored != NULL)
     {
       /* An export contains the invalid values that are stored, and must remain importable. */

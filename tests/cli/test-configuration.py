@@ -41,6 +41,15 @@ class Format2(ServiceCase):
         self.assertIn("\nformat = 1\n", self.check("config export"))
         self.check("config export --format=3", 2)
 
+    def test_format_1_takes_plain_booleans_and_durations(self):
+        self.apply(FIXTURE)
+        text = self.check("config export")
+        for exact, plain in [("AutoFailback = true", "AutoFailback = Yes"), ("uint32 5000", "5s"),
+                             ("format = 1", "Format = 1  # edited")]:
+            self.assertIn(exact, text)
+            text = text.replace(exact, plain)
+        self.assertFalse(self.changed(text))
+
     def test_diff_compares_meaning(self):
         self.apply(FIXTURE)
         for text in (FIXTURE, self.check("config export")):
