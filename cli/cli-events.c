@@ -90,7 +90,7 @@ show_event (Stream   *self,
       cli_json_add (document, self->model, "event", event);
       cli_json_print_line (self->context, document);
     }
-  if (fflush (self->context->out.file) != 0 || ferror (self->context->out.file))
+  if (self->context->options->follow && (fflush (self->context->out.file) != 0 || ferror (self->context->out.file)))
     {
       self->is_interrupted = TRUE;
       g_main_loop_quit (self->loop);

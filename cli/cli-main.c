@@ -169,6 +169,7 @@ int
 main (int    argc,
       char **argv)
 {
+  static char output_buffer[64 * 1024];
   CliContext context = { cli_options_new () };
   g_autoptr(GError) error = NULL;
   g_auto(GStrv) words = g_strdupv (argv);
@@ -178,6 +179,9 @@ main (int    argc,
   bindtextdomain (GETTEXT_PACKAGE, CLUSTER_LOCALE_DIR);
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
   signal (SIGPIPE, SIG_IGN);
+  /* Output that fits into a pipe is written at once, so that `grep -q` cannot close the pipe between two writes. */
+  if (!isatty (STDOUT_FILENO))
+    setvbuf (stdout, output_buffer, _IOFBF, sizeof output_buffer);
   cli_terminal_init (&context.out, stdout, "never", NULL);
   cli_terminal_init (&context.err, stderr, "never", NULL);
   if (!run_hidden (&context, words, &code))
