@@ -41,16 +41,29 @@ is_essential (const CsConfigObject *object, const char *property)
   return FALSE;
 }
 
+static const char *
+keep_id (CsObjectKind kind, const char *id, gpointer user_data, GError **error)
+{
+  return id;
+}
+
+/* Ignores the order of dictionaries and sets, and the spelling of an expression. @reference: (nullable) */
 static gboolean
-is_equivalent (GVariant *a, GVariant *b, gboolean is_set)
+is_equivalent (GVariant *stored, GVariant *wanted, const CsConfigReference *reference)
 {
   g_autoptr(GVariant) first = NULL, second = NULL;
 
-  if (!g_variant_is_of_type (a, g_variant_get_type (b))
-      || !(is_set || g_variant_is_of_type (a, G_VARIANT_TYPE ("a{ss}"))))
-    return g_variant_equal (a, b);
-  first = cs_config_sort (a);
-  second = cs_config_sort (b);
+  if (!g_variant_is_of_type (stored, g_variant_get_type (wanted)))
+    return FALSE;
+  if (reference != NULL && reference->is_expression)
+    {
+      first = cs_config_translate (reference, stored, keep_id, NULL, NULL);
+      return first != NULL && g_variant_equal (first, wanted);
+    }
+  if ((reference == NULL || !reference->is_set) && !g_variant_is_of_type (stored, G_VARIANT_TYPE ("a{ss}")))
+    return g_variant_equal (stored, wanted);
+  first = cs_config_sort (stored);
+  second = cs_config_sort (wanted);
   return g_variant_equal (first, second);
 }
 
@@ -115,7 +128,7 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   meant = is_empty ? NULL : cs_secret_unmask (wanted->value, g_str_has_prefix (path, "private/") ? stored : NULL);
   if (is_empty)
     reset (self, key, wanted->spec);
-  else if (stored == NULL || !is_equivalent (stored, meant, reference != NULL && reference->is_set))
+  else if (stored == NULL || !is_equivalent (stored, meant, reference))
     {
       if (wanted->spec != NULL && !cs_property_check (wanted->spec, wanted->value, error))
         return FALSE;
