@@ -101,6 +101,22 @@ operate ()
   run 0 resume node "$node"
   run 0 resource offline app
   run 0 resource online app
+  run 0 resource offline base
+  look 0 status
+  has "Problems (1)"
+  has "desired state"
+  run 0 online web
+  run 0 resource undepend app base
+  run 0 resource offline base
+  look 0 undo --plan
+  has "take app offline"
+  run 0 online web
+  run 0 resource depend app base
+  run 0 resource set app OnStopFailure=fence
+  run 0 resource show app -g OnStopFailure
+  has fence
+  run 0 resource set app OnStopFailure=
+  run 0 cluster set OnStopFailure=block
   run 0 offline group/web
   run 0 offline web
   has "already offline"
