@@ -67,12 +67,12 @@ measure_decision ()
   "$lab" down
 }
 
-# Needs no lab machine. Its table is printed at once; a verb over its limit fails the run at the end.
+# Needs no lab machine. A verb over its limit fails the run at the end.
 verbs_status=0
 measure_verbs ()
 {
-  CLUSTER_BUILD_DIR=$build CLUSTER_SOURCE_DIR=$here/../.. "$here/../cli/on-private-bus.sh" "$here/verbs.py" |
-    tee "$figures/verbs.md" || verbs_status=$?
+  CLUSTER_BUILD_DIR=$build CLUSTER_SOURCE_DIR=$here/../.. "$here/../cli/on-private-bus.sh" "$here/verbs.py" \
+    >"$figures/verbs.md" || verbs_status=$?
 }
 
 measure_administrator ()

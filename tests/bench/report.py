@@ -83,6 +83,9 @@ def main():
         if path.exists():
             sections[section.title], these = make_section(section, path)
             missed += these
+    verbs = folder / "verbs.md"
+    if verbs.exists() and verbs.stat().st_size > 0:
+        sections["Commands"] = verbs.read_text(encoding="utf-8")
     print("\n".join(sections.values()))
     if len(sys.argv) > 3 and sys.argv[2] == "--record":
         record(pathlib.Path(sys.argv[3]), sections)

@@ -5,6 +5,7 @@
 Run it with tests/cli/on-private-bus.sh. The time is that of the command plus that of clusterd, which other load on the
 machine hardly affects. Prints a table, and exits with 1 if a verb grows more than it may.
 """
+import datetime
 import pathlib
 import resource
 import statistics
@@ -77,6 +78,7 @@ def main() -> int:
         for lines in WHOLE_VERBS + SINGLE_VERBS:
             seconds.setdefault(lines, []).append(measure(lines, service.pid, 3 if lines in WHOLE_VERBS else 7))
     stop_service(service)
+    print(f"## Commands\n\n{datetime.date.today()}: one standalone node, ten resources in each group. Medians.\n")
     print(f"| CPU time of `cluster` and clusterd | {SIZES[0]:,} resources | {SIZES[1]:,} resources | growth | limit |")
     print("|---|---|---|---|---|")
     failed = False

@@ -6,6 +6,7 @@ import re
 import signal
 import subprocess
 import unittest
+import unittest.mock
 
 from real_service import ENVIRONMENT, LIMIT_S, PLACE, ServiceCase, run, start_service, stop_service
 
@@ -69,6 +70,22 @@ class Scripting(ServiceCase):
         self.assertIn("StopTimeout=30s", self.check("resource set app StopTimeout=30", 2))
         self.assertIn("has no unit", self.check("resource set app StopTimeout=30000"))
         self.assertNotIn("has no unit", self.check("resource set app StopTimeoutMs=30"))
+
+    def test_files_saved_on_windows(self):
+        def save(name, text):
+            (PLACE / name).write_bytes(("\ufeff" + text.replace("\n", " \r\n")).encode("utf-16-le"))
+
+        save("vip.template", "[template]\nname = Address\n[Question address]\nName = Address\nRequired = Yes\n"
+             "[Resource ip]\nType = ip-address\nNamePattern = {name}-ip\n"
+             "[Common ip]\nrestart-period = 2min\n[Properties ip]\nAddress = {address}\nConflictCheck = Off\n")
+        with unittest.mock.patch.dict(ENVIRONMENT, CLUSTER_TEMPLATE_PATH=str(PLACE)):
+            self.check("group create front --template=vip --set=Address=192.0.2.5/24")
+        values = self.private("front-ip")
+        self.assertEqual((values["Address"], values["PrefixLength"], values["ConflictCheck"]), ("192.0.2.5", 24, False))
+        self.assertEqual(self.get("resource/front-ip", "RestartPeriodMs"), "120000")
+        self.check("snapshot save plain.cluster-snapshot")
+        save("saved.cluster-snapshot", (PLACE / "plain.cluster-snapshot").read_text() + "\n")
+        self.check("snapshot diff plain.cluster-snapshot saved.cluster-snapshot")
 
     def test_set_is_all_or_nothing(self):
         self.check("resource set app RestartThreshold=9")
