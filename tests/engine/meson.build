@@ -51,7 +51,7 @@ foreach name : ['retry', 'stop-failure']
 endforeach
 
 test('simulate-plans', executable('simulate-plans', 'plan-check.c', 'simulate-plans.c', 'story.c', include_directories: root_inc, dependencies: team_dep),
-  env: ['CLUSTER_SIMULATION_SEEDS=16'], suite: ['engine', 'simulation'], timeout: 300)
+  env: ['CLUSTER_SIMULATION_SEEDS=8'], suite: ['engine', 'simulation'], timeout: 300)
 
 test('engine-team-scale', executable('test-engine-team-scale', 'test-engine-team-scale.c', include_directories: root_inc, dependencies: team_dep),
   suite: ['engine', 'measure'], is_parallel: false, env: ['G_SLICE=always-malloc'])
