@@ -55,6 +55,7 @@ typedef struct
   gboolean remains;            /* it was terminated and is not known to be gone; only while it is offline-pending here */
   gboolean is_confirmed;       /* it remains, and an operator says that it is gone */
   gboolean is_fencing_asked;   /* it remains, and this node has asked to be fenced for that */
+  guint n_reports_due;         /* it remains, and fencing waits for this many more failed attempts to stop it */
   gboolean is_suspended;       /* CancelOperation: leave it as it is until somebody asks again */
   gint64 restart_us;           /* steady time of the next restart, 0: none is due */
   gint64 retry_us;             /* steady time when it is tried again after it was given up, 0: never */

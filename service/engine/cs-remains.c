@@ -39,6 +39,8 @@ describe (CsEngine   *self,
       return g_steal_pointer (&reason);
     case CS_STOP_FAILURE_CANNOT_FENCE:
       return g_strdup_printf (_("%s. OnStopFailure is “fence”, but that needs a second node and a fence device or watchdog"), reason);
+    case CS_STOP_FAILURE_DEFER:
+      return g_strdup_printf (_("%s. OnStopFailure is “fence”, but fencing waits until its dependents have stopped"), reason);
     default:
       return g_strdup_printf (_("%s. OnStopFailure is “fence”, so fencing of the node is requested"), reason);
     }
@@ -73,11 +75,14 @@ cs_remains_found (CsEngine   *self,
       cs_engine_set_reason (self, resource, reason);
     }
   if (run->remains)
-    return;
+    {
+      cs_stop_failure_reported (self, resource);
+      return;
+    }
   run->remains = TRUE;
   run->order_us = 0; /* how long this takes says nothing of the next stop */
   cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_CRITICAL, "resource-remains", resource->path, cs_resource_get_name (resource), NULL, NULL, reason));
-  cs_stop_failure_look (self, resource);
+  cs_stop_failure_reported (self, resource);
   cs_monitoring_changed (self, resource); /* what was set while it was stopping may help */
   cs_engine_mark_group (self, resource->group);
 }
@@ -122,6 +127,7 @@ cs_remains_forget (CsEngine   *self,
   if (!run->remains)
     return;
   run->remains = run->is_confirmed = run->is_fencing_asked = FALSE;
+  run->n_reports_due = 0;
   cs_timers_clear (self->timers, CS_TIMER_TERMINATE, resource->id);
   if (is_mine (self, resource))
     cs_engine_set_reason (self, resource, NULL);

@@ -13,6 +13,9 @@
  * start on another node. A hold or maintenance suspends this like every other automatic action.
  */
 
+/* The first report after the dependents have stopped may describe an attempt that began before that. */
+#define REPORTS_AFTER_DEPENDENTS 2
+
 static gboolean
 wants_fencing (CsEngine *self, CsResource *resource)
 {
@@ -31,10 +34,42 @@ get_local_node (CsEngine *self)
   return cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
 }
 
+static gboolean
+find_stopping_dependent (CsEngine *self, CsResource *resource, GHashTable *seen)
+{
+  for (guint i = 0; i < resource->dependents->len; i++)
+    {
+      CsResource *dependent = resource->dependents->pdata[i];
+      CsResourceRun *run = cs_engine_resource_run (dependent);
+      gboolean is_running = run->here == CS_RESOURCE_ONLINE || run->here == CS_RESOURCE_ONLINE_PENDING;
+
+      /* A dependent with an alternative provider keeps running. */
+      if (!g_hash_table_add (seen, dependent) || (is_running && !run->is_failing && cs_decide_stays (self, dependent)))
+        continue;
+      if (is_running || run->here == CS_RESOURCE_OFFLINE_PENDING || find_stopping_dependent (self, dependent, seen))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/*
+ * A failed disk is terminated at once, and stays busy until the resources above it have stopped cleanly. If one of
+ * them cannot be stopped, its own OnStopFailure decides.
+ */
+static gboolean
+has_stopping_dependent (CsEngine *self, CsResource *resource)
+{
+  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
+
+  self->mark++;
+  return find_stopping_dependent (self, resource, seen);
+}
+
 /* What this node would do now if @resource could not be stopped. */
 CsStopFailure
 cs_stop_failure_choose (CsEngine *self, CsResource *resource)
 {
+  CsResourceRun *run = cs_engine_resource_run (resource);
   CsNode *here = get_local_node (self);
 
   if (!wants_fencing (self, resource))
@@ -42,9 +77,11 @@ cs_stop_failure_choose (CsEngine *self, CsResource *resource)
   if (here == NULL || cs_standing_is_alone (self) || !cs_node_is_admitted (here)
       || self->standing.membership->members->len < 2)
     return CS_STOP_FAILURE_CANNOT_FENCE;
-  if (cs_fencing_has_levels (self, here))
-    return CS_STOP_FAILURE_FENCE;
-  return self->watch.timeout_ms != 0 ? CS_STOP_FAILURE_RESET : CS_STOP_FAILURE_CANNOT_FENCE;
+  if (!cs_fencing_has_levels (self, here) && self->watch.timeout_ms == 0)
+    return CS_STOP_FAILURE_CANNOT_FENCE;
+  if (!run->is_fencing_asked && (run->n_reports_due > 0 || has_stopping_dependent (self, resource)))
+    return CS_STOP_FAILURE_DEFER;
+  return cs_fencing_has_levels (self, here) ? CS_STOP_FAILURE_FENCE : CS_STOP_FAILURE_RESET;
 }
 
 static void
@@ -89,4 +126,17 @@ cs_stop_failure_look (CsEngine *self, CsResource *resource)
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_CRITICAL, "fencing-wanted", here->path,
                                                   cs_node_get_name (here), "OnStopFailure", NULL, message));
   cs_engine_commit_own (self, change, committed, resource->id);
+}
+
+/* Another attempt to stop @resource has failed. Its monitor keeps trying, and reports each failure. */
+void
+cs_stop_failure_reported (CsEngine *self, CsResource *resource)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+
+  if (has_stopping_dependent (self, resource))
+    run->n_reports_due = REPORTS_AFTER_DEPENDENTS;
+  else if (run->n_reports_due > 0)
+    run->n_reports_due--;
+  cs_stop_failure_look (self, resource);
 }

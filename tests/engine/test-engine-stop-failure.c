@@ -110,6 +110,53 @@ START_TEST (without_any_fencing_the_reason_says_so)
 }
 END_TEST
 
+/* A disk (db-0) fails and stays busy while its database (db-2) and then its file system (db-1) stop slowly. */
+static void
+fail_busy_disk (void)
+{
+  begin_with_device (3);
+  team_online ("db", 3);
+  team_set ("cluster", FENCE);
+  team->offline_ms = 60000;
+  g_hash_table_add (team->nodes[0].stuck, g_strdup ("db-0"));
+  team_fail (team, 1, "db-0");
+}
+
+/* 0: the disk is free once its dependents have stopped; 1: it stays busy. */
+START_TEST (fencing_waits_for_the_dependents)
+{
+  for (guint stays_busy = 0; stays_busy <= 1; stays_busy++)
+    {
+      fail_busy_disk ();
+      for (guint i = 0; i < 3000 && !g_str_equal (team_state (team, 1, "db-1"), "offline"); i++)
+        {
+          team_run (team, 100);
+          ck_assert_uint_eq (team->fences, 0);
+        }
+      ck_assert_seen (1, "db-1", "offline");
+      if (!stays_busy)
+        g_hash_table_remove_all (team->nodes[0].stuck);
+      team_run (team, 60000);
+      ck_assert_uint_eq (team->fences, stays_busy);
+      ck_assert_str_ne (team_runs_on (team, "db-2"), "");
+      ck_assert_ptr_null (team->violation);
+    }
+}
+END_TEST
+
+START_TEST (a_dependent_that_cannot_stop_decides)
+{
+  fail_busy_disk ();
+  g_hash_table_add (team->nodes[0].stuck, g_strdup ("db-2"));
+  team_set ("resource:db-2", "{'OnStopFailure': <'block'>}");
+  team_run (team, 200000);
+  ck_assert_uint_eq (team->fences, 0);
+  team_set ("resource:db-2", FENCE);
+  team_run (team, 30000);
+  ck_assert_uint_eq (team->fences, 1);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -118,6 +165,8 @@ main (void)
     the_node_is_fenced_and_the_group_moves,
     a_resource_overrides_the_cluster,
     a_hold_suspends_it,
+    fencing_waits_for_the_dependents,
+    a_dependent_that_cannot_stop_decides,
     without_a_device_the_watchdog_resets_the_node,
     without_any_fencing_the_reason_says_so,
   };
