@@ -225,6 +225,7 @@ cluster_resource_log (ClusterResource *resource,
  *
  * Shows that a pending online or offline makes progress. PendingTimeout starts anew only when @checkpoint is greater than the last one.
  * A @terminate that takes a while after a failure may report too: the resource is then shown as offline-pending until it returns.
+ * Each greater @checkpoint restarts its DeadlockTimeoutMs.
  *
  * Returns: %FALSE when the module shall stop what it is doing (the resource is being terminated or the operation was cancelled)
  */

@@ -62,21 +62,36 @@ cs_hosted_forget_events (CsHosted *self)
   g_mutex_unlock (&self->lock);
 }
 
+/* A terminate that reports progress does not hang. A failed resource is shown as stopping meanwhile. */
+static void
+take_terminate_progress (CsHosted *self,
+                         guint     checkpoint)
+{
+  gboolean is_first = self->checkpoint == 0;
+
+  self->checkpoint = checkpoint;
+  if (self->terminate_call != NULL)
+    cs_call_touch (self->terminate_call);
+  if (self->call != NULL && self->is_operation)
+    cs_call_touch (self->call);
+  if (is_first && self->state == CS_RESOURCE_FAILED)
+    {
+      CsReport *report = cs_report_new (CS_REPORT_STATE, self->instance.resource->id, self->run);
+
+      report->state = CS_RESOURCE_OFFLINE_PENDING;
+      report->message = g_strdup (self->message);
+      self->context->report (report, self->context->user_data);
+    }
+}
+
 static void
 take_progress (CsHosted *self,
                guint     checkpoint)
 {
   gint64 now = g_get_monotonic_time ();
 
-  if (self->is_terminating && checkpoint > self->checkpoint && self->state == CS_RESOURCE_FAILED)
-    {
-      CsReport *report = cs_report_new (CS_REPORT_STATE, self->instance.resource->id, self->run);
-
-      self->checkpoint = checkpoint;
-      report->state = CS_RESOURCE_OFFLINE_PENDING;
-      report->message = g_strdup (self->message);
-      self->context->report (report, self->context->user_data);
-    }
+  if (self->is_terminating && checkpoint > self->checkpoint)
+    take_terminate_progress (self, checkpoint);
   if (self->pending_deadline == 0 || checkpoint <= self->checkpoint)
     return;
   self->checkpoint = checkpoint;

@@ -278,6 +278,11 @@ mock_terminate (ClusterResource *resource)
   g_autofree char *count = g_strdup_printf ("count %d", (int) cluster_resource_get_integer (resource, "Count"));
 
   misbehave (resource, "terminate");
+  for (guint i = 1; i <= 150 && behaves (resource, "terminate", "progress"); i++)
+    {
+      cluster_resource_report (resource, i, "stopping");
+      g_usleep (20 * G_TIME_SPAN_MILLISECOND);
+    }
   if (behaves (resource, "terminate", "count"))
     trace (resource, count);
   if (behaves (resource, "terminate", "remain") && cluster_resource_was_started (resource))

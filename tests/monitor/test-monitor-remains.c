@@ -115,6 +115,19 @@ START_TEST (what_remains_is_terminated_until_it_is_gone)
 }
 END_TEST
 
+/* The module's terminate takes longer than DeadlockTimeoutMs. */
+START_TEST (a_terminate_with_progress_neither_hangs_nor_remains)
+{
+  g_autoptr(CsReport) report = NULL;
+
+  monitor_fixture_run (fixture, ID_A, "terminate=progress", NULL, ", 'DeadlockTimeoutMs': <uint32 2000>");
+  expect (CS_RESOURCE_ONLINE);
+  monitor_fixture_give (fixture, CS_ORDER_TERMINATE, ID_A, NULL);
+  report = monitor_fixture_expect (fixture, CS_REPORT_STATE, ID_A);
+  ck_assert_int_eq (report->state, CS_RESOURCE_OFFLINE);
+}
+END_TEST
+
 /* An offline that fails keeps what it could not stop, as the lock of a disk; the terminate beside it has not seen that. */
 START_TEST (what_an_interrupted_offline_leaves_is_terminated)
 {
@@ -250,6 +263,7 @@ main (void)
   tcase_add_loop_test (tcase, it_is_ended_as_it_was_started, 0, 8);
   tcase_add_test (tcase, only_what_is_online_here_is_arbitrated);
   tcase_add_test (tcase, what_remains_is_terminated_until_it_is_gone);
+  tcase_add_test (tcase, a_terminate_with_progress_neither_hangs_nor_remains);
   tcase_add_test (tcase, what_an_interrupted_offline_leaves_is_terminated);
   tcase_add_test (tcase, the_word_of_an_operator_ends_it);
   tcase_add_test (tcase, the_word_of_an_operator_needs_no_monitor);
