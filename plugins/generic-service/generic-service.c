@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "service-bus.h"
 #include "service-choices.h"
+#include "service-claim.h"
 #include "service-launch.h"
 #include "service-member.h"
 #include "service-probe.h"
@@ -14,14 +15,13 @@
 #include "service-unit.h"
 
 #define TERMINATE_LIMIT_US (15 * G_TIME_SPAN_SECOND)
-/* One call of terminate waits this long for a clean stop, well within DeadlockTimeoutMs; the next call goes on waiting. */
-#define GRACE_SLICE_US (120 * G_TIME_SPAN_SECOND)
 
 typedef struct
 {
   GMutex lock;
   ServiceWatch *watch; /* (nullable) (owned): guarded by @lock, as what follows */
   GPtrArray *vital;    /* (nullable) (owned): ServiceMember: the units that @watch is for */
+  char *claimed;       /* (nullable) (owned): the unit that this resource has claimed */
   gint64 grace_until;  /* until when a clean stop may take, monotonic microseconds; 0: none has begun */
   int is_unknown;      /* (atomic): systemd did not answer the last check */
 } Service;
@@ -79,6 +79,22 @@ begin_grace (ClusterResource *resource)
   set_grace (resource, g_get_monotonic_time () + cluster_resource_get_pending_timeout_ms (resource) * G_TIME_SPAN_MILLISECOND);
 }
 
+/* @unit: (nullable): replaces the unit that was claimed before */
+static void
+set_claim (ClusterResource *resource,
+           const char      *unit)
+{
+  Service *service = cluster_resource_get_instance (resource);
+  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
+
+  if (service->claimed != NULL && g_strcmp0 (service->claimed, unit) != 0)
+    service_claim_remove (resource, service->claimed);
+  g_free (service->claimed);
+  service->claimed = g_strdup (unit);
+  if (unit != NULL)
+    service_claim_add (resource, unit);
+}
+
 static gpointer
 service_open (ClusterResource  *resource,
               GError          **error)
@@ -95,6 +111,7 @@ service_close (ClusterResource *resource)
   Service *service = cluster_resource_get_instance (resource);
 
   set_watch (resource, NULL, NULL);
+  set_claim (resource, NULL);
   g_mutex_clear (&service->lock);
   g_free (service);
 }
@@ -120,11 +137,14 @@ state_cb (const char *path,
     cluster_resource_suspect (resource, _("systemd was started anew"));
   for (guint i = 0; vital != NULL && i < vital->len; i++)
     {
-      const ServiceMember *member = vital->pdata[i];
+      ServiceMember *member = vital->pdata[i];
 
       if (g_strcmp0 (member->path, path) != 0)
         continue;
-      if (g_str_equal (state, "exited"))
+      /* This event may hide that of another unit, so they are all checked. */
+      if (i > 0 && service_claim_covers (resource, member))
+        cluster_resource_suspect (resource, _("'%s', which belongs to another resource, is %s"), member->name, state);
+      else if (g_str_equal (state, "exited"))
         cluster_resource_suspect (resource, _("the processes of '%s' have ended"), member->name);
       else
         cluster_resource_signal_failure (resource, _("'%s' is %s; 'journalctl -u %s' has what it printed"), member->name, state, member->name);
@@ -151,12 +171,13 @@ watch_units (ClusterResource *resource,
 
 /* @error: %CLUSTER_ERROR_FAILED if a unit is known not to be active; with any other error its state is unknown */
 static gboolean
-check_units (GPtrArray  *units,
-             GError    **error)
+check_units (ClusterResource  *resource,
+             GPtrArray        *units,
+             GError          **error)
 {
   for (guint i = 0; i < units->len; i++)
     {
-      const ServiceMember *member = units->pdata[i];
+      ServiceMember *member = units->pdata[i];
       g_autofree char *state = NULL, *text = NULL;
       GError *problem = NULL;
 
@@ -164,7 +185,10 @@ check_units (GPtrArray  *units,
         text = state != NULL ? g_strdup_printf (_("is %s"), state) : NULL;
       else if (service_member_has_lost_daemon (member, &problem))
         text = g_strdup (_("is active, but its daemon has ended"));
-      if (text != NULL)
+      /* After the state was read: a claim precedes the stop. */
+      if (i > 0 && service_claim_covers (resource, member))
+        g_clear_error (&problem);
+      else if (text != NULL)
         service_unit_set_inactive_error (&problem, member->name, member->path, text);
       if (problem != NULL)
         {
@@ -204,7 +228,7 @@ try_online (ClusterResource  *resource,
     return FALSE;
   watch_units (resource, vital);
   /* The watch sees what happens from now on; this, what happened before. */
-  if (!check_units (vital, error))
+  if (!check_units (resource, vital, error))
     return FALSE;
   service_start_note (resource, path);
   return TRUE;
@@ -222,6 +246,7 @@ service_online (ClusterResource  *resource,
 
   if (unit == NULL)
     return CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
+  set_claim (resource, unit);
   set_grace (resource, 0);
   g_atomic_int_set (&service->is_unknown, FALSE);
   do
@@ -245,6 +270,7 @@ service_offline (ClusterResource  *resource,
   GError *problem = NULL;
 
   set_watch (resource, NULL, NULL);
+  set_claim (resource, unit);
   service_start_forget (resource);
   begin_grace (resource);
   /* With a name that cannot be one it was never online. */
@@ -264,7 +290,7 @@ terminate_unit (ClusterResource  *resource,
                 const char       *unit,
                 GError          **error)
 {
-  ServiceLimit grace = { .resource = resource }, limit = { .resource = resource };
+  ServiceLimit grace = { .resource = resource }, limit;
   g_autoptr(GError) problem = NULL;
 
   if (get_grace (resource) == 0 && service_stop_is_under_way (resource, unit, &problem))
@@ -276,17 +302,18 @@ terminate_unit (ClusterResource  *resource,
     }
   g_clear_error (&problem);
   grace.deadline = get_grace (resource);
-  if (grace.deadline != 0 && service_limit_check (&grace, unit, NULL))
+  while (grace.deadline != 0 && service_limit_check (&grace, unit, NULL))
     {
-      cluster_resource_report (resource, 1, _("systemd is stopping '%s'"), unit);
-      limit.deadline = MIN (grace.deadline, g_get_monotonic_time () + GRACE_SLICE_US);
-      if (service_stop_cleanly (resource, unit, &limit, &problem))
+      if (service_stop_cleanly (resource, unit, &grace, &problem))
         return TRUE;
-      if (service_bus_is_unanswered (problem) && service_limit_check (&grace, unit, NULL))
+      if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY))
         {
           g_propagate_error (error, g_steal_pointer (&problem));
           return FALSE;
         }
+      if (!service_bus_is_unanswered (problem))
+        break;
+      g_clear_error (&problem);
     }
   /* The next call must not take the stop job that follows the kill for a clean stop. */
   set_grace (resource, g_get_monotonic_time ());
@@ -302,6 +329,7 @@ service_terminate (ClusterResource *resource)
   g_autoptr(GError) error = NULL;
 
   set_watch (resource, NULL, NULL);
+  set_claim (resource, unit);
   service_start_forget (resource);
   if (unit == NULL || terminate_unit (resource, unit, &error))
     set_grace (resource, 0);
@@ -351,9 +379,9 @@ service_is_alive (ClusterResource  *resource,
   if (units == NULL)
     {
       units = read_own_unit (resource, error);
-      return units != NULL && check_units (units, error);
+      return units != NULL && check_units (resource, units, error);
     }
-  if (check_units (units, &problem) || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED))
+  if (check_units (resource, units, &problem) || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED))
     {
       set_unknown (resource, problem);
       return TRUE;

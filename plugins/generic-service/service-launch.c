@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "service-bus.h"
+#include "service-claim.h"
 #include "service-family.h"
 #include "service-job.h"
 #include "service-launch.h"
@@ -16,13 +17,13 @@
 
 /* Returns a member other than the first that runs although only the cluster should start it. */
 static const ServiceMember *
-find_stray (GPtrArray *family)
+find_stray (ClusterResource *resource, GPtrArray *family)
 {
   for (guint i = 1; i < family->len; i++)
     {
-      const ServiceMember *member = family->pdata[i];
+      ServiceMember *member = family->pdata[i];
 
-      if (!member->is_trigger && service_member_is_running (member)
+      if (!member->is_trigger && service_member_is_running (member) && !service_claim_covers (resource, member)
           && (member->is_started || service_member_lists (family->pdata[0], "Triggers", member->name)))
         return member;
     }
@@ -37,7 +38,7 @@ static const char *
 choose_method (ClusterResource *resource, GPtrArray *family, const ServiceLimit *limit, GError **error)
 {
   const ServiceMember *root = family->pdata[0];
-  const ServiceMember *stray = find_stray (family);
+  const ServiceMember *stray = find_stray (resource, family);
   gboolean is_active = service_member_is_active (root);
 
   if (is_active && service_start_is_known (resource, root->invocation))
@@ -180,7 +181,7 @@ check_has_instance (const ServiceMember *root, GError **error)
 }
 
 static GPtrArray *
-list_vital (GPtrArray *family, GError **error)
+list_vital (ClusterResource *resource, GPtrArray *family, GError **error)
 {
   g_autoptr(GPtrArray) vital = g_ptr_array_new_with_free_func (service_member_unref);
 
@@ -190,6 +191,8 @@ list_vital (GPtrArray *family, GError **error)
       g_autoptr(GError) problem = NULL;
       g_autofree char *text = NULL;
 
+      if (i > 0 && service_claim_covers (resource, member))
+        continue;
       if (member->is_started && service_member_is_active (member))
         g_ptr_array_add (vital, service_member_ref (member));
       else if (member->is_started && (i == 0 || !is_excused (member, &problem)))
@@ -227,7 +230,7 @@ service_launch (ClusterResource *resource, const char *unit, gboolean *is_starte
   if (start (resource, unit, &limit, is_started, error))
     family = wait_for_members (resource, unit, &limit, error);
   if (family != NULL)
-    vital = list_vital (family, error);
+    vital = list_vital (resource, family, error);
   if (vital == NULL)
     return NULL;
   for (guint i = 1; i < family->len; i++)

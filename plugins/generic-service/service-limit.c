@@ -20,11 +20,18 @@ service_limit_check (const ServiceLimit *limit, const char *unit, GError **error
 {
   const ClusterResourceHost *host = limit->resource != NULL ? limit->resource->host : NULL;
   gboolean is_urgent = host != NULL && host->is_urgent != NULL && host->is_urgent (limit->resource);
+  gint64 now = g_get_monotonic_time ();
 
   if (g_cancellable_set_error_if_cancelled (limit->cancellable, error))
     return FALSE;
-  if (!is_urgent && (limit->deadline == 0 || g_get_monotonic_time () < limit->deadline))
-    return TRUE;
+  if (!is_urgent && (limit->deadline == 0 || now < limit->deadline))
+    {
+      /* A new checkpoint every second keeps DeadlockTimeoutMs from ending the wait. */
+      if (limit->resource != NULL)
+        cluster_resource_report (limit->resource, (guint) (now / G_TIME_SPAN_SECOND) + 1,
+                                 _("systemd is stopping '%s'"), unit);
+      return TRUE;
+    }
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT,
                _("'%s' has not stopped yet; for details, run: systemctl status %s"), unit, unit);
   return FALSE;

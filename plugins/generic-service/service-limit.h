@@ -9,7 +9,8 @@ G_BEGIN_DECLS
  * ServiceLimit:
  * @deadline: monotonic microseconds; 0 for none
  * @cancellable: (nullable): ends the wait
- * @resource: (nullable): the wait ends when this resource must stop at once
+ * @resource: (nullable): a resource that is being terminated; the wait reports progress for it, and ends when it must
+ *   stop at once
  *
  * How long to wait for systemd.
  */

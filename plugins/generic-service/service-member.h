@@ -14,6 +14,7 @@ G_BEGIN_DECLS
  * @is_trigger: it is a socket, timer or path unit that starts another member
  * @is_optional: it belongs to the family only as long as no other unit needs it
  * @is_started: systemd starts it together with the resource's unit
+ * @is_claimed: (atomic): see service_claim_covers()
  *
  * One unit of a family (see service_family_read()).
  */
@@ -26,6 +27,7 @@ typedef struct
   gboolean is_trigger;
   gboolean is_optional;
   gboolean is_started;
+  int is_claimed;
 } ServiceMember;
 
 ServiceMember *service_member_read (const char *unit, GError **error);

@@ -57,6 +57,8 @@ unit setup.service '[Service]' Type=oneshot ExecStart=/bin/sync\ /run
 unit skipped.service '[Unit]' ConditionPathExists=/nowhere '[Service]' "$idle"
 unit common.service '[Service]' "$idle"
 ln -s ../common.service "$tree/etc/systemd/system/multi-user.target.wants/"
+unit shop.service '[Unit]' Wants=mailer.service '[Service]' "$idle"
+unit mailer.service '[Unit]' PartOf=shop.service '[Service]' "$idle"
 unit broken.target '[Unit]' Wants=broken.service
 unit broken.service '[Service]' Type=exec ExecStart=/nowhere
 unit web.socket '[Socket]' ListenStream=/run/web.socket '[Install]' WantedBy=sockets.target
@@ -101,6 +103,19 @@ offline_stops app app.target worker.service
 is_active common.service || wrong "a unit that the machine needs was stopped"
 [ "$(process_of_service n1 db@main.service)" = "$before" ] || wrong "daemon-reexec had a service restarted"
 offline_stops db db.service db@main.service
+
+step "a part that is a resource of its own, in another monitor, does not fail the resource that pulls it in"
+resource shop shop
+resource mailer mailer
+on n1 cluster resource set mailer SeparateMonitor=true
+on n1 cluster resource depend mailer shop
+on n1 cluster online shop
+before=$(process_of_service n1 shop.service)
+on n1 cluster online mailer
+restarts_after_kill mailer mailer.service
+offline_stops mailer mailer.service
+if ! is_online shop || [ "$(process_of_service n1 shop.service)" != "$before" ]; then wrong "shop failed with its part"; fi
+offline_stops shop shop.service
 
 step "offline stops the socket that would start the service again, and the processes that KillMode=process leaves"
 on n1 systemctl enable --now web.socket

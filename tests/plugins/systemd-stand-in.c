@@ -47,6 +47,8 @@ static const char unit_xml[] =
   "<property name='LoadState' type='s' access='read'/>"
   "<property name='UnitFileState' type='s' access='read'/>"
   "<property name='InvocationID' type='ay' access='read'/>"
+  "<property name='Wants' type='as' access='read'/>"
+  "<property name='ConsistsOf' type='as' access='read'/>"
   "</interface><interface name='org.freedesktop.systemd1.Service'>"
   "<property name='Result' type='s' access='read'/>"
   "</interface></node>";
@@ -103,6 +105,8 @@ run_job (SystemdStandIn        *self,
     {
       change_state (self, unit, "activating");
       change_state (self, unit, "active");
+      if (g_str_equal (unit, "app.service"))
+        change_state (self, "worker.service", "active");
       if (g_str_has_prefix (unit, "oneshot"))
         change_state (self, unit, "inactive");
     }
@@ -195,6 +199,8 @@ unit_get (GDBusConnection *connection,
     return g_variant_new_string (g_str_has_prefix (unit, "missing") ? "not-found" : g_str_has_prefix (unit, "masked") ? "masked" : "loaded");
   if (g_str_equal (property, "UnitFileState"))
     return g_variant_new_string (g_str_has_prefix (unit, "enabled") ? "enabled" : g_str_has_prefix (unit, "generated") ? "enabled-runtime" : "disabled");
+  if (g_str_equal (property, "Wants") || g_str_equal (property, "ConsistsOf"))
+    return g_variant_new_parsed (g_str_equal (name, "app.service") ? "['worker.service']" : "@as []");
   if (g_str_equal (property, "InvocationID"))
     return get_invocation (self, name);
   state = systemd_stand_in_get_state (self, name);

@@ -311,6 +311,69 @@ START_TEST (a_clean_stop_gets_its_time)
 }
 END_TEST
 
+static guint first_checkpoint;
+static gboolean has_progressed;
+
+static gboolean
+note_progress (ClusterResource *resource,
+               guint            checkpoint,
+               const char      *message)
+{
+  if (first_checkpoint == 0)
+    first_checkpoint = checkpoint;
+  has_progressed |= checkpoint > first_checkpoint;
+  return TRUE;
+}
+
+static gboolean
+is_urgent_after_progress (ClusterResource *resource)
+{
+  return has_progressed;
+}
+
+/* One call of terminate waits for the whole stop, and its progress keeps DeadlockTimeoutMs away. */
+START_TEST (a_long_clean_stop_reports_progress)
+{
+  g_autoptr(ModuleHost) host = open_service ("lingering");
+  ClusterResource *resource = module_host_get_resource (host);
+  const ClusterResourceHost *original = resource->host;
+  ClusterResourceHost functions = *original;
+
+  functions.report = note_progress;
+  functions.is_urgent = is_urgent_after_progress;
+  resource->host = &functions;
+  systemd_stand_in_set_state (systemd, "lingering.service", "deactivating");
+  ck_assert (module_host_terminate (host));
+  resource->host = original;
+  ck_assert (has_progressed);
+}
+END_TEST
+
+/* app.service wants worker.service, which is a part of it. */
+START_TEST (a_part_may_be_another_resource)
+{
+  g_autoptr(ModuleHost) app = open_service ("app");
+  g_autoptr(ModuleHost) worker = open_service ("worker");
+  g_autofree char *message = NULL;
+
+  g_free (module_host_get_resource (worker)->run_directory);
+  module_host_get_resource (worker)->run_directory = g_strdup (module_host_get_run_dir (app));
+  bring_online (app);
+  bring_online (worker);
+  ck_assert (module_host_wait_failure (app, 20000, &message));
+  ck_assert_msg (strstr (message, "belongs to another resource") != NULL, "%s", message);
+  ck_assert_int_eq (module_host_offline (worker, NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert (module_host_is_alive (app, NULL));
+  /* Deleting the worker's resource does not fail the application. From its next start on, the worker is vital again. */
+  g_clear_pointer (&worker, module_host_free);
+  ck_assert (module_host_is_alive (app, NULL));
+  ck_assert_int_eq (module_host_offline (app, NULL), CLUSTER_RESOURCE_DONE);
+  bring_online (app);
+  systemd_stand_in_set_state (systemd, "worker.service", "failed");
+  ck_assert (!module_host_is_alive (app, NULL));
+}
+END_TEST
+
 /* As at `systemctl daemon-reexec` */
 START_TEST (systemd_starts_anew)
 {
@@ -393,6 +456,8 @@ main (void)
   tcase_add_test (tests, it_remains_while_systemd_does_not_answer);
   tcase_add_test (tests, an_error_is_no_failure);
   tcase_add_loop_test (tests, a_clean_stop_gets_its_time, 0, 3);
+  tcase_add_test (tests, a_long_clean_stop_reports_progress);
+  tcase_add_test (tests, a_part_may_be_another_resource);
   tcase_add_test (tests, systemd_starts_anew);
   tcase_add_test (tests, wizards_are_answered);
   tcase_add_test (tests, nobody_else_speaks_for_the_bus);

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cluster-resource.h"
+#include "service-member.h"
+
+G_BEGIN_DECLS
+
+void service_claim_add (ClusterResource *resource, const char *unit);
+void service_claim_remove (ClusterResource *resource, const char *unit);
+gboolean service_claim_covers (ClusterResource *resource, ServiceMember *member);
+
+G_END_DECLS
