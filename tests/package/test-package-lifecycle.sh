@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Tests the Debian packages on three machines that have nothing of the product: install, create, join, upgrade, remove,
-# reinstall, fail over and purge.
+# reinstall, fail over and purge. The first node starts with release 0.1, installed from source, and switches to the packages.
 #
 #   test-package-lifecycle.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -16,6 +16,9 @@ need_lab
 need_package_tools
 "$here/../package/build-once.sh" "$1"
 packages=$(readlink -f "$1")/packages
+# A minimal system lacks the libraries of release 0.1, and a tarball lacks its history (77). Then all nodes start with the packages.
+released=
+[ -n "${CLUSTER_LAB_ROOT:-}" ] || released=$("$here/../compat/build-release.sh" ee51772) || [ $? = 77 ]
 
 export CLUSTER_LAB=package-$$
 machines=3
@@ -38,6 +41,29 @@ lasting_processes ()
 {
   on "$1" pgrep --list-full --full '^(busybox httpd|/usr/sbin/corosync|/usr/libexec/cluster/cluster-resource-monitor (generic-application|ip-address)-)'
   process_of_service "$1" cluster-watchdog
+}
+
+# install_without_restart NODE old|new: installs the packages on the owner of the group.
+install_without_restart ()
+{
+  local before after service
+
+  before=$(lasting_processes "$1")
+  [ "$(wc -l <<<"$before")" -ge 4 ] || wrong "processes are missing on $1: $before"
+  service=$(process_of_service "$1" clusterd)
+  install_on "$1" "$2"
+  is_another_process "$1" clusterd "$service" || wrong "clusterd was not restarted"
+  within 60 are_up n1 n2 n3
+  within 60 group_is "$1" web online "$1"
+  after=$(lasting_processes "$1")
+  [ "$after" = "$before" ] || wrong "processes before the installation: $before; after: $after"
+}
+
+install_from_source ()
+{
+  tar -C "$released" -cf - . | on "$1" tar -C / -xf - --keep-directory-symlink --no-overwrite-dir --no-same-owner
+  on "$1" sh -ec 'systemd-sysusers; systemd-tmpfiles --create cluster-tmpfiles.conf; systemctl daemon-reload; systemctl reload dbus
+    systemctl enable --now clusterd'
 }
 
 # Puts the packages into /shared/old, and the same files with a higher version into /shared/new.
@@ -69,7 +95,11 @@ done
 
 step "install, create, join"
 for node in n1 n2 n3; do
-  install_on $node old
+  if [ $node = n1 ] && [ -n "$released" ]; then
+    install_from_source $node
+  else
+    install_on $node old
+  fi
   on $node systemctl --quiet is-enabled clusterd || wrong "clusterd is not enabled on $node"
   on $node systemctl --quiet is-active clusterd || wrong "clusterd is not running on $node"
   on $node systemctl --quiet is-active corosync || wrong "Corosync is not running with its example configuration on $node"
@@ -80,23 +110,21 @@ on n1 cluster resource create web-address --group web --type ip-address Address=
 on n1 cluster resource create web-server --group web --type generic-application "CommandLine=busybox httpd -f -p $address:80 -h /srv/www"
 on n1 cluster resource depend web-server web-address
 on n1 cluster group online web --wait
-owner=$(owner_of n1 web)
-within 60 serves n2 "$owner"
+owner=n1
+group_is n1 web online $owner || on n1 cluster move web $owner
+within 60 serves n2 $owner
 
-step "an upgrade restarts clusterd and nothing else"
-before=$(lasting_processes "$owner")
-[ "$(wc -l <<<"$before")" -ge 4 ] || wrong "processes are missing on $owner: $before"
-service=$(process_of_service "$owner" clusterd)
-install_on "$owner" new
-is_another_process "$owner" clusterd "$service" || wrong "clusterd was not restarted"
-within 60 are_up n1 n2 n3
-within 60 group_is "$owner" web online "$owner"
-after=$(lasting_processes "$owner")
-[ "$after" = "$before" ] || wrong "processes before the upgrade: $before; after: $after"
+if [ -n "$released" ]; then
+  step "the packages replace release 0.1 and restart only clusterd"
+  install_without_restart $owner old
+  [ "$(on n1 cluster node show n1 -g Version)" != 0.1.0 ] || wrong "n1 still runs release 0.1"
+fi
+
+step "an upgrade restarts only clusterd"
+install_without_restart $owner new
 
 step "an upgrade leaves a stopped clusterd stopped"
 other=n2
-[ "$owner" != n2 ] || other=n1
 on $other systemctl stop clusterd
 install_on $other new
 ! on $other systemctl --quiet is-active clusterd || wrong "the upgrade started clusterd"
