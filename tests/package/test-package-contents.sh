@@ -56,6 +56,8 @@ has_files cluster-server-doc resource-api.md examples/resource-type/
 duplicates=$(for file in "$packages"/*.deb; do dpkg-deb --fsys-tarfile "$file" | tar --list; done | grep -v '/$' | sort | uniq --repeated)
 [ -z "$duplicates" ] || wrong "several packages contain: $duplicates"
 
+[[ $(dpkg-deb --field "$packages"/cluster-client_*.deb Depends) == *libsqlite3-0* ]] || wrong "libgda needs SQLite, but no package depends on it"
+
 step "lintian reports no error"
 check_lintian "$packages"/*.deb
 
