@@ -5,6 +5,7 @@
 
 #include "service-family.h"
 #include "service-probe.h"
+#include "service-start.h"
 #include "service-unit.h"
 
 /* Returns what runs of @member, or NULL. While a node boots, an enabled unit can be inactive with its start job queued.
@@ -39,6 +40,9 @@ service_probe (ClusterResource *resource, char **finding, GError **error)
     return CLUSTER_PROBE_UNKNOWN;
   if (service_member_is_system_target (family->pdata[0]))
     return CLUSTER_PROBE_STOPPED;
+  /* Another resource runs this unit here, perhaps under an alias or without the suffix. */
+  if (service_start_is_foreign (resource, ((ServiceMember *) family->pdata[0])->invocation))
+    return CLUSTER_PROBE_SHARED;
   for (guint i = 0; i < family->len && problem == NULL; i++)
     {
       *finding = describe_member (family->pdata[i], &problem);

@@ -221,9 +221,11 @@ is_still_there (ClusterResource *resource,
   g_autofree char *reason = NULL;
   OcfExit code;
 
-  if (!was_started && stop_code >= OCF_ERR_ARGS && stop_code <= OCF_ERR_CONFIGURED)
+  if (!was_started && !cluster_resource_was_found (resource) && stop_code >= OCF_ERR_ARGS && stop_code <= OCF_ERR_CONFIGURED)
     return FALSE;
   code = run_finally (resource, setup, "monitor", "MonitorTimeoutMs", &reason);
+  if (code == OCF_RUNNING_PROMOTED || code == OCF_FAILED_PROMOTED || code == OCF_DEGRADED_PROMOTED)
+    return TRUE;
   return code != OCF_NOT_RUNNING && (was_started || code == OCF_SUCCESS || code == OCF_DEGRADED || code == OCF_TIMED_OUT);
 }
 

@@ -340,7 +340,7 @@ note_down (CsEngine  *self,
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   CsTransaction *change = cs_engine_new_change (self, request);
 
-  if (!cs_ownership_is_stopped (node))
+  if (!cs_ownership_is_stopped (node) || cs_probes_has_known_copies (self, node))
     {
       cs_ownership_require_node (self, change, node);
       cs_calls_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
@@ -362,7 +362,8 @@ confirm_down (CsEngine  *self,
   if (node->is_up)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is there and %s; only of a node that cannot be asked it can be said that it is off"), name,
                                  cs_node_get_state (node));
-  else if (!is_survived && (cs_ownership_is_stopped (node) || *cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP) == '\0'))
+  else if (!is_survived && !cs_probes_has_known_copies (self, node) &&
+           (cs_ownership_is_stopped (node) || *cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP) == '\0'))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is down, and that is known already; nothing waits for it"), name);
   else if (!cs_standing_is_alone (self) && cs_membership_has_machine (self->standing.membership, node->id))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is not off: its Corosync answers, and its resources may be running without its "

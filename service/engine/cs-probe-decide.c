@@ -203,7 +203,7 @@ rate_node (Decision *decision, CsNode *node)
     {
       CsResource *resource = decision->starting->pdata[i];
       CsProbeEntry *entry = cs_probe_get_entry (self, resource);
-      const CsProbeAnswer *copy = cs_probe_get_copy (self, resource, node);
+      const CsProbeAnswer *copy = cs_probe_get_answer (self, resource, node);
       gboolean is_running =
         copy != NULL && (copy->result == CS_PROBE_RUNNING || (copy->result == CS_PROBE_PRESUMED && entry->was_stopped));
 
@@ -325,13 +325,22 @@ static void
 note_obstacle (Decision *decision, CsResource *resource, CsNode *node, const CsProbeAnswer *copy)
 {
   const char *name = cs_resource_get_name (resource);
-  gboolean is_blocked = copy->is_kept || copy->result == CS_PROBE_STUCK;
+  gboolean is_current = cs_probe_get_answer (decision->engine, resource, node) != NULL;
+  gboolean is_blocked = is_current ? copy->is_kept || copy->result == CS_PROBE_STUCK : !node->is_up;
 
   if (decision->is_blocked || (decision->why != NULL && !is_blocked))
     return;
   g_free (decision->why);
   decision->is_blocked = is_blocked;
-  if (copy->result == CS_PROBE_STUCK)
+  if (!is_current && is_blocked)
+    decision->why = g_strdup_printf (_("a stray copy of “%s” may still run on node “%s”, which is unreachable. "
+                                       "Start clusterd there, or power the node off and run: "
+                                       "cluster node confirm-down %s"),
+                                        name, cs_node_get_name (node), cs_node_get_name (node));
+  else if (!is_current)
+    decision->why = g_strdup_printf (_("waiting for node “%s” to report whether its stray copy of “%s” still runs"),
+                                        cs_node_get_name (node), name);
+  else if (copy->result == CS_PROBE_STUCK)
     decision->why = g_strdup_printf (
       _("a stray copy of “%s” on node “%s” cannot be stopped. Stop it there. If it is not a copy, run: "
                                        "cluster resource set %s OnStrayCopy=ignore"),

@@ -96,7 +96,8 @@ describe_nodes (CsEngine *self, CsResource *resource, GPtrArray *nodes)
 static gboolean
 is_in_progress (CsEngine *self, CsResource *resource, const CsProbeAnswer *copy)
 {
-  if (copy->result == CS_PROBE_STUCK || copy->is_kept || cs_probes_is_blocked (self, resource->group))
+  if (copy->result == CS_PROBE_STUCK || copy->is_kept || cs_probes_is_blocked (self, resource->group)
+      || cs_probe_is_tolerated (self, resource, copy))
     return FALSE;
   return copy->result == CS_PROBE_STOPPING || !cs_probe_is_desired (resource)
          || (cs_decide_wants (self, resource) && !cs_decide_is_blocked (self, resource));
@@ -126,14 +127,14 @@ cs_probes_watch_job (CsEngine *self, CsJobRun *run)
 
       if (until_us > self->now.steady_us)
         cs_timers_set (self->timers, CS_TIMER_JOB_LOOK, run->id, until_us);
-      if (until_us > self->now.steady_us || (copy != NULL && is_in_progress (self, resource, copy)))
+      if (until_us > self->now.steady_us || (answer != NULL && copy != NULL && is_in_progress (self, resource, copy)))
         {
           cs_jobs_progress (self, run, (double) i / nodes->len, cs_node_get_name (node));
           return;
         }
       if (is_missing)
         code = CLUSTER_ERROR_TIMED_OUT;
-      else if (answer != NULL && (answer->result == CS_PROBE_UNKNOWN || answer->result == CS_PROBE_STUCK))
+      else if (answer != NULL ? answer->result == CS_PROBE_UNKNOWN || answer->result == CS_PROBE_STUCK : copy != NULL)
         code = CLUSTER_ERROR_FAILED;
     }
   results = describe_nodes (self, resource, nodes);

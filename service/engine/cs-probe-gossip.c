@@ -57,6 +57,26 @@ cs_probes_flush (CsEngine *self)
   g_ptr_array_add (self->actions, action);
 }
 
+/* A check that passes on every standby node is too little evidence to block a failover when such a node is down. */
+static void
+note_copy (CsProbePeer *peer, const char *id, const CsProbeAnswer *heard)
+{
+  gboolean is_copy = heard->result == CS_PROBE_PRESUMED
+                       ? heard->is_kept
+                       : cs_probe_result_is_found (heard->result) || heard->result == CS_PROBE_STOPPING
+                           || heard->result == CS_PROBE_STUCK;
+
+  if (is_copy)
+    {
+      CsProbeAnswer *copy = g_memdup2 (heard, sizeof *heard);
+
+      copy->message = g_strdup (heard->message);
+      g_hash_table_insert (peer->copies, g_strdup (id), copy);
+    }
+  else if (heard->result != CS_PROBE_NONE)
+    g_hash_table_remove (peer->copies, id);
+}
+
 static void
 take_answer (CsEngine *self, CsProbePeer *peer, GVariant *value, guint64 number)
 {
@@ -76,6 +96,7 @@ take_answer (CsEngine *self, CsProbePeer *peer, GVariant *value, guint64 number)
   if (heard.result != CS_PROBE_NONE && (before == NULL || before->revision != heard.revision))
     peer->heard_us = self->now.steady_us;
   g_hash_table_insert (peer->answers, g_strdup (id), g_memdup2 (&heard, sizeof heard));
+  note_copy (peer, id, &heard);
   resource = cs_model_get_resource (self->model, id);
   if (resource == NULL || resource->group == NULL)
     return;

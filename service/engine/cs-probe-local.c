@@ -52,6 +52,14 @@ begin (CsEngine *self, CsResource *resource, CsNode *here)
     entry->own.result = CS_PROBE_NONE;
   else if (!cs_probe_applies (self, resource, here))
     answer (self, resource, CS_PROBE_SKIPPED, NULL);
+  else if (run->here == CS_RESOURCE_OFFLINE_PENDING && resource->group != NULL
+           && !cs_ownership_is_mine (self, resource->group))
+    {
+      /* The previous service began this stop. The owner must still wait for it. */
+      entry->own.revision = entry->begun_revision;
+      g_hash_table_add (self->probes->stopping, g_strdup (resource->id));
+      cs_probe_set_result (self, resource, CS_PROBE_STOPPING);
+    }
   else if (!cs_probe_is_down (run->here) || run->is_left)
     {
       entry->own.revision = entry->begun_revision;

@@ -27,6 +27,7 @@ static void
 peer_free (gpointer data)
 {
   g_hash_table_unref (((CsProbePeer *) data)->answers);
+  g_hash_table_unref (((CsProbePeer *) data)->copies);
   g_free (data);
 }
 
@@ -80,7 +81,7 @@ cs_probe_get_entry (CsEngine *self, CsResource *resource)
   return entry;
 }
 
-/* A higher @incarnation discards the answers of the node's previous service. */
+/* A higher @incarnation discards the answers of the node's previous service, but not its known copies. */
 CsProbePeer *
 cs_probe_get_peer (CsEngine *self, const char *node, guint64 incarnation)
 {
@@ -88,7 +89,11 @@ cs_probe_get_peer (CsEngine *self, const char *node, guint64 incarnation)
 
   if (peer == NULL || incarnation > peer->incarnation)
     {
+      GHashTable *copies = peer != NULL ? g_hash_table_ref (peer->copies)
+                                        : g_hash_table_new_full (g_str_hash, g_str_equal, g_free, cs_probe_answer_free);
+
       peer = g_new0 (CsProbePeer, 1);
+      peer->copies = copies;
       peer->incarnation = incarnation;
       peer->answers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, cs_probe_answer_free);
       g_hash_table_insert (self->probes->peers, g_strdup (node), peer);
@@ -146,7 +151,7 @@ cs_probe_set_result (CsEngine *self, CsResource *resource, CsProbeResult result)
 
   entry->own.result = result;
   entry->own.is_kept = FALSE;
-  entry->is_rejected = FALSE;
+  entry->is_rejected = entry->is_reported = FALSE;
   cs_probe_publish (self, resource);
 }
 
@@ -291,18 +296,52 @@ cs_probe_get_answer (CsEngine *self, CsResource *resource, CsNode *node)
            : NULL;
 }
 
-/* Returns: (nullable): the node's answer if it has a copy that the cluster did not start */
+/* A copy does not stop when its node's service ends or becomes unreachable. */
+static const CsProbeAnswer *
+get_last_known_copy (CsEngine *self, CsResource *resource, CsNode *node)
+{
+  CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, node->id);
+  const CsProbeAnswer *copy = peer != NULL ? g_hash_table_lookup (peer->copies, resource->id) : NULL;
+
+  if (copy == NULL
+      || g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_ON_STRAY_COPY), "ignore"))
+    return NULL;
+  return copy;
+}
+
+/* Returns: (nullable): the node's last answer if it has a copy that the cluster did not start */
 const CsProbeAnswer *
 cs_probe_get_copy (CsEngine *self, CsResource *resource, CsNode *node)
 {
   const CsProbeAnswer *answer = cs_probe_get_answer (self, resource, node);
 
   if (answer == NULL)
-    return NULL;
+    return get_last_known_copy (self, resource, node);
   return cs_probe_result_is_found (answer->result) || answer->result == CS_PROBE_STOPPING
              || answer->result == CS_PROBE_STUCK
            ? answer
            : NULL;
+}
+
+/* Whether a copy was last seen on the node, and nothing proves that it has stopped. */
+gboolean
+cs_probes_has_known_copies (CsEngine *self, CsNode *node)
+{
+  CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, node->id);
+
+  return peer != NULL && g_hash_table_size (peer->copies) > 0;
+}
+
+/* A user's check may be seeing the owner's instance, and stopping the "copy" would then stop the live service. So a
+ * presumed copy is left alone while the owner runs the resource or may be running it. */
+gboolean
+cs_probe_is_tolerated (CsEngine *self, CsResource *resource, const CsProbeAnswer *copy)
+{
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (resource->group));
+
+  if (copy->result != CS_PROBE_PRESUMED || owner == NULL || cs_ownership_is_free (self, resource->group))
+    return FALSE;
+  return (!owner->is_local && !owner->is_up) || !cs_probe_is_down (resource->state);
 }
 
 /* Steady time until which the node's answer to the last trigger is waited for. A node that works through many probes

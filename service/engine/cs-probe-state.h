@@ -37,6 +37,7 @@ typedef struct
   gint64 joined_us;    /* steady time when it joined or was admitted */
   gint64 heard_us;     /* steady time of its last new result */
   GHashTable *answers; /* resource id -> CsProbeAnswer */
+  GHashTable *copies;  /* the same for its known copies, which outlast its service and a new trigger */
 } CsProbePeer;
 
 /* One resource. */
@@ -53,6 +54,7 @@ typedef struct
   gboolean is_offline_asked; /* an operator took it offline */
   gboolean is_rejected;      /* the copy on this node must stop */
   gboolean is_presumed;      /* the copy that is being stopped was %CS_PROBE_PRESUMED */
+  gboolean is_reported;      /* the event about the tolerated copy on this node has been raised */
   gboolean was_stopped;      /* some probe has answered "stopped", so its check can tell nodes apart */
   gboolean has_twin;         /* another resource with the same identity belongs on this node */
   guint pass;                /* for which @is_adoptable was computed */
@@ -110,6 +112,7 @@ gboolean cs_probe_applies (CsEngine *engine, CsResource *resource, CsNode *node)
 gboolean cs_probe_find_twin (CsEngine *engine, CsResource *resource);
 const CsProbeAnswer *cs_probe_get_answer (CsEngine *engine, CsResource *resource, CsNode *node);
 const CsProbeAnswer *cs_probe_get_copy (CsEngine *engine, CsResource *resource, CsNode *node);
+gboolean cs_probe_is_tolerated (CsEngine *engine, CsResource *resource, const CsProbeAnswer *copy);
 gint64 cs_probe_get_deadline (CsEngine *engine, CsResource *resource, CsNode *node);
 
 /* cs-probe-stray.c: the copies on this node */

@@ -67,6 +67,18 @@ must_stop (CsEngine *self, CsResource *resource)
          || is_rejected_by (self, resource, owner);
 }
 
+/* Whether the resource has a copy here that is not going to stop. A copy that is about to be adopted has another
+ * provider, as in "ip1 or ip2". */
+static gboolean
+is_staying (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+
+  return cs_probe_is_tolerated (self, resource, &entry->own)
+         || (cs_ownership_is_mine (self, resource->group) && entry->pass == self->probes->last_pass
+             && entry->is_adoptable && !must_stop (self, resource));
+}
+
 /* Dependents stop first, so their probes must have finished too. */
 static gboolean
 is_needed (CsEngine *self, CsResource *resource)
@@ -76,7 +88,8 @@ is_needed (CsEngine *self, CsResource *resource)
       CsResource *dependent = resource->dependents->pdata[i];
       CsProbeEntry *entry = cs_probe_get_entry (self, dependent);
 
-      if (entry->is_queued || entry->serial != 0 || cs_probes_has_copy (self, dependent)
+      if (entry->is_queued || entry->serial != 0
+          || (cs_probes_has_copy (self, dependent) && !is_staying (self, dependent))
           || g_hash_table_contains (self->probes->stopping, dependent->id))
         return TRUE;
     }
@@ -115,9 +128,19 @@ void
 cs_probe_stray_look (CsEngine *self, CsResource *resource)
 {
   CsProbeEntry *entry = cs_probe_get_entry (self, resource);
-  gboolean is_unwanted = must_stop (self, resource);
+  gboolean is_tolerated = cs_probe_is_tolerated (self, resource, &entry->own);
+  gboolean is_unwanted = !is_tolerated && must_stop (self, resource);
   g_autofree char *why = is_unwanted ? why_kept (self, resource) : NULL;
 
+  if (is_tolerated && !entry->is_reported && resource->state == CS_RESOURCE_ONLINE)
+    {
+      entry->is_reported = TRUE;
+      cs_probe_record (self, resource, CS_EVENT_WARNING, "stray-copy",
+                       _("A stray copy may run on node “%s” (%s). It is not stopped, because the check may be seeing "
+                         "the owner's instance. If it is a copy, stop it there. Otherwise run: "
+                         "cluster resource set %s OnStrayCopy=ignore"),
+                          cs_probe_get_local_name (self), get_finding (entry), cs_resource_get_name (resource));
+    }
   if (entry->own.is_kept != (why != NULL))
     {
       entry->own.is_kept = why != NULL;

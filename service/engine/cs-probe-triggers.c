@@ -69,7 +69,10 @@ forget (CsProbes *probes, const char *id)
   g_hash_table_remove (probes->entries, id);
   g_hash_table_iter_init (&iter, probes->peers);
   while (g_hash_table_iter_next (&iter, NULL, &peer))
-    g_hash_table_remove (((CsProbePeer *) peer)->answers, id);
+    {
+      g_hash_table_remove (((CsProbePeer *) peer)->answers, id);
+      g_hash_table_remove (((CsProbePeer *) peer)->copies, id);
+    }
 }
 
 static void
@@ -200,6 +203,18 @@ probe_all_here (CsEngine *self, gboolean is_awaited)
   self->probes->is_start_due = self->probes->is_rejoin_due = self->probes->was_isolated = FALSE;
 }
 
+/* "Down" is no proof: a node that owns no group is down as soon as its service is gone. A node that has returned with
+ * version 0.1 will never answer. */
+static gboolean
+are_copies_void (CsEngine *self, CsNode *node)
+{
+  CsMember *member = cs_membership_find (self->standing.membership, node->id);
+
+  if (member != NULL)
+    return member->is_synced && !member->can_probe;
+  return g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_FENCED);
+}
+
 static void
 note_peer (CsEngine *self, CsNode *node)
 {
@@ -211,6 +226,11 @@ note_peer (CsEngine *self, CsNode *node)
       self->probes->is_rejoin_due |= self->probes->was_isolated && peer->joined_us != 0 && !peer->is_member;
       peer->joined_us = self->now.steady_us;
       self->probes->joins_end_us = peer->joined_us + CS_PROBE_JOIN_US;
+    }
+  if (g_hash_table_size (peer->copies) > 0 && are_copies_void (self, node))
+    {
+      g_hash_table_remove_all (peer->copies);
+      cs_engine_mark_all (self);
     }
   peer->is_member = node->is_up;
   peer->is_admitted = is_admitted;

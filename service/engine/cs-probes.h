@@ -14,6 +14,7 @@ typedef struct _CsProbes CsProbes;
 /* cs-probe-state.c */
 CsProbes *cs_probes_new (void);
 void cs_probes_free (CsProbes *self);
+gboolean cs_probes_has_known_copies (CsEngine *engine, CsNode *node);
 gboolean cs_probes_has_copy (CsEngine *engine, CsResource *resource);
 gboolean cs_probes_stops_presumed_copy (CsEngine *engine, CsResource *resource);
 void cs_probes_add_config (CsEngine *engine, CsResource *resource, GVariantBuilder *config);

@@ -17,6 +17,8 @@ typedef struct _CsCallPool CsCallPool;
  * @checkpoints: (owned): files that go where it goes
  * @is_open: whether @open has succeeded and @close has not been called; atomic
  * @is_left: whether there may be something of it that another monitor started; atomic
+ * @refusal: (nullable): why the next online must fail without adopting the copy that was found
+ * @refusal_result: the result of that online
  * @found: (nullable): the configuration of an online or offline for a copy that a probe found; changed only while no call is under way
  *
  * What worker threads know of a resource.
@@ -29,6 +31,8 @@ typedef struct
   gint is_open;
   gint is_left;
   GVariant *found;
+  char *refusal;
+  ClusterResourceResult refusal_result;
 } CsInstance;
 
 /**

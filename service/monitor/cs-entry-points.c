@@ -67,6 +67,33 @@ ensure_open (CsCall *call)
   return TRUE;
 }
 
+/* As ensure_open(). If that fails for a copy that was found, terminate tries again and reports that the copy remains. */
+static gboolean
+ensure_open_for_order (CsCall *call)
+{
+  if (ensure_open (call))
+    return TRUE;
+  if (call->instance->found != NULL)
+    {
+      g_atomic_int_set (&call->instance->resource->was_started, TRUE);
+      g_atomic_int_set (&call->instance->is_left, TRUE);
+    }
+  return FALSE;
+}
+
+/* Fails an online before the module's entry point. The module still locates a copy that was found, so that terminate stops it. */
+static void
+refuse_online (CsCall                *call,
+               ClusterResourceResult  result,
+               GError                *error)
+{
+  if (call->instance->found != NULL && ensure_open_for_order (call))
+    cs_entry_probe_before_online (call);
+  g_clear_error (&call->error);
+  call->error = error;
+  call->result = result;
+}
+
 static void
 look (CsCall   *call,
       gboolean  is_last)
@@ -85,13 +112,19 @@ void
 cs_entry_online (CsCall *call)
 {
   ClusterResource *resource = call->instance->resource;
+  GError *error = NULL;
 
-  if (!cs_checkpoints_restore (call->instance->checkpoints, &call->error))
+  if (call->instance->refusal != NULL)
     {
-      call->result = CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
+      refuse_online (call, call->instance->refusal_result, g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_FAILED, call->instance->refusal));
       return;
     }
-  if (!ensure_open (call) || (call->instance->found != NULL && !cs_entry_probe_before_online (call)))
+  if (!cs_checkpoints_restore (call->instance->checkpoints, &error))
+    {
+      refuse_online (call, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, error);
+      return;
+    }
+  if (!ensure_open_for_order (call) || (call->instance->found != NULL && !cs_entry_probe_before_online (call)))
     return;
   if (cluster_resource_is_cancelled (resource))
     {
@@ -116,7 +149,7 @@ cs_entry_online (CsCall *call)
 void
 cs_entry_offline (CsCall *call)
 {
-  if (call->instance->found != NULL && !ensure_open (call))
+  if (call->instance->found != NULL && !ensure_open_for_order (call))
     return;
   if (call->instance->found != NULL && !cs_entry_probe_before_offline (call))
     {

@@ -85,12 +85,27 @@ reopened_cb (CsCall   *call,
   cs_hosted_unref (self);
 }
 
+/* Returns: (nullable): why the resource cannot start; the verdict is then set */
+static char *
+find_start_problem (CsHosted *self)
+{
+  const char *missing = cs_hosted_secrets_get_problem (self->secrets, &self->verdict);
+
+  if (missing != NULL)
+    return g_strdup (missing);
+  missing = find_missing_property (self);
+  if (missing == NULL)
+    return NULL;
+  self->verdict = CS_VERDICT_NOT_ON_ANY_NODE;
+  return g_strdup_printf (_("the property '%s' must be set before the resource can come online"), missing);
+}
+
 static void
 begin_online (CsHosted *self,
               CsOrder  *order)
 {
   g_autoptr(CsOrder) owned = order;
-  const char *missing;
+  g_autofree char *problem = NULL;
 
   self->run = order->run;
   take_config (self, order->config);
@@ -100,23 +115,18 @@ begin_online (CsHosted *self,
       cs_hosted_advance (self);
       return;
     }
-  missing = cs_hosted_secrets_get_problem (self->secrets, &self->verdict);
-  if (missing != NULL)
+  problem = find_start_problem (self);
+  if (problem != NULL && self->instance.found == NULL)
     {
-      cs_hosted_enter (self, CS_RESOURCE_FAILED, missing);
+      cs_hosted_enter (self, CS_RESOURCE_FAILED, problem);
       cs_hosted_advance (self);
       return;
     }
-  missing = find_missing_property (self);
-  if (missing != NULL)
-    {
-      g_autofree char *message = g_strdup_printf (_("the property '%s' must be set before the resource can come online"), missing);
-
-      self->verdict = CS_VERDICT_NOT_ON_ANY_NODE;
-      cs_hosted_enter (self, CS_RESOURCE_FAILED, message);
-      cs_hosted_advance (self);
-      return;
-    }
+  /* A copy that cannot be adopted must be terminated before the failure is reported. */
+  g_free (self->instance.refusal);
+  self->instance.refusal = g_steal_pointer (&problem);
+  self->instance.refusal_result = self->verdict == CS_VERDICT_NOT_ON_ANY_NODE ? CLUSTER_RESOURCE_NOT_ON_ANY_NODE
+                                  : self->verdict == CS_VERDICT_NOT_ON_THIS_NODE ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
   self->state = CS_RESOURCE_ONLINE_PENDING;
   cs_hosted_begin_pending (self);
   cs_hosted_start_call (self, cs_entry_online, cs_hosted_operated);

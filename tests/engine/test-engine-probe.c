@@ -319,6 +319,92 @@ START_TEST (a_retry_finds_a_copy_that_is_in_the_way)
 }
 END_TEST
 
+START_TEST (a_known_copy_outlasts_the_service_of_its_node)
+{
+  begin ();
+  team_stray (team, 2, "web-0", CS_PROBE_PARTIAL);
+  g_hash_table_add (team->nodes[1].stuck, g_strdup ("web-0"));
+  ask ("group:web", "Online", 10000);
+  team_kill_service (team, 2);
+  team_run (team, 2000);
+  ck_assert_uint_eq (count_orders (CS_ORDER_ONLINE), 0);
+  team_start_service (team, 2);
+  team_run (team, 20000);
+  ck_assert_uint_eq (count_orders (CS_ORDER_ONLINE), 0);
+  g_hash_table_remove_all (team->nodes[1].stuck);
+  team_run (team, 15000);
+  assert_runs_once ("n1");
+}
+END_TEST
+
+START_TEST (a_copy_on_an_unreachable_node_blocks_until_the_node_is_confirmed_down)
+{
+  begin ();
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  ask ("resource:web-0", "Probe", 1000);
+  team_disconnect (team, 2);
+  team_run (team, 10000);
+  ask ("group:web", "Online", 30000);
+  ck_assert_uint_eq (count_orders (CS_ORDER_ONLINE), 0);
+  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "cluster node confirm-down n2"));
+  team_power_off (team, 2);
+  ck_assert_fine (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM));
+  team_run (team, 3000);
+  assert_runs_once ("n1");
+}
+END_TEST
+
+START_TEST (a_presumed_copy_is_not_stopped_while_the_owner_runs_the_resource)
+{
+  begin ();
+  ask ("group:web", "Online", 1000);
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  team_stray (team, 2, "web-1", CS_PROBE_PRESUMED);
+  ask ("resource:web-1", "Probe", 1000);
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
+  ck_assert (team_has_event (team, "stray-copy", "web-1"));
+  ck_assert (!team_has_stray (team, 2, "web-0"));
+  team_kill_service (team, 1);
+  team_run (team, 1000);
+  team_start_service (team, 1);
+  team_run (team, 10000);
+  ck_assert (team_has_stray (team, 2, "web-1"));
+  ask ("group:web", "Offline", 1000);
+  assert_runs_once ("");
+}
+END_TEST
+
+START_TEST (a_presumed_copy_on_a_node_that_is_down_does_not_block)
+{
+  begin ();
+  ask ("group:web", "Online", 1000);
+  team_stray (team, 2, "web-1", CS_PROBE_PRESUMED);
+  ask ("resource:web-1", "Probe", 1000);
+  team_power_off (team, 2);
+  team_run (team, 10000);
+  team_fail (team, 1, "web-1");
+  team_run (team, 5000);
+  ck_assert_runs_on ("web-1", "n1");
+}
+END_TEST
+
+START_TEST (an_alternative_provider_stops_under_a_copy_that_is_adopted)
+{
+  begin ();
+  ck_assert_fine (team_do (team, 1, "group:web", "CreateResource",
+                           g_variant_new_parsed ("('ip', 'app', @a{sv} {}, @a{sv} {})"), NULL));
+  ck_assert_fine (
+    team_do (team, 1, "resource:web-1", "SetDependencyExpression", g_variant_new ("(s)", "web-0 or ip"), NULL));
+  team_stray (team, 1, "web-0", CS_PROBE_RUNNING);
+  team_stray (team, 1, "web-1", CS_PROBE_RUNNING);
+  team_stray (team, 1, "ip", CS_PROBE_PARTIAL);
+  ask ("group:web", "Online", 3000);
+  assert_runs_once ("n1");
+  ck_assert_runs_on ("ip", "n1");
+  ck_assert_uint_eq (team->adoptions, 2);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -343,6 +429,11 @@ main (void)
     a_copy_that_cannot_be_stopped_blocks_the_start,
     a_check_that_passes_everywhere_neither_adopts_nor_blocks,
     shared_and_ignored_copies_are_left_alone,
+    a_known_copy_outlasts_the_service_of_its_node,
+    a_copy_on_an_unreachable_node_blocks_until_the_node_is_confirmed_down,
+    a_presumed_copy_is_not_stopped_while_the_owner_runs_the_resource,
+    a_presumed_copy_on_a_node_that_is_down_does_not_block,
+    an_alternative_provider_stops_under_a_copy_that_is_adopted,
   };
 
   return team_check_run ("engine-probe", tests, G_N_ELEMENTS (tests));

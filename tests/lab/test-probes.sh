@@ -82,6 +82,8 @@ on n1 sh -ec '
   cluster resource create own-address --group others --type ip-address Address=10.77.1.2
   cluster resource probe
   cluster offline others'
+on n1 test -e /run/script.state || wrong "the script was called with offline while the owner runs the resource"
+on n1 sh -ec '/opt/script offline; cluster resource probe script'
 runs_nothing n1 || wrong "still on n1: $(on n1 /opt/list)"
 is_unchanged || wrong "the group was interrupted"
 on n1 pgrep --full --exact 'sleep 471203' || wrong "another user's process was stopped"

@@ -250,6 +250,19 @@ START_TEST (the_next_service_hears_of_an_order_that_waits)
 }
 END_TEST
 
+/* A missing secret, then a missing property. */
+START_TEST (a_copy_that_cannot_be_adopted_is_terminated)
+{
+  g_autofree char *config = g_strdup_printf ("{'Name': <'a'>, 'Type': <'mock'>, 'Found': <true>, 'Private': <{'Trace': <'%s'>, %s}>}",
+                                             fixture->trace, _i == 0 ? "'Password': <'secret:missing'>" : "'Needed': <''>");
+
+  monitor_fixture_give (fixture, CS_ORDER_ONLINE, ID_A, config);
+  expect (CS_RESOURCE_FAILED);
+  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "online"), 0);
+  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "terminate"), 1);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -271,6 +284,7 @@ main (void)
   tcase_add_test (tcase, it_does_not_end_with_a_monitor_that_it_has_left);
   tcase_add_test (tcase, a_monitor_that_never_came_has_left_nothing);
   tcase_add_test (tcase, the_next_service_hears_of_an_order_that_waits);
+  tcase_add_loop_test (tcase, a_copy_that_cannot_be_adopted_is_terminated, 0, 2);
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_NORMAL);
   n_failed = srunner_ntests_failed (runner);

@@ -103,6 +103,23 @@ START_TEST (what_runs_already_is_restarted)
 }
 END_TEST
 
+START_TEST (the_unit_of_another_resource_is_no_stray_copy)
+{
+  g_autoptr(ModuleHost) host = open_service ("good"), other = open_service ("good.service");
+  ClusterResource *resource = module_host_get_resource (other);
+  g_autofree char *finding = NULL;
+  char *own_directory = resource->run_directory;
+  ClusterProbeResult result;
+
+  bring_online (host);
+  resource->run_directory = module_host_get_resource (host)->run_directory; /* as on one node */
+  result = module_host_get_table (other)->probe (resource, &finding, NULL);
+  resource->run_directory = own_directory;
+  ck_assert_int_eq (result, CLUSTER_PROBE_SHARED);
+  ck_assert_int_eq (module_host_get_table (host)->probe (module_host_get_resource (host), &finding, NULL), CLUSTER_PROBE_RUNNING);
+}
+END_TEST
+
 /* The next monitor finds it as the one that died left it: nobody is interrupted. */
 START_TEST (what_the_cluster_started_is_taken_over)
 {
@@ -445,6 +462,7 @@ main (void)
   tcase_add_test (tests, it_starts_and_stops);
   tcase_add_test (tests, what_runs_already_is_restarted);
   tcase_add_test (tests, what_the_cluster_started_is_taken_over);
+  tcase_add_test (tests, the_unit_of_another_resource_is_no_stray_copy);
   tcase_add_test (tests, an_end_is_an_event);
   tcase_add_test (tests, an_automatic_restart_is_a_failure);
   tcase_add_test (tests, many_units_are_watched);

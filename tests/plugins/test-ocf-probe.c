@@ -4,6 +4,7 @@
 #include <check.h>
 
 #include "agent-fixture.h"
+#include "cluster-resource-private.h"
 
 static const struct
 {
@@ -30,6 +31,31 @@ START_TEST (a_probe_is_a_monitor_with_interval_0)
 }
 END_TEST
 
+static const struct
+{
+  int stop_code;
+  int monitor_code;
+  gboolean is_down;
+} stops[] = {
+  { 1, 8, FALSE }, { 1, 9, FALSE }, { 1, 191, FALSE }, { 6, 8, FALSE }, { 1, 7, TRUE },
+};
+
+START_TEST (a_promoted_copy_remains_after_a_failed_stop)
+{
+  g_autofree char *body = g_strdup_printf ("case $1 in stop) exit %d;; monitor) exit %d;; esac; exit 3",
+                                           stops[_i].stop_code, stops[_i].monitor_code);
+  g_autoptr(ModuleHost) host = agent_fixture_open ("probed", "{'Agent': <'ocf:test:probed'>}");
+  ClusterResource *resource = module_host_get_resource (host);
+  g_autofree char *remains = NULL;
+
+  agent_fixture_make ("probed", body);
+  resource->was_found = TRUE;
+  module_host_get_table (host)->terminate (resource);
+  remains = cluster_resource_take_remains (resource);
+  ck_assert ((remains == NULL) == stops[_i].is_down);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -45,6 +71,7 @@ main (void)
   tcase_add_checked_fixture (tests, agent_fixture_setup, agent_fixture_teardown);
   tcase_set_timeout (tests, 60);
   tcase_add_loop_test (tests, a_probe_is_a_monitor_with_interval_0, 0, G_N_ELEMENTS (exits));
+  tcase_add_loop_test (tests, a_promoted_copy_remains_after_a_failed_stop, 0, G_N_ELEMENTS (stops));
   suite_add_tcase (suite, tests);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_ENV);
