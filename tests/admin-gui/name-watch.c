@@ -7,12 +7,38 @@
 
 /* Whatever window a test opens: all in it that takes the focus has a name for screen readers. */
 
+static gboolean is_named (GtkWidget *widget);
+
+static gboolean
+contains_text (GtkWidget *widget)
+{
+  if (GTK_IS_LABEL (widget) || GTK_IS_INSCRIPTION (widget))
+    return TRUE;
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL; child = gtk_widget_get_next_sibling (child))
+    if (contains_text (child))
+      return TRUE;
+  return FALSE;
+}
+
+/* Newer versions of GTK set fewer labels. They derive a name from the enclosing button, the content or the tooltip. */
+static gboolean
+has_derived_name (GtkWidget *widget)
+{
+  GtkWidget *parent = gtk_widget_get_parent (widget);
+
+  if ((GTK_IS_MENU_BUTTON (parent) || GTK_IS_DROP_DOWN (parent)) && is_named (parent))
+    return TRUE;
+  return contains_text (widget) || gtk_widget_get_tooltip_text (widget) != NULL;
+}
+
 /* As GTK 4.8 finds a name: it looks at neither tooltips nor what is inside. The text within an entry is told as that entry. */
 static gboolean
 is_named (GtkWidget *widget)
 {
   GtkAccessible *accessible = GTK_ACCESSIBLE (GTK_IS_TEXT (widget) ? gtk_widget_get_ancestor (gtk_widget_get_parent (widget), GTK_TYPE_EDITABLE) : widget);
 
+  if (gtk_check_version (4, 12, 0) == NULL && has_derived_name (widget))
+    return TRUE;
   return gtk_test_accessible_has_property (accessible, GTK_ACCESSIBLE_PROPERTY_LABEL)
          || gtk_test_accessible_has_relation (accessible, GTK_ACCESSIBLE_RELATION_LABELLED_BY);
 }
