@@ -228,6 +228,12 @@ control_async (CsMonitors          *monitors,
     }
   if (member == NULL)
     member = cs_pool_member_choose (self, descriptor, is_isolated ? resource_id : NULL);
+  /* A series of calls keeps an idle monitor. */
+  if (member->idle_timeout != 0)
+    {
+      g_clear_handle_id (&member->idle_timeout, g_source_remove);
+      cs_pool_member_rest (member);
+    }
   cs_monitor_control (member->monitor,
                       g_variant_new ("(ss@a{sv}s@a{sv}u)", type_name, resource_id != NULL ? resource_id : "",
                                      config != NULL ? config : g_variant_new_array (G_VARIANT_TYPE ("{sv}"), NULL, 0), verb, owned_input, timeout_ms),

@@ -20,6 +20,7 @@ struct _CsMonitorUnit
   GDBusConnection  *bus;            /* (owned) (nullable) */
   guint             subscription;
   GCancellable     *starting;       /* (owned) */
+  gboolean          has_run;        /* systemd has reported this start of the unit */
   gboolean          is_ending;
   gboolean          is_refused;     /* it was never started: there is nothing to end */
 };
@@ -82,17 +83,15 @@ properties_changed_cb (GDBusConnection *bus,
   g_autoptr(CsMonitorUnit) self = g_object_ref (CS_MONITOR_UNIT (user_data));
   g_autoptr(GVariant) changed = NULL;
   const char *state;
-  guint job = 0;
 
   if (!g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(sa{sv}as)")))
     return;
   changed = g_variant_get_child_value (parameters, 1);
   if (self->is_ending || !g_variant_lookup (changed, "ActiveState", "&s", &state))
     return;
-  /* A unit that is about to start says first that it is inactive and has a job. */
-  if (g_variant_lookup (changed, "Job", "(u&o)", &job, NULL) && job != 0)
-    return;
-  if (g_str_equal (state, "failed") || g_str_equal (state, "inactive"))
+  /* Until then, "inactive" is about the monitor that had this name before. The start job reports a unit that never runs. */
+  self->has_run |= g_str_equal (state, "activating") || g_str_equal (state, "active");
+  if (self->has_run && (g_str_equal (state, "failed") || g_str_equal (state, "inactive")))
     cs_monitor_process_tell_exited (CS_MONITOR_PROCESS (self), _("ended; see: journalctl -u 'cluster-resource-monitor@*'"));
 }
 
