@@ -103,6 +103,14 @@ static const AdminAction actions[] = {
     .command = "%k reset %o", .fuss = ADMIN_FUSS_QUIET,
   },
   {
+    .name = "probe", .label = N_("Fi_nd Stray Copies"), .verb = N_("Find Stray Copies"),
+    .description = N_("Check whether it also runs where the cluster did not start it, and stop such copies."),
+    .done = N_("Probing: %s"),
+    .scope = RESOURCE,
+    .method = "Probe", .job = "probe",
+    .command = "%k probe %o", .fuss = ADMIN_FUSS_QUIET,
+  },
+  {
     .name = "confirm-offline", .label = N_("Mar_k as Gone…"), .verb = N_("It Is Gone"),
     .description = N_("It could not be stopped. Give your word that nothing is left of it, so that its group can go on. If it still runs, its data will be damaged."),
     .done = N_("Taken as gone: %s"),

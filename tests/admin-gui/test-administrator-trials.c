@@ -54,6 +54,7 @@ static const Trial trials[] = {
   { "maintenance", "resource mail-boxes", NULL, NULL, NULL, BECOMES, "Maintenance", "true" },
   { "end-maintenance", "resource mail-transport", "cluster resource maintenance mail-transport on --yes", NULL, NULL, BECOMES, "Maintenance", "false" },
   { "reset-failures", "resource dns-1-server", "cluster resource fail dns-1-server --yes", NULL, NULL, BECOMES, "Failures", "'count': <uint32 0>" },
+  { "probe", "resource dns-1-server", NULL, NULL, NULL, PROVES, "cluster operation list | grep -i probe", NULL },
   { "confirm-offline", "resource burr", "cluster group create burrs; cluster resource create burr --group=burrs --type=generic-application CommandLine=/stuck/burr; "
     "cluster group online burrs; cluster group offline burrs --yes --no-wait", NULL, NULL, BECOMES, "State", "'offline'" },
   { "test-failure", "resource dns-2-server", NULL, NULL, NULL, BECOMES, "Failures", "'count': <uint32 1>" },
