@@ -32,7 +32,6 @@ END_TEST
 START_TEST (nothing_stops_without_a_question)
 {
   ClusterObject *group = find (CLUSTER_TYPE_GROUP, "mail");
-  GtkWidget *undo;
 
   select_object (group);
   act ("take-offline");
@@ -40,9 +39,7 @@ START_TEST (nothing_stops_without_a_question)
   wait_for (is_in_state (group, "offline"));
   act ("bring-online");
   wait_for (is_in_state (group, "online") && find_widget (GTK_WIDGET (window), "GtkLabel", "Coming online: mail") != NULL);
-  undo = find_widget (GTK_WIDGET (window), "GtkButton", "Undo");
-  ck_assert (undo != NULL);
-  g_signal_emit_by_name (undo, "clicked");
+  press_toast ("Undo");
   wait_for (get_question () != NULL);
   ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (get_question ())), "Take Offline: mail");
   gtk_window_close (GTK_WINDOW (get_question ()));

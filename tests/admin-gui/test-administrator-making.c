@@ -203,7 +203,7 @@ START_TEST (what_is_made_is_undone)
   press (NULL, "C_reate");
   wait_for (find (CLUSTER_TYPE_GROUP, "short") != NULL && find_widget (GTK_WIDGET (window), "GtkButton", "Undo") != NULL);
   wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Group created: short") != NULL);
-  g_signal_emit_by_name (find_widget (GTK_WIDGET (window), "GtkButton", "Undo"), "clicked");
+  press_toast ("Undo");
   wait_for (find (CLUSTER_TYPE_GROUP, "short") == NULL);
 }
 END_TEST

@@ -28,7 +28,6 @@ START_TEST (groups_move_and_come_back)
 {
   ClusterObject *group = find (CLUSTER_TYPE_GROUP, "wiki");
   g_autofree char *origin = g_strdup (get_owner (group));
-  GtkWidget *undo;
 
   select_object (group);
   act ("move");
@@ -38,8 +37,7 @@ START_TEST (groups_move_and_come_back)
   agree ("move", "Move");
   wait_for (!g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
   take_picture (GTK_WIDGET (window), "moved");
-  wait_for ((undo = find_widget (GTK_WIDGET (window), "GtkButton", "Undo")) != NULL);
-  g_signal_emit_by_name (undo, "clicked");
+  press_toast ("Undo");
   wait_for (g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
 }
 END_TEST
@@ -77,7 +75,7 @@ START_TEST (drains_are_undone)
   agree ("drain-wiki", "Drain");
   wait_for (!g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
   wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Being drained") != NULL);
-  g_signal_emit_by_name (find_widget (GTK_WIDGET (window), "GtkButton", "Undo"), "clicked");
+  press_toast ("Undo");
   wait_for (g_str_equal (get_owner (group), origin) && is_in_state (group, "online") && is_in_state (node, "up"));
 }
 END_TEST

@@ -10,7 +10,7 @@ foreach name : ['command', 'snapshots', 'terminal'] + (polkit_agent_dep.found() 
 endforeach
 
 # The service as it is built.
-test('cli-road', bash, args: files('road-cli.sh'), suite: 'cli', timeout: 180, is_parallel: false)
+test('cli-road', bash, args: files('road-cli.sh'), suite: 'cli', timeout: 180)
 foreach name : ['configuration', 'scripting']
   test('cli-' + name, bash, args: files('on-private-bus.sh', 'test-' + name + '.py'), suite: 'cli', timeout: 180)
 endforeach

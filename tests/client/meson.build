@@ -71,7 +71,6 @@ if get_option('b_sanitize') == 'none'
   test('client-installed', bash,
     args: [files('installed.sh'), meson.project_build_root(), meson.project_source_root(), libdir],
     suite: 'client',
-    is_parallel: false,
     timeout: 120,
   )
 endif

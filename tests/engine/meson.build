@@ -54,7 +54,7 @@ test('simulate-plans', executable('simulate-plans', 'plan-check.c', 'simulate-pl
   env: ['CLUSTER_SIMULATION_SEEDS=8'], suite: ['engine', 'simulation'], timeout: 300)
 
 test('engine-team-scale', executable('test-engine-team-scale', 'test-engine-team-scale.c', include_directories: root_inc, dependencies: team_dep),
-  suite: ['engine', 'measure'], is_parallel: false, env: ['G_SLICE=always-malloc'])
+  suite: ['engine', 'measure'], is_parallel: false, priority: -10, env: ['G_SLICE=always-malloc'])
 
 simulate_team = executable('simulate-team', 'simulate-team.c', 'story.c', 'team-rules.c', 'team-simulation.c', include_directories: root_inc, dependencies: team_dep)
 test('simulate-team', simulate_team, suite: ['engine', 'simulation'], timeout: 120)

@@ -54,5 +54,4 @@ test('ip-address-unmarked', executable('test-ip-address-unmarked', 'test-ip-addr
 
 test('ocf-compat', find_program('test-ocf-compat.sh'), args: [meson.project_build_root() / 'plugins' / 'ocf-agent' / 'ocf-compat'],
   suite: 'plugins', env: test_env, depends: [modules, ocf_compat])
-test('plugins-road', find_program('road-plugins.sh'), suite: 'plugins', env: test_env, depends: [stray, modules, ocf_compat], timeout: 180,
-  is_parallel: false)
+test('plugins-road', find_program('road-plugins.sh'), suite: 'plugins', env: test_env, depends: [stray, modules, ocf_compat], timeout: 180)

@@ -5,7 +5,7 @@
 cores=$(nproc)
 # Lab tests mostly wait, and so do many of the others.
 lab_jobs=$((cores * 2 + 1))
-test_jobs=$((cores + 1))
+test_jobs=$((cores * 2))
 is_long=false
 
 # run_tests DIRECTORY RECORD ARGUMENT...: leaves DIRECTORY/meson-logs/RECORD.json for summary.py.
