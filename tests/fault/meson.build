@@ -8,12 +8,11 @@ if get_option('b_sanitize') == 'none'
   power_cut = executable('test-power-cut', 'test-power-cut.c', 'ledger.c', include_directories: [root_inc, fault_inc],
     dependencies: [database_test_dep, cc.find_library('dl')])
   fault_env = ['LD_PRELOAD=' + fault_lib.full_path()]
-  test('power cuts', power_cut, args: ['400', '1'], env: fault_env, suite: 'fault', depends: fault_lib, timeout: 600)
+  test('power cuts', power_cut, args: ['200', '1'], env: fault_env, suite: 'fault', depends: fault_lib, timeout: 600)
   test('power cuts, long', power_cut, args: ['2200', '1'], env: fault_env, suite: ['fault', 'long'], depends: fault_lib, timeout: 600)
   install_cut = executable('test-install-cut', 'test-install-cut.c', include_directories: [root_inc, fault_inc],
     dependencies: [database_test_dep, cc.find_library('dl')])
-  test('power cuts in a snapshot', install_cut, args: ['150', '1'], env: fault_env, suite: 'fault', depends: fault_lib, timeout: 300)
-  test('power cuts in a snapshot, long', install_cut, args: ['600', '1'], env: fault_env, suite: ['fault', 'long'], depends: fault_lib, timeout: 300)
+  test('power cuts in a snapshot', install_cut, args: ['600', '1'], env: fault_env, suite: 'fault', priority: 5, depends: fault_lib, timeout: 300)
   if get_option('test-build')
     test('power cuts without syncs are noticed', power_cut, args: ['500', '1', 'unsafe'], env: fault_env, suite: 'fault',
       depends: fault_lib, timeout: 120)

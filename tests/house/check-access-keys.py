@@ -58,8 +58,9 @@ def find_twins(entries, texts):
     for scope in SCOPES:
         keys = {}
         for entry in entries:
-            text = texts.get(entry.label) or entry.label
-            if not is_shown(entry, scope):
+            text = entry.label if texts is None else texts.get(entry.label)
+            # A label that is not translated yet must not fail the check. The English labels are checked by themselves.
+            if not is_shown(entry, scope) or not text:
                 continue
             for other, other_text in keys.setdefault(look_up("_(.)", text, text).lower(), []):
                 if entry.inverse != other.name and other.inverse != entry.name:
@@ -76,7 +77,7 @@ def main():
         print("the menus are not read as they are written: this test must be changed, too")
         return 1
     problems = {f"{path.name}: {twin}" for path in [pathlib.Path("English"), *sorted((root / "po").glob("*.po"))]
-                for entries in menus.values() for twin in find_twins(entries, read_catalogue(path) if path.suffix else {})}
+                for entries in menus.values() for twin in find_twins(entries, read_catalogue(path) if path.suffix else None)}
     print("\n".join(sorted(problems)))
     return 1 if problems else 0
 

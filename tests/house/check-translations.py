@@ -27,7 +27,8 @@ CUT = re.compile(r'^msgid(?:_plural)? ".*(?<!%)%"$|^".*(?<!%)%"$', re.MULTILINE)
 def run(*command):
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if done.returncode != 0:
-        sys.exit(done.stderr)
+        print(done.stderr)
+        sys.exit(1)
     return done.stdout
 
 

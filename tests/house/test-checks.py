@@ -271,8 +271,12 @@ class AccessKeys(Fixture):
         self.assert_refused("access-keys", "English", "“_Move” and “_Mend”")
 
     def test_twins_in_translation(self):
+        self.write_all({"_Move": "E_xistenz", "E_xplain": "E_xplizieren"}, ("move", "_Move", "GROUP", ""))
+        self.assert_refused("access-keys", "de.po", "E_xistenz", "E_xplizieren")
+
+    def test_missing_translation(self):
         self.write_all({"_Move": "E_xistenz"}, ("move", "_Move", "GROUP", ""))
-        self.assert_refused("access-keys", "de.po", "E_xistenz", "E_xplain")
+        self.assert_accepted("access-keys")
 
 
 class Contract(Fixture):

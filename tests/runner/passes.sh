@@ -7,6 +7,10 @@ cores=$(nproc)
 lab_jobs=$((cores * 2 + 1))
 test_jobs=$((cores * 2))
 is_long=false
+# Tests that the sanitizer pass leaves to the ordinary build.
+unsanitized=(--no-suite slow)
+
+begin_pass () { say "$* (after $((SECONDS / 60)) min $((SECONDS % 60)) s)"; }
 
 # run_tests DIRECTORY RECORD ARGUMENT...: leaves DIRECTORY/meson-logs/RECORD.json for summary.py.
 run_tests ()
@@ -29,7 +33,7 @@ run_failed_again ()
 
   mapfile -t names < <(/usr/bin/python3 tests/summary.py --failed "$1")
   { [ ${#names[@]} = 0 ] || [ ${#names[@]} -gt 5 ]; } && return
-  say "second try: ${names[*]}"
+  begin_pass "second try: ${names[*]}"
   run_tests "$1" again --num-processes 1 "${names[@]}"
 }
 
@@ -76,17 +80,17 @@ run_ordinary_passes ()
 {
   local idle_work
 
-  say "lab tests, beside simulations, lint and the other builds"
+  begin_pass "lab tests, beside simulations, lint and the other builds"
   use_idle_time &
   idle_work=$!
   run_tests build testlog-lab --suite lab --no-suite long --num-processes "$lab_jobs"
 
-  say "the other tests of the ordinary build"
+  begin_pass "the other tests of the ordinary build"
   run_tests build testlog --no-suite lab --no-suite simulation --no-suite lint --num-processes "$test_jobs"
   wait "$idle_work" || true
 
   if $is_long; then
-    say "the long tests"
+    begin_pass "the long tests"
     run_tests build testlog-long --suite long
   fi
   run_failed_again build
@@ -94,13 +98,13 @@ run_ordinary_passes ()
 
 test_all ()
 {
-  say "the ordinary build"
+  begin_pass "the ordinary build"
   build_ordinary && run_ordinary_passes
 
-  say "the build with sanitizers"
-  build_with_sanitizers && run_tests build-asan testlog --setup sanitizer --num-processes "$test_jobs"
+  begin_pass "the build with sanitizers"
+  build_with_sanitizers && run_tests build-asan testlog --setup sanitizer --num-processes "$test_jobs" "${unsanitized[@]}"
 
-  say "the fuzzers"
+  begin_pass "the fuzzers"
   build_fuzzers && run_tests build-fuzz testlog --setup sanitizer --suite fuzz --num-processes "$test_jobs"
 
   /usr/bin/python3 tests/summary.py ordinary=build sanitizers=build-asan fuzzers=build-fuzz
@@ -123,6 +127,7 @@ run_passes ()
       ;;
     --long)
       is_long=true
+      unsanitized=()
       export CLUSTER_FUZZ_SECONDS=${CLUSTER_FUZZ_SECONDS:-60}
       test_all
       ;;
