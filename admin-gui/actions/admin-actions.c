@@ -103,7 +103,7 @@ static const AdminAction actions[] = {
     .command = "%k reset %o", .fuss = ADMIN_FUSS_QUIET,
   },
   {
-    .name = "probe", .label = N_("Find Str_ay Copies"), .verb = N_("Find Stray Copies"),
+    .name = "probe", .label = N_("Analy_ze Where It Runs"), .verb = N_("Probe"),
     .description = N_("Check whether it also runs where the cluster did not start it, and stop such copies."),
     .done = N_("Probing: %s"),
     .scope = RESOURCE,
