@@ -59,7 +59,7 @@ let_in ()
 {
   local root=$1
 
-  [ -x /usr/sbin/sshd ] || return 0
+  [ -x "$root/usr/sbin/sshd" ] || return 0
   [ -e "$base/key" ] || ssh-keygen -q -t ed25519 -N '' -C "lab $lab" -f "$base/key"
   rm -rf "$root/root/.ssh" "$root"/etc/ssh/ssh_host_*
   # shellcheck disable=SC2174 # root's own folder is there
