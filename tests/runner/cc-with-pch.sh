@@ -7,8 +7,8 @@
 # so this precompiles them once for each set of options, in pch/ of the build directory. Meson's own c_pch works per
 # target, which does not help hundreds of one-file tests.
 #
-# Every file then sees those headers whether it includes them or not. With CLUSTER_PCH_STRICT set, a file gets only
-# a header that it includes anyway. That is slower, but finds a missing #include. The package test sets it.
+# Every file then sees those headers whether it includes them or not. A missing #include is found by clang-tidy in
+# new files, and by ./dev package and the long tests in all files.
 
 # Leave linking, meson's checks and the introspection scanner alone.
 [[ " $* " == *" -MD "* && " $* " == *"/glib-2.0 "* ]] || exec "$@"
@@ -26,16 +26,6 @@ for argument in "${@:2}"; do
     -D* | -O* | -f* | -g* | -m* | -std=* | -pthread | -Wwrite-strings) options+=("$argument") ;;
   esac
 done
-
-if [ -n "${CLUSTER_PCH_STRICT:-}" ]; then
-  # Meson's last nine arguments are: -MD -MQ OBJECT -MF DEPFILE -o OBJECT -c SOURCE
-  case $("${@:1:$#-9}" -M "${!#}") in
-    */adwaita.h*) header=adwaita.h ;;
-    */gtk/gtk.h*) header=gtk/gtk.h ;;
-    */gio/gio.h*) header=gio/gio.h ;;
-    *) exec "$@" ;;
-  esac
-fi
 
 key=$(cksum <<<"$1 $header ${options[*]}")
 pch=$PWD/pch/${key%% *}.h

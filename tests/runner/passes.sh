@@ -69,16 +69,26 @@ build_fuzzers ()
 use_idle_time ()
 {
   renice -n 19 -p "$BASHPID" >/dev/null
-  build_with_sanitizers >build-ahead.log 2>&1 || true # an error is shown when the pass builds again
-  build_fuzzers >build-ahead.log 2>&1 || true
-  rm -f build-ahead.log
+  build_with_sanitizers >build/ahead.log 2>&1 || true # an error is shown when the pass builds again
+  build_fuzzers >build/ahead.log 2>&1 || true
+  rm -f build/ahead.log
   run_tests build testlog-compute --suite simulation --suite lint --no-suite long --num-processes "$cores" \
     --timeout-multiplier 12
 }
 
+list_tests () { meson test --no-rebuild --list -C "$@" | sed 's|^[^/]* / ||' | sort; }
+
+# Prints the tests for the last pass over the ordinary build. Except in the long run, a test that the sanitizer pass
+# runs is not repeated. The suites replication and database are, because they try fewer seeds with sanitizers.
+list_other_tests ()
+{
+  comm -23 <(list_tests build --no-suite lab --no-suite simulation --no-suite lint) \
+    <($is_long || list_tests build-asan --setup sanitizer "${unsanitized[@]}" --no-suite replication --no-suite database)
+}
+
 run_ordinary_passes ()
 {
-  local idle_work
+  local idle_work others
 
   begin_pass "lab tests, beside simulations, lint and the other builds"
   use_idle_time &
@@ -86,7 +96,8 @@ run_ordinary_passes ()
   run_tests build testlog-lab --suite lab --no-suite long --num-processes "$lab_jobs"
 
   begin_pass "the other tests of the ordinary build"
-  run_tests build testlog --no-suite lab --no-suite simulation --no-suite lint --num-processes "$test_jobs"
+  mapfile -t others < <(list_other_tests)
+  run_tests build testlog --no-suite lab --num-processes "$test_jobs" "${others[@]}" # some names are in two suites
   wait "$idle_work" || true
 
   if $is_long; then
