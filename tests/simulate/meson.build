@@ -57,3 +57,4 @@ simulate_mutants = executable('simulate-mutants', 'simulate-mutants.c', simulate
   dependencies: simulate_dep)
 # What the simulation is worth is measured in the ordinary build.
 test('simulate-mutants', simulate_mutants, suite: ['simulation', 'measure'], timeout: 480)
+test('simulate-mutants-long', simulate_mutants, args: '--search', suite: ['simulation', 'measure', 'long'], timeout: 1200)

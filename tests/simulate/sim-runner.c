@@ -50,6 +50,8 @@ try_seed (Worker  *worker,
   sim_story_draw (&story, seed, way);
   if ((way & SIM_ONLY_WITNESS) != 0 && !story.has_witness)
     return TRUE;
+  if ((way & SIM_ONLY_WATCHDOGS) != 0 && (!story.has_watchdogs || story.fence_levels > 0 || story.n_nodes < 3))
+    return TRUE;
   if ((way & SIM_ONLY_PAIRS) != 0 && (story.has_witness || story.n_nodes != 2))
     return TRUE;
   violation = sim_story_run (&story, worker->counts, &first, FALSE);

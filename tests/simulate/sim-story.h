@@ -123,6 +123,7 @@ enum
   SIM_MUTE_MONITORS = 1 << 23,  /* an engine is not told that a monitor died */
   SIM_WIDE_TEARS = 1 << 24,     /* a torn write spoils both sectors that a node has on the witness */
   SIM_ONLY_PAIRS = 1 << 25,     /* only stories of two nodes without a witness are told */
+  SIM_ONLY_WATCHDOGS = 1 << 26, /* only stories in which watchdogs alone protect three or more nodes */
 };
 
 /**

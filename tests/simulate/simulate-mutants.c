@@ -8,7 +8,8 @@
 #include "sim-mutants.h"
 #include "sim-runner.h"
 
-/* What the simulation is worth: each deliberate fault of the replica, and of what is around it, must be found within so many seeds. */
+/* What the simulation is worth: each deliberate fault of the replica, and of what is around it, must be found within so many seeds.
+ * The seed that found it last is tried first, unless --search is given. When that seed no longer does, put the one that is printed in its place. */
 
 #define SEEDS 2000
 #define SECONDS 60
@@ -19,16 +20,33 @@ static const struct
   guint way;
   const char *name;
   const char *rule;
+  guint seed;
 } breaches[] = {
-  { SIM_ENDLESS_LEASES, "leases never end", "runs twice" },
-  { SIM_LATE_WATCHDOGS, "watchdogs bite late", "runs twice" },
-  { SIM_HASTY_DEVICES, "groups are taken over before the fence device has answered", "runs twice" },
-  { SIM_HASTY_DEVICES | SIM_ONLY_PAIRS, "one of two goes on before the fence device has answered", "runs twice" },
-  { SIM_HALF_LEVELS, "one of two power supplies is switched off", "runs twice" },
-  { SIM_LYING_OPERATOR, "the quorum is forced while the others run", "" },
-  { SIM_MUTE_MONITORS, "nobody notices that a monitor died", "in the end" },
-  { SIM_WIDE_TEARS | SIM_ONLY_WITNESS, "a torn write spoils the block before it", "torn write" },
+  { SIM_ENDLESS_LEASES, "leases never end", "runs twice", 83 },
+  { SIM_LATE_WATCHDOGS | SIM_ONLY_WATCHDOGS, "watchdogs bite late", "runs twice", 1540 },
+  { SIM_HASTY_DEVICES, "groups are taken over before the fence device has answered", "runs twice", 11 },
+  { SIM_HASTY_DEVICES | SIM_ONLY_PAIRS, "one of two goes on before the fence device has answered", "runs twice", 71 },
+  { SIM_HALF_LEVELS, "one of two power supplies is switched off", "runs twice", 81 },
+  { SIM_LYING_OPERATOR, "the quorum is forced while the others run", "", 19 },
+  { SIM_MUTE_MONITORS, "nobody notices that a monitor died", "in the end", 4 },
+  { SIM_WIDE_TEARS | SIM_ONLY_WITNESS, "a torn write spoils the block before it", "torn write", 19 },
 };
+
+/* In the order of mutants.py. */
+static const guint mutant_seeds[] = { 33, 3, 229, 77, 16, 1, 16, 50, 1, 11, 24, 330, 6, 229, 2, 197, 513 };
+
+static gboolean always_searches;
+
+/* @seed: 0 if none is known */
+static gboolean
+stays_hidden (SimTotal *total,
+              guint     seed,
+              guint     way)
+{
+  if (!always_searches && seed != 0 && !sim_runner_run (total, seed, 1, SECONDS, way))
+    return FALSE;
+  return sim_runner_run (total, 1, SEEDS, SECONDS, way);
+}
 
 static gboolean
 is_found (guint mutant)
@@ -41,7 +59,7 @@ is_found (guint mutant)
       printf ("%u “%s” cannot be made: mutants.py does not find its place\n", mutant, sim_mutants[mutant - 1].name);
       return FALSE;
     }
-  if (sim_runner_run (&total, 1, SEEDS, SECONDS, mutant | only))
+  if (stays_hidden (&total, mutant <= G_N_ELEMENTS (mutant_seeds) ? mutant_seeds[mutant - 1] : 0, mutant | only))
     {
       printf ("%u “%s” is NOT FOUND in %" G_GUINT64_FORMAT " seeds\n", mutant, sim_mutants[mutant - 1].name, total.done);
       return FALSE;
@@ -53,11 +71,12 @@ is_found (guint mutant)
 static gboolean
 is_caught (guint       way,
            const char *name,
-           const char *rule)
+           const char *rule,
+           guint       seed)
 {
   SimTotal total;
 
-  if (sim_runner_run (&total, 1, SEEDS, SECONDS, SIM_ENGINES | way))
+  if (stays_hidden (&total, seed, SIM_ENGINES | way))
     printf ("“%s” is NOT FOUND in %" G_GUINT64_FORMAT " seeds\n", name, total.done);
   else
     printf ("“%s” is found by seed %" G_GUINT64_FORMAT ": %s\n", name, total.failed_seed, total.violation);
@@ -73,10 +92,11 @@ main (int    argc,
   /* What fails by an assertion says so, each time. */
   if (freopen ("/dev/null", "w", stderr) == NULL)
     return EXIT_FAILURE;
-  if (argc > 1)
+  always_searches = argc > 1 && g_str_equal (argv[1], "--search");
+  if (argc > 1 && !always_searches)
     return is_found (atoi (argv[1])) ? EXIT_SUCCESS : EXIT_FAILURE;
   for (guint i = 0; i < G_N_ELEMENTS (breaches); i++)
-    is_well = is_caught (breaches[i].way, breaches[i].name, breaches[i].rule) && is_well;
+    is_well = is_caught (breaches[i].way, breaches[i].name, breaches[i].rule, breaches[i].seed) && is_well;
   for (guint mutant = 1; sim_mutants[mutant - 1].name != NULL; mutant++)
     is_well = is_found (mutant) && is_well;
   return is_well ? EXIT_SUCCESS : EXIT_FAILURE;
