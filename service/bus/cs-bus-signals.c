@@ -98,6 +98,7 @@ name_filter_cb (GDBusConnection *connection, GDBusMessage *message, gboolean is_
 {
   const char *member = g_dbus_message_get_member (message);
   gboolean *has_name = user_data;
+  GDBusMessage *unicast;
 
   if (is_incoming)
     return message;
@@ -106,16 +107,19 @@ name_filter_cb (GDBusConnection *connection, GDBusMessage *message, gboolean is_
   if (*has_name || g_dbus_message_get_message_type (message) != G_DBUS_MESSAGE_TYPE_SIGNAL)
     return message;
 
+  /* Not dropped: g_dbus_connection_flush() waits forever for a queued message that a filter drops. */
+  unicast = g_dbus_message_copy (message, NULL);
+  g_dbus_message_set_destination (unicast, g_dbus_connection_get_unique_name (connection));
   g_object_unref (message);
-  return NULL;
+  return unicast;
 }
 
 /**
  * cs_bus_signals_require_name:
  * @connection: the service's connection, before anything is exported on it
  *
- * Drops signals while @connection has no well-known name. The bus's policy recognizes the service by that name, and
- * would deliver them to every user.
+ * Addresses signals to @connection itself while it has no well-known name. The bus's policy recognizes the service by
+ * that name, and would deliver them to every user.
  */
 void
 cs_bus_signals_require_name (GDBusConnection *connection)

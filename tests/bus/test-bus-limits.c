@@ -171,6 +171,21 @@ START_TEST (a_viewer_sees_each_signal_once)
 }
 END_TEST
 
+START_TEST (signals_without_a_name_stay_private_and_can_be_flushed)
+{
+  guint count = 0;
+
+  signal_log_begin (fixture);
+  cs_bus_signals_require_name (fixture->service);
+  for (guint i = 0; i < 1000; i++)
+    cs_bus_signals_emit (fixture->bus->signals, CLUSTER_PATH, "org.cluster.Cluster", "Event",
+                         g_variant_new ("(a{sv})", NULL));
+  ck_assert (g_dbus_connection_flush_sync (fixture->service, NULL, NULL));
+  bus_fixture_settle (fixture);
+  ck_assert_ptr_null (signal_log_find (CLUSTER_PATH, "Event", &count));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -180,6 +195,7 @@ main (void)
     one_user_has_few_questions_and_little_memory,
     a_quota_has_a_limit_for_all_users,
     a_viewer_sees_each_signal_once,
+    signals_without_a_name_stay_private_and_can_be_flushed,
   };
 
   return bus_check_run ("bus-limits", tests, G_N_ELEMENTS (tests), 60);

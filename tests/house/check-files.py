@@ -30,7 +30,8 @@ def list_files(root):
                             capture_output=True, text=True, check=False)
     if listed.returncode == 0:
         return sorted({pathlib.Path(line) for line in listed.stdout.splitlines() if (root / line).is_file()})
-    return sorted(path.relative_to(root) for path in root.rglob("*") if path.is_file())
+    return sorted(path.relative_to(root) for path in root.rglob("*")
+                  if path.is_file() and not path.relative_to(root).parts[0].startswith("build"))
 
 
 def is_code(path):
