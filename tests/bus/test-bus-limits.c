@@ -177,7 +177,11 @@ START_TEST (signals_without_a_name_stay_private_and_can_be_flushed)
 
   signal_log_begin (fixture);
   cs_bus_signals_require_name (fixture->service);
-  for (guint i = 0; i < 1000; i++)
+  /* A large call takes long to write, so the signals are still queued when the flush begins. */
+  g_dbus_connection_call (fixture->service, g_dbus_connection_get_unique_name (fixture->client), "/", "a.b", "C",
+                          g_variant_new ("(@ay)", new_bytes (16 * 1024 * 1024)), NULL, G_DBUS_CALL_FLAGS_NONE, -1, NULL,
+                          NULL, NULL);
+  for (guint i = 0; i < 3; i++)
     cs_bus_signals_emit (fixture->bus->signals, CLUSTER_PATH, "org.cluster.Cluster", "Event",
                          g_variant_new ("(a{sv})", NULL));
   ck_assert (g_dbus_connection_flush_sync (fixture->service, NULL, NULL));
