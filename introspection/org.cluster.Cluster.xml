@@ -5,88 +5,88 @@
 <node>
   <!--
     org.cluster.Cluster:
-    @short_description: the whole cluster
+    @short_description: the cluster as a whole
 
-    The one object /org/cluster/Cluster. Every node answers for the whole cluster.
+    The singleton object /org/cluster/Cluster. Every node answers for the whole cluster. The node that
+    receives a call is called the local node.
 
-    Every changing method of every interface ends in `options` and answers `job` and `result`. The
-    options of all are: `reason` (s, kept in the log), `plan` (b: answer as Plan, change nothing),
-    `expect-revision` (t: refuse with Conflict if the object changed meanwhile), `request-id` (s:
-    done at most once), `timeout-ms` (u: then InDoubt), `confirm` (s: the name of the cluster, where
-    it is asked for). Unknown options are refused with InvalidArgument, never ignored. Times are
-    microseconds UTC, durations milliseconds.
+    On all interfaces, properties are read-only and changes are made by methods. Such a method takes `options`
+    as its last argument and returns `job` and `result`.
 
-    Every property is read-only on the bus; changes are methods.
+    The common options are `reason` (s: recorded in the log), `plan` (b: return the plan, like Plan, and
+    change nothing), `expect-revision` (t: fail with Conflict if the object has changed since that revision),
+    `request-id` (s: execute the request at most once), `timeout-ms` (u: fail with InDoubt after this time)
+    and `confirm` (s: the cluster name, for methods that require confirmation). An unknown option fails with
+    InvalidArgument.
+
+    Times are in microseconds UTC. Durations are in milliseconds.
   -->
   <interface name="org.cluster.Cluster">
 
-    <!-- Name: Name of the cluster. -->
+    <!-- Name: The name of the cluster. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- Id: Identity of the cluster, a UUID made when it was created. -->
+    <!-- Id: The UUID that was generated when the cluster was created. -->
     <property name="Id" type="s" access="read"/>
 
-    <!-- Version: Version of the service that answers. -->
+    <!-- Version: The version of the cluster service on the local node. -->
     <property name="Version" type="s" access="read"/>
 
-    <!-- ProtocolLevel: Level of the protocol between the nodes that is in force. -->
+    <!-- ProtocolLevel: The protocol level in use between the nodes. -->
     <property name="ProtocolLevel" type="u" access="read"/>
 
-    <!-- LocalNode: The node that answers, or `/` while this machine belongs to no cluster. -->
+    <!-- LocalNode: The local node, or `/` if this machine does not belong to a cluster. -->
     <property name="LocalNode" type="o" access="read"/>
 
-    <!-- Coordinator: The node that orders the changes, or `/` when there is none. -->
+    <!-- Coordinator: The node that orders changes, or `/` if there is none. -->
     <property name="Coordinator" type="o" access="read"/>
 
-    <!-- Epoch: Epoch of the coordinator; rises with every election. -->
+    <!-- Epoch: The coordinator's epoch, which increases with every election. -->
     <property name="Epoch" type="t" access="read"/>
 
-    <!-- Stale: Whether what this node shows may be behind the cluster. -->
+    <!-- Stale: Whether the data on the local node may be out of date. -->
     <property name="Stale" type="b" access="read"/>
 
-    <!-- Settings: Common properties of the cluster with their values. SetProperties changes them.
-         -->
+    <!-- Settings: The common properties of the cluster and their values. Change them with SetProperties. -->
     <property name="Settings" type="a{sv}" access="read"/>
 
-    <!-- FencingState: How well a failed node is kept away from what it owned: `protected`;
-         `protected-weak`: some nodes only by a watchdog that a hanging kernel or a paused virtual
-         machine stops; `partly-protected` or `not-protected`. -->
+    <!-- FencingState: How well the nodes are covered by fencing: `protected`, `protected-weak`,
+         `partly-protected` or `not-protected`. `protected-weak` means that some nodes have only a watchdog
+         that stops working if the kernel hangs or the virtual machine is paused. -->
     <property name="FencingState" type="s" access="read"/>
 
-    <!-- UnprotectedNodes: The nodes that no fence device can cut off, and no watchdog
-         either. -->
+    <!-- UnprotectedNodes: The nodes that neither a fence device nor a watchdog can fence. -->
     <property name="UnprotectedNodes" type="ao" access="read"/>
 
-    <!-- DetectionTimeMs: Time in milliseconds until the loss of a node is noticed. -->
+    <!-- DetectionTimeMs: The time needed to detect the loss of a node, in milliseconds. -->
     <property name="DetectionTimeMs" type="u" access="read"/>
 
-    <!-- LeaseMs: Length of a lease in milliseconds; 0 with one voter, which needs none. -->
+    <!-- LeaseMs: The lease duration in milliseconds. 0 if there is only one voter, which needs no lease. -->
     <property name="LeaseMs" type="u" access="read"/>
 
-    <!-- TakeoverWaitMs: Time in milliseconds from the last contact with a node until its groups
-         start elsewhere when no fence device cuts it off and its watchdog has to end them; the
-         longest of all nodes. 0: no node has a watchdog that counts. -->
+    <!-- TakeoverWaitMs: The time from the last contact with a node until its groups fail over, in
+         milliseconds, if its watchdog has to stop them because no fence device does. This is the maximum over
+         all nodes, or 0 if no node has an accepted watchdog. -->
     <property name="TakeoverWaitMs" type="u" access="read"/>
 
-    <!-- Description: What the administrator wrote about the cluster. -->
+    <!-- Description: The administrator's description of the cluster. -->
     <property name="Description" type="s" access="read"/>
 
-    <!-- PrivateProperties: Free properties that programs keep with the cluster. A secret one is
-         shown as the boolean `true` when it is set. -->
+    <!-- PrivateProperties: Arbitrary properties that programs store with the cluster. A secret property that
+         is set reads as the boolean `true`. -->
     <property name="PrivateProperties" type="a{sv}" access="read"/>
 
-    <!-- Revision: Index of the log entry that last changed the cluster; the option
-         `expect-revision` compares with it. -->
+    <!-- Revision: The revision that last changed the cluster. The option `expect-revision` is compared with
+         it. -->
     <property name="Revision" type="t" access="read"/>
 
     <!--
       Find:
-      @kind: `node`, `group`, `resource`, `resource-type`, `network`, `network-interface` or
-        `fence-device`
-      @name: name or id of the object
-      @object: its path
+      @kind: `node`, `group`, `resource`, `resource-type`, `network`, `network-interface` or `fence-device`
+      @name: the name or ID of the object
+      @object: the object path
 
-      Looks an object up by its name, else by its id. NotFound when there is none.
+      Looks up an object by name, then by ID. Fails with NotFound if it does not exist.
     -->
     <method name="Find">
       <arg name="kind" type="s" direction="in"/>
@@ -96,10 +96,12 @@
 
     <!--
       GetObjects:
-      @objects: what GetManagedObjects answers, as the bytes of one GVariant `a{oa{sa{sv}}}`, little-endian
+      @objects: the reply of GetManagedObjects, serialized as one little-endian GVariant of type
+        `a{oa{sa{sv}}}`
 
-      For programs that show large clusters: GVariant's bytes are given, passed on and taken in many times faster than as many values of D-Bus. All
-      others call GetManagedObjects.
+      A faster alternative to GetManagedObjects for programs that display large clusters. One byte array is
+      many times faster to send and parse than the same data as D-Bus values. Other programs should call
+      GetManagedObjects.
     -->
     <method name="GetObjects">
       <arg name="objects" type="ay" direction="out"/>
@@ -107,12 +109,12 @@
 
     <!--
       Rename:
-      @name: the new name: 1 to 255 characters, not blank, no `/`, unique in its kind
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @name: the new name: 1 to 255 characters, not blank, without `/`, and unique among objects of this kind
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives the cluster another name. Its path stays.
+      Renames the cluster. Its object path does not change.
     -->
     <method name="Rename">
       <arg name="name" type="s" direction="in"/>
@@ -123,16 +125,16 @@
 
     <!--
       SetProperties:
-      @properties: name and new value of each property to change
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes common properties of the cluster, all or none. An unknown name, a wrong type or a
-      value out of range is refused with InvalidArgument.
+      Changes common properties of the cluster atomically. Fails with InvalidArgument if a name is unknown, a
+      type is wrong or a value is out of range.
 
-      The options `private` (a{sv}) and `reset` (as) do what SetPrivateProperties and ResetProperties do,
-      in the same transaction.
+      The options `private` (a{sv}) and `reset` (as) act like SetPrivateProperties and ResetProperties, in the
+      same transaction.
     -->
     <method name="SetProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -143,13 +145,12 @@
 
     <!--
       ResetProperties:
-      @names: names of common properties or, when there is none of that name, of private ones
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @names: property names; a name that is not a common property refers to a private property
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives properties of the cluster their default values back; a private one without a default is
-      removed.
+      Resets properties of the cluster to their defaults. A private property without a default is removed.
     -->
     <method name="ResetProperties">
       <arg name="names" type="as" direction="in"/>
@@ -160,12 +161,12 @@
 
     <!--
       SetPrivateProperties:
-      @properties: name and new value of each
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes private properties of the cluster, all or none.
+      Changes private properties of the cluster atomically.
     -->
     <method name="SetPrivateProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -176,13 +177,13 @@
 
     <!--
       CreateGroup:
-      @name: its name, unique among groups
+      @name: the name, unique among groups
       @properties: common properties that differ from the defaults
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes an empty group. Its path is `object` in the result.
+      Creates an empty group. `object` in the result is its path.
     -->
     <method name="CreateGroup">
       <arg name="name" type="s" direction="in"/>
@@ -194,17 +195,17 @@
 
     <!--
       CreateApplication:
-      @name: name of its group, unique among groups
+      @name: the group name, unique among groups
       @properties: common properties of the group that differ from the defaults
-      @resources: of each: its name, unique among resources; the name of its type; what it depends on,
-        as SetDependencyExpression takes it, of resources that stand before it here; its common
-        properties that differ from the defaults; what the type declares
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @resources: for each resource: its name, unique among resources; its type name; its dependencies on
+        earlier resources in this list, in the syntax of SetDependencyExpression; the common properties that
+        differ from the defaults; its private properties
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes a group with at most 1000 resources that depend on each other, all or nothing and in one
-      revision. They are offline. `object` in the result is the path of the group.
+      Creates a group with up to 1000 resources and their dependencies atomically, in one revision. The
+      resources are offline. `object` in the result is the path of the group.
     -->
     <method name="CreateApplication">
       <arg name="name" type="s" direction="in"/>
@@ -217,15 +218,15 @@
 
     <!--
       CreateResourceType:
-      @name: its name, as modules know it
-      @display_name: what people read
-      @module: file name of the module in the directory of resource types
+      @name: the type name that the module uses
+      @display_name: the name to show to users
+      @module: the file name of the module in the resource type directory
       @properties: common properties that differ from the defaults
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes a resource type known to the cluster. `object` in the result is its path.
+      Registers a resource type. `object` in the result is its path.
     -->
     <method name="CreateResourceType">
       <arg name="name" type="s" direction="in"/>
@@ -239,15 +240,15 @@
 
     <!--
       CreateFenceDevice:
-      @name: its name
-      @agent: name of the fence agent, which is installed on the node that answers
-      @properties: common properties that differ from the defaults, and `PrivateProperties` (a{sv}): the
-        parameters of the agent, with all required ones; without it they are set later
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @name: the name of the device
+      @agent: the name of a fence agent that is installed on the local node
+      @properties: common properties that differ from the defaults, and optionally `PrivateProperties`
+        (a{sv}): the agent's parameters, including all required ones. The parameters can also be set later
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes a fence device. `object` in the result is its path.
+      Creates a fence device. `object` in the result is its path.
     -->
     <method name="CreateFenceDevice">
       <arg name="name" type="s" direction="in"/>
@@ -260,10 +261,10 @@
 
     <!--
       ListFenceAgents:
-      @options: none of its own
-      @agents: their names, sorted
+      @options: no method-specific options
+      @agents: the agent names, sorted
 
-      Lists the fence agents that are installed on the node that answers and that a device can have.
+      Lists the fence agents that are installed on the local node and can be used for a fence device.
     -->
     <method name="ListFenceAgents">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -272,15 +273,17 @@
 
     <!--
       DescribeFenceAgent:
-      @agent: name of a fence agent on the node that answers
-      @options: none of its own
-      @description: `name` (s), `description` (s), `actions` (as), `properties` (aa{sv}); if the agent
-        cannot fence a node, `unusable` (s) gives the reason
+      @agent: the name of a fence agent on the local node
+      @options: no method-specific options
+      @description: `name` (s), `description` (s), `actions` (as), `properties` (aa{sv}); if the agent cannot
+        fence a node, `unusable` (s) gives the reason
 
-      Tells what the agent says of itself, in English. `properties` are the private properties of its
-      devices, in the shape of Properties of org.cluster.ResourceType, without bounds. One may also have
-      `obsoletes` (s), a former name that is taken too, and the flag `supplied`: unless it is set, the
-      cluster gives it for each node, from Plugs. Any value may be set as text, as the agent gets it.
+      Returns the agent's metadata, in English. `properties` describes the private properties of its devices,
+      in the format of the Properties property of org.cluster.ResourceType but without bounds.
+
+      An entry may also have `obsoletes` (s), a former name that is still accepted, and the flag `supplied`,
+      which means that the cluster supplies the value for each node from Plugs unless you set it. Any value
+      may be set as a string, which is how the agent receives it.
     -->
     <method name="DescribeFenceAgent">
       <arg name="agent" type="s" direction="in"/>
@@ -291,17 +294,17 @@
     <!--
       AddNode:
       @name: name of the new node
-      @properties: `Addresses` (as, needed): its numeric addresses, one a network, in the order of the
-        other nodes'; `CanHost` (b), `Votes` (u); `Clock` (x): the machine's time, microseconds UTC,
-        refused when it is another one than here; `ProtocolLevel` (u) and `Version` (s): as its Setup
-        says them, refused when it is too old for this cluster
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) the node, `token` (s): what Setup.Join of the machine needs,
-        a secret; `warnings` (as): what may keep it from joining, as a firewall; `plan` (a{sv}) when it was asked for
+      @properties: `Addresses` (as, required): the node's numeric addresses, one per network, in the same
+        order as on the other nodes; `CanHost` (b); `Votes` (u); `Clock` (x): the machine's time in
+        microseconds UTC, refused if it is too far from the local time; `ProtocolLevel` (u) and `Version` (s):
+        the values from the machine's org.cluster.Setup, refused if they are too old for this cluster
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t); `object` (o): the node; `token` (s): the secret join token for Setup.Join;
+        `warnings` (as): possible obstacles to joining, such as a firewall; `plan` (a{sv}) if requested
 
-      Takes a machine into the list of nodes. The machine must be reachable; it becomes a member by
-      Setup.Join there. Called again for a node that has not come yet, it gives another token.
+      Adds a machine to the node list. The machine must be reachable. It becomes a member when Setup.Join is
+      called on it. Calling AddNode again for a node that has not joined yet returns a new token.
     -->
     <method name="AddNode">
       <arg name="name" type="s" direction="in"/>
@@ -313,20 +316,28 @@
 
     <!--
       Plan:
-      @calls: calls in order: object, `Interface.Method` or `Method`, arguments without the options
-      @options: none of its own
-      @plan: `steps` (a(sossu), in order, of each: what is done (online, offline or configure), the
-        object, its name or of configure what is changed, the name of the node (empty for
-        configure), expected milliseconds), `duration-ms` (u, expected), `interruption-ms` (a{su} by
-        group; 4294967295: until it is brought online again), `moves` (aa{sv}, of each group that
-        gets another owner: `object` o, `name` s, and the node names `from` s and `to` s, empty for
-        none), `warnings` (as), `revision` (t); of a
-        method that only changes the database, as Import, Undo and those of org.cluster.Database,
-        `changes` (aa{sv}: `action` s: set or delete, `key` s and, unless it is secret, `before` and
-        `after`)
+      @calls: the calls in order, each with the object, `Interface.Method` or `Method`, and the arguments
+        without the options
+      @options: no method-specific options
+      @plan: the plan, as described below
 
-      Tells what a list of changes would do, and does nothing. Steps that do not depend on each
-      other overlap. The option `plan` of a changing method gives the same for it alone.
+      Returns what a list of changes would do, without making them. The option `plan` does the same for a
+      single call.
+
+      `steps` (a(sossu)) lists the steps in order. Each has the action (online, offline or configure), the
+      object, its name, the node name and the expected duration in milliseconds. For configure, the name
+      describes the change and the node name is empty. Independent steps overlap.
+
+      `duration-ms` (u) is the expected total. `interruption-ms` (a{su}) is the downtime of each group;
+      4294967295 means until the group is brought online again.
+
+      `moves` (aa{sv}) lists the groups that change owner, with `object` (o), `name` (s) and the node names
+      `from` (s) and `to` (s), which are empty for no owner. The plan also has `warnings` (as) and `revision`
+      (t).
+
+      For methods that only change the database, such as Import, Undo and those of org.cluster.Database,
+      `changes` (aa{sv}) has `action` (s: set or delete), `key` (s) and, unless the value is secret, `before`
+      and `after`.
     -->
     <method name="Plan">
       <arg name="calls" type="a(osav)" direction="in"/>
@@ -336,13 +347,11 @@
 
     <!--
       Explain:
-      @options: `decision` (t): number of the event of a recorded decision, else the state as it is
-        now
-      @explanation: `text` (s), `state` (s), `since` (t), `rule` (s), `inputs` (a{sv}), `advice`
-        (as) and, for every step that led there, `steps` (aa{sv})
+      @options: `decision` (t): the event ID of a recorded decision to explain instead of the current state
+      @explanation: `text` (s), `state` (s), `since` (t), `rule` (s), `inputs` (a{sv}), `advice` (as), and
+        `steps` (aa{sv}), the steps that led to the state
 
-      Tells why the cluster is in the state it is in, or why a recorded decision was made. Changes
-      nothing.
+      Explains the current state of the cluster, or a recorded decision.
     -->
     <method name="Explain">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -351,11 +360,11 @@
 
     <!--
       Validate:
-      @options: `object` (o): only this one
-      @findings: of each: `object` (o), `severity` (s: info, warning, error), `what` (s), `advice`
+      @options: `object` (o): only this object
+      @findings: for each finding: `object` (o), `severity` (s: info, warning, error), `what` (s), `advice`
         (s)
 
-      Checks the configuration for what would hurt at the next failure. Changes nothing.
+      Checks the configuration for problems that would affect recovery from the next failure. Changes nothing.
     -->
     <method name="Validate">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -364,12 +373,12 @@
 
     <!--
       Backup:
-      @directory: absolute path of a directory on the node that answers; empty for the usual place
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @directory: absolute path of a directory on the local node; empty for the default backup directory
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Writes a copy of the cluster database. `path` in the result is its file.
+      Writes a backup of the cluster database. `path` in the result is the backup file.
     -->
     <method name="Backup">
       <arg name="directory" type="s" direction="in"/>
@@ -380,11 +389,12 @@
 
     <!--
       ListBackups:
-      @directory: absolute path of a directory on the node that answers; empty for the usual place
-      @options: none of its own
-      @backups: of each: `path` (s), `time` (t, when it was made) and `revision` (t, the last one in it)
+      @directory: absolute path of a directory on the local node; empty for the default backup directory
+      @options: no method-specific options
+      @backups: for each backup: `path` (s), `time` (t: when it was created) and `revision` (t: the last
+        revision in it)
 
-      Lists the backups that Restore could take there, newest first.
+      Lists the backups in a directory that Restore can use, newest first.
     -->
     <method name="ListBackups">
       <arg name="directory" type="s" direction="in"/>
@@ -394,14 +404,14 @@
 
     <!--
       Restore:
-      @path: absolute path of a backup on the node that answers
-      @options: options of every changing method (see org.cluster.Cluster); its own: `skip-invalid`
-        (b): leave out invalid values instead of refusing the backup
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @path: absolute path of a backup on the local node
+      @options: the common options (see org.cluster.Cluster), and `skip-invalid` (b): skip invalid values
+        instead of refusing the backup
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Puts a backup in force, as a new revision. Needs `confirm`. Nodes are matched by name, and
-      keep their names and addresses.
+      Restores a backup as a new revision. Requires `confirm`. Nodes are matched by name, and keep their names
+      and addresses.
     -->
     <method name="Restore">
       <arg name="path" type="s" direction="in"/>
@@ -412,12 +422,12 @@
 
     <!--
       Export:
-      @options: `object` (o): only this one and what is below it; `format` (u): 1, the default, or 2, which
+      @options: `object` (o): only this object and its children; `format` (u): 1, the default, or 2, which
         uses names and plain values; `proposed` (s): a text for Import, to export the configuration as it
         would be after importing it (not with `object`); `merge` (b): as for Import, with `proposed`
-      @text: the configuration; it holds no secrets
+      @text: the configuration, without secrets
 
-      Gives the configuration as text that people can read and Import takes.
+      Returns the configuration as human-readable text that Import accepts.
     -->
     <method name="Export">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -427,15 +437,15 @@
     <!--
       Import:
       @text: a configuration in format 1 or 2
-      @options: options of every changing method (see org.cluster.Cluster); its own: `merge` (b):
-        leave alone what the text does not mention
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster), and `merge` (b): keep everything that the text
+        does not mention
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes the configuration equal to the text, in one transaction. The result also has `changed` (b), which
-      is false if it already was, and may have `warnings` (as). Nodes are matched by name. Each
-      change is validated and authorized as if it were made by the object's own method; an error
-      names the line.
+      Changes the configuration to match the text, in one transaction. The result also has `changed` (b),
+      which is false if it already matched, and may have `warnings` (as). Nodes are matched by name. Each
+      change is validated and authorized as if it were made by the object's own method. Errors include the
+      line number.
     -->
     <method name="Import">
       <arg name="text" type="s" direction="in"/>
@@ -446,15 +456,15 @@
 
     <!--
       Events:
-      @filter: `since` (t), `until` (t), `after` and `before` (t, numbers of events), `limit` (u),
-        `object` (o), `severity` (s, at least), `kind` (s)
-      @events: of each: `id` (t, rises), `time` (t), `severity` (s: info, notice, warning, error,
-        critical), `kind` (s), `object` (o), `name` (s, its name then), `message` (s) and, of
-        decisions, `rule` (s) and `inputs` (a{sv}); of a group that has another owner from then on,
-        `inputs` says its name as `node` (s)
+      @filter: `since` (t), `until` (t), `after` and `before` (t: event IDs), `limit` (u), `object` (o),
+        `severity` (s: the minimum), `kind` (s)
+      @events: for each event: `id` (t, increasing), `time` (t), `severity` (s: info, notice, warning, error,
+        critical), `kind` (s), `object` (o), `name` (s: the object's name at that time) and `message` (s).
+        Decisions also have `rule` (s) and `inputs` (a{sv}). If a group changes owner, `inputs` has the new
+        owner's name as `node` (s)
 
-      Lists recorded events, oldest first. When there are more than `limit`, those that follow `after`
-      or, without it, the last ones.
+      Lists recorded events, oldest first. If more than `limit` events match, returns the first ones after
+      `after`, or the most recent ones if `after` is not given.
     -->
     <method name="Events">
       <arg name="filter" type="a{sv}" direction="in"/>
@@ -463,11 +473,10 @@
 
     <!--
       History:
-      @filter: `since` (t), `until` (t), `after` and `before` (t, revisions), `limit` (u),
-        `object` (o)
-      @revisions: of each: `revision` (t), `time` (t), `author` (s), `host` (s), `reason` (s),
-        `summary` (s, the change in a line), `changes` (aa{sv}: `key`, `before`, `after`;
-        of a secret only `key` and `secret` (b))
+      @filter: `since` (t), `until` (t), `after` and `before` (t, revisions), `limit` (u), `object` (o)
+      @revisions: for each revision: `revision` (t), `time` (t), `author` (s), `host` (s), `reason` (s),
+        `summary` (s: one line) and `changes` (aa{sv}: `key`, `before` and `after`; for a secret, only `key`
+        and `secret` (b))
 
       Lists the revisions of the configuration, newest first.
     -->
@@ -479,10 +488,11 @@
     <!--
       StateAt:
       @time: microseconds UTC
-      @options: `object` (o): only this one
-      @objects: as GetManagedObjects would have answered
+      @options: `object` (o): only this object
+      @objects: the objects, in the format of GetManagedObjects
 
-      Gives the cluster as it was. Resync when the log no longer reaches that far.
+      Returns the state of the cluster at a past time. Fails with Resync if the log no longer goes back that
+      far.
     -->
     <method name="StateAt">
       <arg name="time" type="t" direction="in"/>
@@ -493,13 +503,13 @@
     <!--
       Undo:
       @revision: the revision to undo
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Undoes one change of the configuration, as a new revision. Conflict when something later built
-      on it; InvalidState, and nothing else is in the way, when it made what runs now: take that
-      offline first.
+      Reverts one configuration change, as a new revision. Fails with Conflict if a later change depends on
+      it. Fails with InvalidState if the only obstacle is that the change created an object that is now
+      running; take that object offline first.
     -->
     <method name="Undo">
       <arg name="revision" type="t" direction="in"/>
@@ -510,13 +520,14 @@
 
     <!--
       RaiseProtocolLevel:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Raises the protocol to the highest level that a node understands, once all were updated.
-      Incompatible names the nodes that do not understand it, NodeDown those that nobody could ask. It
-      cannot be lowered again: an older service does not start any more. This cannot be planned.
+      Raises the protocol level to the highest one that a node supports. Call it after all nodes have been
+      upgraded. The error Incompatible lists the nodes that do not support the level, and NodeDown lists those
+      that could not be asked. The level cannot be lowered again, and an older cluster service no longer
+      starts. The option `plan` is not supported.
     -->
     <method name="RaiseProtocolLevel">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -526,13 +537,13 @@
 
     <!--
       RotateKey:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives the cluster a new key for the messages between its nodes: all write it, then all use it.
-      Refused while a node is not up, since it would not find back; tokens that AddNode gave before are
-      of no use any more. There is no `plan`.
+      Replaces the key for messages between the nodes. All nodes store the new key before any node uses it.
+      The call is refused unless every node is up, because a node with the old key could not rejoin. Earlier
+      join tokens become invalid. The option `plan` is not supported.
     -->
     <method name="RotateKey">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -542,11 +553,11 @@
 
     <!--
       Shutdown:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Takes every group offline and stops the service on every node. Needs `confirm`.
+      Takes every group offline and stops the cluster service on every node. Requires `confirm`.
     -->
     <method name="Shutdown">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -556,11 +567,11 @@
 
     <!--
       CheckAccess:
-      @actions: names of polkit actions: org.cluster.view, .operate, .configure, .database,
-        .administer, .force
-      @granted: of each whether the caller may now, without a question
+      @actions: names of polkit actions: org.cluster.view, .operate, .configure, .database, .administer,
+        .force
+      @granted: for each action, whether the caller is authorized without a prompt
 
-      Tells what the caller may do. Never asks for a password.
+      Returns the caller's permissions. Never prompts for a password.
     -->
     <method name="CheckAccess">
       <arg name="actions" type="as" direction="in"/>
@@ -569,9 +580,9 @@
 
     <!--
       Event:
-      @event: as one of Events
+      @event: the event, in the format of Events
 
-      Something happened. Carries no secrets.
+      Emitted for each new event. Events contain no secrets.
     -->
     <signal name="Event">
       <arg name="event" type="a{sv}"/>

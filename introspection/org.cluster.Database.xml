@@ -7,32 +7,34 @@
     org.cluster.Database:
     @short_description: the cluster database
 
-    The one object /org/cluster/Database. A tree of keys with typed values, the same on every node.
-    Keys begin with `/`, do not end in it, have parts of at most 255 bytes and are at most 1024
-    bytes long; a value is at most 1 MiB, a request 16 MiB. Applications write below
-    `/applications/NAME`; what belongs to cluster objects is there to read and is changed through
-    the objects.
+    The singleton object /org/cluster/Database: a tree of keys with typed values, replicated to every node.
+
+    A key begins with `/` and does not end with it. It is at most 1024 bytes long, and each component at most
+    255 bytes. A value is limited to 1 MiB and a request to 16 MiB.
+
+    Applications write below `/applications/NAME`. The keys of cluster objects are read-only here; change them
+    through the objects.
   -->
   <interface name="org.cluster.Database">
 
-    <!-- Revision: Index of the last change that is in force here. -->
+    <!-- Revision: The latest revision that the local node has applied. -->
     <property name="Revision" type="t" access="read"/>
 
-    <!-- Path: File of the database on the node that answers. -->
+    <!-- Path: The database file on the local node. -->
     <property name="Path" type="s" access="read"/>
 
-    <!-- Digest: Digest of the whole tree in hexadecimal; equal on two nodes at the same revision.
-         -->
+    <!-- Digest: A hexadecimal digest of the whole tree. Nodes at the same revision have the same digest. -->
     <property name="Digest" type="s" access="read"/>
 
     <!--
       Get:
       @key: the key
-      @options: `linearizable` (b): through the order of changes, else the local replica
+      @options: `linearizable` (b): include every change acknowledged so far; by default, the local replica is
+        read
       @value: its value
       @revision: the revision that was read
 
-      Reads one value. NotFound when there is none.
+      Reads one value. Fails with NotFound if the key has no value.
     -->
     <method name="Get">
       <arg name="key" type="s" direction="in"/>
@@ -44,11 +46,12 @@
     <!--
       GetMany:
       @keys: the keys
-      @options: `linearizable` (b): through the order of changes, else the local replica
-      @values: key and value; what is not there is left out
+      @options: `linearizable` (b): include every change acknowledged so far; by default, the local replica is
+        read
+      @values: the keys and their values; keys that do not exist are omitted
       @revision: the revision that was read
 
-      Reads several values of one revision.
+      Reads several values from the same revision.
     -->
     <method name="GetMany">
       <arg name="keys" type="as" direction="in"/>
@@ -60,13 +63,13 @@
     <!--
       List:
       @key: a key; `/` is the root
-      @options: `recursive` (b): all below, else the next level; `values` (b): with the values;
-        `linearizable` (b): through the order of changes, else the local replica
-      @keys: the keys below, sorted
-      @values: key and value if they were asked for
+      @options: `recursive` (b): all descendants instead of the direct children; `values` (b): also return the
+        values; `linearizable` (b): as for Get
+      @keys: the keys, sorted
+      @values: the keys and their values, if requested
       @revision: the revision that was read
 
-      Lists what is below a key.
+      Lists the keys below a key.
     -->
     <method name="List">
       <arg name="key" type="s" direction="in"/>
@@ -80,9 +83,9 @@
       Set:
       @key: the key
       @value: its new value
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
       Writes one value.
     -->
@@ -97,13 +100,12 @@
     <!--
       Delete:
       @key: the key
-      @options: options of every changing method (see org.cluster.Cluster); its own: `recursive`
-        (b): with all below
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster), and `recursive` (b): also delete all descendants
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Deletes a value. NotFound when there is none, NotEmpty when keys are below and `recursive` is
-      not set.
+      Deletes a value. Fails with NotFound if there is none, and with NotEmpty if the key has descendants and
+      `recursive` is not set.
     -->
     <method name="Delete">
       <arg name="key" type="s" direction="in"/>
@@ -114,15 +116,17 @@
 
     <!--
       Transact:
-      @conditions: kind and what it needs: `exists`, `absent` (key s), `equal`, `not-equal` (key s,
-        value v), `revision` (key s, revision t: last changed in it), `unchanged-since` (key s,
-        revision t: nothing at or below it changed later)
-      @changes: `set`, `delete` or `delete-tree`; key; value, or false where none is needed
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @conditions: the kind and arguments of each condition: `exists`, `absent` (key s); `equal`, `not-equal`
+        (key s, value v); `revision` (key s, revision t: the key was last changed in this revision);
+        `unchanged-since` (key s, revision t: neither the key nor a descendant was changed later)
+      @changes: for each change: `set`, `delete` or `delete-tree`; the key; the value, or false if none is
+        needed
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes all the changes if all the conditions hold, else none: Conflict names the condition.
+      Makes all the changes atomically if all the conditions hold. Otherwise fails with Conflict, which names
+      the condition.
     -->
     <method name="Transact">
       <arg name="conditions" type="a(sa{sv})" direction="in"/>
@@ -134,11 +138,11 @@
 
     <!--
       ChangesSince:
-      @revision: the last revision that is known
-      @options: `key` (s): only at or below it; `limit` (u)
-      @changes: revision and the keys it changed, oldest first
+      @revision: the last revision that the caller has seen
+      @options: `key` (s): only this key and its descendants; `limit` (u)
+      @changes: each revision and the keys that it changed, oldest first
 
-      Lists what changed. Resync when the log no longer reaches that far.
+      Lists the changes after a revision. Fails with Resync if the log no longer goes back that far.
     -->
     <method name="ChangesSince">
       <arg name="revision" type="t" direction="in"/>
@@ -148,11 +152,11 @@
 
     <!--
       GetRequest:
-      @request_id: what was given as `request-id`
+      @request_id: the value of the request's `request-id` option
       @state: `unknown`, `pending`, `committed`, `refused` or `cancelled`
-      @revision: its revision once it is committed, else 0
+      @revision: the revision of the request if it is committed, otherwise 0
 
-      Tells what became of a request whose answer was lost.
+      Returns the outcome of a request whose reply was lost.
     -->
     <method name="GetRequest">
       <arg name="request_id" type="s" direction="in"/>
@@ -162,12 +166,12 @@
 
     <!--
       CancelRequest:
-      @request_id: what was given as `request-id`
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @request_id: the value of the request's `request-id` option
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes sure that a request will not be done any more; InvalidState when it was.
+      Ensures that a request is never executed. Fails with InvalidState if it already was.
     -->
     <method name="CancelRequest">
       <arg name="request_id" type="s" direction="in"/>
@@ -178,8 +182,8 @@
 
     <!--
       Snapshot:
-      @options: `key` (s): only at or below it
-      @values: key and value
+      @options: `key` (s): only this key and its descendants
+      @values: the keys and their values
       @revision: the revision that was read
 
       Reads the whole tree, or a part of it, at one revision.
@@ -195,7 +199,7 @@
       @options: `timeout-ms` (u)
       @revision: the revision that was read
 
-      Waits until all that was acknowledged before is in force on the node that answers.
+      Waits until the local node has applied every change that was acknowledged before the call.
     -->
     <method name="Flush">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -204,11 +208,12 @@
 
     <!--
       Changed:
-      @path: the key that changed or, ending in `/`, the nearest one above all that changed
+      @path: the changed key, or the nearest common ancestor of all changed keys followed by `/`
       @revision: the revision of the last change
-      @keys: the keys that changed, without their values; none when they are more than 10,000
+      @keys: the changed keys, without values; empty if there are more than 10,000
 
-      A change took effect, or several that came together. Match it by arg0path. ChangesSince tells which revision changed what.
+      Emitted when a change, or a batch of changes, has been applied. Filter it with an arg0path match rule.
+      ChangesSince returns the keys of each revision.
     -->
     <signal name="Changed">
       <arg name="path" type="s"/>

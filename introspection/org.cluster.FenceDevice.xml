@@ -5,67 +5,68 @@
 <node>
   <!--
     org.cluster.FenceDevice:
-    @short_description: a device that cuts nodes off
+    @short_description: a device that fences nodes
 
-    /org/cluster/fence_device/ID.
+    Objects at /org/cluster/fence_device/ID.
   -->
   <interface name="org.cluster.FenceDevice">
 
-    <!-- Id: Its id, stable for life. -->
+    <!-- Id: The ID of the fence device, which never changes. -->
     <property name="Id" type="s" access="read"/>
 
-    <!-- Name: Its name. -->
+    <!-- Name: The name of the fence device. -->
     <property name="Name" type="s" access="read"/>
 
     <!-- Agent: Name of the fence agent. -->
     <property name="Agent" type="s" access="read"/>
 
-    <!-- Nodes: The nodes that it can fence: those whose FenceLevels name it. -->
+    <!-- Nodes: The nodes that the device can fence: those that list it in FenceLevels. -->
     <property name="Nodes" type="ao" access="read"/>
 
-    <!-- DelayMs: Milliseconds to wait before it acts, so that of two nodes one wins. -->
+    <!-- DelayMs: The delay before fencing, in milliseconds. It decides which node wins when two nodes try to
+         fence each other. -->
     <property name="DelayMs" type="u" access="read"/>
 
-    <!-- Action: `reboot`: a node is switched on again once it was off; `off`: it stays off. -->
+    <!-- Action: `reboot` to power the node on again after it is off, or `off` to leave it off. -->
     <property name="Action" type="s" access="read"/>
 
-    <!-- Plugs: What the device calls each node, by the node's name; without one, as the cluster
-         does. A new key that matches no node is refused unless every node has an entry. -->
+    <!-- Plugs: Maps node names to the names that the device uses for them. A node without an entry is
+         addressed by its node name. A new key that matches no node is refused unless every node has an
+         entry. -->
     <property name="Plugs" type="a{ss}" access="read"/>
 
-    <!-- State: `unknown`, `ready`, `failed`. -->
+    <!-- State: `unknown`, `ready` or `failed`. -->
     <property name="State" type="s" access="read"/>
 
-    <!-- LastTest: `time` (t), `ok` (b), `message` (s), `node` (s, which asked the device); empty
-         before the first test. The service checks every device that is in a fence level after
+    <!-- LastTest: The last test: `time` (t), `ok` (b), `message` (s) and `node` (s: the node that queried the
+         device). Empty before the first test. The service checks every device that is in a fence level after
          each change of the fencing configuration, and every ten minutes. -->
     <property name="LastTest" type="a{sv}" access="read"/>
 
-    <!-- Description: What the administrator wrote about the fence device. -->
+    <!-- Description: The administrator's description of the fence device. -->
     <property name="Description" type="s" access="read"/>
 
-    <!-- SecretProperties: Names of private properties, and of entries in them, whose values are
-         never shown. They read as `(secret)`; writing that back keeps the stored value. -->
+    <!-- SecretProperties: Names of the private properties, and of entries in them, whose values are hidden.
+         They read as `(secret)`. Writing that text back keeps the stored value. -->
     <property name="SecretProperties" type="as" access="read"/>
 
-    <!-- PrivateProperties: Parameters of the fence agent. A secret one is shown as the boolean
-         `true` when it is set. The value `secret:NAME` stands for the content of the file
-         /etc/cluster/secrets.d/NAME of the node that runs the agent. One that was set as a boolean is
-         shown as the text `1` or `0`. -->
+    <!-- PrivateProperties: The parameters of the fence agent. A secret parameter that is set reads as the
+         boolean `true`. The value `secret:NAME` stands for the contents of /etc/cluster/secrets.d/NAME on the
+         node that runs the agent. A parameter that was set as a boolean reads as the string `1` or `0`. -->
     <property name="PrivateProperties" type="a{sv}" access="read"/>
 
-    <!-- Revision: Index of the log entry that last changed the fence device; the option
-         `expect-revision` compares with it. -->
+    <!-- Revision: The revision that last changed the fence device. The option `expect-revision` is compared
+         with it. -->
     <property name="Revision" type="t" access="read"/>
 
     <!--
       Rename:
-      @name: the new name: 1 to 255 characters, not blank, no `/`, unique in its kind
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @name: the new name: 1 to 255 characters, not blank, without `/`, and unique among objects of this kind
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives the fence device another name. Its path stays.
+      Renames the fence device. Its object path does not change.
     -->
     <method name="Rename">
       <arg name="name" type="s" direction="in"/>
@@ -76,16 +77,16 @@
 
     <!--
       SetProperties:
-      @properties: name and new value of each property to change
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes common properties of the fence device, all or none. An unknown name, a wrong type or a
-      value out of range is refused with InvalidArgument.
+      Changes common properties of the fence device atomically. Fails with InvalidArgument if a name is
+      unknown, a type is wrong or a value is out of range.
 
-      The options `private` (a{sv}) and `reset` (as) do what SetPrivateProperties and ResetProperties do,
-      in the same transaction.
+      The options `private` (a{sv}) and `reset` (as) act like SetPrivateProperties and ResetProperties, in the
+      same transaction.
     -->
     <method name="SetProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -96,13 +97,13 @@
 
     <!--
       ResetProperties:
-      @names: names of common properties or, when there is none of that name, of private ones
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @names: property names; a name that is not a common property refers to a private property
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives properties of the fence device their default values back; a private one without a
-      default is removed, unless the agent requires it.
+      Resets properties of the fence device to their defaults. A private property without a default is
+      removed, unless the agent requires it.
     -->
     <method name="ResetProperties">
       <arg name="names" type="as" direction="in"/>
@@ -113,14 +114,14 @@
 
     <!--
       SetPrivateProperties:
-      @properties: name and new value of each
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes private properties of the fence device, all or none. What its agent does not understand
-      (DescribeFenceAgent of org.cluster.Cluster) is refused with InvalidArgument. So are Test, and
-      SetFenceLevels of a node, while a required one is missing.
+      Changes private properties of the fence device atomically. A parameter that the agent does not support
+      (see DescribeFenceAgent of org.cluster.Cluster) fails with InvalidArgument. Test and Node.SetFenceLevels
+      fail with the same error while a required parameter is missing.
     -->
     <method name="SetPrivateProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -131,12 +132,12 @@
 
     <!--
       Test:
-      @node: the node whose power state is asked for
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @node: the node to query
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Asks the device for the state of a node. Cuts nothing off.
+      Queries the device for the power state of a node, without fencing it.
     -->
     <method name="Test">
       <arg name="node" type="o" direction="in"/>
@@ -147,9 +148,9 @@
 
     <!--
       Delete:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
       Deletes the fence device.
     -->

@@ -5,101 +5,104 @@
 <node>
   <!--
     org.cluster.Group:
-    @short_description: resources that move together
+    @short_description: resources that fail over together
 
-    /org/cluster/group/ID. The unit of failover: all resources of a group run on one node.
+    Objects at /org/cluster/group/ID. A group is the unit of failover: all its resources run on one node.
   -->
   <interface name="org.cluster.Group">
 
-    <!-- Id: Its id, stable for life. -->
+    <!-- Id: The ID of the group, which never changes. -->
     <property name="Id" type="s" access="read"/>
 
-    <!-- Name: Its name. -->
+    <!-- Name: The name of the group. -->
     <property name="Name" type="s" access="read"/>
 
     <!-- State: `online`, `offline`, `failed`, `partial`, `pending`, `blocked` or `unknown`. -->
     <property name="State" type="s" access="read"/>
 
-    <!-- OwnerNode: The node that owns it, or `/`. -->
+    <!-- OwnerNode: The node that owns the group, or `/`. -->
     <property name="OwnerNode" type="o" access="read"/>
 
-    <!-- PreferredOwners: Nodes in the order of preference. -->
+    <!-- PreferredOwners: The nodes that the group should run on, in order of preference. -->
     <property name="PreferredOwners" type="ao" access="read"/>
 
-    <!-- Resources: Its resources. -->
+    <!-- Resources: The resources in the group. -->
     <property name="Resources" type="ao" access="read"/>
 
-    <!-- PersistentState: Whether it shall be online: what was last asked for. -->
+    <!-- PersistentState: The desired state: true if the group should be online. -->
     <property name="PersistentState" type="b" access="read"/>
 
-    <!-- FailoverThreshold: After this many failovers in FailoverPeriodMs, the group returns to a
-         node where it failed only with the next retry. Other nodes are always tried.
-         4294967295: each node is tried once per retry. -->
+    <!-- FailoverThreshold: After this many failovers in FailoverPeriodMs, the group returns to a node where
+         it failed only with the next retry. Other nodes are always tried. 4294967295: each node is tried once
+         per retry. -->
     <property name="FailoverThreshold" type="u" access="read"/>
 
-    <!-- FailoverPeriodMs: Milliseconds in which failovers are counted. -->
+    <!-- FailoverPeriodMs: The period over which failovers are counted, in milliseconds. -->
     <property name="FailoverPeriodMs" type="t" access="read"/>
 
-    <!-- AutoFailback: Whether it goes back to its preferred owner by itself. Where an operator moved it, it stays until a node that it prefers comes
-         back or is resumed. -->
+    <!-- AutoFailback: Whether the group fails back to its preferred owner automatically. After a manual move,
+         the group stays until a node that it prefers rejoins or is resumed. -->
     <property name="AutoFailback" type="b" access="read"/>
 
-    <!-- FailbackWindow: First and last hour (0 to 23, local time) in which it may go back by
-         itself; (-1, -1) at once. -->
+    <!-- FailbackWindow: The first and last hour (0 to 23, local time) in which automatic failback is allowed.
+         (-1, -1) means immediately. -->
     <property name="FailbackWindow" type="(ii)" access="read"/>
 
-    <!-- Priority: 0: never starts by itself; 1000 low, 2000 medium, 3000 high. -->
+    <!-- Priority: 1000 is low, 2000 medium and 3000 high. A group with priority 0 never starts
+         automatically. -->
     <property name="Priority" type="u" access="read"/>
 
-    <!-- AntiAffinity: Words; groups that share one are kept on different nodes. -->
+    <!-- AntiAffinity: A list of words. Groups that share a word run on different nodes when possible. -->
     <property name="AntiAffinity" type="as" access="read"/>
 
-    <!-- StartDelayMs: Milliseconds to wait before it is started when the cluster starts. -->
+    <!-- StartDelayMs: The delay before the group starts when the cluster starts, in milliseconds. -->
     <property name="StartDelayMs" type="u" access="read"/>
 
-    <!-- ColdStart: Whether it is started when the cluster starts: `always` or `never`. -->
+    <!-- ColdStart: Whether the group starts when the cluster starts: `always` or `never`. -->
     <property name="ColdStart" type="s" access="read"/>
 
-    <!-- Hold: `until` (t, 0 for ever), `reason` (s), `by` (s) while automatic moves and restarts
-         are held; empty else. -->
+    <!-- Hold: While automatic moves and restarts are suspended: `until` (t, 0 for indefinitely), `reason` (s)
+         and `by` (s). Otherwise empty. -->
     <property name="Hold" type="a{sv}" access="read"/>
 
-    <!-- Reason: Why it is in its state, in a sentence. -->
+    <!-- Reason: One sentence that explains the current state. -->
     <property name="Reason" type="s" access="read"/>
 
-    <!-- Failures: Failovers: `count` (u) in FailoverPeriodMs and `last` (t, 0 for none). -->
+    <!-- Failures: Failover statistics: `count` (u) within FailoverPeriodMs, and the time of the `last` one
+         (t, 0 for none). -->
     <property name="Failures" type="a{sv}" access="read"/>
 
-    <!-- AllowUnfencedTakeover: Whether it may start elsewhere after the wait without proof that the
-         old owner stopped. -->
+    <!-- AllowUnfencedTakeover: Whether the group may start on another node after the takeover wait, without
+         proof that its previous owner has stopped. -->
     <property name="AllowUnfencedTakeover" type="b" access="read"/>
 
-    <!-- TerminateTimeoutMs: Milliseconds until what does not go offline is ended by force. -->
+    <!-- TerminateTimeoutMs: The time allowed for a forced stop of the resources, in milliseconds. After its
+         lease expires, a node with a watchdog is reset if they are still running after this time. -->
     <property name="TerminateTimeoutMs" type="u" access="read"/>
 
-    <!-- Description: What the administrator wrote about the group. -->
+    <!-- Description: The administrator's description of the group. -->
     <property name="Description" type="s" access="read"/>
 
-    <!-- SecretProperties: Names of private properties, and of entries in them, whose values are
-         never shown. They read as `(secret)`; writing that back keeps the stored value. -->
+    <!-- SecretProperties: Names of the private properties, and of entries in them, whose values are hidden.
+         They read as `(secret)`. Writing that text back keeps the stored value. -->
     <property name="SecretProperties" type="as" access="read"/>
 
-    <!-- PrivateProperties: Free properties that programs keep with the group. A secret one is shown
-         as the boolean `true` when it is set. -->
+    <!-- PrivateProperties: Arbitrary properties that programs store with the group. A secret property that is
+         set reads as the boolean `true`. -->
     <property name="PrivateProperties" type="a{sv}" access="read"/>
 
-    <!-- Revision: Index of the log entry that last changed the group; the option `expect-revision`
-         compares with it. -->
+    <!-- Revision: The revision that last changed the group. The option `expect-revision` is compared with
+         it. -->
     <property name="Revision" type="t" access="read"/>
 
     <!--
       Rename:
-      @name: the new name: 1 to 255 characters, not blank, no `/`, unique in its kind
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @name: the new name: 1 to 255 characters, not blank, without `/`, and unique among objects of this kind
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives the group another name. Its path stays.
+      Renames the group. Its object path does not change.
     -->
     <method name="Rename">
       <arg name="name" type="s" direction="in"/>
@@ -110,16 +113,16 @@
 
     <!--
       SetProperties:
-      @properties: name and new value of each property to change
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes common properties of the group, all or none. An unknown name, a wrong type or a value
-      out of range is refused with InvalidArgument.
+      Changes common properties of the group atomically. Fails with InvalidArgument if a name is unknown, a
+      type is wrong or a value is out of range.
 
-      The options `private` (a{sv}) and `reset` (as) do what SetPrivateProperties and ResetProperties do,
-      in the same transaction.
+      The options `private` (a{sv}) and `reset` (as) act like SetPrivateProperties and ResetProperties, in the
+      same transaction.
     -->
     <method name="SetProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -130,13 +133,12 @@
 
     <!--
       ResetProperties:
-      @names: names of common properties or, when there is none of that name, of private ones
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @names: property names; a name that is not a common property refers to a private property
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives properties of the group their default values back; a private one without a default is
-      removed.
+      Resets properties of the group to their defaults. A private property without a default is removed.
     -->
     <method name="ResetProperties">
       <arg name="names" type="as" direction="in"/>
@@ -147,12 +149,12 @@
 
     <!--
       SetPrivateProperties:
-      @properties: name and new value of each
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes private properties of the group, all or none.
+      Changes private properties of the group atomically.
     -->
     <method name="SetPrivateProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -163,11 +165,11 @@
 
     <!--
       Online:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Brings the group online on its owner or, when that cannot host it, on the best node.
+      Brings the group online on its owner, or on the best other node if the owner cannot run it.
     -->
     <method name="Online">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -177,12 +179,12 @@
 
     <!--
       Offline:
-      @options: options of every changing method (see org.cluster.Cluster); its own: `until` (t):
-        online again by itself then
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster), and `until` (t): the time to bring the group
+        online again automatically
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Takes the group offline and keeps it so.
+      Takes the group offline and keeps it offline.
     -->
     <method name="Offline">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -192,10 +194,10 @@
 
     <!--
       Move:
-      @node: where to; `/`: the best node
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @node: the destination, or `/` to let the cluster choose
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
       Moves the group to another node.
     -->
@@ -208,12 +210,12 @@
 
     <!--
       TestFailover:
-      @node: where to; `/`: the best node
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @node: the destination, or `/` to let the cluster choose
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Fails the group over as if its node had failed, to prove that it works.
+      Tests failover by moving the group as if its owner had failed.
     -->
     <method name="TestFailover">
       <arg name="node" type="o" direction="in"/>
@@ -224,12 +226,12 @@
 
     <!--
       Delete:
-      @options: options of every changing method (see org.cluster.Cluster); its own: `destroy` (b):
-        its resources too, after they went offline
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster), and `destroy` (b): also take the resources
+        offline and delete them
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Deletes the group; NotEmpty while it has resources.
+      Deletes the group. Fails with NotEmpty if it has resources and `destroy` is not set.
     -->
     <method name="Delete">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -239,12 +241,12 @@
 
     <!--
       SetPreferredOwners:
-      @nodes: in the order of preference; may be empty
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @nodes: the nodes in order of preference; may be empty
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Chooses the preferred owners.
+      Sets the preferred owners.
     -->
     <method name="SetPreferredOwners">
       <arg name="nodes" type="ao" direction="in"/>
@@ -255,15 +257,15 @@
 
     <!--
       CreateResource:
-      @name: its name, unique among resources
-      @type: name of its type
+      @name: the name, unique among resources
+      @type: name of the resource type
       @properties: common properties that differ from the defaults
-      @private_properties: what the type declares
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @private_properties: the properties that the type declares
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes a resource in the group, offline. `object` in the result is its path.
+      Creates an offline resource in the group. `object` in the result is its path.
     -->
     <method name="CreateResource">
       <arg name="name" type="s" direction="in"/>
@@ -277,12 +279,12 @@
 
     <!--
       Hold:
-      @options: options of every changing method (see org.cluster.Cluster); its own: `until` (t):
-        released by itself then
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster), and `until` (t): the time to release the hold
+        automatically
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Keeps the cluster from moving or restarting the group by itself.
+      Suspends automatic moves and restarts of the group.
     -->
     <method name="Hold">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -292,11 +294,11 @@
 
     <!--
       Release:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Ends a hold.
+      Releases a hold.
     -->
     <method name="Release">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -306,11 +308,11 @@
 
     <!--
       CancelOperation:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Stops an Online, Offline or Move that is under way, where it stands.
+      Cancels a running Online, Offline or Move. Completed steps are not undone.
     -->
     <method name="CancelOperation">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -320,13 +322,11 @@
 
     <!--
       Explain:
-      @options: `decision` (t): number of the event of a recorded decision, else the state as it is
-        now
-      @explanation: `text` (s), `state` (s), `since` (t), `rule` (s), `inputs` (a{sv}), `advice`
-        (as) and, for every step that led there, `steps` (aa{sv})
+      @options: `decision` (t): the event ID of a recorded decision to explain instead of the current state
+      @explanation: `text` (s), `state` (s), `since` (t), `rule` (s), `inputs` (a{sv}), `advice` (as), and
+        `steps` (aa{sv}), the steps that led to the state
 
-      Tells why the group is in the state it is in, or why a recorded decision was made. Changes
-      nothing.
+      Explains the current state of the group, or a recorded decision.
     -->
     <method name="Explain">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -335,12 +335,12 @@
 
     <!--
       Plan:
-      @method: a changing method of this interface
+      @method: a method of this interface that makes changes
       @arguments: its arguments without the options
-      @options: the own options of that method
-      @plan: as org.cluster.Cluster.Plan answers
+      @options: the method-specific options of that method
+      @plan: the plan, in the format of org.cluster.Cluster.Plan
 
-      Tells what a change would do, and does nothing.
+      Returns what a change would do, without making it.
     -->
     <method name="Plan">
       <arg name="method" type="s" direction="in"/>
@@ -351,12 +351,12 @@
 
     <!--
       Control:
-      @verb: what to do; `check` and `choices` change nothing
-      @input: what the verb needs
-      @options: `node` (o): where it is done, else the owner; `timeout-ms` (u)
-      @output: what it answered
+      @verb: the command; `check` and `choices` are read-only
+      @input: the arguments of the command
+      @options: `node` (o): the node that runs the command, by default the owner; `timeout-ms` (u)
+      @output: the reply to the command
 
-      Asks the group for something beyond the contract. An unknown verb is refused with Unsupported.
+      Sends a custom control command to the group. An unknown command fails with Unsupported.
     -->
     <method name="Control">
       <arg name="verb" type="s" direction="in"/>

@@ -5,42 +5,42 @@
 <node>
   <!--
     org.cluster.Job:
-    @short_description: a call that takes time
+    @short_description: a long-running operation
 
-    /org/cluster/job/N. Lives some minutes longer than the work.
+    Objects at /org/cluster/job/N. A job remains available for a few minutes after it has finished.
   -->
   <interface name="org.cluster.Job">
 
-    <!-- Kind: What it does: `online`, `offline`, `move`, `probe`, … -->
+    <!-- Kind: The kind of operation, such as `online`, `offline`, `move` or `probe`. -->
     <property name="Kind" type="s" access="read"/>
 
-    <!-- Target: The object it works on. -->
+    <!-- Target: The object that the job operates on. -->
     <property name="Target" type="o" access="read"/>
 
     <!-- State: `running`, `done`, `failed` or `cancelled`. -->
     <property name="State" type="s" access="read"/>
 
-    <!-- Progress: 0 to 1. -->
+    <!-- Progress: The progress, from 0 to 1. -->
     <property name="Progress" type="d" access="read"/>
 
-    <!-- Phase: What it does now, in words. -->
+    <!-- Phase: A human-readable description of the current step. -->
     <property name="Phase" type="s" access="read"/>
 
-    <!-- Started: When it began, microseconds UTC. -->
+    <!-- Started: The start time, in microseconds UTC. -->
     <property name="Started" type="t" access="read"/>
 
-    <!-- Deadline: When it ends at the latest; 0 for none. -->
+    <!-- Deadline: The time by which the job ends at the latest, or 0 for none. -->
     <property name="Deadline" type="t" access="read"/>
 
-    <!-- Result: Once it has finished: `error` (s, a name of an error, empty for none) and `message`
-         (s); empty before. -->
+    <!-- Result: Empty until the job has finished. Then `error` (s: the error name, empty on success) and
+         `message` (s). -->
     <property name="Result" type="a{sv}" access="read"/>
 
     <!--
       Cancel:
       @options: `reason` (s)
 
-      Asks for the work to be stopped. What is done stays done.
+      Requests cancellation. Completed steps are not undone.
     -->
     <method name="Cancel">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -48,11 +48,11 @@
 
     <!--
       Finished:
-      @ok: whether it reached its end
-      @error: name of the error, empty when it is ok
+      @ok: whether the job succeeded
+      @error: the error name, empty on success
       @message: what went wrong and what to do
 
-      The work has ended.
+      Emitted when the job has finished.
     -->
     <signal name="Finished">
       <arg name="ok" type="b"/>

@@ -7,54 +7,55 @@
     org.cluster.Network:
     @short_description: a network between nodes
 
-    /org/cluster/network/ID. One network a link of Corosync: every node that takes part has an
-    address in it. It is there as long as a node has one; cluster node add gives them.
+    Objects at /org/cluster/network/ID. There is one network per Corosync link, and every node on the link has
+    an address in it. A network exists as long as a node has such an address. Addresses are assigned by
+    `cluster node add`.
   -->
   <interface name="org.cluster.Network">
 
-    <!-- Id: Number of the link, from 0, as Corosync counts them. -->
+    <!-- Id: The Corosync link number, starting at 0. -->
     <property name="Id" type="s" access="read"/>
 
-    <!-- Name: Its name; until it is given another one, `network-` and its Id. -->
+    <!-- Name: The name of the network. The default is `network-` followed by the Id. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- Address: The subnet, with its prefix length; empty while no node has said it. -->
+    <!-- Address: The subnet with its prefix length. Empty until a node has reported it. -->
     <property name="Address" type="s" access="read"/>
 
-    <!-- Role: `internal`: for the nodes alone, so that Cluster.Validate warns of addresses for clients
-         in it; `both`: for clients, too. -->
+    <!-- Role: `internal` for cluster traffic only, or `both` for client traffic too. Cluster.Validate warns
+         about client addresses in an internal network. -->
     <property name="Role" type="s" access="read"/>
 
-    <!-- Metric: 0 to 254: of the networks that work, the one with the lowest is used; of equal ones the
-         first of the addresses that each node was given. -->
+    <!-- Metric: 0 to 254. The working network with the lowest metric is used. Ties go to the network that
+         comes first in the nodes' address lists. -->
     <property name="Metric" type="u" access="read"/>
 
-    <!-- State: `up`: all nodes that are there hear each other on it; `partitioned`: some do;
-         `down`: none does; `unavailable`: no node is there that could say. -->
+    <!-- State: `up` if all nodes that are present reach each other on this network, `partitioned` if only
+         some do, `down` if none does, or `unavailable` if no node is present to report. -->
     <property name="State" type="s" access="read"/>
 
-    <!-- Interfaces: Its interfaces. -->
+    <!-- Interfaces: The network interfaces in this network. -->
     <property name="Interfaces" type="ao" access="read"/>
 
-    <!-- Description: What the administrator wrote about the network. -->
+    <!-- Description: The administrator's description of the network. -->
     <property name="Description" type="s" access="read"/>
 
-    <!-- PrivateProperties: Free properties that programs keep with the network. A secret one is
-         shown as the boolean `true` when it is set. -->
+    <!-- PrivateProperties: Arbitrary properties that programs store with the network. A secret property that
+         is set reads as the boolean `true`. -->
     <property name="PrivateProperties" type="a{sv}" access="read"/>
 
-    <!-- Revision: Index of the log entry that last changed the network; the option
-         `expect-revision` compares with it. -->
+    <!-- Revision: The revision that last changed the network. The option `expect-revision` is compared with
+         it. -->
     <property name="Revision" type="t" access="read"/>
 
     <!--
       Rename:
-      @name: the new name: 1 to 255 characters, not blank, no `/`, unique in its kind
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @name: the new name: 1 to 255 characters, not blank, without `/`, and unique among objects of this kind
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives the network another name. Its path stays.
+      Renames the network. Its object path does not change.
     -->
     <method name="Rename">
       <arg name="name" type="s" direction="in"/>
@@ -65,16 +66,16 @@
 
     <!--
       SetProperties:
-      @properties: name and new value of each property to change
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes common properties of the network, all or none. An unknown name, a wrong type or a
-      value out of range is refused with InvalidArgument.
+      Changes common properties of the network atomically. Fails with InvalidArgument if a name is unknown, a
+      type is wrong or a value is out of range.
 
-      The options `private` (a{sv}) and `reset` (as) do what SetPrivateProperties and ResetProperties do,
-      in the same transaction.
+      The options `private` (a{sv}) and `reset` (as) act like SetPrivateProperties and ResetProperties, in the
+      same transaction.
     -->
     <method name="SetProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -85,13 +86,12 @@
 
     <!--
       ResetProperties:
-      @names: names of common properties or, when there is none of that name, of private ones
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @names: property names; a name that is not a common property refers to a private property
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives properties of the network their default values back; a private one without a default is
-      removed.
+      Resets properties of the network to their defaults. A private property without a default is removed.
     -->
     <method name="ResetProperties">
       <arg name="names" type="as" direction="in"/>
@@ -102,12 +102,12 @@
 
     <!--
       SetPrivateProperties:
-      @properties: name and new value of each
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes private properties of the network, all or none.
+      Changes private properties of the network atomically.
     -->
     <method name="SetPrivateProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -118,12 +118,12 @@
 
     <!--
       Control:
-      @verb: what to do; `check` and `choices` change nothing
-      @input: what the verb needs
-      @options: `node` (o): where it is done, else the owner; `timeout-ms` (u)
-      @output: what it answered
+      @verb: the command; `check` and `choices` are read-only
+      @input: the arguments of the command
+      @options: `node` (o): the node that runs the command, by default the owner; `timeout-ms` (u)
+      @output: the reply to the command
 
-      Networks have no verbs so far: each is refused with Unsupported.
+      Networks have no control commands. Every command fails with Unsupported.
     -->
     <method name="Control">
       <arg name="verb" type="s" direction="in"/>

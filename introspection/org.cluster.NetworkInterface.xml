@@ -5,66 +5,65 @@
 <node>
   <!--
     org.cluster.NetworkInterface:
-    @short_description: an address of a node in a network
+    @short_description: a node's address in a network
 
-    /org/cluster/network_interface/ID. What is live here is what its node says, who may have said it
-    a second ago.
+    Objects at /org/cluster/network_interface/ID. The interface's node reports the status, which may be a
+    second old.
   -->
   <interface name="org.cluster.NetworkInterface">
 
-    <!-- Id: That of its node, then that of its network. -->
+    <!-- Id: The node's ID followed by the network's ID. -->
     <property name="Id" type="s" access="read"/>
 
-    <!-- Name: Its name; until it is given another one, that of its node, `:` and the Id of its
-         network. -->
+    <!-- Name: The name of the interface. The default is the node name, `:` and the network's Id. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- State: `up`: it hears all others that have not failed; `failed`: it has no link, or hears nobody
-         while others hear each other; `unreachable`: it does not hear all, and nothing says whose
-         fault it is; `unavailable`: its node is not there. -->
+    <!-- State: `up` if the interface reaches all others that have not failed. `failed` if it has no link, or
+         reaches no other interface while others reach each other. `unreachable` if it does not reach all
+         others and the fault cannot be located. `unavailable` if its node is not present. -->
     <property name="State" type="s" access="read"/>
 
-    <!-- Address: Its address, as the list of nodes has it. -->
+    <!-- Address: The address, as configured in the node list. -->
     <property name="Address" type="s" access="read"/>
 
     <!-- LinkState: Whether the adapter has a link: `up`, `down` or `unknown`. -->
     <property name="LinkState" type="s" access="read"/>
 
-    <!-- LatencyUs: Microseconds to the peers and back, the median; 0 unknown. -->
+    <!-- LatencyUs: The median round-trip time to the peers in microseconds, or 0 if unknown. -->
     <property name="LatencyUs" type="u" access="read"/>
 
-    <!-- Peers: The interfaces that it hears. -->
+    <!-- Peers: The interfaces that this interface reaches. -->
     <property name="Peers" type="ao" access="read"/>
 
-    <!-- Node: Its node. -->
+    <!-- Node: The node that has the interface. -->
     <property name="Node" type="o" access="read"/>
 
-    <!-- Network: Its network. -->
+    <!-- Network: The network that the interface belongs to. -->
     <property name="Network" type="o" access="read"/>
 
-    <!-- Adapter: Name of the adapter that has the address, as `eth0`; empty: none has, or its node is
-         not there. -->
+    <!-- Adapter: The name of the adapter that has the address, such as `eth0`. Empty if no adapter has it or
+         the node is not present. -->
     <property name="Adapter" type="s" access="read"/>
 
-    <!-- Description: What the administrator wrote about the network interface. -->
+    <!-- Description: The administrator's description of the network interface. -->
     <property name="Description" type="s" access="read"/>
 
-    <!-- PrivateProperties: Free properties that programs keep with the network interface. A secret
-         one is shown as the boolean `true` when it is set. -->
+    <!-- PrivateProperties: Arbitrary properties that programs store with the network interface. A secret
+         property that is set reads as the boolean `true`. -->
     <property name="PrivateProperties" type="a{sv}" access="read"/>
 
-    <!-- Revision: Index of the log entry that last changed the network interface; the option
-         `expect-revision` compares with it. -->
+    <!-- Revision: The revision that last changed the network interface. The option `expect-revision` is
+         compared with it. -->
     <property name="Revision" type="t" access="read"/>
 
     <!--
       Rename:
-      @name: the new name: 1 to 255 characters, not blank, no `/`, unique in its kind
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @name: the new name: 1 to 255 characters, not blank, without `/`, and unique among objects of this kind
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives the network interface another name. Its path stays.
+      Renames the network interface. Its object path does not change.
     -->
     <method name="Rename">
       <arg name="name" type="s" direction="in"/>
@@ -75,16 +74,16 @@
 
     <!--
       SetProperties:
-      @properties: name and new value of each property to change
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes common properties of the network interface, all or none. An unknown name, a wrong type
-      or a value out of range is refused with InvalidArgument.
+      Changes common properties of the network interface atomically. Fails with InvalidArgument if a name is
+      unknown, a type is wrong or a value is out of range.
 
-      The options `private` (a{sv}) and `reset` (as) do what SetPrivateProperties and ResetProperties do,
-      in the same transaction.
+      The options `private` (a{sv}) and `reset` (as) act like SetPrivateProperties and ResetProperties, in the
+      same transaction.
     -->
     <method name="SetProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -95,13 +94,13 @@
 
     <!--
       ResetProperties:
-      @names: names of common properties or, when there is none of that name, of private ones
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @names: property names; a name that is not a common property refers to a private property
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives properties of the network interface their default values back; a private one without a
-      default is removed.
+      Resets properties of the network interface to their defaults. A private property without a default is
+      removed.
     -->
     <method name="ResetProperties">
       <arg name="names" type="as" direction="in"/>
@@ -112,12 +111,12 @@
 
     <!--
       SetPrivateProperties:
-      @properties: name and new value of each
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes private properties of the network interface, all or none.
+      Changes private properties of the network interface atomically.
     -->
     <method name="SetPrivateProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -128,12 +127,12 @@
 
     <!--
       Control:
-      @verb: what to do; `check` and `choices` change nothing
-      @input: what the verb needs
-      @options: `node` (o): where it is done, else the owner; `timeout-ms` (u)
-      @output: what it answered
+      @verb: the command; `check` and `choices` are read-only
+      @input: the arguments of the command
+      @options: `node` (o): the node that runs the command, by default the owner; `timeout-ms` (u)
+      @output: the reply to the command
 
-      Network interfaces have no verbs so far: each is refused with Unsupported.
+      Network interfaces have no control commands. Every command fails with Unsupported.
     -->
     <method name="Control">
       <arg name="verb" type="s" direction="in"/>

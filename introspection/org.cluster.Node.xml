@@ -5,82 +5,82 @@
 <node>
   <!--
     org.cluster.Node:
-    @short_description: a machine of the cluster
+    @short_description: a machine in the cluster
 
-    /org/cluster/node/ID; ID is a decimal number that is never used again.
+    Objects at /org/cluster/node/ID. ID is a decimal number that is never reused.
   -->
   <interface name="org.cluster.Node">
 
-    <!-- Id: Its number. -->
+    <!-- Id: The node number. -->
     <property name="Id" type="s" access="read"/>
 
-    <!-- Name: Its name. -->
+    <!-- Name: The name of the node. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- State: `up`, `down`, `paused`, `stopped`, `joining` or `unclean` (down, and nothing proves
-         that its resources stopped). -->
+    <!-- State: `up`, `down`, `paused`, `stopped`, `joining` or `unclean` (lost, with no proof that its
+         resources have stopped). -->
     <property name="State" type="s" access="read"/>
 
-    <!-- Drain: `none`, `draining`, `drained` or `failed`: whether its groups are moving away
-         because of a pause. -->
+    <!-- Drain: The progress of moving groups off the paused node: `none`, `draining`, `drained` or
+         `failed`. -->
     <property name="Drain" type="s" access="read"/>
 
-    <!-- Groups: The groups it owns. -->
+    <!-- Groups: The groups that the node owns. -->
     <property name="Groups" type="ao" access="read"/>
 
-    <!-- Interfaces: Its network interfaces. -->
+    <!-- Interfaces: The network interfaces of the node. -->
     <property name="Interfaces" type="ao" access="read"/>
 
-    <!-- Version: Version of its service. -->
+    <!-- Version: The version of the cluster service on the node. -->
     <property name="Version" type="s" access="read"/>
 
-    <!-- ProtocolLevel: Highest level of the protocol that its service understands; 0: it has not been
-         heard of. -->
+    <!-- ProtocolLevel: The highest protocol level that the node supports, or 0 if it has not reported
+         one. -->
     <property name="ProtocolLevel" type="u" access="read"/>
 
-    <!-- StatusInformation: What else is to be said of its state, in words. -->
+    <!-- StatusInformation: Human-readable details about the state. -->
     <property name="StatusInformation" type="as" access="read"/>
 
-    <!-- Votes: How often it is to count for a majority, 0 to 9; see Quorum.SetVotes. -->
+    <!-- Votes: The configured number of quorum votes, 0 to 9. See Quorum.SetVotes. -->
     <property name="Votes" type="u" access="read"/>
 
-    <!-- CanHost: Whether groups may run there; false for a node that only votes. What runs there
-         already stays until it is moved. -->
+    <!-- CanHost: Whether groups may run on the node; false for a node that only votes. Groups that are
+         already running stay until they are moved. -->
     <property name="CanHost" type="b" access="read"/>
 
-    <!-- Watchdog: What starts the machine anew when the node has lost contact and its resources do
-         not stop: `hardware`; `weak`: software of its own kernel; `virtual`: a virtual machine's;
-         `busy`: another program holds it; `none`. The second and third count as protection only
+    <!-- Watchdog: The watchdog that resets the node if it loses contact and its resources do not stop:
+         `hardware`, `weak` (a software watchdog in the node's kernel), `virtual` (provided by a virtual
+         machine), `busy` (in use by another program) or `none`. `weak` and `virtual` count as protection only
          with AllowWeakWatchdog. -->
     <property name="Watchdog" type="s" access="read"/>
 
-    <!-- FenceLevels: Names of fence devices: the levels in the order they are tried, in a level all
-         of them. -->
+    <!-- FenceLevels: The fence levels, each a list of fence device names. Levels are tried in order. All
+         devices in a level must succeed. -->
     <property name="FenceLevels" type="aas" access="read"/>
 
-    <!-- Description: What the administrator wrote about the node. -->
+    <!-- Description: The administrator's description of the node. -->
     <property name="Description" type="s" access="read"/>
 
-    <!-- SecretProperties: Names of private properties, and of entries in them, whose values are
-         never shown. They read as `(secret)`; writing that back keeps the stored value. -->
+    <!-- SecretProperties: Names of the private properties, and of entries in them, whose values are hidden.
+         They read as `(secret)`. Writing that text back keeps the stored value. -->
     <property name="SecretProperties" type="as" access="read"/>
 
-    <!-- PrivateProperties: Free properties that programs keep with the node. A secret one is shown
-         as the boolean `true` when it is set. -->
+    <!-- PrivateProperties: Arbitrary properties that programs store with the node. A secret property that is
+         set reads as the boolean `true`. -->
     <property name="PrivateProperties" type="a{sv}" access="read"/>
 
-    <!-- Revision: Index of the log entry that last changed the node; the option `expect-revision`
-         compares with it. -->
+    <!-- Revision: The revision that last changed the node. The option `expect-revision` is compared with
+         it. -->
     <property name="Revision" type="t" access="read"/>
 
     <!--
       Rename:
-      @name: the new name: 1 to 255 characters, not blank, no `/`, unique in its kind
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @name: the new name: 1 to 255 characters, not blank, without `/`, and unique among objects of this kind
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives the node another name. Its path stays.
+      Renames the node. Its object path does not change.
     -->
     <method name="Rename">
       <arg name="name" type="s" direction="in"/>
@@ -91,16 +91,16 @@
 
     <!--
       SetProperties:
-      @properties: name and new value of each property to change
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes common properties of the node, all or none. An unknown name, a wrong type or a value
-      out of range is refused with InvalidArgument.
+      Changes common properties of the node atomically. Fails with InvalidArgument if a name is unknown, a
+      type is wrong or a value is out of range.
 
-      The options `private` (a{sv}) and `reset` (as) do what SetPrivateProperties and ResetProperties do,
-      in the same transaction.
+      The options `private` (a{sv}) and `reset` (as) act like SetPrivateProperties and ResetProperties, in the
+      same transaction.
     -->
     <method name="SetProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -111,13 +111,12 @@
 
     <!--
       ResetProperties:
-      @names: names of common properties or, when there is none of that name, of private ones
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @names: property names; a name that is not a common property refers to a private property
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives properties of the node their default values back; a private one without a default is
-      removed.
+      Resets properties of the node to their defaults. A private property without a default is removed.
     -->
     <method name="ResetProperties">
       <arg name="names" type="as" direction="in"/>
@@ -128,12 +127,12 @@
 
     <!--
       SetPrivateProperties:
-      @properties: name and new value of each
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes private properties of the node, all or none.
+      Changes private properties of the node atomically.
     -->
     <method name="SetPrivateProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -144,13 +143,14 @@
 
     <!--
       Pause:
-      @options: options of every changing method (see org.cluster.Cluster); its own: `drain` (b):
-        move its groups away; `until` (t): resume by itself then
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster), and `drain` (b): move the node's groups away;
+        `until` (t): the time to resume automatically
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Keeps groups from coming to the node. What runs there stays unless it is drained. Nothing is
-      started there: a resource that is down and wanted takes its group to another node, as soon as it may.
+      Stops the node from accepting groups. Running groups stay unless the node is drained. No resource is
+      started on a paused node: if a resource is down but should be online, its group moves to another node as
+      soon as that is allowed.
     -->
     <method name="Pause">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -160,12 +160,12 @@
 
     <!--
       Resume:
-      @options: options of every changing method (see org.cluster.Cluster); its own: `failback` (s:
-        none, immediately, policy): whether groups that were drained come back; policy without it
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster), and `failback` (s): whether drained groups
+        return: none, immediately or policy (the default)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Ends a pause.
+      Resumes a paused node.
     -->
     <method name="Resume">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -175,12 +175,12 @@
 
     <!--
       Evict:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Takes the node out of the cluster, and out of all owner lists and plug maps. The plan warns about
-      groups that lose their failover. Needs `confirm`.
+      Removes the node from the cluster, and from all owner lists and plug maps. The plan warns about groups
+      that can no longer fail over. Requires `confirm`.
     -->
     <method name="Evict">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -190,17 +190,22 @@
 
     <!--
       Replace:
-      @properties: as for Cluster.AddNode; without `Addresses`, the new machine has those of the old one
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: as for Cluster.AddNode: `object` (o) is the new node, `token` (s) what its Setup.Join needs
+      @properties: as for Cluster.AddNode; without `Addresses`, the new machine uses the addresses of the old
+        one
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: as for Cluster.AddNode: `object` (o) is the new node, and `token` (s) is the join token for
+        Setup.Join
 
-      Takes the node's machine out of the cluster and prepares the node for another machine, or for the
-      same machine with other addresses. The node keeps its name, properties, fence levels, plugs and
-      its places in all owner lists; its number and object path change. It must run no groups, all other
-      nodes must be up, and the call must be made on one of them. Needs `confirm`. Called again for a node
-      that has not joined yet, it gives another token. The only node of a cluster can change its
-      addresses; it keeps its number and its groups, and the result has no token. Since 0.2.
+      Removes the node's machine from the cluster and prepares the node for another machine, or for the same
+      machine with different addresses. The node keeps its name, properties, fence levels, plugs and positions
+      in all owner lists. Its number and object path change.
+
+      The node must run no groups, all other nodes must be up, and the call must be made on one of them.
+      Requires `confirm`. Calling Replace again for a node that has not joined yet returns a new token.
+
+      The only node of a cluster can change its addresses. It keeps its number and its groups, and the result
+      has no token. Since 0.2.
     -->
     <method name="Replace">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -211,11 +216,11 @@
 
     <!--
       Stop:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Moves its groups away and leaves the service there idle, but voting, so that Start works from
+      Moves the node's groups away. The cluster service keeps running and voting, so Start can be called from
       any node.
     -->
     <method name="Stop">
@@ -226,11 +231,11 @@
 
     <!--
       Start:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Lets a stopped node host groups again.
+      Allows a stopped node to run groups again.
     -->
     <method name="Start">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -240,11 +245,11 @@
 
     <!--
       Fence:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Cuts the node off by its fence devices. Asks for authorization each time.
+      Fences the node with its fence devices. Requires authorization for every call.
     -->
     <method name="Fence">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -254,12 +259,12 @@
 
     <!--
       ConfirmDown:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      The word of the operator that the node is off. Its groups are then started elsewhere. Needs
-      `confirm`; asks for authorization each time.
+      Confirms that the node is powered off, so that its groups start on other nodes. Requires `confirm`, and
+      authorization for every call.
     -->
     <method name="ConfirmDown">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -269,12 +274,12 @@
 
     <!--
       SetFenceLevels:
-      @levels: names of fence devices, see FenceLevels
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @levels: the fence levels; see FenceLevels
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Chooses the fence devices of the node.
+      Sets the fence devices of the node.
     -->
     <method name="SetFenceLevels">
       <arg name="levels" type="aas" direction="in"/>
@@ -285,12 +290,12 @@
 
     <!--
       ReadLog:
-      @options: `since` (t), `until` (t), `limit` (u, lines; 1000 without it), `priority` (u, 0 to
-        7, at most)
-      @lines: oldest first
+      @options: `since` (t), `until` (t), `limit` (u: the number of lines, by default 1000), `priority` (u:
+        the highest priority value to include, 0 to 7)
+      @lines: the log lines, oldest first
 
-      Reads the log of the service on that node: its lines of the journal. Where the journal has
-      none, the first line says why, and the others are the events that the cluster recorded.
+      Reads the cluster service's journal entries on the node. If the journal has none, the first line gives
+      the reason and the remaining lines are the events that the cluster recorded.
     -->
     <method name="ReadLog">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -299,13 +304,11 @@
 
     <!--
       Explain:
-      @options: `decision` (t): number of the event of a recorded decision, else the state as it is
-        now
-      @explanation: `text` (s), `state` (s), `since` (t), `rule` (s), `inputs` (a{sv}), `advice`
-        (as) and, for every step that led there, `steps` (aa{sv})
+      @options: `decision` (t): the event ID of a recorded decision to explain instead of the current state
+      @explanation: `text` (s), `state` (s), `since` (t), `rule` (s), `inputs` (a{sv}), `advice` (as), and
+        `steps` (aa{sv}), the steps that led to the state
 
-      Tells why the node is in the state it is in, or why a recorded decision was made. Changes
-      nothing.
+      Explains the current state of the node, or a recorded decision.
     -->
     <method name="Explain">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -314,12 +317,12 @@
 
     <!--
       Control:
-      @verb: what to do; `check` and `choices` change nothing
-      @input: what the verb needs
-      @options: `node` (o): where it is done, else the owner; `timeout-ms` (u)
-      @output: what it answered
+      @verb: the command; `check` and `choices` are read-only
+      @input: the arguments of the command
+      @options: `node` (o): the node that runs the command, by default the owner; `timeout-ms` (u)
+      @output: the reply to the command
 
-      Asks the node for something beyond the contract. An unknown verb is refused with Unsupported.
+      Sends a custom control command to the node. An unknown command fails with Unsupported.
     -->
     <method name="Control">
       <arg name="verb" type="s" direction="in"/>

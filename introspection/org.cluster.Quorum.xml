@@ -5,54 +5,54 @@
 <node>
   <!--
     org.cluster.Quorum:
-    @short_description: who counts
+    @short_description: votes, quorum and the witness
 
-    On the same object as org.cluster.Cluster. Votes belong to nodes and to the witness.
+    Implemented by the same object as org.cluster.Cluster. Nodes and the witness have votes.
   -->
   <interface name="org.cluster.Quorum">
 
-    <!-- Quorate: Whether this node is part of a majority. -->
+    <!-- Quorate: Whether the local node is in a partition that has quorum. -->
     <property name="Quorate" type="b" access="read"/>
 
-    <!-- Votes: Votes present. -->
+    <!-- Votes: The number of votes present. -->
     <property name="Votes" type="u" access="read"/>
 
-    <!-- ExpectedVotes: Votes of all that are configured. -->
+    <!-- ExpectedVotes: The total number of configured votes. -->
     <property name="ExpectedVotes" type="u" access="read"/>
 
-    <!-- NeededVotes: Votes needed for a majority. -->
+    <!-- NeededVotes: The number of votes needed for quorum. -->
     <property name="NeededVotes" type="u" access="read"/>
 
-    <!-- Members: The nodes present. -->
+    <!-- Members: The nodes that are present. -->
     <property name="Members" type="ao" access="read"/>
 
-    <!--
-      Witness: `kind` (s): `none` or `disk`; `state` (s): `none`; `voting`; `spare`: the nodes have an odd number of votes, which
-        needs none; `waiting`: not every node that is up has reached it yet; `away`: this node does not reach it; `ahead`:
-        this node lacks something that the witness vouched for, and waits for the node that has it; of a disk `path` (s)
-        and, when it cannot be reached, `problem` (s).
-    -->
+    <!-- Witness: The witness. `kind` (s) is `none` or `disk`. `state` (s) is `none`, `voting`, `spare` (not
+         needed, because the nodes have an odd number of votes), `waiting` (not yet reached by every node that
+         is up), `away` (unreachable from this node) or `ahead` (this node lacks a change that the witness has
+         recorded, and waits for the node that has it). A disk witness also has `path` (s) and, if it is
+         unreachable, `problem` (s). -->
     <property name="Witness" type="a{sv}" access="read"/>
 
-    <!-- SurvivesNext: Whether the cluster goes on by itself whichever one node that votes fails next. -->
+    <!-- SurvivesNext: Whether the cluster keeps running without intervention if any one voting node
+         fails. -->
     <property name="SurvivesNext" type="b" access="read"/>
 
-    <!-- NetworkProblem: What is wrong with Corosync on this node, one line for each problem; empty when
-         it is healthy. The text is translated and meant for people. -->
+    <!-- NetworkProblem: Problems with Corosync on this node, one per line; empty if it is healthy. The text
+         is translated and not meant for parsing. -->
     <property name="NetworkProblem" type="s" access="read"/>
 
     <!--
       SetWitness:
-      @kind: `disk`, or `none`
-      @properties: of a disk `Path` (s): a disk, a partition of at least 512 KiB or a file, which every node reaches under
-        that name. A file that is not there is made; whatever has something on it is refused
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @kind: `disk` or `none`
+      @properties: for a disk, `Path` (s): a disk, a partition of at least 512 KiB, or a file, which every
+        node can reach at this path. A missing file is created. A device or file that contains data is refused
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Chooses the witness: one more voter, which keeps nothing but how far the others are, so that one of two nodes can
-      go on alone. Every node that is up must find it, or nothing is changed. Refused as WouldLoseQuorum when the nodes
-      that are up need the present one.
+      Sets the witness, an additional voter that lets one of two nodes continue alone. It stores only the
+      replication progress of the nodes. Nothing is changed unless every node that is up can reach it. Fails
+      with WouldLoseQuorum if the nodes that are up need the current witness.
     -->
     <method name="SetWitness">
       <arg name="kind" type="s" direction="in"/>
@@ -66,14 +66,17 @@
       SetVotes:
       @node: the node
       @votes: 0 to 9
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Sets how often a node counts for a majority, in the database and in Corosync alike. It gets more votes when it is
-      there and has all data. The plan and an event warn when one node alone would be a majority.
-      WouldLoseQuorum: those that are up would have no majority then. For more than one vote, Incompatible: the cluster's
-      ProtocolLevel is below 2; Unsupported: Corosync has a quorum device other than the witness.
+      Sets the number of votes of a node, both in the database and in Corosync. Additional votes take effect
+      once the node is present and up to date. The plan and an event warn if a single node would have a
+      majority.
+
+      Fails with WouldLoseQuorum if the nodes that are up would lose quorum. More than one vote fails with
+      Incompatible if the cluster's ProtocolLevel is below 2, and with Unsupported if Corosync has a quorum
+      device other than the witness.
     -->
     <method name="SetVotes">
       <arg name="node" type="o" direction="in"/>
@@ -85,13 +88,13 @@
 
     <!--
       ForceQuorum:
-      @nodes: the nodes that shall go on; the others must be stopped
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @nodes: the nodes that continue, including every node that is present; all other nodes must be stopped
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Lets a minority go on on the word of the operator. Needs `confirm`; asks for authorization
-      each time. Whoever is there must be named. What only the others have is lost.
+      Forces quorum in a minority partition. Changes that only the other nodes have are lost. Requires
+      `confirm`, and authorization for every call.
     -->
     <method name="ForceQuorum">
       <arg name="nodes" type="ao" direction="in"/>
@@ -102,10 +105,10 @@
 
     <!--
       WhatIfDown:
-      @nodes: the nodes that would fail
-      @answer: `quorate` (b), `groups` (a{oo}: each group that would run, and where), `text` (s)
+      @nodes: the nodes to treat as failed
+      @answer: `quorate` (b), `groups` (a{oo}: each group that would run, and its node), `text` (s)
 
-      Tells what would happen if these nodes failed. Changes nothing.
+      Predicts what would happen if these nodes failed. Changes nothing.
     -->
     <method name="WhatIfDown">
       <arg name="nodes" type="ao" direction="in"/>

@@ -5,134 +5,138 @@
 <node>
   <!--
     org.cluster.Resource:
-    @short_description: a thing that is kept running
+    @short_description: something that the cluster starts, checks and stops
 
-    /org/cluster/resource/ID. Belongs to a group, has a type, runs in a resource monitor.
+    Objects at /org/cluster/resource/ID. A resource belongs to a group, has a type, and is controlled by a
+    resource monitor.
   -->
   <interface name="org.cluster.Resource">
 
-    <!-- Id: Its id, stable for life. -->
+    <!-- Id: The ID of the resource, which never changes. -->
     <property name="Id" type="s" access="read"/>
 
-    <!-- Name: Its name. -->
+    <!-- Name: The name of the resource. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- Type: Name of its type. -->
+    <!-- Type: The name of the resource type. -->
     <property name="Type" type="s" access="read"/>
 
-    <!-- Group: Its group. -->
+    <!-- Group: The group that contains the resource. -->
     <property name="Group" type="o" access="read"/>
 
     <!-- State: `online`, `offline`, `online-pending`, `offline-pending`, `failed` or `unknown`. -->
     <property name="State" type="s" access="read"/>
 
-    <!-- StateDetail: What its module said last about the state; while it is online, what it publishes
-         beyond that. -->
+    <!-- StateDetail: The module's last message about the state. While the resource is online, the additional
+         status that the module publishes. -->
     <property name="StateDetail" type="s" access="read"/>
 
-    <!-- Reason: Why it is in its state, in a sentence. -->
+    <!-- Reason: One sentence that explains the current state. -->
     <property name="Reason" type="s" access="read"/>
 
-    <!-- OwnerNode: The node that owns its group, or `/`. -->
+    <!-- OwnerNode: The node that owns the resource's group, or `/`. -->
     <property name="OwnerNode" type="o" access="read"/>
 
-    <!-- Dependencies: The resources it directly depends on. -->
+    <!-- Dependencies: The resources that this resource depends on directly. -->
     <property name="Dependencies" type="ao" access="read"/>
 
-    <!-- DependencyExpression: How it depends on them: names with `&`, `|` and parentheses, in
-         double quotes where they need it. -->
+    <!-- DependencyExpression: The dependencies as an expression of names, `&`, `|` and parentheses. Names are
+         in double quotes where necessary. -->
     <property name="DependencyExpression" type="s" access="read"/>
 
-    <!-- Dependents: The resources that directly depend on it. -->
+    <!-- Dependents: The resources that depend directly on this resource. -->
     <property name="Dependents" type="ao" access="read"/>
 
-    <!-- PossibleOwners: The nodes that may run it; empty: all that its type allows. -->
+    <!-- PossibleOwners: The nodes that may run the resource. Empty means all nodes that its type allows. -->
     <property name="PossibleOwners" type="ao" access="read"/>
 
-    <!-- RestartAction: What a failure does: `none`, `restart` (never moves the group) or `failover`
-         (after the threshold). -->
+    <!-- RestartAction: The response to a failure: `none`, `restart` (never move the group) or `failover`
+         (restart, and fail over after RestartThreshold). -->
     <property name="RestartAction" type="s" access="read"/>
 
-    <!-- RestartThreshold: Restarts in RestartPeriodMs before the group fails over. -->
+    <!-- RestartThreshold: The number of restarts within RestartPeriodMs before the group fails over. -->
     <property name="RestartThreshold" type="u" access="read"/>
 
-    <!-- RestartPeriodMs: Milliseconds in which restarts are counted. -->
+    <!-- RestartPeriodMs: The period over which restarts are counted, in milliseconds. -->
     <property name="RestartPeriodMs" type="u" access="read"/>
 
-    <!-- RestartDelayMs: Milliseconds between the failure and the restart. -->
+    <!-- RestartDelayMs: The delay between a failure and the restart, in milliseconds. -->
     <property name="RestartDelayMs" type="u" access="read"/>
 
-    <!-- RetryPeriodOnFailureMs: Longest wait, in milliseconds, between retries after restarts and
-         failovers have failed. The wait doubles from 5 s; 4294967295: never retry. -->
+    <!-- RetryPeriodOnFailureMs: Longest wait, in milliseconds, between retries after restarts and failovers
+         have failed. The wait doubles from 5 s; 4294967295: never retry. -->
     <property name="RetryPeriodOnFailureMs" type="u" access="read"/>
 
-    <!-- OnStopFailure: What happens when it cannot be stopped: `block` (its group waits), `fence`
+    <!-- OnStopFailure: What happens if the resource cannot be stopped: `block` (its group waits), `fence`
          (its node is fenced) or `cluster` (the cluster's setting of this name applies). -->
     <property name="OnStopFailure" type="s" access="read"/>
 
-    <!-- PendingTimeoutMs: Milliseconds between two reports of progress while it goes online or
-         offline; 0: the type's. -->
+    <!-- PendingTimeoutMs: The maximum time between progress reports while the resource starts or stops, in
+         milliseconds. 0 uses the type's value. -->
     <property name="PendingTimeoutMs" type="u" access="read"/>
 
-    <!-- DeadlockTimeoutMs: Milliseconds until a call of its module that does not return ends the
-         monitor; 0: the type's. -->
+    <!-- DeadlockTimeoutMs: The time after which a module call that has not returned terminates the resource
+         monitor, in milliseconds. 0 uses the type's value. -->
     <property name="DeadlockTimeoutMs" type="u" access="read"/>
 
-    <!-- LooksAlivePollIntervalMs: Milliseconds between quick checks; 0: the type's. -->
+    <!-- LooksAlivePollIntervalMs: The interval between quick health checks, in milliseconds. 0 uses the
+         type's value. -->
     <property name="LooksAlivePollIntervalMs" type="u" access="read"/>
 
-    <!-- IsAlivePollIntervalMs: Milliseconds between thorough checks; 0: the type's. -->
+    <!-- IsAlivePollIntervalMs: The interval between thorough health checks, in milliseconds. 0 uses the
+         type's value. -->
     <property name="IsAlivePollIntervalMs" type="u" access="read"/>
 
-    <!-- SeparateMonitor: Whether it has a monitor process of its own. -->
+    <!-- SeparateMonitor: Whether the resource has its own resource monitor process. -->
     <property name="SeparateMonitor" type="b" access="read"/>
 
     <!-- OnStrayCopy: What happens to a copy that the cluster did not start: `stop` (it is adopted if
          possible, otherwise stopped) or `ignore` (the resource is never probed). Since 0.2. -->
     <property name="OnStrayCopy" type="s" access="read"/>
 
-    <!-- PersistentState: Whether it shall be online: `group` (as its group), `online` or `offline`.
-         -->
+    <!-- PersistentState: The desired state: `group` (follow the group), `online` or `offline`. -->
     <property name="PersistentState" type="s" access="read"/>
 
-    <!-- Checkpoints: Files and folders that go where it goes. -->
+    <!-- Checkpoints: The files and directories that are copied to the node where the resource starts. -->
     <property name="Checkpoints" type="as" access="read"/>
 
-    <!-- MonitorProcess: Process id of its monitor on the owner, 0 for none. -->
+    <!-- MonitorProcess: The process ID of the resource monitor on the owner, or 0 for none. -->
     <property name="MonitorProcess" type="u" access="read"/>
 
-    <!-- Failures: `count` (u) in RestartPeriodMs and `last` (t, 0 for none). -->
+    <!-- Failures: Failure statistics: `count` (u) within RestartPeriodMs, and the time of the `last` one (t,
+         0 for none). -->
     <property name="Failures" type="a{sv}" access="read"/>
 
-    <!-- Maintenance: Whether its failures are noted but not acted on. -->
+    <!-- Maintenance: Whether the resource is in maintenance mode, in which failures are recorded but not
+         acted on. -->
     <property name="Maintenance" type="b" access="read"/>
 
-    <!-- MaintenanceUntil: When that ends by itself; 0 never. -->
+    <!-- MaintenanceUntil: The time when maintenance mode ends automatically, or 0 for never. -->
     <property name="MaintenanceUntil" type="t" access="read"/>
 
-    <!-- Description: What the administrator wrote about the resource. -->
+    <!-- Description: The administrator's description of the resource. -->
     <property name="Description" type="s" access="read"/>
 
-    <!-- SecretProperties: Names of private properties, and of entries in them, whose values are
-         never shown. They read as `(secret)`; writing that back keeps the stored value. -->
+    <!-- SecretProperties: Names of the private properties, and of entries in them, whose values are hidden.
+         They read as `(secret)`. Writing that text back keeps the stored value. -->
     <property name="SecretProperties" type="as" access="read"/>
 
-    <!-- PrivateProperties: What its type declares. A secret one is shown as the boolean `true` when
-         it is set. -->
+    <!-- PrivateProperties: The properties that the resource type declares. A secret property that is set
+         reads as the boolean `true`. -->
     <property name="PrivateProperties" type="a{sv}" access="read"/>
 
-    <!-- Revision: Index of the log entry that last changed the resource; the option
-         `expect-revision` compares with it. -->
+    <!-- Revision: The revision that last changed the resource. The option `expect-revision` is compared with
+         it. -->
     <property name="Revision" type="t" access="read"/>
 
     <!--
       Rename:
-      @name: the new name: 1 to 255 characters, not blank, no `/`, unique in its kind
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @name: the new name: 1 to 255 characters, not blank, without `/`, and unique among objects of this kind
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives the resource another name. Its path stays.
+      Renames the resource. Its object path does not change.
     -->
     <method name="Rename">
       <arg name="name" type="s" direction="in"/>
@@ -143,16 +147,16 @@
 
     <!--
       SetProperties:
-      @properties: name and new value of each property to change
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes common properties of the resource, all or none. An unknown name, a wrong type or a
-      value out of range is refused with InvalidArgument.
+      Changes common properties of the resource atomically. Fails with InvalidArgument if a name is unknown, a
+      type is wrong or a value is out of range.
 
-      The options `private` (a{sv}) and `reset` (as) do what SetPrivateProperties and ResetProperties do,
-      in the same transaction.
+      The options `private` (a{sv}) and `reset` (as) act like SetPrivateProperties and ResetProperties, in the
+      same transaction.
     -->
     <method name="SetProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -163,13 +167,12 @@
 
     <!--
       ResetProperties:
-      @names: names of common properties or, when there is none of that name, of private ones
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @names: property names; a name that is not a common property refers to a private property
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives properties of the resource their default values back; a private one without a default is
-      removed.
+      Resets properties of the resource to their defaults. A private property without a default is removed.
     -->
     <method name="ResetProperties">
       <arg name="names" type="as" direction="in"/>
@@ -180,12 +183,12 @@
 
     <!--
       SetPrivateProperties:
-      @properties: name and new value of each
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes private properties of the resource, all or none.
+      Changes private properties of the resource atomically.
     -->
     <method name="SetPrivateProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -196,11 +199,11 @@
 
     <!--
       Online:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Brings the resource and what it depends on online.
+      Brings the resource and its dependencies online.
     -->
     <method name="Online">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -210,12 +213,12 @@
 
     <!--
       Offline:
-      @options: options of every changing method (see org.cluster.Cluster); its own: `until` (t):
-        online again by itself then
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster), and `until` (t): the time to bring the resource
+        online again automatically
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Takes the resource and what depends on it offline.
+      Takes the resource and its dependents offline.
     -->
     <method name="Offline">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -225,12 +228,12 @@
 
     <!--
       Restart:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Takes the resource offline and online again, with what depends on it. Refused where it could
-      not be started, as on a paused node.
+      Restarts the resource and its dependents. Refused if the resource could not be started again, for
+      example on a paused node.
     -->
     <method name="Restart">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -240,11 +243,11 @@
 
     <!--
       Fail:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes it fail, to prove that recovery works. Counts as a failure.
+      Simulates a failure of the resource to test recovery. It counts as a real failure.
     -->
     <method name="Fail">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -254,11 +257,11 @@
 
     <!--
       Delete:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Deletes the resource; it must be offline and nothing may depend on it.
+      Deletes the resource. It must be offline and have no dependents.
     -->
     <method name="Delete">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -268,12 +271,12 @@
 
     <!--
       MoveToGroup:
-      @group: the new group, which has the same owner
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @group: the new group, which must have the same owner
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Puts the resource and all it is bound to by dependencies into another group.
+      Moves the resource, and all resources that are linked to it by dependencies, to another group.
     -->
     <method name="MoveToGroup">
       <arg name="group" type="o" direction="in"/>
@@ -284,12 +287,13 @@
 
     <!--
       AddDependency:
-      @provider: a resource of the same group
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @provider: a resource in the same group
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes it depend on another resource. DependencyCycle names the path.
+      Adds a dependency on another resource. If that would create a cycle, fails with DependencyCycle, which
+      lists the cycle.
     -->
     <method name="AddDependency">
       <arg name="provider" type="o" direction="in"/>
@@ -300,12 +304,12 @@
 
     <!--
       RemoveDependency:
-      @provider: a resource it depends on
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @provider: a resource that this resource depends on
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Ends a direct dependency.
+      Removes a direct dependency.
     -->
     <method name="RemoveDependency">
       <arg name="provider" type="o" direction="in"/>
@@ -316,11 +320,11 @@
 
     <!--
       SetDependencyExpression:
-      @expression: names or ids with `&`, `|`, `and`, `or` and parentheses, as `a & (b | c)`; empty:
-        none
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @expression: names or IDs combined with `&`, `|`, `and`, `or` and parentheses, such as `a & (b | c)`;
+        empty for no dependencies
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
       Replaces all dependencies of the resource.
     -->
@@ -335,9 +339,9 @@
       CanDependOn:
       @provider: the other resource
       @possible: whether AddDependency would accept it
-      @reason: why not
+      @reason: the reason, if it would not
 
-      Tells whether a dependency is possible. Changes nothing.
+      Checks whether a dependency can be added. Changes nothing.
     -->
     <method name="CanDependOn">
       <arg name="provider" type="o" direction="in"/>
@@ -348,11 +352,11 @@
     <!--
       AddPossibleOwner:
       @node: the node
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Lets a node run the resource.
+      Adds a node to the possible owners.
     -->
     <method name="AddPossibleOwner">
       <arg name="node" type="o" direction="in"/>
@@ -364,11 +368,11 @@
     <!--
       RemovePossibleOwner:
       @node: the node
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Keeps a node from running the resource.
+      Removes a node from the possible owners.
     -->
     <method name="RemovePossibleOwner">
       <arg name="node" type="o" direction="in"/>
@@ -379,15 +383,15 @@
 
     <!--
       AddCheckpoint:
-      @path: of a file, or of a folder with what is below it, on the nodes
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @path: the path on the nodes of a file, or of a directory to include recursively
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Lets a file follow the resource: it is saved in the cluster database when it is changed and when
-      the resource stops, and written on the next node before the resource starts there, with its
-      owner and permissions. At most 1000 KiB. Nobody is shown what was saved. Exists when it is a
-      checkpoint already.
+      Adds a checkpoint. The file is saved in the cluster database when it changes and when the resource
+      stops. It is restored, with its owner and permissions, before the resource starts on another node. The
+      limit is 1000 KiB. Clients cannot read the saved contents. Fails with Exists if the path is already a
+      checkpoint.
     -->
     <method name="AddCheckpoint">
       <arg name="path" type="s" direction="in"/>
@@ -398,12 +402,12 @@
 
     <!--
       RemoveCheckpoint:
-      @path: one of Checkpoints
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @path: an entry of Checkpoints
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Ends a checkpoint. The file stays where it is.
+      Removes a checkpoint. The file is not deleted.
     -->
     <method name="RemoveCheckpoint">
       <arg name="path" type="s" direction="in"/>
@@ -414,8 +418,8 @@
 
     <!--
       ValidatePrivateProperties:
-      @properties: as SetPrivateProperties takes them
-      @problems: of each: `property` (s), `what` (s), `advice` (s); empty when all is well
+      @properties: as for SetPrivateProperties
+      @problems: for each problem: `property` (s), `what` (s), `advice` (s); empty if the properties are valid
 
       Checks private properties without setting them.
     -->
@@ -426,13 +430,13 @@
 
     <!--
       SetMaintenance:
-      @on: begin or end
-      @options: options of every changing method (see org.cluster.Cluster); its own: `until` (t):
-        ends by itself then
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @on: true to enter maintenance mode, false to leave it
+      @options: the common options (see org.cluster.Cluster), and `until` (t): the time to leave maintenance
+        mode automatically
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Makes the cluster ignore failures of the resource while people work on it.
+      Turns maintenance mode on or off. In maintenance mode, the cluster ignores failures of the resource.
     -->
     <method name="SetMaintenance">
       <arg name="on" type="b" direction="in"/>
@@ -443,11 +447,11 @@
 
     <!--
       ResetFailures:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Forgets the failures counted so far and, when it failed for good, tries again.
+      Clears the failure count. If recovery had given up, the cluster tries to start the resource again.
     -->
     <method name="ResetFailures">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -457,16 +461,15 @@
 
     <!--
       Probe:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: ends when all nodes have answered and stray copies are dealt with; the `message` of its
-        `Result` lists what each node found
-      @result: `revision` (t), `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: ends when all nodes have answered and stray copies are dealt with; the `message` of its `Result`
+        lists what each node found
+      @result: `revision` (t), `plan` (a{sv}) if requested
 
-      Checks on every possible owner whether the resource runs outside the cluster's control. A
-      single copy is adopted if the resource is down and should be online. Other copies are stopped,
-      unless the resource is in maintenance, its group is on hold, or the cluster has never started
-      it. The job fails if a probe fails, a node does not answer, or a copy cannot be stopped.
-      Since 0.2.
+      Checks on every possible owner whether the resource runs outside the cluster's control. A single copy is
+      adopted if the resource is down and should be online. Other copies are stopped, unless the resource is
+      in maintenance, its group is on hold, or the cluster has never started it. The job fails if a probe
+      fails, a node does not answer, or a copy cannot be stopped. Since 0.2.
     -->
     <method name="Probe">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -476,12 +479,12 @@
 
     <!--
       ConfirmOffline:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      The word of the operator that nothing is left of a resource that could not be stopped. Its group
-      may then go to another node. Needs `confirm`; asks for authorization each time.
+      Confirms that a resource that could not be stopped is no longer running, so that its group can move to
+      another node. Requires `confirm`, and authorization for every call.
     -->
     <method name="ConfirmOffline">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -491,13 +494,11 @@
 
     <!--
       Explain:
-      @options: `decision` (t): number of the event of a recorded decision, else the state as it is
-        now
-      @explanation: `text` (s), `state` (s), `since` (t), `rule` (s), `inputs` (a{sv}), `advice`
-        (as) and, for every step that led there, `steps` (aa{sv})
+      @options: `decision` (t): the event ID of a recorded decision to explain instead of the current state
+      @explanation: `text` (s), `state` (s), `since` (t), `rule` (s), `inputs` (a{sv}), `advice` (as), and
+        `steps` (aa{sv}), the steps that led to the state
 
-      Tells why the resource is in the state it is in, or why a recorded decision was made. Changes
-      nothing.
+      Explains the current state of the resource, or a recorded decision.
     -->
     <method name="Explain">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -506,13 +507,12 @@
 
     <!--
       Control:
-      @verb: what to do; `check` and `choices` change nothing
-      @input: what the verb needs
-      @options: `node` (o): where it is done, else the owner; `timeout-ms` (u)
-      @output: what it answered
+      @verb: the command; `check` and `choices` are read-only
+      @input: the arguments of the command
+      @options: `node` (o): the node that runs the command, by default the owner; `timeout-ms` (u)
+      @output: the reply to the command
 
-      Asks the resource for something beyond the contract. An unknown verb is refused with
-      Unsupported.
+      Sends a custom control command to the resource. An unknown command fails with Unsupported.
     -->
     <method name="Control">
       <arg name="verb" type="s" direction="in"/>

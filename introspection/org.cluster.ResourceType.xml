@@ -5,83 +5,86 @@
 <node>
   <!--
     org.cluster.ResourceType:
-    @short_description: what a resource can be
+    @short_description: a kind of resource
 
-    /org/cluster/resource_type/NAME. A module answers for it.
+    Objects at /org/cluster/resource_type/NAME. Each type is implemented by a module.
   -->
   <interface name="org.cluster.ResourceType">
 
-    <!-- Name: Its name, as modules know it. -->
+    <!-- Name: The type name that the module uses. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- DisplayName: What people read. -->
+    <!-- DisplayName: The name to show to users. -->
     <property name="DisplayName" type="s" access="read"/>
 
-    <!-- Module: File name of its module. -->
+    <!-- Module: The file name of the module. -->
     <property name="Module" type="s" access="read"/>
 
-    <!-- Version: Version that the module states. -->
+    <!-- Version: The version that the module reports. -->
     <property name="Version" type="s" access="read"/>
 
-    <!-- Class: `storage`, `network` or `generic`; empty while no module offers it. -->
+    <!-- Class: `storage`, `network` or `generic`. Empty if no module provides the type. -->
     <property name="Class" type="s" access="read"/>
 
-    <!-- RunAs: The rights of its monitors, as `cluster` or `root`; empty while no module offers it.
-         -->
+    <!-- RunAs: The user that the type's resource monitors run as, such as `cluster` or `root`. Empty if no
+         module provides the type. -->
     <property name="RunAs" type="s" access="read"/>
 
-    <!-- Problem: Why the module that is there cannot be used; empty when it can, or when there is none. -->
+    <!-- Problem: The reason why the installed module cannot be used. Empty if it can be used or is not
+         installed. -->
     <property name="Problem" type="s" access="read"/>
 
-    <!-- PossibleOwners: The nodes on which its module loads. -->
+    <!-- PossibleOwners: The nodes on which the module loads. -->
     <property name="PossibleOwners" type="ao" access="read"/>
 
     <!-- Resources: The resources of this type. -->
     <property name="Resources" type="ao" access="read"/>
 
-    <!-- Properties: The declared private properties: `name` (s), `type` (s, a D-Bus signature),
-         `default` (v), `minimum` (x), `maximum` (x), `choices` (as), `unit` (s), `flags` (as:
-         required, secret, restart-needed), `description` (s). -->
+    <!-- Properties: The declared private properties: `name` (s), `type` (s, a D-Bus signature), `default`
+         (v), `minimum` (x), `maximum` (x), `choices` (as), `unit` (s), `flags` (as: required, secret,
+         restart-needed), `description` (s). -->
     <property name="Properties" type="aa{sv}" access="read"/>
 
-    <!-- AdminExtensions: Names of extensions of the Administrator. -->
+    <!-- AdminExtensions: The names of the Cluster Administrator extensions for this type. -->
     <property name="AdminExtensions" type="as" access="read"/>
 
-    <!-- LooksAlivePollIntervalMs: Milliseconds between quick checks. -->
+    <!-- LooksAlivePollIntervalMs: The interval between quick health checks, in milliseconds. -->
     <property name="LooksAlivePollIntervalMs" type="u" access="read"/>
 
-    <!-- IsAlivePollIntervalMs: Milliseconds between thorough checks. -->
+    <!-- IsAlivePollIntervalMs: The interval between thorough health checks, in milliseconds. -->
     <property name="IsAlivePollIntervalMs" type="u" access="read"/>
 
-    <!-- PendingTimeoutMs: Milliseconds between two reports of progress. -->
+    <!-- PendingTimeoutMs: The maximum time between progress reports while a resource starts or stops, in
+         milliseconds. -->
     <property name="PendingTimeoutMs" type="u" access="read"/>
 
-    <!-- DeadlockTimeoutMs: Milliseconds until a call that does not return ends the monitor. -->
+    <!-- DeadlockTimeoutMs: The time after which a module call that has not returned terminates the resource
+         monitor, in milliseconds. -->
     <property name="DeadlockTimeoutMs" type="u" access="read"/>
 
-    <!-- Description: What the administrator wrote about the resource type. -->
+    <!-- Description: The administrator's description of the resource type. -->
     <property name="Description" type="s" access="read"/>
 
-    <!-- PrivateProperties: Free properties that programs keep with the resource type. A secret one
-         is shown as the boolean `true` when it is set. -->
+    <!-- PrivateProperties: Arbitrary properties that programs store with the resource type. A secret property
+         that is set reads as the boolean `true`. -->
     <property name="PrivateProperties" type="a{sv}" access="read"/>
 
-    <!-- Revision: Index of the log entry that last changed the resource type; the option
-         `expect-revision` compares with it. -->
+    <!-- Revision: The revision that last changed the resource type. The option `expect-revision` is compared
+         with it. -->
     <property name="Revision" type="t" access="read"/>
 
     <!--
       SetProperties:
-      @properties: name and new value of each property to change
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes common properties of the resource type, all or none. An unknown name, a wrong type or
-      a value out of range is refused with InvalidArgument.
+      Changes common properties of the resource type atomically. Fails with InvalidArgument if a name is
+      unknown, a type is wrong or a value is out of range.
 
-      The options `private` (a{sv}) and `reset` (as) do what SetPrivateProperties and ResetProperties do,
-      in the same transaction.
+      The options `private` (a{sv}) and `reset` (as) act like SetPrivateProperties and ResetProperties, in the
+      same transaction.
     -->
     <method name="SetProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -92,13 +95,13 @@
 
     <!--
       ResetProperties:
-      @names: names of common properties or, when there is none of that name, of private ones
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @names: property names; a name that is not a common property refers to a private property
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Gives properties of the resource type their default values back; a private one without a
-      default is removed.
+      Resets properties of the resource type to their defaults. A private property without a default is
+      removed.
     -->
     <method name="ResetProperties">
       <arg name="names" type="as" direction="in"/>
@@ -109,12 +112,12 @@
 
     <!--
       SetPrivateProperties:
-      @properties: name and new value of each
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @properties: the names and new values
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Changes private properties of the resource type, all or none.
+      Changes private properties of the resource type atomically.
     -->
     <method name="SetPrivateProperties">
       <arg name="properties" type="a{sv}" direction="in"/>
@@ -125,11 +128,11 @@
 
     <!--
       Delete:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Forgets the type; NotEmpty while resources have it.
+      Unregisters the resource type. Fails with NotEmpty if resources of this type exist.
     -->
     <method name="Delete">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -139,14 +142,14 @@
 
     <!--
       Control:
-      @verb: what to do; `check`, `choices` and `browse` change nothing. `browse` lists a folder of the
-        node. All need the right to configure but `choices`, `describe`, and `check` without input
-      @input: what the verb needs
-      @options: `node` (o): where it is done, else the owner; `timeout-ms` (u)
-      @output: what it answered
+      @verb: the command. `check`, `choices` and `browse` are read-only; `browse` lists a directory on the
+        node. All commands require org.cluster.configure, except `choices`, `describe`, and `check` without
+        input
+      @input: the arguments of the command
+      @options: `node` (o): the node that runs the command, by default the owner; `timeout-ms` (u)
+      @output: the reply to the command
 
-      Asks the resource type for something beyond the contract. An unknown verb is refused with
-      Unsupported.
+      Sends a custom control command to the resource type. An unknown command fails with Unsupported.
     -->
     <method name="Control">
       <arg name="verb" type="s" direction="in"/>

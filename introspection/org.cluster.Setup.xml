@@ -5,35 +5,37 @@
 <node>
   <!--
     org.cluster.Setup:
-    @short_description: makes a cluster of machines
+    @short_description: create, join or leave a cluster
 
-    The one object /org/cluster/Setup, of this machine only. It is alone while the machine belongs
-    to no cluster.
+    The singleton object /org/cluster/Setup, which acts on the local machine only. It is the only object while
+    the machine does not belong to a cluster.
   -->
   <interface name="org.cluster.Setup">
 
-    <!-- State: `none`: belongs to no cluster, `configured`: belongs to one that does not run here,
-         `running`. -->
+    <!-- State: `none` (the machine does not belong to a cluster), `configured` (it belongs to a cluster that
+         is not running here) or `running`. -->
     <property name="State" type="s" access="read"/>
-    <!-- Version: Of the service on this machine. -->
+    <!-- Version: The version of the cluster service on this machine. -->
     <property name="Version" type="s" access="read"/>
-    <!-- ProtocolLevel: The highest level of the protocol between the nodes that this machine's service
-         understands: it cannot join a cluster that was raised to a higher one. -->
+    <!-- ProtocolLevel: The highest protocol level that this machine supports. It cannot join a cluster with a
+         higher level. -->
     <property name="ProtocolLevel" type="u" access="read"/>
 
     <!--
       Check:
-      @what: `name` (s), `host` (s), `addresses` (as), `replace` (b): what one is about to give Create
-        or Join; `peers` (as): addresses of another machine, in the order of `addresses`, that must
-        answer; `clock` (x): its time, microseconds UTC
-      @findings: of each: `severity` (s: info, warning, error), `topic` (s: network, key, version, clock,
-        name, configuration), `what` (s), `advice` (s)
+      @what: `name` (s), `host` (s), `addresses` (as) and `replace` (b): the values to be passed to Create or
+        Join; `peers` (as): addresses of another machine that must be reachable, in the order of `addresses`;
+        `clock` (x): that machine's time in microseconds UTC
+      @findings: for each finding: `severity` (s: info, warning, error), `topic` (s: network, key, version,
+        clock, name, configuration), `what` (s), `advice` (s)
 
-      Examines whether this machine is fit: its addresses, the version of Corosync, its clock, whether
-      the host's name can be found, and whether it belongs to a cluster already. Of a node it examines
-      the addresses and the key. Without `addresses` it tells what there is to choose from, too, as
-      findings of severity info: one with `node` (s), the machine's name, and `time` (x); and for
-      each address one with `address` (s), `subnet` (s) and `interface` (s). Changes nothing.
+      Checks whether this machine can become a node: its addresses, the Corosync version, its clock, whether
+      the host name resolves, and whether it already belongs to a cluster. On an existing node, checks the
+      addresses and the key. Changes nothing.
+
+      Without `addresses`, the result also lists the available choices as findings of severity info. One has
+      `node` (s), the machine's name, and `time` (x). Each address has one with `address` (s), `subnet` (s)
+      and `interface` (s).
     -->
     <method name="Check">
       <arg name="what" type="a{sv}" direction="in"/>
@@ -43,15 +45,15 @@
     <!--
       Create:
       @name: name of the new cluster
-      @properties: `addresses` (as, needed): numeric addresses of this machine, one of each network
-        that the nodes are to reach each other by; `node` (s): name of the node, otherwise the
-        machine's; `replace` (b): put aside what is there of an earlier cluster
-      @options: options of every changing method (see org.cluster.Cluster); there is no `plan`
-      @job: `/`: it is done
+      @properties: `addresses` (as, required): the numeric addresses of this machine, one per cluster network;
+        `node` (s): the node name, by default the machine's name; `replace` (b): move the data of a previous
+        cluster aside
+      @options: the common options (see org.cluster.Cluster), except `plan`
+      @job: always `/`
       @result: empty
 
-      Makes a cluster of this machine alone. When it is checked and done, the service starts anew, as
-      the cluster's.
+      Creates a cluster with this machine as its only node. On success, the cluster service restarts in the
+      new cluster.
     -->
     <method name="Create">
       <arg name="name" type="s" direction="in"/>
@@ -64,15 +66,15 @@
     <!--
       Join:
       @host: name or address of a node of the cluster, or empty
-      @properties: `token` (s, needed): what Cluster.AddNode gave there; `replace` (b): put aside what is
-        there of an earlier cluster
-      @options: options of every changing method (see org.cluster.Cluster); there is no `plan`
-      @job: `/`: it is done
+      @properties: `token` (s, required): the join token from Cluster.AddNode; `replace` (b): move the data of
+        a previous cluster aside
+      @options: the common options (see org.cluster.Cluster), except `plan`
+      @job: always `/`
       @result: empty
 
-      Joins this machine to a cluster. When it is checked and met another node, the service starts
-      anew, as the cluster's. What did not work is undone. Refused, before anything is changed, when
-      the cluster speaks a level of the protocol that this machine's version does not understand.
+      Joins this machine to a cluster. After the checks pass and another node responds, the cluster service
+      restarts as a member. A failed join is rolled back. If this machine does not support the cluster's
+      protocol level, the call is refused before anything is changed.
     -->
     <method name="Join">
       <arg name="host" type="s" direction="in"/>
@@ -84,13 +86,13 @@
 
     <!--
       Remove:
-      @options: options of every changing method (see org.cluster.Cluster)
-      @job: the operation that goes on, or `/` when nothing is left to do
-      @result: `revision` (t), `object` (o) when one was made, `plan` (a{sv}) when it was asked for
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Forgets the cluster here; the cluster database is put aside. Needs `confirm`. Refused while the
-      machine has groups that are not offline, and while the other nodes still count on it: evict it
-      there first.
+      Removes the cluster configuration from this machine and moves the cluster database aside. Requires
+      `confirm`. Refused while the machine has groups that are not offline, or while the other nodes still
+      count it as a member. In that case, evict it from another node first.
     -->
     <method name="Remove">
       <arg name="options" type="a{sv}" direction="in"/>
