@@ -29,6 +29,8 @@ GROUPS = schedule.GROUPS
 RECOVERY_SECONDS = 60
 # Far more than it takes: the machines share this one, which may have much else to do.
 HEALED_SECONDS = 240
+# The health check interval of the units. It is short so that some checks run while systemd re-executes itself.
+POLL_MS = 500
 # What a service that has run for long may hold at most.
 MOST_FILES, MOST_MEMORY_MB = 200, 200
 BAD_LINES = "CRITICAL|Assertion|core dump|Sanitizer|double free|corrupted"
@@ -38,6 +40,7 @@ class Torture:
     def __init__(self, build, seed, count, recovery_seconds):
         self.build, self.seed, self.recovery_seconds = build, seed, recovery_seconds
         self.recoveries = []  # seconds, one for each round
+        self.injected = collections.Counter()  # by kind of fault
         self.results = build / "torture" / str(seed)
         shutil.rmtree(self.results, ignore_errors=True)
         self.results.mkdir(parents=True)
@@ -87,7 +90,7 @@ class Torture:
             self.must("n1", "cluster", "resource", "create", f"{group}-holder", "--group", group, "--type", "generic-application",
                       f"CommandLine=/opt/torture/hold.sh {group}")
             self.must("n1", "cluster", "resource", "create", f"{group}-service", "--group", group, "--type", "generic-service",
-                      f"ServiceName={group}-service.service")
+                      f"ServiceName={group}-service.service", f"IsAlivePollIntervalMs={POLL_MS}")
             self.must("n1", "cluster", "resource", "depend", f"{group}-holder", f"{group}-address")
             self.must("n1", "cluster", "group", "online", group)
 
@@ -190,6 +193,23 @@ class Torture:
             ls /proc/$p/fd | wc -l; awk '/^VmRSS/ { print int ($2 / 1024) }' /proc/$p/status""")
         return tuple(map(int, text.split())) if good else (0, 0)
 
+    def list_processes(self):
+        """The process IDs of the applications and units on each node."""
+        script = "pgrep -f '^tail -f /shared/torture/locks/|^/bin/sleep infinity$'"
+        return {node: self.lab.inside(node, "sh", "-c", script)[1].split() for node in self.lab.names}
+
+    def check_reexec(self):
+        """Checks that daemon-reexec restarts nothing. Call it on a healthy cluster: during a round other faults cause restarts."""
+        before = self.list_processes()
+        for node in self.lab.names:
+            self.lab.inside(node, "sh", "-c", "for i in 1 2 3; do systemctl daemon-reexec; done")
+        time.sleep(2 * POLL_MS / 1000)
+        after = self.list_processes()
+        if after != before:
+            self.wrong(f"daemon-reexec restarted a resource: the processes were {before} and are {after}")
+        else:
+            self.tell(f"daemon-reexec restarted none of {sum(map(len, before.values()))} processes")
+
     def torment(self, hand, minutes, kinds):
         """Round after round until the time is over, or something does not come back."""
         end, number = time.monotonic() + minutes * 60, 0
@@ -199,10 +219,13 @@ class Torture:
             self.tell(f"round {number}: {len(planned)} faults")
             (self.folder / "quiet").unlink(missing_ok=True)
             hand.run_round(planned)
+            self.injected.update(fault.kind for fault in planned)
             (self.folder / "quiet").touch()
             hand.heal()
             if not self.await_health(hand):
                 return
+            if any(fault.kind == "reexec" for fault in planned):
+                self.check_reexec()
         self.tell("the power is cut everywhere")
         (self.folder / "go").unlink()
         for node in self.lab.names:
@@ -273,6 +296,7 @@ def main():
     for problem in problems[:30]:
         run.tell(problem)
     run.tell(judge.summary())
+    run.tell(f"{run.injected.total()} faults: " + ", ".join(f"{count} {kind}" for kind, count in sorted(run.injected.items())))
     if run.recoveries:
         run.tell(f"{len(run.recoveries)} recoveries, the slowest after {max(run.recoveries):.1f} s")
     run.tell(f"{len(problems)} rules broken" if problems else "it kept its word")
