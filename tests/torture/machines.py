@@ -32,6 +32,10 @@ class Machines:
     def is_on(self, node):
         return (self.base / node / "init").exists()
 
+    def note_power(self, node, state):
+        """Sets the state of the node's outlet, which fence_lab reads."""
+        (self.shared / "power" / f"{node}.is").write_text(state + "\n")
+
     def turn_off(self, node):
         with self.locks[node]:
             self.lab("kill", node)
@@ -51,14 +55,14 @@ class Machines:
 class Switch(threading.Thread):
     """Does as fence_lab asks: see there."""
 
-    def __init__(self, machines, tell):
+    def __init__(self, machines, tell, wrong):
         super().__init__(daemon=True)
-        self.machines, self.tell, self.is_over = machines, tell, False
+        self.machines, self.tell, self.wrong, self.is_over = machines, tell, wrong, False
         self.folder = machines.shared / "power"
         self.folder.mkdir()
         (self.folder / "mode").write_text("well\n")
         for node in machines.names:
-            (self.folder / f"{node}.is").write_text("on\n")
+            machines.note_power(node, "on")
         subprocess.run(["chmod", "-R", "a+rwX", self.folder], check=True)
 
     def run(self):
@@ -72,4 +76,7 @@ class Switch(threading.Thread):
     def switch(self, node, state):
         self.tell(f"the cluster has {node} turned {state}")
         (self.machines.turn_on if state == "on" else self.machines.turn_off)(node)
-        (self.folder / f"{node}.is").write_text(state + "\n")
+        self.machines.note_power(node, state)
+        # Healing turns every node on, and would hide that only an operator could have done so.
+        if all((self.folder / f"{name}.is").read_text() == "off\n" and not self.machines.is_on(name) for name in self.machines.names):
+            self.wrong("the nodes have fenced each other, and all are off")

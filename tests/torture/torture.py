@@ -74,7 +74,7 @@ class Torture:
             sys.exit(f"the machines do not boot: {text}")
         for name in ("history", "locks", "seen"):
             (self.folder / name).mkdir(parents=True)
-        self.switch = machines.Switch(self.lab, self.tell)
+        self.switch = machines.Switch(self.lab, self.tell, self.wrong)
         self.switch.start()
         subprocess.run(["bash", "-euc", f"here={HERE.parent}/lab; . $here/machines.sh; make_cluster {len(self.lab.names)}"],
                        env=self.lab.environment, stdout=subprocess.DEVNULL, check=True)
