@@ -2,8 +2,10 @@
 #include "config.h"
 
 #include <check.h>
+#include <glib/gstdio.h>
 
 #include "cluster-bounded-call.h"
+#include "cs-monitor-unit.h"
 #include "cs-unit-job.h"
 
 /* A peer on a private bus keeps every call until the test answers it. */
@@ -11,6 +13,7 @@
 #define SYSTEMD "org.freedesktop.systemd1"
 #define SYSTEMD_PATH "/org/freedesktop/systemd1"
 #define MANAGER SYSTEMD ".Manager"
+#define MONITOR_UNIT "cluster-resource-monitor@m-1.service"
 #define N_CALLS 200
 
 static GTestDBus *bus;
@@ -237,6 +240,59 @@ START_TEST (a_monitor_starts_during_shutdown)
 }
 END_TEST
 
+static void
+count_exit_cb (guint *n_exits)
+{
+  (*n_exits)++;
+}
+
+static void
+started_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  ck_assert (cs_monitor_process_start_finish (CS_MONITOR_PROCESS (source), result, NULL));
+  n_succeeded++;
+}
+
+static void
+emit_state (const char *state)
+{
+  g_dbus_connection_emit_signal (
+    peer, NULL, SYSTEMD_PATH "/unit/cluster_2dresource_2dmonitor_40m_2d1_2eservice", "org.freedesktop.DBus.Properties",
+    "PropertiesChanged", g_variant_new_parsed ("(%s, {'ActiveState': <%s>}, @as [])", SYSTEMD ".Unit", state), NULL);
+}
+
+/* A new monitor can get the unit name of a monitor that has just exited. */
+START_TEST (a_monitor_ignores_the_previous_run_of_its_unit)
+{
+  g_autofree char *run_dir = g_dir_make_tmp ("cluster-unit-XXXXXX", NULL);
+  g_autofree char *records = g_build_filename (run_dir, "monitor", NULL);
+  g_autoptr(CsMonitorProcess) process = cs_monitor_unit_new (cs_monitor_record_new ("m-1", "m", "/", NULL), run_dir);
+  guint n_exits = 0;
+
+  g_mkdir (records, 0700);
+  g_signal_connect_swapped (process, "exited", G_CALLBACK (count_exit_cb), &n_exits);
+  cs_monitor_process_start_async (process, started_cb, NULL);
+  answer ("('" MONITOR_UNIT "', 'replace')", g_variant_new ("(o)", "/job/2"));
+  while (g_main_context_iteration (NULL, FALSE))
+    continue;
+  count_received ();
+  emit_state ("inactive");
+  emit_state ("failed");
+  emit_state ("active");
+  g_dbus_connection_emit_signal (peer, NULL, SYSTEMD_PATH, MANAGER, "JobRemoved",
+                                 g_variant_new ("(uoss)", 2, "/job/2", MONITOR_UNIT, "done"), NULL);
+  wait_for_results (1, 0);
+  ck_assert_uint_eq (n_exits, 0);
+
+  emit_state ("failed");
+  while (n_exits == 0)
+    g_main_context_iteration (NULL, TRUE);
+  cs_monitor_record_remove (cs_monitor_process_get_record (process), run_dir);
+  g_rmdir (records);
+  g_rmdir (run_dir);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -252,6 +308,7 @@ main (void)
   tcase_add_test (tests, closing_fails_all_calls);
   tcase_add_test (tests, a_job_survives_errors_of_the_bus);
   tcase_add_test (tests, a_monitor_starts_during_shutdown);
+  tcase_add_test (tests, a_monitor_ignores_the_previous_run_of_its_unit);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);
