@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The Cluster API: all of libcluster. */
+/* The main header of libcluster, the Cluster API. */
 
 #include "cluster-client.h"
 #include "cluster-cluster.h"

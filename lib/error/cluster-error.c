@@ -38,7 +38,7 @@ static const GDBusErrorEntry entries[] = {
 /**
  * cluster_error_quark:
  *
- * Returns: the domain #CLUSTER_ERROR; the first call registers the names on the bus with GDBus
+ * Returns: the #CLUSTER_ERROR domain; the first call registers the D-Bus error names with GDBus
  */
 GQuark
 cluster_error_quark (void)
@@ -53,7 +53,7 @@ cluster_error_quark (void)
  * cluster_error_get_name:
  * @code: a code of #CLUSTER_ERROR
  *
- * Returns: (transfer none): the code's name on the bus, `org.cluster.Error.…`
+ * Returns: (transfer none): the D-Bus error name of the code, `org.cluster.Error.…`
  */
 const char *
 cluster_error_get_name (ClusterError code)

@@ -7,11 +7,11 @@ G_BEGIN_DECLS
 
 /**
  * ClusterAdminScope:
- * @CLUSTER_ADMIN_SCOPE_RESOURCES: resources of the extension's type, one or several
+ * @CLUSTER_ADMIN_SCOPE_RESOURCES: one or more resources of the extension's type
  * @CLUSTER_ADMIN_SCOPE_TYPE: the resource type itself
- * @CLUSTER_ADMIN_SCOPE_GROUPS: groups that each have such a resource, one or several
+ * @CLUSTER_ADMIN_SCOPE_GROUPS: one or more groups that each contain such a resource
  *
- * What an action can be done to.
+ * The objects that an action applies to.
  */
 typedef enum
 {
@@ -22,14 +22,16 @@ typedef enum
 
 /**
  * ClusterAdminAction:
- * @name: its own among those of the extension, `a-z` and `-`
- * @label: in the menu, in the language of the reader, with `_` before the letter that chooses it; with `…` at the end when something is asked first
- * @submenu: (nullable): label of a menu below in which it stands with the others that name the same
- * @scope: what it can be done to: #ClusterAdminScope
- * @is_possible: (nullable): whether it can be done to these now; it is not in the menu otherwise. %NULL: always
- * @activate: does it. Take a reference to the request when that takes time
+ * @name: a name that is unique within the extension, made of `a-z` and `-`
+ * @label: the translated menu label, with `_` before the mnemonic, and ending in `…` if the action asks for input
+ *   first
+ * @submenu: (nullable): the label of a submenu; actions with the same label share it
+ * @scope: the #ClusterAdminScope that the action applies to
+ * @is_possible: (nullable): returns whether the action currently applies to these objects; if not, it is hidden.
+ *   %NULL means always
+ * @activate: performs the action. Keep a reference to the request if the action completes later
  *
- * Something that an extension adds to the menus of the Administrator.
+ * A menu item that an extension adds to Cluster Administrator.
  */
 typedef struct
 {

@@ -210,10 +210,12 @@ build (ClusterAdminCheck *self)
 /**
  * cluster_admin_check_new:
  * @form: the form
- * @property: a private property without which there is nothing to check
+ * @property: a private property that must be set before the check can run
  *
- * Makes a row for an #AdwPreferencesGroup that has every node look at what stands in the form, again after each change: with the verb `check`, whose input are
- * the values. The answer has `problems`, each with a `message`; or a `message` about what is well, and `free` when the value may be in use.
+ * Creates a row for an #AdwPreferencesGroup that checks the form's values on every node, and again after each
+ * change. It sends the control command `check` with the values as input. The reply has either `problems`, each with
+ * a `message`, or a `message` that describes the successful result, plus `free` (b) if it tested whether the value
+ * is already in use.
  *
  * Returns: (transfer floating): the row
  */

@@ -247,11 +247,13 @@ build (ClusterAdminChooser *self,
 /**
  * cluster_admin_chooser_new:
  * @form: the form
- * @property: a private property, a string
- * @title: what is chosen, in the language of the reader
+ * @property: a private property of type string
+ * @title: the translated title of the row
  *
- * Makes a row for an #AdwPreferencesGroup that opens and shows what the nodes offer for the property: they are asked for `choices` with the input `property`.
- * Each has a `value`; `description` says what it is, `state` how it is on that node, `problem` why it cannot be used there. What is chosen is written into the form.
+ * Creates an expandable row for an #AdwPreferencesGroup that lists the values that the nodes offer for the
+ * property. It sends the control command `choices` with the input `property`. Each choice has a `value`, and may
+ * have a `description`, its `state` on that node, and a `problem` that prevents its use there. The selected value
+ * is written to the form.
  *
  * Returns: (transfer floating): the row
  */

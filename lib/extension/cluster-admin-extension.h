@@ -4,11 +4,12 @@
 /**
  * SECTION:cluster-admin-extension
  * @title: Extension API
- * @short_description: how a vendor teaches Cluster Administrator a resource type
+ * @short_description: add support for a resource type to Cluster Administrator
  *
- * An extension is a shared object (GModule) on the workstation, named after the resource type it is for, that exports one symbol,
- * `cluster_admin_extension_startup`. The Administrator loads it when the first resource of the type is opened, and never unloads it. It calls the entry
- * points of the table that the extension answers with, all in the main thread: none may block.
+ * An extension is a shared object (GModule) on the workstation, named after its resource type. It exports one
+ * symbol, `cluster_admin_extension_startup`, which returns a table of entry points. The Administrator loads the
+ * extension when the first resource of the type is opened, and never unloads it. All entry points run in the main
+ * thread and must not block.
  */
 
 #include <gtk/gtk.h>
@@ -26,30 +27,36 @@ G_BEGIN_DECLS
 /**
  * CLUSTER_ADMIN_EXTENSION_ABI:
  *
- * The version of #ClusterAdminExtensionTable and of all that it leads to. The Administrator refuses an extension whose table says another.
+ * The ABI version of #ClusterAdminExtensionTable and the types that it refers to. The Administrator refuses an
+ * extension whose table has a different version.
  */
 #define CLUSTER_ADMIN_EXTENSION_ABI 1
 
 /**
  * ClusterAdminExtensionTable:
- * @abi: %CLUSTER_ADMIN_EXTENSION_ABI the extension was built with; first, so that it can be read whatever follows
+ * @abi: the %CLUSTER_ADMIN_EXTENSION_ABI that the extension was built with; always the first member, in every
+ *   version
  * @size: sizeof (ClusterAdminExtensionTable)
  * @type_name: the resource type
- * @title: for people, in their language: above what the extension shows
- * @version: the extension's own version, free text
- * @create_properties: (nullable): makes what is shown in the properties window of one resource, (transfer floating); %NULL with @error: the sentence is
- *   shown instead. Keep the form no longer than the widget
- * @create_pages: (nullable): makes the pages of the wizard for a new resource, (transfer full) (element-type ClusterAdminPage), read once; %NULL with
- *   @error: the sentence is shown instead. Without this entry point the wizard shows what @create_properties makes. The form belongs to no resource yet
- * @validate: (nullable): looks at a value that somebody wrote, wherever in the window. Returns (transfer full) (nullable) a sentence that says what is wrong
- *   with it and what to do; nothing can be applied before another one is written. @value is %NULL for the default
- * @create_status: (nullable): makes what is shown below the state on the page of one resource, (transfer floating); %NULL with @error: the sentence is shown
- *   instead. Follow the resource's `changed`
- * @actions: (nullable) (array): what is added to the menus, in their order; the last one has no name
- * @action_size: the size of one entry of @actions; 0: sizeof (ClusterAdminAction). Since 0.2
+ * @title: the translated heading for the extension's widgets
+ * @version: the version of the extension, in any format
+ * @create_properties: (nullable): creates the widget for the properties window of a resource, (transfer floating).
+ *   If it returns %NULL with @error set, the message is shown instead. Do not keep the form longer than the widget
+ * @create_pages: (nullable): creates the wizard pages for a new resource, (transfer full) (element-type
+ *   ClusterAdminPage); the list is read once. If it returns %NULL with @error set, the message is shown instead.
+ *   Without this entry point, the wizard shows the widget from @create_properties. The form has no resource yet
+ * @validate: (nullable): validates a value that was entered anywhere in the window.
+ *   Returns (transfer full) (nullable) a sentence that describes the problem and how to fix it. Changes cannot be
+ *   applied until the value is corrected. @value is %NULL for the default
+ * @create_status: (nullable): creates the widget below the state on the page of a resource, (transfer floating). If
+ *   it returns %NULL with @error set, the message is shown instead. Update the widget on the resource's `changed`
+ *   signal
+ * @actions: (nullable) (array): the menu items in order, terminated by an entry without a name
+ * @action_size: the size of one entry of @actions, or 0 for sizeof (ClusterAdminAction). Since 0.2
  *
- * What an extension offers for one type. Members are only added at the end, and are optional. The Administrator accepts the table of any version:
- * members beyond @size count as unset, and members that it does not know are ignored.
+ * The entry points and metadata of an extension. New members are optional and are only added at the end. The
+ * Administrator accepts the table of any version: it treats members beyond @size as unset and ignores members that
+ * it does not know.
  */
 typedef struct
 {
@@ -72,14 +79,14 @@ typedef struct
 
 /**
  * ClusterAdminExtensionStartup:
- * @type_name: the type asked for
- * @abi_min: the oldest #CLUSTER_ADMIN_EXTENSION_ABI the Administrator can work with
- * @abi_max: the newest
- * @error: why the type is not served
+ * @type_name: the requested type
+ * @abi_min: the oldest #CLUSTER_ADMIN_EXTENSION_ABI that the Administrator supports
+ * @abi_max: the newest supported version
+ * @error: return location for the reason why the type is not available
  *
- * The type of the one exported symbol, `cluster_admin_extension_startup`. Called once, before anything else.
+ * The type of the exported function `cluster_admin_extension_startup`. It is called once, before any entry point.
  *
- * Returns: (transfer none): a table that stays valid, or %NULL with @error
+ * Returns: (transfer none): a table that stays valid, or %NULL with @error set
  */
 typedef const ClusterAdminExtensionTable *(*ClusterAdminExtensionStartup) (const char *type_name, guint abi_min, guint abi_max, GError **error);
 

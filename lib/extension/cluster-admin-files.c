@@ -249,12 +249,13 @@ read_nodes (ClusterAdminFiles *self)
 
 /**
  * cluster_admin_files_new:
- * @type: a resource type whose module answers the verb `browse`, as cluster_resource_list_files() does
- * @title: what is to be chosen, in the language of the reader
- * @path: (nullable): the file that is chosen now, absolute; its folder is shown
- * @is_for_programs: whether only what can be run may be chosen
+ * @type: a resource type whose module implements the control command `browse`, like cluster_resource_list_files()
+ * @title: the translated window title
+ * @path: (nullable): the absolute path of the current selection, whose directory is shown first
+ * @is_for_programs: whether only executable files can be selected
  *
- * Makes a window with the files of the nodes; present it. The signal `chosen` (with the path) tells of a choice, and the window closes itself.
+ * Creates a file chooser window for the files on the nodes. The caller presents it. When the user selects a file,
+ * the window emits `chosen` with the path and closes.
  *
  * Returns: (transfer floating): the window
  */

@@ -6,11 +6,12 @@
 /**
  * ClusterAdminForm:
  *
- * The private properties of one resource, or of one that is to be made, while somebody edits them. The window of the Administrator and the page of an extension write into the same
- * one: what is written there is checked, shown for review, applied together with everything else, and can be undone.
+ * The private properties of an existing or new resource while the user edits them. The Administrator's window and
+ * the extension's page share one form. Its values are validated, shown for review and applied together with all
+ * other changes, and can be undone.
  *
- * The signal `changed` (with the property's name) tells that a value is another now, whoever wrote it: this page, the rows of the Administrator, Undo, or
- * somebody else in the cluster. The signal `written` is for the Administrator.
+ * The signal `changed`, with the property name, is emitted for every change, whether it comes from the extension,
+ * the Administrator's rows, Undo or another client. The signal `written` is reserved for the Administrator.
  */
 struct _ClusterAdminForm
 {
@@ -98,7 +99,8 @@ cluster_admin_form_put (ClusterAdminForm *self,
  * cluster_admin_form_get_resource:
  * @self: a form
  *
- * Returns: (transfer none) (nullable): the resource as the cluster has it; %NULL in the wizard, which has yet to make it
+ * Returns: (transfer none) (nullable): the resource with its current cluster configuration, or %NULL in the wizard,
+ *   where it does not exist yet
  */
 ClusterResourceObject *
 cluster_admin_form_get_resource (ClusterAdminForm *self)
@@ -110,7 +112,8 @@ cluster_admin_form_get_resource (ClusterAdminForm *self)
  * cluster_admin_form_get_resource_type:
  * @self: a form
  *
- * Gets the resource type with its client, which has all other objects of the cluster. Ask its module, on any node, by the method `Control`.
+ * Gets the resource type. Its client gives access to all other cluster objects, and its method `Control` queries
+ * the module on any node.
  *
  * Returns: (transfer none): the type
  */
@@ -125,9 +128,9 @@ cluster_admin_form_get_resource_type (ClusterAdminForm *self)
  * @self: a form
  * @name: a private property
  *
- * Gets what was written; where nothing was, what the cluster has; where that is nothing, the default.
+ * Gets the edited value. If there is none, gets the value in the cluster or, failing that, the default.
  *
- * Returns: (transfer none) (nullable): the value; %NULL: none, or a secret
+ * Returns: (transfer none) (nullable): the value, or %NULL if it is unset or secret
  */
 GVariant *
 cluster_admin_form_get_value (ClusterAdminForm *self,
@@ -140,7 +143,8 @@ cluster_admin_form_get_value (ClusterAdminForm *self,
  * cluster_admin_form_get_values:
  * @self: a form
  *
- * Returns: (transfer floating): all that cluster_admin_form_get_value() would answer, `a{sv}`: the input of the verbs `validate` and `check`
+ * Returns: (transfer floating): an `a{sv}` of all values that cluster_admin_form_get_value() returns, suitable as
+ *   input for the control commands `validate` and `check`
  */
 GVariant *
 cluster_admin_form_get_values (ClusterAdminForm *self)
@@ -161,10 +165,11 @@ cluster_admin_form_get_values (ClusterAdminForm *self)
  * cluster_admin_form_write:
  * @self: a form
  * @name: a private property that the type declares
- * @value: (nullable): of the declared type; %NULL: the default. A floating one is taken
+ * @value: (nullable): a value of the declared type, or %NULL for the default; consumed if it is floating
  *
- * Writes it as if it had been typed into the row of the property. Nothing reaches the cluster before somebody presses Apply, or finishes the wizard. `changed` follows, unless the
- * value is the same already or cannot be right; what is wrong is said in the window.
+ * Sets a value as if the user had entered it in the property's row. The cluster is not changed until the user
+ * applies the changes or finishes the wizard. Emits `changed`, unless the value is unchanged or invalid. The window
+ * shows the reason for an invalid value.
  */
 void
 cluster_admin_form_write (ClusterAdminForm *self,

@@ -6,8 +6,8 @@
 /**
  * ClusterAdminInquiry:
  *
- * One question to the module of a resource type, on each node that could answer. A new question makes the last one forgotten. The signal `changed` tells of
- * a question, and of each answer.
+ * A query to the module of a resource type on every node that can answer. A new query replaces the previous one.
+ * The signal `changed` is emitted when a query starts, and for each reply.
  */
 struct _ClusterAdminInquiry
 {
@@ -74,7 +74,7 @@ cluster_admin_inquiry_init (ClusterAdminInquiry *self)
  * cluster_admin_inquiry_new:
  * @type: a resource type
  *
- * Returns: (transfer full): nothing asked yet
+ * Returns: (transfer full): a new inquiry without a query
  */
 ClusterAdminInquiry *
 cluster_admin_inquiry_new (ClusterResourceType *type)
@@ -105,7 +105,8 @@ compare_names (gconstpointer a,
  * cluster_admin_inquiry_list_nodes:
  * @type: a resource type
  *
- * Returns: (transfer full) (element-type ClusterNode): the nodes that could answer for it now, by name
+ * Returns: (transfer full) (element-type ClusterNode): the nodes that can currently answer for the type, sorted by
+ *   name
  */
 GPtrArray *
 cluster_admin_inquiry_list_nodes (ClusterResourceType *type)
@@ -169,10 +170,10 @@ ask_node (ClusterAdminInquiry *self,
 /**
  * cluster_admin_inquiry_ask:
  * @self: an inquiry
- * @verb: a verb that the module knows and that changes nothing, such as `choices` or `check`
- * @input: (nullable): what it needs, `a{sv}`; a floating one is taken
+ * @verb: a read-only control command that the module supports, such as `choices` or `check`
+ * @input: (nullable): the arguments of the command as an `a{sv}`; consumed if it is floating
  *
- * Asks every node that is up, all at once.
+ * Sends the query to all nodes that are up, in parallel.
  */
 void
 cluster_admin_inquiry_ask (ClusterAdminInquiry *self,
@@ -195,7 +196,7 @@ cluster_admin_inquiry_ask (ClusterAdminInquiry *self,
  * cluster_admin_inquiry_get_n_nodes:
  * @self: an inquiry
  *
- * Returns: how many nodes were asked
+ * Returns: the number of nodes that were queried
  */
 guint
 cluster_admin_inquiry_get_n_nodes (ClusterAdminInquiry *self)
@@ -206,9 +207,9 @@ cluster_admin_inquiry_get_n_nodes (ClusterAdminInquiry *self)
 /**
  * cluster_admin_inquiry_get_node:
  * @self: an inquiry
- * @index: one of those that were asked
+ * @index: the index of a queried node
  *
- * Returns: (transfer none): its name
+ * Returns: (transfer none): the node name
  */
 const char *
 cluster_admin_inquiry_get_node (ClusterAdminInquiry *self,
@@ -220,9 +221,10 @@ cluster_admin_inquiry_get_node (ClusterAdminInquiry *self,
 /**
  * cluster_admin_inquiry_get_answer:
  * @self: an inquiry
- * @index: one of the nodes
+ * @index: the index of a queried node
  *
- * Returns: (transfer none) (nullable): what the module said, `a{sv}`; %NULL: not yet, or there is a problem
+ * Returns: (transfer none) (nullable): the module's reply as an `a{sv}`, or %NULL if the query is pending or has
+ *   failed
  */
 GVariant *
 cluster_admin_inquiry_get_answer (ClusterAdminInquiry *self,
@@ -234,9 +236,9 @@ cluster_admin_inquiry_get_answer (ClusterAdminInquiry *self,
 /**
  * cluster_admin_inquiry_get_problem:
  * @self: an inquiry
- * @index: one of the nodes
+ * @index: the index of a queried node
  *
- * Returns: (transfer none) (nullable): a sentence about why there is no answer, and will be none
+ * Returns: (transfer none) (nullable): a sentence that explains why the query failed on this node
  */
 const char *
 cluster_admin_inquiry_get_problem (ClusterAdminInquiry *self,

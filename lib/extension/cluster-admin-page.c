@@ -6,7 +6,8 @@
 /**
  * ClusterAdminPage:
  *
- * A page that an extension adds to the wizard for new resources. The wizard keeps it as long as its widget.
+ * A page that an extension adds to the wizard for new resources. The wizard keeps the page as long as its widget
+ * exists.
  */
 struct _ClusterAdminPage
 {
@@ -58,7 +59,7 @@ cluster_admin_page_class_init (ClusterAdminPageClass *klass)
   /**
    * ClusterAdminPage:problem:
    *
-   * What cluster_admin_page_set_problem() was told last.
+   * The message that was last set with cluster_admin_page_set_problem().
    */
   properties[PROP_PROBLEM] = g_param_spec_string ("problem", NULL, NULL, NULL, G_PARAM_READABLE | G_PARAM_STATIC_STRINGS);
   g_object_class_install_properties (object_class, N_PROPS, properties);
@@ -71,10 +72,10 @@ cluster_admin_page_init (ClusterAdminPage *self)
 
 /**
  * cluster_admin_page_new:
- * @title: what stands above it, in the language of the reader
- * @widget: (transfer floating): what it shows
+ * @title: the translated page title
+ * @widget: (transfer floating): the content of the page
  *
- * Returns: (transfer full): a page on which nothing is missing
+ * Returns: (transfer full): a new page with no problem set
  */
 ClusterAdminPage *
 cluster_admin_page_new (const char *title,
@@ -91,7 +92,7 @@ cluster_admin_page_new (const char *title,
  * cluster_admin_page_get_title:
  * @self: a page
  *
- * Returns: (transfer none): its title
+ * Returns: (transfer none): the title
  */
 const char *
 cluster_admin_page_get_title (ClusterAdminPage *self)
@@ -103,7 +104,7 @@ cluster_admin_page_get_title (ClusterAdminPage *self)
  * cluster_admin_page_get_widget:
  * @self: a page
  *
- * Returns: (transfer none): what it shows
+ * Returns: (transfer none): the content of the page
  */
 GtkWidget *
 cluster_admin_page_get_widget (ClusterAdminPage *self)
@@ -115,7 +116,7 @@ cluster_admin_page_get_widget (ClusterAdminPage *self)
  * cluster_admin_page_get_problem:
  * @self: a page
  *
- * Returns: (transfer none) (nullable): why nobody can go on from it
+ * Returns: (transfer none) (nullable): the problem that prevents the user from continuing
  */
 const char *
 cluster_admin_page_get_problem (ClusterAdminPage *self)
@@ -126,10 +127,10 @@ cluster_admin_page_get_problem (ClusterAdminPage *self)
 /**
  * cluster_admin_page_set_problem:
  * @self: a page
- * @sentence: (nullable): what is missing or wrong, and what to do; %NULL: nothing is
+ * @sentence: (nullable): what is missing or wrong and how to fix it, or %NULL to clear the problem
  *
- * Nobody gets past the page, and the wizard shows the sentence, until it is taken back. What is wrong with the value of one property is better said by
- * `validate`, which counts in the properties window, too.
+ * Sets a problem. The wizard shows it and does not continue past the page until it is cleared. For a problem with a
+ * single property, prefer the `validate` entry point, which also applies in the properties window.
  */
 void
 cluster_admin_page_set_problem (ClusterAdminPage *self,

@@ -6,9 +6,10 @@
 /**
  * ClusterAdminRequest:
  *
- * Somebody chose an action of an extension from a menu. What takes time keeps a reference until it is done, and then says how it went.
+ * One activation of an extension's menu action. If the action takes time, keep a reference until it has finished,
+ * and then report the result.
  *
- * The signal `told` (a sentence, and whether it is a problem) is for the Administrator.
+ * The signal `told`, with a message and whether it is an error, is reserved for the Administrator.
  */
 struct _ClusterAdminRequest
 {
@@ -73,7 +74,8 @@ cluster_admin_request_new (GListModel *objects,
  * cluster_admin_request_get_objects:
  * @self: a request
  *
- * Returns: (transfer none) (element-type ClusterObject): what it is about, at least one, all of one kind. The list does not change
+ * Returns: (transfer none) (element-type ClusterObject): the selected objects: at least one, all of the same kind.
+ *   The list does not change
  */
 GListModel *
 cluster_admin_request_get_objects (ClusterAdminRequest *self)
@@ -85,7 +87,8 @@ cluster_admin_request_get_objects (ClusterAdminRequest *self)
  * cluster_admin_request_get_window:
  * @self: a request
  *
- * Returns: (transfer none) (nullable): the window it came from, for windows of the extension to be above; %NULL: it was closed meanwhile
+ * Returns: (transfer none) (nullable): the window where the action was activated, for use as the parent of dialogs,
+ *   or %NULL if it has been closed
  */
 GtkWindow *
 cluster_admin_request_get_window (ClusterAdminRequest *self)
@@ -96,9 +99,9 @@ cluster_admin_request_get_window (ClusterAdminRequest *self)
 /**
  * cluster_admin_request_tell:
  * @self: a request
- * @sentence: what was done
+ * @sentence: a message that describes the result
  *
- * The window shows it for a moment.
+ * Reports success. The window shows the message briefly.
  */
 void
 cluster_admin_request_tell (ClusterAdminRequest *self,
@@ -110,9 +113,9 @@ cluster_admin_request_tell (ClusterAdminRequest *self,
 /**
  * cluster_admin_request_fail:
  * @self: a request
- * @sentence: what went wrong, why, and what to do: the message of a #GError of libcluster is such a sentence
+ * @sentence: what went wrong, why, and how to fix it, such as the message of a #GError from libcluster
  *
- * The window shows it until somebody closes it.
+ * Reports a failure. The window shows the message until the user dismisses it.
  */
 void
 cluster_admin_request_fail (ClusterAdminRequest *self,

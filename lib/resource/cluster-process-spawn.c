@@ -146,15 +146,18 @@ record (ClusterProcess  *process,
 
 /**
  * cluster_process_spawn:
- * @resource: whose program
- * @options: what to start and how
- * @error: %CLUSTER_ERROR_NOT_FOUND: no such program, directory or user here; %CLUSTER_ERROR_NOT_AUTHORIZED: it may not be run;
- *   %CLUSTER_ERROR_INVALID_ARGUMENT: a wrong environment entry, too many or too long arguments, not a program; %CLUSTER_ERROR_FAILED: anything else
+ * @resource: the resource that owns the program
+ * @options: the program and its settings
+ * @error: %CLUSTER_ERROR_NOT_FOUND if the program, directory or user does not exist on this node;
+ *   %CLUSTER_ERROR_NOT_AUTHORIZED if permission is denied; %CLUSTER_ERROR_INVALID_ARGUMENT for an invalid
+ *   environment entry, too many or too long arguments, or a file that is not a program; otherwise
+ *   %CLUSTER_ERROR_FAILED
  *
- * Starts a program in the resource's process tree: in a session of its own, with default signals, ordinary priority, and no open file but its three
- * streams. Returns when the program runs; does not wait for it. There is no shell in between.
+ * Starts a program in the resource's process tree, without a shell. The program gets its own session, default
+ * signal handling, normal priority, and no open files except the three standard streams. Returns as soon as the
+ * program is running.
  *
- * Returns: (transfer full): the process, or %NULL with @error
+ * Returns: (transfer full): the process, or %NULL with @error set
  */
 ClusterProcess *
 cluster_process_spawn (ClusterResource              *resource,

@@ -226,13 +226,15 @@ kill_tree (const Tree *tree)
 /**
  * cluster_process_tree_stop:
  * @resource: a resource
- * @signal_number: how it is asked to end, `SIGTERM` by habit; 0: it was asked by other means
- * @grace_ms: how long it may take
- * @cancellable: (nullable): ends the grace early
+ * @signal_number: the signal that asks the processes to exit, usually `SIGTERM`, or 0 if they were asked in another
+ *   way
+ * @grace_ms: the grace period in milliseconds
+ * @cancellable: (nullable): ends the grace period early
  *
- * Asks everything that @resource started to end, waits, and kills what is left. Waits at most @grace_ms and then 10 seconds.
+ * Signals all processes of @resource, waits for them to exit, and kills those that remain. Blocks for at most
+ * @grace_ms plus 10 seconds.
  *
- * Returns: %FALSE when something had to be killed
+ * Returns: %FALSE if a process had to be killed
  */
 gboolean
 cluster_process_tree_stop (ClusterResource *resource,
@@ -260,8 +262,8 @@ cluster_process_tree_stop (ClusterResource *resource,
  * cluster_process_tree_kill:
  * @resource: a resource
  *
- * Kills everything that @resource started, and waits until it is gone, at most 10 seconds; what the kernel will not let go by then is logged. Quick
- * when nothing was started.
+ * Kills all processes of @resource and waits up to 10 seconds for them to exit. Processes that still exist then are
+ * logged. Returns quickly if none was started.
  */
 void
 cluster_process_tree_kill (ClusterResource *resource)
@@ -278,7 +280,7 @@ cluster_process_tree_kill (ClusterResource *resource)
  * cluster_process_tree_is_empty:
  * @resource: a resource
  *
- * Returns: whether nothing that @resource started runs any more
+ * Returns: %TRUE if no process of @resource is running
  */
 gboolean
 cluster_process_tree_is_empty (ClusterResource *resource)

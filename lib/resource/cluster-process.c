@@ -75,13 +75,13 @@ record_adopted (ClusterResource               *resource,
 
 /**
  * cluster_process_adopt:
- * @resource: whose process
- * @pid: a process that a program of @resource left behind, from its pid file
- * @error: %CLUSTER_ERROR_NOT_FOUND: there is no such process, or it is not one that @resource started
+ * @resource: the resource that owns the process
+ * @pid: the ID of a process that a program of @resource left running, for example from a PID file
+ * @error: %CLUSTER_ERROR_NOT_FOUND if the process does not exist or was not started by @resource
  *
- * Takes a daemon that made itself independent of the program that was spawned.
+ * Adopts a daemon that has detached from the program that was spawned.
  *
- * Returns: (transfer full): the process; its exit status will not be known
+ * Returns: (transfer full): the process; its exit status will not be available
  */
 ClusterProcess *
 cluster_process_adopt (ClusterResource  *resource,
@@ -109,7 +109,7 @@ cluster_process_adopt (ClusterResource  *resource,
  * cluster_process_get_pid:
  * @process: a process
  *
- * Returns: its id
+ * Returns: the process ID
  */
 int
 cluster_process_get_pid (ClusterProcess *process)
@@ -121,7 +121,8 @@ cluster_process_get_pid (ClusterProcess *process)
  * cluster_process_get_pidfd:
  * @process: a process
  *
- * Returns: a descriptor that becomes readable when it ends, for an event source; good as long as @process
+ * Returns: a file descriptor for an event source, which becomes readable when the process exits; valid as long as
+ *   @process
  */
 int
 cluster_process_get_pidfd (ClusterProcess *process)
@@ -133,7 +134,7 @@ cluster_process_get_pidfd (ClusterProcess *process)
  * cluster_process_is_running:
  * @process: a process
  *
- * Returns: whether it has not ended; never waits
+ * Returns: %TRUE if the process has not exited; never blocks
  */
 gboolean
 cluster_process_is_running (ClusterProcess *process)
@@ -228,13 +229,14 @@ wait_for_end (ClusterProcess *process,
 /**
  * cluster_process_wait:
  * @process: a process
- * @timeout_ms: the longest to wait; %G_MAXUINT: no limit
- * @cancellable: (nullable): ends the wait early
+ * @timeout_ms: the timeout in milliseconds, or %G_MAXUINT for none
+ * @cancellable: (nullable): cancels the wait
  * @error: %CLUSTER_ERROR_TIMED_OUT; %G_IO_ERROR_CANCELLED
  *
- * Waits for the end of the process itself, not for what it left behind. A wait that ends early leaves it running.
+ * Waits for the process to exit, but not for its descendants. After a timeout or cancellation, the process keeps
+ * running.
  *
- * Returns: whether it has ended
+ * Returns: %TRUE if the process has exited
  */
 gboolean
 cluster_process_wait (ClusterProcess  *process,
@@ -255,9 +257,9 @@ cluster_process_wait (ClusterProcess  *process,
 
 /**
  * cluster_process_get_wait_status:
- * @process: a process that has ended
+ * @process: a process that has exited
  *
- * Returns: how it ended, as waitpid(2) says it; -1 while it runs, and for an adopted one
+ * Returns: the wait status as from waitpid(2), or -1 if the process is still running or was adopted
  */
 int
 cluster_process_get_wait_status (ClusterProcess *process)
@@ -268,9 +270,10 @@ cluster_process_get_wait_status (ClusterProcess *process)
 /**
  * cluster_process_dup_output:
  * @process: a process that was spawned with @capture
- * @fd: 1: its standard output; 2: its standard error
+ * @fd: 1 for standard output, 2 for standard error
  *
- * Returns: (transfer full): the last 64 KiB that cluster_process_wait() has seen, as valid UTF-8; empty without @capture
+ * Returns: (transfer full): the last 64 KiB that cluster_process_wait() has read, as valid UTF-8; empty without
+ *   @capture
  */
 char *
 cluster_process_dup_output (ClusterProcess *process,
@@ -287,7 +290,7 @@ cluster_process_dup_output (ClusterProcess *process,
  * @process: a process
  * @signal_number: a signal
  *
- * Sends a signal to the process alone; nothing happens when it has ended.
+ * Sends a signal to this process only. Does nothing if it has exited.
  */
 void
 cluster_process_signal (ClusterProcess *process,
@@ -302,8 +305,8 @@ cluster_process_signal (ClusterProcess *process,
  * @process: a process
  * @signal_number: a signal
  *
- * Sends a signal to the process and what it started in its process group, such as the commands of a script; nothing happens when it has ended. An
- * adopted process gets it alone.
+ * Sends a signal to the process and its process group, such as the commands of a script. Does nothing if the
+ * process has exited. For an adopted process, only the process itself is signaled.
  */
 void
 cluster_process_signal_group (ClusterProcess *process,
@@ -319,7 +322,7 @@ cluster_process_signal_group (ClusterProcess *process,
  * cluster_process_free:
  * @process: (transfer full): a process
  *
- * Gives up the handle. A program that still runs goes on running, in the resource's tree, and what it prints goes to the journal.
+ * Frees the handle. A running program continues in the resource's process tree, and its output goes to the journal.
  */
 void
 cluster_process_free (ClusterProcess *process)

@@ -8,33 +8,39 @@ G_BEGIN_DECLS
 /**
  * ClusterProcess:
  *
- * A program that a resource started. All that it starts in turn belongs to the resource's process tree. Where the monitor has a delegated cgroup (a
- * systemd unit with Delegate=yes, or a machine without systemd where the cgroup is writable), the tree lives in a sub-cgroup of its own (v2: killed
- * by cgroup.kill; v1: signals until it is empty), and nothing can leave it. Elsewhere each program is the leader of a session of its own, recorded
- * with its start time in the run directory, and every process is also known by the environment variable CLUSTER_RESOURCE_ID, so that those which
- * made a session of their own are found too; what makes its own session *and* overwrites its environment is lost sight of.
+ * A program started by a resource. The program and all its descendants form the resource's process tree.
  *
- * A #ClusterProcess belongs to one thread at a time; the tree functions are safe from any thread.
+ * If the resource monitor has a delegated cgroup, the tree runs in its own sub-cgroup, which no process can leave.
+ * This is the case in a systemd unit with Delegate=yes, and without systemd if the cgroup is writable. The tree is
+ * killed with cgroup.kill on cgroup v2, and with repeated signals on v1.
+ *
+ * Otherwise each program leads its own session, which is recorded with its start time in the run directory. A
+ * process that creates a new session is still found by the environment variable CLUSTER_RESOURCE_ID. A process that
+ * creates a new session *and* overwrites its environment cannot be tracked.
+ *
+ * Use a #ClusterProcess from one thread at a time. The tree functions are thread-safe.
  */
 typedef struct _ClusterProcess ClusterProcess;
 
 /**
  * CLUSTER_PROCESS_CAPTURE_ERRORS:
  *
- * A value of @capture in #ClusterProcessOptions, beside %FALSE and %TRUE.
+ * A third value for @capture in #ClusterProcessOptions, in addition to %FALSE and %TRUE.
  */
 #define CLUSTER_PROCESS_CAPTURE_ERRORS 2
 
 /**
  * ClusterProcessOptions:
- * @argv: (array zero-terminated=1): program and arguments; argv[0] is searched in PATH of the environment when it has no slash
- * @directory: (nullable): working directory; %NULL: /
- * @environment: (nullable) (array zero-terminated=1): NAME=VALUE added to a clean environment (PATH, LANG=C.UTF-8, CLUSTER_*)
- * @user: (nullable): run as this user (with its groups); %NULL: as the monitor
- * @input: (nullable): text given on standard input; %NULL: /dev/null
- * @capture: keep what it prints (the last 64 KiB of each stream) for cluster_process_dup_output(); it is read while cluster_process_wait() runs.
- *   %CLUSTER_PROCESS_CAPTURE_ERRORS: of standard error only, and what it prints to standard output goes nowhere, which costs less.
- *   %FALSE: all goes to the journal under the resource's name, line by line
+ * @argv: (array zero-terminated=1): the program and its arguments; if argv[0] has no slash, it is looked up in the
+ *   PATH of the environment
+ * @directory: (nullable): the working directory, or %NULL for /
+ * @environment: (nullable) (array zero-terminated=1): NAME=VALUE entries to add to a clean environment (PATH,
+ *   LANG=C.UTF-8, CLUSTER_*)
+ * @user: (nullable): the user to run as, with that user's groups, or %NULL for the monitor's user
+ * @input: (nullable): the text for standard input, or %NULL for /dev/null
+ * @capture: %TRUE keeps the last 64 KiB of each output stream for cluster_process_dup_output(); the output is read
+ *   during cluster_process_wait(). %CLUSTER_PROCESS_CAPTURE_ERRORS keeps standard error and discards standard
+ *   output, which is cheaper. %FALSE sends all output to the journal line by line, under the resource's name
  */
 typedef struct
 {

@@ -122,13 +122,15 @@ read_directory (DIR      *directory,
 
 /**
  * cluster_resource_list_files:
- * @input: `directory` s: an absolute path
- * @output: (out): `files` aa{sv}, directories first, each with `name` and `kind` (`directory`, `file` or `other`), `mode`, `owner` and `size`, and `problem` when it cannot
- *   be used; `cut` b when there are more
- * @error: %CLUSTER_ERROR_INVALID_ARGUMENT: no absolute path; %CLUSTER_ERROR_FAILED: why the directory cannot be read
+ * @input: `directory` (s): an absolute path
+ * @output: (out): `files` (aa{sv}), directories first, each with `name`, `kind` (`directory`, `file` or `other`),
+ *   `mode`, `owner`, `size` and, if it cannot be used, `problem`; `cut` (b) if the list is truncated
+ * @error: %CLUSTER_ERROR_INVALID_ARGUMENT if the path is not absolute; %CLUSTER_ERROR_FAILED if the directory
+ *   cannot be read
  *
- * Answers the verb `browse` of a resource type, with which people choose a file of this node. It tells names and permissions, no content, and with the rights of
- * the resource monitor: the service asks of whoever calls `browse` the right to configure the cluster, which is the right to run any program.
+ * Implements the control command `browse` of a resource type, which lets users choose a file on this node. It
+ * returns names and permissions but no contents, and runs with the privileges of the resource monitor. For this
+ * reason, the service requires org.cluster.configure for `browse`, which already allows running any program.
  *
  * Returns: %CLUSTER_RESOURCE_DONE or %CLUSTER_RESOURCE_FAILED
  */

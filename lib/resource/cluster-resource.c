@@ -7,7 +7,7 @@
  * cluster_resource_get_id:
  * @resource: a resource
  *
- * Returns: (transfer none): its id, 16 hexadecimal digits, the same for life and on every node
+ * Returns: (transfer none): the resource ID: 16 hexadecimal digits that never change and are the same on every node
  */
 const char *
 cluster_resource_get_id (ClusterResource *resource)
@@ -19,7 +19,7 @@ cluster_resource_get_id (ClusterResource *resource)
  * cluster_resource_get_name:
  * @resource: a resource
  *
- * Returns: (transfer none): its name for people, as it was when the resource was last started
+ * Returns: (transfer none): the name that the resource had when it was last started
  */
 const char *
 cluster_resource_get_name (ClusterResource *resource)
@@ -31,7 +31,7 @@ cluster_resource_get_name (ClusterResource *resource)
  * cluster_resource_get_type_name:
  * @resource: a resource
  *
- * Returns: (transfer none): the name of its type; tells a module that serves several which one is meant
+ * Returns: (transfer none): the type name, which lets a module that implements several types tell them apart
  */
 const char *
 cluster_resource_get_type_name (ClusterResource *resource)
@@ -43,7 +43,7 @@ cluster_resource_get_type_name (ClusterResource *resource)
  * cluster_resource_get_group_name:
  * @resource: a resource
  *
- * Returns: (transfer none): the name of its group
+ * Returns: (transfer none): the name of the resource's group
  */
 const char *
 cluster_resource_get_group_name (ClusterResource *resource)
@@ -55,7 +55,7 @@ cluster_resource_get_group_name (ClusterResource *resource)
  * cluster_resource_get_node_name:
  * @resource: a resource
  *
- * Returns: (transfer none): the name of the node this runs on
+ * Returns: (transfer none): the name of the local node
  */
 const char *
 cluster_resource_get_node_name (ClusterResource *resource)
@@ -67,7 +67,7 @@ cluster_resource_get_node_name (ClusterResource *resource)
  * cluster_resource_get_instance:
  * @resource: a resource
  *
- * Returns: (transfer none): what the module's @open returned
+ * Returns: (transfer none): the instance that the module's @open returned
  */
 gpointer
 cluster_resource_get_instance (ClusterResource *resource)
@@ -80,9 +80,11 @@ cluster_resource_get_instance (ClusterResource *resource)
  * @resource: a resource
  * @name: a private property
  *
- * The value may change while a resource is online, unless its flag says restart-needed: read it when it is needed.
+ * Gets a private property. Unless it is flagged restart-needed, the value may change while the resource is online,
+ * so read it each time you need it.
  *
- * Returns: (transfer full) (nullable): its value, the default of the table when nobody set it; %NULL when it has neither
+ * Returns: (transfer full) (nullable): the value, the declared default if it is unset, or %NULL if there is no
+ *   default either
  */
 GVariant *
 cluster_resource_get_property (ClusterResource *resource,
@@ -103,7 +105,7 @@ cluster_resource_get_property (ClusterResource *resource,
  * @resource: a resource
  * @name: a private property of type `s`
  *
- * Returns: (transfer full) (nullable): its value; %NULL when it is unset or of another type
+ * Returns: (transfer full) (nullable): the value, or %NULL if it is unset or of another type
  */
 char *
 cluster_resource_dup_string (ClusterResource *resource,
@@ -121,7 +123,7 @@ cluster_resource_dup_string (ClusterResource *resource,
  * @resource: a resource
  * @name: a private property of type `as`
  *
- * Returns: (transfer full): its value; empty when it is unset or of another type
+ * Returns: (transfer full): the value, or empty if it is unset or of another type
  */
 char **
 cluster_resource_dup_strv (ClusterResource *resource,
@@ -139,7 +141,7 @@ cluster_resource_dup_strv (ClusterResource *resource,
  * @resource: a resource
  * @name: a private property of type `b`
  *
- * Returns: its value; %FALSE when it is unset or of another type
+ * Returns: the value, or %FALSE if it is unset or of another type
  */
 gboolean
 cluster_resource_get_boolean (ClusterResource *resource,
@@ -155,7 +157,7 @@ cluster_resource_get_boolean (ClusterResource *resource,
  * @resource: a resource
  * @name: a private property of type `u`, `i`, `t` or `x`
  *
- * Returns: its value, a `t` above %G_MAXINT64 as %G_MAXINT64; 0 when it is unset or of another type
+ * Returns: the value, or 0 if it is unset or of another type. A `t` is clamped to %G_MAXINT64
  */
 gint64
 cluster_resource_get_integer (ClusterResource *resource,
@@ -180,7 +182,8 @@ cluster_resource_get_integer (ClusterResource *resource,
  * cluster_resource_get_pending_timeout_ms:
  * @resource: a resource
  *
- * Returns: the milliseconds that may pass between two cluster_resource_report() while it is pending
+ * Returns: the maximum time between calls to cluster_resource_report() while the resource is pending, in
+ *   milliseconds
  */
 guint
 cluster_resource_get_pending_timeout_ms (ClusterResource *resource)
@@ -196,7 +199,7 @@ cluster_resource_get_pending_timeout_ms (ClusterResource *resource)
 /**
  * cluster_resource_log:
  * @resource: a resource
- * @level: %G_LOG_LEVEL_ERROR ends nothing here; it is only the highest priority
+ * @level: the log level; %G_LOG_LEVEL_ERROR is only the highest priority and does not abort
  * @format: printf() format of one line
  *
  * Writes a line to the journal under the resource's name (CLUSTER_RESOURCE=, CLUSTER_RESOURCE_ID=, CLUSTER_GROUP=). Never log a value whose
@@ -220,14 +223,16 @@ cluster_resource_log (ClusterResource *resource,
 /**
  * cluster_resource_report:
  * @resource: a resource in @online or @offline, or pending
- * @checkpoint: a number that rises with each step that was really made
- * @format: printf() format of what is going on, for people
+ * @checkpoint: a number that increases with each completed step
+ * @format: printf() format of a human-readable progress message
  *
- * Shows that a pending online or offline makes progress. PendingTimeout starts anew only when @checkpoint is greater than the last one.
- * A @terminate that takes a while after a failure may report too: the resource is then shown as offline-pending until it returns.
- * Each greater @checkpoint restarts its DeadlockTimeoutMs.
+ * Reports progress of a pending online or offline. The PendingTimeoutMs timer restarts only if @checkpoint is
+ * greater than the previous one.
  *
- * Returns: %FALSE when the module shall stop what it is doing (the resource is being terminated or the operation was cancelled)
+ * A slow @terminate after a failure may also report progress. The resource is then shown as offline-pending until
+ * it returns, and each greater @checkpoint restarts its DeadlockTimeoutMs timer.
+ *
+ * Returns: %FALSE if the module must abort, because the resource is being terminated or the operation was cancelled
  */
 gboolean
 cluster_resource_report (ClusterResource *resource,
@@ -246,11 +251,12 @@ cluster_resource_report (ClusterResource *resource,
 
 /**
  * cluster_resource_complete:
- * @resource: a resource whose @online or @offline answered %CLUSTER_RESOURCE_PENDING
- * @result: how it ended; not pending
- * @error: (nullable): why it failed; the module keeps it
+ * @resource: a resource whose @online or @offline returned %CLUSTER_RESOURCE_PENDING
+ * @result: the final result, which must not be pending
+ * @error: (nullable): the reason for a failure; the caller keeps ownership
  *
- * Ends a pending operation; may also be called before the entry point has returned. A second call, or one after Terminate, changes nothing.
+ * Completes a pending operation. It may be called before the entry point has returned. A second call, or a call
+ * after @terminate, has no effect.
  */
 void
 cluster_resource_complete (ClusterResource       *resource,
@@ -264,9 +270,11 @@ cluster_resource_complete (ClusterResource       *resource,
  * cluster_resource_get_cancellable:
  * @resource: a resource
  *
- * To be handed to blocking calls in @online and @offline: it is cancelled when the operation shall end early (Terminate, Cancel).
+ * Gets a cancellable for blocking calls in @online and @offline. It is cancelled when the operation is terminated
+ * or cancelled.
  *
- * Returns: (transfer none): the cancellable of the operation that runs; good until the next @online or @offline of this resource begins
+ * Returns: (transfer none): the cancellable of the current operation; valid until the next @online or @offline of
+ *   this resource begins
  */
 GCancellable *
 cluster_resource_get_cancellable (ClusterResource *resource)
@@ -283,7 +291,7 @@ cluster_resource_get_cancellable (ClusterResource *resource)
  * cluster_resource_is_cancelled:
  * @resource: a resource
  *
- * Returns: whether the operation that runs shall end early
+ * Returns: %TRUE if the current operation should be aborted
  */
 gboolean
 cluster_resource_is_cancelled (ClusterResource *resource)
@@ -299,13 +307,16 @@ cluster_resource_is_cancelled (ClusterResource *resource)
 /**
  * cluster_resource_add_source:
  * @resource: a resource
- * @source: (transfer none): a source whose callback is set and which is not attached yet (g_unix_fd_source_new() over a pidfd, netlink, inotify, …)
+ * @source: (transfer none): an unattached source with its callback set, such as one from g_unix_fd_source_new() for
+ *   a pidfd, netlink or inotify
  *
- * Hands over an event source. The monitor runs it in its own loop: its callback must not block, and calls cluster_resource_suspect() or
- * cluster_resource_signal_failure(). Polling by @looks_alive stops from then on; @is_alive stays as the net below. The monitor destroys the
- * source when the resource leaves the online state, so that a callback never runs after @terminate or @offline began.
+ * Adds an event source to the monitor's main loop. Its callback must not block. It reports problems with
+ * cluster_resource_suspect() or cluster_resource_signal_failure().
  *
- * Source: the event handle of the original's Online.
+ * From then on, @looks_alive is no longer called, but @is_alive still is. The monitor destroys the source when the
+ * resource leaves the online state, so the callback never runs after @terminate or @offline has begun.
+ *
+ * This corresponds to the event handle that Online returns in the Windows API.
  */
 void
 cluster_resource_add_source (ClusterResource *resource,
@@ -328,9 +339,9 @@ tell_suspicion (ClusterResource *resource,
 /**
  * cluster_resource_suspect:
  * @resource: an online resource
- * @format: printf() format of what was seen
+ * @format: printf() format of the symptom
  *
- * Something looks wrong: the monitor calls @is_alive at once, which decides.
+ * Reports a possible failure. The monitor calls @is_alive immediately to decide.
  */
 void
 cluster_resource_suspect (ClusterResource *resource,
@@ -347,9 +358,10 @@ cluster_resource_suspect (ClusterResource *resource,
 /**
  * cluster_resource_signal_failure:
  * @resource: an online resource
- * @format: printf() format of what happened
+ * @format: printf() format of the cause
  *
- * The resource has certainly failed (its process ended, its address is gone): it becomes failed without a further check and is terminated.
+ * Reports a definite failure, such as an exited process or a missing address. The resource is marked as failed
+ * without another health check, and is terminated.
  */
 void
 cluster_resource_signal_failure (ClusterResource *resource,
@@ -366,10 +378,11 @@ cluster_resource_signal_failure (ClusterResource *resource,
 /**
  * cluster_resource_signal_remains:
  * @resource: a resource whose @terminate is running
- * @format: printf() format of what is still there, and what to do about it
+ * @format: printf() format of what remains and how to remove it
  *
- * Something could not be ended that must not be on two nodes. The resource does not count as down, its group stays on this node, and
- * @terminate is called again until it returns without having said this.
+ * Reports that @terminate could not stop something that must not be active on two nodes. The resource is not
+ * considered stopped, and its group stays on this node. @terminate is retried until it returns without calling this
+ * function.
  */
 void
 cluster_resource_signal_remains (ClusterResource *resource,
@@ -390,9 +403,11 @@ cluster_resource_signal_remains (ClusterResource *resource,
  * cluster_resource_was_started:
  * @resource: a resource
  *
- * Tells a @terminate that has something to end from one after a start that was refused: what is in the way then is somebody else's.
+ * Lets @terminate distinguish a resource that was started from one whose start was refused. After a refused start,
+ * whatever caused the conflict belongs to someone else and must be left alone.
  *
- * Returns: whether it came online here, or may have under a monitor that died, and has not been down since
+ * Returns: %TRUE if the resource came online on this node, or may have under a monitor that crashed, and has not
+ *   been stopped since
  */
 gboolean
 cluster_resource_was_started (ClusterResource *resource)
@@ -402,10 +417,10 @@ cluster_resource_was_started (ClusterResource *resource)
 
 /**
  * cluster_resource_quorum_lost:
- * @resource: a quorum resource that was arbitrated
- * @format: printf() format of what happened
+ * @resource: a quorum resource that has won arbitration
+ * @format: printf() format of the cause
  *
- * The defence of the quorum device failed: this node must not go on as if it held it.
+ * Reports that this node has lost control of the quorum device and must no longer act as its owner.
  */
 void
 cluster_resource_quorum_lost (ClusterResource *resource,
@@ -424,11 +439,12 @@ cluster_resource_quorum_lost (ClusterResource *resource,
 /**
  * cluster_resource_set_status:
  * @resource: a resource
- * @name: name of a volatile property, at most %CLUSTER_RESOURCE_NAME_MAX bytes
- * @value: (nullable): its value, at most 4 KiB; a floating reference is taken over; %NULL takes the property away
+ * @name: the name of a status value, at most %CLUSTER_RESOURCE_NAME_MAX bytes
+ * @value: (nullable): the value, at most 4 KiB, or %NULL to remove it; consumed if it is floating
  *
- * Publishes something for people that is not configuration (a rate, a role, a count): while the resource is online its property `StateDetail`
- * says all that is published, as `name: value`. Kept in memory only, gone when the resource goes offline.
+ * Publishes run-time status for users, such as a rate, a role or a count. While the resource is online, its
+ * property `StateDetail` lists all published values as `name: value`. They are kept in memory and discarded when
+ * the resource goes offline.
  */
 void
 cluster_resource_set_status (ClusterResource *resource,

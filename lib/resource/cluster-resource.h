@@ -4,12 +4,14 @@
 /**
  * SECTION:cluster-resource
  * @title: Resource API
- * @short_description: how a vendor teaches the cluster a new resource type
+ * @short_description: add a resource type to the cluster
  *
- * A resource module is a shared object (GModule) that exports one symbol, `cluster_resource_startup`. The Resource Monitor, a process of its own,
- * loads it and calls the entry points of the table it answers with. Entry points may block: the monitor calls them on worker threads. Two calls
- * for one resource never overlap, with one exception: @terminate and @cancel may run while any other entry point of the same resource is running
- * (guard shared data). Calls for different resources of a module do overlap.
+ * A resource module is a shared object (GModule) that exports one symbol, `cluster_resource_startup`, which returns
+ * a table of entry points. The resource monitor, a separate process, loads the module and calls them.
+ *
+ * Entry points run on worker threads and may block. Calls for the same resource never overlap, except that
+ * @terminate and @cancel may run during any other entry point, so protect the data that they share. Calls for
+ * different resources can overlap.
  */
 
 #include <gio/gio.h>
@@ -19,33 +21,37 @@ G_BEGIN_DECLS
 /**
  * CLUSTER_RESOURCE_ABI:
  *
- * The version of #ClusterResourceTable and of the functions here. A monitor refuses a module whose table says another.
- * Adding an entry point or a function does not change it.
+ * The ABI version of #ClusterResourceTable and the functions in this header. A monitor refuses a module whose table
+ * has a different version. Adding an entry point or a function does not change it.
  */
 #define CLUSTER_RESOURCE_ABI 1
 
 /**
  * CLUSTER_RESOURCE_NAME_MAX:
  *
- * The longest name of a resource type or private property, in bytes.
+ * The maximum length of a resource type name or private property name, in bytes.
  */
 #define CLUSTER_RESOURCE_NAME_MAX 63
 
 /**
  * ClusterResource:
  *
- * The monitor's handle of one resource, given to each entry point. It lives from before @open until after @close.
+ * The monitor's handle for one resource, passed to each entry point. It is valid from before @open until after
+ * @close.
  */
 typedef struct _ClusterResource ClusterResource;
 
 /**
  * ClusterResourceResult:
- * @CLUSTER_RESOURCE_DONE: finished; the resource is online (after online) or offline (after offline)
- * @CLUSTER_RESOURCE_PENDING: begun; the module calls cluster_resource_report() with rising checkpoints and then cluster_resource_complete()
- * @CLUSTER_RESOURCE_FAILED: failed; the error says why. The monitor calls @terminate
- * @CLUSTER_RESOURCE_NOT_ON_THIS_NODE: cannot come online on this node whatever is tried; not tried again here (the original's 127)
- * @CLUSTER_RESOURCE_NOT_ON_ANY_NODE: wrong configuration, cannot come online anywhere (the original's 126)
- * @CLUSTER_RESOURCE_UNKNOWN_VERB: a control verb this type does not know
+ * @CLUSTER_RESOURCE_DONE: the operation succeeded; the resource is now online or offline, as requested
+ * @CLUSTER_RESOURCE_PENDING: the operation has started; the module calls cluster_resource_report() with increasing
+ *   checkpoints, and then cluster_resource_complete()
+ * @CLUSTER_RESOURCE_FAILED: the operation failed, and the error is set. The monitor calls @terminate
+ * @CLUSTER_RESOURCE_NOT_ON_THIS_NODE: the resource cannot come online on this node, so it is not retried
+ *   here (status 127 in the Windows API)
+ * @CLUSTER_RESOURCE_NOT_ON_ANY_NODE: the configuration is invalid, so the resource cannot come online on any
+ *   node (status 126 in the Windows API)
+ * @CLUSTER_RESOURCE_UNKNOWN_VERB: the type does not support this control command
  */
 typedef enum
 {
@@ -83,12 +89,12 @@ typedef enum
 
 /**
  * ClusterResourceFlags:
- * @CLUSTER_RESOURCE_FLAG_NONE: nothing special
+ * @CLUSTER_RESOURCE_FLAG_NONE: no flags
  * @CLUSTER_RESOURCE_FLAG_QUORUM: the type implements @arbitrate and @release
- * @CLUSTER_RESOURCE_FLAG_STORAGE: class storage (else the class is generic, or network by the next flag)
- * @CLUSTER_RESOURCE_FLAG_NETWORK: class network
- * @CLUSTER_RESOURCE_FLAG_CONFIRM: `online` takes another program's word for it: `is_alive` is called as soon as the monitor has nothing more to start or stop,
- *   and not only within its interval
+ * @CLUSTER_RESOURCE_FLAG_STORAGE: the type's class is storage; without this flag or the next, it is generic
+ * @CLUSTER_RESOURCE_FLAG_NETWORK: the type's class is network
+ * @CLUSTER_RESOURCE_FLAG_CONFIRM: `online` relies on another program's report of success, so `is_alive` is called
+ *   as soon as the monitor has nothing left to start or stop, without waiting for its interval
  */
 typedef enum
 {
@@ -101,10 +107,10 @@ typedef enum
 
 /**
  * ClusterPropertyFlags:
- * @CLUSTER_PROPERTY_NONE: nothing special
+ * @CLUSTER_PROPERTY_NONE: no flags
  * @CLUSTER_PROPERTY_REQUIRED: must be set before the resource can come online
- * @CLUSTER_PROPERTY_SECRET: never shown again once set
- * @CLUSTER_PROPERTY_RESTART: a change takes effect at the next online
+ * @CLUSTER_PROPERTY_SECRET: the value is hidden once it is set
+ * @CLUSTER_PROPERTY_RESTART: a change takes effect the next time the resource comes online
  */
 typedef enum
 {
@@ -116,20 +122,22 @@ typedef enum
 
 /**
  * ClusterPropertySpec:
- * @name: as on the bus and the command line, CamelCase
+ * @name: the name on D-Bus and on the command line, in CamelCase
  * @type: GVariant type: `s`, `b`, `u`, `i`, `t`, `x`, `d`, `as` or `a{ss}`
- * @fallback: (nullable): the default in GVariant text form (`"'text'"`, `"30000"`, `"true"`); %NULL: none, the property is unset
- * @min: for numbers, the smallest value
- * @max: for numbers, the largest value; @min == @max == 0: no bounds
- * @choices: (nullable): for `s`: the values allowed, separated by `|`
+ * @fallback: (nullable): the default in GVariant text format (`"'text'"`, `"30000"`, `"true"`), or %NULL if the
+ *   property is unset by default
+ * @min: the minimum, for numbers
+ * @max: the maximum, for numbers; if @min and @max are both 0, there are no bounds
+ * @choices: (nullable): the allowed values of a string, separated by `|`
  * @unit: (nullable): `ms`, `bytes`, …
  * @flags: see #ClusterPropertyFlags
  * @description: one line in English
  *
- * One private property of a type. From this table come validation, `cluster type show`, completion and the default property page.
+ * Describes one private property of a type. It is used for validation, `cluster type show`, shell completion and
+ * the default property page.
  *
- * This structure never changes. A later version can define a larger one that begins with it; a module that uses the larger one says so in
- * @property_size of its #ClusterResourceTable.
+ * This structure never changes. A later version can define a larger one that begins with it. A module that uses the
+ * larger one sets @property_size in its #ClusterResourceTable.
  */
 typedef struct
 {
@@ -146,42 +154,47 @@ typedef struct
 
 /**
  * ClusterResourceTable:
- * @abi: %CLUSTER_RESOURCE_ABI the module was built with; first, so that it can be read whatever follows
+ * @abi: the %CLUSTER_RESOURCE_ABI that the module was built with; always the first member, in every version
  * @size: sizeof (ClusterResourceTable)
- * @type_name: the type's name, lower-case letters, digits, `-`, at most %CLUSTER_RESOURCE_NAME_MAX bytes
- * @display_name: for people, in English
+ * @type_name: the type name: lowercase letters, digits and `-`, at most %CLUSTER_RESOURCE_NAME_MAX bytes
+ * @display_name: the name to show to users, in English
  * @description: one line in English
- * @version: the module's own version, free text
+ * @version: the version of the module, in any format
  * @flags: #ClusterResourceFlags
- * @properties: (nullable): private properties, ended by an entry whose name is %NULL
- * @looks_alive_poll_ms: default of LooksAlivePollIntervalMs for the type; 0: 5000
- * @is_alive_poll_ms: default of IsAlivePollIntervalMs; 0: 60000
- * @pending_timeout_ms: default of PendingTimeoutMs; 0: 180000
- * @deadlock_timeout_ms: default of DeadlockTimeoutMs; 0: 300000
- * @open: makes the instance: no effect outside the process; called once before any other entry point for that resource.
- *   Returns the instance handed to all others through cluster_resource_get_instance(), or %NULL with @error
+ * @properties: (nullable): the private properties, terminated by an entry whose name is %NULL
+ * @looks_alive_poll_ms: the type's default for LooksAlivePollIntervalMs, or 0 for 5000
+ * @is_alive_poll_ms: the default for IsAlivePollIntervalMs, or 0 for 60000
+ * @pending_timeout_ms: the default for PendingTimeoutMs, or 0 for 180000
+ * @deadlock_timeout_ms: the default for DeadlockTimeoutMs, or 0 for 300000
+ * @open: creates the instance, without any effect outside the process. Called once per resource, before any other
+ *   entry point. Returns the instance, which the other entry points get from cluster_resource_get_instance(), or
+ *   %NULL with @error set
  * @close: (nullable): frees the instance; the resource is offline or lost
- * @online: starts the resource. May block, at most PendingTimeoutMs between reports. @error is set for every result but done and pending
- * @offline: stops it gracefully, likewise
- * @terminate: stops it at once and for certain, nothing left behind, or calls cluster_resource_signal_remains();
- *   may run while @online, @offline or a check runs and then makes it return soon.
- *   Also called right after @open, for what a monitor that died has left behind: a mount, an address
- * @looks_alive: (nullable): quick check, at most 300 ms. %FALSE: @is_alive is called at once. Not called any more once the module has handed over an
- *   event source. %NULL: there is no quick check, and @is_alive is called at its own interval alone
- * @is_alive: thorough check. %FALSE with @error: the resource has failed
- * @arbitrate: (nullable): quorum-capable types: take sole control of the quorum device
- * @release: (nullable): give it up
- * @resource_control: (nullable): verbs of one resource, such as `check`
- * @resource_type_control: (nullable): verbs of the type, such as `choices`, and `validate` (input: the properties; output key `problems`, type `aa{sv}`
- *   with `property` and `message`)
+ * @online: starts the resource. It may block for up to PendingTimeoutMs between progress reports. Sets @error for
+ *   every result except done and pending
+ * @offline: stops the resource gracefully, under the same rules as @online
+ * @terminate: stops the resource immediately and completely, or calls cluster_resource_signal_remains() if it
+ *   cannot. It may run during @online, @offline or a health check, and must then make that call return soon. It is
+ *   also called right after @open, to clean up what a crashed monitor left behind, such as a mount or an address
+ * @looks_alive: (nullable): the quick health check, which may take at most 300 ms. If it returns %FALSE, @is_alive
+ *   is called immediately. It is no longer called once the module has added an event source. If it is %NULL, only
+ *   @is_alive is called, at its own interval
+ * @is_alive: the thorough health check. Returns %FALSE and sets @error if the resource has failed
+ * @arbitrate: (nullable): takes exclusive control of the quorum device; only for quorum-capable types
+ * @release: (nullable): releases the quorum device
+ * @resource_control: (nullable): handles control commands for one resource, such as `check`
+ * @resource_type_control: (nullable): handles control commands for the type, such as `choices` and `validate`. The
+ *   input of `validate` is the properties, and its output has the key `problems`, an `aa{sv}` with `property` and
+ *   `message`
  * @cancel: (nullable): asks a pending online or offline to end early
- * @property_size: the size of one entry of @properties; 0: sizeof (ClusterPropertySpec). Since 0.2
+ * @property_size: the size of one entry of @properties, or 0 for sizeof (ClusterPropertySpec). Since 0.2
  * @probe: (nullable): checks, without changing anything, whether the resource runs on this node although the cluster did not start it here. May set
  *   `finding` to a newly allocated description of the copy. It may be called on a temporary instance, and should return soon when it is
  *   cancelled. See cluster_resource_was_found(). Since 0.2
  *
- * What a module offers for one type. Members are only added at the end, and are optional. A monitor accepts the table of any version: members
- * beyond @size count as unset, and members that the monitor does not know are ignored.
+ * The entry points and metadata of one resource type. New members are optional and are only added at the end. A
+ * monitor accepts the table of any version: it treats members beyond @size as unset and ignores members that it
+ * does not know.
  */
 typedef struct
 {
@@ -219,14 +232,15 @@ typedef struct
 
 /**
  * ClusterResourceStartup:
- * @type_name: the type asked for; a module may serve several
- * @abi_min: the oldest #CLUSTER_RESOURCE_ABI the monitor can work with
- * @abi_max: the newest
- * @error: why the type is not served
+ * @type_name: the requested type; a module may implement several
+ * @abi_min: the oldest #CLUSTER_RESOURCE_ABI that the monitor supports
+ * @abi_max: the newest supported version
+ * @error: return location for the reason why the type is not available
  *
- * The type of the one exported symbol, `cluster_resource_startup`. Called once for each type in each monitor, before anything else.
+ * The type of the exported function `cluster_resource_startup`. Each monitor calls it once per type, before any
+ * entry point.
  *
- * Returns: (transfer none): a table that stays valid as long as the module is loaded, or %NULL with @error
+ * Returns: (transfer none): a table that stays valid as long as the module is loaded, or %NULL with @error set
  */
 typedef const ClusterResourceTable *(*ClusterResourceStartup) (const char *type_name, guint abi_min, guint abi_max, GError **error);
 
@@ -237,7 +251,7 @@ typedef const ClusterResourceTable *(*ClusterResourceStartup) (const char *type_
 CLUSTER_RESOURCE_EXPORT
 const ClusterResourceTable *cluster_resource_startup (const char *type_name, guint abi_min, guint abi_max, GError **error);
 
-/* What a module may ask of the monitor. All are safe from any thread unless said otherwise. */
+/* Functions that a module can call. They are thread-safe unless documented otherwise. */
 
 const char  *cluster_resource_get_id           (ClusterResource *resource);
 const char  *cluster_resource_get_name         (ClusterResource *resource);
