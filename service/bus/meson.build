@@ -36,6 +36,7 @@ bus_dep = declare_dependency(
     'cs-bus-values.c',
     'cs-bus-wire.c',
     'cs-bus.c',
+    'cs-exposure.c',
   ), include_directories: root_inc, dependencies: [model_dep, introspection_dep, cluster_relay_dep]),
   include_directories: include_directories('.'),
   dependencies: [model_dep, introspection_dep, cluster_relay_dep],

@@ -3,6 +3,7 @@
 fencing_deps = [cluster_secret_dep, model_dep, gio_dep, gio_unix_dep, threads_dep]
 fencing_dep = declare_dependency(
   link_with: static_library('cluster-fencing', files(
+      'cs-agent-calls.c',
       'cs-fence-agent.c',
       'cs-fence-check.c',
       'cs-fence-client.c',
@@ -12,6 +13,7 @@ fencing_dep = declare_dependency(
       'cs-fence-plan.c',
       'cs-fence-schema.c',
       'cs-fence-usage.c',
+      'cs-fences.c',
       'cs-watchdog.c',
     ),
     include_directories: root_inc, dependencies: fencing_deps),

@@ -18,6 +18,7 @@ monitor_shared = static_library('cluster-monitor-shared', files(
 # clusterd's end.
 monitor_lib = static_library('cluster-monitor', files(
     'cs-call-culprit.c',
+    'cs-device-monitor.c',
     'cs-monitor-child.c',
     'cs-monitor-listener.c',
     'cs-monitor-pool.c',

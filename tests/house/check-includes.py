@@ -11,7 +11,8 @@ import re
 import sys
 
 # service/ from below; folders of one layer do not know each other.
-LAYERS = [["model"], ["engine", "replication"], ["database", "network", "monitor", "fencing"], ["bus"], ["main"], ["demo"]]
+LAYERS = [["model"], ["engine", "replication"], ["database", "network", "monitor", "fencing", "loop"],
+          ["bus", "peers", "checkpoints", "diagnostics"], ["setup", "witness", "validation"], ["main"], ["demo"]]
 RANKS = {folder: rank for rank, layer in enumerate(LAYERS) for folder in layer}
 TOPS = ["introspection", "lib", "service", "cli", "admin-gui", "plugins"]
 # Folders that see lib/ only, and their own.

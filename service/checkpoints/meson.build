@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Stores the checkpoints that resource monitors save.
+checkpoints_deps = [database_dep]
+checkpoints_dep = declare_dependency(
+  link_with: static_library('cluster-service-checkpoints', files(
+    'cs-checkpoint-keeper.c',
+  ), include_directories: root_inc, dependencies: checkpoints_deps),
+  include_directories: include_directories('.'),
+  dependencies: checkpoints_deps,
+)

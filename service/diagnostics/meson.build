@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# The journal, and methods that look into a node.
+diagnostics_deps = [database_dep, engine_dep, monitor_dep, systemd_dep]
+diagnostics_dep = declare_dependency(
+  link_with: static_library('cluster-service-diagnostics', files(
+    'cs-journal.c',
+    'cs-outer-calls.c',
+  ), include_directories: root_inc, dependencies: diagnostics_deps),
+  include_directories: include_directories('.'),
+  dependencies: diagnostics_deps,
+)

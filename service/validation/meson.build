@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+# Checks that need a resource module, a fence agent or another node.
+validation_deps = [fencing_dep, peers_dep]
+validation_dep = declare_dependency(
+  link_with: static_library('cluster-service-validation', files(
+    'cs-examination.c',
+    'cs-inspector.c',
+    'cs-subjects.c',
+    'cs-unit-checks.c',
+  ), include_directories: root_inc, dependencies: validation_deps),
+  include_directories: include_directories('.'),
+  dependencies: validation_deps,
+)
