@@ -210,18 +210,6 @@ cs_database_has_contact (CsDatabase *self)
 }
 
 /**
- * cs_database_is_synced:
- * @self: a database
- *
- * Returns: whether this node has, since its start, applied what was committed with it as one of the voters (unless it is not to vote): it may host groups
- */
-gboolean
-cs_database_is_synced (CsDatabase *self)
-{
-  return self->replica != NULL && self->had_revision == 0 && cs_replica_is_synced (self->replica);
-}
-
-/**
  * cs_database_is_evicted:
  * @self: a database
  *
@@ -262,18 +250,6 @@ gint64
 cs_database_get_lease_start (CsDatabase *self)
 {
   return self->replica != NULL ? cs_replica_get_lease_start (self->replica) : 0;
-}
-
-/**
- * cs_database_get_generation:
- * @self: a database
- *
- * Returns: how often an operator overruled the majority of this cluster
- */
-guint64
-cs_database_get_generation (CsDatabase *self)
-{
-  return self->replica != NULL ? cs_replica_get_generation (self->replica) : 0;
 }
 
 /**

@@ -38,15 +38,3 @@ cs_database_witness_answered (CsDatabase *self,
   cs_replica_hear_witness (self->replica, &now, order, blocks);
   cs_database_pump (self, FALSE);
 }
-
-/**
- * cs_database_get_witness_state:
- * @self: a database
- *
- * Returns: how the witness stands, as this node sees it
- */
-CsWitnessState
-cs_database_get_witness_state (CsDatabase *self)
-{
-  return self->replica != NULL ? cs_replica_get_witness_state (self->replica) : CS_WITNESS_NONE;
-}

@@ -75,6 +75,8 @@ struct _CsService
 
 /* cs-service.c */
 void     cs_service_look_whether_started (CsService *self, GError *error);
+
+/* cs-service-exit.c */
 void     cs_service_finish         (CsService *self, int status);
 void     cs_service_end            (CsService *self);
 

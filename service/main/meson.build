@@ -5,6 +5,7 @@ service_dep = declare_dependency(
   link_with: static_library('cluster-service', files(
     'cs-service-cluster.c',
     'cs-service-events.c',
+    'cs-service-exit.c',
     'cs-service-fences.c',
     'cs-service-network.c',
     'cs-service-ready.c',

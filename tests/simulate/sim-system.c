@@ -8,7 +8,7 @@
 #include "cs-machine.h"
 #include "sim-machine.h"
 
-/* What service/main asks of its machine: clocks, timers, and records that last until the next boot. The linker sends the calls here. */
+/* What the service asks of its machine: clocks, timers, and records that last until the next boot. The linker sends the calls here. */
 
 SIM_WRAPS (clock_gettime);
 SIM_WRAPS (cs_copies_new);

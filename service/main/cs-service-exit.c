@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "cs-database-cluster.h"
+#include "cs-service-private.h"
+
+/* Ends the service after the other nodes have been told. */
+
+#define TAKE_LEAVE_MS 2000
+#define LAST_WORDS_MS 200
+
+static gboolean
+end_cb (gpointer user_data)
+{
+  CsService *self = user_data;
+
+  self->end_id = 0;
+  g_signal_emit_by_name (self, "ended", self->exit_status);
+  return G_SOURCE_REMOVE;
+}
+
+/*
+ * Emits `ended` when the others know what this node knows: whoever leads tells them with its last words. Else the other one of two would
+ * not know that this one left in order, and cut it off.
+ */
+void
+cs_service_finish (CsService *self,
+                   int        status)
+{
+  self->exit_status = status;
+  if (self->cluster != NULL && cs_database_leads (self->database))
+    cs_database_resign (self->database);
+  if (self->end_id == 0)
+    self->end_id = g_timeout_add (self->cluster != NULL ? LAST_WORDS_MS : 0, end_cb, self);
+}
+
+static void
+took_leave (guint64       index,
+            const GError *error,
+            gpointer      user_data)
+{
+  g_autoptr(CsService) self = user_data;
+
+  if (error != NULL)
+    g_message ("the others were not told that this service ends: %s", error->message);
+  cs_service_finish (self, EXIT_SUCCESS);
+}
+
+/**
+ * cs_service_end:
+ * @self: a service
+ *
+ * Leaves every resource running, tells the other nodes so, for which it waits two seconds at most, then emits `ended`.
+ */
+void
+cs_service_end (CsService *self)
+{
+  CsClock now = cs_service_read_clock ();
+  CsTransaction *change = self->is_running ? cs_engine_take_leave (self->engine, &now) : NULL;
+
+  if (self->is_running)
+    cs_service_schedule (self); /* what was gathered is recorded yet */
+  if (change != NULL)
+    cs_database_submit (self->database, change, TAKE_LEAVE_MS, took_leave, g_object_ref (self));
+  else
+    cs_service_finish (self, EXIT_SUCCESS);
+}
