@@ -316,36 +316,6 @@ go_on (CsDatabase *self)
 }
 
 /**
- * cs_database_change_voters:
- * @self: an open database that leads
- * @voters: whose disks count from then on
- * @basis: why, in a word
- * @timeout_ms: then it is in doubt; 0: a minute
- * @done: (nullable): told the outcome
- * @user_data: for @done
- *
- * Changes the voters; one change at a time.
- */
-void
-cs_database_change_voters (CsDatabase     *self,
-                           const CsVoters *voters,
-                           const char     *basis,
-                           guint           timeout_ms,
-                           CsDatabaseDone  done,
-                           gpointer        user_data)
-{
-  CsReplicaTime now = cs_database_clock_read ();
-  g_autoptr(CsVoters) copy = cs_voters_copy ((CsVoters *) voters);
-  guint64 token;
-
-  if (!cs_database_check_ready (self, done, user_data))
-    return;
-  token = cs_database_register (self, NULL, timeout_ms, done, user_data);
-  cs_replica_change_voters (self->replica, &now, copy, basis, token, &self->answers);
-  go_on (self);
-}
-
-/**
  * cs_database_survive:
  * @self: an open database, one of two voters
  * @basis: what shows that the other one is off

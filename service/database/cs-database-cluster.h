@@ -66,12 +66,6 @@ void            cs_database_witness_answered (CsDatabase           *self,
 CsWitnessState  cs_database_get_witness_state (CsDatabase          *self);
 
 void            cs_database_resign          (CsDatabase            *self);
-void            cs_database_change_voters   (CsDatabase            *self,
-                                             const CsVoters        *voters,
-                                             const char            *basis,
-                                             guint                  timeout_ms,
-                                             CsDatabaseDone         done,
-                                             gpointer               user_data);
 void            cs_database_survive         (CsDatabase            *self,
                                              const char            *basis,
                                              guint                  timeout_ms,

@@ -375,18 +375,6 @@ cs_monitor_pool_get_process (CsMonitorPool *self,
 }
 
 /**
- * cs_monitor_pool_get_types:
- * @self: a pool
- *
- * Returns: (transfer floating): `aa{sv}`: the types as the signal `type` gave them
- */
-GVariant *
-cs_monitor_pool_get_types (CsMonitorPool *self)
-{
-  return cs_type_catalog_to_variant (self->catalog);
-}
-
-/**
  * cs_monitor_pool_stop_async:
  * @self: a started pool
  * @cancellable: (nullable): not looked at

@@ -51,7 +51,6 @@ void           cs_monitor_pool_set_limits     (CsMonitorPool          *self,
 GVariant      *cs_monitor_pool_get_processes  (CsMonitorPool          *self);
 guint          cs_monitor_pool_get_process    (CsMonitorPool          *self,
                                                const char             *resource_id);
-GVariant      *cs_monitor_pool_get_types      (CsMonitorPool          *self);
 
 void           cs_monitor_pool_stop_async     (CsMonitorPool          *self,
                                                GCancellable           *cancellable,

@@ -241,20 +241,6 @@ cs_type_catalog_describe (CsTypeCatalog *self,
 }
 
 /**
- * cs_type_catalog_get_description:
- * @self: a catalog
- * @type: name of a type
- *
- * Returns: (transfer none) (nullable): what is known of it
- */
-GVariant *
-cs_type_catalog_get_description (CsTypeCatalog *self,
-                                 const char    *type)
-{
-  return g_hash_table_lookup (self->descriptions, type);
-}
-
-/**
  * cs_type_catalog_to_variant:
  * @self: a catalog
  *

@@ -24,8 +24,6 @@ GPtrArray              *cs_type_catalog_list_unknown    (CsTypeCatalog  *self);
 GPtrArray              *cs_type_catalog_describe        (CsTypeCatalog  *self,
                                                          const char     *descriptor,
                                                          GVariant       *types);
-GVariant               *cs_type_catalog_get_description (CsTypeCatalog  *self,
-                                                         const char     *type);
 GVariant               *cs_type_catalog_to_variant      (CsTypeCatalog  *self);
 void                    cs_type_catalog_free            (CsTypeCatalog  *self);
 

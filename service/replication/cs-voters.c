@@ -143,27 +143,6 @@ cs_voters_remove (CsVoters *self,
 }
 
 /**
- * cs_voters_equal:
- * @a: voters
- * @b: voters
- *
- * Returns: whether they are the same in any order
- */
-gboolean
-cs_voters_equal (CsVoters *a,
-                 CsVoters *b)
-{
-  for (guint i = 0; i < a->voters->len; i++)
-    {
-      CsVoter *voter = a->voters->pdata[i];
-
-      if (!cs_voters_contains (b, voter->node, voter->database) || cs_voters_lookup (b, voter->node)->votes != voter->votes)
-        return FALSE;
-    }
-  return a->voters->len == b->voters->len;
-}
-
-/**
  * cs_voters_get_total:
  * @self: voters
  *

@@ -49,7 +49,6 @@ CsVoter  *cs_voters_add          (CsVoters *self, guint32 node, const char *data
 gboolean  cs_voters_contains     (CsVoters *self, guint32 node, const char *database);
 CsVoter  *cs_voters_lookup       (CsVoters *self, guint32 node);
 void      cs_voters_remove       (CsVoters *self, guint32 node);
-gboolean  cs_voters_equal        (CsVoters *a, CsVoters *b);
 guint     cs_voters_get_total    (const CsVoters *self);
 guint     cs_voters_get_majority (const CsVoters *self);
 gboolean  cs_voters_are_even     (CsVoters *self);
