@@ -9,7 +9,8 @@
  * cs_database_is_synced:
  * @self: a database
  *
- * Returns: whether this node has, since its start, applied what was committed with it as one of the voters (unless it is not to vote): it may host groups
+ * Returns: whether this node has, since its start, applied what was committed with it as one of the voters (unless it
+ * is not to vote): it may host groups
  */
 gboolean
 cs_database_is_synced (CsDatabase *self)

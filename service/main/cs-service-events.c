@@ -72,8 +72,7 @@ applied_cb (CsDatabase *database,
 {
   CsClock now = cs_service_read_clock ();
 
-  cs_model_applied (self->model, applied);
-  cs_engine_applied (self->engine, applied, &now);
+  cs_loop_apply (&self->loop, applied, &now);
   self->has_caught_up |= cs_database_is_synced (database);
   for (guint i = 0; i < applied->events->len; i++)
     {

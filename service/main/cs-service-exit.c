@@ -22,12 +22,11 @@ end_cb (gpointer user_data)
 }
 
 /*
- * Emits `ended` when the others know what this node knows: whoever leads tells them with its last words. Else the other one of two would
- * not know that this one left in order, and cut it off.
+ * Emits `ended` when the others know what this node knows: whoever leads tells them with its last words. Else the other
+ * one of two would not know that this one left in order, and cut it off.
  */
 void
-cs_service_finish (CsService *self,
-                   int        status)
+cs_service_finish (CsService *self, int status)
 {
   self->exit_status = status;
   if (self->cluster != NULL && cs_database_leads (self->database))
@@ -37,9 +36,7 @@ cs_service_finish (CsService *self,
 }
 
 static void
-took_leave (guint64       index,
-            const GError *error,
-            gpointer      user_data)
+took_leave (guint64 index, const GError *error, gpointer user_data)
 {
   g_autoptr(CsService) self = user_data;
 

@@ -14,6 +14,7 @@
 #include "cs-identity.h"
 #include "cs-inspector.h"
 #include "cs-link-news.h"
+#include "cs-loop.h"
 #include "cs-monitors.h"
 #include "cs-node-list.h"
 #include "cs-outer-calls.h"
@@ -35,6 +36,7 @@ struct _CsService
   CsIdentity *identity;    /* NULL: a cluster of this node alone, made with --standalone */
   CsModel *model;
   CsEngine *engine;
+  CsLoop loop;
   CsDatabase *database;
   CsDatabaseCalls *database_calls;
   CsCluster *cluster;      /* NULL: this node alone */
@@ -81,6 +83,8 @@ void     cs_service_finish         (CsService *self, int status);
 void     cs_service_end            (CsService *self);
 
 /* cs-service-turn.c: what the engine decides is carried out */
+extern const CsLoopHost cs_service_loop_host;
+
 CsClock  cs_service_read_clock     (void);
 int      cs_service_get_utc_offset (void);
 void     cs_service_schedule       (CsService *self);
@@ -102,8 +106,8 @@ void     cs_service_begin_fences   (CsService *self);
 void     cs_service_watch_fences   (CsService *self);
 
 /* cs-service-watchdog.c: what ends this machine when it must not run on */
-void     cs_service_look_at_watchdog (CsService *self);
-gboolean cs_service_feed_watchdog  (CsService *self);
+const char *cs_service_get_watchdog (guint *timeout_ms, gpointer user_data);
+gboolean cs_service_feed_watchdog  (gint64 deadline_us, gpointer user_data);
 void     cs_service_look_whether_withdrawn (CsService *self);
 void     cs_service_reboot         (CsService *self, const char *why);
 

@@ -66,50 +66,108 @@ went_on (guint64       index,
 }
 
 static void
-carry_out (CsService *self,
-           CsAction  *action)
+commit_cb (CsAction *action,
+           gpointer  user_data)
 {
+  CsService *self = user_data;
   Commit *commit;
 
-  switch (action->kind)
-    {
-    case CS_ACTION_COMMIT:
-      cs_checkpoint_keeper_hurry (self->checkpoint_keeper);
-      commit = g_new0 (Commit, 1);
-      commit->service = g_object_ref (self);
-      commit->ticket = action->ticket;
-      cs_database_submit (self->database, g_steal_pointer (&action->transaction), action->timeout_ms, commit_done, commit);
-      break;
-    case CS_ACTION_ORDER:
-      cs_monitors_give (self->monitors, g_steal_pointer (&action->order));
-      break;
-    case CS_ACTION_GOSSIP:
-      if (self->cluster != NULL)
-        cs_cluster_gossip (self->cluster, action->status);
-      break;
-    case CS_ACTION_FENCE:
-      cs_fences_give (self->fences, action->status);
-      break;
-    case CS_ACTION_REBOOT:
-      cs_service_reboot (self, g_variant_get_string (action->status, NULL));
-      break;
-    case CS_ACTION_RESTART:
-      g_message (_("The service begins anew: %s"), g_variant_get_string (action->status, NULL));
-      g_signal_emit_by_name (self, "ended", CS_EXIT_AGAIN);
-      break;
-    case CS_ACTION_SURVIVE:
-      g_message ("the other node is known to be off (%s): this one goes on alone", g_variant_get_string (action->status, NULL));
-      cs_database_survive (self->database, g_variant_get_string (action->status, NULL), 0, went_on, g_object_ref (self));
-      break;
-    case CS_ACTION_FORCE:
-      g_warning ("an operator overrules the majority: this node goes on with what it has");
-      cs_database_force (self->database, 0, went_on, g_object_ref (self));
-      break;
-    case CS_ACTION_EXIT:
-      cs_service_finish (self, CS_EXIT_SHUT_DOWN);
-      break;
-    }
+  cs_checkpoint_keeper_hurry (self->checkpoint_keeper);
+  commit = g_new0 (Commit, 1);
+  commit->service = g_object_ref (self);
+  commit->ticket = action->ticket;
+  cs_database_submit (self->database, g_steal_pointer (&action->transaction), action->timeout_ms, commit_done, commit);
 }
+
+static void
+order_cb (CsAction *action,
+          gpointer  user_data)
+{
+  CsService *self = user_data;
+
+  cs_monitors_give (self->monitors, g_steal_pointer (&action->order));
+}
+
+static void
+gossip_cb (CsAction *action,
+           gpointer  user_data)
+{
+  CsService *self = user_data;
+
+  if (self->cluster != NULL)
+    cs_cluster_gossip (self->cluster, action->status);
+}
+
+static void
+fence_cb (CsAction *action,
+          gpointer  user_data)
+{
+  CsService *self = user_data;
+
+  cs_fences_give (self->fences, action->status);
+}
+
+static void
+survive_cb (CsAction *action,
+            gpointer  user_data)
+{
+  CsService *self = user_data;
+
+  g_message ("the other node is known to be off (%s): this one goes on alone", g_variant_get_string (action->status, NULL));
+  cs_database_survive (self->database, g_variant_get_string (action->status, NULL), 0, went_on, g_object_ref (self));
+}
+
+static void
+force_cb (CsAction *action,
+          gpointer  user_data)
+{
+  CsService *self = user_data;
+
+  g_warning ("an operator overrules the majority: this node goes on with what it has");
+  cs_database_force (self->database, 0, went_on, g_object_ref (self));
+}
+
+static void
+reboot_cb (CsAction *action,
+           gpointer  user_data)
+{
+  CsService *self = user_data;
+
+  cs_service_reboot (self, g_variant_get_string (action->status, NULL));
+}
+
+static void
+restart_cb (CsAction *action,
+            gpointer  user_data)
+{
+  CsService *self = user_data;
+
+  g_message (_("The service begins anew: %s"), g_variant_get_string (action->status, NULL));
+  g_signal_emit_by_name (self, "ended", CS_EXIT_AGAIN);
+}
+
+static void
+exit_cb (CsAction *action,
+         gpointer  user_data)
+{
+  CsService *self = user_data;
+
+  cs_service_finish (self, CS_EXIT_SHUT_DOWN);
+}
+
+const CsLoopHost cs_service_loop_host = {
+  .get_watchdog = cs_service_get_watchdog,
+  .feed_watchdog = cs_service_feed_watchdog,
+  .commit = commit_cb,
+  .order = order_cb,
+  .gossip = gossip_cb,
+  .fence = fence_cb,
+  .survive = survive_cb,
+  .force = force_cb,
+  .reboot = reboot_cb,
+  .restart = restart_cb,
+  .exit = exit_cb,
+};
 
 static gboolean
 wake_cb (gpointer user_data)
@@ -140,15 +198,9 @@ flush_cb (gpointer user_data)
 {
   CsService *self = user_data;
   CsClock now = cs_service_read_clock ();
-  g_autoptr(GPtrArray) actions = NULL;
-  gboolean may_act;
 
   self->flush_id = 0;
-  cs_service_look_at_watchdog (self);
-  actions = cs_engine_take_actions (self->engine, &now);
-  may_act = cs_service_feed_watchdog (self);
-  for (guint i = 0; i < actions->len && may_act; i++)
-    carry_out (self, actions->pdata[i]);
+  cs_loop_turn (&self->loop, &now);
   cs_service_look_whether_withdrawn (self);
   set_wake (self);
   return G_SOURCE_REMOVE;

@@ -10,29 +10,27 @@
 
 /* Between the engine, which knows until when this machine may run, and cluster-watchdog, which sees to it. */
 
-/* Tells the engine what there is. */
-void
-cs_service_look_at_watchdog (CsService *self)
+const char *
+cs_service_get_watchdog (guint    *timeout_ms,
+                         gpointer  user_data)
 {
-  CsClock now = cs_service_read_clock ();
-  const char *kind;
-  guint timeout_ms;
+  CsService *self = user_data;
 
   if (self->identity == NULL)
-    return;
+    return NULL;
   if (self->watchdog == NULL)
     self->watchdog = cs_watchdog_new (self->options.watchdog_page != NULL ? self->options.watchdog_page : CLUSTER_WATCHDOG_PAGE);
-  kind = cs_watchdog_get_kind (self->watchdog, &timeout_ms);
-  cs_engine_set_watchdog (self->engine, kind, timeout_ms, &now);
+  return cs_watchdog_get_kind (self->watchdog, timeout_ms);
 }
 
 /* To be called before anything is done that the engine decided. Returns: whether it may be done. */
 gboolean
-cs_service_feed_watchdog (CsService *self)
+cs_service_feed_watchdog (gint64   deadline_us,
+                          gpointer user_data)
 {
-  gint64 deadline_us = self->watchdog != NULL ? cs_engine_get_deadline (self->engine) : 0;
+  CsService *self = user_data;
 
-  if (deadline_us == 0 || cs_watchdog_feed_until (self->watchdog, deadline_us))
+  if (self->watchdog == NULL || cs_watchdog_feed_until (self->watchdog, deadline_us))
     return TRUE;
   g_critical (_("The watchdog that the cluster counts on was given up, or this machine is about to end: the service begins anew"));
   g_signal_emit_by_name (self, "ended", CS_EXIT_AGAIN);

@@ -156,6 +156,7 @@ cs_service_open (CsService        *self,
   node = self->identity != NULL ? g_strdup_printf ("%" PRIu32, self->identity->node) : g_strdup (CS_FIRST_NODE_ID);
   self->model = cs_model_new (node);
   self->engine = cs_engine_new (self->model);
+  self->loop = (CsLoop) { self->engine, &cs_service_loop_host, self };
   if (!open_database (self, error))
     return FALSE;
   self->database_calls = cs_database_calls_new (self->database, node_name_of (self));
@@ -252,8 +253,7 @@ cs_service_start_async (CsService           *self,
     cs_engine_set_membership (self->engine, membership, &now); /* it is not by itself, even while it knows of nobody */
   else
     cs_lease_record_remove (self->options.run_dir);
-  cs_service_look_at_watchdog (self);
-  cs_engine_start (self->engine, &now);
+  cs_loop_start (&self->loop, &now);
   self->is_running = TRUE;
   cs_service_watch_devices (self);
   if (self->identity != NULL && !cs_service_open_cluster (self, &error))
@@ -347,6 +347,7 @@ cs_service_close (CsService *self)
   g_clear_object (&cluster); /* it fails the calls to other nodes, and nobody must go on with the next */
   g_clear_pointer (&self->database_calls, cs_database_calls_free);
   g_clear_pointer (&self->engine, cs_engine_free);
+  self->loop.engine = NULL;
   g_clear_pointer (&self->inspector, cs_inspector_free);
   g_clear_object (&self->database);
   g_clear_object (&self->bus);

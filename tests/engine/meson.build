@@ -32,9 +32,9 @@ team_dep = declare_dependency(
     'team-queue.c',
     'team-watchdog.c',
     'team.c',
-  ), include_directories: root_inc, dependencies: [engine_dep, check_dep]),
+  ), include_directories: root_inc, dependencies: [loop_dep, check_dep]),
   include_directories: include_directories('.'),
-  dependencies: [engine_dep, check_dep],
+  dependencies: [loop_dep, check_dep],
 )
 
 foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'quorum', 'remains', 'self-fencing', 'team-explain', 'weights']

@@ -123,10 +123,10 @@ apply_one (TeamNode  *node,
   guint64 index = ++node->applied + 1;
   g_autoptr(CsApplied) applied = cs_transaction_apply (entry->transaction, cs_model_get_tree (node->model), index, entry->time_us);
   g_autoptr(GError) error = NULL;
+  CsLoop loop = team_get_loop (node);
 
   team_note (self, "%s applies %" G_GUINT64_FORMAT " of %s, %d", node->name, index, entry->node->name, applied->failed_condition);
-  cs_model_applied (node->model, applied);
-  cs_engine_applied (node->engine, applied, &self->now);
+  cs_loop_apply (&loop, applied, &self->now);
   if (!waits_for (node, entry))
     return;
   if (applied->failed_condition >= 0)

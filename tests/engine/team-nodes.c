@@ -158,15 +158,18 @@ team_start_engine (TeamNode *node,
   Team *self = node->team;
   g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed ("{'Name': <'app'>, 'DisplayName': <'App'>, 'Module': <'/app.so'>, 'CanProbe': <%b>}", self->has_probes));
   g_autoptr(CsMembership) nobody = cs_membership_new ();
+  CsLoop loop;
 
   node->engine = cs_engine_new (node->model);
   cs_engine_set_membership (node->engine, nobody, &self->now);
   cs_model_load (node->model, revision);
   cs_model_describe_type (node->model, type);
-  if (self->carry_out == NULL)
+  if (self->host == NULL)
     cs_engine_set_lease (node->engine, node->lease_from_us, node->lease_us, FALSE, &self->now);
-  cs_engine_set_watchdog (node->engine, self->watchdog_ms != 0 ? self->watchdog : "none", self->watchdog_ms, &self->now);
-  cs_engine_start (node->engine, &self->now);
+  node->watchdog = self->watchdog;
+  node->watchdog_ms = self->watchdog_ms;
+  loop = team_get_loop (node);
+  cs_loop_start (&loop, &self->now);
 }
 
 /* The service starts with what its database has, and goes on from there. */

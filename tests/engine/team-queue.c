@@ -95,41 +95,100 @@ go_on_cb (Team     *self,
     team_go_on (node, data);
 }
 
-/* Carries out what the engine of the node decides, until it decides nothing more. */
+static void
+commit_cb (CsAction *action,
+           gpointer  user_data)
+{
+  team_commit (user_data, action);
+}
+
+void
+team_order_cb (CsAction *action,
+               gpointer  user_data)
+{
+  team_order (user_data, action->order);
+}
+
+static void
+gossip_cb (CsAction *action,
+           gpointer  user_data)
+{
+  spread (user_data, action->status);
+}
+
+static void
+fence_cb (CsAction *action,
+          gpointer  user_data)
+{
+  team_fence (user_data, action->status);
+}
+
+static void
+survive_cb (CsAction *action,
+            gpointer  user_data)
+{
+  TeamNode *node = user_data;
+
+  team_later (node->team, 2, node, go_on_cb, g_variant_dup_string (action->status, NULL), g_free);
+}
+
+static void
+reboot_cb (CsAction *action,
+           gpointer  user_data)
+{
+  TeamNode *node = user_data;
+
+  node->is_reboot_asked = TRUE;
+}
+
+static void
+restart_cb (CsAction *action,
+            gpointer  user_data)
+{
+  TeamNode *node = user_data;
+
+  node->is_restart_asked = TRUE;
+}
+
+static void
+exit_cb (CsAction *action,
+         gpointer  user_data)
+{
+  TeamNode *node = user_data;
+
+  node->has_exited = TRUE;
+}
+
+static const CsLoopHost team_host = {
+  .get_watchdog = team_get_watchdog,
+  .feed_watchdog = team_feed,
+  .commit = commit_cb,
+  .order = team_order_cb,
+  .gossip = gossip_cb,
+  .fence = fence_cb,
+  .survive = survive_cb,
+  .force = survive_cb,
+  .reboot = reboot_cb,
+  .restart = restart_cb,
+  .exit = exit_cb,
+};
+
+CsLoop
+team_get_loop (TeamNode *node)
+{
+  return (CsLoop) { node->engine, node->team->host != NULL ? node->team->host : &team_host, node };
+}
+
+/* Runs turns of the service's loop until the engine of the node decides nothing more. */
 void
 team_flush (TeamNode *node)
 {
   for (guint turn = 0; turn < 1000 && node->engine != NULL && !node->is_frozen; turn++)
     {
-      g_autoptr(GPtrArray) actions = cs_engine_take_actions (node->engine, &node->team->now);
+      CsLoop loop = team_get_loop (node);
 
-      team_feed (node);
-
-      if (actions->len == 0)
+      if (cs_loop_turn (&loop, &node->team->now) == 0)
         return;
-      for (guint i = 0; i < actions->len; i++)
-        {
-          CsAction *action = actions->pdata[i];
-
-          if (action->kind != CS_ACTION_ORDER && node->team->carry_out != NULL)
-            node->team->carry_out (action, node->team->user_data);
-          else if (action->kind == CS_ACTION_COMMIT)
-            team_commit (node, action);
-          else if (action->kind == CS_ACTION_ORDER)
-            team_order (node, action->order);
-          else if (action->kind == CS_ACTION_GOSSIP)
-            spread (node, action->status);
-          else if (action->kind == CS_ACTION_FENCE)
-            team_fence (node, action->status);
-          else if (action->kind == CS_ACTION_REBOOT)
-            node->is_reboot_asked = TRUE;
-          else if (action->kind == CS_ACTION_RESTART)
-            node->is_restart_asked = TRUE;
-          else if (action->kind == CS_ACTION_SURVIVE || action->kind == CS_ACTION_FORCE)
-            team_later (node->team, 2, node, go_on_cb, g_variant_dup_string (action->status, NULL), g_free);
-          else
-            node->has_exited = TRUE;
-        }
     }
   if (node->engine != NULL && !node->is_frozen)
     team_violate (node->team, "the engine of %s never comes to rest", node->name);

@@ -69,14 +69,26 @@ feed_until (TeamNode *node,
   team_later (self, MAX (0, node->bites_us - self->now.steady_us + 999) / 1000, NULL, time_is_over_cb, node, NULL);
 }
 
-/* As the engine wants it. */
-void
-team_feed (TeamNode *node)
+const char *
+team_get_watchdog (guint    *timeout_ms,
+                   gpointer  user_data)
 {
-  gint64 until_us = cs_engine_get_deadline (node->engine);
+  TeamNode *node = user_data;
 
-  if (node->team->watchdog_ms != 0 && until_us != 0)
-    feed_until (node, until_us);
+  *timeout_ms = node->watchdog_ms;
+  return node->watchdog_ms != 0 ? node->watchdog : "none";
+}
+
+/* It never refuses: a node that is too late goes on acting until the watchdog resets it, which is the harder case for the others. */
+gboolean
+team_feed (gint64   deadline_us,
+           gpointer user_data)
+{
+  TeamNode *node = user_data;
+
+  if (node->team->watchdog_ms != 0)
+    feed_until (node, deadline_us);
+  return TRUE;
 }
 
 typedef struct

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cluster-error.h"
-#include "cs-engine.h"
+#include "cs-loop.h"
 
 #define TEAM_MAX 16
 #define TEAM_LEASE_MS 10000
@@ -71,6 +71,8 @@ typedef struct
   gint64 lease_from_us;
   gint64 fed_until_us;    /* its watchdog */
   gint64 bites_us;
+  const char *watchdog;   /* as the team had them when the service started */
+  guint watchdog_ms;
   gboolean is_frozen;     /* its service gets nothing, does nothing, and does not know */
   guint freezes;          /* odd: nor does what feeds its watchdog */
   gboolean is_restart_asked; /* by its own engine: of the service */
@@ -142,7 +144,7 @@ struct _Team
   guint detection_ms;     /* as the engines are told */
   gboolean hears_machines; /* also those without a service, as Corosync does */
   gboolean is_taken_over; /* a takeover without fencing is meant to be possible: two may run */
-  void (*carry_out) (CsAction *action, gpointer user_data); /* (nullable): does all that an engine decides but orders, in place of the team */
+  const CsLoopHost *host; /* (nullable): carries out actions in place of the team; its user data is the TeamNode */
   gpointer user_data;
   guint64 hash;
   GString *trace;         /* NULL: not kept */
@@ -175,11 +177,14 @@ void      team_later        (Team *self, guint ms, TeamNode *node, TeamDeed deed
 gint64    team_get_next     (Team *self);
 gboolean  team_step         (Team *self, gint64 until_us);
 void      team_run          (Team *self, guint ms);
+CsLoop    team_get_loop     (TeamNode *node);
+void      team_order_cb     (CsAction *action, gpointer user_data);
 void      team_flush        (TeamNode *node);
 
 /* team-watchdog.c */
 gboolean  team_is_there     (TeamNode *node);
-void      team_feed         (TeamNode *node);
+const char *team_get_watchdog (guint *timeout_ms, gpointer user_data);
+gboolean  team_feed         (gint64 deadline_us, gpointer user_data);
 void      team_reset        (TeamNode *node);
 void      team_freeze       (Team *self, guint number, gboolean with_machine);
 void      team_thaw         (Team *self, guint number);

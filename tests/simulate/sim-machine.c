@@ -18,7 +18,7 @@ sim_machine_new (SimNode *node)
   self->node = node;
   self->boot = node->life;
   self->team = team_new (1);
-  self->team->carry_out = sim_service_carry_out;
+  self->team->host = &sim_service_host;
   self->team->user_data = self;
   self->team->chaos = sim_random_next (&node->sim->random);
   self->team->watchdog_ms = node->sim->story->has_watchdogs ? WATCHDOG_MS : 0;

@@ -72,10 +72,11 @@ const CsClock *sim_machine_enter     (SimMachine *self);
 void           sim_machine_turn      (SimMachine *self);
 
 /* sim-service.c */
+extern const CsLoopHost sim_service_host;
+
 CsTree        *sim_service_open      (SimMachine *self);
 void           sim_service_start     (SimMachine *self);
 void           sim_service_end       (SimMachine *self);
-void           sim_service_carry_out (CsAction *action, gpointer user_data);
 void           sim_service_answered  (SimMachine *self, const CsReplicaAnswer *answer);
 void           sim_service_applied   (SimMachine *self, const CsEffect *effect);
 void           sim_service_replaced  (SimMachine *self);

@@ -4,7 +4,7 @@
 #include "cs-database-private.h"
 #include "sim-machine.h"
 
-/* In the place of CsService: it owns the product's CsCluster, and carries out what the engine decides, as cs-service-turn.c. */
+/* In the place of CsService: it owns the product's CsCluster, and is the host of the product's loop. */
 
 /* In the place of a ticket: the engine asked to go on alone. */
 #define ALONE G_MAXUINT64
@@ -150,10 +150,17 @@ await (SimMachine *self,
   return token;
 }
 
-static void
-commit (SimMachine *self,
-        CsAction   *action)
+static SimMachine *
+machine_of (TeamNode *host)
 {
+  return host->team->user_data;
+}
+
+static void
+commit_cb (CsAction *action,
+           gpointer  user_data)
+{
+  SimMachine *self = machine_of (user_data);
   g_autoptr(GBytes) payload = cs_entry_payload_new (cs_transaction_to_variant (action->transaction));
   guint token = await (self, action->ticket, action->timeout_ms);
   CsReplicaRequest request = { token, CS_ENTRY_UPDATE, action->transaction->request_id, payload, action->transaction->author == NULL };
@@ -165,9 +172,10 @@ commit (SimMachine *self,
 }
 
 static void
-go_on_alone (SimMachine *self,
-             CsAction   *action)
+go_on_alone_cb (CsAction *action,
+                gpointer  user_data)
 {
+  SimMachine *self = machine_of (user_data);
   GQueue *answers = &self->service.database->answers;
   guint refused = answers->length;
   CsReplicaTime now;
@@ -181,28 +189,57 @@ go_on_alone (SimMachine *self,
   self->node->sim->counts[SIM_COUNT_SURVIVED] += action->kind == CS_ACTION_SURVIVE && answers->length == refused;
 }
 
-/* Nobody asks for a shutdown. */
-void
-sim_service_carry_out (CsAction *action,
-                       gpointer  user_data)
+static void
+gossip_cb (CsAction *action,
+           gpointer  user_data)
 {
-  SimMachine *self = user_data;
-
-  if (action->kind == CS_ACTION_COMMIT)
-    commit (self, action);
-  else if (action->kind == CS_ACTION_GOSSIP)
-    cs_cluster_gossip (self->service.cluster, action->status);
-  else if (action->kind == CS_ACTION_FENCE)
-    cs_fences_give (self->service.fences, action->status);
-  else if (action->kind == CS_ACTION_SURVIVE || action->kind == CS_ACTION_FORCE)
-    go_on_alone (self, action);
-  else if (action->kind == CS_ACTION_REBOOT)
-    self->service.wants_reboot = TRUE;
-  else if (action->kind == CS_ACTION_RESTART)
-    self->service.wants_restart = TRUE;
-  else
-    sim_violate (self->node->sim, "the engine of %u decides on action %d without a cause", self->node->number, action->kind);
+  cs_cluster_gossip (machine_of (user_data)->service.cluster, action->status);
 }
+
+static void
+give_fence_cb (CsAction *action,
+               gpointer  user_data)
+{
+  cs_fences_give (machine_of (user_data)->service.fences, action->status);
+}
+
+static void
+reboot_cb (CsAction *action,
+           gpointer  user_data)
+{
+  machine_of (user_data)->service.wants_reboot = TRUE;
+}
+
+static void
+restart_cb (CsAction *action,
+            gpointer  user_data)
+{
+  machine_of (user_data)->service.wants_restart = TRUE;
+}
+
+/* Nobody asks for a shutdown. */
+static void
+exit_cb (CsAction *action,
+         gpointer  user_data)
+{
+  SimMachine *self = machine_of (user_data);
+
+  sim_violate (self->node->sim, "the engine of %u decides on action %d without a cause", self->node->number, action->kind);
+}
+
+const CsLoopHost sim_service_host = {
+  .get_watchdog = team_get_watchdog,
+  .feed_watchdog = team_feed,
+  .commit = commit_cb,
+  .order = team_order_cb,
+  .gossip = gossip_cb,
+  .fence = give_fence_cb,
+  .survive = go_on_alone_cb,
+  .force = go_on_alone_cb,
+  .reboot = reboot_cb,
+  .restart = restart_cb,
+  .exit = exit_cb,
+};
 
 static void
 note_changes (SimNode   *node,
@@ -221,11 +258,12 @@ void
 sim_service_applied (SimMachine     *self,
                      const CsEffect *effect)
 {
+  CsLoop loop = team_get_loop (self->host);
+
   if (self->node->sim->trace != NULL)
     note_changes (self->node, effect->applied);
   self->service.database->has_new_voters |= effect->voters != NULL;
-  cs_model_applied (self->host->model, effect->applied);
-  cs_engine_applied (self->host->engine, effect->applied, sim_machine_enter (self));
+  cs_loop_apply (&loop, effect->applied, sim_machine_enter (self));
   g_signal_emit_by_name (self->service.database, "applied", effect->applied);
 }
 
