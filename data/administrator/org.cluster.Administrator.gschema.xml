@@ -22,51 +22,51 @@
     </key>
     <key name="is-maximized" type="b">
       <default>false</default>
-      <summary>Whether a new window fills the screen</summary>
+      <summary>Whether a new window is maximized</summary>
     </key>
     <key name="show-inspector" type="b">
       <default>true</default>
-      <summary>Whether the inspector is shown where there is room for it</summary>
+      <summary>Whether the inspector is shown when the window is wide enough</summary>
     </key>
     <key name="hidden-columns" type="as">
       <default>[]</default>
-      <summary>The columns that lists leave out</summary>
+      <summary>Columns that are hidden in lists</summary>
     </key>
     <key name="connections" type="as">
       <default>['local']</default>
-      <summary>The clusters that were open last</summary>
+      <summary>Connections that were open in the last session</summary>
     </key>
     <key name="reopen-connections" type="b">
       <default>true</default>
-      <summary>Whether to open these clusters again at the next start</summary>
+      <summary>Whether to reopen the last connections at startup</summary>
     </key>
     <key name="color-scheme" enum="org.cluster.Administrator.ColorScheme">
       <default>'system'</default>
-      <summary>Whether windows are light or dark</summary>
+      <summary>Color scheme</summary>
     </key>
     <key name="times" enum="org.cluster.Administrator.Times">
       <default>'relative'</default>
-      <summary>How times are written</summary>
+      <summary>Time format</summary>
     </key>
     <key name="show-commands" type="b">
       <default>true</default>
-      <summary>Whether to show the command that does the same in a terminal</summary>
+      <summary>Whether to show the equivalent terminal command for each action</summary>
     </key>
     <key name="confirm-all" type="b">
       <default>false</default>
-      <summary>Whether to ask before everything, also before what stops nothing</summary>
+      <summary>Whether to confirm all actions, including those that interrupt nothing</summary>
     </key>
     <key name="notify-failures" type="b">
       <default>true</default>
-      <summary>Whether to tell when something has failed</summary>
+      <summary>Whether to send notifications about failures</summary>
     </key>
     <key name="notify-operations" type="b">
       <default>true</default>
-      <summary>Whether to tell when a long operation has ended that nobody watched</summary>
+      <summary>Whether to send a notification when a long operation finishes in the background</summary>
     </key>
     <key name="muted-clusters" type="as">
       <default>[]</default>
-      <summary>The clusters that nothing is told of</summary>
+      <summary>Clusters whose notifications are muted</summary>
     </key>
   </schema>
 </schemalist>
