@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Checks that what docs/api/original-api.md names exists: members of the contract, and calls of libcluster.
+"""Checks that what docs/api/windows-api.md names exists: members of the contract, and calls of libcluster.
 
 usage: check-original-api.py SOURCE_DIRECTORY
 """
@@ -67,7 +67,7 @@ def main():
     functions = set(re.findall(r"\b(cluster_[a-z_]+) +\(", headers))
     defaults = read_defaults(source)
     problems, n_rows = [], 0
-    for number, line in enumerate((source / "docs" / "api" / "original-api.md").read_text().splitlines(), 1):
+    for number, line in enumerate((source / "docs" / "api" / "windows-api.md").read_text().splitlines(), 1):
         cells = [cell.strip() for cell in line.strip().strip("|").split(" | ")]
         if line.startswith("| ") and len(cells) == 3:
             n_rows += 1
