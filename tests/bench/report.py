@@ -1,11 +1,11 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Makes the tables out of what was measured.
+"""Formats the benchmark results as tables.
 
 usage: report.py FIGURES_DIRECTORY [--record PAGE.md]
 
-FIGURES_DIRECTORY has one-node.json, three-nodes.json, decision.json and administrator.json, or some of them. With --record the tables take the place of
-those that the page had; what was not measured stays there as it is. `remark` in a file is a sentence about that run. Exits 1 when a figure misses what it must reach.
+FIGURES_DIRECTORY has one-node.json, three-nodes.json, decision.json and administrator.json, or some of them. With --record the tables replace
+those in the page, without the targets; sections that were not measured are kept. `remark` in a file is a sentence about that run. Exits 1 when a figure misses its target.
 """
 import json
 import os
@@ -37,18 +37,18 @@ def processor():
         return next((line.split(":")[1].strip() for line in info if line.startswith("model name")), platform.machine())
 
 
-def make_section(section, path):
-    """The section's text, and what misses its goal."""
+def make_section(section, path, with_targets):
+    """The section's text, and the rows that miss their target."""
     figures = json.loads(path.read_text(encoding="utf-8"))
     theirs, ours = figures.get("pacemaker", {}), figures.get("cluster-server", {})
     date = time.strftime("%Y-%m-%d", time.localtime(path.stat().st_mtime))
     missed = []
     is_compared = any(row[1] for row in section.rows)
+    headings = ["Measurement", *(["Pacemaker", "Cluster Server", "Ratio"] if is_compared else ["Result"]), *(["Target", "Met"] if with_targets else [])]
     lines = [f"## {section.title}", "",
              f"{date}: {section.where}, {os.cpu_count()} processors ({processor()}), Linux {platform.release()}. {section.how_often}"
              + (f" {figures['remark']}" if "remark" in figures else ""), "",
-             *(["| work | Pacemaker | Cluster Server | ratio | must reach | reached |", "|---|---|---|---|---|---|"] if is_compared
-               else ["| work | measured | must reach | reached |", "|---|---|---|---|"])]
+             f"| {' | '.join(headings)} |", "|" + "---|" * len(headings)]
     for what, their_key, our_key, unit, goal, reached in section.rows:
         their_value, our_value = theirs.get(their_key), ours.get(our_key)
         if our_value is None and reached is None:
@@ -59,7 +59,8 @@ def make_section(section, path):
             if verdict != "yes":
                 missed.append(what)
         measured = f"{show(their_value, unit)} | {show(our_value, unit)} | {ratio(their_value, our_value, unit)}" if is_compared else show(our_value, unit)
-        lines.append(f"| {what} | {measured} | {goal(ours) if callable(goal) else goal} | {verdict} |")
+        target = f" {goal(ours) if callable(goal) else goal} | {verdict} |" if with_targets else ""
+        lines.append(f"| {what} | {measured} |{target}")
     return "\n".join(lines + ["", section.how]) + "\n", missed
 
 
@@ -77,18 +78,19 @@ def record(page, sections):
 
 def main():
     folder = pathlib.Path(sys.argv[1])
-    sections, missed = {}, []
+    sections, recorded, missed = {}, {}, []
     for section in SECTIONS:
         path = folder / section.file
         if path.exists():
-            sections[section.title], these = make_section(section, path)
+            sections[section.title], these = make_section(section, path, with_targets=True)
+            recorded[section.title], _ = make_section(section, path, with_targets=False)
             missed += these
     verbs = folder / "verbs.md"
     if verbs.exists() and verbs.stat().st_size > 0:
-        sections["Commands"] = verbs.read_text(encoding="utf-8")
+        sections["Commands"] = recorded["Commands"] = verbs.read_text(encoding="utf-8")
     print("\n".join(sections.values()))
     if len(sys.argv) > 3 and sys.argv[2] == "--record":
-        record(pathlib.Path(sys.argv[3]), sections)
+        record(pathlib.Path(sys.argv[3]), recorded)
     for what in missed:
         print(f"missed: {what}", file=sys.stderr)
     return 1 if missed else 0

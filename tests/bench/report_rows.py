@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""What the tables of figures say, and what must be reached."""
+"""The rows, targets and method descriptions of the benchmark tables."""
 import collections
 
 Section = collections.namedtuple("Section", "title file where how_often rows how")
@@ -29,96 +29,97 @@ def tell_syncs(figures):
 
 # Each row: what, Pacemaker's figure, ours, unit, what must be reached in words, as a test.
 ONE_NODE = [
-    ("100 OCF Dummy resources, request to all online", "ocf_100_s", "ocf_100_s", "s", "≤ 1/6", share(6)),
-    ("1000 OCF Dummy resources online", "ocf_1000_s", "ocf_1000_s", "s", "≤ 1/8", share(8)),
-    ("1000 native resources online", "ocf_1000_s", "native_1000_s", "s", "< 2 s", at_most(2)),
-    ("a resource dies → it runs again", "restart_ms", "restart_ms", "ms", "< 50 ms", at_most(50)),
-    ("small changes, one client, durable, no resources", "changes_empty", "changes_empty", "/s", "≥ 1000 /s",
+    ("Start 100 OCF Dummy resources", "ocf_100_s", "ocf_100_s", "s", "≤ 1/6", share(6)),
+    ("Start 1000 OCF Dummy resources", "ocf_1000_s", "ocf_1000_s", "s", "≤ 1/8", share(8)),
+    ("Start 1000 native resources", "ocf_1000_s", "native_1000_s", "s", "< 2 s", at_most(2)),
+    ("Restart a failed resource", "restart_ms", "restart_ms", "ms", "< 50 ms", at_most(50)),
+    ("Durable small changes, one client, no resources", "changes_empty", "changes_empty", "/s", "≥ 1000 /s",
      at_least(1000)),
-    ("the same with 1000 resources", "changes_1000", "changes_1000", "/s", "≥ 1000 /s", at_least(1000)),
-    ("Plan: all of 1000 resources offline", "plan_ms", "plan_ms", "ms", "< 10 ms", at_most(10)),
-    ("Plan: one group of 10 offline, with 1000 resources", "plan_ms", "plan_group_ms", "ms", "< 10 ms", at_most(10)),
+    ("Durable small changes, one client, 1000 resources", "changes_1000", "changes_1000", "/s", "≥ 1000 /s", at_least(1000)),
+    ("Plan stopping all 1000 resources", "plan_ms", "plan_ms", "ms", "< 10 ms", at_most(10)),
+    ("Plan stopping a group of 10, with 1000 resources", "plan_ms", "plan_group_ms", "ms", "< 10 ms", at_most(10)),
     ("Explain the cluster, with 1000 resources", "plan_ms", "explain_ms", "ms", "< 10 ms", at_most(10)),
-    ("memory of all processes (PSS), empty", "memory_empty_mb", "memory_empty_mb", "MB", "< 15 MB", at_most(15)),
-    ("the same with 1000 native resources", "memory_1000_mb", "memory_1000_mb", "MB", "< 60 MB", at_most(60)),
-    ("processor at rest, 1000 native resources", "cpu_managers_percent", "cpu_native_percent", "%", "< 1 %", at_most(1)),
-    ("processor at rest, 1000 OCF: managers", "cpu_managers_percent", "cpu_managers_percent", "%", "< 1 %", at_most(1)),
-    ("processor at rest, 1000 OCF: agents", "cpu_agents_percent", "cpu_agents_percent", "%", "", None),
+    ("Memory (PSS), no resources", "memory_empty_mb", "memory_empty_mb", "MB", "< 15 MB", at_most(15)),
+    ("Memory (PSS), 1000 native resources", "memory_1000_mb", "memory_1000_mb", "MB", "< 60 MB", at_most(60)),
+    ("Idle CPU, 1000 native resources", "cpu_managers_percent", "cpu_native_percent", "%", "< 1 %", at_most(1)),
+    ("Idle CPU, 1000 OCF resources: cluster processes", "cpu_managers_percent", "cpu_managers_percent", "%", "< 1 %", at_most(1)),
+    ("Idle CPU, 1000 OCF resources: agents", "cpu_agents_percent", "cpu_agents_percent", "%", "", None),
 ]
 
 THREE_NODES = [
-    ("a node dies, group of 5: after detection → all online elsewhere, and checked", "failover_checked", "failover_checked", "s", "≤ 1/10", share(10)),
-    ("… until all are started", "failover", "failover", "s", "", None),
-    ("… native resources", "failover", "failover_native", "s", "≤ 1/10", share(10)),
-    ("the same, it was the coordinator", "failover_coordinator_checked", "failover_coordinator_checked", "s", "≤ 1/10", share(10)),
-    ("a node dies, 200 groups of 1: after detection → all online, and checked", "failover_200_checked", "failover_200_checked", "s", "≤ 1/20", share(20)),
-    ("… the 400 calls of the agent in it, by shells without any cluster", "failover_200_checked", "many_agents", "s", "", None),
-    ("… until all are started", "failover_200", "failover_200", "s", "", None),
-    ("… until all are told to be online on the bus", "failover_200", "failover_200_told", "s", "", None),
-    ("… native resources", "failover_200", "failover_200_native", "s", "≤ 1/20", share(20)),
-    ("with a fence device: group of 5", "fenced_checked", "fenced_checked", "s", "≤ 1/10", share(10)),
-    ("with a fence device: group of 5, on the coordinator", "fenced_coordinator_checked", "fenced_coordinator_checked", "s", "≤ 1/10", share(10)),
-    ("with a fence device: 200 groups of 1", "fenced_200_checked", "fenced_200_checked", "s", "≤ 1/20", share(20)),
-    ("… until all are started", "fenced_200", "fenced_200", "s", "", None),
-    ("planned move of a group of 5", "move", "move", "s", "≤ 1/10", share(10)),
-    ("… native resources", "move", "move_native", "s", "≤ 1/10", share(10)),
-    ("… the ten calls of the agent in it, by a shell without any cluster", "move", "move_agents", "s", "", None),
-    ("100 OCF Dummy resources online over 3 nodes", "online_100", "online_100", "s", "≤ 1/15", share(15)),
-    ("… the 100 calls of the agent in it, by shells without any cluster", "online_100", "online_agents", "s", "", None),
-    ("… until all are told to be online on the bus", "online_100", "online_100_told", "s", "", None),
-    ("1000 OCF Dummy resources online over 3 nodes", "online_1000", "online_1000", "s", "≤ 1/15", share(15)),
-    ("1000 native resources online over 3 nodes", "online_1000", "online_1000_native", "s", "≤ 1/15", share(15)),
-    ("cluster start → first group online", "start", "start", "s", "≤ 1/5", share(5)),
-    ("durable writes, 64 clients", "writes_64", "writes_64", "/s", "≥ 2000 /s", at_least(2000)),
-    ("the same, asked at the coordinator", "writes_64_coordinator", "writes_64_coordinator", "/s", "≥ 2000 /s", at_least(2000)),
-    ("durable write, one client", "write_ms", "write_ms", "ms", tell_syncs, is_few_syncs),
-    ("the same, asked at the coordinator", "write_ms_coordinator", "write_ms_coordinator", "ms", tell_syncs, is_few_syncs),
+    ("Fail over a group of 5, until online and checked", "failover_checked", "failover_checked", "s", "≤ 1/10", share(10)),
+    ("… until all resources have started", "failover", "failover", "s", "", None),
+    ("… with native resources", "failover", "failover_native", "s", "≤ 1/10", share(10)),
+    ("Fail over a group of 5 from the coordinator", "failover_coordinator_checked", "failover_coordinator_checked", "s", "≤ 1/10", share(10)),
+    ("Fail over 200 groups of 1, until online and checked", "failover_200_checked", "failover_200_checked", "s", "≤ 1/20", share(20)),
+    ("… its 400 agent calls alone, without a cluster", "failover_200_checked", "many_agents", "s", "", None),
+    ("… until all resources have started", "failover_200", "failover_200", "s", "", None),
+    ("… until all are reported online on D-Bus", "failover_200", "failover_200_told", "s", "", None),
+    ("… with native resources", "failover_200", "failover_200_native", "s", "≤ 1/20", share(20)),
+    ("Fence and fail over a group of 5", "fenced_checked", "fenced_checked", "s", "≤ 1/10", share(10)),
+    ("Fence the coordinator and fail over a group of 5", "fenced_coordinator_checked", "fenced_coordinator_checked", "s", "≤ 1/10", share(10)),
+    ("Fence and fail over 200 groups of 1", "fenced_200_checked", "fenced_200_checked", "s", "≤ 1/20", share(20)),
+    ("… until all resources have started", "fenced_200", "fenced_200", "s", "", None),
+    ("Move a group of 5", "move", "move", "s", "≤ 1/10", share(10)),
+    ("… with native resources", "move", "move_native", "s", "≤ 1/10", share(10)),
+    ("… its 10 agent calls alone, without a cluster", "move", "move_agents", "s", "", None),
+    ("Start 100 OCF Dummy resources on 3 nodes", "online_100", "online_100", "s", "≤ 1/15", share(15)),
+    ("… its 100 agent calls alone, without a cluster", "online_100", "online_agents", "s", "", None),
+    ("… until all are reported online on D-Bus", "online_100", "online_100_told", "s", "", None),
+    ("Start 1000 OCF Dummy resources on 3 nodes", "online_1000", "online_1000", "s", "≤ 1/15", share(15)),
+    ("Start 1000 native resources on 3 nodes", "online_1000", "online_1000_native", "s", "≤ 1/15", share(15)),
+    ("Cluster start, until the first group is online", "start", "start", "s", "≤ 1/5", share(5)),
+    ("Durable writes, 64 clients", "writes_64", "writes_64", "/s", "≥ 2000 /s", at_least(2000)),
+    ("… sent to the coordinator", "writes_64_coordinator", "writes_64_coordinator", "/s", "≥ 2000 /s", at_least(2000)),
+    ("Durable write latency, one client", "write_ms", "write_ms", "ms", tell_syncs, is_few_syncs),
+    ("… sent to the coordinator", "write_ms_coordinator", "write_ms_coordinator", "ms", tell_syncs, is_few_syncs),
 ]
 
 DECISION = [
-    ("decide a failover, 16 nodes × 3000 resources", "decide_ms", "decide_ms", "ms", "< 50 ms", at_most(50)),
-    ("memory for it", "decide_mb", "decide_mb", "MB", "< 30 MB", at_most(30)),
+    ("Compute a failover, 16 nodes and 3000 resources", "decide_ms", "decide_ms", "ms", "< 50 ms", at_most(50)),
+    ("Peak memory for the computation", "decide_mb", "decide_mb", "MB", "< 30 MB", at_most(30)),
 ]
 
 # Of the Administrator alone: nothing of Pacemaker's is like it.
 ADMINISTRATOR = [
-    ("first window", None, "window_s", "s", "< 1 s", at_most(1)),
-    ("10,000 resources listed, from the first step to connect", None, "list_s", "s", "< 3 s", at_most(3)),
-    ("memory then (RSS)", None, "memory_mb", "MB", "< 250 MB", at_most(250)),
-    ("most memory until then", None, "peak_mb", "MB", "< 250 MB", at_most(250)),
-    ("a resource is ordered offline → its row says so", None, "change_ms", "ms", "< 100 ms", at_most(100)),
-    ("a frame while 10,000 rows are scrolled", None, "frame_ms", "ms", "< 33 ms", at_most(33)),
-    ("the slowest of 100 such frames", None, "slow_frame_ms", "ms", "< 33 ms", at_most(33)),
+    ("Show the first window", None, "window_s", "s", "< 1 s", at_most(1)),
+    ("Connect and list 10,000 resources", None, "list_s", "s", "< 3 s", at_most(3)),
+    ("Memory (RSS) after listing", None, "memory_mb", "MB", "< 250 MB", at_most(250)),
+    ("Peak memory until then", None, "peak_mb", "MB", "< 250 MB", at_most(250)),
+    ("Show a resource as offline after the request", None, "change_ms", "ms", "< 100 ms", at_most(100)),
+    ("Frame time while scrolling 10,000 rows", None, "frame_ms", "ms", "< 33 ms", at_most(33)),
+    ("Slowest of 100 frames", None, "slow_frame_ms", "ms", "< 33 ms", at_most(33)),
 ]
 
 SECTIONS = [
-    Section("One node", "one-node.json", "one lab machine with Debian's Pacemaker as a cluster of one node, then Cluster Server, in the same run",
-            "Medians of 3 to 5; 1000 OCF resources once.", ONE_NODE,
-            """How: an OCF Dummy of Pacemaker counts as started when its agent has written its state file, one of Cluster Server when it
-is reported online. Pacemaker's probes are off, its monitor interval is 10 s, but 1 s for the restart; there, a Dummy's
-state file is removed, here an application is killed, each
-time as its first failure. A change is one synchronous call of Pacemaker's own library, and one of `Group.SetProperties`
-here with 64 in flight, answered when it is on the disk. Plan and Explain are `crm_simulate --live-check --show-scores`
-there. Memory and processor leave Corosync out, and the applications themselves.
+    Section("One node", "one-node.json", "one lab node that runs Debian's Pacemaker and then Cluster Server",
+            "Medians of 3 to 5 runs; one run for 1000 OCF resources.", ONE_NODE,
+            """* With Pacemaker, an OCF Dummy counts as started when its agent has written its state file. With Cluster Server, it counts when it is reported online.
+* Pacemaker's probes are off. Its monitor interval is 10 s, or 1 s for the restart.
+* The restart is the resource's first failure. With Pacemaker, a Dummy's state file is removed. With Cluster Server, an application is killed.
+* A change is one synchronous call of Pacemaker's library, or one `Group.SetProperties` call with 64 in flight, answered once it is on disk.
+* The Pacemaker figure for Plan and Explain is `crm_simulate --live-check --show-scores`.
+* Memory and CPU cover all cluster processes except Corosync and the applications.
 
-An OCF agent is a program for each check: starting one and waiting for it costs the smallest program that does nothing
-else 0.07 to 0.16 ms, so that a hundred a second are about 1 % before any service is counted. Most of a plan of 1000 steps
-is the way of its 5000 values through GDBus, here and at the caller."""),
-    Section("Three nodes", "three-nodes.json", "three lab machines on one, Pacemaker and Cluster Server one after the other over the same Corosync",
-            "Medians of 5; 1000 resources once.", THREE_NODES,
-            """How: a node dies by a power cut. Detection is when Corosync has told a survivor: Pacemaker's log line for it, and Corosync's own for
-Cluster Server. A failover ends with the last Dummy's first successful monitor, all else with the last successful start; both as the node where it ran has
-logged or recorded it. Native resources are watched by events from their start on, and are compared with Pacemaker's starts. Writes come from clients of sd-bus.
-All times are on the one clock that the machines share. In a group of 5
-each resource starts after the one before it. Without a fence device: `stonith-enabled=false`; `FencingPolicy=none`,
-`UnfencedTakeoverDelayMs=0`. With it both use the same agent, which cuts the machine's power."""),
-    Section("A decision", "decision.json", "no cluster: the part that decides, alone", "Medians of 5.", DECISION,
-            """How: one of 16 nodes dies that has everything, 3000 resources in 200 groups. Pacemaker: `crm_simulate --profile` on such a
-configuration, and its greatest memory. Cluster Server: the engine of the node that leads, its processor time from the word that the node has stopped to the
-transaction that gives its groups away."""),
-    Section("Cluster Administrator", "administrator.json", "the real window on a display of its own (Xvfb, cairo), and a demo cluster of three nodes with 10,000 resources",
+Each OCF health check starts a program. That takes 0.07 to 0.16 ms even for a minimal program, so 100 checks per second use about 1 % of a CPU.
+A plan of 1000 steps spends most of its time passing 5000 values through GDBus, in the service and in the client."""),
+    Section("Three nodes", "three-nodes.json", "three lab nodes on one host that run Pacemaker and then Cluster Server on the same Corosync",
+            "Medians of 5 runs; one run for 1000 resources.", THREE_NODES,
+            """* A node fails by a power cut. Failover times start when Corosync notifies a surviving node, as logged by Pacemaker, or by Corosync for Cluster Server.
+* A failover ends with the first successful health check of the last Dummy. Other times end with the last successful start. Both are taken from the log or
+  the events of the node that ran the resource. All nodes share one clock.
+* Native resources are monitored by events as soon as they start, so they are compared with Pacemaker's start times.
+* In a group of 5, each resource depends on the previous one.
+* Rows without fencing use `stonith-enabled=false` for Pacemaker, and `FencingPolicy=none` with `UnfencedTakeoverDelayMs=0` for Cluster Server.
+  Rows with fencing use the same agent for both, which cuts the node's power.
+* The clients that write use sd-bus."""),
+    Section("Failover computation", "decision.json", "the decision engine alone, without a cluster", "Medians of 5 runs.", DECISION,
+            """One of 16 nodes fails while it owns all 3000 resources, in 200 groups. The Pacemaker figures are the time and peak memory of `crm_simulate --profile`.
+The Cluster Server time is the CPU time of the coordinator's engine, from the report that the node has stopped to the transaction that reassigns its groups."""),
+    Section("Cluster Administrator", "administrator.json", "the real window on a virtual display (Xvfb, cairo), with a three-node demo cluster of 10,000 resources",
             "Medians of 5 runs.", ADMINISTRATOR,
-            """How: what is on the screen is looked up whenever a frame was drawn. The first window counts from the start of the process. An order counts from the
-call to the service, and so has the service's own work in it. Scrolled is from the first row to the last in 300 frames, so that each has other rows than the one
-before; what counts is the processor time of the program."""),
+            """* The window's contents are checked after every frame.
+* The time to the first window starts when the process starts.
+* The time to show a resource as offline starts with the call, so it includes the service's work.
+* Scrolling goes from the first row to the last in 300 frames, so every frame shows different rows. The frame time is the program's CPU time."""),
 ]

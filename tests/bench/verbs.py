@@ -78,16 +78,16 @@ def main() -> int:
         for lines in WHOLE_VERBS + SINGLE_VERBS:
             seconds.setdefault(lines, []).append(measure(lines, service.pid, 3 if lines in WHOLE_VERBS else 7))
     stop_service(service)
-    print(f"## Commands\n\n{datetime.date.today()}: one standalone node, ten resources in each group. Medians.\n")
-    print(f"| CPU time of `cluster` and clusterd | {SIZES[0]:,} resources | {SIZES[1]:,} resources | growth | limit |")
-    print("|---|---|---|---|---|")
+    print(f"## Commands\n\n{datetime.date.today()}: one standalone node, ten resources per group. Medians.\n")
+    print(f"| CPU time of `cluster` and clusterd | {SIZES[0]:,} resources | {SIZES[1]:,} resources | Growth |")
+    print("|---|---|---|---|")
     failed = False
     for lines, (small, large) in seconds.items():
         limit = WHOLE_LIMIT if lines in WHOLE_VERBS else SINGLE_LIMIT
-        exceeded = large > small * limit
-        failed |= exceeded
-        print(f"| `{lines}` | {small * 1000:.0f} ms | {large * 1000:.0f} ms | {large / small:.1f} | "
-              f"{limit}{', exceeded' if exceeded else ''} |")
+        print(f"| `{lines}` | {small * 1000:.0f} ms | {large * 1000:.0f} ms | {large / small:.1f} |")
+        if large > small * limit:
+            print(f"missed: `{lines}` grows by more than a factor of {limit}", file=sys.stderr)
+            failed = True
     return int(failed)
 
 
