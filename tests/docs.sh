@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# What ./dev docs does: the manual (docs/*.md), the contract on the bus and the reference of libcluster as pages.
+# Builds the manual (docs/*.md), the D-Bus reference and the libcluster reference as HTML pages, for ./dev docs.
 #
 #   docs.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -15,7 +15,8 @@ mkdir -p "$pages/bus"
 while IFS= read -r page; do
   name=${page#docs/}
   mkdir -p "$pages/$(dirname "$name")"
-  sed -E 's/\]\(([^):]*)\.md(#[^)]*)?\)/](\1.html\2)/g' "$page" | lowdown -s -T html -o "$pages/${name%.md}.html"
+  title=$(sed -n '/^# /{s/^# //;s/`//g;p;q}' "$page")
+  sed -E 's/\]\(([^):]*)\.md(#[^)]*)?\)/](\1.html\2)/g' "$page" | lowdown -s -T html -M "title=$title" -o "$pages/${name%.md}.html"
 done < <(find docs -name '*.md')
 # Pictures and examples are linked from the pages.
 find docs -type f | grep -E '\.(svg|png|c|py)$' | while IFS= read -r file; do
