@@ -1,31 +1,31 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Machines in one: every node boots this machine's own system under a real systemd, D-Bus and polkit, with a disk of
-# its own on top, and hangs on two switches by two cables.
+# Runs a test cluster in containers. Each node boots the host's own system with a real systemd, D-Bus and polkit, and has
+# its own overlay disk. Two virtual cables connect each node to two switches.
 #
-#   lab.sh up N [--tree DIR]...    boot N nodes; each DIR is copied over their roots first
-#              [--unified]         with cgroup v2 alone, as Debian 12 has it (otherwise v1, with v2 beside it)
-#              [--setup SCRIPT]    run SCRIPT with a node's root directory as its argument, before the boot
-#              [--disk DIR]        the nodes' disks are below DIR; otherwise in memory, where a sync costs nothing
-#   lab.sh exec NODE COMMAND...    run a command in a node (n1, n2, …)
-#   lab.sh enter NODE              a shell there
-#   lab.sh kill NODE               power cut: every process of the node ends at once
-#   lab.sh start NODE              boot it again; its disk is as the power cut left it
-#   lab.sh stop NODE               shut it down in order
-#   lab.sh freeze NODE             stop every process of it; thaw NODE lets them go on
-#   lab.sh cut NODE [CABLE]        pull a cable (0 or 1; both if left out); heal NODE [CABLE] plugs it in
-#   lab.sh partition A,B C...      those groups of nodes do not hear each other; heal-all undoes it
-#   lab.sh loss PERCENT            lose that share of all packets; 0 ends it
-#   lab.sh status                  the nodes and how they are
-#   lab.sh guide                   what to try
-#   lab.sh down                    end all nodes and leave nothing behind
+#   lab.sh up N [--tree DIR]...    boot N nodes, after copying each DIR over their root directories
+#              [--unified]         use only cgroup v2, like Debian 12 (default: v1 and v2)
+#              [--setup SCRIPT]    run SCRIPT before each node boots, with the node's root directory as its argument
+#              [--disk DIR]        keep the nodes' disks under DIR (default: in memory, where syncs are free)
+#   lab.sh exec NODE COMMAND...    run a command on a node (n1, n2, …)
+#   lab.sh enter NODE              open a shell on a node
+#   lab.sh kill NODE               simulate a power cut by killing all processes of the node
+#   lab.sh start NODE              boot the node again from its existing disk
+#   lab.sh stop NODE               shut the node down cleanly
+#   lab.sh freeze NODE             suspend all processes of the node; thaw NODE resumes them
+#   lab.sh cut NODE [CABLE]        unplug cable 0 or 1 (default: both); heal NODE [CABLE] plugs it back in
+#   lab.sh partition A,B C...      split the network into these sets of nodes; heal-all reconnects them
+#   lab.sh loss PERCENT            drop this percentage of packets; 0 turns it off
+#   lab.sh status                  list the nodes and their states
+#   lab.sh guide                   show commands to try
+#   lab.sh down                    stop all nodes and remove the lab
 #
-# /shared is one directory in all nodes, and they have the loop devices of this machine: a file there stands for a disk
-# that all of them reach. demo-group.sh makes a group that uses one.
+# All nodes share the directory /shared and the host's loop devices, so a file there can serve as a shared disk.
+# demo-group.sh creates a group that uses one.
 #
-# CLUSTER_LAB names the lab (default: lab): several can be up at the same time.
-# CLUSTER_LAB_ROOT names a directory with another system for the nodes to boot, such as a debootstrap.
+# CLUSTER_LAB is the name of the lab (default: lab). Labs with different names can run at the same time.
+# CLUSTER_LAB_ROOT is a directory with another system for the nodes to boot, such as one made by debootstrap.
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -55,7 +55,7 @@ until_true ()
 
 known ()
 {
-  [ -d "$base/$1" ] || die "no node $1: the lab '$lab' has: $(nodes | tr '\n' ' ')"
+  [ -d "$base/$1" ] || die "node $1 does not exist; the lab '$lab' has: $(nodes | tr '\n' ' ')"
 }
 
 nodes ()
@@ -72,8 +72,8 @@ verb_up ()
   local count=${1:?how many nodes?} node
 
   shift
-  [ "$(id -u)" = 0 ] || die "booting machines needs root"
-  [ -e "$base" ] && die "the lab '$lab' is up already: $0 down ends it"
+  [ "$(id -u)" = 0 ] || die "booting lab nodes requires root"
+  [ -e "$base" ] && die "the lab '$lab' is already up; stop it with: $0 down"
   command -v systemd-nspawn >/dev/null || die "systemd-nspawn is missing: apt-get install systemd-container"
 
   # Half a lab is of no use.
@@ -137,7 +137,7 @@ verb_stop ()
 {
   known "$1"
   inside "$1" systemctl --no-block poweroff
-  until_true 900 is_gone "$1" || die "$1 does not shut down; $0 kill $1 cuts its power"
+  until_true 900 is_gone "$1" || die "$1 did not shut down; power it off with: $0 kill $1"
   power_off "$1"
 }
 
@@ -203,18 +203,18 @@ verb_guide ()
 
 The nodes are up: $(nodes | tr '\n' ' ')
 
-  ./dev lab exec n1 cluster status                       the cluster, as n1 sees it
-  ./dev lab exec n1 curl http://10.77.1.100/             the web server of the group
-  ./dev lab exec n1 cluster move web $last                  moves it; add --plan to see first what that would do
+  ./dev lab exec n1 cluster status                       show the cluster status
+  ./dev lab exec n1 curl http://10.77.1.100/             fetch a page through the virtual IP address
+  ./dev lab exec n1 cluster move web $last                  move the group; add --plan to preview the move
   ./dev lab exec $last cluster explain web
-  ./dev lab kill $last; ./dev lab exec n1 cluster watch     a power cut, and what becomes of it
-  ./dev lab start $last                                     power again
-  ./dev lab exec n1 pkill nginx                          the web server dies, and comes back
-  ./dev lab exec n1 systemctl kill -s KILL clusterd      nothing else notices
-  ./dev lab cut $last                                       pull its cables; ./dev lab heal $last plugs them in
+  ./dev lab kill $last; ./dev lab exec n1 cluster watch     cut the power and watch the failover
+  ./dev lab start $last                                     power the node on again
+  ./dev lab exec n1 pkill nginx                          crash the web server; the cluster restarts it
+  ./dev lab exec n1 systemctl kill -s KILL clusterd      crash clusterd; resources keep running
+  ./dev lab cut $last                                       unplug its network; ./dev lab heal $last reconnects it
   ./dev lab exec n1 journalctl -u clusterd -n 20
-  ./dev lab enter n1                                     a shell there
-  ./dev lab down                                         ends it, and leaves nothing behind
+  ./dev lab enter n1                                     open a shell on n1
+  ./dev lab down                                         stop and remove the lab
 G
 }
 
