@@ -3,7 +3,7 @@ CFLAGS ?= -O2 -g -Wall
 PACKAGES = cluster-admin-extension-1.0
 EXTENSION_DIR = $(shell pkg-config --variable=extensiondir cluster-admin-extension-1.0)
 
-# Named after the resource type, with nothing before it.
+# The file is named after the resource type, without a lib prefix.
 presence-file.so: presence-file-page.c
 	$(CC) $(CFLAGS) -shared -fPIC -fvisibility=hidden -o $@ $< $$(pkg-config --cflags --libs $(PACKAGES))
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /*
- * A complete extension of Cluster Administrator, for the resource type of ../resource-type: an entry for the file among the properties and in the wizard for
- * new resources, a check of what is written, a line on the page of the resource, and two actions in the menus. Build with `make`, install with `make install`; see ../../administrator-extensions.md.
+ * A complete Cluster Administrator extension for the resource type in ../resource-type. It adds a path entry to the properties window and the
+ * new resource wizard, validates the path, shows a status line on the resource's page, and adds two menu actions.
+ * Build it with `make` and install it with `make install`. See ../../administrator-extensions.md.
  */
 
 #include <cluster-admin-extension.h>
@@ -16,7 +17,7 @@ entry_changed_cb (GtkEditable      *entry,
   cluster_admin_form_write (form, "Path", g_variant_new_string (gtk_editable_get_text (entry)));
 }
 
-/* Whoever changed it: this entry, the row of the Administrator, Undo, or somebody else. */
+/* Called for every change, whether from this entry, the Administrator's row, Undo or another client. */
 static void
 path_changed_cb (ClusterAdminForm *form,
                  const char       *name,
@@ -45,7 +46,7 @@ create_properties (ClusterAdminForm  *form,
   gtk_box_append (GTK_BOX (box), entry);
 
   path_changed_cb (form, "Path", entry);
-  /* Both end with the entry. */
+  /* Both handlers are disconnected when the entry is destroyed. */
   g_signal_connect_object (form, "changed::Path", G_CALLBACK (path_changed_cb), entry, 0);
   g_signal_connect_object (entry, "changed", G_CALLBACK (entry_changed_cb), form, 0);
   return box;
@@ -74,7 +75,7 @@ look_for_path (ClusterAdminForm *form,
   cluster_admin_page_set_problem (page, is_there ? NULL : "Say which file it is to be.");
 }
 
-/* The same entry on a page of its own, which nobody leaves without a path. Without this function the wizard would show the entry, too. */
+/* Shows the entry on its own page, which requires a path. Without this function, the wizard would use create_properties. */
 static GListModel *
 create_pages (ClusterAdminForm  *form,
               GError           **error)
@@ -139,7 +140,7 @@ looked_cb (GObject      *resource,
   cluster_admin_request_tell (request, exists ? "The file is there" : "There is no file yet");
 }
 
-/* Asks the module, where the resource is. The request stays until it answers. */
+/* Queries the module on the resource's owner, and keeps the request until the reply arrives. */
 static void
 look (ClusterAdminRequest *request)
 {

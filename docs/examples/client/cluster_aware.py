@@ -1,16 +1,16 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""An application that knows of the cluster: it writes a line to a file now and then, while its group is on this node.
+"""A cluster-aware application that periodically writes a line to a file while its group is on this node.
 
 usage: cluster_aware.py GROUP FILE
 
-Run it on every node. It writes only where its group is online, stops at once when the group leaves, and goes on where
-the group arrives. Its settings are in the cluster database, the same on every node, and take effect when they change:
+Run it on every node. It writes only on the node where its group is online, and stops as soon as the group leaves.
+Its settings are in the cluster database, so they are the same on every node. Changes take effect immediately:
 
-    /applications/cluster-aware/interval-ms   (u) time between two lines
-    /applications/cluster-aware/text          (s) what to write
+    /applications/cluster-aware/interval-ms   (u) the interval between lines
+    /applications/cluster-aware/text          (s) the text to write
 
-While the service is away (it may be restarted at any time, and what runs goes on), the last that was heard holds.
+The cluster service can restart at any time without stopping resources. In the meantime, the last known state applies.
 """
 import sys
 
@@ -32,7 +32,7 @@ class Writer:
         if self.group is None:
             sys.exit(f"there is no group '{group_name}'; create it with: cluster group create {group_name}")
         self.write_defaults()
-        # Watching begins before reading, so that no change is missed.
+        # Start watching before reading, so that no change is missed.
         self.watch = Cluster.Watch.new(self.client, SETTINGS)
         self.watch.connect("changed", lambda *_: self.read_settings())
         for name in ("State", "OwnerNode"):
@@ -41,7 +41,7 @@ class Writer:
         self.read_settings()
 
     def write_defaults(self):
-        """Sets what is not set yet; another node may be doing the same."""
+        """Writes any missing settings. Another node may be doing the same concurrently."""
         for name, value in DEFAULTS.items():
             transaction = Cluster.Transaction.new()
             transaction.require_absent(f"{SETTINGS}/{name}")

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Prints what happens in the cluster, until it is interrupted."""
+"""Prints cluster events and changes until it is interrupted."""
 import gi
 gi.require_version("Cluster", "1.0")
 from gi.repository import Cluster, GLib

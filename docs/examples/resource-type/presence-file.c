@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /*
- * A complete resource type: while the resource is online, a file exists. Small, and yet all there is: properties, an event source, checks, a
- * control. Build with `make`, install with `make install`; see ../../resource-api.md.
+ * A complete resource type that keeps a file in place while the resource is online. It demonstrates properties, an event source, a health
+ * check and a control command. Build it with `make` and install it with `make install`. See ../../resource-api.md.
  */
 
 #include <cluster-resource.h>
@@ -14,17 +14,17 @@
 
 typedef struct
 {
-  char *path; /* the file, while it is there */
-  int watch;  /* inotify descriptor, -1: none */
+  char *path; /* the file, while the resource is online */
+  int watch;  /* inotify descriptor, or -1 */
 } PresenceFile;
 
 static const ClusterPropertySpec properties[] = {
   { "Path", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | CLUSTER_PROPERTY_RESTART, "The file that exists while the resource is online" },
-  { "Content", "s", "''", 0, 0, NULL, NULL, CLUSTER_PROPERTY_RESTART, "What the file says; empty: the node's name" },
+  { "Content", "s", "''", 0, 0, NULL, NULL, CLUSTER_PROPERTY_RESTART, "The contents of the file; the node name if empty" },
   { NULL }
 };
 
-/* No effect outside this process: the resource may never be started here. */
+/* Must have no effect outside this process, because the resource may never start on this node. */
 static gpointer
 presence_file_open (ClusterResource  *resource,
                     GError          **error)
@@ -50,7 +50,7 @@ forget (PresenceFile *self)
   g_clear_pointer (&self->path, g_free);
 }
 
-/* Runs in the monitor's loop: must not block. A suspicion is enough, is_alive decides. */
+/* Runs in the monitor's main loop and must not block. It only reports a suspicion; is_alive makes the decision. */
 static gboolean
 changed_cb (int          fd,
             GIOCondition condition,
@@ -63,7 +63,7 @@ changed_cb (int          fd,
   return G_SOURCE_CONTINUE;
 }
 
-/* With a source a removal is noticed at once; the monitor stops calling looks_alive then, and is_alive stays as the net below. */
+/* An event source detects removal immediately. The monitor then stops calling looks_alive, but still calls is_alive. */
 static void
 watch_file (ClusterResource *resource,
             PresenceFile    *self)
@@ -88,7 +88,7 @@ presence_file_online (ClusterResource  *resource,
 
   if (!g_path_is_absolute (path))
     {
-      /* Wrong on every node alike: the cluster need not try it elsewhere. */
+      /* This would fail on every node, so the cluster does not need to try another. */
       g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT, "Path is '%s'; give a path that begins with /", path);
       return CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
     }
@@ -115,7 +115,7 @@ presence_file_offline (ClusterResource  *resource,
   return CLUSTER_RESOURCE_DONE;
 }
 
-/* Must not fail. Here there is nothing a quick end could do that offline does not; a module with slow entry points makes them return. */
+/* Must not fail. A module with slow entry points would also make them return here. */
 static void
 presence_file_terminate (ClusterResource *resource)
 {
@@ -138,7 +138,7 @@ presence_file_is_alive (ClusterResource  *resource,
   return FALSE;
 }
 
-/* `cluster resource control NAME check`: says something about the resource and changes nothing. */
+/* `cluster resource control NAME check`: reports whether the file exists, and changes nothing. */
 static ClusterResourceResult
 presence_file_control (ClusterResource  *resource,
                        const char       *verb,
