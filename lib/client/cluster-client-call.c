@@ -160,12 +160,12 @@ fetched_cb (GObject      *source,
 /**
  * cluster_client_fetch_object_async:
  * @self: a client
- * @path: an object path, as that of an object that was just made
- * @cancellable: (nullable): ends the waiting
+ * @path: an object path, for example of a newly created object
+ * @cancellable: (nullable): cancels the wait
  * @callback: called with the object
- * @user_data: for @callback
+ * @user_data: data for @callback
  *
- * Gets the object of a path, from the service when the client has not heard of it yet.
+ * Gets the object at a path. If the client does not have it yet, fetches it from the service.
  */
 void
 cluster_client_fetch_object_async (ClusterClient       *self,
@@ -202,12 +202,12 @@ cluster_client_fetch_object_async (ClusterClient       *self,
 /**
  * cluster_client_fetch_object_finish:
  * @self: a client
- * @result: what the callback was given
- * @error: %CLUSTER_ERROR_NOT_FOUND when there is no such object
+ * @result: the result that was passed to the callback
+ * @error: %CLUSTER_ERROR_NOT_FOUND if the object does not exist
  *
  * Finishes [method@Cluster.Client.fetch_object_async].
  *
- * Returns: (transfer full): the object; it is in its list
+ * Returns: (transfer full): the object, which is already in the client's list
  */
 ClusterObject *
 cluster_client_fetch_object_finish (ClusterClient  *self,
@@ -221,13 +221,13 @@ cluster_client_fetch_object_finish (ClusterClient  *self,
 /**
  * cluster_client_fetch_object_sync:
  * @self: a client
- * @path: an object path, as that of an object that was just made
- * @cancellable: (nullable): ends the waiting
- * @error: %CLUSTER_ERROR_NOT_FOUND when there is no such object
+ * @path: an object path, for example of a newly created object
+ * @cancellable: (nullable): cancels the wait
+ * @error: %CLUSTER_ERROR_NOT_FOUND if the object does not exist
  *
- * Gets the object of a path, and blocks while it is asked for.
+ * Gets the object at a path, and blocks if it has to be fetched from the service.
  *
- * Returns: (transfer full): the object; it is in its list
+ * Returns: (transfer full): the object, which is already in the client's list
  */
 ClusterObject *
 cluster_client_fetch_object_sync (ClusterClient  *self,

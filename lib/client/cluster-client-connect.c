@@ -371,12 +371,13 @@ cluster_client_initable_init (gpointer iface,
 
 /**
  * cluster_client_new_async:
- * @address: (nullable): D-Bus address of a message bus; %NULL: the bus that the environment variable `CLUSTER_BUS_ADDRESS` names, else the system bus
- * @cancellable: (nullable): ends the attempt
- * @callback: called when the lists are complete
- * @user_data: for @callback
+ * @address: (nullable): the D-Bus address of a message bus, or %NULL for the address in the environment variable
+ *   `CLUSTER_BUS_ADDRESS` or, if that is unset, the system bus
+ * @cancellable: (nullable): cancels the connection attempt
+ * @callback: called when all objects are loaded
+ * @user_data: data for @callback
  *
- * Connects to the cluster. News comes in the main context that is the thread's default now.
+ * Connects to the cluster. Updates are delivered in the thread-default main context of the caller.
  */
 void
 cluster_client_new_async (const char          *address,
@@ -389,13 +390,13 @@ cluster_client_new_async (const char          *address,
 
 /**
  * cluster_client_new_finish:
- * @result: what the callback was given
- * @error: %CLUSTER_ERROR_NOT_READY when there is no bus, or nobody answers for the cluster on it; %CLUSTER_ERROR_NOT_AUTHORIZED when one may not see the
- *   cluster; %G_IO_ERROR_CANCELLED
+ * @result: the result that was passed to the callback
+ * @error: %CLUSTER_ERROR_NOT_READY if the bus or the cluster service is not available;
+ *   %CLUSTER_ERROR_NOT_AUTHORIZED if the caller may not view the cluster; %G_IO_ERROR_CANCELLED
  *
  * Finishes [func@Cluster.Client.new_async] and [func@Cluster.Client.new_for_connection_async].
  *
- * Returns: (transfer full): a client whose lists are complete
+ * Returns: (transfer full): a client with all objects loaded
  */
 ClusterClient *
 cluster_client_new_finish (GAsyncResult  *result,
@@ -408,11 +409,12 @@ cluster_client_new_finish (GAsyncResult  *result,
 
 /**
  * cluster_client_new_sync:
- * @address: (nullable): D-Bus address of a message bus; %NULL: the bus that the environment variable `CLUSTER_BUS_ADDRESS` names, else the system bus
- * @cancellable: (nullable): ends the attempt
- * @error: as of [ctor@Cluster.Client.new_finish]
+ * @address: (nullable): the D-Bus address of a message bus, or %NULL for the address in the environment variable
+ *   `CLUSTER_BUS_ADDRESS` or, if that is unset, the system bus
+ * @cancellable: (nullable): cancels the connection attempt
+ * @error: the errors of [ctor@Cluster.Client.new_finish]
  *
- * Connects to the cluster, and blocks until the lists are complete.
+ * Connects to the cluster, and blocks until all objects are loaded.
  *
  * Returns: (transfer full): a client
  */
@@ -426,12 +428,12 @@ cluster_client_new_sync (const char    *address,
 
 /**
  * cluster_client_new_for_connection_async:
- * @connection: a connection to a message bus, as one through SSH; the client does not close it
- * @cancellable: (nullable): ends the attempt
- * @callback: called when the lists are complete
- * @user_data: for @callback
+ * @connection: a connection to a message bus, for example over SSH; the client does not close it
+ * @cancellable: (nullable): cancels the connection attempt
+ * @callback: called when all objects are loaded
+ * @user_data: data for @callback
  *
- * Connects to the cluster over a connection that the caller has made. Finish with [ctor@Cluster.Client.new_for_connection_finish].
+ * Connects to the cluster over an existing connection. Finish with [ctor@Cluster.Client.new_for_connection_finish].
  */
 void
 cluster_client_new_for_connection_async (GDBusConnection     *connection,
@@ -450,7 +452,7 @@ cluster_client_new_for_connection_async (GDBusConnection     *connection,
  *
  * Finishes [func@Cluster.Client.new_for_connection_async]. [ctor@Cluster.Client.new_finish] does the same.
  *
- * Returns: (transfer full): a client whose lists are complete
+ * Returns: (transfer full): a client with all objects loaded
  *
  * Since: 0.2
  */
@@ -463,11 +465,11 @@ cluster_client_new_for_connection_finish (GAsyncResult  *result,
 
 /**
  * cluster_client_new_for_connection_sync:
- * @connection: a connection to a message bus, as one through SSH; the client does not close it
- * @cancellable: (nullable): ends the attempt
- * @error: as of [ctor@Cluster.Client.new_finish]
+ * @connection: a connection to a message bus, for example over SSH; the client does not close it
+ * @cancellable: (nullable): cancels the connection attempt
+ * @error: the errors of [ctor@Cluster.Client.new_finish]
  *
- * Connects to the cluster over a connection that the caller has made, and blocks until the lists are complete.
+ * Connects to the cluster over an existing connection, and blocks until all objects are loaded.
  *
  * Returns: (transfer full): a client
  */

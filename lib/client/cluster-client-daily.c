@@ -28,14 +28,14 @@ empty_unless (GVariant *properties)
 /**
  * cluster_client_create_group_async:
  * @self: a client
- * @name: its name, unique among groups
+ * @name: the name, unique among groups
  * @properties: (nullable): an `a{sv}` of common properties that differ from the defaults
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
+ * @cancellable: (nullable): cancels the wait for the reply
  * @callback: called with the group
- * @user_data: for @callback
+ * @user_data: data for @callback
  *
- * Makes an empty group. @properties and @options are consumed when they are floating.
+ * Creates an empty group. @properties and @options are consumed if they are floating.
  */
 void
 cluster_client_create_group_async (ClusterClient       *self,
@@ -65,12 +65,12 @@ cluster_client_create_group_async (ClusterClient       *self,
 /**
  * cluster_client_create_group_finish:
  * @self: a client
- * @result: what the callback was given
- * @error: %CLUSTER_ERROR_EXISTS, %CLUSTER_ERROR_INVALID_NAME, or as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: %CLUSTER_ERROR_EXISTS, %CLUSTER_ERROR_INVALID_NAME, or the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.Client.create_group_async].
  *
- * Returns: (transfer full): the group; it is in the list of groups
+ * Returns: (transfer full): the group, which is already in the list of groups
  */
 ClusterGroup *
 cluster_client_create_group_finish (ClusterClient  *self,
@@ -84,15 +84,15 @@ cluster_client_create_group_finish (ClusterClient  *self,
 /**
  * cluster_client_create_group_sync:
  * @self: a client
- * @name: its name, unique among groups
+ * @name: the name, unique among groups
  * @properties: (nullable): an `a{sv}` of common properties that differ from the defaults
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Client.create_group_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Client.create_group_finish]
  *
- * Makes an empty group, and blocks until that is durable.
+ * Creates an empty group, and blocks until the change is durable.
  *
- * Returns: (transfer full): the group; it is in the list of groups
+ * Returns: (transfer full): the group, which is already in the list of groups
  */
 ClusterGroup *
 cluster_client_create_group_sync (ClusterClient  *self,
@@ -141,13 +141,13 @@ got_events_cb (GObject      *source,
 /**
  * cluster_client_get_events_async:
  * @self: a client
- * @filter: (nullable): an `a{sv}`: `since` (t), `until` (t), `after` and `before` (t, ids of events), `limit` (u), `object` (o),
- *   `severity` (s, at least), `kind` (s); %NULL for all
- * @cancellable: (nullable): ends the waiting
+ * @filter: (nullable): an `a{sv}` with `since` (t), `until` (t), `after` and `before` (t: event IDs), `limit` (u),
+ *   `object` (o), `severity` (s: the minimum) or `kind` (s); %NULL for all events
+ * @cancellable: (nullable): cancels the wait
  * @callback: called with the events
- * @user_data: for @callback
+ * @user_data: data for @callback
  *
- * Lists recorded events. @filter is consumed when it is floating.
+ * Lists recorded events. @filter is consumed if it is floating.
  */
 void
 cluster_client_get_events_async (ClusterClient       *self,
@@ -178,8 +178,9 @@ cluster_client_get_events_async (ClusterClient       *self,
 /**
  * cluster_client_get_events_finish:
  * @self: a client
- * @result: what the callback was given
- * @error: %CLUSTER_ERROR_INVALID_ARGUMENT for a filter that is none, or as of [method@Cluster.Object.query_finish]
+ * @result: the result that was passed to the callback
+ * @error: %CLUSTER_ERROR_INVALID_ARGUMENT for an invalid filter, or the errors of
+ *   [method@Cluster.Object.query_finish]
  *
  * Finishes [method@Cluster.Client.get_events_async].
  *
@@ -198,10 +199,10 @@ cluster_client_get_events_finish (ClusterClient  *self,
  * cluster_client_get_events_sync:
  * @self: a client
  * @filter: (nullable): an `a{sv}`: see [method@Cluster.Client.get_events_async]
- * @cancellable: (nullable): ends the waiting
- * @error: as of [method@Cluster.Client.get_events_finish]
+ * @cancellable: (nullable): cancels the wait
+ * @error: the errors of [method@Cluster.Client.get_events_finish]
  *
- * Lists recorded events, and blocks meanwhile.
+ * Lists recorded events, and blocks until the reply arrives.
  *
  * Returns: (transfer container) (element-type ClusterEvent): the events, oldest first
  */

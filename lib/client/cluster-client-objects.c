@@ -10,9 +10,9 @@
  * cluster_client_get_cluster:
  * @self: a client
  *
- * Gets the cluster as a whole.
+ * Gets the object that represents the whole cluster.
  *
- * Returns: (transfer none) (nullable): the one object; %NULL while the service does not show it
+ * Returns: (transfer none) (nullable): the object, or %NULL while the service does not export it
  */
 ClusterCluster *
 cluster_client_get_cluster (ClusterClient *self)
@@ -25,9 +25,9 @@ cluster_client_get_cluster (ClusterClient *self)
  * cluster_client_get_quorum:
  * @self: a client
  *
- * Gets the votes of the cluster.
+ * Gets the quorum object.
  *
- * Returns: (transfer none) (nullable): the one object; %NULL while the service does not show it
+ * Returns: (transfer none) (nullable): the object, or %NULL while the service does not export it
  */
 ClusterQuorum *
 cluster_client_get_quorum (ClusterClient *self)
@@ -42,7 +42,7 @@ cluster_client_get_quorum (ClusterClient *self)
  *
  * Gets the cluster database.
  *
- * Returns: (transfer none) (nullable): the one object; %NULL while the service does not show it
+ * Returns: (transfer none) (nullable): the object, or %NULL while the service does not export it
  */
 ClusterDatabase *
 cluster_client_get_database (ClusterClient *self)
@@ -55,9 +55,9 @@ cluster_client_get_database (ClusterClient *self)
  * cluster_client_get_setup:
  * @self: a client
  *
- * Gets what makes a cluster of machines.
+ * Gets the setup object, which creates and joins clusters.
  *
- * Returns: (transfer none) (nullable): the one object; %NULL while the service does not show it
+ * Returns: (transfer none) (nullable): the object, or %NULL while the service does not export it
  */
 ClusterSetup *
 cluster_client_get_setup (ClusterClient *self)
@@ -70,7 +70,7 @@ cluster_client_get_setup (ClusterClient *self)
  * cluster_client_get_nodes:
  * @self: a client
  *
- * Gets the list of all nodes. It is live, and in no order that means anything.
+ * Gets the list of all nodes. The list is updated automatically and is not sorted.
  *
  * Returns: (transfer none): a list of [class@Cluster.Node]
  */
@@ -85,7 +85,7 @@ cluster_client_get_nodes (ClusterClient *self)
  * cluster_client_get_groups:
  * @self: a client
  *
- * Gets the list of all groups. It is live, and in no order that means anything.
+ * Gets the list of all groups. The list is updated automatically and is not sorted.
  *
  * Returns: (transfer none): a list of [class@Cluster.Group]
  */
@@ -100,7 +100,7 @@ cluster_client_get_groups (ClusterClient *self)
  * cluster_client_get_resources:
  * @self: a client
  *
- * Gets the list of all resources. It is live, and in no order that means anything.
+ * Gets the list of all resources. The list is updated automatically and is not sorted.
  *
  * Returns: (transfer none): a list of [class@Cluster.ResourceObject]
  */
@@ -115,7 +115,7 @@ cluster_client_get_resources (ClusterClient *self)
  * cluster_client_get_resource_types:
  * @self: a client
  *
- * Gets the list of all resource types. It is live, and in no order that means anything.
+ * Gets the list of all resource types. The list is updated automatically and is not sorted.
  *
  * Returns: (transfer none): a list of [class@Cluster.ResourceType]
  */
@@ -130,7 +130,7 @@ cluster_client_get_resource_types (ClusterClient *self)
  * cluster_client_get_networks:
  * @self: a client
  *
- * Gets the list of all networks. It is live, and in no order that means anything.
+ * Gets the list of all networks. The list is updated automatically and is not sorted.
  *
  * Returns: (transfer none): a list of [class@Cluster.Network]
  */
@@ -145,7 +145,7 @@ cluster_client_get_networks (ClusterClient *self)
  * cluster_client_get_network_interfaces:
  * @self: a client
  *
- * Gets the list of all network interfaces. It is live, and in no order that means anything.
+ * Gets the list of all network interfaces. The list is updated automatically and is not sorted.
  *
  * Returns: (transfer none): a list of [class@Cluster.NetworkInterface]
  */
@@ -160,7 +160,7 @@ cluster_client_get_network_interfaces (ClusterClient *self)
  * cluster_client_get_fence_devices:
  * @self: a client
  *
- * Gets the list of all fence devices. It is live, and in no order that means anything.
+ * Gets the list of all fence devices. The list is updated automatically and is not sorted.
  *
  * Returns: (transfer none): a list of [class@Cluster.FenceDevice]
  */
@@ -175,7 +175,8 @@ cluster_client_get_fence_devices (ClusterClient *self)
  * cluster_client_get_jobs:
  * @self: a client
  *
- * Gets the list of all jobs. Those that ended stay for some minutes. It is live, and in no order that means anything.
+ * Gets the list of all jobs, including those that finished in the last few minutes. The list is updated
+ * automatically and is not sorted.
  *
  * Returns: (transfer none): a list of [class@Cluster.Job]
  */
@@ -191,9 +192,10 @@ cluster_client_get_jobs (ClusterClient *self)
  * @self: a client
  * @path: an object path
  *
- * Gets the object of a path. For `/org/cluster/Cluster`, where there are two, it is the [class@Cluster.Cluster].
+ * Gets the object at a path. `/org/cluster/Cluster` has two objects; this function returns the
+ * [class@Cluster.Cluster].
  *
- * Returns: (transfer none) (nullable): the object; %NULL when the client knows none there, as for `/`
+ * Returns: (transfer none) (nullable): the object, or %NULL if the client has no object at this path, such as `/`
  */
 ClusterObject *
 cluster_client_get_object (ClusterClient *self,
@@ -209,12 +211,13 @@ cluster_client_get_object (ClusterClient *self,
 /**
  * cluster_client_find:
  * @self: a client
- * @type: the class, as #CLUSTER_TYPE_GROUP
- * @name: name, id or path of the object
+ * @type: the object type, such as #CLUSTER_TYPE_GROUP
+ * @name: the name, ID or path of the object
  *
- * Finds an object by its name, else by its id or path, among what the client knows: looks at each object of the kind.
+ * Finds an object in the client's cache by name, then by ID or path. This is a linear search of the objects of that
+ * type.
  *
- * Returns: (transfer none) (nullable): the object, %NULL when there is none
+ * Returns: (transfer none) (nullable): the object, or %NULL if there is none
  */
 ClusterObject *
 cluster_client_find (ClusterClient *self,
@@ -245,11 +248,11 @@ cluster_client_find (ClusterClient *self,
 /**
  * cluster_client_find_node:
  * @self: a client
- * @name: name, id or path of a node
+ * @name: the name, ID or path of a node
  *
- * Finds a node among those that the client knows.
+ * Finds a node in the client's cache.
  *
- * Returns: (transfer none) (nullable): the node, %NULL when there is none
+ * Returns: (transfer none) (nullable): the node, or %NULL if there is none
  */
 ClusterNode *
 cluster_client_find_node (ClusterClient *self,
@@ -261,11 +264,11 @@ cluster_client_find_node (ClusterClient *self,
 /**
  * cluster_client_find_group:
  * @self: a client
- * @name: name, id or path of a group
+ * @name: the name, ID or path of a group
  *
- * Finds a group among those that the client knows.
+ * Finds a group in the client's cache.
  *
- * Returns: (transfer none) (nullable): the group, %NULL when there is none
+ * Returns: (transfer none) (nullable): the group, or %NULL if there is none
  */
 ClusterGroup *
 cluster_client_find_group (ClusterClient *self,
@@ -277,11 +280,11 @@ cluster_client_find_group (ClusterClient *self,
 /**
  * cluster_client_find_resource:
  * @self: a client
- * @name: name, id or path of a resource
+ * @name: the name, ID or path of a resource
  *
- * Finds a resource among those that the client knows.
+ * Finds a resource in the client's cache.
  *
- * Returns: (transfer none) (nullable): the resource, %NULL when there is none
+ * Returns: (transfer none) (nullable): the resource, or %NULL if there is none
  */
 ClusterResourceObject *
 cluster_client_find_resource (ClusterClient *self,
@@ -293,11 +296,11 @@ cluster_client_find_resource (ClusterClient *self,
 /**
  * cluster_client_find_resource_type:
  * @self: a client
- * @name: name, id or path of a resource type
+ * @name: the name, ID or path of a resource type
  *
- * Finds a resource type among those that the client knows.
+ * Finds a resource type in the client's cache.
  *
- * Returns: (transfer none) (nullable): the resource type, %NULL when there is none
+ * Returns: (transfer none) (nullable): the resource type, or %NULL if there is none
  */
 ClusterResourceType *
 cluster_client_find_resource_type (ClusterClient *self,

@@ -8,11 +8,13 @@
 
 /**
  * cluster_client_new_recorded:
- * @source: (nullable): a client of the same cluster, which is asked for events
+ * @source: (nullable): a client of the same cluster, used to fetch events
  *
- * Makes a client that shows the cluster as it was at some time, and has no connection. [method@Cluster.Client.show_record] gives it its objects.
+ * Creates a client without a connection, for showing a past state of the cluster. Load its objects with
+ * [method@Cluster.Client.show_record].
  *
- * It can be looked at only: it is never [property@Cluster.Client:connected], and every call fails with %CLUSTER_ERROR_INVALID_STATE; but it lists events.
+ * The client is read-only and is never [property@Cluster.Client:connected]. It can list events. Every other call
+ * fails with %CLUSTER_ERROR_INVALID_STATE.
  *
  * Returns: (transfer full): a client without objects
  */
@@ -29,13 +31,15 @@ cluster_client_new_recorded (ClusterClient *source)
 
 /**
  * cluster_client_show_record:
- * @self: a client that cluster_client_new_recorded() made
- * @time_us: when the cluster was so, in microseconds UTC
- * @objects: an `a{oa{sa{sv}}}`: what StateAt answered, or GetManagedObjects then
- * @events: (nullable): an `aa{sv}` of what happened until then, oldest first; %NULL: the source is asked
+ * @self: a client created by cluster_client_new_recorded()
+ * @time_us: the time of the state, in microseconds UTC
+ * @objects: an `a{oa{sa{sv}}}`: the reply of StateAt, or of GetManagedObjects at that time
+ * @events: (nullable): an `aa{sv}` of the events up to that time, oldest first, or %NULL to fetch them from the
+ *   source client
  *
- * Shows the cluster as it was at another time. What was there at both times is the same object with other values, as when a service comes back; then
- * [signal@Cluster.Client::ready] tells. @objects and @events are consumed when they are floating.
+ * Loads the state of the cluster at another time. Objects that exist in both states are updated in place, as after
+ * a restart of the service. Then [signal@Cluster.Client::ready] is emitted. @objects and @events are consumed if
+ * they are floating.
  */
 void
 cluster_client_show_record (ClusterClient *self,
@@ -60,9 +64,9 @@ cluster_client_show_record (ClusterClient *self,
  * cluster_client_get_record_time:
  * @self: a client
  *
- * Gets the time that a client shows.
+ * Gets the time of the state that the client shows.
  *
- * Returns: microseconds UTC; 0: it shows the cluster as it is
+ * Returns: the time in microseconds UTC, or 0 for a live client
  */
 guint64
 cluster_client_get_record_time (ClusterClient *self)

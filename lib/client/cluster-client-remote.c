@@ -39,13 +39,14 @@ cluster_client_learn_addresses (ClusterClient *self)
 
 /**
  * cluster_client_new_remote_async:
- * @remote: the way to the cluster
- * @cancellable: (nullable): ends the attempt
- * @callback: called when the lists are complete
- * @user_data: for @callback
+ * @remote: the remote connection settings
+ * @cancellable: (nullable): cancels the connection attempt
+ * @callback: called when all objects are loaded
+ * @user_data: data for @callback
  *
- * Connects to a cluster on other machines. Finish with [ctor@Cluster.Client.new_remote_finish]; the error says what to do, and [method@Cluster.Remote.get_step] how far
- * it came. polkit may ask questions if @remote may, see [method@Cluster.Client.set_interactive].
+ * Connects to a remote cluster. Finish with [ctor@Cluster.Client.new_remote_finish]. On failure,
+ * [method@Cluster.Remote.get_step] returns the step that failed. If @remote allows prompts, polkit may prompt too;
+ * see [method@Cluster.Client.set_interactive].
  */
 void
 cluster_client_new_remote_async (ClusterRemote       *remote,
@@ -65,7 +66,7 @@ cluster_client_new_remote_async (ClusterRemote       *remote,
  *
  * Finishes [func@Cluster.Client.new_remote_async]. [ctor@Cluster.Client.new_finish] does the same.
  *
- * Returns: (transfer full): a client whose lists are complete
+ * Returns: (transfer full): a client with all objects loaded
  *
  * Since: 0.2
  */
@@ -78,11 +79,11 @@ cluster_client_new_remote_finish (GAsyncResult  *result,
 
 /**
  * cluster_client_new_remote_sync:
- * @remote: the way to the cluster
- * @cancellable: (nullable): ends the attempt
- * @error: as of [method@Cluster.Remote.connect_finish] and [ctor@Cluster.Client.new_finish]
+ * @remote: the remote connection settings
+ * @cancellable: (nullable): cancels the connection attempt
+ * @error: the errors of [method@Cluster.Remote.connect_finish] and [ctor@Cluster.Client.new_finish]
  *
- * Connects to a cluster on other machines, and blocks until the lists are complete.
+ * Connects to a remote cluster, and blocks until all objects are loaded.
  *
  * Returns: (transfer full): a client
  */
@@ -100,9 +101,9 @@ cluster_client_new_remote_sync (ClusterRemote  *remote,
  * cluster_client_get_remote:
  * @self: a client
  *
- * Gets the way to the cluster.
+ * Gets the remote connection settings.
  *
- * Returns: (nullable) (transfer none): the way; %NULL when the client was not made with one
+ * Returns: (nullable) (transfer none): the remote, or %NULL if the client was created without one
  */
 ClusterRemote *
 cluster_client_get_remote (ClusterClient *self)

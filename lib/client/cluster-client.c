@@ -9,17 +9,18 @@
 /**
  * ClusterClient:
  *
- * A program's view of the cluster: its objects, kept up to date, and what happens in it.
+ * A connection to the cluster, with an up-to-date cache of its objects and a stream of its events.
  *
- * Any node answers for the whole cluster. [ctor@Cluster.Client.new_sync] connects to the one of this machine:
+ * Any node answers for the whole cluster. [ctor@Cluster.Client.new_sync] connects to the local node:
  *
  * ```c
  * g_autoptr(ClusterClient) client = cluster_client_new_sync (NULL, NULL, &error);
  * ```
  *
- * The lists ([method@Cluster.Client.get_groups] and so on) are live: objects come, go and change as the main context runs that was the thread's default
- * when the client was made. When the service restarts, the client finds it again by itself; [property@Cluster.Client:connected] is %FALSE in between, and
- * the objects stay as they were last seen.
+ * The lists, such as [method@Cluster.Client.get_groups], are updated automatically. Updates are delivered in the
+ * main context that was the thread default when the client was created. If the service restarts, the client
+ * reconnects. Until then, [property@Cluster.Client:connected] is %FALSE and the objects keep their last known
+ * values.
  */
 enum
 {
@@ -205,51 +206,53 @@ install_properties (GObjectClass *object_class)
   /**
    * ClusterClient:address:
    *
-   * D-Bus address of the message bus; %NULL: the bus that the environment variable `CLUSTER_BUS_ADDRESS` names, else the system bus.
+   * The D-Bus address of the message bus. %NULL selects the address in the environment variable
+   * `CLUSTER_BUS_ADDRESS` or, if that is unset, the system bus.
    */
   properties[PROP_ADDRESS] = g_param_spec_string ("address", NULL, NULL, NULL,
                                                   G_PARAM_READWRITE | G_PARAM_CONSTRUCT_ONLY | G_PARAM_STATIC_STRINGS);
   /**
    * ClusterClient:connection:
    *
-   * The connection to the message bus. One that was given is not closed by the client.
+   * The connection to the message bus. The client does not close a connection that the caller supplied.
    */
   properties[PROP_CONNECTION] = g_param_spec_object ("connection", NULL, NULL, G_TYPE_DBUS_CONNECTION,
                                                      G_PARAM_READWRITE | G_PARAM_CONSTRUCT_ONLY | G_PARAM_STATIC_STRINGS);
   /**
    * ClusterClient:remote:
    *
-   * The way to the cluster, when it is on other machines.
+   * The connection settings, if the cluster is remote.
    */
   properties[PROP_REMOTE] = g_param_spec_object ("remote", NULL, NULL, CLUSTER_TYPE_REMOTE,
                                                  G_PARAM_READWRITE | G_PARAM_CONSTRUCT_ONLY | G_PARAM_STATIC_STRINGS);
   /**
    * ClusterClient:connected:
    *
-   * Whether the service is there and the lists are complete.
+   * Whether the service is available and all objects are loaded.
    */
   properties[PROP_CONNECTED] = g_param_spec_boolean ("connected", NULL, NULL, FALSE,
                                                      G_PARAM_READABLE | G_PARAM_STATIC_STRINGS | G_PARAM_EXPLICIT_NOTIFY);
   /**
    * ClusterClient:silent:
    *
-   * Whether a node that is reached over ssh has not sent a byte for some seconds, although it was asked: the objects may be old. The connection stays, and
-   * goes on when the node was only slow; who cannot wait makes another client with the same [class@Cluster.Remote], which tries the other nodes first.
+   * Whether a node that is connected over SSH has not responded for several seconds, so the objects may be out of
+   * date. The connection stays open and recovers if the node was only slow. To avoid waiting, create another client
+   * with the same [class@Cluster.Remote]. It tries the other nodes first.
    */
   properties[PROP_SILENT] = g_param_spec_boolean ("silent", NULL, NULL, FALSE, G_PARAM_READABLE | G_PARAM_STATIC_STRINGS | G_PARAM_EXPLICIT_NOTIFY);
 
   /**
    * ClusterClient:interactive:
    *
-   * Whether polkit may ask the user for a password in a call. Calls then wait up to ten minutes.
+   * Whether polkit may prompt for a password during a call. Calls then wait for up to ten minutes.
    */
   properties[PROP_INTERACTIVE] = g_param_spec_boolean ("interactive", NULL, NULL, FALSE,
                                                        G_PARAM_READWRITE | G_PARAM_STATIC_STRINGS | G_PARAM_EXPLICIT_NOTIFY);
   /**
    * ClusterClient:require-service:
    *
-   * Whether making the client fails with %CLUSTER_ERROR_NOT_READY while the service is not there. %FALSE: the client waits for it, as
-   * [property@Cluster.Client:connected] tells.
+   * Whether creating the client fails with %CLUSTER_ERROR_NOT_READY if the service is not running. If %FALSE, the
+   * client waits for the service; watch [property@Cluster.Client:connected].
    */
   properties[PROP_REQUIRE_SERVICE] = g_param_spec_boolean ("require-service", NULL, NULL, TRUE,
                                                            G_PARAM_READWRITE | G_PARAM_CONSTRUCT_ONLY | G_PARAM_STATIC_STRINGS);
@@ -263,16 +266,16 @@ install_signals (GType type)
    * ClusterClient::ready:
    * @self: the client
    *
-   * The lists are complete: again, since the service has restarted. (The first time is before anybody can connect to the signal, unless the client was
-   * made without [property@Cluster.Client:require-service].)
+   * Emitted when all objects have been reloaded after a restart of the service. The initial load finishes before a
+   * handler can be connected, unless [property@Cluster.Client:require-service] is %FALSE.
    */
   signals[SIGNAL_READY] = g_signal_new ("ready", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   /**
    * ClusterClient::event:
    * @self: the client
-   * @event: what happened
+   * @event: the event
    *
-   * Something happened in the cluster. [method@Cluster.Client.get_events_async] lists what was told before.
+   * Emitted for each new cluster event. Use [method@Cluster.Client.get_events_async] for earlier events.
    */
   signals[SIGNAL_EVENT] = g_signal_new ("event", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, CLUSTER_TYPE_EVENT);
   /**
@@ -280,16 +283,16 @@ install_signals (GType type)
    * @self: the client
    * @object: an object of any kind
    *
-   * An object appeared. It is in its list already.
+   * Emitted after an object has been added to its list.
    */
   signals[SIGNAL_OBJECT_ADDED] = g_signal_new ("object-added", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                                                G_TYPE_NONE, 1, CLUSTER_TYPE_OBJECT);
   /**
    * ClusterClient::object-removed:
    * @self: the client
-   * @object: an object of any kind, as it was last seen
+   * @object: an object of any kind, with its last known values
    *
-   * An object was deleted. It is no longer in its list.
+   * Emitted after a deleted object has been removed from its list.
    */
   signals[SIGNAL_OBJECT_REMOVED] = g_signal_new ("object-removed", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                                                  G_TYPE_NONE, 1, CLUSTER_TYPE_OBJECT);
@@ -297,9 +300,9 @@ install_signals (GType type)
    * ClusterClient::object-changed:
    * @self: the client
    * @object: an object of any kind
-   * @properties: names on the bus of the properties that have other values now
+   * @properties: the D-Bus names of the properties that changed
    *
-   * An object changed: one signal for all its properties that changed together, after [signal@Cluster.Object::changed].
+   * Emitted once for all properties of an object that changed together, after [signal@Cluster.Object::changed].
    */
   signals[SIGNAL_OBJECT_CHANGED] = g_signal_new ("object-changed", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                                                  G_TYPE_NONE, 2, CLUSTER_TYPE_OBJECT, G_TYPE_STRV);
@@ -348,9 +351,9 @@ cluster_client_get_connection (ClusterClient *self)
  * cluster_client_get_connected:
  * @self: a client
  *
- * Gets whether the service is there and the lists are complete.
+ * Gets whether the service is available and all objects are loaded.
  *
- * Returns: whether they are
+ * Returns: %TRUE if the client is connected
  */
 gboolean
 cluster_client_get_connected (ClusterClient *self)
@@ -363,9 +366,9 @@ cluster_client_get_connected (ClusterClient *self)
  * cluster_client_get_silent:
  * @self: a client
  *
- * Gets whether the node has fallen silent, see [property@Cluster.Client:silent].
+ * Gets whether the node has stopped responding. See [property@Cluster.Client:silent].
  *
- * Returns: whether it has
+ * Returns: %TRUE if the node is not responding
  */
 gboolean
 cluster_client_get_silent (ClusterClient *self)
@@ -379,9 +382,9 @@ cluster_client_get_silent (ClusterClient *self)
  * cluster_client_get_interactive:
  * @self: a client
  *
- * Gets whether polkit may ask the user for a password in a call.
+ * Gets whether polkit may prompt for a password during a call.
  *
- * Returns: whether it may
+ * Returns: %TRUE if prompts are allowed
  */
 gboolean
 cluster_client_get_interactive (ClusterClient *self)
@@ -393,9 +396,9 @@ cluster_client_get_interactive (ClusterClient *self)
 /**
  * cluster_client_set_interactive:
  * @self: a client
- * @interactive: whether polkit may ask
+ * @interactive: whether to allow prompts
  *
- * Sets whether polkit may ask the user for a password in a call.
+ * Sets whether polkit may prompt for a password during a call.
  */
 void
 cluster_client_set_interactive (ClusterClient *self,

@@ -9,9 +9,9 @@
 /**
  * ClusterCluster:
  *
- * The cluster as a whole: its settings, and what concerns all of it.
+ * The cluster as a whole, with its settings and cluster-wide operations.
  *
- * [method@Cluster.Client.get_cluster] gives the one object. Its methods, such as `Plan`, `Validate` or `Export`, are called with
+ * Get it with [method@Cluster.Client.get_cluster]. Call its methods, such as `Plan`, `Validate` or `Export`, with
  * [method@Cluster.Object.call_async] and [method@Cluster.Object.query_async].
  */
 struct _ClusterCluster
@@ -36,9 +36,9 @@ cluster_cluster_init (ClusterCluster *self)
  * cluster_cluster_get_local_node:
  * @self: the cluster
  *
- * Gets the node that answers.
+ * Gets the node that the client is connected to.
  *
- * Returns: (transfer none) (nullable): the node; %NULL while this machine belongs to no cluster
+ * Returns: (transfer none) (nullable): the node, or %NULL if that machine does not belong to a cluster
  */
 ClusterNode *
 cluster_cluster_get_local_node (ClusterCluster *self)
@@ -51,9 +51,9 @@ cluster_cluster_get_local_node (ClusterCluster *self)
  * cluster_cluster_get_coordinator:
  * @self: the cluster
  *
- * Gets the node that orders the changes.
+ * Gets the coordinator, the node that orders changes.
  *
- * Returns: (transfer none) (nullable): the node; %NULL when there is none
+ * Returns: (transfer none) (nullable): the node, or %NULL if there is none
  */
 ClusterNode *
 cluster_cluster_get_coordinator (ClusterCluster *self)

@@ -10,10 +10,10 @@
 /**
  * ClusterDatabase:
  *
- * The cluster database: a tree of keys with typed values, the same on every node, and durable.
+ * The cluster database: a durable tree of keys with typed values, replicated to every node.
  *
- * Keys begin with `/`. Programs keep what belongs to them below `/applications/NAME`; cluster objects are there to read. A value is at most 1 MiB.
- * [method@Cluster.Client.get_database] gives the one object.
+ * Keys begin with `/`. Programs store their data below `/applications/NAME`. The keys of cluster objects are
+ * read-only. A value is limited to 1 MiB. Get the object with [method@Cluster.Client.get_database].
  */
 struct _ClusterDatabase
 {
@@ -38,10 +38,11 @@ cluster_database_class_init (ClusterDatabaseClass *klass)
   /**
    * ClusterDatabase::keys-changed:
    * @self: the database
-   * @revision: the last revision that changed some of them
-   * @keys: the keys that changed; none when they are more than 10,000
+   * @revision: the last revision that changed any of the keys
+   * @keys: the changed keys; empty if there are more than 10,000
    *
-   * A change took effect, or several that came together. A [class@Cluster.Watch] tells of one part of the tree only.
+   * Emitted when a change, or a batch of changes, has been applied. Use a [class@Cluster.Watch] to follow only part
+   * of the tree.
    */
   signals[SIGNAL_KEYS_CHANGED] = g_signal_new ("keys-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                                                G_TYPE_NONE, 2, G_TYPE_UINT64, G_TYPE_STRV);
@@ -93,12 +94,13 @@ take_keys (GVariant  *owned_reply,
  * cluster_database_get_async:
  * @self: the database
  * @key: a key
- * @options: (nullable): an `a{sv}`: `linearizable` (b): ask through the order of changes, not the local replica
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called with the answer
- * @user_data: for @callback
+ * @options: (nullable): an `a{sv}` with `linearizable` (b): include every change acknowledged so far; by default,
+ *   the local replica is read
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called with the reply
+ * @user_data: data for @callback
  *
- * Reads one value. @options is consumed when it is floating.
+ * Reads one value. @options is consumed if it is floating.
  */
 void
 cluster_database_get_async (ClusterDatabase     *self,
@@ -116,9 +118,9 @@ cluster_database_get_async (ClusterDatabase     *self,
 /**
  * cluster_database_get_finish:
  * @self: the database
- * @result: what the callback was given
+ * @result: the result that was passed to the callback
  * @revision: (out) (optional): the revision that was read
- * @error: %CLUSTER_ERROR_NOT_FOUND when the key has no value, or as of [method@Cluster.Object.query_finish]
+ * @error: %CLUSTER_ERROR_NOT_FOUND if the key has no value, or the errors of [method@Cluster.Object.query_finish]
  *
  * Finishes [method@Cluster.Database.get_async].
  *
@@ -137,12 +139,13 @@ cluster_database_get_finish (ClusterDatabase  *self,
  * cluster_database_get_sync:
  * @self: the database
  * @key: a key
- * @options: (nullable): an `a{sv}`: `linearizable` (b): ask through the order of changes, not the local replica
+ * @options: (nullable): an `a{sv}` with `linearizable` (b): include every change acknowledged so far; by default,
+ *   the local replica is read
  * @revision: (out) (optional): the revision that was read
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Database.get_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Database.get_finish]
  *
- * Reads one value, and blocks meanwhile.
+ * Reads one value, and blocks until the reply arrives.
  *
  * Returns: (transfer full): the value
  */
@@ -164,13 +167,13 @@ cluster_database_get_sync (ClusterDatabase  *self,
  * cluster_database_list_async:
  * @self: the database
  * @key: a key; `/` is the root
- * @options: (nullable): an `a{sv}`: `linearizable` (b): ask through the order of changes, not the local replica; `recursive` (b): all
- *   below, else the next level; `values` (b): with the values
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called with the answer
- * @user_data: for @callback
+ * @options: (nullable): an `a{sv}` with `linearizable` (b): as for [method@Cluster.Database.get_async];
+ *   `recursive` (b): all descendants instead of the direct children; `values` (b): also return the values
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called with the reply
+ * @user_data: data for @callback
  *
- * Lists what is below a key. @options is consumed when it is floating.
+ * Lists the keys below a key. @options is consumed if it is floating.
  */
 void
 cluster_database_list_async (ClusterDatabase     *self,
@@ -188,14 +191,14 @@ cluster_database_list_async (ClusterDatabase     *self,
 /**
  * cluster_database_list_finish:
  * @self: the database
- * @result: what the callback was given
- * @values: (out) (transfer full) (optional): an `a{sv}` of keys and values, if they were asked for
+ * @result: the result that was passed to the callback
+ * @values: (out) (transfer full) (optional): an `a{sv}` of keys and values, if requested
  * @revision: (out) (optional): the revision that was read
- * @error: as of [method@Cluster.Object.query_finish]
+ * @error: the errors of [method@Cluster.Object.query_finish]
  *
  * Finishes [method@Cluster.Database.list_async].
  *
- * Returns: (transfer full) (array zero-terminated=1): the keys below, sorted
+ * Returns: (transfer full) (array zero-terminated=1): the keys, sorted
  */
 char **
 cluster_database_list_finish (ClusterDatabase  *self,
@@ -211,16 +214,16 @@ cluster_database_list_finish (ClusterDatabase  *self,
  * cluster_database_list_sync:
  * @self: the database
  * @key: a key; `/` is the root
- * @options: (nullable): an `a{sv}`: `linearizable` (b): ask through the order of changes, not the local replica; `recursive` (b): all
- *   below, else the next level; `values` (b): with the values
- * @values: (out) (transfer full) (optional): an `a{sv}` of keys and values, if they were asked for
+ * @options: (nullable): an `a{sv}` with `linearizable` (b): as for [method@Cluster.Database.get_async];
+ *   `recursive` (b): all descendants instead of the direct children; `values` (b): also return the values
+ * @values: (out) (transfer full) (optional): an `a{sv}` of keys and values, if requested
  * @revision: (out) (optional): the revision that was read
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Database.list_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Database.list_finish]
  *
- * Lists what is below a key, and blocks meanwhile.
+ * Lists the keys below a key, and blocks until the reply arrives.
  *
- * Returns: (transfer full) (array zero-terminated=1): the keys below, sorted
+ * Returns: (transfer full) (array zero-terminated=1): the keys, sorted
  */
 char **
 cluster_database_list_sync (ClusterDatabase  *self,
@@ -241,13 +244,13 @@ cluster_database_list_sync (ClusterDatabase  *self,
  * cluster_database_set_async:
  * @self: the database
  * @key: a key
- * @value: its new value
+ * @value: the new value
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called with the answer
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called with the reply
+ * @user_data: data for @callback
  *
- * Writes one value. @value and @options are consumed when they are floating.
+ * Writes one value. @value and @options are consumed if they are floating.
  */
 void
 cluster_database_set_async (ClusterDatabase     *self,
@@ -267,12 +270,12 @@ cluster_database_set_async (ClusterDatabase     *self,
 /**
  * cluster_database_set_finish:
  * @self: the database
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.Database.set_async].
  *
- * Returns: (transfer full): what the service answered
+ * Returns: (transfer full): the outcome
  */
 ClusterOutcome *
 cluster_database_set_finish (ClusterDatabase  *self,
@@ -286,14 +289,14 @@ cluster_database_set_finish (ClusterDatabase  *self,
  * cluster_database_set_sync:
  * @self: the database
  * @key: a key
- * @value: its new value
+ * @value: the new value
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Database.set_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Database.set_finish]
  *
- * Writes one value, and blocks meanwhile.
+ * Writes one value, and blocks until the reply arrives.
  *
- * Returns: (transfer full): what the service answered
+ * Returns: (transfer full): the outcome
  */
 ClusterOutcome *
 cluster_database_set_sync (ClusterDatabase  *self,
@@ -314,11 +317,11 @@ cluster_database_set_sync (ClusterDatabase  *self,
  * @self: the database
  * @key: a key
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called with the answer
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called with the reply
+ * @user_data: data for @callback
  *
- * Deletes a value, or with the option `recursive` (b) all below it too. @options is consumed when it is floating.
+ * Deletes a value. The option `recursive` (b) also deletes all descendants. @options is consumed if it is floating.
  */
 void
 cluster_database_delete_async (ClusterDatabase     *self,
@@ -336,12 +339,12 @@ cluster_database_delete_async (ClusterDatabase     *self,
 /**
  * cluster_database_delete_finish:
  * @self: the database
- * @result: what the callback was given
- * @error: %CLUSTER_ERROR_NOT_FOUND, %CLUSTER_ERROR_NOT_EMPTY, or as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: %CLUSTER_ERROR_NOT_FOUND, %CLUSTER_ERROR_NOT_EMPTY, or the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.Database.delete_async].
  *
- * Returns: (transfer full): what the service answered
+ * Returns: (transfer full): the outcome
  */
 ClusterOutcome *
 cluster_database_delete_finish (ClusterDatabase  *self,
@@ -356,12 +359,12 @@ cluster_database_delete_finish (ClusterDatabase  *self,
  * @self: the database
  * @key: a key
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Database.delete_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Database.delete_finish]
  *
- * Deletes a value, or with the option `recursive` (b) all below it too, and blocks meanwhile.
+ * Deletes a value, and blocks until the reply arrives. The option `recursive` (b) also deletes all descendants.
  *
- * Returns: (transfer full): what the service answered
+ * Returns: (transfer full): the outcome
  */
 ClusterOutcome *
 cluster_database_delete_sync (ClusterDatabase  *self,
@@ -380,11 +383,12 @@ cluster_database_delete_sync (ClusterDatabase  *self,
  * @self: the database
  * @transaction: the changes and conditions
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called with the answer
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called with the reply
+ * @user_data: data for @callback
  *
- * Makes all changes of a transaction if all its conditions hold, else none. @options is consumed when it is floating.
+ * Commits a transaction: makes all its changes atomically if all its conditions hold. @options is consumed if it is
+ * floating.
  */
 void
 cluster_database_transact_async (ClusterDatabase     *self,
@@ -402,12 +406,13 @@ cluster_database_transact_async (ClusterDatabase     *self,
 /**
  * cluster_database_transact_finish:
  * @self: the database
- * @result: what the callback was given
- * @error: %CLUSTER_ERROR_CONFLICT, naming the condition, when one does not hold; or as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: %CLUSTER_ERROR_CONFLICT, which names the condition that failed, or the errors of
+ *   [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.Database.transact_async].
  *
- * Returns: (transfer full): what the service answered
+ * Returns: (transfer full): the outcome
  */
 ClusterOutcome *
 cluster_database_transact_finish (ClusterDatabase  *self,
@@ -422,12 +427,12 @@ cluster_database_transact_finish (ClusterDatabase  *self,
  * @self: the database
  * @transaction: the changes and conditions
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Database.transact_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Database.transact_finish]
  *
- * Makes all changes of a transaction if all its conditions hold, else none, and blocks meanwhile.
+ * Commits a transaction if all its conditions hold, and blocks until the reply arrives.
  *
- * Returns: (transfer full): what the service answered
+ * Returns: (transfer full): the outcome
  */
 ClusterOutcome *
 cluster_database_transact_sync (ClusterDatabase     *self,

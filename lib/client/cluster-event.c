@@ -6,7 +6,7 @@
 /**
  * ClusterEvent:
  *
- * Something that happened in the cluster, or that it decided. Never changes.
+ * An immutable record of a cluster event or decision.
  */
 struct _ClusterEvent
 {
@@ -58,9 +58,9 @@ cluster_event_init (ClusterEvent *self)
 
 /**
  * cluster_event_new:
- * @fields: an `a{sv}`, as the service tells an event
+ * @fields: an `a{sv}` with the fields of an event, as sent by the service
  *
- * Makes an event of what the service told.
+ * Creates an event from the fields that the service sent.
  *
  * Returns: (transfer full): the event
  */
@@ -81,9 +81,9 @@ cluster_event_new (GVariant *fields)
  * cluster_event_get_id:
  * @self: an event
  *
- * Gets the number of the event.
+ * Gets the ID of the event.
  *
- * Returns: the number; later events have higher ones
+ * Returns: the ID; later events have higher IDs
  */
 guint64
 cluster_event_get_id (ClusterEvent *self)
@@ -96,7 +96,7 @@ cluster_event_get_id (ClusterEvent *self)
  * cluster_event_get_time_us:
  * @self: an event
  *
- * Gets when it happened.
+ * Gets the time of the event.
  *
  * Returns: microseconds UTC since 1970
  */
@@ -111,7 +111,7 @@ cluster_event_get_time_us (ClusterEvent *self)
  * cluster_event_get_severity:
  * @self: an event
  *
- * Gets how serious it is.
+ * Gets the severity.
  *
  * Returns: (transfer none) (nullable): `info`, `notice`, `warning`, `error` or `critical`
  */
@@ -126,9 +126,9 @@ cluster_event_get_severity (ClusterEvent *self)
  * cluster_event_get_kind:
  * @self: an event
  *
- * Gets what kind of event it is.
+ * Gets the kind of event.
  *
- * Returns: (transfer none) (nullable): as `group-online`
+ * Returns: (transfer none) (nullable): the kind, such as `group-online`
  */
 const char *
 cluster_event_get_kind (ClusterEvent *self)
@@ -141,9 +141,9 @@ cluster_event_get_kind (ClusterEvent *self)
  * cluster_event_get_object_path:
  * @self: an event
  *
- * Gets what it is about.
+ * Gets the path of the object that the event is about.
  *
- * Returns: (transfer none) (nullable): path of the object, which may be deleted since
+ * Returns: (transfer none) (nullable): the object path; the object may have been deleted since
  */
 const char *
 cluster_event_get_object_path (ClusterEvent *self)
@@ -156,7 +156,7 @@ cluster_event_get_object_path (ClusterEvent *self)
  * cluster_event_get_name:
  * @self: an event
  *
- * Gets the name that the object had then.
+ * Gets the name that the object had at the time of the event.
  *
  * Returns: (transfer none) (nullable): the name
  */
@@ -171,7 +171,7 @@ cluster_event_get_name (ClusterEvent *self)
  * cluster_event_get_message:
  * @self: an event
  *
- * Gets what happened, for people.
+ * Gets the human-readable message.
  *
  * Returns: (transfer none) (nullable): a sentence
  */
@@ -186,9 +186,9 @@ cluster_event_get_message (ClusterEvent *self)
  * cluster_event_get_rule:
  * @self: an event
  *
- * Gets the rule that decided.
+ * Gets the rule that made the decision.
  *
- * Returns: (transfer none) (nullable): the name of the rule; %NULL when nothing was decided
+ * Returns: (transfer none) (nullable): the name of the rule, or %NULL if the event is not a decision
  */
 const char *
 cluster_event_get_rule (ClusterEvent *self)
@@ -201,7 +201,7 @@ cluster_event_get_rule (ClusterEvent *self)
  * cluster_event_get_fields:
  * @self: an event
  *
- * Gets all that the service told, among it, for a decision, the `inputs` (a{sv}) that it was made from.
+ * Gets all fields of the event. For a decision, they include its `inputs` (a{sv}).
  *
  * Returns: (transfer none): an `a{sv}`
  */

@@ -8,7 +8,7 @@
 /**
  * ClusterFenceDevice:
  *
- * A device that keeps a failed node away from what it owned.
+ * A device that fences failed nodes.
  */
 struct _ClusterFenceDevice
 {
@@ -34,7 +34,7 @@ cluster_fence_device_init (ClusterFenceDevice *self)
  *
  * Gets the state.
  *
- * Returns: (transfer none) (nullable): as `ready` or `failed`; valid until the main context runs again
+ * Returns: (transfer none) (nullable): a value such as `ready` or `failed`; valid until the main context runs again
  */
 const char *
 cluster_fence_device_get_state (ClusterFenceDevice *self)

@@ -12,7 +12,7 @@
 /**
  * ClusterGroup:
  *
- * Resources that move together: the unit of failover.
+ * A set of resources that run and fail over together.
  */
 struct _ClusterGroup
 {
@@ -51,7 +51,7 @@ cluster_group_get_state (ClusterGroup *self)
  * cluster_group_get_reason:
  * @self: a group
  *
- * Gets why it is in its state.
+ * Gets the reason for the current state.
  *
  * Returns: (transfer none) (nullable): a sentence; valid until the main context runs again
  */
@@ -68,7 +68,7 @@ cluster_group_get_reason (ClusterGroup *self)
  *
  * Gets the node that owns the group.
  *
- * Returns: (transfer none) (nullable): the node; %NULL when none does
+ * Returns: (transfer none) (nullable): the node, or %NULL if there is no owner
  */
 ClusterNode *
 cluster_group_get_owner (ClusterGroup *self)
@@ -81,11 +81,11 @@ cluster_group_get_owner (ClusterGroup *self)
  * cluster_group_online_async:
  * @self: a group
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called when the decision is durable
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called when the request is durable
+ * @user_data: data for @callback
  *
- * Brings the group online. @options is consumed when it is floating.
+ * Brings the group online. @options is consumed if it is floating.
  */
 void
 cluster_group_online_async (ClusterGroup        *self,
@@ -101,12 +101,12 @@ cluster_group_online_async (ClusterGroup        *self,
 /**
  * cluster_group_online_finish:
  * @self: a group
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.Group.online_async].
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_group_online_finish (ClusterGroup  *self,
@@ -120,12 +120,12 @@ cluster_group_online_finish (ClusterGroup  *self,
  * cluster_group_online_sync:
  * @self: a group
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Brings the group online, and blocks until the decision is durable.
+ * Brings the group online, and blocks until the request is durable.
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_group_online_sync (ClusterGroup  *self,
@@ -141,11 +141,11 @@ cluster_group_online_sync (ClusterGroup  *self,
  * cluster_group_offline_async:
  * @self: a group
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called when the decision is durable
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called when the request is durable
+ * @user_data: data for @callback
  *
- * Takes the group offline. @options is consumed when it is floating.
+ * Takes the group offline. @options is consumed if it is floating.
  */
 void
 cluster_group_offline_async (ClusterGroup        *self,
@@ -161,12 +161,12 @@ cluster_group_offline_async (ClusterGroup        *self,
 /**
  * cluster_group_offline_finish:
  * @self: a group
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.Group.offline_async].
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_group_offline_finish (ClusterGroup  *self,
@@ -180,12 +180,12 @@ cluster_group_offline_finish (ClusterGroup  *self,
  * cluster_group_offline_sync:
  * @self: a group
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Takes the group offline, and blocks until the decision is durable.
+ * Takes the group offline, and blocks until the request is durable.
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_group_offline_sync (ClusterGroup  *self,
@@ -207,13 +207,13 @@ node_arguments (ClusterNode *node)
 /**
  * cluster_group_move_async:
  * @self: a group
- * @node: (nullable): the node to go to; %NULL: the best one
+ * @node: (nullable): the destination, or %NULL to let the cluster choose
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called when the decision is durable
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called when the request is durable
+ * @user_data: data for @callback
  *
- * Moves the group to another node. @options is consumed when it is floating.
+ * Moves the group to another node. @options is consumed if it is floating.
  */
 void
 cluster_group_move_async (ClusterGroup        *self,
@@ -230,12 +230,12 @@ cluster_group_move_async (ClusterGroup        *self,
 /**
  * cluster_group_move_finish:
  * @self: a group
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.Group.move_async].
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_group_move_finish (ClusterGroup  *self,
@@ -248,14 +248,14 @@ cluster_group_move_finish (ClusterGroup  *self,
 /**
  * cluster_group_move_sync:
  * @self: a group
- * @node: (nullable): the node to go to; %NULL: the best one
+ * @node: (nullable): the destination, or %NULL to let the cluster choose
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Moves the group to another node, and blocks until the decision is durable.
+ * Moves the group to another node, and blocks until the request is durable.
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_group_move_sync (ClusterGroup  *self,
@@ -277,16 +277,16 @@ empty_unless (GVariant *properties)
 /**
  * cluster_group_create_resource_async:
  * @self: a group
- * @name: its name, unique among resources
- * @type: name of its resource type
+ * @name: the name, unique among resources
+ * @type: the name of the resource type
  * @properties: (nullable): an `a{sv}` of common properties that differ from the defaults
  * @private_properties: (nullable): an `a{sv}` of properties that the type declares
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
+ * @cancellable: (nullable): cancels the wait for the reply
  * @callback: called with the resource
- * @user_data: for @callback
+ * @user_data: data for @callback
  *
- * Makes a resource in the group; it is offline. The three dictionaries are consumed when they are floating.
+ * Creates an offline resource in the group. The three dictionaries are consumed if they are floating.
  */
 void
 cluster_group_create_resource_async (ClusterGroup        *self,
@@ -309,12 +309,13 @@ cluster_group_create_resource_async (ClusterGroup        *self,
 /**
  * cluster_group_create_resource_finish:
  * @self: a group
- * @result: what the callback was given
- * @error: %CLUSTER_ERROR_EXISTS, %CLUSTER_ERROR_INVALID_NAME, %CLUSTER_ERROR_NOT_FOUND for the type, or as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: %CLUSTER_ERROR_EXISTS, %CLUSTER_ERROR_INVALID_NAME, %CLUSTER_ERROR_NOT_FOUND for the type, or the errors
+ *   of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.Group.create_resource_async].
  *
- * Returns: (transfer full): the resource; it is in the list of resources
+ * Returns: (transfer full): the resource, which is already in the list of resources
  */
 ClusterResourceObject *
 cluster_group_create_resource_finish (ClusterGroup  *self,
@@ -328,17 +329,17 @@ cluster_group_create_resource_finish (ClusterGroup  *self,
 /**
  * cluster_group_create_resource_sync:
  * @self: a group
- * @name: its name, unique among resources
- * @type: name of its resource type
+ * @name: the name, unique among resources
+ * @type: the name of the resource type
  * @properties: (nullable): an `a{sv}` of common properties that differ from the defaults
  * @private_properties: (nullable): an `a{sv}` of properties that the type declares
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Group.create_resource_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Group.create_resource_finish]
  *
- * Makes a resource in the group, and blocks until that is durable.
+ * Creates a resource in the group, and blocks until the change is durable.
  *
- * Returns: (transfer full): the resource; it is in the list of resources
+ * Returns: (transfer full): the resource, which is already in the list of resources
  */
 ClusterResourceObject *
 cluster_group_create_resource_sync (ClusterGroup  *self,

@@ -11,7 +11,7 @@
 /**
  * ClusterJob:
  *
- * Work that a call set going. It lives some minutes longer than the work.
+ * A long-running operation. A job remains available for a few minutes after it has finished.
  */
 struct _ClusterJob
 {
@@ -36,9 +36,9 @@ cluster_job_class_init (ClusterJobClass *klass)
   /**
    * ClusterJob::finished:
    * @self: a job
-   * @error: (nullable): what it ended with, %NULL when it reached its end
+   * @error: (nullable): the error, or %NULL on success
    *
-   * The job has ended.
+   * Emitted when the job has finished.
    */
   signals[SIGNAL_FINISHED] = g_signal_new ("finished", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                                            G_TYPE_NONE, 1, G_TYPE_ERROR);
@@ -71,9 +71,9 @@ cluster_job_take_end (ClusterJob *self,
  * cluster_job_get_kind:
  * @self: a job
  *
- * Gets what the job does.
+ * Gets the kind of operation.
  *
- * Returns: (transfer none) (nullable): as `online` or `move`; valid until the main context runs again
+ * Returns: (transfer none) (nullable): a value such as `online` or `move`; valid until the main context runs again
  */
 const char *
 cluster_job_get_kind (ClusterJob *self)
@@ -101,9 +101,9 @@ cluster_job_get_state (ClusterJob *self)
  * cluster_job_get_phase:
  * @self: a job
  *
- * Gets what the job does just now.
+ * Gets a description of the current step.
  *
- * Returns: (transfer none) (nullable): for people; valid until the main context runs again
+ * Returns: (transfer none) (nullable): human-readable text; valid until the main context runs again
  */
 const char *
 cluster_job_get_phase (ClusterJob *self)
@@ -116,7 +116,7 @@ cluster_job_get_phase (ClusterJob *self)
  * cluster_job_get_progress:
  * @self: a job
  *
- * Gets how far the job is.
+ * Gets the progress of the job.
  *
  * Returns: 0 to 1
  */
@@ -136,7 +136,7 @@ cluster_job_get_progress (ClusterJob *self)
  *
  * Gets the object that the job works on.
  *
- * Returns: (transfer none) (nullable): the object, %NULL when it is gone
+ * Returns: (transfer none) (nullable): the object, or %NULL if it no longer exists
  */
 ClusterObject *
 cluster_job_get_target (ClusterJob *self)
@@ -148,11 +148,12 @@ cluster_job_get_target (ClusterJob *self)
 /**
  * cluster_job_wait_async:
  * @self: a job
- * @cancellable: (nullable): ends the waiting, not the job
- * @callback: called when the job has ended
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait, but not the job
+ * @callback: called when the job has finished
+ * @user_data: data for @callback
  *
- * Waits for the end of the job; ends at once when it has ended already. Has no time limit of its own: a job has a deadline.
+ * Waits for the job to finish, or completes immediately if it already has. There is no timeout, because the job has
+ * its own deadline.
  */
 void
 cluster_job_wait_async (ClusterJob          *self,
@@ -169,13 +170,13 @@ cluster_job_wait_async (ClusterJob          *self,
 /**
  * cluster_job_wait_finish:
  * @self: a job
- * @result: what the callback was given
- * @error: the error that the job ended with; %CLUSTER_ERROR_IN_DOUBT when the service stopped meanwhile or the job is no longer known;
- *   %G_IO_ERROR_CANCELLED
+ * @result: the result that was passed to the callback
+ * @error: the job's error; %CLUSTER_ERROR_IN_DOUBT if the service stopped during the wait or no longer knows the
+ *   job; %G_IO_ERROR_CANCELLED
  *
  * Finishes [method@Cluster.Job.wait_async].
  *
- * Returns: %TRUE when the job reached its end
+ * Returns: %TRUE if the job succeeded
  */
 gboolean
 cluster_job_wait_finish (ClusterJob    *self,
@@ -189,12 +190,12 @@ cluster_job_wait_finish (ClusterJob    *self,
 /**
  * cluster_job_wait_sync:
  * @self: a job
- * @cancellable: (nullable): ends the waiting, not the job
- * @error: as of [method@Cluster.Job.wait_finish]
+ * @cancellable: (nullable): cancels the wait, but not the job
+ * @error: the errors of [method@Cluster.Job.wait_finish]
  *
- * Waits for the end of the job, and blocks meanwhile.
+ * Blocks until the job has finished.
  *
- * Returns: %TRUE when the job reached its end
+ * Returns: %TRUE if the job succeeded
  */
 gboolean
 cluster_job_wait_sync (ClusterJob    *self,

@@ -10,7 +10,7 @@
 /**
  * ClusterNetworkInterface:
  *
- * What connects a node to a network.
+ * A node's connection to a network.
  */
 struct _ClusterNetworkInterface
 {
@@ -36,7 +36,7 @@ cluster_network_interface_init (ClusterNetworkInterface *self)
  *
  * Gets the state.
  *
- * Returns: (transfer none) (nullable): as `up` or `failed`; valid until the main context runs again
+ * Returns: (transfer none) (nullable): a value such as `up` or `failed`; valid until the main context runs again
  */
 const char *
 cluster_network_interface_get_state (ClusterNetworkInterface *self)
@@ -49,7 +49,7 @@ cluster_network_interface_get_state (ClusterNetworkInterface *self)
  * cluster_network_interface_get_node:
  * @self: a network interface
  *
- * Gets the node it belongs to.
+ * Gets the node that has the interface.
  *
  * Returns: (transfer none) (nullable): the node
  */
@@ -64,7 +64,7 @@ cluster_network_interface_get_node (ClusterNetworkInterface *self)
  * cluster_network_interface_get_network:
  * @self: a network interface
  *
- * Gets the network it connects to.
+ * Gets the network that the interface belongs to.
  *
  * Returns: (transfer none) (nullable): the network
  */

@@ -34,7 +34,7 @@ cluster_network_init (ClusterNetwork *self)
  *
  * Gets the state.
  *
- * Returns: (transfer none) (nullable): as `up` or `down`; valid until the main context runs again
+ * Returns: (transfer none) (nullable): a value such as `up` or `down`; valid until the main context runs again
  */
 const char *
 cluster_network_get_state (ClusterNetwork *self)

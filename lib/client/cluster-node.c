@@ -8,7 +8,7 @@
 /**
  * ClusterNode:
  *
- * A machine of the cluster.
+ * A machine in the cluster.
  */
 struct _ClusterNode
 {
@@ -47,11 +47,12 @@ cluster_node_get_state (ClusterNode *self)
  * cluster_node_pause_async:
  * @self: a node
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called when the decision is durable
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called when the request is durable
+ * @user_data: data for @callback
  *
- * Keeps the node from taking groups; with the option `drain` (b) its groups move away. @options is consumed when it is floating.
+ * Pauses the node, so that it accepts no more groups. The option `drain` (b) also moves its groups away. @options
+ * is consumed if it is floating.
  */
 void
 cluster_node_pause_async (ClusterNode         *self,
@@ -67,12 +68,12 @@ cluster_node_pause_async (ClusterNode         *self,
 /**
  * cluster_node_pause_finish:
  * @self: a node
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.Node.pause_async].
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_node_pause_finish (ClusterNode   *self,
@@ -86,12 +87,12 @@ cluster_node_pause_finish (ClusterNode   *self,
  * cluster_node_pause_sync:
  * @self: a node
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Keeps the node from taking groups; with the option `drain` (b) its groups move away, and blocks until the decision is durable.
+ * Pauses the node, and blocks until the request is durable. The option `drain` (b) also moves its groups away.
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_node_pause_sync (ClusterNode   *self,
@@ -107,11 +108,11 @@ cluster_node_pause_sync (ClusterNode   *self,
  * cluster_node_resume_async:
  * @self: a node
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called when the decision is durable
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called when the request is durable
+ * @user_data: data for @callback
  *
- * Ends a pause. @options is consumed when it is floating.
+ * Resumes a paused node. @options is consumed if it is floating.
  */
 void
 cluster_node_resume_async (ClusterNode         *self,
@@ -127,12 +128,12 @@ cluster_node_resume_async (ClusterNode         *self,
 /**
  * cluster_node_resume_finish:
  * @self: a node
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.Node.resume_async].
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_node_resume_finish (ClusterNode   *self,
@@ -146,12 +147,12 @@ cluster_node_resume_finish (ClusterNode   *self,
  * cluster_node_resume_sync:
  * @self: a node
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Ends a pause, and blocks until the decision is durable.
+ * Resumes a paused node, and blocks until the request is durable.
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_node_resume_sync (ClusterNode   *self,

@@ -200,17 +200,19 @@ run_call (ClusterObject    *self,
 /**
  * cluster_object_call_async:
  * @self: an object
- * @method: name of a changing method of its interface, as `SetProperties`
+ * @method: the name of a D-Bus method that makes changes, such as `SetProperties`
  * @arguments: (nullable): a tuple of the method's arguments without the options; %NULL for none
- * @options: (nullable): an `a{sv}`: `reason` (s), `plan` (b), `expect-revision` (t), `request-id` (s), `timeout-ms` (u), `confirm` (s) and the method's
- *   own; %NULL for none
- * @cancellable: (nullable): ends the waiting for the answer; the change may be made all the same
- * @callback: called with the answer
- * @user_data: for @callback
+ * @options: (nullable): an `a{sv}` with `reason` (s), `plan` (b), `expect-revision` (t), `request-id` (s),
+ *   `timeout-ms` (u), `confirm` (s) or method-specific options; %NULL for none
+ * @cancellable: (nullable): cancels the wait for the reply; the change may still be made
+ * @callback: called with the reply
+ * @user_data: data for @callback
  *
- * Calls any changing method of the contract. @arguments and @options are consumed when they are floating.
+ * Calls any D-Bus method of the object that makes changes. @arguments and @options are consumed if they are
+ * floating.
  *
- * The answer comes when the decision is durable, within a minute; when the client is [property@Cluster.Client:interactive], within ten.
+ * The service replies when the request is durable. The call times out after one minute, or after ten if the client
+ * is [property@Cluster.Client:interactive].
  */
 void
 cluster_object_call_async (ClusterObject       *self,
@@ -229,13 +231,13 @@ cluster_object_call_async (ClusterObject       *self,
 /**
  * cluster_object_call_finish:
  * @self: an object
- * @result: what the callback was given
- * @error: an error of the contract; %CLUSTER_ERROR_IN_DOUBT when the answer was lost; %CLUSTER_ERROR_INVALID_ARGUMENT, without asking the service, when
- *   the arguments do not fit the method
+ * @result: the result that was passed to the callback
+ * @error: an error from the service; %CLUSTER_ERROR_IN_DOUBT if the reply was lost;
+ *   %CLUSTER_ERROR_INVALID_ARGUMENT, without a call to the service, if the arguments do not match the method
  *
  * Finishes [method@Cluster.Object.call_async].
  *
- * Returns: (transfer full): what the service answered
+ * Returns: (transfer full): the outcome
  */
 ClusterOutcome *
 cluster_object_call_finish (ClusterObject  *self,
@@ -249,15 +251,16 @@ cluster_object_call_finish (ClusterObject  *self,
 /**
  * cluster_object_call_sync:
  * @self: an object
- * @method: name of a changing method of its interface
+ * @method: the name of a D-Bus method that makes changes
  * @arguments: (nullable): a tuple of the method's arguments without the options
  * @options: (nullable): an `a{sv}` of options
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Calls any changing method of the contract, and blocks until the decision is durable. See [method@Cluster.Object.call_async].
+ * Calls any D-Bus method of the object that makes changes, and blocks until the request is durable. See
+ * [method@Cluster.Object.call_async].
  *
- * Returns: (transfer full): what the service answered
+ * Returns: (transfer full): the outcome
  */
 ClusterOutcome *
 cluster_object_call_sync (ClusterObject  *self,
@@ -278,14 +281,14 @@ cluster_object_call_sync (ClusterObject  *self,
 /**
  * cluster_object_query_async:
  * @self: an object
- * @method: name of a reading method of its interface, as `Explain`
+ * @method: the name of a read-only D-Bus method, such as `Explain`
  * @arguments: (nullable): a tuple of the method's arguments without the options; %NULL for none
  * @options: (nullable): an `a{sv}`; %NULL for none
- * @cancellable: (nullable): ends the waiting
- * @callback: called with the answer
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait
+ * @callback: called with the reply
+ * @user_data: data for @callback
  *
- * Calls any reading method of the contract. @arguments and @options are consumed when they are floating.
+ * Calls any read-only D-Bus method of the object. @arguments and @options are consumed if they are floating.
  */
 void
 cluster_object_query_async (ClusterObject       *self,
@@ -304,12 +307,12 @@ cluster_object_query_async (ClusterObject       *self,
 /**
  * cluster_object_query_finish:
  * @self: an object
- * @result: what the callback was given
- * @error: an error of the contract; %CLUSTER_ERROR_TIMED_OUT when the answer was lost
+ * @result: the result that was passed to the callback
+ * @error: an error from the service; %CLUSTER_ERROR_TIMED_OUT if the reply was lost
  *
  * Finishes [method@Cluster.Object.query_async].
  *
- * Returns: (transfer full): a tuple of what the method answers
+ * Returns: (transfer full): a tuple of the method's return values
  */
 GVariant *
 cluster_object_query_finish (ClusterObject  *self,
@@ -323,15 +326,15 @@ cluster_object_query_finish (ClusterObject  *self,
 /**
  * cluster_object_query_sync:
  * @self: an object
- * @method: name of a reading method of its interface
+ * @method: the name of a read-only D-Bus method
  * @arguments: (nullable): a tuple of the method's arguments without the options
  * @options: (nullable): an `a{sv}` of options
- * @cancellable: (nullable): ends the waiting
- * @error: as of [method@Cluster.Object.query_finish]
+ * @cancellable: (nullable): cancels the wait
+ * @error: the errors of [method@Cluster.Object.query_finish]
  *
- * Calls any reading method of the contract, and blocks meanwhile.
+ * Calls any read-only D-Bus method of the object, and blocks until the reply arrives.
  *
- * Returns: (transfer full): a tuple of what the method answers
+ * Returns: (transfer full): a tuple of the method's return values
  */
 GVariant *
 cluster_object_query_sync (ClusterObject  *self,

@@ -11,9 +11,9 @@
  * cluster_object_get_id:
  * @self: an object
  *
- * Gets the id. The id of a resource type is its name; a job's is its number.
+ * Gets the ID. The ID of a resource type is its name, and the ID of a job is its number.
  *
- * Returns: (transfer none): stable for life
+ * Returns: (transfer none): the ID, which never changes
  */
 const char *
 cluster_object_get_id (ClusterObject *self)
@@ -31,9 +31,9 @@ cluster_object_get_id (ClusterObject *self)
  * cluster_object_get_name:
  * @self: an object
  *
- * Gets the name. Different kinds of objects may have one name; ids are for programs to keep.
+ * Gets the name. Objects of different kinds may have the same name. Programs should store IDs instead of names.
  *
- * Returns: (transfer none): its name, or its id when it has none
+ * Returns: (transfer none): the name, or the ID if the object has no name
  */
 const char *
 cluster_object_get_name (ClusterObject *self)
@@ -49,9 +49,9 @@ cluster_object_get_name (ClusterObject *self)
  * cluster_object_get_description:
  * @self: an object
  *
- * Gets what the administrator wrote about it.
+ * Gets the administrator's description of the object.
  *
- * Returns: (transfer none): the text; empty when there is none
+ * Returns: (transfer none): the description, which may be empty
  */
 const char *
 cluster_object_get_description (ClusterObject *self)
@@ -67,7 +67,7 @@ cluster_object_get_description (ClusterObject *self)
  * cluster_object_get_revision:
  * @self: an object
  *
- * Gets the index of the log entry that last changed it.
+ * Gets the revision that last changed the object.
  *
  * Returns: the revision; 0 for objects that have none, such as jobs
  */

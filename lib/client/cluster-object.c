@@ -7,16 +7,18 @@
 /**
  * ClusterObject:
  *
- * One object of the cluster as this client last heard of it: a node, a group, a resource, and so on.
+ * The client's cached copy of a cluster object, such as a node, a group or a resource.
  *
- * A client makes its objects and keeps them up to date from the signals of the service; nobody else makes any. Each property of the object's D-Bus
- * interface is a property here, named in lower case with dashes (`OwnerNode` is [property@Cluster.Group:owner-node]), and is notified; any, by its name
- * on the bus, is answered by [method@Cluster.Object.get_value] and told by the signal [signal@Cluster.Object::changed].
+ * Only a client creates these objects, and it updates them from the service's signals. Each D-Bus property is also
+ * a GObject property with change notification, named in lowercase with dashes: `OwnerNode` is
+ * [property@Cluster.Group:owner-node]. To use the D-Bus names, call [method@Cluster.Object.get_value] and connect
+ * to [signal@Cluster.Object::changed].
  *
- * An object that was deleted stays as it was for as long as somebody holds it; calls to it then fail with %CLUSTER_ERROR_NOT_FOUND.
+ * A deleted object keeps its last values as long as you hold a reference. Calls on it fail with
+ * %CLUSTER_ERROR_NOT_FOUND.
  *
- * Use a client and its objects in one thread only: the one whose main context dispatches the client's signals. Strings and arrays that the getters lend
- * are valid until that context runs again.
+ * Use a client and its objects only in the thread whose main context dispatches the client's signals. Strings and
+ * arrays returned by getters are valid until that context runs again.
  */
 typedef struct
 {
@@ -303,37 +305,37 @@ cluster_object_class_init (ClusterObjectClass *klass)
   /**
    * ClusterObject:path:
    *
-   * Object path on the bus. Never changes.
+   * The D-Bus object path, which never changes.
    */
   specs[PROP_PATH] = g_param_spec_string ("path", NULL, NULL, NULL, flags);
   /**
    * ClusterObject:interface:
    *
-   * Name of the D-Bus interface that the object stands for.
+   * The name of the D-Bus interface that the object represents.
    */
   specs[PROP_INTERFACE] = g_param_spec_string ("interface", NULL, NULL, NULL, flags);
   /**
    * ClusterObject:id:
    *
-   * Id, stable for life.
+   * The ID, which never changes.
    */
   specs[PROP_ID] = g_param_spec_string ("id", NULL, NULL, NULL, flags);
   /**
    * ClusterObject:name:
    *
-   * Name; the id of an object that has no name.
+   * The name, or the ID if the object has no name.
    */
   specs[PROP_NAME] = g_param_spec_string ("name", NULL, NULL, NULL, flags);
   /**
    * ClusterObject:description:
    *
-   * What the administrator wrote about it.
+   * The administrator's description of the object.
    */
   specs[PROP_DESCRIPTION] = g_param_spec_string ("description", NULL, NULL, NULL, flags);
   /**
    * ClusterObject:revision:
    *
-   * Index of the log entry that last changed it: for the option `expect-revision`.
+   * The revision that last changed the object, for use with the option `expect-revision`.
    */
   specs[PROP_REVISION] = g_param_spec_uint64 ("revision", NULL, NULL, 0, G_MAXUINT64, 0, flags);
   g_object_class_install_properties (object_class, N_PROPS, specs);
@@ -341,10 +343,10 @@ cluster_object_class_init (ClusterObjectClass *klass)
   /**
    * ClusterObject::changed:
    * @self: the object
-   * @property: name on the bus of the property that changed
+   * @property: the D-Bus name of the property that changed
    *
-   * One property has another value now. The detail is the name, as in `changed::OwnerNode`. All properties that changed together have their new values
-   * before the first of them is told.
+   * Emitted when a property has changed. The signal detail is the property name, as in `changed::OwnerNode`.
+   * Properties that change together are all updated before the first signal.
    */
   signals[SIGNAL_CHANGED] = g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST | G_SIGNAL_DETAILED, 0, NULL, NULL, NULL,
                                           G_TYPE_NONE, 1, G_TYPE_STRING);
@@ -361,7 +363,7 @@ cluster_object_init (ClusterObject *self)
  *
  * Gets the object path.
  *
- * Returns: (transfer none): its path on the bus; never changes
+ * Returns: (transfer none): the D-Bus object path, which never changes
  */
 const char *
 cluster_object_get_path (ClusterObject *self)
@@ -376,7 +378,7 @@ cluster_object_get_path (ClusterObject *self)
  *
  * Gets the name of the D-Bus interface.
  *
- * Returns: (transfer none): as `org.cluster.Group`
+ * Returns: (transfer none): the name, such as `org.cluster.Group`
  */
 const char *
 cluster_object_get_interface (ClusterObject *self)
@@ -389,9 +391,9 @@ cluster_object_get_interface (ClusterObject *self)
  * cluster_object_get_client:
  * @self: an object
  *
- * Gets the client that keeps it.
+ * Gets the client that the object belongs to.
  *
- * Returns: (transfer none) (nullable): the client, %NULL once that is gone
+ * Returns: (transfer none) (nullable): the client, or %NULL if it has been destroyed
  */
 ClusterClient *
 cluster_object_get_client (ClusterObject *self)
@@ -403,11 +405,11 @@ cluster_object_get_client (ClusterObject *self)
 /**
  * cluster_object_get_value:
  * @self: an object
- * @name: name of a property on the bus, as `FailoverThreshold`; also of one that is newer than this library
+ * @name: the D-Bus name of a property, such as `FailoverThreshold`; it may be newer than this library
  *
- * Gets one property with its type on the bus, from what the client keeps: never waits.
+ * Gets a property from the cache, with its D-Bus type. Never blocks.
  *
- * Returns: (transfer full) (nullable): its value, %NULL when the object has no such property
+ * Returns: (transfer full) (nullable): the value, or %NULL if the object has no such property
  */
 GVariant *
 cluster_object_get_value (ClusterObject *self,
@@ -430,7 +432,7 @@ cluster_object_get_value (ClusterObject *self,
  * cluster_object_get_values:
  * @self: an object
  *
- * Gets all properties by their names on the bus, from what the client keeps: never waits.
+ * Gets all properties from the cache, by their D-Bus names. Never blocks.
  *
  * Returns: (transfer full): a dictionary of type `a{sv}`
  */

@@ -10,10 +10,10 @@
 /**
  * ClusterOutcome:
  *
- * What a changing call was answered with.
+ * The reply to a call that makes changes.
  *
- * When the call returns, the decision is durable. What follows from it may take longer: then there is a job, and
- * [method@Cluster.Outcome.wait_async] waits for its end.
+ * When the call returns, the request is durable. If carrying it out takes longer, the outcome has a job, and
+ * [method@Cluster.Outcome.wait_async] waits for it to finish.
  */
 struct _ClusterOutcome
 {
@@ -84,9 +84,9 @@ cluster_outcome_new (ClusterClient  *client,
  * cluster_outcome_get_job_path:
  * @self: an outcome
  *
- * Gets the path of the job that goes on.
+ * Gets the path of the job that tracks the remaining work.
  *
- * Returns: (transfer none) (nullable): path of a [class@Cluster.Job], %NULL when nothing is left to do
+ * Returns: (transfer none) (nullable): the path of a [class@Cluster.Job], or %NULL if no work remains
  */
 const char *
 cluster_outcome_get_job_path (ClusterOutcome *self)
@@ -99,9 +99,10 @@ cluster_outcome_get_job_path (ClusterOutcome *self)
  * cluster_outcome_get_object_path:
  * @self: an outcome
  *
- * Gets the path of the object that was made. [method@Cluster.Client.fetch_object_async] gives the object.
+ * Gets the path of the object that the call created. Use [method@Cluster.Client.fetch_object_async] to get the
+ * object.
  *
- * Returns: (transfer none) (nullable): its path, %NULL when the call made none
+ * Returns: (transfer none) (nullable): the path, or %NULL if the call created no object
  */
 const char *
 cluster_outcome_get_object_path (ClusterOutcome *self)
@@ -117,9 +118,9 @@ cluster_outcome_get_object_path (ClusterOutcome *self)
  * cluster_outcome_get_revision:
  * @self: an outcome
  *
- * Gets the revision of the cluster database that holds the change.
+ * Gets the revision of the cluster database that contains the change.
  *
- * Returns: the revision; 0 when nothing was changed
+ * Returns: the revision, or 0 if nothing was changed
  */
 guint64
 cluster_outcome_get_revision (ClusterOutcome *self)
@@ -135,9 +136,9 @@ cluster_outcome_get_revision (ClusterOutcome *self)
  * cluster_outcome_get_plan:
  * @self: an outcome
  *
- * Gets the plan that the option `plan` asked for.
+ * Gets the plan that was requested with the option `plan`.
  *
- * Returns: (transfer full) (nullable): the plan, an `a{sv}`; %NULL when none was asked for
+ * Returns: (transfer full) (nullable): the plan as an `a{sv}`, or %NULL if none was requested
  */
 GVariant *
 cluster_outcome_get_plan (ClusterOutcome *self)
@@ -150,7 +151,7 @@ cluster_outcome_get_plan (ClusterOutcome *self)
  * cluster_outcome_get_result:
  * @self: an outcome
  *
- * Gets all that the call was answered with.
+ * Gets the complete result of the call.
  *
  * Returns: (transfer none): an `a{sv}`
  */
@@ -164,11 +165,11 @@ cluster_outcome_get_result (ClusterOutcome *self)
 /**
  * cluster_outcome_wait_async:
  * @self: an outcome
- * @cancellable: (nullable): ends the waiting, not the job
- * @callback: called when the job has ended
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait, but not the job
+ * @callback: called when the job has finished
+ * @user_data: data for @callback
  *
- * Waits for the end of the job, if there is one. Has no time limit of its own: a job has a deadline, and ends by then.
+ * Waits for the job to finish, if there is one. There is no timeout, because the job has its own deadline.
  */
 void
 cluster_outcome_wait_async (ClusterOutcome      *self,
@@ -183,13 +184,13 @@ cluster_outcome_wait_async (ClusterOutcome      *self,
 /**
  * cluster_outcome_wait_finish:
  * @self: an outcome
- * @result: what the callback was given
- * @error: the error that the job ended with; %CLUSTER_ERROR_IN_DOUBT when the service stopped meanwhile or the job is no longer known;
- *   %G_IO_ERROR_CANCELLED
+ * @result: the result that was passed to the callback
+ * @error: the job's error; %CLUSTER_ERROR_IN_DOUBT if the service stopped during the wait or no longer knows the
+ *   job; %G_IO_ERROR_CANCELLED
  *
  * Finishes [method@Cluster.Outcome.wait_async].
  *
- * Returns: %TRUE when the job reached its end
+ * Returns: %TRUE if the job succeeded
  */
 gboolean
 cluster_outcome_wait_finish (ClusterOutcome  *self,
@@ -203,12 +204,12 @@ cluster_outcome_wait_finish (ClusterOutcome  *self,
 /**
  * cluster_outcome_wait_sync:
  * @self: an outcome
- * @cancellable: (nullable): ends the waiting, not the job
- * @error: as of [method@Cluster.Outcome.wait_finish]
+ * @cancellable: (nullable): cancels the wait, but not the job
+ * @error: the errors of [method@Cluster.Outcome.wait_finish]
  *
- * Waits for the end of the job, and blocks meanwhile.
+ * Blocks until the job has finished.
  *
- * Returns: %TRUE when the job reached its end
+ * Returns: %TRUE if the job succeeded
  */
 gboolean
 cluster_outcome_wait_sync (ClusterOutcome  *self,

@@ -8,7 +8,7 @@
 /**
  * ClusterQuorum:
  *
- * The votes of the cluster. [method@Cluster.Client.get_quorum] gives the one object.
+ * The votes and quorum state of the cluster. Get the object with [method@Cluster.Client.get_quorum].
  */
 struct _ClusterQuorum
 {

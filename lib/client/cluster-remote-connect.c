@@ -275,12 +275,13 @@ try_next (GTask *owned_task)
 
 /**
  * cluster_remote_connect_async:
- * @self: a way to a cluster
- * @cancellable: (nullable): ends the attempt
- * @callback: called when a node with a cluster service is reached, or none is left
- * @user_data: for @callback
+ * @self: a remote
+ * @cancellable: (nullable): cancels the connection attempt
+ * @callback: called when a node with a cluster service has been reached, or all nodes have been tried
+ * @user_data: data for @callback
  *
- * Connects to the message bus of a node, for who wants to speak with it without a #ClusterClient: see [func@Cluster.Client.new_remote_async].
+ * Connects to the message bus of a node, for use without a #ClusterClient. To create a client instead, use
+ * [func@Cluster.Client.new_remote_async].
  */
 void
 cluster_remote_connect_async (ClusterRemote       *self,
@@ -298,14 +299,14 @@ cluster_remote_connect_async (ClusterRemote       *self,
 
 /**
  * cluster_remote_connect_finish:
- * @self: a way to a cluster
- * @result: what the callback was given
- * @error: %CLUSTER_ERROR_NOT_READY or %CLUSTER_ERROR_NOT_AUTHORIZED, with a message that says what to do; [method@Cluster.Remote.get_step] says how far it
- *   came; %G_IO_ERROR_CANCELLED
+ * @self: a remote
+ * @result: the result that was passed to the callback
+ * @error: %CLUSTER_ERROR_NOT_READY or %CLUSTER_ERROR_NOT_AUTHORIZED, in which case [method@Cluster.Remote.get_step]
+ *   returns the step that failed; %G_IO_ERROR_CANCELLED
  *
  * Finishes [method@Cluster.Remote.connect_async].
  *
- * Returns: (transfer full): the connection; closing it ends ssh
+ * Returns: (transfer full): the connection; closing it terminates ssh
  */
 GDBusConnection *
 cluster_remote_connect_finish (ClusterRemote  *self,
@@ -342,13 +343,13 @@ try_sync (Attempt       *self,
 
 /**
  * cluster_remote_connect_sync:
- * @self: a way to a cluster
- * @cancellable: (nullable): ends the attempt
- * @error: as of [method@Cluster.Remote.connect_finish]
+ * @self: a remote
+ * @cancellable: (nullable): cancels the connection attempt
+ * @error: the errors of [method@Cluster.Remote.connect_finish]
  *
- * Connects to the message bus of a node, and blocks meanwhile.
+ * Connects to the message bus of a node, and blocks until the attempt has finished.
  *
- * Returns: (transfer full): the connection; closing it ends ssh
+ * Returns: (transfer full): the connection; closing it terminates ssh
  */
 GDBusConnection *
 cluster_remote_connect_sync (ClusterRemote  *self,

@@ -79,12 +79,12 @@ write_group (ClusterRemote *self,
 /**
  * cluster_remote_new_saved:
  * @name: the name of a saved connection
- * @error: %CLUSTER_ERROR_NOT_FOUND: there is none of that name; %CLUSTER_ERROR_FAILED: the file cannot be read
+ * @error: %CLUSTER_ERROR_NOT_FOUND if no connection has this name; %CLUSTER_ERROR_FAILED if the file cannot be read
  *
- * Reads a saved connection. They are kept for each user, in `cluster/connections.conf` where the user's configuration is, and are the same for the command
- * `cluster` and every program.
+ * Loads a saved connection. Connections are stored in `cluster/connections.conf` in the user's configuration
+ * directory, and are shared by the `cluster` command and all other programs.
  *
- * Returns: (transfer full): the way to the cluster
+ * Returns: (transfer full): the remote connection settings
  */
 ClusterRemote *
 cluster_remote_new_saved (const char  *name,
@@ -106,11 +106,11 @@ cluster_remote_new_saved (const char  *name,
 
 /**
  * cluster_remote_list_saved:
- * @error: %CLUSTER_ERROR_FAILED: the file cannot be read
+ * @error: %CLUSTER_ERROR_FAILED if the file cannot be read
  *
- * Reads all saved connections.
+ * Loads all saved connections.
  *
- * Returns: (transfer full) (element-type ClusterRemote): the ways to clusters
+ * Returns: (transfer full) (element-type ClusterRemote): the saved connections
  */
 GPtrArray *
 cluster_remote_list_saved (GError **error)
@@ -148,13 +148,13 @@ check_name (const char  *name,
 
 /**
  * cluster_remote_save:
- * @self: a way to a cluster
- * @name: a name; what was saved under it is replaced
- * @error: %CLUSTER_ERROR_INVALID_NAME; %CLUSTER_ERROR_FAILED: the file cannot be written
+ * @self: a remote
+ * @name: the name to save it under; an existing connection with this name is replaced
+ * @error: %CLUSTER_ERROR_INVALID_NAME; %CLUSTER_ERROR_FAILED if the file cannot be written
  *
- * Saves it. Afterwards the addresses it learns are saved too.
+ * Saves the connection. Addresses that it learns later are saved too.
  *
- * Returns: whether it is saved
+ * Returns: %TRUE on success
  */
 gboolean
 cluster_remote_save (ClusterRemote  *self,
@@ -175,11 +175,11 @@ cluster_remote_save (ClusterRemote  *self,
 /**
  * cluster_remote_delete_saved:
  * @name: the name of a saved connection
- * @error: %CLUSTER_ERROR_NOT_FOUND; %CLUSTER_ERROR_FAILED: the file cannot be written
+ * @error: %CLUSTER_ERROR_NOT_FOUND; %CLUSTER_ERROR_FAILED if the file cannot be written
  *
- * Forgets a saved connection.
+ * Deletes a saved connection.
  *
- * Returns: whether it is forgotten
+ * Returns: %TRUE on success
  */
 gboolean
 cluster_remote_delete_saved (const char  *name,
@@ -193,13 +193,14 @@ cluster_remote_delete_saved (const char  *name,
 
 /**
  * cluster_remote_learn_addresses:
- * @self: a way to a cluster
- * @addresses: (array zero-terminated=1): IP addresses of all its nodes; what is no address is passed over
- * @error: %CLUSTER_ERROR_FAILED: a saved connection cannot be written
+ * @self: a remote
+ * @addresses: (array zero-terminated=1): the IP addresses of all nodes; invalid entries are ignored
+ * @error: %CLUSTER_ERROR_FAILED if a saved connection cannot be written
  *
- * Says where else the cluster can be reached, for the day when the node that was given is dead. #ClusterClient does it by itself.
+ * Records fallback addresses to try when the configured hosts are unreachable. #ClusterClient calls this
+ * automatically.
  *
- * Returns: whether it is kept
+ * Returns: %TRUE on success
  */
 gboolean
 cluster_remote_learn_addresses (ClusterRemote       *self,

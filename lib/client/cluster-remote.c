@@ -9,10 +9,11 @@
 /**
  * ClusterRemote:
  *
- * The way to a cluster from another machine: over SSH, to whichever of its nodes answers.
+ * The settings for connecting to a cluster from another machine, over SSH, through any node that responds.
  *
- * ssh itself makes the connection, with all that `~/.ssh/config` says, keys, agents and jump hosts; the node needs no port but that of ssh, and who logs in
- * need not be root: polkit decides there. When it wants a password, the question is asked on this machine.
+ * The connection is made by ssh, so `~/.ssh/config`, keys, agents and jump hosts all apply. The node needs only its
+ * SSH port open. The user does not have to be root: polkit on the node authorizes each call, and any password
+ * prompt appears on the local machine.
  *
  * ```c
  * const char *hosts[] = { "anna@fin-a", NULL };
@@ -20,8 +21,9 @@
  * g_autoptr(ClusterClient) client = cluster_client_new_remote_sync (remote, NULL, &error);
  * ```
  *
- * When the node dies, its connection is closed within half a minute and [property@Cluster.Client:connected] becomes %FALSE; a new client of the same
- * #ClusterRemote then goes to another node. The nodes' addresses are learned from the cluster, and kept when the connection is a saved one.
+ * If the node fails, the connection closes within 30 seconds and [property@Cluster.Client:connected] becomes
+ * %FALSE. A new client with the same #ClusterRemote then connects to another node. Node addresses are learned from
+ * the cluster, and are stored if the connection is saved.
  */
 G_DEFINE_FINAL_TYPE (ClusterRemote, cluster_remote, G_TYPE_OBJECT)
 
@@ -55,11 +57,12 @@ cluster_remote_init (ClusterRemote *self)
 
 /**
  * cluster_remote_new:
- * @hosts: (array zero-terminated=1): nodes, each as `[USER@]HOST` or what else ssh(1) takes; the first that answers is used
+ * @hosts: (array zero-terminated=1): the nodes, each as `[USER@]HOST` or any other destination that ssh(1) accepts;
+ *   the first one that responds is used
  *
- * Makes a way to a cluster. Nothing is connected yet.
+ * Creates a remote without connecting.
  *
- * Returns: (transfer full): the way
+ * Returns: (transfer full): the remote
  */
 ClusterRemote *
 cluster_remote_new (const char * const *hosts)
@@ -96,9 +99,9 @@ cluster_remote_set_saved (ClusterRemote *self,
 
 /**
  * cluster_remote_get_name:
- * @self: a way to a cluster
+ * @self: a remote
  *
- * Gets the name it is saved under.
+ * Gets the name of the saved connection.
  *
  * Returns: (nullable) (transfer none): the name
  */
@@ -111,11 +114,11 @@ cluster_remote_get_name (ClusterRemote *self)
 
 /**
  * cluster_remote_get_hosts:
- * @self: a way to a cluster
+ * @self: a remote
  *
- * Gets the nodes that were given.
+ * Gets the configured hosts.
  *
- * Returns: (array zero-terminated=1) (transfer none): the nodes
+ * Returns: (array zero-terminated=1) (transfer none): the hosts
  */
 const char * const *
 cluster_remote_get_hosts (ClusterRemote *self)
@@ -126,9 +129,9 @@ cluster_remote_get_hosts (ClusterRemote *self)
 
 /**
  * cluster_remote_get_addresses:
- * @self: a way to a cluster
+ * @self: a remote
  *
- * Gets the addresses of the nodes, as the cluster told them at the last connection.
+ * Gets the node addresses that were learned during the last connection.
  *
  * Returns: (array zero-terminated=1) (transfer none): the addresses
  */
@@ -141,9 +144,9 @@ cluster_remote_get_addresses (ClusterRemote *self)
 
 /**
  * cluster_remote_get_askpass:
- * @self: a way to a cluster
+ * @self: a remote
  *
- * Gets the program that asks questions.
+ * Gets the program that shows prompts.
  *
  * Returns: (nullable) (transfer none): the program
  */
@@ -156,11 +159,12 @@ cluster_remote_get_askpass (ClusterRemote *self)
 
 /**
  * cluster_remote_set_askpass:
- * @self: a way to a cluster
- * @askpass: (nullable): a program as `SSH_ASKPASS` of ssh(1) is: it is given the question, and writes the answer
+ * @self: a remote
+ * @askpass: (nullable): a program that works like `SSH_ASKPASS` in ssh(1): it receives the prompt and prints the
+ *   answer
  *
- * Sets the program that asks all questions, of ssh and of polkit. Without it they are asked as ssh does it: on the terminal, or by the program that the
- * environment names.
+ * Sets the program that shows all ssh and polkit prompts. By default, prompts appear as they do for ssh: on the
+ * terminal, or through the program named in the environment.
  */
 void
 cluster_remote_set_askpass (ClusterRemote *self,
@@ -175,11 +179,11 @@ cluster_remote_set_askpass (ClusterRemote *self,
 
 /**
  * cluster_remote_get_interactive:
- * @self: a way to a cluster
+ * @self: a remote
  *
- * Gets whether anybody may be asked.
+ * Gets whether prompts are allowed.
  *
- * Returns: whether somebody may
+ * Returns: %TRUE if prompts are allowed
  */
 gboolean
 cluster_remote_get_interactive (ClusterRemote *self)
@@ -190,10 +194,10 @@ cluster_remote_get_interactive (ClusterRemote *self)
 
 /**
  * cluster_remote_set_interactive:
- * @self: a way to a cluster
- * @interactive: whether anybody may be asked, by ssh and by polkit; %TRUE at first
+ * @self: a remote
+ * @interactive: whether ssh and polkit may prompt; the default is %TRUE
  *
- * Sets whether anybody may be asked; otherwise what needs a question fails.
+ * Sets whether prompts are allowed. If they are not, anything that needs a prompt fails.
  */
 void
 cluster_remote_set_interactive (ClusterRemote *self,
@@ -205,11 +209,11 @@ cluster_remote_set_interactive (ClusterRemote *self,
 
 /**
  * cluster_remote_get_host:
- * @self: a way to a cluster
+ * @self: a remote
  *
- * Gets the node that answered last.
+ * Gets the node that responded most recently.
  *
- * Returns: (nullable) (transfer none): the node, as ssh was given it
+ * Returns: (nullable) (transfer none): the destination that was passed to ssh
  */
 const char *
 cluster_remote_get_host (ClusterRemote *self)
@@ -220,12 +224,23 @@ cluster_remote_get_host (ClusterRemote *self)
 
 /**
  * cluster_remote_get_step:
- * @self: a way to a cluster
+ * @self: a remote
  *
- * Gets how far the last attempt came: `reach`: ssh does not come to the node; `host-key`: it is not known to be the right one; `login`: it does not let one
- * in; `bridge`: what leads to its message bus is missing; `service`: the cluster service does not run there; `connected`; empty before the first.
+ * Gets the step at which the last connection attempt ended:
  *
- * Returns: (transfer none): the step
+ * - `reach`: ssh cannot reach the node
+ *
+ * - `host-key`: the host key could not be verified
+ *
+ * - `login`: authentication failed
+ *
+ * - `bridge`: the program that connects to the node's message bus is missing
+ *
+ * - `service`: the cluster service is not running on the node
+ *
+ * - `connected`: the attempt succeeded
+ *
+ * Returns: (transfer none): the step; empty before the first attempt
  */
 const char *
 cluster_remote_get_step (ClusterRemote *self)
@@ -236,11 +251,12 @@ cluster_remote_get_step (ClusterRemote *self)
 
 /**
  * cluster_remote_get_can_ask:
- * @self: a way to a cluster
+ * @self: a remote
  *
- * Gets whether polkit on the node can ask for a password: only where cluster-bridge is installed. Elsewhere what needs a password is refused.
+ * Gets whether polkit on the node can prompt for a password, which requires cluster-bridge. Without it, calls that
+ * need a password are refused.
  *
- * Returns: whether it can
+ * Returns: %TRUE if polkit can prompt
  */
 gboolean
 cluster_remote_get_can_ask (ClusterRemote *self)

@@ -11,9 +11,9 @@
 /**
  * ClusterResourceObject:
  *
- * A resource: something the cluster starts, watches and stops.
+ * A resource: something that the cluster starts, checks and stops.
  *
- * It is not named ClusterResource because that is the handle that the Resource API gives to a resource module, and a program may use both.
+ * The name ClusterResource belongs to the handle in the Resource API, and a program may use both APIs.
  */
 struct _ClusterResourceObject
 {
@@ -39,7 +39,8 @@ cluster_resource_object_init (ClusterResourceObject *self)
  *
  * Gets the state.
  *
- * Returns: (transfer none) (nullable): as `online`, `offline`, `online-pending`, `offline-pending` or `failed`; valid until the main context runs again
+ * Returns: (transfer none) (nullable): a value such as `online`, `offline`, `online-pending`, `offline-pending` or
+ *   `failed`; valid until the main context runs again
  */
 const char *
 cluster_resource_object_get_state (ClusterResourceObject *self)
@@ -52,7 +53,7 @@ cluster_resource_object_get_state (ClusterResourceObject *self)
  * cluster_resource_object_get_reason:
  * @self: a resource
  *
- * Gets why it is in its state.
+ * Gets the reason for the current state.
  *
  * Returns: (transfer none) (nullable): a sentence; valid until the main context runs again
  */
@@ -69,7 +70,7 @@ cluster_resource_object_get_reason (ClusterResourceObject *self)
  *
  * Gets the group of the resource.
  *
- * Returns: (transfer none) (nullable): its group
+ * Returns: (transfer none) (nullable): the group
  */
 ClusterGroup *
 cluster_resource_object_get_group (ClusterResourceObject *self)
@@ -84,7 +85,7 @@ cluster_resource_object_get_group (ClusterResourceObject *self)
  *
  * Gets the node that owns the resource.
  *
- * Returns: (transfer none) (nullable): the node; %NULL when none does
+ * Returns: (transfer none) (nullable): the node, or %NULL if there is no owner
  */
 ClusterNode *
 cluster_resource_object_get_owner (ClusterResourceObject *self)
@@ -99,7 +100,7 @@ cluster_resource_object_get_owner (ClusterResourceObject *self)
  *
  * Gets the type of the resource.
  *
- * Returns: (transfer none) (nullable): its type; %NULL while the cluster does not know that
+ * Returns: (transfer none) (nullable): the type, or %NULL if the cluster does not know it
  */
 ClusterResourceType *
 cluster_resource_object_get_resource_type (ClusterResourceObject *self)
@@ -117,11 +118,11 @@ cluster_resource_object_get_resource_type (ClusterResourceObject *self)
  * cluster_resource_object_online_async:
  * @self: a resource
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called when the decision is durable
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called when the request is durable
+ * @user_data: data for @callback
  *
- * Brings the resource online, and what it depends on before it. @options is consumed when it is floating.
+ * Brings the resource online, starting with its dependencies. @options is consumed if it is floating.
  */
 void
 cluster_resource_object_online_async (ClusterResourceObject *self,
@@ -137,12 +138,12 @@ cluster_resource_object_online_async (ClusterResourceObject *self,
 /**
  * cluster_resource_object_online_finish:
  * @self: a resource
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.ResourceObject.online_async].
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_resource_object_online_finish (ClusterResourceObject  *self,
@@ -156,12 +157,12 @@ cluster_resource_object_online_finish (ClusterResourceObject  *self,
  * cluster_resource_object_online_sync:
  * @self: a resource
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Brings the resource online, and what it depends on before it, and blocks until the decision is durable.
+ * Brings the resource online, starting with its dependencies. Blocks until the request is durable.
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_resource_object_online_sync (ClusterResourceObject  *self,
@@ -177,11 +178,11 @@ cluster_resource_object_online_sync (ClusterResourceObject  *self,
  * cluster_resource_object_offline_async:
  * @self: a resource
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called when the decision is durable
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called when the request is durable
+ * @user_data: data for @callback
  *
- * Takes the resource offline, and what depends on it before it. @options is consumed when it is floating.
+ * Takes the resource offline, starting with its dependents. @options is consumed if it is floating.
  */
 void
 cluster_resource_object_offline_async (ClusterResourceObject *self,
@@ -197,12 +198,12 @@ cluster_resource_object_offline_async (ClusterResourceObject *self,
 /**
  * cluster_resource_object_offline_finish:
  * @self: a resource
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.ResourceObject.offline_async].
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_resource_object_offline_finish (ClusterResourceObject  *self,
@@ -216,12 +217,12 @@ cluster_resource_object_offline_finish (ClusterResourceObject  *self,
  * cluster_resource_object_offline_sync:
  * @self: a resource
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Takes the resource offline, and what depends on it before it, and blocks until the decision is durable.
+ * Takes the resource offline, starting with its dependents. Blocks until the request is durable.
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_resource_object_offline_sync (ClusterResourceObject  *self,
@@ -237,11 +238,11 @@ cluster_resource_object_offline_sync (ClusterResourceObject  *self,
  * cluster_resource_object_restart_async:
  * @self: a resource
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called when the decision is durable
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called when the request is durable
+ * @user_data: data for @callback
  *
- * Takes the resource offline and brings it online again, with what depends on it. @options is consumed when it is floating.
+ * Restarts the resource and its dependents. @options is consumed if it is floating.
  */
 void
 cluster_resource_object_restart_async (ClusterResourceObject *self,
@@ -257,12 +258,12 @@ cluster_resource_object_restart_async (ClusterResourceObject *self,
 /**
  * cluster_resource_object_restart_finish:
  * @self: a resource
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.ResourceObject.restart_async].
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_resource_object_restart_finish (ClusterResourceObject  *self,
@@ -276,12 +277,12 @@ cluster_resource_object_restart_finish (ClusterResourceObject  *self,
  * cluster_resource_object_restart_sync:
  * @self: a resource
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Takes the resource offline and brings it online again, with what depends on it, and blocks until the decision is durable.
+ * Restarts the resource and its dependents, and blocks until the request is durable.
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_resource_object_restart_sync (ClusterResourceObject  *self,
@@ -297,11 +298,11 @@ cluster_resource_object_restart_sync (ClusterResourceObject  *self,
  * cluster_resource_object_fail_async:
  * @self: a resource
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called when the decision is durable
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called when the request is durable
+ * @user_data: data for @callback
  *
- * Treats the resource as failed, to see what the cluster then does. @options is consumed when it is floating.
+ * Simulates a failure of the resource to test recovery. @options is consumed if it is floating.
  */
 void
 cluster_resource_object_fail_async (ClusterResourceObject *self,
@@ -317,12 +318,12 @@ cluster_resource_object_fail_async (ClusterResourceObject *self,
 /**
  * cluster_resource_object_fail_finish:
  * @self: a resource
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.ResourceObject.fail_async].
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_resource_object_fail_finish (ClusterResourceObject  *self,
@@ -336,12 +337,12 @@ cluster_resource_object_fail_finish (ClusterResourceObject  *self,
  * cluster_resource_object_fail_sync:
  * @self: a resource
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Treats the resource as failed, to see what the cluster then does, and blocks until the decision is durable.
+ * Simulates a failure of the resource to test recovery, and blocks until the request is durable.
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  */
 ClusterOutcome *
 cluster_resource_object_fail_sync (ClusterResourceObject  *self,
@@ -357,11 +358,12 @@ cluster_resource_object_fail_sync (ClusterResourceObject  *self,
  * cluster_resource_object_probe_async:
  * @self: a resource
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @callback: called when the decision is durable
- * @user_data: for @callback
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @callback: called when the request is durable
+ * @user_data: data for @callback
  *
- * Checks on every possible owner whether the resource runs outside the cluster's control. @options is consumed when it is floating.
+ * Checks on every possible owner whether the resource runs outside the cluster's control. @options is consumed if
+ * it is floating.
  *
  * Since: 0.2
  */
@@ -379,12 +381,12 @@ cluster_resource_object_probe_async (ClusterResourceObject *self,
 /**
  * cluster_resource_object_probe_finish:
  * @self: a resource
- * @result: what the callback was given
- * @error: as of [method@Cluster.Object.call_finish]
+ * @result: the result that was passed to the callback
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
  * Finishes [method@Cluster.ResourceObject.probe_async].
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  *
  * Since: 0.2
  */
@@ -400,12 +402,13 @@ cluster_resource_object_probe_finish (ClusterResourceObject  *self,
  * cluster_resource_object_probe_sync:
  * @self: a resource
  * @options: (nullable): an `a{sv}`: see [method@Cluster.Object.call_async]
- * @cancellable: (nullable): ends the waiting for the answer
- * @error: as of [method@Cluster.Object.call_finish]
+ * @cancellable: (nullable): cancels the wait for the reply
+ * @error: the errors of [method@Cluster.Object.call_finish]
  *
- * Checks on every possible owner whether the resource runs outside the cluster's control, and blocks until the decision is durable.
+ * Checks on every possible owner whether the resource runs outside the cluster's control, and blocks until the
+ * request is durable.
  *
- * Returns: (transfer full): what the service answered; wait for its job to know the end
+ * Returns: (transfer full): the outcome; wait for its job to learn the final result
  *
  * Since: 0.2
  */

@@ -8,7 +8,7 @@
 /**
  * ClusterResourceType:
  *
- * What a resource can be. A module answers for each.
+ * A kind of resource, implemented by a module.
  */
 struct _ClusterResourceType
 {
@@ -32,9 +32,9 @@ cluster_resource_type_init (ClusterResourceType *self)
  * cluster_resource_type_get_display_name:
  * @self: a resource type
  *
- * Gets what people read.
+ * Gets the name to show to users.
  *
- * Returns: (transfer none) (nullable): the name for people; valid until the main context runs again
+ * Returns: (transfer none) (nullable): the display name; valid until the main context runs again
  */
 const char *
 cluster_resource_type_get_display_name (ClusterResourceType *self)

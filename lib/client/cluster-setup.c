@@ -8,7 +8,8 @@
 /**
  * ClusterSetup:
  *
- * What makes a cluster of machines, of this machine. [method@Cluster.Client.get_setup] gives the one object.
+ * Creates, joins or leaves a cluster on the machine that the client is connected to. Get the object with
+ * [method@Cluster.Client.get_setup].
  */
 struct _ClusterSetup
 {
@@ -30,9 +31,9 @@ cluster_setup_init (ClusterSetup *self)
 
 /**
  * cluster_setup_get_state:
- * @self: a setup
+ * @self: the setup object
  *
- * Gets how far this machine is.
+ * Gets the setup state of the machine.
  *
  * Returns: (transfer none) (nullable): `none`, `configured` or `running`; valid until the main context runs again
  */

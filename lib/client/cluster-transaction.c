@@ -6,9 +6,10 @@
 /**
  * ClusterTransaction:
  *
- * Changes of the cluster database that are made all or not at all, and what must hold for that.
+ * A set of changes to the cluster database that are made atomically, and the conditions for making them.
  *
- * Fill it, then give it to [method@Cluster.Database.transact_async], as often as needed.
+ * Add conditions and changes, then pass the transaction to [method@Cluster.Database.transact_async]. It can be
+ * reused.
  */
 struct _ClusterTransaction
 {
@@ -85,7 +86,7 @@ add_change (ClusterTransaction *self,
 /**
  * cluster_transaction_new:
  *
- * Makes a transaction without conditions and changes.
+ * Creates an empty transaction.
  *
  * Returns: (transfer full): the transaction
  */
@@ -100,7 +101,7 @@ cluster_transaction_new (void)
  * @self: a transaction
  * @key: a key
  *
- * Lets the transaction be made only if the key has a value.
+ * Adds the condition that the key has a value.
  */
 void
 cluster_transaction_require_exists (ClusterTransaction *self,
@@ -116,7 +117,7 @@ cluster_transaction_require_exists (ClusterTransaction *self,
  * @self: a transaction
  * @key: a key
  *
- * Lets the transaction be made only if the key has no value.
+ * Adds the condition that the key has no value.
  */
 void
 cluster_transaction_require_absent (ClusterTransaction *self,
@@ -131,9 +132,9 @@ cluster_transaction_require_absent (ClusterTransaction *self,
  * cluster_transaction_require_equal:
  * @self: a transaction
  * @key: a key
- * @value: a value; consumed when it is floating
+ * @value: a value; consumed if it is floating
  *
- * Lets the transaction be made only if the key has this value, of this type.
+ * Adds the condition that the key has this value and type.
  */
 void
 cluster_transaction_require_equal (ClusterTransaction *self,
@@ -149,9 +150,9 @@ cluster_transaction_require_equal (ClusterTransaction *self,
  * cluster_transaction_require_not_equal:
  * @self: a transaction
  * @key: a key
- * @value: a value; consumed when it is floating
+ * @value: a value; consumed if it is floating
  *
- * Lets the transaction be made only if the key has another value, or none.
+ * Adds the condition that the key has a different value, or none.
  */
 void
 cluster_transaction_require_not_equal (ClusterTransaction *self,
@@ -169,7 +170,7 @@ cluster_transaction_require_not_equal (ClusterTransaction *self,
  * @key: a key
  * @revision: a revision of the cluster database
  *
- * Lets the transaction be made only if the key was last changed in this revision.
+ * Adds the condition that the key was last changed in this revision.
  */
 void
 cluster_transaction_require_revision (ClusterTransaction *self,
@@ -187,7 +188,7 @@ cluster_transaction_require_revision (ClusterTransaction *self,
  * @key: a key
  * @revision: a revision of the cluster database
  *
- * Lets the transaction be made only if nothing at or below the key was changed after this revision.
+ * Adds the condition that neither the key nor a descendant was changed after this revision.
  */
 void
 cluster_transaction_require_unchanged_since (ClusterTransaction *self,
@@ -203,9 +204,9 @@ cluster_transaction_require_unchanged_since (ClusterTransaction *self,
  * cluster_transaction_set:
  * @self: a transaction
  * @key: a key
- * @value: a value; consumed when it is floating
+ * @value: a value; consumed if it is floating
  *
- * Adds a change: the key gets a value.
+ * Adds a change that sets the value of the key.
  */
 void
 cluster_transaction_set (ClusterTransaction *self,
@@ -222,7 +223,7 @@ cluster_transaction_set (ClusterTransaction *self,
  * @self: a transaction
  * @key: a key
  *
- * Adds a change: the key loses its value.
+ * Adds a change that deletes the value of the key.
  */
 void
 cluster_transaction_delete (ClusterTransaction *self,
@@ -238,7 +239,7 @@ cluster_transaction_delete (ClusterTransaction *self,
  * @self: a transaction
  * @key: a key
  *
- * Adds a change: the key and all below it lose their values.
+ * Adds a change that deletes the key and all its descendants.
  */
 void
 cluster_transaction_delete_tree (ClusterTransaction *self,

@@ -9,9 +9,10 @@
 /**
  * ClusterWatch:
  *
- * Tells when a key of the cluster database, or one below it, changes.
+ * Watches a key of the cluster database and its descendants for changes.
  *
- * Make the watch first and read afterwards: then no change is missed. It watches for as long as somebody holds it.
+ * To avoid missing a change, create the watch before you read the keys. The watch is active as long as you hold a
+ * reference.
  */
 struct _ClusterWatch
 {
@@ -117,10 +118,11 @@ cluster_watch_class_init (ClusterWatchClass *klass)
   /**
    * ClusterWatch::changed:
    * @self: a watch
-   * @revision: the last revision that changed some of them
-   * @keys: the keys at or below the watched one that changed; after the service was away, or when more than 10,000 changed at once, the watched key alone: read everything again
+   * @revision: the last revision that changed any of the keys
+   * @keys: the changed keys at or below the watched key. After a reconnection, or if more than 10,000 keys changed
+   *   at once, this is only the watched key; read everything again
    *
-   * Something that is watched changed.
+   * Emitted when a watched key has changed.
    */
   signals[SIGNAL_CHANGED] = g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
                                           G_TYPE_NONE, 2, G_TYPE_UINT64, G_TYPE_STRV);
@@ -136,7 +138,7 @@ cluster_watch_init (ClusterWatch *self)
  * @client: a client
  * @key: a key of the cluster database, which need not exist
  *
- * Begins to watch. Nothing is asked of the service: it tells every client of every change.
+ * Starts watching a key. This makes no call, because the service signals every change to every client.
  *
  * Returns: (transfer full): the watch
  */
@@ -161,7 +163,7 @@ cluster_watch_new (ClusterClient *client,
  * cluster_watch_get_key:
  * @self: a watch
  *
- * Gets the key that is watched.
+ * Gets the watched key.
  *
  * Returns: (transfer none): the key
  */

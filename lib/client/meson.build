@@ -108,7 +108,7 @@ install_headers(
 pkgconfig.generate(
   name: 'cluster-1.0',
   filebase: 'cluster-1.0',
-  description: 'The Cluster API: see and change a cluster of Cluster Server',
+  description: 'The Cluster API: monitor and manage a Cluster Server cluster',
   version: meson.project_version(),
   libraries: '-L${libdir} -lcluster-1',
   requires: ['gio-2.0'],

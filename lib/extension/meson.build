@@ -37,7 +37,7 @@ install_headers('cluster-admin-action.h', 'cluster-admin-check.h', 'cluster-admi
 pkgconfig.generate(
   name: 'cluster-admin-extension-1.0',
   filebase: 'cluster-admin-extension-1.0',
-  description: 'The Extension API: modules that teach Cluster Administrator resource types',
+  description: 'The Extension API: modules that add support for resource types to Cluster Administrator',
   version: meson.project_version(),
   libraries: '-L${libdir} -lcluster-admin-extension',
   requires: ['cluster-1.0', 'gtk4'],

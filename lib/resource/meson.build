@@ -28,7 +28,7 @@ install_headers('cluster-process.h', 'cluster-resource-files.h', 'cluster-resour
 pkgconfig.generate(
   name: 'cluster-resource-1.0',
   filebase: 'cluster-resource-1.0',
-  description: 'The Resource API: modules that teach Cluster Server new resource types',
+  description: 'The Resource API: modules that add resource types to Cluster Server',
   version: meson.project_version(),
   libraries: '-L${libdir} -lcluster-resource',
   requires: ['gio-2.0'],
