@@ -5,13 +5,15 @@
 <node>
   <!--
     org.cluster.ResourceMonitor:
-    @short_description: between clusterd and one of its resource monitors
+    @short_description: the private protocol between clusterd and a resource monitor
 
-    /org/cluster/ResourceMonitor on the peer to peer connection that a monitor makes to RUN_DIR/monitor.sock. Private, and not on the bus.
+    The object /org/cluster/ResourceMonitor on the peer-to-peer connection that a monitor opens to
+    RUN_DIR/monitor.sock. This interface is private and is not on the system bus.
 
-    Monitors keep running while clusterd is upgraded, so each side must work with every released version of the other. Members, orders and
-    reports are only added, and each addition raises the protocol version. clusterd sends a monitor only what that monitor's version knows.
-    A monitor sends a new kind of report only in answer to a new kind of order.
+    Monitors keep running while clusterd is upgraded, so each side must work with every released version of
+    the other. Members, orders and reports are only added, and each addition raises the protocol version.
+    clusterd sends a monitor only what that monitor's version supports. A monitor sends a new kind of report
+    only in response to a new kind of order.
   -->
   <interface name="org.cluster.ResourceMonitor">
 
@@ -19,7 +21,7 @@
       GetProtocol:
       @version: the monitor's protocol version
 
-      Sent just before Attach. A monitor of release 0.1 answers UnknownMethod, which means version 1.
+      Called just before Attach. A monitor of release 0.1 replies with UnknownMethod, which means version 1.
     -->
     <method name="GetProtocol">
       <arg name="version" type="u" direction="out"/>
@@ -27,12 +29,14 @@
 
     <!--
       Attach:
-      @board: shared memory that says which resource's entry points run right now; readable when the monitor is dead
-      @types: what the module says of each type it serves, as the pool's signal `type` gives it
-      @held: resources opened here: id, run number of the last order, state, message
-      @problem: why the module could not be used; empty when it could
+      @board: shared memory that lists the resources whose entry points are running; it stays readable after
+        the monitor has died
+      @types: the module's description of each type that it implements, in the format of the monitor pool's
+        signal `type`
+      @held: the resources that are open in this monitor: ID, run number of the last order, state, message
+      @problem: the reason why the module cannot be used; empty on success
 
-      Starts the session. Answered when the module is loaded.
+      Starts the session. The monitor replies when the module is loaded.
     -->
     <method name="Attach">
       <annotation name="org.gtk.GDBus.C.UnixFD" value="true"/>
@@ -44,9 +48,10 @@
 
     <!--
       Give:
-      @orders: kind, resource id, run number, configuration (empty: none), in the order they were given
+      @orders: the orders in sequence, each with its kind, resource ID, run number and configuration (empty
+        for none)
 
-      Orders of the engine; what comes of them is told by Reported.
+      Sends orders from the engine. The signal Reported delivers the results.
     -->
     <method name="Give">
       <annotation name="org.freedesktop.DBus.Method.NoReply" value="true"/>
@@ -55,18 +60,18 @@
 
     <!--
       Control:
-      @type: name of the type
-      @resource: id of the resource, or empty: asks the type
-      @config: configuration of the resource, in case it is not open here
-      @verb: what to do
-      @input: what the verb needs
-      @timeout_ms: milliseconds after which the caller is gone
-      @output: what the module answered
+      @type: the name of the resource type
+      @resource: the resource ID, or empty for a command to the type
+      @config: the configuration of the resource, in case it is not open in this monitor
+      @verb: the command
+      @input: the arguments of the command
+      @timeout_ms: the time after which the caller stops waiting, in milliseconds
+      @output: the module's reply
 
       Calls the module's control entry point.
 
-      Since version 2 the verb `org.cluster.probe` calls the module's probe entry point with @config; @output has `result` (u) and `message` (s).
-      A monitor of version 1 answers it as an unknown verb.
+      Since version 2 the verb `org.cluster.probe` calls the module's probe entry point with @config; @output
+      has `result` (u) and `message` (s). A monitor of version 1 answers it as an unknown verb.
     -->
     <method name="Control">
       <arg name="type" type="s" direction="in"/>
@@ -81,14 +86,14 @@
     <!--
       Ping:
 
-      Answered at once by a monitor whose loop turns.
+      Checks that the monitor's main loop is responsive. The monitor replies immediately.
     -->
     <method name="Ping"/>
 
     <!--
       Leave:
 
-      Nothing is online here: close what is open and end.
+      Tells a monitor without online resources to close its resources and exit.
     -->
     <method name="Leave">
       <annotation name="org.freedesktop.DBus.Method.NoReply" value="true"/>
@@ -96,9 +101,9 @@
 
     <!--
       Reported:
-      @reports: kind, resource id, run number, state, verdict, checkpoint, message
+      @reports: for each report: kind, resource ID, run number, state, verdict, checkpoint, message
 
-      What happened to resources, oldest first.
+      Reports changes of resources, oldest first.
     -->
     <signal name="Reported">
       <arg name="reports" type="a(ustuuus)"/>
@@ -106,11 +111,12 @@
 
     <!--
       Deadlocked:
-      @resource: id of the resource whose entry point does not return; empty: the type's
+      @resource: the ID of the resource whose entry point has not returned; empty for an entry point of the
+        type
       @call: name of the entry point
-      @timeout_ms: the limit that passed
+      @timeout_ms: the timeout that expired
 
-      The monitor asks to be killed.
+      Reports a hung call and asks clusterd to kill the monitor.
     -->
     <signal name="Deadlocked">
       <arg name="resource" type="s"/>
@@ -120,11 +126,11 @@
 
     <!--
       Status:
-      @resource: id of the resource
-      @name: name of the volatile property
-      @value: its value; an empty `av` when it is gone
+      @resource: the resource ID
+      @name: the name of the status value
+      @value: the value, or an empty `av` if it was removed
 
-      A module published something about a resource.
+      Emitted when a module publishes a status value for a resource.
     -->
     <signal name="Status">
       <arg name="resource" type="s"/>
@@ -134,11 +140,12 @@
 
     <!--
       Saved:
-      @resource: id of the resource
-      @changed: path of each checkpoint, and of its files: path below it, mode, owner, group, content
+      @resource: the resource ID
+      @changed: the path of each checkpoint and, for each of its files, the relative path, mode, owner, group
+        and contents
 
-      Checkpoints of a resource were changed, or are as it left them when it stopped; that comes
-      before the report that it has.
+      Delivers the checkpoints of a resource when they change and when the resource stops. After a stop, this
+      signal precedes the report that the resource is offline.
     -->
     <signal name="Saved">
       <arg name="resource" type="s"/>
@@ -147,10 +154,10 @@
 
     <!--
       QuorumLost:
-      @resource: id of the resource
-      @message: what happened
+      @resource: the resource ID
+      @message: the cause
 
-      The defence of a quorum device failed.
+      Emitted when the node has lost control of a quorum device.
     -->
     <signal name="QuorumLost">
       <arg name="resource" type="s"/>
