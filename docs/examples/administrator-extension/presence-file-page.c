@@ -35,7 +35,7 @@ create_properties (ClusterAdminForm  *form,
                    GError           **error)
 {
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6);
-  GtkWidget *label = gtk_label_new_with_mnemonic ("_File that tells other programs that the group is here");
+  GtkWidget *label = gtk_label_new_with_mnemonic ("_File that marks the group as online on this node");
   GtkWidget *entry = gtk_entry_new ();
 
   gtk_label_set_wrap (GTK_LABEL (label), TRUE);
@@ -58,7 +58,7 @@ validate (ClusterAdminForm *form,
           GVariant         *value)
 {
   if (g_str_equal (name, "Path") && value != NULL && !g_path_is_absolute (g_variant_get_string (value, NULL)))
-    return g_strdup ("Write the whole path of the file; it begins with “/”.");
+    return g_strdup ("Enter the absolute path of the file; it begins with “/”.");
   return NULL;
 }
 
@@ -72,7 +72,7 @@ look_for_path (ClusterAdminForm *form,
   GVariant *path = cluster_admin_form_get_value (form, "Path");
   gboolean is_there = path != NULL && *g_variant_get_string (path, NULL) != '\0';
 
-  cluster_admin_page_set_problem (page, is_there ? NULL : "Say which file it is to be.");
+  cluster_admin_page_set_problem (page, is_there ? NULL : "Enter the path of the file.");
 }
 
 /* Shows the entry on its own page, which requires a path. Without this function, the wizard would use create_properties. */
@@ -137,7 +137,7 @@ looked_cb (GObject      *resource,
       return;
     }
   g_variant_lookup (answer, "exists", "b", &exists);
-  cluster_admin_request_tell (request, exists ? "The file is there" : "There is no file yet");
+  cluster_admin_request_tell (request, exists ? "The file exists" : "There is no file yet");
 }
 
 /* Queries the module on the resource's owner, and keeps the request until the reply arrives. */
@@ -181,7 +181,7 @@ list_files (ClusterAdminRequest *request)
       if (is_about (object, resource) && g_variant_lookup (properties, "Path", "&s", &path))
         g_string_append_printf (text, "%s%s: %s", text->len > 0 ? ", " : "", cluster_object_get_name (CLUSTER_OBJECT (resource)), path);
     }
-  cluster_admin_request_tell (request, text->len > 0 ? text->str : "There is none");
+  cluster_admin_request_tell (request, text->len > 0 ? text->str : "No files are configured");
 }
 
 static const ClusterAdminAction actions[] = {

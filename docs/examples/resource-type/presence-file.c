@@ -96,7 +96,7 @@ presence_file_online (ClusterResource  *resource,
     return CLUSTER_RESOURCE_FAILED;
   self->path = g_steal_pointer (&path);
   watch_file (resource, self);
-  cluster_resource_log (resource, G_LOG_LEVEL_INFO, "'%s' is there", self->path);
+  cluster_resource_log (resource, G_LOG_LEVEL_INFO, "created '%s'", self->path);
   return CLUSTER_RESOURCE_DONE;
 }
 
@@ -183,6 +183,6 @@ cluster_resource_startup (const char  *type_name,
 {
   if (g_str_equal (type_name, table.type_name) && table.abi >= abi_min && table.abi <= abi_max)
     return &table;
-  g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED, "this module serves '%s' of ABI %u", table.type_name, table.abi);
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED, "this module implements '%s' with ABI %u", table.type_name, table.abi);
   return NULL;
 }
