@@ -1,29 +1,54 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
-#include "cs-event.h"
+#include "cs-action.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-coordinator.h"
+#include "cs-deadlines.h"
+#include "cs-decide.h"
+#include "cs-drain.h"
+#include "cs-due.h"
+#include "cs-engine-state.h"
+#include "cs-engine.h"
+#include "cs-failback.h"
 #include "cs-fencing.h"
+#include "cs-gathering.h"
+#include "cs-gossip.h"
+#include "cs-handover.h"
+#include "cs-hearing.h"
+#include "cs-jobs.h"
+#include "cs-last-resort.h"
+#include "cs-lease.h"
+#include "cs-listening.h"
+#include "cs-local-state.h"
+#include "cs-monitoring.h"
+#include "cs-moves.h"
+#include "cs-ownership.h"
+#include "cs-pair.h"
+#include "cs-plan.h"
+#include "cs-presence.h"
+#include "cs-probe-decide.h"
+#include "cs-probe-gossip.h"
+#include "cs-probe-local.h"
+#include "cs-probe-state.h"
+#include "cs-probe-triggers.h"
 #include "cs-reason.h"
-
-/**
- * cs_action_free:
- * @action: (transfer full): an action
- *
- * Frees @action with what was not taken out of it.
- */
-void
-cs_action_free (CsAction *action)
-{
-  g_clear_pointer (&action->transaction, cs_transaction_free);
-  g_clear_pointer (&action->order, cs_order_free);
-  g_clear_pointer (&action->status, g_variant_unref);
-  g_free (action);
-}
+#include "cs-reconcile.h"
+#include "cs-record.h"
+#include "cs-remote-state.h"
+#include "cs-resource-config.h"
+#include "cs-retry.h"
+#include "cs-run.h"
+#include "cs-self-fencing.h"
+#include "cs-shutdown-state.h"
+#include "cs-shutdown.h"
+#include "cs-survivor.h"
+#include "cs-timers.h"
+#include "cs-watch.h"
 
 /**
  * cs_engine_new:
@@ -39,16 +64,27 @@ cs_engine_new (CsModel *model)
   self->model = g_object_ref (model);
   self->timers = cs_timers_new ();
   self->actions = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_action_free);
-  self->dirty = g_ptr_array_new_with_free_func (g_free);
-  self->pending = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, cs_engine_pending_free);
-  self->names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  self->jobs = g_ptr_array_new_with_free_func (cs_jobs_free_run);
-  self->on_way = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_queue_init (&self->waiting);
+  self->runs = cs_runs_new ();
+  self->presence = cs_presence_new ();
+  self->lease = g_new0 (CsLease, 1);
+  self->due = g_new0 (CsDue, 1);
+  self->commits = cs_commits_new ();
+  self->record = cs_record_new ();
+  self->gathering = cs_gathering_new ();
+  self->gossip = cs_gossip_new ();
+  self->listening = cs_listening_new ();
   self->probes = cs_probes_new ();
-  cs_standing_init (&self->standing);
-  cs_self_fencing_init (&self->watch);
-  cs_fencing_init (self);
+  self->watch = cs_watch_new ();
+  self->survivor = g_new0 (CsSurvivor, 1);
+  self->shutdown = g_new0 (CsShutdown, 1);
+  self->hearing = cs_hearing_new ();
+  self->drain = g_new0 (CsDrain, 1);
+  self->failback = g_new0 (CsFailback, 1);
+  self->coordinator = g_new0 (CsCoordinator, 1);
+  self->fencing = cs_fencing_new ();
+  self->jobs = cs_jobs_new ();
+  self->calls = cs_calls_new ();
+  self->lease->until_us = self->due->coordinator_us = G_MAXINT64;
   return self;
 }
 
@@ -61,20 +97,29 @@ cs_engine_new (CsModel *model)
 void
 cs_engine_free (CsEngine *self)
 {
-  g_hash_table_unref (self->pending);
-  g_queue_clear_full (&self->waiting, (GDestroyNotify) cs_request_unref);
-  g_hash_table_unref (self->names);
-  g_ptr_array_unref (self->actions);
-  g_ptr_array_unref (self->dirty);
-  g_ptr_array_unref (self->jobs);
-  g_hash_table_unref (self->on_way);
-  g_clear_pointer (&self->record, cs_transaction_free);
-  cs_timers_free (self->timers);
-  cs_fencing_clear (self);
-  cs_survivor_clear (&self->survivor);
+  cs_commits_free (self->commits);
+  cs_calls_free (self->calls);
+  cs_fencing_free (self->fencing);
+  cs_survivor_clear (self->survivor);
+  g_free (self->survivor);
+  cs_runs_free (self->runs);
+  cs_presence_free (self->presence);
+  g_free (self->lease);
+  g_free (self->due);
+  cs_record_free (self->record);
+  cs_gathering_free (self->gathering);
+  cs_gossip_free (self->gossip);
+  cs_listening_free (self->listening);
   cs_probes_free (self->probes);
-  cs_standing_clear (&self->standing);
-  cs_self_fencing_clear (&self->watch);
+  cs_watch_free (self->watch);
+  g_free (self->shutdown);
+  cs_hearing_free (self->hearing);
+  g_free (self->drain);
+  g_free (self->failback);
+  g_free (self->coordinator);
+  cs_jobs_free (self->jobs);
+  g_ptr_array_unref (self->actions);
+  cs_timers_free (self->timers);
   g_object_unref (self->model);
   g_free (self);
 }
@@ -102,7 +147,7 @@ is_blocked (CsEngine *self,
     return TRUE;
   if (!self->is_settled || (state != CS_GROUP_OFFLINE && state != CS_GROUP_PARTIAL))
     return FALSE;
-  if (!cs_standing_is_alone (self) && !cs_standing_has_lease (self) && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
+  if (!cs_presence_is_alone (self) && !cs_lease_is_held (self) && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
     return TRUE;
   for (guint i = 0; i < group->resources->len; i++)
     {
@@ -234,9 +279,9 @@ cs_engine_report (CsEngine      *self,
     {
       g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
 
-      for (guint i = 0; i < groups->len && !self->is_settled && cs_standing_is_alone (self); i++)
+      for (guint i = 0; i < groups->len && !self->is_settled && cs_presence_is_alone (self); i++)
         hold_cold (self, groups->pdata[i]);
-      self->is_settled = self->watch.has_stopped = TRUE;
+      self->is_settled = self->watch->has_stopped = TRUE;
       cs_engine_mark_all (self);
       return;
     }
@@ -244,101 +289,6 @@ cs_engine_report (CsEngine      *self,
     cs_probes_report (self, report);
   else
     cs_monitoring_report (self, report);
-}
-
-static void
-try_again (CsEngine *self)
-{
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
-
-  for (guint i = 0; i < groups->len; i++)
-    if (cs_standing_is_alone (self))
-      cs_engine_group_run (groups->pdata[i])->is_change_asked = FALSE;
-  cs_standing_look_again (self);
-  cs_engine_mark_all (self);
-}
-
-static void
-timer_went_off (CsEngine    *self,
-                CsTimerKind  kind,
-                const char  *id)
-{
-  CsResource *resource = cs_model_get_resource (self->model, id);
-  CsGroup *group = cs_model_get_group (self->model, id);
-
-  switch (kind)
-    {
-    case CS_TIMER_RESTART:
-      if (resource != NULL)
-        cs_engine_resource_run (resource)->restart_us = 0;
-      break;
-    case CS_TIMER_RETRY:
-      if (resource != NULL)
-        cs_retry_now (self, resource);
-      break;
-    case CS_TIMER_TERMINATE:
-      cs_remains_try_again (self, resource);
-      return;
-    case CS_TIMER_START:
-      if (group != NULL)
-        cs_engine_group_run (group)->is_cold_held = FALSE;
-      if (group != NULL)
-        cs_ownership_arm_cold (self, group);
-      break;
-    case CS_TIMER_PROBE:
-      break;
-    case CS_TIMER_JOB:
-      cs_jobs_expired (self, id);
-      return;
-    case CS_TIMER_JOB_FORGET:
-      cs_model_remove_job (self->model, id);
-      return;
-    case CS_TIMER_TRY_AGAIN:
-      try_again (self);
-      return;
-    case CS_TIMER_COORDINATE:
-      self->standing.look_us = G_MAXINT64; /* also where nobody coordinates: a time that is past would be asked for again and again */
-      self->standing.is_due = TRUE;
-      return;
-    case CS_TIMER_FENCING:
-    case CS_TIMER_JOB_LOOK:
-    case CS_TIMER_GATHERED:
-    case CS_TIMER_LISTENING:
-      return; /* it is looked at after every event */
-    case CS_TIMER_FAILBACK:
-      self->standing.is_failback_due = TRUE;
-      return;
-    case CS_TIMER_LEASE:
-      if (!cs_standing_has_lease (self))
-        cs_standing_lease_ended (self);
-      return;
-    default:
-      cs_deadlines_reached (self, kind, id);
-      return;
-    }
-  cs_engine_mark_group (self, resource != NULL ? resource->group : group);
-}
-
-/**
- * cs_engine_tick:
- * @self: an engine
- * @now: the time
- *
- * The time that cs_engine_get_wake() named has come.
- */
-void
-cs_engine_tick (CsEngine      *self,
-                const CsClock *now)
-{
-  g_autofree char *id = NULL;
-  CsTimerKind kind;
-
-  self->now = *now;
-  while (cs_timers_pop (self->timers, now->steady_us, &kind, &id))
-    {
-      timer_went_off (self, kind, id);
-      g_clear_pointer (&id, g_free);
-    }
 }
 
 /**
@@ -370,19 +320,7 @@ cs_engine_get_config (CsEngine   *self,
 {
   CsResource *resource = cs_model_get_resource (self->model, resource_id);
 
-  return resource != NULL ? cs_monitoring_config (self, resource, FALSE) : NULL;
-}
-
-/**
- * cs_engine_get_wake:
- * @self: an engine
- *
- * Returns: when cs_engine_tick() is wanted, microseconds of the steady clock; %G_MAXINT64: no need
- */
-gint64
-cs_engine_get_wake (CsEngine *self)
-{
-  return cs_timers_get_next (self->timers);
+  return resource != NULL ? cs_resource_config_new (self, resource, FALSE) : NULL;
 }
 
 /**
@@ -403,25 +341,25 @@ cs_engine_take_actions (CsEngine      *self,
   self->now = *now;
   cs_listening_look (self);
   cs_probes_look (self);
-  while (self->dirty->len > 0)
+  while (self->runs->dirty->len > 0)
     {
-      g_autofree char *id = g_ptr_array_steal_index (self->dirty, 0);
+      g_autofree char *id = g_ptr_array_steal_index (self->runs->dirty, 0);
       CsGroup *group = cs_model_get_group (self->model, id);
 
       if (group == NULL)
         continue;
       cs_engine_group_run (group)->is_dirty = FALSE;
-      cs_ownership_look (self, group);
+      cs_handover_look (self, group);
       if (!cs_ownership_is_mine (self, group))
         {
-          cs_gossip_show_group (self, group);
+          cs_remote_state_show_group (self, group);
           cs_probes_look_at_group (self, group);
           continue;
         }
       cs_probes_look_at_group (self, group);
       cs_moves_check_target (self, group);
       cs_retry_look (self, group);
-      cs_decide_group (self, group);
+      cs_reconcile_group (self, group);
       derive_group_state (self, group);
       cs_moves_look (self, group);
     }
@@ -435,12 +373,29 @@ cs_engine_take_actions (CsEngine      *self,
   cs_engine_flush_record (self);
   cs_probes_flush (self);
   cs_gossip_flush (self);
-  cs_leaving_look (self);
+  cs_shutdown_look (self);
   cs_last_resort_look (self);
-  if (self->watch.runs && (self->watch.has_stopped || self->standing.is_lease_over || self->is_shutting_down)) /* nobody waits for what is down */
-    self->watch.runs = !self->is_settled || !cs_leaving_is_all_down (self);
-  self->watch.has_stopped = FALSE;
+  if (self->watch->runs && (self->watch->has_stopped || self->lease->is_over || self->shutdown->is_begun)) /* nobody waits for what is down */
+    self->watch->runs = !self->is_settled || !cs_shutdown_is_all_down (self);
+  self->watch->has_stopped = FALSE;
   actions = self->actions;
   self->actions = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_action_free);
   return actions;
+}
+
+/**
+ * cs_engine_plan:
+ * @self: an engine
+ * @change: a change that is made outside the engine, such as an import
+ * @now: the time
+ *
+ * Returns: (transfer floating): what @change would stop, start and move, `a{sv}` as org.cluster.Cluster.Plan answers
+ */
+GVariant *
+cs_engine_plan (CsEngine      *self,
+                CsTransaction *change,
+                const CsClock *now)
+{
+  self->now = *now;
+  return cs_plan_make (self, change, NULL, NULL);
 }

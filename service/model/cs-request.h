@@ -130,6 +130,7 @@ struct _CsRequest
   /*< private >*/
   grefcount references;
   gboolean answered;
+  const struct _CsCall *call; /* the engine's row for the method, once it is dispatched */
   guint repeats; /* how often it was begun anew because something came between */
   CsRequestAnswer answer;
   gpointer user_data;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-engine-private.h"
+#include "cs-run.h"
 #include "plan-check.h"
 #include "story.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-engine-private.h"
+#include "cs-jobs.h"
 #include "team-check.h"
 
 /* Nodes that are stopped, shut down, drained or evicted, while something else happens. */

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cs-engine-private.h"
+#include "cs-engine.h"
 #include "cs-placement.h"
 #include "team-check.h"
 

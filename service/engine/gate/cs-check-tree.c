@@ -4,7 +4,15 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-check-tree.h"
+#include "cs-dependencies.h"
+#include "cs-engine-state.h"
+#include "cs-object-keys.h"
+#include "cs-ownership.h"
+#include "cs-presence.h"
 #include "cs-quorum.h"
+#include "cs-remains.h"
+#include "cs-run.h"
 
 /* Whether a whole configuration (an import, a restored backup, an undo) may take the place of the one in force. */
 
@@ -156,7 +164,7 @@ check_votes (CsEngine  *self,
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (then, CS_OBJECT_NODE);
 
-  for (guint i = 0; !cs_standing_is_alone (self) && i < nodes->len; i++)
+  for (guint i = 0; !cs_presence_is_alone (self) && i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i], *now = cs_model_get_node (self->model, node->id);
       guint votes = cs_properties_get_uint (&node->properties, CS_NODE_VOTES);
@@ -210,21 +218,22 @@ check_resources (CsModel  *then,
                  char    **key,
                  GError  **error)
 {
-  g_autoptr(CsEngine) scratch = cs_engine_new (then);
+  CsRuns runs = { 0 };
+  CsEngine scratch = { .model = then, .runs = &runs }; /* all that a dependency check reads */
   g_autoptr(GPtrArray) resources = cs_model_list (then, CS_OBJECT_RESOURCE);
   CsResource *culprit = NULL;
 
   for (guint i = 0; i < resources->len; i++)
     if (!check_resource (resources->pdata[i], key, error))
       return FALSE;
-  if (cs_dependencies_check_all (scratch, resources, &culprit, error))
+  if (cs_dependencies_check_all (&scratch, resources, &culprit, error))
     return check_checkpoints (resources, key, error);
   *key = cs_engine_key (CS_OBJECT_RESOURCE, culprit->id, "DependencyExpression");
   return FALSE;
 }
 
 /**
- * cs_engine_check_tree:
+ * cs_check_tree:
  * @self: an engine
  * @after: the tree as it would be; the gate has checked its single values
  * @key: (out) (optional) (nullable): the key that @error is about
@@ -235,10 +244,10 @@ check_resources (CsModel  *then,
  * Returns: whether the cluster could be like that
  */
 gboolean
-cs_engine_check_tree (CsEngine  *self,
-                      CsTree    *after,
-                      char     **key,
-                      GError   **error)
+cs_check_tree (CsEngine  *self,
+               CsTree    *after,
+               char     **key,
+               GError   **error)
 {
   static const CsObjectKind named[] = { CS_OBJECT_NODE, CS_OBJECT_GROUP, CS_OBJECT_RESOURCE, CS_OBJECT_FENCE_DEVICE, CS_OBJECT_NETWORK, CS_OBJECT_NETWORK_INTERFACE };
   g_autoptr(CsModel) then = cs_model_new (cs_model_get_local_node_id (self->model));
@@ -257,6 +266,6 @@ cs_engine_check_tree (CsEngine  *self,
       return FALSE;
   if (!check_resources (then, key, error) || !check_deleted (self, then, error) || !check_votes (self, then, key, error))
     return FALSE;
-  return cs_standing_is_alone (self) || (check_nodes (self->model, then, key, error) && check_nodes (then, self->model, key, error) &&
+  return cs_presence_is_alone (self) || (check_nodes (self->model, then, key, error) && check_nodes (then, self->model, key, error) &&
                                          check_regrouped (self, then, key, error) && check_witness (cs_model_get_tree (self->model), after, error));
 }

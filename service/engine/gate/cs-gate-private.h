@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine-private.h"
 #include "cs-gate.h"
 #include "cs-key.h"
 
@@ -23,11 +22,5 @@ gboolean cs_gate_check_deletion (CsGate *gate, const char *key, const CsKey *par
 gboolean cs_gate_keep_secrets (CsGate *gate, CsTransaction *change);
 void cs_gate_remember_marks (CsGate *gate, CsTransaction *change);
 gboolean cs_gate_authorize (CsGate *gate);
-
-gboolean cs_calls_check_agent (const char *agent, GError **error);
-gboolean cs_calls_check_name_syntax (const char *name, GError **error);
-gboolean cs_calls_check_type_name (const char *name, GError **error);
-GPtrArray *cs_validate_list (CsEngine *self, CsObjectKind kind, const char *only_object);
-void cs_validate_stored (CsEngine *self, const char *only_object, GVariantBuilder *findings);
 
 G_END_DECLS

@@ -7,9 +7,14 @@
 
 #include "cluster-error.h"
 #include "cs-checkpoint.h"
+#include "cs-engine-state.h"
 #include "cs-fence-targets.h"
 #include "cs-gate-private.h"
+#include "cs-gate.h"
+#include "cs-object-keys.h"
+#include "cs-remains.h"
 #include "cs-schema.h"
+#include "cs-syntax.h"
 
 /* The rules that the methods for single objects enforce, applied to the keys of an import, a restore or an undo. */
 
@@ -57,7 +62,7 @@ check_object (CsGate *gate, const CsKey *parts)
     case CS_OBJECT_CLUSTER:
       return TRUE;
     case CS_OBJECT_RESOURCE_TYPE:
-      return is_known || cs_calls_check_type_name (parts->id, &gate->error);
+      return is_known || cs_syntax_check_type_name (parts->id, &gate->error);
     case CS_OBJECT_NETWORK:
     case CS_OBJECT_NETWORK_INTERFACE:
       return is_known || gate->source != CS_GATE_IMPORT
@@ -97,7 +102,7 @@ check_name (CsGate *gate, const char *key, const CsKey *parts, const char *name)
   if (gate->source == CS_GATE_IMPORT && has_look_alike (gate, parts, name))
     return refuse (gate, CLUSTER_ERROR_EXISTS,
                    _("The name “%s” is in use already, in another Unicode normal form"), name);
-  return cs_calls_check_name_syntax (name, &gate->error);
+  return cs_syntax_check_name (name, &gate->error);
 }
 
 /* The stored private properties must fit the new type too. A backup may be restored before its modules are installed.
@@ -200,7 +205,7 @@ cs_gate_check_references (CsGate *gate, const char *key, const CsKey *parts, GVa
   if (cs_key_is (parts, CS_OBJECT_RESOURCE, "Type"))
     return check_type (gate, key, parts, g_variant_get_string (value, NULL));
   if (cs_key_is (parts, CS_OBJECT_FENCE_DEVICE, "Agent"))
-    return cs_calls_check_agent (g_variant_get_string (value, NULL), &gate->error);
+    return cs_syntax_check_agent (g_variant_get_string (value, NULL), &gate->error);
   if (cs_key_is (parts, CS_OBJECT_GROUP, "PreferredOwners") || cs_key_is (parts, CS_OBJECT_RESOURCE, "PossibleOwners"))
     return check_list (gate, CS_OBJECT_NODE, value);
   if (cs_key_is (parts, CS_OBJECT_FENCE_DEVICE, "Plugs"))

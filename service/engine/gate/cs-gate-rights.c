@@ -4,7 +4,9 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-engine-state.h"
 #include "cs-gate-private.h"
+#include "cs-gate.h"
 
 /* A change needs the same rights and the same confirmation whichever method makes it. */
 

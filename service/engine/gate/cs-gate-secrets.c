@@ -4,7 +4,9 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-engine-state.h"
 #include "cs-gate-private.h"
+#include "cs-gate.h"
 #include "cs-secret.h"
 
 /* Keeps a change from losing a secret by accident, and from exposing one later. */

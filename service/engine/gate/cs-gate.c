@@ -6,10 +6,14 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-check-tree.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-gate-private.h"
+#include "cs-gate.h"
 #include "cs-limits.h"
 #include "cs-schema.h"
+#include "cs-validate.h"
 
 /*
  * Every transaction that a client asks for passes here before it is planned or committed. Only the keys that it changes
@@ -123,7 +127,7 @@ check_whole (CsGate *gate)
     return TRUE;
   after = cs_tree_new ();
   cs_overlay_copy (gate->after, "", after);
-  return cs_engine_check_tree (gate->engine, after, &gate->key, &gate->error);
+  return cs_check_tree (gate->engine, after, &gate->key, &gate->error);
 }
 
 /* Whether it is one of the large values of an object with too many private properties. */
@@ -215,4 +219,20 @@ cs_gate_admit (CsEngine *self, CsRequest *request, CsTransaction *change)
   g_clear_pointer (&gate.after, cs_overlay_free);
   g_free (gate.key);
   return is_admitted;
+}
+
+/**
+ * cs_gate_audit:
+ * @self: an engine
+ *
+ * Returns: (transfer full): `aa{sv}` as Cluster.Validate answers, one for each invalid value in the database
+ */
+GVariant *
+cs_gate_audit (CsEngine *self)
+{
+  GVariantBuilder findings;
+
+  g_variant_builder_init (&findings, G_VARIANT_TYPE ("aa{sv}"));
+  cs_validate_stored (self, NULL, &findings);
+  return g_variant_ref_sink (g_variant_builder_end (&findings));
 }

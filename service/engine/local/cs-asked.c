@@ -4,7 +4,20 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-asked.h"
-#include "cs-engine-private.h"
+#include "cs-decide.h"
+#include "cs-dependencies.h"
+#include "cs-engine-state.h"
+#include "cs-failure.h"
+#include "cs-hearing.h"
+#include "cs-local-state.h"
+#include "cs-object-keys.h"
+#include "cs-ownership.h"
+#include "cs-presence.h"
+#include "cs-remains.h"
+#include "cs-retry-state.h"
+#include "cs-run.h"
+#include "cs-shutdown-state.h"
+#include "cs-timers.h"
 
 /* What operators ask to be done at once. */
 
@@ -15,7 +28,7 @@ cs_asked_add (CsEngine      *self,
               const char    *id,
               const char    *what)
 {
-  cs_calls_set (change, kind, id, "Asked", g_variant_new ("(st)", what, (guint64) self->now.wall_us));
+  cs_engine_set (change, kind, id, "Asked", g_variant_new ("(st)", what, (guint64) self->now.wall_us));
 }
 
 /* An entry that this service applies late, while it catches up, was for the one before it. */
@@ -24,7 +37,7 @@ is_meant (CsEngine *self)
 {
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
 
-  return cs_standing_is_alone (self) || (here != NULL && cs_node_is_admitted (here));
+  return cs_presence_is_alone (self) || (here != NULL && cs_node_is_admitted (here));
 }
 
 /* Also of another node's resource: what was heard of it is about to change. */
@@ -40,7 +53,7 @@ begin_afresh (CsEngine   *self,
     {
       run->is_given_up = run->is_suspended = FALSE;
       cs_retry_reset (resource);
-      cs_gossip_ask_anew (self, resource);
+      cs_hearing_ask_anew (self, resource);
     }
 }
 
@@ -152,5 +165,5 @@ cs_asked_applied (CsEngine     *self,
   else if (resource != NULL)
     of_resource (self, resource, what);
   else if (kind == CS_OBJECT_CLUSTER && g_str_equal (what, CS_ASKED_SHUTDOWN) && is_meant (self))
-    cs_leaving_begin (self, _("the cluster was shut down on request"), TRUE);
+    cs_shutdown_begin (self, _("the cluster was shut down on request"), TRUE);
 }

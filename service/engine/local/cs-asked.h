@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine.h"
+#include "cs-engine-types.h"
 
 G_BEGIN_DECLS
 

@@ -3,8 +3,15 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-agreed-time.h"
+#include "cs-commit.h"
+#include "cs-deadlines.h"
+#include "cs-drain.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-object-keys.h"
+#include "cs-presence.h"
+#include "cs-timers.h"
 
 /* What was asked "until" a time ends by itself then: a hold, maintenance, a pause, a timed offline. */
 
@@ -160,7 +167,7 @@ cs_deadlines_reached (CsEngine    *self,
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, NULL);
   const char *path = NULL, *name = NULL;
 
-  if (!cs_standing_is_alone (self) && !self->standing.membership->has_quorum) /* it has only its own clock to go by */
+  if (!cs_presence_is_alone (self) && !self->presence->membership->has_quorum) /* it has only its own clock to go by */
     {
       cs_timers_set (self->timers, kind, id, self->now.steady_us + AWAIT_OTHERS_US);
       return;

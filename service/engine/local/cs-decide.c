@@ -3,8 +3,16 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
-#include "cs-event.h"
+#include "cs-decide.h"
+#include "cs-engine-state.h"
+#include "cs-lease-expiry.h"
+#include "cs-lease.h"
+#include "cs-local-state.h"
+#include "cs-ownership.h"
+#include "cs-presence.h"
+#include "cs-probe-state.h"
+#include "cs-run.h"
+#include "cs-shutdown-state.h"
 
 /*
  * One group at a time: which resources are wanted online, which may start now because all they need is there, which must stop
@@ -35,8 +43,8 @@ may_host (CsEngine   *self,
   CsNode *node = owner_of (self, resource);
 
   if (node == NULL)
-    return !cs_standing_is_alone (self);
-  return !(self->is_shutting_down && node->is_local) && !cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED);
+    return !cs_presence_is_alone (self);
+  return !(self->shutdown->is_begun && node->is_local) && !cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED);
 }
 
 /* Whether the group may run here at this moment: it is not on its way to another node, and this one has not lost its lease. */
@@ -46,7 +54,7 @@ may_run (CsEngine   *self,
 {
   if (cs_ownership_is_moving (resource->group) && !cs_engine_group_run (resource->group)->is_turning_back)
     return FALSE;
-  return cs_standing_has_lease (self) || cs_standing_is_alone (self) || cs_standing_runs_on (self) || !cs_ownership_is_mine (self, resource->group);
+  return cs_lease_is_held (self) || cs_presence_is_alone (self) || cs_lease_runs_on (self) || !cs_ownership_is_mine (self, resource->group);
 }
 
 /* Whether the resource is meant to be online, whatever stands in the way. */
@@ -132,9 +140,9 @@ cs_decide_stays (CsEngine   *self,
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
 
-  if (run->mark == self->mark)
+  if (run->mark == self->runs->mark)
     return run->stays;
-  run->mark = self->mark;
+  run->mark = self->runs->mark;
   run->stays = FALSE; /* dependencies have no circle; should one ever be there, it stops */
   run->stays = (run->is_suspended ? may_host (self, resource) : !run->is_restart_asked && cs_decide_wants (self, resource)) && may_run (self, resource) &&
                clauses_hold (self, resource, stays_online);
@@ -164,9 +172,9 @@ holds_without (CsEngine   *self,
 }
 
 /* Whether a dead monitor has left something of it that no start here will take over, or that may be what keeps another from being stopped. */
-static gboolean
-is_left_to_end (CsEngine   *self,
-                CsResource *resource)
+gboolean
+cs_decide_is_left_to_end (CsEngine   *self,
+                          CsResource *resource)
 {
   return cs_engine_resource_run (resource)->is_left &&
          (!cs_decide_wants (self, resource) || !may_run (self, resource) || cs_remains_find (resource->group) != NULL);
@@ -181,7 +189,7 @@ cs_decide_may_stop (CsEngine   *self,
     {
       CsResource *dependent = resource->dependents->pdata[i];
 
-      if ((is_down (dependent) && !is_left_to_end (self, dependent)) || dependent->expression == NULL || holds_without (self, dependent, resource))
+      if ((is_down (dependent) && !cs_decide_is_left_to_end (self, dependent)) || dependent->expression == NULL || holds_without (self, dependent, resource))
         continue;
       /* An alternative that has failed in maintenance keeps the dependent online, and waiting for that would never end. */
       if (!is_online_to_stay (self, dependent))
@@ -233,8 +241,8 @@ node_forbids (CsEngine   *self,
     return g_strdup_printf (_("node “%s” hosts no groups (CanHost)"), cs_node_get_name (node));
   if (possible[0] != NULL && !g_strv_contains (possible, node->id))
     return g_strdup_printf (_("node “%s” is not among its possible owners"), cs_node_get_name (node));
-  if (!node->is_local && !cs_standing_is_alone (self))
-    return cs_standing_has_type (self, node->id, cs_resource_get_type_name (resource))
+  if (!node->is_local && !cs_presence_is_alone (self))
+    return cs_presence_has_type (self, node->id, cs_resource_get_type_name (resource))
                ? NULL : g_strdup_printf (_("no module for its type “%s” on node “%s”; install it"), cs_resource_get_type_name (resource), cs_node_get_name (node));
   if (resource->type != NULL && resource->type->problem != NULL)
     return g_strdup_printf (_("the module of its type “%s” cannot be used: %s"), resource->type->name, resource->type->problem);
@@ -252,7 +260,7 @@ owner_forbids (CsEngine *self,
   if (cs_ownership_is_moving (group))
     return g_strdup_printf (_("its group is on its way to node “%s” (%s)"), target != NULL ? cs_node_get_name (target) : "",
                             cs_properties_get_string (&group->properties, CS_GROUP_MOVE_REASON));
-  return cs_ownership_is_mine (self, group) ? cs_standing_why_no_start (self) : NULL;
+  return cs_ownership_is_mine (self, group) ? cs_lease_why_no_start (self) : NULL;
 }
 
 static char *
@@ -323,112 +331,13 @@ cs_decide_may_start (CsEngine    *self,
 }
 
 /* Whether only its node may still be what keeps it from starting, and no drain sees to that. */
-static gboolean
-is_due (CsEngine   *self,
-        CsResource *resource)
+gboolean
+cs_decide_is_due (CsEngine   *self,
+                  CsResource *resource)
 {
   g_autofree char *of_group = owner_forbids (self, resource->group), *of_its_own = held_back (self, resource), *of_others = waiting_for (self, resource);
   CsNode *node = owner_of (self, resource);
 
   return of_group == NULL && of_its_own == NULL && of_others == NULL && !cs_engine_group_run (resource->group)->is_change_asked && node != NULL &&
          !g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_DRAIN), "draining");
-}
-
-static void
-look_at_stopped (CsEngine   *self,
-                 CsResource *resource)
-{
-  CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autofree char *why_not = NULL;
-
-  run->is_restart_asked = FALSE;
-  if (is_left_to_end (self, resource) && self->is_settled && cs_decide_may_stop (self, resource))
-    {
-      cs_monitoring_end_left (self, resource);
-      return;
-    }
-  if (!cs_decide_wants (self, resource))
-    {
-      if (resource->state == CS_RESOURCE_FAILED && !run->is_suspended)
-        cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE, NULL);
-      if (run->is_given_up)
-        cs_retry_cancel (self, resource);
-      cs_engine_set_reason (self, resource, NULL);
-      return;
-    }
-  if (run->is_failing_over)
-    {
-      cs_failure_go_on (self, resource);
-      return;
-    }
-  if (!cs_decide_may_start (self, resource, &why_not))
-    {
-      if (run->is_given_up ? resource->reason == NULL : !(is_due (self, resource) && cs_failure_leave_barred_node (self, resource)))
-        cs_engine_set_reason (self, resource, why_not);
-      return;
-    }
-  cs_engine_set_state (self, resource, CS_RESOURCE_ONLINE_PENDING, NULL);
-  cs_engine_give_order (self, resource, CS_ORDER_ONLINE);
-}
-
-static void
-look_at_running (CsEngine   *self,
-                 CsResource *resource)
-{
-  gboolean is_starting = resource->state == CS_RESOURCE_ONLINE_PENDING;
-
-  if (!self->is_settled || cs_decide_stays (self, resource) || !cs_decide_may_stop (self, resource))
-    return;
-  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, NULL);
-  cs_engine_give_order (self, resource, is_starting ? CS_ORDER_TERMINATE : CS_ORDER_OFFLINE);
-}
-
-/* A group that came without an owner, as by an import, gets one. With one node there is no choice. */
-static void
-assign_owner (CsEngine *self,
-              CsGroup  *group)
-{
-  CsGroupRun *run = cs_engine_group_run (group);
-  g_autofree char *key = cs_engine_key (CS_OBJECT_GROUP, group->id, "Owner");
-  g_autofree char *name_key = cs_engine_key (CS_OBJECT_GROUP, group->id, "Name");
-  CsTransaction *change;
-
-  if (!cs_standing_is_alone (self) || run->is_change_asked || cs_model_get_node (self->model, cs_group_get_owner (group)) != NULL)
-    return;
-  change = cs_engine_new_change (self, NULL);
-  cs_transaction_add_condition (change, CS_CONDITION_EXISTS, name_key, NULL, 0);
-  cs_transaction_set (change, key, g_variant_new_string (cs_model_get_local_node_id (self->model)));
-  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_INFO, "owner-assigned", group->path, cs_group_get_name (group), "OnlyNode", NULL,
-                                                  _("It had no owner; the only node of the cluster owns it now")));
-  cs_moves_commit (self, group, change);
-}
-
-static void
-look_at (CsEngine   *self,
-         CsResource *resource)
-{
-  cs_engine_resource_run (resource)->is_touched = FALSE;
-  if (is_down (resource))
-    look_at_stopped (self, resource);
-  else if (resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING)
-    look_at_running (self, resource);
-  else
-    cs_remains_look (self, resource);
-}
-
-/* Looks at the resources of a group of which something changed, and does what can be done now. */
-void
-cs_decide_group (CsEngine *self,
-                 CsGroup  *group)
-{
-  CsGroupRun *run = cs_engine_group_run (group);
-  g_autoptr(GPtrArray) touched = g_steal_pointer (&run->touched);
-  GPtrArray *these = run->is_dirty_whole ? group->resources : touched;
-
-  run->touched = g_ptr_array_new ();
-  run->is_dirty_whole = FALSE;
-  assign_owner (self, group);
-  self->mark++;
-  for (guint i = 0; i < these->len; i++)
-    look_at (self, these->pdata[i]);
 }

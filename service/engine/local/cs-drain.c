@@ -3,10 +3,18 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-coordinator.h"
-#include "cs-engine-private.h"
+#include "cs-commit.h"
+#include "cs-drain.h"
+#include "cs-due.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-presence.h"
+#include "cs-run.h"
+#include "cs-shutdown-state.h"
 
 /*
  * A node that is drained, stopped or about to leave sends its groups away: all at once, the important ones first. What nobody else can own,
@@ -18,15 +26,15 @@ sent (CsEngine     *self,
       const char   *subject,
       const GError *error)
 {
-  self->standing.is_sending = FALSE;
+  self->drain->is_sending = FALSE;
   if (error == NULL || cs_engine_may_repeat (error))
-    self->standing.is_sending_due = TRUE;
+    self->due->drain = TRUE;
   else
     cs_engine_try_again (self);
 }
 
-static gboolean
-is_draining (CsNode *node)
+gboolean
+cs_drain_is_draining (CsNode *node)
 {
   return g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_DRAIN), "draining");
 }
@@ -36,11 +44,11 @@ static const char *
 why_send (CsEngine *self,
           CsNode   *here)
 {
-  if (self->is_shutting_down)
-    return self->standing.leaves_with_all ? NULL : _("the service of its node ends");
+  if (self->shutdown->is_begun)
+    return self->shutdown->is_cluster_wide ? NULL : _("the service of its node ends");
   if (cs_properties_get_boolean (&here->properties, CS_NODE_STOPPED))
     return _("its node was stopped");
-  return is_draining (here) ? _("its node is drained") : NULL;
+  return cs_drain_is_draining (here) ? _("its node is drained") : NULL;
 }
 
 static void
@@ -56,8 +64,8 @@ send_one (CsEngine      *self,
 
   cs_ownership_require_node (self, change, place->node);
   cs_ownership_send (self, change, group, place->node, why);
-  if (is_draining (here))
-    cs_calls_set (change, CS_OBJECT_GROUP, group->id, "DrainedFrom", g_variant_new_string (here->id));
+  if (cs_drain_is_draining (here))
+    cs_engine_set (change, CS_OBJECT_GROUP, group->id, "DrainedFrom", g_variant_new_string (here->id));
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "move", group->path, cs_group_get_name (group), place->rule, place->inputs, message));
   cs_placement_assign (placement, group, place->node);
 }
@@ -94,17 +102,17 @@ look_at_group (CsEngine    *self,
   drain->n_moving++;
 }
 
-static void
-add_outcome (CsEngine      *self,
-             CsTransaction *change,
-             CsNode        *node,
-             guint          n_left)
+void
+cs_drain_add_outcome (CsEngine      *self,
+                      CsTransaction *change,
+                      CsNode        *node,
+                      guint          n_left)
 {
   g_autofree char *message = NULL;
 
   message = g_strdup_printf (n_left == 0 ? _("Node “%s” is drained") : _("Node “%s” is not drained: %u groups can go nowhere else or are on hold"), cs_node_get_name (node), n_left);
   cs_ownership_require_same (self, change, CS_OBJECT_NODE, node->id, "Drain");
-  cs_calls_set (change, CS_OBJECT_NODE, node->id, "Drain", g_variant_new_string (n_left == 0 ? "drained" : "failed"));
+  cs_engine_set (change, CS_OBJECT_NODE, node->id, "Drain", g_variant_new_string (n_left == 0 ? "drained" : "failed"));
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, n_left == 0 ? CS_EVENT_NOTICE : CS_EVENT_WARNING, "node-drain", node->path, cs_node_get_name (node),
                                                   NULL, NULL, message));
 }
@@ -117,11 +125,11 @@ end_drain (CsEngine *self,
 {
   CsTransaction *change;
 
-  if (!is_draining (here))
+  if (!cs_drain_is_draining (here))
     return;
   change = cs_engine_new_change (self, NULL);
-  add_outcome (self, change, here, n_left);
-  self->standing.is_sending = TRUE;
+  cs_drain_add_outcome (self, change, here, n_left);
+  self->drain->is_sending = TRUE;
   cs_engine_commit_own (self, change, sent, "");
 }
 
@@ -129,14 +137,14 @@ void
 cs_drain_look (CsEngine *self)
 {
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
-  const char *why = here != NULL && !cs_standing_is_alone (self) && cs_node_is_admitted (here) ? why_send (self, here) : NULL;
+  const char *why = here != NULL && !cs_presence_is_alone (self) && cs_node_is_admitted (here) ? why_send (self, here) : NULL;
   g_autoptr(CsPlacement) placement = NULL;
   g_autoptr(GPtrArray) groups = NULL;
   Drain drain = { NULL };
 
-  if (why == NULL || !self->standing.is_sending_due || self->standing.is_sending)
+  if (why == NULL || !self->due->drain || self->drain->is_sending)
     return;
-  self->standing.is_sending_due = FALSE;
+  self->due->drain = FALSE;
   placement = cs_placement_new (self, NULL);
   groups = cs_model_list (self->model, CS_OBJECT_GROUP);
   g_ptr_array_sort (groups, cs_engine_compare_priorities);
@@ -145,40 +153,11 @@ cs_drain_look (CsEngine *self)
       look_at_group (self, placement, groups->pdata[i], why, &drain);
   if (drain.change != NULL)
     {
-      self->standing.is_sending = TRUE;
+      self->drain->is_sending = TRUE;
       cs_engine_commit_own (self, drain.change, sent, "");
     }
   else if (drain.n_moving == 0)
     end_drain (self, here, drain.n_left);
-}
-
-/* Groups that a node which has stopped still owns, or that nobody could take from it. */
-static guint
-count_left (CsEngine *self,
-            CsNode   *node)
-{
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
-  guint count = 0;
-
-  for (guint i = 0; i < groups->len; i++)
-    {
-      CsGroup *group = groups->pdata[i];
-      const char *owner = *cs_group_get_owner (group) != '\0' ? cs_group_get_owner (group) : cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER);
-
-      count += group->resources->len > 0 && g_str_equal (owner, node->id) ? 1 : 0;
-    }
-  return count;
-}
-
-/* A node that stopped while it was drained cannot say how that ended: the one that leads does, when nothing else is left to decide. */
-void
-cs_drain_decide (CsDecision *self)
-{
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->engine->model, CS_OBJECT_NODE);
-
-  for (guint i = 0; i < nodes->len && self->change == NULL; i++)
-    if (is_draining (nodes->pdata[i]) && cs_ownership_is_stopped (nodes->pdata[i]))
-      add_outcome (self->engine, cs_decision_get_change (self), nodes->pdata[i], count_left (self->engine, nodes->pdata[i]));
 }
 
 /* The pause of the node has run out. */

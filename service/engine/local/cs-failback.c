@@ -3,9 +3,22 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-agreed-time.h"
+#include "cs-commit.h"
+#include "cs-due.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-failback.h"
+#include "cs-failover-history.h"
+#include "cs-moves.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-presence.h"
+#include "cs-run.h"
+#include "cs-shutdown-state.h"
+#include "cs-timers.h"
 
 /*
  * A group with AutoFailback goes back by itself when a node that it prefers to its owner can own it again, inside its FailbackWindow. It
@@ -20,7 +33,7 @@ static gboolean
 is_in_window (CsEngine *self,
               CsGroup  *group)
 {
-  gint64 local_s = cs_agreed_time_get (self) / G_USEC_PER_SEC + self->standing.utc_offset_s;
+  gint64 local_s = cs_agreed_time_get (self) / G_USEC_PER_SEC + self->failback->utc_offset_s;
   int hour = (int) (local_s / HOUR_S % 24), from, to;
 
   g_variant_get (cs_properties_get (&group->properties, CS_GROUP_FAILBACK_WINDOW), "(ii)", &from, &to);
@@ -139,9 +152,9 @@ cs_failback_look (CsEngine *self)
   g_autoptr(CsPlacement) placement = NULL;
   gint64 wait_us = G_MAXINT64;
 
-  if (!self->standing.is_failback_due || cs_standing_is_alone (self) || !self->is_settled || self->is_shutting_down)
+  if (!self->due->failback || cs_presence_is_alone (self) || !self->is_settled || self->shutdown->is_begun)
     return;
-  self->standing.is_failback_due = FALSE;
+  self->due->failback = FALSE;
   groups = cs_model_list (self->model, CS_OBJECT_GROUP);
   placement = cs_placement_new (self, NULL);
   for (guint i = 0; i < groups->len; i++)

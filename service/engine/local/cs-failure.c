@@ -3,8 +3,20 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-decide.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-failover.h"
+#include "cs-failure.h"
+#include "cs-gossip.h"
+#include "cs-lease.h"
+#include "cs-local-state.h"
+#include "cs-ownership.h"
+#include "cs-record.h"
+#include "cs-retry-state.h"
+#include "cs-retry.h"
+#include "cs-run.h"
+#include "cs-timers.h"
 
 /*
  * What a failure does. Source: Microsoft's rules for RestartAction, RestartThreshold, RestartPeriod and RetryPeriodOnFailure: so many
@@ -87,7 +99,7 @@ describe_restart (CsEngine   *self,
 
   if (cs_engine_resource_run (resource)->restart_us != 0 && !cs_decide_is_forbidden (self, resource))
     return g_strdup (_("to be restarted after RestartDelayMs"));
-  if (cs_decide_is_forbidden (self, resource) || !cs_decide_is_satisfied (self, resource) || !cs_standing_has_lease (self))
+  if (cs_decide_is_forbidden (self, resource) || !cs_decide_is_satisfied (self, resource) || !cs_lease_is_held (self))
     cs_decide_may_start (self, resource, &why_not);
   return why_not != NULL ? g_strdup_printf (_("not restarted yet: %s"), why_not) : g_strdup (_("restarted at once"));
 }
@@ -107,7 +119,7 @@ restart (CsEngine   *self,
       run->restart_us = self->now.steady_us + (gint64) delay_ms * 1000;
       cs_timers_set (self->timers, CS_TIMER_RESTART, resource->id, run->restart_us);
     }
-  self->mark++;
+  self->runs->mark++;
   when = describe_restart (self, resource);
   message = g_strdup_printf (_("failure %u of %u allowed within %u s: %s"), count, threshold,
                              cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD) / 1000, when);

@@ -3,7 +3,16 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-action.h"
+#include "cs-engine-state.h"
+#include "cs-last-resort.h"
+#include "cs-lease.h"
+#include "cs-presence.h"
+#include "cs-run.h"
+#include "cs-self-fencing.h"
+#include "cs-shutdown-state.h"
+#include "cs-timers.h"
+#include "cs-watch.h"
 
 /*
  * When this node has to end itself: what had to stop when its lease ended does not, or the others count it as stopped while it still runs
@@ -20,7 +29,7 @@ end (CsEngine     *self,
   action->kind = kind;
   action->status = g_variant_ref_sink (g_variant_new_string (why));
   g_ptr_array_add (self->actions, action);
-  self->watch.has_ended = TRUE;
+  self->watch->has_ended = TRUE;
 }
 
 static gboolean
@@ -41,10 +50,10 @@ is_stuck (CsEngine *self)
   guint terminate_ms;
   gint64 limit_us;
 
-  if (!self->standing.is_lease_over || self->standing.terminated_us == 0 || cs_standing_runs_on (self) || !is_any_stopping (self))
+  if (!self->lease->is_over || self->lease->terminated_us == 0 || cs_lease_runs_on (self) || !is_any_stopping (self))
     return FALSE;
   cs_self_fencing_has_group (self, &terminate_ms);
-  limit_us = self->standing.terminated_us + (gint64) terminate_ms * 1000;
+  limit_us = self->lease->terminated_us + (gint64) terminate_ms * 1000;
   if (limit_us > self->now.steady_us)
     cs_timers_set (self->timers, CS_TIMER_LEASE, "stuck", limit_us);
   return limit_us <= self->now.steady_us;
@@ -64,7 +73,7 @@ void
 cs_last_resort_reboot (CsEngine   *self,
                        const char *why)
 {
-  if (!self->watch.has_ended)
+  if (!self->watch->has_ended)
     end (self, CS_ACTION_REBOOT, why);
 }
 
@@ -73,7 +82,7 @@ cs_last_resort_look (CsEngine *self)
 {
   gboolean is_down;
 
-  if (self->watch.has_ended || !self->is_started || !self->is_settled || cs_standing_is_alone (self))
+  if (self->watch->has_ended || !self->is_started || !self->is_settled || cs_presence_is_alone (self))
     return;
   if (is_stuck (self))
     {
@@ -82,9 +91,9 @@ cs_last_resort_look (CsEngine *self)
     }
   if (!counts_as_stopped (self))
     return;
-  is_down = cs_leaving_is_all_down (self);
-  if ((!is_down || self->is_shutting_down) && !g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_FENCED), "panic"))
-    cs_leaving_begin (self, _("the cluster counts this node as stopped (OnFenced)"), FALSE);
+  is_down = cs_shutdown_is_all_down (self);
+  if ((!is_down || self->shutdown->is_begun) && !g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_FENCED), "panic"))
+    cs_shutdown_begin (self, _("the cluster counts this node as stopped (OnFenced)"), FALSE);
   else if (is_down)
     end (self, CS_ACTION_RESTART, _("the cluster counted this node as stopped while it was away"));
   else

@@ -4,53 +4,23 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-action.h"
+#include "cs-commit.h"
 #include "cs-dictionary.h"
-#include "cs-engine-private.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-failure.h"
+#include "cs-local-state.h"
+#include "cs-monitoring.h"
+#include "cs-object-keys.h"
+#include "cs-ownership.h"
+#include "cs-record.h"
+#include "cs-remains.h"
+#include "cs-run.h"
 #include "cs-secret.h"
+#include "cs-watch.h"
 
 /* Between the engine and the resource monitors: configuration out, reports in, and how long things took. */
-
-GVariant *
-cs_monitoring_config (CsEngine   *self,
-                      CsResource *resource,
-                      gboolean    is_start)
-{
-  CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
-  CsSecretRules rules = cs_secret_rules_of_object (&resource->properties, TRUE);
-  g_autoptr(GPtrArray) secrets = g_ptr_array_new_with_free_func (g_free);
-  GVariantBuilder config, private_properties;
-  GHashTableIter iter;
-  gpointer name, value;
-
-  g_variant_builder_init (&private_properties, G_VARIANT_TYPE_VARDICT);
-  g_hash_table_iter_init (&iter, resource->private_properties);
-  while (g_hash_table_iter_next (&iter, &name, &value))
-    {
-      cs_dictionary_add (&private_properties, name, value);
-      cs_secret_collect (&rules, resource->type, name, value, secrets);
-    }
-  g_variant_builder_init (&config, G_VARIANT_TYPE_VARDICT);
-  cs_dictionary_add (&config, "Name", g_variant_new_string (cs_resource_get_name (resource)));
-  cs_dictionary_add (&config, "Type", g_variant_new_string (cs_resource_get_type_name (resource)));
-  cs_dictionary_add (&config, "Group", g_variant_new_string (resource->group != NULL ? cs_group_get_name (resource->group) : ""));
-  cs_dictionary_add (&config, "Node", g_variant_new_string (node != NULL ? cs_node_get_name (node) : ""));
-  cs_dictionary_add (&config, "SeparateMonitor", g_variant_new_boolean (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_SEPARATE_MONITOR)));
-  cs_dictionary_add (&config, "PendingTimeoutMs", g_variant_new_uint32 (cs_resource_get_effective (resource, CS_RESOURCE_PENDING_TIMEOUT)));
-  cs_dictionary_add (&config, "DeadlockTimeoutMs", g_variant_new_uint32 (cs_resource_get_effective (resource, CS_RESOURCE_DEADLOCK_TIMEOUT)));
-  cs_dictionary_add (&config, "LooksAlivePollIntervalMs", g_variant_new_uint32 (cs_resource_get_effective (resource, CS_RESOURCE_LOOKS_ALIVE_POLL)));
-  cs_dictionary_add (&config, "IsAlivePollIntervalMs", g_variant_new_uint32 (cs_resource_get_effective (resource, CS_RESOURCE_IS_ALIVE_POLL)));
-  cs_dictionary_add (&config, "Maintenance", g_variant_new_boolean (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE)));
-  if (g_variant_n_children (cs_properties_get (&resource->properties, CS_RESOURCE_CHECKPOINTS)) > 0)
-    cs_dictionary_add (&config, "Checkpoints", cs_calls_list_checkpoints (self, resource, is_start));
-  if (cs_engine_resource_run (resource)->is_confirmed)
-    cs_dictionary_add (&config, "Confirmed", g_variant_new_boolean (TRUE));
-  cs_probes_add_config (self, resource, &config);
-  if (secrets->len > 0)
-    cs_dictionary_add (&config, "Secrets", g_variant_new_strv ((const char *const *) secrets->pdata, secrets->len));
-  cs_dictionary_add (&config, "Private", g_variant_builder_end (&private_properties));
-  return g_variant_builder_end (&config);
-}
 
 /* The configuration of a resource changed: its monitor is told when it runs. */
 void
@@ -117,9 +87,9 @@ note_duration (CsEngine   *self,
   durations->ms[durations->count++] = ms;
   if (durations->count > 1 && ms / 2 <= expected_ms && expected_ms / 2 <= ms)
     return; /* nothing new is learnt: not worth a write */
-  if (self->record == NULL)
-    self->record = cs_engine_new_change (self, NULL);
-  cs_transaction_set (self->record, key, g_variant_new ("(@au@au)", pack_durations (&run->starts), pack_durations (&run->stops)));
+  if (self->record->events == NULL)
+    self->record->events = cs_engine_new_change (self, NULL);
+  cs_transaction_set (self->record->events, key, g_variant_new ("(@au@au)", pack_durations (&run->starts), pack_durations (&run->stops)));
 }
 
 /* Median of the last durations; 0: never seen. */
@@ -334,7 +304,7 @@ handle_stranger (CsEngine *self,
   if (report->resource_id == NULL || (report->kind != CS_REPORT_ATTACHED && report->kind != CS_REPORT_STATE))
     return;
   if (kind == CS_ORDER_TERMINATE && report->kind == CS_REPORT_ATTACHED)
-    g_hash_table_add (self->watch.strangers, g_strdup (report->resource_id));
+    g_hash_table_add (self->watch->strangers, g_strdup (report->resource_id));
   action = g_new0 (CsAction, 1);
   action->kind = CS_ACTION_ORDER;
   action->order = cs_order_new (kind, report->resource_id, report->run + 1, NULL);
@@ -386,7 +356,7 @@ cs_monitoring_report (CsEngine *self,
   CsResource *resource = report->resource_id != NULL ? cs_model_get_resource (self->model, report->resource_id) : NULL;
 
   if (report->resource_id != NULL && report->kind == CS_REPORT_STATE && is_nothing (report->state))
-    g_hash_table_remove (self->watch.strangers, report->resource_id);
+    g_hash_table_remove (self->watch->strangers, report->resource_id);
   if (resource == NULL)
     {
       handle_stranger (self, report);

@@ -3,9 +3,16 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-failover-history.h"
+#include "cs-moves.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-record.h"
+#include "cs-run.h"
 
 /*
  * A group on its way to another node: the log says where to; its owner takes it offline, whatever is wanted, and then hands it over. When

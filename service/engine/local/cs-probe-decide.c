@@ -3,9 +3,21 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-commit.h"
+#include "cs-dependencies.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-lease-expiry.h"
+#include "cs-moves.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-presence.h"
+#include "cs-probe-decide.h"
 #include "cs-probe-state.h"
+#include "cs-probe-stray.h"
+#include "cs-run.h"
+#include "cs-timers.h"
 
 /*
  * Decides from the answers of all nodes whether a group may start. The owner also decides which copies are adopted and
@@ -194,7 +206,7 @@ rate_node (Decision *decision, CsNode *node)
   CsEngine *self = decision->engine;
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
   g_autofree char *why_not =
-    cs_standing_is_alone (self) ? NULL : cs_placement_why_not (placement, decision->group, node);
+    cs_presence_is_alone (self) ? NULL : cs_placement_why_not (placement, decision->group, node);
   gboolean is_allowed = why_not == NULL && !cs_ownership_is_moving (decision->group);
   guint count = 0;
 
@@ -298,7 +310,7 @@ static void
 decide_as_owner (Decision *decision)
 {
   CsEngine *self = decision->engine;
-  g_autofree char *why_not = cs_standing_why_no_start (self);
+  g_autofree char *why_not = cs_lease_why_no_start (self);
   GPtrArray *ordered;
   CsNode *node;
 
@@ -435,7 +447,7 @@ cs_probes_look_at_group (CsEngine *self, CsGroup *group)
   decision.nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   decision.starting = g_ptr_array_new ();
   decision.owner = cs_model_get_node (
-    self->model, cs_standing_is_alone (self) ? cs_model_get_local_node_id (self->model) : cs_group_get_owner (group));
+    self->model, cs_presence_is_alone (self) ? cs_model_get_local_node_id (self->model) : cs_group_get_owner (group));
   has_copies = collect (&decision);
   if (!await_answers (&decision) && has_copies)
     {

@@ -1,7 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-action.h"
+#include "cs-engine-state.h"
+#include "cs-gossip.h"
+#include "cs-presence.h"
+#include "cs-probe-gossip.h"
 #include "cs-probe-state.h"
+#include "cs-run.h"
 
 /*
  * Sends this node's probe results to the others, and receives theirs. The message is an a{sv} with "incarnation" (t),
@@ -25,15 +31,15 @@ void
 cs_probes_flush (CsEngine *self)
 {
   CsProbes *probes = self->probes;
-  GHashTable *ids = self->standing.says_all ? probes->entries : probes->changed;
+  GHashTable *ids = self->gossip->sends_all ? probes->entries : probes->changed;
   GVariantBuilder answers;
   GVariantDict status;
   GHashTableIter iter;
   gpointer id;
   CsAction *action;
 
-  if (g_hash_table_size (ids) == 0 || cs_standing_is_alone (self) || !cs_probe_is_enabled (self)
-      || self->standing.membership->members->len < 2)
+  if (g_hash_table_size (ids) == 0 || cs_presence_is_alone (self) || !cs_probe_is_enabled (self)
+      || self->presence->membership->members->len < 2)
     return;
   g_variant_builder_init (&answers, G_VARIANT_TYPE ("a" ANSWER_TYPE));
   g_hash_table_iter_init (&iter, ids);
@@ -48,7 +54,7 @@ cs_probes_flush (CsEngine *self)
   g_variant_dict_init (&status, NULL);
   g_variant_dict_insert (
     &status, "incarnation", "t",
-    cs_membership_find (self->standing.membership, cs_model_get_local_node_id (self->model))->incarnation);
+    cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model))->incarnation);
   g_variant_dict_insert (&status, "probe-number", "t", ++probes->last_number);
   g_variant_dict_insert_value (&status, "probes", g_variant_builder_end (&answers));
   action = g_new0 (CsAction, 1);

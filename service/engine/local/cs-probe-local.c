@@ -3,8 +3,17 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-action.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-ownership.h"
+#include "cs-probe-local.h"
 #include "cs-probe-state.h"
+#include "cs-probe-stray.h"
+#include "cs-probe-triggers.h"
+#include "cs-resource-config.h"
+#include "cs-run.h"
+#include "cs-shutdown-state.h"
 
 /* Runs the probes of this node. */
 
@@ -34,7 +43,7 @@ give_probe (CsEngine *self, CsResource *resource)
   self->probes->in_flight++;
   action->kind = CS_ACTION_ORDER;
   action->order =
-    cs_order_new (CS_ORDER_PROBE, resource->id, entry->serial, cs_monitoring_config (self, resource, FALSE));
+    cs_order_new (CS_ORDER_PROBE, resource->id, entry->serial, cs_resource_config_new (self, resource, FALSE));
   g_ptr_array_add (self->actions, action);
 }
 
@@ -80,7 +89,7 @@ cs_probes_look (CsEngine *self)
     return;
   cs_probes_look_at_members (self);
   cs_probe_stray_follow (self);
-  while (probes->in_flight < IN_FLIGHT_MAX && !g_queue_is_empty (&probes->queue) && !self->is_shutting_down)
+  while (probes->in_flight < IN_FLIGHT_MAX && !g_queue_is_empty (&probes->queue) && !self->shutdown->is_begun)
     {
       g_autofree char *id = g_queue_pop_head (&probes->queue);
       CsResource *resource = cs_model_get_resource (self->model, id);

@@ -3,8 +3,16 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-lease.h"
+#include "cs-local-state.h"
+#include "cs-ownership.h"
 #include "cs-probe-state.h"
+#include "cs-probe-stray.h"
+#include "cs-remains.h"
+#include "cs-run.h"
+#include "cs-shutdown-state.h"
 
 /* What a node does with a copy that its own probe found: stop it, leave it running, or hold it for the owner of the
  * group to decide. */
@@ -151,8 +159,8 @@ cs_probe_stray_look (CsEngine *self, CsResource *resource)
                             cs_probe_get_local_name (self), get_finding (entry), why);
     }
   /* Without a lease the database may be outdated, and a stop that hangs would reset the node. */
-  if (is_unwanted && why == NULL && !is_needed (self, resource) && cs_standing_has_lease (self)
-      && !self->is_shutting_down)
+  if (is_unwanted && why == NULL && !is_needed (self, resource) && cs_lease_is_held (self)
+      && !self->shutdown->is_begun)
     stop (self, resource);
 }
 

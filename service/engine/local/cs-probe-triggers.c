@@ -2,7 +2,15 @@
 #include "config.h"
 
 #include "cs-asked.h"
+#include "cs-engine-state.h"
+#include "cs-lease-expiry.h"
+#include "cs-lease.h"
+#include "cs-ownership.h"
+#include "cs-presence.h"
 #include "cs-probe-state.h"
+#include "cs-probe-triggers.h"
+#include "cs-retry.h"
+#include "cs-run.h"
 
 /*
  * When to probe. Every node applies the same log with the same rules, so all nodes probe without being asked, and they
@@ -208,7 +216,7 @@ probe_all_here (CsEngine *self, gboolean is_awaited)
 static gboolean
 are_copies_void (CsEngine *self, CsNode *node)
 {
-  CsMember *member = cs_membership_find (self->standing.membership, node->id);
+  CsMember *member = cs_membership_find (self->presence->membership, node->id);
 
   if (member != NULL)
     return member->is_synced && !member->can_probe;
@@ -241,16 +249,16 @@ void
 cs_probes_look_at_members (CsEngine *self)
 {
   CsProbes *probes = self->probes;
-  g_autoptr(GPtrArray) nodes = cs_standing_is_alone (self) ? NULL : cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr(GPtrArray) nodes = cs_presence_is_alone (self) ? NULL : cs_model_list (self->model, CS_OBJECT_NODE);
   g_autofree char *why_not = NULL;
 
   for (guint i = 0; nodes != NULL && i < nodes->len; i++)
     if (!((CsNode *) nodes->pdata[i])->is_local)
       note_peer (self, nodes->pdata[i]);
-  probes->was_isolated |= !cs_standing_has_lease (self);
+  probes->was_isolated |= !cs_lease_is_held (self);
   if ((!probes->is_start_due && !probes->is_rejoin_due) || !self->is_settled)
     return;
-  why_not = cs_standing_why_no_start (self);
+  why_not = cs_lease_why_no_start (self);
   if (why_not == NULL)
     probe_all_here (self, probes->is_start_due);
 }

@@ -3,9 +3,16 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-decide.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-local-state.h"
+#include "cs-monitoring.h"
+#include "cs-record.h"
+#include "cs-remains.h"
+#include "cs-run.h"
 #include "cs-stop-failure.h"
+#include "cs-timers.h"
 
 /*
  * A resource that was terminated and is not known to be gone. It stays offline-pending, and so counts as running wherever that is asked: its group is
@@ -14,14 +21,6 @@
 
 /* Between two monitors that die of ending it */
 #define AGAIN_US (10 * G_USEC_PER_SEC)
-
-/* Else what is shown of it is its owner's to say. */
-static gboolean
-is_mine (CsEngine   *self,
-         CsResource *resource)
-{
-  return resource->group == NULL || cs_ownership_is_mine (self, resource->group);
-}
 
 static char *
 describe (CsEngine   *self,
@@ -69,7 +68,7 @@ cs_remains_found (CsEngine   *self,
   g_autofree char *reason = describe (self, resource, what);
 
   run->here = CS_RESOURCE_OFFLINE_PENDING;
-  if (is_mine (self, resource))
+  if (cs_local_state_is_shown (self, resource))
     {
       cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, what);
       cs_engine_set_reason (self, resource, reason);
@@ -117,39 +116,6 @@ cs_remains_confirm (CsEngine   *self,
   cs_remains_try_again (self, resource);
 }
 
-/* It is down here. */
-void
-cs_remains_forget (CsEngine   *self,
-                   CsResource *resource)
-{
-  CsResourceRun *run = cs_engine_resource_run (resource);
-
-  if (!run->remains)
-    return;
-  run->remains = run->is_confirmed = run->is_fencing_asked = FALSE;
-  run->n_reports_due = 0;
-  cs_timers_clear (self->timers, CS_TIMER_TERMINATE, resource->id);
-  if (is_mine (self, resource))
-    cs_engine_set_reason (self, resource, NULL);
-}
-
-/* As every node sees it: an ordinary stop has no reason. */
-gboolean
-cs_remains_are_told (CsResource *resource)
-{
-  return resource->state == CS_RESOURCE_OFFLINE_PENDING && resource->reason != NULL;
-}
-
-/* Returns: (nullable): a resource that remains, of a group of this node */
-CsResource *
-cs_remains_find (CsGroup *group)
-{
-  for (guint i = 0; i < group->resources->len; i++)
-    if (cs_remains_are_told (group->resources->pdata[i]) && cs_engine_resource_run (group->resources->pdata[i])->remains)
-      return group->resources->pdata[i];
-  return NULL;
-}
-
 /*
  * Whether nothing of the resource would be left behind if it were deleted. What a dead monitor has left is ended only when it is no longer wanted; other
  * nodes than the owner see no more than that it has no monitor.
@@ -160,5 +126,5 @@ cs_remains_are_none (CsEngine   *self,
 {
   if (resource->state != CS_RESOURCE_FAILED)
     return resource->state == CS_RESOURCE_OFFLINE;
-  return is_mine (self, resource) ? !cs_engine_resource_run (resource)->is_left : resource->monitor_process != 0 || !cs_decide_wants (self, resource);
+  return cs_local_state_is_shown (self, resource) ? !cs_engine_resource_run (resource)->is_left : resource->monitor_process != 0 || !cs_decide_wants (self, resource);
 }

@@ -3,10 +3,19 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-agreed-time.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-failover.h"
+#include "cs-gossip.h"
+#include "cs-local-state.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-record.h"
+#include "cs-retry-state.h"
 #include "cs-retry.h"
+#include "cs-run.h"
+#include "cs-timers.h"
 
 /*
  * Retries of a resource that could be neither restarted nor failed over. The wait doubles from a
@@ -15,9 +24,6 @@
  */
 
 #define FIRST_WAIT_MS 5000
-
-/* A resource that stayed online this long has ended its outage. */
-#define STABLE_US (30 * G_TIME_SPAN_SECOND)
 
 /* Events come in bursts: a carrier, then its addresses. */
 #define SETTLE_US (300 * G_TIME_SPAN_MILLISECOND)
@@ -41,27 +47,6 @@ schedule (CsEngine *self, CsResource *resource, gint64 when_us)
   cs_engine_resource_run (resource)->retry_us = when_us;
   cs_timers_set (self->timers, CS_TIMER_RETRY, resource->id, when_us);
   cs_gossip_note_resource (self, resource);
-}
-
-/* Whether the configuration of @resource allows automatic retries. */
-gboolean
-cs_retry_is_allowed (CsResource *resource)
-{
-  const CsProperties *properties = &resource->properties;
-
-  return !g_str_equal (cs_properties_get_string (properties, CS_RESOURCE_RESTART_ACTION), "none")
-         && cs_properties_get_uint (properties, CS_RESOURCE_RETRY_PERIOD) != G_MAXUINT32;
-}
-
-/* Whether @resource was given up because no other node could take its group. Valid on any node. */
-gboolean
-cs_retry_awaits_failover (CsResource *resource)
-{
-  CsResourceRun *run = cs_engine_resource_run (resource);
-  const char *rule = NULL;
-
-  return run->is_given_up && run->decision != NULL && g_variant_lookup (run->decision, "rule", "&s", &rule)
-         && g_str_equal (rule, "FailoverImpossible");
 }
 
 /* Stops restarting @resource, and schedules the next retry if its configuration allows one. */
@@ -111,30 +96,6 @@ cs_retry_describe (CsEngine *self, CsResource *resource, gboolean awaits_failove
   if (why_not != NULL)
     return g_strdup_printf (_("%s, and %s; %s"), cause, why_not, next_step);
   return g_strdup_printf (_("%s; %s"), cause, next_step);
-}
-
-/* The resource no longer counts as given up. The back-off is kept. */
-void
-cs_retry_cancel (CsEngine *self, CsResource *resource)
-{
-  CsResourceRun *run = cs_engine_resource_run (resource);
-
-  run->is_given_up = FALSE;
-  run->retry_us = 0;
-  run->retry.prefers_failover = FALSE;
-  g_clear_pointer (&run->retry.cause, g_free);
-  cs_timers_clear (self->timers, CS_TIMER_RETRY, resource->id);
-  cs_gossip_note_resource (self, resource);
-}
-
-/* The outage is over, or an operator has intervened: the next back-off is the shortest again. */
-void
-cs_retry_reset (CsResource *resource)
-{
-  CsRetry *retry = &cs_engine_resource_run (resource)->retry;
-
-  retry->waits = 0;
-  retry->early_retries = 0;
 }
 
 /* Retries @resource, if this node has given it up. */
@@ -269,14 +230,6 @@ cs_retry_note_configuration (CsEngine *self, CsResource *resource, const char *p
     cs_retry_now (self, resource);
 }
 
-/* Call this before the state of @resource changes, whichever node owns it. */
-void
-cs_retry_note_leaving_state (CsEngine *self, CsResource *resource)
-{
-  if (resource->state == CS_RESOURCE_ONLINE && self->now.wall_us - resource->state_since_us >= STABLE_US)
-    cs_retry_reset (resource);
-}
-
 /* The owner of @group has given up. If the group comes here, it does so in a new round. */
 void
 cs_retry_note_remote_give_up (CsEngine *self, CsGroup *group)
@@ -307,22 +260,12 @@ is_any_pending (GPtrArray *resources)
   return FALSE;
 }
 
-/**
- * cs_engine_machine_changed:
- * @self: an engine
- * @may_be_own: a resource could have caused the change, as with an address or a mapped device
- * @now: the time
- *
- * This machine has gained a link, an address or a disk. Failed resources are retried early, and the
- * other nodes are told if a group waits for a node. A change that @may_be_own is ignored while a resource
- * starts or stops here, or one retry would trigger the next.
- */
+/* See cs_engine_machine_changed(). */
 void
-cs_engine_machine_changed (CsEngine *self, gboolean may_be_own, const CsClock *now)
+cs_retry_note_machine_change (CsEngine *self, gboolean may_be_own)
 {
   g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
 
-  self->now = *now;
   if (may_be_own && is_any_pending (resources))
     return;
   for (guint i = 0; i < resources->len; i++)
@@ -331,6 +274,6 @@ cs_engine_machine_changed (CsEngine *self, gboolean may_be_own, const CsClock *n
 
       bring_forward (self, resource, is_owned_here (self, resource));
       if (cs_retry_awaits_failover (resource))
-        self->standing.says_all = self->standing.has_machine_changed = TRUE;
+        self->gossip->sends_all = self->gossip->has_machine_changed = TRUE;
     }
 }

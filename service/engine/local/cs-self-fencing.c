@@ -3,8 +3,18 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-lease.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
+#include "cs-presence.h"
+#include "cs-run.h"
+#include "cs-self-fencing.h"
+#include "cs-shutdown-state.h"
+#include "cs-watch.h"
 
 /*
  * A node with a watchdog promises in the log that whatever it runs has ended so and so long after it lost contact, whatever becomes of it: its
@@ -15,25 +25,29 @@
 #define SLACK_MS 1000        /* for scheduling; and a hundredth for clocks that run unevenly */
 #define TERMINATE_MS 5000    /* of a node without groups */
 
-void
-cs_self_fencing_init (CsWatch *self)
-{
-  self->least_ms = G_MAXUINT;
-  self->is_due = self->runs = TRUE;
-  self->strangers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-}
-
-void
-cs_self_fencing_clear (CsWatch *self)
-{
-  g_free (self->watchdog);
-  g_hash_table_unref (self->strangers);
-}
-
 static CsNode *
 get_here (CsEngine *self)
 {
   return cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+}
+
+CsWatch *
+cs_watch_new (void)
+{
+  CsWatch *self = g_new0 (CsWatch, 1);
+
+  self->least_ms = G_MAXUINT;
+  self->is_due = self->runs = TRUE;
+  self->strangers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  return self;
+}
+
+void
+cs_watch_free (CsWatch *self)
+{
+  g_free (self->watchdog);
+  g_hash_table_unref (self->strangers);
+  g_free (self);
 }
 
 /* Whether this node owns a group; @terminate_ms: how long terminating all of them may take. */
@@ -56,19 +70,19 @@ static GVariant *
 make_promise (CsEngine            *self,
               const CsSelfFencing *before)
 {
-  CsWatch *watch = &self->watch;
-  gint64 lease_ms = self->standing.lease_us != G_MAXINT64 ? (self->standing.lease_us - self->standing.lease_from_us) / 1000 : 0;
+  CsWatch *watch = self->watch;
+  gint64 lease_ms = self->lease->until_us != G_MAXINT64 ? (self->lease->until_us - self->lease->from_us) / 1000 : 0;
   guint terminate_ms, sum_ms;
   gboolean is_idle = !cs_self_fencing_has_group (self, &terminate_ms);
 
-  if (watch->is_withdrawn || watch->timeout_ms == 0 || lease_ms == 0 || self->standing.lease_from_us == 0 || cs_standing_runs_on (self))
-    return g_variant_new ("(sut)", watch->watchdog != NULL ? watch->watchdog : "none", 0, self->standing.membership->generation);
+  if (watch->is_withdrawn || watch->timeout_ms == 0 || lease_ms == 0 || self->lease->from_us == 0 || cs_lease_runs_on (self))
+    return g_variant_new ("(sut)", watch->watchdog != NULL ? watch->watchdog : "none", 0, self->presence->membership->generation);
   sum_ms = lease_ms + terminate_ms + watch->timeout_ms;
   sum_ms += SLACK_MS + sum_ms / 100;
   /* Without a group the last one's time is as good as any. */
   if (is_idle && before->stops_ms != 0 && before->stops_ms < sum_ms)
     sum_ms = before->stops_ms;
-  return g_variant_new ("(sut)", watch->watchdog, sum_ms, self->standing.membership->generation);
+  return g_variant_new ("(sut)", watch->watchdog, sum_ms, self->presence->membership->generation);
 }
 
 static void
@@ -78,18 +92,18 @@ promised (CsEngine     *self,
 {
   CsSelfFencing promise;
 
-  self->watch.is_under_way = FALSE;
-  self->watch.is_due = TRUE;
+  self->watch->is_under_way = FALSE;
+  self->watch->is_due = TRUE;
   if (error != NULL && !cs_engine_may_repeat (error))
     {
-      self->watch.is_due = FALSE;
+      self->watch->is_due = FALSE;
       cs_engine_try_again (self);
     }
   if (error != NULL || get_here (self) == NULL)
     return;
   /* It is applied, and so is whatever was in doubt before it. */
   cs_protection_get_promise (get_here (self), &promise);
-  self->watch.least_ms = promise.stops_ms != 0 ? promise.stops_ms : G_MAXUINT;
+  self->watch->least_ms = promise.stops_ms != 0 ? promise.stops_ms : G_MAXUINT;
 }
 
 static void
@@ -118,7 +132,7 @@ add_event (CsEngine      *self,
                                                   g_variant_dict_end (&inputs), message));
 }
 
-/* Says in the log what is true now. The watchdog is armed accordingly before that can be in it: see cs_engine_get_deadline(). */
+/* Says in the log what is true now. The watchdog is armed accordingly before that can be in it: see cs_self_fencing_get_deadline(). */
 void
 cs_self_fencing_look (CsEngine *self)
 {
@@ -129,23 +143,23 @@ cs_self_fencing_look (CsEngine *self)
   const char *watchdog;
   guint stops_ms;
 
-  if (!self->watch.is_due || self->watch.is_under_way || !self->is_started || self->is_shutting_down || self->watch.watchdog == NULL || here == NULL ||
-      cs_standing_is_alone (self) || !self->standing.membership->has_quorum || !cs_standing_has_lease (self) || !cs_node_is_admitted (here))
+  if (!self->watch->is_due || self->watch->is_under_way || !self->is_started || self->shutdown->is_begun || self->watch->watchdog == NULL || here == NULL ||
+      cs_presence_is_alone (self) || !self->presence->membership->has_quorum || !cs_lease_is_held (self) || !cs_node_is_admitted (here))
     return;
-  self->watch.is_due = FALSE;
+  self->watch->is_due = FALSE;
   cs_protection_get_promise (here, &before);
   wanted = g_variant_ref_sink (make_promise (self, &before));
   if (g_variant_equal (wanted, cs_properties_get (&here->properties, CS_NODE_SELF_FENCING)))
     return;
   g_variant_get (wanted, "(&sut)", &watchdog, &stops_ms, NULL);
   if (stops_ms != 0)
-    self->watch.least_ms = MIN (self->watch.least_ms, stops_ms);
+    self->watch->least_ms = MIN (self->watch->least_ms, stops_ms);
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_node (self, change, here);
-  cs_calls_set (change, CS_OBJECT_NODE, here->id, "SelfFencing", wanted);
+  cs_engine_set (change, CS_OBJECT_NODE, here->id, "SelfFencing", wanted);
   if ((stops_ms == 0) != (before.stops_ms == 0) || (g_str_equal (watchdog, "busy") && !g_str_equal (before.watchdog, "busy")))
     add_event (self, change, here, watchdog, stops_ms);
-  self->watch.is_under_way = TRUE;
+  self->watch->is_under_way = TRUE;
   cs_engine_commit_own (self, change, promised, "");
 }
 
@@ -156,61 +170,44 @@ get_promised_ms (CsEngine *self)
   CsNode *here = get_here (self);
   CsSelfFencing promise = { NULL };
 
-  if (here != NULL && !cs_standing_is_alone (self))
+  if (here != NULL && !cs_presence_is_alone (self))
     cs_protection_get_promise (here, &promise);
-  return MIN (promise.stops_ms != 0 ? promise.stops_ms : G_MAXUINT, self->watch.least_ms);
+  return MIN (promise.stops_ms != 0 ? promise.stops_ms : G_MAXUINT, self->watch->least_ms);
 }
 
 /* Why nothing is started here, as far as the watchdog is concerned, or NULL. */
 char *
 cs_self_fencing_why_not (CsEngine *self)
 {
-  if (self->watch.timeout_ms != 0 || get_promised_ms (self) == G_MAXUINT)
+  if (self->watch->timeout_ms != 0 || get_promised_ms (self) == G_MAXUINT)
     return NULL;
   return g_strdup (_("the cluster still counts on this node's watchdog, which is not there any more"));
 }
 
-/**
- * cs_engine_set_watchdog:
- * @self: an engine
- * @watchdog: `hardware`, `weak`, `virtual`, `busy` or `none`
- * @timeout_ms: so long after it is fed no more the machine is started anew; 0: it is not
- * @now: the time
- *
- * Says what this machine's watchdog is. To be said before cs_engine_start(), and when it changes.
- */
+/* See cs_engine_set_watchdog(). */
 void
-cs_engine_set_watchdog (CsEngine      *self,
-                        const char    *watchdog,
-                        guint          timeout_ms,
-                        const CsClock *now)
+cs_self_fencing_set_watchdog (CsEngine      *self,
+                              const char    *watchdog,
+                              guint          timeout_ms)
 {
-  self->now = *now;
-  if (g_strcmp0 (self->watch.watchdog, watchdog) == 0 && self->watch.timeout_ms == timeout_ms)
+  if (g_strcmp0 (self->watch->watchdog, watchdog) == 0 && self->watch->timeout_ms == timeout_ms)
     return;
-  g_free (self->watch.watchdog);
-  self->watch.watchdog = g_strdup (watchdog);
-  self->watch.timeout_ms = timeout_ms;
-  self->watch.is_due = TRUE;
+  g_free (self->watch->watchdog);
+  self->watch->watchdog = g_strdup (watchdog);
+  self->watch->timeout_ms = timeout_ms;
+  self->watch->is_due = TRUE;
   if (self->is_started)
     cs_engine_mark_all (self);
 }
 
-/**
- * cs_engine_get_deadline:
- * @self: an engine
- *
- * To be asked after cs_engine_take_actions(), and obeyed before any of the actions is carried out.
- *
- * Returns: steady time until which the watchdog may be fed; %G_MAXINT64: as long as one likes; 0: as it was
- */
+/* See cs_engine_get_deadline(). */
 gint64
-cs_engine_get_deadline (CsEngine *self)
+cs_self_fencing_get_deadline (CsEngine *self)
 {
   guint promised_ms = get_promised_ms (self);
   gint64 rest_ms;
 
-  if (cs_standing_is_alone (self) || self->watch.timeout_ms == 0 || (!self->watch.runs && g_hash_table_size (self->watch.strangers) == 0))
+  if (cs_presence_is_alone (self) || self->watch->timeout_ms == 0 || (!self->watch->runs && g_hash_table_size (self->watch->strangers) == 0))
     return G_MAXINT64;
   /*
    * A predecessor may have left something running, and has set the time. Until this service is admitted it does not know what was promised: a last
@@ -218,52 +215,17 @@ cs_engine_get_deadline (CsEngine *self)
    */
   if (get_here (self) == NULL || !cs_node_is_admitted (get_here (self)))
     return 0;
-  if (promised_ms == G_MAXUINT || self->standing.lease_us == G_MAXINT64)
+  if (promised_ms == G_MAXUINT || self->lease->until_us == G_MAXINT64)
     return G_MAXINT64;
-  if (self->standing.lease_from_us == 0)
+  if (self->lease->from_us == 0)
     return 0;
-  rest_ms = ((gint64) promised_ms - SLACK_MS) * 100 / 101 - self->watch.timeout_ms;
-  return self->standing.lease_from_us + rest_ms * 1000;
+  rest_ms = ((gint64) promised_ms - SLACK_MS) * 100 / 101 - self->watch->timeout_ms;
+  return self->lease->from_us + rest_ms * 1000;
 }
 
-/**
- * cs_engine_withdraw:
- * @self: an engine
- * @now: the time
- *
- * The service is about to end and leaves its resources running: takes back what this node promised.
- */
-void
-cs_engine_withdraw (CsEngine      *self,
-                    const CsClock *now)
-{
-  self->now = *now;
-  self->watch.is_withdrawn = self->watch.is_due = TRUE;
-}
-
-/**
- * cs_engine_is_counted_on:
- * @self: an engine
- *
- * Returns: whether others may start what runs here when this node is silent for long enough, so that its resources cannot outlive its lease
- */
+/* See cs_engine_is_counted_on(). */
 gboolean
-cs_engine_is_counted_on (CsEngine *self)
+cs_self_fencing_is_counted_on (CsEngine *self)
 {
   return get_promised_ms (self) != G_MAXUINT;
-}
-
-/**
- * cs_engine_leaves_running:
- * @self: an engine
- *
- * Returns: whether what runs here may run on without this service for longer than its lease: it is to be kept (OnLeaseLost), or the service ends in
- *   order and others take nothing over without proof
- */
-gboolean
-cs_engine_leaves_running (CsEngine *self)
-{
-  const char *policy = cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY);
-
-  return !cs_engine_is_counted_on (self) && (cs_standing_keeps (self) || (self->watch.is_withdrawn && !g_str_equal (policy, "none")));
 }

@@ -3,10 +3,20 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-commit.h"
+#include "cs-decide.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
-#include "cs-fencing.h"
+#include "cs-fencing-intent.h"
+#include "cs-fencing-order.h"
+#include "cs-last-resort.h"
+#include "cs-ownership-change.h"
+#include "cs-presence.h"
+#include "cs-probe-state.h"
+#include "cs-record.h"
+#include "cs-run.h"
 #include "cs-stop-failure.h"
+#include "cs-watch.h"
 
 /*
  * OnStopFailure=fence: a node that cannot stop a resource has itself fenced, so that the group can
@@ -61,7 +71,7 @@ has_stopping_dependent (CsEngine *self, CsResource *resource)
 {
   g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
 
-  self->mark++;
+  self->runs->mark++;
   return find_stopping_dependent (self, resource, seen);
 }
 
@@ -74,10 +84,10 @@ cs_stop_failure_choose (CsEngine *self, CsResource *resource)
 
   if (!wants_fencing (self, resource))
     return CS_STOP_FAILURE_BLOCK;
-  if (here == NULL || cs_standing_is_alone (self) || !cs_node_is_admitted (here)
-      || self->standing.membership->members->len < 2)
+  if (here == NULL || cs_presence_is_alone (self) || !cs_node_is_admitted (here)
+      || self->presence->membership->members->len < 2)
     return CS_STOP_FAILURE_CANNOT_FENCE;
-  if (!cs_fencing_has_levels (self, here) && self->watch.timeout_ms == 0)
+  if (!cs_fencing_has_levels (self, here) && self->watch->timeout_ms == 0)
     return CS_STOP_FAILURE_CANNOT_FENCE;
   if (!run->is_fencing_asked && (run->n_reports_due > 0 || has_stopping_dependent (self, resource)))
     return CS_STOP_FAILURE_DEFER;

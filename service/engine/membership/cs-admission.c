@@ -4,10 +4,15 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-#include "cs-coordinator.h"
-#include "cs-engine-private.h"
+#include "cs-admission.h"
+#include "cs-decision.h"
+#include "cs-due.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-fencing.h"
+#include "cs-ownership-change.h"
+#include "cs-presence.h"
+#include "cs-shutdown-state.h"
 
 /*
  * Who is a member, as all agree: a node whose service came up is admitted with its incarnation; one that vanished is down when it owned
@@ -19,19 +24,6 @@ text_of (CsNode *node,
          guint   property)
 {
   return cs_properties_get_string (&node->properties, property);
-}
-
-/* Its service has been admitted before, and the machine has not been started anew since. @owns: it owns groups. */
-static gboolean
-goes_on (CsNode         *node,
-         const CsMember *member,
-         gboolean        owns)
-{
-  const char *membership = text_of (node, CS_NODE_MEMBERSHIP), *boot_id = text_of (node, CS_NODE_BOOT_ID);
-
-  if (*membership == '\0' || *boot_id == '\0')
-    return owns; /* from before there were others: what it owned it may still run */
-  return (g_str_equal (membership, CS_MEMBERSHIP_UP) || g_str_equal (membership, CS_MEMBERSHIP_LOST)) && g_strcmp0 (boot_id, member->boot_id) == 0;
 }
 
 /* A service that left in order, or was counted as stopped, is not admitted as if it had not been: only its successor is. */
@@ -84,7 +76,7 @@ admit (CsDecision     *self,
   cs_decision_set (self, CS_OBJECT_NODE, node->id, "BootId", g_variant_new_string (member->boot_id != NULL ? member->boot_id : ""));
   cs_ownership_drop (self->engine, change, CS_OBJECT_NODE, node->id, "LostAt");
   cs_ownership_drop (self->engine, change, CS_OBJECT_NODE, node->id, "StoppedBy");
-  if (!goes_on (node, member, FALSE)) /* a service that is started anew is no node that comes back */
+  if (!cs_presence_goes_on (node, member, FALSE)) /* a service that is started anew is no node that comes back */
     cs_ownership_drop (self->engine, change, CS_OBJECT_NODE, node->id, "Failback");
   add_event (self, node, CS_EVENT_NOTICE, "node-up",
              g_hash_table_contains (self->rebooted, node->id) ? _("Node “%s” is up, started anew: what it owned is known to have stopped") : _("Node “%s” is up"));
@@ -122,7 +114,7 @@ miss (CsDecision *self,
       CsNode     *node,
       gboolean    owns)
 {
-  gboolean has_left_ring = cs_membership_has_left_ring (self->engine->standing.membership, node->id);
+  gboolean has_left_ring = cs_membership_has_left_ring (self->engine->presence->membership, node->id);
 
   cs_decision_require_node (self, node);
   cs_decision_set (self, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (owns ? CS_MEMBERSHIP_LOST : CS_MEMBERSHIP_DOWN));
@@ -138,47 +130,16 @@ miss (CsDecision *self,
                owns ? _("Node “%s” was lost: its groups wait until it is known that their resources stopped there") : _("Node “%s” is gone; it owned nothing"));
 }
 
-static GHashTable *
-collect_owners (CsEngine *self)
-{
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
-  GHashTable *owners = g_hash_table_new (g_str_hash, g_str_equal);
-
-  for (guint i = 0; i < groups->len; i++)
-    g_hash_table_add (owners, (gpointer) cs_group_get_owner (groups->pdata[i]));
-  return owners;
-}
-
-/* The cluster starts when nobody who is there was in it when it was last. */
-gboolean
-cs_admission_is_cold_start (CsEngine *self)
-{
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  g_autoptr(GHashTable) owners = collect_owners (self);
-  gboolean any = FALSE;
-
-  for (guint i = 0; i < nodes->len; i++)
-    {
-      CsNode *node = nodes->pdata[i];
-      CsMember *member = cs_membership_find (self->standing.membership, node->id);
-
-      if (member != NULL && goes_on (node, member, g_hash_table_contains (owners, node->id)))
-        return FALSE;
-      any |= member != NULL;
-    }
-  return any;
-}
-
 /* Nothing is decided about a node that may still be booting, as the whole cluster is. */
 static gboolean
 is_awaited (CsEngine *self,
             CsNode   *node)
 {
-  gint64 until_us = cs_standing_get_awaited (self, node->id);
+  gint64 until_us = cs_presence_get_awaited (self, node->id);
 
   if (until_us <= self->now.steady_us)
     return FALSE;
-  cs_standing_look_at (self, until_us);
+  cs_due_coordinate_at (self, until_us);
   return TRUE;
 }
 
@@ -187,19 +148,19 @@ cs_admission_decide (CsDecision *self)
 {
   CsEngine *engine = self->engine;
   g_autoptr(GPtrArray) nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
-  g_autoptr(GHashTable) owners = collect_owners (engine);
+  g_autoptr(GHashTable) owners = cs_presence_collect_owners (engine);
 
-  self->is_cold = cs_admission_is_cold_start (engine);
+  self->is_cold = cs_presence_is_cold_start (engine);
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
-      CsMember *member = cs_membership_find (engine->standing.membership, node->id);
+      CsMember *member = cs_membership_find (engine->presence->membership, node->id);
       const char *liar = member != NULL ? find_liar (node, member) : NULL;
 
       if (member != NULL && may_enter (node, member) && !cs_fencing_is_under_way (engine, node->id))
         admit (self, node, member);
-      else if (member == NULL && g_str_equal (text_of (node, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP) && !cs_standing_is_away (engine, node->id) &&
-               !is_awaited (engine, node) && !(g_hash_table_contains (owners, node->id) && cs_leaving_is_unattended (engine, node)))
+      else if (member == NULL && g_str_equal (text_of (node, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP) && !cs_presence_is_away (engine, node->id) &&
+               !is_awaited (engine, node) && !(g_hash_table_contains (owners, node->id) && cs_shutdown_is_unattended (engine, node)))
         miss (self, node, g_hash_table_contains (owners, node->id));
       if (liar != NULL)
         tell_of_liar (self, node, liar);

@@ -1,9 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-admission.h"
+#include "cs-commit.h"
 #include "cs-coordinator.h"
-#include "cs-engine-private.h"
-#include "cs-fencing.h"
+#include "cs-decision.h"
+#include "cs-drain-outcome.h"
+#include "cs-due.h"
+#include "cs-engine-state.h"
+#include "cs-fencing-decide.h"
+#include "cs-node-loss.h"
+#include "cs-presence.h"
+#include "cs-self-fencing-wait.h"
+#include "cs-shutdown.h"
 
 /*
  * The node that leads decides what no owner can: who is a member, and who gets the groups of a node that has stopped. One decision at a
@@ -12,61 +21,16 @@
 
 #define TRY_AGAIN_US (G_USEC_PER_SEC)
 
-CsTransaction *
-cs_decision_get_change (CsDecision *self)
-{
-  if (self->change == NULL)
-    self->change = cs_engine_new_change (self->engine, NULL);
-  return self->change;
-}
-
-void
-cs_decision_require_node (CsDecision *self,
-                          CsNode     *node)
-{
-  if (g_hash_table_add (self->required, node->id))
-    cs_ownership_require_node (self->engine, cs_decision_get_change (self), node);
-}
-
-/* Whether the node counts as lost, also when that is only said with this decision. */
-gboolean
-cs_decision_is_lost (CsDecision *self,
-                     CsNode     *node)
-{
-  return g_hash_table_contains (self->lost, node->id) || g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_LOST);
-}
-
-/* It is known that all that ran on the lost node has stopped there: its groups are placed anew in the same transaction. @basis: see cs_ownership_add_stopped() */
-void
-cs_decision_note_stopped (CsDecision *self,
-                          CsNode     *node,
-                          const char *basis)
-{
-  cs_decision_require_node (self, node);
-  cs_ownership_add_stopped (self->engine, cs_decision_get_change (self), node, basis);
-  g_hash_table_insert (self->stopped, node->id, g_strdup (basis));
-}
-
-void
-cs_decision_set (CsDecision   *self,
-                 CsObjectKind  kind,
-                 const char   *id,
-                 const char   *property,
-                 GVariant     *value)
-{
-  cs_calls_set (cs_decision_get_change (self), kind, id, property, value);
-}
-
 static void
 decided (CsEngine     *self,
          const char   *subject,
          const GError *error)
 {
-  self->standing.is_deciding = FALSE;
+  self->coordinator->is_deciding = FALSE;
   if (error == NULL || cs_engine_may_repeat (error))
-    self->standing.is_due = TRUE;
+    self->due->coordinator = TRUE;
   else
-    cs_standing_look_at (self, self->now.steady_us + TRY_AGAIN_US);
+    cs_due_coordinate_at (self, self->now.steady_us + TRY_AGAIN_US);
 }
 
 void
@@ -74,10 +38,10 @@ cs_coordinator_look (CsEngine *self)
 {
   CsDecision decision = { self };
 
-  if (!self->standing.is_due || self->standing.is_deciding || !self->is_started || !cs_standing_leads (self) || !cs_leaving_still_decides (self))
+  if (!self->due->coordinator || self->coordinator->is_deciding || !self->is_started || !cs_presence_leads (self) || !cs_shutdown_still_decides (self))
     return;
-  self->standing.is_due = FALSE;
-  self->standing.look_us = G_MAXINT64;
+  self->due->coordinator = FALSE;
+  self->due->coordinator_us = G_MAXINT64;
   decision.admitted = g_hash_table_new (g_str_hash, g_str_equal);
   decision.rebooted = g_hash_table_new (g_str_hash, g_str_equal);
   decision.lost = g_hash_table_new (g_str_hash, g_str_equal);
@@ -91,7 +55,7 @@ cs_coordinator_look (CsEngine *self)
   cs_drain_decide (&decision);
   if (decision.change != NULL)
     {
-      self->standing.is_deciding = TRUE;
+      self->coordinator->is_deciding = TRUE;
       cs_engine_commit_own (self, decision.change, decided, "");
     }
   g_hash_table_unref (decision.admitted);

@@ -5,10 +5,15 @@
 #include <string.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-fence-targets.h"
+#include "cs-fencing-order.h"
 #include "cs-fencing.h"
+#include "cs-object-keys.h"
+#include "cs-presence.h"
+#include "cs-timers.h"
 
 /* Whether fence devices answer: asked by an operator, and by the node that leads from time to time. Nothing is cut off. */
 
@@ -24,7 +29,7 @@ new_id (CsEngine      *self,
         CsFenceDevice *device,
         const char    *executor)
 {
-  return g_strdup_printf (PREFIX "%s/%s-%" G_GUINT64_FORMAT "@%s", device->id, cs_model_get_local_node_id (self->model), ++self->last_fence_order, executor);
+  return g_strdup_printf (PREFIX "%s/%s-%" G_GUINT64_FORMAT "@%s", device->id, cs_model_get_local_node_id (self->model), ++self->fencing->last_order, executor);
 }
 
 /* Answers @request when the device has. */
@@ -32,11 +37,13 @@ void
 cs_fencing_test (CsEngine      *self,
                  CsRequest     *request,
                  CsFenceDevice *device,
-                 CsNode        *node)
+                 CsNode        *node,
+                 CsFenceTestSubmit submit)
 {
   char *id = new_id (self, device, cs_model_get_local_node_id (self->model));
 
-  g_hash_table_insert (self->fence_tests, id, cs_request_ref (request));
+  self->fencing->submit_test = submit;
+  g_hash_table_insert (self->fencing->tests, id, cs_request_ref (request));
   cs_fencing_give_order (self, id, "status", cs_model_get_local_node_id (self->model), node, cs_fencing_make_level_of (device, node));
 }
 
@@ -59,7 +66,7 @@ check_from (CsEngine      *self,
 {
   char *id = new_id (self, device, executor);
 
-  g_hash_table_insert (self->fence_tests, id, NULL);
+  g_hash_table_insert (self->fencing->tests, id, NULL);
   cs_fencing_give_order (self, id, "monitor", executor, NULL, cs_fencing_make_level_of (device, NULL));
 }
 
@@ -71,9 +78,9 @@ check_from_another_node (CsEngine      *self,
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
   GPtrArray *members;
 
-  if (here == NULL || !cs_fence_targets_has (device, here) || cs_standing_is_alone (self))
+  if (here == NULL || !cs_fence_targets_has (device, here) || cs_presence_is_alone (self))
     return FALSE;
-  members = self->standing.membership->members;
+  members = self->presence->membership->members;
   for (guint i = 0; i < members->len; i++)
     if (!g_str_equal (((CsMember *) members->pdata[i])->node, here->id))
       {
@@ -95,17 +102,17 @@ static void
 monitor_within (CsEngine *self,
                 gint64    wait_us)
 {
-  if (self->fence_monitor_us <= self->now.steady_us + wait_us)
+  if (self->fencing->monitor_us <= self->now.steady_us + wait_us)
     return;
-  self->fence_monitor_us = self->now.steady_us + wait_us;
-  cs_timers_set (self->timers, CS_TIMER_FENCING, "", self->fence_monitor_us);
+  self->fencing->monitor_us = self->now.steady_us + wait_us;
+  cs_timers_set (self->timers, CS_TIMER_FENCING, "", self->fencing->monitor_us);
 }
 
 /* The fencing configuration has changed, so earlier checks, also those that are still running, no longer say whether the nodes are protected. */
 void
 cs_fencing_monitor_soon (CsEngine *self)
 {
-  g_hash_table_foreach_remove (self->fence_tests, is_unrequested, NULL);
+  g_hash_table_foreach_remove (self->fencing->tests, is_unrequested, NULL);
   monitor_within (self, AFTER_CHANGE_US);
 }
 
@@ -115,15 +122,15 @@ cs_fencing_monitor (CsEngine *self)
 {
   g_autoptr(GPtrArray) devices = NULL;
 
-  if (self->fence_monitor_us == 0 && g_hash_table_size (self->standing.absent_since) > 0)
+  if (self->fencing->monitor_us == 0 && g_hash_table_size (self->presence->absent_since) > 0)
     {
-      self->fence_monitor_us = self->now.steady_us + AFTER_LOSS_US;
-      cs_timers_set (self->timers, CS_TIMER_FENCING, "", self->fence_monitor_us);
+      self->fencing->monitor_us = self->now.steady_us + AFTER_LOSS_US;
+      cs_timers_set (self->timers, CS_TIMER_FENCING, "", self->fencing->monitor_us);
     }
-  if (self->now.steady_us < self->fence_monitor_us)
+  if (self->now.steady_us < self->fencing->monitor_us)
     return;
-  self->fence_monitor_us = self->now.steady_us + PERIOD_US;
-  cs_timers_set (self->timers, CS_TIMER_FENCING, "", self->fence_monitor_us);
+  self->fencing->monitor_us = self->now.steady_us + PERIOD_US;
+  cs_timers_set (self->timers, CS_TIMER_FENCING, "", self->fencing->monitor_us);
   devices = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE);
   for (guint i = 0; i < devices->len; i++)
     if (fences_another_node (self, devices->pdata[i]))
@@ -165,7 +172,7 @@ note (CsEngine      *self,
   g_variant_dict_insert (&test, "message", "s", message);
   g_variant_dict_insert (&test, "node", "s", node != NULL ? cs_node_get_name (node) : "");
   g_variant_dict_insert (&test, "time", "t", (guint64) self->now.wall_us);
-  cs_calls_set (change, CS_OBJECT_FENCE_DEVICE, device->id, "LastTest", g_variant_dict_end (&test));
+  cs_engine_set (change, CS_OBJECT_FENCE_DEVICE, device->id, "LastTest", g_variant_dict_end (&test));
   if (g_str_equal (before, ok ? "ready" : "failed"))
     return;
   text = ok ? g_strdup_printf (_("Fence device “%s” answers"), cs_fence_device_get_name (device))
@@ -189,7 +196,7 @@ answer (CsEngine      *self,
     {
       if (g_str_equal (cs_fence_device_get_state (device), "failed"))
         cs_fencing_monitor_soon (self); /* it may have failed for another node */
-      cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
+      self->fencing->submit_test (self, request, g_steal_pointer (&change));
       return;
     }
   cs_engine_commit (self, g_steal_pointer (&change), NULL);
@@ -233,10 +240,10 @@ cs_fencing_tested (CsEngine   *self,
 
   if (!g_str_has_prefix (id, PREFIX))
     return FALSE;
-  if (!g_hash_table_lookup_extended (self->fence_tests, id, NULL, &test))
+  if (!g_hash_table_lookup_extended (self->fencing->tests, id, NULL, &test))
     return TRUE;
   request = test;
-  g_hash_table_remove (self->fence_tests, id);
+  g_hash_table_remove (self->fencing->tests, id);
   device_id = g_strndup (id + strlen (PREFIX), strcspn (id + strlen (PREFIX), "/"));
   device = cs_model_get_fence_device (self->model, device_id);
   if (device == NULL)

@@ -4,9 +4,21 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-#include "cs-engine-private.h"
+#include "cs-commit.h"
+#include "cs-due.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-fencing-intent.h"
+#include "cs-fencing-order.h"
 #include "cs-fencing.h"
+#include "cs-ownership.h"
+#include "cs-pair.h"
+#include "cs-presence.h"
+#include "cs-record.h"
+#include "cs-shutdown-state.h"
+#include "cs-shutdown.h"
+#include "cs-survivor.h"
+#include "cs-timers.h"
 
 /*
  * How nodes are cut off: the node that leads has an executor run the agents of the node's fence devices, again after a while when they fail,
@@ -47,27 +59,31 @@ run_free (gpointer data)
   g_free (run);
 }
 
-void
-cs_fencing_init (CsEngine *self)
+CsFencing *
+cs_fencing_new (void)
 {
-  self->fencings = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, run_free);
-  self->fence_results = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  self->fence_tests = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  CsFencing *self = g_new0 (CsFencing, 1);
+
+  self->attempts = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, run_free);
+  self->results = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->tests = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  return self;
 }
 
 void
-cs_fencing_clear (CsEngine *self)
+cs_fencing_free (CsFencing *self)
 {
   GHashTableIter iter;
   gpointer test;
 
-  g_hash_table_iter_init (&iter, self->fence_tests);
+  g_hash_table_iter_init (&iter, self->tests);
   while (g_hash_table_iter_next (&iter, NULL, &test))
     if (test != NULL)
       cs_request_unref (test);
-  g_hash_table_unref (self->fence_tests);
-  g_hash_table_unref (self->fence_results);
-  g_hash_table_unref (self->fencings);
+  g_hash_table_unref (self->tests);
+  g_hash_table_unref (self->results);
+  g_hash_table_unref (self->attempts);
+  g_free (self);
 }
 
 /* Whether devices are at work on the node, or say that they cut it off, so that it must not be let in meanwhile. */
@@ -79,7 +95,7 @@ cs_fencing_is_under_way (CsEngine   *self,
   GHashTableIter iter;
   Run *run;
 
-  g_hash_table_iter_init (&iter, self->fencings);
+  g_hash_table_iter_init (&iter, self->fencing->attempts);
   while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &run))
     if (g_str_has_prefix (run->id, prefix) && (run->order != NULL || run->device != NULL))
       return TRUE;
@@ -91,7 +107,7 @@ const char *
 cs_fencing_get_device (CsEngine   *self,
                        const char *id)
 {
-  Run *run = g_hash_table_lookup (self->fencings, id);
+  Run *run = g_hash_table_lookup (self->fencing->attempts, id);
 
   return run != NULL && run->is_certain ? run->device : NULL;
 }
@@ -102,7 +118,7 @@ speaks (CsEngine        *self,
         CsNode          *node,
         CsFencingIntent *intent)
 {
-  CsMember *member = cs_membership_find (self->standing.membership, node->id);
+  CsMember *member = cs_membership_find (self->presence->membership, node->id);
   const char *boot_id = cs_properties_get_string (&node->properties, CS_NODE_BOOT_ID);
 
   return member != NULL && (member->incarnation == intent->incarnation || (*boot_id != '\0' && g_strcmp0 (member->boot_id, boot_id) == 0));
@@ -113,7 +129,7 @@ static gboolean
 is_anew (CsEngine *self,
          CsNode   *node)
 {
-  CsMember *member = cs_membership_find (self->standing.membership, node->id);
+  CsMember *member = cs_membership_find (self->presence->membership, node->id);
   const char *boot_id = cs_properties_get_string (&node->properties, CS_NODE_BOOT_ID);
 
   return member != NULL && member->boot_id != NULL && *boot_id != '\0' && !g_str_equal (member->boot_id, boot_id);
@@ -128,7 +144,7 @@ is_silent (CsEngine        *self,
 {
   if (speaks (self, node, intent))
     return FALSE;
-  run->was_silent |= !cs_membership_has_machine (self->standing.membership, node->id) || is_anew (self, node);
+  run->was_silent |= !cs_membership_has_machine (self->presence->membership, node->id) || is_anew (self, node);
   return run->was_silent;
 }
 
@@ -158,7 +174,7 @@ note_failure (CsEngine   *self,
   g_autofree char *message_key = g_strconcat ("/fencings/", run->id, "/Message", NULL);
   g_autoptr(CsTransaction) change = NULL;
 
-  if (cs_survivor_get_lost (self) == node)
+  if (cs_pair_get_lost (self) == node)
     {
       cs_survivor_failed (self, run->tries, message);
       return;
@@ -185,7 +201,7 @@ fail (CsEngine   *self,
   g_clear_pointer (&run->device, g_free);
   run->tries++;
   run->next_us = self->now.steady_us + wait_us;
-  self->standing.is_due = TRUE; /* if the node is there it may come in now */
+  self->due->coordinator = TRUE; /* if the node is there it may come in now */
   record (self, node, severity, kind, run->device, message);
   note_failure (self, run, node, why);
 }
@@ -196,7 +212,7 @@ choose_executor (CsEngine   *self,
                  Run        *run,
                  const char *target)
 {
-  GPtrArray *members = self->standing.membership->members;
+  GPtrArray *members = self->presence->membership->members;
   const char *here = cs_model_get_local_node_id (self->model);
   g_autoptr(GPtrArray) able = g_ptr_array_new ();
 
@@ -226,10 +242,10 @@ begin (CsEngine *self,
       fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", _("no other node is there that could do it"));
       return;
     }
-  run->order = g_strdup_printf ("%s/%s-%" G_GUINT64_FORMAT, run->id, cs_model_get_local_node_id (self->model), ++self->last_fence_order);
+  run->order = g_strdup_printf ("%s/%s-%" G_GUINT64_FORMAT, run->id, cs_model_get_local_node_id (self->model), ++self->fencing->last_order);
   g_free (run->executor);
   run->executor = g_strdup (executor);
-  run->incarnation = cs_membership_find (self->standing.membership, executor)->incarnation;
+  run->incarnation = cs_membership_find (self->presence->membership, executor)->incarnation;
   run->was_silent = run->is_outlived = FALSE;
   limit_ms = cs_fencing_give_order (self, run->order, "fence", executor, node, cs_fencing_make_levels (self, node));
   run->deadline_us = self->now.steady_us + (gint64) limit_ms * 1000;
@@ -248,7 +264,7 @@ confirm_alone (CsEngine *self,
       fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", _("it was started anew before that was known"));
       return;
     }
-  g_hash_table_replace (self->fence_results, g_strdup (run->id), g_strdup (run->device));
+  g_hash_table_replace (self->fencing->results, g_strdup (run->id), g_strdup (run->device));
   cs_survivor_go_on (self, run->device);
 }
 
@@ -268,13 +284,13 @@ confirm (CsEngine        *self,
         fail (self, run, node, CS_EVENT_CRITICAL, "fencing-suspicious", _("its fence devices said that it is off, but it still answers: look whether they cut off the right machine"));
       return;
     }
-  if (cs_survivor_get_lost (self) == node)
+  if (cs_pair_get_lost (self) == node)
     {
       confirm_alone (self, run, node);
       return;
     }
   run->is_certain = TRUE;
-  self->standing.is_due |= !was_certain; /* it is said with where its groups go */
+  self->due->coordinator |= !was_certain; /* it is said with where its groups go */
 }
 
 /* @lost: (nullable): the other one of two voters */
@@ -283,7 +299,7 @@ find_run (CsEngine        *self,
           CsFencingIntent *intent,
           CsNode          *lost)
 {
-  Run *run = g_hash_table_lookup (self->fencings, intent->id);
+  Run *run = g_hash_table_lookup (self->fencing->attempts, intent->id);
   const char *device;
 
   if (run != NULL)
@@ -295,16 +311,16 @@ find_run (CsEngine        *self,
   if (lost != NULL)
     run->next_us += (gint64) cs_survivor_get_delay_ms (self, lost) * 1000;
   else if (*intent->author == '\0')
-    run->next_us += (gint64) cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY) * 1000 + (self->standing.membership->was_wedged ? RESTART_US : 0);
+    run->next_us += (gint64) cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY) * 1000 + (self->presence->membership->was_wedged ? RESTART_US : 0);
   if (*intent->author == '\0')
-    run->next_us = MAX (run->next_us, MAX (cs_fencing_get_return (self, intent->node), cs_standing_get_awaited (self, intent->node)));
-  device = lost == NULL ? g_hash_table_lookup (self->fence_results, intent->id) : NULL; /* another node led when that was done */
+    run->next_us = MAX (run->next_us, MAX (cs_fencing_get_return (self, intent->node), cs_presence_get_awaited (self, intent->node)));
+  device = lost == NULL ? g_hash_table_lookup (self->fencing->results, intent->id) : NULL; /* another node led when that was done */
   if (device != NULL)
     {
       run->device = g_strdup (device);
       run->believed_us = self->now.steady_us + SILENCE_US;
     }
-  g_hash_table_insert (self->fencings, run->id, run);
+  g_hash_table_insert (self->fencing->attempts, run->id, run);
   return run;
 }
 
@@ -313,12 +329,12 @@ look_at (CsEngine        *self,
          CsFencingIntent *intent,
          CsNode          *node)
 {
-  Run *run = find_run (self, intent, cs_survivor_get_lost (self));
+  Run *run = find_run (self, intent, cs_pair_get_lost (self));
   gint64 at_us;
 
   if (run->order != NULL)
     {
-      CsMember *executor = cs_membership_find (self->standing.membership, run->executor);
+      CsMember *executor = cs_membership_find (self->presence->membership, run->executor);
 
       is_silent (self, run, node, intent);
       if (self->now.steady_us >= run->deadline_us || executor == NULL || executor->incarnation > run->incarnation)
@@ -340,7 +356,7 @@ is_remembered (CsEngine *self,
 {
   gint64 until_us = run->order != NULL ? run->deadline_us : run->device != NULL ? run->believed_us : 0;
 
-  if (self->standing.membership == NULL || !cs_membership_is_pair (self->standing.membership) || self->now.steady_us >= until_us)
+  if (self->presence->membership == NULL || !cs_membership_is_pair (self->presence->membership) || self->now.steady_us >= until_us)
     return FALSE;
   cs_timers_set (self->timers, CS_TIMER_FENCING, run->id, until_us);
   return TRUE;
@@ -353,7 +369,7 @@ forget_ended (CsEngine  *self,
   GHashTableIter iter;
   Run *run;
 
-  g_hash_table_iter_init (&iter, self->fencings);
+  g_hash_table_iter_init (&iter, self->fencing->attempts);
   while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &run))
     {
       gboolean is_wanted = FALSE;
@@ -362,7 +378,7 @@ forget_ended (CsEngine  *self,
         is_wanted = g_str_equal (((CsFencingIntent *) intents->pdata[i])->id, run->id);
       if (is_wanted || is_remembered (self, run))
         continue;
-      self->standing.is_due |= run->order != NULL || run->device != NULL; /* its node was kept out, and may come in now */
+      self->due->coordinator |= run->order != NULL || run->device != NULL; /* its node was kept out, and may come in now */
       g_hash_table_iter_remove (&iter);
     }
 }
@@ -373,7 +389,7 @@ look_alone (CsEngine  *self,
             CsNode    *lost,
             GPtrArray *intents)
 {
-  if (!self->is_shutting_down && cs_fencing_has_levels (self, lost) && cs_survivor_may_fence (self, lost))
+  if (!self->shutdown->is_begun && cs_fencing_has_levels (self, lost) && cs_pair_may_fence (self, lost))
     look_at (self, intents->pdata[intents->len - 1], lost);
 }
 
@@ -386,7 +402,7 @@ cs_fencing_seen (CsEngine       *self,
   GHashTableIter iter;
   Run *run;
 
-  g_hash_table_iter_init (&iter, self->fencings);
+  g_hash_table_iter_init (&iter, self->fencing->attempts);
   while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &run))
     if (g_str_has_prefix (run->id, prefix) && g_ascii_strtoull (run->id + strlen (prefix), NULL, 10) != member->incarnation)
       run->is_outlived = TRUE;
@@ -397,20 +413,20 @@ void
 cs_fencing_look (CsEngine *self)
 {
   g_autoptr(GPtrArray) intents = cs_fencing_list_intents (self);
-  CsNode *lost = cs_survivor_get_lost (self);
+  CsNode *lost = cs_pair_get_lost (self);
 
   if (lost != NULL)
-    g_ptr_array_add (intents, cs_fencing_intent_new (lost, self->survivor.tries));
+    g_ptr_array_add (intents, cs_fencing_intent_new (lost, self->survivor->tries));
   /* Contact is lost for a moment whenever a node dies: what is under way goes on meanwhile. */
   forget_ended (self, intents);
-  if (!self->is_started || !cs_leaving_still_decides (self))
+  if (!self->is_started || !cs_shutdown_still_decides (self))
     return;
   if (lost != NULL)
     {
       look_alone (self, lost, intents);
       return;
     }
-  if (!cs_standing_leads (self) || !self->standing.membership->has_quorum)
+  if (!cs_presence_leads (self) || !self->presence->membership->has_quorum)
     return;
   cs_fencing_monitor (self);
   for (guint i = 0; i < intents->len; i++)
@@ -423,45 +439,33 @@ cs_fencing_look (CsEngine *self)
     }
 }
 
-/**
- * cs_engine_fence_result:
- * @self: an engine
- * @id: of an order of %CS_ACTION_FENCE, of this node or of another
- * @ok: it was done
- * @device: name of the device that did it, or failed
- * @message: what it said
- * @now: the time
- *
- * A node says what became of an order. All nodes are told: another one may lead than when it was given.
- */
+/* See cs_engine_fence_result(). */
 void
-cs_engine_fence_result (CsEngine      *self,
+cs_fencing_take_result (CsEngine      *self,
                         const char    *id,
                         gboolean       ok,
                         const char    *device,
-                        const char    *message,
-                        const CsClock *now)
+                        const char    *message)
 {
   const char *slash = strchr (id, '/');
   g_autofree char *intent_id = slash != NULL ? g_strndup (id, slash - id) : NULL;
-  Run *run = intent_id != NULL ? g_hash_table_lookup (self->fencings, intent_id) : NULL;
+  Run *run = intent_id != NULL ? g_hash_table_lookup (self->fencing->attempts, intent_id) : NULL;
   CsNode *node;
   g_autofree char *node_id = NULL;
 
-  self->now = *now;
   if (intent_id == NULL || cs_fencing_tested (self, id, ok, message))
     return;
   if (run == NULL || g_strcmp0 (run->order, id) != 0)
     {
       if (ok && (run == NULL || run->order == NULL) && cs_fencing_is_intended (self, intent_id))
-        g_hash_table_replace (self->fence_results, g_steal_pointer (&intent_id), g_strdup (device));
+        g_hash_table_replace (self->fencing->results, g_steal_pointer (&intent_id), g_strdup (device));
       return;
     }
   node_id = g_strndup (intent_id, strcspn (intent_id, "-"));
   node = cs_model_get_node (self->model, node_id);
   if (node == NULL)
     return;
-  self->fence_monitor_us = 0; /* what is known of devices is looked at anew */
+  self->fencing->monitor_us = 0; /* what is known of devices is looked at anew */
   if (!ok)
     {
       fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", message);
@@ -478,16 +482,16 @@ void
 cs_fencing_disbelieve (CsEngine   *self,
                        const char *prefix)
 {
-  gboolean is_pair = self->standing.membership != NULL && cs_membership_is_pair (self->standing.membership);
+  gboolean is_pair = self->presence->membership != NULL && cs_membership_is_pair (self->presence->membership);
   GHashTableIter iter;
   const char *id;
   Run *run;
 
-  g_hash_table_iter_init (&iter, self->fence_results);
+  g_hash_table_iter_init (&iter, self->fencing->results);
   while (g_hash_table_iter_next (&iter, (gpointer *) &id, NULL))
     if (g_str_has_prefix (id, prefix))
       g_hash_table_iter_remove (&iter);
-  g_hash_table_iter_init (&iter, self->fencings);
+  g_hash_table_iter_init (&iter, self->fencing->attempts);
   while (!is_pair && g_hash_table_iter_next (&iter, NULL, (gpointer *) &run))
     if (run->device != NULL && g_str_has_prefix (run->id, prefix))
       g_hash_table_iter_remove (&iter);

@@ -4,10 +4,18 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-#include "cs-coordinator.h"
+#include "cs-decision.h"
 #include "cs-dictionary.h"
-#include "cs-engine-private.h"
+#include "cs-due.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-failover-history.h"
+#include "cs-node-loss.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
+#include "cs-placement.h"
+#include "cs-presence.h"
+#include "cs-run.h"
 
 /*
  * Groups that nobody runs get a node: those of nodes that are known to have stopped, those without an owner. It is one transaction for all
@@ -23,7 +31,7 @@ taken_from_us (CsDecision *decision,
 {
   CsEngine *self = decision->engine;
   CsProperties *cluster = cs_model_get_cluster (self->model);
-  gint64 *since_us = g_hash_table_lookup (self->standing.absent_since, owner->id);
+  gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, owner->id);
   gint64 delay_us;
 
   if (since_us == NULL || !cs_decision_is_lost (decision, owner) ||
@@ -32,11 +40,11 @@ taken_from_us (CsDecision *decision,
     return G_MAXINT64;
   delay_us = (gint64) cs_properties_get_uint (cluster, CS_CLUSTER_UNFENCED_TAKEOVER_DELAY) * 1000;
   /* Where only the service is gone, or only Corosync, the resources run: there must have been time to end them. */
-  if (self->standing.membership != NULL && (cs_membership_has_machine (self->standing.membership, owner->id) ||
-                                            cs_membership_has_left_ring (self->standing.membership, owner->id)))
-    delay_us = MAX (delay_us, 2 * CS_STANDING_AWAY_US);
-  if (delay_us != 0 && self->standing.membership != NULL) /* the owner's lease is longer by as much */
-    delay_us += self->standing.membership->device_wait_ms * G_TIME_SPAN_MILLISECOND;
+  if (self->presence->membership != NULL && (cs_membership_has_machine (self->presence->membership, owner->id) ||
+                                            cs_membership_has_left_ring (self->presence->membership, owner->id)))
+    delay_us = MAX (delay_us, 2 * CS_PRESENCE_AWAY_US);
+  if (delay_us != 0 && self->presence->membership != NULL) /* the owner's lease is longer by as much */
+    delay_us += self->presence->membership->device_wait_ms * G_TIME_SPAN_MILLISECOND;
   return *since_us + delay_us;
 }
 
@@ -49,7 +57,7 @@ may_take (CsDecision *self,
   gint64 from_us = taken_from_us (self, group, owner);
 
   if (from_us != G_MAXINT64 && from_us > self->engine->now.steady_us)
-    cs_standing_look_at (self->engine, from_us);
+    cs_due_coordinate_at (self->engine, from_us);
   return from_us <= self->engine->now.steady_us;
 }
 

@@ -4,7 +4,11 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-engine-state.h"
+#include "cs-names.h"
 #include "cs-node-references.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
 
 /* A warning names at most this many groups. */
 #define NAMES_MAX 10
@@ -18,7 +22,7 @@ set_checked (CsEngine *self,
              GVariant *value)
 {
   cs_ownership_require_same (self, change, kind, id, property);
-  cs_calls_set (change, kind, id, property, value);
+  cs_engine_set (change, kind, id, property, value);
 }
 
 /* @successor: (nullable): takes the place of @node in the list */
@@ -134,7 +138,7 @@ copy_private (CsTransaction *change, CsObjectKind kind, const char *id, GHashTab
     {
       g_autofree char *property = g_strconcat ("private/", name, NULL);
 
-      cs_calls_set (change, kind, id, property, value);
+      cs_engine_set (change, kind, id, property, value);
     }
 }
 
@@ -151,7 +155,7 @@ copy_property (CsEngine *self,
 
   cs_ownership_require_same (self, change, kind, from, property);
   if (value != NULL)
-    cs_calls_set (change, kind, to, property, value);
+    cs_engine_set (change, kind, to, property, value);
 }
 
 /* The ID of an interface is that of its node followed by that of its network. */
@@ -170,9 +174,9 @@ rewrite_interfaces (CsEngine *self, CsTransaction *change, CsNode *node, const c
       if (interface->revision == 0)
         continue;
       if (id != NULL && *name != '\0')
-        cs_calls_take_name (self, change, CS_OBJECT_NETWORK_INTERFACE, name, id);
+        cs_names_take (self, change, CS_OBJECT_NETWORK_INTERFACE, name, id);
       else
-        cs_calls_leave_name (self, change, CS_OBJECT_NETWORK_INTERFACE, interface->id);
+        cs_names_release (self, change, CS_OBJECT_NETWORK_INTERFACE, interface->id);
       if (id != NULL)
         {
           copy_property (self, change, CS_OBJECT_NETWORK_INTERFACE, interface->id, id, "Name");

@@ -3,7 +3,13 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-decision.h"
+#include "cs-due.h"
+#include "cs-engine-state.h"
+#include "cs-ownership-change.h"
+#include "cs-presence.h"
+#include "cs-protection.h"
+#include "cs-self-fencing-wait.h"
 
 /*
  * What a lost node promised is waited for. A lease is dated from an answer of the node to whoever led. This leader counts from the last answer
@@ -15,7 +21,7 @@ static gint64
 ended_us (CsEngine *self,
           CsNode   *node)
 {
-  const CsMembership *membership = self->standing.membership;
+  const CsMembership *membership = self->presence->membership;
   CsSelfFencing promise;
   gint64 heard_us;
 
@@ -45,7 +51,7 @@ cs_self_fencing_decide (CsDecision *self)
         continue;
       if (when_us > engine->now.steady_us)
         {
-          cs_standing_look_at (engine, when_us);
+          cs_due_coordinate_at (engine, when_us);
           continue;
         }
       cs_ownership_require_same (engine, cs_decision_get_change (self), CS_OBJECT_NODE, node->id, "SelfFencing");
@@ -58,11 +64,11 @@ int
 cs_self_fencing_get_rest (CsEngine *self,
                           CsNode   *node)
 {
-  gint64 when_us = cs_standing_leads (self) ? ended_us (self, node) : G_MAXINT64, rest_us;
+  gint64 when_us = cs_presence_leads (self) ? ended_us (self, node) : G_MAXINT64, rest_us;
   CsSelfFencing promise;
 
   cs_protection_get_promise (node, &promise);
-  if (!cs_protection_is_trusted (self->model, node) || (cs_standing_leads (self) && when_us == G_MAXINT64))
+  if (!cs_protection_is_trusted (self->model, node) || (cs_presence_leads (self) && when_us == G_MAXINT64))
     return -1;
   rest_us = when_us != G_MAXINT64 ? when_us - self->now.steady_us
                                   : (gint64) cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) + (gint64) promise.stops_ms * 1000 - self->now.wall_us;

@@ -5,7 +5,14 @@
 #include <inttypes.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
+#include "cs-calls-submit.h"
+#include "cs-calls-values.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
+#include "cs-first-owner.h"
+#include "cs-names.h"
+#include "cs-object-keys.h"
 
 /* A whole application in one change: a group, its resources, and what these depend on. */
 
@@ -65,7 +72,7 @@ add_dependencies (Making      *making,
     }
   resolved = cs_expression_to_string (expression);
   if (*resolved != '\0')
-    cs_calls_set (making->change, CS_OBJECT_RESOURCE, id, "DependencyExpression", g_variant_new_string (resolved));
+    cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "DependencyExpression", g_variant_new_string (resolved));
   return TRUE;
 }
 
@@ -111,10 +118,10 @@ add_resource (Making      *making,
       g_prefix_error (error, _("“%s”: "), name);
       return FALSE;
     }
-  cs_calls_set (making->change, CS_OBJECT_RESOURCE, id, "Name", g_variant_new_string (name));
-  cs_calls_set (making->change, CS_OBJECT_RESOURCE, id, "Type", g_variant_new_string (type_name));
-  cs_calls_set (making->change, CS_OBJECT_RESOURCE, id, "Group", g_variant_new_string (making->request->new_id));
-  cs_calls_take_name (making->engine, making->change, CS_OBJECT_RESOURCE, name, id);
+  cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "Name", g_variant_new_string (name));
+  cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "Type", g_variant_new_string (type_name));
+  cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "Group", g_variant_new_string (making->request->new_id));
+  cs_names_take (making->engine, making->change, CS_OBJECT_RESOURCE, name, id);
   g_hash_table_insert (making->ids, g_strdup (name), g_steal_pointer (&id));
   return TRUE;
 }
@@ -159,7 +166,7 @@ create_application (CsEngine  *self,
     }
   change->summary = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Application “%s” created, with %u resource", "Application “%s” created, with %u resources",
                                                   g_hash_table_size (ids)), name, g_hash_table_size (ids));
-  cs_calls_set (change, CS_OBJECT_GROUP, request->new_id, "Name", g_variant_new_string (name));
+  cs_engine_set (change, CS_OBJECT_GROUP, request->new_id, "Name", g_variant_new_string (name));
   cs_ownership_give_new (self, change, request->new_id);
   cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_GROUP, name);
 }

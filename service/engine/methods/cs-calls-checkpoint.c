@@ -4,9 +4,13 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-calls-submit.h"
+#include "cs-calls.h"
 #include "cs-checkpoint.h"
-#include "cs-engine-private.h"
-#include "cs-ownership.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
 
 /* Files that go where a resource goes. */
 
@@ -55,9 +59,9 @@ submit (CsEngine      *self,
 {
   cs_ownership_require_same (self, change, CS_OBJECT_RESOURCE, request->object_id, "Checkpoints");
   if (paths->len > 0)
-    cs_calls_set (change, CS_OBJECT_RESOURCE, request->object_id, "Checkpoints", g_variant_new_strv ((const char *const *) paths->pdata, paths->len));
+    cs_engine_set (change, CS_OBJECT_RESOURCE, request->object_id, "Checkpoints", g_variant_new_strv ((const char *const *) paths->pdata, paths->len));
   else
-    cs_calls_unset (change, CS_OBJECT_RESOURCE, request->object_id, "Checkpoints");
+    cs_engine_unset (change, CS_OBJECT_RESOURCE, request->object_id, "Checkpoints");
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
 
@@ -98,34 +102,6 @@ change_checkpoints (CsEngine  *self,
       change->summary = g_strdup_printf (_("“%s” does not follow “%s” any more"), path, cs_resource_get_name (resource));
     }
   submit (self, request, change, paths);
-}
-
-/* For the resource's monitor; @with_files: for a start, when they may have to be written. */
-GVariant *
-cs_calls_list_checkpoints (CsEngine   *self,
-                           CsResource *resource,
-                           gboolean    with_files)
-{
-  g_autofree const char **paths = cs_properties_get_strv (&resource->properties, CS_RESOURCE_CHECKPOINTS);
-  GVariantBuilder builder;
-
-  g_variant_builder_init (&builder, G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
-  for (guint i = 0; paths[i] != NULL; i++)
-    {
-      g_autofree char *key = cs_checkpoint_build_key (resource->id, paths[i]);
-      guint64 revision = 0;
-      GVariant *saved = with_files ? cs_tree_lookup (cs_model_get_tree (self->model), key, &revision) : NULL;
-      g_autoptr(GVariant) files = NULL;
-      const char *node = "";
-
-      if (saved != NULL && g_variant_is_of_type (saved, G_VARIANT_TYPE (CS_CHECKPOINT_SAVED_TYPE)))
-        g_variant_get (saved, "(&s@" CS_CHECKPOINT_FILES_TYPE ")", &node, &files);
-      else
-        files = g_variant_ref_sink (g_variant_new_array (G_VARIANT_TYPE ("(sussay)"), NULL, 0));
-      g_variant_builder_add (&builder, "(stb@" CS_CHECKPOINT_FILES_TYPE ")", paths[i], saved != NULL ? revision : 0,
-                             g_str_equal (node, cs_model_get_local_node_id (self->model)), files);
-    }
-  return g_variant_builder_end (&builder);
 }
 
 const CsCall cs_calls_checkpoint[] = {

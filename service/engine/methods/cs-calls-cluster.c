@@ -6,8 +6,16 @@
 
 #include "cluster-error.h"
 #include "cs-asked.h"
-#include "cs-engine-private.h"
-#include "cs-gate-private.h"
+#include "cs-calls-submit.h"
+#include "cs-calls-values.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
+#include "cs-first-owner.h"
+#include "cs-names.h"
+#include "cs-object-keys.h"
+#include "cs-syntax.h"
+#include "cs-validate.h"
 
 static void
 find (CsEngine  *self,
@@ -50,20 +58,9 @@ create_group (CsEngine  *self,
       return;
     }
   change->summary = g_strdup_printf (_("Group “%s” created"), name);
-  cs_calls_set (change, CS_OBJECT_GROUP, request->new_id, "Name", g_variant_new_string (name));
+  cs_engine_set (change, CS_OBJECT_GROUP, request->new_id, "Name", g_variant_new_string (name));
   cs_ownership_give_new (self, change, request->new_id);
   cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_GROUP, name);
-}
-
-gboolean
-cs_calls_check_type_name (const char  *name,
-                          GError     **error)
-{
-  if (*name != '\0' && strlen (name) <= CLUSTER_RESOURCE_NAME_MAX && strspn (name, G_CSET_a_2_z G_CSET_DIGITS "-") == strlen (name))
-    return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("The name of a resource type has 1 to %d lower-case letters, digits and “-”"),
-               CLUSTER_RESOURCE_NAME_MAX);
-  return FALSE;
 }
 
 static void
@@ -80,16 +77,16 @@ create_resource_type (CsEngine  *self,
   g_variant_get (request->parameters, "(&s&s&s@a{sv})", &name, &display_name, &module, &values);
   type = cs_model_get_type_by_name (self->model, name);
   name_key = g_strdup_printf ("%u/%s", CS_OBJECT_RESOURCE_TYPE, name);
-  if (type != NULL || g_hash_table_contains (self->names, name_key))
+  if (type != NULL || g_hash_table_contains (self->commits->names, name_key))
     cs_request_return_new_error (request, CLUSTER_ERROR_EXISTS, _("There is a resource type “%s” already, offered by %s"), name,
                                  type != NULL && type->module != NULL ? type->module : _("no module"));
-  else if (!cs_calls_check_type_name (name, &error) || !cs_calls_add_properties (self, change, CS_OBJECT_RESOURCE_TYPE, name, values, &error))
+  else if (!cs_syntax_check_type_name (name, &error) || !cs_calls_add_properties (self, change, CS_OBJECT_RESOURCE_TYPE, name, values, &error))
     cs_request_return_error (request, error);
   else
     {
       change->summary = g_strdup_printf (_("Resource type “%s” registered"), name);
-      cs_calls_set (change, CS_OBJECT_RESOURCE_TYPE, name, "DisplayName", g_variant_new_string (display_name));
-      cs_calls_set (change, CS_OBJECT_RESOURCE_TYPE, name, "Module", g_variant_new_string (module));
+      cs_engine_set (change, CS_OBJECT_RESOURCE_TYPE, name, "DisplayName", g_variant_new_string (display_name));
+      cs_engine_set (change, CS_OBJECT_RESOURCE_TYPE, name, "Module", g_variant_new_string (module));
       cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_RESOURCE_TYPE, name);
     }
 }
@@ -109,7 +106,7 @@ delete_resource_type (CsEngine  *self,
   else
     {
       change->summary = g_strdup_printf (_("Resource type “%s” deleted"), type->name);
-      cs_calls_leave_name (self, change, CS_OBJECT_RESOURCE_TYPE, type->name);
+      cs_names_release (self, change, CS_OBJECT_RESOURCE_TYPE, type->name);
       cs_transaction_delete_tree (change, key);
       cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
     }

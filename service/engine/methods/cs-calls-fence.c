@@ -4,27 +4,22 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
-#include "cs-event.h"
+#include "cs-calls-submit.h"
+#include "cs-calls-values.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
 #include "cs-fence-targets.h"
+#include "cs-fencing-intent.h"
+#include "cs-fencing-order.h"
 #include "cs-fencing.h"
-#include "cs-gate-private.h"
+#include "cs-names.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-presence.h"
+#include "cs-syntax.h"
 
 /* Calls about fence devices, and about cutting nodes off. */
-
-gboolean
-cs_calls_check_agent (const char  *agent,
-                      GError     **error)
-{
-  if (!cs_fence_device_is_agent_name (agent))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is no name of a fence agent; those are programs as /usr/sbin/fence_ipmilan"), agent);
-  else if (!cs_fence_device_cuts_power (agent))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                 _("%s does not cut the power, so that it would not prove that a node has stopped; this version takes only agents that do"), agent);
-  else
-    return TRUE;
-  return FALSE;
-}
 
 /* Common properties, and among them the parameters of the agent as `PrivateProperties`. */
 static gboolean
@@ -54,15 +49,15 @@ create_fence_device (CsEngine  *self,
   const char *name, *agent;
 
   g_variant_get (request->parameters, "(&s&s@a{sv})", &name, &agent, &values);
-  if (!cs_calls_check_name (self, CS_OBJECT_FENCE_DEVICE, name, &error) || !cs_calls_check_agent (agent, &error) ||
+  if (!cs_calls_check_name (self, CS_OBJECT_FENCE_DEVICE, name, &error) || !cs_syntax_check_agent (agent, &error) ||
       !add_values (self, change, request->new_id, values, &error))
     {
       cs_request_return_error (request, error);
       return;
     }
   change->summary = g_strdup_printf (_("Fence device “%s” created"), name);
-  cs_calls_set (change, CS_OBJECT_FENCE_DEVICE, request->new_id, "Name", g_variant_new_string (name));
-  cs_calls_set (change, CS_OBJECT_FENCE_DEVICE, request->new_id, "Agent", g_variant_new_string (agent));
+  cs_engine_set (change, CS_OBJECT_FENCE_DEVICE, request->new_id, "Name", g_variant_new_string (name));
+  cs_engine_set (change, CS_OBJECT_FENCE_DEVICE, request->new_id, "Agent", g_variant_new_string (agent));
   cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_FENCE_DEVICE, name);
 }
 
@@ -95,9 +90,17 @@ delete_fence_device (CsEngine  *self,
     }
   change = cs_engine_new_change (self, request);
   change->summary = g_strdup_printf (_("Fence device “%s” deleted"), cs_fence_device_get_name (device));
-  cs_calls_leave_name (self, change, CS_OBJECT_FENCE_DEVICE, device->id);
+  cs_names_release (self, change, CS_OBJECT_FENCE_DEVICE, device->id);
   cs_transaction_delete_tree (change, key);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
+}
+
+static void
+submit_test (CsEngine      *self,
+             CsRequest     *request,
+             CsTransaction *change)
+{
+  cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
 
 static void
@@ -115,7 +118,7 @@ test_fence_device (CsEngine  *self,
   if (request->plan)
     cs_calls_submit (self, request, cs_engine_new_change (self, request), NULL, NULL, NULL);
   else
-    cs_fencing_test (self, request, device, node);
+    cs_fencing_test (self, request, device, node, submit_test);
 }
 
 /* (transfer floating) (nullable): names or ids as ids */
@@ -168,7 +171,7 @@ set_fence_levels (CsEngine  *self,
     }
   change = cs_engine_new_change (self, request);
   change->summary = g_strdup_printf (_("Fence levels of node “%s” chosen"), cs_node_get_name (node));
-  cs_calls_set (change, CS_OBJECT_NODE, node->id, "FenceLevels", g_variant_builder_end (&resolved));
+  cs_engine_set (change, CS_OBJECT_NODE, node->id, "FenceLevels", g_variant_builder_end (&resolved));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
 
@@ -179,7 +182,7 @@ check_fence (CsEngine  *self,
 {
   const char *membership = cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP);
 
-  if (cs_standing_is_alone (self) || self->standing.membership->members->len < (node->is_up ? 2 : 1))
+  if (cs_presence_is_alone (self) || self->presence->membership->members->len < (node->is_up ? 2 : 1))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("No other node is up that could cut “%s” off"), cs_node_get_name (node));
   else if (!cs_fencing_has_levels (self, node))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,

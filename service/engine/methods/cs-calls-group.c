@@ -5,8 +5,19 @@
 
 #include "cluster-error.h"
 #include "cs-asked.h"
+#include "cs-calls-move.h"
+#include "cs-calls-resource.h"
+#include "cs-calls-submit.h"
+#include "cs-calls-values.h"
+#include "cs-calls.h"
 #include "cs-checkpoint.h"
-#include "cs-engine-private.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
+#include "cs-jobs.h"
+#include "cs-names.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-remains.h"
 
 static CsGroup *
 group_of (CsEngine  *self,
@@ -24,9 +35,9 @@ set_or_unset_until (CsTransaction *change,
 
   g_variant_lookup (request->options, "until", "t", &until);
   if (until != 0)
-    cs_calls_set (change, request->kind, request->object_id, property, g_variant_new_uint64 (until));
+    cs_engine_set (change, request->kind, request->object_id, property, g_variant_new_uint64 (until));
   else
-    cs_calls_unset (change, request->kind, request->object_id, property);
+    cs_engine_unset (change, request->kind, request->object_id, property);
 }
 
 /* What single resources were asked for before no longer counts. */
@@ -39,9 +50,9 @@ forget_single_wishes (CsTransaction *change,
       CsResource *resource = group->resources->pdata[i];
 
       if (!g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE), "group"))
-        cs_calls_unset (change, CS_OBJECT_RESOURCE, resource->id, "PersistentState");
+        cs_engine_unset (change, CS_OBJECT_RESOURCE, resource->id, "PersistentState");
       if (cs_properties_get_uint64 (&resource->properties, CS_RESOURCE_OFFLINE_UNTIL) != 0)
-        cs_calls_unset (change, CS_OBJECT_RESOURCE, resource->id, "OfflineUntil");
+        cs_engine_unset (change, CS_OBJECT_RESOURCE, resource->id, "OfflineUntil");
     }
 }
 
@@ -67,8 +78,8 @@ bring_online (CsEngine  *self,
   cs_calls_find_host (self, change, request, group);
   if (change->changes->len == 0 && !cs_calls_check_online (self, request, group->resources))
     return;
-  cs_calls_set (change, CS_OBJECT_GROUP, group->id, "PersistentState", g_variant_new_boolean (TRUE));
-  cs_calls_unset (change, CS_OBJECT_GROUP, group->id, "OfflineUntil");
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "PersistentState", g_variant_new_boolean (TRUE));
+  cs_engine_unset (change, CS_OBJECT_GROUP, group->id, "OfflineUntil");
   forget_single_wishes (change, group);
   ask_afresh (self, change, request);
   cs_calls_note_operator (self, change, request, "online-requested", _("Bringing it online was asked for"));
@@ -82,7 +93,7 @@ take_offline (CsEngine  *self,
   CsGroup *group = group_of (self, request);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
-  cs_calls_set (change, CS_OBJECT_GROUP, group->id, "PersistentState", g_variant_new_boolean (FALSE));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "PersistentState", g_variant_new_boolean (FALSE));
   set_or_unset_until (change, request, "OfflineUntil");
   forget_single_wishes (change, group);
   ask_afresh (self, change, request);
@@ -119,14 +130,14 @@ delete_group (CsEngine  *self,
                                        cs_resource_state_to_string (resource->state), cs_group_get_name (group));
           return;
         }
-      cs_calls_leave_name (self, change, CS_OBJECT_RESOURCE, resource->id);
+      cs_names_release (self, change, CS_OBJECT_RESOURCE, resource->id);
       cs_transaction_delete_tree (change, key);
       cs_transaction_delete (change, durations);
       cs_transaction_delete_tree (change, checkpoints);
       cs_transaction_add_condition (change, CS_CONDITION_UNCHANGED_SINCE, key, NULL, cs_model_get_revision (self->model));
     }
   change->summary = g_strdup_printf (_("Group “%s” deleted"), cs_group_get_name (group));
-  cs_calls_leave_name (self, change, CS_OBJECT_GROUP, group->id);
+  cs_names_release (self, change, CS_OBJECT_GROUP, group->id);
   cs_transaction_delete_tree (change, group_key);
   cs_transaction_add_condition (change, CS_CONDITION_UNCHANGED_SINCE, group_key, NULL, cs_model_get_revision (self->model));
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
@@ -156,7 +167,7 @@ set_preferred_owners (CsEngine  *self,
       g_ptr_array_add (ids, node->id);
     }
   change->summary = g_strdup_printf (_("Preferred owners of group “%s” changed"), cs_group_get_name (group));
-  cs_calls_set (change, CS_OBJECT_GROUP, group->id, "PreferredOwners", g_variant_new_strv ((const char *const *) ids->pdata, ids->len));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "PreferredOwners", g_variant_new_strv ((const char *const *) ids->pdata, ids->len));
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
@@ -183,12 +194,12 @@ create_resource (CsEngine  *self,
       return;
     }
   change->summary = g_strdup_printf (_("Resource “%s” created in group “%s”"), name, cs_group_get_name (group));
-  cs_calls_set (change, CS_OBJECT_RESOURCE, id, "Name", g_variant_new_string (name));
-  cs_calls_set (change, CS_OBJECT_RESOURCE, id, "Type", g_variant_new_string (type_name));
-  cs_calls_set (change, CS_OBJECT_RESOURCE, id, "Group", g_variant_new_string (group->id));
+  cs_engine_set (change, CS_OBJECT_RESOURCE, id, "Name", g_variant_new_string (name));
+  cs_engine_set (change, CS_OBJECT_RESOURCE, id, "Type", g_variant_new_string (type_name));
+  cs_engine_set (change, CS_OBJECT_RESOURCE, id, "Group", g_variant_new_string (group->id));
   /* a newcomer to a group that is online waits until somebody asks for it, so that its dependencies can be made first */
   if (cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
-    cs_calls_set (change, CS_OBJECT_RESOURCE, id, "PersistentState", g_variant_new_string ("offline"));
+    cs_engine_set (change, CS_OBJECT_RESOURCE, id, "PersistentState", g_variant_new_string ("offline"));
   cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_RESOURCE, name);
 }
 
@@ -207,7 +218,7 @@ hold (CsEngine  *self,
   g_variant_dict_insert (&value, "reason", "s", request->reason != NULL ? request->reason : "");
   g_variant_dict_insert (&value, "by", "s", request->author != NULL ? request->author : "");
   change->summary = g_strdup_printf (_("Group “%s” put on hold"), cs_group_get_name (group));
-  cs_calls_set (change, CS_OBJECT_GROUP, group->id, "Hold", g_variant_dict_end (&value));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Hold", g_variant_dict_end (&value));
   cs_calls_note_operator (self, change, request, "hold", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
@@ -220,7 +231,7 @@ release (CsEngine  *self,
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
   change->summary = g_strdup_printf (_("Group “%s” released from its hold"), cs_group_get_name (group));
-  cs_calls_unset (change, CS_OBJECT_GROUP, group->id, "Hold");
+  cs_engine_unset (change, CS_OBJECT_GROUP, group->id, "Hold");
   cs_calls_note_operator (self, change, request, "release", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }

@@ -5,10 +5,22 @@
 #include <string.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
-#include "cs-event.h"
+#include "cs-calls-member.h"
+#include "cs-calls-submit.h"
+#include "cs-calls-values.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
+#include "cs-names.h"
 #include "cs-node-references.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
+#include "cs-pair.h"
+#include "cs-presence.h"
+#include "cs-probe-state.h"
 #include "cs-quorum.h"
+#include "cs-survivor.h"
 
 /* Calls that say who belongs to the cluster, and what is known of who does not answer. */
 
@@ -94,7 +106,7 @@ set_new_values (CsEngine       *self,
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A new node is given Addresses, Votes and CanHost, not “%s”"), name);
       else if (cs_property_check (&table->specs[at], value, error) && (at != CS_NODE_VOTES || cs_quorum_check_votes (self, g_variant_get_uint32 (value), error)))
         {
-          cs_calls_set (change, CS_OBJECT_NODE, id, name, value);
+          cs_engine_set (change, CS_OBJECT_NODE, id, name, value);
           continue;
         }
       g_variant_unref (value);
@@ -119,8 +131,8 @@ add_node (CsEngine  *self,
   change->summary = g_strdup_printf (_("Node “%s” added with the number %s"), name, id);
   cs_ownership_require_same (self, change, CS_OBJECT_CLUSTER, "", "LastNodeId");
   cs_ownership_require_same (self, change, CS_OBJECT_NODE, id, "Name");
-  cs_calls_set (change, CS_OBJECT_CLUSTER, "", "LastNodeId", g_variant_new_uint32 (next_id (self)));
-  cs_calls_set (change, CS_OBJECT_NODE, id, "Name", g_variant_new_string (name));
+  cs_engine_set (change, CS_OBJECT_CLUSTER, "", "LastNodeId", g_variant_new_uint32 (next_id (self)));
+  cs_engine_set (change, CS_OBJECT_NODE, id, "Name", g_variant_new_string (name));
   if (!cs_calls_check_name (self, CS_OBJECT_NODE, name, &error) || !set_new_values (self, change, id, NULL, values, &error))
     {
       cs_request_return_error (request, error);
@@ -185,8 +197,8 @@ release_groups (CsEngine      *self,
       cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "PersistentState");
       for (guint j = 0; j < group->resources->len; j++)
         cs_ownership_require_same (self, change, CS_OBJECT_RESOURCE, ((CsResource *) group->resources->pdata[j])->id, "PersistentState");
-      cs_calls_set (change, CS_OBJECT_GROUP, group->id, "Owner", g_variant_new_string (""));
-      cs_calls_set (change, CS_OBJECT_GROUP, group->id, "LastOwner", g_variant_new_string (successor));
+      cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Owner", g_variant_new_string (""));
+      cs_engine_set (change, CS_OBJECT_GROUP, group->id, "LastOwner", g_variant_new_string (successor));
     }
 }
 
@@ -238,7 +250,7 @@ begin_removal (CsEngine  *self,
   cs_ownership_require_node (self, change, node);
   cs_ownership_require_idle (self, change, node);
   cs_ownership_require_same (self, change, CS_OBJECT_CLUSTER, "", "LastNodeId");
-  cs_calls_set (change, CS_OBJECT_CLUSTER, "", "LastNodeId", g_variant_new_uint32 (last_id));
+  cs_engine_set (change, CS_OBJECT_CLUSTER, "", "LastNodeId", g_variant_new_uint32 (last_id));
   cs_transaction_delete_tree (change, key);
   return change;
 }
@@ -256,7 +268,7 @@ evict (CsEngine  *self,
   change->summary = g_strdup_printf (_("Node “%s” evicted"), cs_node_get_name (node));
   cs_node_references_remove (self, change, node);
   cs_calls_note_operator (self, change, request, "node-evicted", change->summary);
-  cs_calls_leave_name (self, change, CS_OBJECT_NODE, node->id);
+  cs_names_release (self, change, CS_OBJECT_NODE, node->id);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
@@ -315,7 +327,7 @@ add_successor (CsEngine  *self,
     }
   if (!check_evict (self, request, node, TRUE))
     return;
-  cs_calls_take_name (self, change, CS_OBJECT_NODE, name, id);
+  cs_names_take (self, change, CS_OBJECT_NODE, name, id);
   cs_calls_note_operator (self, change, request, "node-replaced", change->summary);
   cs_calls_submit_named (self, request, g_steal_pointer (&change), CS_OBJECT_NODE, name, path);
 }
@@ -343,8 +355,8 @@ note_down (CsEngine  *self,
   if (!cs_ownership_is_stopped (node) || cs_probes_has_known_copies (self, node))
     {
       cs_ownership_require_node (self, change, node);
-      cs_calls_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
-      cs_calls_set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string ("operator"));
+      cs_engine_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
+      cs_engine_set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string ("operator"));
     }
   cs_calls_note_operator (self, change, request, "node-confirmed-down", _("An operator said that the node is off: its groups may start elsewhere"));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
@@ -356,7 +368,7 @@ confirm_down (CsEngine  *self,
               CsRequest *request)
 {
   CsNode *node = cs_model_get_node (self->model, request->object_id);
-  gboolean is_survived = cs_survivor_get_lost (self) == node;
+  gboolean is_survived = cs_pair_get_lost (self) == node;
   const char *name = cs_node_get_name (node);
 
   if (node->is_up)
@@ -365,7 +377,7 @@ confirm_down (CsEngine  *self,
   else if (!is_survived && !cs_probes_has_known_copies (self, node) &&
            (cs_ownership_is_stopped (node) || *cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP) == '\0'))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is down, and that is known already; nothing waits for it"), name);
-  else if (!cs_standing_is_alone (self) && cs_membership_has_machine (self->standing.membership, node->id))
+  else if (!cs_presence_is_alone (self) && cs_membership_has_machine (self->presence->membership, node->id))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is not off: its Corosync answers, and its resources may be running without its "
                                                                         "service. Start clusterd there, or switch the machine off"), name);
   else if (!cs_calls_is_confirmed (self, request, _("If the node still runs, its groups will run twice and their data will be damaged; make sure that it is switched off")))

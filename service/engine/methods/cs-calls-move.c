@@ -4,10 +4,17 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-asked.h"
-#include "cs-engine-private.h"
+#include "cs-calls-move.h"
+#include "cs-calls-submit.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-presence.h"
 
 /* Calls that send a group to another node. */
 
@@ -139,7 +146,7 @@ send (CsEngine    *self,
   cs_calls_send_group (self, change, group, place.node, request->reason != NULL ? request->reason : _("an operator asked for it"));
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "Failovers");
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "DrainedFrom");
-  cs_calls_set (change, CS_OBJECT_GROUP, group->id, "ChosenOwner", g_variant_new_string (place.node->id));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "ChosenOwner", g_variant_new_string (place.node->id));
   add_event (self, change, request, group, &place, kind);
   cs_calls_submit (self, request, g_steal_pointer (&change), "move", NULL, NULL);
 }
@@ -171,7 +178,7 @@ cs_calls_find_host (CsEngine      *self,
   g_autofree char *why_not = NULL;
   g_auto(CsPlace) place = { NULL };
 
-  if (cs_standing_is_alone (self) || group->state == CS_GROUP_ONLINE) /* what runs on a paused node stays */
+  if (cs_presence_is_alone (self) || group->state == CS_GROUP_ONLINE) /* what runs on a paused node stays */
     return;
   placement = cs_placement_new (self, NULL);
   if (owner != NULL && !cs_ownership_is_free (self, group) && (why_not = cs_placement_why_not (placement, group, owner)) == NULL)

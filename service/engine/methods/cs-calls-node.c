@@ -4,8 +4,15 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
+#include "cs-calls-submit.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-presence.h"
 
 /* Whether the node runs something, and nothing of it could go elsewhere. */
 static gboolean
@@ -37,8 +44,8 @@ begin_drain (CsEngine      *self,
              CsNode        *node,
              gboolean       drain)
 {
-  if (drain && !cs_standing_is_alone (self) && !cs_ownership_is_stopped (node))
-    cs_calls_set (change, CS_OBJECT_NODE, node->id, "Drain", g_variant_new_string ("draining"));
+  if (drain && !cs_presence_is_alone (self) && !cs_ownership_is_stopped (node))
+    cs_engine_set (change, CS_OBJECT_NODE, node->id, "Drain", g_variant_new_string ("draining"));
   else
     cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "Drain");
 }
@@ -78,7 +85,7 @@ bring_back (CsEngine      *self,
   gboolean is_required = FALSE;
 
   if (g_str_equal (failback, "none"))
-    cs_calls_set (change, CS_OBJECT_NODE, node->id, "Failback", g_variant_new_string ("none"));
+    cs_engine_set (change, CS_OBJECT_NODE, node->id, "Failback", g_variant_new_string ("none"));
   else
     cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "Failback");
   for (guint i = 0; i < groups->len; i++)
@@ -119,18 +126,18 @@ pause_node (CsEngine  *self,
       return;
     }
   change->summary = g_strdup_printf (_("Node “%s” paused"), cs_node_get_name (node));
-  cs_calls_set (change, CS_OBJECT_NODE, node->id, "Paused", g_variant_new_boolean (TRUE));
+  cs_engine_set (change, CS_OBJECT_NODE, node->id, "Paused", g_variant_new_boolean (TRUE));
   if (request->reason != NULL)
-    cs_calls_set (change, CS_OBJECT_NODE, node->id, "PauseReason", g_variant_new_string (request->reason));
+    cs_engine_set (change, CS_OBJECT_NODE, node->id, "PauseReason", g_variant_new_string (request->reason));
   else
-    cs_calls_unset (change, CS_OBJECT_NODE, node->id, "PauseReason");
+    cs_engine_unset (change, CS_OBJECT_NODE, node->id, "PauseReason");
   if (until != 0)
-    cs_calls_set (change, CS_OBJECT_NODE, node->id, "PauseUntil", g_variant_new_uint64 (until));
+    cs_engine_set (change, CS_OBJECT_NODE, node->id, "PauseUntil", g_variant_new_uint64 (until));
   else
-    cs_calls_unset (change, CS_OBJECT_NODE, node->id, "PauseUntil");
+    cs_engine_unset (change, CS_OBJECT_NODE, node->id, "PauseUntil");
   begin_drain (self, change, node, drain);
   cs_calls_note_operator (self, change, request, "node-paused", change->summary);
-  cs_calls_submit (self, request, g_steal_pointer (&change), drain && !cs_standing_is_alone (self) ? "drain" : NULL, NULL, NULL);
+  cs_calls_submit (self, request, g_steal_pointer (&change), drain && !cs_presence_is_alone (self) ? "drain" : NULL, NULL, NULL);
 }
 
 static void
@@ -149,9 +156,9 @@ resume_node (CsEngine  *self,
     }
   change = cs_engine_new_change (self, request);
   change->summary = g_strdup_printf (_("Node “%s” resumed"), cs_node_get_name (node));
-  cs_calls_unset (change, CS_OBJECT_NODE, node->id, "Paused");
-  cs_calls_unset (change, CS_OBJECT_NODE, node->id, "PauseReason");
-  cs_calls_unset (change, CS_OBJECT_NODE, node->id, "PauseUntil");
+  cs_engine_unset (change, CS_OBJECT_NODE, node->id, "Paused");
+  cs_engine_unset (change, CS_OBJECT_NODE, node->id, "PauseReason");
+  cs_engine_unset (change, CS_OBJECT_NODE, node->id, "PauseUntil");
   cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "Drain");
   bring_back (self, change, node, failback);
   cs_calls_note_operator (self, change, request, "node-resumed", change->summary);
@@ -166,7 +173,7 @@ stop_node (CsEngine  *self,
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
   change->summary = g_strdup_printf (_("Cluster service on node “%s” stopped: its groups go to other nodes or offline"), cs_node_get_name (node));
-  cs_calls_set (change, CS_OBJECT_NODE, node->id, "Stopped", g_variant_new_boolean (TRUE));
+  cs_engine_set (change, CS_OBJECT_NODE, node->id, "Stopped", g_variant_new_boolean (TRUE));
   cs_calls_note_operator (self, change, request, "node-stopped", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), "stop", NULL, NULL);
 }
@@ -179,7 +186,7 @@ start_node (CsEngine  *self,
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
   change->summary = g_strdup_printf (_("Cluster service on node “%s” started"), cs_node_get_name (node));
-  cs_calls_unset (change, CS_OBJECT_NODE, node->id, "Stopped");
+  cs_engine_unset (change, CS_OBJECT_NODE, node->id, "Stopped");
   cs_calls_note_operator (self, change, request, "node-started", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), "start", NULL, NULL);
 }

@@ -5,7 +5,16 @@
 #include <string.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
+#include "cs-calls-submit.h"
+#include "cs-calls-values.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
+#include "cs-explain.h"
+#include "cs-jobs.h"
+#include "cs-names.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
 
 /* What objects of every kind have: names and properties. */
 
@@ -80,7 +89,7 @@ keep_plugs (CsEngine      *self,
       g_variant_builder_add (&plugs, "{ss}", name, cs_fence_device_get_plug (device, old_name));
       cs_ownership_require_same (self, change, CS_OBJECT_FENCE_DEVICE, device->id, "Name");
       cs_ownership_require_same (self, change, CS_OBJECT_FENCE_DEVICE, device->id, "Plugs");
-      cs_calls_set (change, CS_OBJECT_FENCE_DEVICE, device->id, "Plugs", g_variant_builder_end (&plugs));
+      cs_engine_set (change, CS_OBJECT_FENCE_DEVICE, device->id, "Plugs", g_variant_builder_end (&plugs));
     }
 }
 
@@ -100,10 +109,10 @@ rename_object (CsEngine  *self,
     }
   change->summary = g_strdup_printf (_("“%s” renamed to “%s”"), old_name, name);
   if (!g_str_equal (old_name, name))
-    cs_calls_leave_name (self, change, request->kind, request->object_id);
+    cs_names_release (self, change, request->kind, request->object_id);
   if (!g_str_equal (old_name, name) && request->kind == CS_OBJECT_NODE)
     keep_plugs (self, change, old_name, name);
-  cs_calls_set (change, request->kind, request->object_id, "Name", g_variant_new_string (name));
+  cs_engine_set (change, request->kind, request->object_id, "Name", g_variant_new_string (name));
   cs_calls_submit_named (self, request, g_steal_pointer (&change), request->kind, name, NULL);
 }
 
@@ -120,7 +129,7 @@ reset_one (CsEngine       *self,
   g_autofree char *private_key = cs_engine_key (request->kind, request->object_id, private_name);
 
   if (at >= 0 && (table->specs[at].flags & (CS_PROPERTY_READ_ONLY | CS_PROPERTY_HIDDEN)) == 0)
-    cs_calls_unset (change, request->kind, request->object_id, name);
+    cs_engine_unset (change, request->kind, request->object_id, name);
   else if (cs_tree_lookup (cs_model_get_tree (self->model), private_key, NULL) != NULL)
     cs_transaction_delete (change, private_key);
   else

@@ -4,11 +4,22 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-calls-member.h"
+#include "cs-calls-submit.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
-#include "cs-fencing.h"
+#include "cs-fencing-order.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-presence.h"
 #include "cs-protection.h"
 #include "cs-quorum.h"
+#include "cs-run.h"
+#include "cs-survivor.h"
 
 /* Calls about votes, and what would be left of them. */
 
@@ -70,7 +81,7 @@ set_votes (CsEngine  *self,
     }
   change = cs_engine_new_change (self, request);
   change->summary = say_votes (node, votes);
-  cs_calls_set (change, CS_OBJECT_NODE, node->id, "Votes", g_variant_new_uint32 (votes));
+  cs_engine_set (change, CS_OBJECT_NODE, node->id, "Votes", g_variant_new_uint32 (votes));
   cs_calls_note_operator (self, change, request, "votes-changed", change->summary);
   heavy = cs_quorum_find_outweighing (self, node, votes);
   if (heavy != NULL)
@@ -204,7 +215,7 @@ check_force (CsEngine    *self,
         return FALSE;
       g_hash_table_add (named, node->id);
     }
-  if (cs_standing_is_alone (self) || self->standing.membership->has_quorum)
+  if (cs_presence_is_alone (self) || self->presence->membership->has_quorum)
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("The cluster has a majority here: nothing has to be forced. “cluster node confirm-down” is for a node that is off"));
       return FALSE;
@@ -242,8 +253,8 @@ note_forced (CsEngine  *self,
       if (cs_ownership_is_stopped (node) || *cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP) == '\0')
         continue;
       cs_ownership_require_node (self, change, node);
-      cs_calls_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
-      cs_calls_set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string ("operator"));
+      cs_engine_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
+      cs_engine_set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string ("operator"));
     }
   change->summary = g_strdup_printf (_("Quorum forced: the cluster goes on with what this node has, without a majority; off are %s"), off->len > 0 ? off->str : "–");
   cs_calls_note_operator (self, change, request, "quorum-forced", change->summary);

@@ -5,8 +5,18 @@
 
 #include "cluster-error.h"
 #include "cs-asked.h"
-#include "cs-engine-private.h"
-#include "cs-event.h"
+#include "cs-calls-member.h"
+#include "cs-calls-resource.h"
+#include "cs-calls-submit.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-decide.h"
+#include "cs-dependencies.h"
+#include "cs-engine-state.h"
+#include "cs-local-state.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-run.h"
 
 static CsResource *
 resource_of (CsEngine  *self,
@@ -64,11 +74,11 @@ wish (CsTransaction *change,
       gboolean       online)
 {
   if (group_wants (resource) == online)
-    cs_calls_unset (change, CS_OBJECT_RESOURCE, resource->id, "PersistentState");
+    cs_engine_unset (change, CS_OBJECT_RESOURCE, resource->id, "PersistentState");
   else
-    cs_calls_set (change, CS_OBJECT_RESOURCE, resource->id, "PersistentState", g_variant_new_string (online ? "online" : "offline"));
+    cs_engine_set (change, CS_OBJECT_RESOURCE, resource->id, "PersistentState", g_variant_new_string (online ? "online" : "offline"));
   if (online)
-    cs_calls_unset (change, CS_OBJECT_RESOURCE, resource->id, "OfflineUntil");
+    cs_engine_unset (change, CS_OBJECT_RESOURCE, resource->id, "OfflineUntil");
 }
 
 static void
@@ -163,9 +173,9 @@ take_offline (CsEngine  *self,
         continue; /* a dependent that is to be offline anyhow */
       wish (change, one, FALSE);
       if (until != 0)
-        cs_calls_set (change, CS_OBJECT_RESOURCE, one->id, "OfflineUntil", g_variant_new_uint64 (until));
+        cs_engine_set (change, CS_OBJECT_RESOURCE, one->id, "OfflineUntil", g_variant_new_uint64 (until));
       else
-        cs_calls_unset (change, CS_OBJECT_RESOURCE, one->id, "OfflineUntil");
+        cs_engine_unset (change, CS_OBJECT_RESOURCE, one->id, "OfflineUntil");
     }
   cs_calls_note_operator (self, change, request, "offline-requested", _("Taking it offline was asked for"));
   ask (self, change, request, CS_ASKED_AFRESH);
@@ -233,13 +243,13 @@ set_maintenance (CsEngine  *self,
   g_variant_lookup (request->options, "until", "t", &until);
   change->summary = g_strdup_printf (on ? _("“%s” put into maintenance") : _("Maintenance of “%s” ended"), cs_resource_get_name (resource));
   if (on)
-    cs_calls_set (change, CS_OBJECT_RESOURCE, resource->id, "Maintenance", g_variant_new_boolean (TRUE));
+    cs_engine_set (change, CS_OBJECT_RESOURCE, resource->id, "Maintenance", g_variant_new_boolean (TRUE));
   else
-    cs_calls_unset (change, CS_OBJECT_RESOURCE, resource->id, "Maintenance");
+    cs_engine_unset (change, CS_OBJECT_RESOURCE, resource->id, "Maintenance");
   if (on && until != 0)
-    cs_calls_set (change, CS_OBJECT_RESOURCE, resource->id, "MaintenanceUntil", g_variant_new_uint64 (until));
+    cs_engine_set (change, CS_OBJECT_RESOURCE, resource->id, "MaintenanceUntil", g_variant_new_uint64 (until));
   else
-    cs_calls_unset (change, CS_OBJECT_RESOURCE, resource->id, "MaintenanceUntil");
+    cs_engine_unset (change, CS_OBJECT_RESOURCE, resource->id, "MaintenanceUntil");
   cs_calls_note_operator (self, change, request, on ? "maintenance-on" : "maintenance-off", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }

@@ -4,9 +4,19 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-calls-submit.h"
+#include "cs-calls-values.h"
+#include "cs-calls.h"
 #include "cs-checkpoint.h"
-#include "cs-engine-private.h"
+#include "cs-commit.h"
+#include "cs-dependencies.h"
+#include "cs-engine-state.h"
 #include "cs-mount-order.h"
+#include "cs-names.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
+#include "cs-remains.h"
 #include "cs-schema.h"
 
 /* Calls that change what a resource is: where it belongs, what it depends on, who may run it. */
@@ -57,7 +67,7 @@ delete_resource (CsEngine  *self,
   change = cs_engine_new_change (self, request);
   change->summary = g_strdup_printf (_("Resource “%s” deleted"), cs_resource_get_name (resource));
   cs_transaction_add_condition (change, CS_CONDITION_UNCHANGED_SINCE, key, NULL, cs_model_get_revision (self->model));
-  cs_calls_leave_name (self, change, CS_OBJECT_RESOURCE, resource->id);
+  cs_names_release (self, change, CS_OBJECT_RESOURCE, resource->id);
   cs_transaction_delete_tree (change, key);
   cs_transaction_delete (change, durations);
   cs_transaction_delete_tree (change, checkpoints);
@@ -106,7 +116,7 @@ move_to_group (CsEngine  *self,
     return;
   change->summary = g_strdup_printf (_("“%s” moved to group “%s”, %u resources in all"), cs_resource_get_name (resource), cs_group_get_name (group), tree->len);
   for (guint i = 0; i < tree->len; i++)
-    cs_calls_set (change, CS_OBJECT_RESOURCE, ((CsResource *) tree->pdata[i])->id, "Group", g_variant_new_string (group->id));
+    cs_engine_set (change, CS_OBJECT_RESOURCE, ((CsResource *) tree->pdata[i])->id, "Group", g_variant_new_string (group->id));
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
@@ -154,7 +164,7 @@ add_or_remove_owner (CsEngine  *self,
     }
   change = cs_engine_new_change (self, request);
   change->summary = g_strdup_printf (_("Possible owners of “%s” changed"), cs_resource_get_name (resource));
-  cs_calls_set (change, CS_OBJECT_RESOURCE, resource->id, "PossibleOwners", g_variant_new_strv ((const char *const *) ids->pdata, ids->len));
+  cs_engine_set (change, CS_OBJECT_RESOURCE, resource->id, "PossibleOwners", g_variant_new_strv ((const char *const *) ids->pdata, ids->len));
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
@@ -261,9 +271,9 @@ change_dependencies (CsEngine  *self,
   change = cs_engine_new_change (self, request);
   change->summary = g_strdup_printf (_("“%s” depends on: %s"), cs_resource_get_name (resource), *shown != '\0' ? shown : _("nothing"));
   if (*text != '\0')
-    cs_calls_set (change, CS_OBJECT_RESOURCE, resource->id, "DependencyExpression", g_variant_new_string (text));
+    cs_engine_set (change, CS_OBJECT_RESOURCE, resource->id, "DependencyExpression", g_variant_new_string (text));
   else
-    cs_calls_unset (change, CS_OBJECT_RESOURCE, resource->id, "DependencyExpression");
+    cs_engine_unset (change, CS_OBJECT_RESOURCE, resource->id, "DependencyExpression");
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 

@@ -6,32 +6,16 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-calls-values.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
 #include "cs-fence-targets.h"
-#include "cs-gate-private.h"
 #include "cs-limits.h"
+#include "cs-object-keys.h"
 #include "cs-schema.h"
+#include "cs-syntax.h"
 
 /* Names and values that calls bring: checked here, then put into the change. */
-
-gboolean
-cs_calls_check_name_syntax (const char  *name,
-                            GError     **error)
-{
-  g_autofree char *stripped = g_strstrip (g_strdup (name));
-
-  for (const char *at = name; *at != '\0'; at = g_utf8_next_char (at))
-    if (*at == '/' || g_unichar_iscntrl (g_utf8_get_char (at)))
-      {
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("A name holds no “/” and no control characters; choose another"));
-        return FALSE;
-      }
-  if (*stripped == '\0' || strlen (name) > CS_LIMIT_NAME_BYTES)
-    {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("A name is not blank and has at most %d bytes; this one has %zu"), CS_LIMIT_NAME_BYTES, strlen (name));
-      return FALSE;
-    }
-  return TRUE;
-}
 
 gboolean
 cs_calls_check_name (CsEngine      *self,
@@ -42,9 +26,9 @@ cs_calls_check_name (CsEngine      *self,
   g_autofree char *taken = cs_model_find (self->model, kind, name);
   g_autofree char *key = g_strdup_printf ("%u/%s", kind, name);
 
-  if (!cs_calls_check_name_syntax (name, error))
+  if (!cs_syntax_check_name (name, error))
     return FALSE;
-  if (taken != NULL || g_hash_table_contains (self->names, key))
+  if (taken != NULL || g_hash_table_contains (self->commits->names, key))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("There is a %s “%s” already; choose another name"), cs_path_kind_to_string (kind), name);
       return FALSE;
@@ -80,7 +64,7 @@ cs_calls_add_properties (CsEngine       *self,
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not set as a property; a method of its own changes it"), name);
       else if (cs_property_check (&table->specs[at], spelled, error))
         {
-          cs_calls_set (change, kind, id, name, spelled);
+          cs_engine_set (change, kind, id, name, spelled);
           continue;
         }
       g_variant_unref (value);
@@ -114,7 +98,7 @@ cs_calls_add_private (CsEngine        *self,
           g_variant_unref (value);
           return FALSE;
         }
-      cs_calls_set (change, kind, id, property, spelled);
+      cs_engine_set (change, kind, id, property, spelled);
     }
   return TRUE;
 }

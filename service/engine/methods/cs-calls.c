@@ -6,11 +6,12 @@
 #include <string.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
-#include "cs-event.h"
-#include "cs-gate.h"
+#include "cs-calls.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
+#include "cs-plan.h"
 
-/* Calls from the bus: found in tables, checked, made into a transaction (or a plan of it), answered when that is durable. */
+/* Calls from the bus: found in tables, checked, and passed to their handlers. */
 
 static const CsCall *const tables[] = { cs_calls_common, cs_calls_cluster, cs_calls_application, cs_calls_node, cs_calls_member, cs_calls_group, cs_calls_move, cs_calls_resource, cs_calls_structure, cs_calls_checkpoint, cs_calls_fence, cs_calls_probe, cs_calls_quorum };
 
@@ -23,6 +24,19 @@ find_call (const char *interface,
       if (g_str_equal (call->method, method) && (call->interface == NULL || g_str_equal (call->interface, interface)))
         return call;
   return NULL;
+}
+
+CsCalls *
+cs_calls_new (void)
+{
+  return g_new0 (CsCalls, 1);
+}
+
+void
+cs_calls_free (CsCalls *self)
+{
+  g_queue_clear_full (&self->waiting, (GDestroyNotify) cs_request_unref);
+  g_free (self);
 }
 
 gboolean
@@ -65,6 +79,7 @@ run_call (CsEngine     *self,
     }
   if (!check_revision (self, request))
     return;
+  request->call = call;
   call->handler (self, request);
 }
 
@@ -72,7 +87,7 @@ static gboolean
 may_begin (CsEngine     *self,
            const CsCall *call)
 {
-  return !self->is_exclusive_busy && (!call->is_exclusive || self->shared_busy == 0);
+  return !self->commits->is_exclusive_busy && (!call->is_exclusive || self->commits->shared_busy == 0);
 }
 
 void
@@ -88,9 +103,9 @@ cs_calls_dispatch (CsEngine  *self,
                                    g_variant_get_type_string (request->parameters));
       return;
     }
-  if (!request->plan && ((call->is_exclusive && !may_begin (self, call)) || (call->is_shared && !g_queue_is_empty (&self->waiting))))
+  if (!request->plan && ((call->is_exclusive && !may_begin (self, call)) || (call->is_shared && !g_queue_is_empty (&self->calls->waiting))))
     {
-      g_queue_push_tail (&self->waiting, cs_request_ref (request));
+      g_queue_push_tail (&self->calls->waiting, cs_request_ref (request));
       return;
     }
   run_call (self, call, request);
@@ -109,205 +124,17 @@ cs_calls_repeat (CsEngine  *self,
 void
 cs_calls_go_on (CsEngine *self)
 {
-  while (!g_queue_is_empty (&self->waiting))
+  while (!g_queue_is_empty (&self->calls->waiting))
     {
       g_autoptr(CsRequest) request = NULL;
-      CsRequest *next = g_queue_peek_head (&self->waiting);
+      CsRequest *next = g_queue_peek_head (&self->calls->waiting);
       const CsCall *call = find_call (next->interface, next->method);
 
       if (!may_begin (self, call))
         return;
-      request = g_queue_pop_head (&self->waiting);
+      request = g_queue_pop_head (&self->calls->waiting);
       run_call (self, call, request);
     }
-}
-
-void
-cs_calls_set (CsTransaction *change,
-              CsObjectKind   kind,
-              const char    *id,
-              const char    *property,
-              GVariant      *value)
-{
-  g_autofree char *key = cs_engine_key (kind, id, property);
-
-  cs_transaction_set (change, key, value);
-}
-
-void
-cs_calls_unset (CsTransaction *change,
-                CsObjectKind   kind,
-                const char    *id,
-                const char    *property)
-{
-  g_autofree char *key = cs_engine_key (kind, id, property);
-
-  cs_transaction_delete (change, key);
-}
-
-static void
-answer_plan (CsEngine      *self,
-             CsRequest     *request,
-             CsTransaction *change,
-             GPtrArray     *afresh)
-{
-  GVariantDict result;
-
-  if (self->plan_sink != NULL)
-    {
-      g_string_append (self->plan_summary, self->plan_summary->len > 0 ? "; " : "");
-      g_string_append (self->plan_summary, change->summary != NULL ? change->summary : request->method);
-      g_ptr_array_extend_and_steal (self->plan_sink->changes, g_ptr_array_ref (change->changes));
-      for (guint i = 0; afresh != NULL && i < afresh->len; i++)
-        g_ptr_array_add (self->plan_afresh, afresh->pdata[i]);
-      cs_request_return (request, NULL);
-      return;
-    }
-  g_variant_dict_init (&result, NULL);
-  g_variant_dict_insert_value (&result, "plan", cs_plan_make (self, change, request, afresh));
-  cs_request_return (request, g_variant_new ("(o@a{sv})", "/", g_variant_dict_end (&result)));
-}
-
-static CsPending *
-new_pending (CsEngine      *self,
-             CsRequest     *request,
-             CsTransaction *change)
-{
-  const CsCall *call = find_call (request->interface, request->method);
-  CsPending *pending = g_new0 (CsPending, 1);
-
-  if (call->is_exclusive || call->is_shared)
-    cs_calls_mark_structure (self, change, request->new_id, call->is_exclusive);
-
-  pending->request = cs_request_ref (request);
-  pending->is_exclusive = call->is_exclusive;
-  pending->is_shared = call->is_shared;
-  return pending;
-}
-
-/* Types are there because of their modules, networks because of the nodes' addresses. */
-static gboolean
-has_name_in_tree (CsObjectKind kind)
-{
-  return kind != CS_OBJECT_CLUSTER && kind != CS_OBJECT_RESOURCE_TYPE && kind != CS_OBJECT_NETWORK && kind != CS_OBJECT_NETWORK_INTERFACE;
-}
-
-/* The object called must still be there, and unchanged when the caller said so. */
-static void
-add_conditions (CsTransaction *change,
-                CsRequest     *request)
-{
-  g_autofree char *name_key = cs_engine_key (request->kind, request->object_id, "Name");
-  g_autofree char *key = cs_engine_key (request->kind, request->object_id, NULL);
-
-  if (has_name_in_tree (request->kind))
-    cs_transaction_add_condition (change, CS_CONDITION_EXISTS, name_key, NULL, 0);
-  if (request->expect_revision != 0)
-    cs_transaction_add_condition (change, CS_CONDITION_UNCHANGED_SINCE, key, NULL, request->expect_revision);
-}
-
-/* Takes over @change. Answers with the plan, or commits and answers with a job (@job_kind) or none. @afresh: (nullable): for the plan, what begins anew. */
-void
-cs_calls_submit (CsEngine      *self,
-                 CsRequest     *request,
-                 CsTransaction *change,
-                 const char    *job_kind,
-                 GPtrArray     *afresh,
-                 CsCallAfter    after)
-{
-  g_autoptr(CsTransaction) owned = change;
-  CsPending *pending;
-
-  if (!cs_gate_admit (self, request, change))
-    return;
-  if (request->plan)
-    {
-      answer_plan (self, request, change, afresh);
-      return;
-    }
-  pending = new_pending (self, request, change);
-  pending->job_kind = g_strdup (job_kind);
-  pending->counts = g_strcmp0 (job_kind, "restart") == 0 ? cs_jobs_note_counts (self, request->object_id) : NULL;
-  pending->after = after;
-  add_conditions (change, request);
-  cs_engine_commit (self, g_steal_pointer (&owned), pending);
-}
-
-/* Likewise for a change that gives a name, which is taken from now on; @made: (nullable): path of the object that it makes. */
-void
-cs_calls_submit_named (CsEngine      *self,
-                       CsRequest     *request,
-                       CsTransaction *change,
-                       CsObjectKind   kind,
-                       const char    *name,
-                       const char    *made)
-{
-  g_autoptr(CsTransaction) owned = change;
-  const char *made_id = made != NULL ? strrchr (made, '/') + 1 : request->object_id;
-  CsPending *pending;
-
-  if (!cs_gate_admit (self, request, change))
-    return;
-  if (request->plan)
-    {
-      answer_plan (self, request, change, NULL);
-      return;
-    }
-  pending = new_pending (self, request, change);
-  pending->object_path = g_strdup (made);
-  pending->name_key = g_strdup_printf ("%u/%s", kind, name);
-  if (g_strcmp0 (cs_model_get_name (self->model, kind, request->object_id), name) != 0)
-    cs_calls_take_name (self, change, kind, name, made_id);
-  add_conditions (change, request);
-  cs_engine_commit (self, g_steal_pointer (&owned), pending);
-}
-
-/* Likewise for a change that makes an object. */
-void
-cs_calls_submit_new (CsEngine      *self,
-                     CsRequest     *request,
-                     CsTransaction *change,
-                     CsObjectKind   made,
-                     const char    *name)
-{
-  g_autofree char *path = cs_path_build (made, made == CS_OBJECT_RESOURCE_TYPE ? name : request->new_id);
-
-  cs_calls_submit_named (self, request, change, made, name, path);
-}
-
-CsNode *
-cs_calls_find_node (CsEngine   *self,
-                    CsRequest  *request,
-                    const char *path)
-{
-  g_autofree char *id = NULL;
-  CsObjectKind kind;
-  CsNode *node = cs_path_parse (path, &kind, &id) && kind == CS_OBJECT_NODE ? cs_model_get_node (self->model, id) : NULL;
-
-  if (node == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("There is no node at %s"), path);
-  return node;
-}
-
-/* Keeps who asked for it, beside the change; of a plan nothing is kept. */
-void
-cs_calls_note_operator (CsEngine      *self,
-                        CsTransaction *change,
-                        CsRequest     *request,
-                        const char    *kind,
-                        const char    *message)
-{
-  g_autofree char *path = NULL;
-  GVariantDict inputs;
-
-  if (request->plan)
-    return;
-  path = cs_path_build (request->kind, request->object_id);
-  g_variant_dict_init (&inputs, NULL);
-  g_variant_dict_insert (&inputs, "author", "s", request->author != NULL ? request->author : "");
-  g_variant_dict_insert (&inputs, "reason", "s", request->reason != NULL ? request->reason : "");
-  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, kind, path, cs_model_get_name (self->model, request->kind, request->object_id), "operator",
-                                                  g_variant_dict_end (&inputs), message));
 }
 
 typedef struct
@@ -380,9 +207,9 @@ cs_calls_plan (CsEngine   *self,
   g_autoptr(GPtrArray) afresh = g_ptr_array_new ();
   gboolean is_fine = TRUE;
 
-  self->plan_sink = sink;
-  self->plan_summary = g_string_new (NULL);
-  self->plan_afresh = afresh;
+  self->calls->plan_sink = sink;
+  self->calls->plan_summary = g_string_new (NULL);
+  self->calls->plan_afresh = afresh;
   for (gsize i = 0; i < g_variant_n_children (calls) && is_fine; i++)
     {
       g_autoptr(GVariant) arguments = NULL;
@@ -391,8 +218,8 @@ cs_calls_plan (CsEngine   *self,
       g_variant_get_child (calls, i, "(&o&s@av)", &path, &name, &arguments);
       is_fine = plan_call (self, outer, path, name, arguments, error);
     }
-  sink->summary = g_string_free (g_steal_pointer (&self->plan_summary), FALSE);
-  self->plan_sink = NULL;
-  self->plan_afresh = NULL;
+  sink->summary = g_string_free (g_steal_pointer (&self->calls->plan_summary), FALSE);
+  self->calls->plan_sink = NULL;
+  self->calls->plan_afresh = NULL;
   return is_fine ? cs_plan_make (self, sink, outer, afresh) : NULL;
 }

@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "cs-dictionary.h"
-#include "cs-engine-private.h"
+#include "cs-engine-state.h"
+#include "cs-failover-history.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
 
 /* Which of the nodes that can own a group gets it. Source: Microsoft's rules for the next owner. */

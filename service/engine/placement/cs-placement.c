@@ -4,8 +4,10 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-#include "cs-engine-private.h"
+#include "cs-engine-state.h"
 #include "cs-placement.h"
+#include "cs-presence.h"
+#include "cs-shutdown-state.h"
 
 static guint64
 number_of (CsNode *node)
@@ -184,7 +186,7 @@ static char *
 why_node_cannot (CsPlacement *self,
                  CsNode      *node)
 {
-  CsMember *member = self->engine->standing.membership != NULL ? cs_membership_find (self->engine->standing.membership, node->id) : NULL;
+  CsMember *member = self->engine->presence->membership != NULL ? cs_membership_find (self->engine->presence->membership, node->id) : NULL;
 
   if (self->missing != NULL && g_hash_table_contains (self->missing, node->id))
     return g_strdup (_("it would be gone, too"));
@@ -196,7 +198,7 @@ why_node_cannot (CsPlacement *self,
     return g_strdup (_("it is paused"));
   if (!cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
     return g_strdup (_("it hosts no groups"));
-  if ((member != NULL && !member->can_host) || (node->is_local && self->engine->is_shutting_down))
+  if ((member != NULL && !member->can_host) || (node->is_local && self->engine->shutdown->is_begun))
     return g_strdup (_("it is shutting down"));
   return NULL;
 }
@@ -210,7 +212,7 @@ why_resource_cannot (CsPlacement *self,
 
   if (possible[0] != NULL && !g_strv_contains (possible, node->id))
     return g_strdup_printf (_("it is not among the possible owners of “%s”"), cs_resource_get_name (resource));
-  if (!cs_standing_has_type (self->engine, node->id, cs_resource_get_type_name (resource)))
+  if (!cs_presence_has_type (self->engine, node->id, cs_resource_get_type_name (resource)))
     return g_strdup_printf (_("it has no module for the type “%s” of “%s”"), cs_resource_get_type_name (resource), cs_resource_get_name (resource));
   return NULL;
 }

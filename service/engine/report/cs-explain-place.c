@@ -3,9 +3,14 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-engine-state.h"
 #include "cs-explain.h"
+#include "cs-explanation.h"
+#include "cs-failover-history.h"
+#include "cs-ownership.h"
+#include "cs-pair.h"
 #include "cs-placement.h"
+#include "cs-self-fencing-wait.h"
 
 /* Where a group is, where it would go and why not elsewhere; what a node is doing. */
 
@@ -71,9 +76,9 @@ say_lost (CsEngine      *self,
 {
   gboolean is_none = g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY), "none");
 
-  if (cs_survivor_get_lost (self) == owner)
+  if (cs_pair_get_lost (self) == owner)
     {
-      g_autofree char *why = cs_survivor_describe (self);
+      g_autofree char *why = cs_pair_describe (self);
 
       cs_explain_say (explanation, _("Node “%s” owned it and is gone. It waits: %s."), cs_node_get_name (owner), why);
       return;

@@ -4,36 +4,21 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
+#include "cs-decide.h"
+#include "cs-engine-state.h"
 #include "cs-explain.h"
+#include "cs-explanation.h"
+#include "cs-failure.h"
+#include "cs-local-state.h"
+#include "cs-monitoring.h"
+#include "cs-ownership.h"
+#include "cs-probe-explain.h"
 #include "cs-reason.h"
+#include "cs-run.h"
 
 /* Why something is in the state it is in: what is wanted and by whose word, what stands in the way, what was decided last. */
 
 #define TOLD_MAX 10 /* resources of a group, groups of the cluster: more is not read */
-
-/* Adds a sentence. */
-void
-cs_explain_say (CsExplanation *explanation,
-                const char    *format,
-                ...)
-{
-  va_list arguments;
-
-  if (explanation->text->len > 0)
-    g_string_append_c (explanation->text, ' ');
-  va_start (arguments, format);
-  g_string_append_vprintf (explanation->text, format, arguments);
-  va_end (arguments);
-}
-
-/* Adds what to do. */
-void
-cs_explain_advise (CsExplanation *explanation,
-                   const char    *what)
-{
-  g_variant_builder_add (&explanation->advice, "s", what);
-}
 
 static void
 explain_wish (CsEngine    *self,
@@ -232,7 +217,7 @@ cs_explain_object (CsEngine      *self,
   CsNode *node = cs_model_get_node (self->model, id);
   CsExplanation explanation = { g_string_new (NULL) };
 
-  self->mark++;
+  self->runs->mark++;
   g_variant_builder_init (&explanation.advice, G_VARIANT_TYPE_STRING_ARRAY);
   g_variant_builder_init (&explanation.steps, G_VARIANT_TYPE ("aa{sv}"));
   if (kind == CS_OBJECT_RESOURCE && resource != NULL)

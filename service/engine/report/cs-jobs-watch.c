@@ -5,10 +5,14 @@
 #include <string.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
-#include "cs-fencing.h"
+#include "cs-decide.h"
+#include "cs-engine-state.h"
+#include "cs-fencing-intent.h"
 #include "cs-jobs.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-probe-explain.h"
+#include "cs-run.h"
 
 #define MANY 100
 /* Microseconds for each of them, ten times what it takes to look at it */

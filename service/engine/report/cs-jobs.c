@@ -6,9 +6,15 @@
 
 #include "cluster-error.h"
 #include "cs-asked.h"
-#include "cs-engine-private.h"
-#include "cs-fencing.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
+#include "cs-fencing-decide.h"
 #include "cs-jobs.h"
+#include "cs-moves.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
+#include "cs-run.h"
+#include "cs-timers.h"
 
 /* Jobs: what a caller waits for. A job only watches; what is done follows from the configuration alone. */
 
@@ -16,13 +22,29 @@
 #define FENCING_US (900 * G_USEC_PER_SEC)
 #define SLACK_MS 10000
 
-void
-cs_jobs_free_run (gpointer data)
+static void
+free_run (gpointer data)
 {
   CsJobRun *run = data;
 
   g_clear_pointer (&run->counts, g_hash_table_unref);
   g_free (run);
+}
+
+CsJobs *
+cs_jobs_new (void)
+{
+  CsJobs *self = g_new0 (CsJobs, 1);
+
+  self->running = g_ptr_array_new_with_free_func (free_run);
+  return self;
+}
+
+void
+cs_jobs_free (CsJobs *self)
+{
+  g_ptr_array_unref (self->running);
+  g_free (self);
 }
 
 void
@@ -42,7 +64,7 @@ cs_jobs_finish (CsEngine   *self,
   cs_timers_clear (self->timers, CS_TIMER_JOB_LOOK, run->id);
   cs_timers_set (self->timers, CS_TIMER_JOB_FORGET, run->id, self->now.steady_us + FORGET_US);
   cs_model_touch (self->model, CS_OBJECT_JOB, run->id);
-  g_ptr_array_remove (self->jobs, run);
+  g_ptr_array_remove (self->jobs->running, run);
 }
 
 /* The resources a job is about. */
@@ -99,12 +121,12 @@ cs_jobs_look (CsEngine *self)
 {
   g_autoptr(GHashTable) known = NULL;
 
-  if (self->jobs->len == 0)
+  if (self->jobs->running->len == 0)
     return;
   known = g_hash_table_new (NULL, NULL);
-  for (guint i = self->jobs->len; i-- > 0;)
+  for (guint i = self->jobs->running->len; i-- > 0;)
     {
-      CsJobRun *run = self->jobs->pdata[i];
+      CsJobRun *run = self->jobs->running->pdata[i];
 
       if (self->now.steady_us < run->look_us)
         cs_timers_set (self->timers, CS_TIMER_JOB_LOOK, run->id, run->look_us);
@@ -196,15 +218,15 @@ cs_jobs_begin (CsEngine     *self,
   run->counts = counts != NULL ? g_hash_table_ref (counts) : NULL;
   if (cs_jobs_is_there (self, run))
     {
-      cs_jobs_free_run (run);
+      free_run (run);
       return NULL;
     }
-  job = cs_job_new (++self->last_job, kind, path, self->now.wall_us);
+  job = cs_job_new (++self->jobs->last_id, kind, path, self->now.wall_us);
   g_strlcpy (run->id, job->id, sizeof run->id);
   limit_us = deadline_of (self, run);
   job->deadline_us = self->now.wall_us + limit_us;
   cs_timers_set (self->timers, CS_TIMER_JOB, job->id, self->now.steady_us + limit_us);
-  g_ptr_array_add (self->jobs, run);
+  g_ptr_array_add (self->jobs->running, run);
   cs_model_add_job (self->model, job);
   return job;
 }
@@ -216,9 +238,9 @@ cs_jobs_cancel (CsEngine     *self,
                 const char   *target_id,
                 const char   *why)
 {
-  for (guint i = self->jobs->len; i-- > 0;)
+  for (guint i = self->jobs->running->len; i-- > 0;)
     {
-      CsJobRun *run = self->jobs->pdata[i];
+      CsJobRun *run = self->jobs->running->pdata[i];
 
       if (run->kind == kind && g_str_equal (run->target_id, target_id))
         cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, why);
@@ -229,9 +251,9 @@ static CsJobRun *
 find (CsEngine   *self,
       const char *id)
 {
-  for (guint i = 0; i < self->jobs->len; i++)
-    if (g_str_equal (((CsJobRun *) self->jobs->pdata[i])->id, id))
-      return self->jobs->pdata[i];
+  for (guint i = 0; i < self->jobs->running->len; i++)
+    if (g_str_equal (((CsJobRun *) self->jobs->running->pdata[i])->id, id))
+      return self->jobs->running->pdata[i];
   return NULL;
 }
 

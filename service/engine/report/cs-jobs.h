@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine.h"
+#include "cs-engine-types.h"
 
 G_BEGIN_DECLS
 
@@ -37,6 +37,12 @@ typedef struct
   gint64 look_us;          /* steady time before which it is not looked at again */
 } CsJobRun;
 
+typedef struct _CsJobs
+{
+  GPtrArray *running;      /* CsJobRun */
+  guint64 last_id;
+} CsJobs;
+
 /* cs-jobs.c */
 void     cs_jobs_finish   (CsEngine *engine, CsJobRun *run, CsJobState state, int code, const char *message);
 void     cs_jobs_progress (CsEngine *engine, CsJobRun *run, double progress, const char *phase);
@@ -47,5 +53,14 @@ gboolean cs_jobs_has_arrived (CsEngine *engine, CsJobRun *run, CsResource *resou
 gboolean cs_jobs_is_there (CsEngine *engine, CsJobRun *run);
 void     cs_jobs_watch    (CsEngine *engine, CsJobRun *run, GHashTable *known);
 guint    cs_jobs_count_groups (CsEngine *engine, CsJobRun *run);
+
+CsJobs *cs_jobs_new (void);
+void cs_jobs_free (CsJobs *self);
+void cs_jobs_look (CsEngine *self);
+GHashTable *cs_jobs_note_counts (CsEngine *self, const char *resource_id);
+CsJob *cs_jobs_begin (CsEngine *self, const char *kind, CsObjectKind target_kind, const char *target_id, GHashTable *counts);
+void cs_jobs_cancel (CsEngine *self, CsObjectKind kind, const char *target_id, const char *why);
+gboolean cs_jobs_stop (CsEngine *self, const char *id, const char *why);
+void cs_jobs_expired (CsEngine *self, const char *id);
 
 G_END_DECLS

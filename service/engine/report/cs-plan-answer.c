@@ -3,7 +3,12 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-engine-state.h"
+#include "cs-monitoring.h"
+#include "cs-ownership.h"
 #include "cs-plan.h"
+#include "cs-presence.h"
+#include "cs-run.h"
 
 /* A plan told: the steps with their times, who is interrupted and for how long, what speaks against it. */
 
@@ -179,7 +184,7 @@ lacks_module (CsPlan     *plan,
   CsNode *node = owner_of (plan, resource->group, TRUE);
 
   if (node != NULL && !node->is_local)
-    return !cs_standing_has_type (plan->engine, node->id, cs_resource_get_type_name (resource));
+    return !cs_presence_has_type (plan->engine, node->id, cs_resource_get_type_name (resource));
   return resource->type == NULL || !resource->type->is_available;
 }
 

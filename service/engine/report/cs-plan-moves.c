@@ -3,9 +3,24 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-coordinator.h"
+#include "cs-decide.h"
+#include "cs-decision.h"
+#include "cs-engine-state.h"
+#include "cs-failback.h"
+#include "cs-failover-history.h"
+#include "cs-failover.h"
+#include "cs-failure.h"
+#include "cs-local-state.h"
+#include "cs-node-loss.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
 #include "cs-placement.h"
 #include "cs-plan.h"
+#include "cs-presence.h"
+#include "cs-retry-state.h"
+#include "cs-retry.h"
+#include "cs-run.h"
 
 /* Which groups a change moves. The decisions of the owners and of the coordinator are applied on trial, until none is left to make. */
 
@@ -251,13 +266,13 @@ add_certainties (CsPlan        *plan,
       if (!g_str_has_prefix (one->key, "/fencings/") || !g_str_has_suffix (one->key, "/Node") || one->value == NULL || !g_variant_is_of_type (one->value, G_VARIANT_TYPE_STRING))
         continue;
       node = g_variant_get_string (one->value, NULL);
-      cs_calls_set (follows, CS_OBJECT_NODE, node, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
+      cs_engine_set (follows, CS_OBJECT_NODE, node, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
       for (guint j = 0; j < groups->len; j++)
         cs_plan_get_group_outlook (plan, groups->pdata[j])->is_touched |= g_str_equal (cs_group_get_owner (groups->pdata[j]), node);
     }
-  for (guint i = 0; i < groups->len && cs_standing_is_alone (plan->engine); i++)
+  for (guint i = 0; i < groups->len && cs_presence_is_alone (plan->engine); i++)
     if (get_owner (plan, groups->pdata[i]) == NULL)
-      cs_calls_set (follows, CS_OBJECT_GROUP, ((CsGroup *) groups->pdata[i])->id, "Owner", g_variant_new_string (cs_model_get_local_node_id (plan->engine->model)));
+      cs_engine_set (follows, CS_OBJECT_GROUP, ((CsGroup *) groups->pdata[i])->id, "Owner", g_variant_new_string (cs_model_get_local_node_id (plan->engine->model)));
   apply (plan, groups, follows);
 }
 
@@ -268,11 +283,11 @@ cs_plan_moves (CsPlan        *plan,
 {
   g_autoptr(GPtrArray) groups = cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
   g_autoptr(GPtrArray) by_priority = g_ptr_array_copy (groups, NULL, NULL);
-  gboolean is_changed = !cs_standing_is_alone (plan->engine);
+  gboolean is_changed = !cs_presence_is_alone (plan->engine);
 
   g_ptr_array_sort (by_priority, cs_engine_compare_priorities);
   add_certainties (plan, groups, change);
-  if (cs_standing_is_alone (plan->engine))
+  if (cs_presence_is_alone (plan->engine))
     ask_owners (plan, groups, retry);
   for (guint round = 0; round < MOST_ROUNDS && is_changed; round++)
     is_changed = ask_coordinator (plan, groups) || ask_owners (plan, by_priority, answer_failure) || ask_owners (plan, by_priority, drain) ||

@@ -1,7 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-decide.h"
+#include "cs-dependencies.h"
+#include "cs-engine-state.h"
+#include "cs-failure.h"
+#include "cs-local-state.h"
+#include "cs-ownership.h"
 #include "cs-plan.h"
+#include "cs-retry-state.h"
+#include "cs-run.h"
 
 /*
  * Which resources a change stops and starts. This is the outcome that cs-decide.c reaches step by
@@ -16,8 +24,8 @@ cs_plan_get_outlook (CsPlan *plan, CsResource *resource)
 {
   CsOutlook *outlook = &cs_engine_resource_run (resource)->outlook;
 
-  if (outlook->plan != plan->engine->last_plan)
-    *outlook = (CsOutlook){ .plan = plan->engine->last_plan };
+  if (outlook->plan != plan->engine->runs->last_plan)
+    *outlook = (CsOutlook){ .plan = plan->engine->runs->last_plan };
   return outlook;
 }
 

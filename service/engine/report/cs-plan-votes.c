@@ -3,8 +3,10 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-engine-state.h"
 #include "cs-node-references.h"
 #include "cs-plan.h"
+#include "cs-presence.h"
 #include "cs-quorum.h"
 
 /* What is to be said against a change before it is made, as far as the majority goes. */
@@ -71,7 +73,7 @@ static void
 warn_of_absence (CsPlan *plan,
                  CsNode *node)
 {
-  CsMembership *membership = plan->engine->standing.membership;
+  CsMembership *membership = plan->engine->presence->membership;
   g_autoptr(GHashTable) down = g_hash_table_new (g_str_hash, g_str_equal);
   CsQuorumCount count;
 

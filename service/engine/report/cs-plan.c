@@ -2,7 +2,12 @@
 #include "config.h"
 
 #include "cs-asked.h"
+#include "cs-dependencies.h"
+#include "cs-engine-state.h"
 #include "cs-plan.h"
+#include "cs-retry-state.h"
+#include "cs-retry.h"
+#include "cs-run.h"
 
 /*
  * The plan of a change. The change is applied to the model on trial. The engine's own rules then say which groups move (cs-plan-moves.c) and
@@ -143,7 +148,7 @@ cs_plan_make (CsEngine      *self,
   GVariantDict answer;
   g_autoptr(GVariant) effects = NULL;
 
-  self->last_plan++;
+  self->runs->last_plan++;
   for (guint i = 0; afresh != NULL && i < afresh->len; i++)
     cs_plan_get_outlook (&plan, afresh->pdata[i])->begins_afresh = TRUE;
   if (request != NULL)
@@ -162,21 +167,4 @@ cs_plan_make (CsEngine      *self,
   g_variant_dict_init (&answer, effects);
   g_variant_dict_insert (&answer, "revision", "t", cs_model_get_revision (self->model));
   return g_variant_dict_end (&answer);
-}
-
-/**
- * cs_engine_plan:
- * @self: an engine
- * @change: a change that is made outside the engine, such as an import
- * @now: the time
- *
- * Returns: (transfer floating): what @change would stop, start and move, `a{sv}` as org.cluster.Cluster.Plan answers
- */
-GVariant *
-cs_engine_plan (CsEngine      *self,
-                CsTransaction *change,
-                const CsClock *now)
-{
-  self->now = *now;
-  return cs_plan_make (self, change, NULL, NULL);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine-private.h"
+#include "cs-run.h"
 #include "cs-trial.h"
 
 G_BEGIN_DECLS
@@ -54,5 +54,7 @@ void      cs_plan_votes        (CsPlan *plan, CsRequest *request);
 
 /* cs-plan-answer.c */
 GVariant *cs_plan_answer       (CsPlan *plan, CsRequest *request, CsTransaction *change);
+
+GVariant *cs_plan_make (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afresh);
 
 G_END_DECLS

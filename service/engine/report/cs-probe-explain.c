@@ -4,42 +4,16 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-decide.h"
+#include "cs-engine-state.h"
+#include "cs-explanation.h"
+#include "cs-findings.h"
+#include "cs-jobs.h"
+#include "cs-probe-explain.h"
 #include "cs-probe-state.h"
+#include "cs-timers.h"
 
 /* Probe results as operators see them: the Probe method and its job, Explain and Validate. */
-
-static void
-request_probe (CsEngine *self, CsRequest *request)
-{
-  CsResource *resource = cs_model_get_resource (self->model, request->object_id);
-  const char *name = cs_resource_get_name (resource);
-  CsTransaction *change;
-
-  if (g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_ON_STRAY_COPY), "ignore"))
-    {
-      cs_request_return_new_error (
-        request, CLUSTER_ERROR_INVALID_STATE,
-        _("Probes are turned off for “%s”. To turn them on, run: cluster resource set %s OnStrayCopy=stop"), name,
-           name);
-      return;
-    }
-  if (resource->type != NULL && resource->type->is_available && !resource->type->can_probe)
-    {
-      cs_request_return_new_error (
-        request, CLUSTER_ERROR_UNSUPPORTED,
-        _("The module of type “%s” on this node does not support probes, so “%s” cannot be probed"),
-           resource->type->name, name);
-      return;
-    }
-  change = cs_engine_new_change (self, request);
-  cs_calls_note_operator (self, change, request, CS_PROBE_REQUESTED, _("A probe was requested"));
-  cs_calls_submit (self, request, change, "probe", NULL, NULL);
-}
-
-const CsCall cs_calls_probe[] = {
-  { "org.cluster.Resource", "Probe", "()", request_probe, FALSE },
-  { NULL },
-};
 
 static const char *
 describe_answer (const CsProbeAnswer *answer)

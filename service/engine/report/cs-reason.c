@@ -3,8 +3,11 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-engine-state.h"
+#include "cs-local-state.h"
+#include "cs-ownership.h"
 #include "cs-reason.h"
+#include "cs-shutdown-state.h"
 
 /* The Reason of a group on its owner. A group that should be online and is not always has one. */
 
@@ -63,7 +66,7 @@ describe_owner (CsEngine *self, CsGroup *group)
   if (cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED))
     return g_strdup_printf (_("node “%s” is stopped; run “cluster node start %s”"), cs_node_get_name (owner),
                                cs_node_get_name (owner));
-  if (self->is_shutting_down)
+  if (self->shutdown->is_begun)
     return g_strdup_printf (_("node “%s” is shutting down"), cs_node_get_name (owner));
   return NULL;
 }

@@ -4,8 +4,13 @@
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
+#include "cs-agreed-time.h"
+#include "cs-engine-state.h"
 #include "cs-fence-targets.h"
+#include "cs-findings.h"
+#include "cs-presence.h"
 #include "cs-quorum.h"
+#include "cs-validate.h"
 
 /* What nodes have together: votes, ways to each other, versions, and what cuts them off. */
 
@@ -15,9 +20,9 @@
 static gboolean
 has_own_finding (CsEngine *self)
 {
-  for (guint i = 0; !cs_standing_is_alone (self) && i < self->standing.membership->members->len; i++)
+  for (guint i = 0; !cs_presence_is_alone (self) && i < self->presence->membership->members->len; i++)
     {
-      CsMember *member = self->standing.membership->members->pdata[i];
+      CsMember *member = self->presence->membership->members->pdata[i];
 
       if (member->is_full || (member->has_device && !member->has_device_vote))
         return TRUE;
@@ -35,7 +40,7 @@ validate_votes (CsEngine        *self,
 
   if (heavy != NULL)
     cs_validate_find (findings, CLUSTER, "warning", _("Give it fewer votes than the others have together (cluster quorum votes)."), "%s", cost);
-  else if (!cs_engine_survives_next (self) && !has_own_finding (self))
+  else if (!cs_quorum_survives_next (self) && !has_own_finding (self))
     cs_validate_find (findings, CLUSTER, "warning",
                       n_nodes == 2 ? _("Give it fence devices, a witness (cluster quorum witness), or a third node, which may be one that only votes.")
                                    : _("Bring back the nodes that are down, or add one that only votes."),
@@ -125,7 +130,7 @@ validate_member (CsEngine        *self,
                  CsNode          *node,
                  GVariantBuilder *findings)
 {
-  CsMember *member = cs_standing_is_alone (self) ? NULL : cs_membership_find (self->standing.membership, node->id);
+  CsMember *member = cs_presence_is_alone (self) ? NULL : cs_membership_find (self->presence->membership, node->id);
   gint64 skew_us;
 
   validate_weight (self, node, findings);

@@ -4,8 +4,9 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-findings.h"
 #include "cs-mount-order.h"
-#include "cs-validate-mounts.h"
+#include "cs-validate.h"
 
 /* Returns: (nullable): the resource with the innermost mount point above @path */
 static CsResource *

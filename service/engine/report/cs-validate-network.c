@@ -3,8 +3,9 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
-#include "cs-gate-private.h"
+#include "cs-engine-state.h"
+#include "cs-findings.h"
+#include "cs-validate.h"
 
 /* What is wrong with networks, and with addresses for clients in one that is not theirs. */
 

@@ -6,9 +6,12 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-gate-private.h"
+#include "cs-engine-state.h"
+#include "cs-findings.h"
+#include "cs-object-keys.h"
 #include "cs-schema.h"
 #include "cs-secret.h"
+#include "cs-validate.h"
 
 /* Finds stored values that would be refused today. Release 0.1 imported them unchecked. */
 
@@ -133,20 +136,4 @@ cs_validate_stored (CsEngine *self, const char *only_object, GVariantBuilder *fi
       && (kind == CS_OBJECT_GROUP || kind == CS_OBJECT_RESOURCE))
     prefix = cs_engine_key (kind, id, "");
   cs_tree_visit (cs_model_get_tree (self->model), prefix != NULL ? prefix : "", audit_cb, &audit);
-}
-
-/**
- * cs_gate_audit:
- * @self: an engine
- *
- * Returns: (transfer full): `aa{sv}` as Cluster.Validate answers, one for each invalid value in the database
- */
-GVariant *
-cs_gate_audit (CsEngine *self)
-{
-  GVariantBuilder findings;
-
-  g_variant_builder_init (&findings, G_VARIANT_TYPE ("aa{sv}"));
-  cs_validate_stored (self, NULL, &findings);
-  return g_variant_ref_sink (g_variant_builder_end (&findings));
 }

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-engine-private.h"
+#include "cs-agreed-time.h"
+#include "cs-engine-state.h"
+#include "cs-presence.h"
 
 /* The time of day as most nodes have it: one clock that is off must not end a hold or a maintenance for all. */
 
@@ -24,7 +26,7 @@ time_of (CsEngine       *self,
 gint64
 cs_agreed_time_get (CsEngine *self)
 {
-  GPtrArray *members = cs_standing_is_alone (self) ? NULL : self->standing.membership->members;
+  GPtrArray *members = cs_presence_is_alone (self) ? NULL : self->presence->membership->members;
   gint64 latest_us = 0;
 
   if (members == NULL || members->len == 0)
@@ -47,7 +49,7 @@ gint64
 cs_agreed_time_get_skew (CsEngine       *self,
                          const CsMember *member)
 {
-  GPtrArray *members = self->standing.membership->members;
+  GPtrArray *members = self->presence->membership->members;
 
   if (members->len == 2)
     return without_slack (time_of (self, member) - time_of (self, members->pdata[members->pdata[0] == member ? 1 : 0]));

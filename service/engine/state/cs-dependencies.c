@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "cluster-error.h"
-#include "cs-engine-private.h"
+#include "cs-dependencies.h"
+#include "cs-engine-state.h"
+#include "cs-run.h"
 
 /* Looks a name or id up; within the resource's own group first, so that names used there are found whatever else exists. */
 static CsResource *
@@ -193,11 +195,11 @@ visit (CsEngine   *self,
        GPtrArray  *order)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  gboolean belongs = run->visit == self->last_visit - 1;
+  gboolean belongs = run->visit == self->runs->last_visit - 1;
 
-  if (run->visit == self->last_visit)
+  if (run->visit == self->runs->last_visit)
     return;
-  run->visit = self->last_visit;
+  run->visit = self->runs->last_visit;
   for (guint i = 0; resource->expression != NULL && i < resource->expression->clauses->len; i++)
     {
       GPtrArray *clause = resource->expression->clauses->pdata[i];
@@ -221,9 +223,9 @@ cs_dependencies_order (CsEngine  *self,
 {
   GPtrArray *order = g_ptr_array_sized_new (resources->len);
 
-  self->last_visit += 2;
+  self->runs->last_visit += 2;
   for (guint i = 0; i < resources->len; i++)
-    cs_engine_resource_run (resources->pdata[i])->visit = self->last_visit - 1;
+    cs_engine_resource_run (resources->pdata[i])->visit = self->runs->last_visit - 1;
   for (guint i = 0; i < resources->len; i++)
     visit (self, resources->pdata[i], order);
   return order;

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-engine-private.h"
+#include "cs-action.h"
+#include "cs-engine-state.h"
 #include "cs-fence-parameters.h"
 #include "cs-fence-targets.h"
-#include "cs-fencing.h"
+#include "cs-fencing-order.h"
 
 /* What is to be asked of fence devices, complete, so that whoever carries it out needs nothing else. */
 

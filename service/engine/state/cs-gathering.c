@@ -1,8 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-engine-private.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-gathering.h"
+#include "cs-gossip.h"
+#include "cs-ownership.h"
+#include "cs-shutdown-state.h"
+#include "cs-timers.h"
 
 /*
  * What nobody needs at once: the record of each step, and what other nodes are told of it. While groups of this node are on their way up or down it is
@@ -15,15 +20,31 @@
 #define MANY_RESOURCES 16
 #define MANY_US G_TIME_SPAN_SECOND
 
+CsGathering *
+cs_gathering_new (void)
+{
+  CsGathering *self = g_new0 (CsGathering, 1);
+
+  self->pending_groups = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  return self;
+}
+
+void
+cs_gathering_free (CsGathering *self)
+{
+  g_hash_table_unref (self->pending_groups);
+  g_free (self);
+}
+
 /* The state of a group that this node owns is another one. */
 void
 cs_gathering_note (CsEngine *self,
                    CsGroup  *group)
 {
   if (group->state == CS_GROUP_PENDING)
-    g_hash_table_add (self->on_way, g_strdup (group->id));
+    g_hash_table_add (self->gathering->pending_groups, g_strdup (group->id));
   else
-    g_hash_table_remove (self->on_way, group->id);
+    g_hash_table_remove (self->gathering->pending_groups, group->id);
 }
 
 /* Only steps that went well are gathered: what else happened may be the last that this node records. */
@@ -35,7 +56,7 @@ cs_gathering_note_event (CsEngine *self,
   const char *text = g_variant_get_string (severity, NULL);
 
   if (!g_str_equal (text, CS_EVENT_INFO) && !g_str_equal (text, CS_EVENT_NOTICE))
-    self->record_due_us = self->now.steady_us;
+    self->gathering->record_due_us = self->now.steady_us;
 }
 
 /* The others take something for online or offline that may not be so any more, and answer calls by that: they hear of it soon, however many there are. */
@@ -44,7 +65,7 @@ cs_gathering_note_outdated (CsEngine *self)
 {
   gint64 due_us = self->now.steady_us + GOSSIP_US;
 
-  self->gossip_due_us = self->gossip_due_us != 0 ? MIN (self->gossip_due_us, due_us) : due_us;
+  self->gathering->gossip_due_us = self->gathering->gossip_due_us != 0 ? MIN (self->gathering->gossip_due_us, due_us) : due_us;
 }
 
 static gboolean
@@ -53,7 +74,7 @@ is_any_on_way (CsEngine *self)
   GHashTableIter iter;
   gpointer id;
 
-  g_hash_table_iter_init (&iter, self->on_way);
+  g_hash_table_iter_init (&iter, self->gathering->pending_groups);
   while (g_hash_table_iter_next (&iter, &id, NULL))
     {
       CsGroup *group = cs_model_get_group (self->model, id);
@@ -72,11 +93,11 @@ waits (CsEngine   *self,
        gint64     *due_us,
        gint64      longest_us)
 {
-  if (g_hash_table_size (self->standing.said_resources) > MANY_RESOURCES && self->many_until_us <= self->now.steady_us)
-    self->many_until_us = self->now.steady_us + MANY_US;
+  if (g_hash_table_size (self->gossip->resources) > MANY_RESOURCES && self->gathering->many_until_us <= self->now.steady_us)
+    self->gathering->many_until_us = self->now.steady_us + MANY_US;
   if (*due_us == 0)
-    *due_us = MAX (self->now.steady_us + longest_us, self->many_until_us);
-  if (self->now.steady_us < *due_us && !self->is_shutting_down && is_any_on_way (self))
+    *due_us = MAX (self->now.steady_us + longest_us, self->gathering->many_until_us);
+  if (self->now.steady_us < *due_us && !self->shutdown->is_begun && is_any_on_way (self))
     {
       cs_timers_set (self->timers, CS_TIMER_GATHERED, what, *due_us);
       return TRUE;
@@ -89,11 +110,11 @@ waits (CsEngine   *self,
 gboolean
 cs_gathering_record_waits (CsEngine *self)
 {
-  return waits (self, "record", &self->record_due_us, RECORD_US);
+  return waits (self, "record", &self->gathering->record_due_us, RECORD_US);
 }
 
 gboolean
 cs_gathering_gossip_waits (CsEngine *self)
 {
-  return waits (self, "gossip", &self->gossip_due_us, GOSSIP_US);
+  return waits (self, "gossip", &self->gathering->gossip_due_us, GOSSIP_US);
 }

@@ -1,7 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-engine-private.h"
+#include "cs-action.h"
+#include "cs-engine-state.h"
+#include "cs-gathering.h"
+#include "cs-gossip.h"
+#include "cs-ownership.h"
+#include "cs-presence.h"
+#include "cs-run.h"
 
 /* What this node tells the others of the groups that it owns: once for each turn of the loop, and only what changed. */
 
@@ -12,25 +18,43 @@ note (CsEngine   *self,
       CsGroup    *group,
       guint64     said_settled)
 {
-  if (cs_standing_is_alone (self) || self->standing.says_all || g_hash_table_contains (to_say, id))
+  if (cs_presence_is_alone (self) || self->gossip->sends_all || g_hash_table_contains (to_say, id))
     return;
   g_hash_table_add (to_say, g_strdup (id));
   if (said_settled != 0 && group != NULL && said_settled == cs_ownership_get_token (self, group))
     cs_gathering_note_outdated (self);
 }
 
+CsGossip *
+cs_gossip_new (void)
+{
+  CsGossip *self = g_new0 (CsGossip, 1);
+
+  self->resources = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->groups = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  return self;
+}
+
+void
+cs_gossip_free (CsGossip *self)
+{
+  g_hash_table_unref (self->resources);
+  g_hash_table_unref (self->groups);
+  g_free (self);
+}
+
 void
 cs_gossip_note_resource (CsEngine   *self,
                          CsResource *resource)
 {
-  note (self, self->standing.said_resources, resource->id, resource->group, cs_engine_resource_run (resource)->said_settled);
+  note (self, self->gossip->resources, resource->id, resource->group, cs_engine_resource_run (resource)->said_settled);
 }
 
 void
 cs_gossip_note_group (CsEngine *self,
                       CsGroup  *group)
 {
-  note (self, self->standing.said_groups, group->id, group, cs_engine_group_run (group)->said_settled);
+  note (self, self->gossip->groups, group->id, group, cs_engine_group_run (group)->said_settled);
 }
 
 static const char *
@@ -113,7 +137,7 @@ add_changed (CsEngine        *self,
   gpointer id;
   guint count = 0;
 
-  g_hash_table_iter_init (&iter, self->standing.said_groups);
+  g_hash_table_iter_init (&iter, self->gossip->groups);
   while (g_hash_table_iter_next (&iter, &id, NULL))
     {
       CsGroup *group = cs_model_get_group (self->model, id);
@@ -121,7 +145,7 @@ add_changed (CsEngine        *self,
       if (group != NULL && cs_ownership_is_mine (self, group) && add_group (self, group, groups))
         count++;
     }
-  g_hash_table_iter_init (&iter, self->standing.said_resources);
+  g_hash_table_iter_init (&iter, self->gossip->resources);
   while (g_hash_table_iter_next (&iter, &id, NULL))
     {
       CsResource *resource = cs_model_get_resource (self->model, id);
@@ -138,35 +162,34 @@ add_changed (CsEngine        *self,
 void
 cs_gossip_flush (CsEngine *self)
 {
-  CsStanding *standing = &self->standing;
-  CsMember *here = standing->membership != NULL ? cs_membership_find (standing->membership, cs_model_get_local_node_id (self->model)) : NULL;
+  CsMember *here = self->presence->membership != NULL ? cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model)) : NULL;
   g_auto(GVariantBuilder) groups = { 0 }, resources = { 0 };
   GVariantDict status;
   CsAction *action;
   guint count;
 
-  if (here == NULL || standing->membership->members->len < 2 ||
-      (!standing->says_all && g_hash_table_size (standing->said_groups) + g_hash_table_size (standing->said_resources) == 0))
+  if (here == NULL || self->presence->membership->members->len < 2 ||
+      (!self->gossip->sends_all && g_hash_table_size (self->gossip->groups) + g_hash_table_size (self->gossip->resources) == 0))
     return;
-  if (!standing->says_all && cs_gathering_gossip_waits (self))
+  if (!self->gossip->sends_all && cs_gathering_gossip_waits (self))
     return;
   g_variant_builder_init (&groups, G_VARIANT_TYPE (CS_GOSSIP_GROUPS_TYPE));
   g_variant_builder_init (&resources, G_VARIANT_TYPE (CS_GOSSIP_RESOURCES_TYPE));
-  count = standing->says_all ? add_all (self, &groups, &resources) : add_changed (self, &groups, &resources);
-  g_hash_table_remove_all (standing->said_groups);
-  g_hash_table_remove_all (standing->said_resources);
+  count = self->gossip->sends_all ? add_all (self, &groups, &resources) : add_changed (self, &groups, &resources);
+  g_hash_table_remove_all (self->gossip->groups);
+  g_hash_table_remove_all (self->gossip->resources);
   if (count == 0)
     return;
   g_variant_dict_init (&status, NULL);
   g_variant_dict_insert (&status, "incarnation", "t", here->incarnation);
-  g_variant_dict_insert (&status, "number", "t", ++standing->last_said);
+  g_variant_dict_insert (&status, "number", "t", ++self->gossip->last_number);
   g_variant_dict_insert (&status, "revision", "t", cs_model_get_revision (self->model));
-  g_variant_dict_insert (&status, "complete", "b", standing->says_all);
+  g_variant_dict_insert (&status, "complete", "b", self->gossip->sends_all);
   g_variant_dict_insert_value (&status, "groups", g_variant_builder_end (&groups));
   g_variant_dict_insert_value (&status, "resources", g_variant_builder_end (&resources));
-  if (standing->has_machine_changed)
+  if (self->gossip->has_machine_changed)
     g_variant_dict_insert (&status, "machine-changed", "b", TRUE);
-  standing->says_all = standing->has_machine_changed = FALSE;
+  self->gossip->sends_all = self->gossip->has_machine_changed = FALSE;
   action = g_new0 (CsAction, 1);
   action->kind = CS_ACTION_GOSSIP;
   action->status = g_variant_ref_sink (g_variant_dict_end (&status));

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine.h"
+#include "cs-engine-types.h"
 
 G_BEGIN_DECLS
 
@@ -20,14 +20,21 @@ G_BEGIN_DECLS
 #define CS_GOSSIP_RESOURCE_TYPE "(styxssuaxtxb)"
 #define CS_GOSSIP_RESOURCES_TYPE "a" CS_GOSSIP_RESOURCE_TYPE
 
-/* cs-gossip.c */
+/* What the next gossip must contain. */
+typedef struct _CsGossip
+{
+  GHashTable *resources; /* set of ids */
+  GHashTable *groups; /* set of ids */
+  gboolean sends_all; /* everything that this node owns */
+  gboolean has_machine_changed; /* this machine has gained a link, an address or a disk */
+  guint64 last_number;
+} CsGossip;
+
 void    cs_gossip_note_resource (CsEngine *engine, CsResource *resource);
 void    cs_gossip_note_group    (CsEngine *engine, CsGroup *group);
 void    cs_gossip_flush         (CsEngine *engine);
 
-/* cs-hearing.c */
-void    cs_gossip_forget        (gpointer heard);
-void    cs_gossip_show_group    (CsEngine *engine, CsGroup *group);
-void    cs_gossip_ask_anew      (CsEngine *engine, CsResource *resource);
+CsGossip *cs_gossip_new (void);
+void cs_gossip_free (CsGossip *self);
 
 G_END_DECLS

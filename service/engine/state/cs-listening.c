@@ -3,8 +3,12 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-coordinator.h"
-#include "cs-engine-private.h"
+#include "cs-due.h"
+#include "cs-engine-state.h"
+#include "cs-listening.h"
+#include "cs-presence.h"
+#include "cs-run.h"
+#include "cs-timers.h"
 
 /*
  * The quorum may have been forced while this machine was off, and it may be a majority of the old database all the same. Only the others can tell
@@ -18,7 +22,7 @@
 static const char *
 find_overruling (CsEngine *self)
 {
-  CsMembership *membership = self->standing.membership;
+  CsMembership *membership = self->presence->membership;
 
   for (guint i = 0; i < membership->members->len; i++)
     {
@@ -40,7 +44,7 @@ get_patience (CsMembership *membership,
 {
   gint64 merge_us = ((gint64) DETECTIONS * membership->detection_ms + membership->device_wait_ms) * G_TIME_SPAN_MILLISECOND;
 
-  return cs_membership_has_machine (membership, node->id) ? MAX (merge_us, CS_STANDING_AWAY_US) : merge_us;
+  return cs_membership_has_machine (membership, node->id) ? MAX (merge_us, CS_PRESENCE_AWAY_US) : merge_us;
 }
 
 /* Of the other nodes that have not spoken, the one that is waited for longest, or NULL. */
@@ -48,7 +52,7 @@ static CsNode *
 find_unheard (CsEngine *self)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  CsMembership *membership = self->standing.membership;
+  CsMembership *membership = self->presence->membership;
   CsNode *unheard = NULL;
 
   for (guint i = 0; i < nodes->len; i++)
@@ -66,8 +70,8 @@ find_unheard (CsEngine *self)
 static char *
 wait_for_others (CsEngine *self)
 {
-  CsListening *listening = &self->standing.listening;
-  CsMembership *membership = self->standing.membership;
+  CsListening *listening = self->listening;
+  CsMembership *membership = self->presence->membership;
   CsNode *unheard = find_unheard (self);
   gint64 patience_us;
 
@@ -81,22 +85,35 @@ wait_for_others (CsEngine *self)
   if (listening->since_us == 0)
     listening->since_us = self->now.steady_us;
   patience_us = get_patience (membership, unheard);
-  if (membership->detection_ms == 0 || self->now.steady_us >= listening->since_us + patience_us || !cs_admission_is_cold_start (self))
+  if (membership->detection_ms == 0 || self->now.steady_us >= listening->since_us + patience_us || !cs_presence_is_cold_start (self))
     return NULL;
   cs_timers_set (self->timers, CS_TIMER_LISTENING, "", listening->since_us + patience_us);
   return g_strdup_printf (_("this node has just started and listens for “%s”, %u s at most: the quorum may have been forced there meanwhile"),
                           cs_node_get_name (unheard), (guint) ((patience_us + G_USEC_PER_SEC - 1) / G_USEC_PER_SEC));
 }
 
+CsListening *
+cs_listening_new (void)
+{
+  return g_new0 (CsListening, 1);
+}
+
+void
+cs_listening_free (CsListening *self)
+{
+  g_free (self->why);
+  g_free (self);
+}
+
 /* Before anything else is decided. */
 void
 cs_listening_look (CsEngine *self)
 {
-  CsListening *listening = &self->standing.listening;
+  CsListening *listening = self->listening;
   g_autofree char *why = NULL;
   const char *overruling;
 
-  if (cs_standing_is_alone (self) || !self->is_started)
+  if (cs_presence_is_alone (self) || !self->is_started)
     return;
   overruling = find_overruling (self);
   if (overruling != NULL)
@@ -113,7 +130,7 @@ cs_listening_look (CsEngine *self)
     return;
   g_free (listening->why);
   listening->why = g_steal_pointer (&why);
-  cs_standing_look_again (self);
+  cs_due_mark_all (self);
   cs_engine_mark_all (self);
 }
 
@@ -121,7 +138,7 @@ cs_listening_look (CsEngine *self)
 char *
 cs_listening_describe (CsEngine *self)
 {
-  const char *why = self->standing.listening.why;
+  const char *why = self->listening->why;
 
-  return why != NULL && (self->standing.membership->has_quorum || find_overruling (self) != NULL) ? g_strdup (why) : NULL;
+  return why != NULL && (self->presence->membership->has_quorum || find_overruling (self) != NULL) ? g_strdup (why) : NULL;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine.h"
+#include "cs-engine-types.h"
 
 G_BEGIN_DECLS
 
@@ -13,7 +13,7 @@ G_BEGIN_DECLS
  *
  * Whether an operator has overruled this node's database, or may have.
  */
-typedef struct
+typedef struct _CsListening
 {
   gint64 since_us;
   gboolean is_over;
@@ -22,5 +22,8 @@ typedef struct
 
 void  cs_listening_look     (CsEngine *engine);
 char *cs_listening_describe (CsEngine *engine);
+
+CsListening *cs_listening_new (void);
+void cs_listening_free (CsListening *self);
 
 G_END_DECLS

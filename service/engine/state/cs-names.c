@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-engine-private.h"
+#include "cs-engine-state.h"
+#include "cs-names.h"
 
 /*
  * What keeps calls on several nodes from crossing each other. A name is taken in the log: /names/KIND/NAME holds the id of who has it, and
@@ -20,11 +21,11 @@ key_of (CsObjectKind  kind,
 
 /* Free as far as is known here; @id: who gets it. */
 void
-cs_calls_take_name (CsEngine      *self,
-                    CsTransaction *change,
-                    CsObjectKind   kind,
-                    const char    *name,
-                    const char    *id)
+cs_names_take (CsEngine      *self,
+               CsTransaction *change,
+               CsObjectKind   kind,
+               const char    *name,
+               const char    *id)
 {
   g_autofree char *key = key_of (kind, name);
   GVariant *value = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
@@ -35,10 +36,10 @@ cs_calls_take_name (CsEngine      *self,
 
 /* The object gives its name back. */
 void
-cs_calls_leave_name (CsEngine      *self,
-                     CsTransaction *change,
-                     CsObjectKind   kind,
-                     const char    *id)
+cs_names_release (CsEngine      *self,
+                  CsTransaction *change,
+                  CsObjectKind   kind,
+                  const char    *id)
 {
   const char *name = cs_model_get_name (self->model, kind, id);
   g_autofree char *key = key_of (kind, name != NULL ? name : "");
@@ -50,7 +51,7 @@ cs_calls_leave_name (CsEngine      *self,
 
 /* @mark: another one each time; @is_alone: no other change of the structure may have come between. */
 void
-cs_calls_mark_structure (CsEngine      *self,
+cs_names_mark_structure (CsEngine      *self,
                          CsTransaction *change,
                          const char    *mark,
                          gboolean       is_alone)

@@ -3,9 +3,11 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-engine-private.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
-#include "cs-placement.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
 
 /*
  * How the owner of a group changes: by transactions that apply only if everything they were decided from is still so, the same on every
@@ -59,18 +61,6 @@ cs_ownership_drop (CsEngine      *self,
     cs_transaction_delete (change, key);
 }
 
-static void
-set (CsTransaction *change,
-     CsObjectKind   kind,
-     const char    *id,
-     const char    *property,
-     GVariant      *value)
-{
-  g_autofree char *key = cs_engine_key (kind, id, property);
-
-  cs_transaction_set (change, key, value);
-}
-
 /* @node owns the group from then on; NULL: nobody. What runs it now must have stopped. */
 void
 cs_ownership_give (CsEngine      *self,
@@ -81,30 +71,13 @@ cs_ownership_give (CsEngine      *self,
   const char *owner = cs_group_get_owner (group);
 
   cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "Owner");
-  set (change, CS_OBJECT_GROUP, group->id, "Owner", g_variant_new_string (node != NULL ? node->id : ""));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Owner", g_variant_new_string (node != NULL ? node->id : ""));
   if (node == NULL && *owner != '\0')
-    set (change, CS_OBJECT_GROUP, group->id, "LastOwner", g_variant_new_string (owner));
+    cs_engine_set (change, CS_OBJECT_GROUP, group->id, "LastOwner", g_variant_new_string (owner));
   if (node != NULL) /* another value each time: whoever thinks that the node owns nothing is refused */
-    set (change, CS_OBJECT_NODE, node->id, "Given",
-         g_variant_new_take_string (g_strdup_printf ("%s %" G_GUINT64_FORMAT, group->id, cs_ownership_get_token (self, group))));
+    cs_engine_set (change, CS_OBJECT_NODE, node->id, "Given",
+                   g_variant_new_take_string (g_strdup_printf ("%s %" G_GUINT64_FORMAT, group->id, cs_ownership_get_token (self, group))));
   cs_ownership_keep (self, change, group);
-}
-
-/* A group that is being made belongs to this node or, when that hosts none, to whoever the node that leads chooses. */
-void
-cs_ownership_give_new (CsEngine      *self,
-                       CsTransaction *change,
-                       const char    *group_id)
-{
-  CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  g_autofree char *why_not = here != NULL ? cs_placement_why_not (placement, NULL, here) : g_strdup ("");
-
-  set (change, CS_OBJECT_GROUP, group_id, "Owner", g_variant_new_string (why_not == NULL || cs_standing_is_alone (self) ? cs_model_get_local_node_id (self->model) : ""));
-  if (why_not != NULL || cs_standing_is_alone (self))
-    return;
-  cs_ownership_require_node (self, change, here);
-  set (change, CS_OBJECT_NODE, here->id, "Given", g_variant_new_string (group_id));
 }
 
 /* The owner is to take it offline and hand it over to @node. Where an operator sent it before does not count any more. */
@@ -117,8 +90,8 @@ cs_ownership_send (CsEngine      *self,
 {
   cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "Owner");
   cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
-  set (change, CS_OBJECT_GROUP, group->id, "MovingTo", g_variant_new_string (node->id));
-  set (change, CS_OBJECT_GROUP, group->id, "MoveReason", g_variant_new_string (reason));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "MovingTo", g_variant_new_string (node->id));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "MoveReason", g_variant_new_string (reason));
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "ChosenOwner");
 }
 
@@ -159,8 +132,8 @@ cs_ownership_add_stopped (CsEngine      *self,
   g_variant_dict_init (&inputs, NULL);
   g_variant_dict_insert (&inputs, "basis", "s", basis);
   g_variant_dict_insert (&inputs, "incarnation", "t", cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION));
-  set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
-  set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string (basis));
+  cs_engine_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
+  cs_engine_set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string (basis));
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "node-fenced", node->path, cs_node_get_name (node), "NodeStopped",
                                                   g_variant_dict_end (&inputs), message));
 }

@@ -4,8 +4,13 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-dictionary.h"
+#include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-ownership.h"
+#include "cs-presence.h"
 #include "cs-probe-state.h"
+#include "cs-record.h"
+#include "cs-run.h"
 
 /* The probe results of all nodes, and the questions that can be answered from them. */
 
@@ -136,7 +141,7 @@ cs_probe_enqueue (CsEngine *self, CsResource *resource)
 void
 cs_probe_publish (CsEngine *self, CsResource *resource)
 {
-  if (!cs_standing_is_alone (self))
+  if (!cs_presence_is_alone (self))
     g_hash_table_add (self->probes->changed, g_strdup (resource->id));
   if (resource->group == NULL)
     return;
@@ -182,9 +187,9 @@ cs_probe_is_enabled (CsEngine *self)
 {
   CsMember *here;
 
-  if (cs_standing_is_alone (self))
+  if (cs_presence_is_alone (self))
     return TRUE;
-  here = cs_membership_find (self->standing.membership, cs_model_get_local_node_id (self->model));
+  here = cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
   return here != NULL && here->can_probe;
 }
 
@@ -224,11 +229,11 @@ cs_probe_applies (CsEngine *self, CsResource *resource, CsNode *node)
     return FALSE;
   if (node->is_local)
     return resource->type != NULL && resource->type->is_available;
-  member = cs_standing_is_alone (self) ? NULL : cs_membership_find (self->standing.membership, node->id);
+  member = cs_presence_is_alone (self) ? NULL : cs_membership_find (self->presence->membership, node->id);
   if (member == NULL || !member->can_probe || !member->can_host)
     return FALSE;
   /* A node that has just booted may not have listed its types yet. */
-  return cs_standing_has_type (self, node->id, cs_resource_get_type_name (resource))
+  return cs_presence_has_type (self, node->id, cs_resource_get_type_name (resource))
          || self->now.steady_us < cs_probe_get_peer (self, node->id, node->incarnation)->joined_us + CS_PROBE_JOIN_US;
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine-private.h"
+#include "cs-engine-types.h"
 
 G_BEGIN_DECLS
 
@@ -72,7 +72,7 @@ typedef struct
   char *awaited_node;
 } CsProbeGate;
 
-struct _CsProbes
+typedef struct _CsProbes
 {
   GHashTable *entries;  /* resource id -> CsProbeEntry */
   GHashTable *peers;    /* node id -> CsProbePeer */
@@ -88,7 +88,7 @@ struct _CsProbes
   gboolean is_start_due; /* the service has started and has not probed yet */
   gboolean is_rejoin_due;
   gboolean was_isolated; /* this node has lost its lease since it last probed everything */
-};
+} CsProbes;
 
 void cs_probe_answer_free (gpointer data);
 CsProbeEntry *cs_probe_get_entry (CsEngine *engine, CsResource *resource);
@@ -115,8 +115,14 @@ const CsProbeAnswer *cs_probe_get_copy (CsEngine *engine, CsResource *resource, 
 gboolean cs_probe_is_tolerated (CsEngine *engine, CsResource *resource, const CsProbeAnswer *copy);
 gint64 cs_probe_get_deadline (CsEngine *engine, CsResource *resource, CsNode *node);
 
-/* cs-probe-stray.c: the copies on this node */
-void cs_probe_stray_look (CsEngine *engine, CsResource *resource);
-void cs_probe_stray_follow (CsEngine *engine);
+CsProbes *cs_probes_new (void);
+void cs_probes_free (CsProbes *self);
+gboolean cs_probes_has_known_copies (CsEngine *self, CsNode *node);
+gboolean cs_probes_has_copy (CsEngine *self, CsResource *resource);
+gboolean cs_probes_stops_presumed_copy (CsEngine *self, CsResource *resource);
+void cs_probes_add_config (CsEngine *self, CsResource *resource, GVariantBuilder *config);
+void cs_probes_note_order (CsEngine *self, CsResource *resource, CsOrderKind kind);
+const char *cs_probes_why_no_start (CsEngine *self, CsGroup *group);
+gboolean cs_probes_is_blocked (CsEngine *self, CsGroup *group);
 
 G_END_DECLS

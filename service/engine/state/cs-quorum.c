@@ -4,7 +4,9 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-fencing.h"
+#include "cs-engine-state.h"
+#include "cs-fencing-order.h"
+#include "cs-presence.h"
 #include "cs-quorum.h"
 
 /* Who votes, and what is left of the majority when nodes fail. What counts is whose disks the log needs, not what the network counts. */
@@ -20,7 +22,7 @@ guint
 cs_quorum_get_votes (CsEngine *self,
                      CsNode   *node)
 {
-  CsMembership *membership = self->standing.membership;
+  CsMembership *membership = self->presence->membership;
 
   return membership != NULL && membership->voters->len > 0 ? cs_membership_get_votes (membership, node->id) : get_configured (node);
 }
@@ -42,7 +44,7 @@ cs_quorum_list_voters (CsEngine *self)
 static gboolean
 witness_votes (CsEngine *self)
 {
-  CsMembership *membership = self->standing.membership;
+  CsMembership *membership = self->presence->membership;
 
   return membership != NULL && g_ptr_array_find_with_equal_func (membership->voters, CS_MEMBERSHIP_WITNESS, g_str_equal, NULL);
 }
@@ -61,12 +63,12 @@ cs_quorum_judge (CsEngine      *self,
   if (witness_votes (self))
     {
       count->all++;
-      count->left += self->standing.membership->has_witness ? 1 : 0;
+      count->left += self->presence->membership->has_witness ? 1 : 0;
     }
   for (guint i = 0; i < voters->len; i++)
     {
       CsNode *node = voters->pdata[i];
-      CsMember *member = self->standing.membership != NULL ? cs_membership_find (self->standing.membership, node->id) : NULL;
+      CsMember *member = self->presence->membership != NULL ? cs_membership_find (self->presence->membership, node->id) : NULL;
       guint votes = cs_quorum_get_votes (self, node);
 
       count->all += votes;
@@ -100,7 +102,7 @@ keeps_majority (CsEngine *self,
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
-      CsMember *member = self->standing.membership != NULL ? cs_membership_find (self->standing.membership, node->id) : NULL;
+      CsMember *member = self->presence->membership != NULL ? cs_membership_find (self->presence->membership, node->id) : NULL;
       CsNode *later = then != NULL ? cs_model_get_node (then, node->id) : NULL;
       guint votes = node == changed ? new_votes : get_configured (later != NULL ? later : node);
 
@@ -112,7 +114,7 @@ keeps_majority (CsEngine *self,
       here += votes;
       most = MAX (most, votes);
     }
-  if (all > 0 && all % 2 == 0 && self->standing.membership != NULL && self->standing.membership->has_witness)
+  if (all > 0 && all % 2 == 0 && self->presence->membership != NULL && self->presence->membership->has_witness)
     {
       all++;
       here++;
@@ -173,8 +175,8 @@ cs_quorum_describe_outweighing (const char *name)
 gboolean
 cs_quorum_has_device (CsEngine *self)
 {
-  for (guint i = 0; !cs_standing_is_alone (self) && i < self->standing.membership->members->len; i++)
-    if (((CsMember *) self->standing.membership->members->pdata[i])->has_device)
+  for (guint i = 0; !cs_presence_is_alone (self) && i < self->presence->membership->members->len; i++)
+    if (((CsMember *) self->presence->membership->members->pdata[i])->has_device)
       return TRUE;
   return FALSE;
 }
@@ -190,7 +192,7 @@ cs_quorum_check_votes (CsEngine  *self,
   else if (votes > 1 && cs_quorum_has_device (self))
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
                          _("Corosync's quorum device cannot count more than one vote for a node. Take it out of corosync.conf, or do with one vote"));
-  else if (votes > 1 && (cs_standing_is_alone (self) || self->standing.membership->level < CS_MEMBERSHIP_WEIGHTS_LEVEL))
+  else if (votes > 1 && (cs_presence_is_alone (self) || self->presence->membership->level < CS_MEMBERSHIP_WEIGHTS_LEVEL))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
                  _("More than one vote for a node needs a cluster at level %u of the protocol, so that all nodes count alike. Raise it with “cluster cluster raise-level”"),
                  CS_MEMBERSHIP_WEIGHTS_LEVEL);
@@ -199,19 +201,14 @@ cs_quorum_check_votes (CsEngine  *self,
   return FALSE;
 }
 
-/**
- * cs_engine_survives_next:
- * @self: an engine
- *
- * Returns: whether the cluster goes on by itself whichever one voter fails next
- */
+/* See cs_engine_survives_next(). */
 gboolean
-cs_engine_survives_next (CsEngine *self)
+cs_quorum_survives_next (CsEngine *self)
 {
   g_autoptr(GPtrArray) voters = cs_quorum_list_voters (self);
   CsQuorumCount count;
 
-  if (cs_quorum_judge (self, NULL, &count) != CS_QUORUM_HOLDS || (witness_votes (self) && self->standing.membership->has_witness && count.left == count.needed))
+  if (cs_quorum_judge (self, NULL, &count) != CS_QUORUM_HOLDS || (witness_votes (self) && self->presence->membership->has_witness && count.left == count.needed))
     return FALSE;
   for (guint i = 0; i < voters->len; i++)
     {

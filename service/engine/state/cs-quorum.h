@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine-private.h"
+#include "cs-engine-types.h"
 
 G_BEGIN_DECLS
 
@@ -40,5 +40,7 @@ CsNode         *cs_quorum_find_outweighing     (CsEngine *engine, CsNode *change
 char           *cs_quorum_describe_outweighing (const char *name);
 gboolean        cs_quorum_has_device           (CsEngine *engine);
 gboolean        cs_quorum_check_votes          (CsEngine *engine, guint votes, GError **error);
+
+gboolean cs_quorum_survives_next (CsEngine *self);
 
 G_END_DECLS

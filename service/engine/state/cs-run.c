@@ -3,7 +3,8 @@
 
 #include <string.h>
 
-#include "cs-engine-private.h"
+#include "cs-engine-state.h"
+#include "cs-run.h"
 
 /* What the engine keeps about resources and groups while they run. */
 
@@ -26,6 +27,22 @@ group_run_free (gpointer data)
   g_clear_pointer (&run->said, g_variant_unref);
   g_clear_pointer (&run->decision, g_variant_unref);
   g_free (run);
+}
+
+CsRuns *
+cs_runs_new (void)
+{
+  CsRuns *self = g_new0 (CsRuns, 1);
+
+  self->dirty = g_ptr_array_new_with_free_func (g_free);
+  return self;
+}
+
+void
+cs_runs_free (CsRuns *self)
+{
+  g_ptr_array_unref (self->dirty);
+  g_free (self);
 }
 
 CsResourceRun *
@@ -60,7 +77,7 @@ mark_dirty (CsEngine *self,
   if (run->is_dirty)
     return;
   run->is_dirty = TRUE;
-  g_ptr_array_add (self->dirty, g_strdup (group->id));
+  g_ptr_array_add (self->runs->dirty, g_strdup (group->id));
 }
 
 /* All resources of the group are to be looked at: its configuration changed. */
@@ -155,94 +172,4 @@ cs_engine_mark_all (CsEngine *self)
   g_ptr_array_sort (groups, cs_engine_compare_priorities);
   for (guint i = 0; i < groups->len; i++)
     cs_engine_mark_group (self, groups->pdata[i]);
-}
-
-char *
-cs_engine_key (CsObjectKind  kind,
-               const char   *id,
-               const char   *property)
-{
-  static const char *const folders[CS_N_OBJECT_KINDS] = {
-    [CS_OBJECT_CLUSTER] = "/cluster",
-    [CS_OBJECT_NODE] = "/nodes/",
-    [CS_OBJECT_GROUP] = "/groups/",
-    [CS_OBJECT_RESOURCE] = "/resources/",
-    [CS_OBJECT_RESOURCE_TYPE] = "/types/",
-    [CS_OBJECT_FENCE_DEVICE] = "/fence-devices/",
-    [CS_OBJECT_NETWORK] = "/networks/",
-    [CS_OBJECT_NETWORK_INTERFACE] = "/interfaces/",
-  };
-
-  g_return_val_if_fail (folders[kind] != NULL, NULL);
-  return g_strconcat (folders[kind], id, property != NULL ? "/" : NULL, property, NULL);
-}
-
-void
-cs_engine_give_order (CsEngine    *self,
-                      CsResource  *resource,
-                      CsOrderKind  kind)
-{
-  CsResourceRun *run = cs_engine_resource_run (resource);
-  CsAction *action = g_new0 (CsAction, 1);
-  /* A monitor that is to end what another one left does not know the resource. */
-  gboolean needs_config = kind == CS_ORDER_ONLINE || kind == CS_ORDER_UPDATE || (kind == CS_ORDER_TERMINATE && (run->is_left || run->is_confirmed)) ||
-                          (kind == CS_ORDER_OFFLINE && cs_probes_has_copy (self, resource));
-
-  if (kind != CS_ORDER_UPDATE)
-    {
-      run->run++;
-      run->order_us = self->now.steady_us;
-    }
-  self->watch.runs |= kind == CS_ORDER_ONLINE;
-  action->kind = CS_ACTION_ORDER;
-  action->order = cs_order_new (kind, resource->id, run->run, needs_config ? cs_monitoring_config (self, resource, kind == CS_ORDER_ONLINE) : NULL);
-  g_ptr_array_add (self->actions, action);
-  cs_probes_note_order (self, resource, kind);
-}
-
-void
-cs_engine_set_state (CsEngine        *self,
-                     CsResource      *resource,
-                     CsResourceState  state,
-                     const char      *detail)
-{
-  /* A start that waits for its turn is reported as it was: nobody needs to look at it again. */
-  gboolean is_seen = resource->state != state || g_strcmp0 (resource->detail, detail) != 0;
-
-  if (resource->state != state)
-    {
-      cs_engine_resource_run (resource)->is_failing = FALSE;
-      if (state != CS_RESOURCE_OFFLINE_PENDING)
-        cs_remains_forget (self, resource);
-      if (state != CS_RESOURCE_OFFLINE && state != CS_RESOURCE_FAILED)
-        cs_engine_set_reason (self, resource, NULL); /* it said why the resource was down */
-      if ((state == CS_RESOURCE_ONLINE || state == CS_RESOURCE_ONLINE_PENDING) && cs_engine_resource_run (resource)->retry.cause != NULL)
-        cs_retry_cancel (self, resource);
-      cs_retry_note_leaving_state (self, resource);
-      resource->state = state;
-      resource->state_since_us = self->now.wall_us;
-    }
-  cs_engine_resource_run (resource)->here = state;
-  self->watch.has_stopped |= state == CS_RESOURCE_OFFLINE || state == CS_RESOURCE_FAILED;
-  if (is_seen)
-    {
-      g_free (resource->detail);
-      resource->detail = g_strdup (detail);
-      cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
-    }
-  cs_gossip_note_resource (self, resource);
-  cs_engine_mark_resource (self, resource);
-}
-
-void
-cs_engine_set_reason (CsEngine   *self,
-                      CsResource *resource,
-                      const char *reason)
-{
-  if (g_strcmp0 (resource->reason, reason) == 0)
-    return;
-  g_free (resource->reason);
-  resource->reason = g_strdup (reason);
-  cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
-  cs_gossip_note_resource (self, resource);
 }

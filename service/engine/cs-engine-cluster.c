@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-engine-state.h"
+#include "cs-engine.h"
+#include "cs-failback.h"
+#include "cs-fencing.h"
+#include "cs-gossip.h"
+#include "cs-hearing.h"
+#include "cs-lease-expiry.h"
+#include "cs-lease.h"
+#include "cs-quorum.h"
+#include "cs-regroup.h"
+#include "cs-retry.h"
+#include "cs-self-fencing.h"
+#include "cs-shutdown-state.h"
+#include "cs-shutdown.h"
+#include "cs-survivor.h"
+#include "cs-watch.h"
+
+/* Entry points for a cluster of several nodes. Each one notes the time and passes the event to its topic. */
+
+/* Sets how far the local time is ahead of UTC, for failback windows. */
+void
+cs_engine_set_utc_offset (CsEngine *self, int seconds)
+{
+  self->failback->utc_offset_s = seconds;
+}
+
+/* A node has joined and knows nothing yet, so the next gossip is complete. */
+void
+cs_engine_greet (CsEngine *self, const CsClock *now)
+{
+  self->now = *now;
+  self->gossip->sends_all = TRUE;
+}
+
+/* Takes everything offline cleanly, and keeps the desired states for the next start. A member of a cluster first moves
+ * its groups to other nodes where it can. CS_ACTION_EXIT follows when everything is offline. */
+void
+cs_engine_shut_down (CsEngine *self, const char *reason, const CsClock *now)
+{
+  self->now = *now;
+  cs_shutdown_begin (self, reason, FALSE);
+}
+
+/* Whether this node is taking everything offline, so that no group may be sent to it. */
+gboolean
+cs_engine_is_shutting_down (CsEngine *self)
+{
+  return self->shutdown->is_begun;
+}
+
+/* The service is about to exit and leave its resources running. Withdraws this node's self-fencing promise. */
+void
+cs_engine_withdraw (CsEngine *self, const CsClock *now)
+{
+  self->now = *now;
+  self->watch->is_withdrawn = self->watch->is_due = TRUE;
+}
+
+/* Whether the resources may outlive the lease without this service: OnLeaseLost keeps them, or the service exits
+ * cleanly and no other node takes them over without proof. */
+gboolean
+cs_engine_leaves_running (CsEngine *self)
+{
+  const char *policy = cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY);
+
+  return !cs_self_fencing_is_counted_on (self)
+         && (cs_lease_always_keeps (self) || (self->watch->is_withdrawn && !g_str_equal (policy, "none")));
+}
+
+/* Takes the @status of a CS_ACTION_GOSSIP on the node with the id @node. Malformed gossip is ignored. */
+void
+cs_engine_hear (CsEngine *self, const char *node, GVariant *status, const CsClock *now)
+{
+  self->now = *now;
+  cs_hearing_receive (self, node, status);
+}
+
+/* Takes the result of the CS_ACTION_FENCE order @id, which any node may have given. @device succeeded or failed, and
+ * said @message. All nodes get results, because the coordinator may have changed since the order. */
+void
+cs_engine_fence_result (CsEngine *self,
+                        const char *id,
+                        gboolean ok,
+                        const char *device,
+                        const char *message,
+                        const CsClock *now)
+{
+  self->now = *now;
+  cs_fencing_take_result (self, id, ok, device, message);
+}
+
+/* This machine has gained a link, an address or a disk. Failed resources are retried early, and the other nodes are
+ * told if a group waits for a node. If a resource could have caused the change (@may_be_own), it is ignored while a
+ * resource starts or stops here; otherwise one retry would trigger the next. */
+void
+cs_engine_machine_changed (CsEngine *self, gboolean may_be_own, const CsClock *now)
+{
+  self->now = *now;
+  cs_retry_note_machine_change (self, may_be_own);
+}
+
+/* Describes this machine's watchdog: `hardware`, `weak`, `virtual`, `busy` or `none`. @timeout_ms runs from the last
+ * keepalive to the reset; 0 means no reset. Call this before cs_engine_start() and on every change. */
+void
+cs_engine_set_watchdog (CsEngine *self, const char *watchdog, guint timeout_ms, const CsClock *now)
+{
+  self->now = *now;
+  cs_self_fencing_set_watchdog (self, watchdog, timeout_ms);
+}
+
+/* Returns the steady time until which the watchdog may be fed: G_MAXINT64 for no limit, 0 for no change. Call this
+ * after cs_engine_take_actions(), and apply it before any of the actions. */
+gint64
+cs_engine_get_deadline (CsEngine *self)
+{
+  return cs_self_fencing_get_deadline (self);
+}
+
+/* Whether other nodes may take over this node's groups once it has been silent for long enough. If so, its resources
+ * must not outlive its lease. */
+gboolean
+cs_engine_is_counted_on (CsEngine *self)
+{
+  return cs_self_fencing_is_counted_on (self);
+}
+
+/* The service is exiting and leaves its resources running. Returns the transaction to commit first, or NULL if none is
+ * needed. Without it the others would fence this node, and the other of two voters would wait for its vote. */
+CsTransaction *
+cs_engine_take_leave (CsEngine *self, const CsClock *now)
+{
+  self->now = *now;
+  return cs_shutdown_take_leave (self);
+}
+
+/* Whether the cluster survives the failure of any one voter without an operator. */
+gboolean
+cs_engine_survives_next (CsEngine *self)
+{
+  return cs_quorum_survives_next (self);
+}
+
+/* Takes the result of CS_ACTION_SURVIVE or CS_ACTION_FORCE. That this node now leads arrives with the membership. */
+void
+cs_engine_went_on (CsEngine *self, const GError *error, const CsClock *now)
+{
+  self->now = *now;
+  cs_survivor_went_on (self, error);
+}
+
+/* A node has joined or left, the leader has changed, or quorum was lost or regained. @membership is copied. From the
+ * first call on, this node runs only what the database says it owns, and only when it is admitted and holds a lease. */
+void
+cs_engine_set_membership (CsEngine *self, const CsMembership *membership, const CsClock *now)
+{
+  self->now = *now;
+  cs_regroup_set_membership (self, membership);
+}
+
+/* Sets the lease, in steady time. Every later leader was elected after @from_us; 0 means that the lease is inherited
+ * from the previous service. @until_us is G_MAXINT64 if no lease is needed. @may_start says that this node has applied
+ * everything the lease was granted for and has stayed a member since. When the lease ends, all resources are terminated
+ * at once, unless OnLeaseLost keeps them. A plain renewal is cheap. */
+void
+cs_engine_set_lease (CsEngine *self, gint64 from_us, gint64 until_us, gboolean may_start, const CsClock *now)
+{
+  cs_lease_set (self, from_us, until_us, may_start, now);
+}

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-deadlines.h"
+#include "cs-due.h"
+#include "cs-engine-state.h"
+#include "cs-engine.h"
+#include "cs-jobs.h"
+#include "cs-lease-expiry.h"
+#include "cs-lease.h"
+#include "cs-ownership.h"
+#include "cs-presence.h"
+#include "cs-remains.h"
+#include "cs-retry.h"
+#include "cs-run.h"
+#include "cs-timers.h"
+
+/* Passes expired timers to their topics. */
+
+static void
+try_again (CsEngine *self)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+
+  for (guint i = 0; i < groups->len; i++)
+    if (cs_presence_is_alone (self))
+      cs_engine_group_run (groups->pdata[i])->is_change_asked = FALSE;
+  cs_due_mark_all (self);
+  cs_engine_mark_all (self);
+}
+
+static void
+timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
+{
+  CsResource *resource = cs_model_get_resource (self->model, id);
+  CsGroup *group = cs_model_get_group (self->model, id);
+
+  switch (kind)
+    {
+    case CS_TIMER_RESTART:
+      if (resource != NULL)
+        cs_engine_resource_run (resource)->restart_us = 0;
+      break;
+    case CS_TIMER_RETRY:
+      if (resource != NULL)
+        cs_retry_now (self, resource);
+      break;
+    case CS_TIMER_TERMINATE:
+      cs_remains_try_again (self, resource);
+      return;
+    case CS_TIMER_START:
+      if (group != NULL)
+        cs_engine_group_run (group)->is_cold_held = FALSE;
+      if (group != NULL)
+        cs_ownership_arm_cold (self, group);
+      break;
+    case CS_TIMER_PROBE:
+      break;
+    case CS_TIMER_JOB:
+      cs_jobs_expired (self, id);
+      return;
+    case CS_TIMER_JOB_FORGET:
+      cs_model_remove_job (self->model, id);
+      return;
+    case CS_TIMER_TRY_AGAIN:
+      try_again (self);
+      return;
+    case CS_TIMER_COORDINATE:
+      self->due->coordinator_us = G_MAXINT64; /* on every node, or the timer would be set to the past again */
+      self->due->coordinator = TRUE;
+      return;
+    case CS_TIMER_FENCING:
+    case CS_TIMER_JOB_LOOK:
+    case CS_TIMER_GATHERED:
+    case CS_TIMER_LISTENING:
+      return; /* their passes run after every event */
+    case CS_TIMER_FAILBACK:
+      self->due->failback = TRUE;
+      return;
+    case CS_TIMER_LEASE:
+      if (!cs_lease_is_held (self))
+        cs_lease_ended (self);
+      return;
+    default:
+      cs_deadlines_reached (self, kind, id);
+      return;
+    }
+  cs_engine_mark_group (self, resource != NULL ? resource->group : group);
+}
+
+/* The time that cs_engine_get_wake() returned has come. */
+void
+cs_engine_tick (CsEngine *self, const CsClock *now)
+{
+  g_autofree char *id = NULL;
+  CsTimerKind kind;
+
+  self->now = *now;
+  while (cs_timers_pop (self->timers, now->steady_us, &kind, &id))
+    {
+      timer_went_off (self, kind, id);
+      g_clear_pointer (&id, g_free);
+    }
+}
+
+/* Returns the steady time of the next cs_engine_tick(), or G_MAXINT64 for none. */
+gint64
+cs_engine_get_wake (CsEngine *self)
+{
+  return cs_timers_get_next (self->timers);
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+gboolean cs_decide_wants (CsEngine *self, CsResource *resource);
+gboolean cs_decide_is_satisfied (CsEngine *self, CsResource *resource);
+gboolean cs_decide_stays (CsEngine *self, CsResource *resource);
+gboolean cs_decide_is_left_to_end (CsEngine *self, CsResource *resource);
+gboolean cs_decide_may_stop (CsEngine *self, CsResource *resource);
+gboolean cs_decide_is_forbidden (CsEngine *self, CsResource *resource);
+gboolean cs_decide_is_blocked (CsEngine *self, CsResource *resource);
+gboolean cs_decide_may_start (CsEngine *self, CsResource *resource, char **why_not);
+gboolean cs_decide_is_due (CsEngine *self, CsResource *resource);
+
+G_END_DECLS

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-engine-state.h"
+#include "cs-handover.h"
+#include "cs-local-state.h"
+#include "cs-ownership.h"
+#include "cs-presence.h"
+#include "cs-retry-state.h"
+#include "cs-run.h"
+#include "cs-timers.h"
+
+/* What this node does when it gains or loses a group. */
+
+/* This node's own knowledge of the resources replaces the previous owner's gossip. */
+static void
+begin (CsEngine *self, CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+      CsResourceRun *run = cs_engine_resource_run (resource);
+
+      g_array_set_size (resource->failures, 0);
+      cs_retry_cancel (self, resource);
+      run->is_suspended = run->is_failing_over = FALSE;
+      run->restart_us = 0;
+      /* A failure from the group's last stay here no longer counts. */
+      cs_engine_set_state (self, resource, run->here == CS_RESOURCE_FAILED ? CS_RESOURCE_OFFLINE : run->here, NULL);
+      cs_engine_set_reason (self, resource, NULL);
+    }
+}
+
+static void
+end (CsEngine *self, CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+      CsResourceRun *run = cs_engine_resource_run (resource);
+
+      cs_timers_clear (self->timers, CS_TIMER_RESTART, resource->id);
+      cs_retry_cancel (self, resource);
+      run->restart_us = 0;
+      run->is_restart_asked = run->is_failure_asked = run->is_failing = run->is_suspended = run->is_failing_over =
+        FALSE;
+      if ((run->here == CS_RESOURCE_OFFLINE || run->here == CS_RESOURCE_FAILED) && !run->is_left)
+        continue;
+      run->here = CS_RESOURCE_OFFLINE_PENDING;
+      cs_engine_give_order (self, resource, CS_ORDER_TERMINATE);
+    }
+}
+
+/* Checks whether the owner has changed since the last pass. */
+void
+cs_handover_look (CsEngine *self, CsGroup *group)
+{
+  CsGroupRun *run = cs_engine_group_run (group);
+  gboolean is_mine = cs_ownership_is_mine (self, group);
+
+  if (cs_presence_is_alone (self) || run->is_mine == is_mine)
+    return;
+  run->is_mine = is_mine;
+  cs_engine_group_run (group)->is_dirty_whole = TRUE;
+  if (is_mine)
+    begin (self, group);
+  else
+    end (self, group);
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+/* The owner's last gossip about one group or resource. */
+typedef struct
+{
+  guint64 number;
+  guint64 token;
+  guint64 revision; /* that the owner had applied; 0: its version does not send this */
+  GVariant *said;
+  gboolean is_asked_anew; /* a retry has been requested since, so it no longer counts as given up */
+} CsGossipItem;
+
+/* Gossip received from the other nodes. */
+typedef struct _CsHearing
+{
+  GHashTable *nodes; /* by node id */
+} CsHearing;
+
+CsHearing *cs_hearing_new (void);
+void cs_hearing_free (CsHearing *self);
+void cs_hearing_receive (CsEngine *self, const char *node, GVariant *status);
+CsGossipItem *cs_hearing_get_last (CsEngine *self, CsGroup *group, const char *id, gboolean of_resource);
+void cs_hearing_ask_anew (CsEngine *self, CsResource *resource);
+
+G_END_DECLS

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-engine-state.h"
+#include "cs-lease-expiry.h"
+#include "cs-lease.h"
+#include "cs-listening.h"
+#include "cs-local-state.h"
+#include "cs-ownership.h"
+#include "cs-pair.h"
+#include "cs-presence.h"
+#include "cs-run.h"
+#include "cs-self-fencing.h"
+#include "cs-shutdown-state.h"
+#include "cs-timers.h"
+#include "cs-watch.h"
+
+/* What this node may start under its lease, and what it terminates when the lease ends. */
+
+/* Returns why this node may not start resources now, or NULL. */
+char *
+cs_lease_why_no_start (CsEngine *self)
+{
+  CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+  char *listening = cs_listening_describe (self);
+
+  if (cs_presence_is_alone (self) || listening != NULL)
+    return listening;
+  if (!cs_lease_is_held (self) && cs_pair_get_lost (self) != NULL)
+    return cs_pair_describe (self);
+  if (!cs_lease_is_held (self))
+    return g_strdup (
+      _("this node has lost contact with the majority of the cluster and may run nothing until it is back"));
+  if (node == NULL || node->incarnation == 0 || !cs_node_is_admitted (node))
+    return g_strdup (_("this node has not been admitted to the cluster yet since its service started"));
+  self->lease->is_start_awaited = !self->lease->may_start;
+  if (!self->lease->may_start)
+    return g_strdup (_("this node has not caught up with the cluster's last decisions yet"));
+  return cs_self_fencing_why_not (self);
+}
+
+/* See cs_engine_set_lease(). */
+void
+cs_lease_set (CsEngine *self, gint64 from_us, gint64 until_us, gboolean may_start, const CsClock *now)
+{
+  gboolean had_lease = self->now.steady_us < self->lease->until_us && !self->lease->is_over,
+           has_lease = now->steady_us < until_us;
+  gboolean turns = had_lease != has_lease || (may_start && self->lease->is_start_awaited);
+
+  self->now = *now;
+  self->lease->is_start_awaited &= !may_start;
+  self->watch->is_due |= until_us - from_us != self->lease->until_us - self->lease->from_us;
+  if (from_us != self->lease->from_us)
+    self->watch->runs = !self->is_settled || !cs_shutdown_is_all_down (self);
+  self->lease->from_us = from_us;
+  self->lease->until_us = until_us;
+  self->lease->may_start = may_start;
+  if (until_us == G_MAXINT64)
+    cs_timers_clear (self->timers, CS_TIMER_LEASE, "");
+  else if (has_lease)
+    cs_timers_set (self->timers, CS_TIMER_LEASE, "", until_us);
+  if (!has_lease)
+    cs_lease_ended (self);
+  else
+    self->lease->is_over = FALSE;
+  if (turns)
+    cs_engine_mark_all (self);
+}
+
+static void
+terminate_now (CsEngine *self, CsResource *resource)
+{
+  gboolean is_down = resource->state == CS_RESOURCE_OFFLINE || resource->state == CS_RESOURCE_FAILED;
+
+  if ((is_down && !cs_engine_resource_run (resource)->is_left) || resource->state == CS_RESOURCE_UNKNOWN)
+    return;
+  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING,
+                       _("terminated at once: this node has lost contact with the majority of the cluster"));
+  cs_engine_give_order (self, resource, CS_ORDER_TERMINATE);
+}
+
+/* Other nodes may now take over, so everything is terminated at once, regardless of dependencies. */
+void
+cs_lease_ended (CsEngine *self)
+{
+  g_autoptr(GPtrArray) groups = NULL;
+
+  if (self->lease->is_over || cs_presence_is_alone (self))
+    return;
+  self->lease->runs_on = cs_pair_runs_on (self) && !cs_self_fencing_is_counted_on (self);
+  self->lease->is_over = TRUE;
+  self->lease->terminated_us = self->is_settled ? self->now.steady_us : 0;
+  groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  for (guint i = 0; i < groups->len && !cs_lease_runs_on (self); i++)
+    {
+      CsGroup *group = groups->pdata[i];
+
+      for (guint j = 0; j < group->resources->len && cs_ownership_is_mine (self, group); j++)
+        terminate_now (self, group->resources->pdata[j]);
+    }
+  cs_engine_mark_all (self);
+}

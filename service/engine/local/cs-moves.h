@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+void cs_moves_commit (CsEngine *self, CsGroup *group, CsTransaction *change);
+void cs_moves_check_target (CsEngine *self, CsGroup *group);
+void cs_moves_look (CsEngine *self, CsGroup *group);
+
+G_END_DECLS

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-commit.h"
+#include "cs-decide.h"
+#include "cs-engine-state.h"
+#include "cs-event.h"
+#include "cs-failure.h"
+#include "cs-local-state.h"
+#include "cs-monitoring.h"
+#include "cs-moves.h"
+#include "cs-object-keys.h"
+#include "cs-presence.h"
+#include "cs-reconcile.h"
+#include "cs-remains.h"
+#include "cs-retry-state.h"
+#include "cs-run.h"
+
+/* Brings the resources of a group that this node owns to their desired state. */
+
+static void
+look_at_stopped (CsEngine *self, CsResource *resource)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  g_autofree char *why_not = NULL;
+
+  run->is_restart_asked = FALSE;
+  if (cs_decide_is_left_to_end (self, resource) && self->is_settled && cs_decide_may_stop (self, resource))
+    {
+      cs_monitoring_end_left (self, resource);
+      return;
+    }
+  if (!cs_decide_wants (self, resource))
+    {
+      if (resource->state == CS_RESOURCE_FAILED && !run->is_suspended)
+        cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE, NULL);
+      if (run->is_given_up)
+        cs_retry_cancel (self, resource);
+      cs_engine_set_reason (self, resource, NULL);
+      return;
+    }
+  if (run->is_failing_over)
+    {
+      cs_failure_go_on (self, resource);
+      return;
+    }
+  if (!cs_decide_may_start (self, resource, &why_not))
+    {
+      if (run->is_given_up ? resource->reason == NULL
+                           : !(cs_decide_is_due (self, resource) && cs_failure_leave_barred_node (self, resource)))
+        cs_engine_set_reason (self, resource, why_not);
+      return;
+    }
+  cs_engine_set_state (self, resource, CS_RESOURCE_ONLINE_PENDING, NULL);
+  cs_engine_give_order (self, resource, CS_ORDER_ONLINE);
+}
+
+static void
+look_at_running (CsEngine *self, CsResource *resource)
+{
+  gboolean is_starting = resource->state == CS_RESOURCE_ONLINE_PENDING;
+
+  if (!self->is_settled || cs_decide_stays (self, resource) || !cs_decide_may_stop (self, resource))
+    return;
+  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, NULL);
+  cs_engine_give_order (self, resource, is_starting ? CS_ORDER_TERMINATE : CS_ORDER_OFFLINE);
+}
+
+/* On a standalone node, takes a group that has no owner, such as an imported one. */
+static void
+assign_owner (CsEngine *self, CsGroup *group)
+{
+  CsGroupRun *run = cs_engine_group_run (group);
+  g_autofree char *key = cs_engine_key (CS_OBJECT_GROUP, group->id, "Owner");
+  g_autofree char *name_key = cs_engine_key (CS_OBJECT_GROUP, group->id, "Name");
+  CsTransaction *change;
+
+  if (!cs_presence_is_alone (self) || run->is_change_asked
+      || cs_model_get_node (self->model, cs_group_get_owner (group)) != NULL)
+    return;
+  change = cs_engine_new_change (self, NULL);
+  cs_transaction_add_condition (change, CS_CONDITION_EXISTS, name_key, NULL, 0);
+  cs_transaction_set (change, key, g_variant_new_string (cs_model_get_local_node_id (self->model)));
+  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_INFO, "owner-assigned", group->path,
+                                                  cs_group_get_name (group), "OnlyNode", NULL,
+                                                  _("It had no owner; the only node of the cluster owns it now")));
+  cs_moves_commit (self, group, change);
+}
+
+static void
+look_at (CsEngine *self, CsResource *resource)
+{
+  cs_engine_resource_run (resource)->is_touched = FALSE;
+  if (resource->state == CS_RESOURCE_OFFLINE || resource->state == CS_RESOURCE_FAILED)
+    look_at_stopped (self, resource);
+  else if (resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING)
+    look_at_running (self, resource);
+  else
+    cs_remains_look (self, resource);
+}
+
+/* Gives the orders that are possible now for the resources that have changed. */
+void
+cs_reconcile_group (CsEngine *self, CsGroup *group)
+{
+  CsGroupRun *run = cs_engine_group_run (group);
+  g_autoptr(GPtrArray) touched = g_steal_pointer (&run->touched);
+  GPtrArray *these = run->is_dirty_whole ? group->resources : touched;
+
+  run->touched = g_ptr_array_new ();
+  run->is_dirty_whole = FALSE;
+  assign_owner (self, group);
+  self->runs->mark++;
+  for (guint i = 0; i < these->len; i++)
+    look_at (self, these->pdata[i]);
+}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+gboolean cs_calls_check_name (CsEngine *self, CsObjectKind kind, const char *name, GError **error);
+gboolean cs_calls_add_properties (CsEngine *self,
+                                  CsTransaction *change,
+                                  CsObjectKind kind,
+                                  const char *id,
+                                  GVariant *values,
+                                  GError **error);
+gboolean cs_calls_add_private (CsEngine *self,
+                               CsTransaction *change,
+                               CsObjectKind kind,
+                               const char *id,
+                               CsResourceType *type,
+                               GVariant *values,
+                               GError **error);
+
+G_END_DECLS

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+typedef void (*CsCallHandler) (CsEngine *self, CsRequest *request);
+
+/* A D-Bus method that the engine handles. */
+typedef struct _CsCall
+{
+  const char *interface;
+  const char *method;
+  const char *signature; /* of the arguments without the options */
+  CsCallHandler handler;
+  gboolean is_exclusive; /* changes the structure: runs alone */
+  gboolean is_shared;    /* adds to the structure: runs beside other additions */
+} CsCall;
+
+typedef struct _CsCalls
+{
+  GQueue waiting;           /* CsRequest: structural changes wait for the one in flight */
+  CsTransaction *plan_sink; /* during Cluster.Plan, calls put their changes here instead of committing them */
+  GString *plan_summary;    /* and their summaries here */
+  GPtrArray *plan_afresh;   /* and the resources that they restart here */
+} CsCalls;
+
+extern const CsCall cs_calls_common[], cs_calls_cluster[], cs_calls_application[], cs_calls_node[], cs_calls_member[],
+  cs_calls_group[], cs_calls_move[], cs_calls_resource[], cs_calls_structure[], cs_calls_checkpoint[], cs_calls_fence[],
+  cs_calls_probe[], cs_calls_quorum[];
+
+CsCalls *cs_calls_new (void);
+void cs_calls_free (CsCalls *self);
+gboolean cs_calls_knows (CsRequest *request);
+void cs_calls_dispatch (CsEngine *self, CsRequest *request);
+void cs_calls_repeat (CsEngine *self, CsRequest *request);
+void cs_calls_go_on (CsEngine *self);
+GVariant *cs_calls_plan (CsEngine *self, CsRequest *outer, GVariant *calls, GError **error);
+
+G_END_DECLS

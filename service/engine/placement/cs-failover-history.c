@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-agreed-time.h"
+#include "cs-failover-history.h"
+#include "cs-object-keys.h"
+#include "cs-run.h"
+
+/* A group's recent failovers, which bar nodes and count against FailoverThreshold. */
+
+static gint64
+period_begin_us (CsEngine *self, CsGroup *group)
+{
+  guint64 period_ms = cs_properties_get_uint64 (&group->properties, CS_GROUP_FAILOVER_PERIOD);
+
+  return cs_agreed_time_get (self) - (gint64) period_ms * 1000;
+}
+
+/* Counts the failovers within FailoverPeriodMs. */
+guint
+cs_failover_count (CsEngine *self, CsGroup *group)
+{
+  gint64 begin_us = period_begin_us (self, group);
+  guint count = 0;
+
+  for (guint i = 0; i < group->failovers->len; i++)
+    count += g_array_index (group->failovers, gint64, i) > begin_us ? 1 : 0;
+  return count;
+}
+
+static gboolean
+has_threshold (CsGroup *group)
+{
+  return cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD) != G_MAXUINT32;
+}
+
+/* Agreed time of the last failure of the group on the node, or @begin_us if that is later. */
+static gint64
+last_failure_us (CsGroup *group, CsNode *node, gint64 begin_us)
+{
+  gint64 last_us = begin_us, when;
+  GVariantIter iter;
+  const char *from;
+  gboolean has_failed;
+
+  g_variant_iter_init (&iter, cs_properties_get (&group->properties, CS_GROUP_FAILOVERS));
+  while (g_variant_iter_next (&iter, "(x&sb)", &when, &from, &has_failed))
+    if (has_failed && g_str_equal (from, node->id))
+      last_us = MAX (last_us, when);
+  return last_us;
+}
+
+/* Microseconds until the last failure of the group on the node has left the window; 0: none is in it. */
+gint64
+cs_failover_get_barred (CsEngine *self, CsGroup *group, CsNode *node)
+{
+  gint64 begin_us = period_begin_us (self, group);
+
+  return (gint64) MIN ((guint64) last_failure_us (group, node, begin_us) - (guint64) begin_us, G_MAXINT64);
+}
+
+/* Returns why a failover may not return to a node that it has tried, or NULL. */
+char *
+cs_failover_why_not_again (CsEngine *self, CsGroup *group, CsNode *node)
+{
+  guint threshold = cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD);
+  gint64 begin_us = MAX (period_begin_us (self, group), cs_engine_group_run (group)->round_us - 1);
+
+  if (last_failure_us (group, node, begin_us) == begin_us
+      || (has_threshold (group) && cs_failover_count (self, group) < threshold))
+    return NULL;
+  return g_strdup (has_threshold (group) ? _("the group failed there too, and FailoverThreshold is reached")
+                                         : _("the group failed there too"));
+}
+
+/* Counts a failover from the present owner. */
+void
+cs_failover_note (CsEngine *self, CsTransaction *change, CsGroup *group, gboolean has_failed)
+{
+  gint64 begin_us = period_begin_us (self, group), when;
+  GVariantBuilder builder;
+  GVariantIter iter;
+  const char *from;
+  gboolean failed;
+
+  g_variant_builder_init (&builder, G_VARIANT_TYPE ("a(xsb)"));
+  g_variant_iter_init (&iter, cs_properties_get (&group->properties, CS_GROUP_FAILOVERS));
+  while (g_variant_iter_next (&iter, "(x&sb)", &when, &from, &failed))
+    if (when > begin_us)
+      g_variant_builder_add (&builder, "(xsb)", when, from, failed);
+  g_variant_builder_add (&builder, "(xsb)", cs_agreed_time_get (self), cs_group_get_owner (group), has_failed);
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Failovers", g_variant_builder_end (&builder));
+}
+
+static gboolean
+is_failing_over (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    if (cs_engine_resource_run (group->resources->pdata[i])->is_failing_over)
+      return TRUE;
+  return FALSE;
+}
+
+/* The group stays after all, so its move no longer counts as a failover. */
+void
+cs_failover_take_back (CsEngine *self, CsTransaction *change, CsGroup *group)
+{
+  GVariant *all = cs_properties_get (&group->properties, CS_GROUP_FAILOVERS);
+  gsize count = g_variant_n_children (all);
+  GVariantBuilder builder;
+  const char *from = "";
+
+  if (count > 0)
+    g_variant_get_child (all, count - 1, "(x&sb)", NULL, &from, NULL);
+  if (!g_str_equal (from, cs_group_get_owner (group)) || !is_failing_over (group))
+    return;
+  g_variant_builder_init (&builder, G_VARIANT_TYPE ("a(xsb)"));
+  for (gsize i = 0; i + 1 < count; i++)
+    {
+      g_autoptr(GVariant) one = g_variant_get_child_value (all, i);
+
+      g_variant_builder_add_value (&builder, one);
+    }
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Failovers", g_variant_builder_end (&builder));
+}

@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "cs-engine-state.h"
+#include "cs-fencing-decide.h"
+#include "cs-hearing.h"
+#include "cs-listening.h"
+#include "cs-ownership.h"
+#include "cs-pair.h"
+#include "cs-placement.h"
+#include "cs-presence.h"
+#include "cs-remote-state.h"
+#include "cs-retry-state.h"
+#include "cs-retry.h"
+#include "cs-run.h"
+#include "cs-shutdown-state.h"
+
+/* The state that this node shows for a group that it does not own. */
+
+static gboolean
+is_wanted (CsGroup *group)
+{
+  return group->resources->len > 0 && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE);
+}
+
+static char *
+why_unplaced (CsEngine *self, CsGroup *group, CsNode *owner)
+{
+  g_autoptr(CsPlacement) placement = NULL;
+  g_auto(CsPlace) place = { NULL };
+  const char *from = owner != NULL ? owner->id : cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER);
+  char *listening;
+
+  if (cs_group_is_held (group))
+    return g_strdup (
+      _("it is on hold, and the node that owned it has stopped: release it, or move it to another node"));
+  listening = cs_listening_describe (self);
+  if (listening != NULL)
+    return listening;
+  placement = cs_placement_new (self, NULL);
+  if (cs_placement_is_possible (placement, group))
+    return g_strdup (_("it is about to be given to a node"));
+  cs_placement_choose (placement, group, CS_PLACE_START, from, &place);
+  return g_steal_pointer (&place.why_not);
+}
+
+/* Explains why there is no gossip about a group. Sets the @state to show, and @is_down if none of it runs. */
+char *
+cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state, gboolean *is_down)
+{
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+
+  *is_down = owner == NULL || cs_ownership_is_stopped (owner);
+  if (*is_down)
+    {
+      *state = is_wanted (group) ? CS_GROUP_BLOCKED : CS_GROUP_OFFLINE;
+      return is_wanted (group) ? why_unplaced (self, group, owner) : NULL;
+    }
+  *state = g_str_equal (cs_properties_get_string (&owner->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_LOST)
+               && is_wanted (group)
+             ? CS_GROUP_BLOCKED
+             : CS_GROUP_UNKNOWN;
+  if (*state == CS_GROUP_BLOCKED)
+    {
+      g_autofree char *fencing = cs_fencing_describe (self, owner);
+
+      return g_strdup_printf (_("waits for fencing of node “%s”, which owned it and was lost: nothing proves that its resources stopped there; %s. When you have "
+                                "made sure that the node is off, confirm it with “cluster node confirm-down”"),
+        cs_node_get_name (owner), fencing);
+    }
+  if (cs_pair_get_lost (self) == owner)
+    {
+      g_autofree char *why = cs_pair_describe (self);
+
+      *state = is_wanted (group) ? CS_GROUP_BLOCKED : CS_GROUP_UNKNOWN;
+      return g_strdup_printf (_("node “%s”, which owns it, is gone; %s"), cs_node_get_name (owner), why);
+    }
+  if (cs_shutdown_is_unattended (self, owner))
+    return g_strdup_printf (_("the service of node “%s”, which owns it, was stopped in order: what ran there was left running, and nothing is restarted or "
+                              "moved until “systemctl start clusterd” there"),
+      cs_node_get_name (owner));
+  if (!owner->is_up && cs_presence_get_awaited (self, owner->id) > self->now.steady_us)
+    return g_strdup_printf (
+      _("the whole cluster is starting, and node “%s”, which owns it, has half a minute to boot"),
+         cs_node_get_name (owner));
+  return g_strdup_printf (_("node “%s”, which owns it, cannot be asked"), cs_node_get_name (owner));
+}
+
+static void
+set_text (char **text, const char *value, gboolean *is_changed)
+{
+  if (value != NULL && *value == '\0')
+    value = NULL;
+  if (g_strcmp0 (*text, value) == 0)
+    return;
+  g_free (*text);
+  *text = g_strdup (value);
+  *is_changed = TRUE;
+}
+
+static void
+set_state (CsEngine *self, CsResource *resource, CsResourceState state, gint64 since_us, gboolean *is_changed)
+{
+  if (resource->state == state && (since_us == 0 || resource->state_since_us == since_us))
+    return;
+  cs_retry_note_leaving_state (self, resource);
+  resource->state = state;
+  resource->state_since_us = since_us != 0 ? since_us : self->now.wall_us;
+  *is_changed = TRUE;
+}
+
+static void
+set_failures (CsResource *resource, GVariant *failures, gboolean *is_changed)
+{
+  gsize count;
+  gconstpointer times = g_variant_get_fixed_array (failures, &count, sizeof (gint64));
+
+  if (resource->failures->len == count
+      && (count == 0 || memcmp (resource->failures->data, times, count * sizeof (gint64)) == 0))
+    return;
+  g_array_set_size (resource->failures, 0);
+  g_array_append_vals (resource->failures, times, count);
+  *is_changed = TRUE;
+}
+
+static gboolean
+show_said (CsEngine *self, CsResource *resource, const CsGossipItem *word)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  g_autoptr(GVariant) failures = NULL;
+  const char *detail, *reason;
+  gint64 since_us, retry_us;
+  gboolean is_changed = FALSE, was_given_up = run->is_given_up;
+  guint process;
+  guchar state;
+
+  g_variant_get (word->said, "(&styx&s&su@axtxb)", NULL, NULL, &state, &since_us, &detail, &reason, &process, &failures,
+                 &run->times_online, &retry_us, &run->is_given_up);
+  run->is_given_up = run->is_given_up && !word->is_asked_anew;
+  if (run->is_given_up && !was_given_up)
+    cs_retry_note_remote_give_up (self, resource->group);
+  set_state (self, resource, MIN (state, CS_RESOURCE_UNKNOWN), since_us, &is_changed);
+  set_text (&resource->detail, detail, &is_changed);
+  set_text (&resource->reason, reason, &is_changed);
+  set_failures (resource, failures, &is_changed);
+  is_changed |= resource->monitor_process != process;
+  resource->monitor_process = process;
+  run->retry_us = retry_us != 0 ? self->now.steady_us + retry_us - self->now.wall_us : 0;
+  return is_changed;
+}
+
+/* The owner has not reported on the resource. */
+static gboolean
+show_silence (CsEngine *self, CsResource *resource, const char *why, gboolean is_down)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  gboolean is_changed = resource->monitor_process != 0;
+
+  set_state (self, resource, is_down ? CS_RESOURCE_OFFLINE : CS_RESOURCE_UNKNOWN, 0, &is_changed);
+  set_text (&resource->detail, NULL, &is_changed);
+  set_text (&resource->reason, why, &is_changed);
+  resource->monitor_process = 0;
+  run->retry_us = 0;
+  run->is_given_up = FALSE;
+  return is_changed;
+}
+
+static void
+show_group (CsEngine *self, CsGroup *group, CsGroupState state, gint64 since_us, const char *reason)
+{
+  CsGroupRun *run = cs_engine_group_run (group);
+  gboolean is_changed = FALSE;
+
+  if (state != group->state || since_us != 0)
+    {
+      is_changed = state != group->state || run->since_us != since_us;
+      run->since_us = since_us != 0 ? since_us : self->now.wall_us;
+    }
+  group->state = state;
+  set_text (&group->reason, reason, &is_changed);
+  if (is_changed)
+    cs_model_touch (self->model, CS_OBJECT_GROUP, group->id);
+}
+
+/* Shows another node's group as its owner reports it, or what is known if the owner is unreachable. */
+void
+cs_remote_state_show_group (CsEngine *self, CsGroup *group)
+{
+  CsGroupRun *run = cs_engine_group_run (group);
+  g_autoptr(GPtrArray) touched = g_steal_pointer (&run->touched);
+  GPtrArray *these = run->is_dirty_whole ? group->resources : touched;
+  gboolean can_ask = cs_presence_is_member (self, cs_group_get_owner (group)), is_down = FALSE;
+  const CsGossipItem *said = can_ask ? cs_hearing_get_last (self, group, group->id, FALSE) : NULL;
+  CsGroupState state = CS_GROUP_UNKNOWN;
+  g_autofree char *why = can_ask ? g_strdup (_("its owner has not said yet how it is"))
+                                 : cs_remote_state_why_silent (self, group, &state, &is_down);
+  const char *reason = NULL;
+  gint64 since_us = 0;
+  guchar code;
+
+  run->touched = g_ptr_array_new ();
+  run->is_dirty_whole = FALSE;
+  for (guint i = 0; i < these->len; i++)
+    {
+      CsResource *resource = these->pdata[i];
+      const CsGossipItem *word = can_ask ? cs_hearing_get_last (self, group, resource->id, TRUE) : NULL;
+
+      cs_engine_resource_run (resource)->is_touched = FALSE;
+      if (word != NULL ? show_said (self, resource, word) : show_silence (self, resource, why, is_down))
+        cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
+    }
+  if (said != NULL)
+    {
+      g_variant_get (said->said, "(&styx&sb)", NULL, NULL, &code, &since_us, &reason, &run->is_cold_held);
+      state = MIN (code, CS_GROUP_UNKNOWN);
+    }
+  show_group (self, group, state, since_us, said != NULL ? reason : why);
+}

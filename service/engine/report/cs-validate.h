@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+void cs_validate_cluster (CsEngine *self, GPtrArray *nodes, const char *only_object, GVariantBuilder *findings);
+void cs_validate_mounts (GPtrArray *resources, const char *only_object, GVariantBuilder *findings);
+void cs_validate_networks (CsEngine *self, const char *only_object, GVariantBuilder *findings);
+void cs_validate_stored (CsEngine *self, const char *only_object, GVariantBuilder *findings);
+GVariant *cs_validate (CsEngine *self, const char *only_object);
+
+G_END_DECLS

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+/* What the engine asks its caller to do. */
+typedef enum
+{
+  /* Commit `transaction`, and answer with cs_engine_committed() and `ticket`. */
+  CS_ACTION_COMMIT,
+  /* Send `order` to its resource monitor. */
+  CS_ACTION_ORDER,
+  /* Everything is offline after a shutdown, so the service may exit. */
+  CS_ACTION_EXIT,
+  /* Send `status` (a{sv}, see cs-gossip.h) to all other members, which pass it to cs_engine_hear(). */
+  CS_ACTION_GOSSIP,
+  /* Have the fence order in `status` (a{sv}, see cs-fence-device.h) run by its executor, which may be another node. All
+     nodes get the result through cs_engine_fence_result(). */
+  CS_ACTION_FENCE,
+  /* Hard-reset this machine. `status` (s) is the reason. */
+  CS_ACTION_REBOOT,
+  /* Nothing runs here, and the service must restart. `status` (s) is the reason. */
+  CS_ACTION_RESTART,
+  /* The other of two voters is known to be off; `status` (s) is the evidence. Make this node the only voter, and answer
+     with cs_engine_went_on(). */
+  CS_ACTION_SURVIVE,
+  /* An operator forces quorum. Make this node the only voter, and answer likewise. */
+  CS_ACTION_FORCE,
+} CsActionKind;
+
+/* The caller may steal `transaction` and `order`. Fields that the kind does not use are zero. */
+typedef struct
+{
+  CsActionKind kind;
+  CsTransaction *transaction;
+  guint64 ticket;
+  guint timeout_ms; /* for the commit; 0: none */
+  CsOrder *order;
+  GVariant *status;
+} CsAction;
+
+void cs_action_free (CsAction *action);
+
+G_END_DECLS

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+/* A request to fence a node. It is stored below /fencings/ until it succeeds or is withdrawn. */
+typedef struct
+{
+  char *id; /* NODE-INCARNATION */
+  char *node;
+  guint64 incarnation;
+  char *author;  /* empty: the cluster, because the node was lost */
+  guint tries;   /* failed attempts */
+  char *message; /* the last error */
+} CsFencingIntent;
+
+char *cs_fencing_make_intent_id (CsNode *node);
+CsFencingIntent *cs_fencing_intent_new (CsNode *node, guint tries);
+void cs_fencing_intent_free (CsFencingIntent *self);
+gboolean cs_fencing_is_intended (CsEngine *self, const char *id);
+GPtrArray *cs_fencing_list_intents (CsEngine *self);
+CsFencingIntent *cs_fencing_find_intent (CsEngine *self, const char *node);
+void cs_fencing_intend (CsEngine *self, CsTransaction *change, CsNode *node, const char *author);
+gint64 cs_fencing_get_return (CsEngine *self, const char *node);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsFencingIntent, cs_fencing_intent_free)
+
+G_END_DECLS

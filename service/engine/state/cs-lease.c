@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-engine-state.h"
+#include "cs-lease.h"
+#include "cs-pair.h"
+
+gboolean
+cs_lease_is_held (CsEngine *self)
+{
+  return self->now.steady_us < self->lease->until_us;
+}
+
+/* Whether OnLeaseLost leaves resources running when the lease ends. */
+gboolean
+cs_lease_always_keeps (CsEngine *self)
+{
+  return g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_LEASE_LOST), "keep");
+}
+
+/* Whether the resources that run now stay running when the lease ends, or stayed running when it did. */
+gboolean
+cs_lease_runs_on (CsEngine *self)
+{
+  return cs_lease_always_keeps (self) || (self->lease->is_over ? self->lease->runs_on : cs_pair_runs_on (self));
+}

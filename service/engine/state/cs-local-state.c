@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-action.h"
+#include "cs-engine-state.h"
+#include "cs-gossip.h"
+#include "cs-local-state.h"
+#include "cs-ownership.h"
+#include "cs-probe-state.h"
+#include "cs-resource-config.h"
+#include "cs-retry-state.h"
+#include "cs-run.h"
+#include "cs-timers.h"
+#include "cs-watch.h"
+
+/* Changes to a resource's state on this node, and orders to its monitor. */
+
+void
+cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  CsAction *action = g_new0 (CsAction, 1);
+  /* A new monitor that cleans up after a dead one does not know the resource yet. */
+  gboolean needs_config = kind == CS_ORDER_ONLINE || kind == CS_ORDER_UPDATE
+                          || (kind == CS_ORDER_TERMINATE && (run->is_left || run->is_confirmed))
+                          || (kind == CS_ORDER_OFFLINE && cs_probes_has_copy (self, resource));
+
+  if (kind != CS_ORDER_UPDATE)
+    {
+      run->run++;
+      run->order_us = self->now.steady_us;
+    }
+  self->watch->runs |= kind == CS_ORDER_ONLINE;
+  action->kind = CS_ACTION_ORDER;
+  action->order = cs_order_new (kind, resource->id, run->run,
+                                needs_config ? cs_resource_config_new (self, resource, kind == CS_ORDER_ONLINE) : NULL);
+  g_ptr_array_add (self->actions, action);
+  cs_probes_note_order (self, resource, kind);
+}
+
+void
+cs_engine_set_state (CsEngine *self, CsResource *resource, CsResourceState state, const char *detail)
+{
+  /* A queued start is reported with the same state, which needs no signal. */
+  gboolean is_seen = resource->state != state || g_strcmp0 (resource->detail, detail) != 0;
+
+  if (resource->state != state)
+    {
+      cs_engine_resource_run (resource)->is_failing = FALSE;
+      if (state != CS_RESOURCE_OFFLINE_PENDING)
+        cs_remains_forget (self, resource);
+      if (state != CS_RESOURCE_OFFLINE && state != CS_RESOURCE_FAILED)
+        cs_engine_set_reason (self, resource, NULL); /* it said why the resource was down */
+      if ((state == CS_RESOURCE_ONLINE || state == CS_RESOURCE_ONLINE_PENDING)
+          && cs_engine_resource_run (resource)->retry.cause != NULL)
+        cs_retry_cancel (self, resource);
+      cs_retry_note_leaving_state (self, resource);
+      resource->state = state;
+      resource->state_since_us = self->now.wall_us;
+    }
+  cs_engine_resource_run (resource)->here = state;
+  self->watch->has_stopped |= state == CS_RESOURCE_OFFLINE || state == CS_RESOURCE_FAILED;
+  if (is_seen)
+    {
+      g_free (resource->detail);
+      resource->detail = g_strdup (detail);
+      cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
+    }
+  cs_gossip_note_resource (self, resource);
+  cs_engine_mark_resource (self, resource);
+}
+
+void
+cs_engine_set_reason (CsEngine *self, CsResource *resource, const char *reason)
+{
+  if (g_strcmp0 (resource->reason, reason) == 0)
+    return;
+  g_free (resource->reason);
+  resource->reason = g_strdup (reason);
+  cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
+  cs_gossip_note_resource (self, resource);
+}
+
+/* If not, the resource is shown as its owner reports it. */
+gboolean
+cs_local_state_is_shown (CsEngine *self, CsResource *resource)
+{
+  return resource->group == NULL || cs_ownership_is_mine (self, resource->group);
+}
+
+/* The resource has stopped on this node. */
+void
+cs_remains_forget (CsEngine *self, CsResource *resource)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+
+  if (!run->remains)
+    return;
+  run->remains = run->is_confirmed = run->is_fencing_asked = FALSE;
+  run->n_reports_due = 0;
+  cs_timers_clear (self->timers, CS_TIMER_TERMINATE, resource->id);
+  if (cs_local_state_is_shown (self, resource))
+    cs_engine_set_reason (self, resource, NULL);
+}
+
+/* Whether the resource cannot be stopped. Valid on any node, because an ordinary stop has no reason. */
+gboolean
+cs_remains_are_told (CsResource *resource)
+{
+  return resource->state == CS_RESOURCE_OFFLINE_PENDING && resource->reason != NULL;
+}
+
+/* Returns a resource of this node's group that cannot be stopped, or NULL. */
+CsResource *
+cs_remains_find (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    if (cs_remains_are_told (group->resources->pdata[i])
+        && cs_engine_resource_run (group->resources->pdata[i])->remains)
+      return group->resources->pdata[i];
+  return NULL;
+}

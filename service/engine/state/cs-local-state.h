@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+void cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind);
+void cs_engine_set_state (CsEngine *self, CsResource *resource, CsResourceState state, const char *detail);
+void cs_engine_set_reason (CsEngine *self, CsResource *resource, const char *reason);
+gboolean cs_local_state_is_shown (CsEngine *self, CsResource *resource);
+void cs_remains_forget (CsEngine *self, CsResource *resource);
+gboolean cs_remains_are_told (CsResource *resource);
+CsResource *cs_remains_find (CsGroup *group);
+
+G_END_DECLS

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-engine-state.h"
+#include "cs-fencing-intent.h"
+#include "cs-fencing-order.h"
+#include "cs-pair.h"
+#include "cs-presence.h"
+#include "cs-timers.h"
+
+/* What one of two voters knows about the other one. */
+
+#define RESTART_US (3 * G_USEC_PER_SEC) /* a service that only restarts is back by then */
+
+/* Whether the node's last service recorded a clean exit in the log, which both nodes then had on disk. Its next service
+ * decides nothing before it has met this node. A service that left its resources running gets time to restart. */
+gboolean
+cs_pair_has_left (CsEngine *self, CsNode *node)
+{
+  guint64 ended = cs_properties_get_uint64 (&node->properties, CS_NODE_ENDED),
+          known = cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION);
+  gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, node->id);
+
+  if (node->last_incarnation == 0 || node->last_incarnation != known)
+    return FALSE;
+  if (g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_DOWN)
+      && cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) == 0)
+    return TRUE;
+  if (ended != known || since_us == NULL)
+    return FALSE;
+  if (self->now.steady_us < *since_us + RESTART_US)
+    cs_timers_set (self->timers, CS_TIMER_FENCING, node->id, *since_us + RESTART_US);
+  return self->now.steady_us >= *since_us + RESTART_US;
+}
+
+/* Returns the other of two voters. NULL if there are more than two, if one is a majority alone, or if this node has no
+ * vote. */
+static CsNode *
+get_other (CsEngine *self)
+{
+  CsMembership *membership = self->presence->membership;
+  const char *here = cs_model_get_local_node_id (self->model);
+
+  if (membership == NULL || !cs_membership_is_pair (membership)
+      || !g_ptr_array_find_with_equal_func (membership->voters, here, g_str_equal, NULL))
+    return NULL;
+  return cs_model_get_node (self->model,
+                            membership->voters->pdata[g_str_equal (membership->voters->pdata[0], here) ? 1 : 0]);
+}
+
+/* Returns the other of two voters if it has vanished, or else NULL. */
+CsNode *
+cs_pair_get_lost (CsEngine *self)
+{
+  CsNode *node = get_other (self);
+
+  return node != NULL && !node->is_up && (cs_pair_has_left (self, node) || !cs_presence_is_away (self, node->id))
+           ? node
+           : NULL;
+}
+
+gboolean
+cs_pair_is_synced (CsEngine *self)
+{
+  CsMember *here = cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
+
+  return here != NULL && here->is_synced;
+}
+
+/* A node that has restarted since it last met the other one may have an older log, so it never fences. With a Corosync
+ * quorum device, only the side that has its vote fences. */
+gboolean
+cs_pair_may_fence (CsEngine *self, CsNode *lost)
+{
+  return cs_pair_is_synced (self) && self->presence->membership->has_votes && !cs_pair_has_left (self, lost);
+}
+
+/* Whether resources may keep running when the lease ends. The other of two voters decides nothing alone until this node
+ * is proven to be off, so time alone never lets it take over, and stopping would only cause an outage. This holds for a
+ * node that is about to fence the other one and continue. It must not have made a promise that the other node, or a
+ * witness that gains a vote, could rely on. */
+gboolean
+cs_pair_runs_on (CsEngine *self)
+{
+  CsNode *other = get_other (self);
+  const char *policy = cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY);
+
+  return other != NULL && cs_pair_is_synced (self) && cs_fencing_has_levels (self, other)
+         && !g_str_equal (policy, "none");
+}
+
+/* Whether changes must wait until this node may commit alone. */
+gboolean
+cs_pair_is_undecided (CsEngine *self)
+{
+  return self->survivor->asked_us != 0 || cs_pair_get_lost (self) != NULL;
+}
+
+/* Describes, for users, what must happen before this node continues. Call it only if cs_pair_get_lost() returns a node.
+ */
+char *
+cs_pair_describe (CsEngine *self)
+{
+  CsNode *lost = cs_pair_get_lost (self);
+  const char *name = cs_node_get_name (lost);
+
+  if (!cs_pair_is_synced (self))
+    return g_strdup_printf (_("half of the votes are missing, those of “%s”, and this node was started anew since they met last: “%s” may know more. Bring it back; if it is gone for good, "
+                              "“cluster quorum force” lets this node go on with what it has"),
+      name, name);
+  if (cs_pair_has_left (self, lost))
+    return g_strdup_printf (_("“%s” has left in order, and this node is about to go on alone"), name);
+  if (!cs_fencing_has_levels (self, lost))
+    return g_strdup_printf (_("half of the votes are missing, those of “%s”, and no fence device can cut it off. When you have made sure that it is off, confirm it with "
+                              "“cluster node confirm-down %s”"),
+      name, name);
+  if (!self->presence->membership->has_votes)
+    return g_strdup_printf (_("half of the votes are missing, those of “%s”, and the quorum device does not vote for this node: either the other one goes on, or the device "
+                              "is away. Bring the device back; or make sure that the other node is off, and confirm it with “cluster node confirm-down %s”"),
+      name, name);
+  if (self->survivor->tries > 0)
+    return g_strdup_printf (
+      _("half of the votes are missing, those of “%s”, and it could not be cut off (attempt %u): %s"), name,
+         self->survivor->tries, self->survivor->message);
+  if (cs_fencing_get_return (self, lost->id) != 0)
+    return g_strdup_printf (
+      _("half of the votes are missing, those of “%s”: its Corosync was stopped in order, and unless it is back "
+                              "in a few seconds its fence devices cut it off"),
+         name);
+  return g_strdup_printf (_("half of the votes are missing, those of “%s”: its fence devices are cutting it off"),
+                             name);
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+/* When only a node's service is gone, it gets this long to restart before the node counts as lost. */
+#define CS_PRESENCE_AWAY_US (30 * G_TIME_SPAN_SECOND)
+
+/* After a power cut of the whole cluster, similar machines boot within this time of each other. */
+#define CS_PRESENCE_BOOT_US (30 * G_TIME_SPAN_SECOND)
+
+/* This node's view of the membership. */
+typedef struct _CsPresence
+{
+  CsMembership *membership; /* NULL: this node runs standalone */
+  GHashTable *absent_since; /* node id -> gint64: steady time at which it was noticed to be gone */
+  gint64 cold_us;           /* steady time at which a cold start of the cluster was last seen; 0: never */
+} CsPresence;
+
+CsPresence *cs_presence_new (void);
+void cs_presence_free (CsPresence *self);
+gboolean cs_presence_is_alone (CsEngine *self);
+gboolean cs_presence_leads (CsEngine *self);
+gboolean cs_presence_is_member (CsEngine *self, const char *node);
+gboolean cs_presence_is_away (CsEngine *self, const char *node);
+gint64 cs_presence_get_awaited (CsEngine *self, const char *node);
+gboolean cs_presence_has_type (CsEngine *self, const char *node, const char *type_name);
+gboolean cs_presence_goes_on (CsNode *node, const CsMember *member, gboolean owns);
+GHashTable *cs_presence_collect_owners (CsEngine *self);
+gboolean cs_presence_is_cold_start (CsEngine *self);
+
+G_END_DECLS

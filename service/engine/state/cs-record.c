@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-action.h"
+#include "cs-commit.h"
+#include "cs-engine-state.h"
+#include "cs-gathering.h"
+#include "cs-pair.h"
+#include "cs-record.h"
+
+/* Events on their way into the log. */
+
+CsRecord *
+cs_record_new (void)
+{
+  return g_new0 (CsRecord, 1);
+}
+
+void
+cs_record_free (CsRecord *self)
+{
+  g_clear_pointer (&self->events, cs_transaction_free);
+  g_free (self);
+}
+
+void
+cs_engine_record (CsEngine *self, GVariant *event)
+{
+  if (self->record->events == NULL)
+    self->record->events = cs_engine_new_change (self, NULL);
+  cs_transaction_add_event (self->record->events, event);
+  cs_gathering_note_event (self, event);
+}
+
+/* Sends the collected events now, so that they precede later commits in the log. */
+void
+cs_engine_send_record (CsEngine *self)
+{
+  CsAction *action;
+
+  if (self->record->events == NULL || cs_pair_is_undecided (self)) /* they wait for quorum */
+    return;
+  action = g_new0 (CsAction, 1);
+  action->kind = CS_ACTION_COMMIT;
+  action->transaction = g_steal_pointer (&self->record->events);
+  action->ticket = 0;
+  self->gathering->record_due_us = 0;
+  self->record->in_flight++;
+  g_ptr_array_add (self->actions, action);
+}
+
+/* Sends the collected events, unless a batch is in flight or more events are expected. */
+void
+cs_engine_flush_record (CsEngine *self)
+{
+  if (self->record->events != NULL && self->record->in_flight == 0 && !cs_pair_is_undecided (self)
+      && !cs_gathering_record_waits (self))
+    cs_engine_send_record (self);
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+typedef struct _CsRecord
+{
+  CsTransaction *events; /* (nullable): collected, and not yet sent */
+  guint in_flight;       /* transactions of events that are being committed */
+} CsRecord;
+
+CsRecord *cs_record_new (void);
+void cs_record_free (CsRecord *self);
+void cs_engine_record (CsEngine *self, GVariant *event);
+void cs_engine_send_record (CsEngine *self);
+void cs_engine_flush_record (CsEngine *self);
+
+G_END_DECLS

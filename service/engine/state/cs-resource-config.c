@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-checkpoint.h"
+#include "cs-dictionary.h"
+#include "cs-engine-state.h"
+#include "cs-probe-state.h"
+#include "cs-resource-config.h"
+#include "cs-run.h"
+#include "cs-secret.h"
+
+/* The configuration that a resource monitor gets with an order. */
+
+/* Lists the checkpoints for the monitor. A start needs them @with_files, because it may have to restore them. */
+GVariant *
+cs_resource_config_list_checkpoints (CsEngine *self, CsResource *resource, gboolean with_files)
+{
+  g_autofree const char **paths = cs_properties_get_strv (&resource->properties, CS_RESOURCE_CHECKPOINTS);
+  GVariantBuilder builder;
+
+  g_variant_builder_init (&builder, G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
+  for (guint i = 0; paths[i] != NULL; i++)
+    {
+      g_autofree char *key = cs_checkpoint_build_key (resource->id, paths[i]);
+      guint64 revision = 0;
+      GVariant *saved = with_files ? cs_tree_lookup (cs_model_get_tree (self->model), key, &revision) : NULL;
+      g_autoptr(GVariant) files = NULL;
+      const char *node = "";
+
+      if (saved != NULL && g_variant_is_of_type (saved, G_VARIANT_TYPE (CS_CHECKPOINT_SAVED_TYPE)))
+        g_variant_get (saved, "(&s@" CS_CHECKPOINT_FILES_TYPE ")", &node, &files);
+      else
+        files = g_variant_ref_sink (g_variant_new_array (G_VARIANT_TYPE ("(sussay)"), NULL, 0));
+      g_variant_builder_add (&builder, "(stb@" CS_CHECKPOINT_FILES_TYPE ")", paths[i], saved != NULL ? revision : 0,
+                             g_str_equal (node, cs_model_get_local_node_id (self->model)), files);
+    }
+  return g_variant_builder_end (&builder);
+}
+
+GVariant *
+cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
+{
+  CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+  CsSecretRules rules = cs_secret_rules_of_object (&resource->properties, TRUE);
+  g_autoptr(GPtrArray) secrets = g_ptr_array_new_with_free_func (g_free);
+  GVariantBuilder config, private_properties;
+  GHashTableIter iter;
+  gpointer name, value;
+
+  g_variant_builder_init (&private_properties, G_VARIANT_TYPE_VARDICT);
+  g_hash_table_iter_init (&iter, resource->private_properties);
+  while (g_hash_table_iter_next (&iter, &name, &value))
+    {
+      cs_dictionary_add (&private_properties, name, value);
+      cs_secret_collect (&rules, resource->type, name, value, secrets);
+    }
+  g_variant_builder_init (&config, G_VARIANT_TYPE_VARDICT);
+  cs_dictionary_add (&config, "Name", g_variant_new_string (cs_resource_get_name (resource)));
+  cs_dictionary_add (&config, "Type", g_variant_new_string (cs_resource_get_type_name (resource)));
+  cs_dictionary_add (&config, "Group",
+                     g_variant_new_string (resource->group != NULL ? cs_group_get_name (resource->group) : ""));
+  cs_dictionary_add (&config, "Node", g_variant_new_string (node != NULL ? cs_node_get_name (node) : ""));
+  cs_dictionary_add (
+    &config, "SeparateMonitor",
+    g_variant_new_boolean (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_SEPARATE_MONITOR)));
+  cs_dictionary_add (&config, "PendingTimeoutMs",
+                     g_variant_new_uint32 (cs_resource_get_effective (resource, CS_RESOURCE_PENDING_TIMEOUT)));
+  cs_dictionary_add (&config, "DeadlockTimeoutMs",
+                     g_variant_new_uint32 (cs_resource_get_effective (resource, CS_RESOURCE_DEADLOCK_TIMEOUT)));
+  cs_dictionary_add (&config, "LooksAlivePollIntervalMs",
+                     g_variant_new_uint32 (cs_resource_get_effective (resource, CS_RESOURCE_LOOKS_ALIVE_POLL)));
+  cs_dictionary_add (&config, "IsAlivePollIntervalMs",
+                     g_variant_new_uint32 (cs_resource_get_effective (resource, CS_RESOURCE_IS_ALIVE_POLL)));
+  cs_dictionary_add (
+    &config, "Maintenance",
+    g_variant_new_boolean (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE)));
+  if (g_variant_n_children (cs_properties_get (&resource->properties, CS_RESOURCE_CHECKPOINTS)) > 0)
+    cs_dictionary_add (&config, "Checkpoints", cs_resource_config_list_checkpoints (self, resource, is_start));
+  if (cs_engine_resource_run (resource)->is_confirmed)
+    cs_dictionary_add (&config, "Confirmed", g_variant_new_boolean (TRUE));
+  cs_probes_add_config (self, resource, &config);
+  if (secrets->len > 0)
+    cs_dictionary_add (&config, "Secrets", g_variant_new_strv ((const char *const *) secrets->pdata, secrets->len));
+  cs_dictionary_add (&config, "Private", g_variant_builder_end (&private_properties));
+  return g_variant_builder_end (&config);
+}

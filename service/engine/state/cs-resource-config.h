@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+GVariant *cs_resource_config_list_checkpoints (CsEngine *self, CsResource *resource, gboolean with_files);
+GVariant *cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start);
+
+G_END_DECLS

@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+#define CS_DURATIONS_KEPT 8
+
+/* How long the last starts or stops took. */
+typedef struct
+{
+  guint count;
+  guint ms[CS_DURATIONS_KEPT];
+} CsDurations;
+
+/* What a plan has found out about a resource. */
+typedef struct
+{
+  guint plan;              /* the number of that plan; the other fields are valid only for it */
+  guint is_retried : 1;    /* it no longer counts as given up */
+  guint fails : 1;         /* its failure is simulated */
+  guint is_gone : 1;       /* it cannot be stopped, and is confirmed to be offline */
+  guint begins_afresh : 1; /* it is stopped first, whatever its desired state */
+  guint goes_down : 1;
+  guint is_missed : 1; /* it should be online, and is down or goes down */
+  guint is_due : 1;    /* with is_missed: only its node could still keep it from starting */
+  guint comes_up : 1;
+  guint ready_ms; /* when it is done, counted from the first stop or the first start */
+} CsOutlook;
+
+/**
+ * CsRetry:
+ * @cause: (nullable): why restarts were given up, for people
+ * @wait_ms: the current back-off
+ * @waits: number of back-offs in this outage; each is twice as long as the previous one
+ * @early_retries: number of retries in this outage that an event brought forward
+ * @early_us: steady time of the last such retry; it may be in the future
+ * @prefers_failover: only another node has changed, so the next retry skips this node
+ *
+ * The retry state of a resource on this node. It survives moves of the group, so that a group that
+ * fails on every node still backs off.
+ */
+typedef struct
+{
+  char *cause;
+  guint wait_ms;
+  guint waits;
+  guint early_retries;
+  gint64 early_us;
+  gboolean prefers_failover;
+} CsRetry;
+
+/* The runtime state of a resource. */
+typedef struct
+{
+  guint64 run;               /* number of the last order */
+  gint64 order_us;           /* steady time of the last order; 0: none */
+  gboolean is_restart_asked; /* stop it first, whatever its desired state */
+  gboolean is_failure_asked; /* an operator simulates a failure: the next stop counts as one */
+  gboolean is_failing;       /* it failed, and its monitor is terminating it */
+  gboolean is_left;          /* its monitor died, but a mount, address or systemd unit may still be here */
+  gboolean remains;          /* it was terminated and is not known to be gone; only while offline-pending */
+  gboolean is_confirmed;     /* it remains, and an operator has confirmed that it is gone */
+  gboolean is_fencing_asked; /* it remains, and this node has asked to be fenced for that */
+  guint n_reports_due;       /* it remains, and fencing waits for this many more failed stops */
+  gboolean is_suspended;     /* its operation was canceled: leave it alone until the next request */
+  gint64 restart_us;         /* steady time of the next restart; 0: none is due */
+  gint64 retry_us;           /* steady time of the next retry after giving up; 0: never */
+  gboolean is_given_up;      /* restarts are exhausted */
+  CsRetry retry;
+  gboolean is_failing_over; /* its group must leave this node because of it */
+  gboolean is_barred;       /* with is_failing_over: only because it may not start here */
+  guint64 times_online;
+  guint64 said_settled; /* the token under which gossip last carried a settled state; else 0 */
+  CsDurations starts, stops;
+  CsOutlook outlook;   /* see cs_plan_get_outlook() */
+  guint visit;         /* the last cs_dependencies_order() that visited it */
+  GVariant *decision;  /* (nullable): the event of the last decision about it */
+  gboolean is_touched; /* it is in its group's `touched` */
+  guint mark;          /* the pass that computed `stays` */
+  gboolean stays;
+  CsResourceState here; /* its state on this node, whichever node owns it */
+} CsResourceRun;
+
+/* The runtime state of a group. */
+typedef struct
+{
+  gboolean is_dirty;        /* it must be reconciled */
+  gboolean is_dirty_whole;  /* with all its resources, not only those in `touched` */
+  GPtrArray *touched;       /* CsResource; invalid with is_dirty_whole, because they may be deleted */
+  gboolean is_change_asked; /* a change of its ownership is being committed */
+  gboolean is_turning_back; /* that change ends a move whose target cannot own the group */
+  gboolean is_cold_held;    /* it was not started with the cluster, and waits for a request */
+  gint64 since_us;          /* wall time of the last change of state */
+  guint64 token;            /* index of the log entry that gave it to its owner; 0: not looked up yet */
+  gboolean has_given_up;    /* one of its resources may be waiting for a retry */
+  guint64 candidates;       /* with has_given_up: the last result of cs_retry_get_candidates() */
+  gint64 round_us;          /* agreed time of the last retry; earlier failures bar no node */
+  gboolean is_mine;         /* this node owned it at the last pass */
+  GVariant *decision;       /* (nullable): the event of the last decision about it */
+  GVariant *said;           /* (nullable): the last gossip about it */
+  guint64 said_settled;     /* as for a resource */
+} CsGroupRun;
+
+typedef struct _CsRuns
+{
+  GPtrArray *dirty; /* ids of the groups to reconcile, in order */
+  guint mark;       /* the current pass, see CsResourceRun */
+  guint last_plan;
+  guint last_visit;
+} CsRuns;
+
+CsRuns *cs_runs_new (void);
+void cs_runs_free (CsRuns *self);
+CsResourceRun *cs_engine_resource_run (CsResource *resource);
+CsGroupRun *cs_engine_group_run (CsGroup *group);
+void cs_engine_mark_group (CsEngine *self, CsGroup *group);
+void cs_engine_touch_resource (CsEngine *self, CsResource *resource);
+void cs_engine_mark_resource (CsEngine *self, CsResource *resource);
+int cs_engine_compare_priorities (gconstpointer a, gconstpointer b);
+void cs_engine_mark_all (CsEngine *self);
+
+G_END_DECLS

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+/* A clean shutdown of this node's service. */
+typedef struct _CsShutdown
+{
+  gboolean is_begun;
+  gboolean is_cluster_wide; /* all nodes shut down, so groups are not moved */
+  gint64 since_us;          /* steady time */
+  gboolean has_left;        /* the log says that this node is down */
+  gboolean has_ended;       /* CS_ACTION_EXIT has been returned */
+} CsShutdown;
+
+void cs_shutdown_begin (CsEngine *self, const char *reason, gboolean with_all);
+gboolean cs_shutdown_is_unattended (CsEngine *self, CsNode *node);
+gboolean cs_shutdown_is_all_down (CsEngine *self);
+
+G_END_DECLS

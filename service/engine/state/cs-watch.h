@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+/* This node's watchdog, and its promise to reset itself when it has lost its lease. */
+typedef struct _CsWatch
+{
+  char *watchdog;        /* what enforces the promise, see CsSelfFencing; NULL: not known yet */
+  guint timeout_ms;      /* from the last keepalive to the reset; 0: no reset */
+  gboolean is_due;       /* the promise may have to change */
+  gboolean is_under_way; /* a promise is being committed */
+  guint least_ms;        /* the shortest promise that may be in the log unknown to this node; G_MAXUINT: none */
+  gboolean runs;         /* some resource may be running here */
+  GHashTable *strangers; /* ids of resources that ran here without being in the database, and may still run */
+  gboolean has_stopped;  /* a resource has stopped since `runs` was computed */
+  gboolean is_withdrawn; /* the service is exiting and leaves its resources running, so it promises nothing */
+  gboolean has_ended;    /* the reset or the restart of the service has been ordered */
+} CsWatch;
+
+G_END_DECLS
