@@ -15,15 +15,13 @@
 
 static void
 go_on_alone (CsReplica  *self,
-             const char *basis,
-             guint64     token)
+             const char *basis)
 {
   g_autoptr(CsVoters) voters = cs_voters_new ();
 
   cs_voters_add (voters, self->node, self->database);
   cs_replica_candidate (self, CS_REASON_TRANSFER);
   cs_replica_append_own (self, CS_ENTRY_CONFIG, g_variant_new ("(@a(us)s)", cs_voters_to_variant (voters), basis));
-  cs_replica_wait_for_last (self, token);
   self->propose_at = 0;
 }
 
@@ -47,6 +45,12 @@ votes_everywhere (CsReplica *self)
 {
   return has_a_say (self, self->voters)
          && (self->voters_before == NULL || self->voters_before->voters->len == 0 || has_a_say (self, self->voters_before));
+}
+
+static gboolean
+may_survive (CsReplica *self)
+{
+  return self->failure == NULL && !self->is_full && !self->is_installing && cs_replica_is_synced (self) && votes_everywhere (self);
 }
 
 static gboolean
@@ -85,13 +89,70 @@ cs_replica_survive (CsReplica           *self,
   g_autofree char *text = g_strconcat (CS_REPLICA_BASIS_FENCE, basis, NULL);
 
   self->now = *now;
-  if (self->failure != NULL || self->is_full || self->is_installing || !cs_replica_is_synced (self) || !votes_everywhere (self)
-      || !is_one_of_two (self))
+  if (!may_survive (self) || !is_one_of_two (self))
     {
       cs_replica_answer (answers, token, CS_ANSWER_NO_QUORUM, 0, -1, NULL);
       return;
     }
-  go_on_alone (self, text, token);
+  go_on_alone (self, text);
+  cs_replica_wait_for_last (self, token);
+}
+
+/* Whether @peer no longer has the database with which it is listed in @voters. */
+static gboolean
+has_lost_vote (CsVoters *voters,
+               CsPeer   *peer)
+{
+  CsVoter *voter = voters != NULL ? cs_voters_lookup (voters, peer->node) : NULL;
+
+  return voter != NULL && peer->database != NULL && !g_str_equal (voter->database, peer->database);
+}
+
+static gboolean
+is_pair_with (CsVoters *voters,
+              CsPeer   *peer)
+{
+  return voters->voters->len == 2 && cs_voters_lookup (voters, peer->node) != NULL;
+}
+
+/*
+ * cs_replica_outlive:
+ *
+ * The other of two voters has come back with a new database. Its old one is as certainly gone as if the node had been fenced, and no majority
+ * could ever replace it. So this node continues alone, on the conditions of cs_replica_survive(), and makes the peer a voter again later.
+ *
+ * Returns: whether it does
+ */
+gboolean
+cs_replica_outlive (CsReplica *self,
+                    CsPeer    *peer)
+{
+  gboolean is_ours = peer->last_index == 0 || (peer->generation == self->generation && g_str_equal (peer->lineage, self->lineage));
+
+  if (!cs_replica_knows_state (self, peer) || !is_ours || !may_survive (self) || !is_pair_with (self->voters, peer)
+      || (self->voters_before != NULL && !is_pair_with (self->voters_before, peer))
+      || !(has_lost_vote (self->voters, peer) || has_lost_vote (self->voters_before, peer)))
+    return FALSE;
+  go_on_alone (self, CS_REPLICA_BASIS_FENCE "database-lost");
+  return TRUE;
+}
+
+/**
+ * cs_replica_has_lost_vote:
+ * @self: a replica
+ * @node: this node or another
+ *
+ * Returns: whether @node is a voter, but is known to have lost the database that it voted with
+ */
+gboolean
+cs_replica_has_lost_vote (CsReplica *self,
+                          guint32    node)
+{
+  CsPeer *peer = cs_replica_get_peer (self, node);
+
+  if (node == self->node)
+    return cs_voters_lookup (self->applied_voters, node) != NULL && !cs_voters_contains (self->applied_voters, node, self->database);
+  return peer != NULL && has_lost_vote (self->applied_voters, peer);
 }
 
 /* The same whenever it is made from the same: nothing here is random. */
@@ -144,5 +205,6 @@ cs_replica_force (CsReplica           *self,
   self->lineage = lineage;
   self->is_lineage_new = TRUE;
   basis = g_strdup_printf (CS_REPLICA_BASIS_FORCE "%" PRIu64, self->generation);
-  go_on_alone (self, basis, token);
+  go_on_alone (self, basis);
+  cs_replica_wait_for_last (self, token);
 }

@@ -355,6 +355,9 @@ gboolean cs_replica_outweighs        (CsReplica *self);
 gboolean cs_replica_is_voter         (CsReplica *self, guint32 node, const char *database);
 gboolean cs_replica_view_decides     (CsReplica *self);
 
+/* cs-replica-force.c */
+gboolean cs_replica_outlive          (CsReplica *self, CsPeer *peer);
+
 /* cs-replica-elect.c */
 void     cs_replica_sync             (CsReplica *self, guint reason, gboolean keeps);
 void     cs_replica_judge            (CsReplica *self, gboolean is_final);

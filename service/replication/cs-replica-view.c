@@ -91,6 +91,8 @@ cs_replica_hear_state (CsReplica       *self,
   self->seen_epoch = MAX (self->seen_epoch, peer->promised);
   if ((peer->flags & CS_STATE_ASKS) != 0 && self->now.monotonic_us >= self->stated_at + self->timing.state_us / 5)
     cs_replica_send_state (self, 0);
+  if (cs_replica_outlive (self, peer))
+    return;
   if (self->role == CS_ROLE_SYNC)
     cs_replica_judge (self, FALSE);
   else if (self->role == CS_ROLE_FOLLOWER && self->leader == peer->node && message->epoch != self->leader_epoch

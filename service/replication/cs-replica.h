@@ -162,6 +162,7 @@ void            cs_replica_change_voters (CsReplica *self, const CsReplicaTime *
                                           GQueue *answers);
 void            cs_replica_survive     (CsReplica *self, const CsReplicaTime *now, const char *basis, guint64 token, GQueue *answers);
 void            cs_replica_force       (CsReplica *self, const CsReplicaTime *now, guint64 token, GQueue *answers);
+gboolean        cs_replica_has_lost_vote (CsReplica *self, guint32 node);
 void            cs_replica_stored      (CsReplica *self, const CsReplicaTime *now, CsOperation *operation, CsOutcome outcome,
                                         GQueue *answers);
 void            cs_replica_wake        (CsReplica *self, const CsReplicaTime *now);

@@ -183,18 +183,56 @@ fill (FakeTeam *cluster,
   fake_team_run (cluster, 2 * SECOND);
 }
 
+static void
+replace_disk (FakeTeam *cluster, guint32 node)
+{
+  fake_team_stop (cluster, node);
+  fake_disk_free (cluster->nodes[node].disk);
+  cluster->nodes[node].disk = fake_disk_new ();
+  cluster->nodes[node].disk->node = node;
+  cluster->nodes[node].disk->incarnation = 10;
+  g_free (cluster->nodes[node].disk->database);
+  cluster->nodes[node].disk->database = g_strdup ("new");
+}
+
+START_TEST (one_of_two_outlives_the_disk_of_the_other)
+{
+  FakeTeam *cluster = found_all (2);
+
+  fill (cluster, 700);
+  replace_disk (cluster, _i); /* of the leader, then of the follower */
+  fake_team_start (cluster, _i);
+  fake_team_divide (cluster, "12");
+  fake_team_run (cluster, 3 * SECOND);
+  check_voters (cluster, _i, _i == 1 ? "[(2, 'db2'), (1, 'new')]" : "[(1, 'db1'), (2, 'new')]");
+  fake_team_check (cluster);
+  fake_team_free (cluster);
+}
+END_TEST
+
+/* The lost disk may have had changes that were made while this node was down. */
+START_TEST (a_restarted_node_does_not_outlive_the_disk_of_the_other)
+{
+  FakeTeam *cluster = found_all (2);
+
+  replace_disk (cluster, 2);
+  fake_team_stop (cluster, 1);
+  fake_team_start (cluster, 1);
+  fake_team_start (cluster, 2);
+  fake_team_divide (cluster, "12");
+  fake_team_run (cluster, 10 * SECOND);
+  ck_assert (!cs_replica_leads (cluster->nodes[1].replica));
+  ck_assert (cs_replica_has_lost_vote (cluster->nodes[1].replica, 2));
+  fake_team_free (cluster);
+}
+END_TEST
+
 START_TEST (a_lost_disk_is_another_voter)
 {
   FakeTeam *cluster = found_all (3);
 
   fill (cluster, 700); /* more than fits into one message */
-  fake_team_stop (cluster, 2);
-  fake_disk_free (cluster->nodes[2].disk);
-  cluster->nodes[2].disk = fake_disk_new ();
-  cluster->nodes[2].disk->node = 2;
-  cluster->nodes[2].disk->incarnation = 10;
-  g_free (cluster->nodes[2].disk->database);
-  cluster->nodes[2].disk->database = g_strdup ("new");
+  replace_disk (cluster, 2);
   fake_team_divide (cluster, "13");
   fake_team_run (cluster, 1 * SECOND);
   fake_team_start (cluster, 2);
@@ -443,6 +481,8 @@ main (void)
   tcase_add_test (tcase, a_new_node_learns_and_then_votes);
   tcase_add_test (tcase, the_only_voter_keeps_its_lease_when_it_is_joined);
   tcase_add_test (tcase, a_node_that_is_deleted_votes_no_more);
+  tcase_add_loop_test (tcase, one_of_two_outlives_the_disk_of_the_other, 1, 3);
+  tcase_add_test (tcase, a_restarted_node_does_not_outlive_the_disk_of_the_other);
   tcase_add_test (tcase, a_lost_disk_is_another_voter);
   tcase_add_test (tcase, one_far_behind_reads_the_log_of_the_disk);
   tcase_add_test (tcase, one_too_far_behind_takes_a_snapshot);
