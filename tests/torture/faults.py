@@ -18,6 +18,11 @@ class Faults:
         self.taken_out = set()  # nodes that may have been evicted
         self.strays = set()  # resources with a stray copy that no probe may have seen yet
 
+    def find_unsafe(self, faults):
+        """The faults that could leave no majority with a database. Only an operator can repair that, so they must strike a healthy cluster."""
+        is_safe = len(self.machines.names) > 2 and sum(fault.kind in ("old-database", "evict") for fault in faults) == 1
+        return [fault for fault in faults if fault.kind == "old-database" and not is_safe]
+
     def run_round(self, faults):
         """All faults of a round, each in a thread of its own; returns when the last is over."""
         began = time.monotonic()

@@ -210,19 +210,26 @@ class Torture:
         else:
             self.tell(f"daemon-reexec restarted none of {sum(map(len, before.values()))} processes")
 
+    def inject(self, hand, planned):
+        """Returns whether the cluster has recovered from the faults."""
+        (self.folder / "quiet").unlink(missing_ok=True)
+        hand.run_round(planned)
+        self.injected.update(fault.kind for fault in planned)
+        (self.folder / "quiet").touch()
+        hand.heal()
+        return self.await_health(hand)
+
     def torment(self, hand, minutes, kinds):
         """Round after round until the time is over, or something does not come back."""
         end, number = time.monotonic() + minutes * 60, 0
         while time.monotonic() < end:
             number += 1
             planned = [fault for fault in schedule.draw(self.seed, number, self.lab.names, kinds) if time.monotonic() + fault.at < end]
-            self.tell(f"round {number}: {len(planned)} faults")
-            (self.folder / "quiet").unlink(missing_ok=True)
-            hand.run_round(planned)
-            self.injected.update(fault.kind for fault in planned)
-            (self.folder / "quiet").touch()
-            hand.heal()
-            if not self.await_health(hand):
+            unsafe = hand.find_unsafe(planned)
+            self.tell(f"round {number}")
+            if not self.inject(hand, [fault for fault in planned if fault not in unsafe]):
+                return
+            if unsafe and not self.inject(hand, [schedule.Fault(0, 5, unsafe[0].kind, unsafe[0].node, "")]):
                 return
             if any(fault.kind == "reexec" for fault in planned):
                 self.check_reexec()
