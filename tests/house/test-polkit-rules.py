@@ -111,6 +111,8 @@ def main():
     with tempfile.TemporaryDirectory() as name:
         place = pathlib.Path(name)
         environment = dict(os.environ, DBUS_SYSTEM_BUS_ADDRESS=f"unix:path={place}/bus")
+        # polkitd 126 logs a critical warning for each missing actions directory, which must not be fatal.
+        environment.pop("G_DEBUG", None)
         prepare(place, build, source)
         processes = start(place, environment)
         try:
