@@ -129,7 +129,12 @@ mount_tool_mount (ClusterResource     *resource,
   argv[n++] = source;
   argv[n++] = "--target";
   argv[n++] = options->mount_point;
-  return run_or_fail (resource, argv, G_MAXUINT, cluster_resource_get_cancellable (resource), error);
+  if (run_or_fail (resource, argv, G_MAXUINT, cluster_resource_get_cancellable (resource), error))
+    return TRUE;
+  /* mount(8) may name only the system call that failed. The options are not repeated: they can contain a password. */
+  if (*options->options != '\0')
+    g_prefix_error (error, _("cannot mount '%s' with the configured Options: "), source);
+  return FALSE;
 }
 
 /**

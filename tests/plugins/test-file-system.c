@@ -244,7 +244,7 @@ START_TEST (what_cannot_come_online)
       CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "CreateMountPoint" },
     { g_strdup_printf ("{'Device': <'%s'>, 'MountPoint': <'%s'>, 'FileSystemType': <'vfat'>}", fixture.device, fixture.mount_point), CLUSTER_RESOURCE_FAILED, "" },
     { g_strdup_printf ("{'Device': <'%s'>, 'MountPoint': <'%s'>, 'Options': <'nonsense'>}", fixture.device, fixture.mount_point), CLUSTER_RESOURCE_FAILED,
-      "bad option" },
+      "with the configured Options: mount: " },
   };
 
   for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
