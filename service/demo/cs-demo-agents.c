@@ -16,7 +16,7 @@
   PARAMETER ("name='power_timeout'", "type='second' default='20'", "Test X seconds for status change after ON/OFF") \
   "</parameters><actions><action name='on'/><action name='off'/><action name='status'/><action name='monitor'/></actions></resource-agent>"
 
-static const char *const names[] = { "fence_apc", "fence_ipmilan" };
+static const char *const names[] = { "fence_apc", "fence_ipmilan", "fence_rcd_serial" };
 static const char *const texts[] = {
   AGENT ("fence_apc", "Fence agent for APC over telnet/ssh",
          PARAMETER ("name='plug' required='1' obsoletes='port'", "type='string'", "Physical plug number on device")
@@ -24,6 +24,9 @@ static const char *const texts[] = {
   AGENT ("fence_ipmilan", "Fence agent for IPMI",
          PARAMETER ("name='ipport'", "type='integer' default='623'", "TCP/UDP port to use for connection with device")
          PARAMETER ("name='lanplus'", "type='boolean'", "Use Lanplus to improve security of connection")),
+  "<resource-agent name='fence_rcd_serial' shortdesc='rcd_serial fence agent'><parameters>"
+  PARAMETER ("name='serial_port'", "type='string' default='/dev/ttyS0'", "Port of the serial device")
+  "</parameters><actions><action name='reboot'/><action name='monitor'/></actions></resource-agent>",
 };
 
 /**

@@ -188,17 +188,9 @@ check_actions (Call           *call,
                GVariant       *schema,
                GError        **error)
 {
-  gboolean sets_levels = is (call->request, "SetFenceLevels");
-  g_autofree const char **actions = NULL;
-  const char *why;
-
-  if ((sets_levels || is (call->request, "CreateFenceDevice")) && g_variant_lookup (schema, "unusable", "&s", &why))
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, why);
-  else if (sets_levels && device != NULL && g_variant_lookup (schema, "actions", "^a&s", &actions) && !g_strv_contains (actions, "off") && shares_level (call->request, device))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("%s has no “off” action, so it cannot share a fence level with another device"), call->agent);
-  else
-    return TRUE;
-  return FALSE;
+  if (is (call->request, "SetFenceLevels"))
+    return cs_fence_check_actions (call->agent, schema, device != NULL && shares_level (call->request, device), error);
+  return !is (call->request, "CreateFenceDevice") || cs_fence_check_actions (call->agent, schema, FALSE, error);
 }
 
 /*

@@ -223,3 +223,30 @@ cs_fence_check_complete (const char  *agent,
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” could cut no node off: %s lacks required parameters. Give the device these: %s"), device, agent, missing->str);
   return FALSE;
 }
+
+/**
+ * cs_fence_check_actions:
+ * @agent: name of a fence agent
+ * @schema: its schema
+ * @shares_level: whether its device is in one fence level with another device
+ * @error: %CLUSTER_ERROR_UNSUPPORTED
+ *
+ * Returns: whether the agent has the actions that it needs there
+ */
+gboolean
+cs_fence_check_actions (const char  *agent,
+                        GVariant    *schema,
+                        gboolean     shares_level,
+                        GError     **error)
+{
+  g_autofree const char **actions = NULL;
+  const char *why;
+
+  if (g_variant_lookup (schema, "unusable", "&s", &why))
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, why);
+  else if (shares_level && g_variant_lookup (schema, "actions", "^a&s", &actions) && !g_strv_contains (actions, "off"))
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("%s has no “off” action, so it cannot share a fence level with another device"), agent);
+  else
+    return TRUE;
+  return FALSE;
+}

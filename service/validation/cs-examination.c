@@ -61,6 +61,9 @@ cs_subject_free (gpointer data)
   g_free (self->examiner);
   g_clear_pointer (&self->values, g_variant_unref);
   g_clear_pointer (&self->changed, g_variant_unref);
+  g_clear_pointer (&self->former, g_variant_unref);
+  g_free (self->level_key);
+  g_free (self->shared_level_key);
   g_ptr_array_unref (self->secrets);
   g_free (self);
 }
@@ -74,10 +77,11 @@ problem_free (gpointer data)
   g_free (problem->name);
   g_free (problem->property);
   g_free (problem->message);
+  g_free (problem->key);
   g_free (problem);
 }
 
-static void
+static CsProblem *
 add_problem (Question *question, const char *property, const char *message)
 {
   CsSubject *subject = question->subject;
@@ -86,6 +90,7 @@ add_problem (Question *question, const char *property, const char *message)
   *problem = (CsProblem){ subject->kind, g_strdup (subject->id), g_strdup (subject->name), g_strdup (property),
                           cs_secret_scrub (message, subject->secrets) };
   g_ptr_array_add (question->examination->problems, problem);
+  return problem;
 }
 
 /* A resource may be incomplete while it is being set up, and the examiner does not see what stands behind a secret. */
@@ -135,9 +140,31 @@ module_answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 }
 
 static void
+add_to_table (GHashTable *table, GVariant *values)
+{
+  GVariantIter iter;
+  GVariant *value;
+  char *name;
+
+  g_variant_iter_init (&iter, values);
+  while (g_variant_iter_next (&iter, "{sv}", &name, &value))
+    g_hash_table_replace (table, name, value);
+}
+
+static GHashTable *
+new_table (GVariant *values)
+{
+  GHashTable *table = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
+
+  add_to_table (table, values);
+  return table;
+}
+
+static gboolean
 check_parameters (Question *question, GVariant *rows)
 {
   CsSubject *subject = question->subject;
+  g_autoptr(GHashTable) all = new_table (subject->values);
   g_autoptr(GError) error = NULL;
 
   for (gsize i = 0; i < g_variant_n_children (subject->changed); i++)
@@ -147,11 +174,75 @@ check_parameters (Question *question, GVariant *rows)
       const char *name;
 
       g_variant_get (entry, "{&sv}", &name, &value);
-      if (cs_secret_has_placeholder (value) || cs_fence_check_values (subject->examiner, rows, NULL, one, &error))
+      if (cs_secret_has_placeholder (value) || cs_fence_check_values (subject->examiner, rows, all, one, &error))
         continue;
       add_problem (question, name, error->message);
-      return;
+      return FALSE;
     }
+  return TRUE;
+}
+
+static gboolean
+check_removals (Question *question, GVariant *rows)
+{
+  CsSubject *subject = question->subject;
+  g_autoptr(GHashTable) kept = new_table (subject->values), all = new_table (subject->former);
+  g_autoptr(GPtrArray) removed = g_ptr_array_new ();
+  g_autoptr(GError) error = NULL;
+  GVariantIter iter;
+  const char *name;
+
+  /* A parameter may be replaced by its other name. */
+  add_to_table (all, subject->values);
+  g_variant_iter_init (&iter, subject->former);
+  while (g_variant_iter_next (&iter, "{&sv}", &name, NULL))
+    if (!g_hash_table_contains (kept, name))
+      g_ptr_array_add (removed, (char *) name);
+  g_ptr_array_add (removed, NULL);
+  if (cs_fence_check_removal (subject->examiner, rows, all, (const char *const *) removed->pdata, &error))
+    return TRUE;
+  add_problem (question, "", error->message)->key = g_strconcat ("/fence-devices/", subject->id, "/Name", NULL);
+  return FALSE;
+}
+
+/* An export has no secrets and must be importable into an empty cluster, so a missing secret does not count. */
+static GVariant *
+drop_secret_rows (GVariant *rows)
+{
+  GVariantBuilder builder;
+
+  g_variant_builder_init (&builder, G_VARIANT_TYPE ("aa{sv}"));
+  for (gsize i = 0; i < g_variant_n_children (rows); i++)
+    {
+      g_autoptr(GVariant) row = g_variant_get_child_value (rows, i);
+      g_autofree const char **flags = NULL;
+
+      if (!g_variant_lookup (row, "flags", "^a&s", &flags) || !g_strv_contains (flags, "secret"))
+        g_variant_builder_add_value (&builder, row);
+    }
+  return g_variant_ref_sink (g_variant_builder_end (&builder));
+}
+
+static void
+check_levels (Question *question, GVariant *schema, GVariant *rows)
+{
+  CsSubject *subject = question->subject;
+  g_autoptr(GVariant) visible = drop_secret_rows (rows);
+  gboolean is_shared = subject->shared_level_key != NULL;
+  g_autoptr(GError) error = NULL;
+
+  if (!cs_fence_check_actions (subject->examiner, schema, is_shared, &error))
+    add_problem (question, "", error->message)->key =
+      g_strdup (is_shared ? subject->shared_level_key : subject->level_key);
+  else if (!cs_fence_check_complete (subject->examiner, visible, NULL, subject->values, subject->name, &error))
+    add_problem (question, "", error->message)->key = g_strdup (subject->level_key);
+}
+
+static void
+check_device (Question *question, GVariant *schema, GVariant *rows)
+{
+  if (check_parameters (question, rows) && check_removals (question, rows) && question->subject->level_key != NULL)
+    check_levels (question, schema, rows);
 }
 
 static void
@@ -166,7 +257,7 @@ agent_answered_cb (CsRequest *request, GVariant *result, const GError *error, gp
   if (question->subject->needs_examiner && schema != NULL && g_variant_lookup (schema, "unusable", "&s", &why))
     add_problem (question, "", why);
   else if (rows != NULL)
-    check_parameters (question, rows);
+    check_device (question, schema, rows);
   else if (question->subject->needs_examiner && g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     add_problem (question, "", error->message);
   finish_question (question, error);

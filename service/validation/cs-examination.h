@@ -13,6 +13,7 @@ G_BEGIN_DECLS
  * @name: its name
  * @property: the private property; empty if the module names none
  * @message: what is wrong, without secrets
+ * @key: (nullable): the key to blame, if it is not a property of this object
  */
 typedef struct
 {
@@ -21,6 +22,7 @@ typedef struct
   char *name;
   char *property;
   char *message;
+  char *key;
 } CsProblem;
 
 /**
@@ -31,6 +33,9 @@ typedef struct
  * @examiner: its resource type or fence agent
  * @values: `a{sv}`, all its private properties
  * @changed: `a{sv}`, those to report on
+ * @former: `a{sv}`, its private properties before the change
+ * @level_key: (nullable): `FenceLevels` of a node that the change makes rely on this fence device or its new agent
+ * @shared_level_key: (nullable): likewise, where the device shares a level with another one
  * @secrets: (element-type utf8): texts that must not be in a message
  * @needs_examiner: whether a fence agent that is not installed, or cannot fence, is a problem
  */
@@ -42,6 +47,9 @@ typedef struct
   char *examiner;
   GVariant *values;
   GVariant *changed;
+  GVariant *former;
+  char *level_key;
+  char *shared_level_key;
   GPtrArray *secrets;
   gboolean needs_examiner;
 } CsSubject;

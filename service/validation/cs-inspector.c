@@ -71,7 +71,13 @@ refuse (CsRequest *request, const CsProblem *problem)
                                           _("%s of “%s” is invalid: %s"), has_property ? problem->property : "Agent",
                                              problem->name, problem->message);
 
-  cs_request_refuse_key (request, key, error);
+  if (problem->key != NULL)
+    {
+      g_clear_error (&error);
+      g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Fence device “%s”: %s"), problem->name,
+                   problem->message);
+    }
+  cs_request_refuse_key (request, problem->key != NULL ? problem->key : key, error);
 }
 
 static void

@@ -16,7 +16,7 @@ refused ()
 start_demo --quiet
 
 step "what there is"
-[ "$(cluster fence agents | xargs)" = "fence_apc fence_ipmilan" ] || die "other agents: $(cluster fence agents)"
+[ "$(cluster fence agents | xargs)" = "fence_apc fence_ipmilan fence_rcd_serial" ] || die "other agents: $(cluster fence agents)"
 [[ $(cluster fence agent fence_apc) == *"ip=TEXT  (required; former name: ipaddr)"* ]] || die "ip is not described"
 [[ $(cluster --json fence agent fence_apc) == *'"supplied"'* ]] || die "the plug is not the cluster's"
 refused fence_none fence agent fence_none
@@ -45,6 +45,28 @@ refused "these: ip" node fence-levels oak pdu power-strip,board
 cluster fence set board ip=a
 cluster node fence-levels oak pdu power-strip,board
 cluster fence test board oak
+
+step "a file, and a change of several kinds of properties at once, are held to the same rules"
+merge () { printf '%s\n' 'format = 2' "$@" >"$place/merged.conf"; }
+apply=(config apply "$place/merged.conf" --merge --yes)
+refused "yes, no" fence set pdu Description=x ssh=perhaps
+refused "cannot work without" fence set pdu Description=x ipaddr=
+merge '[fence pdu]' 'ipaddr ='
+refused "cannot work without" "${apply[@]}"
+merge '[fence pdu]' 'ip = b'
+refused "another name" "${apply[@]}"
+merge '[fence pdu]' 'ip = b' 'ipaddr =' 'ssh = yes'
+cluster "${apply[@]}"
+merge '[fence pdu]' 'Agent = fence_ipmilan'
+refused "no parameter “ssh”" "${apply[@]}"
+merge '[fence empty]' 'Agent = fence_ipmilan' '[node oak]' 'FenceLevels = pdu; empty'
+refused "Line 5" "${apply[@]}"
+refused "these: ip" "${apply[@]}"
+merge '[fence reset]' 'Agent = fence_rcd_serial' '[node oak]' 'FenceLevels = pdu, reset'
+refused "cannot share a fence level" "${apply[@]}"
+merge '[fence reset]' 'Agent = fence_rcd_serial' '[node oak]' 'FenceLevels = pdu; reset'
+cluster "${apply[@]}"
+refused "cannot share a fence level" node fence-levels oak pdu,reset
 
 end_demo
 [ "$ended" = 0 ] || die "the demo ended with $ended: $(cat "$place/demo.log")"
