@@ -43,15 +43,35 @@ looks_like_password (const char *name)
   static const char *const anywhere[] = { "passwd", "password", "passphrase", "secret",
                                           "apikey", "api_key",  "access_key", NULL };
   static const char *const endings[] = {
-    "_pass", "_pw", "_pwd", "_token", "_cookie", "_credentials", "_community", NULL
+    "pass", "pw", "pwd", "_token", "_cookie", "_credentials", "_community", NULL
   };
-  static const char *const harmless[] = { "file", "_path", "_dir", "_script", "_command", "_use_empty", NULL };
+  static const char *const harmless[] = { "file", "_path", "_dir", "_script", "_command", "_use_empty", "bypass", NULL };
   g_autofree char *lower = g_ascii_strdown (name, -1);
   g_autofree char *words = g_strdelimit (g_strconcat ("_", lower, NULL), "-.", '_');
 
-  if (has_any (words, harmless, g_str_has_suffix) || g_str_equal (name, "PWD"))
+  if (has_any (words, harmless, g_str_has_suffix) || g_str_equal (name, "PWD") || g_str_equal (name, "OLDPWD"))
     return FALSE;
   return has_any (words, anywhere, contains) || has_any (words, endings, g_str_has_suffix);
+}
+
+/* Mount options such as `user=a,password=b`, or a URL such as `postgres://a:b@host/db`. */
+static gboolean
+contains_password (const char *text)
+{
+  static const char *const options[] = { "password=", "password2=", "pass=", "secret=", NULL };
+  const char *host = text + strspn (text, G_CSET_a_2_z G_CSET_DIGITS "+:"), *colon;
+
+  for (const char *option = text; option != NULL; option = strchr (option, ','))
+    {
+      option += *option == ',';
+      if (has_any (option, options, g_str_has_prefix))
+        return TRUE;
+    }
+  if (host == text || host[-1] != ':' || !g_str_has_prefix (host, "//"))
+    return FALSE;
+  host += strlen ("//");
+  colon = host + strcspn (host, ":/@");
+  return *colon == ':' && colon[strcspn (colon, "/@")] == '@';
 }
 
 static gboolean
@@ -72,6 +92,12 @@ is_secret_entry (const Visit *visit, const char *name)
 {
   return visit->is_all_secret
          || (name != NULL && (is_marked (visit->rules, name) || (visit->rules->guesses && looks_like_password (name))));
+}
+
+static gboolean
+is_secret_text (const Visit *visit, const char *name, const char *text)
+{
+  return is_secret_entry (visit, name) || (visit->rules->guesses && contains_password (text));
 }
 
 /* An empty value and the name of a file give nothing away. */
@@ -117,7 +143,7 @@ cs_secret_rules_of_key (CsTree *tree, const char *key, const CsKey *parts, gbool
 static const char *
 mask_cb (const char *name, const char *text, gpointer user_data)
 {
-  return is_secret_entry (user_data, name) && is_worth_hiding (text) ? CS_SECRET_PLACEHOLDER : NULL;
+  return is_secret_text (user_data, name, text) && is_worth_hiding (text) ? CS_SECRET_PLACEHOLDER : NULL;
 }
 
 /* Returns: (transfer full) (nullable): the private property @name with placeholders for its secrets; %NULL if it must
@@ -205,7 +231,7 @@ collect_cb (const char *name, const char *text, gpointer user_data)
 {
   Visit *visit = user_data;
 
-  if (is_secret_entry (visit, name) && is_worth_hiding (text) && !g_str_equal (text, CS_SECRET_PLACEHOLDER))
+  if (is_secret_text (visit, name, text) && is_worth_hiding (text) && !g_str_equal (text, CS_SECRET_PLACEHOLDER))
     g_ptr_array_add (visit->texts, g_strdup (text));
   return NULL;
 }

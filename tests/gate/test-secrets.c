@@ -27,7 +27,7 @@ assert_shown (CsTree *tree, const char *key, const char *expected)
 START_TEST (passwords_are_recognized_by_name)
 {
   static const char *const secret[] = { "password",      "replication_passwd", "monpassword", "test_pass",
-                                        "erlang_cookie", "PGPASSWORD",         "MYSQL_PWD",   "api-key" };
+                                        "erlang_cookie", "PGPASSWORD",         "MYSQL_PWD",   "api-key", "dbpass", "rootpw" };
   static const char *const plain[] = {
     "user", "erlang_cookie_file", "check_passwd_use_empty", "smb_passdb_backend", "keyfile", "bypass", "PWD"
   };
@@ -42,6 +42,19 @@ START_TEST (passwords_are_recognized_by_name)
 
       ck_assert_msg (cs_secret_has_placeholder (shown) == is_secret, "%s", name);
     }
+}
+END_TEST
+
+START_TEST (passwords_are_recognized_inside_values)
+{
+  g_autoptr(CsTree) tree = gate_tree_new (
+    "[/resources/r/private]\nOptions = 'user=a,password=b'\nOther = 'ro,bypass=1'\n"
+    "Environment = ['DB=postgres://a:b@host/db', 'WEB=http://host:80/a@b', 'SSH=ssh://a@host:22']\n");
+
+  assert_shown (tree, "/resources/r/private/Options", "'(secret)'");
+  assert_shown (tree, "/resources/r/private/Other", "'ro,bypass=1'");
+  assert_shown (tree, "/resources/r/private/Environment",
+                "['DB=(secret)', 'WEB=http://host:80/a@b', 'SSH=ssh://a@host:22']");
 }
 END_TEST
 
@@ -111,6 +124,7 @@ int
 main (void)
 {
   const TTest *const tests[] = {
+    passwords_are_recognized_inside_values,
     passwords_are_recognized_by_name,    marked_values_are_masked,
     placeholders_keep_the_stored_value,  overlapping_secrets_are_scrubbed,
     files_are_read_as_editors_save_them,
