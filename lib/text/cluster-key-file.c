@@ -113,6 +113,8 @@ cluster_key_file_read (GKeyFile *file, const char *path, const char *const *word
  * @group: a group
  * @key: a key
  *
+ * A "#" between blanks starts a comment, and double quotes around the list or around each item are ignored.
+ *
  * Returns: (transfer full): the items without surrounding blanks, and without empty items; empty if the key is missing
  */
 char **
@@ -120,9 +122,19 @@ cluster_key_file_get_list (GKeyFile *file, const char *group, const char *key)
 {
   g_auto(GStrv) items = g_key_file_get_string_list (file, group, key, NULL, NULL);
   g_autoptr(GStrvBuilder) list = g_strv_builder_new ();
+  gboolean is_quoted = items != NULL && items[0] != NULL && items[0][0] == '"', has_ended = FALSE;
 
-  for (guint i = 0; items != NULL && items[i] != NULL; i++)
-    if (*g_strstrip (items[i]) != '\0')
-      g_strv_builder_add (list, items[i]);
+  for (guint i = 0; items != NULL && items[i] != NULL && !has_ended; i++)
+    {
+      char *comment = strstr (items[i], " # ");
+
+      has_ended = comment != NULL;
+      if (has_ended)
+        *comment = '\0';
+      if (is_quoted)
+        g_strdelimit (items[i], "\"", ' ');
+      if (*g_strstrip (items[i]) != '\0')
+        g_strv_builder_add (list, items[i]);
+    }
   return g_strv_builder_end (list);
 }

@@ -56,6 +56,13 @@ count_units (const char *name, gint64 unit_us, const char *text, GError **error)
   g_autofree char *step = NULL;
   gint64 duration_us;
 
+  if (g_regex_match_simple ("^[1-9][0-9]{0,2}\\.[0-9]{3}$", text, 0, 0))
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("%s: the dot in “%s” could be a decimal point or a thousands separator. Remove it, or add a unit"),
+                      name, text);
+      return NULL;
+    }
   if (!cluster_duration_parse (text, unit_us, &duration_us, error))
     {
       g_prefix_error (error, "%s: ", name);
@@ -69,19 +76,6 @@ count_units (const char *name, gint64 unit_us, const char *text, GError **error)
   return NULL;
 }
 
-/* GVariant text reads a leading zero as octal. */
-static char *
-drop_leading_zeros (const char *text)
-{
-  const char *digits = text + (*text == '-' || *text == '+');
-
-  if (!is_digits (digits))
-    return g_strdup (text);
-  while (digits[0] == '0' && digits[1] != '\0')
-    digits++;
-  return g_strconcat (*text == '-' ? "-" : "", digits, NULL);
-}
-
 static GVariant *
 parse_integer (const char *name, const char *type, gint64 unit_us, const char *text, GError **error)
 {
@@ -90,10 +84,10 @@ parse_integer (const char *name, const char *type, gint64 unit_us, const char *t
 
   if ((*type == 'u' || *type == 't') && is_one_of ("never|unlimited", text))
     return *type == 'u' ? g_variant_new_uint32 (G_MAXUINT32) : g_variant_new_uint64 (G_MAXUINT64);
-  digits = unit_us != 0 && !is_digits (text) ? count_units (name, unit_us, text, error) : drop_leading_zeros (text);
+  digits = unit_us != 0 && !is_digits (text) ? count_units (name, unit_us, text, error) : g_strdup (text);
   if (digits == NULL)
     return NULL;
-  value = g_variant_parse (G_VARIANT_TYPE (type), digits, NULL, NULL, NULL);
+  value = cluster_plain_value_parse_variant (type, digits, NULL);
   if (value == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                  strchr ("yqut", *type) != NULL ? _("%s is a whole number, 0 or more, not “%s”, or it is too large")
@@ -144,11 +138,44 @@ parse_trimmed (const char *name, const char *type, const char *unit, const char 
     return cluster_plain_list_parse (name, type, text, error);
   if (g_str_equal (type, "(ii)") && *text != '(')
     return parse_hours (name, text, error);
-  value = g_variant_parse (G_VARIANT_TYPE (type), text, NULL, NULL, NULL);
+  value = cluster_plain_value_parse_variant (type, text, NULL);
   if (value == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                  _("%s: “%s” is not a value of the type “%s”, written as GVariant text"), name, text, type);
   return value;
+}
+
+/**
+ * cluster_plain_value_parse_variant:
+ * @type: a definite type
+ * @text: GVariant text
+ * @error: %G_VARIANT_PARSE_ERROR
+ *
+ * Like g_variant_parse(), but a leading zero does not make a number octal.
+ *
+ * Returns: (transfer full) (nullable): the value
+ */
+GVariant *
+cluster_plain_value_parse_variant (const char *type, const char *text, GError **error)
+{
+  g_autoptr(GString) decimal = g_string_new (NULL);
+  gboolean is_in_word = FALSE;
+  char quote = '\0';
+
+  for (const char *p = text; *p != '\0'; p++)
+    {
+      if (quote == '\0' && !is_in_word && *p == '0' && g_ascii_isdigit (p[1]))
+        continue;
+      g_string_append_c (decimal, *p);
+      is_in_word = g_ascii_isalnum (*p) || *p == '.';
+      if (quote != '\0' && *p == '\\' && p[1] != '\0')
+        g_string_append_c (decimal, *++p);
+      else if (*p == quote)
+        quote = '\0';
+      else if (quote == '\0' && (*p == '"' || *p == '\''))
+        quote = *p;
+    }
+  return g_variant_parse (G_VARIANT_TYPE (type), decimal->str, NULL, NULL, error);
 }
 
 /**

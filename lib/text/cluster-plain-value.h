@@ -15,5 +15,6 @@ gboolean cluster_plain_value_check_unit (const char *name,
                                          char **warning,
                                          GError **error);
 gboolean cluster_plain_value_split_address (GHashTable *values, GError **error);
+GVariant *cluster_plain_value_parse_variant (const char *type, const char *text, GError **error);
 
 G_END_DECLS

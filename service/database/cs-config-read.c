@@ -7,6 +7,7 @@
 #include "cs-config-read.h"
 #include "cs-config-values.h"
 #include "cs-secret.h"
+#include "cs-text-private.h"
 
 /* Compares a file in format 2 with the configuration in force, and makes the transaction that applies it. */
 
@@ -128,7 +129,7 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   meant = is_empty ? NULL : cs_secret_unmask (wanted->value, g_str_has_prefix (path, "private/") ? stored : NULL);
   if (is_empty)
     reset (self, key, wanted->spec);
-  else if (stored == NULL || !is_equivalent (stored, meant, reference))
+  else if (stored == NULL || !(cs_text_means_the_same (key, stored, meant) || is_equivalent (stored, meant, reference)))
     {
       if (wanted->spec != NULL && !cs_property_check (wanted->spec, wanted->value, error))
         return FALSE;

@@ -61,7 +61,7 @@ read_section (Reader  *reader,
   gsize length = strlen (line);
 
   if (!reader->has_format)
-    return cs_text_fail (reader->line, error, _("the line “format = %s” is missing before it"), FORMAT);
+    return cs_text_fail (reader->line, error, _("the line “format = %s” is missing before it"), line[1] == '/' ? FORMAT : "2");
   if (line[length - 1] != ']')
     return cs_text_fail (reader->line, error, _("a section must end in “]”"));
   line[length - 1] = '\0';

@@ -17,5 +17,6 @@ typedef struct
 
 gboolean cs_text_fail (guint line, GError **error, const char *format, ...) G_GNUC_PRINTF (3, 4);
 gboolean cs_text_resolve (CsTextFile *file, CsTree *present, CsModel *model, GError **error);
+gboolean cs_text_means_the_same (const char *key, GVariant *stored, GVariant *wanted);
 
 G_END_DECLS

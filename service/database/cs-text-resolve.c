@@ -66,18 +66,29 @@ find_declaration (Resolver *self, const char *key)
   return cs_schema_find (self->model, &parts, type_name);
 }
 
-/* GVariant's parser would read 010 as an octal number. */
-static const char *
-skip_leading_zeros (const char *text)
+static gboolean
+is_stored (Resolver *self, const char *key, GVariant *value)
 {
-  const char *blank = strrchr (text, ' '), *number = blank != NULL ? blank + 1 : text;
+  GVariant *stored = cs_tree_lookup (self->present, key, NULL);
 
-  if (*number != '0' || strspn (number, G_CSET_DIGITS) != strlen (number)
-      || (blank != NULL && strchr (text, ' ') != blank))
-    return text;
-  while (number[0] == '0' && number[1] != '\0')
-    number++;
-  return number;
+  return stored != NULL && g_variant_equal (stored, value);
+}
+
+/* Names and descriptions mean the same in every Unicode normal form. Other strings may be paths, and do not. */
+gboolean
+cs_text_means_the_same (const char *key, GVariant *stored, GVariant *wanted)
+{
+  g_autofree char *first = NULL, *second = NULL;
+  CsKey parts;
+
+  if (g_variant_equal (stored, wanted))
+    return TRUE;
+  if (!cs_key_parse (key, &parts) || !(cs_key_is (&parts, parts.kind, "Name") || cs_key_is (&parts, parts.kind, "Description"))
+      || !g_variant_is_of_type (stored, G_VARIANT_TYPE_STRING) || !g_variant_is_of_type (wanted, G_VARIANT_TYPE_STRING))
+    return FALSE;
+  first = g_utf8_normalize (g_variant_get_string (stored, NULL), -1, G_NORMALIZE_NFC);
+  second = g_utf8_normalize (g_variant_get_string (wanted, NULL), -1, G_NORMALIZE_NFC);
+  return g_strcmp0 (first, second) == 0;
 }
 
 static gboolean
@@ -85,12 +96,12 @@ parse_cb (const char *key, GVariant *source, guint64 line, gpointer user_data)
 {
   Resolver *self = user_data;
   const ClusterPropertySpec *spec = find_declaration (self, key);
-  const GVariantType *type = spec != NULL ? G_VARIANT_TYPE (spec->type) : NULL;
   const char *text = g_variant_get_string (source, NULL);
   GVariant *stored = cs_tree_lookup (self->present, key, NULL);
   g_autoptr(GError) cause = NULL;
   g_autoptr(GVariant) value =
-               g_variant_parse (type, type != NULL ? skip_leading_zeros (text) : text, NULL, NULL, &cause);
+               spec != NULL ? cluster_plain_value_parse_variant (spec->type, text, &cause) : g_variant_parse (NULL, text, NULL, NULL, &cause);
+  g_autoptr(GVariant) meant = NULL;
 
   /* A boolean or a number may also be written as on the command line: yes, 30s. */
   if (value == NULL && spec != NULL && strchr ("buixt", *spec->type) != NULL)
@@ -109,7 +120,37 @@ parse_cb (const char *key, GVariant *source, guint64 line, gpointer user_data)
     return cs_text_fail (line, &self->error,
                          _("the value of %s has %zu bytes, at most %d are allowed"), key, g_variant_get_size (value),
                             CS_TREE_VALUE_MAX);
-  cs_tree_set (self->file->wanted, key, value, line);
+  meant = stored != NULL && cs_text_means_the_same (key, stored, value) ? g_variant_ref (stored) : cs_property_spell (spec, value);
+  cs_tree_set (self->file->wanted, key, meant, line);
+  return TRUE;
+}
+
+/* Turns `Address = '192.0.2.7/24'` into Address and PrefixLength. */
+static gboolean
+split_address_cb (const char *key, GVariant *source, guint64 line, gpointer user_data)
+{
+  Resolver *self = user_data;
+  GVariant *address = cs_tree_lookup (self->file->wanted, key, NULL), *length;
+  g_autoptr(GHashTable) pair = NULL;
+  g_autofree char *length_key = NULL;
+  g_autoptr(GError) cause = NULL;
+  CsKey parts;
+
+  if (!g_str_has_suffix (key, "/private/Address") || !cs_key_parse (key, &parts) || is_stored (self, key, address))
+    return TRUE;
+  length_key = cs_key_sibling (key, &parts, "private/PrefixLength");
+  if (find_declaration (self, length_key) == NULL)
+    return TRUE;
+  length = cs_tree_lookup (self->file->wanted, length_key, NULL);
+  pair = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
+  g_hash_table_insert (pair, g_strdup ("Address"), g_variant_ref (address));
+  if (length != NULL)
+    g_hash_table_insert (pair, g_strdup ("PrefixLength"), g_variant_ref (length));
+  if (!cluster_plain_value_split_address (pair, &cause))
+    return cs_text_fail (line, &self->error, "%s", cause->message);
+  if (length == NULL && g_hash_table_contains (pair, "PrefixLength"))
+    cs_tree_set (self->file->wanted, length_key, g_hash_table_lookup (pair, "PrefixLength"), line);
+  cs_tree_set (self->file->wanted, key, g_hash_table_lookup (pair, "Address"), line);
   return TRUE;
 }
 
@@ -120,14 +161,6 @@ refuse_node (Resolver *self, guint line, const char *node)
     line, &self->error,
     _("node “%s” is not in this cluster. Nodes are matched by name; use “cluster join” to add one and “cluster node rename” to rename one"),
       node);
-}
-
-static gboolean
-is_stored (Resolver *self, const char *key, GVariant *value)
-{
-  GVariant *stored = cs_tree_lookup (self->present, key, NULL);
-
-  return stored != NULL && g_variant_equal (stored, value);
 }
 
 static gboolean
@@ -195,6 +228,8 @@ cs_text_resolve (CsTextFile *file, CsTree *present, CsModel *model, GError **err
   Resolver self = { file, present, model, map, NULL, NULL };
 
   cs_tree_visit (file->texts, "", parse_cb, &self);
+  if (self.error == NULL)
+    cs_tree_visit (file->texts, "", split_address_cb, &self);
   if (self.error == NULL && model != NULL)
     {
       cs_node_map_add_tree (map, file->wanted);

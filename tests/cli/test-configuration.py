@@ -6,6 +6,7 @@ import os
 import random
 import shlex
 import subprocess
+import unicodedata
 import unittest
 
 from real_service import ENVIRONMENT, LIMIT_S, SOURCE, ServiceCase
@@ -50,6 +51,23 @@ class Format2(ServiceCase):
             text = text.replace(exact, plain)
         self.assertFalse(self.changed(text))
 
+    def test_format_1_takes_values_as_typed(self):
+        self.apply("format = 2\n[group café]\nDescription = Zürich\nFailbackWindow = 22-8\n[resource ip]\nGroup = café\n"
+                   "Type = ip-address\nRestartAction = none\nAddress = 192.0.2.7/24\n")
+        text = self.check("config export")
+        for exact, typed in [("(22, 8)", "(022, 08)"), ("'none'", "'None'"), ("PrefixLength = uint32 24\n", ""),
+                             ("192.0.2.7", "192.0.2.7/24")]:
+            self.assertIn(exact, text)
+            text = text.replace(exact, typed)
+        self.assertFalse(self.changed(text))
+        self.assertIn("PrefixLength has another value", self.apply(text + "PrefixLength = 16\n", code=2))
+        for export in (text, self.export()):
+            self.assertFalse(self.changed(unicodedata.normalize("NFD", export)))
+
+    def test_missing_format_line_is_named(self):
+        self.assertIn("format = 2", self.apply("[group web]\n", code=2))
+        self.assertIn("format = 1", self.apply("[/groups/a]\n", code=2))
+
     def test_diff_compares_meaning(self):
         self.apply(FIXTURE)
         for text in (FIXTURE, self.check("config export")):
@@ -67,6 +85,7 @@ class Format2(ServiceCase):
         for lines, words in [
             ("RestartTreshold = 2", "Did you mean “RestartThreshold”?"),
             ("PendingTimeout = 30", "PendingTimeout=30s"),
+            ("PendingTimeoutMs = 60.000", "thousands separator"),
             ("RestartAction = sometimes", "none|restart|failover"),
             ("commandline = again", "already set in line 6"),
             ("PossibleOwners = Z", "no node “Z”"),

@@ -59,6 +59,24 @@ START_TEST (key_files_are_cleaned)
 }
 END_TEST
 
+START_TEST (lists_may_have_quotes_and_comments)
+{
+  static const char *const lines[] = { "a;b; # c;d", "a;b # c", "\"a;b;\"", "\"a\";\"b\" # c" };
+  g_autoptr(GKeyFile) file = g_key_file_new ();
+
+  for (guint i = 0; i < G_N_ELEMENTS (lines); i++)
+    {
+      g_auto(GStrv) list = NULL;
+      g_autofree char *joined = NULL;
+
+      g_key_file_set_value (file, "Group", "List", lines[i]);
+      list = cluster_key_file_get_list (file, "Group", "List");
+      joined = g_strjoinv ("+", list);
+      ck_assert_str_eq (joined, "a+b");
+    }
+}
+END_TEST
+
 static const struct
 {
   const char *name;
@@ -69,6 +87,9 @@ static const struct
   { "A", "u", "024", "24" },
   { "A", "u", " 089\r", "89" },
   { "A", "i", "-010", "-10" },
+  { "A", "(ii)", "(022, 08)", "(22, 8)" },
+  { "A", "(sdau)", "('a\\' 007', 01.05, [010, 0x010])", "(\"a' 007\", 1.05, [10, 16])" },
+  { "AMs", "u", "60.000", NULL },
   { "A", "u", "+7", "7" },
   { "A", "u", "0x10", "16" },
   { "A", "u", "000", "0" },
@@ -171,6 +192,7 @@ main (void)
 
   tcase_add_loop_test (tcase, files_are_decoded, 0, G_N_ELEMENTS (files));
   tcase_add_test (tcase, key_files_are_cleaned);
+  tcase_add_test (tcase, lists_may_have_quotes_and_comments);
   tcase_add_loop_test (tcase, values_are_read_and_written, 0, G_N_ELEMENTS (values));
   tcase_add_loop_test (tcase, missing_units_are_noticed, 0, G_N_ELEMENTS (units));
   tcase_add_test (tcase, only_close_words_are_suggested);
