@@ -58,9 +58,10 @@ count_units (const char *name, gint64 unit_us, const char *text, GError **error)
 
   if (g_regex_match_simple ("^[1-9][0-9]{0,2}\\.[0-9]{3}$", text, 0, 0))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("%s: the dot in “%s” could be a decimal point or a thousands separator. Remove it, or add a unit"),
-                      name, text);
+      g_set_error (
+        error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+        _("%s: the dot in “%s” could be a decimal point or a thousands separator. Remove it, or add a unit"), name,
+           text);
       return NULL;
     }
   if (!cluster_duration_parse (text, unit_us, &duration_us, error))

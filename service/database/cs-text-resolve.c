@@ -83,7 +83,8 @@ cs_text_means_the_same (const char *key, GVariant *stored, GVariant *wanted)
 
   if (g_variant_equal (stored, wanted))
     return TRUE;
-  if (!cs_key_parse (key, &parts) || !(cs_key_is (&parts, parts.kind, "Name") || cs_key_is (&parts, parts.kind, "Description"))
+  if (!cs_key_parse (key, &parts)
+      || !(cs_key_is (&parts, parts.kind, "Name") || cs_key_is (&parts, parts.kind, "Description"))
       || !g_variant_is_of_type (stored, G_VARIANT_TYPE_STRING) || !g_variant_is_of_type (wanted, G_VARIANT_TYPE_STRING))
     return FALSE;
   first = g_utf8_normalize (g_variant_get_string (stored, NULL), -1, G_NORMALIZE_NFC);
@@ -99,8 +100,8 @@ parse_cb (const char *key, GVariant *source, guint64 line, gpointer user_data)
   const char *text = g_variant_get_string (source, NULL);
   GVariant *stored = cs_tree_lookup (self->present, key, NULL);
   g_autoptr(GError) cause = NULL;
-  g_autoptr(GVariant) value =
-               spec != NULL ? cluster_plain_value_parse_variant (spec->type, text, &cause) : g_variant_parse (NULL, text, NULL, NULL, &cause);
+  g_autoptr(GVariant) value = spec != NULL ? cluster_plain_value_parse_variant (spec->type, text, &cause)
+                                            : g_variant_parse (NULL, text, NULL, NULL, &cause);
   g_autoptr(GVariant) meant = NULL;
 
   /* A boolean or a number may also be written as on the command line: yes, 30s. */
@@ -120,7 +121,8 @@ parse_cb (const char *key, GVariant *source, guint64 line, gpointer user_data)
     return cs_text_fail (line, &self->error,
                          _("the value of %s has %zu bytes, at most %d are allowed"), key, g_variant_get_size (value),
                             CS_TREE_VALUE_MAX);
-  meant = stored != NULL && cs_text_means_the_same (key, stored, value) ? g_variant_ref (stored) : cs_property_spell (spec, value);
+  meant = stored != NULL && cs_text_means_the_same (key, stored, value) ? g_variant_ref (stored)
+                                                                        : cs_property_spell (spec, value);
   cs_tree_set (self->file->wanted, key, meant, line);
   return TRUE;
 }

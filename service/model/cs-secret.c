@@ -42,10 +42,10 @@ looks_like_password (const char *name)
 {
   static const char *const anywhere[] = { "passwd", "password", "passphrase", "secret",
                                           "apikey", "api_key",  "access_key", NULL };
-  static const char *const endings[] = {
-    "pass", "pw", "pwd", "_token", "_cookie", "_credentials", "_community", NULL
+  static const char *const endings[] = { "pass", "pw", "pwd", "_token", "_cookie", "_credentials", "_community", NULL };
+  static const char *const harmless[] = {
+    "file", "_path", "_dir", "_script", "_command", "_use_empty", "bypass", NULL
   };
-  static const char *const harmless[] = { "file", "_path", "_dir", "_script", "_command", "_use_empty", "bypass", NULL };
   g_autofree char *lower = g_ascii_strdown (name, -1);
   g_autofree char *words = g_strdelimit (g_strconcat ("_", lower, NULL), "-.", '_');
 

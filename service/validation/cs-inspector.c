@@ -74,8 +74,8 @@ refuse (CsRequest *request, const CsProblem *problem)
   if (problem->key != NULL)
     {
       g_clear_error (&error);
-      g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Fence device “%s”: %s"), problem->name,
-                   problem->message);
+      g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("Fence device “%s”: %s"), problem->name, problem->message);
     }
   cs_request_refuse_key (request, problem->key != NULL ? problem->key : key, error);
 }

@@ -52,8 +52,8 @@ class Format2(ServiceCase):
         self.assertFalse(self.changed(text))
 
     def test_format_1_takes_values_as_typed(self):
-        self.apply("format = 2\n[group café]\nDescription = Zürich\nFailbackWindow = 22-8\n[resource ip]\nGroup = café\n"
-                   "Type = ip-address\nRestartAction = none\nAddress = 192.0.2.7/24\n")
+        self.apply("format = 2\n[group café]\nDescription = Zürich\nFailbackWindow = 22-8\n[resource ip]\n"
+                   "Group = café\nType = ip-address\nRestartAction = none\nAddress = 192.0.2.7/24\n")
         text = self.check("config export")
         for exact, typed in [("(22, 8)", "(022, 08)"), ("'none'", "'None'"), ("PrefixLength = uint32 24\n", ""),
                              ("192.0.2.7", "192.0.2.7/24")]:

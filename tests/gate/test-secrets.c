@@ -26,8 +26,8 @@ assert_shown (CsTree *tree, const char *key, const char *expected)
 
 START_TEST (passwords_are_recognized_by_name)
 {
-  static const char *const secret[] = { "password",      "replication_passwd", "monpassword", "test_pass",
-                                        "erlang_cookie", "PGPASSWORD",         "MYSQL_PWD",   "api-key", "dbpass", "rootpw" };
+  static const char *const secret[] = { "password",   "replication_passwd", "monpassword", "test_pass", "erlang_cookie",
+                                        "PGPASSWORD", "MYSQL_PWD",          "api-key",     "dbpass",    "rootpw" };
   static const char *const plain[] = {
     "user", "erlang_cookie_file", "check_passwd_use_empty", "smb_passdb_backend", "keyfile", "bypass", "PWD"
   };
@@ -124,10 +124,8 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    passwords_are_recognized_inside_values,
-    passwords_are_recognized_by_name,    marked_values_are_masked,
-    placeholders_keep_the_stored_value,  overlapping_secrets_are_scrubbed,
-    files_are_read_as_editors_save_them,
+    passwords_are_recognized_inside_values, passwords_are_recognized_by_name, marked_values_are_masked,
+    placeholders_keep_the_stored_value,     overlapping_secrets_are_scrubbed, files_are_read_as_editors_save_them,
   };
 
   return gate_check_run ("secrets", tests, G_N_ELEMENTS (tests));
