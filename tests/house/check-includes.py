@@ -14,6 +14,8 @@ import sys
 LAYERS = [["model"], ["engine", "replication"], ["database", "network", "monitor", "fencing", "loop"],
           ["bus", "peers", "checkpoints", "diagnostics"], ["setup", "witness", "validation"], ["main"], ["demo"]]
 RANKS = {folder: rank for rank, layer in enumerate(LAYERS) for folder in layer}
+# service/engine/ from below. The files in that folder itself are on top.
+ENGINE_LAYERS = ["state", "placement", "local", "membership", "report", "gate", "methods"]
 TOPS = ["introspection", "lib", "service", "cli", "admin-gui", "plugins"]
 # Folders that see lib/ only, and their own.
 OUTSIDE = {"cli", "admin-gui", "plugins"}
@@ -67,9 +69,15 @@ class Tree:
                 yield name, target
 
 
+def engine_rank(path):
+    return ENGINE_LAYERS.index(path.parts[2]) if path.parts[2] in ENGINE_LAYERS else len(ENGINE_LAYERS)
+
+
 def breach(source, target):
     """Why one file may not include another; None when it may."""
     here, there = area_of(source), area_of(target)
+    if here == there == ("service", "engine") and engine_rank(target) > engine_rank(source):
+        return f"goes up: {source.parent} is below {target.parent}"
     if here == there or there[0] == "introspection" and here[0] in ("lib", "service"):
         return None
     if here[0] in OUTSIDE:

@@ -77,6 +77,15 @@ class Includes(Fixture):
                 self.assert_refused("includes", f"service/{low}/up.c", "goes up")
                 (self.root / f"service/{low}/up.c").unlink()
 
+    def test_the_engine_has_layers(self):
+        self.write("service/engine/state/cs-lease.h", "")
+        self.write("service/engine/local/cs-drain.h", "")
+        self.include("service/engine/local/a.c", "cs-lease.h")
+        self.assert_accepted("includes")
+        for header in ["cs-drain.h", "cs-engine.h"]:
+            self.include("service/engine/state/up.c", header)
+            self.assert_refused("includes", "service/engine/state/up.c", "goes up")
+
     def test_sideways_is_refused(self):
         self.include("service/engine/side.c", "cs-replication.h")
         self.assert_refused("includes", "goes sideways")
