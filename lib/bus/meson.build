@@ -22,3 +22,15 @@ cluster_relay_dep = declare_dependency(
   include_directories: include_directories('.'),
   dependencies: gio_dep,
 )
+
+# Signal subscriptions that are safe on a connection that can close at any moment.
+cluster_subscription_dep = declare_dependency(
+  link_with: static_library('cluster-subscription', 'cluster-subscription.c',
+    include_directories: root_inc,
+    dependencies: gio_dep,
+    gnu_symbol_visibility: 'hidden',
+    pic: true,
+  ),
+  include_directories: include_directories('.'),
+  dependencies: gio_dep,
+)

@@ -5,6 +5,7 @@
 
 #include "cluster-client-private.h"
 #include "cluster-job-wait.h"
+#include "cluster-subscription.h"
 
 /*
  * Waiting for a job. It listens first and asks afterwards, so that a job which ends at any moment, also before the call that began it has returned, is
@@ -15,8 +16,8 @@ typedef struct
   GDBusConnection *connection;   /* (owned) */
   char *path;                    /* (owned) */
   char *owner;                   /* (owned): the service instance that does the job */
-  guint finished_id;
-  guint owner_id;
+  ClusterSubscription *finished; /* (owned) (nullable) */
+  ClusterSubscription *watch;    /* (owned) (nullable): of the owner */
   GSource *cancelled;            /* (owned) (nullable) */
   GSource *closed;               /* (owned) */
 } JobWait;
@@ -27,12 +28,8 @@ typedef struct
 static void
 job_wait_stop (JobWait *wait)
 {
-  if (wait->finished_id != 0)
-    g_dbus_connection_signal_unsubscribe (wait->connection, wait->finished_id);
-  if (wait->owner_id != 0)
-    g_dbus_connection_signal_unsubscribe (wait->connection, wait->owner_id);
-  wait->finished_id = 0;
-  wait->owner_id = 0;
+  g_clear_pointer (&wait->finished, cluster_subscription_free);
+  g_clear_pointer (&wait->watch, cluster_subscription_free);
   if (wait->cancelled != NULL)
     g_source_destroy (wait->cancelled);
   if (wait->closed != NULL)
@@ -180,12 +177,11 @@ job_wait_listen (GTask *task)
 {
   JobWait *wait = g_task_get_task_data (task);
   GCancellable *cancellable = g_task_get_cancellable (task);
+  const ClusterSignalMatch finished = { wait->owner, "org.cluster.Job", "Finished", wait->path, NULL };
+  const ClusterSignalMatch owner_changed = { "org.freedesktop.DBus", "org.freedesktop.DBus", "NameOwnerChanged", "/org/freedesktop/DBus", CLUSTER_SERVICE_NAME };
 
-  wait->finished_id = g_dbus_connection_signal_subscribe (wait->connection, wait->owner, "org.cluster.Job", "Finished", wait->path, NULL,
-                                                          G_DBUS_SIGNAL_FLAGS_NONE, finished_cb, g_object_ref (task), g_object_unref);
-  wait->owner_id = g_dbus_connection_signal_subscribe (wait->connection, "org.freedesktop.DBus", "org.freedesktop.DBus", "NameOwnerChanged",
-                                                       "/org/freedesktop/DBus", CLUSTER_SERVICE_NAME, G_DBUS_SIGNAL_FLAGS_NONE,
-                                                       owner_changed_cb, g_object_ref (task), g_object_unref);
+  wait->finished = cluster_subscription_new (wait->connection, &finished, finished_cb, g_object_ref (task), g_object_unref);
+  wait->watch = cluster_subscription_new (wait->connection, &owner_changed, owner_changed_cb, g_object_ref (task), g_object_unref);
   wait->closed = g_timeout_source_new_seconds (CLOSED_CHECK_S);
   g_source_set_callback (wait->closed, check_closed_cb, g_object_ref (task), g_object_unref);
   g_source_attach (wait->closed, g_task_get_context (task));

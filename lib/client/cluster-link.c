@@ -5,6 +5,7 @@
 #include "cluster-link.h"
 #include "cluster-relay.h"
 #include "cluster-listing.h"
+#include "cluster-subscription.h"
 
 struct _ClusterLink
 {
@@ -13,12 +14,12 @@ struct _ClusterLink
   gpointer user_data;
 
   GMainContext *context;         /* (owned): where news is told */
-  guint watch_id;
+  ClusterSubscription *watch;    /* (owned) */
   gulong closed_id;
   gboolean is_attaching;
   gboolean is_interactive;       /* polkit may ask before it lets one see the list */
   char *owner;                   /* (owned) (nullable): unique name of the instance that is listened to */
-  guint signals_id;
+  ClusterSubscription *signals;  /* (owned) (nullable) */
   GCancellable *listing;         /* (owned) (nullable): the list that is on its way after another instance took over */
   GSource *retry;                /* (owned) (nullable) */
 };
@@ -66,14 +67,11 @@ set_owner (ClusterLink *self,
 {
   if (g_strcmp0 (self->owner, owner) == 0)
     return;
-  if (self->signals_id != 0)
-    g_dbus_connection_signal_unsubscribe (self->connection, self->signals_id);
-  self->signals_id = 0;
+  g_clear_pointer (&self->signals, cluster_subscription_free);
   g_free (self->owner);
   self->owner = g_strdup (owner);
   if (owner != NULL)
-    self->signals_id = g_dbus_connection_signal_subscribe (self->connection, owner, NULL, NULL, NULL, NULL, G_DBUS_SIGNAL_FLAGS_NONE,
-                                                           signal_cb, self, NULL);
+    self->signals = cluster_subscription_new (self->connection, &(ClusterSignalMatch) { .sender = owner }, signal_cb, self, NULL);
 }
 
 static GDBusCallFlags
@@ -205,6 +203,7 @@ cluster_link_new (GDBusConnection       *connection,
                   const ClusterLinkNews *news,
                   gpointer               user_data)
 {
+  const ClusterSignalMatch owner_changed = { "org.freedesktop.DBus", "org.freedesktop.DBus", "NameOwnerChanged", "/org/freedesktop/DBus", CLUSTER_SERVICE_NAME };
   ClusterLink *self = g_new0 (ClusterLink, 1);
 
   cluster_relay_accept (connection);
@@ -212,9 +211,7 @@ cluster_link_new (GDBusConnection       *connection,
   self->news = news;
   self->user_data = user_data;
   self->context = g_main_context_ref_thread_default ();
-  self->watch_id = g_dbus_connection_signal_subscribe (connection, "org.freedesktop.DBus", "org.freedesktop.DBus", "NameOwnerChanged",
-                                                       "/org/freedesktop/DBus", CLUSTER_SERVICE_NAME, G_DBUS_SIGNAL_FLAGS_NONE,
-                                                       owner_changed_cb, self, NULL);
+  self->watch = cluster_subscription_new (connection, &owner_changed, owner_changed_cb, self, NULL);
   self->closed_id = g_signal_connect (connection, "closed", G_CALLBACK (closed_cb), self);
   return self;
 }
@@ -225,7 +222,7 @@ cluster_link_free (ClusterLink *self)
 {
   stop_listing (self);
   set_owner (self, NULL);
-  g_dbus_connection_signal_unsubscribe (self->connection, self->watch_id);
+  cluster_subscription_free (self->watch);
   g_signal_handler_disconnect (self->connection, self->closed_id);
   g_main_context_unref (self->context);
   g_object_unref (self->connection);

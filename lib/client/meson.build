@@ -78,7 +78,7 @@ cluster_lib = shared_library('cluster-1', cluster_sources,
   link_args: '-Wl,--version-script=' + meson.current_source_dir() / 'libcluster.map',
   link_depends: 'libcluster.map',
   include_directories: root_inc,
-  dependencies: [gio_dep, gio_unix_dep, cluster_error_dep, cluster_relay_dep, cluster_text_dep, introspection_dep],
+  dependencies: [gio_dep, gio_unix_dep, cluster_error_dep, cluster_relay_dep, cluster_subscription_dep, cluster_text_dep, introspection_dep],
   install: true,
 )
 

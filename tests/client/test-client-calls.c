@@ -137,6 +137,20 @@ START_TEST (waiting_can_be_given_up)
 }
 END_TEST
 
+/* The connection has closed, but the client has not been told yet. */
+START_TEST (a_closed_connection_leaves_the_job_in_doubt)
+{
+  g_autoptr(ClusterClient) client = fixture_connect ();
+  g_autoptr(ClusterOutcome) outcome = begin_job (client);
+  g_autoptr(GError) error = NULL;
+
+  g_log_set_always_fatal (G_LOG_LEVEL_CRITICAL);
+  ck_assert (g_dbus_connection_close_sync (cluster_client_get_connection (client), NULL, NULL));
+  ck_assert (!cluster_outcome_wait_sync (outcome, NULL, &error));
+  ck_assert (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_IN_DOUBT));
+}
+END_TEST
+
 START_TEST (a_service_that_dies_leaves_the_job_in_doubt)
 {
   g_autoptr(ClusterClient) client = fixture_connect ();
@@ -350,6 +364,7 @@ main (void)
   tcase_add_test (tcase, a_job_may_end_before_the_call_does);
   tcase_add_test (tcase, a_job_that_fails_says_why);
   tcase_add_test (tcase, waiting_can_be_given_up);
+  tcase_add_test (tcase, a_closed_connection_leaves_the_job_in_doubt);
   tcase_add_test (tcase, a_service_that_dies_leaves_the_job_in_doubt);
   tcase_add_test (tcase, errors_are_those_of_the_contract);
   tcase_add_test (tcase, a_lost_answer_leaves_a_change_in_doubt);

@@ -181,6 +181,53 @@ START_TEST (a_closed_connection_is_noticed)
 }
 END_TEST
 
+/* The client handles the news of a new service instance only after its connection has closed, as when a cluster shuts down. */
+START_TEST (a_new_service_is_announced_just_before_the_connection_closes)
+{
+  g_autoptr(GMainContext) context = g_main_context_new ();
+  g_autoptr(ClusterClient) client = NULL;
+  g_autoptr(GVariant) reply = NULL;
+  GDBusConnection *connection;
+
+  g_log_set_always_fatal (G_LOG_LEVEL_CRITICAL);
+  g_main_context_push_thread_default (context);
+  client = fixture_connect ();
+  g_main_context_pop_thread_default (context);
+  connection = cluster_client_get_connection (client);
+
+  fixture_stop_service ();
+  fixture_start_service (0);
+  /* After this round trip, NameOwnerChanged is queued in the client's context. */
+  reply = g_dbus_connection_call_sync (connection, "org.freedesktop.DBus", "/org/freedesktop/DBus", "org.freedesktop.DBus", "GetNameOwner",
+                                       g_variant_new ("(s)", "org.cluster.Service"), NULL, G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL);
+  ck_assert_ptr_nonnull (reply);
+  ck_assert (g_dbus_connection_close_sync (connection, NULL, NULL));
+
+  g_main_context_push_thread_default (context);
+  while (g_main_context_iteration (context, FALSE))
+    continue;
+  ck_assert (!cluster_client_get_connected (client));
+  g_clear_object (&client);
+  while (g_main_context_iteration (context, FALSE))
+    continue;
+  g_main_context_pop_thread_default (context);
+}
+END_TEST
+
+START_TEST (a_given_connection_is_already_closed)
+{
+  g_autoptr(ClusterClient) first = fixture_connect ();
+  GDBusConnection *connection = cluster_client_get_connection (first);
+  g_autoptr(GError) error = NULL;
+
+  g_log_set_always_fatal (G_LOG_LEVEL_CRITICAL);
+  ck_assert (g_dbus_connection_close_sync (connection, NULL, NULL));
+  ck_assert_ptr_null (cluster_client_new_for_connection_sync (connection, NULL, &error));
+  ck_assert (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY));
+  fixture_wait (is_disconnected, first);
+}
+END_TEST
+
 START_TEST (connecting_can_be_cancelled)
 {
   g_autoptr(GCancellable) cancellable = g_cancellable_new ();
@@ -280,6 +327,8 @@ main (void)
   tcase_add_test (tcase, it_connects_without_blocking);
   tcase_add_test (tcase, a_given_connection_stays_open);
   tcase_add_test (tcase, a_closed_connection_is_noticed);
+  tcase_add_test (tcase, a_new_service_is_announced_just_before_the_connection_closes);
+  tcase_add_test (tcase, a_given_connection_is_already_closed);
   tcase_add_test (tcase, connecting_can_be_cancelled);
   tcase_add_test (tcase, it_finds_a_restarted_service);
   tcase_add_test (tcase, a_refused_first_list_is_an_error);
