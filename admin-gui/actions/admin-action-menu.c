@@ -139,7 +139,7 @@ pop_up (GtkWidget *list,
 static gboolean
 is_row (GtkWidget *widget)
 {
-  return g_str_equal (G_OBJECT_TYPE_NAME (widget), "GtkListItemWidget") || g_str_equal (G_OBJECT_TYPE_NAME (widget), "AdminResourceCard");
+  return admin_accessible_is_list_row (widget) || g_str_equal (G_OBJECT_TYPE_NAME (widget), "AdminResourceCard");
 }
 
 /* The row at a place: what the pointer is on, or what has the focus. */

@@ -35,6 +35,22 @@ admin_accessible_set_name_of_parts (GtkWidget  *widget,
 }
 
 /**
+ * admin_accessible_is_list_row:
+ * @widget: a widget
+ *
+ * The row types are private to GTK. Since GTK 4.12, a column view has its own.
+ *
+ * Returns: whether @widget is a row of a #GtkListView or a #GtkColumnView
+ */
+gboolean
+admin_accessible_is_list_row (GtkWidget *widget)
+{
+  const char *type = G_OBJECT_TYPE_NAME (widget);
+
+  return g_str_equal (type, "GtkListItemWidget") || g_str_equal (type, "GtkColumnViewRowWidget");
+}
+
+/**
  * admin_accessible_set_row_name:
  * @child: what a factory put into a row or a cell
  * @name: what the row is called
@@ -48,10 +64,10 @@ admin_accessible_set_row_name (GtkWidget  *child,
   for (GtkWidget *widget = gtk_widget_get_parent (child); widget != NULL; widget = gtk_widget_get_parent (widget))
     {
       const char *type = G_OBJECT_TYPE_NAME (widget);
+      gboolean is_cell = g_str_equal (type, "GtkColumnViewCell") || g_str_equal (type, "GtkColumnViewCellWidget");
+      gboolean is_row = admin_accessible_is_list_row (widget) || GTK_IS_LIST_BOX_ROW (widget);
 
-      gboolean is_row = g_str_equal (type, "GtkListItemWidget") || GTK_IS_LIST_BOX_ROW (widget);
-
-      if (is_row || g_str_equal (type, "GtkColumnViewCell") || GTK_IS_TREE_EXPANDER (widget))
+      if (is_row || is_cell || GTK_IS_TREE_EXPANDER (widget))
         admin_accessible_set_name (widget, name);
       if (is_row)
         return;

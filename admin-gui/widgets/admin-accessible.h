@@ -9,6 +9,7 @@ void       admin_accessible_set_name     (GtkWidget  *widget,
                                           const char *name);
 void       admin_accessible_set_name_of_parts (GtkWidget *widget,
                                                const char *name);
+gboolean   admin_accessible_is_list_row  (GtkWidget  *widget);
 void       admin_accessible_set_row_name (GtkWidget  *child,
                                           const char *name);
 void       admin_accessible_set_cell_name (GtkWidget *child,

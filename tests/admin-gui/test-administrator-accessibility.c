@@ -32,7 +32,11 @@ static gboolean
 is_named (GtkWidget *widget)
 {
   GtkAccessible *accessible = GTK_ACCESSIBLE (widget);
+  GtkWidget *parent = gtk_widget_get_parent (widget);
 
+  /* Since 4.12, GTK gives the internal toggle button of these widgets the name of its parent. */
+  if (gtk_check_version (4, 12, 0) == NULL && GTK_IS_TOGGLE_BUTTON (widget) && (GTK_IS_MENU_BUTTON (parent) || GTK_IS_DROP_DOWN (parent)))
+    return is_named (parent);
   return gtk_test_accessible_has_property (accessible, GTK_ACCESSIBLE_PROPERTY_LABEL)
          || gtk_test_accessible_has_relation (accessible, GTK_ACCESSIBLE_RELATION_LABELLED_BY);
 }
@@ -201,6 +205,24 @@ tab_through (AdminWindow *window)
   return reached;
 }
 
+/* In newer versions of libadwaita, Tab stops only at the current view of a switcher. The arrow keys lead to the others. */
+static void
+arrow_through (GtkWidget *widget,
+               gpointer   reached)
+{
+  static const GtkDirectionType arrows[] = { GTK_DIR_RIGHT, GTK_DIR_LEFT };
+
+  if (!ADW_IS_VIEW_SWITCHER (widget) || !g_hash_table_contains (reached, widget))
+    return;
+  for (guint i = 0; i < G_N_ELEMENTS (arrows); i++)
+    {
+      gtk_root_set_focus (gtk_widget_get_root (widget), NULL);
+      gtk_widget_child_focus (widget, GTK_DIR_TAB_FORWARD);
+      while (gtk_widget_child_focus (widget, arrows[i]))
+        g_hash_table_add (reached, gtk_widget_get_focus_child (widget));
+    }
+}
+
 static void
 check_reach (AdminWindow *window,
              const char  *place)
@@ -209,6 +231,7 @@ check_reach (AdminWindow *window,
   g_autoptr(GHashTable) reached = tab_through (window);
 
   ck_assert_uint_gt (g_hash_table_size (reached), 5);
+  walk (GTK_WIDGET (window), arrow_through, reached);
   walk (GTK_WIDGET (window), check_reached, (gpointer[]) { reached, complaints });
   assert_none (complaints, place, "out of reach of the keyboard");
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "admin-accessible.h"
 #include "admin-application.h"
 #include "admin-memory.h"
 #include "admin-window.h"
@@ -146,7 +147,7 @@ is_changed (Bench *bench)
 {
   GtkWidget *row = find_label (find_type (GTK_WIDGET (bench->window), GTK_TYPE_COLUMN_VIEW), bench->resource);
 
-  while (row != NULL && !g_str_equal (G_OBJECT_TYPE_NAME (row), "GtkListItemWidget"))
+  while (row != NULL && !admin_accessible_is_list_row (row))
     row = gtk_widget_get_parent (row);
   return row != NULL && find_label (row, bench->word) != NULL;
 }
