@@ -13,7 +13,7 @@
 
 typedef struct
 {
-  GWeakRef window;   /* may be closed meanwhile */
+  GWeakRef context;  /* its window may be closed meanwhile */
   GFile *file;       /* (owned) */
   char *command;     /* (owned): that does the same, but for the name of the file */
   char *text;        /* (owned) (nullable): once it is there */
@@ -22,7 +22,7 @@ typedef struct
 static void
 export_free (Export *self)
 {
-  g_weak_ref_clear (&self->window);
+  g_weak_ref_clear (&self->context);
   g_object_unref (self->file);
   g_free (self->command);
   g_free (self->text);
@@ -35,21 +35,21 @@ static void
 tell_problem (Export     *self,
               const char *problem)
 {
-  g_autoptr(AdminWindow) window = g_weak_ref_get (&self->window);
+  g_autoptr(AdminContext) context = g_weak_ref_get (&self->context);
   g_autofree char *text = g_strdup_printf (_("The configuration was not exported. %s"), problem);
 
-  if (window != NULL)
-    admin_window_add_toast (window, admin_toast_new_problem (text));
+  if (context != NULL)
+    admin_context_add_toast (context, admin_toast_new_problem (text));
 }
 
 static void
 tell_success (Export *self)
 {
-  g_autoptr(AdminWindow) window = g_weak_ref_get (&self->window);
+  g_autoptr(AdminContext) context = g_weak_ref_get (&self->context);
   g_autofree char *name = g_file_get_parse_name (self->file), *text = g_strdup_printf (_("Exported: %s"), name), *quoted = g_shell_quote (name);
 
-  if (window != NULL)
-    admin_command_toast_add (window, text, g_strconcat (self->command, quoted, NULL));
+  if (context != NULL)
+    admin_command_toast_add (context, text, g_strconcat (self->command, quoted, NULL));
 }
 
 static void
@@ -89,20 +89,20 @@ exported_cb (GObject      *source,
 
 /**
  * admin_export_write:
- * @window: a window that is connected
+ * @context: the context of a window that is connected
  * @file: a file, which is replaced
  *
  * Writes the configuration of the cluster of the window into the file, and tells what became of it.
  */
 void
-admin_export_write (AdminWindow *window,
-                    GFile       *file)
+admin_export_write (AdminContext *context,
+                    GFile        *file)
 {
-  ClusterClient *client = admin_connection_get_live_client (admin_window_get_connection (window));
+  ClusterClient *client = admin_connection_get_live_client (admin_context_get_connection (context));
   Export *self;
 
   self = g_new0 (Export, 1);
-  g_weak_ref_init (&self->window, window);
+  g_weak_ref_init (&self->context, context);
   self->file = g_object_ref (file);
   self->command = admin_aim_commands (client, g_strdup ("cluster config export > "));
   if (client != NULL && cluster_client_get_cluster (client) != NULL)
@@ -115,14 +115,14 @@ admin_export_write (AdminWindow *window,
 }
 
 static void
-chosen_cb (AdminWindow     *window,
+chosen_cb (AdminContext    *context,
            int              response,
            GtkNativeDialog *chooser)
 {
   g_autoptr(GFile) file = response == GTK_RESPONSE_ACCEPT ? gtk_file_chooser_get_file (GTK_FILE_CHOOSER (chooser)) : NULL;
 
   if (file != NULL)
-    admin_export_write (window, file);
+    admin_export_write (context, file);
   g_object_unref (chooser);
 }
 
@@ -131,26 +131,26 @@ activated_cb (GSimpleAction *action,
               GVariant      *parameter,
               gpointer       user_data)
 {
-  AdminWindow *window = user_data;
-  GtkFileChooserNative *chooser = gtk_file_chooser_native_new (_("Export Configuration"), GTK_WINDOW (window), GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), NULL);
-  g_autofree char *name = g_strconcat (admin_connection_get_title (admin_window_get_connection (window)), ".conf", NULL);
+  AdminContext *context = user_data;
+  GtkFileChooserNative *chooser = gtk_file_chooser_native_new (_("Export Configuration"), admin_context_get_window (context), GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), NULL);
+  g_autofree char *name = g_strconcat (admin_connection_get_title (admin_context_get_connection (context)), ".conf", NULL);
 
   gtk_file_chooser_set_current_name (GTK_FILE_CHOOSER (chooser), g_strdelimit (name, "/", '-'));
-  g_signal_connect_object (chooser, "response", G_CALLBACK (chosen_cb), window, G_CONNECT_SWAPPED);
+  g_signal_connect_object (chooser, "response", G_CALLBACK (chosen_cb), context, G_CONNECT_SWAPPED);
   gtk_native_dialog_show (GTK_NATIVE_DIALOG (chooser));
 }
 
 /**
  * admin_export_add_action:
- * @window: a window
+ * @context: the context of a window
  *
  * Adds the action `win.export-config`, which asks for a file.
  */
 void
-admin_export_add_action (AdminWindow *window)
+admin_export_add_action (AdminContext *context)
 {
   g_autoptr(GSimpleAction) action = g_simple_action_new ("export-config", NULL);
 
-  g_signal_connect_object (action, "activate", G_CALLBACK (activated_cb), window, 0);
-  g_action_map_add_action (G_ACTION_MAP (window), G_ACTION (action));
+  g_signal_connect_object (action, "activate", G_CALLBACK (activated_cb), context, 0);
+  admin_context_add_action (context, action);
 }

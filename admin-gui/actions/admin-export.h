@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "admin-window.h"
+#include "admin-context.h"
 
 G_BEGIN_DECLS
 
-void admin_export_write      (AdminWindow *window,
-                              GFile       *file);
-void admin_export_add_action (AdminWindow *window);
+void admin_export_write      (AdminContext *context,
+                              GFile        *file);
+void admin_export_add_action (AdminContext *context);
 
 G_END_DECLS

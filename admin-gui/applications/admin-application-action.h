@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "admin-window.h"
+#include "admin-context.h"
 
 G_BEGIN_DECLS
 
-void admin_application_action_add (AdminWindow *window);
+void admin_application_action_add (AdminContext *context);
 
 G_END_DECLS

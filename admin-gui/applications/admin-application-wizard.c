@@ -5,10 +5,10 @@
 
 #include "admin-application-pages.h"
 #include "admin-application-wizard.h"
+#include "admin-context.h"
 #include "admin-place.h"
 #include "admin-toast.h"
 #include "admin-undo.h"
-#include "admin-window.h"
 
 /**
  * AdminApplicationWizard:
@@ -55,21 +55,12 @@ admin_application_wizard_finalize (GObject *object)
 
 /* ---- making it ---- */
 
-/* The window from which it was called, if that is still there. */
-static AdminWindow *
-get_window (AdminApplicationWizard *self)
-{
-  GtkWindow *window = gtk_window_get_transient_for (GTK_WINDOW (self));
-
-  return ADMIN_IS_WINDOW (window) ? ADMIN_WINDOW (window) : NULL;
-}
-
 static void
 end (AdminApplicationWizard *self,
      ClusterObject          *group,
      const GError           *error)
 {
-  AdminWindow *window = get_window (self);
+  AdminContext *context = admin_context_for_widget (GTK_WIDGET (gtk_window_get_transient_for (GTK_WINDOW (self))));
   g_autofree char *text = NULL;
   AdwToast *toast;
 
@@ -77,7 +68,7 @@ end (AdminApplicationWizard *self,
     text = g_strdup_printf (_("“%s” is created, and does not start: %s"), admin_answers_get (self->answers, CLUSTER_TEMPLATE_NAME), error->message);
   else
     text = g_strdup_printf (self->is_started ? _("Created and starting: %s") : _("Created: %s"), admin_answers_get (self->answers, CLUSTER_TEMPLATE_NAME));
-  if (window != NULL)
+  if (context != NULL)
     {
       toast = error != NULL ? admin_toast_new_problem (text) : admin_toast_new (text);
       if (error == NULL)
@@ -86,8 +77,8 @@ end (AdminApplicationWizard *self,
           adw_toast_set_action_name (toast, "win.undo");
         }
       if (group != NULL)
-        admin_window_show (window, self->connection, admin_place_of (G_OBJECT (group)));
-      admin_window_add_toast (window, toast);
+        admin_context_show (context, self->connection, admin_place_of (G_OBJECT (group)));
+      admin_context_add_toast (context, toast);
     }
   admin_wizard_done (ADMIN_WIZARD (self));
 }

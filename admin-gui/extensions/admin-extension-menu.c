@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-context.h"
 #include "admin-extension-list.h"
 #include "admin-extension-menu.h"
 #include "admin-toast.h"
-#include "admin-window.h"
 #include "cluster-admin-request-private.h"
 
 /*
@@ -67,12 +67,12 @@ find_common_scope (GListModel *objects,
 }
 
 static void
-told_cb (AdminWindow         *window,
+told_cb (AdminContext        *context,
          const char          *sentence,
          gboolean             is_problem,
          ClusterAdminRequest *request)
 {
-  admin_window_add_toast (window, is_problem ? admin_toast_new_problem (sentence) : admin_toast_new (sentence));
+  admin_context_add_toast (context, is_problem ? admin_toast_new_problem (sentence) : admin_toast_new (sentence));
 }
 
 static void
@@ -80,8 +80,8 @@ activated_cb (GSimpleAction *item,
               GVariant      *parameter,
               gpointer       user_data)
 {
-  AdminWindow *window = ADMIN_WINDOW (gtk_widget_get_root (user_data));
-  g_autoptr(ClusterAdminRequest) request = cluster_admin_request_new (admin_window_get_selection (window), GTK_WINDOW (window));
+  AdminContext *context = admin_context_for_widget (user_data);
+  g_autoptr(ClusterAdminRequest) request = cluster_admin_request_new (admin_context_get_selection (context), admin_context_get_window (context));
   const char *type, *name;
   AdminExtension *extension;
   const ClusterAdminAction *action;
@@ -91,7 +91,7 @@ activated_cb (GSimpleAction *item,
   action = admin_extension_get_actions (extension);
   while (!g_str_equal (action->name, name))
     action++;
-  g_signal_connect_object (request, "told", G_CALLBACK (told_cb), window, G_CONNECT_SWAPPED);
+  g_signal_connect_object (request, "told", G_CALLBACK (told_cb), context, G_CONNECT_SWAPPED);
   admin_extension_activate (extension, action, request);
 }
 
@@ -134,7 +134,7 @@ add_actions (GMenu          *section,
 /**
  * admin_extension_menu_add:
  * @menu: a menu for what is selected
- * @widget: what it pops up at, in an #AdminWindow
+ * @widget: what it pops up at, in a main window
  *
  * Adds, before its last section, what extensions have for the same; empty until admin_extension_menu_update().
  */
@@ -162,7 +162,7 @@ void
 admin_extension_menu_update (GtkWidget *widget)
 {
   GMenu *section = g_object_get_data (G_OBJECT (widget), "extension-menu");
-  GListModel *extensions = admin_extension_list_get (), *objects = admin_window_get_selection (ADMIN_WINDOW (gtk_widget_get_root (widget)));
+  GListModel *extensions = admin_extension_list_get (), *objects = admin_context_get_selection (admin_context_for_widget (widget));
 
   g_menu_remove_all (section);
   for (guint i = 0; i < g_list_model_get_n_items (extensions); i++)

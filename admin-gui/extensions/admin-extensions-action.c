@@ -3,10 +3,10 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-context.h"
 #include "admin-extension-list.h"
 #include "admin-extensions-action.h"
 #include "admin-extensions-window.h"
-#include "admin-window.h"
 
 static void
 activated_cb (GSimpleAction *action,
@@ -18,7 +18,7 @@ activated_cb (GSimpleAction *action,
 
 /* Which extensions ended the program when it ran last; the first window says so. */
 static void
-tell_news_cb (AdminWindow *window)
+tell_news_cb (GtkWidget *window)
 {
   GListModel *list = admin_extension_list_get ();
 
@@ -35,7 +35,7 @@ tell_news_cb (AdminWindow *window)
       adw_toast_set_timeout (toast, 0);
       adw_toast_set_button_label (toast, _("_Extensions"));
       adw_toast_set_action_name (toast, "app.extensions");
-      admin_window_add_toast (window, toast);
+      admin_context_add_toast (admin_context_for_widget (window), toast);
     }
 }
 
@@ -43,7 +43,7 @@ static void
 window_added_cb (GtkApplication *application,
                  GtkWindow      *window)
 {
-  if (ADMIN_IS_WINDOW (window))
+  if (admin_context_for_widget (GTK_WIDGET (window)) != NULL)
     g_signal_connect (window, "map", G_CALLBACK (tell_news_cb), NULL);
 }
 

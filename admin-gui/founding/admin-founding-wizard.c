@@ -3,13 +3,13 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-context.h"
 #include "admin-founding-wizard.h"
 #include "admin-machines-page.h"
 #include "admin-networks-page.h"
 #include "admin-safety-page.h"
 #include "admin-steps-page.h"
 #include "admin-toast.h"
-#include "admin-window.h"
 
 /**
  * AdminFoundingWizard:
@@ -29,18 +29,19 @@ G_DEFINE_FINAL_TYPE (AdminFoundingWizard, admin_founding_wizard, ADMIN_TYPE_WIZA
 
 /* ---- what comes after it ---- */
 
-/* (nullable): the one that shows a cluster */
-static AdminWindow *
-find_window (GtkApplication *application,
+/* (nullable): of the window that shows a cluster */
+static AdminContext *
+find_context (GtkApplication *application,
              const char     *key)
 {
   for (GList *l = gtk_application_get_windows (application); l != NULL; l = l->next)
     {
-      AdminConnection *connection = ADMIN_IS_WINDOW (l->data) ? admin_window_get_connection (l->data) : NULL;
+      AdminContext *context = admin_context_for_widget (l->data);
+      AdminConnection *connection = context != NULL ? admin_context_get_connection (context) : NULL;
       g_autofree char *own = connection != NULL ? admin_route_dup_key (admin_connection_get_route (connection)) : NULL;
 
       if (g_strcmp0 (own, key) == 0)
-        return l->data;
+        return context;
     }
   return NULL;
 }
@@ -67,20 +68,20 @@ dup_key (AdminFounding *founding)
 static void
 response_cb (AdwMessageDialog *dialog,
              const char       *response,
-             AdminWindow      *window)
+             GtkWindow        *window)
 {
   if (g_str_equal (response, "application"))
     g_action_group_activate_action (G_ACTION_GROUP (window), "new-application", NULL);
 }
 
 static void
-ask_for_application (AdminWindow *window,
-                     const char  *name)
+ask_for_application (GtkWindow  *window,
+                     const char *name)
 {
   g_autofree char *text = g_strdup_printf (_("“%s” runs"), name);
   GtkWidget *dialog;
 
-  dialog = adw_message_dialog_new (GTK_WINDOW (window), text, _("Applications that you put into it now are kept running, and go to another node when theirs fails."));
+  dialog = adw_message_dialog_new (window, text, _("Applications that you put into it now are kept running, and go to another node when theirs fails."));
   adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "close", _("_Close"));
   adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "application", _("_Make Your First Application…"));
   adw_message_dialog_set_response_appearance (ADW_MESSAGE_DIALOG (dialog), "application", ADW_RESPONSE_SUGGESTED);
@@ -98,14 +99,14 @@ show_cluster (GtkApplication *application,
 {
   /* Translators: %s is a cluster */
   g_autofree char *text = g_strdup_printf (_("This computer is a node of “%s” now"), name);
-  AdminWindow *window;
+  AdminContext *context;
 
   g_action_group_activate_action (G_ACTION_GROUP (application), "open", g_variant_new_string (key));
-  window = find_window (application, key);
-  if (window != NULL && is_joined)
-    admin_window_add_toast (window, admin_toast_new (text));
-  else if (window != NULL)
-    ask_for_application (window, name);
+  context = find_context (application, key);
+  if (context != NULL && is_joined)
+    admin_context_add_toast (context, admin_toast_new (text));
+  else if (context != NULL)
+    ask_for_application (admin_context_get_window (context), name);
 }
 
 /* ---- the wizard ---- */

@@ -249,7 +249,7 @@ export_cb (GtkWidget  *widget,
 {
   AdminDependencyView *self = ADMIN_DEPENDENCY_VIEW (widget);
 
-  admin_drawing_save (ADMIN_WINDOW (gtk_widget_get_root (widget)), self->picture, cluster_object_get_name (self->object));
+  admin_drawing_save (admin_context_for_widget (widget), self->picture, cluster_object_get_name (self->object));
 }
 
 static void

@@ -4,10 +4,10 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-context.h"
 #include "admin-link-bar.h"
 #include "admin-settings.h"
 #include "admin-toast.h"
-#include "admin-window.h"
 #include "admin-wrap-layout.h"
 
 /**
@@ -40,12 +40,12 @@ static void
 add_toast (AdminLinkBar *self,
            AdwToast     *toast)
 {
-  GtkRoot *root = gtk_widget_get_root (GTK_WIDGET (self));
+  AdminContext *context = admin_context_for_widget (GTK_WIDGET (self));
 
-  if (ADMIN_IS_WINDOW (root))
-    admin_window_add_toast (ADMIN_WINDOW (root), toast);
+  if (context != NULL)
+    admin_context_add_toast (context, toast);
   else
-    g_object_unref (g_object_ref_sink (toast));
+    g_object_unref (toast);
 }
 
 /* ---- showing the draft ---- */

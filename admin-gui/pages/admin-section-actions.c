@@ -11,23 +11,23 @@ activated_cb (GSimpleAction *action,
               GVariant      *parameter,
               gpointer       user_data)
 {
-  gtk_widget_activate_action (user_data, "win.show", "s", g_action_get_name (G_ACTION (action)));
+  gtk_widget_activate_action (GTK_WIDGET (admin_context_get_window (user_data)), "win.show", "s", g_action_get_name (G_ACTION (action)));
 }
 
 /**
  * admin_section_actions_add:
- * @window: a window
+ * @context: the context of a window
  *
  * Adds the actions that show a section of the cluster: `win.history`, `win.quorum`, `win.fence-devices`. A screen reader can call them, unlike `win.show`.
  */
 void
-admin_section_actions_add (AdminWindow *window)
+admin_section_actions_add (AdminContext *context)
 {
   for (guint i = 0; i < G_N_ELEMENTS (sections); i++)
     {
       g_autoptr(GSimpleAction) action = g_simple_action_new (sections[i], NULL);
 
-      g_signal_connect_object (action, "activate", G_CALLBACK (activated_cb), window, 0);
-      g_action_map_add_action (G_ACTION_MAP (window), G_ACTION (action));
+      g_signal_connect_object (action, "activate", G_CALLBACK (activated_cb), context, 0);
+      admin_context_add_action (context, action);
     }
 }

@@ -41,7 +41,7 @@ draw_page_cb (GtkPrintOperation *operation,
 static void
 done_cb (GtkPrintOperation       *operation,
          GtkPrintOperationResult  result,
-         AdminWindow             *window)
+         AdminContext            *context)
 {
   g_autoptr(GError) error = NULL;
   g_autofree char *text = NULL;
@@ -50,20 +50,20 @@ done_cb (GtkPrintOperation       *operation,
     return;
   gtk_print_operation_get_error (operation, &error);
   text = g_strdup_printf (_("Nothing was printed. %s"), error != NULL ? error->message : "");
-  admin_window_add_toast (window, admin_toast_new_problem (text));
+  admin_context_add_toast (context, admin_toast_new_problem (text));
 }
 
 /**
  * admin_printer_new_operation:
- * @window: a window
+ * @context: the context of a window
  *
  * Returns: (transfer full) (nullable): what prints its page as it is now; %NULL while it has none
  */
 GtkPrintOperation *
-admin_printer_new_operation (AdminWindow *window)
+admin_printer_new_operation (AdminContext *context)
 {
-  AdminPage *page = admin_window_get_page (window);
-  const char *cluster = admin_connection_get_title (admin_window_get_connection (window)), *name = gtk_window_get_title (GTK_WINDOW (window));
+  AdminPage *page = admin_context_get_page (context);
+  const char *cluster = admin_connection_get_title (admin_context_get_connection (context)), *name = gtk_window_get_title (admin_context_get_window (context));
   g_autofree char *title = g_str_equal (cluster, name) ? g_strdup (name) : g_strdup_printf ("%s – %s", name, cluster);
   GtkPrintOperation *operation;
   AdminPrintout *printout;
@@ -79,7 +79,7 @@ admin_printer_new_operation (AdminWindow *window)
   g_signal_connect (operation, "begin-print", G_CALLBACK (begin_cb), printout);
   g_signal_connect (operation, "paginate", G_CALLBACK (paginate_cb), printout);
   g_signal_connect (operation, "draw-page", G_CALLBACK (draw_page_cb), printout);
-  g_signal_connect_object (operation, "done", G_CALLBACK (done_cb), window, 0);
+  g_signal_connect_object (operation, "done", G_CALLBACK (done_cb), context, 0);
   return operation;
 }
 
@@ -91,20 +91,20 @@ activated_cb (GSimpleAction *action,
   g_autoptr(GtkPrintOperation) operation = admin_printer_new_operation (user_data);
 
   if (operation != NULL)
-    gtk_print_operation_run (operation, GTK_PRINT_OPERATION_ACTION_PRINT_DIALOG, user_data, NULL);
+    gtk_print_operation_run (operation, GTK_PRINT_OPERATION_ACTION_PRINT_DIALOG, admin_context_get_window (user_data), NULL);
 }
 
 /**
  * admin_printer_add_action:
- * @window: a window
+ * @context: the context of a window
  *
  * Adds the action `win.print`, which prints what is shown.
  */
 void
-admin_printer_add_action (AdminWindow *window)
+admin_printer_add_action (AdminContext *context)
 {
   g_autoptr(GSimpleAction) action = g_simple_action_new ("print", NULL);
 
-  g_signal_connect_object (action, "activate", G_CALLBACK (activated_cb), window, 0);
-  g_action_map_add_action (G_ACTION_MAP (window), G_ACTION (action));
+  g_signal_connect_object (action, "activate", G_CALLBACK (activated_cb), context, 0);
+  admin_context_add_action (context, action);
 }

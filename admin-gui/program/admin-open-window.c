@@ -142,7 +142,7 @@ restore_properties (GVariant        *details,
         }
       g_list_store_append (objects, object);
     }
-  admin_properties_action_open (window, connection, G_LIST_MODEL (objects), written);
+  admin_properties_action_open (admin_window_get_context (window), connection, G_LIST_MODEL (objects), written);
 }
 
 /**

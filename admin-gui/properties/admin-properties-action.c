@@ -7,7 +7,7 @@
 
 typedef struct
 {
-  AdminWindow *window;
+  AdminContext *context;
   AdminConnection *connection;
   GVariant *written; /* (nullable) */
 } Opening;
@@ -16,7 +16,7 @@ static void
 show (const Opening *opening,
       GListModel    *objects)
 {
-  AdminPropertiesWindow *properties = admin_properties_window_show (gtk_window_get_application (GTK_WINDOW (opening->window)), opening->connection, objects);
+  AdminPropertiesWindow *properties = admin_properties_window_show (gtk_window_get_application (admin_context_get_window (opening->context)), opening->connection, objects);
 
   if (opening->written != NULL)
     admin_form_restore (admin_editor_get_form (admin_properties_window_get_editor (properties)), opening->written);
@@ -29,10 +29,11 @@ agent_told_cb (GObject      *devices,
                gpointer      user_data)
 {
   g_autofree Opening *opening = user_data;
+  GtkWindow *window = admin_context_get_window (opening->context);
 
-  if (gtk_window_get_application (GTK_WINDOW (opening->window)) != NULL && admin_agent_is_shared (G_LIST_MODEL (devices)))
+  if (window != NULL && gtk_window_get_application (window) != NULL && admin_agent_is_shared (G_LIST_MODEL (devices)))
     show (opening, G_LIST_MODEL (devices));
-  g_object_unref (opening->window);
+  g_object_unref (opening->context);
   g_object_unref (opening->connection);
   g_clear_pointer (&opening->written, g_variant_unref);
 }
@@ -42,9 +43,9 @@ activated_cb (GSimpleAction *action,
               GVariant      *parameter,
               gpointer       user_data)
 {
-  AdminWindow *window = user_data;
+  AdminContext *context = user_data;
 
-  admin_properties_action_open (window, admin_window_get_connection (window), admin_window_get_selection (window), NULL);
+  admin_properties_action_open (context, admin_context_get_connection (context), admin_context_get_selection (context), NULL);
 }
 
 /* Of the past nothing can be set; the details show what was. */
@@ -78,25 +79,25 @@ selection_changed_cb (GSimpleAction *action,
 
 /**
  * admin_properties_action_add:
- * @window: a window
+ * @context: the context of a window
  *
  * Adds the action `win.properties`, which shows the properties of what is selected.
  */
 void
-admin_properties_action_add (AdminWindow *window)
+admin_properties_action_add (AdminContext *context)
 {
   g_autoptr(GSimpleAction) action = g_simple_action_new ("properties", NULL);
-  GListModel *selection = admin_window_get_selection (window);
+  GListModel *selection = admin_context_get_selection (context);
 
-  g_signal_connect_object (action, "activate", G_CALLBACK (activated_cb), window, 0);
+  g_signal_connect_object (action, "activate", G_CALLBACK (activated_cb), context, 0);
   g_signal_connect_object (selection, "items-changed", G_CALLBACK (selection_changed_cb), action, G_CONNECT_SWAPPED);
   selection_changed_cb (action, 0, 0, 0, selection);
-  g_action_map_add_action (G_ACTION_MAP (window), G_ACTION (action));
+  admin_context_add_action (context, action);
 }
 
 /**
  * admin_properties_action_open:
- * @window: a main window
+ * @context: the context of a main window
  * @connection: the connection to their cluster
  * @objects: (element-type ClusterObject): at least one, all of one kind
  * @written: (nullable): from admin_form_save()
@@ -104,7 +105,7 @@ admin_properties_action_add (AdminWindow *window)
  * Shows their properties: at once, but those of fence devices when their agent has been asked what it takes.
  */
 void
-admin_properties_action_open (AdminWindow     *window,
+admin_properties_action_open (AdminContext    *context,
                               AdminConnection *connection,
                               GListModel      *objects,
                               GVariant        *written)
@@ -113,11 +114,11 @@ admin_properties_action_open (AdminWindow     *window,
 
   if (!admin_agent_is_shared (objects))
     {
-      show (&(Opening) { window, connection, written }, objects);
+      show (&(Opening) { context, connection, written }, objects);
       return;
     }
   opening = g_new0 (Opening, 1);
-  opening->window = g_object_ref (window);
+  opening->context = g_object_ref (context);
   opening->connection = g_object_ref (connection);
   opening->written = written != NULL ? g_variant_ref (written) : NULL;
   admin_agent_ask (objects, agent_told_cb, opening);

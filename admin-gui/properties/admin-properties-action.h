@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "admin-window.h"
+#include "admin-context.h"
 
 G_BEGIN_DECLS
 
-void admin_properties_action_add  (AdminWindow     *window);
-void admin_properties_action_open (AdminWindow     *window,
+void admin_properties_action_add  (AdminContext    *context);
+void admin_properties_action_open (AdminContext    *context,
                                    AdminConnection *connection,
                                    GListModel      *objects,
                                    GVariant        *written);

@@ -21,7 +21,7 @@ struct _AdminReportWindow
   AdwWindow parent_instance;
 
   AdminConnection *connection;   /* (owned) */
-  AdminWindow *opener;           /* (nullable) (weak): shows the objects */
+  AdminContext *opener;          /* (nullable) (weak): shows the objects */
   AdminValidation *validation;   /* (owned) (nullable) */
   GtkWidget *go;
   GtkWidget *progress;
@@ -80,8 +80,8 @@ activated_cb (GtkWidget    *row,
 {
   AdminReportWindow *self = ADMIN_REPORT_WINDOW (gtk_widget_get_root (row));
 
-  admin_window_show (self->opener, self->connection, admin_finding_get_path (finding));
-  gtk_window_present (GTK_WINDOW (self->opener));
+  admin_context_show (self->opener, self->connection, admin_finding_get_path (finding));
+  gtk_window_present (admin_context_get_window (self->opener));
 }
 
 static GtkWidget *
@@ -298,15 +298,15 @@ admin_report_window_init (AdminReportWindow *self)
 }
 
 static AdminReportWindow *
-new_window (AdminWindow *opener)
+new_window (AdminContext *opener)
 {
-  AdminReportWindow *self = g_object_new (ADMIN_TYPE_REPORT_WINDOW, "application", gtk_window_get_application (GTK_WINDOW (opener)), "title", _("Validation"),
+  AdminReportWindow *self = g_object_new (ADMIN_TYPE_REPORT_WINDOW, "application", gtk_window_get_application (admin_context_get_window (opener)), "title", _("Validation"),
                                           "default-width", 680, "default-height", 640, NULL);
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
 
-  self->connection = g_object_ref (admin_window_get_connection (opener));
+  self->connection = g_object_ref (admin_context_get_connection (opener));
   g_set_weak_pointer (&self->opener, opener);
-  g_signal_connect_object (opener, "destroy", G_CALLBACK (gtk_window_destroy), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (admin_context_get_window (opener), "destroy", G_CALLBACK (gtk_window_destroy), self, G_CONNECT_SWAPPED);
   gtk_box_append (GTK_BOX (box), build_header (self));
   self->progress = gtk_progress_bar_new ();
   gtk_widget_add_css_class (self->progress, "osd");
@@ -320,18 +320,18 @@ new_window (AdminWindow *opener)
 
 /**
  * admin_report_window_show:
- * @opener: a window on a cluster that was reached
+ * @opener: the context of a window on a cluster that was reached
  *
  * Validates that cluster, in the window that has its report already when there is one.
  */
 void
-admin_report_window_show (AdminWindow *opener)
+admin_report_window_show (AdminContext *opener)
 {
   AdminReportWindow *window = NULL;
-  GList *windows = gtk_application_get_windows (gtk_window_get_application (GTK_WINDOW (opener)));
+  GList *windows = gtk_application_get_windows (gtk_window_get_application (admin_context_get_window (opener)));
 
   for (GList *l = windows; l != NULL && window == NULL; l = l->next)
-    if (ADMIN_IS_REPORT_WINDOW (l->data) && ADMIN_REPORT_WINDOW (l->data)->connection == admin_window_get_connection (opener))
+    if (ADMIN_IS_REPORT_WINDOW (l->data) && ADMIN_REPORT_WINDOW (l->data)->connection == admin_context_get_connection (opener))
       window = l->data;
   if (window == NULL)
     window = new_window (opener);

@@ -5,7 +5,6 @@
 
 #include "admin-accessible.h"
 #include "admin-action.h"
-#include "admin-application.h"
 #include "admin-jump-list.h"
 #include "admin-jump-row.h"
 #include "admin-jump-window.h"
@@ -21,7 +20,7 @@ struct _AdminJumpWindow
 {
   AdwWindow parent_instance;
 
-  AdminWindow *parent;             /* (nullable): above which it stands */
+  GtkWindow *parent;               /* (nullable): above which it stands */
   AdminJumpList *list;             /* (owned) */
   GtkSingleSelection *selection;   /* (owned) */
   GtkWidget *entry;
@@ -36,12 +35,12 @@ go (AdminJumpWindow *self,
     guint            position)
 {
   g_autoptr(AdminJumpItem) item = g_list_model_get_item (G_LIST_MODEL (self->selection), position);
-  g_autoptr(AdminWindow) parent = self->parent != NULL ? g_object_ref (self->parent) : NULL;
+  g_autoptr(GtkWindow) parent = self->parent != NULL ? g_object_ref (self->parent) : NULL;
 
   if (item == NULL || parent == NULL)
     return;
   gtk_window_close (GTK_WINDOW (self));
-  gtk_window_present (GTK_WINDOW (parent));
+  gtk_window_present (parent);
   gtk_widget_activate_action_variant (GTK_WIDGET (parent), admin_jump_item_get_action (item), admin_jump_item_get_target (item));
 }
 
@@ -203,16 +202,17 @@ build (AdminJumpWindow *self)
 
 /* What can be done to the selection, each with what it would be done to. */
 static void
-add_acts (AdminJumpWindow *self)
+add_acts (AdminJumpWindow *self,
+          AdminContext    *context)
 {
   GActionGroup *group = G_ACTION_GROUP (self->parent);
-  ClusterClient *client = admin_connection_get_client (admin_window_get_connection (self->parent));
+  ClusterClient *client = admin_connection_get_client (admin_context_get_connection (context));
   guint n_actions;
   const AdminAction *actions = admin_action_get_all (&n_actions);
 
   for (guint i = 0; i < n_actions; i++)
     {
-      g_autoptr(GPtrArray) targets = admin_action_find_targets (&actions[i], admin_window_get_selection (self->parent), client);
+      g_autoptr(GPtrArray) targets = admin_action_find_targets (&actions[i], admin_context_get_selection (context), client);
       g_autofree char *name = g_strconcat ("win.", actions[i].name, NULL), *title = admin_action_dup_title (&actions[i]), *detail = NULL;
 
       if (targets == NULL || !g_action_group_get_action_enabled (group, actions[i].name))
@@ -225,22 +225,23 @@ add_acts (AdminJumpWindow *self)
 
 /**
  * admin_jump_window_new:
- * @parent: where one is now
+ * @context: where one is now
  *
  * Returns: (transfer none): the window, not shown yet
  */
 GtkWidget *
-admin_jump_window_new (AdminWindow *parent)
+admin_jump_window_new (AdminContext *context)
 {
+  GtkWindow *parent = admin_context_get_window (context);
   AdminJumpWindow *self = g_object_new (ADMIN_TYPE_JUMP_WINDOW, "title", _("Jump"), "transient-for", parent, "modal", TRUE, "default-width", 520,
                                         "default-height", 480, NULL);
-  GtkApplication *application = gtk_window_get_application (GTK_WINDOW (parent));
+  GtkApplication *application = gtk_window_get_application (parent);
 
   g_set_weak_pointer (&self->parent, parent);
-  self->list = admin_jump_list_new (admin_application_get_connections (ADMIN_APPLICATION (application)));
+  self->list = admin_jump_list_new (admin_context_get_connections (context));
   self->selection = gtk_single_selection_new (g_object_ref (G_LIST_MODEL (self->list)));
-  admin_jump_list_set_client (self->list, admin_connection_get_client (admin_window_get_connection (parent)));
-  add_acts (self);
+  admin_jump_list_set_client (self->list, admin_connection_get_client (admin_context_get_connection (context)));
+  add_acts (self, context);
   admin_shortcuts_list (self->list, G_ACTION_GROUP (application), G_ACTION_GROUP (parent));
   build (self);
   g_signal_connect_swapped (self->selection, "notify::selected-item", G_CALLBACK (selected_cb), self);
@@ -264,9 +265,10 @@ window_added_cb (GtkApplication *application,
                  GtkWindow      *window)
 {
   static const GActionEntry actions[] = { { "jump", jump_cb, NULL, NULL, NULL } };
+  AdminContext *context = admin_context_for_widget (GTK_WIDGET (window));
 
-  if (ADMIN_IS_WINDOW (window))
-    g_action_map_add_action_entries (G_ACTION_MAP (window), actions, G_N_ELEMENTS (actions), window);
+  if (context != NULL)
+    g_action_map_add_action_entries (G_ACTION_MAP (window), actions, G_N_ELEMENTS (actions), context);
 }
 
 /**

@@ -9,36 +9,36 @@
 static void
 earlier_cb (GSimpleAction *action,
             GVariant      *parameter,
-            gpointer       window)
+            gpointer       context)
 {
-  if (!admin_replay_step (admin_replay_of (admin_window_get_connection (window)), -1))
-    gtk_widget_error_bell (window);
+  if (!admin_replay_step (admin_replay_of (admin_context_get_connection (context)), -1))
+    gtk_widget_error_bell (GTK_WIDGET (admin_context_get_window (context)));
 }
 
 static void
 later_cb (GSimpleAction *action,
           GVariant      *parameter,
-          gpointer       window)
+          gpointer       context)
 {
-  admin_replay_step (admin_replay_of (admin_window_get_connection (window)), 1);
+  admin_replay_step (admin_replay_of (admin_context_get_connection (context)), 1);
 }
 
 static void
 now_cb (GSimpleAction *action,
         GVariant      *parameter,
-        gpointer       window)
+        gpointer       context)
 {
-  admin_replay_end (admin_replay_of (admin_window_get_connection (window)));
+  admin_replay_end (admin_replay_of (admin_context_get_connection (context)));
 }
 
 /**
  * admin_replay_actions_add:
- * @window: a window
+ * @context: the context of a window
  *
  * Adds the actions `win.timeline-earlier`, `-later` and `-now`, and those for snapshots.
  */
 void
-admin_replay_actions_add (AdminWindow *window)
+admin_replay_actions_add (AdminContext *context)
 {
   static const GActionEntry actions[] = {
     { "timeline-earlier", earlier_cb, NULL, NULL, NULL },
@@ -46,8 +46,8 @@ admin_replay_actions_add (AdminWindow *window)
     { "timeline-now", now_cb, NULL, NULL, NULL },
   };
 
-  g_action_map_add_action_entries (G_ACTION_MAP (window), actions, G_N_ELEMENTS (actions), window);
-  admin_snapshot_actions_add (window);
+  g_action_map_add_action_entries (G_ACTION_MAP (admin_context_get_window (context)), actions, G_N_ELEMENTS (actions), context);
+  admin_snapshot_actions_add (context);
 }
 
 /**

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "admin-context.h"
 #include "admin-replay.h"
-#include "admin-window.h"
 
 G_BEGIN_DECLS
 
-void admin_replay_actions_add    (AdminWindow *window);
+void admin_replay_actions_add    (AdminContext *context);
 void admin_replay_actions_update (GtkWidget   *widget,
                                   AdminReplay *replay);
 

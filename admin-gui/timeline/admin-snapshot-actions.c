@@ -3,7 +3,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "admin-application.h"
 #include "admin-aim.h"
 #include "admin-command-toast.h"
 #include "admin-comparison-window.h"
@@ -17,7 +16,7 @@
 /* A file that is being written. */
 typedef struct
 {
-  AdminWindow *window;   /* (owned) */
+  AdminContext *context; /* (owned) */
   GFile *file;           /* (owned) */
   char *command;         /* (owned): that does the same, but for the name of the file */
 } Saving;
@@ -34,15 +33,15 @@ saved_cb (GObject      *source,
     {
       g_autofree char *name = g_file_get_parse_name (self->file), *quoted = g_shell_quote (name);
 
-      admin_command_toast_add (self->window, _("The snapshot is saved"), g_strconcat (self->command, quoted, NULL));
+      admin_command_toast_add (self->context, _("The snapshot is saved"), g_strconcat (self->command, quoted, NULL));
     }
   else
     {
       g_autofree char *text = g_strdup_printf (_("The snapshot was not saved: %s"), error->message);
 
-      admin_window_add_toast (self->window, admin_toast_new_problem (text));
+      admin_context_add_toast (self->context, admin_toast_new_problem (text));
     }
-  g_object_unref (self->window);
+  g_object_unref (self->context);
   g_object_unref (self->file);
   g_free (self->command);
   g_free (self);
@@ -50,62 +49,62 @@ saved_cb (GObject      *source,
 
 /**
  * admin_snapshot_actions_save:
- * @window: a window
+ * @context: the context of a window
  * @file: what is written
  *
  * Writes the cluster that the window shows into a file, and tells when it is done.
  */
 void
-admin_snapshot_actions_save (AdminWindow *window,
-                             GFile       *file)
+admin_snapshot_actions_save (AdminContext *context,
+                             GFile        *file)
 {
-  ClusterClient *client = admin_connection_get_client (admin_window_get_connection (window));
+  ClusterClient *client = admin_connection_get_client (admin_context_get_connection (context));
   Saving *saving;
 
   if (client == NULL)
     return;
   saving = g_new0 (Saving, 1);
-  saving->window = g_object_ref (window);
+  saving->context = g_object_ref (context);
   saving->file = g_object_ref (file);
   saving->command = admin_aim_commands (client, g_strdup ("cluster snapshot save "));
   admin_snapshot_save_async (client, file, NULL, saved_cb, saving);
 }
 
 static void
-file_to_save_cb (AdminWindow          *window,
+file_to_save_cb (AdminContext         *context,
                  int                   response,
                  GtkFileChooserNative *chooser)
 {
   g_autoptr(GFile) file = response == GTK_RESPONSE_ACCEPT ? gtk_file_chooser_get_file (GTK_FILE_CHOOSER (chooser)) : NULL;
 
   if (file != NULL)
-    admin_snapshot_actions_save (window, file);
+    admin_snapshot_actions_save (context, file);
   g_object_unref (chooser);
 }
 
 static void
 save_cb (GSimpleAction *action,
          GVariant      *parameter,
-         gpointer       window)
+         gpointer       context)
 {
   g_autoptr(GDateTime) now = g_date_time_new_now_local ();
   g_autofree char *when = g_date_time_format (now, "%Y-%m-%d %H.%M");
-  g_autofree char *name = g_strdup_printf ("%s %s" CLUSTER_SNAPSHOT_SUFFIX, admin_connection_get_title (admin_window_get_connection (window)), when);
+  g_autofree char *name = g_strdup_printf ("%s %s" CLUSTER_SNAPSHOT_SUFFIX, admin_connection_get_title (admin_context_get_connection (context)), when);
   GtkFileChooserNative *chooser;
 
-  if (admin_connection_get_client (admin_window_get_connection (window)) == NULL)
+  if (admin_connection_get_client (admin_context_get_connection (context)) == NULL)
     {
-      admin_window_add_toast (window, admin_toast_new_problem (_("There is nothing to save yet: the cluster was not reached.")));
+      admin_context_add_toast (context, admin_toast_new_problem (_("There is nothing to save yet: the cluster was not reached.")));
       return;
     }
-  chooser = gtk_file_chooser_native_new (_("Save Snapshot"), window, GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), NULL);
+  chooser = gtk_file_chooser_native_new (_("Save Snapshot"), admin_context_get_window (context), GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), NULL);
   gtk_file_chooser_set_current_name (GTK_FILE_CHOOSER (chooser), g_strdelimit (name, "/", '-'));
-  g_signal_connect_object (chooser, "response", G_CALLBACK (file_to_save_cb), window, G_CONNECT_SWAPPED);
+  g_signal_connect_object (chooser, "response", G_CALLBACK (file_to_save_cb), context, G_CONNECT_SWAPPED);
   gtk_native_dialog_show (GTK_NATIVE_DIALOG (chooser));
 }
 
 static void
-file_to_open_cb (AdminWindow          *window,
+file_to_open_cb (AdminContext         *context,
                  int                   response,
                  GtkFileChooserNative *chooser)
 {
@@ -114,46 +113,46 @@ file_to_open_cb (AdminWindow          *window,
   g_autofree char *key = path != NULL ? g_strconcat ("snapshot:", path, NULL) : NULL;
 
   if (key != NULL)
-    g_action_group_activate_action (G_ACTION_GROUP (gtk_window_get_application (GTK_WINDOW (window))), "open", g_variant_new_string (key));
+    g_action_group_activate_action (G_ACTION_GROUP (gtk_window_get_application (admin_context_get_window (context))), "open", g_variant_new_string (key));
   else if (file != NULL)
-    admin_window_add_toast (window, admin_toast_new_problem (_("Only a file of this computer can be opened: copy it here first.")));
+    admin_context_add_toast (context, admin_toast_new_problem (_("Only a file of this computer can be opened: copy it here first.")));
   g_object_unref (chooser);
 }
 
 static void
 open_cb (GSimpleAction *action,
          GVariant      *parameter,
-         gpointer       window)
+         gpointer       context)
 {
-  GtkFileChooserNative *chooser = gtk_file_chooser_native_new (_("Open Snapshot"), window, GTK_FILE_CHOOSER_ACTION_OPEN, _("_Open"), NULL);
+  GtkFileChooserNative *chooser = gtk_file_chooser_native_new (_("Open Snapshot"), admin_context_get_window (context), GTK_FILE_CHOOSER_ACTION_OPEN, _("_Open"), NULL);
   GtkFileFilter *filter = gtk_file_filter_new ();
 
   gtk_file_filter_set_name (filter, _("Snapshots of clusters"));
   gtk_file_filter_add_pattern (filter, "*" CLUSTER_SNAPSHOT_SUFFIX);
   gtk_file_chooser_add_filter (GTK_FILE_CHOOSER (chooser), filter);
   g_object_unref (filter);
-  g_signal_connect_object (chooser, "response", G_CALLBACK (file_to_open_cb), window, G_CONNECT_SWAPPED);
+  g_signal_connect_object (chooser, "response", G_CALLBACK (file_to_open_cb), context, G_CONNECT_SWAPPED);
   gtk_native_dialog_show (GTK_NATIVE_DIALOG (chooser));
 }
 
 static void
 compare_cb (GSimpleAction *action,
             GVariant      *parameter,
-            gpointer       window)
+            gpointer       context)
 {
-  GListModel *connections = admin_application_get_connections (ADMIN_APPLICATION (gtk_window_get_application (window)));
+  GListModel *connections = admin_context_get_connections (context);
 
-  gtk_window_present (GTK_WINDOW (admin_comparison_window_new (window, connections, admin_window_get_connection (window))));
+  gtk_window_present (GTK_WINDOW (admin_comparison_window_new (admin_context_get_window (context), connections, admin_context_get_connection (context))));
 }
 
 /**
  * admin_snapshot_actions_add:
- * @window: a window
+ * @context: the context of a window
  *
  * Adds the actions `win.save-snapshot`, `win.open-snapshot` and `win.compare`.
  */
 void
-admin_snapshot_actions_add (AdminWindow *window)
+admin_snapshot_actions_add (AdminContext *context)
 {
   static const GActionEntry actions[] = {
     { "save-snapshot", save_cb, NULL, NULL, NULL },
@@ -161,5 +160,5 @@ admin_snapshot_actions_add (AdminWindow *window)
     { "compare", compare_cb, NULL, NULL, NULL },
   };
 
-  g_action_map_add_action_entries (G_ACTION_MAP (window), actions, G_N_ELEMENTS (actions), window);
+  g_action_map_add_action_entries (G_ACTION_MAP (admin_context_get_window (context)), actions, G_N_ELEMENTS (actions), context);
 }

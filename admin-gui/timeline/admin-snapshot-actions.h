@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "admin-window.h"
+#include "admin-context.h"
 
 G_BEGIN_DECLS
 
-void admin_snapshot_actions_add  (AdminWindow *window);
-void admin_snapshot_actions_save (AdminWindow *window,
-                                  GFile       *file);
+void admin_snapshot_actions_add  (AdminContext *context);
+void admin_snapshot_actions_save (AdminContext *context,
+                                  GFile        *file);
 
 G_END_DECLS

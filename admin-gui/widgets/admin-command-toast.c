@@ -8,28 +8,28 @@
 #include "admin-toast.h"
 
 static void
-copy_cb (AdwToast  *toast,
-         GtkWidget *window)
+copy_cb (AdwToast     *toast,
+         AdminContext *context)
 {
   const char *command = g_object_get_data (G_OBJECT (toast), "command");
   g_autofree char *text = g_strdup_printf (_("Copied: %s"), command);
 
-  gdk_clipboard_set_text (gtk_widget_get_clipboard (window), command);
-  admin_window_add_toast (ADMIN_WINDOW (window), admin_toast_new (text));
+  gdk_clipboard_set_text (gtk_widget_get_clipboard (GTK_WIDGET (admin_context_get_window (context))), command);
+  admin_context_add_toast (context, admin_toast_new (text));
 }
 
 /**
  * admin_command_toast_add:
- * @window: where it is told
+ * @context: where it is told
  * @text: what was done
  * @command: (transfer full): the command line that does the same, ready for a shell
  *
  * Tells what was done. Like any other act it can be repeated in a terminal, unless the user does not care for commands.
  */
 void
-admin_command_toast_add (AdminWindow *window,
-                         const char  *text,
-                         char        *command)
+admin_command_toast_add (AdminContext *context,
+                         const char   *text,
+                         char         *command)
 {
   AdwToast *toast = admin_toast_new (text);
 
@@ -37,7 +37,7 @@ admin_command_toast_add (AdminWindow *window,
   if (admin_settings_get_on ("show-commands", TRUE))
     {
       adw_toast_set_button_label (toast, _("_Copy Command"));
-      g_signal_connect_object (toast, "button-clicked", G_CALLBACK (copy_cb), window, 0);
+      g_signal_connect_object (toast, "button-clicked", G_CALLBACK (copy_cb), context, 0);
     }
-  admin_window_add_toast (window, toast);
+  admin_context_add_toast (context, toast);
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "admin-application.h"
 #include "admin-place.h"
 #include "admin-travel.h"
 
@@ -12,8 +11,7 @@ go (AdminWindow *window,
     int          distance)
 {
   g_autofree char *visit = g_strdup (admin_history_go (admin_window_get_history (window), distance));
-  GtkApplication *application = gtk_window_get_application (GTK_WINDOW (window));
-  AdminConnection *connection = admin_place_find_visited (admin_application_get_connections (ADMIN_APPLICATION (application)), visit);
+  AdminConnection *connection = admin_place_find_visited (admin_context_get_connections (admin_window_get_context (window)), visit);
 
   if (connection != NULL)
     admin_window_show (window, connection, admin_place_in_visit (visit));

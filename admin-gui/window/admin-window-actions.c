@@ -15,7 +15,7 @@ show_cb (GtkWidget  *widget,
 {
   AdminWindow *self = ADMIN_WINDOW (widget);
 
-  admin_window_show (self, self->connection, g_variant_get_string (parameter, NULL));
+  admin_window_show (self, admin_window_get_connection (self), g_variant_get_string (parameter, NULL));
   /* In a narrow window, the side pane may be all that is seen. */
   adw_leaflet_set_visible_child (ADW_LEAFLET (self->leaflet), self->content);
 }
@@ -25,7 +25,7 @@ find_cb (GtkWidget  *widget,
          const char *name,
          GVariant   *parameter)
 {
-  admin_page_find (ADMIN_WINDOW (widget)->page);
+  admin_page_find (admin_window_get_page (ADMIN_WINDOW (widget)));
 }
 
 static void

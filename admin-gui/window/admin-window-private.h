@@ -11,10 +11,8 @@ struct _AdminWindow
 {
   AdwApplicationWindow parent_instance;
 
-  GListModel *connections;        /* (owned) (element-type AdminConnection) */
-  AdminConnection *connection;    /* (owned) (nullable): of what is shown */
+  AdminContext *context;          /* (owned): has the connections and the page */
   char *place;                    /* (owned) (nullable): what is shown: admin-place.h */
-  AdminPage *page;                /* (nullable): NULL while there is nothing to show of it */
   AdminHistory *history;          /* (owned) */
   AdminSelection *selection;      /* (owned) */
   AdminActor *actor;              /* (owned) */

@@ -37,15 +37,19 @@ G_DEFINE_FINAL_TYPE (AdminWindow, admin_window, ADW_TYPE_APPLICATION_WINDOW)
 static void
 update_find (AdminWindow *self)
 {
-  gtk_widget_action_set_enabled (GTK_WIDGET (self), "win.find", self->page != NULL && admin_page_get_rows (self->page) != NULL);
+  AdminPage *page = admin_window_get_page (self);
+
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "win.find", page != NULL && admin_page_get_rows (page) != NULL);
 }
 
 static void
 update_title (AdminWindow *self)
 {
-  GObject *item = self->page != NULL ? admin_page_get_item (self->page) : NULL;
-  g_autofree char *title = item != NULL ? admin_place_dup_title (item) : g_strdup (admin_connection_get_title (self->connection));
-  g_autofree char *above = item != NULL ? admin_place_dup_way (item, admin_connection_get_title (self->connection)) : NULL;
+  AdminConnection *current = admin_window_get_connection (self);
+  AdminPage *page = admin_window_get_page (self);
+  GObject *item = page != NULL ? admin_page_get_item (page) : NULL;
+  g_autofree char *title = item != NULL ? admin_place_dup_title (item) : g_strdup (admin_connection_get_title (current));
+  g_autofree char *above = item != NULL ? admin_place_dup_way (item, admin_connection_get_title (current)) : NULL;
 
   adw_window_title_set_title (ADW_WINDOW_TITLE (self->title), title);
   adw_window_title_set_subtitle (ADW_WINDOW_TITLE (self->title), above);
@@ -55,8 +59,10 @@ update_title (AdminWindow *self)
 static void
 rows_changed_cb (AdminWindow *self)
 {
-  admin_selection_set (self->selection, admin_page_get_rows (self->page), admin_page_get_object (self->page));
-  admin_actor_set_client (self->actor, admin_page_get_client (self->page));
+  AdminPage *page = admin_window_get_page (self);
+
+  admin_selection_set (self->selection, admin_page_get_rows (page), admin_page_get_object (page));
+  admin_actor_set_client (self->actor, admin_page_get_client (page));
   update_find (self);
 }
 
@@ -64,15 +70,18 @@ rows_changed_cb (AdminWindow *self)
 static void
 refresh (AdminWindow *self)
 {
-  g_autoptr(GObject) item = admin_place_find (self->connection, self->place);
+  AdminConnection *current = admin_window_get_connection (self);
+  AdminPage *page = admin_window_get_page (self);
+  g_autoptr(GObject) item = admin_place_find (current, self->place);
 
-  if (item != NULL && self->page != NULL && admin_page_get_item (self->page) == item)
+  if (item != NULL && page != NULL && admin_page_get_item (page) == item)
     return;
-  self->page = item != NULL ? admin_pages_make (self->connection, item) : NULL;
-  adw_bin_set_child (ADW_BIN (self->holder), self->page != NULL ? GTK_WIDGET (self->page) : admin_waiting_page_new (self->connection));
-  if (self->page != NULL)
+  page = item != NULL ? admin_pages_make (current, item) : NULL;
+  admin_context_set_page (self->context, page);
+  adw_bin_set_child (ADW_BIN (self->holder), page != NULL ? GTK_WIDGET (page) : admin_waiting_page_new (current));
+  if (page != NULL)
     {
-      g_signal_connect_object (self->page, "notify::rows", G_CALLBACK (rows_changed_cb), self, G_CONNECT_SWAPPED);
+      g_signal_connect_object (page, "notify::rows", G_CALLBACK (rows_changed_cb), self, G_CONNECT_SWAPPED);
       rows_changed_cb (self);
       admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), item);
     }
@@ -80,7 +89,7 @@ refresh (AdminWindow *self)
     {
       admin_selection_set (self->selection, NULL, NULL);
       admin_actor_set_client (self->actor, NULL);
-      admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), g_str_equal (self->place, ADMIN_PLACE_CLUSTER) ? G_OBJECT (self->connection) : NULL);
+      admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), g_str_equal (self->place, ADMIN_PLACE_CLUSTER) ? G_OBJECT (current) : NULL);
       update_find (self);
     }
   update_title (self);
@@ -91,7 +100,7 @@ refresh (AdminWindow *self)
 static void
 rewrite_cb (AdminWindow *self)
 {
-  self->page = NULL;
+  admin_context_set_page (self->context, NULL);
   refresh (self);
 }
 
@@ -99,7 +108,7 @@ rewrite_cb (AdminWindow *self)
 static void
 state_changed_cb (AdminWindow *self)
 {
-  if (admin_connection_get_state (self->connection) == ADMIN_CONNECTION_LOST)
+  if (admin_connection_get_state (admin_window_get_connection (self)) == ADMIN_CONNECTION_LOST)
     gtk_widget_add_css_class (self->pane, "admin-stale");
   else
     gtk_widget_remove_css_class (self->pane, "admin-stale");
@@ -109,14 +118,15 @@ static void
 object_removed_cb (AdminWindow   *self,
                    ClusterObject *object)
 {
+  AdminPage *page = admin_window_get_page (self);
   g_autofree char *text = NULL;
 
-  if (self->page == NULL || admin_page_get_object (self->page) != object || cluster_client_get_record_time (cluster_object_get_client (object)) != 0)
+  if (page == NULL || admin_page_get_object (page) != object || cluster_client_get_record_time (cluster_object_get_client (object)) != 0)
     return; /* of the past, an object may come again */
   text = g_markup_printf_escaped (_("“%s” was deleted"), cluster_object_get_name (object));
   if (!admin_actor_has_deleted (self->actor, object))
     admin_window_add_toast (self, adw_toast_new (text));
-  admin_window_show (self, self->connection, admin_place_above (G_OBJECT (object)));
+  admin_window_show (self, admin_window_get_connection (self), admin_place_above (G_OBJECT (object)));
 }
 
 static void
@@ -132,11 +142,11 @@ client_changed_cb (AdminWindow     *self,
       g_signal_connect_object (client, "ready", G_CALLBACK (refresh), self, G_CONNECT_SWAPPED);
     }
   admin_sidebar_open (ADMIN_SIDEBAR (self->sidebar));
-  if (connection != self->connection)
+  if (connection != admin_window_get_connection (self))
     return;
   refresh (self);
-  if (self->page != NULL)
-    admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), admin_page_get_item (self->page));
+  if (admin_window_get_page (self) != NULL)
+    admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), admin_page_get_item (admin_window_get_page (self)));
 }
 
 static void
@@ -144,7 +154,7 @@ title_changed_cb (AdminWindow     *self,
                   GParamSpec      *pspec,
                   AdminConnection *connection)
 {
-  if (connection != self->connection)
+  if (connection != admin_window_get_connection (self))
     return;
   refresh (self);
   update_title (self);
@@ -154,11 +164,13 @@ static void
 set_connection (AdminWindow     *self,
                 AdminConnection *connection)
 {
-  if (self->connection == connection)
+  AdminConnection *current = admin_window_get_connection (self);
+
+  if (current == connection)
     return;
-  if (self->connection != NULL)
-    g_signal_handlers_disconnect_by_func (self->connection, state_changed_cb, self);
-  g_set_object (&self->connection, connection);
+  if (current != NULL)
+    g_signal_handlers_disconnect_by_func (current, state_changed_cb, self);
+  admin_context_set_connection (self->context, connection);
   g_signal_connect_object (connection, "notify::state", G_CALLBACK (state_changed_cb), self, G_CONNECT_SWAPPED);
   admin_connection_banner_set_connection (ADMIN_CONNECTION_BANNER (self->banner), connection);
   admin_operations_drawer_set_connection (ADMIN_OPERATIONS_DRAWER (self->drawer), connection);
@@ -169,9 +181,9 @@ static void
 selected_cb (AdminWindow *self,
              GObject     *item)
 {
-  AdminConnection *connection = admin_place_find_connection (self->connections, item);
+  AdminConnection *connection = admin_place_find_connection (admin_context_get_connections (self->context), item);
 
-  admin_window_show (self, connection != NULL ? connection : self->connection, admin_place_of (item));
+  admin_window_show (self, connection != NULL ? connection : admin_window_get_connection (self), admin_place_of (item));
 }
 
 static void
@@ -189,8 +201,7 @@ admin_window_dispose (GObject *object)
   AdminWindow *self = ADMIN_WINDOW (object);
 
   g_clear_object (&self->actor);
-  g_clear_object (&self->connection);
-  g_clear_object (&self->connections);
+  g_object_run_dispose (G_OBJECT (self->context));
   g_clear_object (&self->selection);
   G_OBJECT_CLASS (admin_window_parent_class)->dispose (object);
 }
@@ -200,6 +211,7 @@ admin_window_finalize (GObject *object)
 {
   AdminWindow *self = ADMIN_WINDOW (object);
 
+  g_object_unref (self->context);
   admin_history_free (self->history);
   g_free (self->place);
   G_OBJECT_CLASS (admin_window_parent_class)->finalize (object);
@@ -224,7 +236,7 @@ build_side (AdminWindow *self,
   self->menu = admin_menu_button_new ();
   adw_header_bar_pack_end (ADW_HEADER_BAR (header), self->menu);
   adw_header_bar_set_title_widget (ADW_HEADER_BAR (header), adw_window_title_new (_("Clusters"), NULL));
-  self->sidebar = admin_sidebar_new (self->connections);
+  self->sidebar = admin_sidebar_new (admin_context_get_connections (self->context));
   g_signal_connect_object (self->sidebar, "selected", G_CALLBACK (selected_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->sidebar, "entered", G_CALLBACK (entered_cb), self, G_CONNECT_SWAPPED);
   gtk_box_append (GTK_BOX (box), header);
@@ -279,10 +291,20 @@ build (AdminWindow *self)
 }
 
 static void
+toast_cb (AdminWindow *self,
+          AdwToast    *toast)
+{
+  admin_window_add_toast (self, g_object_ref (toast));
+}
+
+static void
 admin_window_init (AdminWindow *self)
 {
   self->history = admin_history_new ();
   self->selection = admin_selection_new ();
+  self->context = admin_context_new (GTK_APPLICATION_WINDOW (self), G_LIST_MODEL (self->selection));
+  g_signal_connect_swapped (self->context, "toast", G_CALLBACK (toast_cb), self);
+  g_signal_connect_swapped (self->context, "navigate", G_CALLBACK (admin_window_show), self);
 }
 
 /* Follows those that are new; a cluster that is not in the list any more gives way to the first. */
@@ -292,17 +314,18 @@ connections_changed_cb (AdminWindow *self,
                         guint        n_removed,
                         guint        n_added)
 {
-  g_autoptr(AdminConnection) first = g_list_model_get_item (self->connections, 0);
+  GListModel *connections = admin_context_get_connections (self->context);
+  g_autoptr(AdminConnection) first = g_list_model_get_item (connections, 0);
 
   for (guint i = position; i < position + n_added; i++)
     {
-      g_autoptr(AdminConnection) connection = g_list_model_get_item (self->connections, i);
+      g_autoptr(AdminConnection) connection = g_list_model_get_item (connections, i);
 
       g_signal_connect_object (connection, "notify::client", G_CALLBACK (client_changed_cb), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (connection, "notify::title", G_CALLBACK (title_changed_cb), self, G_CONNECT_SWAPPED);
       client_changed_cb (self, NULL, connection);
     }
-  if (first != NULL && admin_place_get_connection (self->connections, admin_connection_get_id (self->connection)) == NULL)
+  if (first != NULL && admin_place_get_connection (connections, admin_connection_get_id (admin_window_get_connection (self))) == NULL)
     admin_window_show (self, first, ADMIN_PLACE_CLUSTER);
 }
 
@@ -321,25 +344,37 @@ admin_window_new (GtkApplication *application,
   g_autoptr(GtkWidget) shortcuts = admin_shortcuts_window_new ();
   g_autoptr(AdminConnection) first = g_list_model_get_item (connections, 0);
 
-  self->connections = g_object_ref (connections);
+  admin_context_set_connections (self->context, connections);
   gtk_application_window_set_help_overlay (GTK_APPLICATION_WINDOW (self), GTK_SHORTCUTS_WINDOW (shortcuts));
   build (self);
   admin_window_add_switches (self);
   admin_window_size_keep (GTK_WINDOW (self));
-  admin_properties_action_add (self);
-  admin_section_actions_add (self);
-  admin_export_add_action (self);
-  admin_printer_add_action (self);
-  admin_application_action_add (self);
-  admin_replay_actions_add (self);
+  admin_properties_action_add (self->context);
+  admin_section_actions_add (self->context);
+  admin_export_add_action (self->context);
+  admin_printer_add_action (self->context);
+  admin_application_action_add (self->context);
+  admin_replay_actions_add (self->context);
   self->actor = admin_actor_new (GTK_APPLICATION_WINDOW (self), connections, G_LIST_MODEL (self->selection), ADW_TOAST_OVERLAY (self->toasts));
   admin_window_show (self, first, ADMIN_PLACE_CLUSTER);
-  admin_validate_action_add (self);
+  admin_validate_action_add (self->context);
   g_signal_connect_object (connections, "items-changed", G_CALLBACK (connections_changed_cb), self, G_CONNECT_SWAPPED);
   connections_changed_cb (self, 0, 0, g_list_model_get_n_items (connections));
   if (admin_settings_get () != NULL)
     g_signal_connect_object (admin_settings_get (), "changed::times", G_CALLBACK (rewrite_cb), self, G_CONNECT_SWAPPED);
   return self;
+}
+
+/**
+ * admin_window_get_context:
+ * @self: a window
+ *
+ * Returns: (transfer none): the context for its pages, actions and wizards
+ */
+AdminContext *
+admin_window_get_context (AdminWindow *self)
+{
+  return self->context;
 }
 
 /**
@@ -351,17 +386,14 @@ admin_window_new (GtkApplication *application,
 AdminConnection *
 admin_window_get_connection (AdminWindow *self)
 {
-  return self->connection;
+  return admin_context_get_connection (self->context);
 }
 
 /**
  * admin_window_get_selection:
  * @self: a window
  *
- * Gets what the actions `win.*` act on: the objects that are selected on the page; when none is, the one that the page is about. The list is the same for
- * the life of the window, and tells every change as an items-changed; an object tells its own.
- *
- * Returns: (transfer none) (element-type ClusterObject): the list
+ * Returns: (transfer none) (element-type ClusterObject): the same list as [method@Admin.Context.get_selection]
  */
 GListModel *
 admin_window_get_selection (AdminWindow *self)
@@ -378,7 +410,7 @@ admin_window_get_selection (AdminWindow *self)
 AdminPage *
 admin_window_get_page (AdminWindow *self)
 {
-  return self->page;
+  return admin_context_get_page (self->context);
 }
 
 /**

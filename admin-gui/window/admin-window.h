@@ -3,8 +3,8 @@
 
 #include <adwaita.h>
 
+#include "admin-context.h"
 #include "admin-history.h"
-#include "admin-page.h"
 
 G_BEGIN_DECLS
 
@@ -13,6 +13,7 @@ G_DECLARE_FINAL_TYPE (AdminWindow, admin_window, ADMIN, WINDOW, AdwApplicationWi
 
 AdminWindow     *admin_window_new            (GtkApplication  *application,
                                               GListModel      *connections);
+AdminContext    *admin_window_get_context    (AdminWindow     *self);
 AdminConnection *admin_window_get_connection (AdminWindow     *self);
 GListModel      *admin_window_get_selection  (AdminWindow     *self);
 AdminPage       *admin_window_get_page       (AdminWindow     *self);

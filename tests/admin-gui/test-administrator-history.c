@@ -213,7 +213,7 @@ START_TEST (a_configuration_goes_out_and_comes_back)
   g_autofree char *text = NULL, *changed = NULL;
   g_auto(GStrv) parts = NULL;
 
-  admin_export_write (window, file);
+  admin_export_write (admin_window_get_context (window), file);
   wait_for (reads (GTK_WIDGET (window), "Exported: "));
   press_toast ("_Copy Command");
   wait_for (reads (GTK_WIDGET (window), "Copied: cluster config export > "));

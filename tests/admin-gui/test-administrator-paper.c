@@ -108,7 +108,7 @@ static int
 print (const char *name)
 {
   g_autofree char *folder = g_dir_make_tmp ("paper-XXXXXX", NULL), *file = g_build_filename (folder, name, NULL), *data = NULL;
-  g_autoptr(GtkPrintOperation) operation = admin_printer_new_operation (window);
+  g_autoptr(GtkPrintOperation) operation = admin_printer_new_operation (admin_window_get_context (window));
   g_autoptr(GError) error = NULL;
   g_autoptr(GBytes) content = NULL;
   gsize length;

@@ -193,7 +193,7 @@ START_TEST (a_snapshot_goes_out_and_comes_back)
   g_autofree char *command = g_strdup_printf ("cluster snapshot diff '%s'", path);
   GtkWidget *label;
 
-  admin_snapshot_actions_save (window, file);
+  admin_snapshot_actions_save (admin_window_get_context (window), file);
   wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "The snapshot is saved") != NULL);
   press_toast ("_Copy Command");
   wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Copied: cluster snapshot save ") != NULL);
