@@ -228,7 +228,7 @@ cluster_process_cgroup_delegate (uid_t    uid,
       if (chown (path, uid, gid) != 0 && errno != ENOENT)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("cannot give the cgroup %s to user %u: %s; start the monitor as root"),
+                       _("cannot change the owner of cgroup %s to user %u: %s; run the resource monitor as root"),
                        path, (guint) uid, g_strerror (errno));
           return FALSE;
         }
@@ -281,7 +281,7 @@ cluster_process_cgroup_open (const char  *resource_id,
       g_autofree char *directory = build_path (resource_id, NULL);
 
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                   _("cannot make the cgroup %s: %s; check the limits of cgroups and the unit's Delegate= setting"),
+                   _("cannot create cgroup %s: %s; check the cgroup limits and the unit's Delegate= setting"),
                    directory, g_strerror (error_number));
     }
   return fd;

@@ -285,12 +285,12 @@ cluster_process_launch_set_error (GError                   **error,
     const char *format;
     gboolean names_directory;
   } texts[] = {
-    [CLUSTER_PROCESS_STAGE_FORK] = { N_("cannot start '%.256s': %s; check the limits of processes and cgroups"), FALSE },
+    [CLUSTER_PROCESS_STAGE_FORK] = { N_("cannot start '%.256s': %s; check the process and cgroup limits"), FALSE },
     [CLUSTER_PROCESS_STAGE_CGROUP] = { N_("cannot start '%.256s' in its cgroup: %s; check the unit's Delegate= setting"), FALSE },
-    [CLUSTER_PROCESS_STAGE_STREAMS] = { N_("cannot start '%.256s' with its streams: %s; check the limit of open files"), FALSE },
-    [CLUSTER_PROCESS_STAGE_USER] = { N_("cannot start '%.256s' as another user: %s; only a monitor that runs as root can"), FALSE },
-    [CLUSTER_PROCESS_STAGE_DIRECTORY] = { N_("cannot change to the directory '%.256s': %s; create it or set another"), TRUE },
-    [CLUSTER_PROCESS_STAGE_EXEC] = { N_("cannot run '%.256s': %s; check the path, its permissions and its first line"), FALSE },
+    [CLUSTER_PROCESS_STAGE_STREAMS] = { N_("cannot set up input and output for '%.256s': %s; check the open file limit"), FALSE },
+    [CLUSTER_PROCESS_STAGE_USER] = { N_("cannot start '%.256s' as another user: %s; the resource monitor must run as root"), FALSE },
+    [CLUSTER_PROCESS_STAGE_DIRECTORY] = { N_("cannot change to directory '%.256s': %s; create it or choose a different one"), TRUE },
+    [CLUSTER_PROCESS_STAGE_EXEC] = { N_("cannot run '%.256s': %s; check the path, the file permissions and the #! line"), FALSE },
   };
   const char *subject = texts[stage].names_directory ? plan->directory : plan->path;
   int code = CLUSTER_ERROR_FAILED;

@@ -164,7 +164,7 @@ cluster_process_output_new (ClusterResource  *resource,
   if (pipe2 (fds, O_CLOEXEC) != 0)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                   _("cannot make a pipe for the program's output: %s; raise the monitor's limit of open files"), g_strerror (errno));
+                   _("cannot create a pipe for the program's output: %s; raise the open file limit of the resource monitor"), g_strerror (errno));
       return NULL;
     }
   fcntl (fds[0], F_SETFL, O_NONBLOCK);

@@ -29,7 +29,7 @@ find_groups (ClusterProcessUser  *user,
       g_array_set_size (user->groups, n_groups);
       if (getgrouplist (user->name, user->gid, (gid_t *) (gpointer) user->groups->data, &n_groups) < 0)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot find the groups of user '%s'; check /etc/group and nsswitch.conf"),
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot look up the groups of user '%s'; check /etc/group and nsswitch.conf"),
                        user->name);
           return FALSE;
         }
@@ -62,7 +62,7 @@ cluster_process_prepare_user (const char  *name,
   buffer = g_malloc (size);
   if (getpwnam_r (name, &entry, buffer, size, &found) != 0 || found == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("there is no user '%s' on this node; create it here or set another"), name);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("user '%s' does not exist on this node; create the user or choose a different one"), name);
       return NULL;
     }
   user->is_switched = entry.pw_uid != geteuid () || entry.pw_gid != getegid ();
@@ -161,7 +161,7 @@ add_entries (Merge              *merge,
       if (equals == NULL || equals == entry)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("'%.64s' is not an environment variable; write NAME=VALUE"), entry);
+                       _("'%.64s' is not a valid environment variable; use NAME=VALUE"), entry);
           return FALSE;
         }
       place = find_place (merge, entry);
@@ -282,7 +282,7 @@ cluster_process_prepare_path (const char  *program,
         return g_steal_pointer (&candidate);
     }
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-               _("there is no program '%.256s' in %s on this node; install it or write its full path"), program, path);
+               _("program '%.256s' was not found in %s on this node; install it or use its absolute path"), program, path);
   return NULL;
 }
 
@@ -309,7 +309,7 @@ write_all (int         fd,
 static void
 set_stream_error (GError **error)
 {
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot prepare the program's standard input: %s; check the memory and open files"),
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot prepare the program's standard input: %s; check the available memory and the open file limit"),
                g_strerror (errno));
 }
 

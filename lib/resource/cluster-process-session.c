@@ -73,7 +73,7 @@ cluster_process_session_prepare (const char  *run_directory,
   if (g_mkdir_with_parents (directory, 0755) == 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("cannot make the folder %s, where started processes are recorded: %s; nothing was started"),
+               _("cannot create the process tracking directory %s: %s; nothing was started"),
                directory, g_strerror (errno));
   return FALSE;
 }
@@ -108,7 +108,7 @@ cluster_process_session_record (const char  *run_directory,
       close (fd);
       return TRUE;
     }
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot record process %d in %s: %s; it was ended"), (int) pid, path,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot record process %d in %s: %s; the process was killed"), (int) pid, path,
                g_strerror (errno));
   if (fd >= 0)
     close (fd);

@@ -272,7 +272,7 @@ cluster_process_tree_kill (ClusterResource *resource)
 
   if (was_used (&tree) && !kill_tree (&tree))
     cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL,
-                          _("processes of '%s' are still there %u ms after they were killed; a device or file server they wait for does not answer"),
+                          _("processes of '%s' have not exited %u ms after they were killed; they are blocked on an unresponsive device or file server"),
                           resource->name, (guint) KILL_LIMIT_MS);
 }
 
@@ -307,7 +307,7 @@ cluster_process_tree_sweep (const char *run_directory,
       const Tree tree = { run_directory, resource_id, is_in_cgroup };
 
       if (was_used (&tree) && !kill_tree (&tree))
-        g_warning (_("processes of resource %s are still there %u ms after they were killed"), resource_id, (guint) KILL_LIMIT_MS);
+        g_warning (_("processes of resource %s have not exited %u ms after they were killed"), resource_id, (guint) KILL_LIMIT_MS);
     }
 }
 

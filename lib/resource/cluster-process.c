@@ -96,7 +96,7 @@ cluster_process_adopt (ClusterResource  *resource,
   process->pidfd = pid > 1 ? (int) syscall (SYS_pidfd_open, pid, 0) : -1;
   if (process->pidfd < 0 || !cluster_process_identify (pid, &identity) || !is_in_tree (resource, pid, &identity))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("process %d was not started by resource '%s'; check its pid file"), pid,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("process %d was not started by resource '%s'; check its PID file"), pid,
                    resource->name);
       return NULL;
     }
@@ -251,7 +251,7 @@ cluster_process_wait (ClusterProcess  *process,
   if (has_ended)
     return TRUE;
   if (!g_cancellable_set_error_if_cancelled (cancellable, error))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("process %d did not end within %u ms"), (int) process->child.pid, timeout_ms);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("process %d did not exit within %u ms"), (int) process->child.pid, timeout_ms);
   return FALSE;
 }
 

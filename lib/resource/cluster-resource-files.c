@@ -90,7 +90,7 @@ add_file (GVariantBuilder *files,
   if (file->error_number != 0)
     g_variant_builder_add (files, "{sv}", "problem", g_variant_new_string (g_strerror (file->error_number)));
   else if (!g_utf8_validate (file->name, -1, NULL))
-    g_variant_builder_add (files, "{sv}", "problem", g_variant_new_string (_("its name is not valid UTF-8")));
+    g_variant_builder_add (files, "{sv}", "problem", g_variant_new_string (_("the name is not valid UTF-8")));
   if (file->error_number == 0)
     {
       g_variant_builder_add (files, "{sv}", "mode", g_variant_new_uint32 (file->info.st_mode & 07777));
@@ -149,13 +149,13 @@ cluster_resource_list_files (GVariant  *input,
   g_variant_lookup (input, "directory", "&s", &path);
   if (!g_path_is_absolute (path))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.256s' is no whole path; it begins with /"), path);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.256s' is not an absolute path"), path);
       return CLUSTER_RESOURCE_FAILED;
     }
   directory = opendir (path);
   if (directory == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the folder '%.256s' cannot be read on this node: %s"), path, g_strerror (errno));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot read directory '%.256s' on this node: %s"), path, g_strerror (errno));
       return CLUSTER_RESOURCE_FAILED;
     }
   found = read_directory (directory, &is_cut);

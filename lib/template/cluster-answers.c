@@ -291,9 +291,9 @@ check_form (const ClusterTemplateQuestion *question,
   g_autoptr(GString) words = g_string_new (NULL);
 
   if (question->form == CLUSTER_TEMPLATE_NUMBER && strspn (answer, "0123456789") != strlen (answer))
-    return g_strdup (_("This is no whole number."));
+    return g_strdup (_("Enter a whole number."));
   if (question->form == CLUSTER_TEMPLATE_SWITCH && !g_str_equal (answer, "yes"))
-    return g_strdup (_("Say “yes” or “no”."));
+    return g_strdup (_("Enter “yes” or “no”."));
   if (question->form != CLUSTER_TEMPLATE_CHOICE)
     return NULL;
   for (guint i = 0; i < question->choices->len; i++)
@@ -304,7 +304,7 @@ check_form (const ClusterTemplateQuestion *question,
         return NULL;
       g_string_append_printf (words, "%s%s", i > 0 ? ", " : "", choice->value);
     }
-  return g_strdup_printf (_("This is none of %s."), words->str);
+  return g_strdup_printf (_("Choose one of %s."), words->str);
 }
 
 /**
@@ -328,9 +328,9 @@ cluster_answers_find_problem (GHashTable                    *answers,
   if (*answer != '\0')
     return check_form (question, answer);
   if (question->is_required)
-    return g_strdup (_("This is needed."));
+    return g_strdup (_("A value is required."));
   needing = find_needing (answers, template, question);
-  return needing != NULL ? g_strdup_printf (_("“%s” is of no use without this."), needing->label) : NULL;
+  return needing != NULL ? g_strdup_printf (_("A value is required when “%s” is set."), needing->label) : NULL;
 }
 
 static void

@@ -149,7 +149,7 @@ build_properties (Making                         *making,
 
       if (property.type == NULL)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The template “%s” sets the property %s, which the resource type “%s” of this cluster does not have"),
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Template “%s” sets property %s, which resource type “%s” does not have in this cluster"),
                        making->template->label, setting->name, from->type);
           return NULL;
         }
@@ -199,7 +199,7 @@ add_resource (Making                         *making,
 
   if (table == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("This cluster has no resource type “%s”, which is needed for that; install its module on the nodes"), from->type);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The template requires resource type “%s”, which this cluster does not have. Install its module on every node"), from->type);
       return FALSE;
     }
   resource = g_new0 (ClusterBlueprintResource, 1);
@@ -226,7 +226,7 @@ check_answers (const ClusterTemplate  *template,
   while (g_hash_table_iter_next (&iter, (gpointer *) &id, NULL))
     if (!g_str_equal (id, CLUSTER_TEMPLATE_NAME) && cluster_template_find_question (template, id) == NULL)
       {
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The template “%s” does not ask for “%s”"), template->id, id);
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Template “%s” has no setting “%s”"), template->id, id);
         return FALSE;
       }
   for (guint i = 0; i < template->questions->len; i++)

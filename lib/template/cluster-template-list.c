@@ -17,8 +17,8 @@ static const struct
 } categories[] = {
   { "web", N_("Web") },
   { "database", N_("Databases") },
-  { "files", N_("Files") },
-  { "machine", N_("Machines and Containers") },
+  { "files", N_("File Sharing") },
+  { "machine", N_("Virtual Machines and Containers") },
   { "program", N_("Services and Programs") },
   { "network", N_("Network") },
 };
@@ -43,7 +43,7 @@ cluster_template_describe_category (const char *category)
 {
   guint place = get_place (category);
 
-  return place < G_N_ELEMENTS (categories) ? _(categories[place].label) : _("Others");
+  return place < G_N_ELEMENTS (categories) ? _(categories[place].label) : _("Other");
 }
 
 /* CLUSTER_TEMPLATE_PATH, with colons between; or below the folders for data of the user, of this machine and of this installation. */
@@ -144,6 +144,6 @@ cluster_template_list_find (const char  *id,
       if (g_file_test (path, G_FILE_TEST_EXISTS))
         return cluster_template_read (path, (const char *const *) folders, error);
     }
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There is no template “%s”; “cluster template list” names those there are"), id);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Template “%s” does not exist. To list the templates, run: cluster template list"), id);
   return NULL;
 }

@@ -55,7 +55,7 @@ check_keys (Reader            *reader,
 
   for (guint i = 0; keys[i] != NULL; i++)
     if (strchr (keys[i], '[') == NULL && !g_strv_contains (known, keys[i]))
-      return fail (reader, section, keys[i], _("this key is not known here"));
+      return fail (reader, section, keys[i], _("unknown key"));
   return TRUE;
 }
 
@@ -97,7 +97,7 @@ read_word (Reader            *reader,
         return TRUE;
       }
   all = g_strjoinv (", ", (char **) words);
-  return fail (reader, section, key, _("“%s” is none of %s"), word, all);
+  return fail (reader, section, key, _("“%s” is not one of %s"), word, all);
 }
 
 static gboolean
@@ -126,7 +126,7 @@ check_conditions (Reader     *reader,
       g_autofree char *id = g_strndup (conditions[i] + (*conditions[i] == '!'), strcspn (conditions[i] + (*conditions[i] == '!'), "="));
 
       if (cluster_template_find_question (reader->template, id) == NULL)
-        return fail (reader, section, "When", _("there is no question “%s” before it"), id);
+        return fail (reader, section, "When", _("question “%s” is not defined earlier in the template"), id);
     }
   return TRUE;
 }
@@ -140,7 +140,7 @@ check_pattern (Reader     *reader,
 {
   g_autofree char *unknown = cluster_answers_find_unknown (reader->template, pattern);
 
-  return unknown == NULL || fail (reader, section, key, _("“{%s}” is neither a question nor “{%s}”"), unknown, CLUSTER_TEMPLATE_NAME);
+  return unknown == NULL || fail (reader, section, key, _("“{%s}” is not a question or “{%s}”"), unknown, CLUSTER_TEMPLATE_NAME);
 }
 
 static gboolean
@@ -151,7 +151,7 @@ read_choices (Reader                  *reader,
   g_auto(GStrv) values = read_list (reader, section, "Choices");
 
   if (question->form == CLUSTER_TEMPLATE_CHOICE && values[0] == NULL)
-    return fail (reader, section, "Choices", _("there is nothing to choose from"));
+    return fail (reader, section, "Choices", _("at least one choice is required"));
   for (guint i = 0; values[i] != NULL; i++)
     {
       ClusterTemplateChoice *choice = g_new0 (ClusterTemplateChoice, 1);
@@ -177,7 +177,7 @@ read_question (Reader     *reader,
   guint page, form;
 
   if (g_str_equal (id, CLUSTER_TEMPLATE_NAME) || cluster_template_find_question (reader->template, id) != NULL)
-    return fail (reader, section, NULL, _("this question is there already"));
+    return fail (reader, section, NULL, _("duplicate question"));
   if (!check_keys (reader, section, known) || !read_word (reader, section, "Page", pages, &page) || !read_word (reader, section, "Form", forms, &form))
     return FALSE;
   question = cluster_template_add_question (reader->template, id);
@@ -190,7 +190,7 @@ read_question (Reader     *reader,
   question->page = g_key_file_has_key (reader->file, section, "Page", NULL) ? page : CLUSTER_TEMPLATE_PROGRAM;
   question->form = form;
   if (*question->label == '\0')
-    return fail (reader, section, "Name", _("people must read something"));
+    return fail (reader, section, "Name", _("a display name is required"));
   return read_switch (reader, section, "Required", &question->is_required) && read_switch (reader, section, "Advanced", &question->is_advanced)
          && check_conditions (reader, section, question->when) && check_pattern (reader, section, "Default", question->fallback)
          && read_choices (reader, section, question);
@@ -234,7 +234,7 @@ check_dependencies (Reader                  *reader,
           ClusterTemplateResource *provider = cluster_template_find_resource (reader->template, ids[j]);
 
           if (provider == NULL || provider == resource)
-            return fail (reader, section, "Depends", _("there is no resource “%s” before it"), ids[j]);
+            return fail (reader, section, "Depends", _("resource “%s” is not defined earlier in the template"), ids[j]);
         }
     }
   return TRUE;
@@ -251,7 +251,7 @@ read_resource (Reader     *reader,
   guint check;
 
   if (cluster_template_find_resource (reader->template, id) != NULL)
-    return fail (reader, section, NULL, _("this resource is there already"));
+    return fail (reader, section, NULL, _("duplicate resource"));
   if (!check_keys (reader, section, known) || !read_word (reader, section, "Check", checks, &check))
     return FALSE;
   resource = cluster_template_add_resource (reader->template, id);
@@ -261,9 +261,9 @@ read_resource (Reader     *reader,
   resource->dependencies = read_list (reader, section, "Depends");
   resource->is_checked = check == 0;
   if (*resource->type == '\0')
-    return fail (reader, section, "Type", _("the name of a resource type is missing"));
+    return fail (reader, section, "Type", _("the resource type is missing"));
   if (*resource->name == '\0')
-    return fail (reader, section, "NamePattern", _("the name of the resource is missing; “{name}” stands for that of the application"));
+    return fail (reader, section, "NamePattern", _("the resource name is missing; use “{name}” for the name of the application"));
   if (!check_pattern (reader, section, "NamePattern", resource->name) || !check_conditions (reader, section, resource->when)
       || !check_dependencies (reader, section, resource))
     return FALSE;
@@ -286,7 +286,7 @@ check_owner (Reader     *reader,
   gboolean is_there = g_str_equal (kind, "Choice ") ? cluster_template_find_question (reader->template, id) != NULL
                                                     : cluster_template_find_resource (reader->template, id) != NULL;
 
-  return is_there || fail (reader, section, NULL, _("there is no “%s” before it that this could belong to"), id);
+  return is_there || fail (reader, section, NULL, _("this section refers to “%s”, which is not defined earlier in the template"), id);
 }
 
 /* That of a template counts for more than that of its parts, which are read first. */
@@ -320,7 +320,7 @@ read_section (Reader     *reader,
   for (guint i = 0; i < G_N_ELEMENTS (others); i++)
     if (g_str_has_prefix (section, others[i]))
       return check_owner (reader, section, others[i], section + strlen (others[i]));
-  return fail (reader, section, NULL, _("a section is a Template, Preparation, Question, Choice, Resource, Common or Properties"));
+  return fail (reader, section, NULL, _("unknown section; use Template, Preparation, Question, Choice, Resource, Common or Properties"));
 }
 
 static gboolean
@@ -379,7 +379,7 @@ read_parts (Reader *reader,
   const char *own_path = reader->path;
 
   if (g_strv_length (parts) > PART_MAX || depth > PART_MAX)
-    return fail (reader, "Template", "Parts", _("at most %d are possible"), PART_MAX);
+    return fail (reader, "Template", "Parts", _("at most %d parts are allowed"), PART_MAX);
   if (depth > 0 && g_key_file_has_group (reader->file, "Template") && !check_keys (reader, "Template", known))
     return FALSE;
   for (guint i = 0; parts[i] != NULL; i++)
@@ -389,7 +389,7 @@ read_parts (Reader *reader,
       gboolean is_read;
 
       if (path == NULL)
-        return fail (reader, "Template", "Parts", _("there is no file %s.part in the folders of templates"), parts[i]);
+        return fail (reader, "Template", "Parts", _("%s.part was not found in the template directories"), parts[i]);
       file = load (path, reader->error);
       if (file == NULL)
         return FALSE;
@@ -419,7 +419,7 @@ check_needs (Reader *reader)
 
           for (guint k = 0; ids[k] != NULL; k++)
             if (cluster_template_find_question (reader->template, ids[k]) == NULL)
-              return fail (reader, section, "Needs", _("there is no question “%s”"), ids[k]);
+              return fail (reader, section, "Needs", _("question “%s” is not defined"), ids[k]);
         }
     }
   return TRUE;
@@ -439,7 +439,7 @@ read_head (Reader *reader)
   template->help = read_text (reader, "Template", "Comment");
   template->icon = g_key_file_get_string (reader->file, "Template", "Icon", NULL);
   template->category = read_text (reader, "Template", "Category");
-  return *template->label != '\0' || fail (reader, "Template", "Name", _("people must read something"));
+  return *template->label != '\0' || fail (reader, "Template", "Name", _("a display name is required"));
 }
 
 /* Questions of a part that this template cannot do without. */
@@ -453,7 +453,7 @@ mark_required (Reader *reader)
       ClusterTemplateQuestion *question = cluster_template_find_question (reader->template, required[i]);
 
       if (question == NULL)
-        return fail (reader, "Template", "Required", _("there is no question “%s”"), required[i]);
+        return fail (reader, "Template", "Required", _("question “%s” is not defined"), required[i]);
       question->is_required = TRUE;
     }
   return TRUE;
@@ -488,6 +488,6 @@ cluster_template_read (const char         *path,
     return NULL;
   if (template->resources->len > 0)
     return g_steal_pointer (&template);
-  fail (&reader, "Resource …", NULL, _("there is no resource that it would make"));
+  fail (&reader, "Resource …", NULL, _("the template must define at least one resource"));
   return NULL;
 }

@@ -22,7 +22,7 @@ add_entry (GVariantBuilder  *builder,
 
   if (name == NULL || *name == '\0')
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not of the form NAME=VALUE"), text);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not in the form NAME=VALUE"), text);
       return FALSE;
     }
   value = g_strstrip (g_strdup (equals + 1));

@@ -60,15 +60,15 @@ find_fault (ClusterResource *resource,
   const MountEntry *entry = mount_table_get_own (table, mount_point, source.path, is_block);
 
   if (entry == NULL && mount_table_get_own (table, mount_point, NULL, FALSE) != NULL)
-    return g_strdup_printf (_("another file system is mounted on '%s' instead of '%s'"), mount_point, source.path);
+    return g_strdup_printf (_("'%s' now has a different file system mounted on it instead of '%s'"), mount_point, source.path);
   if (entry == NULL)
-    return g_strdup_printf (_("nothing is mounted on '%s' any more"), mount_point);
+    return g_strdup_printf (_("the file system on '%s' is no longer mounted"), mount_point);
   if (!mount_nesting_check_visible (table, entry, &error))
     return g_strdup (error->message);
   if (entry->is_shut_down)
-    return g_strdup_printf (_("the kernel has shut down the file system on '%s' after an error; its log says which"), mount_point);
+    return g_strdup_printf (_("the kernel shut down the file system on '%s' after an error; for details, run: journalctl -k"), mount_point);
   if (entry->is_read_only && !is_read_only)
-    return g_strdup_printf (_("the file system on '%s' has become read-only, as it does after an error; the kernel's log says which"), mount_point);
+    return g_strdup_printf (_("the file system on '%s' became read-only, probably after an error; for details, run: journalctl -k"), mount_point);
   return NULL;
 }
 
@@ -108,7 +108,7 @@ watch_table (ClusterResource     *resource,
 
   if (fd < 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot open /proc/self/mountinfo: %s; check the monitor's sandbox"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot open /proc/self/mountinfo: %s; check the sandbox settings of the resource monitor"),
                    g_strerror (errno));
       return FALSE;
     }
@@ -145,10 +145,10 @@ make_mount_point (const MountOptions  *options,
   if (g_file_test (options->mount_point, G_FILE_TEST_IS_DIR))
     return TRUE;
   if (!options->is_created)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("there is no directory '%s' on this node; create it here or set CreateMountPoint"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("mount point '%s' does not exist on this node; create the directory or set CreateMountPoint to true"),
                  options->mount_point);
   else if (g_mkdir_with_parents (options->mount_point, 0755) < 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("cannot create the directory '%s': %s; choose another MountPoint"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("cannot create mount point '%s': %s; choose a different MountPoint"),
                  options->mount_point, g_strerror (errno));
   else
     return TRUE;
@@ -164,7 +164,7 @@ check_links (const MountOptions  *options,
 
   if (real == NULL || g_str_equal (real, options->mount_point))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' leads through a symbolic link on this node; set MountPoint to '%s'"),
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' contains a symbolic link on this node; set MountPoint to '%s'"),
                options->mount_point, real);
   return FALSE;
 }
@@ -180,7 +180,7 @@ check_covered (const MountOptions  *options,
   if (users->len == 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-               _("%s runs already and uses what is in '%s' on this node, under the mount: it could destroy what is mounted; stop it, and let only the cluster start it"),
+               _("%s is already running and using files in '%s' on this node, and could corrupt a file system mounted there; stop it, and let only the cluster start it"),
                text, options->mount_point);
   return FALSE;
 }
@@ -194,7 +194,7 @@ check_namespace (ClusterResource *resource)
 
   if (stat ("/proc/self/ns/mnt", &own) == 0 && stat ("/proc/1/ns/mnt", &first) == 0 && (own.st_ino != first.st_ino || own.st_dev != first.st_dev))
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
-                          _("the resource monitor has a mount namespace of its own: what it mounts is not seen outside; check its unit's sandbox"));
+                          _("the resource monitor runs in a private mount namespace, so other processes cannot see its mounts; check the sandbox settings of its unit"));
 }
 
 /* Returns: %CLUSTER_RESOURCE_DONE when it is mounted, by this call or already */
@@ -209,13 +209,13 @@ mount_it (ClusterResource     *resource,
 
   if (entry != NULL && mount_entry_is_of (entry, source->path))
     {
-      cluster_resource_log (resource, G_LOG_LEVEL_INFO, _("'%s' is already mounted on '%s' and is taken over"), source->path, options->mount_point);
+      cluster_resource_log (resource, G_LOG_LEVEL_INFO, _("'%s' is already mounted on '%s'; adopting the mount"), source->path, options->mount_point);
       mount_note_write (resource, source);
       return CLUSTER_RESOURCE_DONE;
     }
   if (entry != NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("'%s' is mounted on '%s'; unmount it or choose another directory"), entry->source,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("'%s' is already mounted on '%s'; unmount it or choose a different mount point"), entry->source,
                    options->mount_point);
       return CLUSTER_RESOURCE_FAILED;
     }
@@ -292,7 +292,7 @@ file_system_terminate (ClusterResource *resource)
       cluster_process_tree_kill (resource);
       if (!cluster_process_tree_is_empty (resource))
         {
-          cluster_resource_signal_remains (resource, "%s", _("mount or fsck was killed, and still waits for the device"));
+          cluster_resource_signal_remains (resource, "%s", _("mount or fsck was killed but is still blocked on the device"));
           return;
         }
     }
@@ -327,17 +327,18 @@ file_system_type_control (const char  *type_name,
 #define RESTART CLUSTER_PROPERTY_RESTART
 
 static const ClusterPropertySpec properties[] = {
-  { "Device", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("What is mounted: a device's path, UUID=…, LABEL=…, or server:/export") },
-  { "MountPoint", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Directory it is mounted on") },
-  { "FileSystemType", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Such as ext4 or nfs; empty: as the device says") },
-  { "Options", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Mount options, separated by commas") },
-  { "FsckPolicy", "s", "'auto'", 0, 0, MOUNT_FSCK_POLICIES, NULL, 0, N_("Check the file system before: as a boot would, never, or everything") },
-  { "CreateMountPoint", "b", "true", 0, 0, NULL, NULL, 0, N_("Make the directory when it is missing") },
-  { "KillUsers", "s", "'kill'", 0, 0, MOUNT_KILL_USERS, NULL, 0, N_("What is done to processes that keep it from being unmounted: nothing, SIGTERM, or SIGKILL in the end") },
-  { "StopTimeoutMs", "u", G_STRINGIFY (MOUNT_STOP_MS), 0, 86400000, NULL, "ms", 0, N_("Time these processes get to end by themselves") },
-  { "LazyUnmount", "b", "false", 0, 0, NULL, NULL, 0, N_("In the end only take it out of sight: it is written to until nobody uses it; never with a shared disk") },
-  { "WriteCheck", "b", "false", 0, 0, NULL, NULL, 0, N_("Write a small file at each check") },
-  { "CheckTimeoutMs", "u", G_STRINGIFY (MOUNT_CHECK_MS), 1, 3600000, NULL, "ms", 0, N_("Time a check may take before the file system counts as failed") },
+  { "Device", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Device to mount: a path, UUID=…, LABEL=… or server:/export") },
+  { "MountPoint", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Directory to mount the file system on") },
+  { "FileSystemType", "s", "''", 0, 0, NULL, NULL, RESTART, N_("File system type, such as ext4 or nfs; detected if empty") },
+  { "Options", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Comma-separated mount options") },
+  { "FsckPolicy", "s", "'auto'", 0, 0, MOUNT_FSCK_POLICIES, NULL, 0, N_("File system check before mounting: as at boot (auto), none (never) or full (force)") },
+  { "CreateMountPoint", "b", "true", 0, 0, NULL, NULL, 0, N_("Create the mount point if it does not exist") },
+  { "KillUsers", "s", "'kill'", 0, 0, MOUNT_KILL_USERS, NULL, 0, N_("How to stop processes that block the unmount: not at all (none), SIGTERM (term), or SIGTERM and then SIGKILL "
+                                                                    "(kill)") },
+  { "StopTimeoutMs", "u", G_STRINGIFY (MOUNT_STOP_MS), 0, 86400000, NULL, "ms", 0, N_("Time allowed for processes that block the unmount to exit") },
+  { "LazyUnmount", "b", "false", 0, 0, NULL, NULL, 0, N_("Detach a busy file system as a last resort. Writes can continue, so never use this with a shared disk") },
+  { "WriteCheck", "b", "false", 0, 0, NULL, NULL, 0, N_("Write a small file during each thorough health check") },
+  { "CheckTimeoutMs", "u", G_STRINGIFY (MOUNT_CHECK_MS), 1, 3600000, NULL, "ms", 0, N_("Timeout for a health check") },
   { NULL },
 };
 
@@ -346,7 +347,7 @@ static const ClusterResourceTable table = {
   .size = sizeof (ClusterResourceTable),
   .type_name = "file-system",
   .display_name = N_("File System"),
-  .description = N_("A file system that is mounted where its group is"),
+  .description = N_("A file system that is mounted on the node that owns the group"),
   .version = PACKAGE_VERSION,
   .flags = CLUSTER_RESOURCE_FLAG_STORAGE,
   .properties = properties,
@@ -367,7 +368,7 @@ cluster_resource_startup (const char  *type_name,
 {
   if (g_str_equal (type_name, table.type_name) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module serves '%s' with Resource API %d only"), table.type_name,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module provides type '%s' only for Resource API version %d"), table.type_name,
                CLUSTER_RESOURCE_ABI);
   return NULL;
 }

@@ -102,7 +102,7 @@ add_types (GVariantBuilder  *choices,
   lines = g_strsplit (text, "\n", -1);
   for (guint i = 0; lines[i] != NULL; i++)
     if (lines[i][0] == '\t')
-      add_choice (choices, lines[i] + 1, _("known to this node's kernel"), "");
+      add_choice (choices, lines[i] + 1, _("supported by this node's kernel"), "");
   return TRUE;
 }
 
@@ -131,7 +131,7 @@ mount_choices_list (GVariant  *input,
   else
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("there are no choices for '%.64s', only for Device and FileSystemType"), property);
+                   _("no choices are available for '%.64s', only for Device and FileSystemType"), property);
       return CLUSTER_RESOURCE_FAILED;
     }
   if (!is_listed)
@@ -167,9 +167,9 @@ check_place (GVariantBuilder    *problems,
   if (entry == NULL && !mount_nesting_check_hides_nothing (options->mount_point, &error))
     message = g_strdup (error->message);
   else if (entry != NULL && !is_there)
-    message = g_strdup_printf (_("'%s' is mounted on '%s' on this node; unmount it or choose another directory"), entry->source, options->mount_point);
+    message = g_strdup_printf (_("'%s' is already mounted on '%s' on this node; unmount it or choose a different mount point"), entry->source, options->mount_point);
   else if (entry == NULL && !options->is_created && !g_file_test (options->mount_point, G_FILE_TEST_IS_DIR))
-    message = g_strdup_printf (_("there is no directory '%s' on this node; create it here or set CreateMountPoint"), options->mount_point);
+    message = g_strdup_printf (_("mount point '%s' does not exist on this node; create the directory or set CreateMountPoint to true"), options->mount_point);
   if (message != NULL)
     add_problem (problems, "MountPoint", message);
 }

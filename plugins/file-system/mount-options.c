@@ -51,7 +51,7 @@ check_device (const MountOptions  *options,
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                  _("Device is empty; set it to a path such as /dev/disk/by-uuid/…, to UUID=… or to server:/export"));
   else if (*options->device == '-')
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Device '%.256s' begins with '-'; write it as a full path"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Device '%.256s' starts with '-'; use an absolute path"),
                  options->device);
   else
     return TRUE;
@@ -66,14 +66,14 @@ check_mount_point (MountOptions  *options,
 
   if (!g_path_is_absolute (options->mount_point))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("MountPoint '%.256s' is not a full path; it begins with '/'"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("MountPoint '%.256s' is not an absolute path"),
                    options->mount_point);
       return FALSE;
     }
   canonical = g_canonicalize_filename (options->mount_point, NULL);
   if (g_str_equal (canonical, "/"))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("MountPoint is the root directory; choose a directory below it"));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("MountPoint must not be the root directory"));
       return FALSE;
     }
   g_free (options->mount_point);
@@ -89,7 +89,7 @@ check_type (const MountOptions  *options,
     if (!g_ascii_isalnum (*at) && (at == options->type || strchr ("._-", *at) == NULL))
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                     _("'%.64s' cannot be the name of a file system type; write one such as ext4 or xfs"), options->type);
+                     _("'%.64s' is not a valid file system type; use a name such as ext4 or xfs"), options->type);
         return FALSE;
       }
   return TRUE;
@@ -106,7 +106,7 @@ check_options (const MountOptions  *options,
     if (mnt_optstr_get_option (options->options, refused[i], NULL, NULL) == 0)
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                     _("what is mounted with the option '%s' could not be unmounted for certain; name the partition itself, or use 'bind'"), refused[i]);
+                     _("mount option '%s' is not supported because such a mount cannot be unmounted reliably; set Device to the partition itself, or use 'bind'"), refused[i]);
         return FALSE;
       }
   return TRUE;
@@ -122,7 +122,7 @@ check_word (const char  *property,
 
   if (g_strv_contains ((const char *const *) words, word))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s '%.64s' is not one of %s"), property, word, choices);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s '%.64s' is not valid; use one of %s"), property, word, choices);
   return FALSE;
 }
 

@@ -91,7 +91,7 @@ mount_probe (ClusterResource *resource, char **finding, GError **error)
   if (elsewhere == NULL || is_shareable (options, elsewhere))
     return CLUSTER_PROBE_STOPPED;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-               _("'%s' is mounted on '%s', which is not the resource's MountPoint. Unmount it there: umount %s"),
+               _("'%s' is mounted on '%s' instead of the resource's MountPoint. To unmount it, run: umount %s"),
                   source.path, elsewhere->target, elsewhere->target);
   return CLUSTER_PROBE_UNKNOWN;
 }

@@ -44,10 +44,10 @@ judge (const MountToolResult  *result,
     return TRUE;
   if (WIFEXITED (result->status))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("fsck found what it does not correct by itself on '%s' (exit code %d): %s; run fsck there by hand"), source,
+                 _("fsck found errors on '%s' that it cannot repair automatically (exit code %d): %s; run fsck on the device manually"), source,
                  WEXITSTATUS (result->status), result->reason);
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("fsck of '%s' was ended by signal %d"), source, WTERMSIG (result->status));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("fsck of '%s' was killed by signal %d"), source, WTERMSIG (result->status));
   return FALSE;
 }
 
@@ -132,7 +132,7 @@ mount_repair_run (ClusterResource     *resource,
   if (path == NULL)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                   _("there is no program '%s' on this node, and FsckPolicy is 'force'; install it or set another policy"), program);
+                   _("FsckPolicy is 'force', but '%s' is not installed on this node; install it or change FsckPolicy"), program);
       return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
     }
   argv[n++] = type;
@@ -143,6 +143,6 @@ mount_repair_run (ClusterResource     *resource,
   if (!run_fsck (resource, argv, source, &result, error) || !judge (&result, source, error))
     return CLUSTER_RESOURCE_FAILED;
   if (WEXITSTATUS (result.status) != 0)
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("fsck corrected the file system on '%s'"), source);
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("fsck repaired the file system on '%s'"), source);
   return CLUSTER_RESOURCE_DONE;
 }

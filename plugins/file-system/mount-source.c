@@ -33,7 +33,7 @@ check_file (const MountOptions  *options,
   if (stat (source->path, &info) < 0)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                   _("there is no device '%.256s' on this node: %s; check its cables, or that this resource depends on the disk"), options->device,
+                   _("device '%.256s' is not available on this node: %s; check the storage connection, and that this resource depends on the disk resource"), options->device,
                    g_strerror (errno));
       return FALSE;
     }
@@ -42,12 +42,12 @@ check_file (const MountOptions  *options,
     return TRUE;
   if (S_ISREG (info.st_mode))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("'%.256s' is a file; make it the Path of a resource of type physical-disk, and mount its device"), options->device);
+                 _("'%.256s' is a regular file; create a physical-disk resource with this file as its Path, and mount that resource's device"), options->device);
   else if (S_ISDIR (info.st_mode))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("'%.256s' is a directory; set Options to 'bind' to have it appear in another place"), options->device);
+                 _("'%.256s' is a directory; to bind-mount it, set Options to 'bind'"), options->device);
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.256s' is not a block device; set Device to one"), options->device);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.256s' is not a block device; correct Device"), options->device);
   return FALSE;
 }
 
@@ -76,7 +76,7 @@ mount_source_find (const MountOptions  *options,
   if (source->path != NULL)
     return check_file (options, source, error);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-               _("no device of this node has '%.256s'; check its cables, or that this resource depends on the disk"), options->device);
+               _("no device on this node matches '%.256s'; check the storage connection, and that this resource depends on the disk resource"), options->device);
   return FALSE;
 }
 
@@ -101,7 +101,7 @@ mount_source_claim (const MountSource  *source,
   entry = mount_table_find_source (source->path);
   if (entry != NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("'%s' is already mounted on '%s'; unmount it there, and remove it from /etc/fstab"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("'%s' is already mounted on '%s'; unmount it and remove it from /etc/fstab"),
                    source->path, entry->target);
       return FALSE;
     }
@@ -109,7 +109,7 @@ mount_source_claim (const MountSource  *source,
   if (fd < 0 && errno == EBUSY)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-                   _("'%s' is in use on this node, though not mounted where this can be seen; look for RAID, LVM, swap or a container that has it"),
+                   _("'%s' is in use on this node but has no visible mount; check whether RAID, LVM, swap or a container is using it"),
                    source->path);
       return FALSE;
     }

@@ -104,7 +104,7 @@ press_users (MountStop *self,
     {
       g_autofree char *text = mount_users_describe (users);
 
-      cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, _("killing what uses '%s': %s"), self->options->mount_point, text);
+      cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, _("killing the processes that use '%s': %s"), self->options->mount_point, text);
       mount_users_signal (users, SIGKILL);
     }
   else if (users->len > 0 && may_signal (self))
@@ -116,7 +116,7 @@ static void
 report_waiting (MountStop *self)
 {
   if (!self->is_final) /* StopTimeoutMs is its limit */
-    cluster_resource_report (self->resource, ++self->checkpoint, _("waiting for what uses '%s'"), self->options->mount_point);
+    cluster_resource_report (self->resource, ++self->checkpoint, _("waiting for the processes that use '%s' to exit"), self->options->mount_point);
 }
 
 static void
@@ -130,14 +130,14 @@ set_busy_error (const MountStop  *self,
   const MountEntry *below = mount_table_get_below (table, self->options->mount_point, MOUNT_ANY_PARENT);
 
   if (users->len > 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' is in use by %s; end these, or set KillUsers to 'kill'"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' is in use by %s; stop these processes, or set KillUsers to 'kill'"),
                  self->options->mount_point, text);
   else if (below != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' has a file system mounted below it and cannot be unmounted; run: umount '%s'"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot unmount '%s' because another file system is mounted below it; run: umount '%s'"),
                  self->options->mount_point, below->target);
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("'%s' cannot be unmounted: %s; look for something mounted below it, swap, NFS exports or loop devices"),
+                 _("cannot unmount '%s': %s; check for nested mounts, swap files, NFS exports and loop devices"),
                  self->options->mount_point, problem->message);
 }
 
@@ -177,7 +177,7 @@ unmount (MountStop  *self,
         }
       else
         {
-          cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, _("'%s' is still in use and is only taken out of sight"),
+          cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, _("'%s' is still in use and was only detached (lazy unmount)"),
                                 self->options->mount_point);
           return mount_tool_unmount (self->resource, self->options, TRUE, timeout_ms, error);
         }
@@ -235,11 +235,12 @@ set_held_error (const MountStop  *self,
   if (users->len > 0)
     set_busy_error (self, users, problem, error);
   else if (copies->len > 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("a copy of the mount keeps '%s' in use; end process %d, or run: umount --namespace %d '%s'"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("a copy of the mount in another namespace keeps '%s' in use; stop process %d, or run: umount --namespace %d "
+                                                               "'%s'"),
                  self->source.path, (int) g_array_index (copies, MountCopy, 0).pid, (int) g_array_index (copies, MountCopy, 0).pid,
                  g_array_index (copies, MountCopy, 0).target);
   else
-    g_propagate_prefixed_error (error, g_error_copy (problem), _("'%s' is unmounted, and yet: "), self->options->mount_point);
+    g_propagate_prefixed_error (error, g_error_copy (problem), _("'%s' was unmounted, but its device was not released: "), self->options->mount_point);
 }
 
 /* A copy of the mount in another namespace, such as a container's, goes on writing when it is gone here. */

@@ -89,9 +89,9 @@ run_or_fail (ClusterResource    *resource,
   if (*result.reason != '\0')
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s", result.reason);
   else if (WIFEXITED (result.status))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s ended with exit code %d"), argv[0], WEXITSTATUS (result.status));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s failed with exit code %d"), argv[0], WEXITSTATUS (result.status));
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s was ended by signal %d"), argv[0], WTERMSIG (result.status));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s was killed by signal %d"), argv[0], WTERMSIG (result.status));
   return FALSE;
 }
 
@@ -211,7 +211,7 @@ mount_tool_check (ClusterResource     *resource,
 
   if (!run_or_fail (resource, stat_argv, options->check_timeout_ms, cancellable, error))
     {
-      g_prefix_error (error, _("the file system on '%s' does not answer: "), options->mount_point);
+      g_prefix_error (error, _("the file system on '%s' is not responding: "), options->mount_point);
       return FALSE;
     }
   if (!options->is_written || options->is_read_only)
@@ -221,7 +221,7 @@ mount_tool_check (ClusterResource     *resource,
       && run_or_fail (resource, write_argv, options->check_timeout_ms, cancellable, error)
       && run_or_fail (resource, remove_argv, options->check_timeout_ms, cancellable, error))
     return TRUE;
-  g_prefix_error (error, _("the file system on '%s' cannot be written to: "), options->mount_point);
+  g_prefix_error (error, _("the file system on '%s' is not writable: "), options->mount_point);
   return FALSE;
 }
 

@@ -55,7 +55,7 @@ check_command (GVariantBuilder *problems,
     {
       found = g_find_program_in_path (argv[0]);
       if (found == NULL)
-        report (problems, property, _("there is no program '%.256s' on this node; install it or write its full path"), argv[0]);
+        report (problems, property, _("program '%.256s' was not found on this node; install it or use its absolute path"), argv[0]);
     }
 }
 
@@ -69,7 +69,7 @@ check_environment (GVariantBuilder *problems,
     return;
   for (guint i = 0; entries[i] != NULL; i++)
     if (strchr (entries[i], '=') == NULL || entries[i][0] == '=')
-      report (problems, "Environment", _("'%.64s' is not an environment variable; write NAME=VALUE"), entries[i]);
+      report (problems, "Environment", _("'%.64s' is not a valid environment variable; use NAME=VALUE"), entries[i]);
 }
 
 static void
@@ -83,7 +83,7 @@ check_user (GVariantBuilder *problems,
 
   g_variant_lookup (properties, "User", "&s", &user);
   if (*user != '\0' && (getpwnam_r (user, &entry, buffer, 64 * 1024, &found) != 0 || found == NULL))
-    report (problems, "User", _("there is no user '%.64s' on this node; create it here or set another"), user);
+    report (problems, "User", _("user '%.64s' does not exist on this node; create the user or choose a different one"), user);
 }
 
 static void
@@ -94,7 +94,7 @@ check_directory (GVariantBuilder *problems,
 
   g_variant_lookup (properties, "CurrentDirectory", "&s", &directory);
   if (*directory != '\0' && !g_file_test (directory, G_FILE_TEST_IS_DIR))
-    report (problems, "CurrentDirectory", _("there is no directory '%.256s' on this node; create it here or set another"), directory);
+    report (problems, "CurrentDirectory", _("directory '%.256s' does not exist on this node; create it or choose a different one"), directory);
 }
 
 /**

@@ -153,7 +153,7 @@ application_copy_is_running (ClusterResource *resource)
 static gboolean
 ended_cb (int fd, GIOCondition condition, gpointer user_data)
 {
-  cluster_resource_signal_failure (((Watch *) user_data)->resource, _("the application has ended"));
+  cluster_resource_signal_failure (((Watch *) user_data)->resource, _("the application exited"));
   return G_SOURCE_REMOVE;
 }
 

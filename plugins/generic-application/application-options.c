@@ -32,7 +32,7 @@ find_signal (const char  *name,
         *number = signals[i].number;
         return TRUE;
       }
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("StopSignal '%.64s' is not one of %s"), name != NULL ? name : "",
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("StopSignal '%.64s' is not valid; use one of %s"), name != NULL ? name : "",
                APPLICATION_STOP_SIGNALS);
   return FALSE;
 }
@@ -70,7 +70,7 @@ application_options_parse (const char   *property,
   if (command == NULL || g_shell_parse_argv (command, NULL, argv, &problem)
       || g_error_matches (problem, G_SHELL_ERROR, G_SHELL_ERROR_EMPTY_STRING))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s cannot be split into words: %s; close every quote"), property,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("cannot parse %s: %s; check for unmatched quotes"), property,
                problem->message);
   return FALSE;
 }

@@ -290,12 +290,12 @@ application_probe (ClusterResource *resource, char **finding, GError **error)
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-        _("process %d has the same command line, but belongs to another service and is left alone. To see which, run: systemctl status %d"),
+        _("ignoring process %d, which has the same command line but belongs to another service. For details, run: systemctl status %d"),
           supervised, supervised);
       return CLUSTER_PROBE_UNKNOWN;
     }
   if (pids == NULL || pids->len == 0)
     return CLUSTER_PROBE_STOPPED;
-  *finding = g_strdup_printf (_("process %d runs '%.256s'"), g_array_index (pids, int, 0), options->argv[0]);
+  *finding = g_strdup_printf (_("process %d is running '%.256s'"), g_array_index (pids, int, 0), options->argv[0]);
   return pids->len == 1 ? CLUSTER_PROBE_RUNNING : CLUSTER_PROBE_PARTIAL;
 }

@@ -19,7 +19,7 @@ report_cb (gpointer user_data)
   ApplicationProgress *self = user_data;
 
   for (guint i = 1; i <= self->seconds && g_async_queue_timeout_pop (self->end, G_USEC_PER_SEC) == NULL; i++)
-    cluster_resource_report (self->resource, i, _("%s runs for %u of at most %u seconds"), "offline", i, self->seconds);
+    cluster_resource_report (self->resource, i, _("%s has been running for %u s (timeout %u s)"), "offline", i, self->seconds);
   return NULL;
 }
 

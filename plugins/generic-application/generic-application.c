@@ -54,10 +54,10 @@ static char *
 describe_end (int status)
 {
   if (status == -1)
-    return g_strdup (_("has ended"));
+    return g_strdup (_("exited"));
   if (WIFSIGNALED (status))
-    return g_strdup_printf (_("was ended by signal %d (%s)"), WTERMSIG (status), g_strsignal (WTERMSIG (status)));
-  return g_strdup_printf (_("has ended with exit code %d"), WEXITSTATUS (status));
+    return g_strdup_printf (_("was killed by signal %d (%s)"), WTERMSIG (status), g_strsignal (WTERMSIG (status)));
+  return g_strdup_printf (_("exited with code %d"), WEXITSTATUS (status));
 }
 
 static char *
@@ -215,14 +215,14 @@ find_daemon (ClusterResource           *resource,
   if (cluster_process_get_wait_status (starter) != 0)
     {
       end = describe_end (cluster_process_get_wait_status (starter));
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%.256s' %s before its daemon ran; the journal has what it printed"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%.256s' %s before its daemon started; see the journal for its output"),
                    options->argv[0], end);
       return NULL;
     }
   for (guint waited_ms = 0; (pid = read_pid_file (options->pid_file)) <= 0; waited_ms += PID_FILE_LOOK_MS)
     if (waited_ms >= PID_FILE_LIMIT_MS || !pause_ms (PID_FILE_LOOK_MS, cancellable))
       {
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the application wrote no pid file '%.256s'; check PidFile"),
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the application did not write the PID file '%.256s'; check PidFile"),
                      options->pid_file);
         return NULL;
       }
@@ -248,7 +248,7 @@ wait_until_checked (ClusterResource           *resource,
       if (!cluster_process_is_running (process))
         {
           end = describe_end (cluster_process_get_wait_status (process));
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the application %s while it started; the journal has what it printed"), end);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the application %s during startup; see the journal for its output"), end);
           return FALSE;
         }
       /* The same checkpoint each time: an application that is never ready runs into PendingTimeout. */
@@ -339,18 +339,18 @@ application_offline (ClusterResource  *resource,
       if (run_command (resource, options, options->stop_argv, timeout_ms, cancellable, &problem))
         signal_number = 0;
       else
-        cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("StopCommand failed, the application is signalled instead: %s"), problem->message);
+        cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("StopCommand failed, sending the stop signal instead: %s"), problem->message);
     }
   /* The signal has the whole time, also after a StopCommand that used it up. */
   is_copy_gone = application_copy_stop (resource, signal_number, signal_number != 0 ? timeout_ms : get_remaining_ms (deadline), cancellable);
   if (!cluster_process_tree_stop (resource, signal_number, signal_number != 0 ? timeout_ms : get_remaining_ms (deadline), cancellable))
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the application did not end within %u ms and was killed"), timeout_ms);
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the application did not exit within %u ms and was killed"), timeout_ms);
   application_progress_stop (progress);
   set_main (cluster_resource_get_instance (resource), NULL);
   if (is_copy_gone && cluster_process_tree_is_empty (resource))
     return CLUSTER_RESOURCE_DONE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("processes of '%s' cannot be killed; a device or file server they wait for does not answer"),
+               _("cannot kill the processes of '%s'; they are blocked on an unresponsive device or file server"),
                cluster_resource_get_name (resource));
   return CLUSTER_RESOURCE_FAILED;
 }
@@ -362,7 +362,7 @@ application_terminate (ClusterResource *resource)
 
   application_copy_claim (resource, options);
   if (!application_copy_stop (resource, SIGKILL, 0, NULL))
-    cluster_resource_signal_remains (resource, "%s", _("its processes were killed and are still there; a device or file server that they wait for does not answer"));
+    cluster_resource_signal_remains (resource, "%s", _("the resource's processes were killed but have not exited; they are blocked on an unresponsive device or file server"));
   cluster_process_tree_kill (resource);
   set_main (cluster_resource_get_instance (resource), NULL);
 }
@@ -387,7 +387,7 @@ application_is_alive (ClusterResource  *resource,
 
   if (!is_main_running (resource))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the application of '%s' does not run any more"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the application of '%s' is no longer running"),
                    cluster_resource_get_name (resource));
       return FALSE;
     }
@@ -431,16 +431,16 @@ application_type_control (const char  *type_name,
 #define RESTART CLUSTER_PROPERTY_RESTART
 
 static const ClusterPropertySpec properties[] = {
-  { "CommandLine", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("The program and its arguments, quoted as for a shell; no shell is used") },
-  { "CurrentDirectory", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Directory the program starts in; empty: /") },
-  { "Environment", "as", "@as []", 0, 0, NULL, NULL, RESTART, N_("Environment variables to add, NAME=VALUE each") },
-  { "User", "s", "''", 0, 0, NULL, NULL, RESTART, N_("User the program runs as, with its groups; empty: the monitor's, root") },
-  { "PidFile", "s", "''", 0, 0, NULL, NULL, RESTART, N_("For a program that goes into the background: the file it writes its process id to") },
-  { "StopSignal", "s", "'SIGTERM'", 0, 0, APPLICATION_STOP_SIGNALS, NULL, 0, N_("Signal that asks the program and its children to end") },
-  { "StopTimeoutMs", "u", "20000", 0, 86400000, NULL, "ms", 0, N_("Time to end in, before what is left is killed") },
-  { "StopCommand", "s", "''", 0, 0, NULL, NULL, 0, N_("Command that ends the program, instead of the signal") },
-  { "CheckCommand", "s", "''", 0, 0, NULL, NULL, 0, N_("Command that tells by exit code 0 that the application works; also waited for at the start") },
-  { "CheckTimeoutMs", "u", "10000", 1, 3600000, NULL, "ms", 0, N_("Time CheckCommand may take before it counts as failed") },
+  { "CommandLine", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Program and arguments, with shell-style quoting; no shell is used") },
+  { "CurrentDirectory", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Working directory; / if empty") },
+  { "Environment", "as", "@as []", 0, 0, NULL, NULL, RESTART, N_("Additional environment variables, each as NAME=VALUE") },
+  { "User", "s", "''", 0, 0, NULL, NULL, RESTART, N_("User to run the program as, with that user's groups; root if empty") },
+  { "PidFile", "s", "''", 0, 0, NULL, NULL, RESTART, N_("File to which the program writes its process ID, if it daemonizes") },
+  { "StopSignal", "s", "'SIGTERM'", 0, 0, APPLICATION_STOP_SIGNALS, NULL, 0, N_("Signal that stops the program and its child processes") },
+  { "StopTimeoutMs", "u", "20000", 0, 86400000, NULL, "ms", 0, N_("Time allowed for the program to exit before its remaining processes are killed") },
+  { "StopCommand", "s", "''", 0, 0, NULL, NULL, 0, N_("Command that stops the program, used instead of StopSignal") },
+  { "CheckCommand", "s", "''", 0, 0, NULL, NULL, 0, N_("Health check command; exit code 0 means healthy. Startup waits until it succeeds") },
+  { "CheckTimeoutMs", "u", "10000", 1, 3600000, NULL, "ms", 0, N_("Timeout for CheckCommand") },
   { NULL },
 };
 
@@ -449,7 +449,7 @@ static const ClusterResourceTable table = {
   .size = sizeof (ClusterResourceTable),
   .type_name = "generic-application",
   .display_name = N_("Generic Application"),
-  .description = N_("A program that knows nothing of the cluster"),
+  .description = N_("A program that is not cluster-aware"),
   .version = PACKAGE_VERSION,
   .properties = properties,
   .open = application_open,
@@ -471,7 +471,7 @@ cluster_resource_startup (const char  *type_name,
 {
   if (g_str_equal (type_name, table.type_name) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module serves '%s' with Resource API %d only"), table.type_name,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module provides type '%s' only for Resource API version %d"), table.type_name,
                CLUSTER_RESOURCE_ABI);
   return NULL;
 }

@@ -66,7 +66,7 @@ script_online (ClusterResource  *resource,
   if (result == SCRIPT_DONE || result == SCRIPT_UNKNOWN_VERB)
     {
       g_clear_error (&problem);
-      cluster_resource_report (resource, 1, _("the script brings it online"));
+      cluster_resource_report (resource, 1, _("running the script's online action"));
       result = script_action_run (resource, "online", G_MAXUINT, cancellable, &problem);
     }
   if (problem != NULL)
@@ -83,7 +83,7 @@ clean_up (ClusterResource *resource)
   ScriptResult result;
 
   if (!cluster_process_tree_is_empty (resource))
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("processes that the script left behind are killed"));
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("killing the processes that the script left running"));
   cluster_process_tree_kill (resource);
   if (!g_atomic_int_compare_and_exchange (&script->is_open, TRUE, FALSE))
     return;
@@ -183,9 +183,9 @@ find_problems (GVariant *properties,
 
   g_variant_lookup (properties, "ScriptPath", "&s", &path);
   if (!g_path_is_absolute (path))
-    report (&problems, "ScriptPath", _("'%.256s' is not a full path; it begins with '/'"), path);
+    report (&problems, "ScriptPath", _("'%.256s' is not an absolute path"), path);
   else if (is_local && !g_file_test (path, G_FILE_TEST_IS_EXECUTABLE))
-    report (&problems, "ScriptPath", _("'%.256s' cannot be executed on this node; put it there, and chmod +x"), path);
+    report (&problems, "ScriptPath", _("'%.256s' is missing or not executable on this node; install it and make it executable with chmod +x"), path);
   if (!script_action_check_parameters (parameters, &error))
     report (&problems, "Parameters", "%s", error->message);
   return g_variant_builder_end (&problems);
@@ -209,10 +209,10 @@ script_type_control (const char  *type_name,
 #define RESTART CLUSTER_PROPERTY_RESTART
 
 static const ClusterPropertySpec properties[] = {
-  { "ScriptPath", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Full path of the program that is called with a verb") },
-  { "Parameters", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, RESTART, N_("Given to the script in the environment, as CLUSTER_PARAM_NAME") },
-  { "User", "s", "''", 0, 0, NULL, NULL, RESTART, N_("User the script runs as; empty: the monitor's, root") },
-  { "CheckTimeoutMs", "u", "20000", 1, 3600000, NULL, "ms", 0, N_("Time looks-alive and is-alive may take before they count as failed") },
+  { "ScriptPath", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Absolute path of the script, which receives the action as its argument") },
+  { "Parameters", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, RESTART, N_("Parameters passed to the script as CLUSTER_PARAM_NAME environment variables") },
+  { "User", "s", "''", 0, 0, NULL, NULL, RESTART, N_("User to run the script as; root if empty") },
+  { "CheckTimeoutMs", "u", "20000", 1, 3600000, NULL, "ms", 0, N_("Timeout for the looks-alive and is-alive health checks") },
   { NULL },
 };
 
@@ -221,7 +221,7 @@ static const ClusterResourceTable table = {
   .size = sizeof (ClusterResourceTable),
   .type_name = "generic-script",
   .display_name = N_("Generic Script"),
-  .description = N_("A program that starts, checks and stops something when it is called with a verb"),
+  .description = N_("A custom script that starts, checks and stops an application"),
   .version = PACKAGE_VERSION,
   .properties = properties,
   .open = script_open,
@@ -243,7 +243,7 @@ cluster_resource_startup (const char  *type_name,
 {
   if (g_str_equal (type_name, table.type_name) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module serves '%s' with Resource API %d only"), table.type_name,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module provides type '%s' only for Resource API version %d"), table.type_name,
                CLUSTER_RESOURCE_ABI);
   return NULL;
 }

@@ -49,13 +49,13 @@ script_action_check_parameters (GVariant  *parameters,
       if (!is_variable_name (name))
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("'%.64s' cannot be the name of a parameter; use letters, digits and '_', a letter first"), name);
+                       _("'%.64s' is not a valid parameter name; use letters, digits and '_', starting with a letter"), name);
           return FALSE;
         }
       if (strlen (value) > VALUE_MAX_BYTES)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("the value of parameter '%s' is longer than %d bytes; put it in a file and give its name"), name, VALUE_MAX_BYTES);
+                       _("the value of parameter '%s' is longer than %d bytes; store it in a file and pass the file name"), name, VALUE_MAX_BYTES);
           return FALSE;
         }
     }
@@ -106,10 +106,10 @@ judge (ClusterProcess  *process,
     return SCRIPT_DONE;
   reason = get_reason (process);
   if (WIFSIGNALED (status))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%.256s %s' was ended by signal %d%s%s"), path, verb, WTERMSIG (status),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%.256s %s' was killed by signal %d%s%s"), path, verb, WTERMSIG (status),
                  *reason != '\0' ? ": " : "", reason);
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%.256s %s' ended with exit code %d%s%s"), path, verb, WEXITSTATUS (status),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%.256s %s' failed with exit code %d%s%s"), path, verb, WEXITSTATUS (status),
                  *reason != '\0' ? ": " : "", reason);
   return WIFEXITED (status) && WEXITSTATUS (status) == EXIT_UNKNOWN_VERB ? SCRIPT_UNKNOWN_VERB : SCRIPT_FAILED;
 }
@@ -154,7 +154,7 @@ script_action_run (ClusterResource  *resource,
     return SCRIPT_INVALID;
   if (path == NULL || !g_path_is_absolute (path))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("ScriptPath '%.256s' is not a full path; it begins with '/'"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("ScriptPath '%.256s' is not an absolute path"),
                    path != NULL ? path : "");
       return SCRIPT_INVALID;
     }

@@ -18,7 +18,7 @@ script_probe (ClusterResource *resource, char **finding, GError **error)
 
   if (result == SCRIPT_DONE)
     {
-      *finding = g_strdup (_("the script's is-alive exits with 0"));
+      *finding = g_strdup (_("the script's is-alive action reports that the resource is running"));
       return CLUSTER_PROBE_PRESUMED;
     }
   /* Init scripts use exit code 3 for "not running". */

@@ -134,7 +134,7 @@ state_cb (const char *path,
   g_autoptr(GPtrArray) vital = ref_vital (resource);
 
   if (path == NULL)
-    cluster_resource_suspect (resource, _("systemd was started anew"));
+    cluster_resource_suspect (resource, _("systemd was restarted"));
   for (guint i = 0; vital != NULL && i < vital->len; i++)
     {
       ServiceMember *member = vital->pdata[i];
@@ -145,9 +145,9 @@ state_cb (const char *path,
       if (i > 0 && service_claim_covers (resource, member))
         cluster_resource_suspect (resource, _("'%s', which belongs to another resource, is %s"), member->name, state);
       else if (g_str_equal (state, "exited"))
-        cluster_resource_suspect (resource, _("the processes of '%s' have ended"), member->name);
+        cluster_resource_suspect (resource, _("the processes of '%s' have exited"), member->name);
       else
-        cluster_resource_signal_failure (resource, _("'%s' is %s; 'journalctl -u %s' has what it printed"), member->name, state, member->name);
+        cluster_resource_signal_failure (resource, _("'%s' is %s; for details, run: journalctl -u %s"), member->name, state, member->name);
     }
   return G_SOURCE_CONTINUE;
 }
@@ -184,7 +184,7 @@ check_units (ClusterResource  *resource,
       if (!service_unit_is_active (member->path, &state, &problem))
         text = state != NULL ? g_strdup_printf (_("is %s"), state) : NULL;
       else if (service_member_has_lost_daemon (member, &problem))
-        text = g_strdup (_("is active, but its daemon has ended"));
+        text = g_strdup (_("is active, but its daemon has exited"));
       /* After the state was read: a claim precedes the stop. */
       if (i > 0 && service_claim_covers (resource, member))
         g_clear_error (&problem);
@@ -222,7 +222,7 @@ try_online (ClusterResource  *resource,
 
   if (path == NULL)
     return FALSE;
-  cluster_resource_report (resource, 1, _("systemd starts '%s'"), unit);
+  cluster_resource_report (resource, 1, _("waiting for systemd to start '%s'"), unit);
   vital = service_launch (resource, unit, is_started, error);
   if (vital == NULL)
     return FALSE;
@@ -410,7 +410,7 @@ service_type_control (const char  *type_name,
 }
 
 static const ClusterPropertySpec properties[] = {
-  { "ServiceName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | CLUSTER_PROPERTY_RESTART, N_("The systemd service, as nginx.service") },
+  { "ServiceName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | CLUSTER_PROPERTY_RESTART, N_("Name of the systemd unit, such as nginx.service") },
   { NULL },
 };
 
@@ -419,7 +419,7 @@ static const ClusterResourceTable table = {
   .size = sizeof (ClusterResourceTable),
   .type_name = "generic-service",
   .display_name = N_("Generic Service"),
-  .description = N_("A service that systemd starts and stops"),
+  .description = N_("A service that is started and stopped through systemd"),
   .version = PACKAGE_VERSION,
   .properties = properties,
   .open = service_open,
@@ -441,7 +441,7 @@ cluster_resource_startup (const char  *type_name,
 {
   if (g_str_equal (type_name, table.type_name) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module serves '%s' with Resource API %d only"), table.type_name,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module provides type '%s' only for Resource API version %d"), table.type_name,
                CLUSTER_RESOURCE_ABI);
   return NULL;
 }

@@ -353,9 +353,9 @@ service_bus_call (const char  *path,
   while (cluster_bounded_call_is_transient (problem) && service_limit_pause (&limit, method, NULL));
   g_dbus_error_strip_remote_error (problem);
   if (cluster_bounded_call_is_transient (problem))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("systemd does not answer: %s"), problem->message);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("systemd is not responding: %s"), problem->message);
   else if (connection == NULL || g_error_matches (problem, G_DBUS_ERROR, G_DBUS_ERROR_SERVICE_UNKNOWN))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("systemd does not answer on the system bus: %s; this type needs systemd"), problem->message);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("systemd is not responding on the system bus: %s; this resource type requires systemd"), problem->message);
   else
     g_propagate_error (error, g_steal_pointer (&problem));
   return NULL;

@@ -172,10 +172,10 @@ find_local_problem (const char *unit)
     return g_strdup (error->message);
   /* 'systemctl disable' does not reach what a generator enables. */
   if (g_str_equal (file_state, "enabled-runtime"))
-    return g_strdup_printf (_("'%s' is started by systemd at boot, on every node at once, because its own configuration says so; change that on each "
-                              "(PostgreSQL of Debian: 'manual' in start.conf)"), unit);
+    return g_strdup_printf (_("'%s' is configured to start at boot, so it runs on every node at once; turn that off in its own configuration on each node (for PostgreSQL "
+                              "on Debian, set 'manual' in start.conf)"), unit);
   if (g_str_equal (file_state, "enabled"))
-    return g_strdup_printf (_("'%s' is started by systemd at boot, on every node at once; run 'systemctl disable %s' on each"), unit, unit);
+    return g_strdup_printf (_("'%s' is enabled to start at boot, so it runs on every node at once; on each node, run: systemctl disable %s"), unit, unit);
   return find_family_problem (unit);
 }
 

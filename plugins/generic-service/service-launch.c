@@ -44,13 +44,13 @@ choose_method (ClusterResource *resource, GPtrArray *family, const ServiceLimit 
   if (is_active && service_start_is_known (resource, root->invocation))
     {
       cluster_resource_log (resource, G_LOG_LEVEL_INFO,
-                            _("'%s' has run on without a resource monitor, and is taken over"), root->name);
+                            _("'%s' kept running without a resource monitor; adopting it"), root->name);
       return "StartUnit";
     }
   if (is_active ? cluster_resource_was_found (resource) : stray == NULL)
     return "StartUnit";
   cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
-                        _("'%s' was running already and is restarted; only the cluster should start it"),
+                        _("'%s' was already running and is being restarted; only the cluster should start it"),
                            stray != NULL ? stray->name : root->name);
   if (stray == NULL)
     return "RestartUnit";
@@ -108,7 +108,7 @@ start (ClusterResource *resource, const char *unit, const ServiceLimit *limit, g
   *is_started = g_str_equal (result, "done");
   if (*is_started)
     return TRUE;
-  text = g_strdup_printf (_("was not started: %s"), result);
+  text = g_strdup_printf (_("failed to start: %s"), result);
   service_unit_set_inactive_error (error, root->name, root->path, text);
   return FALSE;
 }
@@ -173,10 +173,10 @@ check_has_instance (const ServiceMember *root, GError **error)
     reply = service_bus_call (NULL, NULL, "GetUnitFileState", g_variant_new ("(s)", template_name), "(s)", NULL);
   if (reply == NULL)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-               _("'%s' starts no instance of '%s' on this node, so nothing would run; "
-                 "set ServiceName to the instance, %.*s@NAME.service"),
-                  root->name, template_name, length, root->name);
+  g_set_error (
+    error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
+    _("'%s' starts no instance of '%s' on this node, so nothing would run; set ServiceName to an instance, such as %.*s@NAME.service"),
+      root->name, template_name, length, root->name);
   return FALSE;
 }
 
@@ -197,7 +197,7 @@ list_vital (ClusterResource *resource, GPtrArray *family, GError **error)
         g_ptr_array_add (vital, service_member_ref (member));
       else if (member->is_started && (i == 0 || !is_excused (member, &problem)))
         {
-          text = g_strdup_printf (_("was started and is %s now"), service_member_get_string (member, "ActiveState"));
+          text = g_strdup_printf (_("was started but is now %s"), service_member_get_string (member, "ActiveState"));
           if (problem == NULL)
             service_unit_set_inactive_error (&problem, member->name, member->path, text);
           g_propagate_error (error, g_steal_pointer (&problem));

@@ -20,7 +20,7 @@ describe_member (const ServiceMember *member, GError **error)
   if (service_member_get_job (member) != NULL)
     return g_strdup_printf (_("systemd is about to start '%s'"), member->name);
   if (service_member_has_processes (member, error))
-    return g_strdup_printf (_("'%s' has stopped and left processes behind"), member->name);
+    return g_strdup_printf (_("'%s' has stopped but left processes running"), member->name);
   return NULL;
 }
 

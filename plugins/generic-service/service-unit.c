@@ -49,13 +49,13 @@ service_unit_parse_name (const char  *name,
   if (length == 0 || strspn (name, allowed) != length || length + strlen (".service") > NAME_MAX_BYTES || *name == '.')
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("ServiceName '%.64s' is not the name of a systemd service; write it as nginx.service"), length > 0 ? name : "");
+                   _("ServiceName '%.64s' is not a valid systemd unit name; use a name such as nginx.service"), length > 0 ? name : "");
       return NULL;
     }
   if (strstr (name, "@.") != NULL || g_str_has_suffix (name, "@"))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("ServiceName '%.64s' is a template; name an instance of it, as getty@tty1.service"), name);
+                   _("ServiceName '%.64s' is a template unit; use an instance name, such as getty@tty1.service"), name);
       return NULL;
     }
   if (has_type (name, other_types))
@@ -145,7 +145,7 @@ service_unit_set_inactive_error (GError     **error,
   g_autofree char *result = service_unit_dup_result (unit, path);
 
   if (result != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' %s (%s); 'journalctl -u %s' has what it printed"), unit, what, result, unit);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' %s (%s); for details, run: journalctl -u %s"), unit, what, result, unit);
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' %s; for details, run: systemctl list-dependencies %s"), unit, what, unit);
 }
@@ -234,11 +234,11 @@ service_unit_find (const char  *unit,
   if (g_str_equal (state, "loaded"))
     return g_steal_pointer (&path);
   if (g_str_equal (state, "masked"))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("'%s' is masked on this node; run 'systemctl unmask %s'"), unit, unit);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("'%s' is masked on this node; run: systemctl unmask %s"), unit, unit);
   else if (g_str_equal (state, "not-found"))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("there is no '%s' on this node; install it, or correct ServiceName"), unit);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("unit '%s' does not exist on this node; install it or correct ServiceName"), unit);
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("'%s' cannot be used on this node (%s); 'systemctl status %s' says why"), unit, state,
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("'%s' cannot be used on this node (%s); for details, run: systemctl status %s"), unit, state,
                  unit);
   return NULL;
 }

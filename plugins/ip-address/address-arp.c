@@ -162,7 +162,7 @@ address_arp_probe (const AddressLink   *link,
   if (fd < 0)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                   _("cannot look for address conflicts on '%s': %s; the monitor needs CAP_NET_RAW, or set ConflictCheck to false"), link->name,
+                   _("cannot check for address conflicts on '%s': %s; give the resource monitor CAP_NET_RAW, or set ConflictCheck to false"), link->name,
                    g_strerror (errno));
       return FALSE;
     }

@@ -94,7 +94,7 @@ address_choices_list (GVariant  *input,
   is_interface = g_str_equal (property, "Interface");
   if (!is_interface && !g_str_equal (property, "Address"))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("there are no choices for '%.64s', only for Interface and Address"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("no choices are available for '%.64s', only for Interface and Address"),
                    property);
       return CLUSTER_RESOURCE_FAILED;
     }
@@ -196,16 +196,16 @@ is_free (const AddressOptions *options,
     return FALSE;
   if (place.is_found)
     {
-      *message = g_strdup_printf (place.found.is_ours ? _("%s is on this node, put there by the cluster") : _("%s is an address of this node itself"),
+      *message = g_strdup_printf (place.found.is_ours ? _("%s is already configured on this node by the cluster") : _("%s is one of this node's own addresses"),
                                   options->text);
       return FALSE;
     }
   if (options->family == AF_INET && place.link.is_ethernet && !address_arp_probe (&place.link, &place.entry, options->check_ms, NULL, &owner, error))
     return FALSE;
   if (owner != NULL)
-    *message = g_strdup_printf (_("%s is used on '%s' by the machine with the hardware address %s"), options->text, place.link.name, owner);
+    *message = g_strdup_printf (_("%s is in use on '%s' by the machine with MAC address %s"), options->text, place.link.name, owner);
   else
-    *message = g_strdup_printf (_("nobody answers for %s on '%s', prefix length %u"), options->text, place.link.name, place.entry.prefix);
+    *message = g_strdup_printf (_("%s is free on '%s' (prefix length %u)"), options->text, place.link.name, place.entry.prefix);
   return owner == NULL;
 }
 

@@ -39,7 +39,7 @@ open_socket (GError **error)
 
   if (result == 0)
     return g_steal_pointer (&socket);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot ask the kernel about its network: %s; check the monitor's sandbox"),
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot open a netlink socket: %s; check the sandbox settings of the resource monitor"),
                nl_geterror (result));
   return NULL;
 }
@@ -153,7 +153,7 @@ dump (int                      type,
     }
   if (result >= 0)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot read the network's state from the kernel: %s"), nl_geterror (result));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot read the network configuration from the kernel: %s"), nl_geterror (result));
   return FALSE;
 }
 
@@ -261,11 +261,11 @@ address_kernel_add (const AddressEntry  *entry,
   if (error != NULL && *error != NULL)
     return FALSE;
   if (result == -NLE_EXIST)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("the interface has this address already"));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("the interface already has this address"));
   else if (result == -NLE_PERM)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("the kernel does not let this monitor add addresses; it needs CAP_NET_ADMIN"));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("the resource monitor needs CAP_NET_ADMIN to add addresses"));
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the kernel refuses the address: %s; check the interface"), nl_geterror (result));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the kernel rejected the address: %s; check the interface"), nl_geterror (result));
   return FALSE;
 }
 
@@ -312,7 +312,7 @@ address_kernel_remove (const AddressEntry  *entry,
   if (result == 0 || result == -NLE_NOADDR || result == -NLE_NODEV)
     return TRUE;
   if (error == NULL || *error == NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the kernel does not remove the address: %s; remove it with 'ip address del'"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot remove the address: %s; remove it manually with 'ip address del'"),
                  nl_geterror (result));
   return FALSE;
 }

@@ -32,9 +32,9 @@ parse_address (AddressOptions  *options,
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Address is empty; set it to an IPv4 or IPv6 address"));
   else if (inet_pton (options->family, text, options->bytes) != 1)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("'%.64s' is not an IPv4 or IPv6 address; write it as 192.0.2.7 or 2001:db8::7, and the prefix length in PrefixLength"), text);
+                 _("'%.64s' is not a valid IPv4 or IPv6 address; use a form such as 192.0.2.7 or 2001:db8::7, and set the prefix length in PrefixLength"), text);
   else if (!is_unicast (options))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.64s' is not the address of one machine; choose another"), text);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.64s' is not a unicast host address; choose a different address"), text);
   else
     return inet_ntop (options->family, options->bytes, options->text, sizeof options->text) != NULL;
   return FALSE;
@@ -48,13 +48,13 @@ check_rest (const AddressOptions  *options,
 
   if (options->prefix > longest)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("PrefixLength %u is longer than the %u bits of %s"), options->prefix,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("PrefixLength %u exceeds the %u bits of %s"), options->prefix,
                    longest, options->text);
       return FALSE;
     }
   if (strlen (options->interface) >= IFNAMSIZ || strchr (options->interface, '/') != NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.64s' cannot be the name of an interface; it has at most %d bytes"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.64s' is not a valid interface name; the limit is %d bytes"),
                    options->interface, IFNAMSIZ - 1);
       return FALSE;
     }

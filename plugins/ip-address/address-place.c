@@ -84,18 +84,18 @@ choose_link (const AddressOptions  *options,
     {
       link = find_link (links, options->interface, 0);
       if (link == NULL)
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("this node has no interface '%s'; correct Interface, or leave it empty"),
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("interface '%s' does not exist on this node; correct Interface or leave it empty"),
                      options->interface);
     }
   else if (is_link_local (options))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is a link-local address, which every interface may have; set Interface"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is a link-local address, so its interface cannot be detected; set Interface"),
                  options->text);
   else
     {
       link = subnet != NULL ? find_link (links, NULL, subnet->index) : NULL;
       if (link == NULL)
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                     _("no interface of this node is in the subnet of %s; set Interface and PrefixLength, or give an interface an address there"),
+                     _("no interface on this node is in the subnet of %s; set Interface and PrefixLength, or add an address in that subnet to an interface"),
                      options->text);
     }
   return link;
@@ -187,6 +187,6 @@ address_place_fetch (const AddressOptions  *options,
         }
     }
   if (entries != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("the address %s is not on this node"), options->text);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("address %s is not configured on this node"), options->text);
   return FALSE;
 }

@@ -240,7 +240,7 @@ address_watch_new (const AddressLink   *link,
 
   if (watcher->socket == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot listen to changes of the network; check the monitor's sandbox"));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot subscribe to network change notifications; check the sandbox settings of the resource monitor"));
       return NULL;
     }
   watch = g_new0 (AddressWatch, 1);

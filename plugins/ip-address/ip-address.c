@@ -85,7 +85,7 @@ check_place (const AddressOptions  *options,
   if (place->is_found && !place->found.is_ours)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-                   _("%s is already an address of this node, not put there by the cluster; remove it there or choose another"), options->text);
+                   _("%s is already configured on this node, but not by the cluster; remove it from the node or choose a different address"), options->text);
       return FALSE;
     }
   if (!address_kernel_is_usable (&place->link))
@@ -108,13 +108,13 @@ check_conflict (ClusterResource       *resource,
 
   if (!options->is_checked || options->family != AF_INET || !place->link.is_ethernet)
     return TRUE;
-  cluster_resource_report (resource, 1, _("asking whether anybody has %s"), options->text);
+  cluster_resource_report (resource, 1, _("checking whether %s is already in use"), options->text);
   if (!address_arp_probe (&place->link, &place->entry, options->check_ms, cluster_resource_get_cancellable (resource), &owner, error))
     return FALSE;
   if (owner == NULL)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-               _("%s is used on '%s' by the machine with the hardware address %s; stop it there, or choose another address"), options->text,
+               _("%s is in use on '%s' by the machine with MAC address %s; remove it from that machine or choose a different address"), options->text,
                place->link.name, owner);
   return FALSE;
 }
@@ -163,7 +163,7 @@ wait_for_detection (ClusterResource       *resource,
         return FALSE;
       if ((entry.flags & IFA_F_DADFAILED) != 0)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("%s is used by another machine; stop it there, or choose another address"),
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("%s is in use by another machine; remove it from that machine or choose a different address"),
                        options->text);
           return FALSE;
         }
@@ -171,7 +171,7 @@ wait_for_detection (ClusterResource       *resource,
         return TRUE;
       pause_ms (DAD_LOOK_MS, cancellable);
     }
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the kernel did not finish looking for conflicts of %s within %d ms"), options->text,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("duplicate address detection for %s did not finish within %d ms"), options->text,
                DAD_LIMIT_MS);
   return FALSE;
 }
@@ -197,7 +197,7 @@ remove_address (const AddressOptions  *options,
       if (!address_kernel_remove (&entry, error))
         return FALSE;
     }
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s comes back each time it is removed; find out who adds it"), options->text);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s reappears each time it is removed; find and stop the program that adds it"), options->text);
   return FALSE;
 }
 
@@ -213,7 +213,7 @@ check_mark (const AddressOptions  *options,
     return TRUE;
   if (address_kernel_remove (added, error))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                 _("this kernel cannot mark an address as the cluster's; use Linux 5.18 or later, or the agent ocf:heartbeat:IPaddr2"));
+                 _("this kernel cannot mark addresses as managed by the cluster; use Linux 5.18 or later, or the agent ocf:heartbeat:IPaddr2"));
   return FALSE;
 }
 
@@ -267,7 +267,7 @@ address_is_alive (ClusterResource  *resource,
   if (options == NULL || !address_place_fetch (options, &entry, error))
     return FALSE;
   if ((entry.flags & IFA_F_DADFAILED) != 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("%s is used by another machine too"), options->text);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("%s is also in use by another machine"), options->text);
   else if (!is_link_up (address->interface))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("interface '%s' is down or has no carrier"), address->interface);
   else
@@ -287,13 +287,13 @@ event_cb (AddressEvent event,
       cluster_resource_signal_failure (resource, _("the address was removed"));
       break;
     case ADDRESS_EVENT_CONFLICT:
-      cluster_resource_signal_failure (resource, _("another machine has the address too"));
+      cluster_resource_signal_failure (resource, _("another machine is using the same address"));
       break;
     case ADDRESS_EVENT_LINK_DOWN:
       cluster_resource_signal_failure (resource, _("the interface went down or lost its carrier"));
       break;
     case ADDRESS_EVENT_OVERRUN:
-      cluster_resource_suspect (resource, _("changes of the network may have been missed"));
+      cluster_resource_suspect (resource, _("network change notifications may have been lost"));
       break;
     }
   return G_SOURCE_CONTINUE;
@@ -419,12 +419,12 @@ address_type_control (const char  *type_name,
 #define RESTART CLUSTER_PROPERTY_RESTART
 
 static const ClusterPropertySpec properties[] = {
-  { "Address", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("IPv4 or IPv6 address") },
-  { "PrefixLength", "u", "0", 0, 128, NULL, "bits", RESTART, N_("Length of the subnet's prefix; 0: as the interface has it") },
-  { "Interface", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Network interface; empty: the one that is in the address's subnet") },
-  { "ConflictCheck", "b", "true", 0, 0, NULL, NULL, 0, N_("Ask the link before whether another machine has the address") },
-  { "ConflictTimeoutMs", "u", G_STRINGIFY (ADDRESS_CHECK_MS), 1, 60000, NULL, "ms", 0, N_("How long to wait for an answer (IPv4; for IPv6 the kernel decides)") },
-  { "Announce", "u", "3", 0, 100, NULL, NULL, 0, N_("How often neighbours are told that the address is here, once a second") },
+  { "Address", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Virtual IPv4 or IPv6 address") },
+  { "PrefixLength", "u", "0", 0, 128, NULL, "bits", RESTART, N_("Subnet prefix length; 0 uses the prefix length of the interface") },
+  { "Interface", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Network interface; if empty, the interface in the same subnet as the address") },
+  { "ConflictCheck", "b", "true", 0, 0, NULL, NULL, 0, N_("Check that no other machine uses the address before adding it") },
+  { "ConflictTimeoutMs", "u", G_STRINGIFY (ADDRESS_CHECK_MS), 1, 60000, NULL, "ms", 0, N_("How long the IPv4 conflict check waits for a reply; for IPv6, the kernel sets the time") },
+  { "Announce", "u", "3", 0, 100, NULL, NULL, 0, N_("Number of times to announce the address to neighbors, one second apart") },
   { NULL },
 };
 
@@ -433,7 +433,7 @@ static const ClusterResourceTable table = {
   .size = sizeof (ClusterResourceTable),
   .type_name = "ip-address",
   .display_name = N_("IP Address"),
-  .description = N_("An IPv4 or IPv6 address that moves with its group"),
+  .description = N_("A virtual IPv4 or IPv6 address that fails over with its group"),
   .version = PACKAGE_VERSION,
   .flags = CLUSTER_RESOURCE_FLAG_NETWORK,
   .properties = properties,
@@ -456,7 +456,7 @@ cluster_resource_startup (const char  *type_name,
 {
   if (g_str_equal (type_name, table.type_name) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module serves '%s' with Resource API %d only"), table.type_name,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module provides type '%s' only for Resource API version %d"), table.type_name,
                CLUSTER_RESOURCE_ABI);
   return NULL;
 }

@@ -63,15 +63,15 @@ name_choices_list (GVariant  *input,
 
   g_variant_lookup (input, "property", "&s", &property);
   if (g_str_equal (property, "Server"))
-    add_from_resolver (&choices, "nameserver", _("a DNS server of this node"));
+    add_from_resolver (&choices, "nameserver", _("DNS server used by this node"));
   else if (g_str_equal (property, "Zone"))
     {
-      add_from_resolver (&choices, "domain", _("the domain of this node"));
-      add_from_resolver (&choices, "search", _("a domain that this node searches"));
+      add_from_resolver (&choices, "domain", _("domain of this node"));
+      add_from_resolver (&choices, "search", _("search domain of this node"));
     }
   else
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("there are no choices for '%.64s', only for Server and Zone"), property);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("no choices are available for '%.64s', only for Server and Zone"), property);
       return CLUSTER_RESOURCE_FAILED;
     }
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'choices': <%*>}", g_variant_builder_end (&choices)));
@@ -102,7 +102,7 @@ check_file (GVariantBuilder *problems,
             const char      *path)
 {
   if (path != NULL && access (path, R_OK) < 0)
-    add_problem (problems, property, _("'%s' cannot be read on this node: %s"), path, g_strerror (errno));
+    add_problem (problems, property, _("cannot read '%s' on this node: %s"), path, g_strerror (errno));
 }
 
 /* What this node lacks, or what the name leads to now. @free, @message: (out): only when there is no problem */
@@ -122,7 +122,7 @@ check_here (GVariantBuilder   *problems,
   if (options->name == NULL)
     return;
   if (program == NULL)
-    add_problem (problems, "Publish", _("there is no program nsupdate on this node; install bind9-dnsutils"));
+    add_problem (problems, "Publish", _("nsupdate is not installed on this node; install bind9-dnsutils"));
   addresses = name_query_addresses (options, NULL, &error);
   if (addresses == NULL)
     {
@@ -132,9 +132,9 @@ check_here (GVariantBuilder   *problems,
   *is_free = *addresses == NULL || name_query_is_same (options, addresses);
   text = g_strjoinv (", ", addresses);
   if (*addresses == NULL)
-    *message = g_strdup_printf (_("'%s' leads nowhere"), options->name);
+    *message = g_strdup_printf (_("'%s' does not resolve to any address"), options->name);
   else
-    *message = g_strdup_printf (_("'%s' leads to %s"), options->name, text);
+    *message = g_strdup_printf (_("'%s' resolves to %s"), options->name, text);
 }
 
 static ClusterResourceResult

@@ -66,9 +66,9 @@ take_state (NameMdns *self,
     return;
   self->is_published = FALSE;
   if (state == GROUP_COLLISION)
-    cluster_resource_signal_failure (self->resource, _("another machine has the name '%s' in the local network"), self->name);
+    cluster_resource_signal_failure (self->resource, _("another machine on the local network is using the name '%s'"), self->name);
   else
-    cluster_resource_signal_failure (self->resource, _("Avahi does not publish '%s' any more"), self->name);
+    cluster_resource_signal_failure (self->resource, _("Avahi is no longer publishing '%s'"), self->name);
 }
 
 static GDBusMessage *
@@ -124,9 +124,9 @@ call (NameMdns            *self,
   g_dbus_error_strip_remote_error (problem);
   if (g_error_matches (problem, G_DBUS_ERROR, G_DBUS_ERROR_SERVICE_UNKNOWN))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                 _("Avahi does not run on this node, so that '%s' cannot be published in the local network; install and start avahi-daemon"), self->name);
+                 _("Avahi is not running on this node, so '%s' cannot be published on the local network; install and start avahi-daemon"), self->name);
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Avahi does not publish '%s': %s"), self->name, problem->message);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Avahi could not publish '%s': %s"), self->name, problem->message);
   return NULL;
 }
 
@@ -235,9 +235,9 @@ wait_until_established (NameMdns      *self,
   if (g_cancellable_set_error_if_cancelled (cancellable, error))
     return FALSE;
   if (state == GROUP_COLLISION)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("another machine has the name '%s' in the local network; choose another"), self->name);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("another machine on the local network is using the name '%s'; choose a different name"), self->name);
   else if (state == GROUP_FAILURE)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Avahi could not publish '%s'; its journal says why"), self->name);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Avahi could not publish '%s'; for details, run: journalctl -u avahi-daemon"), self->name);
   else if (state != GROUP_ESTABLISHED)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("Avahi did not publish '%s' within %u ms"), self->name, timeout_ms);
   return state == GROUP_ESTABLISHED;
@@ -294,7 +294,7 @@ name_mdns_is_alive (NameMdns  *self,
     g_variant_get (reply, "(i)", &state);
   if (state == GROUP_ESTABLISHED || state == GROUP_REGISTERING)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Avahi does not publish '%s' any more"), self->name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Avahi is no longer publishing '%s'"), self->name);
   return FALSE;
 }
 

@@ -129,15 +129,15 @@ take_name (NameOptions  *options,
   if (name == NULL)
     return fail (wrong, "HostName", error, _("HostName is empty; set it to a name such as web or web.example.org"));
   if (!is_host_name (name))
-    return fail (wrong, "HostName", error, _("'%.256s' cannot be the name of a machine; use letters, digits and '-'"), name);
+    return fail (wrong, "HostName", error, _("'%.256s' is not a valid host name; use letters, digits and '-'"), name);
   if (options->zone != NULL && !is_zone_name (options->zone))
-    return fail (wrong, "Zone", error, _("'%.256s' cannot be the name of a zone; write one such as example.org"), options->zone);
+    return fail (wrong, "Zone", error, _("'%.256s' is not a valid zone name; use a name such as example.org"), options->zone);
   if (publish != NULL && !g_str_equal (publish, "dns") && !g_str_equal (publish, "mdns") && !g_str_equal (publish, "both"))
-    return fail (wrong, "Publish", error, _("Publish '%.64s' is not one of %s"), publish, NAME_PUBLISH);
+    return fail (wrong, "Publish", error, _("Publish '%.64s' is not valid; use one of %s"), publish, NAME_PUBLISH);
   if (is_in_dns)
     options->name = build_full_name (name, options->zone);
   if (is_in_dns && (strchr (options->name, '.') == NULL || strlen (options->name) > NAME_MAX_BYTES))
-    return fail (wrong, "Zone", error, _("'%.256s' is not a full name; set Zone, or write the name with its domain"), options->name);
+    return fail (wrong, "Zone", error, _("'%.256s' is not a fully qualified name; set Zone, or include the domain in the name"), options->name);
   if (is_local)
     options->local_name = g_strdup_printf ("%.*s.local", (int) strcspn (name, "."), name);
   return TRUE;
@@ -167,13 +167,13 @@ take_addresses (NameOptions  *options,
       char text[INET6_ADDRSTRLEN];
 
       if (inet_pton (family, texts[i], bytes) != 1)
-        return fail (wrong, "Addresses", error, _("'%.64s' is not an IPv4 or IPv6 address; write it as 192.0.2.7 or 2001:db8::7"), texts[i]);
+        return fail (wrong, "Addresses", error, _("'%.64s' is not a valid IPv4 or IPv6 address; use a form such as 192.0.2.7 or 2001:db8::7"), texts[i]);
       inet_ntop (family, bytes, text, sizeof text);
       if (!g_ptr_array_find_with_equal_func (addresses, text, g_str_equal, NULL)) /* DNS has each once */
         g_ptr_array_add (addresses, g_strdup (text));
     }
   if (addresses->len == 0)
-    return fail (wrong, "Addresses", error, _("Addresses is empty; set it to those of the ip-address resources that the name is for"));
+    return fail (wrong, "Addresses", error, _("Addresses is empty; set it to the virtual IP addresses that the name should resolve to"));
   g_ptr_array_sort (addresses, compare);
   g_ptr_array_add (addresses, NULL);
   options->addresses = (char **) g_ptr_array_free (g_steal_pointer (&addresses), FALSE);
@@ -194,15 +194,15 @@ take_server (NameOptions  *options,
   g_variant_lookup (properties, "GssTsig", "b", &options->is_gss);
   remove_last_dot (options->server);
   if (options->server != NULL && !is_host_name (options->server) && inet_pton (AF_INET6, options->server, bytes) != 1)
-    return fail (wrong, "Server", error, _("Server '%.256s' is neither a name nor an address"), options->server);
+    return fail (wrong, "Server", error, _("Server '%.256s' is not a valid host name or IP address"), options->server);
   if (options->port == 0 || options->port > G_MAXUINT16)
     return fail (wrong, "Port", error, _("Port %u is not between 1 and 65535"), options->port);
   if (options->key_file != NULL && !g_path_is_absolute (options->key_file))
-    return fail (wrong, "KeyFile", error, _("KeyFile '%.256s' is not a full path; it begins with '/'"), options->key_file);
+    return fail (wrong, "KeyFile", error, _("KeyFile '%.256s' is not an absolute path"), options->key_file);
   if (options->key_file != NULL && options->is_gss)
-    return fail (wrong, "KeyFile", error, _("KeyFile and GssTsig exclude each other; unset one of them"));
+    return fail (wrong, "KeyFile", error, _("KeyFile and GssTsig cannot be used together; unset one of them"));
   if (options->keytab != NULL && !g_path_is_absolute (options->keytab))
-    return fail (wrong, "Keytab", error, _("Keytab '%.256s' is not a full path; it begins with '/'"), options->keytab);
+    return fail (wrong, "Keytab", error, _("Keytab '%.256s' is not an absolute path"), options->keytab);
   return TRUE;
 }
 

@@ -22,7 +22,7 @@ dig (const char *const  *argv,
 
   if (process == NULL)
     {
-      g_prefix_error (error, _("cannot ask DNS; install bind9-dnsutils: "));
+      g_prefix_error (error, _("cannot query DNS; install bind9-dnsutils: "));
       return NULL;
     }
   if (g_subprocess_communicate_utf8 (process, NULL, cancellable, &output, NULL, error))
@@ -86,7 +86,7 @@ find_server (const NameOptions  *options,
   collect (output, "SOA", servers);
   if (servers->len > 0)
     return g_strconcat ("@", (char *) servers->pdata[0], NULL);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("no server says which is the primary one for '%s'; set Server"), options->name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("cannot find the primary DNS server for '%s'; set Server"), options->name);
   return NULL;
 }
 
@@ -104,7 +104,7 @@ check_answers (const NameOptions  *options,
 
       if (!g_str_has_prefix (status, "NOERROR,") && !g_str_has_prefix (status, "NXDOMAIN,"))
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the DNS server answers for '%s' with %.*s"), options->name,
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the DNS query for '%s' failed with %.*s"), options->name,
                        (int) strcspn (status, ", \n"), status);
           return FALSE;
         }
@@ -112,7 +112,7 @@ check_answers (const NameOptions  *options,
     }
   if (n_answers >= 2)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the DNS server does not answer for '%s'"), options->name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the DNS server did not respond to the query for '%s'"), options->name);
   return FALSE;
 }
 

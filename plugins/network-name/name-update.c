@@ -66,9 +66,9 @@ set_update_error (GError            **error,
 
   if (strstr (text, "REFUSED") != NULL || strstr (text, "NOTAUTH") != NULL || strstr (text, "BADKEY") != NULL || strstr (text, "BADSIG") != NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                 _("the DNS server does not let this node change '%s' (%s); check KeyFile or Keytab, and the server's update-policy"), options->name, text);
+                 _("the DNS server refused the update of '%s' from this node (%s); check KeyFile or Keytab, and the server's update-policy"), options->name, text);
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' could not be changed in DNS: %s"), options->name, text);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot update '%s' in DNS: %s"), options->name, text);
 }
 
 /* Has nsupdate(1) carry out @script as one transaction. */
@@ -105,7 +105,7 @@ send_update (ClusterResource    *resource,
   if (!cluster_process_wait (process, timeout_ms + PATIENCE_MS, cancellable, error))
     {
       cluster_process_signal_group (process, SIGKILL);
-      g_prefix_error (error, _("'%s' could not be changed in DNS: "), options->name);
+      g_prefix_error (error, _("cannot update '%s' in DNS: "), options->name);
       return UPDATE_FAILED;
     }
   if (cluster_process_get_wait_status (process) == 0)
@@ -181,10 +181,10 @@ set_conflict_error (GError            **error,
                     GCancellable       *cancellable)
 {
   g_auto(GStrv) addresses = name_query_addresses (options, cancellable, NULL);
-  g_autofree char *text = addresses != NULL && *addresses != NULL ? g_strjoinv (", ", addresses) : g_strdup (_("something else"));
+  g_autofree char *text = addresses != NULL && *addresses != NULL ? g_strjoinv (", ", addresses) : g_strdup (_("another target"));
 
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-               _("'%s' already leads to %s, and no mark says that it is this resource's; remove it from DNS, or choose another name"), options->name,
+               _("'%s' already resolves to %s and is not marked as owned by this resource; remove it from DNS or choose a different name"), options->name,
                text);
 }
 

@@ -76,8 +76,8 @@ check_dns (ClusterResource    *resource,
     }
   if (name_query_is_same (options, addresses))
     return TRUE;
-  text = *addresses != NULL ? g_strjoinv (", ", addresses) : g_strdup (_("nothing"));
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' leads to %s in DNS; somebody has changed it"), options->name, text);
+  text = *addresses != NULL ? g_strjoinv (", ", addresses) : g_strdup (_("no address"));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' was changed outside the cluster and now resolves to %s"), options->name, text);
   return FALSE;
 }
 
@@ -107,7 +107,7 @@ name_is_alive (ClusterResource  *resource,
     return TRUE;
   if (mdns != NULL)
     return name_mdns_is_alive (mdns, options->timeout_ms, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' is not published in the local network"), options->local_name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' is not published on the local network"), options->local_name);
   return FALSE;
 }
 
@@ -126,7 +126,7 @@ publish (ClusterResource    *resource,
     }
   if (options->local_name != NULL)
     {
-      cluster_resource_report (resource, 2, _("publishing '%s' in the local network"), options->local_name);
+      cluster_resource_report (resource, 2, _("publishing '%s' on the local network"), options->local_name);
       mdns = name_mdns_new (resource, options, error);
       if (mdns == NULL)
         return FALSE;
@@ -176,7 +176,7 @@ name_offline (ClusterResource  *resource,
 
   /* What stays in DNS because its server does not answer does no harm: the next online finds the mark. */
   if (options != NULL && !take_back (resource, options, options->timeout_ms, cluster_resource_get_cancellable (resource), &problem))
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the name stays in DNS: %s"), problem->message);
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the name could not be removed from DNS: %s"), problem->message);
   return CLUSTER_RESOURCE_DONE;
 }
 
@@ -189,7 +189,7 @@ name_terminate (ClusterResource *resource)
 
   /* What an earlier monitor registered may be another node's by now: the mark is the same. */
   if (options != NULL && g_atomic_int_get (&name->has_begun) && !take_back (resource, options, TERMINATE_MS, NULL, &problem))
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the name stays in DNS: %s"), problem->message);
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the name could not be removed from DNS: %s"), problem->message);
   cluster_process_tree_kill (resource);
 }
 
@@ -220,19 +220,19 @@ name_type_control (const char  *type_name,
 #define RESTART CLUSTER_PROPERTY_RESTART
 
 static const ClusterPropertySpec properties[] = {
-  { "HostName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("The name, such as web or web.example.org") },
-  { "Addresses", "as", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("What the name leads to: the addresses of the ip-address resources it is for") },
-  { "Publish", "s", "'dns'", 0, 0, NAME_PUBLISH, NULL, RESTART, N_("In DNS, in the local network by multicast as HOSTNAME.local, or both") },
-  { "Zone", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Zone the name is in; empty: as HostName says") },
-  { "Server", "s", "''", 0, 0, NULL, NULL, RESTART, N_("The zone's primary DNS server; empty: the one the zone names") },
-  { "Port", "u", "53", 1, 65535, NULL, NULL, RESTART, N_("Where that server listens") },
-  { "KeyFile", "s", "''", 0, 0, NULL, NULL, 0, N_("File with the TSIG key that lets this node change the zone, on each node") },
-  { "GssTsig", "b", "false", 0, 0, NULL, NULL, 0, N_("Prove it by Kerberos instead, as Active Directory wants") },
-  { "Keytab", "s", "''", 0, 0, NULL, NULL, 0, N_("With GssTsig: file with the Kerberos key, on each node") },
-  { "Ttl", "u", G_STRINGIFY (NAME_TTL), 0, 604800, NULL, "s", RESTART, N_("How long clients may remember the addresses") },
-  { "ConflictCheck", "b", "true", 0, 0, NULL, NULL, 0, N_("Leave a name alone that leads elsewhere") },
+  { "HostName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Host name, such as web or web.example.org") },
+  { "Addresses", "as", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Virtual IP addresses that the name resolves to") },
+  { "Publish", "s", "'dns'", 0, 0, NAME_PUBLISH, NULL, RESTART, N_("Where to publish the name: in DNS (dns), as HOSTNAME.local by multicast DNS (mdns), or both") },
+  { "Zone", "s", "''", 0, 0, NULL, NULL, RESTART, N_("DNS zone; derived from HostName if empty") },
+  { "Server", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Primary DNS server of the zone; looked up in the zone if empty") },
+  { "Port", "u", "53", 1, 65535, NULL, NULL, RESTART, N_("Port of the DNS server") },
+  { "KeyFile", "s", "''", 0, 0, NULL, NULL, 0, N_("File with the TSIG key that authorizes DNS updates; must exist on every node") },
+  { "GssTsig", "b", "false", 0, 0, NULL, NULL, 0, N_("Authenticate with Kerberos (GSS-TSIG) instead of a TSIG key, as Active Directory requires") },
+  { "Keytab", "s", "''", 0, 0, NULL, NULL, 0, N_("Kerberos keytab for GssTsig; must exist on every node") },
+  { "Ttl", "u", G_STRINGIFY (NAME_TTL), 0, 604800, NULL, "s", RESTART, N_("How long clients may cache the DNS records") },
+  { "ConflictCheck", "b", "true", 0, 0, NULL, NULL, 0, N_("Do not overwrite a name that resolves to other addresses") },
   { "RemoveAtOffline", "b", "true", 0, 0, NULL, NULL, 0, N_("Remove the name from DNS when the resource goes offline") },
-  { "TimeoutMs", "u", G_STRINGIFY (NAME_TIMEOUT_MS), 1000, 60000, NULL, "ms", 0, N_("Time the server may take for one change or answer") },
+  { "TimeoutMs", "u", G_STRINGIFY (NAME_TIMEOUT_MS), 1000, 60000, NULL, "ms", 0, N_("Timeout for one DNS update or query") },
   { NULL },
 };
 
@@ -241,7 +241,7 @@ static const ClusterResourceTable table = {
   .size = sizeof (ClusterResourceTable),
   .type_name = "network-name",
   .display_name = N_("Network Name"),
-  .description = N_("A name in DNS or in the local network that leads to the group's addresses"),
+  .description = N_("A DNS or mDNS name that resolves to the group's virtual IP addresses"),
   .version = PACKAGE_VERSION,
   .flags = CLUSTER_RESOURCE_FLAG_NETWORK,
   .properties = properties,
@@ -263,7 +263,7 @@ cluster_resource_startup (const char  *type_name,
 {
   if (g_str_equal (type_name, table.type_name) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module serves '%s' with Resource API %d only"), table.type_name,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module provides type '%s' only for Resource API version %d"), table.type_name,
                CLUSTER_RESOURCE_ABI);
   return NULL;
 }

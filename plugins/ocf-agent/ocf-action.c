@@ -22,17 +22,17 @@ static const struct
 } exits[] = {
   { OCF_SUCCESS, CLUSTER_RESOURCE_DONE, N_("success") },
   { OCF_ERR_GENERIC, CLUSTER_RESOURCE_FAILED, N_("failed") },
-  { OCF_ERR_ARGS, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, N_("a parameter is not valid on this node") },
-  { OCF_ERR_UNIMPLEMENTED, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, N_("the agent does not know the action") },
-  { OCF_ERR_PERM, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, N_("the agent may not do it on this node") },
-  { OCF_ERR_INSTALLED, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, N_("the agent or its software is not installed on this node") },
-  { OCF_ERR_CONFIGURED, CLUSTER_RESOURCE_NOT_ON_ANY_NODE, N_("a parameter is wrong on every node") },
+  { OCF_ERR_ARGS, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, N_("invalid parameter for this node") },
+  { OCF_ERR_UNIMPLEMENTED, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, N_("action not implemented") },
+  { OCF_ERR_PERM, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, N_("insufficient privileges on this node") },
+  { OCF_ERR_INSTALLED, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, N_("agent or required software not installed on this node") },
+  { OCF_ERR_CONFIGURED, CLUSTER_RESOURCE_NOT_ON_ANY_NODE, N_("invalid configuration on all nodes") },
   { OCF_NOT_RUNNING, CLUSTER_RESOURCE_FAILED, N_("not running") },
-  { OCF_RUNNING_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("promoted, which is not part of this version") },
-  { OCF_FAILED_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("promoted and failed, which is not part of this version") },
+  { OCF_RUNNING_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("promoted (not supported)") },
+  { OCF_FAILED_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("promoted and failed (not supported)") },
   { OCF_DEGRADED, CLUSTER_RESOURCE_DONE, N_("running, but degraded") },
-  { OCF_DEGRADED_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("promoted and degraded, which is not part of this version") },
-  { OCF_TIMED_OUT, CLUSTER_RESOURCE_FAILED, N_("ended by force") },
+  { OCF_DEGRADED_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("promoted and degraded (not supported)") },
+  { OCF_TIMED_OUT, CLUSTER_RESOURCE_FAILED, N_("killed") },
 };
 
 /* As Pacemaker's services__handle_exec_error() maps what goes wrong before an agent runs */
@@ -104,14 +104,14 @@ wait_for_agent (ClusterResource *resource,
         return TRUE;
       if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
         {
-          *reason = g_strdup (_("it was cancelled"));
+          *reason = g_strdup (_("the action was canceled"));
           return FALSE;
         }
       if (call->interval_ms == 0)
-        cluster_resource_report (resource, 1 + waited_ms / REPORT_INTERVAL_MS, _("%s runs for %u of at most %u seconds"), call->action,
+        cluster_resource_report (resource, 1 + waited_ms / REPORT_INTERVAL_MS, _("%s has been running for %u s (timeout %u s)"), call->action,
                                  (waited_ms + slice_ms) / 1000, call->timeout_ms / 1000);
     }
-  *reason = g_strdup_printf (_("it did not end within %u ms"), call->timeout_ms);
+  *reason = g_strdup_printf (_("timed out after %u ms"), call->timeout_ms);
   return FALSE;
 }
 
@@ -195,5 +195,5 @@ ocf_action_describe (OcfExit code)
   for (gsize i = 0; i < G_N_ELEMENTS (exits); i++)
     if (exits[i].code == code)
       return _(exits[i].text);
-  return _("failed with an exit code of its own");
+  return _("agent-specific error");
 }

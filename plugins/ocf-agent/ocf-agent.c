@@ -125,7 +125,7 @@ set_error (GError      **error,
            OcfExit       code,
            const char   *reason)
 {
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' of agent '%s': %s (exit code %d)%s%s"), action, setup->identity->text,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' action of agent '%s': %s (exit code %d)%s%s"), action, setup->identity->text,
                ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "", reason);
 }
 
@@ -249,7 +249,7 @@ agent_terminate (ClusterResource *resource)
       cluster_resource_signal_remains (resource, "%s", error->message);
     }
   else
-    cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, _("'stop' of agent '%s': %s (exit code %d)%s%s; what it started is killed"),
+    cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, _("'stop' action of agent '%s': %s (exit code %d)%s%s; killing the resource's processes"),
                           setup->identity->text, ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "", reason);
 }
 
@@ -264,7 +264,7 @@ set_degraded (ClusterResource *resource,
     return;
   cluster_resource_set_status (resource, "Degraded", is_degraded ? g_variant_new_string (reason) : NULL);
   if (is_degraded)
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("it runs, but is degraded: %s"), reason);
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the resource is running but degraded: %s"), reason);
 }
 
 /* An agent's only check is `monitor`, which is run as often as the agent's writers expect; there is no quicker one. */
@@ -316,12 +316,12 @@ agent_type_control (const char  *type_name,
 #define RESTART CLUSTER_PROPERTY_RESTART
 
 static const ClusterPropertySpec properties[] = {
-  { "Agent", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("The agent, as ocf:heartbeat:Dummy") },
-  { "Parameters", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, RESTART, N_("The agent's parameters; `describe` and `choices` tell which there are") },
-  { "MonitorDepth", "u", "0", 0, 100, NULL, NULL, 0, N_("How thorough its monitor action is: 0, 10 or 20, as the agent documents") },
-  { "StartTimeoutMs", "u", "0", 0, 86400000, NULL, "ms", 0, N_("Time its start may take; 0: as the agent advises, at least 20 seconds") },
-  { "StopTimeoutMs", "u", "0", 0, 86400000, NULL, "ms", 0, N_("Time its stop may take; 0: as the agent advises, at least 20 seconds") },
-  { "MonitorTimeoutMs", "u", "0", 0, 86400000, NULL, "ms", 0, N_("Time its monitor may take; 0: as the agent advises, at least 20 seconds") },
+  { "Agent", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("OCF resource agent, such as ocf:heartbeat:Dummy") },
+  { "Parameters", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, RESTART, N_("Parameters of the agent; the `describe` and `choices` control verbs list them") },
+  { "MonitorDepth", "u", "0", 0, 100, NULL, NULL, 0, N_("Check level of the monitor action: 0, 10 or 20, as documented by the agent") },
+  { "StartTimeoutMs", "u", "0", 0, 86400000, NULL, "ms", 0, N_("Timeout for the start action; 0 uses the agent's recommendation, but at least 20 seconds") },
+  { "StopTimeoutMs", "u", "0", 0, 86400000, NULL, "ms", 0, N_("Timeout for the stop action; 0 uses the agent's recommendation, but at least 20 seconds") },
+  { "MonitorTimeoutMs", "u", "0", 0, 86400000, NULL, "ms", 0, N_("Timeout for the monitor action; 0 uses the agent's recommendation, but at least 20 seconds") },
   { NULL },
 };
 
@@ -330,7 +330,7 @@ static const ClusterResourceTable table = {
   .size = sizeof (ClusterResourceTable),
   .type_name = "ocf-agent",
   .display_name = N_("OCF Agent"),
-  .description = N_("Anything that an Open Cluster Framework resource agent can start, stop and check"),
+  .description = N_("A resource that is managed by an Open Cluster Framework (OCF) resource agent"),
   .version = PACKAGE_VERSION,
   .flags = CLUSTER_RESOURCE_FLAG_CONFIRM,
   .properties = properties,
@@ -353,7 +353,7 @@ cluster_resource_startup (const char  *type_name,
 {
   if (g_str_equal (type_name, table.type_name) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module serves '%s' with Resource API %d only"), table.type_name,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module provides type '%s' only for Resource API version %d"), table.type_name,
                CLUSTER_RESOURCE_ABI);
   return NULL;
 }

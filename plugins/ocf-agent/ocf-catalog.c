@@ -153,7 +153,7 @@ ocf_catalog_execute (const OcfCall  *call,
   process = g_subprocess_launcher_spawn (launcher, &problem, call->identity->path, call->action, NULL);
   if (process == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("agent '%s' cannot be run on this node: %s; install it"), call->identity->text,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("cannot run agent '%s' on this node: %s; install the agent"), call->identity->text,
                    problem->message);
       return FALSE;
     }
@@ -169,7 +169,7 @@ ocf_catalog_execute (const OcfCall  *call,
   g_free (execution.output);
   g_free (execution.errors);
   g_set_error (error, CLUSTER_ERROR, execution.is_late ? CLUSTER_ERROR_TIMED_OUT : CLUSTER_ERROR_FAILED,
-               execution.is_late ? _("agent '%s' did not end within %u ms") : _("agent '%s' crashed within %u ms"), call->identity->text,
+               execution.is_late ? _("agent '%s' timed out after %u ms") : _("agent '%s' crashed within %u ms"), call->identity->text,
                call->timeout_ms);
   return FALSE;
 }
@@ -260,7 +260,7 @@ ocf_catalog_get_since (const OcfIdentity  *identity,
 
   if (stat (identity->path, &file) != 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("agent '%s' is not on this node: %s: %s; install it"), identity->text,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("agent '%s' is not installed on this node: %s: %s; install the agent"), identity->text,
                    identity->path, g_strerror (errno));
       return NULL;
     }

@@ -58,8 +58,8 @@ ocf_check_run (ClusterResource  *resource,
   if (answer == OCF_SHELL_SUCCESS)
     *reason = g_strdup ("");
   else if (answer == OCF_SHELL_CANCELLED)
-    *reason = g_strdup (_("it was cancelled"));
+    *reason = g_strdup (_("the action was canceled"));
   else
-    *reason = g_strdup_printf (_("it did not end within %u ms"), call->timeout_ms);
+    *reason = g_strdup_printf (_("timed out after %u ms"), call->timeout_ms);
   return answer == OCF_SHELL_SUCCESS ? OCF_SUCCESS : OCF_TIMED_OUT;
 }

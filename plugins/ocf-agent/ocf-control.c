@@ -92,7 +92,7 @@ list_choices (GVariant  *input,
     }
   else
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("there are no choices for '%.64s', only for Agent and Parameters"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("no choices are available for '%.64s', only for Agent and Parameters"),
                    property);
       return CLUSTER_RESOURCE_FAILED;
     }
@@ -218,7 +218,7 @@ check_value (GVariantBuilder    *problems,
   else if (g_strcmp0 (parameter->type, "boolean") == 0 && !is_boolean (value))
     report (problems, "Parameters", _("parameter '%s' is '%.64s'; it must be true or false"), parameter->name, value);
   else if (g_strcmp0 (parameter->type, "integer") == 0 && !g_ascii_string_to_signed (value, 10, G_MININT64, G_MAXINT64, NULL, NULL))
-    report (problems, "Parameters", _("parameter '%s' is '%.64s'; it must be a whole number"), parameter->name, value);
+    report (problems, "Parameters", _("parameter '%s' is '%.64s'; it must be an integer"), parameter->name, value);
 }
 
 static void
@@ -282,7 +282,7 @@ ask_agent (GVariantBuilder   *problems,
   if (exit_code == OCF_SUCCESS || exit_code == OCF_ERR_UNIMPLEMENTED)
     return;
   reason = ocf_action_get_reason (errors);
-  report (problems, "Parameters", _("the agent says: %s%s%s"), ocf_action_describe ((OcfExit) exit_code), *reason != '\0' ? ": " : "", reason);
+  report (problems, "Parameters", _("the agent's validation failed: %s%s%s"), ocf_action_describe ((OcfExit) exit_code), *reason != '\0' ? ": " : "", reason);
 }
 
 static void
@@ -306,7 +306,7 @@ find_problems (GVariantBuilder *problems,
       return;
     }
   if (is_local && g_str_equal (identity->type, "storage-mon"))
-    report (problems, "Agent", _("agent '%s' reports only to Pacemaker, so a failed disk moves no group; use a resource of type physical-disk"), identity->text);
+    report (problems, "Agent", _("agent '%s' reports only to Pacemaker, so a disk failure does not cause a failover; use a physical-disk resource"), identity->text);
   check_parameters (problems, metadata, parameters);
   if (ocf_metadata_find_action (metadata, "validate-all") != NULL)
     ask_agent (problems, identity, parameters, is_local ? 10 : 0);

@@ -154,19 +154,19 @@ ocf_environment_check_parameters (GVariant  *parameters,
       if (g_str_has_prefix (name, "CRM_meta_"))
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                       _("'%.64s' is a meta attribute, not a parameter of an agent; clones, promotable and migrating use are not part of this version"),
+                       _("'%.64s' is a meta attribute, not an agent parameter; clones, promotable resources and live migration are not supported"),
                        name);
           return FALSE;
         }
       if (*name == '\0' || strpbrk (name, "= \t\n") != NULL || strlen (name) > 200)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.64s' cannot be the name of an agent's parameter"), name);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.64s' is not a valid agent parameter name"), name);
           return FALSE;
         }
       if (strlen (value) > VALUE_MAX_BYTES)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("the value of parameter '%s' is longer than %d bytes; the kernel passes no longer one to an agent"), name, VALUE_MAX_BYTES);
+                       _("the value of parameter '%s' is longer than %d bytes, which is the most that the kernel can pass to an agent"), name, VALUE_MAX_BYTES);
           return FALSE;
         }
     }

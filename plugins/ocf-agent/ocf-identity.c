@@ -53,7 +53,7 @@ ocf_identity_parse (const char  *text,
   parts = g_strsplit (rest, ":", 3);
   if (g_strv_length (parts) == 2 && is_name (parts[0]) && is_name (parts[1]))
     return identity_new (parts[0], parts[1]);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Agent '%.128s' does not name an agent; write it as ocf:heartbeat:Dummy"),
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Agent '%.128s' is not a valid agent name; use a name such as ocf:heartbeat:Dummy"),
                text != NULL ? text : "");
   return NULL;
 }

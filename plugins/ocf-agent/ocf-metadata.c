@@ -277,8 +277,8 @@ ocf_metadata_parse (const char  *text,
     g_markup_parse_context_end_parse (context, problem == NULL ? &problem : NULL);
   if (metadata->name != NULL)
     return g_steal_pointer (&metadata);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the agent's metadata cannot be understood: %s"),
-               problem != NULL ? problem->message : _("it names no agent"));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("cannot parse the agent's metadata: %s"),
+               problem != NULL ? problem->message : _("the agent name is missing"));
   return NULL;
 }
 

@@ -52,7 +52,7 @@ ocf_probe (ClusterResource *resource, char **finding, GError **error)
   code = ocf_action_run (resource, &call, environment, cluster_resource_get_cancellable (resource), &reason);
   if (get_result (code) == CLUSTER_PROBE_STOPPED)
     return CLUSTER_PROBE_STOPPED;
-  text = g_strdup_printf (_("'%s' of agent '%s': %s (exit code %d)%s%s"), call.action, setup->identity->text,
+  text = g_strdup_printf (_("'%s' action of agent '%s': %s (exit code %d)%s%s"), call.action, setup->identity->text,
                              ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "", reason);
   if (get_result (code) == CLUSTER_PROBE_UNKNOWN)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, text);

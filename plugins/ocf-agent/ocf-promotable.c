@@ -67,7 +67,7 @@ ocf_promotable_check (const OcfIdentity  *identity,
   if (ocf_metadata_find_action (metadata, "promote") == NULL || is_plain (identity, parameters))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-               _("agent '%s' wants to be promoted on one of several nodes, which is not part of this version; use an agent that starts and stops"),
+               _("agent '%s' requires a promotable resource, which is not supported; use an agent that only starts and stops"),
                identity->text);
   return FALSE;
 }

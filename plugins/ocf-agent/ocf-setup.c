@@ -61,7 +61,7 @@ ocf_setup_retry_metadata (const OcfSetup  *setup,
 
   if (!is_recurring && g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
-                          _("meta-data: %s; its actions get %u ms unless StartTimeoutMs, StopTimeoutMs or MonitorTimeoutMs is set"), error->message,
+                          _("meta-data: %s; actions time out after %u ms unless StartTimeoutMs, StopTimeoutMs or MonitorTimeoutMs is set"), error->message,
                           TIMEOUT_DEFAULT_MS);
   return metadata != NULL;
 }

@@ -170,7 +170,7 @@ disk_choices_list (GVariant  *input,
   g_variant_lookup (input, "property", "&s", &property);
   if (!g_str_equal (property, "Path"))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("there are no choices for '%.64s', only for Path"), property);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("no choices are available for '%.64s', only for Path"), property);
       return CLUSTER_RESOURCE_FAILED;
     }
   add_identities (&choices, devices);
@@ -210,8 +210,8 @@ check_reservation (GVariantBuilder   *problems,
   program = g_find_program_in_path (disk_persist_get_program (topology.is_multipath));
   if (program == NULL && g_str_equal (options->reservation, "scsi"))
     add_problem (problems, "Reservation", "%s",
-                 topology.is_multipath ? _("there is no program mpathpersist on this node; install multipath-tools")
-                                       : _("there is no program sg_persist on this node; install sg3-utils"));
+                 topology.is_multipath ? _("mpathpersist is not installed on this node; install multipath-tools")
+                                       : _("sg_persist is not installed on this node; install sg3-utils"));
   if (topology.is_shared && !g_str_equal (options->reservation, "none"))
     add_problem (problems, "Path", _("'%s' is a partition or volume, and only a whole disk can be reserved; set Path to the disk, or Reservation to 'none'"),
                  options->path);
@@ -226,17 +226,17 @@ check_here (GVariantBuilder   *problems,
   check_reservation (problems, options);
   if (stat (options->path, &info) < 0)
     {
-      add_problem (problems, "Path", _("there is no '%s' on this node: %s"), options->path, g_strerror (errno));
+      add_problem (problems, "Path", _("'%s' is not available on this node: %s"), options->path, g_strerror (errno));
       return;
     }
   if (!S_ISBLK (info.st_mode) && !S_ISREG (info.st_mode))
-    add_problem (problems, "Path", _("'%s' is neither a disk nor a file"), options->path);
+    add_problem (problems, "Path", _("'%s' is not a block device or a regular file"), options->path);
   if (!S_ISBLK (info.st_mode))
     return;
   if (g_str_has_prefix (options->path, "/dev/sd") || g_str_has_prefix (options->path, "/dev/vd"))
-    add_problem (problems, "Path", _("'%s' may be another disk after the next start; use its name below /dev/disk/by-id"), options->path);
+    add_problem (problems, "Path", _("'%s' may refer to a different disk after a reboot; use the disk's name in /dev/disk/by-id"), options->path);
   if (disk_topology_is_in_use (options->path))
-    add_problem (problems, "Path", _("'%s' is in use on this node; look for what is mounted, RAID, LVM or swap on it"), options->path);
+    add_problem (problems, "Path", _("'%s' is in use on this node; check for mounts, RAID, LVM or swap on it"), options->path);
 }
 
 static ClusterResourceResult

@@ -127,6 +127,6 @@ disk_defense_challenge (DiskReservation  *reservation,
     return FALSE;
   if (disk_reservation_state_has (&after, own))
     return disk_reservation_take (reservation, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("another node has the quorum disk and defends it"));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("another node holds and defends the quorum disk"));
   return FALSE;
 }

@@ -42,7 +42,7 @@ disk_image_lock (const char  *path,
   if (fcntl (fd, F_OFD_SETLK, &lock) == 0)
     return fd;
   if (errno == EAGAIN || errno == EACCES)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("'%s' is locked: another node or program uses it; stop it there"), path);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("'%s' is locked by another node or program; stop using it there first"), path);
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot lock '%s': %s"), path, g_strerror (errno));
   close (fd);
@@ -91,12 +91,12 @@ disk_image_attach (ClusterResource  *resource,
     return NULL;
   if (device != NULL)
     {
-      cluster_resource_log (resource, G_LOG_LEVEL_INFO, _("'%s' is already attached as '%s' and is taken over"), path, device);
+      cluster_resource_log (resource, G_LOG_LEVEL_INFO, _("'%s' is already attached as '%s'; adopting the device"), path, device);
       return device;
     }
   if (!disk_tool_run (resource, argv, TOOL_MS, cancellable, &device, error))
     {
-      g_prefix_error (error, _("cannot make a loop device of '%s': "), path);
+      g_prefix_error (error, _("cannot attach '%s' as a loop device: "), path);
       return NULL;
     }
   return device;
@@ -139,7 +139,7 @@ disk_image_detach (ClusterResource  *resource,
       is_asked = TRUE;
       if (g_get_monotonic_time () >= deadline || g_cancellable_is_cancelled (cancellable))
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s', the loop device of '%s', is still in use; unmount what is on it"),
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s', the loop device for '%s', is still in use; unmount its file systems"),
                        device, path);
           return FALSE;
         }

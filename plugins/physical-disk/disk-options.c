@@ -14,11 +14,11 @@ check (const DiskOptions  *options,
 
   if (options->path == NULL || *options->path == '\0')
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Path is empty; set it to a disk such as /dev/disk/by-id/…, or to a file that stands for one"));
+                 _("Path is empty; set it to a disk such as /dev/disk/by-id/…, or to a disk image file"));
   else if (!g_path_is_absolute (options->path))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Path '%.256s' is not a full path; it begins with '/'"), options->path);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Path '%.256s' is not an absolute path"), options->path);
   else if (options->reservation == NULL || !g_strv_contains ((const char *const *) reservations, options->reservation))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Reservation '%.64s' is not one of %s"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Reservation '%.64s' is not valid; use one of %s"),
                  options->reservation != NULL ? options->reservation : "", DISK_RESERVATIONS);
   else
     return TRUE;

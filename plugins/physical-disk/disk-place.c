@@ -35,7 +35,7 @@ disk_place_find (const DiskOptions  *options,
   *place = (DiskPlace) { 0 };
   if (stat (options->path, &info) < 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("there is no '%s' on this node: %s; check the disk's cables"), options->path,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("'%s' is not available on this node: %s; check the storage connection"), options->path,
                    g_strerror (errno));
       return FALSE;
     }
@@ -44,7 +44,7 @@ disk_place_find (const DiskOptions  *options,
     return TRUE;
   if (!S_ISBLK (info.st_mode))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' is neither a disk nor a file; set Path to one"), options->path);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' is not a block device or a regular file; correct Path"), options->path);
       return FALSE;
     }
   place->device = realpath (options->path, NULL);
@@ -75,7 +75,7 @@ disk_place_claim (const DiskPlace  *place,
   if (!disk_topology_is_in_use (place->device))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-               _("'%s' is in use on this node; unmount what is on it, and look for RAID, LVM and swap"), place->device);
+               _("'%s' is in use on this node; unmount its file systems, and check for RAID, LVM or swap on it"), place->device);
   return FALSE;
 }
 
@@ -131,7 +131,7 @@ disk_place_link (ClusterResource  *resource,
   g_unlink (path);
   if (g_mkdir_with_parents (LINK_DIRECTORY, 0755) == 0 && symlink (device, path) == 0)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot make the name '%s' for '%s': %s"), path, device, g_strerror (errno));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot create the link '%s' to '%s': %s"), path, device, g_strerror (errno));
   return FALSE;
 }
 

@@ -99,6 +99,6 @@ disk_policy_choose (ClusterResource *resource,
     *chosen = g_steal_pointer (&reservation);
   else if (is_required)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                 _("'%s' does not know SCSI persistent reservations; set Reservation to 'auto' or 'none'"), device);
+                 _("'%s' does not support SCSI persistent reservations; set Reservation to 'auto' or 'none'"), device);
   return is_supported || !is_required;
 }

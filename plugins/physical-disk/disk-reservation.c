@@ -130,7 +130,7 @@ command_or_fail (DiskReservation    *self,
                  _("multipathd does not accept the reservation key, so '%s' cannot be reserved; add 'reservation_key file' to the defaults in "
                    "/etc/multipath.conf, then run: multipathd reconfigure"), self->device);
   else if (result.code != 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' refuses a persistent reservation command (%s, exit code %d): %s"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' rejected a persistent reservation command (%s, exit code %d): %s"),
                  self->device, self->program, result.code, result.reason);
   else
     {
@@ -165,7 +165,7 @@ disk_reservation_is_supported (DiskReservation  *self,
   *is_supported = result.code == 0;
   if (result.code == 0 || get_status (self, &result) == DISK_PERSIST_UNSUPPORTED)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' does not tell whether it can be reserved (%s, exit code %d): %s"), self->device,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot determine whether '%s' supports persistent reservations (%s, exit code %d): %s"), self->device,
                self->program, result.code, result.reason);
   return FALSE;
 }
@@ -297,7 +297,7 @@ check_strangers (DiskReservation             *self,
       if (key == 0 || disk_reservation_is_related (self, key))
         continue;
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-                   _("'%s' is reserved with the key 0x%" PRIx64 ", which no node uses for this resource; stop who uses it, or remove the key with "
+                   _("'%s' is reserved with key 0x%" PRIx64 ", which does not belong to this resource on any node; stop the system that uses the disk, or remove the key with "
                      "'sg_persist --out --clear'"),
                    self->device, key);
       return FALSE;
@@ -353,9 +353,9 @@ disk_reservation_is_held (DiskReservation  *self,
   if (state.holder == self->key)
     return TRUE;
   if (state.holder != 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("'%s' was taken by the node with the key 0x%" PRIx64), self->device, state.holder);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("the reservation of '%s' was taken over by the node with key 0x%" PRIx64), self->device, state.holder);
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the reservation of '%s' is gone; the disk was reset, or somebody cleared it"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the reservation of '%s' was lost; the disk was reset or the reservation was cleared"),
                  self->device);
   return FALSE;
 }

@@ -84,7 +84,7 @@ disk_tool_run (ClusterResource    *resource,
     return FALSE;
   if (result.code != 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s ended with exit code %d: %s"), argv[0], result.code, result.reason);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s failed with exit code %d: %s"), argv[0], result.code, result.reason);
       return FALSE;
     }
   if (output != NULL)
@@ -114,7 +114,7 @@ disk_tool_read (ClusterResource  *resource,
 
   if (disk_tool_run (resource, argv, timeout_ms, cluster_resource_get_cancellable (resource), NULL, error))
     return TRUE;
-  g_prefix_error (error, _("'%s' cannot be read: "), device);
+  g_prefix_error (error, _("cannot read '%s': "), device);
   return FALSE;
 }
 

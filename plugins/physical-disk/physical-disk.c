@@ -101,7 +101,7 @@ get_hold_of (ClusterResource    *resource,
     }
   if (g_str_equal (options->reservation, "scsi"))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' is a file, which is locked instead of reserved; set Reservation to 'auto'"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' is a file, so it can be locked but not reserved; set Reservation to 'auto'"),
                    options->path);
       return FALSE;
     }
@@ -309,7 +309,7 @@ disk_is_alive (ClusterResource  *resource,
     return FALSE;
   if (device == NULL || !disk_place_is_there (device))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' is gone from this node; check its cables"), options->path);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' has disappeared from this node; check the storage connection"), options->path);
       return FALSE;
     }
   if (!disk_tool_read (resource, device, options->check_timeout_ms, error))
@@ -331,7 +331,7 @@ win (ClusterResource    *resource,
   if (hold->fd >= 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-               _("'%s' cannot be the quorum disk: it does not know SCSI persistent reservations"), hold->device);
+               _("'%s' cannot be the quorum disk because it does not support SCSI persistent reservations"), hold->device);
   return FALSE;
 }
 
@@ -402,9 +402,9 @@ disk_type_control (const char  *type_name,
 #define RESTART CLUSTER_PROPERTY_RESTART
 
 static const ClusterPropertySpec properties[] = {
-  { "Path", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("The disk, by a name that lasts such as /dev/disk/by-id/…; or a file that stands for one") },
-  { "Reservation", "s", "'auto'", 0, 0, DISK_RESERVATIONS, NULL, RESTART, N_("Reserve it by SCSI-3 persistent reservation: where the disk knows that, always, or never") },
-  { "CheckTimeoutMs", "u", G_STRINGIFY (DISK_CHECK_MS), 1, 3600000, NULL, "ms", 0, N_("Time the disk may take to answer before it counts as failed") },
+  { "Path", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Persistent name of the disk, such as /dev/disk/by-id/…, or a disk image file") },
+  { "Reservation", "s", "'auto'", 0, 0, DISK_RESERVATIONS, NULL, RESTART, N_("Use a SCSI-3 persistent reservation: if the disk supports it (auto), always (scsi) or never (none)") },
+  { "CheckTimeoutMs", "u", G_STRINGIFY (DISK_CHECK_MS), 1, 3600000, NULL, "ms", 0, N_("Timeout for the disk to respond") },
   { NULL },
 };
 
@@ -413,7 +413,7 @@ static const ClusterResourceTable table = {
   .size = sizeof (ClusterResourceTable),
   .type_name = "physical-disk",
   .display_name = N_("Physical Disk"),
-  .description = N_("A disk that several nodes can reach and one may use"),
+  .description = N_("A shared disk that only one node uses at a time"),
   .version = PACKAGE_VERSION,
   .flags = CLUSTER_RESOURCE_FLAG_STORAGE | CLUSTER_RESOURCE_FLAG_QUORUM,
   .properties = properties,
@@ -439,7 +439,7 @@ cluster_resource_startup (const char  *type_name,
 {
   if (g_str_equal (type_name, table.type_name) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module serves '%s' with Resource API %d only"), table.type_name,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("this module provides type '%s' only for Resource API version %d"), table.type_name,
                CLUSTER_RESOURCE_ABI);
   return NULL;
 }

@@ -72,7 +72,7 @@ cs_aside_move (const char  *path,
       if (rename (from, to) != 0 && errno != ENOENT)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("The damaged cluster database %s cannot be moved aside: %s. Move it away and start the service again"),
+                       _("Cannot move the damaged cluster database %s aside: %s. Move the file manually, then run: systemctl restart clusterd"),
                        from, g_strerror (errno));
           return FALSE;
         }

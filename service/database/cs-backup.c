@@ -77,7 +77,7 @@ make_empty (const char  *path,
       int cause = errno;
 
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("A backup cannot be written to %s: %s. Give a directory that the service's user may write"), path, g_strerror (cause));
+                   _("Cannot write a backup to %s: %s. Choose a directory that the cluster service's user can write to"), path, g_strerror (cause));
       return FALSE;
     }
   close (fd);
@@ -181,7 +181,7 @@ cs_backup_find (const char  *folder,
 
   if (dir == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("No backup can be looked for: %s. Give a directory that the service's user may read"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Cannot list the backups: %s. Choose a directory that the cluster service's user can read"),
                    cause->message);
       return NULL;
     }
@@ -283,6 +283,6 @@ cs_backup_read (const char  *path,
   if (replica != NULL)
     return g_steal_pointer (&tree);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("The backup %s cannot be restored: %s. Nothing was changed; choose another backup"), path, cause->message);
+               _("Cannot restore backup %s: %s. Nothing was changed. Choose a different backup"), path, cause->message);
   return NULL;
 }

@@ -106,7 +106,7 @@ has_entry (const CsConfigSection *section, const char *property)
 static gboolean
 refuse_duplicate (const CsConfigObject *object, GError **error)
 {
-  return cs_config_syntax_refuse (error, _("the %s “%s” already has a section, in line %u. Join the two sections"),
+  return cs_config_syntax_refuse (error, _("the %s “%s” already has a section on line %u. Merge the two sections"),
                                             object->kind->word, object->name, object->section->line);
 }
 
@@ -252,7 +252,7 @@ cs_config_objects_find (CsConfigObjects *self, CsObjectKind kind, const char *na
   for (guint i = 0; i < self->objects->len; i++)
     if (((CsConfigObject *) self->objects->pdata[i])->kind == row)
       cluster_suggestion_consider (&suggestion, ((CsConfigObject *) self->objects->pdata[i])->name);
-  cs_config_syntax_refuse (error, _("there is no %s “%s”"), row->word, name);
+  cs_config_syntax_refuse (error, _("the %s “%s” does not exist"), row->word, name);
   cluster_suggestion_add_to_error (&suggestion, error);
   return NULL;
 }
@@ -275,8 +275,8 @@ cs_config_objects_find_kind (const char *word, GError **error)
       return kind;
   for (const CsConfigKind *kind = cs_config_kinds; kind->word != NULL; kind++)
     cluster_suggestion_consider (&suggestion, kind->word);
-  cs_config_syntax_refuse (error, _("“%s” is not a kind of section in format 2; a header looks like [group NAME]"),
-                                     word);
+  cs_config_syntax_refuse (
+    error, _("“%s” is not a valid section type in format 2. A section header looks like [group NAME]"), word);
   cluster_suggestion_add_to_error (&suggestion, error);
   return NULL;
 }

@@ -124,7 +124,7 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   if (stored != NULL && (is_empty || g_variant_get_size (wanted->value) <= 1)
       && !self->source->exported (key, self->source->user_data))
     return cs_config_syntax_refuse (
-      error, _("%s is a secret, which an empty value does not delete. Remove the line to keep it"),
+      error, _("%s is a secret and cannot be deleted with an empty value. Remove the line to keep the secret"),
                 strrchr (key, '/') + 1);
   meant = is_empty ? NULL : cs_secret_unmask (wanted->value, g_str_has_prefix (path, "private/") ? stored : NULL);
   if (is_empty)
@@ -205,7 +205,7 @@ check_place (Reader *self, GError **error)
   const char *group = given != NULL && given->value != NULL ? g_variant_get_string (given->value, NULL) : present;
 
   if (!is_in_scope (self, object, group) || (present != NULL && !is_in_scope (self, object, present)))
-    return cs_config_syntax_refuse (error, _("the section is outside of the scope, which is the %s “%s”"),
+    return cs_config_syntax_refuse (error, _("the section is outside the file's scope, which is the %s “%s”"),
                                               self->scope->kind->word, self->scope->name);
   return given != NULL || present == NULL
          || cs_config_objects_find (self->objects, CS_OBJECT_GROUP,

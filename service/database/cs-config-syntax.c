@@ -181,7 +181,7 @@ read_entry (CsConfigEntry *entry, char *at, GError **error)
       entry->type = read_up_to (&at, "=");
     }
   if (*at != '=' || *entry->name == '\0')
-    return cs_config_syntax_refuse (error, _("this is neither a [section], nor “name = value”, nor a # comment"));
+    return cs_config_syntax_refuse (error, _("expected a [section], “name = value” or a # comment"));
   remove_comment (at + 1);
   entry->text = read_string (at + 1, &entry->is_quoted, error);
   if (entry->text == NULL)
@@ -196,7 +196,7 @@ read_header (CsConfigSection *section, char *line, GError **error)
 {
   remove_comment (line);
   if (!g_str_has_suffix (g_strchomp (line), "]"))
-    return cs_config_syntax_refuse (error, _("a section must end in “]”"));
+    return cs_config_syntax_refuse (error, _("a section header must end with “]”"));
   line[strlen (line) - 1] = '\0';
   return cs_config_syntax_parse_header (line + 1, &section->kind, &section->name, error);
 }

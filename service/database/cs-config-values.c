@@ -155,7 +155,7 @@ read_entry (CsConfigValues *self, const CsConfigEntry *entry, GError **error)
   path = g_strconcat (target.is_private ? PRIVATE : "", target.name, NULL);
   value = g_hash_table_lookup (self->values, path);
   if (value != NULL && (value->members == NULL || target.member == NULL))
-    return cs_config_syntax_refuse (error, _("%s is already set in line %u. Remove one of the lines"), target.name,
+    return cs_config_syntax_refuse (error, _("%s is already set on line %u. Remove one of the lines"), target.name,
                                               value->line);
   if (value == NULL)
     {
@@ -193,8 +193,8 @@ read_type (CsConfigValues *self, const CsConfigEntry **line, char **name, GError
         *line = entry;
     }
   if (*line == NULL && written == NULL)
-    return cs_config_syntax_refuse (error, _("the resource “%s” has no Type. “cluster type list” shows the types"),
-                                              self->object->name);
+    return cs_config_syntax_refuse (
+      error, _("the resource “%s” has no Type. To list the types, run: cluster type list"), self->object->name);
   if (*line != NULL && g_strcmp0 ((*line)->text, written) != 0)
     {
       found = cs_config_objects_find (self->objects, CS_OBJECT_RESOURCE_TYPE, (*line)->text, error);

@@ -63,15 +63,16 @@ make_no_quorum (CsDatabase *self)
 
   if (voters->voters->len == 0)
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
-                        _("This node has not got the cluster database yet; nothing was changed. Start the nodes that have it, and look at the network between them and this one"));
+                        _("This node has not received the cluster database yet. Nothing was changed. Start the other nodes and check the network connection to them"));
   if (cs_database_get_witness_state (self) == CS_WITNESS_AHEAD)
     return g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
-                                _("The witness knows of changes that this node does not have, so it does not go on alone; nothing was changed. Start the node that was up last"));
+                                _("The witness has recorded changes that this node does not have, so this node cannot continue alone. Nothing was changed. Start the node "
+                                  "that was running last"));
   if (missing[0] == '\0')
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
-                        _("All voters of the cluster (%u) can be reached from this node, but none leads at the moment; nothing was changed. Try again in a few seconds"), voters->voters->len);
+                        _("All voters (%u) are reachable, but no coordinator has been elected yet. Nothing was changed. Try again in a few seconds"), voters->voters->len);
   return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
-                      _("Of the %u votes of the cluster %u can be reached from this node, %u are needed; nothing was changed. Missing: %s. Start what is missing, or look at the network"),
+                      _("No quorum: of %u votes, this node can reach %u and needs %u. Nothing was changed. Unreachable: %s. Start the missing voters or check the network"),
                       cs_voters_get_total (voters), present, cs_voters_get_majority (voters), missing);
 }
 
@@ -86,20 +87,20 @@ cs_database_make_error (CsDatabase            *self,
     {
     case CS_ANSWER_CONFLICT:
       return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-                          _("Condition %d%s%s does not hold; nothing was changed. Read again what it is about, and decide anew"),
+                          _("Condition %d%s%s is not met. Nothing was changed. Read the current values and try again"),
                           answer->condition + 1, answer->key != NULL ? _(" on ") : "", answer->key != NULL ? answer->key : "");
     case CS_ANSWER_CANCELLED:
-      return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_COMMITTED, _("The request %s was cancelled; nothing was changed"), id);
+      return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_COMMITTED, _("Request %s was canceled. Nothing was changed"), id);
     case CS_ANSWER_ALREADY_DONE:
       return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                          _("The request %s was done already, as revision %" PRIu64 "; undo that instead"), id, answer->index);
+                          _("Request %s was already committed as revision %" PRIu64 ". Undo that revision instead"), id, answer->index);
     case CS_ANSWER_BUSY:
       return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-                          _("The cluster database has %d changes or %d MiB waiting; nothing was changed. Try again"),
+                          _("The cluster database is busy: its queue is limited to %d changes or %d MiB. Nothing was changed. Try again"),
                           CS_REPLICA_PENDING_MAX, CS_REPLICA_PENDING_BYTES_MAX / 1024 / 1024);
     case CS_ANSWER_FULL:
       return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_STORAGE_FULL,
-                          _("The disk of the cluster database, %s, is full; nothing was changed. Make room on it; the service notices within two seconds"),
+                          _("The disk that holds the cluster database (%s) is full. Nothing was changed. Free some space; the cluster service resumes within two seconds"),
                           self->directory);
     case CS_ANSWER_NO_QUORUM:
       return make_no_quorum (self);
@@ -108,9 +109,11 @@ cs_database_make_error (CsDatabase            *self,
     default:
       if (!self->has_failed)
         return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_IN_DOUBT,
-                            _("This node gave up before the request %s was known to be done; the others may have done it. Ask with GetRequest, or make sure with CancelRequest"), id);
+                            _("This node stopped waiting for request %s, but the other nodes may have committed it. Check the outcome with “cluster database request”, or "
+                              "cancel it with “cluster database cancel-request”"), id);
       return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_IN_DOUBT,
-                          _("The disk of the cluster database failed before the request %s was known to be done. Ask with GetRequest when the service is back"), id);
+                          _("The disk that holds the cluster database failed, so the outcome of request %s is unknown. When the cluster service is running again, check it "
+                            "with “cluster database request”"), id);
     }
 }
 

@@ -38,7 +38,7 @@ backup_work (gpointer data)
   if (self->file != NULL && self->file->last_index < work->applied)
     {
       g_set_error_literal (&work->error, CLUSTER_ERROR, CLUSTER_ERROR_STORAGE_FULL,
-                           _("The disk of this node is full, and lacks the latest changes; make the backup on another node, or make room first"));
+                           _("This node's disk is full, so its database lacks the latest changes. Free some space, or create the backup on another node"));
       return;
     }
   work->path = cs_backup_write (self->file, work->directory, work->time_us, &work->error);
@@ -57,7 +57,7 @@ backup_done (gpointer data)
   else if (work->error->domain == CLUSTER_ERROR)
     g_task_return_error (task, g_steal_pointer (&work->error));
   else
-    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The backup was not made: %s"), work->error->message);
+    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The backup failed: %s"), work->error->message);
 }
 
 static void
@@ -77,7 +77,7 @@ run_backup (CsDatabase          *self,
   if (self->store == NULL || self->replica == NULL)
     {
       g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                               _("The cluster database is not open; try again when the service has started"));
+                               _("The cluster database is not open yet. Try again when the cluster service has started"));
       return;
     }
   work->applied = cs_replica_is_full (self->replica) ? cs_replica_get_applied (self->replica) : 0;
@@ -245,9 +245,9 @@ automatic_backup_cb (GObject      *source,
 
   self->is_backing_up = FALSE;
   if (path == NULL)
-    g_warning ("No automatic backup of the cluster database was made: %s", error->message);
+    g_warning ("Automatic backup of the cluster database failed: %s", error->message);
   else
-    g_info ("Automatic backup of the cluster database: %s", path);
+    g_info ("Created an automatic backup of the cluster database: %s", path);
   cs_database_pump (self, FALSE);
 }
 

@@ -41,7 +41,7 @@ check_path (CsRequest  *request,
 {
   if (g_path_is_absolute (path))
     return TRUE;
-  cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is no absolute path on this node; begin it with “/”"), path);
+  cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not an absolute path"), path);
   return FALSE;
 }
 
@@ -117,7 +117,7 @@ check_confirmed (CsDatabaseCalls *self,
   if (request->plan || g_strcmp0 (request->confirm, name) == 0)
     return TRUE;
   cs_request_return_new_error (request, CLUSTER_ERROR_CONFIRMATION_NEEDED,
-                               _("Restore replaces the whole configuration of the cluster; repeat its name, “%s”, in the option confirm"), name);
+                               _("Restoring a backup replaces the entire cluster configuration. To confirm, pass the cluster name: --confirm=%s"), name);
   return FALSE;
 }
 
@@ -162,7 +162,7 @@ cs_database_calls_export (CsDatabaseCalls *self,
       return;
     }
   if (strlen (text) > CS_DATABASE_CALLS_REPLY_MAX)
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("The text would be larger than %d MiB; export the objects one by one"),
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("The export would be larger than %d MiB. Export the objects one at a time"),
                                  CS_DATABASE_CALLS_REPLY_MAX / 1024 / 1024);
   else
     cs_request_return (request, g_variant_new ("(s)", text));
@@ -263,7 +263,7 @@ cs_database_calls_state_at (CsDatabaseCalls *self,
 
   g_variant_get_child (request->parameters, 0, "t", &time_us);
   if (self->state == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY, _("The service is starting; try again"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY, _("The cluster service is still starting. Try again in a few seconds"));
   else
     cs_database_state_at_async (self->database, 0, MIN (time_us, G_MAXINT64), state_at_cb, cs_database_call_new (self, request));
 }

@@ -56,7 +56,7 @@ collection_refuse (Collection *self,
 {
   g_variant_builder_clear (&self->keys);
   g_variant_builder_clear (&self->values);
-  cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("The answer would be larger than %d MiB; ask for a part of it, by key"),
+  cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("The reply would be larger than %d MiB. Request a smaller part of the database by giving a key"),
                                CS_DATABASE_CALLS_REPLY_MAX / 1024 / 1024);
 }
 
@@ -86,11 +86,11 @@ cs_database_calls_get (CsDatabaseCalls *self,
   value = cs_tree_lookup (cs_database_get_tree (self->database), key, NULL);
   shown = value != NULL ? cs_secret_show (cs_database_get_tree (self->database), key, value, FALSE) : NULL;
   if (value == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("The database has no key %s; List shows what is there"), key);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("Database key %s does not exist. To list the keys, run: cluster database list"), key);
   else if (!cs_value_is_sendable (value))
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("D-Bus cannot carry the stored value of %s. To see how to remove it, run: cluster validate"), key);
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("The stored value of %s cannot be sent over D-Bus. To see how to remove it, run: cluster validate"), key);
   else if (shown == NULL || !cs_database_calls_is_visible (self, key))
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_AUTHORIZED, _("%s is a secret: it is set, and is never sent back. Set it anew if it is lost"), key);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_AUTHORIZED, _("%s is a secret and cannot be read back. If you have lost the value, set a new one"), key);
   else
     cs_request_return (request, g_variant_new ("(vt)", shown, cs_database_get_revision (self->database)));
 }

@@ -42,11 +42,11 @@ check_key (const char  *key,
     if (cs_object_key_is_below (key, core_keys[i].top))
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT,
-                     _("%s belongs to a cluster object and is not written here; call %s or another method of that object"), key, core_keys[i].instead);
+                     _("%s belongs to a cluster object and cannot be written directly. Use %s or another method of that object"), key, core_keys[i].instead);
         return FALSE;
       }
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT,
-               _("%s is not an application's; write below /applications/NAME"), key);
+               _("%s is not an application key. Use a key below /applications/NAME"), key);
   return FALSE;
 }
 
@@ -102,9 +102,9 @@ cs_database_calls_delete (CsDatabaseCalls *self,
   if (!check_key (key, &error))
     cs_request_return_error (request, error);
   else if (!is_there && !has_below)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("The database has no key %s; List shows what is there"), key);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("Database key %s does not exist. To list the keys, run: cluster database list"), key);
   else if (has_below && !is_recursive)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("There are keys below %s; delete them first, or give the option recursive"), key);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("%s has keys below it. Delete them first, or use --recursive"), key);
   else
     {
       if (is_recursive)
@@ -151,8 +151,8 @@ read_condition (CsTransaction  *transaction,
       || wants_revision != g_variant_lookup (needs, "revision", "t", &revision) || g_variant_n_children (needs) != count)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("Condition %zu (“%s”) is not understood; exists and absent take key (s), equal and not-equal also value (v), "
-                     "revision and unchanged-since also revision (t)"), number + 1, word);
+                   _("Condition %zu (“%s”) is not valid. “exists” and “absent” take key (s); “equal” and “not-equal” also take value (v); “revision” and “unchanged-since” "
+                     "also take revision (t)"), number + 1, word);
       return FALSE;
     }
   if (!cs_tree_key_check (key, error))
@@ -184,7 +184,7 @@ read_change (CsTransaction  *transaction,
       return check_key (key, error);
     default:
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("Change %zu is “%s”; it is one of set, delete, delete-tree"), number + 1, word);
+                   _("Change %zu (“%s”) is not valid. Use set, delete or delete-tree"), number + 1, word);
       return FALSE;
     }
 }
@@ -230,7 +230,7 @@ cs_database_calls_transact (CsDatabaseCalls *self,
   if (!read_transaction (transaction, request->parameters, &error))
     cs_request_return_error (request, error);
   else if (transaction->changes->len == 0 && transaction->conditions->len == 0)
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("The transaction has neither conditions nor changes; give at least one"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("The transaction is empty. Give at least one condition or change"));
   else
     cs_database_calls_finish (self, request, g_steal_pointer (&transaction), NULL, FALSE);
 }

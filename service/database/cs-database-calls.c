@@ -210,7 +210,8 @@ read_index_cb (guint64       revision,
     find_function (call->request) (call->calls, call->request);
   else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_IN_DOUBT))
     cs_request_return_new_error (call->request, CLUSTER_ERROR_TIMED_OUT,
-                                 _("No majority of the voters answered in time, so what this node has may be old. Try again, or ask without “linearizable” for what is here"));
+                                 _("A majority of the voters did not respond in time, so this node's data may be out of date. Try again, or read the local copy by omitting "
+                                   "“linearizable”"));
   else
     cs_request_return_error (call->request, error);
   cs_database_call_free (call);
@@ -234,7 +235,7 @@ cs_database_calls_handle (CsDatabaseCalls *self,
   else if (function != NULL)
     function (self, request);
   else
-    cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("%s.%s is no call about the database"), request->interface, request->method);
+    cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("%s.%s is not a database method"), request->interface, request->method);
 }
 
 CsDatabaseCall *
@@ -289,11 +290,11 @@ cs_database_calls_is_known (CsDatabaseCalls *self,
       cs_request_return_changed (request, NULL, revision, NULL);
       return TRUE;
     case CS_REQUEST_STATE_REFUSED:
-      cs_request_return_new_error (request, CLUSTER_ERROR_CONFLICT, _("The request %s was refused as revision %" PRIu64
-                                   ": a condition did not hold. Use a new id to try again"), request->request_id, revision);
+      cs_request_return_new_error (request, CLUSTER_ERROR_CONFLICT, _("Request %s was rejected at revision %" PRIu64 " because a condition was not met. To try again, use a new request "
+                                                                      "ID"), request->request_id, revision);
       return TRUE;
     case CS_REQUEST_STATE_CANCELLED:
-      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_COMMITTED, _("The request %s was cancelled; nothing was changed"), request->request_id);
+      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_COMMITTED, _("Request %s was canceled. Nothing was changed"), request->request_id);
       return TRUE;
     case CS_REQUEST_STATE_UNKNOWN:
     case CS_REQUEST_STATE_PENDING:
@@ -392,7 +393,7 @@ try_out (CsDatabaseCalls *self,
       CsCondition *condition = transaction->conditions->pdata[applied->failed_condition];
 
       cs_request_return_new_error (request, CLUSTER_ERROR_CONFLICT,
-                                   _("Condition %d on %s does not hold; nothing was changed. Read again what it is about, and decide anew"),
+                                   _("Condition %d on %s is not met. Nothing was changed. Read the current values and try again"),
                                    applied->failed_condition + 1, condition->key);
       return FALSE;
     }

@@ -103,7 +103,7 @@ run_replica (CsDatabaseFile *self,
         {
           /* Nothing is wrong with a database that a newer version has written. */
           if (cs_replica_is_outdated (replica))
-            g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("The cluster database %s stays as it is: %s"), self->path, cs_replica_get_failure (replica));
+            g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("The cluster database %s was left unchanged: %s"), self->path, cs_replica_get_failure (replica));
           else
             g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_DAMAGED, "%s", cs_replica_get_failure (replica));
           return FALSE;
@@ -153,15 +153,17 @@ begin (CsDatabaseFile            *self,
 
   if (identity->cluster != NULL && meta->cluster[0] != '\0' && !g_str_equal (meta->cluster, identity->cluster))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                 _("The cluster database %s belongs to another cluster (%s), this node to %s. Move it away, so that this node gets the one of its cluster"),
+                 _("The cluster database %s belongs to cluster %s, but this node belongs to cluster %s. Move the file away so that the node can fetch the database of its "
+                   "own cluster"),
                  self->path, meta->cluster, identity->cluster);
   else if (meta->node != identity->node)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                 _("The cluster database %s is the one of node %u, this is node %u. Move it away, so that this node gets its own, or correct the node's number"),
+                 _("The cluster database %s belongs to node %u, but this is node %u. Move the file away so that the node can fetch its own copy, or correct the node ID"),
                  self->path, meta->node, identity->node);
   else if (meta->feature_level > (identity->understood != 0 ? identity->understood : CS_MESSAGE_LEVEL))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-                 _("The cluster has raised its protocol to level %u, and this version of the service is older than that. Install the version of the other nodes here; the cluster database %s stays as it is"),
+                 _("The cluster uses protocol level %u, which this version of the cluster service does not support. Install the same version as on the other nodes. The "
+                   "cluster database %s was left unchanged"),
                  (guint) meta->feature_level, self->path);
   else
     {
@@ -342,7 +344,7 @@ cs_database_file_seal (CsDatabaseFile  *self,
 
   if (mode == NULL || g_str_equal (mode, "delete"))
     return mode != NULL;
-  g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_FAILED, _("the log of %s cannot be folded into it"), self->path);
+  g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_FAILED, _("cannot merge the write-ahead log into %s"), self->path);
   return FALSE;
 }
 

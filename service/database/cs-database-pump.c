@@ -153,8 +153,9 @@ tell_dispute (CsDatabase *self)
   self->disputant = self->replica != NULL ? cs_replica_get_disputant (self->replica) : 0;
   if (self->disputant == 0 || self->disputant == told)
     return;
-  message = g_strdup_printf (_("The cluster databases of nodes “%s” and “%s” differ, and no majority says which is right. Compare “cluster database snapshot” on both, "
-                               "and take the vote of the wrong one with “cluster quorum votes NODE 0”: it gets the database anew. Then give the vote back"),
+  message = g_strdup_printf (_("The cluster databases on nodes “%s” and “%s” differ, and there is no majority to decide which is correct. Compare the output of “cluster "
+                               "database snapshot” on both nodes. Remove the vote of the incorrect node with “cluster quorum votes NODE 0” so that it fetches a new copy, "
+                               "then restore its vote"),
                              get_node_name (self, self->identity.node), get_node_name (self, self->disputant));
   cs_database_notice (self, CS_EVENT_CRITICAL, "databases-differ", message);
 }

@@ -90,7 +90,7 @@ ask (CsDatabase          *self,
   if (self->store == NULL || self->replica == NULL)
     {
       g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                               _("The cluster database is not open; try again when the service has started"));
+                               _("The cluster database is not open yet. Try again when the cluster service has started"));
       return;
     }
   cs_database_ask (self, ask_work, ask_done, g_steal_pointer (&task));

@@ -30,7 +30,8 @@ timeout_cb (gpointer user_data)
   g_autoptr(GError) error = NULL;
 
   error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_IN_DOUBT,
-                       _("The time limit passed before the request %s was known to be done; it may still be. Ask with GetRequest, or make sure with CancelRequest"), id);
+                       _("Request %s timed out but may still be committed. Check the outcome with “cluster database request”, or cancel it with “cluster database "
+                         "cancel-request”"), id);
   g_hash_table_remove (submission->database->submissions, &submission->token);
   if (done != NULL)
     done (0, error, data);
@@ -118,7 +119,7 @@ check_request_id (const char *request_id)
   if (request_id == NULL || (request_id[0] != '\0' && strlen (request_id) <= CS_REQUEST_ID_MAX && g_utf8_validate (request_id, -1, NULL)))
     return NULL;
   return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                      _("A request id has 1 to %d bytes; use a UUID"), CS_REQUEST_ID_MAX);
+                      _("A request ID must be 1 to %d bytes long. Use a UUID"), CS_REQUEST_ID_MAX);
 }
 
 /* Whether the replica can be asked; else @done is told why not. */
@@ -133,8 +134,8 @@ cs_database_check_ready (CsDatabase     *self,
     return TRUE;
   error = self->is_renewing
     ? g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
-                   _("This node gets the cluster database anew from the other nodes; nothing was changed. Try again in a few seconds, or on another node"))
-    : g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The cluster database is not open; try again when the service has started"));
+                   _("This node is fetching a new copy of the cluster database from the other nodes. Nothing was changed. Try again in a few seconds, or use another node"))
+    : g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The cluster database is not open yet. Try again when the cluster service has started"));
   cs_database_refuse (self, done, user_data, error);
   return FALSE;
 }
@@ -174,7 +175,7 @@ cs_database_submit (CsDatabase     *self,
   payload = cs_entry_payload_new (cs_transaction_to_variant (owned));
   if (g_bytes_get_size (payload) > CS_ENTRY_PAYLOAD_MAX)
     {
-      error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The transaction has %zu bytes, at most %d are allowed; split it"),
+      error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The transaction has %zu bytes, and the limit is %d. Split it into smaller transactions"),
                            g_bytes_get_size (payload), CS_ENTRY_PAYLOAD_MAX);
       cs_database_refuse (self, done, user_data, error);
       return;

@@ -28,7 +28,7 @@ keep_discarded (CsDatabaseWork *work)
 
   work->discarded_path = cs_discarded_write (work->database->directory, work->operation->discarded, g_get_real_time (), &error);
   if (error != NULL)
-    g_warning ("Entries that were never acknowledged are dropped from the log, and could not be kept: %s", error->message);
+    g_warning ("Cannot save a copy of the uncommitted entries that are being discarded from the log: %s", error->message);
 }
 
 static void
@@ -161,7 +161,8 @@ tell_discarded (CsDatabase     *self,
 
   if (work->discarded_path == NULL || work->outcome != CS_OUTCOME_STORED)
     return;
-  message = g_strdup_printf (_("%u changes that this node had taken on while it was apart were never acknowledged to anybody, and are not in the cluster's database. They are kept in %s"),
+  message = g_strdup_printf (_("Discarded changes that this node accepted while it was partitioned: %u. They were never committed or acknowledged to a client. A copy is in "
+                               "%s"),
                              work->operation->discarded->len, work->discarded_path);
   cs_database_notice (self, CS_EVENT_WARNING, "changes-discarded", message);
 }
@@ -181,10 +182,11 @@ static void
 tell_installed (CsDatabase     *self,
                 CsDatabaseWork *work)
 {
-  const char *kept = work->installed.kept_path != NULL ? work->installed.kept_path : _("(it could not be kept)");
+  const char *kept = work->installed.kept_path != NULL ? work->installed.kept_path : _("none (it could not be saved)");
   g_autofree char *message = work->installed.is_overruled
-    ? g_strdup_printf (_("The other nodes went on with a forced quorum, and overrule what this one had: it got the cluster database from them. The one before, with what only this node had, is kept as %s"), kept)
-    : g_strdup_printf (_("This node was too far behind, and got the cluster database as a whole from another one. The one before is kept as %s"), kept);
+    ? g_strdup_printf (_("The other nodes continued with forced quorum, so their cluster database replaced this node's. Copy of the previous database, with the changes "
+                         "that only this node had: %s"), kept)
+    : g_strdup_printf (_("This node was too far behind and fetched the entire cluster database from another node. Copy of the previous database: %s"), kept);
 
   cs_database_backup_begin (self);
   cs_database_tell_replaced (self);
@@ -208,7 +210,7 @@ finish (CsDatabase     *self,
   if (kind == CS_OPERATION_WRITE && outcome != CS_OUTCOME_STORED)
     self->handed = work->handed_before;
   if (outcome == CS_OUTCOME_REFUSED)
-    g_warning ("%s", work->error != NULL ? work->error->message : "the snapshot was given up");
+    g_warning ("%s", work->error != NULL ? work->error->message : "the snapshot was abandoned");
   cs_replica_stored (self->replica, &now, g_steal_pointer (&work->operation), outcome, &answers);
   if (kind == CS_OPERATION_INSTALL && outcome == CS_OUTCOME_STORED)
     tell_installed (self, work);

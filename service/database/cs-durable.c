@@ -171,7 +171,7 @@ cs_durable_copy (const char  *from,
     return fail (error, from);
   if (fstat (source, &status) != 0 || !S_ISREG (status.st_mode))
     {
-      g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_REGULAR_FILE, _("%s is not a file"), from);
+      g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_REGULAR_FILE, _("%s is not a regular file"), from);
       close (source);
       return FALSE;
     }

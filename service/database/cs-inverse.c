@@ -150,7 +150,7 @@ cs_inverse_of_difference (CsTree    *tree,
   if (count == 0)
     return g_steal_pointer (&transaction);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-               _("Revision %" PRIu64 " cannot be undone: changed again since were %s. Undo the later revisions first, or change them by hand"),
+               _("Revision %" PRIu64 " cannot be undone because later revisions changed %s. Undo the later revisions first, or change the values manually"),
                revision, conflicts->str);
   return NULL;
 }

@@ -147,7 +147,7 @@ cs_log_table_check_row (CsRows         *rows,
 
   if (g_bytes_get_size (stored) == sizeof entry->hash && memcmp (g_bytes_get_data (stored, NULL), entry->hash, sizeof entry->hash) == 0)
     return TRUE;
-  g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_DAMAGED, _("entry %" PRIu64 " of the log does not fit its hash"), entry->index);
+  g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_DAMAGED, _("log entry %" PRIu64 " does not match its hash"), entry->index);
   return FALSE;
 }
 

@@ -176,7 +176,7 @@ cs_meta_read (CsMeta  *self,
   if (cs_rows_get_count (rows) == 1 && cs_rows_get_int64 (rows, 0, 0) > CS_SQL_FORMAT)
     {
       g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_FAILED,
-                   _("the cluster database has format %" PRId64 ", this version knows %d; install the version that wrote it, or a newer one"),
+                   _("the cluster database has format %" PRId64 ", but this version supports only format %d; install the version that wrote it, or a newer one"),
                    cs_rows_get_int64 (rows, 0, 0), CS_SQL_FORMAT);
       return FALSE;
     }
@@ -189,7 +189,7 @@ cs_meta_read (CsMeta  *self,
     }
   if (value != NULL && g_bytes_equal (stored, expected) && from_variant (self, value))
     return TRUE;
-  g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_DAMAGED, _("the table meta does not fit its checksum"));
+  g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_DAMAGED, _("table “meta” does not match its checksum"));
   return FALSE;
 }
 

@@ -38,7 +38,7 @@ cs_object_key_from_path (const char  *path,
   if (!cs_path_parse (path, &kind, &id) || folders[kind] == NULL)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                   _("%s names no object that is kept in the cluster database; give the path of a node, group, resource or resource type"), path);
+                   _("%s is not an object in the cluster database. Give the path of a node, group, resource or resource type"), path);
       return NULL;
     }
   return kind == CS_OBJECT_CLUSTER ? g_strdup (folders[kind]) : g_strconcat (folders[kind], "/", id, NULL);

@@ -72,7 +72,7 @@ create (Opening  *opening,
   cs_aside_remove (path);
   if (!cs_durable_create (path, &cause))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The cluster database cannot be created: %s. Look at the disk"), cause->message);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Cannot create the cluster database: %s. Check the disk"), cause->message);
       return FALSE;
     }
   file = cs_database_file_open (opening->directory, NEW_NAME, error);
@@ -111,7 +111,7 @@ restore (Opening     *opening,
   opening->is_shared = replica != NULL && opening->mark.voters != 1 && cs_database_file_count_voters (file) > 1;
   if (opening->is_shared)
     {
-      g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_FAILED, _("other nodes have the database, too, and may be ahead of it"));
+      g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_FAILED, _("other nodes also have the database and may have newer changes"));
       return FALSE;
     }
   if (replica == NULL || !cs_tables_rebase (file->sql, &file->tables, database, base_index, error) || !cs_database_file_seal (file, error))
@@ -136,7 +136,7 @@ restore_newest (Opening   *opening,
           opening->recovery.backup_time_us = backup->time_us;
           return TRUE;
         }
-      g_warning ("The backup %s is of no use: %s", backup->path, error->message);
+      g_warning ("Cannot use backup %s: %s", backup->path, error->message);
     }
   return FALSE;
 }
@@ -145,18 +145,17 @@ static void
 describe (Opening *opening)
 {
   CsRecovery *recovery = &opening->recovery;
-  g_autofree char *kept = recovery->damaged_path != NULL ? g_strdup_printf (_("The damaged file is kept as %s."), recovery->damaged_path)
-                                                         : g_strdup (_("There was no file to keep."));
+  g_autofree char *kept = recovery->damaged_path != NULL ? g_strdup_printf (_("The damaged file was saved as %s."), recovery->damaged_path)
+                                                         : g_strdup (_("There was no damaged file to save."));
   g_autoptr(GDateTime) time = g_date_time_new_from_unix_local (recovery->backup_time_us / G_USEC_PER_SEC);
   g_autofree char *when = g_date_time_format (time, "%F %T %Z");
 
   if (recovery->kind == CS_RECOVERY_RESTORED)
-    recovery->message = g_strdup_printf (_("The cluster database was damaged: %s. %s The backup %s of %s was restored; what was changed "
-                                           "later is lost. Compare the configuration with what it should be"),
+    recovery->message = g_strdup_printf (_("The cluster database was damaged: %s. %s Backup %s from %s was restored, and later changes are lost. Check the configuration"),
                                          opening->damage, kept, recovery->backup_path, when);
   else
-    recovery->message = g_strdup_printf (_("The cluster database was damaged: %s. %s There was no sound backup: the cluster begins empty. "
-                                           "Restore a backup or import an export"),
+    recovery->message = g_strdup_printf (_("The cluster database was damaged: %s. %s No usable backup was found, so the cluster starts with an empty configuration. Restore "
+                                           "a backup with “cluster database restore”, or apply an export with “cluster config apply”"),
                                          opening->damage, kept);
 }
 
@@ -171,9 +170,9 @@ learn (Opening  *opening,
     return FALSE;
   recovery->kind = CS_RECOVERY_LEARNING;
   recovery->message = recovery->damaged_path != NULL
-    ? g_strdup_printf (_("The cluster database of this node was of no use: %s. It is kept as %s. This node gets the database anew from the others"),
+    ? g_strdup_printf (_("This node's cluster database was unusable: %s. It was saved as %s. The node is fetching a new copy from the other nodes"),
                        opening->damage, recovery->damaged_path)
-    : g_strdup_printf (_("The cluster database of this node was of no use: %s. This node gets the database anew from the others"), opening->damage);
+    : g_strdup_printf (_("This node's cluster database was unusable: %s. The node is fetching a new copy from the other nodes"), opening->damage);
   return TRUE;
 }
 
@@ -245,7 +244,7 @@ check_older (Opening    *opening,
     return TRUE;
   if (has_peers (opening) || cs_database_file_count_voters (result->file) > 1)
     {
-      opening->damage = g_strdup_printf (_("it is an older copy, which ends at revision %" PRIu64 "; this node had %" PRIu64),
+      opening->damage = g_strdup_printf (_("it is an older copy that ends at revision %" PRIu64 ", but this node had reached revision %" PRIu64),
                                          result->file->loaded_index, opening->mark.index);
       close_file (result);
       return cs_aside_move (opening->path, &opening->recovery.damaged_path, error) && learn (opening, error)
@@ -253,8 +252,8 @@ check_older (Opening    *opening,
     }
   opening->recovery.kind = CS_RECOVERY_RESTORED;
   opening->recovery.message =
-    g_strdup_printf (_("The cluster database is an older copy: it ends at revision %" PRIu64 ", this node had %" PRIu64
-                       ". What was changed in between is lost. Compare the configuration with what it should be"),
+    g_strdup_printf (_("The cluster database is an older copy that ends at revision %" PRIu64 ", but this node had reached revision %" PRIu64 ". The later changes are lost. "
+                       "Check the configuration"),
                      result->file->loaded_index, opening->mark.index);
   if (!cs_tables_rebase (result->file->sql, &result->file->tables, database, base, error))
     return FALSE;
@@ -284,7 +283,7 @@ open_or_recover (Opening    *opening,
       g_propagate_error (error, g_steal_pointer (&cause));
       return FALSE;
     }
-  opening->damage = exists ? g_strdup (cause->message) : g_strdup_printf (_("%s is gone"), opening->path);
+  opening->damage = exists ? g_strdup (cause->message) : g_strdup_printf (_("%s is missing"), opening->path);
   return recover (opening, error) && open_file (opening, result, error);
 }
 
@@ -311,8 +310,8 @@ translate_error (const char *directory,
       return;
     }
   g_set_error (error, CLUSTER_ERROR, is_full ? CLUSTER_ERROR_STORAGE_FULL : CLUSTER_ERROR_FAILED,
-               is_full ? _("The cluster database in %s cannot be opened, its disk is full: %s. Make room on it")
-                       : _("The cluster database in %s cannot be opened: %s"), directory, cause->message);
+               is_full ? _("Cannot open the cluster database in %s because the disk is full: %s. Free some space")
+                       : _("Cannot open the cluster database in %s: %s"), directory, cause->message);
   g_error_free (cause);
 }
 

@@ -53,7 +53,7 @@ read_filter (GVariant  *options,
   if (cs_severity_from_string (filter->severity) >= 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("“%s” is no severity; it is one of info, notice, warning, error, critical"), filter->severity);
+               _("“%s” is not a valid severity. Use info, notice, warning, error or critical"), filter->severity);
   return FALSE;
 }
 
@@ -246,7 +246,7 @@ check_floor (CsDatabaseFile  *file,
   if (revision >= file->tables.meta.history_floor)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_RESYNC,
-               _("What changed after revision %" PRIu64 " is not known any more, only after %" PRIu64 "; read everything again"),
+               _("The changes after revision %" PRIu64 " are no longer available; the history starts after revision %" PRIu64 ". Read the full state again"),
                revision, file->tables.meta.history_floor);
   return FALSE;
 }
@@ -469,6 +469,6 @@ cs_query_difference (CsDatabaseFile  *file,
   if (cs_rows_get_count (rows) > 0)
     return read_difference (rows, 0, 6, error);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-               _("Revision %" PRIu64 " changed nothing, or is not kept any more; History lists the ones that can be undone"), revision);
+               _("Revision %" PRIu64 " changed nothing or is no longer in the history. To list the revisions that can be undone, run: cluster config log"), revision);
   return NULL;
 }

@@ -11,7 +11,7 @@ static gboolean
 refuse (GError     **error,
         const char  *what)
 {
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The snapshot of the cluster database is of no use: %s"), what);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The cluster database snapshot is invalid: %s"), what);
   return FALSE;
 }
 
@@ -27,7 +27,7 @@ fill_tree (CsSql     *sql,
 
   g_variant_get (row, "(&svt)", &key, &value, &revision);
   if (!cs_tree_key_check (key, NULL))
-    return refuse (error, _("it holds a key that is none"));
+    return refuse (error, _("it contains an invalid key"));
   box = cs_sql_box (value);
   return cs_sql_execute (sql, CS_SQL_TREE_SET, error, key, box, (gint64) revision);
 }
@@ -100,7 +100,7 @@ fill_all (CsSql             *sql,
       if (rows == NULL)
         return reader->section == CS_SNAPSHOT_END;
       if (fill_functions[reader->section] == NULL)
-        return refuse (error, _("it has two heads"));
+        return refuse (error, _("it has two headers"));
       for (gsize i = 0; i < g_variant_n_children (rows); i++)
         {
           g_autoptr(GVariant) row = g_variant_get_child_value (rows, i);

@@ -98,7 +98,7 @@ put_in_place (Install  *install,
   g_clear_pointer (&old->sql, cs_sql_close);
   install->installed->kept_path = cs_aside_keep (old->path, &cause);
   if (cause != NULL)
-    g_warning ("The database that a snapshot replaces is not kept: %s", cause->message);
+    g_warning ("Cannot save a copy of the database before replacing it with a snapshot: %s", cause->message);
   return cs_durable_rename (install->new_path, old->path, error);
 }
 

@@ -124,7 +124,7 @@ read_last_entry (CsSnapshotMaker  *self,
   hash = cs_rows_get_count (rows) == 1 ? cs_rows_get_bytes (rows, 0, 7) : NULL;
   if (hash == NULL || g_bytes_get_size (hash) != sizeof head->hash)
     {
-      g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_DAMAGED, _("the log does not hold the entry that the tables reflect"));
+      g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_DAMAGED, _("the last applied entry is missing from the log"));
       return FALSE;
     }
   head->epoch = cs_rows_get_int64 (rows, 0, 1);

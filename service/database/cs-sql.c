@@ -26,12 +26,12 @@ cs_sql_fail (CsSql   *self,
   const char *text = cause != NULL ? cause->message : _("no reason given");
 
   if (strstr (text, "database or disk is full") != NULL)
-    g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_FULL, _("the disk of %s is full; make room on it"), self->path);
+    g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_FULL, _("the disk that holds %s is full; free some space"), self->path);
   else if (strstr (text, "malformed") != NULL || strstr (text, "not a database") != NULL || strstr (text, "no such table") != NULL
            || strstr (text, "no such column") != NULL)
     g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_DAMAGED, _("%s is damaged: %s"), self->path, text);
   else
-    g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_FAILED, _("%s cannot be used: %s; look at the disk and at the rights of the file"),
+    g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_FAILED, _("cannot use %s: %s; check the disk and the file's permissions"),
                  self->path, text);
   g_clear_error (&cause);
   return FALSE;
@@ -329,7 +329,7 @@ expect_pragma (CsSql       *self,
       return FALSE;
     }
   g_set_error (error, CS_SQL_ERROR, CS_SQL_ERROR_FAILED,
-               _("The cluster database %s cannot be made safe against a power cut: “%s” gives “%s”, not “%s”. Put it on a local file system"),
+               _("The cluster database %s cannot be protected against power loss: “%s” returned “%s” instead of “%s”. Move it to a local file system"),
                self->path, ask, answer, expected);
   return FALSE;
 }

@@ -52,9 +52,9 @@ cs_state_lock_take (const char  *directory,
       int cause = errno;
 
       g_set_error (error, CLUSTER_ERROR, cause == ENOENT ? CLUSTER_ERROR_NOT_FOUND : CLUSTER_ERROR_FAILED,
-                   cause == ENOENT ? _("The directory of the cluster database, %s, cannot be used: %s. Create it, owned by the service's user")
-                   : cause == EROFS ? _("The directory of the cluster database, %s, cannot be written: %s. Mount its file system writable")
-                                    : _("The directory of the cluster database, %s, cannot be written: %s. Look at its owner and mode, and at the disk"),
+                   cause == ENOENT ? _("Cannot use the cluster database directory %s: %s. Create it and make the cluster service's user its owner")
+                   : cause == EROFS ? _("Cannot write to the cluster database directory %s: %s. Remount its file system read-write")
+                                    : _("Cannot write to the cluster database directory %s: %s. Check its owner and permissions, and the disk"),
                    directory, g_strerror (cause));
       return -1;
     }
@@ -62,7 +62,7 @@ cs_state_lock_take (const char  *directory,
     {
       holder = describe_holder (fd);
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-                   _("The cluster database in %s is in use by %s. Stop that one first, or give this one another directory"), directory, holder);
+                   _("The cluster database in %s is in use by %s. Stop that process first, or use a different directory"), directory, holder);
       close (fd);
       return -1;
     }

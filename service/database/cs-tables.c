@@ -102,7 +102,7 @@ check_file (CsSql   *sql,
   answer = cs_sql_pragma (sql, is_large ? "PRAGMA quick_check(3)" : "PRAGMA integrity_check(3)", error);
   if (answer == NULL)
     return FALSE;
-  return g_str_equal (answer, "ok") || damaged (error, _("SQLite's check found: %s"), answer);
+  return g_str_equal (answer, "ok") || damaged (error, _("SQLite integrity check failed: %s"), answer);
 }
 
 static gboolean
@@ -147,7 +147,7 @@ load_entry (CsRows          *rows,
   g_autoptr(CsEntry) entry = cs_log_table_read_row (rows, row, hash);
 
   if (entry->index != *last + 1)
-    return damaged (error, _("entry %" PRIu64 " of the log is missing"), *last + 1);
+    return damaged (error, _("log entry %" PRIu64 " is missing"), *last + 1);
   if (!cs_log_table_check_row (rows, row, entry, error))
     return FALSE;
   memcpy (hash, entry->hash, sizeof entry->hash);
@@ -191,7 +191,7 @@ load_log (CsSql           *sql,
     }
   while (count > 0);
   if (start->applied < tables->meta.base_index || start->applied > last)
-    return damaged (error, _("the tables reflect entry %" PRIu64 ", but the log holds %" PRIu64 " to %" PRIu64),
+    return damaged (error, _("the last applied entry is %" PRIu64 ", but the log contains entries %" PRIu64 " to %" PRIu64),
                     start->applied, tables->meta.base_index + 1, last);
   return TRUE;
 }
@@ -219,7 +219,7 @@ load_tree (CsSql           *sql,
           const char *key = cs_rows_get_string (rows, i, 0);
 
           if (value == NULL || !cs_tree_key_check (key, NULL))
-            return value != NULL && damaged (error, _("the table tree holds a key that is none"));
+            return value != NULL && damaged (error, _("table “tree” contains an invalid key"));
           cs_digest_add (&digest, "tree", key, value);
           cs_tree_set (tree, key, value, cs_rows_get_int64 (rows, i, 2));
           g_free (last);
@@ -227,7 +227,7 @@ load_tree (CsSql           *sql,
         }
     }
   while (count > 0);
-  return cs_digest_equal (&digest, &start->digest) || damaged (error, _("the table tree does not fit its digest"));
+  return cs_digest_equal (&digest, &start->digest) || damaged (error, _("table “tree” does not match its digest"));
 }
 
 static gboolean
@@ -252,7 +252,7 @@ load_dedup (CsSql           *sql,
 
           last = cs_rows_get_int64 (rows, i, 0);
           if (cs_dedup_lookup (start->dedup, request_id) != NULL)
-            return damaged (error, _("the table dedup holds a request twice"));
+            return damaged (error, _("table “dedup” contains a duplicate request"));
           cs_dedup_add (start->dedup, request_id, last, cs_rows_get_int64 (rows, i, 2), cs_rows_get_int64 (rows, i, 3));
         }
     }

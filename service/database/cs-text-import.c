@@ -43,7 +43,7 @@ unescape_key (Reader      *reader,
 
   if (key == NULL)
     {
-      cs_text_fail (reader->line, error, _("“%s” holds a %% that does not begin an escape such as %%20"), text);
+      cs_text_fail (reader->line, error, _("“%s” contains a %% that is not part of an escape sequence such as %%20"), text);
       return NULL;
     }
   if (cs_tree_key_check (key, &cause))
@@ -61,16 +61,16 @@ read_section (Reader  *reader,
   gsize length = strlen (line);
 
   if (!reader->has_format)
-    return cs_text_fail (reader->line, error, _("the line “format = %s” is missing before it"), line[1] == '/' ? FORMAT : "2");
+    return cs_text_fail (reader->line, error, _("the line “format = %s” must come first"), line[1] == '/' ? FORMAT : "2");
   if (line[length - 1] != ']')
-    return cs_text_fail (reader->line, error, _("a section must end in “]”"));
+    return cs_text_fail (reader->line, error, _("a section header must end with “]”"));
   line[length - 1] = '\0';
   g_free (reader->section);
   reader->section = unescape_key (reader, line + 1, error);
   if (reader->section == NULL)
     return FALSE;
   if (reader->file.scope != NULL && !cs_object_key_is_below (reader->section, reader->file.scope) && !cs_object_key_is_below (reader->file.scope, reader->section))
-    return cs_text_fail (reader->line, error, _("the section is outside of the scope %s"), reader->file.scope);
+    return cs_text_fail (reader->line, error, _("the section is outside the file's scope, %s"), reader->file.scope);
   any_key = g_strconcat (reader->section, "/any", NULL);
   cs_tree_set (reader->file.sections, any_key, g_variant_new_boolean (TRUE), reader->line);
   return TRUE;
@@ -87,14 +87,14 @@ read_head (Reader      *reader,
       g_autofree char *line = g_strconcat ("format = ", value, NULL);
 
       reader->has_format = cluster_text_get_format (line) == 1;
-      return reader->has_format || cs_text_fail (reader->line, error, _("format %s is not known, only 1 and 2"), value);
+      return reader->has_format || cs_text_fail (reader->line, error, _("format %s is not supported; use 1 or 2"), value);
     }
   if (g_str_equal (name, "scope") && reader->has_format && reader->file.scope == NULL)
     {
       reader->file.scope = unescape_key (reader, value, error);
       return reader->file.scope != NULL;
     }
-  return cs_text_fail (reader->line, error, _("“%s” cannot be here; first comes “format = %s”, perhaps a scope, then a section such as [/groups/ID]"), name, FORMAT);
+  return cs_text_fail (reader->line, error, _("“%s” is not allowed here; the file must start with “format = %s”, an optional scope, and then a section such as [/groups/ID]"), name, FORMAT);
 }
 
 static gboolean
@@ -108,12 +108,12 @@ read_value (Reader      *reader,
   g_autoptr(GError) cause = NULL;
 
   if (unescaped == NULL)
-    return cs_text_fail (reader->line, error, _("the name “%s” holds a %% that does not begin an escape such as %%20, or a “/”"), name);
+    return cs_text_fail (reader->line, error, _("the name “%s” contains a “/”, or a %% that is not part of an escape sequence such as %%20"), name);
   key = g_strconcat (reader->section, "/", unescaped, NULL);
   if (strchr (unescaped, '/') != NULL || !cs_tree_key_check (key, &cause))
-    return cs_text_fail (reader->line, error, "%s", cause != NULL ? cause->message : _("a name holds no “/”; that belongs into the section"));
+    return cs_text_fail (reader->line, error, "%s", cause != NULL ? cause->message : _("a name must not contain “/”; put the path in the section header"));
   if (cs_tree_lookup (reader->file.texts, key, NULL) != NULL)
-    return cs_text_fail (reader->line, error, _("%s is there twice"), key);
+    return cs_text_fail (reader->line, error, _("%s is set twice"), key);
   cs_tree_set (reader->file.texts, key, g_variant_new_string (text), reader->line);
   return TRUE;
 }
@@ -150,7 +150,7 @@ read_line (Reader  *reader,
     return read_section (reader, line, error);
   equals = strchr (line, '=');
   if (equals == NULL)
-    return cs_text_fail (reader->line, error, _("this is neither a [section], nor “name = value”, nor a # comment"));
+    return cs_text_fail (reader->line, error, _("expected a [section], “name = value” or a # comment"));
   *equals = '\0';
   g_strchomp (line);
   if (reader->section == NULL)
@@ -166,7 +166,7 @@ read_text (Reader      *reader,
   const char *end;
 
   if (strlen (text) > CS_TEXT_MAX || !g_utf8_validate (text, -1, NULL))
-    return cs_text_fail (reader->line, error, _("the text is not UTF-8, or longer than %d bytes"), CS_TEXT_MAX);
+    return cs_text_fail (reader->line, error, _("the text is not valid UTF-8 or is longer than %d bytes"), CS_TEXT_MAX);
   for (const char *start = text; start != NULL; start = end != NULL ? end + 1 : NULL)
     {
       g_autofree char *line = NULL;
@@ -174,11 +174,11 @@ read_text (Reader      *reader,
       end = strchr (start, '\n');
       line = end != NULL ? g_strndup (start, end - start) : g_strdup (start);
       if (++reader->line > CS_TEXT_LINES_MAX)
-        return cs_text_fail (reader->line, error, _("more than %d lines are not allowed"), CS_TEXT_LINES_MAX);
+        return cs_text_fail (reader->line, error, _("the text has more than %d lines"), CS_TEXT_LINES_MAX);
       if (!read_line (reader, line, error))
         return FALSE;
     }
-  return reader->has_format || cs_text_fail (reader->line, error, _("the text ends without a line “format = %s”"), FORMAT);
+  return reader->has_format || cs_text_fail (reader->line, error, _("the line “format = %s” is missing"), FORMAT);
 }
 
 typedef struct

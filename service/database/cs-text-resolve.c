@@ -116,10 +116,10 @@ parse_cb (const char *key, GVariant *source, guint64 line, gpointer user_data)
         value = g_steal_pointer (&untyped);
     }
   if (value == NULL)
-    return cs_text_fail (line, &self->error, _("the value of %s cannot be read: %s"), key, cause->message);
+    return cs_text_fail (line, &self->error, _("cannot parse the value of %s: %s"), key, cause->message);
   if (g_variant_get_size (value) > CS_TREE_VALUE_MAX)
     return cs_text_fail (line, &self->error,
-                         _("the value of %s has %zu bytes, at most %d are allowed"), key, g_variant_get_size (value),
+                         _("the value of %s has %zu bytes, and the limit is %d"), key, g_variant_get_size (value),
                             CS_TREE_VALUE_MAX);
   meant = stored != NULL && cs_text_means_the_same (key, stored, value) ? g_variant_ref (stored)
                                                                         : cs_property_spell (spec, value);
@@ -178,11 +178,11 @@ map_cb (const char *source_key, GVariant *source, guint64 line, gpointer user_da
   if (key == NULL || (unknown != NULL && !is_stored (self, key, source) && !g_str_has_prefix (key, "/fence-devices/")))
     return refuse_node (self, line, unknown);
   if (cs_tree_lookup (self->target, key, NULL) != NULL)
-    return cs_text_fail (line, &self->error, _("%s is there twice"), key);
+    return cs_text_fail (line, &self->error, _("%s is set twice"), key);
   /* Owner is the exception: it gives a new group its first node. */
   if (cs_key_is_internal (key) && !is_stored (self, key, source)
       && !(cs_key_parse (key, &parts) && cs_key_is (&parts, CS_OBJECT_GROUP, "Owner")))
-    return cs_text_fail (line, &self->error, _("%s is maintained by the service and cannot be imported"), key);
+    return cs_text_fail (line, &self->error, _("%s is maintained by the cluster service and cannot be imported"), key);
   cs_tree_set (self->target, key, unknown != NULL ? source : value, line);
   return TRUE;
 }

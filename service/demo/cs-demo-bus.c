@@ -79,14 +79,14 @@ cs_demo_bus_new (const char  *folder,
     return NULL;
   if (!g_spawn_async_with_pipes (NULL, (char **) arguments, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_DO_NOT_REAP_CHILD, prepare_child, log, &self->process, NULL, &output, NULL, error))
     {
-      g_prefix_error (error, _("The demo needs a D-Bus daemon (Debian: dbus-daemon): "));
+      g_prefix_error (error, _("The demo requires a D-Bus daemon (Debian package dbus-daemon): "));
       return NULL;
     }
   self->address = read_line (output);
   if (self->address != NULL)
     return g_steal_pointer (&self);
   g_file_get_contents (log, &said, NULL, NULL);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The D-Bus daemon of the demo ended at once: %s"), said != NULL ? said : "");
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The demo's D-Bus daemon exited during startup: %s"), said != NULL ? said : "");
   return NULL;
 }
 

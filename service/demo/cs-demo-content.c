@@ -29,19 +29,19 @@ typedef struct
 } Group;
 
 static const Group groups[] = {
-  { "web-shop", N_("What customers see"), 1, "{'PreferredOwners': <['1', '2']>, 'Priority': <uint32 3000>}",
+  { "web-shop", N_("Public website"), 1, "{'PreferredOwners': <['1', '2']>, 'Priority': <uint32 3000>}",
     { { "shop-address", "ip-address", NULL, "{'Address': <'192.0.2.80'>, 'PrefixLength': <uint32 24>}" },
       { "shop-name", "network-name", "[shop-address]", "{'HostName': <'shop.example.org'>, 'Addresses': <['192.0.2.80']>}" },
       { "shop-files", "file-system", NULL, "{'Device': <'files.example.org:/shop'>, 'MountPoint': <'/srv/shop'>, 'FileSystemType': <'nfs'>}" },
       { "shop-server", "generic-service", "[shop-address] & [shop-files]", "{'ServiceName': <'nginx.service'>}" } } },
-  { "database", N_("Orders and stock"), 2, "{'PreferredOwners': <['2', '3']>, 'Priority': <uint32 4000>}",
+  { "database", N_("Orders and inventory"), 2, "{'PreferredOwners': <['2', '3']>, 'Priority': <uint32 4000>}",
     { { "database-disk", "physical-disk", NULL, "{'Path': <'/dev/disk/by-id/wwn-0x5000c500a1b2c3d4'>}" },
       { "database-files", "file-system", "[database-disk]", "{'Device': <'UUID=6a1e4f0c-52b7-4c39-9d0e-7f3a1b2c4d5e'>, 'MountPoint': <'/var/lib/postgresql'>, 'FileSystemType': <'ext4'>}" },
       { "database-address", "ip-address", NULL, "{'Address': <'192.0.2.90'>, 'PrefixLength': <uint32 24>}" },
       { "database-inner-address", "ip-address", NULL, "{'Address': <'198.51.100.90'>, 'PrefixLength': <uint32 24>}" },
       { "database-name", "network-name", "[database-address] | [database-inner-address]", "{'HostName': <'db.example.org'>, 'Addresses': <['192.0.2.90', '198.51.100.90']>}" },
       { "database-server", "generic-service", "[database-files] & ([database-address] | [database-inner-address])", "{'ServiceName': <'postgresql.service'>}" } } },
-  { "file-share", N_("Everybody's documents"), 3, "{'PreferredOwners': <['3']>}",
+  { "file-share", N_("Shared documents"), 3, "{'PreferredOwners': <['3']>}",
     { { "share-disk", "physical-disk", NULL, "{'Path': <'/dev/disk/by-id/wwn-0x5000c500a1b2c3e8'>}" },
       { "share-files", "file-system", "[share-disk]", "{'Device': <'UUID=0d9b7c11-8e3f-4f62-a7c5-2b1d0e9f8a76'>, 'MountPoint': <'/srv/share'>, 'FileSystemType': <'xfs'>}" },
       { "share-address", "ip-address", NULL, "{'Address': <'192.0.2.91'>, 'PrefixLength': <uint32 24>}" },
@@ -51,22 +51,22 @@ static const Group groups[] = {
       { "mail-files", "file-system", NULL, "{'Device': <'UUID=b8f2a6d4-1c5e-4a90-8d7b-3e6f5a4c2b10'>, 'MountPoint': <'/var/mail'>}" },
       { "mail-transport", "generic-service", "[mail-address] & [mail-files]", "{'ServiceName': <'postfix.service'>}" },
       { "mail-boxes", "generic-service", "[mail-address] & [mail-files]", "{'ServiceName': <'dovecot.service'>}" } } },
-  { "dns-1", N_("Never on one machine with dns-2"), 1, "{'AntiAffinity': <['dns']>, 'Priority': <uint32 4500>}",
+  { "dns-1", N_("Kept on a different node than dns-2"), 1, "{'AntiAffinity': <['dns']>, 'Priority': <uint32 4500>}",
     { { "dns-1-address", "ip-address", NULL, "{'Address': <'192.0.2.53'>, 'PrefixLength': <uint32 24>}" },
       { "dns-1-server", "generic-service", "[dns-1-address]", "{'ServiceName': <'bind9@one.service'>}" } } },
-  { "dns-2", N_("Never on one machine with dns-1"), 2, "{'AntiAffinity': <['dns']>, 'Priority': <uint32 4500>}",
+  { "dns-2", N_("Kept on a different node than dns-1"), 2, "{'AntiAffinity': <['dns']>, 'Priority': <uint32 4500>}",
     { { "dns-2-address", "ip-address", NULL, "{'Address': <'192.0.2.54'>, 'PrefixLength': <uint32 24>}" },
       { "dns-2-server", "generic-service", "[dns-2-address]", "{'ServiceName': <'bind9@two.service'>}" } } },
-  { "wiki", N_("What everybody should know"), 2, NULL,
+  { "wiki", N_("Internal knowledge base"), 2, NULL,
     { { "wiki-address", "ip-address", NULL, "{'Address': <'192.0.2.82'>, 'PrefixLength': <uint32 24>}" },
       { "wiki-server", "generic-application", "[wiki-address]", "{'CommandLine': <'/usr/bin/wiki --port 80'>, 'User': <'www-data'>}" } } },
-  { "printing", N_("All printers"), 1, NULL,
+  { "printing", N_("Print server"), 1, NULL,
     { { "printing-address", "ip-address", NULL, "{'Address': <'192.0.2.63'>, 'PrefixLength': <uint32 24>}" },
       { "printing-server", "generic-service", "[printing-address]", "{'ServiceName': <'cups.service'>}" } } },
-  { "builds", N_("Its runner was moved, and nobody told the cluster: correct CommandLine, and bring it online"), 3, NULL,
+  { "builds", N_("Fails because its program was moved. Correct CommandLine, then bring it online"), 3, NULL,
     { { "builds-address", "ip-address", NULL, "{'Address': <'192.0.2.70'>, 'PrefixLength': <uint32 24>}" },
       { "builds-runner", "generic-application", "[builds-address]", "{'CommandLine': <'/missing/runner --all'>}", "{'RestartAction': <'none'>}" } } },
-  { "reports", N_("Brought online at the end of a month"), 0, NULL,
+  { "reports", N_("Brought online for month-end reporting"), 0, NULL,
     { { "reports-writer", "generic-script", NULL, "{'ScriptPath': <'/usr/local/lib/reports'>}" } } },
 };
 
@@ -81,7 +81,7 @@ static const struct
   { 73, CS_EVENT_NOTICE, "node-up", 1, N_("Node “%s” is up") },
   { 72, CS_EVENT_NOTICE, "node-up", 2, N_("Node “%s” is up") },
   { 72, CS_EVENT_NOTICE, "node-up", 3, N_("Node “%s” is up") },
-  { 26, CS_EVENT_WARNING, "node-down", 3, N_("Node “%s” is gone; it owned nothing") },
+  { 26, CS_EVENT_WARNING, "node-down", 3, N_("Node “%s” is down; it owned no groups") },
   { 25, CS_EVENT_NOTICE, "node-up", 3, N_("Node “%s” is up") },
 };
 
@@ -187,7 +187,7 @@ add_surroundings (CsTransaction *change)
   set (change, "networks", "1", "Role", g_variant_new_string ("internal"));
   set_name (change, "fence-devices", CS_OBJECT_FENCE_DEVICE, POWER_ID, "power-strip");
   set (change, "fence-devices", POWER_ID, "Agent", g_variant_new_string ("fence_apc"));
-  set (change, "fence-devices", POWER_ID, "Description", g_variant_new_string (_("Switches the sockets that the machines are plugged into")));
+  set (change, "fence-devices", POWER_ID, "Description", g_variant_new_string (_("Switched power distribution unit for the nodes")));
   set_all (change, "fence-devices", POWER_ID, "private/", "{'ip': <'198.51.100.9'>}");
 }
 

@@ -44,9 +44,9 @@ static const struct
   { "generic-service", "ServiceName", "redis-server.service", "Advanced key-value store", { "stopped", "stopped", "stopped" } },
   { "generic-service", "ServiceName", "smbd.service", "Samba SMB Daemon", { "stopped", "stopped", "running" } },
   { "generic-service", "ServiceName", "ssh.service", "OpenBSD Secure Shell server", { "running, starts at boot", "running, starts at boot", "running, starts at boot" } },
-  { "network-name", "Server", "192.0.2.53", "a DNS server of this node", { "", "", "" } },
-  { "network-name", "Server", "192.0.2.54", "a DNS server of this node", { "", "", "" } },
-  { "network-name", "Zone", "example.org", "the domain of this node", { "", "", "" } },
+  { "network-name", "Server", "192.0.2.53", "DNS server used by this node", { "", "", "" } },
+  { "network-name", "Server", "192.0.2.54", "DNS server used by this node", { "", "", "" } },
+  { "network-name", "Zone", "example.org", "domain of this node", { "", "", "" } },
   { "ip-address", "Address", "192.0.2.0/24", "eth0", { "", "", "" } },
   { "ip-address", "Address", "198.51.100.0/24", "eth1", { "", "", "" } },
   { "ip-address", "Interface", "eth0", "up, 192.0.2.0/24", { "", "", "" } },
@@ -123,11 +123,11 @@ check_address (GVariant *input)
   g_autofree char *message = NULL;
 
   if (address == NULL)
-    message = g_strdup_printf (_("'%.64s' is not an IPv4 or IPv6 address; write it as 192.0.2.7 or 2001:db8::7, and the prefix length in PrefixLength"), text);
+    message = g_strdup_printf (_("'%.64s' is not a valid IPv4 or IPv6 address; use a form such as 192.0.2.7 or 2001:db8::7, and set the prefix length in PrefixLength"), text);
   else if (is_free)
-    message = g_strdup_printf (_("nobody answers for %s on '%s', prefix length %u"), text, interface, 24);
+    message = g_strdup_printf (_("%s is free on '%s' (prefix length %u)"), text, interface, 24);
   else
-    message = g_strdup_printf (_("%s is used on '%s' by the machine with the hardware address %s"), text, interface, "52:54:00:3a:9c:1e");
+    message = g_strdup_printf (_("%s is in use on '%s' by the machine with MAC address %s"), text, interface, "52:54:00:3a:9c:1e");
   if (address == NULL)
     return g_variant_new_parsed ("{'problems': <[{'property': <'Address'>, 'message': <%s>}]>}", message);
   return g_variant_new_parsed ("{'problems': <@aa{sv} []>, 'free': <%b>, 'message': <%s>}", is_free, message);
@@ -138,7 +138,7 @@ check_command (GVariant *input)
 {
   const char *command = get_text (input, "CommandLine");
   g_autofree char *program = g_strndup (command, strcspn (command, " "));
-  g_autofree char *problem = g_strdup_printf (_("there is no program '%.256s' on this node; install it or write its full path"), program);
+  g_autofree char *problem = g_strdup_printf (_("program '%.256s' was not found on this node; install it or use its absolute path"), program);
 
   if (!g_str_has_prefix (command, "/missing/"))
     return g_variant_new_parsed ("{'problems': <@aa{sv} []>}");
@@ -165,7 +165,7 @@ list_files (GVariant  *input,
     }
   if (n_files > 0)
     return g_variant_new_parsed ("{'files': <%*>, 'cut': <false>}", g_variant_builder_end (&list));
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the folder '%.256s' cannot be read on this node: %s"), directory, g_strerror (ENOENT));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot read directory '%.256s' on this node: %s"), directory, g_strerror (ENOENT));
   return NULL;
 }
 

@@ -18,10 +18,10 @@ struct _CsDemoMishaps
 };
 
 static const char *const findings[] = {
-  N_("It does not answer any more"),
-  N_("Its main process ended by signal 11 (Segmentation fault)"),
-  N_("Its main process ended with exit status 1"),
-  N_("The check took longer than its time limit"),
+  N_("The application is not responding"),
+  N_("The main process was killed by signal 11 (Segmentation fault)"),
+  N_("The main process exited with status 1"),
+  N_("The health check timed out"),
 };
 
 static guint

@@ -101,7 +101,7 @@ done_cb (gpointer user_data)
 
   resource->source_id = 0;
   if (resource->state == CS_RESOURCE_ONLINE_PENDING && resource->is_broken)
-    report (resource, CS_REPORT_STATE, CS_RESOURCE_FAILED, _("The program cannot be started: there is no such file; correct CommandLine"));
+    report (resource, CS_REPORT_STATE, CS_RESOURCE_FAILED, _("Cannot start the program because the file does not exist; correct CommandLine"));
   else if (resource->state == CS_RESOURCE_ONLINE_PENDING)
     report (resource, CS_REPORT_STATE, CS_RESOURCE_ONLINE, NULL);
   else if (resource->remains)
@@ -285,7 +285,7 @@ cs_demo_monitors_control_async (CsMonitors          *monitors,
   else if (error != NULL)
     g_task_return_error (task, error);
   else
-    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("Resources of the demo are only played, and have no “%s”"), verb);
+    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("Demo resources are simulated and do not support “%s”"), verb);
 }
 
 static void

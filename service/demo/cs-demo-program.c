@@ -206,7 +206,7 @@ make_cluster (Program  *program,
   program->folder = g_strdup (g_mkdtemp (template));
   if (program->folder == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("No folder can be made below %s: %s"), g_get_tmp_dir (), g_strerror (errno));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Cannot create a directory in %s: %s"), g_get_tmp_dir (), g_strerror (errno));
       return FALSE;
     }
   g_setenv ("XDG_DATA_HOME", program->folder, TRUE); /* libgda keeps a list of data sources below it */
@@ -273,11 +273,11 @@ check_options (Program  *program,
                GError  **error)
 {
   if (program->n_nodes < 1 || program->n_nodes > CS_DEMO_NODES_MAX)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("--nodes: a demo has 1 to %d nodes"), CS_DEMO_NODES_MAX);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("--nodes must be between 1 and %d"), CS_DEMO_NODES_MAX);
   else if (program->n_resources < 0 || program->n_resources > RESOURCES_MAX)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("--resources: a demo has at most %d resources"), RESOURCES_MAX);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("--resources must be at most %d"), RESOURCES_MAX);
   else if (program->idle_s < 0)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("--idle: a number of seconds"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("--idle must be a number of seconds"));
   else
     {
       if (program->is_shared && program->idle_s == 0)
@@ -295,27 +295,27 @@ parse_options (Program   *program,
                GError   **error)
 {
   const GOptionEntry entries[] = {
-    { "nodes", 0, 0, G_OPTION_ARG_INT, &program->n_nodes, N_("How many nodes (3)"), N_("N") },
-    { "resources", 0, 0, G_OPTION_ARG_INT, &program->n_resources, N_("At least so many resources"), N_("N") },
-    { "quiet", 0, 0, G_OPTION_ARG_NONE, &program->is_quiet, N_("Nothing happens by itself, and resources are quick"), NULL },
-    { "seed", 0, 0, G_OPTION_ARG_INT, &program->seed, N_("What is left to chance is the same for the same number"), N_("N") },
-    { "address", 0, 0, G_OPTION_ARG_FILENAME, &program->address_file, N_("Write the address of the bus there, too"), N_("FILE") },
-    { "idle", 0, 0, G_OPTION_ARG_INT, &program->idle_s, N_("End when nobody has been on the bus for so long"), N_("SECONDS") },
-    { "shared", 0, 0, G_OPTION_ARG_NONE, &program->is_shared, N_("Print the address of the demo that all your programs share, and start it when there is none"), NULL },
-    { "verbose", 0, 0, G_OPTION_ARG_NONE, &program->is_verbose, N_("Show what the services log"), NULL },
+    { "nodes", 0, 0, G_OPTION_ARG_INT, &program->n_nodes, N_("Number of nodes (default: 3)"), N_("N") },
+    { "resources", 0, 0, G_OPTION_ARG_INT, &program->n_resources, N_("Minimum number of resources"), N_("N") },
+    { "quiet", 0, 0, G_OPTION_ARG_NONE, &program->is_quiet, N_("Disable random failures, and start and stop resources quickly"), NULL },
+    { "seed", 0, 0, G_OPTION_ARG_INT, &program->seed, N_("Random seed, for reproducible runs"), N_("N") },
+    { "address", 0, 0, G_OPTION_ARG_FILENAME, &program->address_file, N_("Also write the bus address to this file"), N_("FILE") },
+    { "idle", 0, 0, G_OPTION_ARG_INT, &program->idle_s, N_("Exit after no client has been connected for this long"), N_("SECONDS") },
+    { "shared", 0, 0, G_OPTION_ARG_NONE, &program->is_shared, N_("Print the address of your shared demo, starting it if necessary"), NULL },
+    { "verbose", 0, 0, G_OPTION_ARG_NONE, &program->is_verbose, N_("Show the log of the cluster services"), NULL },
     { "version", 0, 0, G_OPTION_ARG_NONE, &program->show_version, N_("Show the version"), NULL },
     { NULL },
   };
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
 
-  g_option_context_set_summary (context, _("A whole cluster to look at and to play with: the real service, on machines that are only played.\n"
-                                           "Prints the address of its bus when it is ready, and ends when its standard input is closed."));
+  g_option_context_set_summary (context, _("Runs a demo cluster: the real cluster service on simulated machines.\n"
+                                           "Prints its bus address when it is ready, and exits when standard input is closed."));
   g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
   if (!g_option_context_parse (context, argc, argv, error))
     return FALSE;
   if (*argc == 1)
     return check_options (program, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is no option; --help lists them"), (*argv)[1]);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Unknown argument “%s”. To list the options, run: cluster-demo --help"), (*argv)[1]);
   return FALSE;
 }
 

@@ -81,7 +81,7 @@ nothing (void)
 static GVariant *
 refuse (const char *what)
 {
-  g_autofree char *message = g_strdup_printf (_("The machines of the demo are only played: there is no “%s”"), what);
+  g_autofree char *message = g_strdup_printf (_("Demo machines are simulated and do not support “%s”"), what);
 
   return g_variant_new ("(us@a{sv})", CLUSTER_ERROR_UNSUPPORTED + 1, message, nothing ());
 }

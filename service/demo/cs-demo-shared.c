@@ -37,14 +37,14 @@ cs_demo_shared_new (GError **error)
 
   if (g_stat (g_get_user_runtime_dir (), &info) == 0 && info.st_uid != geteuid ())
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s belongs to another user; log in as yourself, with “su -”, or unset XDG_RUNTIME_DIR"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s belongs to another user. Start a login shell with “su -”, or unset XDG_RUNTIME_DIR"),
                    g_get_user_runtime_dir ());
       return NULL;
     }
   lock = g_mkdir_with_parents (folder, 0700) == 0 ? g_open (lock_path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600) : -1;
   if (lock < 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s cannot be used: %s"), folder, g_strerror (errno));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Cannot use %s: %s"), folder, g_strerror (errno));
       return NULL;
     }
   self = g_new0 (CsDemoShared, 1);
@@ -104,7 +104,7 @@ cs_demo_shared_await (CsDemoShared  *self,
     {
       if (g_get_monotonic_time () > limit_us || flock (self->lock, LOCK_EX | LOCK_NB) == 0)
         {
-          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("The demo that another program started has not become ready; try again"));
+          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("The demo that another program started is not ready yet. Try again"));
           return NULL;
         }
       g_usleep (LOOK_US);

@@ -380,7 +380,7 @@ cs_agent_calls_handle (CsAgentCalls *self,
     return FALSE;
   if (only_reads (request) && self->calls.length >= QUESTIONS_MAX)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY, _("Too many questions wait for the fence agents of this node; try again in a moment"));
+      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY, _("Too many fence agent requests are pending on this node. Try again in a few seconds"));
       return TRUE;
     }
   call = g_new0 (Call, 1);

@@ -36,11 +36,11 @@ check_owner (const char  *path,
   struct stat info;
 
   if (lstat (path, &info) < 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("%s cannot be examined: %s"), path, g_strerror (errno));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("cannot access %s: %s"), path, g_strerror (errno));
   else if (info.st_uid != 0 && info.st_uid != geteuid ())
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("%s belongs to user %u; make root its owner"), path, info.st_uid);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("%s is owned by user %u; make root its owner"), path, info.st_uid);
   else if ((info.st_mode & 0022) != 0 && !(S_ISDIR (info.st_mode) && (info.st_mode & S_ISVTX) != 0))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("others than its owner may write to %s; run: chmod go-w %s"), path, path);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("%s is writable by other users; run: chmod go-w %s"), path, path);
   else
     return g_str_equal (path, "/") || check_owner (up, error);
   return FALSE;
@@ -56,7 +56,7 @@ check_program (const char  *path,
   free (real);
   if (resolved != NULL && access (path, X_OK) == 0)
     return check_owner (resolved, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There is no fence agent %s on this node (%s); install the package it comes in, as fence-agents"), path,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Fence agent %s is not installed on this node (%s). Install the package that provides it, such as fence-agents"), path,
                g_strerror (errno));
   return FALSE;
 }
@@ -84,7 +84,7 @@ cs_fence_agent_new (const char  *folder,
   self->deadline_us = deadline_us;
   if (cs_fence_device_is_agent_name (name))
     return check_program (self->path, error) ? g_steal_pointer (&self) : NULL;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is no name of a fence agent; those are programs as /usr/sbin/fence_ipmilan"), name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not a valid fence agent name. Fence agents are programs such as /usr/sbin/fence_ipmilan"), name);
   return NULL;
 }
 
@@ -135,7 +135,8 @@ cs_fence_agent_add (CsFenceAgent  *self,
 
   if (!is_key (key) || strpbrk (value, "\r\n") != NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The parameter “%s” cannot be given to a fence agent: names are letters, digits, “_” and “-”, values one line"), key);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Parameter “%s” cannot be passed to a fence agent. The name may contain only letters, digits, “_” and “-”, and "
+                                                                           "the value must be a single line"), key);
       return FALSE;
     }
   if (g_str_has_prefix (value, SECRET_PREFIX))
@@ -266,7 +267,7 @@ cs_fence_agent_run (CsFenceAgent  *self,
   if (pid == 0)
     return -1;
   if (write (input, lines, strlen (lines)) < 0)
-    g_string_append (text, _("it did not take its parameters"));
+    g_string_append (text, _("the agent did not read its parameters"));
   close (input);
   is_in_time = listen_to (self, from, text) && wait_for (self, pid, &status);
   kill (-pid, SIGKILL); /* whatever it left behind, too */
@@ -275,7 +276,7 @@ cs_fence_agent_run (CsFenceAgent  *self,
     waitpid (pid, &status, 0);
   *output = without_secrets (self, text);
   if (!is_in_time)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("%s did not finish “%s” in time and was killed"), self->path, action);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("%s timed out: it did not finish “%s” and was killed"), self->path, action);
   else if (!WIFEXITED (status))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s was killed by signal %d during “%s”"), self->path, WTERMSIG (status), action);
   else

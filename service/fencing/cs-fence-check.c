@@ -69,7 +69,7 @@ refuse_removal (const char  *agent,
                 const char  *name,
                 GError     **error)
 {
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s cannot work without “%s”; give it a value"), agent, name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s requires a value for “%s”"), agent, name);
   return FALSE;
 }
 
@@ -90,7 +90,7 @@ check_choice (const char  *agent,
     if (g_ascii_strcasecmp (choices[i], text) == 0)
       return TRUE;
   all = g_strjoinv (", ", choices);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s does not understand this value of “%s”; write one of: %s"), agent, name, all);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s does not accept this value for “%s”. Use one of: %s"), agent, name, all);
   return FALSE;
 }
 
@@ -106,19 +106,20 @@ check_value (const char  *agent,
   g_autoptr(GVariant) meant = text != NULL ? cs_fence_schema_parse (type, text) : NULL;
 
   if (text == NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The parameter “%s” cannot be given to a fence agent: names are letters, digits, “_” and “-”, values one line"), name);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Parameter “%s” cannot be passed to a fence agent. The name may contain only letters, digits, “_” and “-”, and "
+                                                                         "the value must be a single line"), name);
   else if (g_str_has_prefix (text, "secret:"))
     return TRUE; /* only root can read what it stands for */
   else if (*text == '\0' && is_required (row))
     return refuse_removal (agent, name, error);
   else if (meant != NULL && *type == 'b' && g_variant_get_boolean (meant) && cs_fence_parameter_spares_power (name))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("With “%s”, %s reports a node as off while it still runs. Leave this parameter out"), name, agent);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("With “%s”, %s reports a node as off while it is still running. Remove this parameter"), name, agent);
   else if (meant != NULL)
     return check_choice (agent, row, name, text, error);
   else if (*type == 'b')
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s does not understand this value of “%s”; write one of: %s"), agent, name, "yes, no");
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s does not accept this value for “%s”. Use one of: %s"), agent, name, "yes, no");
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s does not understand this value of “%s”; write a whole number without a unit"), agent, name);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s does not accept this value for “%s”. Use a whole number without a unit"), agent, name);
   return FALSE;
 }
 
@@ -147,11 +148,11 @@ cs_fence_check_values (const char  *agent,
       g_variant_get_child (values, i, "{sv}", &name, &value);
       row = find_row (rows, name);
       if (g_str_equal (name, "action") || g_str_equal (name, "nodename"))
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The cluster itself gives “%s” to the agent; set the properties Action and Plugs of the device instead"), name);
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The cluster passes “%s” to the agent itself. Set the device's Action and Plugs properties instead"), name);
       else if (row == NULL)
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s has no parameter “%s” that can be set; “cluster fence agent %s” lists them"), agent, name, agent);
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s has no configurable parameter “%s”. To list its parameters, run: cluster fence agent %s"), agent, name, agent);
       else if (is_given (present, values, other_name_of (row, name)))
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is another name of “%s”, which is set too; use only that one"), name, other_name_of (row, name));
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is an alias of “%s”, which is also set. Use only one of them"), name, other_name_of (row, name));
       else if (check_value (agent, row, name, value, error))
         continue;
       return FALSE;
@@ -220,7 +221,7 @@ cs_fence_check_complete (const char  *agent,
     }
   if (missing->len == 0)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” could cut no node off: %s lacks required parameters. Give the device these: %s"), device, agent, missing->str);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Fence device “%s” cannot fence any node because %s is missing required parameters. Set these parameters: %s"), device, agent, missing->str);
   return FALSE;
 }
 

@@ -33,7 +33,7 @@ open_connection (const char  *path,
   g_socket_set_timeout (socket, TIMEOUT_S);
   if (g_socket_connect (socket, address, NULL, error))
     return g_steal_pointer (&socket);
-  g_prefix_error (error, _("cluster-fence, which runs fence agents, cannot be asked (%s); is cluster-fence.socket active? "), path);
+  g_prefix_error (error, _("Cannot connect to cluster-fence, which runs the fence agents (%s). Check that cluster-fence.socket is active. "), path);
   return NULL;
 }
 
@@ -53,7 +53,7 @@ read_answer (GSocket  *socket,
   answer = g_variant_ref_sink (g_variant_new_from_data (CS_FENCE_ANSWER_TYPE, data, n, FALSE, g_free, data));
   if (n > 0 && g_variant_is_normal_form (answer))
     return g_steal_pointer (&answer);
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cluster-fence ended without an answer; look at its journal"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cluster-fence exited without a reply. For details, run: journalctl -t cluster-fence"));
   return NULL;
 }
 

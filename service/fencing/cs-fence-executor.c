@@ -136,7 +136,7 @@ switch_on_in_thread (gpointer data)
   g_usleep (ON_AFTER_US);
   message = cs_fence_plan_switch_on (work->obeyed, call_device, work);
   if (*message != '\0')
-    g_warning (_("Node “%s” was cut off; it could not be switched on again: %s"), work->target, message);
+    g_warning (_("Node “%s” was fenced but could not be powered on again: %s"), work->target, message);
   work_unref (work);
   return NULL;
 }
@@ -161,7 +161,7 @@ run_in_thread (GTask        *task,
   if (work->levels != NULL && (g_str_equal (verb, "fence") || g_str_equal (verb, "status") || g_str_equal (verb, "monitor")))
     is_done = cs_fence_plan_run (verb, work->levels, call_device, work, work->obeyed, &device, &message) >= 0;
   else
-    message = g_strdup (_("the order cannot be understood; the nodes' services must be of one version"));
+    message = g_strdup (_("invalid fencing request; all nodes must run the same version of the cluster service"));
   g_variant_dict_init (&result, NULL);
   g_variant_dict_insert (&result, "id", "s", id);
   g_variant_dict_insert (&result, "ok", "b", is_done);

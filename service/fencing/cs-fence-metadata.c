@@ -184,8 +184,8 @@ cs_fence_metadata_parse (const char  *text,
     g_string_free (reader.text, TRUE);
   if (is_read && metadata->name != NULL && metadata->actions->len > 0)
     return g_steal_pointer (&metadata);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("What the fence agent says of itself cannot be understood: %s"),
-               problem != NULL ? problem->message : _("it names no agent, or no action"));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Cannot parse the fence agent's metadata: %s"),
+               problem != NULL ? problem->message : _("the agent name or the list of actions is missing"));
   return NULL;
 }
 

@@ -59,7 +59,7 @@ read_metadata (Request  *self,
   xml = status == 0 ? strchr (output, '<') : NULL; /* some warn before it */
   if (xml != NULL)
     return cs_fence_metadata_parse (xml, -1, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s says nothing about itself: %s"), self->agent, output);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s did not return its metadata: %s"), self->agent, output);
   return NULL;
 }
 
@@ -146,7 +146,7 @@ run (Request       *self,
       line = said != NULL ? cs_fence_usage_find_reason (said) : NULL;
       if (status >= 0)
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s failed at “%s” (exit status %d): %s"), self->agent, action, status,
-                     line != NULL && *line != '\0' ? line : _("it says nothing more"));
+                     line != NULL && *line != '\0' ? line : _("no error message"));
       if (g_get_monotonic_time () - begun_us > (agent->deadline_us - begun_us) * 7 / 10)
         break;
       g_usleep (LOOK_AGAIN_US);
@@ -177,7 +177,7 @@ verify_off (Request          *self,
   if (status == CS_FENCE_AGENT_OFF)
     return TRUE;
   if (status == CS_FENCE_AGENT_OK)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s said that “%s” is off, but its status says that it is on"), self->agent, self->plug);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s reported that it powered off “%s”, but the power status is still on"), self->agent, self->plug);
   return FALSE;
 }
 
@@ -320,7 +320,7 @@ cs_fence_operations_run (const CsFencePlaces  *places,
     return list_agents (places->agents, error);
   if (!g_strv_contains (operations, self.operation))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is nothing that a fence agent is asked for"), self.operation);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not a valid fence agent operation"), self.operation);
       return NULL;
     }
   metadata = get_metadata (&self, error);

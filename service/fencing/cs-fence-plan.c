@@ -98,7 +98,7 @@ cs_fence_plan_run (const char   *verb,
         done = (int) i;
     }
   if (done < 0 && self.problems->len == 0)
-    g_string_append (self.problems, _("there is no device to be asked"));
+    g_string_append (self.problems, _("no fence device is available"));
   *device = g_string_free (self.names, FALSE);
   *message = g_string_free (self.problems, FALSE);
   return done;

@@ -41,18 +41,18 @@ parse_options (Program  *program,
                GError  **error)
 {
   const GOptionEntry entries[] = {
-    { "user", 0, 0, G_OPTION_ARG_STRING, &program->user, N_("The user that the service runs as (cluster)"), N_("USER") },
+    { "user", 0, 0, G_OPTION_ARG_STRING, &program->user, N_("User that the cluster service runs as (default: cluster)"), N_("USER") },
     { "version", 0, 0, G_OPTION_ARG_NONE, &program->show_version, N_("Show the version"), NULL },
 #if CLUSTER_TEST_BUILD
-    { "socket", 0, 0, G_OPTION_ARG_FILENAME, &program->socket, "Listen there", "PATH" },
-    { "agents", 0, 0, G_OPTION_ARG_FILENAME, &program->agents, "Where fence agents are", "DIR" },
-    { "secrets", 0, 0, G_OPTION_ARG_FILENAME, &program->secrets, "Where secrets are", "DIR" },
+    { "socket", 0, 0, G_OPTION_ARG_FILENAME, &program->socket, "Socket to listen on", "PATH" },
+    { "agents", 0, 0, G_OPTION_ARG_FILENAME, &program->agents, "Directory that contains the fence agents", "DIR" },
+    { "secrets", 0, 0, G_OPTION_ARG_FILENAME, &program->secrets, "Directory that contains the secrets", "DIR" },
 #endif
     { NULL },
   };
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
 
-  g_option_context_set_summary (context, _("Runs fence agents, which cut nodes off, for the Cluster Service; systemd starts it when it is needed."));
+  g_option_context_set_summary (context, _("Runs fence agents for the cluster service. systemd starts this program on demand."));
   g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
   return g_option_context_parse (context, argc, argv, error);
 }
@@ -66,7 +66,7 @@ find_user (Program  *program,
 
   if (entry == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("there is no user “%s”"), name);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("user “%s” does not exist"), name);
       return FALSE;
     }
   program->owner = entry->pw_uid;
@@ -85,7 +85,7 @@ may_ask (Program  *program,
     return FALSE;
   if (uid == 0 || uid == program->owner)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("Only the Cluster Service may ask cluster-fence for something"));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("Only the cluster service may send requests to cluster-fence"));
   return FALSE;
 }
 
@@ -106,7 +106,7 @@ read_request (GSocket  *socket,
   request = g_variant_ref_sink (g_variant_new_from_data (CS_FENCE_REQUEST_TYPE, data, n, FALSE, g_free, data));
   if (g_variant_is_normal_form (request))
     return g_steal_pointer (&request);
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("What came is no request that the service makes; it and cluster-fence must be of one version"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Invalid request. The cluster service and cluster-fence must be the same version"));
   return NULL;
 }
 
@@ -187,7 +187,7 @@ run (Program  *program,
     return listen_there (program, error);
   if (sd_listen_fds (TRUE) != 1)
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("systemd starts this program (cluster-fence.socket) when the service needs it"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("This program is started on demand by systemd (cluster-fence.socket) and cannot be run directly"));
       return EXIT_FAILURE;
     }
   socket = g_socket_new_from_fd (SD_LISTEN_FDS_START, error);

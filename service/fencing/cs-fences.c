@@ -222,7 +222,7 @@ tell_again (CsFences   *self,
     if (g_str_equal (get_id (l->data), id))
       result = l->data;
   if (result == NULL)
-    result = g_variant_new_parsed ("{'id': <%s>, 'ok': <false>, 'device': <''>, 'message': <%s>}", id, _("the order did not reach the node that was to do it"));
+    result = g_variant_new_parsed ("{'id': <%s>, 'ok': <false>, 'device': <''>, 'message': <%s>}", id, _("the fencing request did not reach the node that was chosen to run it"));
   self->send (0, TRUE, result, self->user_data);
 }
 

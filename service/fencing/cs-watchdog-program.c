@@ -69,14 +69,14 @@ parse_options (Program  *program,
   const GOptionEntry entries[] = {
     { "version", 0, 0, G_OPTION_ARG_NONE, &program->show_version, N_("Show the version"), NULL },
 #if CLUSTER_TEST_BUILD
-    { "page", 0, 0, G_OPTION_ARG_FILENAME, &program->page_path, "What is shared with clusterd", "PATH" },
-    { "lab-device", 0, 0, G_OPTION_ARG_FILENAME, &program->lab, "A file that stands for the watchdog", "PATH" },
+    { "page", 0, 0, G_OPTION_ARG_FILENAME, &program->page_path, "File that is shared with clusterd", "PATH" },
+    { "lab-device", 0, 0, G_OPTION_ARG_FILENAME, &program->lab, "File that simulates the watchdog device", "PATH" },
 #endif
     { NULL },
   };
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
 
-  g_option_context_set_summary (context, _("Holds the machine's watchdog for the Cluster Service; systemd starts it."));
+  g_option_context_set_summary (context, _("Operates the watchdog device for the cluster service. systemd starts this program."));
   g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
   return g_option_context_parse (context, argc, argv, error);
 }
@@ -146,9 +146,9 @@ find_device (Program *program)
   if (program->device.kind == before)
     return;
   if (program->device.fd >= 0)
-    g_message (_("Holds the watchdog “%s”, which acts after %u s"), program->device.name, program->device.reset_ms / 1000);
+    g_message (_("Using watchdog “%s”, which resets the machine after %u s"), program->device.name, program->device.reset_ms / 1000);
   else if (program->device.kind == CS_WATCHDOG_BUSY)
-    g_message (_("Another program holds the watchdog (RuntimeWatchdogSec of systemd, corosync or sbd); it is taken as soon as it is free"));
+    g_message (_("Another program is using the watchdog (systemd's RuntimeWatchdogSec, corosync or sbd). Waiting for it to be released"));
 }
 
 /* Sleeps until the device is hungry, the deadline has come, or clusterd rings. */
@@ -219,9 +219,9 @@ become_urgent (Program *program)
   sigaddset (&program->signals, SIGINT);
   sigprocmask (SIG_BLOCK, &program->signals, NULL);
   if (mlockall (MCL_CURRENT | MCL_FUTURE) < 0)
-    g_message (_("Its memory cannot be locked: %s"), g_strerror (errno));
+    g_message (_("Cannot lock the process in memory: %s"), g_strerror (errno));
   if (sched_setscheduler (0, SCHED_RR, &parameter) < 0)
-    g_message (_("It gets no real-time priority: %s"), g_strerror (errno));
+    g_message (_("Cannot set real-time priority: %s"), g_strerror (errno));
 }
 
 int
@@ -249,7 +249,7 @@ main (int    argc,
   program.device.lab = program.lab;
   if (program.lab == NULL && is_detected ("--container"))
     {
-      g_printerr (_("cluster-watchdog: a container has no watchdog of its own, and must not end the machine that it is on\n"));
+      g_printerr (_("cluster-watchdog: not running in a container, because the watchdog would reset the host\n"));
       return EXIT_FAILURE;
     }
   program.is_virtual = is_detected ("--vm");

@@ -42,13 +42,14 @@ cs_checkpoint_check_path (const char  *path,
   if (canonical == NULL || !g_str_equal (canonical, path) || strlen (path) > PATH_MAX_BYTES || strchr (path + 1, '/') == NULL)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("“%s” names no file that could follow a resource; give its whole path, as /etc/app/app.conf, without “..” and without a “/” at the end"), path);
+                   _("“%s” is not a valid checkpoint path. Use an absolute path such as /etc/app/app.conf, without “..” or a trailing “/”"), path);
       return FALSE;
     }
   for (guint i = 0; i < G_N_ELEMENTS (kernels); i++)
     if (g_str_has_prefix (path, kernels[i]))
       {
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” belongs to one boot of one machine; a checkpoint is configuration that lasts"), path);
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is specific to one machine and does not survive a reboot, so it cannot be a checkpoint. Choose a "
+                                                                             "persistent file or directory"), path);
         return FALSE;
       }
   return TRUE;

@@ -171,7 +171,8 @@ cs_expression_parse (const char  *text,
   if (!parse_clauses (&scanner, self))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("The dependency expression is wrong at byte %d; write it like: a & (b | c), names with blanks in double quotes, at most %d names"),
+                   _("Syntax error in the dependency expression at byte %d. Use a form such as a & (b | c), with at most %d names, and put names that contain spaces in "
+                     "double quotes"),
                    (int) (scanner.at - scanner.text), CS_EXPRESSION_TERMS_MAX);
       return NULL;
     }

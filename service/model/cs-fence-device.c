@@ -12,13 +12,13 @@
 
 const ClusterPropertySpec cs_fence_device_specs[] = {
   [CS_FENCE_DEVICE_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the fence device") },
-  [CS_FENCE_DEVICE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free text") },
+  [CS_FENCE_DEVICE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free-form description") },
   [CS_FENCE_DEVICE_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Private properties and parameters whose values are never shown") },
   [CS_FENCE_DEVICE_AGENT] = { "Agent", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the fence agent") },
-  [CS_FENCE_DEVICE_ACTION] = { "Action", "s", "'reboot'", 0, 0, "reboot|off", NULL, 0, N_("Whether a node is switched on again once it was off") },
-  [CS_FENCE_DEVICE_DELAY] = { "DelayMs", "u", "0", 0, 600000, NULL, "ms", 0, N_("Wait before it acts, so that of two nodes one wins") },
-  [CS_FENCE_DEVICE_PLUGS] = { "Plugs", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, 0, N_("What the device calls each node; without one, as the cluster does") },
-  [CS_FENCE_DEVICE_LAST_TEST] = { "LastTest", "a{sv}", "@a{sv} {}", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("What became of the last test") },
+  [CS_FENCE_DEVICE_ACTION] = { "Action", "s", "'reboot'", 0, 0, "reboot|off", NULL, 0, N_("Whether a fenced node is powered on again (reboot) or left off (off)") },
+  [CS_FENCE_DEVICE_DELAY] = { "DelayMs", "u", "0", 0, 600000, NULL, "ms", 0, N_("Delay before this device fences a node, so that two nodes do not fence each other at once") },
+  [CS_FENCE_DEVICE_PLUGS] = { "Plugs", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, 0, N_("Plug or port of each node on the device; defaults to the node name") },
+  [CS_FENCE_DEVICE_LAST_TEST] = { "LastTest", "a{sv}", "@a{sv} {}", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Result of the last test") },
   { NULL },
 };
 

@@ -10,7 +10,7 @@
 
 const ClusterPropertySpec cs_network_interface_specs[] = {
   [CS_NETWORK_INTERFACE_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the network interface") },
-  [CS_NETWORK_INTERFACE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free text") },
+  [CS_NETWORK_INTERFACE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free-form description") },
   { NULL },
 };
 
@@ -172,10 +172,10 @@ char *
 cs_network_interface_explain (CsNetworkInterface *self)
 {
   if (*self->adapter == '\0')
-    return g_strdup_printf (_("no adapter of its node has the address %s; give it to the one that belongs there"), self->address);
+    return g_strdup_printf (_("no network adapter on the node has the address %s; assign it to the correct adapter"), self->address);
   if (g_str_equal (self->link_state, "down"))
-    return g_strdup_printf (_("the adapter %s has no link; look at its cable and at the switch"), self->adapter);
+    return g_strdup_printf (_("adapter %s has no link; check its cable and the switch"), self->adapter);
   if (self->heard->len == 0)
-    return g_strdup_printf (_("no other node answers on %s (%s); look at the switch, its ports and the firewall"), self->adapter, self->address);
-  return g_strdup_printf (_("not every node answers on %s (%s); look at the way between them"), self->adapter, self->address);
+    return g_strdup_printf (_("no other node is reachable through %s (%s); check the switch, its ports and the firewall"), self->adapter, self->address);
+  return g_strdup_printf (_("some nodes are unreachable through %s (%s); check the network path between the nodes"), self->adapter, self->address);
 }

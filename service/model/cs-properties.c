@@ -30,7 +30,7 @@ cs_property_table_init (CsPropertyTable           *table,
 
       table->defaults[i] = g_variant_parse (G_VARIANT_TYPE (specs[i].type), specs[i].fallback, NULL, NULL, &error);
       if (table->defaults[i] == NULL)
-        g_error ("the default of %s is wrong: %s", specs[i].name, error->message);
+        g_error ("invalid default for %s: %s", specs[i].name, error->message);
       g_variant_take_ref (table->defaults[i]);
     }
 }
@@ -157,19 +157,19 @@ cs_property_check (const ClusterPropertySpec  *spec,
     }
   if (g_variant_get_size (value) > CS_TREE_VALUE_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is larger than %d bytes; keep large things in a file and name the file"), spec->name,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is larger than %d bytes. Keep large data in a file and store its path"), spec->name,
                    CS_TREE_VALUE_MAX);
       return FALSE;
     }
   if (spec->choices != NULL && !choice_is_known (spec->choices, g_variant_get_string (value, NULL)))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is one of %s, not “%s”"), spec->name, spec->choices,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s must be one of %s, not “%s”"), spec->name, spec->choices,
                    g_variant_get_string (value, NULL));
       return FALSE;
     }
   if ((spec->min != 0 || spec->max != 0) && !lies_within (spec, value, &number))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s lies between %" PRId64 " and %" PRId64 "%s%s, not at %" PRId64),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s must be between %" PRId64 " and %" PRId64 "%s%s, not %" PRId64),
                    spec->name, spec->min, spec->max, spec->unit != NULL ? " " : "", spec->unit != NULL ? spec->unit : "", number);
       return FALSE;
     }

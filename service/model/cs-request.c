@@ -100,7 +100,7 @@ cs_request_unref (CsRequest *self)
     return;
   if (!self->answered)
     {
-      error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s.%s was dropped without an answer; look at the service's log"), self->interface, self->method);
+      error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The call %s.%s ended without a reply. For details, run: journalctl -u clusterd"), self->interface, self->method);
       request_finish (self, NULL, error);
     }
   g_free (self->object_id);

@@ -58,7 +58,8 @@ cs_schema_check_private (CsResourceType *type, const char *name, GVariant *value
       || !g_utf8_validate (name, -1, NULL))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME,
-                   _("The name of a private property has 1 to %d bytes and no “/”"), CLUSTER_RESOURCE_NAME_MAX);
+                   _("The name of a private property must be 1 to %d bytes long and must not contain “/”"),
+                      CLUSTER_RESOURCE_NAME_MAX);
       return FALSE;
     }
   if (!cs_value_check (name, value, error))
@@ -69,8 +70,8 @@ cs_schema_check_private (CsResourceType *type, const char *name, GVariant *value
   if (spec != NULL)
     return cs_property_check (spec, value, error);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("The type “%s” has no property “%s”; “cluster type show %s” lists them"), type->name, name,
-                  type->name);
+               _("Resource type “%s” has no property “%s”. To list its properties, run: cluster type show %s"),
+                  type->name, name, type->name);
   return FALSE;
 }
 

@@ -233,7 +233,7 @@ read_changes (CsTransaction  *self,
       g_variant_get_child (changes, i, "(u&smv)", &kind, &key, &value);
       if (kind > CS_CHANGE_DELETE_TREE || (kind == CS_CHANGE_SET) != (value != NULL))
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("Change %zu of a log entry is of unknown kind %u"), i, kind);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("Change %zu in a log entry has unknown kind %u"), i, kind);
           return FALSE;
         }
       if (!cs_tree_key_check (key, error))
@@ -260,7 +260,7 @@ read_conditions (CsTransaction  *self,
       g_variant_get_child (conditions, i, "(u&smvt)", &kind, &key, &value, &revision);
       if (kind > CS_CONDITION_UNCHANGED_SINCE || ((kind == CS_CONDITION_EQUAL || kind == CS_CONDITION_NOT_EQUAL) != (value != NULL)))
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("Condition %zu of a log entry is of unknown kind %u"), i, kind);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("Condition %zu in a log entry has unknown kind %u"), i, kind);
           return FALSE;
         }
       if (!cs_tree_key_check (key, error))
@@ -286,7 +286,7 @@ cs_transaction_from_variant (GVariant  *payload,
 
   if (!g_variant_is_of_type (payload, G_VARIANT_TYPE (CS_TRANSACTION_TYPE)))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("A log entry has the type %s, not %s"), g_variant_get_type_string (payload),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("A log entry has type %s instead of %s"), g_variant_get_type_string (payload),
                    CS_TRANSACTION_TYPE);
       return NULL;
     }

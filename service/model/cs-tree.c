@@ -195,14 +195,14 @@ cs_tree_key_check (const char  *key,
       if ((guchar) key[i] < 0x20 || key[i] == 0x7f || (key[i] == '/' && (key[i + 1] == '/' || key[i + 1] == '\0')))
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME,
-                       _("The database key has an empty part or a control character at byte %zu; write it as /part/part"), i);
+                       _("The database key has an empty component or a control character at byte %zu. Use the form /name/name"), i);
           return FALSE;
         }
     }
   if (length < 2 || key[0] != '/' || length > CS_TREE_KEY_MAX || depth > CS_TREE_DEPTH_MAX || !g_utf8_validate (key, length, NULL))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME,
-                   _("A database key begins with “/”, is UTF-8, at most %d bytes long and %d parts deep; this one has %zu bytes and %u parts"),
+                   _("A database key must start with “/”, be valid UTF-8, and have at most %d bytes and %d components. This key has %zu bytes and %u components"),
                    CS_TREE_KEY_MAX, CS_TREE_DEPTH_MAX, length, depth);
       return FALSE;
     }

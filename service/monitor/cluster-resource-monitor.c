@@ -44,7 +44,7 @@ become_independent (gboolean is_spawned)
   mallopt (M_ARENA_MAX, 1);
   umask (0022);
   if (chdir ("/") < 0)
-    g_message (_("The root directory cannot be entered: %s"), g_strerror (errno));
+    g_message (_("Cannot change to the root directory: %s"), g_strerror (errno));
 }
 
 static gboolean
@@ -87,8 +87,8 @@ main (int    argc,
   gboolean is_spawned = FALSE;
   g_auto(GStrv) arguments = NULL;
   const GOptionEntry entries[] = {
-    { "run-dir", 0, 0, G_OPTION_ARG_FILENAME, &run_dir, N_("Directory of sockets and records"), N_("DIRECTORY") },
-    { "spawned", 0, 0, G_OPTION_ARG_NONE, &is_spawned, N_("Started by the Cluster Service itself, not by systemd"), NULL },
+    { "run-dir", 0, 0, G_OPTION_ARG_FILENAME, &run_dir, N_("Directory for sockets and runtime state"), N_("DIRECTORY") },
+    { "spawned", 0, 0, G_OPTION_ARG_NONE, &is_spawned, N_("Indicate that the cluster service started this process, not systemd"), NULL },
     { G_OPTION_REMAINING, 0, 0, G_OPTION_ARG_STRING_ARRAY, &arguments, NULL, N_("INSTANCE") },
     { NULL }
   };
@@ -100,11 +100,11 @@ main (int    argc,
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
   g_set_prgname ("cluster-resource-monitor");
   g_option_context_set_translation_domain (context, GETTEXT_PACKAGE);
-  g_option_context_set_summary (context, _("Runs resources of one module for the Cluster Service, which starts it."));
+  g_option_context_set_summary (context, _("Resource monitor: runs the resources of one module. The cluster service starts this program."));
   g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
   if (!g_option_context_parse (context, &argc, &argv, &error) || arguments == NULL || g_strv_length (arguments) != 1)
     {
-      g_printerr ("%s: %s\n", g_get_prgname (), error != NULL ? error->message : _("say which monitor it is; see --help"));
+      g_printerr ("%s: %s\n", g_get_prgname (), error != NULL ? error->message : _("the monitor instance name is missing; see --help"));
       return 2;
     }
   become_independent (is_spawned);

@@ -47,7 +47,8 @@ new_error (const char *path)
   const char *why = g_strerror (errno);
 
   return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                      _("'%s' cannot be written, so that a restart may not find what a dead resource monitor left: %s; look at the owner and the free space of the run directory"),
+                      _("cannot write '%s': %s; if the resource monitor crashes, its resources may not be found afterward. Check the owner and free space of the runtime "
+                        "directory"),
                       path, why);
 }
 

@@ -37,9 +37,9 @@ check_folder (const char         *path,
               GError            **error)
 {
   if (!S_ISDIR (info->st_mode))
-    return fail (error, path, _("it is on the way to a checkpoint and no folder; name the checkpoint without symbolic links"));
+    return fail (error, path, _("this component of the checkpoint path is not a directory; use a path without symbolic links"));
   if ((info->st_uid != 0 && info->st_uid != geteuid ()) || (info->st_mode & 0022) != 0)
-    return fail (error, path, _("others may change what is in this folder; give it to root, and run: chmod go-w"));
+    return fail (error, path, _("other users can modify this directory; make root its owner, and remove their write permission with chmod go-w"));
   return TRUE;
 }
 
@@ -91,11 +91,11 @@ visit (const char  *top,
   if (lstat (path, &info) != 0)
     return fail (error, path, g_strerror (errno));
   if (++*count > CS_CHECKPOINT_FILES_MAX)
-    return fail (error, top, _("there are too many files in it for a checkpoint"));
+    return fail (error, top, _("the checkpoint contains too many files"));
   if (!S_ISREG (info.st_mode) && !S_ISDIR (info.st_mode))
-    return fail (error, path, _("it is neither a file nor a folder, and cannot follow a resource"));
+    return fail (error, path, _("a checkpoint can contain only regular files and directories"));
   if (!g_utf8_validate (name, -1, NULL))
-    return fail (error, path, _("its name is not UTF-8"));
+    return fail (error, path, _("the name is not valid UTF-8"));
   if ((S_ISDIR (info.st_mode) && !check_folder (path, &info, error)) || !function (path, name, &info, user_data, error))
     return FALSE;
   if (!S_ISDIR (info.st_mode))
@@ -204,7 +204,7 @@ note_file (const char         *path,
     return FALSE;
   reading->size += content->len + strlen (name) + strlen (owner) + strlen (group) + 32;
   if (reading->size > CS_CHECKPOINT_BYTES_MAX)
-    return fail (error, path, _("the checkpoint is too large: it may have 1000 KiB; put what is larger on a disk that moves with the group"));
+    return fail (error, path, _("the checkpoint is larger than the limit of 1000 KiB; put larger data on shared storage"));
   g_variant_builder_add (&reading->files, "(suss@ay)", name, info->st_mode, owner, group, g_variant_new_fixed_array (G_VARIANT_TYPE_BYTE, content->data, content->len, 1));
   return TRUE;
 }
@@ -249,7 +249,7 @@ find_owner (const char  *path,
     *uid = number;
   else
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s: it belongs to the user “%s”, who is not known on this node; make the same users everywhere"), path, owner);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s: its owner, user “%s”, does not exist on this node; create the same users on every node"), path, owner);
       return FALSE;
     }
   if (getgrnam_r (group, &entry, buffer, sizeof buffer, &found_group) == 0 && found_group != NULL)
@@ -258,7 +258,7 @@ find_owner (const char  *path,
     *gid = number;
   else
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s: it belongs to the group “%s”, which is not known on this node; make the same groups everywhere"), path, group);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s: its group “%s” does not exist on this node; create the same groups on every node"), path, group);
       return FALSE;
     }
   return TRUE;
@@ -322,7 +322,7 @@ write_folder (const char  *path,
   if (g_mkdir (path, 0700) != 0 && errno != EEXIST)
     return fail (error, path, g_strerror (errno));
   if (lstat (path, &info) != 0 || !S_ISDIR (info.st_mode))
-    return fail (error, path, _("a folder is to be restored there, and something else is in its place"));
+    return fail (error, path, _("cannot restore a directory here because a file of another type is in the way"));
   if (lchown (path, uid, gid) != 0 || g_chmod (path, mode & PERMISSIONS) != 0)
     return fail (error, path, g_strerror (errno));
   return TRUE;
@@ -357,7 +357,7 @@ write_one (const char  *top,
   g_variant_get (file, "(&su&s&s@ay)", &name, &mode, &owner, &group, &content);
   path = *name != '\0' ? g_build_filename (top, name, NULL) : g_strdup (top);
   if (!is_name_safe (name))
-    return fail (error, path, _("no file of a checkpoint is called so"));
+    return fail (error, path, _("invalid file name in the checkpoint"));
   if (!find_owner (path, owner, group, &uid, &gid, error))
     return FALSE;
   g_hash_table_add (names, g_strdup (name));

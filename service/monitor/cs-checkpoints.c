@@ -223,7 +223,7 @@ cs_checkpoints_restore (CsCheckpoints  *self,
   self->is_live = ok;
   g_mutex_unlock (&self->lock);
   if (!ok)
-    g_prefix_error (error, _("a checkpoint could not be restored: "));
+    g_prefix_error (error, _("cannot restore a checkpoint: "));
   return ok;
 }
 

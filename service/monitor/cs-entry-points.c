@@ -18,7 +18,7 @@ set_failure (CsCall     *call,
 {
   call->result = CLUSTER_RESOURCE_FAILED;
   if (call->error == NULL)
-    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's '%s' failed and did not say why"), entry_point);
+    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's '%s' call failed without an error message"), entry_point);
 }
 
 /* An answer that the entry point may give stays; everything else is a failure. */
@@ -36,7 +36,7 @@ take_result (CsCall                *call,
   if (result != CLUSTER_RESOURCE_FAILED && result != CLUSTER_RESOURCE_NOT_ON_THIS_NODE && result != CLUSTER_RESOURCE_NOT_ON_ANY_NODE)
     {
       g_clear_error (&call->error);
-      g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's '%s' answered %d, which is no result"), entry_point, (int) result);
+      g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's '%s' call returned the invalid result %d"), entry_point, (int) result);
     }
   if (call->error == NULL || result > CLUSTER_RESOURCE_NOT_ON_ANY_NODE)
     {
@@ -129,7 +129,7 @@ cs_entry_online (CsCall *call)
   if (cluster_resource_is_cancelled (resource))
     {
       call->result = CLUSTER_RESOURCE_FAILED;
-      g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the start was cancelled before it began"));
+      g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the start was canceled before it began"));
       return;
     }
   cs_call_enter (call, "online");
@@ -207,7 +207,8 @@ cs_entry_kill (CsCall *call)
     return;
   call->result = CLUSTER_RESOURCE_FAILED;
   g_clear_error (&call->error);
-  g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("its processes were killed and are still there; a device or file server that they wait for does not answer"));
+  g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the resource's processes were killed but have not exited; they are blocked on an unresponsive device or file "
+                                                                            "server"));
 }
 
 /**
@@ -249,7 +250,7 @@ cs_entry_check (CsCall *call)
   if (call->is_alive)
     g_clear_error (&call->error);
   else if (call->error == NULL)
-    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the thorough check failed and did not say why"));
+    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the thorough health check failed without an error message"));
 }
 
 /**
@@ -309,7 +310,7 @@ take_control_result (CsCall *call)
   if (call->result == CLUSTER_RESOURCE_UNKNOWN_VERB)
     {
       g_clear_error (&call->error);
-      g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("the resource type '%s' does not know '%s'"), call->table->type_name, call->verb);
+      g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("resource type '%s' does not support '%s'"), call->table->type_name, call->verb);
       return;
     }
   if (call->output != NULL)
@@ -321,13 +322,13 @@ take_control_result (CsCall *call)
     }
   g_clear_error (&call->error);
   if (call->output != NULL && !g_variant_is_of_type (call->output, G_VARIANT_TYPE_VARDICT))
-    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module answered '%s' with a value of type '%s'; it must be 'a{sv}'"), call->verb,
+    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's reply to '%s' has type '%s' instead of 'a{sv}'"), call->verb,
                  g_variant_get_type_string (call->output));
   else if (call->output != NULL && g_variant_get_size (call->output) > OUTPUT_MAX)
-    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module answered '%s' with %zu bytes; at most %d are carried"), call->verb,
+    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's reply to '%s' has %zu bytes, and the limit is %d"), call->verb,
                  g_variant_get_size (call->output), OUTPUT_MAX);
   else if (call->output != NULL && !check_is_sendable (call->output, &problem))
-    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module answered '%s' with a value that D-Bus cannot carry: %s"), call->verb,
+    g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's reply to '%s' cannot be sent over D-Bus: %s"), call->verb,
                  problem->message);
   if (call->error != NULL)
     call->result = CLUSTER_RESOURCE_FAILED;

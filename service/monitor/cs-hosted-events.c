@@ -208,7 +208,7 @@ host_complete (ClusterResource       *resource,
         self->completion = CLUSTER_RESOURCE_FAILED;
       if (self->completion != CLUSTER_RESOURCE_DONE)
         self->completion_error = error != NULL ? g_error_copy (error)
-                                               : g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module completed with result %d and did not say why"), (int) result);
+                                               : g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module completed with result %d without an error message"), (int) result);
       tell_main_loop (self);
     }
   g_mutex_unlock (&self->lock);
@@ -350,7 +350,7 @@ host_set_status (ClusterResource *resource,
 
   if (strlen (name) > CLUSTER_RESOURCE_NAME_MAX || !g_utf8_validate (name, -1, NULL) || (value != NULL && g_variant_get_size (value) > STATUS_MAX))
     {
-      cs_resource_log_write (resource, G_LOG_LEVEL_WARNING, _("a status was left out: its name or value is too long"));
+      cs_resource_log_write (resource, G_LOG_LEVEL_WARNING, _("ignoring a status entry because its name or value is too long"));
       return;
     }
   event = g_new0 (DirectEvent, 1);

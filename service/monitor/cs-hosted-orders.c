@@ -97,7 +97,7 @@ find_start_problem (CsHosted *self)
   if (missing == NULL)
     return NULL;
   self->verdict = CS_VERDICT_NOT_ON_ANY_NODE;
-  return g_strdup_printf (_("the property '%s' must be set before the resource can come online"), missing);
+  return g_strdup_printf (_("property '%s' must be set before the resource can come online"), missing);
 }
 
 static void
@@ -228,10 +228,10 @@ start_control (CsHosted *self,
   self->call = control;
   /* Whoever asked has given up: the module is not bothered. */
   if (g_get_monotonic_time () >= wait->deadline)
-    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the resource was busy for too long"));
+    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("timed out because the resource was busy"));
   else if (self->state != CS_RESOURCE_ONLINE && control->table->arbitrate != NULL && g_str_equal (control->verb, "arbitrate"))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                 _("'arbitrate' could take the device from its owner; ask the node on which the resource is online"));
+                 _("'arbitrate' could take the device away from its owner; send it to the node where the resource is online"));
   else if (control->run == cs_entry_probe && !is_stopped (self))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("the cluster already runs the resource on this node"));
   else if (control->run == cs_entry_probe)

@@ -88,7 +88,7 @@ read_file (CsHostedSecrets *self, const char *name)
     {
       set_problem (self, CS_VERDICT_NOT_ON_THIS_NODE,
                    error != NULL ? g_strdup (error->message)
-                                 : g_strdup_printf (_("The secret %s is not text in UTF-8"), name));
+                                 : g_strdup_printf (_("The secret %s is not valid UTF-8 text"), name));
       g_free (secret);
       return NULL;
     }

@@ -194,7 +194,7 @@ checked_cb (CsCall   *call,
 
   self->call = NULL;
   if (self->is_unconfirmed && call->is_alive)
-    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_INFO, _("'%s' has passed its first check"), self->instance.resource->name);
+    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_INFO, _("'%s' passed its first health check"), self->instance.resource->name);
   self->is_unconfirmed = FALSE;
   /* An offline that waits is as good as what a failure would bring. */
   if (!call->is_alive && self->state == CS_RESOURCE_ONLINE && !self->is_terminating && self->next == NULL && !self->is_closing)
@@ -239,8 +239,8 @@ tick_pending (CsHosted *self,
   if (now >= self->pending_deadline)
     {
       gboolean is_online = self->state == CS_RESOURCE_ONLINE_PENDING;
-      g_autofree char *message = g_strdup_printf (is_online ? _("no progress was reported within %u ms (PendingTimeoutMs) while it was coming online")
-                                                            : _("no progress was reported within %u ms (PendingTimeoutMs) while it was going offline; it was terminated"),
+      g_autofree char *message = g_strdup_printf (is_online ? _("the start timed out: no progress for %u ms (PendingTimeoutMs)")
+                                                            : _("the stop timed out: no progress for %u ms (PendingTimeoutMs); the resource was terminated"),
                                                   self->pending_timeout_ms);
 
       cs_hosted_terminate (self, is_online ? CS_RESOURCE_FAILED : CS_RESOURCE_OFFLINE, message);
@@ -279,7 +279,7 @@ cs_hosted_tell_saved (CsHosted *self,
                       CsCall   *call)
 {
   for (guint i = 0; call->problems != NULL && i < call->problems->len; i++)
-    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _("a checkpoint cannot be saved: %s"), (const char *) call->problems->pdata[i]);
+    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _("cannot save a checkpoint: %s"), (const char *) call->problems->pdata[i]);
   if (call->output != NULL)
     self->context->saved (self->instance.resource->id, call->output, self->context->user_data);
 }

@@ -121,7 +121,7 @@ cs_hosted_fail (CsHosted   *self,
 {
   if (self->is_maintained)
     {
-      cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _("in maintenance, so nothing is done: %s"), message);
+      cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _("ignoring a failure during maintenance: %s"), message);
       return;
     }
   self->verdict = CS_VERDICT_NONE;
@@ -190,7 +190,7 @@ finish_offline (CsHosted              *self,
       cs_hosted_start_call (self, cs_entry_kill, late_killed_cb);
       return;
     }
-  message = g_strdup_printf (_("could not be stopped gracefully and was terminated: %s"), error->message);
+  message = g_strdup_printf (_("did not stop cleanly and was terminated: %s"), error->message);
   cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, "%s", message);
   cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, message);
 }

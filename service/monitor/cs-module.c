@@ -37,7 +37,7 @@ ask_type (CsModule               *self,
   if (offered != NULL)
     table = cs_type_table_import (offered, type, &error);
   else if (error == NULL)
-    g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module '%s' does not serve the type '%s' and does not say why"), self->path, type);
+    g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("module '%s' does not provide type '%s' and gave no reason"), self->path, type);
   if (table != NULL && cs_type_table_check (table, type, &error))
     g_hash_table_insert (self->tables, g_strdup (type), g_steal_pointer (&table));
   else
@@ -78,7 +78,7 @@ load_run (CsCall *call)
   if (module != NULL && g_module_symbol (module, CLUSTER_RESOURCE_STARTUP_SYMBOL, &startup) && startup != NULL)
     g_module_make_resident (module);
   else
-    self->problem = g_strdup_printf (_("the module cannot be loaded: %s"), g_module_error ());
+    self->problem = g_strdup_printf (_("cannot load the module: %s"), g_module_error ());
   cs_call_leave (call);
   for (guint i = 0; self->problem == NULL && self->types[i] != NULL; i++)
     ask_type (self, call, (ClusterResourceStartup) startup, self->types[i]);
@@ -152,8 +152,8 @@ cs_module_get_table (CsModule    *self,
   const char *problem = g_hash_table_lookup (self->problems, type);
 
   if (table == NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the resource type '%s' cannot be used on this node: %s"), type,
-                 self->problem != NULL ? self->problem : problem != NULL ? problem : _("its module does not serve it"));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("resource type '%s' cannot be used on this node: %s"), type,
+                 self->problem != NULL ? self->problem : problem != NULL ? problem : _("its module does not provide it"));
   return table;
 }
 

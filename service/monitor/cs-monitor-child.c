@@ -81,9 +81,9 @@ waited_cb (GObject      *source,
     return;
   self = g_object_ref (CS_MONITOR_CHILD (user_data));
   if (g_subprocess_get_if_signaled (subprocess))
-    how = g_strdup_printf (_("was ended by signal %d"), g_subprocess_get_term_sig (subprocess));
+    how = g_strdup_printf (_("was killed by signal %d"), g_subprocess_get_term_sig (subprocess));
   else
-    how = g_strdup_printf (_("ended with status %d"), g_subprocess_get_exit_status (subprocess));
+    how = g_strdup_printf (_("exited with status %d"), g_subprocess_get_exit_status (subprocess));
   become_gone (self, how);
 }
 
@@ -95,7 +95,7 @@ pidfd_cb (int          fd,
   g_autoptr(CsMonitorChild) self = g_object_ref (CS_MONITOR_CHILD (user_data));
 
   self->pidfd_source = 0;
-  become_gone (self, _("ended"));
+  become_gone (self, _("exited"));
   return G_SOURCE_REMOVE;
 }
 
@@ -107,7 +107,7 @@ end_timeout_cb (gpointer user_data)
 
   self->end_timeout = 0;
   g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                           _("resource monitor '%s' (process %d) does not end although it was killed: the kernel holds it, as on a dead disk"),
+                           _("resource monitor '%s' (process %d) was killed but has not exited; it is blocked in the kernel, possibly on a failed disk"),
                            cs_monitor_process_get_record (CS_MONITOR_PROCESS (self))->instance,
                            cs_monitor_process_get_record (CS_MONITOR_PROCESS (self))->pid);
   return G_SOURCE_REMOVE;
@@ -154,7 +154,7 @@ cs_monitor_child_start_async (CsMonitorProcess    *process,
   self->subprocess = g_subprocess_launcher_spawnv (launcher, argv, &error);
   if (self->subprocess == NULL)
     {
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("resource monitor '%s' cannot be started: %s"),
+      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("cannot start resource monitor '%s': %s"),
                                record->instance, error->message);
       return;
     }
@@ -191,7 +191,7 @@ cs_monitor_child_end_async (CsMonitorProcess    *process,
     }
   if (self->ending != NULL)
     {
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("the resource monitor is being ended already"));
+      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("the resource monitor is already shutting down"));
       return;
     }
   self->ending = g_steal_pointer (&task);

@@ -325,7 +325,7 @@ handle_control (CsMonitorHost         *self,
   g_variant_get (g_dbus_method_invocation_get_parameters (invocation), "(&s&s@a{sv}&s@a{sv}u)", &type, &id, &config, &verb, &input, &timeout_ms);
   table = cs_module_get_table (self->module, type, &error);
   if (table != NULL && id[0] != '\0' && !cs_resource_id_is_valid (id))
-    g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.32s' is no resource"), id);
+    g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.32s' is not a valid resource ID"), id);
   else if (table != NULL && id[0] != '\0')
     hosted = find_or_open (self, id, type, config, &error);
   if (error != NULL)
@@ -403,7 +403,7 @@ method_cb (GDBusMethodInvocation *invocation,
         methods[i].handle (user_data, invocation);
         return;
       }
-  g_dbus_method_invocation_return_error (invocation, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD, _("no such method"));
+  g_dbus_method_invocation_return_error (invocation, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD, _("unknown method"));
 }
 
 static void

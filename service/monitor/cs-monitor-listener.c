@@ -33,7 +33,7 @@ incoming_cb (GSocketService    *service,
     pid = g_credentials_get_unix_pid (credentials, &error);
   if (pid <= 0 || !self->func (G_IO_STREAM (connection), pid, self->user_data))
     {
-      g_message (_("Process %d connected to '%s' and was sent away: it is no resource monitor of this service"), pid, self->path);
+      g_message (_("Rejected a connection from process %d to '%s': it is not a resource monitor of this cluster service"), pid, self->path);
       g_io_stream_close (G_IO_STREAM (connection), NULL, NULL);
     }
   return TRUE;
@@ -49,7 +49,7 @@ listen_at (CsMonitorListener  *self,
 
   if (strlen (new_path) >= 108)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' is too long for a socket; choose a run directory with a shorter path"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' is too long for a socket path; choose a runtime directory with a shorter path"),
                    self->path);
       return FALSE;
     }
@@ -59,7 +59,7 @@ listen_at (CsMonitorListener  *self,
     return FALSE;
   if (g_chmod (new_path, 0666) < 0 || g_rename (new_path, self->path) < 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' cannot be made: %m; look at the run directory's owner"), self->path);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot create '%s': %m; check the owner of the runtime directory"), self->path);
       return FALSE;
     }
   return TRUE;

@@ -93,7 +93,7 @@ make_directories (CsMonitorPool  *self,
 
       if (g_mkdir_with_parents (path, 0755) < 0)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' cannot be made: %s; look at the owner of the run directory"), path,
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot create '%s': %s; check the owner of the runtime directory"), path,
                        g_strerror (errno));
           return FALSE;
         }
@@ -121,7 +121,7 @@ adopt_known_monitors (CsMonitorPool *self)
       if (record != NULL)
         cs_pool_member_adopt (self, record);
       else
-        g_warning (_("A resource monitor may be left over from before: %s"), error->message);
+        g_warning (_("A resource monitor from an earlier run may still be running: %s"), error->message);
     }
 }
 
@@ -177,7 +177,7 @@ start_async (CsMonitors          *monitors,
     }
   /* A node without types is a node all the same: it can own groups of none of them. */
   if (!cs_type_catalog_load (self->catalog, &error))
-    g_warning (_("No resource types on this node: %s"), error->message);
+    g_warning (_("No resource types are available on this node: %s"), error->message);
   g_clear_error (&error);
   self->listener = cs_monitor_listener_new (self->run_dir, connected_cb, self, &error);
   if (self->listener == NULL)
@@ -217,12 +217,12 @@ control_async (CsMonitors          *monitors,
   is_isolated |= resource_id != NULL && g_hash_table_contains (self->isolated, resource_id);
   if (member == NULL && descriptor == NULL)
     {
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("no module on this node serves the resource type '%s'"), type_name);
+      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("no module on this node provides resource type '%s'"), type_name);
       return;
     }
   if (member == NULL && cs_pool_has_died_often (self, is_isolated ? resource_id : descriptor->name))
     {
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the resource monitor for '%s' ended too often; try again later"),
+      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the resource monitor for '%s' has crashed too often; try again later"),
                                descriptor->module);
       return;
     }
@@ -394,7 +394,7 @@ cs_monitor_pool_stop_async (CsMonitorPool       *self,
 
   if (self->stopping != NULL)
     {
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("the resource monitors are being stopped already"));
+      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("the resource monitors are already being stopped"));
       return;
     }
   cs_pool_ask_no_more (self);
@@ -405,7 +405,7 @@ cs_monitor_pool_stop_async (CsMonitorPool       *self,
     }
   self->stopping = g_steal_pointer (&task);
   for (guint i = 0; i < self->members->len; i++)
-    cs_monitor_end (((CsPoolMember *) g_ptr_array_index (self->members, i))->monitor, _("the resource monitors of this node were stopped"));
+    cs_monitor_end (((CsPoolMember *) g_ptr_array_index (self->members, i))->monitor, _("the resource monitors on this node were stopped"));
 }
 
 /**

@@ -129,8 +129,8 @@ cs_monitor_record_read (const char  *run_dir,
 
   if (!cs_monitor_instance_is_valid (instance) || !g_key_file_load_from_file (file, path, G_KEY_FILE_NONE, &local_error))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the record of the resource monitor '%s' cannot be read: %s"), instance,
-                   local_error != NULL ? local_error->message : _("not a monitor's name"));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot read the state file of resource monitor '%s': %s"), instance,
+                   local_error != NULL ? local_error->message : _("invalid monitor name"));
       return NULL;
     }
   descriptor = g_key_file_get_string (file, GROUP, "Descriptor", NULL);
@@ -138,7 +138,7 @@ cs_monitor_record_read (const char  *run_dir,
   resource_id = g_key_file_get_string (file, GROUP, "Resource", NULL);
   if (descriptor == NULL || type_dir == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' does not say which module to load; remove the file"), path);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' does not specify a module to load; remove the file"), path);
       return NULL;
     }
   self = cs_monitor_record_new (instance, descriptor, type_dir, resource_id);
@@ -216,7 +216,7 @@ cs_monitor_record_note_resource (const CsMonitorRecord *self,
   int fd = open (path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
 
   if (fd < 0 || write (fd, line, strlen (line)) < 0)
-    g_warning (_("'%s' cannot be written, so that a restart may not find every process of a dead resource monitor: %s"), path, g_strerror (errno));
+    g_warning (_("cannot write '%s': %s; if the resource monitor crashes, some of its processes may not be found afterward"), path, g_strerror (errno));
   if (fd >= 0)
     close (fd);
 }

@@ -40,7 +40,7 @@ static gboolean
 fail (GError     **error,
       const char  *what)
 {
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the resource monitor cannot give up its rights (%s): %s"), what, g_strerror (errno));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the resource monitor cannot drop its privileges (%s): %s"), what, g_strerror (errno));
   return FALSE;
 }
 
@@ -62,7 +62,7 @@ parse_capabilities (const CsTypeDescriptor  *descriptor,
           }
       if (!is_known)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s.type' asks for '%s', which is no capability; see capabilities(7)"),
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s.type' requests the unknown capability '%s'; see capabilities(7)"),
                        descriptor->name, descriptor->capabilities[i]);
           return FALSE;
         }
@@ -127,7 +127,7 @@ find_user (const CsTypeDescriptor  *descriptor,
   entry = getpwnam (descriptor->run_as);
   if (entry == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s.type' says RunAs=%s, and there is no such user on this node"), descriptor->name,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s.type' has RunAs=%s, but that user does not exist on this node"), descriptor->name,
                    descriptor->run_as);
       return FALSE;
     }

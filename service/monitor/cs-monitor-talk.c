@@ -37,7 +37,7 @@ pinged_cb (GObject      *source,
   g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, &error);
 
   if (reply == NULL && g_error_matches (error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
-    cs_monitor_end_with (self, _("the resource monitor '%s' did not answer for %u ms and was killed"), cs_monitor_get_instance (self), self->limits->ping_timeout_ms);
+    cs_monitor_end_with (self, _("resource monitor '%s' did not respond for %u ms and was killed"), cs_monitor_get_instance (self), self->limits->ping_timeout_ms);
 }
 
 /**
@@ -78,7 +78,7 @@ take_reports (CsMonitor *self,
 
       if (report == NULL)
         {
-          cs_monitor_end_with (self, _("the resource monitor '%s' was killed because it talks nonsense: %s"), cs_monitor_get_instance (self), error->message);
+          cs_monitor_end_with (self, _("resource monitor '%s' was killed because it sent an invalid message: %s"), cs_monitor_get_instance (self), error->message);
           return;
         }
       report->process = cs_monitor_get_pid (self);
@@ -100,7 +100,7 @@ take_deadlock (CsMonitor *self,
   self->culprit = g_new0 (CsCallCulprit, 1);
   self->culprit->resource_id = g_strdup (id);
   self->culprit->call = g_strdup (call);
-  cs_monitor_end_with (self, _("the resource monitor '%s' was killed because its module's '%s' did not return within %u ms (DeadlockTimeoutMs)"),
+  cs_monitor_end_with (self, _("resource monitor '%s' was killed because its module's '%s' call did not return within %u ms (DeadlockTimeoutMs)"),
             cs_monitor_get_instance (self), call, timeout_ms);
 }
 
@@ -184,9 +184,9 @@ controlled_cb (GObject      *source,
       return;
     }
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
-    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the module did not answer in time; it may still be working"));
+    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("the module did not respond in time; the call may still be running"));
   else if (error->domain != CLUSTER_ERROR && !g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the resource monitor did not answer: %s"), error->message);
+    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the resource monitor did not respond: %s"), error->message);
   else
     {
       g_dbus_error_strip_remote_error (error);

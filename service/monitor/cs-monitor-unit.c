@@ -92,7 +92,7 @@ properties_changed_cb (GDBusConnection *bus,
   /* Until then, "inactive" is about the monitor that had this name before. The start job reports a unit that never runs. */
   self->has_run |= g_str_equal (state, "activating") || g_str_equal (state, "active");
   if (self->has_run && (g_str_equal (state, "failed") || g_str_equal (state, "inactive")))
-    cs_monitor_process_tell_exited (CS_MONITOR_PROCESS (self), _("ended; see: journalctl -u 'cluster-resource-monitor@*'"));
+    cs_monitor_process_tell_exited (CS_MONITOR_PROCESS (self), _("exited; for details, run: journalctl -u 'cluster-resource-monitor@*'"));
 }
 
 static void

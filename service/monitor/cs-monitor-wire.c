@@ -73,14 +73,14 @@ cs_order_from_wire (GVariant  *wire,
 
   if (!g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_WIRE_ORDER)))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("an order of type '%s' was refused: it must be '%s'"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("rejected a command of type '%s'; expected '%s'"),
                    g_variant_get_type_string (wire), CS_WIRE_ORDER);
       return NULL;
     }
   g_variant_get (wire, "(u&st@a{sv})", &kind, &id, &run, &config);
   if (kind > CS_ORDER_CLOSE || !cs_resource_id_is_valid (id))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("the order %u for the resource '%.32s' was refused: unknown"), kind, id);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("rejected unknown command %u for resource '%.32s'"), kind, id);
       return NULL;
     }
   return cs_order_new (kind, id, run, g_variant_n_children (config) > 0 ? config : NULL);
@@ -122,7 +122,7 @@ cs_report_from_wire (GVariant  *wire,
 
   if (!g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_WIRE_REPORT)))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("a report of type '%s' was refused: it must be '%s'"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("rejected a report of type '%s'; expected '%s'"),
                    g_variant_get_type_string (wire), CS_WIRE_REPORT);
       return NULL;
     }
@@ -130,7 +130,7 @@ cs_report_from_wire (GVariant  *wire,
   if (kind > CS_REPORT_FAILED || state >= CS_RESOURCE_UNKNOWN || verdict > CS_VERDICT_REMAINS || !cs_resource_id_is_valid (id))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("the report %u (state %u, verdict %u) for the resource '%.32s' was refused: unknown"), kind, state, verdict, id);
+                   _("rejected unknown report %u (state %u, verdict %u) for resource '%.32s'"), kind, state, verdict, id);
       return NULL;
     }
   report = cs_report_new (kind, id, run);

@@ -119,7 +119,7 @@ exited_cb (CsMonitorProcess *process,
            const char       *how,
            CsMonitor        *self)
 {
-  cs_monitor_end_with (self, _("the resource monitor '%s' %s"), cs_monitor_get_instance (self), how);
+  cs_monitor_end_with (self, _("resource monitor '%s' %s"), cs_monitor_get_instance (self), how);
 }
 
 static void
@@ -128,7 +128,7 @@ closed_cb (GDBusConnection *connection,
            GError          *error,
            CsMonitor       *self)
 {
-  cs_monitor_end_with (self, _("the resource monitor '%s' ended"), cs_monitor_get_instance (self));
+  cs_monitor_end_with (self, _("resource monitor '%s' exited"), cs_monitor_get_instance (self));
 }
 
 static void
@@ -150,7 +150,7 @@ attached_cb (GObject      *source,
     return;
   if (reply == NULL)
     {
-      cs_monitor_end_with (self, _("the resource monitor '%s' did not tell what its module offers: %s"), cs_monitor_get_instance (self), error->message);
+      cs_monitor_end_with (self, _("resource monitor '%s' did not report its resource types: %s"), cs_monitor_get_instance (self), error->message);
       return;
     }
   g_variant_get (reply, "(h@aa{sv}@a(stus)&s)", &index, &types, &held, &problem);
@@ -197,7 +197,8 @@ start_timeout_cb (gpointer user_data)
   CsMonitor *self = CS_MONITOR (user_data);
 
   self->start_timeout = 0;
-  cs_monitor_end_with (self, _("the resource monitor '%s' was killed because it was not ready in time: its module hangs when it is loaded, or it cannot connect"),
+  cs_monitor_end_with (self, _("resource monitor '%s' was killed because its startup timed out; either its module hangs while loading, or it cannot connect to the cluster "
+                               "service"),
             cs_monitor_get_instance (self));
   return G_SOURCE_REMOVE;
 }
@@ -332,7 +333,7 @@ cs_monitor_connect (CsMonitor *self,
   cs_monitor_process_set_pid (self->process, pid);
   /* For the clusterd after this one. A monitor that was spawned has written the same. */
   if (!cs_monitor_record_write (cs_monitor_process_get_record (self->process), cs_monitor_process_get_run_dir (self->process), &error))
-    g_warning (_("The resource monitor '%s' cannot be found again after a restart: %s"), cs_monitor_get_instance (self), error->message);
+    g_warning (_("The cluster service will not be able to reattach to resource monitor '%s' after a restart: %s"), cs_monitor_get_instance (self), error->message);
   g_dbus_connection_new (stream, guid, G_DBUS_CONNECTION_FLAGS_AUTHENTICATION_SERVER | G_DBUS_CONNECTION_FLAGS_DELAY_MESSAGE_PROCESSING, NULL,
                          self->cancellable, connected_cb, g_object_ref (self));
 }

@@ -101,14 +101,14 @@ route_for_online (CsMonitorPool *pool,
   if (descriptor == NULL)
     {
       answer_later (pool, order, CS_RESOURCE_FAILED, CS_VERDICT_NOT_ON_THIS_NODE,
-                    g_strdup_printf (_("no module on this node serves the resource type '%s'; install its module here"), type));
+                    g_strdup_printf (_("no module on this node provides resource type '%s'; install the module on this node"), type));
       return NULL;
     }
   own_id = is_separate (pool, order) ? order->resource_id : NULL;
   if (cs_pool_has_died_often (pool, own_id != NULL ? own_id : descriptor->name))
     {
       answer_later (pool, order, CS_RESOURCE_FAILED, CS_VERDICT_NONE,
-                    g_strdup_printf (_("the resource monitor for '%s' ended %u times within %u s and is not started again for a while; look at the module"),
+                    g_strdup_printf (_("the resource monitor for '%s' crashed %u times within %u s, so its restart is delayed; check the module"),
                                      descriptor->module, pool->limits.crash_limit, pool->limits.crash_period_ms / 1000));
       return NULL;
     }

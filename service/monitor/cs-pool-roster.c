@@ -118,7 +118,7 @@ tell_problem (CsMonitorPool *pool,
               CsPoolMember  *member,
               const char    *problem)
 {
-  g_autofree char *text = g_strdup_printf (_("%s; it is tried again by itself"), problem);
+  g_autofree char *text = g_strdup_printf (_("%s; retrying automatically"), problem);
   const char *name = cs_monitor_get_descriptor (member->monitor);
   const CsTypeDescriptor *descriptor = cs_type_catalog_get_descriptor (pool->catalog, name);
   g_autoptr(GPtrArray) changed = NULL;
@@ -251,7 +251,7 @@ gone_cb (CsMonitor           *monitor,
   if (member->is_asked)
     {
       g_autofree char *death = cs_pool_dup_death (message, culprit, NULL);
-      g_autofree char *problem = g_strdup_printf (_("%s while it was asked for its types"), death);
+      g_autofree char *problem = g_strdup_printf (_("%s while listing its resource types"), death);
 
       tell_problem (pool, member, problem);
     }
@@ -388,7 +388,7 @@ cs_pool_member_adopt (CsMonitorPool   *pool,
 
   member->is_awaited = TRUE;
   if (is_dead)
-    cs_monitor_end (member->monitor, _("the resource monitor ended while the Cluster Service was not running"));
+    cs_monitor_end (member->monitor, _("the resource monitor exited while the cluster service was not running"));
   else
     cs_monitor_await (member->monitor);
   return member;

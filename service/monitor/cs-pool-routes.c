@@ -262,11 +262,11 @@ cs_pool_dup_death (const char          *message,
   if (culprit == NULL)
     return g_strdup (message);
   if (resource_id != NULL && culprit->resource_id[0] != '\0')
-    whose = g_str_equal (culprit->resource_id, resource_id) ? _("this resource") : _("another resource in it");
+    whose = g_str_equal (culprit->resource_id, resource_id) ? _("this resource") : _("another resource in the same monitor");
   if (culprit->signal_number != 0)
-    return g_strdup_printf (_("%s: '%s' of %s raised signal %d (%s)"), message, culprit->call, whose, culprit->signal_number,
+    return g_strdup_printf (_("%s: the '%s' call of %s raised signal %d (%s)"), message, culprit->call, whose, culprit->signal_number,
                             g_strsignal (culprit->signal_number));
-  return g_strdup_printf (_("%s; '%s' of %s was running"), message, culprit->call, whose);
+  return g_strdup_printf (_("%s; the '%s' call of %s was in progress"), message, culprit->call, whose);
 }
 
 /**

@@ -23,26 +23,26 @@ check_component (int          fd,
 
   if (fstat (fd, &info) < 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s' cannot be examined: %s"), path, g_strerror (errno));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("cannot access '%s': %s"), path, g_strerror (errno));
       return FALSE;
     }
   if (is_last && !is_directory ? !S_ISREG (info.st_mode) : !S_ISDIR (info.st_mode))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s' is not loaded: '%s' is not %s"), path, component,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("refusing to load '%s': '%s' is not %s"), path, component,
                    is_last && !is_directory ? _("a regular file") : _("a directory"));
       return FALSE;
     }
   if (info.st_uid != 0 && info.st_uid != geteuid ())
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                   _("'%s' is not loaded: '%s' belongs to user %u; make root its owner"), path, component, info.st_uid);
+                   _("refusing to load '%s': '%s' is owned by user %u; make root its owner"), path, component, info.st_uid);
       return FALSE;
     }
   /* In a sticky directory of root's, as /tmp, nobody can take another's entry away; the last directory must be closed to others all the same. */
   if ((info.st_mode & 0022) != 0 && (is_last || (info.st_mode & S_ISVTX) == 0 || info.st_uid != 0))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                   _("'%s' is not loaded: others than its owner may write to '%s'; run: chmod go-w '%s'"), path, component, component);
+                   _("refusing to load '%s': '%s' is writable by other users; run: chmod go-w '%s'"), path, component, component);
       return FALSE;
     }
   return TRUE;
@@ -74,7 +74,7 @@ cs_trusted_path_resolve (const char  *path,
   free (real);
   if (resolved == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s' cannot be found: %s"), path, g_strerror (errno));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("cannot find '%s': %s"), path, g_strerror (errno));
       return NULL;
     }
   components = g_strsplit (g_str_equal (resolved, "/") ? "" : resolved, "/", -1);

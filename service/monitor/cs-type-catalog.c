@@ -63,7 +63,7 @@ write_cache (CsTypeCatalog          *self,
   g_autoptr(GError) error = NULL;
 
   if (!g_file_set_contents_full (path, g_variant_get_data (cache), g_variant_get_size (cache), G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error))
-    g_message (_("What '%s' offers is asked again at the next start: %s"), descriptor->module, error->message);
+    g_message (_("Cannot cache the resource types of '%s', so they will be queried again at the next start: %s"), descriptor->module, error->message);
 }
 
 static void
@@ -134,7 +134,7 @@ cs_type_catalog_load (CsTypeCatalog  *self,
       if (descriptor != NULL)
         add_descriptor (self, descriptor);
       else
-        g_warning (_("A resource type file is left out: %s"), local_error->message);
+        g_warning (_("Ignoring a resource type file: %s"), local_error->message);
     }
   for (guint i = 0; i < self->descriptors->len; i++)
     read_cache (self, g_ptr_array_index (self->descriptors, i));

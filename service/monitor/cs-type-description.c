@@ -40,19 +40,19 @@ check_property (const char                 *type,
       || strspn (spec->name, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789") != strlen (spec->name))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                   _("the type '%s' declares the property '%.80s'; a name is CamelCase, of letters and digits, at most %d"), type, spec->name,
+                   _("type '%s' declares the invalid property name '%.80s'; use a CamelCase name of at most %d letters and digits"), type, spec->name,
                    CLUSTER_RESOURCE_NAME_MAX);
       return FALSE;
     }
   if (spec->type == NULL || !g_strv_contains (property_types, spec->type))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the type '%s' declares the property '%s' of type '%s', which is not one of s b u i t x d as a{ss}"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("type '%s' declares property '%s' with the unsupported type '%s'; use one of s b u i t x d as a{ss}"),
                    type, spec->name, spec->type != NULL ? spec->type : "");
       return FALSE;
     }
   if (spec->min > spec->max)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the type '%s' declares the property '%s' with its least value above its greatest"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("type '%s' declares property '%s' with a minimum that is greater than its maximum"),
                    type, spec->name);
       return FALSE;
     }
@@ -60,7 +60,7 @@ check_property (const char                 *type,
     return TRUE;
   fallback = g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, &local_error);
   if (fallback == NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the type '%s' declares the property '%s' with the default %s, which is no '%s': %s"),
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("type '%s' declares property '%s' with the default %s, which is not a valid '%s': %s"),
                  type, spec->name, spec->fallback, spec->type, local_error->message);
   return fallback != NULL;
 }
@@ -82,20 +82,20 @@ cs_type_table_check (const ClusterResourceTable  *table,
 
   if (g_strcmp0 (table->type_name, type) != 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module was asked for the type '%s' and answered for '%s'"), type,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module was asked for type '%s' but returned type '%s'"), type,
                    table->type_name != NULL ? table->type_name : "");
       return FALSE;
     }
   if (table->open == NULL || table->online == NULL || table->offline == NULL || table->terminate == NULL || table->is_alive == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's table for '%s' lacks open, online, offline, terminate or is_alive"), type);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's table for '%s' is missing one of open, online, offline, terminate and is_alive"), type);
       return FALSE;
     }
   for (const ClusterPropertySpec *spec = table->properties; spec != NULL && spec->name != NULL; spec++)
     if (++n > CS_TYPE_PROPERTIES_MAX || !check_property (type, spec, error))
       {
         if (n > CS_TYPE_PROPERTIES_MAX)
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the type '%s' declares more than %d properties"), type, CS_TYPE_PROPERTIES_MAX);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("type '%s' declares more than %d properties"), type, CS_TYPE_PROPERTIES_MAX);
         return FALSE;
       }
   return TRUE;
@@ -216,7 +216,7 @@ cs_type_description_complete (GVariant               *said,
       g_autoptr(GVariant) value = g_variant_lookup_value (said, keys[i].key, G_VARIANT_TYPE (keys[i].type));
 
       if (value == NULL)
-        problem = _("the module's description of the type is damaged");
+        problem = _("the module's description of the type is invalid");
       else
         g_variant_dict_insert_value (&dict, keys[i].key, value);
     }

@@ -47,7 +47,7 @@ check_keys (GKeyFile    *file,
     if (!g_strv_contains (words + 1, present[i]) && !g_str_has_prefix (present[i], "X-"))
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                     _("'%s.type' has the unknown key '%s'; a key of your own begins with X-"), name, present[i]);
+                     _("'%s.type' has the unknown key '%s'; custom keys must start with X-"), name, present[i]);
         return FALSE;
       }
   return TRUE;
@@ -60,14 +60,14 @@ check_types (const char  *name,
 {
   if (types == NULL || types[0] == NULL || g_strv_length (types) > TYPES_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s.type' must name 1 to %d types in Types="), name, TYPES_MAX);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s.type' must list 1 to %d types in Types="), name, TYPES_MAX);
       return FALSE;
     }
   for (guint i = 0; types[i] != NULL; i++)
     if (!cs_type_name_is_valid (types[i]))
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                     _("'%s.type' names the type '%s'; a type's name is made of lower-case letters, digits and '-', at most %d"),
+                     _("'%s.type' lists the invalid type name '%s'; use at most %d lowercase letters, digits and '-'"),
                      name, types[i], CLUSTER_RESOURCE_NAME_MAX);
         return FALSE;
       }
@@ -97,8 +97,8 @@ cs_type_descriptor_parse (const char  *name,
 
   if (length > TEXT_MAX || !cluster_key_file_load (file, text, length, words, &local_error))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s.type' is not a key file: %s"), name,
-                   local_error != NULL ? local_error->message : _("it is too long"));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s.type' is not a valid key file: %s"), name,
+                   local_error != NULL ? local_error->message : _("the file is too large"));
       return NULL;
     }
   if (!check_keys (file, name, error))
@@ -115,7 +115,7 @@ cs_type_descriptor_parse (const char  *name,
   if (self->module == NULL || self->module[0] == '\0' || strchr (self->module, '/') != NULL)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                   _("'%s.type' must name a file beside it, without a path, in Module="), name);
+                   _("'%s.type' must set Module= to the name of a file in the same directory, without a path"), name);
       return NULL;
     }
   if (!check_types (name, self->types, error))
@@ -149,7 +149,7 @@ cs_type_descriptor_load (const char  *directory,
 
   if (!cs_type_name_is_valid (name))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s' cannot be the name of a resource type file"), name);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%s' is not a valid name for a resource type file"), name);
       return NULL;
     }
   path = cs_trusted_path_resolve (written, FALSE, error);

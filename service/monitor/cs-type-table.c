@@ -16,10 +16,10 @@ check_size (const char *type, gsize size, gsize oldest_size, GError **error)
   if (cluster_table_size_is_valid (size, oldest_size))
     return TRUE;
 
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-               _("the module for '%s' states a structure size of %zu bytes, which no version has; "
-                 "set size and property_size with sizeof"),
-                  type, size);
+  g_set_error (
+    error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
+    _("the module for '%s' declares an invalid structure size of %zu bytes; set size and property_size with sizeof"),
+       type, size);
   return FALSE;
 }
 
@@ -42,10 +42,10 @@ cs_type_table_import (const ClusterResourceTable *offered, const char *type, GEr
 
   if (offered->abi != CLUSTER_RESOURCE_ABI)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-                   _("the module's table for '%s' is of ABI %u, this service needs %d; build the module against its "
-                     "headers"),
-                      type, offered->abi, CLUSTER_RESOURCE_ABI);
+      g_set_error (
+        error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
+        _("the module's table for '%s' has ABI version %u, but the cluster service requires %d; rebuild the module against the installed headers"),
+          type, offered->abi, CLUSTER_RESOURCE_ABI);
       return NULL;
     }
   if (!check_size (type, offered->size, OLDEST_TABLE_SIZE, error))

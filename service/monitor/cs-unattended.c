@@ -93,7 +93,7 @@ still_there_cb (gpointer user_data)
   self->lease_id = 0;
   if (is_idle (self))
     return G_SOURCE_REMOVE;
-  g_warning (_("Resources could not be terminated in time: this resource monitor ends, and with it all that it started"));
+  g_warning (_("Resources could not be terminated in time. The resource monitor is exiting, which kills all processes that it started"));
   g_hash_table_iter_init (&iter, self->hosted);
   while (g_hash_table_iter_next (&iter, &id, NULL))
     cluster_process_tree_sweep (self->run_directory, id);
@@ -108,10 +108,10 @@ terminate_all (CsUnattended *self)
 
   if (is_idle (self))
     return;
-  g_warning (_("The Cluster Service is away, and this node's lease has ended: other nodes may start what runs here, so it is terminated"));
+  g_warning (_("This node's lease expired while the cluster service was unavailable. Terminating the resources, because other nodes may now start them"));
   g_hash_table_iter_init (&iter, self->hosted);
   while (g_hash_table_iter_next (&iter, NULL, &hosted))
-    cs_hosted_abandon (hosted, _("terminated at once: the Cluster Service was away when this node's lease ended"));
+    cs_hosted_abandon (hosted, _("terminated because this node's lease expired while the cluster service was unavailable"));
   self->lease_id = g_timeout_add (TERMINATE_MS, still_there_cb, self);
 }
 

@@ -89,7 +89,7 @@ complete_if_removed (GTask *task)
   if (g_str_equal (job->removed_result, "done"))
     complete (task, NULL);
   else
-    complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("systemd could not do %s of '%s': the result is '%s'; see: systemctl status '%s'"),
+    complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("systemd job %s for '%s' failed with result '%s'; for details, run: systemctl status '%s'"),
                                  job->method, job->unit, job->removed_result, job->unit));
 }
 
@@ -137,7 +137,7 @@ timeout_cb (gpointer user_data)
   UnitJob *job = g_task_get_task_data (task);
 
   job->timeout = 0;
-  complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("systemd did not end %s of '%s' within %u ms"),
+  complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("systemd job %s for '%s' did not finish within %u ms"),
                                job->method, job->unit, job->timeout_ms));
   return G_SOURCE_REMOVE;
 }
@@ -151,7 +151,7 @@ call_again_cb (gpointer user_data)
   UnitJob *job = g_task_get_task_data (task);
 
   if (g_cancellable_is_cancelled (job->cancellable))
-    complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("systemd refused %s of '%s' until it was not wanted any more"),
+    complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("systemd kept rejecting %s for '%s' until the request was canceled"),
                                  job->method, job->unit));
   else if (!job->is_done)
     call_systemd (g_object_ref (task));
@@ -214,7 +214,7 @@ called_cb (GObject      *source,
   g_dbus_error_strip_remote_error (error);
   if (g_str_has_suffix (error->message, "."))
     error->message[strlen (error->message) - 1] = '\0';
-  complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("systemd refused %s of '%s': %s"), job->method, job->unit, error->message));
+  complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("systemd rejected %s for '%s': %s"), job->method, job->unit, error->message));
 }
 
 static void
@@ -258,7 +258,7 @@ bus_cb (GObject      *source,
   job->bus = g_bus_get_finish (result, &error);
   if (job->bus == NULL)
     {
-      complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("systemd cannot be asked for '%s': %s"), job->unit, error->message));
+      complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("cannot contact systemd about '%s': %s"), job->unit, error->message));
       return;
     }
   job->timeout = g_timeout_add_full (G_PRIORITY_DEFAULT, job->timeout_ms, timeout_cb, g_object_ref (task), g_object_unref);

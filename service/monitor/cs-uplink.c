@@ -118,7 +118,7 @@ socket_cb (GObject      *source,
     }
   if (!is_service (self, connection))
     {
-      g_warning (_("'%s' is served by somebody who is not the Cluster Service; not talking to them"), self->run_dir);
+      g_warning (_("refusing to connect: the socket in '%s' does not belong to the cluster service"), self->run_dir);
       retry_later (self);
       return;
     }

@@ -42,7 +42,9 @@ cs_corosync_conf_to_text (CsCorosyncConf  *self,
 
   if (!cs_corosync_conf_check (self, error))
     return NULL;
-  text = g_string_new (MARK "\n# What is changed here is lost, but for the two times and the quorum device: “cluster node add” and “cluster node evict” change it on every node.\n");
+  text = g_string_new (MARK "\n"
+                            "# Manual changes are overwritten, except for the two token timeouts and the quorum device. “cluster node add” and “cluster node evict” update "
+                            "this file on every node.\n");
   g_string_append_printf (text, "totem {\n  version: 2\n  cluster_name: %s\n  transport: knet\n  crypto_cipher: aes256\n  crypto_hash: sha256\n  token: %u\n  token_coefficient: %u\n  seqno_unchanged_const: %u\n",
                           self->cluster_name, self->token_ms, self->token_coefficient_ms, IDLE_ROTATIONS);
   for (guint i = 0; i < G_N_ELEMENTS (self->priorities); i++)
@@ -242,6 +244,6 @@ cs_corosync_conf_parse (const char  *text,
   conf->device = reader.device != NULL ? g_string_free (reader.device, FALSE) : NULL;
   if (is_sound)
     return g_steal_pointer (&conf);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("It cannot be read from line %u on"), line);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Syntax error on line %u"), line);
   return NULL;
 }

@@ -168,9 +168,9 @@ cs_corosync_conf_check_address (const char  *address,
   g_autofree char *canonical = parsed != NULL ? g_inet_address_to_string (parsed) : NULL;
 
   if (canonical == NULL || !g_str_equal (canonical, address))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is no IP address as 10.0.0.1 or fd00::1 are; give the number, not a name"), address);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not an IP address. Use a numeric address such as 10.0.0.1 or fd00::1, not a host name"), address);
   else if (g_inet_address_get_is_loopback (parsed) || g_inet_address_get_is_any (parsed) || g_inet_address_get_is_multicast (parsed) || g_inet_address_get_is_link_local (parsed))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Other machines cannot reach this one by %s; give an address of its own that is the same after every boot"), address);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Other machines cannot reach this machine at %s. Use one of its static addresses"), address);
   else
     return TRUE;
   return FALSE;
@@ -193,7 +193,8 @@ check_addresses (CsCorosyncConf      *self,
 
   if (n == 0 || n > CS_COROSYNC_LINKS_MAX || n != g_strv_length (first->addresses))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Node “%s” has %u addresses and node “%s” has %u: each has as many, one to %d, in the same order of networks"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Node “%s” has %u addresses, but node “%s” has %u. All nodes need the same number of addresses (1 to %d), in "
+                                                                           "the same network order"),
                    node->name, n, first->name, g_strv_length (first->addresses), CS_COROSYNC_LINKS_MAX);
       return FALSE;
     }
@@ -203,13 +204,13 @@ check_addresses (CsCorosyncConf      *self,
         return FALSE;
       if (is_ipv6 (node->addresses[i]) != is_ipv6 (first->addresses[i]))
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s and %s are to be on one network, but one is IPv4 and the other is IPv6"), node->addresses[i],
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s and %s must be on the same network, but one is IPv4 and the other is IPv6"), node->addresses[i],
                        first->addresses[i]);
           return FALSE;
         }
       if (!g_hash_table_add (seen, node->addresses[i]))
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("The address %s is given twice; each belongs to one node and one network"), node->addresses[i]);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("Address %s is listed twice. Each address can belong to only one node and one network"), node->addresses[i]);
           return FALSE;
         }
     }
@@ -224,14 +225,14 @@ check_node (CsCorosyncConf      *self,
             GError             **error)
 {
   if (node->id < 1 || node->id > CS_COROSYNC_NODE_ID_MAX)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%" PRIu32 " is no number of a node; they go from 1 to %d"), node->id, CS_COROSYNC_NODE_ID_MAX);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%" PRIu32 " is not a valid node ID. The range is 1 to %d"), node->id, CS_COROSYNC_NODE_ID_MAX);
   else if (!cs_corosync_conf_is_name (node->name))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("Corosync cannot call a node “%s”: at most %d letters, digits, dots, underscores and hyphens"), node->name,
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("“%s” is not a valid node name for Corosync. Use at most %d letters, digits, dots, underscores and hyphens"), node->name,
                  CS_COROSYNC_NAME_MAX);
   else if (node->votes > 127)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Node “%s” cannot have %u votes; at most 127"), node->name, node->votes);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Node “%s” cannot have %u votes. The maximum is 127"), node->name, node->votes);
   else if (!g_hash_table_add (names, node->name))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("Two nodes are called “%s”"), node->name);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("Two nodes are named “%s”"), node->name);
   else
     return check_addresses (self, node, addresses, error);
   return FALSE;
@@ -251,21 +252,22 @@ cs_corosync_conf_check (CsCorosyncConf  *self,
   g_autoptr(GHashTable) names = g_hash_table_new (g_str_hash, g_str_equal), addresses = g_hash_table_new (g_str_hash, g_str_equal);
 
   if (!cs_corosync_conf_is_name (self->cluster_name))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("Corosync cannot call a cluster “%s”: at most %d letters, digits, dots, underscores and hyphens"), self->cluster_name,
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("“%s” is not a valid cluster name for Corosync. Use at most %d letters, digits, dots, underscores and hyphens"), self->cluster_name,
                  CS_COROSYNC_NAME_MAX);
   else if (self->nodes->len == 0 || self->nodes->len > CS_COROSYNC_NODES_MAX)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A cluster has 1 to %d nodes, not %u"), CS_COROSYNC_NODES_MAX, self->nodes->len);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A cluster must have 1 to %d nodes, not %u"), CS_COROSYNC_NODES_MAX, self->nodes->len);
   else if (self->token_ms < 100 || self->token_ms > 600000 || self->token_coefficient_ms > 60000)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A token of %u ms with %u ms for each further node cannot be used: 100 to 600000, and at most 60000"), self->token_ms,
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A token timeout of %u ms with a coefficient of %u ms is not valid. The timeout must be 100 to 600000 ms, and "
+                                                                         "the coefficient at most 60000 ms"), self->token_ms,
                  self->token_coefficient_ms);
   else if (self->is_two_node && self->nodes->len != 2)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The rules for two nodes cannot be used with %u"), self->nodes->len);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Two-node mode cannot be used with a node count of %u"), self->nodes->len);
   else
     {
       for (guint i = 0; i < self->nodes->len; i++)
         if ((i > 0 && ((CsCorosyncConfNode *) self->nodes->pdata[i - 1])->id == ((CsCorosyncConfNode *) self->nodes->pdata[i])->id))
           {
-            g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("Two nodes have the number %" PRIu32), ((CsCorosyncConfNode *) self->nodes->pdata[i])->id);
+            g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("Two nodes have the ID %" PRIu32), ((CsCorosyncConfNode *) self->nodes->pdata[i])->id);
             return FALSE;
           }
         else if (!check_node (self, self->nodes->pdata[i], names, addresses, error))
@@ -314,7 +316,7 @@ cs_corosync_conf_nodes_from_variant (CsCorosyncConf  *self,
   g_ptr_array_set_size (self->nodes, 0);
   if (g_variant_n_children (nodes) > CS_COROSYNC_NODES_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A cluster has at most %d nodes"), CS_COROSYNC_NODES_MAX);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A cluster can have at most %d nodes"), CS_COROSYNC_NODES_MAX);
       return FALSE;
     }
   for (gsize i = 0; i < g_variant_n_children (nodes); i++)

@@ -38,13 +38,14 @@ tell_problem (CsCorosyncDriver *self)
   g_autofree char *text = NULL;
 
   if (self->stall.is_wedged)
-    text = g_strconcat (_("Corosync is wedged: it runs on this node but does not answer or deliver messages, so the node has no quorum. The nodes restart Corosync in turn; "
-                          "if this message stays, see “journalctl -u clusterd” and run: systemctl restart corosync"),
+    text = g_strconcat (_("Corosync is hung: it is running on this node but does not respond or deliver messages, so the node has no quorum. The nodes restart Corosync one "
+                          "at a time. If this message persists, see “journalctl -u clusterd” and run: systemctl restart corosync"),
                         self->problem != NULL ? "\n" : NULL, self->problem, NULL);
   else if (self->is_silent)
     text = g_strconcat (cs_driver_get_timing (CS_DRIVER (self))->device_wait_ms != 0
-                          ? _("Corosync does not answer on this node: it may wait for its quorum device. If that lasts, look whether it was stopped or hangs")
-                          : _("Corosync does not answer on this node, so that it is in no cluster: look whether it was stopped or hangs"),
+                          ? _("Corosync is not responding on this node. It may be waiting for its quorum device. If this persists, check whether it is stopped or hung: "
+                              "systemctl status corosync")
+                          : _("Corosync is not responding on this node, so the node is not a cluster member. Check whether it is stopped or hung: systemctl status corosync"),
                         self->problem != NULL ? "\n" : NULL, self->problem, NULL);
   cs_driver_tell_problem (CS_DRIVER (self), text != NULL ? text : self->problem);
 }

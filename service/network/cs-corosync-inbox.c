@@ -130,7 +130,7 @@ cs_corosync_inbox_complain (CsCorosyncInbox *self,
   self->n_lost += n_lost;
   if (self->n_lost == 0 || now < self->complained_at + COMPLAIN_INTERVAL_US)
     return;
-  g_warning (_("%u messages were lost between Corosync and the service, or were none of the service's; they are sent again where it matters"),
+  g_warning (_("Messages between Corosync and the cluster service were lost or invalid (%u). Messages that are still needed will be resent"),
              self->n_lost);
   self->n_lost = 0;
   self->complained_at = now;

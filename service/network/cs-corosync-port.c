@@ -59,7 +59,7 @@ cs_corosync_port_new (gsize         unread_max,
 
   if (fd < 0)
     {
-      g_set_error (error, G_IO_ERROR, g_io_error_from_errno (errno), _("The network cannot be opened: %s; let the service have more open files"),
+      g_set_error (error, G_IO_ERROR, g_io_error_from_errno (errno), _("Cannot initialize cluster communication: %s. Raise the open file limit of the cluster service"),
                    g_strerror (errno));
       return NULL;
     }
@@ -139,7 +139,7 @@ cs_corosync_port_send (CsCorosyncPort *self,
     }
   g_mutex_unlock (&self->mutex);
   if (is_new_overflow)
-    g_warning (_("More is to be sent than the network takes: messages are dropped"));
+    g_warning (_("The send queue is full because the network cannot keep up. Dropping messages"));
   if (is_first) /* the thread goes on until there is none */
     wake (self);
 }

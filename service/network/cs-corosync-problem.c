@@ -21,13 +21,13 @@ describe_code (cs_error_t code)
     {
     case CS_ERR_ACCESS:
     case CS_ERR_SECURITY:
-      return g_strdup (_("Corosync does not let this user in: /etc/corosync/uidgid.d must have a file that names it; install one and restart Corosync"));
+      return g_strdup (_("Corosync denies access to the cluster service's user. Add a file for that user to /etc/corosync/uidgid.d, then run: systemctl restart corosync"));
     case CS_ERR_LIBRARY:
     case CS_ERR_NOT_EXIST:
     case CS_ERR_BAD_HANDLE:
-      return g_strdup (_("Corosync is not running on this node, so that it is in no cluster: start it (systemctl start corosync), and look at its journal"));
+      return g_strdup (_("Corosync is not running on this node, so the node is not a cluster member. Check “journalctl -u corosync”, then run: systemctl start corosync"));
     default:
-      return g_strdup_printf (_("Corosync cannot be talked to, so that this node is in no cluster: %s; it is tried again"), cs_strerror (code));
+      return g_strdup_printf (_("Cannot communicate with Corosync, so this node is not a cluster member: %s. Retrying"), cs_strerror (code));
     }
 }
 
@@ -49,27 +49,27 @@ cs_corosync_problem_to_string (const CsCorosyncProblem *self)
       add_line (text, line);
     }
   if (self->is_slow)
-    add_line (text, _("This service does not keep up with what the others send, and left them; it comes back when it has: look at the load of this node"));
+    add_line (text, _("The cluster service cannot keep up with messages from the other nodes and has left the cluster until it catches up. Check the load on this node"));
   if (self->pause_ms != 0)
     {
-      g_autofree char *line = g_strdup_printf (_("Corosync did not get to run for %u ms, so that this node may be taken for dead: look at its load, "
-                                                 "and at the host of a virtual machine"), self->pause_ms);
+      g_autofree char *line = g_strdup_printf (_("Corosync was not scheduled for %u ms, so the other nodes may consider this node lost. Check the load on this node and, if "
+                                                 "it is a virtual machine, on its host"), self->pause_ms);
 
       add_line (text, line);
     }
   if (self->is_blocked)
-    add_line (text, _("Corosync tries over and over to form a cluster, and fails: look at the firewall and the network adapters of this node"));
+    add_line (text, _("Corosync repeatedly fails to form a cluster. Check the firewall and the network adapters of this node"));
   if (self->double_node != 0)
     {
-      g_autofree char *line = g_strdup_printf (_("Two cluster services run on node %u, so that it is in no cluster: stop one of them"), self->double_node);
+      g_autofree char *line = g_strdup_printf (_("Two cluster services are running on node %u, so it cannot be a cluster member. Stop one of them"), self->double_node);
 
       add_line (text, line);
     }
   if (self->has_no_votes)
-    add_line (text, _("Corosync counts no votes, so that nothing is ever started: corosync.conf needs 'provider: corosync_votequorum' in 'quorum'"));
+    add_line (text, _("Corosync has no quorum provider, so no group can start. Set 'provider: corosync_votequorum' in the 'quorum' section of corosync.conf"));
   if (self->is_plain)
-    add_line (text, _("Whoever reaches the cluster's networks can give this cluster orders: what the nodes tell each other is not encrypted; "
-                      "set 'crypto_cipher: aes256' and 'crypto_hash: sha256' in 'totem' of corosync.conf"));
+    add_line (text, _("Cluster traffic is not encrypted, so anyone with access to the cluster networks can control the cluster. Set 'crypto_cipher: aes256' and "
+                      "'crypto_hash: sha256' in the 'totem' section of corosync.conf"));
   return text->len > 0 ? g_string_free (g_steal_pointer (&text), FALSE) : NULL;
 }
 

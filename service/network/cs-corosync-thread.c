@@ -84,7 +84,7 @@ cs_corosync_thread_new (CsCorosyncPort  *port,
   code = start (&thread, life);
   if (code != 0)
     {
-      g_set_error (error, G_IO_ERROR, g_io_error_from_errno (code), _("The network cannot be opened: %s; let the service have more threads and memory"),
+      g_set_error (error, G_IO_ERROR, g_io_error_from_errno (code), _("Cannot initialize cluster communication: %s. Raise the thread and memory limits of the cluster service"),
                    g_strerror (code));
       cs_corosync_round_free (life->round);
       cs_corosync_port_unref (life->port);
@@ -112,7 +112,7 @@ cs_corosync_thread_free (CsCorosyncThread *self)
     pthread_join (self->thread, NULL);
   else
     {
-      g_warning (_("Corosync does not answer; the thread that waits for it is left behind"));
+      g_warning (_("Corosync is not responding. Abandoning the thread that is waiting for it"));
       pthread_detach (self->thread);
     }
   cs_corosync_port_unref (self->port);

@@ -147,7 +147,7 @@ check_header (CsPieces      *self,
 {
   if (header->total <= self->frame_max && header->offset < header->total && length <= header->total - header->offset)
     return TRUE;
-  g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%" G_GSIZE_FORMAT " bytes at %u of a frame of %u", length, header->offset, header->total);
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "invalid fragment: %" G_GSIZE_FORMAT " bytes at offset %u of a %u-byte frame", length, header->offset, header->total);
   return FALSE;
 }
 
@@ -168,7 +168,7 @@ find_place (Partial       *partial,
   if (partial->total == header->total && partial->number == header->number && partial->data->len == header->offset)
     return TRUE;
   finish (partial);
-  g_set_error (error, G_IO_ERROR, G_IO_ERROR_PARTIAL_INPUT, "frame %u is not whole: a piece before offset %u is missing", header->number, header->offset);
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_PARTIAL_INPUT, "frame %u is incomplete: a fragment before offset %u is missing", header->number, header->offset);
   return FALSE;
 }
 
@@ -197,7 +197,7 @@ cs_pieces_add (CsPieces      *self,
 
   if (!read_header (data, length, &header))
     {
-      g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%" G_GSIZE_FORMAT " bytes without the head of a piece", length);
+      g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%" G_GSIZE_FORMAT " bytes without a fragment header", length);
       return NULL;
     }
   data += sizeof (Header);

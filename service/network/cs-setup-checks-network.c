@@ -42,13 +42,13 @@ check_own (const struct ifaddrs *interfaces,
       if (g_str_equal (address, wanted))
         {
           if ((entry->ifa_flags & IFF_RUNNING) == 0)
-            cs_setup_findings_add (findings, "error", "network", _("Plug the cable in, or bring the interface up"), _("%s is on %s, which has no link"), wanted, entry->ifa_name);
+            cs_setup_findings_add (findings, "error", "network", _("Connect the cable, or bring the interface up"), _("%s is on %s, which has no link"), wanted, entry->ifa_name);
           return;
         }
       if (cs_corosync_conf_check_address (address, NULL))
         g_string_append_printf (others, "%s%s (%s)", others->len > 0 ? ", " : "", address, entry->ifa_name);
     }
-  cs_setup_findings_add (findings, "error", "network", _("Give one that is (--address)"), _("%s is no address of this machine, which has: %s"), wanted, others->len > 0 ? others->str : "—");
+  cs_setup_findings_add (findings, "error", "network", _("Pass one of this machine's addresses with --address"), _("%s is not an address of this machine. Its addresses are: %s"), wanted, others->len > 0 ? others->str : "—");
 }
 
 /**
@@ -65,11 +65,11 @@ cs_setup_check_addresses (const char *const *addresses,
   struct ifaddrs *interfaces = NULL;
 
   if (addresses[0] == NULL)
-    cs_setup_findings_add (findings, "error", "network", _("Give the address that the nodes reach each other by (--address), and one more for each further network"),
-                           _("No address is given"));
+    cs_setup_findings_add (findings, "error", "network", _("Use --address to give this machine's address on the cluster network, once for each network"),
+                           _("No address was given"));
   if (getifaddrs (&interfaces) < 0)
     {
-      cs_setup_findings_add (findings, "error", "network", "", _("The addresses of this machine cannot be read: %s"), g_strerror (errno));
+      cs_setup_findings_add (findings, "error", "network", "", _("Cannot read the addresses of this machine: %s"), g_strerror (errno));
       return;
     }
   for (guint i = 0; addresses[i] != NULL; i++)
@@ -81,7 +81,7 @@ cs_setup_check_addresses (const char *const *addresses,
       else
         check_own (interfaces, addresses[i], findings);
       if (g_strv_contains (addresses + i + 1, addresses[i]))
-        cs_setup_findings_add (findings, "error", "network", _("Give one of each network"), _("%s is given twice"), addresses[i]);
+        cs_setup_findings_add (findings, "error", "network", _("Give one address for each network"), _("%s is listed twice"), addresses[i]);
     }
   freeifaddrs (interfaces);
 }
@@ -129,7 +129,7 @@ cs_setup_tell_addresses (CsSetupFindings *findings)
       if (address == NULL || entry->ifa_netmask == NULL || (entry->ifa_flags & IFF_RUNNING) == 0 || !cs_corosync_conf_check_address (address, NULL))
         continue;
       subnet = subnet_of (entry);
-      what = g_strdup_printf (_("%s is on %s, in the network %s"), address, entry->ifa_name, subnet);
+      what = g_strdup_printf (_("%s is on %s, in network %s"), address, entry->ifa_name, subnet);
       cs_setup_findings_tell (findings, "network", what,
                               g_variant_new_parsed ("{'address': <%s>, 'subnet': <%s>, 'interface': <%s>}", address, subnet, entry->ifa_name));
     }
@@ -152,7 +152,7 @@ cs_setup_check_host (const char      *host,
   GList *addresses = g_resolver_lookup_by_name (resolver, host, NULL, &error);
 
   if (addresses == NULL)
-    cs_setup_findings_add (findings, "error", "name", _("Put it into /etc/hosts or the DNS, or give an address"), _("“%s” cannot be found: %s"), host, error->message);
+    cs_setup_findings_add (findings, "error", "name", _("Add the name to /etc/hosts or DNS, or use an IP address"), _("Cannot resolve “%s”: %s"), host, error->message);
   g_resolver_free_addresses (addresses);
 }
 
@@ -217,10 +217,10 @@ cs_setup_check_peers (const char *const *from,
       if (answers (from[i], to[i], COROSYNC_PORT) || refuses_datagram (from[i], to[i], COROSYNC_PORT + i))
         continue;
       if (answers (from[i], to[i], SSH_PORT))
-        cs_setup_findings_add (findings, "warning", "network", _("Let UDP 5405 to 5412 through between the nodes"),
-                               _("%s answers %s, but a firewall seems to be between them"), to[i], from[i]);
+        cs_setup_findings_add (findings, "warning", "network", _("Allow UDP ports 5405 to 5412 between the nodes"),
+                               _("%s is reachable from %s, but a firewall appears to block cluster traffic"), to[i], from[i]);
       else
-        cs_setup_findings_add (findings, "error", "network", _("Look at addresses, cables, routes and firewalls (UDP 5405 to 5412 between the nodes)"),
-                               _("%s cannot be reached from %s"), to[i], from[i]);
+        cs_setup_findings_add (findings, "error", "network", _("Check the addresses, cables, routes and firewalls (UDP ports 5405 to 5412 between the nodes)"),
+                               _("%s is unreachable from %s"), to[i], from[i]);
     }
 }

@@ -20,7 +20,7 @@ check_configuration (const CsSetupPlaces *places,
 {
   g_autoptr(GError) error = NULL;
   g_autoptr(CsCorosyncConf) conf = cs_setup_places_read_conf (places, &error);
-  const char *advice = _("If nothing needs it, say that it may be replaced (--replace); the old file is kept");
+  const char *advice = _("If the configuration is no longer needed, use --replace. The old file is kept");
 
   if (conf == NULL && g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     return;
@@ -28,7 +28,7 @@ check_configuration (const CsSetupPlaces *places,
     cs_setup_findings_add (findings, may_replace ? "warning" : "error", "configuration", may_replace ? "" : advice, "%s", error->message);
   else if (cs_setup_places_is_foreign (conf))
     cs_setup_findings_add (findings, may_replace ? "warning" : "error", "configuration", may_replace ? "" : advice,
-                           _("Corosync is set up here already, for the cluster “%s” with %u nodes, and not by us"), conf->cluster_name, conf->nodes->len);
+                           _("Corosync already has a configuration for cluster “%s” (nodes: %u) that Cluster Server did not create"), conf->cluster_name, conf->nodes->len);
 }
 
 static void
@@ -41,8 +41,8 @@ check_version (const CsSetupPlaces *places,
   if (version == NULL)
     cs_setup_findings_add (findings, "error", "version", _("Install it: apt-get install corosync"), _("Corosync cannot be used: %s"), error->message);
   else if (!cs_setup_corosync_is_recent (version))
-    cs_setup_findings_add (findings, "error", "version", _("Install a later one; older ones could lose messages when two parts of a cluster met again"),
-                           _("Corosync is version %s; 3.1.6 or later is needed"), version);
+    cs_setup_findings_add (findings, "error", "version", _("Install a newer version. Older versions can lose messages when partitions merge"),
+                           _("Corosync %s is installed, but 3.1.6 or later is required"), version);
 }
 
 static void
@@ -51,8 +51,8 @@ check_synchronised (CsSetupFindings *findings)
   struct timex state = { .modes = 0 };
 
   if (adjtimex (&state) == TIME_ERROR || (state.status & STA_UNSYNC) != 0)
-    cs_setup_findings_add (findings, "warning", "clock", _("Install chrony or turn systemd-timesyncd on, so that logs of several nodes can be compared"),
-                           _("The clock of this machine is not set by the network"));
+    cs_setup_findings_add (findings, "warning", "clock", _("Install chrony or enable systemd-timesyncd, so that the logs of different nodes can be compared"),
+                           _("The clock of this machine is not synchronized"));
 }
 
 /**
@@ -71,14 +71,14 @@ cs_setup_check_machine (const CsSetupPlaces *places,
   CsSetupFile identity = cs_setup_places_get_identity (places);
 
   if (cs_setup_file_exists (&identity))
-    cs_setup_findings_add (findings, "error", "configuration", _("“cluster setup remove” takes it out"), _("This machine belongs to a cluster already"));
+    cs_setup_findings_add (findings, "error", "configuration", _("To remove it from that cluster, run: cluster setup remove"), _("This machine already belongs to a cluster"));
   else
     {
       check_configuration (places, may_replace, findings);
       if (cs_setup_places_has_database (places))
         cs_setup_findings_add (findings, may_replace ? "warning" : "error", "configuration",
-                               may_replace ? "" : _("If nothing needs it, say that it may be put aside (--replace)"),
-                               _("There is a cluster database in %s already, of an earlier cluster"), places->state_dir);
+                               may_replace ? "" : _("If the database is no longer needed, use --replace to move it aside"),
+                               _("%s already contains the database of an earlier cluster"), places->state_dir);
     }
   check_version (places, findings);
   check_synchronised (findings);
@@ -93,7 +93,7 @@ cs_setup_check_machine (const CsSetupPlaces *places,
 void
 cs_setup_tell_name (CsSetupFindings *findings)
 {
-  g_autofree char *what = g_strdup_printf (_("This machine is called “%s”"), g_get_host_name ());
+  g_autofree char *what = g_strdup_printf (_("This machine's host name is “%s”"), g_get_host_name ());
 
   cs_setup_findings_tell (findings, "name", what, g_variant_new_parsed ("{'node': <%s>, 'time': <%x>}", g_get_host_name (), g_get_real_time ()));
 }
@@ -114,7 +114,7 @@ cs_setup_check_clock (gint64           other_us,
   gint64 seconds = (own_us - other_us) / G_TIME_SPAN_SECOND;
 
   if (ABS (seconds) > CS_SETUP_CLOCK_MAX_S)
-    cs_setup_findings_add (findings, "error", "clock", _("Set both by the network (chrony), then try again"),
+    cs_setup_findings_add (findings, "error", "clock", _("Synchronize both clocks, for example with chrony, then try again"),
                            _("The clocks of the two machines differ by %" PRId64 " s"), ABS (seconds));
 }
 
@@ -134,10 +134,10 @@ cs_setup_check_key (const CsSetupPlaces *places,
   struct stat status;
 
   if (lstat (path, &status) < 0 || !S_ISREG (status.st_mode))
-    cs_setup_findings_add (findings, "error", "key", _("Join again, or copy it from another node, as root"), _("The key %s is not there"), path);
+    cs_setup_findings_add (findings, "error", "key", _("Join the cluster again, or copy the key from another node as root"), _("The key %s does not exist"), path);
   else if ((status.st_mode & 0377) != 0 || status.st_uid != file.owner)
-    cs_setup_findings_add (findings, "error", "key", _("chown root and chmod 0400 put that right; then rotate the key"), _("Others than root may read or change the key %s"), path);
+    cs_setup_findings_add (findings, "error", "key", _("Fix it with “chown root” and “chmod 0400”, then rotate the key"), _("The key %s can be read or changed by users other than root"), path);
   else if (status.st_size < 128 || status.st_size > 4096)
-    cs_setup_findings_add (findings, "error", "key", _("Join again, or copy it from another node, as root"), _("The key %s has %" PRId64 " bytes; 128 to 4096 are needed"), path,
+    cs_setup_findings_add (findings, "error", "key", _("Join the cluster again, or copy the key from another node as root"), _("The key %s has %" PRId64 " bytes, but it must have 128 to 4096"), path,
                            (gint64) status.st_size);
 }

@@ -39,7 +39,7 @@ open_connection (const char  *path,
   g_socket_set_timeout (socket, TIMEOUT_S);
   if (g_socket_connect (socket, address, NULL, error))
     return g_steal_pointer (&socket);
-  g_prefix_error (error, _("cluster-setup cannot be asked for what needs root (%s); is cluster-setup.socket active? "), path);
+  g_prefix_error (error, _("Cannot connect to cluster-setup, which performs the steps that require root (%s). Check that cluster-setup.socket is active. "), path);
   return NULL;
 }
 

@@ -70,7 +70,7 @@ cs_setup_corosync_start (const CsSetupPlaces  *places,
 
   if (succeed (control (places, "start", start, error)) && (places->control != NULL || succeed (run (enable, error))))
     return TRUE;
-  g_prefix_error_literal (error, _("Corosync does not start; its journal says more (journalctl -u corosync). "));
+  g_prefix_error_literal (error, _("Corosync failed to start (see “journalctl -u corosync”). "));
   return FALSE;
 }
 
@@ -209,7 +209,7 @@ cs_setup_corosync_get_version (const CsSetupPlaces  *places,
   if (parts != NULL && g_strv_length (parts) == 3)
     return g_strdup (parts[1]);
   if (output != NULL)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("Corosync does not say its version"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("Cannot determine the Corosync version"));
   return NULL;
 }
 

@@ -78,7 +78,7 @@ cs_setup_file_read (const CsSetupFile  *self,
 
   if (file < 0 && errno == ENOENT)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There is no %s"), path);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("%s does not exist"), path);
       return NULL;
     }
   bytes = file >= 0 ? read_from (file, error) : NULL;

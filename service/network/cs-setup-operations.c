@@ -56,7 +56,7 @@ write_identity (const CsSetupPlaces  *places,
   g_autofree char *text = NULL;
   gsize size;
 
-  g_key_file_set_comment (keys, NULL, NULL, " Written by cluster-setup: which node of which cluster this machine is.", NULL);
+  g_key_file_set_comment (keys, NULL, NULL, " Written by cluster-setup. Identifies this machine's cluster and node.", NULL);
   g_key_file_set_string (keys, "cluster", "Name", token->cluster_name);
   g_key_file_set_string (keys, "cluster", "Id", token->cluster_id);
   g_key_file_set_uint64 (keys, "node", "Id", token->node);
@@ -88,7 +88,8 @@ become_node (const CsSetupPlaces  *places,
     {
       if (!is_founder && !cs_setup_corosync_meets_others (places, MEET_TIMEOUT_MS))
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT,
-                     _("network: Corosync runs here, but met no other node within %d s; let UDP 5405 to 5412 through between the nodes, and look whether its key was changed since the token was made"),
+                     _("network: Corosync is running but found no other node within %d s. Allow UDP ports 5405 to 5412 between the nodes, and check whether the cluster key "
+                       "changed after the join token was created"),
                      MEET_TIMEOUT_MS / 1000);
       else if (write_identity (places, token, is_founder, error))
         return TRUE;
@@ -173,7 +174,7 @@ make_key (GError **error)
 
   if (getrandom (key, sizeof key, 0) == sizeof key)
     return g_bytes_new (key, sizeof key);
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The kernel gives no random numbers for a key"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Cannot get random numbers from the kernel to generate a key"));
   return NULL;
 }
 
@@ -190,7 +191,7 @@ found (const CsSetupPlaces  *places,
       || !g_variant_lookup (fields, "node-name", "s", &token->node_name) || !g_variant_lookup (fields, "addresses", "^as", &addresses) || !g_uuid_string_is_valid (token->cluster_id)
       || *token->cluster_name == '\0' || *token->node_name == '\0')
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A new cluster needs a name, an identity, and its first node a name and addresses"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A new cluster requires a name and an ID, and its first node requires a name and addresses"));
       return NULL;
     }
   token->node = 1;
@@ -235,7 +236,8 @@ update (const CsSetupPlaces  *places,
     return NULL;
   if (!conf->is_ours || nodes == NULL)
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("corosync.conf is not ours any more: somebody has written another one. Put corosync.conf.bak back, or take this machine out of the cluster and join again"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("corosync.conf was replaced by a file that Cluster Server did not create. Restore corosync.conf.bak, or remove "
+                                                                                "this machine from the cluster and join again"));
       return NULL;
     }
   before = cs_corosync_conf_to_text (conf, NULL);
@@ -296,7 +298,7 @@ write_key (const CsSetupPlaces  *places,
 
   if (size < CS_SETUP_KEY_MIN || size > CS_SETUP_KEY_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A key has %d to %d bytes"), CS_SETUP_KEY_MIN, CS_SETUP_KEY_MAX);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A key must be %d to %d bytes long"), CS_SETUP_KEY_MIN, CS_SETUP_KEY_MAX);
       return NULL;
     }
   return cs_setup_file_write (&file, data, size, error) ? empty () : NULL;
@@ -371,6 +373,6 @@ cs_setup_operations_run (const CsSetupPlaces  *places,
   for (guint i = 0; i < G_N_ELEMENTS (operations); i++)
     if (g_str_equal (operations[i].name, name))
       return operations[i].run (places, fields, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("cluster-setup of this version does not know “%s”"), name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("This version of cluster-setup does not support “%s”"), name);
   return NULL;
 }

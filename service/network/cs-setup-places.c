@@ -180,6 +180,6 @@ cs_setup_places_move_database (const CsSetupPlaces  *self,
   if (state >= 0)
     close (state);
   if (!is_done)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The cluster database in %s cannot be put aside: %s"), self->state_dir, g_strerror (code));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Cannot move the cluster database in %s aside: %s"), self->state_dir, g_strerror (code));
   return is_done;
 }

@@ -38,19 +38,19 @@ parse_options (Program  *program,
                GError  **error)
 {
   const GOptionEntry entries[] = {
-    { "user", 0, 0, G_OPTION_ARG_STRING, &program->user, N_("The user that the service runs as (cluster)"), N_("USER") },
+    { "user", 0, 0, G_OPTION_ARG_STRING, &program->user, N_("User that the cluster service runs as (default: cluster)"), N_("USER") },
     { "version", 0, 0, G_OPTION_ARG_NONE, &program->show_version, N_("Show the version"), NULL },
 #if CLUSTER_TEST_BUILD
-    { "socket", 0, 0, G_OPTION_ARG_FILENAME, &program->socket, "Listen there", "PATH" },
-    { "corosync-dir", 0, 0, G_OPTION_ARG_FILENAME, &program->places.corosync_dir, "Where corosync.conf is", "DIR" },
-    { "state-dir", 0, 0, G_OPTION_ARG_FILENAME, &program->places.state_dir, "Where the cluster database is", "DIR" },
-    { "control", 0, 0, G_OPTION_ARG_FILENAME, &program->places.control, "Run this instead of systemctl", "PROGRAM" },
+    { "socket", 0, 0, G_OPTION_ARG_FILENAME, &program->socket, "Socket to listen on", "PATH" },
+    { "corosync-dir", 0, 0, G_OPTION_ARG_FILENAME, &program->places.corosync_dir, "Directory that contains corosync.conf", "DIR" },
+    { "state-dir", 0, 0, G_OPTION_ARG_FILENAME, &program->places.state_dir, "Directory that contains the cluster database", "DIR" },
+    { "control", 0, 0, G_OPTION_ARG_FILENAME, &program->places.control, "Program to run instead of systemctl", "PROGRAM" },
 #endif
     { NULL },
   };
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
 
-  g_option_context_set_summary (context, _("Makes a machine a node of a cluster, for the Cluster Service; systemd starts it when it is needed."));
+  g_option_context_set_summary (context, _("Configures this machine as a cluster node for the cluster service. systemd starts this program on demand."));
   g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
   return g_option_context_parse (context, argc, argv, error);
 }
@@ -64,7 +64,7 @@ find_user (Program  *program,
 
   if (entry == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("there is no user “%s”"), name);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("user “%s” does not exist"), name);
       return FALSE;
     }
   program->places.owner = entry->pw_uid;
@@ -83,7 +83,8 @@ take_socket (Program  *program,
     {
       if (sd_listen_fds (TRUE) == 1)
         return g_socket_new_from_fd (SD_LISTEN_FDS_START, error);
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("systemd starts this program (cluster-setup.socket); “cluster create” and “cluster join” use it"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("This program is started on demand by systemd (cluster-setup.socket). Use “cluster create” or “cluster join” "
+                                                                                "instead"));
       return NULL;
     }
   unlink (program->socket);
@@ -106,7 +107,7 @@ may_ask (Program  *program,
     return FALSE;
   if (uid == 0 || uid == program->places.owner)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("Only the Cluster Service may ask cluster-setup for something"));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("Only the cluster service may send requests to cluster-setup"));
   return FALSE;
 }
 

@@ -126,7 +126,8 @@ cs_setup_token_from_variant (GVariant  *fields,
       if (size >= CS_SETUP_KEY_MIN && size <= CS_SETUP_KEY_MAX)
         return g_steal_pointer (&self);
     }
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The join token is damaged, or of another version; get a new one: “cluster node add” on a node of the cluster"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The join token is damaged or from a different version. To get a new token, run “cluster node add” on a cluster "
+                                                                               "node"));
   return NULL;
 }
 
@@ -164,7 +165,7 @@ cs_setup_token_from_text (const char  *text,
 
   if (!g_str_has_prefix (word, PREFIX) || strlen (word) > TEXT_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("That is no join token: one begins with “%s”; “cluster node add” on a node of the cluster gives one"), PREFIX);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("This is not a join token. A token starts with “%s”. To get one, run “cluster node add” on a cluster node"), PREFIX);
       return NULL;
     }
   data = g_base64_decode (word + strlen (PREFIX), &size);

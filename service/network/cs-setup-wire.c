@@ -42,7 +42,8 @@ read_all (GSocket  *socket,
         return FALSE;
       if (n == 0)
         {
-          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The other end of the connection went away; look at the journal of cluster-setup"));
+          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The connection between the cluster service and cluster-setup was closed. For details, run: journalctl -t "
+                                                                             "cluster-setup"));
           return FALSE;
         }
       data += n;
@@ -105,6 +106,6 @@ cs_setup_wire_read (GSocket             *socket,
       if (g_variant_is_normal_form (message))
         return g_steal_pointer (&message);
     }
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("What came is no message that the service and cluster-setup exchange; they must be of one version"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Invalid message. The cluster service and cluster-setup must be the same version"));
   return NULL;
 }

@@ -104,7 +104,7 @@ open_connection (Call    *call,
   g_socket_set_timeout (socket, call->is_kept ? TIMEOUT_S : CREATE_TIMEOUT_S);
   if (g_socket_connect (socket, address, NULL, error))
     return g_steal_pointer (&socket);
-  g_prefix_error (error, _("cluster-witness, which reads and writes the witness, cannot be asked (%s); is cluster-witness.socket active? "), call->client->socket_path);
+  g_prefix_error (error, _("Cannot connect to cluster-witness, which accesses the witness (%s). Check that cluster-witness.socket is active. "), call->client->socket_path);
   return NULL;
 }
 
@@ -128,7 +128,7 @@ call_in_thread (GTask        *task,
       if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
         {
           g_clear_error (&error);
-          error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("The witness does not answer"));
+          error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("The witness is not responding"));
         }
       g_task_return_error (task, error);
       return;
@@ -261,6 +261,6 @@ cs_witness_client_exchange_finish (GAsyncResult  *result,
   if (blocks != NULL)
     return cs_witness_wire_to_blocks (blocks);
   if (done != NULL)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("cluster-witness is of another version than the service; install both from one package"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("cluster-witness and the cluster service are different versions. Install both from the same package"));
   return NULL;
 }

@@ -89,7 +89,7 @@ read_first (CsWitnessDisk  *self,
       if (n < 0 && errno == EINTR)
         continue;
       if (n <= 0 || n % SECTOR != 0)
-        return fail (error, _("The witness %s cannot be read: %s"), self->path, n < 0 ? errno : ENODATA);
+        return fail (error, _("Cannot read the witness %s: %s"), self->path, n < 0 ? errno : ENODATA);
       done += n;
     }
   return TRUE;
@@ -108,7 +108,7 @@ write_sectors (CsWitnessDisk  *self,
   do
     n = pwrite (self->fd, memory, size, offset);
   while (n < 0 && errno == EINTR);
-  return n == (gssize) size || fail (error, _("The witness %s cannot be written: %s"), self->path, n < 0 ? errno : ENOSPC);
+  return n == (gssize) size || fail (error, _("Cannot write to the witness %s: %s"), self->path, n < 0 ? errno : ENOSPC);
 }
 
 static gboolean
@@ -118,10 +118,10 @@ check_kind (CsWitnessDisk  *self,
   struct stat status;
 
   if (fstat (self->fd, &status) < 0)
-    return fail (error, _("The witness %s cannot be examined: %s"), self->path, errno);
+    return fail (error, _("Cannot access the witness %s: %s"), self->path, errno);
   if (S_ISREG (status.st_mode) || S_ISBLK (status.st_mode))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is no disk, partition or file, and cannot be the witness"), self->path);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s cannot be the witness because it is not a disk, partition or regular file"), self->path);
   return FALSE;
 }
 
@@ -137,11 +137,12 @@ open_at (const char  *path,
   if (self->fd >= 0 && posix_memalign ((void **) &self->memory, SECTOR, CS_WITNESS_BYTES) == 0)
     return check_kind (self, error) ? g_steal_pointer (&self) : NULL;
   if (errno == EINVAL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("The file system of %s cannot be written past the cache of this machine (O_DIRECT); put the witness on another one, or on a disk"), path);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("The file system that holds %s does not support direct I/O (O_DIRECT). Put the witness on a different file "
+                                                                    "system or on a disk"), path);
   else if (errno == EBUSY)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is in use on this machine, perhaps mounted; the witness needs a disk or partition of its own"), path);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is in use on this machine and may be mounted. The witness needs a dedicated disk or partition"), path);
   else
-    fail (error, _("%s cannot be opened as witness: %s"), path, errno);
+    fail (error, _("Cannot open %s as a witness: %s"), path, errno);
   return NULL;
 }
 
@@ -177,7 +178,7 @@ make_room (CsWitnessDisk  *self,
     }
   if (size >= CS_WITNESS_BYTES)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is too small for a witness: it has %" PRId64 " bytes, and %d are needed"), self->path, (int64_t) size,
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is too small for a witness: it has %" PRId64 " bytes and needs %d"), self->path, (int64_t) size,
                CS_WITNESS_BYTES);
   return FALSE;
 }
@@ -204,7 +205,7 @@ check_free (CsWitnessDisk  *self,
   if (is_sound (head, HEAD_MAGIC) && !g_str_equal (head->cluster, cluster))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-                   _("%s is the witness of another cluster (%s). If that one is gone for good, empty it: dd if=/dev/zero of=%s bs=4096 count=128 conv=notrunc"), self->path, head->cluster, self->path);
+                   _("%s is the witness of another cluster (%s). If that cluster no longer exists, erase the witness: dd if=/dev/zero of=%s bs=4096 count=128 conv=notrunc"), self->path, head->cluster, self->path);
       return FALSE;
     }
   if (is_sound (head, HEAD_MAGIC))
@@ -213,7 +214,7 @@ check_free (CsWitnessDisk  *self,
     if (self->memory[i] != 0)
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY,
-                     _("There is something on %s, and a witness would overwrite it. If it is of no use, empty it: dd if=/dev/zero of=%s bs=4096 count=128 conv=notrunc"), self->path, self->path);
+                     _("%s contains data that a witness would overwrite. If you do not need the data, erase it: dd if=/dev/zero of=%s bs=4096 count=128 conv=notrunc"), self->path, self->path);
         return FALSE;
       }
   return TRUE;
@@ -289,7 +290,7 @@ cs_witness_disk_open (const char  *path,
       return blocks != NULL ? g_steal_pointer (&self) : NULL;
     }
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-               _("What is at %s on this machine is not the witness of the cluster; every node must have the same disk or file there"), path);
+               _("%s on this machine is not the cluster's witness. The path must refer to the same disk or file on every node"), path);
   return NULL;
 }
 
@@ -378,7 +379,7 @@ cs_witness_disk_write (CsWitnessDisk         *self,
 
   if (block->node == 0 || block->node > CS_WITNESS_NODES_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("A witness has places for the nodes 1 to %d, and this is node %u"), CS_WITNESS_NODES_MAX, block->node);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("A witness supports node IDs 1 to %d, but this node has ID %u"), CS_WITNESS_NODES_MAX, block->node);
       return FALSE;
     }
   if (!read_own (self, SECTOR, error)) /* somebody may have made a file system there */

@@ -30,7 +30,7 @@ may_ask (const char  *user,
     return FALSE;
   if (uid == 0 || (entry != NULL && uid == entry->pw_uid))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("Only the Cluster Service may ask cluster-witness for something"));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("Only the cluster service may send requests to cluster-witness"));
   return FALSE;
 }
 
@@ -57,7 +57,7 @@ serve (const char  *user,
 
   if (sd_listen_fds (TRUE) != 1)
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("systemd starts this program (cluster-witness.socket) when the service needs it"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("This program is started on demand by systemd (cluster-witness.socket) and cannot be run directly"));
       return FALSE;
     }
   socket = g_socket_new_from_fd (SD_LISTEN_FDS_START, error);
@@ -80,7 +80,7 @@ main (int    argc,
   g_autofree char *user = NULL;
   gboolean show_version = FALSE;
   const GOptionEntry entries[] = {
-    { "user", 0, 0, G_OPTION_ARG_STRING, &user, N_("The user that the service runs as (cluster)"), N_("USER") },
+    { "user", 0, 0, G_OPTION_ARG_STRING, &user, N_("User that the cluster service runs as (default: cluster)"), N_("USER") },
     { "version", 0, 0, G_OPTION_ARG_NONE, &show_version, N_("Show the version"), NULL },
     { NULL },
   };
@@ -92,7 +92,7 @@ main (int    argc,
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
   textdomain (GETTEXT_PACKAGE);
   g_set_prgname ("cluster-witness");
-  g_option_context_set_summary (context, _("Reads and writes the witness, a disk that votes, for the Cluster Service; systemd starts it when it is needed."));
+  g_option_context_set_summary (context, _("Reads and writes the quorum witness for the cluster service. systemd starts this program on demand."));
   g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
   if (!g_option_context_parse (context, &argc, &argv, &error))
     {

@@ -74,9 +74,9 @@ take_lock (CsWitnessServer  *self,
   if (self->lock >= 0 && flock (self->lock, LOCK_EX | LOCK_NB) == 0)
     return TRUE;
   if (self->lock >= 0 && errno == EWOULDBLOCK)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("The witness still does what it was asked for before; its disk does not answer"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("The witness disk is not responding: the previous request has not finished"));
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The lock %s cannot be taken: %s"), self->lock_path, g_strerror (errno));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Cannot lock %s: %s"), self->lock_path, g_strerror (errno));
   return FALSE;
 }
 
@@ -160,7 +160,7 @@ cs_witness_server_run (CsWitnessServer  *self,
   if (!g_variant_lookup (fields, "path", "&s", &path) || !g_variant_lookup (fields, "cluster", "&s", &cluster) || !g_variant_lookup (fields, "witness", "&s", &witness)
       || !g_path_is_absolute (path))
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The path of a witness begins with “/”"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The witness path must be absolute"));
       return NULL;
     }
   if (g_str_equal (operation, "create"))
@@ -169,7 +169,7 @@ cs_witness_server_run (CsWitnessServer  *self,
     return look (path, cluster, witness, error);
   block = g_variant_lookup_value (fields, "block", CS_WITNESS_BLOCK_TYPE);
   if (!g_str_equal (operation, "exchange"))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("cluster-witness does not know “%s”; it and the service must be of one version"), operation);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("cluster-witness does not support “%s”. It must be the same version as the cluster service"), operation);
   else if (take_lock (self, error) && open_disk (self, path, cluster, witness, error))
     answer = exchange (self, block, error);
   if (answer == NULL)

@@ -156,7 +156,7 @@ cs_entry_read_payload (const CsEntry  *self,
   if (self->kind < CS_ENTRY_EPOCH || self->kind > CS_ENTRY_LEVEL)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-                   _("Log entry %" PRIu64 " is of kind %d, which this version does not know; update this node"),
+                   _("Log entry %" PRIu64 " has kind %d, which this version does not support. Upgrade this node"),
                    self->index, self->kind);
       return NULL;
     }
@@ -170,7 +170,7 @@ cs_entry_read_payload (const CsEntry  *self,
   if (g_variant_is_normal_form (payload))
     return g_steal_pointer (&payload);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-               _("Log entry %" PRIu64 " has a payload that cannot be read"), self->index);
+               _("Log entry %" PRIu64 " has an invalid payload"), self->index);
   return NULL;
 }
 

@@ -250,23 +250,23 @@ check_header (const guint8  *frame,
   int code = CLUSTER_ERROR_INVALID_ARGUMENT;
 
   if (size < CS_MESSAGE_HEADER_SIZE || memcmp (frame, MAGIC, strlen (MAGIC)) != 0)
-    what = _("it is no message of a cluster service; another program uses the same group of corosync");
+    what = _("it is not a cluster service message; another program is using the same Corosync process group");
   else if (frame[OFFSET_MAJOR] != MAJOR)
     {
       code = CLUSTER_ERROR_INCOMPATIBLE;
-      what = _("its version does not fit this one; update the older of the two nodes");
+      what = _("its version is incompatible; upgrade the older of the two nodes");
     }
   else if (size - CS_MESSAGE_HEADER_SIZE > CS_MESSAGE_PAYLOAD_MAX || get_32 (frame + OFFSET_LENGTH) != size - CS_MESSAGE_HEADER_SIZE)
-    what = _("its length is wrong");
+    what = _("its length is invalid");
   else if (get_64 (frame + OFFSET_CLUSTER) != cluster_tag)
-    what = _("it is of another cluster; give each cluster a network or a key of its own");
+    what = _("it belongs to another cluster; give each cluster its own network or key");
   else if (get_32 (frame + OFFSET_FROM) != from)
-    what = _("it does not come from the node it names");
+    what = _("its sender ID does not match the node that sent it");
   else if (get_32 (frame + OFFSET_CHECKSUM) != compute_checksum (frame, size))
-    what = _("its checksum is wrong; the network damages what it carries");
+    what = _("its checksum is invalid; the network is corrupting data");
   else
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, code, _("A message of node %" PRIu32 " was dropped: %s"), from, what);
+  g_set_error (error, CLUSTER_ERROR, code, _("Dropped a message from node %" PRIu32 ": %s"), from, what);
   return FALSE;
 }
 
@@ -298,7 +298,7 @@ cs_message_from_frame (GBytes   *frame,
   type = cs_message_type_get_payload (get_16 (data + OFFSET_TYPE));
   if (type == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("A message of node %" PRIu32 " is of type %u, which this version does not know"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("A message from node %" PRIu32 " has type %u, which this version does not support"),
                    from, get_16 (data + OFFSET_TYPE));
       return NULL;
     }
@@ -308,7 +308,7 @@ cs_message_from_frame (GBytes   *frame,
   if (!g_variant_is_normal_form (payload))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("A message of node %" PRIu32 " was dropped: %s"), from, _("its content cannot be read"));
+                   _("Dropped a message from node %" PRIu32 ": %s"), from, _("its content is invalid"));
       return NULL;
     }
   if (G_BYTE_ORDER == G_BIG_ENDIAN)

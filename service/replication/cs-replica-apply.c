@@ -218,7 +218,7 @@ apply_check (CsReplica  *self,
     {
       self->differs = TRUE;
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                   _("the cluster database on this node differs from the one its leader checked at revision %" PRIu64), index);
+                   _("the cluster database on this node differs from the coordinator's at revision %" PRIu64), index);
       return FALSE;
     }
   outcome->effect = new_effect (self, entry, tree);

@@ -61,7 +61,7 @@ append_check (CsReplica *self)
 
   if (cs_replica_get_decided (self, get_disagreeing) > 0)
     {
-      cs_replica_fail (self, TRUE, g_strdup (_("the cluster database on this node differs from that of a majority of the voters")));
+      cs_replica_fail (self, TRUE, g_strdup (_("the cluster database on this node differs from the copy on a majority of the voters")));
       return;
     }
   if (cs_replica_get_decided (self, get_agreeing) == 0)

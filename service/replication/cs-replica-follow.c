@@ -28,7 +28,7 @@ static void
 fail_different (CsReplica *self,
                 guint64    index)
 {
-  cs_replica_fail (self, TRUE, g_strdup_printf (_("entry %" PRIu64 " of the cluster database is committed here, but its leader has another one"),
+  cs_replica_fail (self, TRUE, g_strdup_printf (_("entry %" PRIu64 " of the cluster database is committed on this node, but the coordinator has a different entry"),
                                                 index));
 }
 

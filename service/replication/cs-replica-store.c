@@ -108,7 +108,7 @@ storage_failed (CsReplica *self,
 {
   g_autoptr(GList) entries = g_list_sort (g_hash_table_get_keys (self->waiting), compare_indices);
 
-  cs_replica_fail (self, FALSE, g_strdup (_("the disk of the cluster database failed")));
+  cs_replica_fail (self, FALSE, g_strdup (_("the disk that holds the cluster database failed")));
   for (GList *l = entries; l != NULL; l = l->next)
     {
       guint64 index = *(guint64 *) l->data; /* a copy: answering frees the key */

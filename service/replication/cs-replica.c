@@ -83,8 +83,8 @@ cs_replica_fail_outdated (CsReplica *self,
 {
   self->is_outdated = TRUE;
   cs_replica_fail (self, FALSE,
-                   g_strdup_printf (_("the cluster has raised its protocol to level %u, and this version of the service understands level %u at most; "
-                                      "install the version of the other nodes here"), level, self->understood));
+                   g_strdup_printf (_("the cluster uses protocol level %u, but this version of the cluster service supports only up to level %u; install the same version "
+                                      "as on the other nodes"), level, self->understood));
 }
 
 /* Takes over what is on the disk: at a start, and when a snapshot was installed. */

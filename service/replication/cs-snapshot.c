@@ -150,7 +150,7 @@ static gboolean
 refuse (GError     **error,
         const char  *what)
 {
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The snapshot of the cluster database is of no use: %s"), what);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The cluster database snapshot is invalid: %s"), what);
   return FALSE;
 }
 
@@ -163,9 +163,9 @@ check_all (GBytes  *bytes,
   const guint8 *data = g_bytes_get_data (bytes, &size);
 
   if (size < MAGIC_SIZE + FRAME_SIZE + CHECKSUM_SIZE || size > CS_SNAPSHOT_BYTES_MAX || memcmp (data, MAGIC, MAGIC_SIZE) != 0)
-    return refuse (error, _("it does not begin like one"));
+    return refuse (error, _("its size or signature is invalid"));
   compute_checksum (data, size - CHECKSUM_SIZE, checksum);
-  return memcmp (checksum, data + size - CHECKSUM_SIZE, CHECKSUM_SIZE) == 0 || refuse (error, _("its checksum does not fit"));
+  return memcmp (checksum, data + size - CHECKSUM_SIZE, CHECKSUM_SIZE) == 0 || refuse (error, _("its checksum does not match"));
 }
 
 static gboolean
@@ -192,7 +192,7 @@ head_from_variant (GVariant  *value,
 
   if (!read_fixed (value, 2, head->hash, sizeof head->hash) || !read_fixed (value, 7, digest, sizeof digest))
     {
-      refuse (error, _("its head is too short"));
+      refuse (error, _("its header is too short"));
       return NULL;
     }
   cs_digest_from_bytes (&head->digest, digest);
@@ -225,7 +225,7 @@ cs_snapshot_reader_init (CsSnapshotReader  *self,
   if (head != NULL && self->section == CS_SNAPSHOT_HEAD)
     return head_from_variant (head, error);
   if (head != NULL || self->section == CS_SNAPSHOT_END)
-    refuse (error, _("it has no head"));
+    refuse (error, _("it has no header"));
   return NULL;
 }
 
@@ -242,7 +242,7 @@ read_piece (CsSnapshotReader  *self,
   self->section = section;
   if (g_variant_is_normal_form (value))
     return G_BYTE_ORDER == G_BIG_ENDIAN ? g_variant_byteswap (value) : g_steal_pointer (&value);
-  refuse (error, _("a piece of it is not well formed"));
+  refuse (error, _("it contains a malformed chunk"));
   return NULL;
 }
 
@@ -266,7 +266,7 @@ cs_snapshot_reader_next (CsSnapshotReader  *self,
 
   if (size - self->offset < FRAME_SIZE)
     {
-      refuse (error, _("it has no end"));
+      refuse (error, _("it is truncated"));
       return NULL;
     }
   memcpy (frame, data + self->offset, sizeof frame);
@@ -280,7 +280,7 @@ cs_snapshot_reader_next (CsSnapshotReader  *self,
     }
   if (section < (guint32) self->section || section >= G_N_ELEMENTS (section_types) || length > size - self->offset)
     {
-      refuse (error, _("its pieces do not fit together"));
+      refuse (error, _("its chunks are inconsistent"));
       return NULL;
     }
   return read_piece (self, section, length, error);

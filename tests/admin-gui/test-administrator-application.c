@@ -86,7 +86,7 @@ press (const char *label)
 
 START_TEST (an_application_is_made_and_taken_back)
 {
-  open_wizard ("Any Program");
+  open_wizard ("Program");
   go_on ("application-what");
   answer ("Name of the Application", "web");
   wait_for (find_widget (get_question (), "GtkLabel", "There is a group “web” already.") != NULL);
@@ -118,11 +118,11 @@ START_TEST (a_web_server_is_reviewed)
   go_on ("web-what");
   answer ("Name of the Application", "pages");
   ck_assert (!gtk_widget_is_sensitive (find_widget (get_question (), "GtkButton", "_Next")));
-  answer ("Address", "192.0.2.77");
+  answer ("Virtual IP Address", "192.0.2.77");
   answer ("Host Name", "www.example.org");
   go_on ("web-address");
   answer ("Disk", "/dev/disk/by-id/wwn-0x5000c500a1b2c3f0");
-  answer ("Folder", "/srv/www");
+  answer ("Mount Point", "/srv/www");
   go_on ("web-storage");
   go_on ("web-program");
   wait_for (find_widget (get_question (), "GtkLabel", "pages-server") != NULL && find_widget (get_question (), "GtkLabel", "pages-files") != NULL);
@@ -136,7 +136,7 @@ END_TEST
 
 START_TEST (it_can_be_left_offline)
 {
-  open_wizard ("Any Program");
+  open_wizard ("Program");
   go_on ("application-what");
   answer ("Name of the Application", "later");
   go_on ("application-address");

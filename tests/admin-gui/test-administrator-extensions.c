@@ -118,11 +118,11 @@ START_TEST (a_network_proposes_an_address)
 {
   GtkWidget *properties = open_properties ("shop-address"), *row = find_row (properties, "Network");
 
-  wait_for (find_widget (properties, "GtkLabel", "ash, elm, oak: nobody answers for 192.0.2.80") != NULL);
+  wait_for (find_widget (properties, "GtkLabel", "ash, elm, oak: 192.0.2.80 is free") != NULL);
   ck_assert_uint_eq (adw_combo_row_get_selected (ADW_COMBO_ROW (row)), 0);
   adw_combo_row_set_selected (ADW_COMBO_ROW (row), 1);
   ck_assert_str_eq (get_text (properties, "Address"), "198.51.100.104");
-  wait_for (find_widget (properties, "GtkLabel", "ash, elm, oak: nobody answers for 198.51.100.104") != NULL);
+  wait_for (find_widget (properties, "GtkLabel", "ash, elm, oak: 198.51.100.104 is free") != NULL);
   finish (properties, "extension-address");
 }
 END_TEST
@@ -161,17 +161,17 @@ START_TEST (a_program_is_chosen_on_a_node)
   GtkWidget *properties = open_properties ("wiki-server"), *files, *row;
 
   activate (find_row (properties, "Choose a Program…"));
-  wait_for ((files = find_files ("Program on a Node", "runner.conf")) != NULL);
+  wait_for ((files = find_files ("Choose a Program", "runner.conf")) != NULL);
   take_picture (files, "extension-files");
   row = gtk_widget_get_ancestor (find_widget (files, "GtkLabel", "runner.conf"), GTK_TYPE_LIST_BOX_ROW);
   ck_assert (!gtk_list_box_row_get_activatable (GTK_LIST_BOX_ROW (row)));
   activate (gtk_widget_get_ancestor (find_widget (files, "GtkLabel", "busybox"), GTK_TYPE_LIST_BOX_ROW));
   ck_assert_str_eq (get_text (properties, "CommandLine"), "/usr/bin/busybox --port 80");
-  ck_assert (find_files ("Program on a Node", "busybox") == NULL);
+  ck_assert (find_files ("Choose a Program", "busybox") == NULL);
 
   row = find_row (properties, "Environment Variables");
   adw_expander_row_set_expanded (ADW_EXPANDER_ROW (row), TRUE);
-  activate (find_row (row, "Add a Variable"));
+  activate (find_row (row, "Add Variable"));
   gtk_editable_set_text (GTK_EDITABLE (gtk_window_get_focus (GTK_WINDOW (properties))), "PORT");
   ck_assert_str_eq (get_text (properties, "Environment"), "PORT=");
   finish (properties, "extension-application");
@@ -185,7 +185,7 @@ START_TEST (a_key_file_and_a_server_are_chosen)
   activate (open_chooser (properties, "Choose a DNS Server", "192.0.2.54"));
   ck_assert_str_eq (get_text (properties, "Server"), "192.0.2.54");
   activate (find_row (properties, "Choose a Key File…"));
-  wait_for ((files = find_files ("File with the Key", "shop.key")) != NULL);
+  wait_for ((files = find_files ("TSIG Key File", "shop.key")) != NULL);
   activate (gtk_widget_get_ancestor (find_widget (files, "GtkLabel", "shop.key"), GTK_TYPE_LIST_BOX_ROW));
   ck_assert_str_eq (get_text (properties, "KeyFile"), "/etc/bind/shop.key");
   finish (properties, "extension-name");
@@ -206,7 +206,7 @@ START_TEST (each_has_a_page_for_a_new_resource)
       g_autoptr(ClusterAdminPage) page = g_list_model_get_item (pages, 0);
 
       ck_assert_msg (page != NULL, "none for %s", types[i]);
-      ck_assert_msg (find_row (cluster_admin_page_get_widget (page), "On the Nodes") != NULL, "%s: a notice instead of a page", types[i]);
+      ck_assert_msg (find_row (cluster_admin_page_get_widget (page), "Available on the Nodes") != NULL, "%s: a notice instead of a page", types[i]);
     }
 }
 END_TEST

@@ -181,7 +181,7 @@ START_TEST (a_backup_is_restored)
 {
   act ("backup");
   type ("Folder of the Node", "nowhere");
-  wait_for (reads (get_question (), "“nowhere” is no absolute path"));
+  wait_for (reads (get_question (), "“nowhere” is not an absolute path"));
   type ("Folder of the Node", "");
   agree ("backup", "Back Up");
   wait_for (reads (GTK_WIDGET (window), "Backed up: /"));

@@ -112,7 +112,7 @@ class ThreeClusterServer:
 
     def last_checked(self, since, machines):
         """As the resource monitors logged it; None: not all have yet."""
-        times = [when for machine in machines for when, _found in machine.log_lines(since, "has passed its first check")]
+        times = [when for machine in machines for when, _found in machine.log_lines(since, "passed its first health check")]
         return max(times) if len(times) >= len(self.resources) else None
 
     def last_started(self, since, machine):

@@ -127,7 +127,7 @@ check_failed (FixtureMode  mode,
 
 START_TEST (every_call_is_answered)
 {
-  check_failed (FIXTURE_DROP, "without an answer");
+  check_failed (FIXTURE_DROP, "without a reply");
   check_failed (FIXTURE_WRONG, "(s)");
   check_failed (FIXTURE_FAIL, "smells of smoke");
 }

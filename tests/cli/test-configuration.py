@@ -87,7 +87,7 @@ class Format2(ServiceCase):
             ("PendingTimeout = 30", "PendingTimeout=30s"),
             ("PendingTimeoutMs = 60.000", "thousands separator"),
             ("RestartAction = sometimes", "none|restart|failover"),
-            ("commandline = again", "already set in line 6"),
+            ("commandline = again", "already set on line 6"),
             ("PossibleOwners = Z", "no node “Z”"),
             ("DependencyExpression = ap", "Did you mean “app”?"),
             ("Checkpoints = relative/path", "relative/path"),
@@ -117,7 +117,7 @@ class Format2(ServiceCase):
         merged = EXPORTED.replace("Priority = 3000\n", "").replace('"two\\nlines"', "hi")
         self.assertEqual(self.export(), merged.replace("[group web]", "[group other]\n\n[group web]"))
         part = self.check("config export group/other --format=2")
-        self.assertIn("outside of the scope", self.apply(part + "[group web]\n", code=2))
+        self.assertIn("outside the file's scope", self.apply(part + "[group web]\n", code=2))
         self.apply(part + "Priority = 1\n")
         self.assertEqual(self.export(), merged.replace("[group web]", "[group other]\nPriority = 1\n\n[group web]"))
         self.assertFalse(self.changed(self.check("config export group/web --format=2")))

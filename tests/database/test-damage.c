@@ -452,7 +452,7 @@ START_TEST (a_read_only_disk_is_said)
   ck_assert_int_eq (mount (NULL, fixture.directory, NULL, MS_REMOUNT | MS_RDONLY, NULL), 0);
   ck_assert (!fixture_open (&fixture, &error));
   ck_assert (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED));
-  ck_assert_ptr_nonnull (strstr (error->message, "writable"));
+  ck_assert_ptr_nonnull (strstr (error->message, "read-write"));
   umount2 (fixture.directory, MNT_DETACH);
   fixture_clear (&fixture);
 }

@@ -225,8 +225,8 @@ START_TEST (a_forced_quorum_overrules_the_others)
   reopen_all ();
   check_all ("/applications/a", 1);
   check_all ("/applications/b", 3);
-  ck_assert (nodes_was_noticed (&nodes, 2, "database-replaced: The other nodes went on"));
-  ck_assert (nodes_was_noticed (&nodes, 3, "database-replaced: The other nodes went on"));
+  ck_assert (nodes_was_noticed (&nodes, 2, "database-replaced: The other nodes continued with forced quorum"));
+  ck_assert (nodes_was_noticed (&nodes, 3, "database-replaced: The other nodes continued with forced quorum"));
   nodes_set (&nodes, 2, "/applications/a", 4);
   nodes_wait_equal (&nodes);
   check_all ("/applications/a", 4);
@@ -307,7 +307,7 @@ check_learnt (guint32 id)
   const CsRecovery *recovery = cs_database_get_recovery (nodes.all[id].fixture.database);
 
   ck_assert_int_eq (recovery->kind, CS_RECOVERY_LEARNING);
-  ck_assert_ptr_nonnull (strstr (recovery->message, "from the others"));
+  ck_assert_ptr_nonnull (strstr (recovery->message, "from the other nodes"));
   nodes_wait_equal (&nodes);
   check_all ("/applications/a", 9);
   nodes_set (&nodes, id, "/applications/a", 10);

@@ -23,8 +23,8 @@ refused fence_none fence agent fence_none
 
 step "a device is made at once"
 refused fence_none fence create pdu --agent=fence_none
-refused "no parameter" fence create pdu --agent=fence_apc ip=a pasword=b
-refused "these: ip" fence create pdu --agent=fence_apc username=a
+refused "no configurable parameter" fence create pdu --agent=fence_apc ip=a pasword=b
+refused "these parameters: ip" fence create pdu --agent=fence_apc username=a
 cluster fence create pdu --agent=fence_apc ipaddr=a password=hush DelayMs=1s
 cluster fence set pdu password=- ssh=On power_timeout=30 <<<hush-hush
 [[ $(cluster fence show pdu; cluster config log; cluster events) != *hush* ]] || die "the password is shown"
@@ -32,16 +32,16 @@ cluster fence set pdu password=- ssh=On power_timeout=30 <<<hush-hush
 step "what the agent would not understand"
 refused "yes, no" fence set pdu ssh=perhaps
 refused "whole number" fence set pdu power_timeout=-1
-refused "one line" fence set pdu $'username=a\naction=on'
-refused "cluster itself" fence set pdu --private action=on
-refused "another name" fence set pdu ip=b
-refused "cannot work without" fence set pdu ipaddr=
+refused "single line" fence set pdu $'username=a\naction=on'
+refused "to the agent itself" fence set pdu --private action=on
+refused "is an alias" fence set pdu ip=b
+refused "requires a value" fence set pdu ipaddr=
 cluster fence set pdu ssh=
 
 step "a device is filled in before it is used"
 cluster fence create board --agent=fence_ipmilan
-refused "these: ip" fence test board oak
-refused "these: ip" node fence-levels oak pdu power-strip,board
+refused "these parameters: ip" fence test board oak
+refused "these parameters: ip" node fence-levels oak pdu power-strip,board
 cluster fence set board ip=a
 cluster node fence-levels oak pdu power-strip,board
 cluster fence test board oak
@@ -50,18 +50,18 @@ step "a file, and a change of several kinds of properties at once, are held to t
 merge () { printf '%s\n' 'format = 2' "$@" >"$place/merged.conf"; }
 apply=(config apply "$place/merged.conf" --merge --yes)
 refused "yes, no" fence set pdu Description=x ssh=perhaps
-refused "cannot work without" fence set pdu Description=x ipaddr=
+refused "requires a value" fence set pdu Description=x ipaddr=
 merge '[fence pdu]' 'ipaddr ='
-refused "cannot work without" "${apply[@]}"
+refused "requires a value" "${apply[@]}"
 merge '[fence pdu]' 'ip = b'
-refused "another name" "${apply[@]}"
+refused "is an alias" "${apply[@]}"
 merge '[fence pdu]' 'ip = b' 'ipaddr =' 'ssh = yes'
 cluster "${apply[@]}"
 merge '[fence pdu]' 'Agent = fence_ipmilan'
-refused "no parameter “ssh”" "${apply[@]}"
+refused "no configurable parameter “ssh”" "${apply[@]}"
 merge '[fence empty]' 'Agent = fence_ipmilan' '[node oak]' 'FenceLevels = pdu; empty'
 refused "Line 5" "${apply[@]}"
-refused "these: ip" "${apply[@]}"
+refused "these parameters: ip" "${apply[@]}"
 merge '[fence reset]' 'Agent = fence_rcd_serial' '[node oak]' 'FenceLevels = pdu, reset'
 refused "cannot share a fence level" "${apply[@]}"
 merge '[fence reset]' 'Agent = fence_rcd_serial' '[node oak]' 'FenceLevels = pdu; reset'

@@ -182,7 +182,7 @@ START_TEST (an_agent_that_lies_is_found_out)
 
   put (fixture.folder, "mode", "lie", 0644);
   ck_assert_ptr_null (ask ("off", "fence_lab", 3000, "@a{ss} {}", &error));
-  ck_assert_ptr_nonnull (strstr (error->message, "its status says that it is on"));
+  ck_assert_ptr_nonnull (strstr (error->message, "the power status is still on"));
 }
 END_TEST
 

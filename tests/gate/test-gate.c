@@ -96,7 +96,7 @@ nest (const char *open, const char *close, guint levels)
 START_TEST (import_names_the_bad_line)
 {
   static const char *const cases[][2] = {
-    { "[/groups/g]\nPriority = 'high'", "cannot be read" },
+    { "[/groups/g]\nPriority = 'high'", "cannot parse" },
     { "[/groups/g]\nPriority = 5000", "between" },
     { "[/groups/g]\npriority = 1", "closest name is Priority" },
     { "[/groups/g]\nName = 'a/b'", "“/”" },
@@ -105,7 +105,7 @@ START_TEST (import_names_the_bad_line)
     { "[/groups/..]\nName = 'x'", "not a valid id" },
     { "[/group/g]\nPriority = 1", "not a configuration key" },
     { "[/groups/g]\nPreferredOwners = ['1', 'a']", "listed twice" },
-    { "[/groups/g]\nMovingTo = '1'", "maintained by the service" },
+    { "[/groups/g]\nMovingTo = '1'", "maintained by the cluster service" },
     { "[/groups/g/private]\nv = just 1", "cannot carry" },
     { "[/resources/r]\nType = 'other'", "no resource type" },
     { "[/resources/r]\nGroup = 'other'", "does not exist" },

@@ -32,15 +32,15 @@ step "what is installed"
 agents=$(on n2 cluster fence agents)
 [[ $agents == *fence_ipmilan* && $agents != *fence_scsi* ]] || wrong "other agents: $agents"
 on n2 cluster fence agent fence_ipmilan
-refused "install the package" fence create board --agent=fence_ipmilam
-refused "no name of a fence agent" fence agent ../bin/sh
+refused "Install the package" fence create board --agent=fence_ipmilam
+refused "not a valid fence agent name" fence agent ../bin/sh
 
 step "fence_ipmilan"
 on n2 cluster fence create board --agent=fence_ipmilan ip=192.0.2.1 username=admin password=secret:board lanplus=1 privlvl=OPERATOR
-refused "no parameter" fence set board pasword=x
-refused "no parameter" fence set board version=1
+refused "no configurable parameter" fence set board pasword=x
+refused "no configurable parameter" fence set board version=1
 refused "onoff, cycle" fence set board method=hard
-refused "another name" fence set board login=root
+refused "is an alias" fence set board login=root
 
 step "a fabric agent is recognized under any name"
 on n2 cp /usr/sbin/fence_scsi /usr/sbin/fence_san
@@ -64,10 +64,10 @@ done
 
 step "fence_virsh requires a plug, and each parameter under both its names"
 on n2 cluster fence create host --agent=fence_virsh
-refused "these: ip, username" node fence-levels n1 host
+refused "these parameters: ip, username" node fence-levels n1 host
 on n2 cluster fence set host ipaddr=127.0.0.1 username=root identity_file=/root/.ssh/id_ed25519 Plugs=n1=guest1
 on n2 cluster node fence-levels n1 host
-refused "cannot work without" fence set host username=
+refused "requires a value" fence set host username=
 
 step "the agent reads root's key, a false boolean stays false, and the agent's reason is shown"
 on n2 cluster fence test host n1

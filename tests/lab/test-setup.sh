@@ -105,10 +105,10 @@ on n1 cluster group create web
 
 step "a second one that cannot join says why, and nothing is changed anywhere"
 refused 'network: ' on n2 cluster join n1 --address=10.77.1.9 --address=10.77.2.9
-refused 'as many' on n2 cluster join n1
+refused 'same number of addresses' on n2 cluster join n1
 refused 'name: ' on n2 cluster join n1 --node=n1 --address=10.77.1.2 --address=10.77.2.2
 refused 'clock: ' on n1 cluster node add n2 --address=10.77.1.2 --address=10.77.2.2 --clock="$((($(date +%s) - 3600) * 1000000))"
-refused 'UDP 5405' on n1 cluster node add n9 --address=10.77.1.9 --address=10.77.2.9
+refused 'UDP ports 5405' on n1 cluster node add n9 --address=10.77.1.9 --address=10.77.2.9
 on n1 systemctl stop ssh
 refused 'ssh' on n2 cluster join n1 --address=10.77.1.2 --address=10.77.2.2
 on n1 systemctl start ssh
@@ -120,7 +120,7 @@ wall () { on "$1" nft "add table inet wall; flush table inet wall; add chain ine
 wall n2 'th dport 5405-5412'
 ! said=$(on n2 cluster join n1 --address=10.77.1.2 --address=10.77.2.2 2>&1) || wrong "it has joined through a firewall"
 echo "$said"
-[[ $said == *"a firewall seems to be between them"*"cluster node evict n2"*"met no other node"* ]] || wrong "that does not say it all"
+[[ $said == *"a firewall appears to block"*"cluster node evict n2"*"found no other node"* ]] || wrong "that does not say it all"
 has_nothing n2 || wrong "n2 was changed"
 
 step "a node that has not come costs Corosync no quorum"

@@ -151,7 +151,7 @@ owner=$(owner_of n1 app) old=n3
 on "$old" sh -c 'rm /etc/systemd/system/clusterd.service.d/level.conf; systemctl daemon-reload; systemctl restart clusterd || true'
 has_given_up () { [ "$(on "$old" systemctl show --value --property ExecMainStatus clusterd)" = 5 ] && on "$old" systemctl is-failed clusterd; }
 within 30 has_given_up
-on "$old" journalctl --no-pager -u clusterd | grep --quiet "raised its protocol to level 9" || wrong "it does not say why"
+on "$old" journalctl --no-pager -u clusterd | grep --quiet "uses protocol level 9" || wrong "it does not say why"
 update "$old"
 
 step "nothing that was acknowledged is lost"

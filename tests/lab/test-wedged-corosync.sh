@@ -22,7 +22,7 @@ step "status names the cause"
 # Without cluster-setup nothing can restart Corosync, so the message stays however slow this machine is.
 on n1 systemctl stop cluster-setup.socket cluster-setup.service
 on n1 kill -STOP "$corosync"
-within 60 status_says "Corosync is wedged"
+within 60 status_says "Corosync is hung"
 
 step "Corosync is restarted"
 on n1 systemctl start cluster-setup.socket

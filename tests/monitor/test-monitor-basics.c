@@ -154,9 +154,9 @@ static const struct
   { "online=this-node", CS_VERDICT_NOT_ON_THIS_NODE, "impossible" },
   { "online=any-node", CS_VERDICT_NOT_ON_ANY_NODE, "impossible" },
   { "online=rubbish", CS_VERDICT_NONE, "4711" },
-  { "online=silent", CS_VERDICT_NONE, "did not say why" },
+  { "online=silent", CS_VERDICT_NONE, "without an error message" },
   { "open=fail", CS_VERDICT_NONE, "will not open" },
-  { "open=rubbish", CS_VERDICT_NONE, "did not say why" },
+  { "open=rubbish", CS_VERDICT_NONE, "without an error message" },
   { "online=pending-fail", CS_VERDICT_NONE, "pending went wrong" },
   { "online=pending-rubbish", CS_VERDICT_NONE, "99" },
 };

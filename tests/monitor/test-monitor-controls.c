@@ -66,7 +66,7 @@ START_TEST (an_answer_that_dbus_cannot_carry)
 
   monitor_fixture_start (fixture);
   ck_assert_ptr_null (monitor_fixture_control (fixture, "mock", NULL, "unsendable", 20000, &error));
-  ck_assert_msg (strstr (error->message, "cannot carry") != NULL, "%s", error->message);
+  ck_assert_msg (strstr (error->message, "cannot be sent over D-Bus") != NULL, "%s", error->message);
 }
 END_TEST
 

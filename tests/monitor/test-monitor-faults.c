@@ -203,7 +203,7 @@ static const struct
   const char *message;
 } dead[] = {
   { "is_alive=no", "it is dead" },
-  { "is_alive=silent", "did not say why" },
+  { "is_alive=silent", "without an error message" },
   { "looks_alive=no is_alive=no", "it is dead" },
 };
 
@@ -294,7 +294,7 @@ START_TEST (a_stopped_monitor_is_killed)
   monitor = cs_monitor_pool_get_process (fixture->pool, ID_A);
   kill ((pid_t) monitor, SIGSTOP);
   report = monitor_fixture_expect (fixture, CS_REPORT_LOST, ID_A);
-  ck_assert_ptr_nonnull (strstr (report->message, "did not answer"));
+  ck_assert_ptr_nonnull (strstr (report->message, "did not respond"));
   ck_assert (!monitor_fixture_is_process (monitor));
   ck_assert_uint_eq (monitor_fixture_count_marked (ID_A), 0);
 }
@@ -327,9 +327,9 @@ static const struct
   { "broken-property-type", "(ii)" },
   { "broken-default", "default" },
   { "broken-property-name", "CamelCase" },
-  { "broken-entry", "lacks" },
+  { "broken-entry", "is missing one of" },
   { "broken-name", "another" },
-  { "broken-null", "does not say why" },
+  { "broken-null", "gave no reason" },
 };
 
 START_TEST (modules_that_are_refused)
@@ -356,9 +356,9 @@ static const struct
   const char *type;
   const char *problem;
 } unloadable[] = {
-  { "no-symbol", "symbol-less", "cannot be loaded" },
-  { "broken-resource", "broken-crash", "signal 11 while it was asked" },
-  { "broken-resource", "broken-hang", "not ready in time" },
+  { "no-symbol", "symbol-less", "cannot load the module" },
+  { "broken-resource", "broken-crash", "signal 11 while listing" },
+  { "broken-resource", "broken-hang", "startup timed out" },
 };
 
 START_TEST (modules_that_cannot_be_loaded)
@@ -395,7 +395,7 @@ START_TEST (a_monitor_that_cannot_be_started_at_first)
   fixture->limits.again_ms = 50;
   monitor_fixture_start (fixture);
   ck_assert (g_variant_lookup (monitor_fixture_get_type (fixture, "mock"), "Problem", "&s", &problem));
-  ck_assert_msg (strstr (problem, "tried again") != NULL, "%s", problem);
+  ck_assert_msg (strstr (problem, "retrying automatically") != NULL, "%s", problem);
   ck_assert_int_eq (symlink (real, program), 0);
   monitor_fixture_wait (is_mock_usable, NULL, "the type to be usable");
   monitor_fixture_online (fixture, ID_A, "");

@@ -123,13 +123,13 @@ class CorosyncTest(unittest.TestCase):
             probe.wait_view(2, 3, since=self.since(probe), quorate=True)
         # Nothing comes from a Corosync that does not run; the driver knows after a while.
         self.n1.wait_view(since=self.since(self.n1))
-        self.n1.wait(lambda line: line.startswith("problem Corosync does not answer"), self.since(self.n1))
+        self.n1.wait(lambda line: line.startswith("problem Corosync is not responding"), self.since(self.n1))
         marks = {number: probe.mark() for number, probe in self.probes.items()}
         self.lab.nodes[1].go_on()
         self.n1.wait_view(*EVERYBODY, since=marks[1], quorate=True, evicted=True)
         for number in (2, 3):
             self.probes[number].wait_view(*EVERYBODY, since=marks[number], quorate=True)
-        self.n1.wait(lambda line: line.startswith("problem") and "did not get to run for" in line, marks[1])
+        self.n1.wait(lambda line: line.startswith("problem") and "was not scheduled for" in line, marks[1])
 
     def test_a_pause_that_the_driver_does_not_see_was_an_eviction(self):
         """Shorter than the driver's patience, longer than the others'."""
@@ -169,7 +169,7 @@ class CorosyncTest(unittest.TestCase):
     def test_two_processes_on_a_node_are_none(self):
         second = Probe(self.lab.nodes[3], self.program)
         self.n1.wait_view(1, 2, since=self.since(self.n1), quorate=True)
-        self.n1.wait(lambda line: "Two cluster services run on node 3" in line, self.since(self.n1))
+        self.n1.wait(lambda line: "Two cluster services are running on node 3" in line, self.since(self.n1))
         mark = self.n1.mark()
         self.n3.tell("send unheard")
         self.n2.tell("send heard")
@@ -182,7 +182,7 @@ class CorosyncTest(unittest.TestCase):
     def test_a_user_that_corosync_does_not_know_is_told_what_to_do(self):
         stranger = Probe(self.lab.nodes[1], self.program, user="daemon")
         self.addCleanup(stranger.end)
-        stranger.wait(lambda line: line.startswith("problem Corosync does not let this user in"))
+        stranger.wait(lambda line: line.startswith("problem Corosync denies access"))
         self.assertFalse([line for _, line in stranger.lines if line.startswith("view")])
 
     def test_a_process_that_does_not_read_leaves_until_it_has(self):
@@ -191,7 +191,7 @@ class CorosyncTest(unittest.TestCase):
             self.n1.tell("large 4000000 too-much")
         for probe in (self.n1, self.n3):
             probe.wait_view(1, 3, since=self.since(probe), quorate=True)
-        self.n2.wait(lambda line: line.startswith("problem This service does not keep up"), self.since(self.n2))
+        self.n2.wait(lambda line: line.startswith("problem The cluster service cannot keep up"), self.since(self.n2))
         self.n2.wait_view(since=self.since(self.n2))
         self.n2.wait_view(*EVERYBODY, since=self.since(self.n2), quorate=True, evicted=True)
         self.n2.wait(lambda line: line == "problem none", self.since(self.n2))
@@ -213,7 +213,7 @@ class CorosyncTest(unittest.TestCase):
         node.start_corosync(corosync_lab.configuration((4, 5), bare=True))
         probe = Probe(node, self.program)
         self.addCleanup(probe.end)
-        probe.wait(lambda line: line.startswith("problem ") and "counts no votes" in line and "not encrypted" in line)
+        probe.wait(lambda line: line.startswith("problem ") and "no quorum provider" in line and "not encrypted" in line)
         probe.wait_view(4, quorate=False)
         probe.tell("facts")
         probe.wait(lambda line: line.startswith("facts node=4 cluster=probe encrypted=0"))

@@ -254,7 +254,7 @@ START_TEST (what_did_not_start_leaves_nothing)
   put ("corosync/corosync.conf", "nodelist {\n node {\n nodeid: 1\n ring0_addr: 127.0.0.1\n }\n}\n");
   put ("corosync/authkey", "old");
   put ("broken", "");
-  assert_refused ("found", founding (FALSE), CLUSTER_ERROR_FAILED, "Corosync does not start");
+  assert_refused ("found", founding (FALSE), CLUSTER_ERROR_FAILED, "Corosync failed to start");
   g_autofree char *conf = get ("corosync/corosync.conf"), *key = get ("corosync/authkey");
   ck_assert_ptr_nonnull (strstr (conf, "127.0.0.1"));
   ck_assert_str_eq (key, "old");
@@ -408,11 +408,11 @@ START_TEST (a_bad_key_is_named)
 {
   g_autofree char *key = path_of ("corosync/authkey");
 
-  assert_key_finding ("authkey is not there");
+  assert_key_finding ("authkey does not exist");
   assert_done ("found", founding (FALSE));
   assert_key_finding (NULL);
   ck_assert_int_eq (chmod (key, 0644), 0);
-  assert_key_finding ("Others than root");
+  assert_key_finding ("users other than root");
   put ("corosync/authkey", "short");
   ck_assert_int_eq (chmod (key, 0400), 0);
   assert_key_finding ("has 5 bytes");

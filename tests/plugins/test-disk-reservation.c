@@ -112,7 +112,7 @@ START_TEST (an_old_owner_is_pushed_out)
   ck_assert (strncmp (before, after, 8) == 0);
   ck_assert_uint_eq (count_keys (), 1);
   ck_assert (!module_host_is_alive (first, &error));
-  ck_assert_msg (strstr (error->message, "was taken by the node") != NULL, "%s", error->message);
+  ck_assert_msg (strstr (error->message, "was taken over by the node") != NULL, "%s", error->message);
   /* It finds nothing of its own, and leaves the other alone. */
   module_host_terminate (first);
   ck_assert (module_host_is_alive (second, NULL));
@@ -263,7 +263,7 @@ START_TEST (a_cleared_reservation_is_found)
   fixture_bring_online (host);
   write_state ("holder", "");
   ck_assert (!module_host_is_alive (host, &error));
-  ck_assert_msg (strstr (error->message, "is gone") != NULL, "%s", error->message);
+  ck_assert_msg (strstr (error->message, "was lost") != NULL, "%s", error->message);
 }
 END_TEST
 
@@ -291,7 +291,7 @@ START_TEST (a_disk_that_cannot)
   write_state ("answers", "9");
   fixture_take_offline (relaxed);
   write_state ("answers", "9");
-  fixture_fail_online (strict, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "does not know");
+  fixture_fail_online (strict, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "does not support");
   /* A disk that is in trouble is not taken for one that cannot. */
   write_state ("answers", "3");
   fixture_fail_online (relaxed, CLUSTER_RESOURCE_FAILED, "exit code 3");

@@ -61,7 +61,7 @@ START_TEST (users_are_asked_and_then_killed)
   fixture_take_offline (host);
   ck_assert_int_eq (end_of (polite), SIGTERM);
   ck_assert_int_eq (end_of (stubborn), SIGKILL);
-  ck_assert (module_host_wait_log (host, "killing what uses", 0));
+  ck_assert (module_host_wait_log (host, "killing the processes that use", 0));
 }
 END_TEST
 
@@ -75,7 +75,7 @@ START_TEST (what_uses_the_files_below_is_not_covered)
   g_mkdir (fixture.mount_point, 0755);
   ck_assert (g_file_set_contents (file, "below", -1, NULL));
   user = start_user ("exec setsid sh -c 'echo && exec sleep 1000'");
-  fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "under the mount");
+  fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "could corrupt a file system mounted there");
   ck_assert (!fixture_is_mounted ());
   kill (user, SIGKILL);
   ck_assert_int_eq (end_of (user), SIGKILL);
@@ -323,7 +323,7 @@ START_TEST (a_start_without_the_device_ends_nothing)
   g_autoptr(ModuleHost) host = fixture_new_host (", 'Device': <'/dev/nothing'>");
 
   ck_assert (fixture_run ("mkdir %s && mount -t tmpfs other %s", fixture.mount_point, fixture.mount_point));
-  fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "no device");
+  fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "is not available on this node");
   ck_assert (module_host_terminate (host));
   ck_assert (fixture_is_mounted ());
 }

@@ -24,7 +24,7 @@ START_TEST (it_comes_and_goes)
   fixture_take_offline (host);
   ck_assert (!g_file_test (file, G_FILE_TEST_EXISTS));
   ck_assert (!module_host_is_alive (host, &error));
-  ck_assert_msg (strstr (error->message, "nothing is mounted") != NULL, "%s", error->message);
+  ck_assert_msg (strstr (error->message, "no longer mounted") != NULL, "%s", error->message);
   fixture_take_offline (host);
   fixture_bring_online (host);
   ck_assert (g_file_test (file, G_FILE_TEST_EXISTS));
@@ -44,7 +44,7 @@ START_TEST (a_vanished_mount_is_an_event)
   ck_assert_int_eq (umount2 (fixture.mount_point, 0), 0);
   ck_assert (module_host_wait_failure (host, 20000, &message));
   ck_assert_int_lt (g_get_monotonic_time () - before, 500 * 1000);
-  ck_assert_msg (strstr (message, "nothing is mounted") != NULL, "%s", message);
+  ck_assert_msg (strstr (message, "no longer mounted") != NULL, "%s", message);
   module_host_terminate (host);
   fixture_bring_online (host);
   fixture_take_offline (host);
@@ -104,7 +104,7 @@ START_TEST (a_full_file_system_fails_the_write_check)
   ck_assert (fixture_run ("test -z \"$(ls -A %s | grep -v lost+found)\"", fixture.mount_point));
   fixture_run ("dd if=/dev/zero of=%s/filler bs=64k 2>/dev/null; dd if=/dev/zero of=%s/rest bs=512 2>/dev/null", fixture.mount_point, fixture.mount_point);
   ck_assert (!module_host_is_alive (host, &error));
-  ck_assert_msg (strstr (error->message, "cannot be written") != NULL, "%s", error->message);
+  ck_assert_msg (strstr (error->message, "not writable") != NULL, "%s", error->message);
 }
 END_TEST
 
@@ -133,7 +133,7 @@ START_TEST (a_left_mount_is_taken_over)
 
   fixture_bring_online (first);
   fixture_bring_online (second);
-  ck_assert (module_host_wait_log (second, "taken over", 0));
+  ck_assert (module_host_wait_log (second, "adopting", 0));
   ck_assert (fixture_run ("test $(grep -c ' %s ' /proc/self/mountinfo) = 1", fixture.mount_point));
   fixture_take_offline (second);
   ck_assert (module_host_wait_failure (first, 20000, &message));
@@ -176,7 +176,7 @@ START_TEST (a_dirty_file_system_is_corrected)
 
   ck_assert (fixture_run ("debugfs -w -R 'set_super_value state 2' %s 2>/dev/null", fixture.device));
   fixture_bring_online (host);
-  ck_assert (module_host_wait_log (host, "fsck corrected", 0));
+  ck_assert (module_host_wait_log (host, "fsck repaired", 0));
   fixture_take_offline (host);
 }
 END_TEST
@@ -186,7 +186,7 @@ START_TEST (a_damaged_file_system_is_not_mounted)
   g_autoptr(ModuleHost) host = fixture_new_host (", 'FsckPolicy': <'force'>");
 
   ck_assert (fixture_run ("debugfs -w -R 'clri <2>' %s 2>/dev/null", fixture.device));
-  fixture_fail_online (host, CLUSTER_RESOURCE_FAILED, "by hand");
+  fixture_fail_online (host, CLUSTER_RESOURCE_FAILED, "manually");
   ck_assert (!fixture_is_mounted ());
 }
 END_TEST
@@ -197,7 +197,7 @@ START_TEST (fsck_can_be_left_out)
 
   ck_assert (fixture_run ("debugfs -w -R 'set_super_value state 2' %s 2>/dev/null", fixture.device));
   fixture_bring_online (host);
-  ck_assert (!module_host_wait_log (host, "fsck corrected", 0));
+  ck_assert (!module_host_wait_log (host, "fsck repaired", 0));
   fixture_take_offline (host);
 }
 END_TEST
@@ -229,8 +229,8 @@ START_TEST (what_cannot_come_online)
     const char *text;
   } cases[] = {
     { g_strdup ("{}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "Device is empty" },
-    { g_strdup ("{'Device': <'--all'>, 'MountPoint': <'/srv/x'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "begins with" },
-    { g_strdup ("{'Device': <'/dev/null'>, 'MountPoint': <'srv'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "full path" },
+    { g_strdup ("{'Device': <'--all'>, 'MountPoint': <'/srv/x'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "starts with" },
+    { g_strdup ("{'Device': <'/dev/null'>, 'MountPoint': <'srv'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "absolute path" },
     { g_strdup ("{'Device': <'/dev/null'>, 'MountPoint': <'/srv/..'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "root directory" },
     { g_strdup ("{'Device': <'/dev/null'>, 'MountPoint': <'/srv/x'>, 'FileSystemType': <'a b'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "a b" },
     { g_strdup ("{'Device': <'/dev/null'>, 'MountPoint': <'/srv/x'>, 'Options': <'ro,offset=512'>}"), CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "'offset'" },

@@ -234,7 +234,7 @@ START_TEST (an_end_during_the_start_is_told)
 {
   g_autoptr(ModuleHost) host = open_application ("{'CommandLine': <'%s exit 4'>, 'CheckCommand': <'false'>}", stray);
 
-  fail_online (host, CLUSTER_RESOURCE_FAILED, "exit code 4");
+  fail_online (host, CLUSTER_RESOURCE_FAILED, "exited with code 4");
 }
 END_TEST
 
@@ -301,7 +301,7 @@ START_TEST (what_cannot_start)
     { "{'CommandLine': <'true'>, 'CurrentDirectory': <'/no/such'>}", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "/no/such" },
     { "{'CommandLine': <'true'>, 'User': <'nö-such-üser'>}", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "nö-such-üser" },
     { "{'CommandLine': <'true'>, 'Environment': <['x']>}", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "NAME=VALUE" },
-    { "{'CommandLine': <'false'>, 'PidFile': <'/etc/passwd'>}", CLUSTER_RESOURCE_FAILED, "exit code 1" },
+    { "{'CommandLine': <'false'>, 'PidFile': <'/etc/passwd'>}", CLUSTER_RESOURCE_FAILED, "exited with code 1" },
   };
 
   for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)

@@ -157,7 +157,7 @@ START_TEST (failures_are_told)
   fail_online (CLUSTER_RESOURCE_FAILED, "signal 9");
   on_verb ("online", "");
   on_verb ("open", "exit 1");
-  fail_online (CLUSTER_RESOURCE_FAILED, "open' ended with exit code 1");
+  fail_online (CLUSTER_RESOURCE_FAILED, "open' failed with exit code 1");
   on_verb ("open", "exit 3");
   bring_online ();
   on_verb ("is-alive", "echo it is dead >&2; exit 1");

@@ -128,7 +128,7 @@ START_TEST (what_the_cluster_started_is_taken_over)
   bring_online (host);
   bring_online (host);
   ck_assert_uint_eq (systemd_stand_in_count (systemd, "RestartUnit"), 0);
-  ck_assert (module_host_wait_log (host, "taken over", 0));
+  ck_assert (module_host_wait_log (host, "adopting", 0));
   /* Somebody started it anew meanwhile. */
   systemd_stand_in_set_state (systemd, "good.service", "inactive");
   systemd_stand_in_set_state (systemd, "good.service", "active");
@@ -208,7 +208,7 @@ START_TEST (what_cannot_start)
 {
   fail_online ("bad", CLUSTER_RESOURCE_FAILED, "exit-code");
   fail_online ("oneshot", CLUSTER_RESOURCE_FAILED, "inactive");
-  fail_online ("missing", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "there is no 'missing.service'");
+  fail_online ("missing", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "'missing.service' does not exist");
   fail_online ("masked", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "unmask");
   fail_online ("", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "ServiceName");
   fail_online ("a b", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "a b");
@@ -266,7 +266,7 @@ START_TEST (without_systemd)
   systemd_stand_in_free (systemd);
   systemd = NULL;
   ck_assert_int_eq (module_host_online (host, &error), CLUSTER_RESOURCE_NOT_ON_THIS_NODE);
-  ck_assert_msg (strstr (error->message, "systemd does not answer") != NULL, "%s", error->message);
+  ck_assert_msg (strstr (error->message, "systemd is not responding") != NULL, "%s", error->message);
   ck_assert (module_host_terminate (host));
 }
 END_TEST
@@ -401,7 +401,7 @@ START_TEST (systemd_starts_anew)
   systemd_stand_in_free (systemd);
   systemd = systemd_stand_in_new (g_test_dbus_get_bus_address (bus));
   ck_assert (module_host_wait_failure (host, 20000, &message));
-  ck_assert_msg (strstr (message, "anew") != NULL, "%s", message);
+  ck_assert_msg (strstr (message, "systemd was restarted") != NULL, "%s", message);
   bring_online (host);
   ck_assert_uint_eq (systemd_stand_in_count (systemd, "Subscribe"), 1);
 }

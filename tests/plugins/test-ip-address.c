@@ -152,7 +152,7 @@ END_TEST
 START_TEST (an_ipv4_conflict_is_found)
 {
   cable_on_peer ("ip addr add 192.0.2.7/24 dev v1");
-  fail_online ("{'Address': <'192.0.2.7'>}", CLUSTER_RESOURCE_FAILED, "hardware address");
+  fail_online ("{'Address': <'192.0.2.7'>}", CLUSTER_RESOURCE_FAILED, "MAC address");
   ck_assert (!is_present ("192.0.2.7"));
 }
 END_TEST
@@ -179,7 +179,7 @@ START_TEST (the_nodes_own_address_is_not_touched)
 {
   g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.2'>}");
 
-  fail_online ("{'Address': <'192.0.2.2'>}", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "not put there by the cluster");
+  fail_online ("{'Address': <'192.0.2.2'>}", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "but not by the cluster");
   module_host_terminate (host);
   ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_DONE);
   ck_assert (is_present ("192.0.2.2/24"));
@@ -228,8 +228,8 @@ START_TEST (what_cannot_come_online)
     { "{'Address': <'192.0.2.300'>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "192.0.2.300" },
     { "{'Address': <'192.0.2.7/24'>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "PrefixLength" },
     { "{'Address': <'ädress'>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "ädress" },
-    { "{'Address': <'224.0.0.1'>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "one machine" },
-    { "{'Address': <'::'>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "one machine" },
+    { "{'Address': <'224.0.0.1'>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "unicast host address" },
+    { "{'Address': <'::'>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "unicast host address" },
     { "{'Address': <'192.0.2.7'>, 'PrefixLength': <uint32 33>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "33" },
     { "{'Address': <'192.0.2.7'>, 'Interface': <'a-name-that-is-too-long'>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "15" },
     { "{'Address': <'192.0.2.7'>, 'Interface': <'eth99'>}", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "eth99" },
@@ -303,7 +303,7 @@ START_TEST (wizards_are_answered)
   ck_assert_msg (strstr (interfaces, "'v0'") != NULL && strstr (interfaces, "192.0.2.0/24") != NULL, "%s", interfaces);
   ck_assert_msg (strstr (subnets, "2001:db8::/64") != NULL, "%s", subnets);
   ck_assert_msg (strstr (is_free, "'free': <true>") != NULL, "%s", is_free);
-  ck_assert_msg (strstr (is_taken, "'free': <false>") != NULL && strstr (is_taken, "hardware address") != NULL, "%s", is_taken);
+  ck_assert_msg (strstr (is_taken, "'free': <false>") != NULL && strstr (is_taken, "MAC address") != NULL, "%s", is_taken);
   ck_assert_msg (strstr (is_own, "'free': <false>") != NULL, "%s", is_own);
   ck_assert_msg (strstr (is_wrong, "nonsense") != NULL, "%s", is_wrong);
   ck_assert_str_eq (is_right, "{'problems': <@aa{sv} []>}");

@@ -190,7 +190,7 @@ START_TEST (a_change_by_somebody_is_found)
   dns_fixture_edit ("add " NAME " 60 A 192.0.2.99");
   assert_dead (host, "192.0.2.99");
   dns_fixture_edit ("del " NAME " A");
-  assert_dead (host, "nothing");
+  assert_dead (host, "no address");
   module_host_terminate (host);
   bring_online (host);
   ck_assert (module_host_is_alive (host, NULL));
@@ -204,9 +204,9 @@ START_TEST (a_silent_server_is_no_failure_of_the_name)
   bring_online (host);
   dns_fixture_pause (TRUE);
   ck_assert (module_host_is_alive (host, NULL));
-  ck_assert (module_host_wait_log (host, "does not answer", 0));
+  ck_assert (module_host_wait_log (host, "did not respond", 0));
   ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_DONE);
-  ck_assert (module_host_wait_log (host, "stays in DNS", 0));
+  ck_assert (module_host_wait_log (host, "could not be removed from DNS", 0));
   fail_online (host, CLUSTER_RESOURCE_FAILED, NAME);
   dns_fixture_pause (FALSE);
   bring_online (host);
@@ -221,8 +221,8 @@ START_TEST (who_may_not_is_told)
   g_autoptr(ModuleHost) none = module_host_new ("network-name", "network-name", "name",
                                                 "{'HostName': <'" NAME "'>, 'Server': <'127.0.0.1'>, 'Addresses': <['192.0.2.7']>}");
 
-  fail_online (other, CLUSTER_RESOURCE_FAILED, "does not let");
-  fail_online (none, CLUSTER_RESOURCE_FAILED, "does not let");
+  fail_online (other, CLUSTER_RESOURCE_FAILED, "refused the update");
+  fail_online (none, CLUSTER_RESOURCE_FAILED, "refused the update");
 }
 END_TEST
 
@@ -238,7 +238,7 @@ START_TEST (the_server_is_found)
   ck_assert (module_host_is_alive (host, &error));
   ck_assert (!module_host_wait_log (host, "cannot check", 0));
   dns_fixture_edit ("del " NAME " A");
-  assert_dead (host, "nothing");
+  assert_dead (host, "no address");
 }
 END_TEST
 
@@ -251,14 +251,14 @@ START_TEST (what_cannot_come_online)
   } cases[] = {
     { "{}", "HostName is empty" },
     { "{'HostName': <'web_1'>, 'Zone': <'example.test'>, 'Addresses': <['192.0.2.7']>}", "web_1" },
-    { "{'HostName': <'web\\nupdate'>, 'Zone': <'example.test'>, 'Addresses': <['192.0.2.7']>}", "cannot be the name" },
-    { "{'HostName': <'web'>, 'Addresses': <['192.0.2.7']>}", "not a full name" },
+    { "{'HostName': <'web\\nupdate'>, 'Zone': <'example.test'>, 'Addresses': <['192.0.2.7']>}", "not a valid host name" },
+    { "{'HostName': <'web'>, 'Addresses': <['192.0.2.7']>}", "not a fully qualified name" },
     { "{'HostName': <'web'>, 'Zone': <'a b'>, 'Addresses': <['192.0.2.7']>}", "a b" },
     { "{'HostName': <'web.example.test'>}", "Addresses is empty" },
     { "{'HostName': <'web.example.test'>, 'Addresses': <['192.0.2.7/24']>}", "192.0.2.7/24" },
     { "{'HostName': <'web.example.test'>, 'Addresses': <['192.0.2.7']>, 'Server': <'a b'>}", "a b" },
-    { "{'HostName': <'web.example.test'>, 'Addresses': <['192.0.2.7']>, 'KeyFile': <'key'>}", "full path" },
-    { "{'HostName': <'web.example.test'>, 'Addresses': <['192.0.2.7']>, 'KeyFile': <'/key'>, 'GssTsig': <true>}", "exclude" },
+    { "{'HostName': <'web.example.test'>, 'Addresses': <['192.0.2.7']>, 'KeyFile': <'key'>}", "absolute path" },
+    { "{'HostName': <'web.example.test'>, 'Addresses': <['192.0.2.7']>, 'KeyFile': <'/key'>, 'GssTsig': <true>}", "cannot be used together" },
     { "{'HostName': <'web.example.test'>, 'Addresses': <['192.0.2.7']>, 'Publish': <'wins'>}", "wins" },
   };
 

@@ -36,10 +36,10 @@ START_TEST (promotable_agents_are_refused)
   g_autofree char *plain = agent_fixture_validate (host, "ocf:heartbeat:pgsql", "@a{ss} {}");
   g_autofree char *replicated = agent_fixture_validate (host, "ocf:heartbeat:pgsql", "{'rep_mode': 'sync'}");
 
-  ck_assert_msg (strstr (problems, "Stateful") != NULL && strstr (problems, "promoted") != NULL, "%s", problems);
+  ck_assert_msg (strstr (problems, "Stateful") != NULL && strstr (problems, "promotable") != NULL, "%s", problems);
   ck_assert_msg (strstr (meta, "CRM_meta_allow_migrate") != NULL, "%s", meta);
-  ck_assert_msg (strstr (plain, "promoted") == NULL, "%s", plain);
-  ck_assert_msg (strstr (replicated, "promoted") != NULL, "%s", replicated);
+  ck_assert_msg (strstr (plain, "promotable") == NULL, "%s", plain);
+  ck_assert_msg (strstr (replicated, "promotable") != NULL, "%s", replicated);
   agent_fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "ocf:heartbeat:Stateful");
 }
 END_TEST
@@ -88,7 +88,7 @@ START_TEST (what_cannot_start)
       g_autoptr(ModuleHost) host = module_host_new ("ocf-agent", "ocf-agent", "x", cases[i].properties);
 
       if (i == 1)
-        agent_fixture_fail_online (host, cases[i].result, "does not name an agent");
+        agent_fixture_fail_online (host, cases[i].result, "not a valid agent name");
       else
         agent_fixture_fail_online (host, cases[i].result, cases[i].text);
     }

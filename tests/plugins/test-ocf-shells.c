@@ -155,7 +155,7 @@ START_TEST (a_check_that_hangs_is_ended)
   check_all (hosts, NULL, NULL);
   ck_assert_int_ne (check_all (hosts, NULL, NULL), 0);
   ck_assert (g_file_set_contents (hang, "", 0, NULL));
-  agent_fixture_assert_dead (hosts->pdata[0], "did not end within 2000 ms");
+  agent_fixture_assert_dead (hosts->pdata[0], "timed out after 2000 ms");
   text = read_out ();
   wait_for_end (atoi (text));
   ck_assert_int_eq (unlink (hang), 0);

@@ -128,7 +128,7 @@ START_TEST (a_left_loop_device_is_taken_over)
 
   ck_assert (fixture_run ("losetup --find '%s'", path));
   fixture_bring_online (host);
-  ck_assert (module_host_wait_log (host, "taken over", 0));
+  ck_assert (module_host_wait_log (host, "adopting", 0));
   ck_assert (fixture_run ("test $(losetup --associated '%s' | wc -l) = 1", path));
   fixture_take_offline (host);
   ck_assert (fixture_run ("losetup --find '%s'", path));
@@ -148,7 +148,7 @@ START_TEST (a_lost_device_is_found)
   ck_assert (fixture_run ("losetup --detach %s", device));
   ck_assert (!module_host_get_table (host)->looks_alive (module_host_get_resource (host)));
   ck_assert (!module_host_is_alive (host, &error));
-  ck_assert_msg (strstr (error->message, "gone") != NULL, "%s", error->message);
+  ck_assert_msg (strstr (error->message, "disappeared") != NULL, "%s", error->message);
   module_host_terminate (host);
   fixture_bring_online (host);
   fixture_take_offline (host);
@@ -162,7 +162,7 @@ START_TEST (a_file_system_is_mounted_by_its_name)
   g_autoptr(ModuleHost) disk = open_disk (path, "");
   g_autoptr(ModuleHost) file_system = module_host_new ("file-system", "file-system", "data", properties);
 
-  fixture_fail_online (file_system, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "no device");
+  fixture_fail_online (file_system, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "is not available on this node");
   ck_assert (fixture_run ("mkfs.ext4 -q -F '%s'", path));
   fixture_bring_online (disk);
   fixture_bring_online (file_system);
@@ -239,10 +239,10 @@ START_TEST (what_cannot_come_online)
     const char *text;
   } cases[] = {
     { "", "", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "Path is empty" },
-    { "sdb", "", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "full path" },
+    { "sdb", "", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "absolute path" },
     { "/dev/sdb", ", 'Reservation': <'nvme'>", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "nvme" },
     { "/dev/disk/by-id/missing", "", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "missing" },
-    { "/dev/null", "", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "neither a disk" },
+    { "/dev/null", "", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "not a block device or a regular file" },
     { path, ", 'Reservation': <'scsi'>", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "is a file" },
   };
 
@@ -281,7 +281,7 @@ START_TEST (wizards_are_answered)
   ck_assert_str_eq (is_right, "{'problems': <@aa{sv} []>}");
   ck_assert_str_eq (is_valid, "{'problems': <@aa{sv} []>}");
   ck_assert_msg (strstr (is_missing, "missing") != NULL, "%s", is_missing);
-  ck_assert_msg (strstr (is_invalid, "full path") != NULL, "%s", is_invalid);
+  ck_assert_msg (strstr (is_invalid, "absolute path") != NULL, "%s", is_invalid);
 }
 END_TEST
 

@@ -6,7 +6,7 @@ source_dir=${CLUSTER_SOURCE_DIR:?the source directory}
 { [ "$(id -u)" = 0 ] && losetup --find >/dev/null; } || { echo "needs root and a loop device, to mount file systems"; exit 77; }
 . "$source_dir/tests/service/service.bash"
 
-is_explained () { [[ $(cluster explain web) == *"cannot be unmounted"*confirm-offline* ]]; }
+is_explained () { [[ $(cluster explain web) == *"cannot unmount"*confirm-offline* ]]; }
 is_offline () { [ "$(cluster -g State resource show data)" = offline ]; }
 
 # get_stuck DIRECTORY
@@ -43,7 +43,7 @@ mkfs.ext4 -q "$place/image" 4m >/dev/null
 mount -o loop "$place/image" "$place/frozen"
 cluster group create app >/dev/null
 cluster resource create writer --group app --type generic-application "CommandLine=touch $place/frozen/file" StopTimeoutMs=100 >/dev/null
-tells_of_processes () { [[ $(cluster explain app) == *"killed and are still there"* ]]; }
+tells_of_processes () { [[ $(cluster explain app) == *"killed but have not exited"* ]]; }
 is_gone () { [ "$(cluster -g State resource show writer)" = offline ]; }
 is_kept ()
 {

@@ -189,7 +189,7 @@ application_environment_row_new (ClusterAdminForm *form)
 
   self->form = g_object_ref (form);
   self->add = adw_action_row_new ();
-  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->add), _("Add a Variable"));
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->add), _("Add Variable"));
   adw_action_row_add_prefix (ADW_ACTION_ROW (self->add), gtk_image_new_from_icon_name ("list-add-symbolic"));
   gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (self->add), TRUE);
   adw_expander_row_add_row (ADW_EXPANDER_ROW (self), self->add);

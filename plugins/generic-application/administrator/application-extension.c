@@ -31,7 +31,7 @@ choose_program_cb (GtkWidget        *row,
                    ClusterAdminForm *form)
 {
   g_autofree char *command = dup_command (form), *program = application_command_dup_program (command);
-  GtkWidget *window = cluster_admin_files_new (cluster_admin_form_get_resource_type (form), _("Program on a Node"),
+  GtkWidget *window = cluster_admin_files_new (cluster_admin_form_get_resource_type (form), _("Choose a Program"),
                                                program != NULL && g_path_is_absolute (program) ? program : "/usr/bin/", TRUE);
 
   g_signal_connect_object (window, "chosen", G_CALLBACK (chosen_cb), form, G_CONNECT_SWAPPED);
@@ -45,7 +45,7 @@ build_program_row (ClusterAdminForm *form)
   GtkWidget *row = adw_action_row_new ();
 
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), _("Choose a Program…"));
-  adw_action_row_set_subtitle (ADW_ACTION_ROW (row), _("Its arguments stay as they are"));
+  adw_action_row_set_subtitle (ADW_ACTION_ROW (row), _("The arguments are kept"));
   adw_action_row_set_subtitle_lines (ADW_ACTION_ROW (row), 0);
   adw_action_row_add_suffix (ADW_ACTION_ROW (row), gtk_image_new_from_icon_name ("folder-open-symbolic"));
   gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (row), TRUE);
@@ -79,6 +79,6 @@ cluster_admin_extension_startup (const char  *type_name,
     .create_properties = create_properties,
   };
 
-  table.title = _("On the Nodes");
+  table.title = _("Available on the Nodes");
   return &table;
 }

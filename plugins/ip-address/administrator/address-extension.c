@@ -14,7 +14,7 @@ create_properties (ClusterAdminForm  *form,
 {
   GtkWidget *group = adw_preferences_group_new ();
 
-  adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (group), _("Choose a network, and an address there is proposed."));
+  adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (group), _("Choose a network to get a suggested address."));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), address_network_row_new (form));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), cluster_admin_check_new (form, "Address"));
   return group;
@@ -34,6 +34,6 @@ cluster_admin_extension_startup (const char  *type_name,
     .create_properties = create_properties,
   };
 
-  table.title = _("On the Nodes");
+  table.title = _("Available on the Nodes");
   return &table;
 }

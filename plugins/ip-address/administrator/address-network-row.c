@@ -148,7 +148,7 @@ add_network (AddressNetworkRow *self,
     return;
   g_ptr_array_add (self->subnets, subnet);
   /* Translators: name and subnet of a network. */
-  name = g_strdup_printf (is_internal ? _("%s, %s, for the nodes alone") : _("%s, %s"), cluster_object_get_name (network), g_variant_get_string (address, NULL));
+  name = g_strdup_printf (is_internal ? _("%s, %s, cluster traffic only") : _("%s, %s"), cluster_object_get_name (network), g_variant_get_string (address, NULL));
   gtk_string_list_append (names, name);
 }
 

@@ -21,7 +21,7 @@ choose_key_cb (GtkWidget        *row,
                ClusterAdminForm *form)
 {
   GVariant *path = cluster_admin_form_get_value (form, "KeyFile");
-  GtkWidget *window = cluster_admin_files_new (cluster_admin_form_get_resource_type (form), _("File with the Key"),
+  GtkWidget *window = cluster_admin_files_new (cluster_admin_form_get_resource_type (form), _("TSIG Key File"),
                                                path != NULL && *g_variant_get_string (path, NULL) != '\0' ? g_variant_get_string (path, NULL) : "/etc/bind/", FALSE);
 
   g_signal_connect_object (window, "chosen", G_CALLBACK (chosen_cb), form, G_CONNECT_SWAPPED);
@@ -35,7 +35,7 @@ build_key_row (ClusterAdminForm *form)
   GtkWidget *row = adw_action_row_new ();
 
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), _("Choose a Key File…"));
-  adw_action_row_set_subtitle (ADW_ACTION_ROW (row), _("It lets the nodes change the zone, and must be on each"));
+  adw_action_row_set_subtitle (ADW_ACTION_ROW (row), _("The key authorizes DNS updates and must be on every node"));
   adw_action_row_set_subtitle_lines (ADW_ACTION_ROW (row), 0);
   adw_action_row_add_suffix (ADW_ACTION_ROW (row), gtk_image_new_from_icon_name ("folder-open-symbolic"));
   gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (row), TRUE);
@@ -70,6 +70,6 @@ cluster_admin_extension_startup (const char  *type_name,
     .create_properties = create_properties,
   };
 
-  table.title = _("On the Nodes");
+  table.title = _("Available on the Nodes");
   return &table;
 }

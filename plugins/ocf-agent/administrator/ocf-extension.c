@@ -28,6 +28,6 @@ cluster_admin_extension_startup (const char  *type_name,
     .create_properties = create_properties,
   };
 
-  table.title = _("The Agent");
+  table.title = _("Agent");
   return &table;
 }

@@ -219,7 +219,7 @@ ocf_page_new (ClusterAdminForm *form)
   OcfPage *self = g_object_new (OCF_TYPE_PAGE, NULL);
 
   self->form = g_object_ref (form);
-  add_label (self, _("Asking the agent…"), "dim-label");
+  add_label (self, _("Querying the agent…"), "dim-label");
   g_signal_connect_object (form, "changed::Agent", G_CALLBACK (agent_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (form, "changed::Parameters", G_CALLBACK (fill_entries), self, G_CONNECT_SWAPPED);
   agent_changed_cb (self);

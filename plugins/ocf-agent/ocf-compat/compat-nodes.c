@@ -101,6 +101,6 @@ compat_nodes_list (const char *local_name, GError **error)
         return g_steal_pointer (&nodes);
     }
   g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND,
-               _("the Cluster Service on the system bus is not that of node '%s'"), local_name);
+               _("the cluster service on the system bus does not belong to node '%s'"), local_name);
   return NULL;
 }

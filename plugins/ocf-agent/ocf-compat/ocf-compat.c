@@ -54,7 +54,7 @@ static int
 refuse (const Request *request,
         const char    *what)
 {
-  fprintf (stderr, _("%s: %s is not answered here; this is Cluster Server's stand-in for Pacemaker's tool\n"), request->tool, what);
+  fprintf (stderr, _("%s: %s is not supported by Cluster Server's replacement for this Pacemaker tool\n"), request->tool, what);
   return EXIT_UNIMPLEMENTED;
 }
 
@@ -66,7 +66,7 @@ list_nodes (const Request *request)
   GPtrArray *nodes = compat_nodes_list (get_own_node (), &error);
 
   if (nodes == NULL)
-    fprintf (stderr, _("%s: the nodes of the cluster are unknown: %s\n"), request->tool, error->message);
+    fprintf (stderr, _("%s: cannot list the cluster nodes: %s\n"), request->tool, error->message);
   return nodes;
 }
 
@@ -127,7 +127,7 @@ change (const Request *request)
   g_autoptr(GError) error = NULL;
 
   if (!is_kept (request))
-    return refuse (request, _("an attribute that outlives the next boot"));
+    return refuse (request, _("an attribute that persists across reboots"));
   if (!g_str_equal (request->node, get_own_node ()))
     return refuse (request, _("an attribute of another node"));
   if (compat_attribute_set (g_getenv ("CLUSTER_RUN_DIR"), request->node, request->name, request->is_delete ? NULL : request->value, &error))
@@ -150,7 +150,7 @@ run_attribute_tool (Request *request)
     }
   if (request->name == NULL || *request->name == '\0')
     {
-      fprintf (stderr, _("%s: no attribute is named; use -n NAME\n"), request->tool);
+      fprintf (stderr, _("%s: no attribute name given; use -n NAME\n"), request->tool);
       return EXIT_USAGE_ERROR;
     }
   if (request->node == NULL)
@@ -343,7 +343,7 @@ run_crm_node (Request  *request,
       printf ("1\n");
       return EXIT_OK;
     default:
-      return refuse (request, _("this call"));
+      return refuse (request, _("this operation"));
     }
 }
 
@@ -352,7 +352,7 @@ run_unanswered (Request  *request,
                 int       argc,
                 char    **argv)
 {
-  return refuse (request, _("this tool"));
+  return refuse (request, _("this command"));
 }
 
 static const struct
@@ -379,6 +379,6 @@ main (int    argc,
   for (gsize i = 0; i < G_N_ELEMENTS (tools); i++)
     if (g_str_equal (tools[i].name, name))
       return tools[i].run (&request, argc, argv);
-  fprintf (stderr, _("%s: called by a name that is none of Pacemaker's tools\n"), name);
+  fprintf (stderr, _("%s: this program must be called by the name of a Pacemaker tool\n"), name);
   return EXIT_USAGE_ERROR;
 }

@@ -33,6 +33,6 @@ cluster_admin_extension_startup (const char  *type_name,
     .create_properties = create_properties,
   };
 
-  table.title = _("On the Nodes");
+  table.title = _("Available on the Nodes");
   return &table;
 }
