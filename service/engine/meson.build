@@ -8,6 +8,7 @@ engine_dep = declare_dependency(
     'cs-engine-tick.c',
     'cs-engine.c',
     'gate/cs-check-tree.c',
+    'gate/cs-gate-names.c',
     'gate/cs-gate-references.c',
     'gate/cs-gate-rights.c',
     'gate/cs-gate-secrets.c',

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-engine.h"
 #include "cs-limits.h"
 #include "cs-text.h"
 #include "cs-value.h"
@@ -196,6 +197,38 @@ START_TEST (required_keys_cannot_be_deleted)
 }
 END_TEST
 
+START_TEST (a_disk_in_use_keeps_its_name)
+{
+  begin (STORED "[/resources/d]\nName = 'old'\nType = 'physical-disk'\nGroup = 'g'\n"
+                "[/resources/r/private]\nDevice = '/dev/cluster/old'\n");
+  ck_assert (!import_as (0, NULL, "[/resources/d]\nName = 'new'"));
+  ck_assert_msg (g_str_has_prefix (refusal, "Line 3 ") && strstr (refusal, "/dev/cluster/old") != NULL, "%s", refusal);
+  ck_assert (import_as (0, NULL, "[/resources/d]\nName = 'new'\n[/resources/r/private]\nDevice = '/dev/cluster/new'"));
+  ck_assert (!change_with ("Undo", NULL, "/resources/d/Name", g_variant_new_string ("old")));
+  ck_assert (!change_with ("Restore", NULL, "/resources/d/Name", g_variant_new_string ("old")));
+}
+END_TEST
+
+START_TEST (undoing_a_node_rename_keeps_its_plugs)
+{
+  begin (STORED "[/fence-devices/f]\nPlugs = {'a': '4'}\n");
+  ck_assert (!change_with ("Undo", NULL, "/nodes/1/Name", g_variant_new_string ("b")));
+  ck_assert_ptr_nonnull (strstr (refusal, "cluster node rename 'a' 'b'"));
+  ck_assert (change_with ("Undo", NULL, "/fence-devices/f/Plugs", g_variant_new_parsed ("{'a': 'b'}")));
+  ck_assert (change_with ("Undo", NULL, "/nodes/1/Name", g_variant_new_string ("b")));
+}
+END_TEST
+
+START_TEST (a_type_in_use_stays_registered)
+{
+  begin (STORED);
+  ck_assert (!change_with ("Import", NULL, "/types/t", NULL));
+  ck_assert_ptr_nonnull (strstr (refusal, "resource “r” uses it"));
+  ck_assert (change_with ("Import", NULL, "/resources/r", NULL));
+  ck_assert (change_with ("Import", NULL, "/types/t", NULL));
+}
+END_TEST
+
 START_TEST (only_dbus_values_are_sendable)
 {
   static const char *const shapes[][2] = { { "[", "]" }, { "(", ",)" }, { "<", ">" } };
@@ -300,6 +333,9 @@ main (void)
     import_uses_declared_types,
     import_needs_the_rights_of_its_changes,
     required_keys_cannot_be_deleted,
+    a_disk_in_use_keeps_its_name,
+    undoing_a_node_rename_keeps_its_plugs,
+    a_type_in_use_stays_registered,
     only_dbus_values_are_sendable,
     stored_bad_values_are_reported_and_removable,
     restore_can_skip_invalid_values,

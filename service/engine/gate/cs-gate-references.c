@@ -255,6 +255,8 @@ cs_gate_check_deletion (CsGate *gate, const char *key, const CsKey *parts)
       _("The cluster would lose its name. A configuration file needs Name in the section [/cluster], or --merge"));
   if (cs_key_is (parts, CS_OBJECT_FENCE_DEVICE, "Name"))
     return check_device_unused (gate, parts->id);
+  if (cs_key_is (parts, CS_OBJECT_RESOURCE_TYPE, "Module") && gate->source != CS_GATE_RESTORE)
+    return cs_gate_check_unregistration (gate, parts->id);
   if ((!cs_key_is (parts, CS_OBJECT_RESOURCE, "Type") && !cs_key_is (parts, CS_OBJECT_FENCE_DEVICE, "Agent"))
       || !exists (gate, parts->kind, parts->id))
     return TRUE;

@@ -81,6 +81,8 @@ check_written_cb (const char *key, GVariant *value, guint64 revision, gpointer u
   CsKey parts;
   gboolean is_property = cs_key_parse (key, &parts), is_valid = check_value (walk->gate, key, value);
 
+  if (is_valid && is_property && cs_key_is (&parts, parts.kind, "Name"))
+    is_valid = cs_gate_check_rename (walk->gate, &parts, g_variant_get_string (value, NULL));
   if (is_valid && is_property && parts.is_private && strncmp (key, walk->measured, parts.object_length + 1) != 0)
     {
       walk->measured = key;

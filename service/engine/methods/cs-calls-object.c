@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <string.h>
 
 #include "cluster-error.h"
 #include "cs-calls-submit.h"
@@ -17,53 +16,6 @@
 #include "cs-ownership-change.h"
 
 /* What objects of every kind have: names and properties. */
-
-/* Whether @text is the value of a private property, or one in its list or dictionary. */
-static gboolean
-has_value (CsResource *resource,
-           const char *text)
-{
-  g_autoptr(GVariant) wanted = g_variant_ref_sink (g_variant_new_string (text));
-  g_autofree char *quoted = g_variant_print (wanted, FALSE);
-  GHashTableIter iter;
-  gpointer value;
-
-  g_hash_table_iter_init (&iter, resource->private_properties);
-  while (g_hash_table_iter_next (&iter, NULL, &value))
-    {
-      g_autofree char *printed = g_variant_print (value, FALSE);
-
-      if (strstr (printed, quoted) != NULL)
-        return TRUE;
-    }
-  return FALSE;
-}
-
-/* The device of a disk is named after its resource (plugins/physical-disk/disk-place.c): who uses that name would miss it only at the next failover. */
-static gboolean
-check_disk_name (CsEngine   *self,
-                 CsRequest  *request,
-                 GError    **error)
-{
-  CsResource *disk = request->kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, request->object_id) : NULL;
-  g_autofree char *name = NULL, *device = NULL;
-
-  if (disk == NULL || disk->group == NULL || !g_str_equal (cs_resource_get_type_name (disk), "physical-disk"))
-    return TRUE;
-  name = g_strdelimit (g_strdup (cs_resource_get_name (disk)), "/ \t", '_');
-  if (*name == '.')
-    *name = '_';
-  device = g_strconcat ("/dev/cluster/", name, NULL);
-  for (guint i = 0; i < disk->group->resources->len; i++)
-    if (has_value (disk->group->resources->pdata[i], device))
-      {
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_DEPENDENT_EXISTS,
-                     _("“%s” uses this disk as %s; take the disk offline and enter the new name there first"),
-                     cs_resource_get_name (disk->group->resources->pdata[i]), device);
-        return FALSE;
-      }
-  return TRUE;
-}
 
 /* A fence device knows a machine by what it was called when that was set up and tested. */
 static void
@@ -102,7 +54,7 @@ rename_object (CsEngine  *self,
   const char *old_name = cs_model_get_name (self->model, request->kind, request->object_id), *name;
 
   g_variant_get (request->parameters, "(&s)", &name);
-  if (!g_str_equal (old_name, name) && (!cs_calls_check_name (self, request->kind, name, &error) || !check_disk_name (self, request, &error)))
+  if (!g_str_equal (old_name, name) && !cs_calls_check_name (self, request->kind, name, &error))
     {
       cs_request_return_error (request, error);
       return;
