@@ -152,7 +152,7 @@ interruptions (CsPlan *plan,
 static GVariant *
 moves (CsPlan *plan)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
+  GPtrArray *groups = plan->scope;
   GVariantBuilder builder;
 
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("aa{sv}"));

@@ -281,7 +281,7 @@ void
 cs_plan_moves (CsPlan        *plan,
                CsTransaction *change)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
+  GPtrArray *groups = plan->scope;
   g_autoptr(GPtrArray) by_priority = g_ptr_array_copy (groups, NULL, NULL);
   gboolean is_changed = !cs_presence_is_alone (plan->engine);
 

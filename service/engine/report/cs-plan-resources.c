@@ -229,7 +229,7 @@ add_group (CsPlan *plan, CsGroup *group)
 void
 cs_plan_resources (CsPlan *plan)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
+  GPtrArray *groups = plan->scope;
 
   for (guint i = 0; i < groups->len; i++)
     if (cs_plan_concerns (plan, groups->pdata[i]))

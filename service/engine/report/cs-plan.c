@@ -2,23 +2,90 @@
 #include "config.h"
 
 #include "cs-asked.h"
+#include "cs-decide.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
+#include "cs-ownership.h"
 #include "cs-plan.h"
 #include "cs-retry-state.h"
 #include "cs-retry.h"
 #include "cs-run.h"
+#include "cs-schema.h"
 
 /*
  * The plan of a change. The change is applied to the model on trial. The engine's own rules then say which groups move (cs-plan-moves.c) and
  * which resources stop and start (cs-plan-resources.c). A plan assumes that every start and stop succeeds.
  */
 
+/* Whether the group stays where it is, with every resource in its desired state. */
+static gboolean
+is_settled (CsEngine *self,
+            CsGroup  *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (resource->state != (cs_decide_wants (self, resource) ? CS_RESOURCE_ONLINE : CS_RESOURCE_OFFLINE))
+        return FALSE;
+    }
+  return !cs_ownership_is_moving (group);
+}
+
+/* Returns: (nullable): the resource of @key, if that is a property which SetProperties or SetPrivateProperties sets */
+static CsResource *
+find_configured (CsModel    *model,
+                 const char *key)
+{
+  const ClusterPropertySpec *spec;
+  CsKey parts;
+
+  if (!cs_key_parse (key, &parts) || parts.kind != CS_OBJECT_RESOURCE)
+    return NULL;
+  spec = cs_schema_find (model, &parts, NULL);
+  if (!parts.is_private && (spec == NULL || (spec->flags & (CS_PROPERTY_READ_ONLY | CS_PROPERTY_HIDDEN)) != 0))
+    return NULL;
+  return cs_model_get_resource (model, parts.id);
+}
+
+/*
+ * New settings in a settled group move nothing, so their plan need not look at the other groups.
+ *
+ * Returns: (nullable): that group, if @change does nothing else
+ */
+static CsGroup *
+find_only_group (CsEngine      *self,
+                 CsTransaction *change)
+{
+  CsGroup *group = NULL;
+
+  for (guint i = 0; i < change->changes->len; i++)
+    {
+      CsResource *resource = find_configured (self->model, ((CsChange *) change->changes->pdata[i])->key);
+
+      if (resource == NULL || resource->group == NULL || (group != NULL && resource->group != group))
+        return NULL;
+      group = resource->group;
+    }
+  return group != NULL && is_settled (self, group) ? group : NULL;
+}
+
+/* @only: (nullable) */
+static void
+set_scope (CsPlan  *plan,
+           CsGroup *only)
+{
+  g_clear_pointer (&plan->scope, g_ptr_array_unref);
+  plan->scope = only != NULL ? g_ptr_array_new () : cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
+  if (only != NULL)
+    g_ptr_array_add (plan->scope, only);
+}
+
 static void
 note_groups_before (CsPlan *plan)
 {
   CsModel *model = plan->engine->model;
-  g_autoptr(GPtrArray) groups = cs_model_list (model, CS_OBJECT_GROUP);
+  GPtrArray *groups = plan->scope;
 
   for (guint i = 0; i < groups->len; i++)
     {
@@ -145,6 +212,7 @@ cs_plan_make (CsEngine      *self,
   g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func (g_free);
   g_autoptr(GPtrArray) stops = g_ptr_array_new (), starts = g_ptr_array_new (), blocked = g_ptr_array_new ();
   CsPlan plan = { .engine = self, .groups = groups, .notes = notes, .stops = stops, .starts = starts, .blocked = blocked };
+  CsGroup *only = afresh == NULL || afresh->len == 0 ? find_only_group (self, change) : NULL;
   GVariantDict answer;
   g_autoptr(GVariant) effects = NULL;
 
@@ -153,16 +221,19 @@ cs_plan_make (CsEngine      *self,
     cs_plan_get_outlook (&plan, afresh->pdata[i])->begins_afresh = TRUE;
   if (request != NULL)
     cs_plan_votes (&plan, request);
+  set_scope (&plan, only);
   note_groups_before (&plan);
   plan.trial = cs_trial_begin (self->model);
   cs_trial_apply (plan.trial, change);
+  set_scope (&plan, only); /* the change may have created groups */
   for (guint i = 0; i < change->changes->len; i++)
     note_change (&plan, change->changes->pdata[i]);
-  if (!plan.is_shutdown)
+  if (!plan.is_shutdown && only == NULL)
     cs_plan_moves (&plan, change);
   cs_plan_resources (&plan);
   effects = g_variant_ref_sink (cs_plan_answer (&plan, request, change));
   restore_groups (&plan);
+  g_ptr_array_unref (plan.scope);
   cs_trial_end (plan.trial);
   g_variant_dict_init (&answer, effects);
   g_variant_dict_insert (&answer, "revision", "t", cs_model_get_revision (self->model));

@@ -29,6 +29,7 @@ typedef struct
 {
   CsEngine *engine;
   CsTrial *trial;
+  GPtrArray *scope;      /* CsGroup: the groups that the change can affect, in the order of their ids */
   GHashTable *groups;    /* CsGroup -> CsGroupOutlook */
   GPtrArray *notes;      /* what else is to be said */
   GPtrArray *stops;      /* CsResource, in the order they stop */
