@@ -27,18 +27,16 @@ add_text (CsBusTable     *values,
   cs_bus_values_add_string (values, type->properties.specs[property].name, own[0] != '\0' ? own : of_module);
 }
 
+/* This runs whenever a resource is created or deleted, so it uses the values that the resources already have. */
 static void
 add_resources (CsBusTable     *values,
-               CsModel        *model,
                CsResourceType *type)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
-  g_autoptr(GPtrArray) ids = g_ptr_array_new ();
+  g_autofree GVariant **paths = g_new (GVariant *, type->resources->len);
 
-  for (guint i = 0; i < resources->len; i++)
-    if (g_str_equal (cs_resource_get_type_name (resources->pdata[i]), type->name))
-      g_ptr_array_add (ids, ((CsResource *) resources->pdata[i])->id);
-  cs_bus_values_add_paths (values, "Resources", CS_OBJECT_RESOURCE, (const char *const *) ids->pdata, ids->len);
+  for (guint i = 0; i < type->resources->len; i++)
+    paths[i] = ((CsResource *) type->resources->pdata[i])->path_value;
+  cs_bus_table_add (values, "Resources", g_variant_new_array (G_VARIANT_TYPE_OBJECT_PATH, paths, type->resources->len));
 }
 
 /**
@@ -76,5 +74,5 @@ cs_bus_render_resource_type (CsBusTable     *values,
     cs_bus_values_add_paths (values, "PossibleOwners", CS_OBJECT_NODE, (const char *const *) type->owners, -1);
   else
     cs_bus_values_add_paths (values, "PossibleOwners", CS_OBJECT_NODE, &local_node, type->is_available ? 1 : 0);
-  add_resources (values, model, type);
+  add_resources (values, type);
 }

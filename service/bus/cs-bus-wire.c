@@ -53,6 +53,21 @@ is_acceptable (const Measure *measure)
   return measure->size <= CS_BUS_WIRE_SIZE_MAX && !measure->is_too_deep && !measure->has_foreign_type;
 }
 
+/* A serialized array of strings in normal form begins with the strings, one after the other. */
+static void
+add_strings (Measure *measure, GVariant *array, gsize count)
+{
+  const char *text = g_variant_get_data (array);
+
+  for (gsize i = 0; i < count; i++)
+    {
+      gsize size = strlen (text) + 1;
+
+      measure->size = (measure->size + 3) / 4 * 4 + 4 + size;
+      text += size;
+    }
+}
+
 static void
 add_value (Measure *measure, GVariant *value, guint depth)
 {
@@ -76,6 +91,11 @@ add_value (Measure *measure, GVariant *value, guint depth)
       if (is_fixed (type[1]))
         {
           measure->size += n_children * alignment_of (type[1]);
+          return;
+        }
+      if ((type[1] == 's' || type[1] == 'o') && g_variant_is_normal_form (value))
+        {
+          add_strings (measure, value, n_children);
           return;
         }
     }

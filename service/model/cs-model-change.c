@@ -10,15 +10,8 @@ static void
 touch_resources_of (CsModel        *self,
                     CsResourceType *type)
 {
-  g_autoptr(GPtrArray) resources = type->resource_count > 0 ? cs_model_list (self, CS_OBJECT_RESOURCE) : NULL;
-
-  for (guint i = 0; resources != NULL && i < resources->len; i++)
-    {
-      CsResource *resource = resources->pdata[i];
-
-      if (resource->type == type)
-        cs_model_touch (self, CS_OBJECT_RESOURCE, resource->id);
-    }
+  for (guint i = 0; i < type->resources->len; i++)
+    cs_model_touch (self, CS_OBJECT_RESOURCE, ((CsResource *) type->resources->pdata[i])->id);
 }
 
 /**

@@ -101,13 +101,13 @@ cs_model_link_type (CsModel        *self,
     return;
   if (resource->type != NULL)
     {
-      resource->type->resource_count--;
+      g_ptr_array_remove_index (resource->type->resources, find_place (resource->type->resources, resource->id));
       cs_touched_note (touched, CS_OBJECT_RESOURCE_TYPE, resource->type->name);
     }
   resource->type = type;
   if (type == NULL)
     return;
-  type->resource_count++;
+  g_ptr_array_insert (type->resources, find_place (type->resources, resource->id), resource);
   cs_touched_note (touched, CS_OBJECT_RESOURCE_TYPE, type->name);
 }
 
@@ -130,11 +130,6 @@ void
 cs_model_unlink_type (CsModel        *self,
              CsResourceType *type)
 {
-  GHashTableIter iter;
-  gpointer value;
-
-  g_hash_table_iter_init (&iter, self->resources);
-  while (g_hash_table_iter_next (&iter, NULL, &value))
-    if (((CsResource *) value)->type == type)
-      ((CsResource *) value)->type = NULL;
+  for (guint i = 0; type != NULL && i < type->resources->len; i++)
+    ((CsResource *) type->resources->pdata[i])->type = NULL;
 }

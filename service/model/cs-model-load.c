@@ -67,19 +67,17 @@ cs_model_make_type (CsModel    *self,
                     const char *name)
 {
   CsResourceType *type = cs_resource_type_new (name, &self->tables[CS_OBJECT_RESOURCE_TYPE]);
-  GHashTableIter iter;
-  gpointer value;
+  g_autoptr(GPtrArray) resources = cs_model_list (self, CS_OBJECT_RESOURCE);
 
   g_hash_table_insert (self->types, type->name, type);
-  g_hash_table_iter_init (&iter, self->resources);
-  while (g_hash_table_iter_next (&iter, NULL, &value))
+  for (guint i = 0; i < resources->len; i++)
     {
-      CsResource *resource = value;
+      CsResource *resource = resources->pdata[i];
 
-      if (g_str_equal (cs_resource_get_type_name (resource), name))
+      if (resource->type == NULL && g_str_equal (cs_resource_get_type_name (resource), name))
         {
           resource->type = type;
-          type->resource_count++;
+          g_ptr_array_add (type->resources, resource);
         }
     }
   return type;

@@ -35,6 +35,7 @@ cs_resource_type_new (const char            *name,
   self->name = g_strdup (name);
   self->path = cs_path_build (CS_OBJECT_RESOURCE_TYPE, name);
   self->private_properties = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
+  self->resources = g_ptr_array_new ();
   cs_properties_init (&self->properties, table);
   return self;
 }
@@ -80,6 +81,7 @@ cs_resource_type_free (CsResourceType *self)
   clear_description (self);
   cs_properties_clear (&self->properties);
   g_hash_table_unref (self->private_properties);
+  g_ptr_array_unref (self->resources);
   g_strfreev (self->owners);
   g_free (self->name);
   g_free (self->path);

@@ -27,7 +27,7 @@ extern const ClusterPropertySpec cs_resource_type_specs[];
  * @properties: see the enumeration
  * @private_properties: name → value, free
  * @revision: of its last change
- * @resource_count: how many resources have it
+ * @resources: (element-type CsResource): the resources that have it, in the order of their ids
  * @owners: (nullable): ids of the nodes whose modules offer it, ended by %NULL; %NULL: there is no other node to hear of
  * @is_available: a module on this node offers it; what follows is then known
  * @can_probe: the module has a probe entry point
@@ -43,7 +43,7 @@ typedef struct
   CsProperties properties;
   GHashTable *private_properties;
   guint64 revision;
-  guint resource_count;
+  GPtrArray *resources;
   char **owners;
 
   gboolean is_available;

@@ -197,7 +197,7 @@ cs_unit_checks_validate (CsEngine *engine,
                          CsForwardHandle carry_out,
                          GObject *service)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (cs_engine_get_model (engine), CS_OBJECT_RESOURCE);
+  CsResourceType *type = cs_model_get_type_by_name (cs_engine_get_model (engine), TYPE_NAME);
   g_autoptr(GPtrArray) nodes = cs_model_list (cs_engine_get_model (engine), CS_OBJECT_NODE);
   Validation *self = g_new0 (Validation, 1);
   g_autoptr(CsRequest) inner = NULL;
@@ -211,12 +211,11 @@ cs_unit_checks_validate (CsEngine *engine,
   self->in_flight = 1;
   g_variant_builder_init (&self->findings, G_VARIANT_TYPE ("aa{sv}"));
   g_variant_lookup (request->options, "object", "&o", &only_object);
-  for (guint i = 0; i < resources->len; i++)
+  for (guint i = 0; type != NULL && i < type->resources->len; i++)
     {
-      CsResource *resource = resources->pdata[i];
+      CsResource *resource = type->resources->pdata[i];
 
-      if (g_str_equal (cs_resource_get_type_name (resource), TYPE_NAME)
-          && (only_object == NULL || g_str_equal (only_object, resource->path)))
+      if (only_object == NULL || g_str_equal (only_object, resource->path))
         plan_checks (self, resource, nodes);
     }
   inner = cs_request_new (request->kind, request->object_id, request->interface, request->method, request->parameters,

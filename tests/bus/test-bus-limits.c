@@ -49,7 +49,7 @@ START_TEST (the_wire_size_is_exact)
   for (guint i = 0; i < 40; i++)
     {
       g_autoptr(GVariant) value =
-                   g_variant_ref_sink (variant_maker_random (G_VARIANT_TYPE ("(a{sv}yaba(yt)gnav)"), random, 0));
+                   g_variant_ref_sink (variant_maker_random (G_VARIANT_TYPE ("(a{sv}yaba(yt)gnavyasyao)"), random, 0));
       gsize room = CS_BUS_WIRE_SIZE_MAX - encoded_size (value);
 
       ck_assert (fits (value, room));

@@ -269,19 +269,19 @@ START_TEST (types_come_from_modules_and_from_the_tree)
   cs_model_describe_type (world.model, description);
   type = cs_model_get_type_by_name (world.model, "app");
   ck_assert_ptr_eq (cs_model_get_resource (world.model, "r2")->type, type);
-  ck_assert_uint_eq (type->resource_count, 1);
+  ck_assert_uint_eq (type->resources->len, 1);
   ck_assert (was_told (&world, "~resource/r2")); /* its private properties are no longer hidden */
   apply (&world, "/types/app/Description=text", NULL);
   ck_assert (was_told (&world, "~resource_type/app"));
   apply (&world, "!/types/app", NULL);
   ck_assert_ptr_eq (cs_model_get_type_by_name (world.model, "app"), type); /* its module is still there */
   apply (&world, "/types/address/Description=text", NULL);
-  ck_assert_uint_eq (cs_model_get_type_by_name (world.model, "address")->resource_count, 1);
+  ck_assert_uint_eq (cs_model_get_type_by_name (world.model, "address")->resources->len, 1);
   apply (&world, "!/types/address", NULL);
   ck_assert_ptr_null (cs_model_get_type_by_name (world.model, "address"));
   ck_assert_ptr_null (cs_model_get_resource (world.model, "r1")->type);
   apply (&world, "!/resources/r2", NULL);
-  ck_assert_uint_eq (type->resource_count, 0);
+  ck_assert_uint_eq (type->resources->len, 0);
   close_world (&world);
 }
 END_TEST

@@ -99,8 +99,8 @@ delete_resource_type (CsEngine  *self,
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE_TYPE, type->name, NULL);
 
-  if (type->resource_count > 0)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("%u resources have the type “%s”; delete them first"), type->resource_count, type->name);
+  if (type->resources->len > 0)
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("%u resources have the type “%s”; delete them first"), type->resources->len, type->name);
   else if (type->is_available && type->revision == 0)
     cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("“%s” is offered by the installed module %s; remove the module to remove the type"), type->name, type->module);
   else
