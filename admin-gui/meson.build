@@ -67,7 +67,6 @@ admin_model_lib = static_library('cluster-administrator-model',
   'base/admin-moment.c',
   'base/admin-remark.c',
   'base/admin-settings.c',
-  'base/admin-span.c',
   'base/admin-state.c',
   'base/admin-value.c',
   'base/admin-word.c',
@@ -152,12 +151,12 @@ admin_model_lib = static_library('cluster-administrator-model',
   'wizards/admin-inquiry.c',
   'wizards/admin-policy.c',
   include_directories: [root_inc, admin_inc],
-  dependencies: [gio_dep, cluster_dep, cluster_demo_dep, cluster_snapshot_dep, cluster_template_dep],
+  dependencies: [gio_dep, cluster_dep, cluster_demo_dep, cluster_protocol_dep, cluster_snapshot_dep, cluster_template_dep, cluster_text_dep],
 )
 admin_model_dep = declare_dependency(
   link_with: admin_model_lib,
   include_directories: admin_inc,
-  dependencies: [gio_dep, cluster_dep, cluster_demo_dep, cluster_snapshot_dep, cluster_template_dep],
+  dependencies: [gio_dep, cluster_dep, cluster_demo_dep, cluster_protocol_dep, cluster_snapshot_dep, cluster_template_dep, cluster_text_dep],
 )
 
 # All but main(), for the program and for its tests.

@@ -10,6 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli-change.h"
+#include "cli-nouns.h"
 #include "cluster-error.h"
 #include "cli-call.h"
 #include "cli-complete.h"
@@ -56,7 +58,7 @@ run_command (CliContext  *context,
     return CLI_EXIT_USAGE;
   name = cli_verb_get_name (command.verb);
   if (cli_options_check (context->options, command.verb->options, name, error))
-    code = command.verb->run != NULL ? command.verb->run (&command, error) : cli_call_run (&command, error);
+    code = command.verb->run != NULL ? command.verb->run (&command, error) : cli_change_run_verb (&command, error);
   g_strfreev (command.words);
   return code;
 }
@@ -67,8 +69,8 @@ help (CliContext  *context,
       char       **words,
       GError     **error)
 {
-  const CliVerb *verb = words[0] != NULL ? cli_verb_find (cli_nouns, words[0], FALSE) : NULL;
-  const CliNoun *noun = words[0] != NULL && verb == NULL ? cli_noun_find (words[0], FALSE) : NULL;
+  const CliVerb *verb = words[0] != NULL ? cli_verb_find (context->nouns, words[0], FALSE) : NULL;
+  const CliNoun *noun = words[0] != NULL && verb == NULL ? cli_noun_find (context->nouns, words[0], FALSE) : NULL;
   const char *line[] = { words[0], noun != NULL && words[0] != NULL ? words[1] : NULL, NULL };
   CliCommand command = { context, NULL, (char **) line };
 
@@ -127,7 +129,7 @@ run_hidden (CliContext  *context,
     }
   if (g_str_equal (words[1], "--manual-page"))
     {
-      cli_man_write (stdout);
+      cli_man_write (stdout, context->nouns);
       *code = CLI_EXIT_DONE;
       return TRUE;
     }
@@ -170,7 +172,7 @@ main (int    argc,
       char **argv)
 {
   static char output_buffer[64 * 1024];
-  CliContext context = { cli_options_new () };
+  CliContext context = { cli_options_new (), cli_nouns };
   g_autoptr(GError) error = NULL;
   g_auto(GStrv) words = g_strdupv (argv);
   CliExit code;

@@ -5,19 +5,16 @@
 
 #include "admin-aim.h"
 #include "admin-choices.h"
+#include "cluster-kind.h"
 
 #define PLAIN "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_./:=@+,-"
 
 static const char *
 get_noun (ClusterObject *object)
 {
-  return CLUSTER_IS_GROUP (object) ? "group"
-         : CLUSTER_IS_RESOURCE_OBJECT (object) ? "resource"
-         : CLUSTER_IS_NODE (object) ? "node"
-         : CLUSTER_IS_RESOURCE_TYPE (object) ? "type"
-         : CLUSTER_IS_NETWORK (object) ? "network"
-         : CLUSTER_IS_NETWORK_INTERFACE (object) ? "interface"
-         : CLUSTER_IS_FENCE_DEVICE (object) ? "fence" : "cluster";
+  const ClusterKindInfo *kind = object != NULL ? cluster_kind_find_for_path (cluster_object_get_path (object)) : NULL;
+
+  return kind != NULL && kind->folder != NULL ? kind->noun : "cluster";
 }
 
 /* The command takes ids too: for a name that would read as an option. */

@@ -4,14 +4,12 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-moment.h"
-#include "admin-span.h"
 #include "admin-value.h"
 #include "admin-word.h"
+#include "cluster-duration.h"
+#include "cluster-plain-value.h"
 
 /* Values of properties, as people read them. */
-
-/* Numbers that are microseconds UTC. */
-static const char *const moments[] = { "MaintenanceUntil", "Started", "Deadline", "time", "until", "last", NULL };
 
 #define NOTHING "—"
 
@@ -29,9 +27,9 @@ format_number (const char *name,
   if (number == G_MAXUINT32)
     return g_strdup (g_str_has_suffix (name, "Ms") ? _("Never") : _("No limit"));
   if (g_str_has_suffix (name, "Ms"))
-    return admin_span_format (number);
+    return cluster_duration_format_spaced (number);
   if (g_str_has_suffix (name, "Us"))
-    return number == 0 ? g_strdup (NOTHING) : number < 1000 ? g_strdup_printf ("%s µs", digits) : admin_span_format ((number + 500) / 1000);
+    return number == 0 ? g_strdup (NOTHING) : number < 1000 ? g_strdup_printf ("%s µs", digits) : cluster_duration_format_spaced ((number + 500) / 1000);
   return g_strdup (digits);
 }
 
@@ -170,7 +168,7 @@ format (ClusterClient *client,
     case G_VARIANT_CLASS_UINT32:
       return format_number (name, g_variant_get_uint32 (value));
     case G_VARIANT_CLASS_UINT64:
-      return g_strv_contains (moments, name) ? admin_moment_format (g_variant_get_uint64 (value)) : format_number (name, g_variant_get_uint64 (value));
+      return cluster_plain_value_is_timestamp (name) ? admin_moment_format (g_variant_get_uint64 (value)) : format_number (name, g_variant_get_uint64 (value));
     case G_VARIANT_CLASS_VARIANT:
       {
         g_autoptr(GVariant) inner = g_variant_get_variant (value);

@@ -7,6 +7,7 @@
 #include "admin-field-text.h"
 #include "admin-lexicon.h"
 #include "admin-value.h"
+#include "cluster-kind.h"
 
 #define PRIVATE "private/"
 
@@ -32,17 +33,16 @@ G_DEFINE_FINAL_TYPE (AdminLexicon, admin_lexicon, G_TYPE_OBJECT)
 static const struct
 {
   const char *kind;
-  const char *path;
   const char *title;
 } kinds[] = {
-  { "cluster", "/org/cluster/Cluster", N_("Cluster “%s”") },
-  { "node", "/org/cluster/node/", N_("Node “%s”") },
-  { "group", "/org/cluster/group/", N_("Group “%s”") },
-  { "resource", "/org/cluster/resource/", N_("Resource “%s”") },
-  { "type", NULL, N_("Resource type “%s”") },
-  { "network", "/org/cluster/network/", N_("Network “%s”") },
-  { "interface", "/org/cluster/network_interface/", N_("Network interface “%s”") },
-  { "fence", "/org/cluster/fence_device/", N_("Fence device “%s”") },
+  { "cluster", N_("Cluster “%s”") },
+  { "node", N_("Node “%s”") },
+  { "group", N_("Group “%s”") },
+  { "resource", N_("Resource “%s”") },
+  { "type", N_("Resource type “%s”") },
+  { "network", N_("Network “%s”") },
+  { "interface", N_("Network interface “%s”") },
+  { "fence", N_("Fence device “%s”") },
 };
 
 /* What the properties window does not have, since it is changed otherwise. @names: the kind of object whose ids are its value; @fallback: what it is
@@ -144,16 +144,15 @@ find_object (AdminLexicon *self,
              const char   *kind,
              const char   *id)
 {
-  if (self->client == NULL || !cluster_client_get_connected (self->client))
-    return NULL;
-  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
-    if (g_str_equal (kinds[i].kind, kind) && kinds[i].path != NULL)
-      {
-        g_autofree char *path = g_strconcat (kinds[i].path, id, NULL);
+  const ClusterKindInfo *info = kind != NULL ? cluster_kind_find (kind) : NULL;
+  g_autofree char *path = NULL;
 
-        return g_variant_is_object_path (path) ? cluster_client_get_object (self->client, path) : NULL;
-      }
-  return CLUSTER_OBJECT (cluster_client_find_resource_type (self->client, id));
+  if (info == NULL || self->client == NULL || !cluster_client_get_connected (self->client))
+    return NULL;
+  if (info->id == CLUSTER_KIND_RESOURCE_TYPE)
+    return CLUSTER_OBJECT (cluster_client_find_resource_type (self->client, id));
+  path = g_strconcat (info->path, id, NULL);
+  return g_variant_is_object_path (path) ? cluster_client_get_object (self->client, path) : NULL;
 }
 
 /**

@@ -7,6 +7,5 @@ G_BEGIN_DECLS
 
 char **admin_clauses_split (const char        *expression);
 char  *admin_clauses_join  (const char *const *clauses);
-char  *admin_clauses_quote (const char        *name);
 
 G_END_DECLS

@@ -2,11 +2,11 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <stdio.h>
 #include <string.h>
 
-#include "admin-span.h"
 #include "admin-field-text.h"
+#include "cluster-duration.h"
+#include "cluster-plain-value.h"
 
 /* Nobody writes more: 46 days in milliseconds, or a count that a number on the bus ends at */
 #define ENDLESS G_GINT64_CONSTANT (4000000000)
@@ -35,7 +35,7 @@ format_number (const AdminField *field,
     return g_steal_pointer (&digits);
   if (is_never (value))
     return g_strdup (_("never"));
-  return admin_span_format (g_ascii_strtoull (digits, NULL, 10) * get_unit_ms (field));
+  return cluster_duration_format_spaced (g_ascii_strtoull (digits, NULL, 10) * get_unit_ms (field));
 }
 
 /* One a line, unless a text would get lost by that. */
@@ -131,21 +131,15 @@ admin_field_describe (const AdminField *field,
   return g_steal_pointer (&text);
 }
 
-/* `a,b,c` with a backslash before what would separate. */
+/* `a,b,c`, which a shell takes without quotes, unless the command would read that as another list. */
 static char *
 join_words (GVariant *value)
 {
   g_autofree const char **words = g_variant_get_strv (value, NULL);
-  GString *text = g_string_new (NULL);
+  g_autofree char *text = g_strjoinv (",", (char **) words);
+  g_autoptr(GVariant) again = cluster_plain_value_parse ("", "as", NULL, text, NULL);
 
-  for (guint i = 0; words[i] != NULL; i++)
-    {
-      if (i > 0)
-        g_string_append_c (text, ',');
-      for (const char *p = words[i]; *p != '\0'; p++)
-        g_string_append_printf (text, strchr (",\\", *p) != NULL || (text->len == 0 && *p == '[') ? "\\%c" : "%c", *p);
-    }
-  return g_string_free (text, FALSE);
+  return again != NULL && g_variant_equal (again, value) ? g_steal_pointer (&text) : cluster_plain_value_format ("", NULL, value);
 }
 
 /**
@@ -165,11 +159,8 @@ admin_field_quote (const AdminField *field,
     return g_strdup ("?");
   if (field->form == ADMIN_FIELD_LINES || field->form == ADMIN_FIELD_NODES)
     return join_words (value);
-  if (field->form == ADMIN_FIELD_HOURS)
-    {
-      text = format_hours (value);
-      return *text != '\0' ? text : (g_free (text), g_strdup ("none"));
-    }
+  if (field->form == ADMIN_FIELD_HOURS || field->form == ADMIN_FIELD_SWITCH)
+    return cluster_plain_value_format (field->name, NULL, value);
   if (field->form == ADMIN_FIELD_DURATION)
     {
       g_auto(GStrv) parts = NULL;
@@ -181,8 +172,6 @@ admin_field_quote (const AdminField *field,
       g_free (text);
       return g_strjoinv ("", parts);
     }
-  if (field->form == ADMIN_FIELD_SWITCH)
-    return g_strdup (g_variant_get_boolean (value) ? "yes" : "no");
   return g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? g_variant_dup_string (value, NULL) : g_variant_print (value, FALSE);
 }
 
@@ -190,7 +179,7 @@ static char *
 format_bound (const AdminField *field,
               gint64            bound)
 {
-  return field->form == ADMIN_FIELD_DURATION ? admin_span_format ((guint64) bound * get_unit_ms (field))
+  return field->form == ADMIN_FIELD_DURATION ? cluster_duration_format_spaced ((guint64) bound * get_unit_ms (field))
                                              : g_strdup_printf ("%" G_GINT64_FORMAT, bound);
 }
 
@@ -243,7 +232,7 @@ parse_number (const AdminField  *field,
 
       if ((g_str_equal (digits, "never") || g_str_equal (digits, _("never"))) && (*field->type == 'u' || *field->type == 't'))
         return *field->type == 'u' ? g_variant_new_uint32 (G_MAXUINT32) : g_variant_new_uint64 (G_MAXUINT64);
-      if (!admin_span_parse (text, &span_ms) || span_ms % get_unit_ms (field) != 0)
+      if (!cluster_duration_parse_entry (text, &span_ms) || span_ms % get_unit_ms (field) != 0)
         return refuse_number (field, text, problem);
       g_free (digits);
       digits = g_strdup_printf ("%" G_GUINT64_FORMAT, span_ms / get_unit_ms (field));
@@ -277,11 +266,13 @@ static GVariant *
 parse_hours (const char  *text,
              char       **problem)
 {
-  int first, last, length = 0;
+  g_autoptr(GVariant) value = cluster_plain_value_parse ("", "(ii)", NULL, text, NULL);
+  int first = -1, last = -1;
 
-  if (sscanf (text, " %d - %d %n", &first, &last, &length) == 2 && text[length] == '\0'
-      && first >= 0 && first <= 23 && last >= 0 && last <= 23)
-    return g_variant_new ("(ii)", first, last);
+  if (value != NULL)
+    g_variant_get (value, "(ii)", &first, &last);
+  if (first >= 0 && first <= 23 && last >= 0 && last <= 23)
+    return g_steal_pointer (&value);
   *problem = g_strdup_printf (_("“%s” is not a span of hours. Write the first and the last, from 0 to 23, as 22-6."), text);
   return NULL;
 }

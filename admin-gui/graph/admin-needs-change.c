@@ -5,6 +5,7 @@
 
 #include "admin-clauses.h"
 #include "admin-needs.h"
+#include "cluster-expression.h"
 
 /* What a resource needs, as admin_needs_read() gives it, is changed and written down again. */
 
@@ -83,7 +84,7 @@ write_need (GPtrArray *need)
 
   for (guint i = 0; i < need->len; i++)
     {
-      g_autofree char *name = admin_clauses_quote (cluster_object_get_name (need->pdata[i]));
+      g_autofree char *name = cluster_expression_quote (cluster_object_get_name (need->pdata[i]));
 
       g_string_append_printf (clause, "%s%s", i > 0 ? " | " : "", name);
     }

@@ -6,6 +6,7 @@
 
 #include "admin-needs.h"
 #include "admin-state.h"
+#include "cluster-expression.h"
 
 /* What a resource needs, read from its DependencyExpression, which the service always writes as `a & (b | "c d")`. */
 
@@ -43,23 +44,6 @@ find_by_name (GPtrArray  *resources,
     if (g_str_equal (cluster_object_get_name (resources->pdata[i]), name))
       return resources->pdata[i];
   return NULL;
-}
-
-/* Reads a name from where @at is, and returns what is behind it. */
-static const char *
-read_name (const char *at,
-           GString    *name)
-{
-  gboolean is_quoted = *at == '"';
-
-  g_string_truncate (name, 0);
-  for (at += is_quoted; *at != '\0' && (is_quoted ? *at != '"' : strchr (" &|()", *at) == NULL); at++)
-    {
-      if (is_quoted && *at == '\\' && at[1] != '\0')
-        at++;
-      g_string_append_c (name, *at);
-    }
-  return is_quoted && *at == '"' ? at + 1 : at;
 }
 
 static GPtrArray *
@@ -107,16 +91,11 @@ admin_needs_read (ClusterObject *resource)
 
   while (*at != '\0')
     {
-      ClusterObject *found;
+      ClusterToken token = cluster_expression_scan (&at, name);
+      ClusterObject *found = token == CLUSTER_TOKEN_NAME ? find_by_name (resources, name->str) : NULL;
 
-      if (strchr (" &|()", *at) != NULL)
-        {
-          need = *at == '&' ? add_need (needs) : need;
-          at++;
-          continue;
-        }
-      at = read_name (at, name);
-      found = find_by_name (resources, name->str);
+      if (token == CLUSTER_TOKEN_AND)
+        need = add_need (needs);
       if (found == NULL)
         continue;
       g_ptr_array_add (need, g_object_ref (found));

@@ -6,6 +6,7 @@
 #include "admin-accessible.h"
 #include "admin-clauses.h"
 #include "admin-dependency-list.h"
+#include "cluster-expression.h"
 
 /**
  * AdminDependencyList:
@@ -98,7 +99,7 @@ add_cb (GSimpleAction *action,
         gpointer       user_data)
 {
   AdminDependencyList *self = user_data;
-  g_autofree char *name = admin_clauses_quote (g_variant_get_string (parameter, NULL));
+  g_autofree char *name = cluster_expression_quote (g_variant_get_string (parameter, NULL));
 
   gtk_editable_set_text (GTK_EDITABLE (gtk_widget_get_last_child (self->lines)), name);
 }

@@ -6,6 +6,7 @@
 #include "admin-change.h"
 #include "admin-clauses.h"
 #include "admin-editor-private.h"
+#include "cluster-expression.h"
 
 /* What becomes of an object once it is made. The service cannot plan the start of what is not there; it can that of all it needs. */
 
@@ -21,7 +22,7 @@ list_needed (AdminEditor *self)
   for (guint i = 0; i < g_list_model_get_n_items (resources) && clauses[0] != NULL; i++)
     {
       g_autoptr(ClusterResourceObject) resource = g_list_model_get_item (resources, i);
-      g_autofree char *name = admin_clauses_quote (cluster_object_get_name (CLUSTER_OBJECT (resource)));
+      g_autofree char *name = cluster_expression_quote (cluster_object_get_name (CLUSTER_OBJECT (resource)));
 
       if (g_strv_contains ((const char *const *) clauses, name) && g_strcmp0 (cluster_resource_object_get_state (resource), "online") != 0)
         g_ptr_array_add (needed, g_steal_pointer (&resource));

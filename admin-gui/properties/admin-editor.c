@@ -9,6 +9,7 @@
 #include "admin-change.h"
 #include "admin-editor-private.h"
 #include "admin-revision.h"
+#include "cluster-kind.h"
 
 /**
  * AdminEditor:
@@ -248,13 +249,9 @@ form_changed_cb (AdminEditor *self)
 static const char *
 get_kind (ClusterObject *object)
 {
-  return CLUSTER_IS_GROUP (object) ? "group"
-         : CLUSTER_IS_RESOURCE_OBJECT (object) ? "resource"
-         : CLUSTER_IS_NODE (object) ? "node"
-         : CLUSTER_IS_RESOURCE_TYPE (object) ? "type"
-         : CLUSTER_IS_NETWORK (object) ? "network"
-         : CLUSTER_IS_NETWORK_INTERFACE (object) ? "interface"
-         : CLUSTER_IS_FENCE_DEVICE (object) ? "fence" : "cluster";
+  const ClusterKindInfo *kind = object != NULL ? cluster_kind_find_for_path (cluster_object_get_path (object)) : NULL;
+
+  return kind != NULL && kind->folder != NULL ? kind->noun : "cluster";
 }
 
 /* The type that all the resources have. */

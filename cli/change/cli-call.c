@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cli-call.h"
-#include "cli-change.h"
 #include "cli-contract.h"
 #include "cli-time.h"
 #include "cli-value.h"
@@ -214,7 +213,7 @@ skip_missing (CliCommand        *command,
               const char        *word,
               GPtrArray         *calls)
 {
-  const CliKind *kind = command->context->options->if_exists ? cli_kind_find (argument->nouns) : NULL;
+  const CliKind *kind = command->context->options->if_exists ? cluster_kind_find (argument->nouns) : NULL;
   CliModel *model = kind != NULL ? cli_context_open_model (command->context, NULL) : NULL;
   g_autofree char *prefix = NULL, *reference = NULL;
   CliCall *call;
@@ -279,11 +278,11 @@ add_single_call (CliCommand  *command,
                  GError     **error)
 {
   g_auto(GStrv) parts = g_strsplit (command->verb->call, ".", 2);
-  const CliKind *kind = cli_kinds;
+  const CliKind *kind = cluster_kinds;
   GDBusMethodInfo *method;
   GVariant *arguments;
 
-  while (!g_str_equal (kind->interface, parts[0]))
+  while (!g_str_equal (kind->name, parts[0]))
     kind++;
   method = find_method (command, kind, error);
   arguments = method != NULL ? make_arguments (command, method, 0, error) : NULL;
@@ -300,7 +299,7 @@ add_calls_for_all (CliCommand  *command,
                    GError     **error)
 {
   CliModel *model = cli_context_get_model (command->context, error);
-  g_autoptr(GPtrArray) objects = model != NULL ? cli_model_list (model, cli_kind_find (command->verb->noun)) : NULL;
+  g_autoptr(GPtrArray) objects = model != NULL ? cli_model_list (model, cluster_kind_find (command->verb->noun)) : NULL;
 
   for (guint i = 0; objects != NULL && i < objects->len; i++)
     if (!add_calls (command, objects->pdata[i], 0, calls, error))
@@ -464,22 +463,4 @@ cli_call_get_parameters (const CliCall *self,
       g_variant_dict_insert_value (&all, name, value);
     }
   return cli_call_join (self->arguments, g_variant_dict_end (&all));
-}
-
-/**
- * cli_call_run:
- * @command: a command whose verb names its method
- * @error: as cli_call_build() and cli_change_run()
- *
- * Carries out a verb that is one call an object.
- *
- * Returns: the exit code
- */
-CliExit
-cli_call_run (CliCommand  *command,
-              GError     **error)
-{
-  g_autoptr(GPtrArray) calls = cli_call_build (command, error);
-
-  return calls != NULL ? cli_change_run (command, calls, FALSE, error) : CLI_EXIT_GENERAL;
 }

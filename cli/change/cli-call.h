@@ -47,8 +47,6 @@ GVariant        *cli_call_get_parameters (const CliCall    *self,
                                           GVariant         *options);
 GVariant        *cli_call_join           (GVariant         *arguments,
                                           GVariant         *options);
-CliExit          cli_call_run            (CliCommand       *command,
-                                          GError          **error);
 const CliObject *cli_call_find_object    (CliCommand       *command,
                                           const CliArgument *argument,
                                           const char       *word,

@@ -119,7 +119,7 @@ is_excused (CliContext   *context,
     return TRUE;
   /* The name that is taken may be that of a resource of the template, instead of the group. */
   model = cli_context_open_model (context, NULL);
-  return model != NULL && cli_model_lookup (model, cli_kind_find (parts[0]), parts[1]) != NULL;
+  return model != NULL && cli_model_lookup (model, cluster_kind_find (parts[0]), parts[1]) != NULL;
 }
 
 /* Returns the calls that are not needless. With @options, asks the service about each one first. */
@@ -155,7 +155,7 @@ make_call (CliContext *context,
 
   cli_context_set_subject (context, call->reference);
   if (!call->is_needless)
-    reply = cli_context_call (context, call->path, call->kind->interface, call->method, cli_call_get_parameters (call, options),
+    reply = cli_context_call (context, call->path, call->kind->name, call->method, cli_call_get_parameters (call, options),
                               "(oa{sv})", &outcome->error);
   if (reply != NULL)
     g_variant_get (reply, "(o@a{sv})", &outcome->job, &outcome->result);
@@ -273,4 +273,22 @@ cli_change_run (CliCommand  *command,
   make_calls (context, calls, confirmed, stop_at_error, outcomes);
   cli_outcome_report (outcomes, context);
   return conclude (context, outcomes, error);
+}
+
+/**
+ * cli_change_run_verb:
+ * @command: a command whose verb names its method
+ * @error: as cli_call_build() and cli_change_run()
+ *
+ * Carries out a verb that is one call an object.
+ *
+ * Returns: the exit code
+ */
+CliExit
+cli_change_run_verb (CliCommand  *command,
+                     GError     **error)
+{
+  g_autoptr(GPtrArray) calls = cli_call_build (command, error);
+
+  return calls != NULL ? cli_change_run (command, calls, FALSE, error) : CLI_EXIT_GENERAL;
 }

@@ -9,5 +9,7 @@ CliExit cli_change_run (CliCommand  *command,
                         GPtrArray   *calls,
                         gboolean     stop_at_error,
                         GError     **error);
+CliExit cli_change_run_verb (CliCommand  *command,
+                             GError     **error);
 
 G_END_DECLS

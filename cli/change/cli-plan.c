@@ -274,7 +274,7 @@ cli_plan_fetch_one (CliContext  *context,
   GVariant *plan;
 
   g_variant_dict_insert (&dict, "plan", "b", TRUE);
-  reply = cli_context_call (context, call->path, call->kind->interface, call->method,
+  reply = cli_context_call (context, call->path, call->kind->name, call->method,
                             cli_call_get_parameters (call, g_variant_dict_end (&dict)), "(oa{sv})", error);
   if (reply == NULL)
     return NULL;
@@ -311,7 +311,7 @@ cli_plan_fetch (CliContext  *context,
   for (guint i = 0; i < calls->len; i++)
     {
       CliCall *call = calls->pdata[i];
-      g_autofree char *method = g_strconcat ("org.cluster.", call->kind->interface, ".", call->method, NULL);
+      g_autofree char *method = g_strconcat ("org.cluster.", call->kind->name, ".", call->method, NULL);
 
       g_variant_builder_open (&builder, G_VARIANT_TYPE ("(osav)"));
       g_variant_builder_add (&builder, "o", call->path);

@@ -8,6 +8,7 @@
 
 #include "cli-time.h"
 #include "cli-wait.h"
+#include "cluster-job-result.h"
 
 /* The default PendingTimeoutMs, and the 10 s that every wait adds to what it waits for. */
 #define DEFAULT_LIMIT_US (180 * G_USEC_PER_SEC)
@@ -99,10 +100,10 @@ cli_wait_new (CliContext *context)
   self->context = context;
   self->bus = g_object_ref (context->connection->bus);
   self->finished = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
-  self->subscriptions[0] = g_dbus_connection_signal_subscribe (self->bus, CLI_SERVICE_NAME, "org.cluster.Job",
+  self->subscriptions[0] = g_dbus_connection_signal_subscribe (self->bus, CLUSTER_SERVICE_NAME, "org.cluster.Job",
                                                                "Finished", NULL, NULL,
                                                                G_DBUS_SIGNAL_FLAGS_NONE, finished_cb, self, NULL);
-  self->subscriptions[1] = g_dbus_connection_signal_subscribe (self->bus, CLI_SERVICE_NAME,
+  self->subscriptions[1] = g_dbus_connection_signal_subscribe (self->bus, CLUSTER_SERVICE_NAME,
                                                                "org.freedesktop.DBus.Properties",
                                                                "PropertiesChanged", NULL, "org.cluster.Job",
                                                                G_DBUS_SIGNAL_FLAGS_NONE, properties_cb, self, NULL);
@@ -178,32 +179,21 @@ static gboolean
 look (CliWait  *self,
       GError  **error)
 {
-  g_autoptr(GVariant) reply = NULL, properties = NULL, result = NULL;
-  const char *state = "", *name = "", *message = "";
+  g_autoptr(GVariant) properties = cli_connection_read (self->context->connection, self->job, &cluster_kinds[CLUSTER_KIND_JOB], error);
+  g_autoptr(GVariant) result = NULL;
   guint64 deadline_us = 0;
 
-  reply = cli_connection_call (self->context->connection, self->job, "org.freedesktop.DBus.Properties", "GetAll",
-                               g_variant_new ("(s)", "org.cluster.Job"), "(a{sv})", error);
-  if (reply == NULL)
+  if (properties == NULL)
     return FALSE;
-  properties = g_variant_get_child_value (reply, 0);
   take_progress (self, properties);
   /* Finished comes before the answer that shows it, and says more. */
   while (g_main_context_iteration (NULL, FALSE))
     ;
   if (g_variant_lookup (properties, "Deadline", "t", &deadline_us) && deadline_us > 0)
     self->limit_us = MAX ((gint64) deadline_us - g_get_real_time (), 0) + EXTRA_US;
-  g_variant_lookup (properties, "State", "&s", &state);
-  if (g_str_equal (state, "running") || g_hash_table_contains (self->finished, self->job))
-    return TRUE;
-  result = g_variant_lookup_value (properties, "Result", G_VARIANT_TYPE_VARDICT);
-  if (result != NULL)
-    {
-      g_variant_lookup (result, "error", "&s", &name);
-      g_variant_lookup (result, "message", "&s", &message);
-    }
-  g_hash_table_replace (self->finished, g_strdup (self->job),
-                        g_variant_ref_sink (g_variant_new ("(bss)", g_str_equal (state, "done"), name, message)));
+  result = cluster_job_result_read (properties);
+  if (result != NULL && !g_hash_table_contains (self->finished, self->job))
+    g_hash_table_insert (self->finished, g_strdup (self->job), g_steal_pointer (&result));
   return TRUE;
 }
 

@@ -27,7 +27,7 @@ typedef void (*WriteObject) (Writer *self);
 static GVariant *
 get_stored (Writer *self, const char *section, const char *property)
 {
-  const char *id = cli_kind_is_single (self->object->kind) ? "" : cli_object_get_id (self->object);
+  const char *id = cluster_kind_is_single (self->object->kind) ? "" : cli_object_get_id (self->object);
   g_autofree char *key = NULL;
 
   if (g_str_equal (self->object->kind->noun, "type"))
@@ -41,7 +41,7 @@ static void
 begin (Writer *self, const char *verb)
 {
   cli_script_begin (self->script, self->object->kind->noun, verb);
-  if (!cli_kind_is_single (self->object->kind))
+  if (!cluster_kind_is_single (self->object->kind))
     cli_script_add_word (self->script, cli_object_get_name (self->object));
 }
 
@@ -429,10 +429,10 @@ cli_config_run_commands (CliCommand *command, GError **error)
     return CLI_EXIT_GENERAL;
   keys = g_variant_get_child_value (reply, 0);
   self.tree = tree = g_variant_dict_new (keys);
-  self.nodes = nodes = cli_model_list (self.model, cli_kind_find ("node"));
+  self.nodes = nodes = cli_model_list (self.model, cluster_kind_find ("node"));
   for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
     {
-      g_autoptr(GPtrArray) objects = cli_model_list (self.model, cli_kind_find (steps[i].noun));
+      g_autoptr(GPtrArray) objects = cli_model_list (self.model, cluster_kind_find (steps[i].noun));
 
       self.folder = steps[i].folder;
       for (guint j = 0; j < objects->len; j++)

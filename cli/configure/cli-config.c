@@ -190,7 +190,7 @@ cli_config_run_apply (CliCommand  *command,
   /* names for the plan */
   if (cli_context_open_model (command->context, error) == NULL)
     return CLI_EXIT_GENERAL;
-  g_ptr_array_add (calls, cli_call_new (cli_kind_find ("cluster"), CLUSTER_PATH, "cluster", "Import",
+  g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("cluster"), CLUSTER_PATH, "cluster", "Import",
                                         g_variant_new ("(s)", text)));
   return cli_change_run (command, calls, TRUE, error);
 }
@@ -321,7 +321,7 @@ cli_config_run_undo (CliCommand  *command,
     }
   if (number == NULL)
     return CLI_EXIT_USAGE;
-  g_ptr_array_add (calls, cli_call_new (cli_kind_find ("cluster"), CLUSTER_PATH, "cluster", "Undo",
+  g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("cluster"), CLUSTER_PATH, "cluster", "Undo",
                                         g_variant_new ("(@t)", number)));
   return cli_change_run (command, calls, TRUE, error);
 }

@@ -19,7 +19,7 @@ make (CliCommand  *command,
 {
   g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
 
-  g_ptr_array_add (calls, cli_call_new (cli_kind_find (noun), path, reference, method, arguments));
+  g_ptr_array_add (calls, cli_call_new (cluster_kind_find (noun), path, reference, method, arguments));
   return cli_change_run (command, calls, TRUE, error);
 }
 
@@ -66,7 +66,7 @@ make_of_cluster (CliCommand  *command,
 {
   g_autoptr(GVariant) owned = g_variant_ref_sink (leading);
   g_autofree char *reference = g_strdup_printf ("%s/%s", noun, command->words[0]);
-  g_autoptr(CliSettings) settings = cli_settings_parse (command->context, cli_kind_find (noun), NULL, NULL,
+  g_autoptr(CliSettings) settings = cli_settings_parse (command->context, cluster_kind_find (noun), NULL, NULL,
                                                         command->words + 1, error);
 
   if (settings == NULL || !need_no_reset (settings, error))
@@ -175,7 +175,7 @@ cli_create_run_resource (CliCommand  *command,
 
   if (group == NULL || (type = find_option (command, "type", options->type, error)) == NULL)
     return CLI_EXIT_USAGE;
-  settings = cli_settings_parse (command->context, cli_kind_find ("resource"), NULL, type, command->words + 1, error);
+  settings = cli_settings_parse (command->context, cluster_kind_find ("resource"), NULL, type, command->words + 1, error);
   if (settings == NULL || !need_no_reset (settings, error))
     return CLI_EXIT_USAGE;
   return make (command, "group", group->path, reference, "CreateResource",

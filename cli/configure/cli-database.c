@@ -195,7 +195,7 @@ cli_database_run_set (CliCommand  *command,
 
   if (value == NULL)
     return CLI_EXIT_USAGE;
-  g_ptr_array_add (calls, cli_call_new (cli_kind_find ("database"), DATABASE_PATH, command->words[0], "Set",
+  g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("database"), DATABASE_PATH, command->words[0], "Set",
                                         g_variant_new ("(sv)", command->words[0], value)));
   return cli_change_run (command, calls, TRUE, error);
 }
@@ -463,7 +463,7 @@ cli_database_run_watch (CliCommand  *command,
   if (cli_context_connect (command->context, error) == NULL)
     return CLI_EXIT_UNREACHABLE;
   bus = command->context->connection->bus;
-  subscription = g_dbus_connection_signal_subscribe (bus, CLI_SERVICE_NAME, "org.cluster.Database", "Changed",
+  subscription = g_dbus_connection_signal_subscribe (bus, CLUSTER_SERVICE_NAME, "org.cluster.Database", "Changed",
                                                          DATABASE_PATH, NULL,
                                                          G_DBUS_SIGNAL_FLAGS_NONE, changed_cb, &self, NULL);
   cli_connection_watch (command->context->connection, lost, &self);

@@ -9,7 +9,6 @@
 #include "cli-json.h"
 #include "cli-line.h"
 #include "cli-list.h"
-#include "cli-listing.h"
 #include "cli-snapshot.h"
 #include "cli-status.h"
 #include "cli-value.h"
@@ -24,7 +23,7 @@ static GVariant *
 fetch_objects (CliContext  *context,
                GError     **error)
 {
-  return cli_context_connect (context, error) != NULL ? cli_listing_read (context->connection, error) : NULL;
+  return cli_context_connect (context, error) != NULL ? cli_connection_list (context->connection, error) : NULL;
 }
 
 static GVariant *
@@ -133,10 +132,9 @@ gboolean
 cli_snapshot_can_run (const CliVerb *verb)
 {
   static const CliVerbRun runs[] = { cli_status_run, cli_status_run_check, cli_list_run, cli_show_run, cli_events_run, cli_config_run_export };
-  const CliKind *kind = verb->noun != NULL ? cli_kind_find (verb->noun) : NULL;
-  g_autofree char *interface = kind != NULL ? cli_kind_get_interface (kind) : NULL;
+  const CliKind *kind = verb->noun != NULL ? cluster_kind_find (verb->noun) : NULL;
 
-  if (interface != NULL && cluster_snapshot_kind_find (interface, NULL) == NULL)
+  if (kind != NULL && cluster_snapshot_kind_find (kind->interface, NULL) == NULL)
     return FALSE;
   for (guint i = 0; i < G_N_ELEMENTS (runs); i++)
     if (verb->run == runs[i])

@@ -248,7 +248,7 @@ cli_template_run_create (CliCommand  *command,
   g_autoptr(ClusterTemplate) template = cluster_template_list_find (context->options->template, error);
   g_autoptr(GHashTable) answers = template != NULL ? read_answers (command, template, error) : NULL, types = NULL;
   CliModel *model = answers != NULL ? cli_context_open_model (context, error) : NULL;
-  g_autoptr(CliSettings) settings = model != NULL ? cli_settings_parse (context, cli_kind_find ("group"), NULL, NULL, command->words + 1, error) : NULL;
+  g_autoptr(CliSettings) settings = model != NULL ? cli_settings_parse (context, cluster_kind_find ("group"), NULL, NULL, command->words + 1, error) : NULL;
   g_autoptr(ClusterBlueprint) blueprint = NULL;
   g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
   g_autofree char *reference = g_strconcat ("group/", command->words[0], NULL);
@@ -264,7 +264,7 @@ cli_template_run_create (CliCommand  *command,
   blueprint = cluster_blueprint_new (template, answers, types, error);
   if (blueprint == NULL)
     return CLI_EXIT_USAGE;
-  g_ptr_array_add (calls, cli_call_new (cli_kind_find ("cluster"), "/org/cluster/Cluster", reference, "CreateApplication",
+  g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("cluster"), "/org/cluster/Cluster", reference, "CreateApplication",
                                         cluster_blueprint_to_arguments (blueprint, cli_settings_to_variant (settings->common))));
   return cli_change_run (command, calls, TRUE, error);
 }

@@ -149,7 +149,7 @@ cli_transact_run (CliCommand  *command,
       if (!add_pair (command->words[i], command->words[i + 1], &guards, &changes, error))
         return CLI_EXIT_USAGE;
     }
-  g_ptr_array_add (calls, cli_call_new (cli_kind_find ("database"), "/org/cluster/Database", "database", "Transact",
+  g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("database"), "/org/cluster/Database", "database", "Transact",
                                         g_variant_new ("(a(sa{sv})a(ssv))", &guards, &changes)));
   return cli_change_run (command, calls, TRUE, error);
 }

@@ -82,7 +82,7 @@ offer_objects (Completion *self,
 
   for (guint i = 0; model != NULL && kinds[i] != NULL; i++)
     {
-      g_autoptr(GPtrArray) objects = cli_model_list (model, cli_kind_find (kinds[i]));
+      g_autoptr(GPtrArray) objects = cli_model_list (model, cluster_kind_find (kinds[i]));
 
       for (guint j = 0; j < objects->len; j++)
         {
@@ -213,7 +213,7 @@ offer_properties (Completion *self)
 {
   const char *equals = strchr (self->current, '=');
   g_autofree char *name = equals != NULL ? g_strndup (self->current, equals - self->current) : NULL;
-  const CliKind *kind = self->verb->noun != NULL ? cli_kind_find (self->verb->noun) : NULL;
+  const CliKind *kind = self->verb->noun != NULL ? cluster_kind_find (self->verb->noun) : NULL;
   GDBusInterfaceInfo *interface = kind != NULL ? cli_contract_get_interface (kind) : NULL;
 
   for (guint i = 0; interface != NULL && interface->properties[i] != NULL; i++)
@@ -283,8 +283,8 @@ offer_verbs (Completion    *self,
 static void
 offer_nouns (Completion *self)
 {
-  offer_verbs (self, cli_verbs_daily);
-  for (const CliNoun *noun = cli_nouns + 1; noun->verbs != NULL; noun++)
+  offer_verbs (self, self->context->nouns[0].verbs);
+  for (const CliNoun *noun = self->context->nouns + 1; noun->verbs != NULL; noun++)
     {
       const CliVerb *verb = noun->verbs;
 
@@ -329,11 +329,11 @@ find_verb (Completion *self)
   self->noun = NULL;
   if (self->words->len == 0)
     return;
-  self->verb = cli_verb_find (cli_nouns, self->words->pdata[0], FALSE);
+  self->verb = cli_verb_find (self->context->nouns, self->words->pdata[0], FALSE);
   self->position = self->words->len - 1;
   if (self->verb != NULL)
     return;
-  self->noun = cli_noun_find (self->words->pdata[0], FALSE);
+  self->noun = cli_noun_find (self->context->nouns, self->words->pdata[0], FALSE);
   if (self->noun != NULL && self->words->len > 1)
     {
       self->verb = cli_verb_find (self->noun, self->words->pdata[1], FALSE);

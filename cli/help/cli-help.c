@@ -111,7 +111,7 @@ cli_help_print_verb (CliContext    *context,
 {
   g_autofree char *usage = cli_verb_get_usage (verb);
   g_auto(GStrv) examples = verb->examples != NULL ? g_strsplit (verb->examples, "\n", -1) : NULL;
-  const CliKind *kind = verb->noun != NULL ? cli_kind_find (verb->noun) : NULL;
+  const CliKind *kind = verb->noun != NULL ? cluster_kind_find (verb->noun) : NULL;
 
   cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("Examples\n"));
   for (guint i = 0; examples != NULL && examples[i] != NULL; i++)
@@ -140,7 +140,7 @@ print_all (CliContext *context)
 {
   cli_terminal_print (&context->out, CLI_COLOUR_NONE,
                       _("usage: cluster [NOUN] VERB [NAME…] [PROPERTY=VALUE…] [OPTION…]\n"));
-  for (const CliNoun *noun = cli_nouns; noun->verbs != NULL; noun++)
+  for (const CliNoun *noun = context->nouns; noun->verbs != NULL; noun++)
     {
       if (noun->name == NULL)
         {
@@ -163,7 +163,7 @@ print_json (CliContext    *context,
   JsonObject *document = cli_json_document ("verb-list");
   JsonArray *items = json_array_new ();
 
-  for (const CliNoun *noun = cli_nouns; noun->verbs != NULL; noun++)
+  for (const CliNoun *noun = context->nouns; noun->verbs != NULL; noun++)
     for (const CliVerb *verb = noun->verbs; verb->name != NULL && (only == NULL || only == noun); verb++)
       {
         g_autofree char *usage = cli_verb_get_usage (verb);
@@ -200,12 +200,12 @@ cli_help_run (CliCommand  *command,
 {
   CliContext *context = command->context;
   const char *first = command->words[0], *second = first != NULL ? command->words[1] : NULL;
-  const CliNoun *noun = first != NULL ? cli_noun_find (first, TRUE) : NULL;
+  const CliNoun *noun = first != NULL ? cli_noun_find (context->nouns, first, TRUE) : NULL;
   const CliVerb *verb = NULL;
 
   if (first != NULL)
     verb = noun != NULL && second != NULL ? cli_verb_find (noun, second,
-                                                           TRUE) : noun == NULL ? cli_verb_find (cli_nouns, first,
+                                                           TRUE) : noun == NULL ? cli_verb_find (context->nouns, first,
                                                                                                  TRUE) : NULL;
   if (verb == NULL && (second != NULL || (first != NULL && noun == NULL)))
     {

@@ -136,7 +136,8 @@ write_verb (FILE          *file,
  * Writes the manual page cluster(1) from the tables of verbs, options and exit codes.
  */
 void
-cli_man_write (FILE *file)
+cli_man_write (FILE          *file,
+               const CliNoun *nouns)
 {
   fputs (head, file);
   fputs (".SH OPTIONS OF EVERY VERB\n", file);
@@ -145,7 +146,7 @@ cli_man_write (FILE *file)
   write_options (file, CLI_OPTIONS_CHANGE);
   fputs (".SH OTHER OPTIONS\n", file);
   write_options (file, ~CLI_OPTIONS_CHANGE);
-  for (const CliNoun *noun = cli_nouns; noun->verbs != NULL; noun++)
+  for (const CliNoun *noun = nouns; noun->verbs != NULL; noun++)
     {
       if (noun->name == NULL)
         fputs (".SH VERBS OF DAILY WORK\n", file);

@@ -3,4 +3,7 @@
 
 #include <stdio.h>
 
-void cli_man_write (FILE *file);
+#include "cli-verb.h"
+
+void cli_man_write (FILE          *file,
+                    const CliNoun *nouns);

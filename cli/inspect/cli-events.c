@@ -300,7 +300,7 @@ follow (Stream    *self,
         GError   **error)
 {
   GDBusConnection *bus = self->context->connection->bus;
-  guint subscription = g_dbus_connection_signal_subscribe (bus, CLI_SERVICE_NAME, "org.cluster.Cluster", "Event", NULL, NULL,
+  guint subscription = g_dbus_connection_signal_subscribe (bus, CLUSTER_SERVICE_NAME, "org.cluster.Cluster", "Event", NULL, NULL,
                                                            G_DBUS_SIGNAL_FLAGS_NONE, event_cb, self, NULL);
   gboolean shown;
 

@@ -124,7 +124,7 @@ cli_explain_print (CliContext       *context,
     }
   if (decision != 0)
     g_variant_dict_insert (&options, "decision", "t", decision);
-  reply = cli_context_call (context, object->path, object->kind->interface, "Explain",
+  reply = cli_context_call (context, object->path, object->kind->name, "Explain",
                             g_variant_new ("(@a{sv})", g_variant_dict_end (&options)), "(a{sv})", error);
   if (reply == NULL)
     return FALSE;

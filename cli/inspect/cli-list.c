@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cli-columns.h"
 #include "cli-contract.h"
 #include "cli-json.h"
 #include "cli-list.h"
@@ -58,10 +59,10 @@ choose_columns (CliContext     *context,
                 GError        **error)
 {
   const char *output = context->options->output;
-  g_autofree char *wide = g_strconcat (kind->columns, *kind->wide != '\0' ? "," : "", kind->wide, NULL);
+  g_autofree char *wide = g_strconcat (cli_columns[kind->id].normal, *cli_columns[kind->id].wide != '\0' ? "," : "", cli_columns[kind->id].wide, NULL);
 
   if (output == NULL)
-    return find_fields (kind, kind->columns, error);
+    return find_fields (kind, cli_columns[kind->id].normal, error);
   return find_fields (kind, g_str_equal (output, "wide") ? wide : output, error);
 }
 
@@ -218,7 +219,7 @@ cli_list_run (CliCommand  *command,
               GError     **error)
 {
   CliContext *context = command->context;
-  const CliKind *kind = cli_kind_find (command->verb->noun);
+  const CliKind *kind = cluster_kind_find (command->verb->noun);
   CliModel *model = cli_context_get_model (context, error);
   g_autoptr(GPtrArray) objects = NULL, columns = NULL;
 

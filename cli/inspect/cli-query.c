@@ -370,7 +370,7 @@ cli_query_run_control (CliCommand  *command,
   if (context->options->timeout != NULL && cli_time_parse_duration (context->options->timeout, G_USEC_PER_SEC,
                                                                     &timeout_us, NULL))
     g_variant_dict_insert (&options, "timeout-ms", "u", (guint) CLAMP (timeout_us / 1000, 1, G_MAXUINT32));
-  reply = cli_context_call (context, object->path, object->kind->interface, "Control",
+  reply = cli_context_call (context, object->path, object->kind->name, "Control",
                             g_variant_new ("(s@a{sv}@a{sv})", command->words[1], g_variant_dict_end (&input),
                                            g_variant_dict_end (&options)), "(a{sv})", error);
   if (reply == NULL)

@@ -45,7 +45,7 @@ print_json (CliContext *context,
   json_object_set_array_member (document, "problems", array);
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     {
-      g_autoptr(GPtrArray) objects = cli_model_list (model, cli_kind_find (lists[i].noun));
+      g_autoptr(GPtrArray) objects = cli_model_list (model, cluster_kind_find (lists[i].noun));
 
       array = json_array_new ();
       for (guint j = 0; j < objects->len; j++)
@@ -206,7 +206,7 @@ count_kind (CliModel   *model,
             Count      *count,
             GString    *words)
 {
-  g_autoptr(GPtrArray) objects = cli_model_list (model, cli_kind_find (noun));
+  g_autoptr(GPtrArray) objects = cli_model_list (model, cluster_kind_find (noun));
 
   for (guint i = 0; i < objects->len; i++)
     {

@@ -38,8 +38,7 @@ cli_connection_open (const char  *address,
   g_autoptr(GError) local = NULL;
 
   (void) CLUSTER_ERROR; /* so that GDBus knows the names of the errors */
-  if (address == NULL)
-    address = g_getenv ("CLUSTER_BUS_ADDRESS");
+  address = cluster_endpoint_choose_address (address);
   if (address != NULL && *address != '\0')
     bus = g_dbus_connection_new_for_address_sync (address, G_DBUS_CONNECTION_FLAGS_AUTHENTICATION_CLIENT
                                                   | G_DBUS_CONNECTION_FLAGS_MESSAGE_BUS_CONNECTION, NULL, NULL, &local);
@@ -130,7 +129,7 @@ cli_connection_watch (CliConnection     *self,
   if (lost == NULL)
     return;
   self->watches[0] = g_dbus_connection_signal_subscribe (self->bus, "org.freedesktop.DBus", "org.freedesktop.DBus", "NameOwnerChanged",
-                                                         "/org/freedesktop/DBus", CLI_SERVICE_NAME, G_DBUS_SIGNAL_FLAGS_NONE,
+                                                         "/org/freedesktop/DBus", CLUSTER_SERVICE_NAME, G_DBUS_SIGNAL_FLAGS_NONE,
                                                          owner_changed_cb, self, NULL);
   self->watches[1] = g_signal_connect (self->bus, "closed", G_CALLBACK (closed_cb), self);
 }
@@ -148,6 +147,35 @@ cli_connection_free (CliConnection *self)
   g_clear_object (&self->bus);
   g_clear_object (&self->remote);
   g_free (self);
+}
+
+static ClusterEndpoint
+get_endpoint (CliConnection *self)
+{
+  return (ClusterEndpoint) { self->bus, NULL, self->may_ask, self->timeout_ms };
+}
+
+static void
+explain_error (CliConnection  *self,
+               const char     *method,
+               GError         *local,
+               GError        **error)
+{
+  g_dbus_error_strip_remote_error (local);
+  if (g_error_matches (local, G_DBUS_ERROR, G_DBUS_ERROR_SERVICE_UNKNOWN)
+      || g_error_matches (local, G_DBUS_ERROR, G_DBUS_ERROR_NAME_HAS_NO_OWNER))
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
+                 _("the cluster service does not run on %s: nobody is %s on the bus"),
+                 self->remote != NULL ? cluster_remote_get_host (self->remote) : _("this machine"), CLUSTER_SERVICE_NAME);
+  else if (g_error_matches (local, G_IO_ERROR, G_IO_ERROR_CLOSED)
+           || g_error_matches (local, G_DBUS_ERROR, G_DBUS_ERROR_NO_REPLY))
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
+                 _("the connection to the cluster service was lost during %s: whether it was done is not known"), method);
+  else if (g_error_matches (local, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING,
+                 _("the cluster service did not answer %s in %d s: whether it was done is not known"), method, self->timeout_ms / 1000);
+  else
+    g_propagate_error (error, g_error_copy (local));
 }
 
 /**
@@ -173,31 +201,38 @@ cli_connection_call (CliConnection  *self,
                      const char     *reply_type,
                      GError        **error)
 {
-  GDBusCallFlags flags = G_DBUS_CALL_FLAGS_NO_AUTO_START;
+  ClusterEndpoint endpoint = get_endpoint (self);
   g_autoptr(GError) local = NULL;
-  GVariant *reply;
+  GVariant *reply = cluster_endpoint_call_sync (&endpoint, path, interface, method, parameters, G_VARIANT_TYPE (reply_type), NULL, &local);
 
-  if (self->may_ask)
-    flags |= G_DBUS_CALL_FLAGS_ALLOW_INTERACTIVE_AUTHORIZATION;
-  reply = g_dbus_connection_call_sync (self->bus, CLI_SERVICE_NAME, path, interface, method, parameters,
-                                       G_VARIANT_TYPE (reply_type), flags, self->timeout_ms, NULL, &local);
-  if (reply != NULL)
-    return reply;
+  if (reply == NULL)
+    explain_error (self, method, local, error);
+  return reply;
+}
 
-  g_dbus_error_strip_remote_error (local);
-  if (g_error_matches (local, G_DBUS_ERROR, G_DBUS_ERROR_SERVICE_UNKNOWN)
-      || g_error_matches (local, G_DBUS_ERROR, G_DBUS_ERROR_NAME_HAS_NO_OWNER))
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
-                 _("the cluster service does not run on %s: nobody is %s on the bus"),
-                 self->remote != NULL ? cluster_remote_get_host (self->remote) : _("this machine"), CLI_SERVICE_NAME);
-  else if (g_error_matches (local, G_IO_ERROR, G_IO_ERROR_CLOSED)
-           || g_error_matches (local, G_DBUS_ERROR, G_DBUS_ERROR_NO_REPLY))
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
-                 _("the connection to the cluster service was lost during %s: whether it was done is not known"), method);
-  else if (g_error_matches (local, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING,
-                 _("the cluster service did not answer %s in %d s: whether it was done is not known"), method, self->timeout_ms / 1000);
-  else
-    g_propagate_error (error, g_steal_pointer (&local));
-  return NULL;
+/* Returns: (transfer full) (nullable): the properties of one object, an `a{sv}`. Errors are as for cli_connection_call(). */
+GVariant *
+cli_connection_read (CliConnection         *self,
+                     const char            *path,
+                     const ClusterKindInfo *kind,
+                     GError               **error)
+{
+  g_autoptr(GVariant) reply = cli_connection_call (self, path, "org.freedesktop.DBus.Properties", "GetAll",
+                                                   g_variant_new ("(s)", kind->interface), "(a{sv})", error);
+
+  return reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+}
+
+/* Returns: (transfer full) (nullable): all objects, an `a{oa{sa{sv}}}`. Errors are as for cli_connection_call(). */
+GVariant *
+cli_connection_list (CliConnection  *self,
+                     GError        **error)
+{
+  ClusterEndpoint endpoint = get_endpoint (self);
+  g_autoptr(GError) local = NULL;
+  GVariant *objects = cluster_endpoint_list_sync (&endpoint, NULL, &local);
+
+  if (objects == NULL)
+    explain_error (self, "GetObjects", local, error);
+  return objects;
 }

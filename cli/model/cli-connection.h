@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cluster-endpoint.h"
 #include "cluster-remote.h"
 
 G_BEGIN_DECLS
 
-#define CLI_SERVICE_NAME "org.cluster.Service"
 #define CLI_CALL_TIMEOUT_MS (120 * 1000)
 
 /**
@@ -53,6 +53,12 @@ GVariant      *cli_connection_call (CliConnection  *self,
                                     const char     *method,
                                     GVariant       *parameters,
                                     const char     *reply_type,
+                                    GError        **error);
+GVariant      *cli_connection_read (CliConnection         *self,
+                                    const char            *path,
+                                    const ClusterKindInfo *kind,
+                                    GError               **error);
+GVariant      *cli_connection_list (CliConnection  *self,
                                     GError        **error);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CliConnection, cli_connection_free)

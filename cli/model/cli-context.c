@@ -163,7 +163,7 @@ cli_context_learn_addresses (CliContext *self,
 
   if (remote == NULL)
     return;
-  interfaces = cli_model_list (model, cli_kind_find ("interface"));
+  interfaces = cli_model_list (model, cluster_kind_find ("interface"));
   addresses = g_ptr_array_new ();
   for (guint i = 0; i < interfaces->len; i++)
     g_ptr_array_add (addresses, (gpointer) cli_object_get_string (interfaces->pdata[i], "Address"));

@@ -8,9 +8,12 @@
 
 G_BEGIN_DECLS
 
+typedef struct _CliNoun CliNoun;
+
 /**
  * CliContext:
  * @options: the options of the command line
+ * @nouns: the table of verbs, for the parser and the help
  * @out: where data goes
  * @err: where talk goes
  * @connection: (nullable): made when it is first needed, see cli_context_connect()
@@ -25,6 +28,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   CliOptions *options;
+  const CliNoun *nouns;
   CliTerminal out;
   CliTerminal err;
   CliConnection *connection;

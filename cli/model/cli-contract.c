@@ -11,7 +11,7 @@
 static GBytes *
 load_text (const CliKind *kind)
 {
-  g_autofree char *path = g_strdup_printf ("/org/cluster/interfaces/org.cluster.%s.xml", kind->interface);
+  g_autofree char *path = g_strdup_printf ("/org/cluster/interfaces/org.cluster.%s.xml", kind->name);
 
   return g_resource_lookup_data (cli_interfaces_get_resource (), path, G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
 }

@@ -3,7 +3,7 @@
 
 #include <gio/gio.h>
 
-#include "cli-kind.h"
+#include "cli-object.h"
 
 G_BEGIN_DECLS
 

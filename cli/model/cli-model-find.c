@@ -28,21 +28,33 @@ add_name (CliModel *self, CliObject *object, const char *name)
     g_free (key);
 }
 
+/* Returns: (transfer container): the cached objects of @kinds, or of all kinds if it is NULL */
+static GPtrArray *
+list_loaded (CliModel *self, GPtrArray *kinds)
+{
+  GPtrArray *objects = g_ptr_array_new ();
+
+  for (const CliKind *kind = cluster_kinds; kind->noun != NULL; kind++)
+    if (kinds == NULL || g_ptr_array_find (kinds, kind, NULL))
+      g_ptr_array_extend_and_steal (objects, cluster_cache_list (self->objects, kind->id));
+  return objects;
+}
+
 /* A name wins over the same name in another normal form, and over an id. */
 static void
 build_index (CliModel *self)
 {
-  g_autoptr(GList) objects = g_hash_table_get_values (self->objects);
+  g_autoptr(GPtrArray) objects = list_loaded (self, NULL);
 
   self->names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  for (GList *item = objects; item != NULL; item = item->next)
-    add_name (self, item->data, cli_object_get_name (item->data));
-  for (GList *item = objects; item != NULL; item = item->next)
+  for (guint i = 0; i < objects->len; i++)
+    add_name (self, objects->pdata[i], cli_object_get_name (objects->pdata[i]));
+  for (guint i = 0; i < objects->len; i++)
     {
-      g_autofree char *composed = g_utf8_normalize (cli_object_get_name (item->data), -1, G_NORMALIZE_NFC);
+      g_autofree char *composed = g_utf8_normalize (cli_object_get_name (objects->pdata[i]), -1, G_NORMALIZE_NFC);
 
-      add_name (self, item->data, composed);
-      add_name (self, item->data, cli_object_get_id (item->data));
+      add_name (self, objects->pdata[i], composed);
+      add_name (self, objects->pdata[i], cli_object_get_id (objects->pdata[i]));
     }
 }
 
@@ -88,17 +100,13 @@ find_similar (CliModel *self, GPtrArray *kinds, const char *name, ClusterSuggest
   g_autofree char *wanted = cluster_spelling_fold (name);
   const CliObject *found = NULL;
   guint count = 0;
-  GHashTableIter iter;
-  CliObject *object;
+  g_autoptr(GPtrArray) objects = list_loaded (self, kinds);
 
-  cli_model_complete (self, NULL);
-  g_hash_table_iter_init (&iter, self->objects);
-  while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &object))
+  for (guint i = 0; i < objects->len; i++)
     {
+      const CliObject *object = objects->pdata[i];
       g_autofree char *folded = NULL;
 
-      if (!g_ptr_array_find (kinds, object->kind, NULL))
-        continue;
       cluster_suggestion_consider (suggestion, cli_object_get_name (object));
       folded = cluster_spelling_fold (cli_object_get_name (object));
       if (g_str_equal (folded, wanted))
@@ -121,7 +129,7 @@ choose_kinds (const char *nouns, const char **name, char **words, GError **error
 
   for (guint i = 0; possible[i] != NULL; i++)
     if (noun == NULL || g_str_equal (noun, possible[i]))
-      g_ptr_array_add (kinds, (gpointer) cli_kind_find (possible[i]));
+      g_ptr_array_add (kinds, (gpointer) cluster_kind_find (possible[i]));
   *words = noun != NULL && kinds->len > 0 ? g_strdup (noun) : g_strjoinv (_(" or "), possible);
   if (kinds->len == 0)
     {
@@ -186,7 +194,7 @@ cli_model_lookup (CliModel *self, const CliKind *kind, const char *name)
 
   if (object != NULL)
     return object;
-  if (!cli_kind_is_single (kind) && cli_model_read_singly (self))
+  if (!cluster_kind_is_single (kind) && cli_model_read_singly (self))
     {
       if (lookup_remotely (self, kind, name, &object))
         return object;
@@ -226,7 +234,7 @@ cli_model_lacks (CliModel *self, const CliKind *kind, const char *name)
 const CliObject *
 cli_model_lookup_type (CliModel *self, const char *name)
 {
-  const CliKind *kind = cli_kind_find ("type");
+  const CliKind *kind = cluster_kind_find ("type");
   g_autofree char *path = self->source != NULL ? ask_path (self, kind, name, NULL) : NULL;
   g_autoptr(GVariant) reply = NULL, declared = NULL;
   CliObject *type;

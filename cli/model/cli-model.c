@@ -1,12 +1,76 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cli-listing.h"
 #include "cli-model-private.h"
 #include "cluster-error.h"
 
 /* A command that needs more objects than this reads all of them at once. */
 #define SINGLE_READS_MAX 100
+
+/* A damaged snapshot can list an object under the path of another kind. */
+static gpointer
+create_object (gpointer       owner,
+               const CliKind *kind,
+               const char    *path,
+               GVariant      *properties)
+{
+  const CliKind *expected = cluster_kind_find_for_path (path);
+
+  return expected != NULL && g_str_equal (expected->path, kind->path) ? cli_object_new (path, kind, properties) : NULL;
+}
+
+static void
+notify (CliModel        *self,
+        const CliObject *object,
+        GVariant        *before,
+        gboolean         removed)
+{
+  g_clear_pointer (&self->names, g_hash_table_unref);
+  if (self->changed != NULL)
+    self->changed (self, object, before, removed, self->user_data);
+}
+
+static void
+update_object (gpointer  owner,
+               gpointer  object,
+               GVariant *properties,
+               gboolean  is_complete)
+{
+  g_autoptr(GVariant) before = g_variant_ref (((CliObject *) object)->properties);
+
+  cli_object_update (object, properties, is_complete);
+  notify (owner, object, before, FALSE);
+}
+
+static void
+objects_added (gpointer          owner,
+               GPtrArray *const *objects)
+{
+  for (guint kind = 0; kind < CLUSTER_N_KINDS; kind++)
+    for (guint i = 0; i < objects[kind]->len; i++)
+      notify (owner, objects[kind]->pdata[i], NULL, FALSE);
+}
+
+static void
+object_removing (gpointer    owner,
+                 ClusterKind kind,
+                 gpointer    object)
+{
+  CliModel *self = owner;
+
+  notify (self, object, ((CliObject *) object)->properties, TRUE);
+  /* The watcher may have rebuilt the index. */
+  g_clear_pointer (&self->names, g_hash_table_unref);
+}
+
+static const ClusterCacheFuncs cache_funcs = {
+  .create = create_object,
+  .update = update_object,
+  .added = objects_added,
+  .removing = object_removing,
+  .ref = cli_object_ref,
+  .unref = cli_object_unref,
+};
 
 /**
  * cli_model_new:
@@ -18,7 +82,7 @@ cli_model_new (void)
 {
   CliModel *self = g_new0 (CliModel, 1);
 
-  self->objects = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cli_object_free);
+  self->objects = cluster_cache_new (&cache_funcs, self);
   return self;
 }
 
@@ -37,76 +101,24 @@ cli_model_free (CliModel *self)
       for (guint i = 0; i < G_N_ELEMENTS (self->subscriptions); i++)
         g_dbus_connection_signal_unsubscribe (self->connection->bus, self->subscriptions[i]);
     }
-  g_hash_table_unref (self->objects);
-  g_slist_free_full (self->brief_types, (GDestroyNotify) cli_object_free);
+  cluster_cache_free (self->objects);
+  g_slist_free_full (self->brief_types, cli_object_unref);
   g_clear_pointer (&self->names, g_hash_table_unref);
-  g_clear_pointer (&self->quorum, cli_object_free);
   g_free (self);
 }
 
-/**
- * cli_model_add:
- * @self: a model
- * @path: path of an object
- * @interfaces: its interfaces and their properties, a{sa{sv}}
- *
- * Adds an object, or replaces it. One of an unknown kind is left out.
- */
-void
-cli_model_add (CliModel   *self,
-               const char *path,
-               GVariant   *interfaces)
-{
-  const CliKind *kind = cli_kind_find_for_path (path);
-  g_autofree char *interface = NULL;
-  g_autoptr(GVariant) properties = NULL, quorum = NULL;
-
-  if (kind == NULL)
-    return;
-  g_clear_pointer (&self->names, g_hash_table_unref);
-  interface = cli_kind_get_interface (kind);
-  properties = g_variant_lookup_value (interfaces, interface, G_VARIANT_TYPE_VARDICT);
-  if (properties != NULL)
-    {
-      CliObject *object = cli_object_new (path, kind, properties);
-
-      g_hash_table_replace (self->objects, object->path, object);
-    }
-  quorum = g_variant_lookup_value (interfaces, "org.cluster.Quorum", G_VARIANT_TYPE_VARDICT);
-  if (quorum != NULL)
-    {
-      g_clear_pointer (&self->quorum, cli_object_free);
-      self->quorum = cli_object_new (path, cli_kind_find ("quorum"), quorum);
-    }
-}
-
-/* Adds those of @objects, an a{oa{sa{sv}}}, that the model does not have. */
-void
-cli_model_add_all (CliModel *self,
-                   GVariant *objects)
-{
-  GVariantIter iter;
-  const char *path;
-  GVariant *interfaces;
-
-  g_variant_iter_init (&iter, objects);
-  while (g_variant_iter_loop (&iter, "{&o@a{sa{sv}}}", &path, &interfaces))
-    if (!g_hash_table_contains (self->objects, path))
-      cli_model_add (self, path, interfaces);
-}
-
-static CliObject *
-read_object (CliConnection  *connection,
+static gboolean
+read_object (CliModel       *self,
+             CliConnection  *connection,
              const char     *path,
              const CliKind  *kind,
              GError        **error)
 {
-  g_autofree char *interface = cli_kind_get_interface (kind);
-  g_autoptr(GVariant) reply = cli_connection_call (connection, path, "org.freedesktop.DBus.Properties", "GetAll",
-                                                   g_variant_new ("(s)", interface), "(a{sv})", error);
-  g_autoptr(GVariant) properties = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  g_autoptr(GVariant) properties = cli_connection_read (connection, path, kind, error);
 
-  return properties != NULL ? cli_object_new (path, kind, properties) : NULL;
+  if (properties != NULL)
+    cluster_cache_put (self->objects, kind->id, path, properties);
+  return properties != NULL;
 }
 
 /**
@@ -120,7 +132,7 @@ cli_model_new_from_objects (GVariant *objects)
 {
   CliModel *self = cli_model_new ();
 
-  cli_model_add_all (self, objects);
+  cluster_cache_fill (self->objects, objects);
   return self;
 }
 
@@ -140,19 +152,17 @@ cli_model_open (CliConnection  *connection,
 {
   g_autoptr(CliModel) self = cli_model_new ();
   g_autoptr(GError) fault = NULL;
-  const CliKind *kind = cli_kind_find ("cluster");
-  CliObject *cluster = read_object (connection, kind->path, kind, &fault);
+  const CliKind *kind = cluster_kind_find ("cluster");
+  gboolean has_cluster = read_object (self, connection, kind->path, kind, &fault);
 
   self->source = connection;
-  if (cluster != NULL)
-    g_hash_table_replace (self->objects, cluster->path, cluster);
-  else if (fault->domain != G_DBUS_ERROR && !g_error_matches (fault, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY))
+  if (!has_cluster && fault->domain != G_DBUS_ERROR && !g_error_matches (fault, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY))
     {
       g_propagate_error (error, g_steal_pointer (&fault));
       return NULL;
     }
   /* A machine that belongs to no cluster has few objects. */
-  return cluster != NULL || cli_model_complete (self, error) ? g_steal_pointer (&self) : NULL;
+  return has_cluster || cli_model_complete (self, error) ? g_steal_pointer (&self) : NULL;
 }
 
 /**
@@ -172,12 +182,11 @@ cli_model_complete (CliModel  *self,
 
   if (self->source == NULL)
     return TRUE;
-  objects = cli_listing_read (self->source, error);
+  objects = cli_connection_list (self->source, error);
   if (objects == NULL)
     return FALSE;
-  cli_model_get_single (self, "quorum");
   self->source = NULL;
-  cli_model_add_all (self, objects);
+  cluster_cache_fill (self->objects, objects);
   return TRUE;
 }
 
@@ -194,7 +203,7 @@ CliModel *
 cli_model_load (CliConnection  *connection,
                 GError        **error)
 {
-  g_autoptr(GVariant) objects = cli_listing_read (connection, error);
+  g_autoptr(GVariant) objects = cli_connection_list (connection, error);
 
   return objects != NULL ? cli_model_new_from_objects (objects) : NULL;
 }
@@ -222,14 +231,10 @@ cli_model_refresh (CliModel      *self,
                    CliConnection *connection,
                    const char    *path)
 {
-  const CliKind *kind = cli_kind_find_for_path (path);
-  CliObject *object = kind != NULL ? read_object (connection, path, kind, NULL) : NULL;
+  const CliKind *kind = cluster_kind_find_for_path (path);
 
-  g_clear_pointer (&self->names, g_hash_table_unref);
-  if (object != NULL)
-    g_hash_table_replace (self->objects, object->path, object);
-  else
-    g_hash_table_remove (self->objects, path);
+  if (kind != NULL && !read_object (self, connection, path, kind, NULL))
+    cluster_cache_remove (self->objects, kind->id, path);
 }
 
 /**
@@ -248,16 +253,13 @@ cli_model_load_at (CliConnection  *connection,
                    GError        **error)
 {
   g_autoptr(GVariant) reply = NULL, objects = NULL;
-  CliModel *self;
 
   reply = cli_connection_call (connection, "/org/cluster/Cluster", "org.cluster.Cluster", "StateAt",
                                g_variant_new ("(ta{sv})", (guint64) time_us, NULL), "(a{oa{sa{sv}}})", error);
   if (reply == NULL)
     return NULL;
-  self = cli_model_new ();
   objects = g_variant_get_child_value (reply, 0);
-  cli_model_add_all (self, objects);
-  return self;
+  return cli_model_new_from_objects (objects);
 }
 
 static int
@@ -278,19 +280,22 @@ GPtrArray *
 cli_model_list (CliModel      *self,
                 const CliKind *kind)
 {
-  GPtrArray *list = g_ptr_array_new ();
-  GHashTableIter iter;
-  CliObject *object;
+  GPtrArray *list;
 
   cli_model_complete (self, NULL);
-  g_hash_table_iter_init (&iter, self->objects);
-  while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &object))
-    if (object->kind == kind)
-      g_ptr_array_add (list, object);
-  if (self->quorum != NULL && self->quorum->kind == kind)
-    g_ptr_array_add (list, self->quorum);
+  list = cluster_cache_list (self->objects, kind->id);
   g_ptr_array_sort (list, compare_pointers);
   return list;
+}
+
+static const CliObject *
+get_object (CliModel      *self,
+            const CliKind *kind,
+            const char    *path)
+{
+  if (cluster_cache_lookup (self->objects, kind->id, path) == NULL && cli_model_read_singly (self))
+    read_object (self, self->source, path, kind, NULL);
+  return cluster_cache_lookup (self->objects, kind->id, path);
 }
 
 /**
@@ -304,9 +309,9 @@ const CliObject *
 cli_model_get (CliModel   *self,
                const char *path)
 {
-  if (!g_hash_table_contains (self->objects, path) && cli_kind_find_for_path (path) != NULL && cli_model_read_singly (self))
-    cli_model_refresh (self, self->source, path);
-  return g_hash_table_lookup (self->objects, path);
+  const CliKind *kind = cluster_kind_find_for_path (path);
+
+  return kind != NULL ? get_object (self, kind, path) : NULL;
 }
 
 /**
@@ -320,13 +325,9 @@ const CliObject *
 cli_model_get_single (CliModel   *self,
                       const char *noun)
 {
-  const CliKind *kind = cli_kind_find (noun);
+  const CliKind *kind = cluster_kind_find (noun);
 
-  if (!g_str_equal (noun, "quorum"))
-    return cli_model_get (self, kind->path);
-  if (self->quorum == NULL && self->source != NULL)
-    self->quorum = read_object (self->source, kind->path, kind, NULL);
-  return self->quorum;
+  return get_object (self, kind, kind->path);
 }
 
 /**

@@ -41,9 +41,6 @@ CliModel        *cli_model_load_at           (CliConnection    *connection,
                                               gint64            time_us,
                                               GError          **error);
 void             cli_model_free              (CliModel         *self);
-void             cli_model_add               (CliModel         *self,
-                                              const char       *path,
-                                              GVariant         *interfaces);
 GPtrArray       *cli_model_list              (CliModel         *self,
                                               const CliKind    *kind);
 const CliObject *cli_model_get               (CliModel         *self,

@@ -18,7 +18,7 @@ cli_object_new (const char    *path,
                 const CliKind *kind,
                 GVariant      *properties)
 {
-  CliObject *self = g_new0 (CliObject, 1);
+  CliObject *self = g_rc_box_new0 (CliObject);
 
   self->path = g_strdup (path);
   self->kind = kind;
@@ -26,31 +26,40 @@ cli_object_new (const char    *path,
   return self;
 }
 
-/**
- * cli_object_free:
- * @self: an object
- *
- * Frees it.
- */
-void
-cli_object_free (CliObject *self)
+gpointer
+cli_object_ref (gpointer self)
 {
+  return g_rc_box_acquire (self);
+}
+
+static void
+clear (gpointer data)
+{
+  CliObject *self = data;
+
   g_free (self->path);
   g_free (self->sort_key);
   g_variant_unref (self->properties);
-  g_free (self);
+}
+
+void
+cli_object_unref (gpointer self)
+{
+  g_rc_box_release_full (self, clear);
 }
 
 /**
  * cli_object_update:
  * @self: an object
  * @changed: a{sv}, new values of some properties
+ * @is_complete: whether @changed has all properties
  *
  * Takes a change over.
  */
 void
 cli_object_update (CliObject *self,
-                   GVariant  *changed)
+                   GVariant  *changed,
+                   gboolean   is_complete)
 {
   g_auto(GVariantDict) dict = G_VARIANT_DICT_INIT (self->properties);
   GVariantIter iter;
@@ -58,11 +67,11 @@ cli_object_update (CliObject *self,
   GVariant *value;
 
   g_variant_iter_init (&iter, changed);
-  while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
+  while (!is_complete && g_variant_iter_loop (&iter, "{&sv}", &name, &value))
     g_variant_dict_insert_value (&dict, name, value);
   g_clear_pointer (&self->sort_key, g_free);
   g_variant_unref (self->properties);
-  self->properties = g_variant_ref_sink (g_variant_dict_end (&dict));
+  self->properties = g_variant_ref_sink (is_complete ? changed : g_variant_dict_end (&dict));
 }
 
 /**
@@ -78,7 +87,7 @@ cli_object_get (const CliObject *self,
 {
   GVariant *value = g_variant_lookup_value (self->properties, property, NULL);
 
-  if (value == NULL && g_str_equal (property, "Id") && !cli_kind_is_single (self->kind))
+  if (value == NULL && g_str_equal (property, "Id") && !cluster_kind_is_single (self->kind))
     return g_variant_ref_sink (g_variant_new_string (strrchr (self->path, '/') + 1));
   return value;
 }
@@ -176,7 +185,7 @@ cli_object_get_name (const CliObject *self)
 char *
 cli_object_get_reference (const CliObject *self)
 {
-  if (cli_kind_is_single (self->kind) && !g_str_equal (self->kind->noun, "cluster"))
+  if (cluster_kind_is_single (self->kind) && !g_str_equal (self->kind->noun, "cluster"))
     return g_strdup (self->kind->noun);
   return g_strdup_printf ("%s/%s", self->kind->noun, cli_object_get_name (self));
 }

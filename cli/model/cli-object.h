@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cli-kind.h"
+#include "cluster-kind.h"
 
 G_BEGIN_DECLS
+
+typedef ClusterKindInfo CliKind;
 
 /**
  * CliObject:
@@ -25,9 +27,11 @@ typedef struct
 CliObject  *cli_object_new            (const char      *path,
                                        const CliKind   *kind,
                                        GVariant        *properties);
-void        cli_object_free           (CliObject       *self);
+gpointer    cli_object_ref            (gpointer         self);
+void        cli_object_unref          (gpointer         self);
 void        cli_object_update         (CliObject       *self,
-                                       GVariant        *changed);
+                                       GVariant        *changed,
+                                       gboolean         is_complete);
 GVariant   *cli_object_get            (const CliObject *self,
                                        const char      *property);
 const char *cli_object_get_string     (const CliObject *self,

@@ -5,45 +5,22 @@
 
 #include "cli-difference.h"
 #include "cli-value.h"
-
-/* Folders of the database that hold objects, and the kinds of these. */
-static const struct
-{
-  const char *folder;
-  const char *noun;
-} folders[] = {
-  { "/groups/", "group" }, { "/resources/", "resource" }, { "/nodes/", "node" }, { "/types/", "type" }, { "/networks/", "network" },
-  { "/interfaces/", "interface" }, { "/fence-devices/", "fence" },
-};
+#include "cluster-database-key.h"
 
 /* `group/SQL Priority` for /groups/ID/Priority; the key itself where it is about no object, or about one that is gone. */
 static char *
 describe_key (CliModel   *model,
               const char *key)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (folders); i++)
-    {
-      const char *id = key + strlen (folders[i].folder), *slash;
-      g_autofree char *name = NULL, *reference = NULL;
-      const CliObject *object;
+  g_autofree char *id = NULL, *reference = NULL;
+  const char *property = NULL;
+  const CliKind *kind = cluster_database_key_parse (key, &id, &property);
+  const CliObject *object = kind != NULL && !cluster_kind_is_single (kind) ? cli_model_lookup (model, kind, id) : NULL;
 
-      if (!g_str_has_prefix (key, folders[i].folder) || (slash = strchr (id, '/')) == NULL)
-        continue;
-      name = g_strndup (id, slash - id);
-      object = cli_model_lookup (model, cli_kind_find (folders[i].noun), name);
-      if (object == NULL)
-        return g_strdup (key);
-      reference = cli_object_get_reference (object);
-      return g_strdup_printf ("%s %s", reference, slash + 1);
-    }
-  return g_strdup (key);
-}
-
-/* What the service notes for itself: who has a name, where something was removed. */
-static gboolean
-is_own_note (const char *key)
-{
-  return g_str_has_suffix (key, "/Revised") || g_str_equal (key, "/structure") || g_str_has_prefix (key, "/names/");
+  if (object == NULL)
+    return g_strdup (key);
+  reference = cli_object_get_reference (object);
+  return g_strdup_printf ("%s %s", reference, property);
 }
 
 /**
@@ -64,7 +41,7 @@ cli_difference_format (CliModel *model,
   g_autofree char *described = NULL, *old = NULL, *new = NULL;
 
   g_variant_lookup (change, "key", "&s", &key);
-  if (is_own_note (key))
+  if (cluster_database_key_is_internal (key))
     return NULL;
   property = strrchr (key, '/') != NULL ? strrchr (key, '/') + 1 : key;
   described = describe_key (model, key);

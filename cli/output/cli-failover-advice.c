@@ -77,7 +77,7 @@ char *
 cli_failover_advice_new (CliModel *model, gboolean even_for_one_node)
 {
   const CliObject *cluster = cli_model_get_single (model, "cluster");
-  g_autoptr(GPtrArray) nodes = cli_model_list (model, cli_kind_find ("node"));
+  g_autoptr(GPtrArray) nodes = cli_model_list (model, cluster_kind_find ("node"));
   char *advice;
 
   if (cluster == NULL || (nodes->len < 2 && !even_for_one_node))

@@ -7,11 +7,8 @@
 #include "cli-exit.h"
 #include "cli-json.h"
 #include "cli-time.h"
-
-/* Microseconds UTC on the bus, a moment in JSON. */
-static const char *const time_names[] = {
-  "Started", "Deadline", "MaintenanceUntil", "time", "since", "until", "last", NULL,
-};
+#include "cluster-plain-value.h"
+#include "cluster-spelling.h"
 
 /* Dictionaries whose keys are not ours: they stay as they are. */
 static const char *const foreign_names[] = { "PrivateProperties", "Settings", "values", "private_properties", NULL };
@@ -25,15 +22,7 @@ static const char *const foreign_names[] = { "PrivateProperties", "Settings", "v
 char *
 cli_json_make_key (const char *name)
 {
-  GString *key = g_string_new (NULL);
-
-  for (const char *p = name; *p != '\0'; p++)
-    {
-      if (g_ascii_isupper (*p) && p > name && !g_ascii_isupper (p[-1]) && p[-1] != '_' && p[-1] != '-')
-        g_string_append_c (key, '_');
-      g_string_append_c (key, *p == '-' ? '_' : g_ascii_tolower (*p));
-    }
-  return g_string_free (key, FALSE);
+  return cluster_spelling_to_key (name, '_');
 }
 
 /**
@@ -48,7 +37,7 @@ cli_json_reference (CliModel   *model,
                     const char *path)
 {
   const CliObject *object = cli_model_get (model, path);
-  const CliKind *kind = cli_kind_find_for_path (path);
+  const CliKind *kind = cluster_kind_find_for_path (path);
   JsonObject *reference;
 
   if (g_str_equal (path, "/"))
@@ -241,7 +230,7 @@ cli_json_add (JsonObject *object,
   g_autoptr(GVariant) owned = g_variant_ref_sink (value);
   g_autoptr(GVariant) inner = g_variant_is_of_type (owned, G_VARIANT_TYPE_VARIANT) ? g_variant_get_variant (owned) : g_variant_ref (owned);
 
-  if (g_strv_contains (time_names, name) && g_variant_is_of_type (inner, G_VARIANT_TYPE_UINT64))
+  if (cluster_plain_value_is_timestamp (name) && g_variant_is_of_type (inner, G_VARIANT_TYPE_UINT64))
     add_time (object, key, (gint64) MIN (g_variant_get_uint64 (inner), (guint64) G_MAXINT64));
   else
     json_object_set_member (object, key, cli_json_from_variant (model, name, inner));

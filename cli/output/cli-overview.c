@@ -150,7 +150,7 @@ list_resources (const CliOverview *self,
 static GHashTable *
 make_members (CliModel *model)
 {
-  g_autoptr(GPtrArray) resources = cli_model_list (model, cli_kind_find ("resource"));
+  g_autoptr(GPtrArray) resources = cli_model_list (model, cluster_kind_find ("resource"));
   GHashTable *members = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) g_ptr_array_unref);
 
   for (guint i = 0; i < resources->len; i++)
@@ -194,7 +194,7 @@ print_groups (const CliOverview *self,
               const char        *owner,
               const char        *indent)
 {
-  g_autoptr(GPtrArray) groups = cli_model_list (self->model, cli_kind_find ("group"));
+  g_autoptr(GPtrArray) groups = cli_model_list (self->model, cluster_kind_find ("group"));
 
   for (guint i = 0; i < groups->len; i++)
     if (owner == NULL || g_str_equal (cli_object_get_string (groups->pdata[i], "OwnerNode"), owner))
@@ -204,7 +204,7 @@ print_groups (const CliOverview *self,
 static void
 print_nodes (const CliOverview *self)
 {
-  g_autoptr(GPtrArray) nodes = cli_model_list (self->model, cli_kind_find ("node"));
+  g_autoptr(GPtrArray) nodes = cli_model_list (self->model, cluster_kind_find ("node"));
 
   cli_terminal_print (&self->context->out, CLI_COLOUR_BOLD, _("Nodes\n"));
   for (guint i = 0; i < nodes->len; i++)
@@ -237,7 +237,7 @@ print_head (const CliOverview *self,
   const CliObject *quorum = cli_model_get_single (self->model, "quorum"), *database = cli_model_get_single (self->model,
                                                                                                             "database");
   g_autofree char *name = cli_terminal_clean (out, cli_object_get_name (cluster));
-  g_autoptr(GPtrArray) nodes = cli_model_list (self->model, cli_kind_find ("node"));
+  g_autoptr(GPtrArray) nodes = cli_model_list (self->model, cluster_kind_find ("node"));
   gboolean quorate = quorum != NULL && cli_object_get_boolean (quorum, "Quorate");
 
   cli_terminal_print (out, CLI_COLOUR_BOLD, "%s", name);
@@ -322,7 +322,7 @@ cli_overview_list_problems (CliModel *model)
 
   for (guint i = 0; i < G_N_ELEMENTS (nouns); i++)
     {
-      g_autoptr(GPtrArray) objects = cli_model_list (model, cli_kind_find (nouns[i]));
+      g_autoptr(GPtrArray) objects = cli_model_list (model, cluster_kind_find (nouns[i]));
 
       for (guint j = 0; j < objects->len; j++)
         if (cli_state_get_severity (objects->pdata[j]) > 0)

@@ -16,9 +16,6 @@
 
 #define SECRET_MAX_BYTES (64 * 1024)
 
-static const char *const moments[] = { "Started", "Deadline", "MaintenanceUntil", "time", "since", "until", "last",
-                                       NULL };
-
 /**
  * cli_value_parse:
  * @name: a property, for messages and for its unit
@@ -123,7 +120,7 @@ cli_value_format (CliModel   *model,
       return g_str_equal (name, "Progress") ? g_strdup_printf ("%.0f %%", g_variant_get_double (value) * 100)
                                             : g_variant_print (value, FALSE);
     default:
-      if (g_strv_contains (moments, name) && g_variant_is_of_type (value, G_VARIANT_TYPE_UINT64))
+      if (cluster_plain_value_is_timestamp (name) && g_variant_is_of_type (value, G_VARIANT_TYPE_UINT64))
         return g_variant_get_uint64 (value) == 0 ? g_strdup ("") : cli_time_format ((gint64) g_variant_get_uint64 (value), g_get_real_time ());
       if (g_str_has_suffix (name, "Us") && g_variant_is_of_type (value, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (value) < G_MAXUINT32)
         return cli_time_format_duration (g_variant_get_uint32 (value)); /* a measurement, which may be rounded */

@@ -55,7 +55,7 @@ complain (const char     *word,
 
   for (const CliVerb *verb = noun->verbs; verb->name != NULL; verb++)
     cluster_suggestion_consider (&suggestion, verb->name);
-  for (const CliNoun *other = cli_nouns + 1; noun->name == NULL && other->verbs != NULL; other++)
+  for (const CliNoun *other = noun + 1; noun->name == NULL && other->verbs != NULL; other++)
     cluster_suggestion_consider (&suggestion, other->name);
   for (guint i = 0; i < G_N_ELEMENTS (synonyms); i++)
     if (g_str_equal (synonyms[i].word, word) && cli_verb_find (noun, synonyms[i].verb, FALSE) != NULL)
@@ -103,9 +103,9 @@ cli_line_parse (CliContext  *context,
   const CliNoun *noun;
 
   command->context = context;
-  command->verb = words[0] != NULL ? cli_verb_find (cli_nouns, words[0], FALSE) : cli_verb_find (cli_nouns, "status",
+  command->verb = words[0] != NULL ? cli_verb_find (context->nouns, words[0], FALSE) : cli_verb_find (context->nouns, "status",
                                                                                                  FALSE);
-  noun = words[0] != NULL && command->verb == NULL ? cli_noun_find (words[0], prefix) : NULL;
+  noun = words[0] != NULL && command->verb == NULL ? cli_noun_find (context->nouns, words[0], prefix) : NULL;
   if (noun != NULL)
     {
       if (words[1] == NULL)
@@ -121,9 +121,9 @@ cli_line_parse (CliContext  *context,
   else if (words[0] != NULL)
     {
       if (command->verb == NULL)
-        command->verb = cli_verb_find (cli_nouns, words[0], prefix);
+        command->verb = cli_verb_find (context->nouns, words[0], prefix);
       if (command->verb == NULL)
-        return complain (words[0], cli_nouns, error);
+        return complain (words[0], context->nouns, error);
       words++;
     }
   command->words = join_kind (command->verb, words);

@@ -83,7 +83,7 @@ typedef CliExit (*CliVerbRun) (CliCommand *command,
  * @noun: (nullable): its noun; %NULL for the short verbs of daily work
  * @name: the verb
  * @call: (nullable): the method it calls, as `Group.Online`; the verb of several says how in its help
- * @run: what carries it out; %NULL: cli_call_run() does, from @call and the contract
+ * @run: what carries it out; %NULL: cli_change_run_verb() does, from @call and the contract
  * @arguments: its arguments, in order
  * @options: CLI_OPTION_* it takes
  * @question: (nullable): asked first, with the object for `%s`, where the act cannot be taken back
@@ -128,35 +128,15 @@ struct _CliCommand
  *
  * A chapter of the table of verbs.
  */
-typedef struct
+struct _CliNoun
 {
   const char *name;
   const char *help;
   const CliVerb *verbs;
-} CliNoun;
+};
 
-extern const CliVerb cli_verbs_daily[];
-extern const CliVerb cli_verbs_node[];
-extern const CliVerb cli_verbs_group[];
-extern const CliVerb cli_verbs_resource[];
-extern const CliVerb cli_verbs_type[];
-extern const CliVerb cli_verbs_network[];
-extern const CliVerb cli_verbs_interface[];
-extern const CliVerb cli_verbs_cluster[];
-extern const CliVerb cli_verbs_quorum[];
-extern const CliVerb cli_verbs_fence[];
-extern const CliVerb cli_verbs_database[];
-extern const CliVerb cli_verbs_event[];
-extern const CliVerb cli_verbs_config[];
-extern const CliVerb cli_verbs_operation[];
-extern const CliVerb cli_verbs_setup[];
-extern const CliVerb cli_verbs_connection[];
-extern const CliVerb cli_verbs_template[];
-extern const CliVerb cli_verbs_snapshot[];
-
-extern const CliNoun cli_nouns[];
-
-const CliNoun *cli_noun_find         (const char     *name,
+const CliNoun *cli_noun_find         (const CliNoun  *nouns,
+                                      const char     *name,
                                       gboolean        prefix);
 const CliVerb *cli_verb_find         (const CliNoun  *noun,
                                       const char     *name,

@@ -357,7 +357,7 @@ cli_setup_run_join (CliCommand  *command,
 /**
  * cli_setup_run_remove:
  * @command: a command
- * @error: as cli_call_run()
+ * @error: as cli_change_run_verb()
  *
  * Takes this machine out of its cluster, and waits until it can be taken into another one: the service begins anew.
  *
@@ -368,7 +368,7 @@ cli_setup_run_remove (CliCommand  *command,
                       GError     **error)
 {
   gint64 end = g_get_monotonic_time () + START_LIMIT_US;
-  CliExit code = cli_call_run (command, error);
+  CliExit code = cli_change_run_verb (command, error);
 
   while (code == CLI_EXIT_DONE && !command->context->options->plan && !state_is (command->context, "none"))
     {
@@ -387,7 +387,7 @@ static GVariant *
 read_properties (CliCommand  *command,
                  GError     **error)
 {
-  g_autoptr(CliSettings) settings = cli_settings_parse (command->context, cli_kind_find ("node"), NULL, NULL, command->words + 1, error);
+  g_autoptr(CliSettings) settings = cli_settings_parse (command->context, cluster_kind_find ("node"), NULL, NULL, command->words + 1, error);
 
   if (settings != NULL && g_hash_table_size (settings->private) > 0)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("private properties are set once the object is there, with “cluster %s set”"), "node");
@@ -434,7 +434,7 @@ cli_setup_run_add (CliCommand  *command,
       g_variant_dict_insert (&properties, "ProtocolLevel", "u", (guint) g_ascii_strtoull (options->speaks, NULL, 10));
       g_variant_dict_insert (&properties, "Version", "s", version + 1);
     }
-  g_ptr_array_add (calls, cli_call_new (cli_kind_find ("cluster"), "/org/cluster/Cluster", reference, "AddNode",
+  g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("cluster"), "/org/cluster/Cluster", reference, "AddNode",
                                         g_variant_new ("(s@a{sv})", command->words[0], g_variant_dict_end (&properties))));
   return cli_change_run (command, calls, TRUE, error);
 }

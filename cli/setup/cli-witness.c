@@ -35,7 +35,7 @@ cli_witness_run (CliCommand  *command,
         }
       g_variant_dict_insert (&properties, cluster_spelling_is_property ("Path", parts[0]) ? "Path" : parts[0], "s", parts[1]);
     }
-  g_ptr_array_add (calls, cli_call_new (cli_kind_find ("quorum"), "/org/cluster/Cluster", "quorum", "SetWitness",
+  g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("quorum"), "/org/cluster/Cluster", "quorum", "SetWitness",
                                         g_variant_new ("(s@a{sv})", kind != NULL ? kind : command->words[0],
                                                        g_variant_dict_end (&properties))));
   return cli_change_run (command, calls, TRUE, error);

@@ -5,8 +5,8 @@
 
 #include "cli-change.h"
 #include "cli-list.h"
+#include "cli-nouns.h"
 #include "cli-settings.h"
-#include "cli-verb.h"
 
 /* Short forms for the tables of verbs. */
 #define SELF(nouns, label) { CLI_ARGUMENT_SELF, nouns, label, 0 }

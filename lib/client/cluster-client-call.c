@@ -9,25 +9,11 @@
 
 /* Calls of a client: the one place from which the service is asked. */
 
-static GDBusCallFlags
-choose_flags (ClusterClient *self)
+static ClusterEndpoint
+get_endpoint (ClusterClient *self)
 {
-  return G_DBUS_CALL_FLAGS_NO_AUTO_START | (self->is_interactive ? G_DBUS_CALL_FLAGS_ALLOW_INTERACTIVE_AUTHORIZATION : 0);
-}
-
-static int
-choose_timeout_ms (ClusterClient *self)
-{
-  return self->is_interactive ? CLUSTER_INTERACTIVE_TIMEOUT_MS : CLUSTER_CALL_TIMEOUT_MS;
-}
-
-/* The well-known name while there is no instance: the bus then says so. */
-static const char *
-choose_destination (ClusterClient *self)
-{
-  const char *owner = cluster_client_peek_owner (self);
-
-  return owner != NULL ? owner : CLUSTER_SERVICE_NAME;
+  return (ClusterEndpoint) { self->connection, cluster_client_peek_owner (self), self->is_interactive,
+                             self->is_interactive ? CLUSTER_INTERACTIVE_TIMEOUT_MS : CLUSTER_CALL_TIMEOUT_MS };
 }
 
 /* A call over a connection that was closed before certainly did nothing. */
@@ -76,6 +62,7 @@ cluster_client_invoke_async (ClusterClient       *self,
 {
   g_autoptr(GTask) task = g_task_new (self, cancellable, callback, user_data);
   g_autoptr(GVariant) own_parameters = g_variant_ref_sink (parameters);
+  ClusterEndpoint endpoint = get_endpoint (self);
   GError *error = NULL;
 
   if (!check_open (self, &error))
@@ -83,8 +70,7 @@ cluster_client_invoke_async (ClusterClient       *self,
       g_task_return_error (task, error);
       return;
     }
-  g_dbus_connection_call (self->connection, choose_destination (self), path, interface, method, own_parameters, reply_type, choose_flags (self),
-                          choose_timeout_ms (self), cancellable, invoked_cb, g_steal_pointer (&task));
+  cluster_endpoint_call (&endpoint, path, interface, method, own_parameters, reply_type, cancellable, invoked_cb, g_steal_pointer (&task));
 }
 
 GVariant *
@@ -113,13 +99,13 @@ cluster_client_invoke_sync (ClusterClient       *self,
                             GError             **error)
 {
   g_autoptr(GVariant) own_parameters = g_variant_ref_sink (parameters);
+  ClusterEndpoint endpoint = get_endpoint (self);
   GError *fault = NULL;
   GVariant *reply;
 
   if (!check_open (self, error))
     return NULL;
-  reply = g_dbus_connection_call_sync (self->connection, choose_destination (self), path, interface, method, own_parameters, reply_type,
-                                       choose_flags (self), choose_timeout_ms (self), cancellable, &fault);
+  reply = cluster_endpoint_call_sync (&endpoint, path, interface, method, own_parameters, reply_type, cancellable, &fault);
   if (reply == NULL)
     g_propagate_error (error, cluster_fault_translate (fault, kind));
   return reply;
@@ -135,26 +121,19 @@ fetched_cb (GObject      *source,
   const char *path = g_task_get_task_data (task);
   GError *error = NULL;
   g_autoptr(GVariant) reply = cluster_client_invoke_finish (self, result, CLUSTER_CALL_READS, &error);
-  ClusterKind kind;
 
   if (reply == NULL)
     {
       g_task_return_error (task, error);
       return;
     }
-  cluster_kind_from_path (path, &kind);
-  if (cluster_store_lookup (self->store, kind, path) == NULL)
+  if (cluster_store_lookup (self->store, path) == NULL)
     {
       g_autoptr(GVariant) properties = g_variant_get_child_value (reply, 0);
-      g_autoptr(GVariant) interfaces = NULL;
-      GVariantBuilder builder;
 
-      g_variant_builder_init (&builder, G_VARIANT_TYPE ("a{sa{sv}}"));
-      g_variant_builder_add (&builder, "{s@a{sv}}", cluster_kind_get_interface (kind), properties);
-      interfaces = g_variant_ref_sink (g_variant_builder_end (&builder));
-      cluster_store_add (self->store, path, interfaces);
+      cluster_cache_put (cluster_store_get_cache (self->store), cluster_kind_find_for_path (path)->id, path, properties);
     }
-  g_task_return_pointer (task, g_object_ref (cluster_store_lookup (self->store, kind, path)), g_object_unref);
+  g_task_return_pointer (task, g_object_ref (cluster_store_lookup (self->store, path)), g_object_unref);
 }
 
 /**
@@ -176,18 +155,19 @@ cluster_client_fetch_object_async (ClusterClient       *self,
 {
   g_autoptr(GTask) task = NULL;
   ClusterObject *known;
-  ClusterKind kind;
+  const ClusterKindInfo *kind;
 
   g_return_if_fail (CLUSTER_IS_CLIENT (self));
   g_return_if_fail (path != NULL);
 
   task = g_task_new (self, cancellable, callback, user_data);
-  if (!cluster_kind_from_path (path, &kind))
+  kind = cluster_kind_find_for_path (path);
+  if (kind == NULL)
     {
       g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("no object of the cluster has the path %s"), path);
       return;
     }
-  known = cluster_store_lookup (self->store, kind, path);
+  known = cluster_store_lookup (self->store, path);
   if (known != NULL)
     {
       g_task_return_pointer (task, g_object_ref (known), g_object_unref);
@@ -195,7 +175,7 @@ cluster_client_fetch_object_async (ClusterClient       *self,
     }
   g_task_set_task_data (task, g_strdup (path), g_free);
   cluster_client_invoke_async (self, path, "org.freedesktop.DBus.Properties", "GetAll",
-                               g_variant_new ("(s)", cluster_kind_get_interface (kind)), G_VARIANT_TYPE ("(a{sv})"), cancellable, fetched_cb,
+                               g_variant_new ("(s)", kind->interface), G_VARIANT_TYPE ("(a{sv})"), cancellable, fetched_cb,
                                g_steal_pointer (&task));
 }
 

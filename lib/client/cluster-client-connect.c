@@ -15,7 +15,7 @@ listed (gpointer  user_data,
 {
   g_autoptr(ClusterClient) self = g_object_ref (user_data);
 
-  cluster_store_load (self->store, managed_objects);
+  cluster_cache_load (cluster_store_get_cache (self->store), managed_objects);
   if (self->remote != NULL)
     cluster_client_learn_addresses (self);
   cluster_client_set_connected (self, TRUE);
@@ -27,42 +27,6 @@ lost (gpointer user_data)
   g_autoptr(ClusterClient) self = g_object_ref (user_data);
 
   cluster_client_set_connected (self, FALSE);
-}
-
-static void
-on_added (ClusterClient *self,
-          const char    *path,
-          GVariant      *parameters)
-{
-  g_autoptr(GVariant) interfaces = NULL;
-  const char *object_path;
-
-  g_variant_get (parameters, "(&o@a{sa{sv}})", &object_path, &interfaces);
-  cluster_store_add (self->store, object_path, interfaces);
-}
-
-static void
-on_removed (ClusterClient *self,
-            const char    *path,
-            GVariant      *parameters)
-{
-  g_autofree const char **interfaces = NULL;
-  const char *object_path;
-
-  g_variant_get (parameters, "(&o^a&s)", &object_path, &interfaces);
-  cluster_store_remove (self->store, object_path, interfaces);
-}
-
-static void
-on_properties (ClusterClient *self,
-               const char    *path,
-               GVariant      *parameters)
-{
-  g_autoptr(GVariant) changed = NULL;
-  const char *interface;
-
-  g_variant_get (parameters, "(&s@a{sv}@as)", &interface, &changed, NULL);
-  cluster_store_update (self->store, path, interface, changed);
 }
 
 static void
@@ -111,9 +75,6 @@ static const struct
                 const char    *path,
                 GVariant      *parameters);
 } bus_signals[] = {
-  { "org.freedesktop.DBus.ObjectManager", "InterfacesAdded", "(oa{sa{sv}})", on_added },
-  { "org.freedesktop.DBus.ObjectManager", "InterfacesRemoved", "(oas)", on_removed },
-  { "org.freedesktop.DBus.Properties", "PropertiesChanged", "(sa{sv}as)", on_properties },
   { "org.cluster.Cluster", "Event", "(a{sv})", on_event },
   { "org.cluster.Database", "Changed", "(stas)", on_keys },
   { "org.cluster.Job", "Finished", "(bss)", on_finished },
@@ -128,6 +89,7 @@ take_signal (gpointer    user_data,
 {
   g_autoptr(ClusterClient) self = g_object_ref (user_data);
 
+  cluster_cache_take_signal (cluster_store_get_cache (self->store), path, interface, name, parameters);
   for (guint i = 0; i < G_N_ELEMENTS (bus_signals); i++)
     {
       if (!g_str_equal (bus_signals[i].name, name) || !g_str_equal (bus_signals[i].interface, interface))
@@ -152,13 +114,9 @@ static char *
 choose_address (ClusterClient  *self,
                 GError        **error)
 {
-  const char *from_environment = g_getenv ("CLUSTER_BUS_ADDRESS");
+  const char *address = cluster_endpoint_choose_address (self->address);
 
-  if (self->address != NULL)
-    return g_strdup (self->address);
-  if (from_environment != NULL && *from_environment != '\0')
-    return g_strdup (from_environment);
-  return g_dbus_address_get_for_bus_sync (G_BUS_TYPE_SYSTEM, NULL, error);
+  return address != NULL ? g_strdup (address) : g_dbus_address_get_for_bus_sync (G_BUS_TYPE_SYSTEM, NULL, error);
 }
 
 static GError *

@@ -201,11 +201,9 @@ ClusterObject *
 cluster_client_get_object (ClusterClient *self,
                            const char    *path)
 {
-  ClusterKind kind;
-
   g_return_val_if_fail (CLUSTER_IS_CLIENT (self), NULL);
   g_return_val_if_fail (path != NULL, NULL);
-  return cluster_kind_from_path (path, &kind) ? cluster_store_lookup (self->store, kind, path) : NULL;
+  return cluster_store_lookup (self->store, path);
 }
 
 /**
@@ -226,13 +224,12 @@ cluster_client_find (ClusterClient *self,
 {
   g_autoptr(ClusterObject) found = NULL;
   GListModel *list;
-  ClusterKind kind;
 
   g_return_val_if_fail (CLUSTER_IS_CLIENT (self), NULL);
   g_return_val_if_fail (name != NULL, NULL);
-  g_return_val_if_fail (cluster_kind_from_type (type, &kind), NULL);
 
-  list = cluster_store_get_list (self->store, kind);
+  list = cluster_store_find_list (self->store, type);
+  g_return_val_if_fail (list != NULL, NULL);
   for (guint i = 0; i < g_list_model_get_n_items (list); i++)
     {
       g_autoptr(ClusterObject) object = g_list_model_get_item (list, i);

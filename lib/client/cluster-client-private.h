@@ -3,6 +3,7 @@
 
 #include "cluster-client.h"
 #include "cluster-database.h"
+#include "cluster-endpoint.h"
 #include "cluster-fault.h"
 #include "cluster-job.h"
 #include "cluster-link.h"
@@ -12,9 +13,6 @@
 #include "cluster-store.h"
 
 G_BEGIN_DECLS
-
-#define CLUSTER_SERVICE_NAME "org.cluster.Service"
-#define CLUSTER_ROOT_PATH "/org/cluster"
 
 /* A call that takes time answers with a job, so this is long. */
 #define CLUSTER_CALL_TIMEOUT_MS (60 * 1000)

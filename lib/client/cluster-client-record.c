@@ -56,7 +56,7 @@ cluster_client_show_record (ClusterClient *self,
 
   own_objects = g_variant_ref_sink (objects);
   cluster_record_set (self->record, time_us, events);
-  cluster_store_load (self->store, own_objects);
+  cluster_cache_load (cluster_store_get_cache (self->store), own_objects);
   cluster_client_tell_ready (self);
 }
 

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-client-private.h"
+#include "cluster-job-result.h"
 #include "cluster-job-wait.h"
 #include "cluster-subscription.h"
 
@@ -127,23 +128,16 @@ static void
 judge_properties (GTask    *task,
                   GVariant *properties)
 {
-  g_autoptr(GVariant) result = g_variant_lookup_value (properties, "Result", G_VARIANT_TYPE_VARDICT);
-  const char *state = "", *name = "", *message = "";
+  g_autoptr(GVariant) result = cluster_job_result_read (properties);
+  const char *name, *message;
+  gboolean ok;
 
-  g_variant_lookup (properties, "State", "&s", &state);
-  if (g_str_equal (state, "running"))
+  if (result == NULL)
     return;
-  if (g_str_equal (state, "done"))
-    {
-      job_wait_end (task, NULL);
-      return;
-    }
-  if (result != NULL)
-    {
-      g_variant_lookup (result, "error", "&s", &name);
-      g_variant_lookup (result, "message", "&s", &message);
-    }
-  job_wait_end (task, cluster_fault_new (name, *message != '\0' ? message : state));
+  g_variant_get (result, "(b&s&s)", &ok, &name, &message);
+  if (*message == '\0')
+    g_variant_lookup (properties, "State", "&s", &message);
+  job_wait_end (task, ok ? NULL : cluster_fault_new (name, message));
 }
 
 static void

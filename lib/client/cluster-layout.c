@@ -4,21 +4,7 @@
 #include <string.h>
 
 #include "cluster-layout.h"
-
-/* FailoverPeriodMs → failover-period-ms */
-static char *
-spec_name (const char *bus_name)
-{
-  GString *name = g_string_new (NULL);
-
-  for (const char *c = bus_name; *c != '\0'; c++)
-    {
-      if (g_ascii_isupper (*c) && c != bus_name)
-        g_string_append_c (name, '-');
-      g_string_append_c (name, g_ascii_tolower (*c));
-    }
-  return g_string_free (name, FALSE);
-}
+#include "cluster-spelling.h"
 
 static GParamSpec *
 spec_new (const char *name,
@@ -70,7 +56,7 @@ cluster_layout_new (const GDBusInterfaceInfo *info,
   self->specs = g_new0 (GParamSpec *, self->n_properties);
   for (guint i = 0; i < self->n_properties; i++)
     {
-      g_autofree char *name = spec_name (info->properties[i]->name);
+      g_autofree char *name = cluster_spelling_to_key (info->properties[i]->name, '-');
 
       self->specs[i] = g_object_class_find_property (klass, name);
       if (self->specs[i] == NULL)

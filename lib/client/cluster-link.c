@@ -4,7 +4,6 @@
 #include "cluster-client-private.h"
 #include "cluster-link.h"
 #include "cluster-relay.h"
-#include "cluster-listing.h"
 #include "cluster-subscription.h"
 
 struct _ClusterLink
@@ -74,23 +73,12 @@ set_owner (ClusterLink *self,
     self->signals = cluster_subscription_new (self->connection, &(ClusterSignalMatch) { .sender = owner }, signal_cb, self, NULL);
 }
 
-static GDBusCallFlags
-choose_flags (ClusterLink *self)
-{
-  return G_DBUS_CALL_FLAGS_NO_AUTO_START | (self->is_interactive ? G_DBUS_CALL_FLAGS_ALLOW_INTERACTIVE_AUTHORIZATION : 0);
-}
-
-static int
-choose_timeout_ms (ClusterLink *self)
-{
-  return self->is_interactive ? CLUSTER_INTERACTIVE_TIMEOUT_MS : CLUSTER_CALL_TIMEOUT_MS;
-}
-
 /* Valid while the link listens to the same instance. */
-static ClusterListing
-describe_listing (ClusterLink *self)
+static ClusterEndpoint
+get_endpoint (ClusterLink *self)
 {
-  return (ClusterListing) { self->connection, self->owner, choose_flags (self), choose_timeout_ms (self) };
+  return (ClusterEndpoint) { self->connection, self->owner, self->is_interactive,
+                             self->is_interactive ? CLUSTER_INTERACTIVE_TIMEOUT_MS : CLUSTER_CALL_TIMEOUT_MS };
 }
 
 static void
@@ -99,9 +87,9 @@ list_async (ClusterLink         *self,
             GAsyncReadyCallback  callback,
             gpointer             user_data)
 {
-  ClusterListing listing = describe_listing (self);
+  ClusterEndpoint endpoint = get_endpoint (self);
 
-  cluster_listing_async (&listing, cancellable, callback, user_data);
+  cluster_endpoint_list_async (&endpoint, cancellable, callback, user_data);
 }
 
 /* ---- another instance took over ---- */
@@ -120,7 +108,7 @@ relisted_cb (GObject      *source,
 {
   ClusterLink *self = user_data;
   g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) objects = cluster_listing_finish (result, &error);
+  g_autoptr(GVariant) objects = cluster_endpoint_list_finish (result, &error);
 
   /* Cancelled: the link may be gone. */
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
@@ -284,7 +272,7 @@ first_list_cb (GObject      *source,
   g_autoptr(GTask) task = user_data;
   Attach *attach = g_task_get_task_data (task);
   g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) objects = cluster_listing_finish (result, &error);
+  g_autoptr(GVariant) objects = cluster_endpoint_list_finish (result, &error);
 
   if (objects == NULL && should_try_again (error, attach->tries))
     {
@@ -367,7 +355,7 @@ try_attach_sync (ClusterLink   *self,
                  GError       **error)
 {
   g_autoptr(GVariant) reply = NULL;
-  ClusterListing listing;
+  ClusterEndpoint endpoint;
   const char *owner;
 
   reply = g_dbus_connection_call_sync (self->connection, "org.freedesktop.DBus", "/org/freedesktop/DBus", "org.freedesktop.DBus", "GetNameOwner",
@@ -377,8 +365,8 @@ try_attach_sync (ClusterLink   *self,
     return NULL;
   g_variant_get (reply, "(&s)", &owner);
   set_owner (self, owner);
-  listing = describe_listing (self);
-  return cluster_listing_sync (&listing, cancellable, error);
+  endpoint = get_endpoint (self);
+  return cluster_endpoint_list_sync (&endpoint, cancellable, error);
 }
 
 /* As cluster_link_attach_async(), and blocks meanwhile. */

@@ -7,6 +7,7 @@
 #include "cluster-answers.h"
 #include "cluster-blueprint.h"
 #include "cluster-error.h"
+#include "cluster-expression.h"
 #include "cluster-plain-value.h"
 #include "cluster-spelling.h"
 #include "cluster-text-value.h"
@@ -309,30 +310,26 @@ cluster_blueprint_new_so_far (const ClusterTemplate *template,
   return make (template, answers, types, TRUE, NULL);
 }
 
-/* `"a" & ("b" | "c")`: quoted, since a name may be anything. */
 static char *
 build_expression (const ClusterBlueprint         *self,
                   const ClusterBlueprintResource *resource)
 {
-  GString *text = g_string_new (NULL);
+  g_autoptr(GPtrArray) clauses = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
 
   for (guint i = 0; i < resource->needs->len; i++)
     {
       GArray *clause = resource->needs->pdata[i];
+      GPtrArray *names = g_ptr_array_new ();
 
-      g_string_append (text, i > 0 ? " & (" : "(");
       for (guint j = 0; j < clause->len; j++)
         {
           const ClusterBlueprintResource *needed = self->resources->pdata[g_array_index (clause, guint, j)];
 
-          g_string_append (text, j > 0 ? " | \"" : "\"");
-          for (const char *at = needed->name; *at != '\0'; at++)
-            g_string_append_printf (text, "%s%c", *at == '"' || *at == '\\' ? "\\" : "", *at);
-          g_string_append_c (text, '"');
+          g_ptr_array_add (names, needed->name);
         }
-      g_string_append_c (text, ')');
+      g_ptr_array_add (clauses, names);
     }
-  return g_string_free (text, FALSE);
+  return cluster_expression_format (clauses);
 }
 
 /**

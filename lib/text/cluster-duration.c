@@ -91,6 +91,24 @@ cluster_duration_parse (const char *text, gint64 unit_us, gint64 *duration_us, G
   return FALSE;
 }
 
+/* Appends the whole units in *@rest_ms, from days down to @smallest_ms, and leaves the remainder there. */
+static void
+append_units (GString *text, guint64 *rest_ms, guint64 smallest_ms, const char *gap)
+{
+  static const struct
+  {
+    const char *name;
+    guint64 ms;
+  } parts[] = { { "d", 86400000 }, { "h", 3600000 }, { "min", 60000 }, { "s", 1000 }, { "ms", 1 } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (parts) && parts[i].ms >= smallest_ms; i++)
+    if (*rest_ms >= parts[i].ms)
+      {
+        g_string_append_printf (text, "%" G_GUINT64_FORMAT "%s%s ", *rest_ms / parts[i].ms, gap, parts[i].name);
+        *rest_ms %= parts[i].ms;
+      }
+}
+
 /**
  * cluster_duration_format:
  * @duration_us: microseconds
@@ -100,28 +118,52 @@ cluster_duration_parse (const char *text, gint64 unit_us, gint64 *duration_us, G
 char *
 cluster_duration_format (gint64 duration_us)
 {
-  static const struct
-  {
-    const char *name;
-    gint64 us;
-  } parts[] = { { "d", G_TIME_SPAN_DAY }, { "h", G_TIME_SPAN_HOUR }, { "min", G_TIME_SPAN_MINUTE } };
   char seconds[G_ASCII_DTOSTR_BUF_SIZE];
+  guint64 rest_ms = (guint64) ABS (duration_us / G_TIME_SPAN_MILLISECOND);
   GString *text;
-  gint64 rest_ms;
 
   if (duration_us > 0 && duration_us < G_TIME_SPAN_MILLISECOND)
     return g_strdup_printf ("%" G_GINT64_FORMAT "us", duration_us);
-  if (duration_us > 0 && duration_us < G_TIME_SPAN_SECOND)
-    return g_strdup_printf ("%" G_GINT64_FORMAT "ms", duration_us / G_TIME_SPAN_MILLISECOND);
-  text = g_string_new (NULL);
-  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
-    if (duration_us >= parts[i].us)
-      {
-        g_string_append_printf (text, "%" G_GINT64_FORMAT "%s ", duration_us / parts[i].us, parts[i].name);
-        duration_us %= parts[i].us;
-      }
-  rest_ms = duration_us / G_TIME_SPAN_MILLISECOND;
+  text = g_string_new (duration_us < 0 && rest_ms > 0 ? "-" : "");
+  append_units (text, &rest_ms, rest_ms < 1000 ? 1 : 60000, "");
   if (rest_ms != 0 || text->len == 0)
     g_string_append_printf (text, "%ss", g_ascii_formatd (seconds, sizeof seconds, "%.6g", (double) rest_ms / 1000));
   return g_strchomp (g_string_free (text, FALSE));
+}
+
+/**
+ * cluster_duration_format_spaced:
+ * @duration_ms: milliseconds
+ *
+ * Returns: (transfer full): text for a graphical interface, such as `1 h 30 min` or `1 s 500 ms`
+ */
+char *
+cluster_duration_format_spaced (guint64 duration_ms)
+{
+  GString *text = g_string_new (duration_ms == 0 ? "0 s" : "");
+
+  append_units (text, &duration_ms, 1, " ");
+  return g_strchomp (g_string_free (text, FALSE));
+}
+
+/**
+ * cluster_duration_parse_entry:
+ * @text: the text of an entry field. Every number except `0` needs a unit, and a comma is a decimal point
+ * @duration_ms: (out): the duration in milliseconds
+ *
+ * Returns: whether @text is a whole number of milliseconds
+ */
+gboolean
+cluster_duration_parse_entry (const char *text, guint64 *duration_ms)
+{
+  g_autofree char *plain = g_strdelimit (cluster_spelling_trim (text), ",", '.');
+  gint64 duration_us = 0;
+
+  /* A tiny fraction is rounded to zero, which the user did not mean. */
+  if (!g_str_equal (plain, "0")
+      && (!cluster_duration_parse (plain, 0, &duration_us, NULL) || duration_us % G_TIME_SPAN_MILLISECOND != 0
+          || (duration_us == 0 && strpbrk (plain, "123456789") != NULL)))
+    return FALSE;
+  *duration_ms = (guint64) (duration_us / G_TIME_SPAN_MILLISECOND);
+  return TRUE;
 }

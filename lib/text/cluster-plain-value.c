@@ -146,6 +146,17 @@ parse_trimmed (const char *name, const char *type, const char *unit, const char 
   return value;
 }
 
+/* Whether a `t` of this name is a point in time, in microseconds since 1970. */
+gboolean
+cluster_plain_value_is_timestamp (const char *name)
+{
+  static const char *const names[] = {
+    "Started", "Deadline", "MaintenanceUntil", "time", "since", "until", "last", NULL
+  };
+
+  return g_strv_contains (names, name);
+}
+
 /**
  * cluster_plain_value_parse_variant:
  * @type: a definite type

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
+gboolean cluster_plain_value_is_timestamp (const char *name);
 gint64 cluster_plain_value_get_time_unit (const char *name, const char *unit);
 GVariant *
 cluster_plain_value_parse (const char *name, const char *type, const char *unit, const char *text, GError **error);

@@ -196,3 +196,24 @@ cluster_suggestion_add_to_error (const ClusterSuggestion *self, GError **error)
   message = (*error)->message;
   (*error)->message = g_strdup_printf (_("%s. Did you mean “%s”?"), message, self->best);
 }
+
+/**
+ * cluster_spelling_to_key:
+ * @name: a name on the bus, such as `FailoverPeriodMs` or `duration-ms`
+ * @separator: the character between words
+ *
+ * Returns: (transfer full): the name in lower case, such as `failover_period_ms`
+ */
+char *
+cluster_spelling_to_key (const char *name, char separator)
+{
+  GString *key = g_string_new (NULL);
+
+  for (const char *p = name; *p != '\0'; p++)
+    {
+      if (g_ascii_isupper (*p) && p > name && !g_ascii_isupper (p[-1]) && p[-1] != '_' && p[-1] != '-')
+        g_string_append_c (key, separator);
+      g_string_append_c (key, *p == '-' ? separator : g_ascii_tolower (*p));
+    }
+  return g_string_free (key, FALSE);
+}

@@ -6,6 +6,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-expression.h"
 #include "cs-expression.h"
 
 /*
@@ -13,19 +14,6 @@
  * clause     = term | "(" term { ("|" | "or") term } ")" | term { ("|" | "or") term }   (the latter when it stands alone)
  * term       = word without blanks and ()&|"  |  "quoted, with \" and \\"
  */
-
-#define BLANKS " \t\n\v\f\r"
-
-typedef enum
-{
-  TOKEN_END,
-  TOKEN_WORD,
-  TOKEN_AND,
-  TOKEN_OR,
-  TOKEN_OPEN,
-  TOKEN_CLOSE,
-  TOKEN_WRONG,
-} Token;
 
 typedef struct
 {
@@ -35,55 +23,10 @@ typedef struct
   guint terms;
 } Scanner;
 
-static Token
-scan_quoted (Scanner *scanner)
-{
-  for (scanner->at++; *scanner->at != '\0' && *scanner->at != '"'; scanner->at++)
-    {
-      if (*scanner->at == '\\' && scanner->at[1] != '\0')
-        scanner->at++;
-      g_string_append_c (scanner->word, *scanner->at);
-    }
-  if (*scanner->at != '"')
-    return TOKEN_WRONG;
-  scanner->at++;
-  return TOKEN_WORD;
-}
-
-static Token
+static ClusterToken
 scan (Scanner *scanner)
 {
-  g_string_truncate (scanner->word, 0);
-  while (g_ascii_isspace (*scanner->at))
-    scanner->at++;
-  switch (*scanner->at)
-    {
-    case '\0':
-      return TOKEN_END;
-    case '&':
-      scanner->at++;
-      return TOKEN_AND;
-    case '|':
-      scanner->at++;
-      return TOKEN_OR;
-    case '(':
-      scanner->at++;
-      return TOKEN_OPEN;
-    case ')':
-      scanner->at++;
-      return TOKEN_CLOSE;
-    case '"':
-      return scan_quoted (scanner);
-    default:
-      break;
-    }
-  while (*scanner->at != '\0' && strchr (BLANKS "&|()\"", *scanner->at) == NULL)
-    g_string_append_c (scanner->word, *scanner->at++);
-  if (g_ascii_strcasecmp (scanner->word->str, "and") == 0)
-    return TOKEN_AND;
-  if (g_ascii_strcasecmp (scanner->word->str, "or") == 0)
-    return TOKEN_OR;
-  return TOKEN_WORD;
+  return cluster_expression_scan (&scanner->at, scanner->word);
 }
 
 static void
@@ -95,18 +38,18 @@ add_term (GPtrArray  *clause,
 }
 
 /* Reads `term { or term }`; returns the token behind it. */
-static Token
+static ClusterToken
 parse_alternatives (Scanner   *scanner,
                     GPtrArray *clause,
-                    Token      token)
+                    ClusterToken token)
 {
   for (;;)
     {
-      if (token != TOKEN_WORD || ++scanner->terms > CS_EXPRESSION_TERMS_MAX)
-        return TOKEN_WRONG;
+      if (token != CLUSTER_TOKEN_NAME || ++scanner->terms > CS_EXPRESSION_TERMS_MAX)
+        return CLUSTER_TOKEN_INVALID;
       add_term (clause, scanner->word->str);
       token = scan (scanner);
-      if (token != TOKEN_OR)
+      if (token != CLUSTER_TOKEN_OR)
         return token;
       token = scan (scanner);
     }
@@ -116,24 +59,24 @@ static gboolean
 parse_clauses (Scanner      *scanner,
                CsExpression *self)
 {
-  Token token = scan (scanner);
+  ClusterToken token = scan (scanner);
 
-  if (token == TOKEN_END)
+  if (token == CLUSTER_TOKEN_END)
     return TRUE;
   for (;;)
     {
       GPtrArray *clause = g_ptr_array_new_with_free_func (g_free);
-      gboolean is_bracketed = token == TOKEN_OPEN;
+      gboolean is_bracketed = token == CLUSTER_TOKEN_OPEN;
 
       g_ptr_array_add (self->clauses, clause);
       token = parse_alternatives (scanner, clause, is_bracketed ? scan (scanner) : token);
       if (is_bracketed)
-        token = token == TOKEN_CLOSE ? scan (scanner) : TOKEN_WRONG;
-      else if (clause->len > 1 && (token != TOKEN_END || self->clauses->len > 1))
+        token = token == CLUSTER_TOKEN_CLOSE ? scan (scanner) : CLUSTER_TOKEN_INVALID;
+      else if (clause->len > 1 && (token != CLUSTER_TOKEN_END || self->clauses->len > 1))
         return FALSE; /* a | b & c: which binds? brackets say */
-      if (token == TOKEN_END)
+      if (token == CLUSTER_TOKEN_END)
         return TRUE;
-      if (token != TOKEN_AND)
+      if (token != CLUSTER_TOKEN_AND)
         return FALSE;
       token = scan (scanner);
     }
@@ -192,27 +135,6 @@ cs_expression_free (CsExpression *self)
   g_free (self);
 }
 
-static void
-append_term (GString    *text,
-             const char *term)
-{
-  gboolean is_plain = *term != '\0' && strpbrk (term, BLANKS "&|()\"\\") == NULL && g_ascii_strcasecmp (term, "and") != 0 && g_ascii_strcasecmp (term, "or") != 0;
-
-  if (is_plain)
-    {
-      g_string_append (text, term);
-      return;
-    }
-  g_string_append_c (text, '"');
-  for (; *term != '\0'; term++)
-    {
-      if (*term == '"' || *term == '\\')
-        g_string_append_c (text, '\\');
-      g_string_append_c (text, *term);
-    }
-  g_string_append_c (text, '"');
-}
-
 /**
  * cs_expression_to_string:
  * @self: an expression
@@ -222,22 +144,7 @@ append_term (GString    *text,
 char *
 cs_expression_to_string (CsExpression *self)
 {
-  GString *text = g_string_new (NULL);
-
-  for (guint i = 0; i < self->clauses->len; i++)
-    {
-      GPtrArray *clause = self->clauses->pdata[i];
-
-      g_string_append (text, i > 0 ? " & " : "");
-      g_string_append (text, clause->len > 1 ? "(" : "");
-      for (guint j = 0; j < clause->len; j++)
-        {
-          g_string_append (text, j > 0 ? " | " : "");
-          append_term (text, clause->pdata[j]);
-        }
-      g_string_append (text, clause->len > 1 ? ")" : "");
-    }
-  return g_string_free (text, FALSE);
+  return cluster_expression_format (self->clauses);
 }
 
 /**

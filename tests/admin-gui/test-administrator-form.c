@@ -8,8 +8,9 @@
 #include "admin-clauses.h"
 #include "admin-form.h"
 #include "admin-policy.h"
-#include "admin-span.h"
 #include "admin-field-text.h"
+#include "cluster-duration.h"
+#include "cluster-expression.h"
 
 #define TYPE_TABLE \
   "[{'name': <'Address'>, 'type': <'s'>, 'minimum': <@x 0>, 'maximum': <@x 0>, 'flags': <['required', 'restart-needed']>, 'description': <'Its address'>}," \
@@ -98,13 +99,13 @@ START_TEST (spans)
     {
       g_autofree char *exact = NULL;
 
-      ck_assert_msg (admin_span_parse (good[i].text, &ms), "%s", good[i].text);
+      ck_assert_msg (cluster_duration_parse_entry (good[i].text, &ms), "%s", good[i].text);
       ck_assert_uint_eq (ms, good[i].ms);
-      exact = admin_span_format (ms);
+      exact = cluster_duration_format_spaced (ms);
       ck_assert_str_eq (exact, good[i].exact);
     }
   for (guint i = 0; i < G_N_ELEMENTS (bad); i++)
-    ck_assert_msg (!admin_span_parse (bad[i], &ms), "%s", bad[i]);
+    ck_assert_msg (!cluster_duration_parse_entry (bad[i], &ms), "%s", bad[i]);
 }
 END_TEST
 
@@ -134,8 +135,8 @@ START_TEST (texts_give_values_back)
     { "i", "", "-3", "-3", "-3" },
     { "u", "ms", "uint32 4294967295", "never", "never" },
     { "t", "s", "uint64 90", "1 min 30 s", "1min30s" },
-    { "as", "", "['A=1, 2', 'B']", "A=1, 2\nB", "A=1\\, 2,B" },
-    { "as", "", "['[::1]']", "['[::1]']", "\\[::1]" },
+    { "as", "", "['A=1, 2', 'B']", "A=1, 2\nB", "A=1\\, 2, B" },
+    { "as", "", "['[::1]']", "['[::1]']", "['[::1]']" },
     { "as", "", "['a\\nb', '']", "['a\\nb', '']", NULL },
     { "(ii)", "h", "(22, 6)", "22-6", "22-6" },
     { "a{ss}", "", "{'n': '3'}", "{'n': '3'}", "{'n': '3'}" },
@@ -341,7 +342,7 @@ START_TEST (quoted_names)
 
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
     {
-      g_autofree char *quoted = admin_clauses_quote (names[i][0]);
+      g_autofree char *quoted = cluster_expression_quote (names[i][0]);
 
       ck_assert_str_eq (quoted, names[i][1]);
     }

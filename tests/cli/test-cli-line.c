@@ -7,12 +7,13 @@
 
 #include "cli-contract.h"
 #include "cli-line.h"
+#include "cli-nouns.h"
 
 static char *
 parse (const char *line,
        gboolean    is_terminal)
 {
-  CliContext context = { cli_options_new () };
+  CliContext context = { cli_options_new (), cli_nouns };
   CliCommand command = { 0 };
   g_auto(GStrv) words = NULL;
   g_autofree char *name = NULL, *joined = NULL;
@@ -65,7 +66,7 @@ START_TEST (the_table_fits_the_contract)
     for (const CliVerb *verb = noun->verbs; verb->name != NULL; verb++)
       {
         g_auto(GStrv) call = verb->call != NULL ? g_strsplit (verb->call, ".", 2) : NULL;
-        const CliKind *kind = cli_kinds;
+        const CliKind *kind = cluster_kinds;
 
         ck_assert_msg (g_strcmp0 (verb->noun, noun->name) == 0, "%s stands in the wrong chapter", verb->name);
         ck_assert_msg (verb->run != NULL || verb->call != NULL, "%s does nothing", verb->name);
@@ -73,7 +74,7 @@ START_TEST (the_table_fits_the_contract)
           ck_assert (argument->label != NULL);
         if (call == NULL || call[1] == NULL)
           continue;
-        while (kind->noun != NULL && !g_str_equal (kind->interface, call[0]))
+        while (kind->noun != NULL && !g_str_equal (kind->name, call[0]))
           kind++;
         ck_assert_msg (kind->noun != NULL && cli_contract_get_method (kind, call[1]) != NULL, "there is no %s",
                        verb->call);
@@ -93,12 +94,12 @@ START_TEST (every_method_has_a_verb)
   };
   static const char *const of_many[] = { "ResetProperties", "SetPrivateProperties", "Explain", "Control", NULL };
 
-  for (const CliKind *kind = cli_kinds; kind->noun != NULL; kind++)
+  for (const CliKind *kind = cluster_kinds; kind->noun != NULL; kind++)
     for (guint i = 0; cli_contract_get_interface (kind)->methods != NULL
          && cli_contract_get_interface (kind)->methods[i] != NULL; i++)
       {
         const char *method = cli_contract_get_interface (kind)->methods[i]->name;
-        g_autofree char *call = g_strconcat (kind->interface, ".", method, NULL);
+        g_autofree char *call = g_strconcat (kind->name, ".", method, NULL);
         gboolean found = g_strv_contains (reading, call) || g_strv_contains (of_many, method);
 
         for (const CliNoun *noun = cli_nouns; noun->verbs != NULL; noun++)

@@ -4,6 +4,7 @@
 #include <check.h>
 #include <stdlib.h>
 
+#include "cli-columns.h"
 #include "cli-contract.h"
 #include "cli-exit.h"
 #include "cli-json.h"
@@ -96,16 +97,16 @@ END_TEST
 
 START_TEST (the_contract_is_compiled_in)
 {
-  for (const CliKind *kind = cli_kinds; kind->noun != NULL; kind++)
+  for (const CliKind *kind = cluster_kinds; kind->noun != NULL; kind++)
     {
-      g_autofree char *columns = g_strconcat (kind->columns, ",", kind->wide, NULL);
+      g_autofree char *columns = g_strconcat (cli_columns[kind->id].normal, ",", cli_columns[kind->id].wide, NULL);
       g_auto(GStrv) names = g_strsplit (columns, ",", -1);
 
       ck_assert_ptr_nonnull (cli_contract_get_interface (kind));
       for (guint i = 0; names[i] != NULL; i++)
         ck_assert_msg (*names[i] == '\0' || g_str_equal (names[i], "Id")
                        || cli_contract_find_property (kind, names[i]) != NULL, "%s has no %s", kind->noun, names[i]);
-      for (guint i = 0; kind->interface != NULL && cli_contract_get_interface (kind)->properties[i] != NULL; i++)
+      for (guint i = 0; kind->name != NULL && cli_contract_get_interface (kind)->properties[i] != NULL; i++)
         {
           g_autofree char *doc = cli_contract_get_doc (kind, cli_contract_get_interface (kind)->properties[i]->name);
 

@@ -1,4 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
+test('client-protocol', executable('test-client-protocol', 'test-client-protocol.c',
+    include_directories: root_inc, dependencies: [cluster_protocol_dep, check_dep]),
+  suite: 'client',
+)
+
 fake_cluster = executable('fake-cluster', 'fake-answers.c', 'fake-cluster.c', 'fake-database.c', 'fake-events.c', 'fake-model.c',
   include_directories: root_inc,
   dependencies: [gio_dep, introspection_dep],

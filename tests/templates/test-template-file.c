@@ -113,10 +113,10 @@ START_TEST (answers_become_resources)
   g_autoptr(GHashTable) many = make_answers ("name", "a\"b", "address", "it's", "port", "8080", "disk", "/dev/x", "folder", "/srv", "way", "b", "extra", "a=1\nb=\nc = 3", NULL);
 
   assert_made (few, "('my web', @a{sv} {}, [('my web-ip', 'ip', '', @a{sv} {}, {'Address': <'192.0.2.1'>}),"
-               " ('my web-server', 'app', '(\"my web-ip\")', {'RestartThreshold': <uint32 7>},"
+               " ('my web-server', 'app', '\"my web-ip\"', {'RestartThreshold': <uint32 7>},"
                "  {'Command': <\"serve -d /run/my_web '192.0.2.1':80\">, 'Parameters': <{'port': '80', 'fixed': '1'}>, 'Wait': <uint32 80>})])");
   assert_made (many, "('a\"b', @a{sv} {}, [('a\"b-ip', 'ip', '', @a{sv} {}, {'Address': <\"it's\">}), ('a\"b-disk', 'disk', '', {}, {'Path': <'/dev/x'>}),"
-               " ('a\"b-server', 'app', '(\"a\\\\\"b-ip\") & (\"a\\\\\"b-disk\")', {'RestartThreshold': <uint32 7>},"
+               " ('a\"b-server', 'app', '\"a\\\\\"b-ip\" & \"a\\\\\"b-disk\"', {'RestartThreshold': <uint32 7>},"
                "  {'Command': <\"serve -d /run/a\\\"b 'it'\\\\''s':8080\">,"
                "   'Parameters': <{'port': '8080', 'disk': '/dev/x', 'fixed': '1', 'a': '1', 'c': '3'}>, 'Wait': <uint32 8080>})])");
 }
