@@ -214,7 +214,7 @@ carry_out (CsBusCall *call)
       cs_bus_call_return (call, NULL, error);
       return;
     }
-  if ((call->rule->flags & CS_BUS_RULE_HERE) != 0)
+  if (call->rule->is_answered_here)
     cs_bus_call_answer_here (call);
   else
     hand_over (call, arguments, options);

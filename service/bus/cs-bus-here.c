@@ -86,16 +86,13 @@ static const struct
   const char *method;
   void (*answer) (CsBusCall *call, GVariant *parameters);
 } answers[] = {
-  { "CheckAccess", cs_bus_call_check_access },
-  { "Get", return_one },
-  { "GetAll", return_all },
-  { "GetManagedObjects", return_managed },
-  { "GetObjects", return_packed },
+#define BUS_METHOD(interface, method, arguments, action, flags, options, validation, handler) { method, handler },
+#include "cs-method-table.h"
 };
 
 /**
  * cs_bus_call_answer_here:
- * @call: (transfer full): a call whose rule says %CS_BUS_RULE_HERE, past the gate
+ * @call: (transfer full): a call that the bus layer answers itself, past the gate
  *
  * Answers it.
  */

@@ -76,7 +76,7 @@ is_harmless_control (CsBusCall *call)
 CsBusAction
 cs_bus_call_get_action (CsBusCall *call)
 {
-  if ((call->rule->flags & CS_BUS_RULE_FENCING_POLICY) != 0 && turns_fencing_off (call))
+  if ((call->rule->flags & CS_METHOD_FENCING_POLICY) != 0 && turns_fencing_off (call))
     return CS_BUS_ACTION_FORCE;
   if (g_str_equal (call->rule->method, "Control") && !is_harmless_control (call))
     return CS_BUS_ACTION_CONFIGURE;

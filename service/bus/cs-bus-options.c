@@ -168,7 +168,7 @@ cs_bus_options_split (const CsBusRule *rule,
   g_autoptr(GVariant) last = NULL;
   GVariantBuilder builder;
   gsize n = g_variant_n_children (parameters);
-  gboolean has_options = (rule->flags & (CS_BUS_RULE_CHANGES | CS_BUS_RULE_OPTIONS)) != 0;
+  gboolean has_options = (rule->flags & (CS_METHOD_CHANGES | CS_METHOD_OPTIONS)) != 0;
 
   g_return_val_if_fail (!has_options || n > 0, FALSE);
 

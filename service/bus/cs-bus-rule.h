@@ -2,39 +2,29 @@
 #pragma once
 
 #include "cs-bus-action.h"
+#include "cs-method.h"
 
 G_BEGIN_DECLS
 
 /**
- * CsBusRuleFlags:
- * @CS_BUS_RULE_CHANGES: ends in `options`, which may hold the options of every changing method
- * @CS_BUS_RULE_OPTIONS: ends in options of its own only
- * @CS_BUS_RULE_HERE: answered by the bus layer itself
- * @CS_BUS_RULE_FENCING_POLICY: becomes %CS_BUS_ACTION_FORCE when its properties set FencingPolicy to `none`
- */
-typedef enum
-{
-  CS_BUS_RULE_CHANGES = 1 << 0,
-  CS_BUS_RULE_OPTIONS = 1 << 1,
-  CS_BUS_RULE_HERE = 1 << 2,
-  CS_BUS_RULE_FENCING_POLICY = 1 << 3,
-} CsBusRuleFlags;
-
-/**
  * CsBusRule:
+ * @interface: name of the interface
  * @method: name of the method
  * @action: what the caller must be allowed to do
  * @flags: how the call is handled
  * @options: (nullable): its own options as `name:type name:type`, types as D-Bus signatures
+ * @is_answered_here: the bus layer answers it itself
  *
- * One line of the table that decides about every call.
+ * What the bus layer needs of a row in cs-method-table.h.
  */
 typedef struct
 {
+  const char *interface;
   const char *method;
   CsBusAction action;
-  CsBusRuleFlags flags;
+  CsMethodFlags flags;
   const char *options;
+  gboolean is_answered_here;
 } CsBusRule;
 
 const CsBusRule *cs_bus_rule_lookup      (const char *interface, const char *method);

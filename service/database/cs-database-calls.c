@@ -10,7 +10,6 @@
 #include "cs-masked-changes.h"
 
 #define DATABASE "org.cluster.Database"
-#define CLUSTER "org.cluster.Cluster"
 
 static const struct
 {
@@ -18,26 +17,8 @@ static const struct
   const char *method;
   CsDatabaseCallFunction function;
 } methods[] = {
-  { CLUSTER, "Backup", cs_database_calls_backup },
-  { CLUSTER, "Events", cs_database_calls_events },
-  { CLUSTER, "Export", cs_database_calls_export },
-  { CLUSTER, "History", cs_database_calls_history },
-  { CLUSTER, "Import", cs_database_calls_import },
-  { CLUSTER, "ListBackups", cs_database_calls_backups },
-  { CLUSTER, "Restore", cs_database_calls_restore },
-  { CLUSTER, "StateAt", cs_database_calls_state_at },
-  { CLUSTER, "Undo", cs_database_calls_undo },
-  { DATABASE, "CancelRequest", cs_database_calls_cancel },
-  { DATABASE, "ChangesSince", cs_database_calls_changes },
-  { DATABASE, "Delete", cs_database_calls_delete },
-  { DATABASE, "Flush", cs_database_calls_flush },
-  { DATABASE, "Get", cs_database_calls_get },
-  { DATABASE, "GetMany", cs_database_calls_get_many },
-  { DATABASE, "GetRequest", cs_database_calls_get_request },
-  { DATABASE, "List", cs_database_calls_list },
-  { DATABASE, "Set", cs_database_calls_set },
-  { DATABASE, "Snapshot", cs_database_calls_snapshot },
-  { DATABASE, "Transact", cs_database_calls_transact },
+#define DATABASE_METHOD(interface, method, arguments, action, flags, options, validation, handler) { interface, method, handler },
+#include "cs-method-table.h"
 };
 
 /* Below each of these something may have changed since the revision that the caller expects. */
@@ -175,20 +156,6 @@ find_function (CsRequest *request)
   return NULL;
 }
 
-/**
- * cs_database_calls_handles:
- * @self: the calls
- * @request: a request
- *
- * Returns: whether it is one of these calls
- */
-gboolean
-cs_database_calls_handles (CsDatabaseCalls *self,
-                           CsRequest       *request)
-{
-  return find_function (request) != NULL;
-}
-
 /* A read that reflects all that was done before it; and the call that asks for nothing else. */
 static gboolean
 is_linearizable (CsRequest *request)
@@ -218,15 +185,15 @@ read_index_cb (guint64       revision,
 }
 
 /**
- * cs_database_calls_handle:
+ * cs_database_calls_dispatch:
  * @self: the calls
- * @request: one for which cs_database_calls_handles() is %TRUE; its signature is that of the contract
+ * @request: a call of a DATABASE_METHOD in cs-method-table.h; its signature is that of the contract
  *
  * Carries it out and answers it, now or later. Never waits.
  */
 void
-cs_database_calls_handle (CsDatabaseCalls *self,
-                          CsRequest       *request)
+cs_database_calls_dispatch (CsDatabaseCalls *self,
+                            CsRequest       *request)
 {
   CsDatabaseCallFunction function = find_function (request);
 

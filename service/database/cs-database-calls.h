@@ -66,9 +66,7 @@ void             cs_database_calls_set_planner  (CsDatabaseCalls      *self,
 void             cs_database_calls_set_state    (CsDatabaseCalls      *self,
                                                  CsDatabaseCallsState  state,
                                                  gpointer              user_data);
-gboolean         cs_database_calls_handles      (CsDatabaseCalls      *self,
-                                                 CsRequest            *request);
-void             cs_database_calls_handle       (CsDatabaseCalls      *self,
+void             cs_database_calls_dispatch     (CsDatabaseCalls      *self,
                                                  CsRequest            *request);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsDatabaseCalls, cs_database_calls_free)

@@ -25,9 +25,10 @@ control_done (GObject      *source,
     cs_request_return_error (request, error);
 }
 
-static void
-control (CsOuterCalls *self,
-         CsRequest    *request)
+/* Answers Control. */
+void
+cs_outer_calls_control (CsOuterCalls *self,
+                        CsRequest    *request)
 {
   CsResource *resource = request->kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, request->object_id) : NULL;
   CsResourceType *type = request->kind == CS_OBJECT_RESOURCE_TYPE ? cs_model_get_type_by_name (self->model, request->object_id) : NULL;
@@ -114,9 +115,10 @@ log_read (GObject      *source,
   log_reading_free (reading);
 }
 
-static void
-read_log (CsOuterCalls *self,
-          CsRequest    *request)
+/* Answers Node.ReadLog. */
+void
+cs_outer_calls_read_log (CsOuterCalls *self,
+                         CsRequest    *request)
 {
   LogReading *reading = g_new0 (LogReading, 1);
 
@@ -176,9 +178,10 @@ decision_read (GObject      *source,
     cs_request_return (request, g_variant_new ("(@a{sv})", explanation_of (event)));
 }
 
-static void
-explain_decision (CsOuterCalls *self,
-                  CsRequest    *request)
+/* Answers Explain for a recorded decision. */
+void
+cs_outer_calls_explain (CsOuterCalls *self,
+                        CsRequest    *request)
 {
   GVariantDict filter;
   guint64 decision = 0;
@@ -188,34 +191,6 @@ explain_decision (CsOuterCalls *self,
   g_variant_dict_insert (&filter, "after", "t", decision > 0 ? decision - 1 : 0);
   g_variant_dict_insert (&filter, "limit", "u", 1);
   cs_database_events_async (self->database, g_variant_dict_end (&filter), decision_read, cs_request_ref (request));
-}
-
-/**
- * cs_outer_calls_handle:
- * @self: what the calls need
- * @request: a call
- *
- * Answers Control, ReadLog and Explain of a recorded decision, now or later.
- *
- * Returns: %FALSE when it is another method
- */
-gboolean
-cs_outer_calls_handle (CsOuterCalls *self,
-                       CsRequest    *request)
-{
-  static const struct
-  {
-    const char *method;
-    void (*handle) (CsOuterCalls *self, CsRequest *request);
-  } rows[] = { { "Control", control }, { "ReadLog", read_log }, { "Explain", explain_decision } };
-
-  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
-    if (g_str_equal (rows[i].method, request->method))
-      {
-        rows[i].handle (self, request);
-        return TRUE;
-      }
-  return FALSE;
 }
 
 /* The node that option `node` names, or the owner of the group of what is called. */

@@ -24,7 +24,9 @@ typedef struct
   CsMonitors *monitors;
 } CsOuterCalls;
 
-gboolean cs_outer_calls_handle   (CsOuterCalls *self, CsRequest *request);
+void     cs_outer_calls_control  (CsOuterCalls *self, CsRequest *request);
+void     cs_outer_calls_read_log (CsOuterCalls *self, CsRequest *request);
+void     cs_outer_calls_explain  (CsOuterCalls *self, CsRequest *request);
 char    *cs_outer_calls_get_node (CsOuterCalls *self, CsRequest *request);
 
 G_END_DECLS

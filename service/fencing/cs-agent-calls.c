@@ -297,29 +297,6 @@ ask (CsAgentCalls *self)
   g_task_run_in_thread (task, ask_in_thread);
 }
 
-static gboolean
-is_about_agents (CsRequest *request)
-{
-  static const struct
-  {
-    CsObjectKind kind;
-    const char *method, *type;
-  } rows[] = {
-    { CS_OBJECT_CLUSTER, "ListFenceAgents", "()" },
-    { CS_OBJECT_CLUSTER, "DescribeFenceAgent", "(s)" },
-    { CS_OBJECT_CLUSTER, "CreateFenceDevice", "(ssa{sv})" },
-    { CS_OBJECT_FENCE_DEVICE, "SetPrivateProperties", "(a{sv})" },
-    { CS_OBJECT_FENCE_DEVICE, "ResetProperties", "(as)" },
-    { CS_OBJECT_FENCE_DEVICE, "Test", "(o)" },
-    { CS_OBJECT_NODE, "SetFenceLevels", "(aas)" },
-  };
-
-  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
-    if (request->kind == rows[i].kind && is (request, rows[i].method))
-      return g_variant_is_of_type (request->parameters, G_VARIANT_TYPE (rows[i].type));
-  return FALSE;
-}
-
 /**
  * cs_agent_calls_new:
  * @socket_path: (nullable): where cluster-fence listens; %NULL: the usual place
@@ -362,22 +339,20 @@ cs_agent_calls_free (CsAgentCalls *self)
 }
 
 /**
- * cs_agent_calls_handle:
+ * cs_agent_calls_submit:
  * @self: the calls
- * @request: a call
+ * @request: a call that the method table routes here, with arguments of the right type
  *
  * Answers it or passes it on, later.
  *
  * Returns: %FALSE when no agent has a say in it
  */
 gboolean
-cs_agent_calls_handle (CsAgentCalls *self,
+cs_agent_calls_submit (CsAgentCalls *self,
                        CsRequest    *request)
 {
   Call *call;
 
-  if (!is_about_agents (request))
-    return FALSE;
   if (only_reads (request) && self->calls.length >= QUESTIONS_MAX)
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY, _("Too many fence agent requests are pending on this node. Try again in a few seconds"));

@@ -23,6 +23,6 @@ typedef void (*CsAgentCallsPass) (CsRequest *request, gpointer user_data);
 
 CsAgentCalls *cs_agent_calls_new    (const char *socket_path, CsModel *model, CsAgentCallsPass pass, gpointer user_data);
 void          cs_agent_calls_free   (CsAgentCalls *self);
-gboolean      cs_agent_calls_handle (CsAgentCalls *self, CsRequest *request);
+gboolean      cs_agent_calls_submit (CsAgentCalls *self, CsRequest *request);
 
 G_END_DECLS

@@ -2,17 +2,13 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <inttypes.h>
 
-#include "cluster-error.h"
 #include "cs-database-cluster.h"
 #include "cs-event.h"
 #include "cs-gate.h"
 #include "cs-journal.h"
-#include "cs-raise-level.h"
 #include "cs-service-private.h"
 #include "cs-severity.h"
-#include "cs-unit-checks.h"
 
 /* What the database, the resource monitors and the bus say, handed to the engine and the model. */
 
@@ -146,78 +142,6 @@ void
 cs_service_watch_devices (CsService *self)
 {
   self->device_monitor = cs_device_monitor_new (device_cb, self);
-}
-
-/* What only one node can answer is answered there. */
-static gboolean
-is_forwarded (CsService *self,
-              CsRequest *request)
-{
-  g_autofree char *node = self->cluster != NULL ? cs_outer_calls_get_node (&self->outer_calls, request) : NULL;
-
-  return node != NULL && cs_cluster_forward (self->cluster, request, node);
-}
-
-/* Of the nodes that go on without a majority, the one whose database has most must begin. */
-static gboolean
-is_forced_elsewhere (CsService *self,
-                     CsRequest *request)
-{
-  g_autofree char *node = NULL;
-
-  if (self->cluster == NULL || !g_str_equal (request->method, "ForceQuorum") || cs_database_has_contact (self->database))
-    return FALSE;
-  node = g_strdup_printf ("%" PRIu32, cs_database_get_foremost (self->database));
-  return cs_cluster_forward (self->cluster, request, node);
-}
-
-void
-cs_service_carry_out (CsRequest *request,
-                      gpointer   user_data)
-{
-  CsService *self = user_data;
-  CsClock now = cs_service_read_clock ();
-
-  if (is_forced_elsewhere (self, request))
-    return;
-  if (request->kind == CS_OBJECT_CLUSTER && g_str_equal (request->method, "Validate"))
-    cs_unit_checks_validate (self->engine, request, &now, cs_service_carry_out, G_OBJECT (self));
-  else if (cs_engine_handles (self->engine, request))
-    {
-      cs_engine_request (self->engine, request, &now);
-      cs_service_schedule (self);
-    }
-  else if (cs_database_calls_handles (self->database_calls, request))
-    cs_database_calls_handle (self->database_calls, request);
-  else if (is_forwarded (self, request))
-    return;
-  else if (!cs_outer_calls_handle (&self->outer_calls, request))
-    cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("%s.%s is not part of this version"), request->interface, request->method);
-}
-
-/* Finds the part of the service that is responsible for a call. */
-void
-cs_service_dispatch (CsRequest *request,
-                     gpointer   user_data)
-{
-  CsService *self = user_data;
-
-  if (!cs_raise_level_handle (self->model, self->database, request) && !cs_service_handle_setup (self, request) && !cs_agent_calls_handle (self->agent_calls, request))
-    cs_service_carry_out (request, self);
-}
-
-/* A call that may be carried out: the gate let it through, here or on the node that was called. */
-void
-cs_service_handle_request (CsRequest *request,
-                           gpointer   user_data)
-{
-  CsService *self = user_data;
-
-  request->time_us = g_get_real_time ();
-  if (!self->is_running)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY, _("The service is still starting; try again in a moment"));
-  else
-    cs_inspector_handle (self->inspector, request);
 }
 
 gboolean

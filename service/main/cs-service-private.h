@@ -95,11 +95,13 @@ void     cs_service_watch_monitors (CsService *self);
 void     cs_service_watch_devices  (CsService *self);
 void     cs_service_show_database  (CsService *self);
 void     cs_service_note           (CsService *self, gboolean is_of_node, const char *severity, const char *kind, const char *message);
-void     cs_service_handle_request (CsRequest *request, gpointer user_data);
-void     cs_service_carry_out      (CsRequest *request, gpointer user_data);
-void     cs_service_dispatch       (CsRequest *request, gpointer user_data);
 gboolean cs_service_admit          (CsRequest *request, CsTransaction *transaction, gpointer user_data);
 GVariant *cs_service_plan         (CsTransaction *transaction, gpointer user_data);
+
+/* cs-service-methods.c: dispatches D-Bus methods */
+void     cs_service_handle_request (CsRequest *request, gpointer user_data);
+void     cs_service_dispatch       (CsRequest *request, gpointer user_data);
+void     cs_service_call_engine    (CsRequest *request, gpointer user_data);
 
 /* cs-service-fences.c: fence devices are asked */
 void     cs_service_begin_fences   (CsService *self);
@@ -115,7 +117,7 @@ void     cs_service_reboot         (CsService *self, const char *why);
 void     cs_service_open_setup     (CsService *self);
 void     cs_service_open_node_list (CsService *self, CsDriver *driver);
 void     cs_service_close_setup    (CsService *self);
-gboolean cs_service_handle_setup   (CsService *self, CsRequest *request);
+void     cs_service_call_setup     (CsService *self, CsRequest *request);
 void     cs_service_look_at_nodes  (CsService *self, CsApplied *applied);
 
 /* cs-service-cluster.c: this node among others */

@@ -6,7 +6,6 @@
 
 #include "cluster-error.h"
 #include "cs-database-cluster.h"
-#include "cs-node-candidate.h"
 #include "cs-service-private.h"
 #include "cs-setup-wire.h"
 
@@ -76,7 +75,7 @@ cs_service_open_node_list (CsService *self,
                            CsDriver  *driver)
 {
   self->node_list = cs_node_list_new (socket_of (self), self->identity, self->model, self->database, driver);
-  self->add_node = cs_add_node_new (socket_of (self), self->identity, self->model, self->cluster, self->node_list, cs_service_carry_out, self);
+  self->add_node = cs_add_node_new (socket_of (self), self->identity, self->model, self->cluster, self->node_list, cs_service_call_engine, self);
   self->rotate_key = cs_rotate_key_new (socket_of (self), self->model, self->database, self->cluster);
   self->witness = cs_witness_new (self->options.witness_socket != NULL ? self->options.witness_socket : CS_WITNESS_SOCKET, self->identity->cluster_id, self->database, cs_service_show_witness, self);
   self->witness_calls = cs_witness_calls_new (self->witness, self->model, self->database, self->cluster);
@@ -93,21 +92,12 @@ cs_service_close_setup (CsService *self)
   g_clear_pointer (&self->setup_calls, cs_setup_calls_free);
 }
 
-/* What has to do with machines, not only with the tree. */
-gboolean
-cs_service_handle_setup (CsService *self,
-                         CsRequest *request)
+void
+cs_service_call_setup (CsService *self,
+                       CsRequest *request)
 {
-  if (g_str_equal (request->interface, "org.cluster.Setup"))
-    cs_setup_calls_set_configured (self->setup_calls, self->identity != NULL ? cluster_name_of (self) : cs_model_get_name (self->model, CS_OBJECT_CLUSTER, ""));
-  if (self->cluster != NULL && (cs_rotate_key_handle (self->rotate_key, request) || cs_add_node_handle (self->add_node, request) || cs_witness_calls_handle (self->witness_calls, request)))
-    return TRUE;
-  if (cs_setup_calls_handle (self->setup_calls, request))
-    return TRUE;
-  if (self->cluster != NULL || !(cs_node_candidate_is_call (request) || g_str_equal (request->method, "RotateKey") || g_str_equal (request->method, "SetWitness")))
-    return FALSE;
-  cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("This cluster was made without a network, of this node alone (--standalone): it has no others, no key and no witness; “cluster create” makes one that does"));
-  return TRUE;
+  cs_setup_calls_set_configured (self->setup_calls, self->identity != NULL ? cluster_name_of (self) : cs_model_get_name (self->model, CS_OBJECT_CLUSTER, ""));
+  cs_setup_calls_dispatch (self->setup_calls, request);
 }
 
 /* Whether Corosync has to be told of it. */

@@ -246,7 +246,7 @@ cs_service_start_async (CsService           *self,
   cs_service_watch_monitors (self);
   self->outer_calls = (CsOuterCalls) { self->model, self->engine, self->database, self->monitors };
   cs_service_begin_fences (self);
-  self->agent_calls = cs_agent_calls_new (self->options.fence_socket, self->model, cs_service_carry_out, self);
+  self->agent_calls = cs_agent_calls_new (self->options.fence_socket, self->model, cs_service_call_engine, self);
   self->inspector = cs_inspector_new (self->model, self->monitors, self->agent_calls, cs_service_dispatch, self);
   cs_engine_set_utc_offset (self->engine, cs_service_get_utc_offset ());
   if (self->identity != NULL)

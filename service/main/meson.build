@@ -7,6 +7,7 @@ service_dep = declare_dependency(
     'cs-service-events.c',
     'cs-service-exit.c',
     'cs-service-fences.c',
+    'cs-service-methods.c',
     'cs-service-network.c',
     'cs-service-ready.c',
     'cs-service-setup.c',

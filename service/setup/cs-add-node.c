@@ -359,18 +359,21 @@ take_clock (GVariant *given,
   return g_variant_ref_sink (g_variant_dict_end (&properties));
 }
 
-/**
- * cs_add_node_handle:
- * @self: an object
- * @request: a call
- *
- * Carries Cluster.AddNode and Node.Replace out.
- *
- * Returns: %FALSE when it is another call
- */
-gboolean
-cs_add_node_handle (CsAddNode *self,
-                    CsRequest *request)
+/* Answers Setup.HasNode: whether Corosync on this node knows a node that is being added. */
+void
+cs_add_node_answer_has (CsAddNode *self,
+                        CsRequest *request)
+{
+  guint32 node;
+
+  g_variant_get (request->parameters, "(u)", &node);
+  cs_request_return (request, g_variant_new ("(b)", cs_node_list_has (self->list, node)));
+}
+
+/* Carries out Cluster.AddNode or Node.Replace: checks the machine, then passes the call on to the engine. */
+void
+cs_add_node_begin (CsAddNode *self,
+                   CsRequest *request)
 {
   g_auto(CsNodeCandidate) candidate = { 0 };
   g_autoptr(GError) error = NULL;
@@ -378,20 +381,10 @@ cs_add_node_handle (CsAddNode *self,
   gint64 clock = 0;
   Adding *adding;
 
-  if (request->caller == NULL && g_str_equal (request->interface, SETUP) && g_str_equal (request->method, HAS_NODE) && g_variant_is_of_type (request->parameters, G_VARIANT_TYPE ("(u)")))
-    {
-      guint32 node;
-
-      g_variant_get (request->parameters, "(u)", &node);
-      cs_request_return (request, g_variant_new ("(b)", cs_node_list_has (self->list, node)));
-      return TRUE;
-    }
-  if (!cs_node_candidate_is_call (request))
-    return FALSE;
   if (!cs_node_candidate_read (&candidate, self->model, self->list, request, &error))
     {
       cs_request_return_error (request, error);
-      return TRUE;
+      return;
     }
   adding = g_new0 (Adding, 1);
   adding->adding = g_rc_box_acquire (self);
@@ -407,5 +400,4 @@ cs_add_node_handle (CsAddNode *self,
     commit (adding);
   else
     examine (adding, &candidate, clock);
-  return TRUE;
 }

@@ -17,7 +17,8 @@ typedef struct _CsAddNode CsAddNode;
 
 CsAddNode *cs_add_node_new    (const char *setup_socket, const CsIdentity *identity, CsModel *model, CsCluster *cluster, CsNodeList *list, CsBusHandler carry_out, gpointer user_data);
 void       cs_add_node_free   (CsAddNode *self);
-gboolean   cs_add_node_handle (CsAddNode *self, CsRequest *request);
+void       cs_add_node_begin  (CsAddNode *self, CsRequest *request);
+void       cs_add_node_answer_has (CsAddNode *self, CsRequest *request);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsAddNode, cs_add_node_free)
 

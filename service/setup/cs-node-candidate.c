@@ -14,19 +14,6 @@ is_replace (CsRequest *request)
 }
 
 /**
- * cs_node_candidate_is_call:
- * @request: a call
- *
- * Returns: whether it is Cluster.AddNode or Node.Replace
- */
-gboolean
-cs_node_candidate_is_call (CsRequest *request)
-{
-  return is_replace (request)
-         || (g_str_equal (request->interface, "org.cluster.Cluster") && g_str_equal (request->method, "AddNode"));
-}
-
-/**
  * cs_node_candidate_has_come:
  * @node: a node
  *
@@ -126,7 +113,7 @@ is_waiting (CsNodeCandidate *self, CsNode *node)
  * @self: (out caller-allocates): the machine; cleared by the caller also after an error
  * @model: the cluster
  * @list: its node list
- * @request: a call for which cs_node_candidate_is_call() is true
+ * @request: a call of Cluster.AddNode or Node.Replace
  * @error: why the machine cannot become a node now
  *
  * Returns: whether the call may go on

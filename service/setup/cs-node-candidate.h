@@ -27,7 +27,6 @@ typedef struct
   gboolean is_in_place;
 } CsNodeCandidate;
 
-gboolean cs_node_candidate_is_call (CsRequest *request);
 gboolean
 cs_node_candidate_read (CsNodeCandidate *self, CsModel *model, CsNodeList *list, CsRequest *request, GError **error);
 void cs_node_candidate_clear (CsNodeCandidate *self);

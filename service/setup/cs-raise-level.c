@@ -106,10 +106,11 @@ check_nodes (CsDatabase  *database,
   return old->len == 0 && unknown->len == 0;
 }
 
-static void
-raise_level (CsModel    *model,
-             CsDatabase *database,
-             CsRequest  *request)
+/* Carries out Cluster.RaiseProtocolLevel. */
+void
+cs_raise_level (CsModel    *model,
+                CsDatabase *database,
+                CsRequest  *request)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   guint level = find_level (database, nodes);
@@ -132,25 +133,4 @@ raise_level (CsModel    *model,
   raising->request = cs_request_ref (request);
   raising->level = level;
   cs_database_raise_level (database, level, request->timeout_ms, raised, raising);
-}
-
-/**
- * cs_raise_level_handle:
- * @model: the cluster
- * @database: its database
- * @request: a call
- *
- * Carries Cluster.RaiseProtocolLevel out.
- *
- * Returns: %FALSE when it is another call
- */
-gboolean
-cs_raise_level_handle (CsModel    *model,
-                       CsDatabase *database,
-                       CsRequest  *request)
-{
-  if (!g_str_equal (request->interface, "org.cluster.Cluster") || !g_str_equal (request->method, "RaiseProtocolLevel"))
-    return FALSE;
-  raise_level (model, database, request);
-  return TRUE;
 }

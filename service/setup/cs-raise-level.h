@@ -7,6 +7,6 @@
 
 G_BEGIN_DECLS
 
-gboolean cs_raise_level_handle (CsModel *model, CsDatabase *database, CsRequest *request);
+void cs_raise_level (CsModel *model, CsDatabase *database, CsRequest *request);
 
 G_END_DECLS

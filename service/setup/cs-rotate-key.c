@@ -290,9 +290,10 @@ are_all_here (CsRotateKey  *self,
   return TRUE;
 }
 
-static void
-rotate (CsRotateKey *self,
-        CsRequest   *request)
+/* Carries out Cluster.RotateKey. */
+void
+cs_rotate_key_begin (CsRotateKey *self,
+                     CsRequest   *request)
 {
   g_autofree char *leader = g_strdup_printf ("%" PRIu32, cs_database_get_leader (self->database));
   g_autoptr(GError) error = NULL;
@@ -334,30 +335,13 @@ served (GObject      *source,
     cs_request_return_error (request, error);
 }
 
-/**
- * cs_rotate_key_handle:
- * @self: an object
- * @request: a call, of the bus or of another node
- *
- * Carries Cluster.RotateKey out, and another node's part of it.
- *
- * Returns: %FALSE when it is another call
- */
-gboolean
-cs_rotate_key_handle (CsRotateKey *self,
-                      CsRequest   *request)
+/* Carries out Setup.WriteKey, this node's part of a rotation that another node runs. */
+void
+cs_rotate_key_write (CsRotateKey *self,
+                     CsRequest   *request)
 {
   g_autoptr(GVariant) key = NULL;
 
-  if (g_str_equal (request->method, "RotateKey"))
-    {
-      rotate (self, request);
-      return TRUE;
-    }
-  if (request->caller != NULL || !g_str_equal (request->interface, SETUP) || !g_str_equal (request->method, WRITE_KEY)
-      || !g_variant_is_of_type (request->parameters, G_VARIANT_TYPE ("(ay)")))
-    return FALSE;
   g_variant_get (request->parameters, "(@ay)", &key);
   cs_setup_client_call_async (self->setup_socket, "write-key", key_fields (key), served, cs_request_ref (request));
-  return TRUE;
 }

@@ -15,7 +15,8 @@ typedef struct _CsRotateKey CsRotateKey;
 
 CsRotateKey *cs_rotate_key_new    (const char *setup_socket, CsModel *model, CsDatabase *database, CsCluster *cluster);
 void         cs_rotate_key_free   (CsRotateKey *self);
-gboolean     cs_rotate_key_handle (CsRotateKey *self, CsRequest *request);
+void         cs_rotate_key_begin  (CsRotateKey *self, CsRequest *request);
+void         cs_rotate_key_write  (CsRotateKey *self, CsRequest *request);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsRotateKey, cs_rotate_key_free)
 

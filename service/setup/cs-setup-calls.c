@@ -364,7 +364,7 @@ take_out (CsSetupCalls *self,
 }
 
 /**
- * cs_setup_calls_handle:
+ * cs_setup_calls_dispatch:
  * @self: calls
  * @request: a call
  *
@@ -373,14 +373,17 @@ take_out (CsSetupCalls *self,
  * Returns: %FALSE when it is one of another interface
  */
 gboolean
-cs_setup_calls_handle (CsSetupCalls *self,
-                       CsRequest    *request)
+cs_setup_calls_dispatch (CsSetupCalls *self,
+                         CsRequest    *request)
 {
   static const struct
   {
     const char *method;
     void (*handle) (CsSetupCalls *self, CsRequest *request);
-  } rows[] = { { "Check", examine }, { "Create", create }, { "Join", join }, { "Remove", take_out } };
+  } rows[] = {
+#define SETUP_METHOD(interface, method, arguments, action, flags, options, validation, handler) { method, handler },
+#include "cs-method-table.h"
+  };
 
   if (!g_str_equal (request->interface, "org.cluster.Setup"))
     return FALSE;

@@ -33,7 +33,7 @@ CsSetupCalls *cs_setup_calls_new            (const char *socket_path, guint leve
 void          cs_setup_calls_free           (CsSetupCalls *self);
 void          cs_setup_calls_set_configured (CsSetupCalls *self, const char *cluster_name);
 void          cs_setup_calls_set_may_remove (CsSetupCalls *self, CsSetupMayRemove may_remove, gpointer user_data);
-gboolean      cs_setup_calls_handle         (CsSetupCalls *self, CsRequest *request);
+gboolean      cs_setup_calls_dispatch       (CsSetupCalls *self, CsRequest *request);
 gboolean      cs_setup_calls_check_level    (guint spoken, const char *by_version, guint understood, const char *version, GError **error);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsSetupCalls, cs_setup_calls_free)

@@ -283,7 +283,7 @@ ask (Examination *self, CsSubject *subject)
     }
   request = cs_request_new (CS_OBJECT_CLUSTER, "", "org.cluster.Cluster", "DescribeFenceAgent",
                             g_variant_new ("(s)", subject->examiner), NULL, agent_answered_cb, question);
-  cs_agent_calls_handle (self->agents, request);
+  cs_agent_calls_submit (self->agents, request);
 }
 
 static void

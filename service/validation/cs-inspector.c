@@ -95,7 +95,7 @@ change_examined_cb (GPtrArray *problems, gpointer user_data)
   else
     inspector->pass (self->request, inspector->user_data);
   for (GList *l = self->held.head; l != NULL; l = l->next)
-    cs_inspector_handle (inspector, l->data);
+    cs_inspector_admit (inspector, l->data);
 }
 
 static gboolean
@@ -211,8 +211,9 @@ engine_answered_cb (CsRequest *inner, GVariant *result, const GError *error, gpo
   examine (g_steal_pointer (&self), query_examined_cb);
 }
 
-static void
-query (CsInspector *self, CsRequest *request)
+/* Answers Validate or ValidatePrivateProperties with the findings of @answer, followed by those of the modules. */
+void
+cs_inspector_query (CsInspector *self, CsRequest *request, CsAgentCallsPass answer)
 {
   g_autoptr(CsRequest) inner = NULL;
 
@@ -226,7 +227,7 @@ query (CsInspector *self, CsRequest *request)
   inner->uid = request->uid;
   inner->new_id = g_strdup (request->new_id);
   inner->time_us = request->time_us;
-  self->pass (inner, self->user_data);
+  answer (inner, self->user_data);
 }
 
 /* Calls of one caller for one resource are carried out in the order in which they arrived. */
@@ -275,16 +276,10 @@ cs_inspector_free (CsInspector *self)
 
 /* Passes any call on, now or later, or refuses it. */
 void
-cs_inspector_handle (CsInspector *self, CsRequest *request)
+cs_inspector_admit (CsInspector *self, CsRequest *request)
 {
   if (hold (self, request))
     return;
-  if ((request->kind == CS_OBJECT_CLUSTER && g_str_equal (request->method, "Validate"))
-      || (request->kind == CS_OBJECT_RESOURCE && g_str_equal (request->method, "ValidatePrivateProperties")))
-    {
-      query (self, request);
-      return;
-    }
   request->inspect = inspect_cb;
   request->inspect_data = self;
   self->pass (request, self->user_data);

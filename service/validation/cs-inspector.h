@@ -21,6 +21,7 @@ CsInspector *cs_inspector_new (CsModel *model,
                                gpointer user_data);
 void cs_inspector_cancel (CsInspector *self);
 void cs_inspector_free (CsInspector *self);
-void cs_inspector_handle (CsInspector *self, CsRequest *request);
+void cs_inspector_admit (CsInspector *self, CsRequest *request);
+void cs_inspector_query (CsInspector *self, CsRequest *request, CsAgentCallsPass answer);
 
 G_END_DECLS

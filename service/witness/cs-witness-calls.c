@@ -336,9 +336,10 @@ return_plan (CsWitnessCalls *self,
   cs_request_return (request, g_variant_new ("(o@a{sv})", "/", g_variant_dict_end (&result)));
 }
 
-static void
-set_witness (CsWitnessCalls *self,
-             CsRequest      *request)
+/* Carries out Quorum.SetWitness. */
+void
+cs_witness_calls_set (CsWitnessCalls *self,
+                      CsRequest      *request)
 {
   g_autoptr(GVariant) properties = NULL;
   g_autoptr(GError) error = NULL;
@@ -387,31 +388,13 @@ found (GObject      *source,
     cs_request_return_error (request, error);
 }
 
-/**
- * cs_witness_calls_handle:
- * @self: an object
- * @request: a call, of the bus or of another node
- *
- * Carries Quorum.SetWitness out, and another node's part of it.
- *
- * Returns: %FALSE when it is another call
- */
-gboolean
-cs_witness_calls_handle (CsWitnessCalls *self,
-                         CsRequest      *request)
+/* Carries out Quorum.FindWitness, this node's part of a SetWitness that another node runs. */
+void
+cs_witness_calls_find (CsWitnessCalls *self,
+                       CsRequest      *request)
 {
   const char *path, *witness;
 
-  if (!g_str_equal (request->interface, QUORUM))
-    return FALSE;
-  if (g_str_equal (request->method, "SetWitness"))
-    {
-      set_witness (self, request);
-      return TRUE;
-    }
-  if (request->caller != NULL || !g_str_equal (request->method, FIND_WITNESS) || !g_variant_is_of_type (request->parameters, G_VARIANT_TYPE ("(ss)")))
-    return FALSE;
   g_variant_get (request->parameters, "(&s&s)", &path, &witness);
   cs_witness_client_look_async (cs_witness_get_client (self->witness), path, witness, found, cs_request_ref (request));
-  return TRUE;
 }

@@ -16,7 +16,8 @@ typedef struct _CsWitnessCalls CsWitnessCalls;
 
 CsWitnessCalls *cs_witness_calls_new    (CsWitness *witness, CsModel *model, CsDatabase *database, CsCluster *cluster);
 void            cs_witness_calls_free   (CsWitnessCalls *self);
-gboolean        cs_witness_calls_handle (CsWitnessCalls *self, CsRequest *request);
+void            cs_witness_calls_set    (CsWitnessCalls *self, CsRequest *request);
+void            cs_witness_calls_find   (CsWitnessCalls *self, CsRequest *request);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsWitnessCalls, cs_witness_calls_free)
 

@@ -21,6 +21,9 @@ foreach name : ['calls', 'caller', 'fuzz', 'gate', 'introspection', 'limits', 'm
   )
 endforeach
 
+test('method-table', executable('test-method-table', 'test-method-table.c', include_directories: root_inc, dependencies: [bus_dep, check_dep]),
+  env: {'CLUSTER_INTROSPECTION_DIR': meson.project_source_root() / 'introspection'}, suite: 'bus')
+
 test('bus-arguments', bash, args: [files('test-arguments.sh'), interface_files], suite: 'bus')
 
 # The service as it is built, when it is.

@@ -40,8 +40,8 @@ check_method (const char            *interface,
   gboolean is_reading = has_options && !changes;
 
   ck_assert_msg (rule != NULL, "%s.%s has no rule", interface, method->name);
-  ck_assert_msg (((rule->flags & CS_BUS_RULE_CHANGES) != 0) == changes, "%s.%s: options of a changing method", interface, method->name);
-  ck_assert_msg (((rule->flags & CS_BUS_RULE_OPTIONS) != 0) == is_reading, "%s.%s: options", interface, method->name);
+  ck_assert_msg (((rule->flags & CS_METHOD_CHANGES) != 0) == changes, "%s.%s: options of a changing method", interface, method->name);
+  ck_assert_msg (((rule->flags & CS_METHOD_OPTIONS) != 0) == is_reading, "%s.%s: options", interface, method->name);
   ck_assert_msg (rule->options == NULL || has_options, "%s.%s: options without an argument", interface, method->name);
   if (rule->action == CS_BUS_ACTION_NONE)
     ck_assert_str_eq (method->name, "CheckAccess");

@@ -86,8 +86,7 @@ call (const char *interface,
   request = cs_request_new (kind, "", name, method, tuple, dict, answer_cb, &answer);
   request->author = g_strdup ("uid 0 (root)");
   request->time_us = g_get_real_time ();
-  ck_assert (cs_database_calls_handles (calls, request));
-  cs_database_calls_handle (calls, request);
+  cs_database_calls_dispatch (calls, request);
   cs_request_unref (request);
   timer = g_timeout_add (100, tick_cb, NULL);
   while (!answer.is_done)

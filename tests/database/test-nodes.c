@@ -285,7 +285,7 @@ get (guint32     id,
   *outcome = (Outcome) { 0 };
   request = cs_request_new (CS_OBJECT_DATABASE, "", "org.cluster.Database", "Get", parameters, dict, answer_cb, outcome);
   request->timeout_ms = 500;
-  cs_database_calls_handle (calls, request);
+  cs_database_calls_dispatch (calls, request);
   cs_request_unref (request);
   cs_database_calls_free (calls);
   fixture_wait (outcome);

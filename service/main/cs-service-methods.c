@@ -1,0 +1,231 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <inttypes.h>
+
+#include "cluster-error.h"
+#include "cs-database-cluster.h"
+#include "cs-raise-level.h"
+#include "cs-service-private.h"
+#include "cs-unit-checks.h"
+
+/* Dispatches an authorized call to the validation and the handler that cs-method-table.h names. */
+
+typedef struct
+{
+  const char *interface;
+  const char *method;
+  const char *arguments;
+  gboolean (*validate) (CsService *self, CsRequest *request);
+  void (*handle) (CsService *self, CsRequest *request);
+} Method;
+
+/* Handlers */
+
+static void
+call_engine (CsService *self, CsRequest *request)
+{
+  CsClock now = cs_service_read_clock ();
+
+  cs_engine_request (self->engine, request, &now);
+  cs_service_schedule (self);
+}
+
+static void
+call_database (CsService *self, CsRequest *request)
+{
+  cs_database_calls_dispatch (self->database_calls, request);
+}
+
+static void
+ask_fence_agents (CsService *self, CsRequest *request)
+{
+  cs_agent_calls_submit (self->agent_calls, request);
+}
+
+static void
+raise_level (CsService *self, CsRequest *request)
+{
+  cs_raise_level (self->model, self->database, request);
+}
+
+static void
+rotate_key (CsService *self, CsRequest *request)
+{
+  cs_rotate_key_begin (self->rotate_key, request);
+}
+
+static void
+write_key (CsService *self, CsRequest *request)
+{
+  cs_rotate_key_write (self->rotate_key, request);
+}
+
+static void
+has_node (CsService *self, CsRequest *request)
+{
+  cs_add_node_answer_has (self->add_node, request);
+}
+
+static void
+set_witness (CsService *self, CsRequest *request)
+{
+  cs_witness_calls_set (self->witness_calls, request);
+}
+
+static void
+find_witness (CsService *self, CsRequest *request)
+{
+  cs_witness_calls_find (self->witness_calls, request);
+}
+
+static void
+control (CsService *self, CsRequest *request)
+{
+  cs_outer_calls_control (&self->outer_calls, request);
+}
+
+static void
+read_log (CsService *self, CsRequest *request)
+{
+  cs_outer_calls_read_log (&self->outer_calls, request);
+}
+
+/* Validations. TRUE means that the handler runs now. FALSE means that the validation has taken over the call. */
+
+static gboolean
+require_network (CsService *self, CsRequest *request)
+{
+  if (self->cluster != NULL)
+    return TRUE;
+  cs_request_return_new_error (
+    request, CLUSTER_ERROR_UNSUPPORTED,
+    _("This cluster was made without a network, of this node alone (--standalone): it has no others, no key and no witness; “cluster create” makes one that does"));
+  return FALSE;
+}
+
+static gboolean
+check_new_node (CsService *self, CsRequest *request)
+{
+  if (require_network (self, request))
+    cs_add_node_begin (self->add_node, request);
+  return FALSE;
+}
+
+static gboolean
+check_fence_agent (CsService *self, CsRequest *request)
+{
+  return !cs_agent_calls_submit (self->agent_calls, request);
+}
+
+static gboolean
+check_values (CsService *self, CsRequest *request)
+{
+  cs_inspector_query (self->inspector, request, cs_service_call_engine);
+  return FALSE;
+}
+
+static void
+check_units_cb (CsRequest *request, gpointer user_data)
+{
+  CsService *self = user_data;
+  CsClock now = cs_service_read_clock ();
+
+  cs_unit_checks_validate (self->engine, request, &now, cs_service_dispatch, G_OBJECT (self));
+}
+
+static gboolean
+check_cluster (CsService *self, CsRequest *request)
+{
+  cs_inspector_query (self->inspector, request, check_units_cb);
+  return FALSE;
+}
+
+/* Forwards a call that only another node can answer. */
+static gboolean
+route_to_node (CsService *self, CsRequest *request)
+{
+  g_autofree char *node = self->cluster != NULL ? cs_outer_calls_get_node (&self->outer_calls, request) : NULL;
+
+  return node == NULL || !cs_cluster_forward (self->cluster, request, node);
+}
+
+/* Among the nodes that continue without quorum, the one with the newest database must begin. */
+static gboolean
+route_force_quorum (CsService *self, CsRequest *request)
+{
+  g_autofree char *node = NULL;
+
+  if (self->cluster == NULL || cs_database_has_contact (self->database))
+    return TRUE;
+  node = g_strdup_printf ("%" PRIu32, cs_database_get_foremost (self->database));
+  return !cs_cluster_forward (self->cluster, request, node);
+}
+
+/* The engine explains the present. A recorded decision is read from the database. */
+static gboolean
+route_recorded (CsService *self, CsRequest *request)
+{
+  if (!g_variant_lookup (request->options, "decision", "t", NULL))
+    return TRUE;
+  cs_outer_calls_explain (&self->outer_calls, request);
+  return FALSE;
+}
+
+static const Method methods[] = {
+#define BUS_METHOD(...)
+#define ENGINE_METHOD(interface, method, arguments, action, flags, options, validation, handler)                       \
+  { interface, method, arguments, validation, call_engine },
+#define DATABASE_METHOD(interface, method, arguments, action, flags, options, validation, handler)                     \
+  { interface, method, arguments, validation, call_database },
+#define SETUP_METHOD(interface, method, arguments, action, flags, options, validation, handler)                        \
+  { interface, method, arguments, validation, cs_service_call_setup },
+#define OTHER_METHOD(interface, method, arguments, action, flags, options, validation, handler)                        \
+  { interface, method, arguments, validation, handler },
+#include "cs-method-table.h"
+};
+
+/* A node of another version can send a method, or arguments, that this one does not know. */
+static const Method *
+find_method (CsRequest *request)
+{
+  for (const Method *row = methods; row < methods + G_N_ELEMENTS (methods); row++)
+    if (g_str_equal (row->method, request->method) && g_str_equal (row->interface, request->interface))
+      return g_variant_is_of_type (request->parameters, G_VARIANT_TYPE (row->arguments)) ? row : NULL;
+  return NULL;
+}
+
+/* For a validation that passes a call on later. */
+void
+cs_service_call_engine (CsRequest *request, gpointer user_data)
+{
+  call_engine (user_data, request);
+}
+
+void
+cs_service_dispatch (CsRequest *request, gpointer user_data)
+{
+  CsService *self = user_data;
+  const Method *method = find_method (request);
+
+  if (method == NULL)
+    cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED,
+                                 _("%s.%s is not part of this version"), request->interface, request->method);
+  else if (method->validate == NULL || method->validate (self, request))
+    method->handle (self, request);
+}
+
+/* A call that may be carried out: the gate let it through, here or on the node that was called. */
+void
+cs_service_handle_request (CsRequest *request, gpointer user_data)
+{
+  CsService *self = user_data;
+
+  request->time_us = g_get_real_time ();
+  if (!self->is_running)
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY,
+                                 _("The service is still starting; try again in a moment"));
+  else
+    cs_inspector_admit (self->inspector, request);
+}
