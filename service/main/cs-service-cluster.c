@@ -9,6 +9,7 @@
 #include "cs-first-start.h"
 #include "cs-lease-record.h"
 #include "cs-service-private.h"
+#include "cs-witness-vote.h"
 
 /* This node among others: what is known of them and of the votes goes on the bus, and a founder makes the cluster. */
 
@@ -36,27 +37,6 @@ show_members (CsService *self)
   cs_bus_set_fact (self->bus, QUORUM, "Members", g_variant_new_objv ((const char *const *) paths->pdata, paths->len));
 }
 
-/* Corosync is to count as the log does: the witness is with the leader, and with those who hear it. */
-static CsDriverVote
-get_witness_vote (CsService *self)
-{
-  guint32 leader = cs_database_get_leader (self->database);
-  gboolean hears_leader = cs_database_has_contact (self->database) && (leader == self->identity->node || cs_peers_has (cs_cluster_get_peers (self->cluster), leader));
-
-  if (cs_driver_get_timing (cs_peers_get_driver (cs_cluster_get_peers (self->cluster)))->device_wait_ms != 0)
-    return CS_DRIVER_VOTE_NONE; /* Corosync has room for one device, and it is the administrator's */
-  switch (cs_database_get_witness_state (self->database))
-    {
-    case CS_WITNESS_VOTES:
-      return hears_leader ? CS_DRIVER_VOTE_FOR : CS_DRIVER_VOTE_AGAINST;
-    case CS_WITNESS_AWAY:
-    case CS_WITNESS_AHEAD:
-      return CS_DRIVER_VOTE_AGAINST;
-    default:
-      return CS_DRIVER_VOTE_NONE;
-    }
-}
-
 void
 cs_service_show_witness (gpointer service)
 {
@@ -64,7 +44,7 @@ cs_service_show_witness (gpointer service)
 
   if (self->witness == NULL || self->cluster == NULL)
     return;
-  cs_driver_vote (cs_peers_get_driver (cs_cluster_get_peers (self->cluster)), get_witness_vote (self));
+  cs_witness_vote_update (self->database, cs_cluster_get_peers (self->cluster), self->identity->node);
   if (self->bus != NULL)
     cs_bus_set_fact (self->bus, QUORUM, "Witness", cs_witness_describe (self->witness));
 }

@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gi18n-lib.h>
-#include <inttypes.h>
-
-#include "cluster-error.h"
 #include "cs-database-cluster.h"
+#include "cs-removal.h"
 #include "cs-service-private.h"
 #include "cs-setup-wire.h"
 
@@ -24,34 +21,12 @@ again_cb (gpointer user_data)
 }
 
 static gboolean
-has_running (CsGroup *group)
-{
-  for (guint i = 0; i < group->resources->len; i++)
-    if (((CsResource *) group->resources->pdata[i])->state != CS_RESOURCE_OFFLINE)
-      return TRUE;
-  return FALSE;
-}
-
-/* What runs here would run on with nobody to look after it, and the others would wait for this node. */
-static gboolean
 may_remove (GError   **error,
             gpointer   user_data)
 {
   CsService *self = user_data;
-  const char *own = cs_model_get_local_node_id (self->model);
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP), nodes = cs_model_list (self->model, CS_OBJECT_NODE);
 
-  for (guint i = 0; i < groups->len; i++)
-    if (g_str_equal (cs_group_get_owner (groups->pdata[i]), own) && has_running (groups->pdata[i]))
-      {
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY, _("Group “%s” runs on this machine; drain the node, or take the group offline, first"), cs_group_get_name (groups->pdata[i]));
-        return FALSE;
-      }
-  if (self->cluster == NULL || nodes->len < 2 || cs_model_get_node (self->model, own) == NULL || !cs_database_has_contact (self->database))
-    return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("The other nodes count on this one: on one of them, “cluster node evict %s” takes it out of the cluster first"),
-               cs_model_get_name (self->model, CS_OBJECT_NODE, own));
-  return FALSE;
+  return cs_removal_check (self->model, self->cluster != NULL && cs_database_has_contact (self->database), error);
 }
 
 static const char *

@@ -4,6 +4,7 @@ witness_calls_deps = [peers_dep]
 witness_calls_dep = declare_dependency(
   link_with: static_library('cluster-service-witness', files(
     'cs-witness-calls.c',
+    'cs-witness-vote.c',
     'cs-witness.c',
   ), include_directories: root_inc, dependencies: witness_calls_deps),
   include_directories: include_directories('.'),
