@@ -7,10 +7,10 @@
 #include "cluster-error.h"
 #include "cs-calls-submit.h"
 #include "cs-calls-values.h"
-#include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-first-owner.h"
+#include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
 
@@ -146,9 +146,9 @@ add_resources (Making    *making,
   return TRUE;
 }
 
-static void
-create_application (CsEngine  *self,
-                    CsRequest *request)
+void
+cs_method_cluster_create_application (CsEngine  *self,
+                                      CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autoptr(GHashTable) ids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
@@ -170,8 +170,3 @@ create_application (CsEngine  *self,
   cs_ownership_give_new (self, change, request->new_id);
   cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_GROUP, name);
 }
-
-const CsCall cs_calls_application[] = {
-  { "org.cluster.Cluster", "CreateApplication", "(sa{sv}a(sssa{sv}a{sv}))", create_application, FALSE, TRUE },
-  { NULL },
-};

@@ -5,10 +5,10 @@
 
 #include "cluster-error.h"
 #include "cs-calls-submit.h"
-#include "cs-calls.h"
 #include "cs-checkpoint.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
+#include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 
@@ -65,9 +65,9 @@ submit (CsEngine      *self,
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
 
-static void
-change_checkpoints (CsEngine  *self,
-                    CsRequest *request)
+void
+cs_method_change_checkpoints (CsEngine  *self,
+                              CsRequest *request)
 {
   CsResource *resource = cs_model_get_resource (self->model, request->object_id);
   g_autofree const char **before = cs_properties_get_strv (&resource->properties, CS_RESOURCE_CHECKPOINTS);
@@ -103,9 +103,3 @@ change_checkpoints (CsEngine  *self,
     }
   submit (self, request, change, paths);
 }
-
-const CsCall cs_calls_checkpoint[] = {
-  { "org.cluster.Resource", "AddCheckpoint", "(s)", change_checkpoints, FALSE },
-  { "org.cluster.Resource", "RemoveCheckpoint", "(s)", change_checkpoints, FALSE },
-  { NULL },
-};

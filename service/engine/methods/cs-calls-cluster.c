@@ -12,14 +12,15 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-first-owner.h"
+#include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
 #include "cs-syntax.h"
 #include "cs-validate.h"
 
-static void
-find (CsEngine  *self,
-      CsRequest *request)
+void
+cs_method_cluster_find (CsEngine  *self,
+                        CsRequest *request)
 {
   const char *kind_name, *name;
   g_autofree char *id = NULL, *path = NULL;
@@ -41,9 +42,9 @@ find (CsEngine  *self,
   cs_request_return (request, g_variant_new ("(o)", path));
 }
 
-static void
-create_group (CsEngine  *self,
-              CsRequest *request)
+void
+cs_method_cluster_create_group (CsEngine  *self,
+                                CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autoptr(GVariant) values = NULL;
@@ -63,9 +64,9 @@ create_group (CsEngine  *self,
   cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_GROUP, name);
 }
 
-static void
-create_resource_type (CsEngine  *self,
-                      CsRequest *request)
+void
+cs_method_cluster_create_resource_type (CsEngine  *self,
+                                        CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autoptr(GVariant) values = NULL;
@@ -91,9 +92,9 @@ create_resource_type (CsEngine  *self,
     }
 }
 
-static void
-delete_resource_type (CsEngine  *self,
-                      CsRequest *request)
+void
+cs_method_resource_type_delete (CsEngine  *self,
+                                CsRequest *request)
 {
   CsResourceType *type = cs_model_get_type_by_name (self->model, request->object_id);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
@@ -112,9 +113,9 @@ delete_resource_type (CsEngine  *self,
     }
 }
 
-static void
-plan (CsEngine  *self,
-      CsRequest *request)
+void
+cs_method_cluster_plan (CsEngine  *self,
+                        CsRequest *request)
 {
   g_autoptr(GVariant) calls = g_variant_get_child_value (request->parameters, 0);
   g_autoptr(GError) error = NULL;
@@ -126,9 +127,9 @@ plan (CsEngine  *self,
     cs_request_return_error (request, error);
 }
 
-static void
-validate (CsEngine  *self,
-          CsRequest *request)
+void
+cs_method_cluster_validate (CsEngine  *self,
+                            CsRequest *request)
 {
   const char *object = NULL;
 
@@ -136,9 +137,9 @@ validate (CsEngine  *self,
   cs_request_return (request, g_variant_new ("(@aa{sv})", cs_validate (self, object)));
 }
 
-static void
-shut_down (CsEngine  *self,
-           CsRequest *request)
+void
+cs_method_cluster_shutdown (CsEngine  *self,
+                            CsRequest *request)
 {
   g_autoptr(CsTransaction) change = NULL;
   const char *name = cs_model_get_name (self->model, CS_OBJECT_CLUSTER, "");
@@ -153,14 +154,3 @@ shut_down (CsEngine  *self,
   cs_asked_add (self, change, CS_OBJECT_CLUSTER, "", CS_ASKED_SHUTDOWN);
   cs_calls_submit (self, request, g_steal_pointer (&change), "shutdown", NULL, NULL);
 }
-
-const CsCall cs_calls_cluster[] = {
-  { "org.cluster.Cluster", "Find", "(ss)", find, FALSE },
-  { "org.cluster.Cluster", "CreateGroup", "(sa{sv})", create_group, FALSE },
-  { "org.cluster.Cluster", "CreateResourceType", "(sssa{sv})", create_resource_type, FALSE },
-  { "org.cluster.Cluster", "Plan", "(a(osav))", plan, FALSE },
-  { "org.cluster.Cluster", "Validate", "()", validate, FALSE },
-  { "org.cluster.Cluster", "Shutdown", "()", shut_down, FALSE },
-  { "org.cluster.ResourceType", "Delete", "()", delete_resource_type, TRUE },
-  { NULL },
-};

@@ -6,13 +6,13 @@
 #include "cluster-error.h"
 #include "cs-calls-submit.h"
 #include "cs-calls-values.h"
-#include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-fence-targets.h"
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
+#include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -39,9 +39,9 @@ add_values (CsEngine       *self,
          (parameters == NULL || cs_calls_add_private (self, change, CS_OBJECT_FENCE_DEVICE, id, NULL, parameters, error));
 }
 
-static void
-create_fence_device (CsEngine  *self,
-                     CsRequest *request)
+void
+cs_method_cluster_create_fence_device (CsEngine  *self,
+                                       CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autoptr(GVariant) values = NULL;
@@ -73,9 +73,9 @@ find_user (CsEngine      *self,
   return NULL;
 }
 
-static void
-delete_fence_device (CsEngine  *self,
-                     CsRequest *request)
+void
+cs_method_fence_device_delete (CsEngine  *self,
+                               CsRequest *request)
 {
   CsFenceDevice *device = cs_model_get_fence_device (self->model, request->object_id);
   g_autofree char *key = cs_engine_key (CS_OBJECT_FENCE_DEVICE, device->id, NULL);
@@ -103,9 +103,9 @@ submit_test (CsEngine      *self,
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
 
-static void
-test_fence_device (CsEngine  *self,
-                   CsRequest *request)
+void
+cs_method_fence_device_test (CsEngine  *self,
+                             CsRequest *request)
 {
   CsFenceDevice *device = cs_model_get_fence_device (self->model, request->object_id);
   CsNode *node;
@@ -147,9 +147,9 @@ resolve_level (CsEngine    *self,
   return NULL;
 }
 
-static void
-set_fence_levels (CsEngine  *self,
-                  CsRequest *request)
+void
+cs_method_node_set_fence_levels (CsEngine  *self,
+                                 CsRequest *request)
 {
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(GVariant) levels = g_variant_get_child_value (request->parameters, 0);
@@ -196,9 +196,9 @@ check_fence (CsEngine  *self,
 }
 
 /* An operator wants the node cut off, whatever its state. */
-static void
-fence (CsEngine  *self,
-       CsRequest *request)
+void
+cs_method_node_fence (CsEngine  *self,
+                      CsRequest *request)
 {
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(CsTransaction) change = NULL;
@@ -212,12 +212,3 @@ fence (CsEngine  *self,
   cs_calls_note_operator (self, change, request, "fencing-wanted", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), "fence", NULL, NULL);
 }
-
-const CsCall cs_calls_fence[] = {
-  { "org.cluster.Cluster", "CreateFenceDevice", "(ssa{sv})", create_fence_device, FALSE },
-  { "org.cluster.FenceDevice", "Delete", "()", delete_fence_device, TRUE },
-  { "org.cluster.FenceDevice", "Test", "(o)", test_fence_device, FALSE },
-  { "org.cluster.Node", "SetFenceLevels", "(aas)", set_fence_levels, TRUE },
-  { "org.cluster.Node", "Fence", "()", fence, FALSE },
-  { NULL },
-};

@@ -14,6 +14,7 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-jobs.h"
+#include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -67,9 +68,9 @@ ask_afresh (CsEngine      *self,
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, request->object_id, "Failovers");
 }
 
-static void
-bring_online (CsEngine  *self,
-              CsRequest *request)
+void
+cs_method_group_online (CsEngine  *self,
+                        CsRequest *request)
 {
   CsGroup *group = group_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
@@ -86,9 +87,9 @@ bring_online (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), "online", NULL, NULL);
 }
 
-static void
-take_offline (CsEngine  *self,
-              CsRequest *request)
+void
+cs_method_group_offline (CsEngine  *self,
+                         CsRequest *request)
 {
   CsGroup *group = group_of (self, request);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
@@ -101,9 +102,9 @@ take_offline (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), "offline", NULL, NULL);
 }
 
-static void
-delete_group (CsEngine  *self,
-              CsRequest *request)
+void
+cs_method_group_delete (CsEngine  *self,
+                        CsRequest *request)
 {
   CsGroup *group = group_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
@@ -143,9 +144,9 @@ delete_group (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-set_preferred_owners (CsEngine  *self,
-                      CsRequest *request)
+void
+cs_method_group_set_preferred_owners (CsEngine  *self,
+                                      CsRequest *request)
 {
   CsGroup *group = group_of (self, request);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
@@ -171,9 +172,9 @@ set_preferred_owners (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-create_resource (CsEngine  *self,
-                 CsRequest *request)
+void
+cs_method_group_create_resource (CsEngine  *self,
+                                 CsRequest *request)
 {
   CsGroup *group = group_of (self, request);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
@@ -203,9 +204,9 @@ create_resource (CsEngine  *self,
   cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_RESOURCE, name);
 }
 
-static void
-hold (CsEngine  *self,
-      CsRequest *request)
+void
+cs_method_group_hold (CsEngine  *self,
+                      CsRequest *request)
 {
   CsGroup *group = group_of (self, request);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
@@ -223,9 +224,9 @@ hold (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-release (CsEngine  *self,
-         CsRequest *request)
+void
+cs_method_group_release (CsEngine  *self,
+                         CsRequest *request)
 {
   CsGroup *group = group_of (self, request);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
@@ -236,9 +237,9 @@ release (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-cancel_operation (CsEngine  *self,
-                  CsRequest *request)
+void
+cs_method_group_cancel_operation (CsEngine  *self,
+                                  CsRequest *request)
 {
   CsGroup *group = group_of (self, request);
   g_autoptr(GPtrArray) jobs = cs_model_list (self->model, CS_OBJECT_JOB);
@@ -259,9 +260,9 @@ cancel_operation (CsEngine  *self,
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Group “%s” has no operation under way that was asked for on this node; cancel it on the node where it was"), cs_group_get_name (group));
 }
 
-static void
-plan (CsEngine  *self,
-      CsRequest *request)
+void
+cs_method_group_plan (CsEngine  *self,
+                      CsRequest *request)
 {
   CsGroup *group = group_of (self, request);
   g_autoptr(GVariant) arguments = NULL, calls = NULL;
@@ -277,16 +278,3 @@ plan (CsEngine  *self,
   else
     cs_request_return_error (request, error);
 }
-
-const CsCall cs_calls_group[] = {
-  { "org.cluster.Group", "Online", "()", bring_online, FALSE },
-  { "org.cluster.Group", "Offline", "()", take_offline, FALSE },
-  { "org.cluster.Group", "Delete", "()", delete_group, TRUE },
-  { "org.cluster.Group", "SetPreferredOwners", "(ao)", set_preferred_owners, FALSE },
-  { "org.cluster.Group", "CreateResource", "(ssa{sv}a{sv})", create_resource, FALSE, TRUE },
-  { "org.cluster.Group", "Hold", "()", hold, FALSE },
-  { "org.cluster.Group", "Release", "()", release, FALSE },
-  { "org.cluster.Group", "CancelOperation", "()", cancel_operation, FALSE },
-  { "org.cluster.Group", "Plan", "(sav)", plan, FALSE },
-  { NULL },
-};

@@ -8,9 +8,9 @@
 #include "cs-calls-member.h"
 #include "cs-calls-submit.h"
 #include "cs-calls-values.h"
-#include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
+#include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-node-references.h"
 #include "cs-object-keys.h"
@@ -116,9 +116,9 @@ set_new_values (CsEngine       *self,
 }
 
 /* The node is known from then on, and down until its service joins. */
-static void
-add_node (CsEngine  *self,
-          CsRequest *request)
+void
+cs_method_cluster_add_node (CsEngine  *self,
+                            CsRequest *request)
 {
   g_autoptr(CsTransaction) change = NULL;
   g_autoptr(GVariant) values = NULL;
@@ -255,9 +255,9 @@ begin_removal (CsEngine  *self,
   return change;
 }
 
-static void
-evict (CsEngine  *self,
-       CsRequest *request)
+void
+cs_method_node_evict (CsEngine  *self,
+                      CsRequest *request)
 {
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(CsTransaction) change = NULL;
@@ -332,9 +332,9 @@ add_successor (CsEngine  *self,
   cs_calls_submit_named (self, request, g_steal_pointer (&change), CS_OBJECT_NODE, name, path);
 }
 
-static void
-replace (CsEngine  *self,
-         CsRequest *request)
+void
+cs_method_node_replace (CsEngine  *self,
+                        CsRequest *request)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   CsNode *node = cs_model_get_node (self->model, request->object_id);
@@ -363,9 +363,9 @@ note_down (CsEngine  *self,
 }
 
 /* The word of the operator that a lost node is off. */
-static void
-confirm_down (CsEngine  *self,
-              CsRequest *request)
+void
+cs_method_node_confirm_down (CsEngine  *self,
+                             CsRequest *request)
 {
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   gboolean is_survived = cs_pair_get_lost (self) == node;
@@ -387,11 +387,3 @@ confirm_down (CsEngine  *self,
   else
     note_down (self, request);
 }
-
-const CsCall cs_calls_member[] = {
-  { "org.cluster.Cluster", "AddNode", "(sa{sv})", add_node, FALSE },
-  { "org.cluster.Node", "Evict", "()", evict, TRUE },
-  { "org.cluster.Node", "Replace", "(a{sv})", replace, TRUE },
-  { "org.cluster.Node", "ConfirmDown", "()", confirm_down, FALSE },
-  { NULL },
-};

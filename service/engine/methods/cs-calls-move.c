@@ -6,10 +6,10 @@
 #include "cluster-error.h"
 #include "cs-calls-move.h"
 #include "cs-calls-submit.h"
-#include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -151,17 +151,17 @@ send (CsEngine    *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), "move", NULL, NULL);
 }
 
-static void
-move (CsEngine  *self,
-      CsRequest *request)
+void
+cs_method_group_move (CsEngine  *self,
+                      CsRequest *request)
 {
   send (self, request, CS_PLACE_BEST, "move-requested");
 }
 
 /* As if its node had been lost, but that it is taken offline there in order. */
-static void
-test_failover (CsEngine  *self,
-               CsRequest *request)
+void
+cs_method_group_test_failover (CsEngine  *self,
+                               CsRequest *request)
 {
   send (self, request, CS_PLACE_NODE_LOSS, "failover-tested");
 }
@@ -188,9 +188,3 @@ cs_calls_find_host (CsEngine      *self,
   cs_calls_send_group (self, change, group, place.node, _("it is to be online, and its node cannot host it"));
   add_event (self, change, request, group, &place, "move");
 }
-
-const CsCall cs_calls_move[] = {
-  { "org.cluster.Group", "Move", "(o)", move, FALSE },
-  { "org.cluster.Group", "TestFailover", "(o)", test_failover, FALSE },
-  { NULL },
-};

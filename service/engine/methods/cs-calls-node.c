@@ -5,9 +5,9 @@
 
 #include "cluster-error.h"
 #include "cs-calls-submit.h"
-#include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
+#include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -108,9 +108,9 @@ bring_back (CsEngine      *self,
     }
 }
 
-static void
-pause_node (CsEngine  *self,
-            CsRequest *request)
+void
+cs_method_node_pause (CsEngine  *self,
+                      CsRequest *request)
 {
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
@@ -140,9 +140,9 @@ pause_node (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), drain && !cs_presence_is_alone (self) ? "drain" : NULL, NULL, NULL);
 }
 
-static void
-resume_node (CsEngine  *self,
-             CsRequest *request)
+void
+cs_method_node_resume (CsEngine  *self,
+                       CsRequest *request)
 {
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(CsTransaction) change = NULL;
@@ -165,9 +165,9 @@ resume_node (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-stop_node (CsEngine  *self,
-           CsRequest *request)
+void
+cs_method_node_stop (CsEngine  *self,
+                     CsRequest *request)
 {
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
@@ -178,9 +178,9 @@ stop_node (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), "stop", NULL, NULL);
 }
 
-static void
-start_node (CsEngine  *self,
-            CsRequest *request)
+void
+cs_method_node_start (CsEngine  *self,
+                      CsRequest *request)
 {
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
@@ -190,11 +190,3 @@ start_node (CsEngine  *self,
   cs_calls_note_operator (self, change, request, "node-started", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), "start", NULL, NULL);
 }
-
-const CsCall cs_calls_node[] = {
-  { "org.cluster.Node", "Pause", "()", pause_node, FALSE },
-  { "org.cluster.Node", "Resume", "()", resume_node, FALSE },
-  { "org.cluster.Node", "Stop", "()", stop_node, FALSE },
-  { "org.cluster.Node", "Start", "()", start_node, FALSE },
-  { NULL },
-};

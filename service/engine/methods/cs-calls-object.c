@@ -6,11 +6,11 @@
 #include "cluster-error.h"
 #include "cs-calls-submit.h"
 #include "cs-calls-values.h"
-#include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-explain.h"
 #include "cs-jobs.h"
+#include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -45,9 +45,9 @@ keep_plugs (CsEngine      *self,
     }
 }
 
-static void
-rename_object (CsEngine  *self,
-               CsRequest *request)
+void
+cs_method_rename_object (CsEngine  *self,
+                         CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autoptr(GError) error = NULL;
@@ -117,9 +117,9 @@ add_optional_changes (CsEngine       *self,
   return TRUE;
 }
 
-static void
-set_properties (CsEngine  *self,
-                CsRequest *request)
+void
+cs_method_set_properties (CsEngine  *self,
+                          CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autoptr(GVariant) values = g_variant_get_child_value (request->parameters, 0);
@@ -135,9 +135,9 @@ set_properties (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-reset_properties (CsEngine  *self,
-                  CsRequest *request)
+void
+cs_method_reset_properties (CsEngine  *self,
+                            CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autofree const char **names = NULL;
@@ -154,9 +154,9 @@ reset_properties (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-set_private_properties (CsEngine  *self,
-                        CsRequest *request)
+void
+cs_method_set_private_properties (CsEngine  *self,
+                                  CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autoptr(GVariant) values = g_variant_get_child_value (request->parameters, 0);
@@ -172,29 +172,19 @@ set_private_properties (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-explain (CsEngine  *self,
-         CsRequest *request)
+void
+cs_method_explain (CsEngine  *self,
+                   CsRequest *request)
 {
   cs_request_return (request, g_variant_new ("(@a{sv})", cs_explain_object (self, request->kind, request->object_id)));
 }
 
-static void
-cancel_job (CsEngine  *self,
-            CsRequest *request)
+void
+cs_method_job_cancel (CsEngine  *self,
+                      CsRequest *request)
 {
   if (cs_jobs_stop (self, request->object_id, _("cancelled")))
     cs_request_return (request, g_variant_new ("()"));
   else
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Operation %s has ended already; nothing is left to cancel"), request->object_id);
 }
-
-const CsCall cs_calls_common[] = {
-  { NULL, "Rename", "(s)", rename_object, TRUE },
-  { NULL, "SetProperties", "(a{sv})", set_properties, FALSE },
-  { NULL, "ResetProperties", "(as)", reset_properties, FALSE },
-  { NULL, "SetPrivateProperties", "(a{sv})", set_private_properties, FALSE },
-  { NULL, "Explain", "()", explain, FALSE },
-  { "org.cluster.Job", "Cancel", "()", cancel_job, FALSE },
-  { NULL },
-};

@@ -5,13 +5,13 @@
 
 #include "cluster-error.h"
 #include "cs-calls-submit.h"
-#include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
+#include "cs-method-handlers.h"
 #include "cs-probe-state.h"
 
-static void
-request_probe (CsEngine *self, CsRequest *request)
+void
+cs_method_resource_probe (CsEngine *self, CsRequest *request)
 {
   CsResource *resource = cs_model_get_resource (self->model, request->object_id);
   const char *name = cs_resource_get_name (resource);
@@ -37,8 +37,3 @@ request_probe (CsEngine *self, CsRequest *request)
   cs_calls_note_operator (self, change, request, CS_PROBE_REQUESTED, _("A probe was requested"));
   cs_calls_submit (self, request, change, "probe", NULL, NULL);
 }
-
-const CsCall cs_calls_probe[] = {
-  { "org.cluster.Resource", "Probe", "()", request_probe, FALSE },
-  { NULL },
-};

@@ -6,11 +6,11 @@
 #include "cluster-error.h"
 #include "cs-calls-member.h"
 #include "cs-calls-submit.h"
-#include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-fencing-order.h"
+#include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -60,9 +60,9 @@ note_outweighing (CsEngine      *self,
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "votes-changed", heavy->path, cs_node_get_name (heavy), NULL, NULL, cost));
 }
 
-static void
-set_votes (CsEngine  *self,
-           CsRequest *request)
+void
+cs_method_quorum_set_votes (CsEngine  *self,
+                            CsRequest *request)
 {
   g_autoptr(CsTransaction) change = NULL;
   g_autoptr(GError) error = NULL;
@@ -159,9 +159,9 @@ place_all (CsEngine   *self,
   return g_variant_builder_end (&places);
 }
 
-static void
-what_if_down (CsEngine  *self,
-              CsRequest *request)
+void
+cs_method_quorum_what_if_down (CsEngine  *self,
+                               CsRequest *request)
 {
   g_autoptr(GHashTable) down = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr(GVariant) paths = g_variant_get_child_value (request->parameters, 0);
@@ -261,9 +261,9 @@ note_forced (CsEngine  *self,
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
 
-static void
-force_quorum (CsEngine  *self,
-              CsRequest *request)
+void
+cs_method_quorum_force_quorum (CsEngine  *self,
+                               CsRequest *request)
 {
   g_autoptr(GHashTable) named = g_hash_table_new (g_str_hash, g_str_equal);
 
@@ -275,10 +275,3 @@ force_quorum (CsEngine  *self,
   else
     cs_survivor_force (self, request, note_forced);
 }
-
-const CsCall cs_calls_quorum[] = {
-  { "org.cluster.Quorum", "SetVotes", "(ou)", set_votes, TRUE },
-  { "org.cluster.Quorum", "ForceQuorum", "(ao)", force_quorum, FALSE },
-  { "org.cluster.Quorum", "WhatIfDown", "(ao)", what_if_down, FALSE },
-  { NULL },
-};

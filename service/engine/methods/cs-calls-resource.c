@@ -8,12 +8,12 @@
 #include "cs-calls-member.h"
 #include "cs-calls-resource.h"
 #include "cs-calls-submit.h"
-#include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-decide.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
 #include "cs-local-state.h"
+#include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-run.h"
@@ -90,9 +90,9 @@ ask (CsEngine      *self,
   cs_asked_add (self, change, CS_OBJECT_RESOURCE, request->object_id, what);
 }
 
-static void
-bring_online (CsEngine  *self,
-              CsRequest *request)
+void
+cs_method_resource_online (CsEngine  *self,
+                           CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(GPtrArray) all = g_ptr_array_new ();
@@ -155,9 +155,9 @@ collect_gone (CsEngine   *self,
     }
 }
 
-static void
-take_offline (CsEngine  *self,
-              CsRequest *request)
+void
+cs_method_resource_offline (CsEngine  *self,
+                            CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autoptr(GPtrArray) gone = g_ptr_array_new ();
@@ -182,9 +182,9 @@ take_offline (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), "offline", NULL, NULL);
 }
 
-static void
-restart (CsEngine  *self,
-         CsRequest *request)
+void
+cs_method_resource_restart (CsEngine  *self,
+                            CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
@@ -209,9 +209,9 @@ restart (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), "restart", afresh, NULL);
 }
 
-static void
-fail (CsEngine  *self,
-      CsRequest *request)
+void
+cs_method_resource_fail (CsEngine  *self,
+                         CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
@@ -230,9 +230,9 @@ fail (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, afresh, NULL);
 }
 
-static void
-set_maintenance (CsEngine  *self,
-                 CsRequest *request)
+void
+cs_method_resource_set_maintenance (CsEngine  *self,
+                                    CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
@@ -254,9 +254,9 @@ set_maintenance (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-reset_failures (CsEngine  *self,
-                CsRequest *request)
+void
+cs_method_resource_reset_failures (CsEngine  *self,
+                                   CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
@@ -265,9 +265,9 @@ reset_failures (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-confirm_offline (CsEngine  *self,
-                 CsRequest *request)
+void
+cs_method_resource_confirm_offline (CsEngine  *self,
+                                    CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
@@ -285,14 +285,3 @@ confirm_offline (CsEngine  *self,
   ask (self, change, request, CS_ASKED_GONE);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
-
-const CsCall cs_calls_resource[] = {
-  { "org.cluster.Resource", "Online", "()", bring_online, FALSE },
-  { "org.cluster.Resource", "Offline", "()", take_offline, FALSE },
-  { "org.cluster.Resource", "Restart", "()", restart, FALSE },
-  { "org.cluster.Resource", "Fail", "()", fail, FALSE },
-  { "org.cluster.Resource", "SetMaintenance", "(b)", set_maintenance, FALSE },
-  { "org.cluster.Resource", "ResetFailures", "()", reset_failures, FALSE },
-  { "org.cluster.Resource", "ConfirmOffline", "()", confirm_offline, FALSE },
-  { NULL },
-};

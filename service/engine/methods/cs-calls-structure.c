@@ -6,11 +6,11 @@
 #include "cluster-error.h"
 #include "cs-calls-submit.h"
 #include "cs-calls-values.h"
-#include "cs-calls.h"
 #include "cs-checkpoint.h"
 #include "cs-commit.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
+#include "cs-method-handlers.h"
 #include "cs-mount-order.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
@@ -42,9 +42,9 @@ resource_at (CsEngine   *self,
   return resource;
 }
 
-static void
-delete_resource (CsEngine  *self,
-                 CsRequest *request)
+void
+cs_method_resource_delete (CsEngine  *self,
+                           CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
@@ -89,9 +89,9 @@ require_at_rest (CsEngine      *self,
   return FALSE;
 }
 
-static void
-move_to_group (CsEngine  *self,
-               CsRequest *request)
+void
+cs_method_resource_move_to_group (CsEngine  *self,
+                                  CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
@@ -120,9 +120,9 @@ move_to_group (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-add_or_remove_owner (CsEngine  *self,
-                     CsRequest *request)
+void
+cs_method_add_or_remove_owner (CsEngine  *self,
+                               CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autofree const char **old = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
@@ -180,9 +180,9 @@ fits (CsEngine       *self,
   return cs_schema_check_private_size (after, object, error);
 }
 
-static void
-validate_private (CsEngine  *self,
-                  CsRequest *request)
+void
+cs_method_resource_validate_private_properties (CsEngine  *self,
+                                                CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(GVariant) values = g_variant_get_child_value (request->parameters, 0);
@@ -248,9 +248,9 @@ new_expression (CsEngine    *self,
   return g_steal_pointer (&expression);
 }
 
-static void
-change_dependencies (CsEngine  *self,
-                     CsRequest *request)
+void
+cs_method_change_dependencies (CsEngine  *self,
+                               CsRequest *request)
 {
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
@@ -277,9 +277,9 @@ change_dependencies (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-static void
-can_depend_on (CsEngine  *self,
-               CsRequest *request)
+void
+cs_method_resource_can_depend_on (CsEngine  *self,
+                                  CsRequest *request)
 {
   g_autoptr(CsExpression) expression = cs_expression_new ();
   g_autoptr(GError) error = NULL;
@@ -295,16 +295,3 @@ can_depend_on (CsEngine  *self,
   possible = cs_dependencies_check (self, resource_of (self, request), expression, &error);
   cs_request_return (request, g_variant_new ("(bs)", possible, possible ? "" : error->message));
 }
-
-const CsCall cs_calls_structure[] = {
-  { "org.cluster.Resource", "Delete", "()", delete_resource, TRUE },
-  { "org.cluster.Resource", "MoveToGroup", "(o)", move_to_group, TRUE },
-  { "org.cluster.Resource", "AddDependency", "(o)", change_dependencies, TRUE },
-  { "org.cluster.Resource", "RemoveDependency", "(o)", change_dependencies, TRUE },
-  { "org.cluster.Resource", "SetDependencyExpression", "(s)", change_dependencies, TRUE },
-  { "org.cluster.Resource", "CanDependOn", "(o)", can_depend_on, FALSE },
-  { "org.cluster.Resource", "AddPossibleOwner", "(o)", add_or_remove_owner, TRUE },
-  { "org.cluster.Resource", "RemovePossibleOwner", "(o)", add_or_remove_owner, TRUE },
-  { "org.cluster.Resource", "ValidatePrivateProperties", "(a{sv})", validate_private, FALSE },
-  { NULL },
-};

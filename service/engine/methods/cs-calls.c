@@ -9,20 +9,25 @@
 #include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
+#include "cs-method-handlers.h"
+#include "cs-method.h"
 #include "cs-plan.h"
 
-/* Calls from the bus: found in tables, checked, and passed to their handlers. */
+/* Calls from the bus: found in the method table, checked, and passed to their handlers. */
 
-static const CsCall *const tables[] = { cs_calls_common, cs_calls_cluster, cs_calls_application, cs_calls_node, cs_calls_member, cs_calls_group, cs_calls_move, cs_calls_resource, cs_calls_structure, cs_calls_checkpoint, cs_calls_fence, cs_calls_probe, cs_calls_quorum };
+static const CsCall methods[] = {
+#define ENGINE_METHOD(interface, method, arguments, action, flags, options, validation, handler) \
+  { interface, method, arguments, handler, ((flags) & CS_METHOD_EXCLUSIVE) != 0, ((flags) & CS_METHOD_SHARED) != 0 },
+#include "cs-method-table.h"
+};
 
 static const CsCall *
 find_call (const char *interface,
            const char *method)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (tables); i++)
-    for (const CsCall *call = tables[i]; call->method != NULL; call++)
-      if (g_str_equal (call->method, method) && (call->interface == NULL || g_str_equal (call->interface, interface)))
-        return call;
+  for (guint i = 0; i < G_N_ELEMENTS (methods); i++)
+    if (g_str_equal (methods[i].method, method) && g_str_equal (methods[i].interface, interface))
+      return &methods[i];
   return NULL;
 }
 
@@ -42,11 +47,7 @@ cs_calls_free (CsCalls *self)
 gboolean
 cs_calls_knows (CsRequest *request)
 {
-  guint64 decision;
-
-  if (g_str_equal (request->method, "Explain") && g_variant_lookup (request->options, "decision", "t", &decision))
-    return FALSE; /* recorded: the database knows */
-  return request->kind != CS_OBJECT_DATABASE && find_call (request->interface, request->method) != NULL;
+  return find_call (request->interface, request->method) != NULL;
 }
 
 static gboolean

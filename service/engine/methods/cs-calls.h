@@ -26,10 +26,6 @@ typedef struct _CsCalls
   GPtrArray *plan_afresh;   /* and the resources that they restart here */
 } CsCalls;
 
-extern const CsCall cs_calls_common[], cs_calls_cluster[], cs_calls_application[], cs_calls_node[], cs_calls_member[],
-  cs_calls_group[], cs_calls_move[], cs_calls_resource[], cs_calls_structure[], cs_calls_checkpoint[], cs_calls_fence[],
-  cs_calls_probe[], cs_calls_quorum[];
-
 CsCalls *cs_calls_new (void);
 void cs_calls_free (CsCalls *self);
 gboolean cs_calls_knows (CsRequest *request);
