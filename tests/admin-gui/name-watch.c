@@ -10,6 +10,37 @@
 static gboolean is_named (GtkWidget *widget);
 
 static gboolean
+has_label (GtkAccessible *accessible)
+{
+  return gtk_test_accessible_has_property (accessible, GTK_ACCESSIBLE_PROPERTY_LABEL)
+         || gtk_test_accessible_has_relation (accessible, GTK_ACCESSIBLE_RELATION_LABELLED_BY);
+}
+
+/* Internal widgets of GTK that never get the focus: the buttons of a spin button, and the row in which a drop-down shows its selected item. */
+static gboolean
+is_internal (GtkWidget *widget)
+{
+  GtkWidget *parent = gtk_widget_get_parent (widget), *toggle = gtk_widget_get_ancestor (parent, GTK_TYPE_TOGGLE_BUTTON);
+
+  return (GTK_IS_BUTTON (widget) && GTK_IS_SPIN_BUTTON (parent)) || (toggle != NULL && GTK_IS_DROP_DOWN (gtk_widget_get_parent (toggle)));
+}
+
+/* Whether @widget is focusable but has no explicit accessible label. Its tooltip and its content do not count. */
+gboolean
+name_watch_lacks_label (GtkWidget *widget)
+{
+  GtkWidget *parent = gtk_widget_get_parent (widget);
+
+  if (!gtk_widget_get_focusable (widget) || GTK_IS_WINDOW (widget) || is_internal (widget))
+    return FALSE;
+  /* Since 4.12, GTK gives the toggle button inside these widgets the name of its parent. */
+  if (gtk_check_version (4, 12, 0) == NULL && GTK_IS_TOGGLE_BUTTON (widget) && (GTK_IS_MENU_BUTTON (parent) || GTK_IS_DROP_DOWN (parent))
+      && has_label (GTK_ACCESSIBLE (parent)))
+    return FALSE;
+  return !has_label (GTK_ACCESSIBLE (widget));
+}
+
+static gboolean
 contains_text (GtkWidget *widget)
 {
   if (GTK_IS_LABEL (widget) || GTK_IS_INSCRIPTION (widget))
@@ -39,8 +70,7 @@ is_named (GtkWidget *widget)
 
   if (gtk_check_version (4, 12, 0) == NULL && has_derived_name (widget))
     return TRUE;
-  return gtk_test_accessible_has_property (accessible, GTK_ACCESSIBLE_PROPERTY_LABEL)
-         || gtk_test_accessible_has_relation (accessible, GTK_ACCESSIBLE_RELATION_LABELLED_BY);
+  return has_label (accessible);
 }
 
 static gboolean

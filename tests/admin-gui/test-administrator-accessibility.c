@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "name-watch.h"
 #include "window-fixture.h"
 
 /* Walks every page: what takes the focus has a name of its own, and the keyboard gets there. */
@@ -27,20 +28,6 @@ walk (GtkWidget *widget,
     walk (child, visit, data);
 }
 
-/* As GTK 4.8 finds a name: it looks at neither tooltips nor what is inside. */
-static gboolean
-is_named (GtkWidget *widget)
-{
-  GtkAccessible *accessible = GTK_ACCESSIBLE (widget);
-  GtkWidget *parent = gtk_widget_get_parent (widget);
-
-  /* Since 4.12, GTK gives the internal toggle button of these widgets the name of its parent. */
-  if (gtk_check_version (4, 12, 0) == NULL && GTK_IS_TOGGLE_BUTTON (widget) && (GTK_IS_MENU_BUTTON (parent) || GTK_IS_DROP_DOWN (parent)))
-    return is_named (parent);
-  return gtk_test_accessible_has_property (accessible, GTK_ACCESSIBLE_PROPERTY_LABEL)
-         || gtk_test_accessible_has_relation (accessible, GTK_ACCESSIBLE_RELATION_LABELLED_BY);
-}
-
 static char *
 describe (GtkWidget *widget)
 {
@@ -55,7 +42,7 @@ static void
 check_name (GtkWidget *widget,
             gpointer   data)
 {
-  if (gtk_widget_get_focusable (widget) && !GTK_IS_WINDOW (widget) && !is_named (widget))
+  if (name_watch_lacks_label (widget))
     g_ptr_array_add (data, describe (widget));
 }
 

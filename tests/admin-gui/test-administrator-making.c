@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "acting-fixture.h"
+#include "name-watch.h"
 #include "admin-property-row.h"
 #include "admin-wizard.h"
 
@@ -107,9 +108,7 @@ static gboolean
 is_nameless (GtkWidget  *widget,
              const char *text)
 {
-  return gtk_widget_get_focusable (widget) && !GTK_IS_WINDOW (widget) && !(GTK_IS_TEXT (widget) && GTK_IS_EDITABLE (gtk_widget_get_parent (widget)))
-         && !gtk_test_accessible_has_property (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_PROPERTY_LABEL)
-         && !gtk_test_accessible_has_relation (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_RELATION_LABELLED_BY);
+  return name_watch_lacks_label (widget) && !(GTK_IS_TEXT (widget) && GTK_IS_EDITABLE (gtk_widget_get_parent (widget)));
 }
 
 static void
