@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-offer.h"
+#include "admin-toast-guard.h"
 #include "admin-toast.h"
 
 /* Seconds for which Undo is offered. */
@@ -137,7 +138,8 @@ admin_offer_make (AdminOffer      *self,
   g_set_object (&self->connection, connection);
   g_set_object (&self->request, request);
   g_set_object (&self->inverse, inverse);
-  if (self->toast != NULL && g_get_monotonic_time () - self->since_us > COMING_S * G_USEC_PER_SEC)
+  /* On a busy machine the animation can outlast COMING_S, because it only ends when a frame is drawn. */
+  if (self->toast != NULL && g_get_monotonic_time () - self->since_us > COMING_S * G_USEC_PER_SEC && !admin_toast_guard_is_busy (GTK_WIDGET (self->toasts)))
     {
       adw_toast_dismiss (self->toast);
       g_clear_weak_pointer (&self->toast);

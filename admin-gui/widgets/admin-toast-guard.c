@@ -48,9 +48,14 @@ children_changed_cb (GListModel      *children,
     }
 }
 
-/* Whether a toast is there that cannot be pressed. */
-static gboolean
-is_one_coming (GtkWidget *toasts)
+/**
+ * admin_toast_guard_is_busy:
+ * @toasts: a guarded #AdwToastOverlay
+ *
+ * Returns: whether a toast is sliding in or out, so that none may be dismissed
+ */
+gboolean
+admin_toast_guard_is_busy (GtkWidget *toasts)
 {
   for (GtkWidget *child = gtk_widget_get_first_child (toasts); child != NULL; child = gtk_widget_get_next_sibling (child))
     if (!gtk_widget_get_can_target (child))
@@ -65,7 +70,7 @@ key_pressed_cb (GtkEventControllerKey *controller,
                 GdkModifierType        modifiers,
                 gpointer               user_data)
 {
-  return key == GDK_KEY_Escape && is_one_coming (gtk_event_controller_get_widget (GTK_EVENT_CONTROLLER (controller)));
+  return key == GDK_KEY_Escape && admin_toast_guard_is_busy (gtk_event_controller_get_widget (GTK_EVENT_CONTROLLER (controller)));
 }
 
 /**

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
-void admin_toast_guard (AdwToastOverlay *toasts);
+void     admin_toast_guard         (AdwToastOverlay *toasts);
+gboolean admin_toast_guard_is_busy (GtkWidget       *toasts);
 
 G_END_DECLS
