@@ -39,7 +39,7 @@ team_dep = declare_dependency(
 
 foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'quorum', 'remains', 'self-fencing', 'team-explain', 'weights']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
-    suite: 'engine')
+    suite: name == 'failover' ? ['engine', 'slow'] : ['engine']) # it simulates days
 endforeach
 
 test('engine-protection', executable('test-engine-protection', 'test-engine-protection.c', include_directories: root_inc, dependencies: team_dep),

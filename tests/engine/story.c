@@ -160,5 +160,8 @@ story_main (const StoryKind *kind,
   for (guint i = 0; i < kind->n_known_seeds; i++)
     if (!try_seed (kind, kind->known_seeds[i], 0))
       return EXIT_FAILURE;
-  return mutations_are_caught (kind) && run_seeds (kind, seed, count, seconds) ? EXIT_SUCCESS : EXIT_FAILURE;
+  /* The ordinary build shows that the rules catch deliberate faults. */
+  if (g_getenv ("CLUSTER_TEST_SANITIZED") == NULL && !mutations_are_caught (kind))
+    return EXIT_FAILURE;
+  return run_seeds (kind, seed, count, seconds) ? EXIT_SUCCESS : EXIT_FAILURE;
 }
