@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <string.h>
+
 #include "cs-bus-render.h"
 #include "cs-bus-values.h"
 
@@ -27,16 +29,32 @@ add_text (CsBusTable     *values,
   cs_bus_values_add_string (values, type->properties.specs[property].name, own[0] != '\0' ? own : of_module);
 }
 
-/* This runs whenever a resource is created or deleted, so it uses the values that the resources already have. */
+/*
+ * This runs whenever a resource is created or deleted. A GVariant for each of thousands of paths would cost more than the rest of that call, so the
+ * array is written in serialized form: the strings, then the end of each as a little-endian number that is just wide enough for the whole.
+ */
 static void
 add_resources (CsBusTable     *values,
                CsResourceType *type)
 {
-  g_autofree GVariant **paths = g_new (GVariant *, type->resources->len);
+  gsize count = type->resources->len, width = 1;
+  g_autofree guint32 *ends = g_new (guint32, count);
+  GString *data = g_string_new (NULL);
+  g_autoptr(GBytes) bytes = NULL;
 
-  for (guint i = 0; i < type->resources->len; i++)
-    paths[i] = ((CsResource *) type->resources->pdata[i])->path_value;
-  cs_bus_table_add (values, "Resources", g_variant_new_array (G_VARIANT_TYPE_OBJECT_PATH, paths, type->resources->len));
+  for (gsize i = 0; i < count; i++)
+    {
+      const char *path = ((CsResource *) type->resources->pdata[i])->path;
+
+      g_string_append_len (data, path, (gssize) strlen (path) + 1);
+      ends[i] = GUINT32_TO_LE ((guint32) data->len);
+    }
+  while (width < sizeof *ends && (data->len + count * width) >> (8 * width) != 0)
+    width *= 2;
+  for (gsize i = 0; i < count; i++)
+    g_string_append_len (data, (const char *) &ends[i], (gssize) width);
+  bytes = g_string_free_to_bytes (data);
+  cs_bus_table_add (values, "Resources", g_variant_new_from_bytes (G_VARIANT_TYPE_OBJECT_PATH_ARRAY, bytes, TRUE));
 }
 
 /**

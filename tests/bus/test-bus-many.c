@@ -160,6 +160,41 @@ START_TEST (a_list_beyond_one_message_is_refused)
 }
 END_TEST
 
+/* The list is serialized by hand, and the size of its offsets changes at 256 bytes and at 64 KiB. */
+START_TEST (a_type_lists_its_resources_in_order)
+{
+  static const guint counts[] = { 0, 1, 6, 7, 8, 1590, 1600, 1700 };
+  guint made = 0;
+
+  bus_fixture_set (fixture, "/types/listed/Module", g_variant_new_string ("listed.so"));
+  for (guint i = 0; i < G_N_ELEMENTS (counts); i++)
+    {
+      g_autoptr(CsTransaction) transaction = cs_transaction_new ();
+      g_autoptr(GVariant) properties = NULL;
+      g_autofree const char **paths = NULL;
+
+      for (; made < counts[i]; made++)
+        {
+          g_autofree char *name = g_strdup_printf ("/resources/%016x/Name", 0x9000 - made);
+          g_autofree char *type = g_strdup_printf ("/resources/%016x/Type", 0x9000 - made);
+
+          cs_transaction_set (transaction, name, g_variant_new_printf ("listed %u", made));
+          cs_transaction_set (transaction, type, g_variant_new_string ("listed"));
+        }
+      bus_fixture_apply (fixture, transaction);
+      properties = bus_fixture_get_all (fixture, cs_model_get_type_by_name (fixture->model, "listed")->path, "org.cluster.ResourceType", NULL);
+      ck_assert (g_variant_lookup (properties, "Resources", "^a&o", &paths));
+      ck_assert_uint_eq (g_strv_length ((char **) paths), made);
+      for (guint j = 0; j < made; j++)
+        {
+          g_autofree char *expected = g_strdup_printf ("/org/cluster/resource/%016x", 0x9000 - made + 1 + j);
+
+          ck_assert_str_eq (paths[j], expected);
+        }
+    }
+}
+END_TEST
+
 int
 main (void)
 {
@@ -167,6 +202,7 @@ main (void)
     all_resources_are_one_list,
     a_read_does_not_wait_for_all_signals,
     a_list_beyond_one_message_is_refused,
+    a_type_lists_its_resources_in_order,
   };
 
   return bus_check_run ("bus-many", tests, G_N_ELEMENTS (tests), 110);
