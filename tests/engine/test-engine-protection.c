@@ -227,6 +227,62 @@ START_TEST (one_of_two_nodes_without_a_link_survives)
 }
 END_TEST
 
+/* n1 has the first turn, but notices the loss only when the second turn of n2 has come. */
+START_TEST (a_node_that_was_paused_loses)
+{
+  begin_pair ();
+  team->detection_ms = 100;
+  team_run (team, 1000);
+  team_freeze (team, 1, FALSE);
+  team_disconnect (team, 1);
+  team_run (team, 4900);
+  team_thaw (team, 1);
+  assert_survivor (2);
+}
+END_TEST
+
+/* The node that owns the group loses power, and boots in 20 s. Its fence device takes 23 s. */
+static void
+outrun_device (guint number)
+{
+  g_autofree char *name = g_strdup_printf ("n%u", number);
+
+  begin_pair ();
+  team_do (team, 1, "group:web", "Move", team_path (team, name), NULL);
+  team_run (team, 1000);
+  team->fence_ms = 23000;
+  team->fence_boot_ms = 20000;
+  team_power_off (team, number);
+  team_run (team, 20000);
+  team_power_on (team, number);
+  team_run (team, 2000);
+}
+
+static void
+assert_fenced_once (void)
+{
+  team_run (team, 300000);
+  ck_assert_uint_eq (team->fences, 1);
+  ck_assert_str_ne (team_runs_on (team, "web-0"), "");
+  ck_assert (team->nodes[0].is_on && team->nodes[1].is_on);
+}
+
+START_TEST (a_node_that_outruns_its_device_hands_over_and_is_fenced_once)
+{
+  outrun_device (2);
+  ck_assert_runs_on ("web-0", "n1");
+  assert_fenced_once ();
+}
+END_TEST
+
+/* It knows nothing of the fencing, and admits itself. */
+START_TEST (a_coordinator_that_outruns_its_device_is_fenced_once)
+{
+  outrun_device (1);
+  assert_fenced_once ();
+}
+END_TEST
+
 static void
 assert_restart_is_not_fenced (guint n_nodes)
 {
@@ -272,6 +328,9 @@ main (void)
     a_healthy_group_outweighs_a_failed_one,
     no_link_is_worse_than_failed_groups,
     one_of_two_nodes_without_a_link_survives,
+    a_node_that_was_paused_loses,
+    a_node_that_outruns_its_device_hands_over_and_is_fenced_once,
+    a_coordinator_that_outruns_its_device_is_fenced_once,
     one_of_two_nodes_may_restart_a_wedged_corosync,
     one_of_three_nodes_may_restart_a_wedged_corosync,
   };

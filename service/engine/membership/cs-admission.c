@@ -11,6 +11,7 @@
 #include "cs-event.h"
 #include "cs-fencing.h"
 #include "cs-ownership-change.h"
+#include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-shutdown-state.h"
 
@@ -59,17 +60,25 @@ add_event (CsDecision *self,
                                                                          g_variant_dict_end (&inputs), message));
 }
 
+static gboolean
+has_rebooted (CsNode         *node,
+              const CsMember *member)
+{
+  const char *boot_id = text_of (node, CS_NODE_BOOT_ID);
+
+  return *boot_id != '\0' && g_strcmp0 (boot_id, member->boot_id) != 0;
+}
+
 static void
 admit (CsDecision     *self,
        CsNode         *node,
        const CsMember *member)
 {
-  const char *boot_id = text_of (node, CS_NODE_BOOT_ID);
   CsTransaction *change = cs_decision_get_change (self);
 
   cs_decision_require_node (self, node);
   g_hash_table_add (self->admitted, node->id);
-  if (*boot_id != '\0' && g_strcmp0 (boot_id, member->boot_id) != 0)
+  if (has_rebooted (node, member))
     g_hash_table_add (self->rebooted, node->id);
   cs_decision_set (self, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_UP));
   cs_decision_set (self, CS_OBJECT_NODE, node->id, "Incarnation", g_variant_new_uint64 (member->incarnation));
@@ -143,6 +152,18 @@ is_awaited (CsEngine *self,
   return TRUE;
 }
 
+/* A node is kept out while its fence device is at work. One of two voters takes the quorum with it when the device acts, so its groups must leave before. */
+static void
+let_in (CsDecision     *self,
+        CsNode         *node,
+        const CsMember *member)
+{
+  if (!cs_fencing_is_under_way (self->engine, node->id))
+    admit (self, node, member);
+  else if (cs_membership_is_pair (self->engine->presence->membership) && has_rebooted (node, member) && !cs_ownership_is_stopped (node))
+    cs_decision_note_stopped (self, node, "reboot");
+}
+
 void
 cs_admission_decide (CsDecision *self)
 {
@@ -157,8 +178,8 @@ cs_admission_decide (CsDecision *self)
       CsMember *member = cs_membership_find (engine->presence->membership, node->id);
       const char *liar = member != NULL ? find_liar (node, member) : NULL;
 
-      if (member != NULL && may_enter (node, member) && !cs_fencing_is_under_way (engine, node->id))
-        admit (self, node, member);
+      if (member != NULL && may_enter (node, member))
+        let_in (self, node, member);
       else if (member == NULL && g_str_equal (text_of (node, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP) && !cs_presence_is_away (engine, node->id) &&
                !is_awaited (engine, node) && !(g_hash_table_contains (owners, node->id) && cs_shutdown_is_unattended (engine, node)))
         miss (self, node, g_hash_table_contains (owners, node->id));

@@ -39,6 +39,7 @@ typedef struct
   guint64 incarnation;   /* of the service there: its successor knows of no order */
   guint tries;
   gint64 next_us;        /* when it is tried again */
+  gint64 begun_us;
   gint64 deadline_us;    /* no answer came till then: it failed */
   gboolean was_silent;   /* at some time since the attempt began */
   char *device;          /* (nullable): that says that it cut the node off */
@@ -186,6 +187,23 @@ note_failure (CsEngine   *self,
   cs_engine_commit (self, g_steal_pointer (&change), NULL);
 }
 
+/* If the node has booted faster than its device acted, the time that it needs to do so again; else 0. An earlier attempt would hit it after it has joined. */
+static gint64
+get_boot_us (CsEngine   *self,
+             const char *node)
+{
+  g_autofree char *prefix = g_strconcat (node, "-", NULL);
+  GHashTableIter iter;
+  gint64 boot_us = 0;
+  Run *run;
+
+  g_hash_table_iter_init (&iter, self->fencing->attempts);
+  while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &run))
+    if (g_str_has_prefix (run->id, prefix) && run->is_outlived && run->begun_us != 0 && (run->order != NULL || run->device != NULL))
+      boot_us = MAX (boot_us, self->now.steady_us - run->begun_us + RETRY_FIRST_US);
+  return MIN (boot_us, RETRY_MOST_US);
+}
+
 static void
 fail (CsEngine   *self,
       Run        *run,
@@ -194,7 +212,7 @@ fail (CsEngine   *self,
       const char *kind,
       const char *why)
 {
-  gint64 wait_us = MIN (RETRY_FIRST_US << MIN (run->tries, 10), RETRY_MOST_US);
+  gint64 wait_us = MIN (MAX (get_boot_us (self, node->id), RETRY_FIRST_US << MIN (run->tries, 10)), RETRY_MOST_US);
   g_autofree char *message = g_strdup_printf (_("Node “%s” was not cut off: %s; it is tried again in %d s"), cs_node_get_name (node), why, (int) (wait_us / G_USEC_PER_SEC));
 
   g_clear_pointer (&run->order, g_free);
@@ -206,33 +224,12 @@ fail (CsEngine   *self,
   note_failure (self, run, node, why);
 }
 
-/* The node that leads, unless it is to be cut off itself; when that failed, the others in turn. */
-static const char *
-choose_executor (CsEngine   *self,
-                 Run        *run,
-                 const char *target)
-{
-  GPtrArray *members = self->presence->membership->members;
-  const char *here = cs_model_get_local_node_id (self->model);
-  g_autoptr(GPtrArray) able = g_ptr_array_new ();
-
-  for (guint i = 0; i < members->len; i++)
-    {
-      CsMember *member = members->pdata[i];
-
-      if (g_str_equal (member->node, target))
-        continue;
-      g_ptr_array_insert (able, g_str_equal (member->node, here) ? 0 : -1, member->node);
-    }
-  return able->len > 0 ? able->pdata[run->tries % able->len] : NULL;
-}
-
 static void
 begin (CsEngine *self,
        Run      *run,
        CsNode   *node)
 {
-  const char *executor = choose_executor (self, run, node->id);
+  const char *executor = cs_fencing_choose_executor (self, node->id, run->tries);
   CsNode *runs_there = executor != NULL ? cs_model_get_node (self->model, executor) : NULL;
   g_autofree char *message = NULL;
   guint limit_ms;
@@ -248,6 +245,7 @@ begin (CsEngine *self,
   run->incarnation = cs_membership_find (self->presence->membership, executor)->incarnation;
   run->was_silent = run->is_outlived = FALSE;
   limit_ms = cs_fencing_give_order (self, run->order, "fence", executor, node, cs_fencing_make_levels (self, node));
+  run->begun_us = self->now.steady_us;
   run->deadline_us = self->now.steady_us + (gint64) limit_ms * 1000;
   message = g_strdup_printf (_("Node “%s” is being cut off by its fence devices, from node “%s”"), cs_node_get_name (node), cs_node_get_name (runs_there));
   record (self, node, CS_EVENT_WARNING, "fencing-started", NULL, message);
@@ -309,7 +307,7 @@ find_run (CsEngine        *self,
   run->tries = intent->tries;
   run->next_us = self->now.steady_us;
   if (lost != NULL)
-    run->next_us += (gint64) cs_survivor_get_delay_ms (self, lost) * 1000;
+    run->next_us += (gint64) cs_survivor_get_delay_ms (self, lost) * 1000 + get_boot_us (self, lost->id);
   else if (*intent->author == '\0')
     run->next_us += (gint64) cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY) * 1000 + (self->presence->membership->was_wedged ? RESTART_US : 0);
   if (*intent->author == '\0')

@@ -7,6 +7,7 @@
 #include "cs-action.h"
 #include "cs-engine-state.h"
 #include "cs-fencing-order.h"
+#include "cs-lease.h"
 #include "cs-listening.h"
 #include "cs-pair.h"
 #include "cs-presence.h"
@@ -21,6 +22,7 @@
  */
 
 #define SECOND_WAITS_MS 5000 /* of two that cut each other off, with FenceDelayMs at its default */
+#define LEASE_AGE_MS 3000 /* twice the usual age of a lease when it is renewed */
 #define ANSWER_US (30 * G_USEC_PER_SEC)
 #define ASK_AGAIN_US (5 * G_USEC_PER_SEC)
 
@@ -55,11 +57,24 @@ sum_priorities (CsEngine   *self,
   return sum;
 }
 
+/* Whether this node noticed the loss of @lost late, as after a pause of its virtual machine. The other node has then been counting for some time. */
+static gboolean
+is_late (CsEngine *self,
+         CsNode   *lost)
+{
+  CsMembership *membership = self->presence->membership;
+  gint64 usual_ms = LEASE_AGE_MS + membership->detection_ms + membership->device_wait_ms;
+
+  return membership->detection_ms != 0 && self->lease->from_us != 0 && !cs_membership_has_machine (membership, lost->id) &&
+         self->now.steady_us - self->lease->from_us > usual_ms * G_TIME_SPAN_MILLISECOND;
+}
+
 /*
  * When both nodes are alive but partitioned, each waits for its turn before it fences the other. The replicated configuration gives one node an
  * even turn and the other an odd one, so they never act together. A node that knows it is the worse survivor moves back by whole rounds: one if
  * its healthy groups no longer outweigh the other node's, two if it has no link. It also outwaits the delay of the devices that fence it.
- * After a wedge, one more round lets the other node finish restarting Corosync.
+ * After a wedge, one more round lets the other node finish restarting Corosync. A node that is late also waits one more round, or its turn
+ * could fall together with that of the other node.
  */
 guint
 cs_survivor_get_delay_ms (CsEngine *self,
@@ -71,7 +86,7 @@ cs_survivor_get_delay_ms (CsEngine *self,
   guint turn_ms = cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY);
   gboolean is_first = own != other ? own > other : g_ascii_strtoull (here, NULL, 10) < g_ascii_strtoull (lost->id, NULL, 10);
   guint rounds = self->presence->membership->is_unplugged ? 2 : failed > 0 && own - failed <= other ? 1 : 0;
-  guint delay_ms = (2 * (rounds + self->presence->membership->was_wedged) + (is_first ? 0 : 1)) * (turn_ms != 0 ? turn_ms : SECOND_WAITS_MS);
+  guint delay_ms = (2 * (rounds + self->presence->membership->was_wedged + is_late (self, lost)) + (is_first ? 0 : 1)) * (turn_ms != 0 ? turn_ms : SECOND_WAITS_MS);
 
   return rounds > 0 && node != NULL ? delay_ms + cs_fencing_get_device_delay_ms (self, node) : delay_ms;
 }

@@ -6,6 +6,7 @@
 #include "cs-fence-parameters.h"
 #include "cs-fence-targets.h"
 #include "cs-fencing-order.h"
+#include "cs-presence.h"
 
 /* What is to be asked of fence devices, complete, so that whoever carries it out needs nothing else. */
 
@@ -202,4 +203,25 @@ cs_fencing_give_order (CsEngine   *self,
   action->status = g_variant_ref_sink (g_variant_dict_end (&order));
   g_ptr_array_add (self->actions, action);
   return BASE_MS + sum_waits_ms (owned, TRUE);
+}
+
+/* Returns: (nullable): the node that runs the agents against @target: this one first, and after failed @tries the others in turn */
+const char *
+cs_fencing_choose_executor (CsEngine   *self,
+                            const char *target,
+                            guint       tries)
+{
+  GPtrArray *members = self->presence->membership->members;
+  const char *here = cs_model_get_local_node_id (self->model);
+  g_autoptr(GPtrArray) able = g_ptr_array_new ();
+
+  for (guint i = 0; i < members->len; i++)
+    {
+      CsMember *member = members->pdata[i];
+
+      if (g_str_equal (member->node, target))
+        continue;
+      g_ptr_array_insert (able, g_str_equal (member->node, here) ? 0 : -1, member->node);
+    }
+  return able->len > 0 ? able->pdata[tries % able->len] : NULL;
 }
