@@ -65,7 +65,8 @@
          and `by` (s). Otherwise empty. -->
     <property name="Hold" type="a{sv}" access="read"/>
 
-    <!-- Reason: One sentence that explains the current state. -->
+    <!-- Reason: One sentence that explains the current state. A pending group has one only if its
+         desired state is online and it has been pending for 5 seconds. -->
     <property name="Reason" type="s" access="read"/>
 
     <!-- Failures: Failover statistics: `count` (u) within FailoverPeriodMs, and the time of the `last` one

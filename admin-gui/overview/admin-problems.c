@@ -59,12 +59,22 @@ is_true (ClusterObject *object,
   return value != NULL && g_variant_get_boolean (value);
 }
 
-/* Being offline by will is no problem. */
+static gboolean
+has_reason (ClusterObject *object)
+{
+  g_autoptr(GVariant) value = cluster_object_get_value (object, "Reason");
+
+  return value != NULL && *g_variant_get_string (value, NULL) != '\0';
+}
+
+/* An offline group is a problem if its desired state is online. A pending group is one when it has a reason, which it gets if it is slow. */
 static AdminSeverity
 get_severity (ClusterObject *object)
 {
   const AdminState *state = admin_state_of (object);
 
+  if (CLUSTER_IS_GROUP (object) && g_str_equal (state->name, "pending") && has_reason (object))
+    return ADMIN_SEVERITY_WARNING;
   return CLUSTER_IS_GROUP (object) && g_str_equal (state->name, "offline") && is_true (object, "PersistentState") ? ADMIN_SEVERITY_ERROR : state->severity;
 }
 

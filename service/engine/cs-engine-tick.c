@@ -54,6 +54,7 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
       if (group != NULL)
         cs_ownership_arm_cold (self, group);
       break;
+    case CS_TIMER_PENDING:
     case CS_TIMER_PROBE:
       break;
     case CS_TIMER_JOB:

@@ -77,6 +77,7 @@ engine_dep = declare_dependency(
     'report/cs-jobs-watch.c',
     'report/cs-jobs.c',
     'report/cs-plan-answer.c',
+    'report/cs-plan-copies.c',
     'report/cs-plan-moves.c',
     'report/cs-plan-resources.c',
     'report/cs-plan-votes.c',

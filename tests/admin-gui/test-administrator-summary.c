@@ -94,6 +94,11 @@ START_TEST (test_offline_by_will)
   assert_problems (client, "");
   set (client, GROUP, "org.cluster.Group", "PersistentState", "true");
   assert_problems (client, "Error: Group “web”: Offline");
+  set (client, GROUP, "org.cluster.Group", "Reason", "''");
+  set (client, GROUP, "org.cluster.Group", "State", "'pending'");
+  assert_problems (client, "");
+  set (client, GROUP, "org.cluster.Group", "Reason", "'site is still starting'");
+  assert_problems (client, "Warning: Group “web”: Pending");
 }
 END_TEST
 

@@ -53,6 +53,34 @@ START_TEST (a_single_copy_is_adopted_where_it_runs)
 }
 END_TEST
 
+static gboolean
+plan_says (const char *method, const char *words)
+{
+  g_autofree char *plan = NULL;
+
+  ck_assert_fine (team_do (team, 3, "group:web", method, NULL, "{'plan': <true>}"));
+  plan = g_variant_print (team->result, FALSE);
+  return strstr (plan, words) != NULL;
+}
+
+START_TEST (a_plan_shows_what_happens_to_known_copies)
+{
+  begin ();
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  team_stray (team, 3, "web-1", CS_PROBE_RUNNING);
+  ask ("resource:web-0", "Probe", 1000);
+  ask ("resource:web-1", "Probe", 1000);
+  ck_assert (plan_says ("Online", "'from': <'n1'>, 'to': <'n2'>"));
+  ck_assert (plan_says ("Online", "“web-0” already runs on node “n2” and will be adopted"));
+  ck_assert (plan_says ("Online", "copy of “web-1” on node “n3” will be stopped"));
+  ck_assert (plan_says ("Offline", "copy of “web-0” on node “n2” will be stopped"));
+  ck_assert (!plan_says ("Hold", "will be stopped"));
+  ask ("group:web", "Online", 1000);
+  assert_runs_once ("n2");
+  ck_assert_uint_eq (team->adoptions, 1);
+}
+END_TEST
+
 START_TEST (two_copies_are_both_stopped_before_the_start)
 {
   begin ();
@@ -410,6 +438,7 @@ main (void)
 {
   const TTest *const tests[] = {
     a_single_copy_is_adopted_where_it_runs,
+    a_plan_shows_what_happens_to_known_copies,
     two_copies_are_both_stopped_before_the_start,
     a_copy_without_its_provider_is_restarted,
     a_copy_on_a_paused_node_is_stopped,

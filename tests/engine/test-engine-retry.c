@@ -57,6 +57,33 @@ assert_reason (const char *part)
   ck_assert_msg (reason != NULL && strstr (reason, part) != NULL, "%s", reason);
 }
 
+START_TEST (a_slow_start_has_a_reason)
+{
+  begin (2);
+  team->online_ms = 20000;
+  team_fail (team, 1, "web-0");
+  team_run (team, 4000);
+  ck_assert_int_eq (team_group (team, 2, "web")->state, CS_GROUP_PENDING);
+  ck_assert_pstr_eq (team_group (team, 2, "web")->reason, NULL);
+  team_run (team, 2000);
+  ck_assert_pstr_eq (team_group (team, 2, "web")->reason, "“web-0” is still starting");
+  team_run (team, 20000);
+  ck_assert_pstr_eq (team_group (team, 2, "web")->reason, NULL);
+}
+END_TEST
+
+START_TEST (a_threshold_of_zero_is_explained)
+{
+  g_autofree char *findings = NULL;
+
+  begin (2);
+  team_set ("group:web", "{'FailoverThreshold': <uint32 0>}");
+  ck_assert_fine (team_do (team, 1, "cluster", "Validate", NULL, NULL));
+  findings = g_variant_print (team->result, FALSE);
+  ck_assert_ptr_nonnull (strstr (findings, "still fails over with FailoverThreshold=0"));
+}
+END_TEST
+
 START_TEST (the_wait_doubles_up_to_the_retry_period)
 {
   static const guint waits_s[] = { 5, 10, 20, 30, 30 };
@@ -252,6 +279,8 @@ int
 main (void)
 {
   const TTest *const tests[] = {
+    a_slow_start_has_a_reason,
+    a_threshold_of_zero_is_explained,
     the_wait_doubles_up_to_the_retry_period,
     a_group_that_fails_everywhere_backs_off,
     a_new_outage_begins_with_the_shortest_wait,

@@ -463,3 +463,26 @@ cs_probes_look_at_group (CsEngine *self, CsGroup *group)
   g_ptr_array_unref (decision.starting);
   g_ptr_array_unref (decision.nodes);
 }
+
+/* For a plan: adds the resources whose known copies would be adopted to @adopted. Returns: (nullable): their node */
+CsNode *
+cs_probes_foresee (CsEngine *self, CsGroup *group, GPtrArray *adopted)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE), starting = g_ptr_array_new ();
+  g_autoptr(GPtrArray) ordered = cs_dependencies_order (self, group->resources);
+  Decision decision = { .engine = self, .group = group, .nodes = nodes, .starting = starting };
+  CsNode *node;
+
+  decision.owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+  if (decision.owner == NULL)
+    return NULL;
+  for (guint i = 0; i < ordered->len; i++)
+    if (!is_up (ordered->pdata[i]) && cs_probe_is_desired (ordered->pdata[i]))
+      g_ptr_array_add (starting, ordered->pdata[i]);
+  node = is_partly_up (group) ? decision.owner : choose_node (&decision);
+  rate_node (&decision, node);
+  for (guint i = 0; i < starting->len; i++)
+    if (cs_probe_get_entry (self, starting->pdata[i])->is_adoptable)
+      g_ptr_array_add (adopted, starting->pdata[i]);
+  return node;
+}

@@ -177,6 +177,22 @@ fail_back (CsPlan        *plan,
     add_note (plan, g_strdup_printf (_("“%s” will fail back later, when FailbackWindow and FailoverPeriodMs allow it"), cs_group_get_name (group)));
 }
 
+/* As cs_probes_look_at_group(). */
+static void
+adopt (CsPlan        *plan,
+       CsPlacement   *placement,
+       CsGroup       *group,
+       CsTransaction *change)
+{
+  CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
+  CsNode *node = !outlook->is_adopted ? cs_plan_find_adopter (plan, group) : NULL;
+
+  if (node == NULL)
+    return;
+  outlook->is_adopted = TRUE;
+  cs_ownership_give (plan->engine, change, group, node);
+}
+
 /* As cs_retry_look(). */
 static void
 retry (CsPlan        *plan,
@@ -290,6 +306,7 @@ cs_plan_moves (CsPlan        *plan,
   if (cs_presence_is_alone (plan->engine))
     ask_owners (plan, groups, retry);
   for (guint round = 0; round < MOST_ROUNDS && is_changed; round++)
-    is_changed = ask_coordinator (plan, groups) || ask_owners (plan, by_priority, answer_failure) || ask_owners (plan, by_priority, drain) ||
+    is_changed = ask_coordinator (plan, groups) || ask_owners (plan, groups, adopt) ||
+                 ask_owners (plan, by_priority, answer_failure) || ask_owners (plan, by_priority, drain) ||
                  ask_owners (plan, groups, fail_back) || ask_owners (plan, groups, hand_over) || ask_owners (plan, groups, retry);
 }

@@ -231,6 +231,7 @@ cs_plan_make (CsEngine      *self,
   if (!plan.is_shutdown && only == NULL)
     cs_plan_moves (&plan, change);
   cs_plan_resources (&plan);
+  cs_plan_copies (&plan);
   effects = g_variant_ref_sink (cs_plan_answer (&plan, request, change));
   restore_groups (&plan);
   g_ptr_array_unref (plan.scope);

@@ -15,6 +15,7 @@ typedef struct
   gboolean is_touched;   /* the change concerns it, one of its resources or its owner */
   gboolean is_asked;     /* the change asks for an action on it or on one of its resources */
   gboolean has_moved;    /* it gets a new owner */
+  gboolean is_adopted;   /* it was given to the node on which it already runs */
   gboolean was_cold;     /* its is_cold_held before the change */
   gboolean has_given_up; /* one of its resources waits for a retry */
   guint64 candidates;    /* with that: cs_retry_get_candidates() before the change */
@@ -46,6 +47,10 @@ gboolean        cs_plan_is_left_alone     (CsPlan *plan, CsResource *resource);
 gboolean        cs_plan_concerns          (CsPlan *plan, CsGroup *group);
 CsResource     *cs_plan_find_barred       (CsPlan *plan, CsGroup *group);
 void            cs_plan_resources         (CsPlan *plan);
+
+/* cs-plan-copies.c */
+CsNode *cs_plan_find_adopter (CsPlan *plan, CsGroup *group);
+void cs_plan_copies (CsPlan *plan);
 
 /* cs-plan-moves.c */
 void      cs_plan_moves        (CsPlan *plan, CsTransaction *change);

@@ -6,10 +6,16 @@
 #include "cs-engine-state.h"
 #include "cs-local-state.h"
 #include "cs-ownership.h"
+#include "cs-probe-state.h"
 #include "cs-reason.h"
+#include "cs-run.h"
 #include "cs-shutdown-state.h"
+#include "cs-timers.h"
 
 /* The Reason of a group on its owner. A group that should be online and is not always has one. */
+
+/* Clients list a pending group with a reason as a problem, which an ordinary start or move is not. */
+#define SLOW_US (5 * G_TIME_SPAN_SECOND)
 
 /* Returns: (transfer full) (nullable): why @group is not started automatically */
 char *
@@ -88,6 +94,40 @@ describe_offline_resource (CsGroup *group)
   return NULL;
 }
 
+/* Follows the time for which @group has been pending. Returns: whether that is long */
+static gboolean
+track_pending (CsEngine *self, CsGroup *group, CsGroupState state)
+{
+  CsGroupRun *run = cs_engine_group_run (group);
+
+  if (state == CS_GROUP_PENDING && (run->slow_us == 0 || group->state != state))
+    {
+      run->slow_us = self->now.steady_us + SLOW_US;
+      cs_timers_set (self->timers, CS_TIMER_PENDING, group->id, run->slow_us);
+    }
+  else if (state != CS_GROUP_PENDING && run->slow_us != 0)
+    {
+      run->slow_us = 0;
+      cs_timers_clear (self->timers, CS_TIMER_PENDING, group->id);
+    }
+  return run->slow_us != 0 && self->now.steady_us >= run->slow_us;
+}
+
+static char *
+describe_pending (CsEngine *self, CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (resource->state == CS_RESOURCE_ONLINE_PENDING)
+        return g_strdup_printf (_("“%s” is still starting"), cs_resource_get_name (resource));
+      if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
+        return g_strdup_printf (_("“%s” is still stopping"), cs_resource_get_name (resource));
+    }
+  return g_strdup (cs_probes_why_no_start (self, group));
+}
+
 /* Returns: (transfer full) (nullable): why @group, which this node owns, is in @state */
 char *
 cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state)
@@ -95,6 +135,8 @@ cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state)
   CsResource *resource;
   char *reason;
 
+  if (track_pending (self, group, state) && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
+    return describe_pending (self, group);
   if (state == CS_GROUP_ONLINE || state == CS_GROUP_PENDING)
     return NULL;
   resource = state == CS_GROUP_BLOCKED ? cs_remains_find (group) : NULL;
