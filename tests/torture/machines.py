@@ -16,6 +16,7 @@ class Machines:
         self.shared = self.base / "shared"
         self.names = [f"n{number}" for number in range(1, count + 1)]
         self.locks = {node: threading.Lock() for node in self.names}
+        self.fenced = set()  # nodes that the cluster has turned off, and that have not booted since
 
     def lab(self, *arguments, timeout=180):
         """Runs a verb of lab.sh: (whether it went well, what it printed)."""
@@ -45,6 +46,7 @@ class Machines:
         with self.locks[node]:
             if self.is_on(node):
                 return
+            self.fenced.discard(node)
             start = subprocess.Popen([LAB, "start", node], env=self.environment, stdin=subprocess.DEVNULL,
                                      stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
             while start.poll() is None and not self.is_on(node):
@@ -75,8 +77,10 @@ class Switch(threading.Thread):
 
     def switch(self, node, state):
         self.tell(f"the cluster has {node} turned {state}")
+        if state == "off":
+            self.machines.fenced.add(node)
+            # Healing turns every node on, and would hide that only an operator could have done so.
+            if self.machines.fenced == set(self.machines.names):
+                self.wrong("the nodes have fenced each other")
         (self.machines.turn_on if state == "on" else self.machines.turn_off)(node)
         self.machines.note_power(node, state)
-        # Healing turns every node on, and would hide that only an operator could have done so.
-        if all((self.folder / f"{name}.is").read_text() == "off\n" and not self.machines.is_on(name) for name in self.machines.names):
-            self.wrong("the nodes have fenced each other, and all are off")
