@@ -269,12 +269,22 @@ print_head (const CliOverview *self,
     cli_terminal_print (out, CLI_COLOUR_WARNING, _("This node is behind the cluster: what it shows may be old.\n"));
 }
 
+static const char *
+describe_quorum (const CliObject *quorum)
+{
+  if (quorum == NULL || cli_object_get_boolean (quorum, "Quorate") || *cli_object_get_string (quorum, "NetworkProblem") != '\0' ||
+      2 * cli_object_get_number (quorum, "Votes") <= cli_object_get_number (quorum, "ExpectedVotes"))
+    return "";
+  return _("Enough nodes are reachable, but they have not elected a coordinator. If this lasts, look for a full disk or a lost cluster database on each node. "
+           "If too many databases are lost, run “cluster quorum force” on the node with the most recent one.");
+}
+
 static void
 print_warnings (const CliOverview *self)
 {
   const CliObject *quorum = cli_model_get_single (self->model, "quorum");
   g_autofree char *advice = cli_failover_advice_new (self->model, self->is_new);
-  g_autofree char *text = g_strjoin ("\n", quorum != NULL ? cli_object_get_string (quorum, "NetworkProblem") : "", advice, NULL);
+  g_autofree char *text = g_strjoin ("\n", quorum != NULL ? cli_object_get_string (quorum, "NetworkProblem") : "", describe_quorum (quorum), advice, NULL);
   g_auto(GStrv) lines = g_strsplit (text, "\n", -1);
 
   for (guint i = 0; lines[i] != NULL; i++)

@@ -68,6 +68,11 @@ make_no_quorum (CsDatabase *self)
     return g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
                                 _("The witness has recorded changes that this node does not have, so this node cannot continue alone. Nothing was changed. Start the node "
                                   "that was running last"));
+  for (guint i = 0; i < voters->voters->len; i++)
+    if (cs_replica_has_lost_vote (self->replica, ((CsVoter *) voters->voters->pdata[i])->node))
+      return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
+                          _("No quorum: node %u has lost its cluster database, so its vote does not count. Nothing was changed. Start all other nodes. If that "
+                            "does not help, run “cluster quorum force” on the node with the most recent database"), ((CsVoter *) voters->voters->pdata[i])->node);
   if (missing[0] == '\0')
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
                         _("All voters (%u) are reachable, but no coordinator has been elected yet. Nothing was changed. Try again in a few seconds"), voters->voters->len);
