@@ -157,7 +157,7 @@ begin_service (CsDemoMachine  *self,
     return FALSE;
   g_dbus_connection_set_exit_on_close (self->bus, FALSE);
   self->service = cs_service_new (&options);
-  g_signal_connect (self->service, "exited", G_CALLBACK (ended_cb), self);
+  g_signal_connect (self->service, "ended", G_CALLBACK (ended_cb), self);
   if (!cs_service_open (self->service, self->bus, error))
     return FALSE;
   cs_service_start_async (self->service, started_cb, NULL);
