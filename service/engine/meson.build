@@ -107,6 +107,7 @@ engine_dep = declare_dependency(
     'state/cs-ownership-change.c',
     'state/cs-ownership.c',
     'state/cs-pair.c',
+    'state/cs-phrase.c',
     'state/cs-presence.c',
     'state/cs-probe-state.c',
     'state/cs-quorum.c',

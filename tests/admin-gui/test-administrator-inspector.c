@@ -38,7 +38,7 @@ START_TEST (it_follows_the_selection)
 
   select_object (find (CLUSTER_TYPE_GROUP, "database"));
   wait_for (find_text ("Group “database”") && find_text ("cluster group explain database") && find_text ("Priority") && find_text ("Since "));
-  ck_assert_ptr_nonnull (strstr (gtk_label_get_text (GTK_LABEL (find_text ("Group “database”"))), ".\n \nNode “"));
+  ck_assert_ptr_nonnull (strstr (gtk_label_get_text (GTK_LABEL (find_text ("Group “database”"))), ".\n \nIf “"));
   rows = gtk_column_view_get_model (find_type (admin_window_get_page (window), GTK_TYPE_COLUMN_VIEW));
   gtk_selection_model_select_item (rows, 0, TRUE);
   wait_for (find_text ("cluster resource explain database-address") && find_text ("Needed By"));

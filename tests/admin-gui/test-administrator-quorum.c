@@ -48,9 +48,9 @@ START_TEST (losses_are_thought_through)
   act ("quorum");
   wait_for (reads (GTK_WIDGET (window), "3 of 3 votes, 2 needed"));
   set_down ("elm", TRUE);
-  wait_for (reads (GTK_WIDGET (window), "The cluster goes on: 2 of 3 votes are left"));
+  wait_for (reads (GTK_WIDGET (window), "The cluster keeps quorum (votes: 2 of 3"));
   set_down ("ash", TRUE);
-  wait_for (reads (GTK_WIDGET (window), "The cluster stops: 1 of 3 votes are left"));
+  wait_for (reads (GTK_WIDGET (window), "The cluster loses quorum (votes: 1 of 3"));
   take_picture (GTK_WIDGET (window), "quorum");
   set_down ("elm", FALSE);
   set_down ("ash", FALSE);

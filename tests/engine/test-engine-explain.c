@@ -28,14 +28,14 @@ bring (const char *object,
 START_TEST (what_is_as_it_should_be)
 {
   fixture_make (fixture, "g", "r", NULL);
-  assert_explained ("resource:r", "is to be offline because its group “g” is. So it is.");
+  assert_explained ("resource:r", "“r” is offline because the desired state of group “g” is offline.");
   bring ("group:g", "Online");
-  assert_explained ("resource:r", "is to be online because its group “g” is. So it is.");
+  assert_explained ("resource:r", "“r” is online on node “n1”.");
   assert_explained ("group:g", "g");
-  assert_explained ("cluster", "All 1 groups are as they are to be.");
+  assert_explained ("cluster", "All groups are in their desired state.");
   assert_explained ("node:n1", "is up");
   bring ("resource:r", "Offline");
-  assert_explained ("resource:r", "was asked to be offline by itself");
+  assert_explained ("resource:r", "“r” was taken offline.");
 }
 END_TEST
 
@@ -45,9 +45,9 @@ START_TEST (what_waits)
   fixture_make (fixture, "g", "b", "a");
   fixture_fake (fixture, "a")->online_ms = 60000;
   ck_assert_fine (fixture_do (fixture, "group:g", "Online", NULL, NULL));
-  assert_explained ("resource:a", "It is starting");
-  assert_explained ("resource:b", "waits for “a” (online-pending) to be online");
-  assert_explained ("group:g", "waits for “a”");
+  assert_explained ("resource:a", "“a” is starting");
+  assert_explained ("resource:b", "waiting for “a” to come online");
+  assert_explained ("group:g", "waiting for “a”");
 }
 END_TEST
 
@@ -58,7 +58,7 @@ START_TEST (what_failed)
   bring ("group:g", "Online");
   assert_explained ("resource:r", "failed 5 times"); /* the start, three restarts and a retry */
   assert_explained ("resource:r", "cannot start");
-  assert_explained ("resource:r", "tried again in");
+  assert_explained ("resource:r", "next retry is in");
   assert_explained ("cluster", "failed 5 times");
 }
 END_TEST
@@ -90,7 +90,7 @@ START_TEST (what_was_cancelled)
   fixture_make (fixture, "g", "r", NULL);
   ck_assert_fine (fixture_do (fixture, "group:g", "Online", NULL, NULL));
   bring ("group:g", "CancelOperation");
-  assert_explained ("resource:r", "cancelled");
+  assert_explained ("resource:r", "canceled");
 }
 END_TEST
 

@@ -31,7 +31,7 @@ START_TEST (each_node_is_tried_once_and_then_it_waits)
   ck_assert_runs_on ("web-0", "");
   ck_assert_uint_eq (team_group (team, 1, "web")->failovers->len, 2);
   ck_assert_int_eq (team_group (team, 1, "web")->state, CS_GROUP_FAILED);
-  ck_assert_ptr_nonnull (strstr (team_resource (team, 1, "web-0")->reason, "no node can own it now"));
+  ck_assert_ptr_nonnull (strstr (team_resource (team, 1, "web-0")->reason, "no node can run the group"));
   for (guint number = 1; number <= 3; number++)
     g_hash_table_remove_all (team->nodes[number - 1].broken);
   team_run (team, 5000); /* the first retry */
@@ -50,7 +50,7 @@ START_TEST (beyond_the_threshold_only_untried_nodes_get_it)
   team_run (team, 8000);
   ck_assert_owner ("web", "n3");
   ck_assert_uint_eq (team_group (team, 1, "web")->failovers->len, 2);
-  ck_assert_ptr_nonnull (strstr (team_resource (team, 3, "web-0")->reason, "FailoverThreshold is reached"));
+  ck_assert_ptr_nonnull (strstr (team_resource (team, 3, "web-0")->reason, "has reached FailoverThreshold"));
 }
 END_TEST
 

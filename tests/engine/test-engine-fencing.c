@@ -52,7 +52,7 @@ START_TEST (a_lost_node_is_cut_off_and_its_groups_start_elsewhere)
   team_run (team, 2500);
   ck_assert_owner ("web", "n2");
   ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_BLOCKED);
-  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "are cutting it off"));
+  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "fencing is in progress"));
   team_run (team, 2500);
   ck_assert_uint_eq (team->fences, 1);
   ck_assert_str_ne (team_runs_on (team, "web-1"), "");
@@ -243,7 +243,7 @@ START_TEST (a_node_whose_corosync_is_started_anew_is_not_cut_off)
   begin ();
   team_leave_ring (team, 2);
   team_run (team, 3000);
-  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "Corosync was stopped in order"));
+  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "Corosync was stopped there"));
   team_reconnect (team, 2);
   team_run (team, 60000);
   ck_assert_uint_eq (team->fences, 0);
@@ -288,7 +288,7 @@ START_TEST (when_all_start_who_boots_last_is_not_cut_off)
   restart_all_but (2);
   team_run (team, 25000);
   ck_assert (!team_has_event (team, "node-lost", "n2"));
-  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "has half a minute to boot"));
+  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "waits up to 30 seconds for owner"));
   team_power_on (team, 2);
   team_run (team, 10000);
   ck_assert_uint_eq (team->fences, 0);
@@ -331,7 +331,7 @@ START_TEST (who_was_to_be_cut_off_before_all_start_is_not)
   restart_all_but (2);
   team_run (team, 25000);
   ck_assert_uint_eq (team->fences, 1);
-  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "unless it boots"));
+  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "unless the node boots"));
   /* It has booted, and is yet to be admitted when its time is over. */
   team->commit_ms = 10000;
   team_power_on (team, 2);
@@ -350,7 +350,7 @@ START_TEST (without_devices_nothing_is_done)
   team_power_off (team, 2);
   team_run (team, 60000);
   ck_assert_uint_eq (team->fences, 0);
-  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "no fence device can cut it off"));
+  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "has no fence device"));
 }
 END_TEST
 

@@ -55,7 +55,7 @@ START_TEST (it_listens_for_a_while)
 {
   begin (2);
   boot_alone ();
-  assert_waits (LISTENS_MS - 500, "listens for “n2”, 6 s");
+  assert_waits (LISTENS_MS - 500, "waits for “n2” for up to 6s");
   assert_starts ();
 }
 END_TEST
@@ -65,7 +65,7 @@ START_TEST (it_listens_longer_for_a_machine_that_is_there)
   begin (3);
   boot_alone ();
   team->nodes[2].is_on = TRUE;
-  assert_waits (29500, "listens for “n3”, 30 s");
+  assert_waits (29500, "waits for “n3” for up to 30s");
   assert_starts ();
 }
 END_TEST
@@ -77,7 +77,7 @@ START_TEST (time_without_corosync_does_not_count)
   team_leave_ring (team, 1);
   team_run (team, 2 * LISTENS_MS);
   team_reconnect (team, 1);
-  assert_waits (LISTENS_MS - 500, "listens for");
+  assert_waits (LISTENS_MS - 500, "has just started and waits for");
   assert_starts ();
 }
 END_TEST
@@ -92,10 +92,10 @@ START_TEST (an_overruled_one_decides_nothing)
   entries = team->log->len;
   team->nodes[1].generation = 1;
   team_power_on (team, 2);
-  assert_waits (60000, "the new database, which “n2” has");
+  assert_waits (60000, "the new database from “n2”");
   ck_assert_uint_eq (team->log->len, entries);
   team_power_off (team, 2);
-  assert_waits (LISTENS_MS - 500, "listens for");
+  assert_waits (LISTENS_MS - 500, "has just started and waits for");
   team->nodes[0].generation = 1;
   team_power_on (team, 2);
   assert_starts ();

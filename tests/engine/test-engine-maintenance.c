@@ -59,7 +59,7 @@ START_TEST (a_service_may_stay_stopped)
       stop_service_of_n2 ();
       team_run (team, 300000);
       ck_assert_uint_eq (team->fences, 0);
-      ck_assert_ptr_nonnull (strstr (team_group (team, 1, "web")->reason, "stopped in order"));
+      ck_assert_ptr_nonnull (strstr (team_group (team, 1, "web")->reason, "stopped with its resources left running"));
       ck_assert_refused (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM), CLUSTER_ERROR_INVALID_STATE);
       team_start_service (team, 2);
       team_run (team, 3000);

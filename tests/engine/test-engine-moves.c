@@ -61,7 +61,7 @@ START_TEST (what_went_offline_is_told_before_the_group_is_handed_over)
   team_run (team, 5000);
   ck_assert_runs_on ("web-2", "n2");
   offline = find_last_event ("is offline");
-  handed_over = find_last_event ("handed over");
+  handed_over = find_last_event ("moved to node");
   ck_assert_uint_ne (offline, G_MAXUINT);
   ck_assert_uint_lt (offline, handed_over);
 }
@@ -114,7 +114,7 @@ START_TEST (a_node_that_cannot_own_it_is_refused)
   ck_assert_fine (team_do (team, 1, "resource:web-0", "RemovePossibleOwner", team_path (team, "n2"), NULL));
   team_run (team, 50);
   ck_assert_refused (team_do (team, 1, "group:web", "Move", team_path (team, "n2"), NULL), CLUSTER_ERROR_NOT_POSSIBLE_OWNER);
-  ck_assert_ptr_nonnull (strstr (team_last_error (team), "possible owners"));
+  ck_assert_ptr_nonnull (strstr (team_last_error (team), "not a possible owner"));
   ck_assert_fine (team_do (team, 1, "node:n3", "Pause", NULL, NULL));
   team_run (team, 50);
   ck_assert_refused (team_do (team, 1, "group:web", "Move", team_path (team, ""), NULL), CLUSTER_ERROR_NOT_POSSIBLE_OWNER);

@@ -58,7 +58,7 @@ START_TEST (a_lost_node_blocks_its_groups_until_it_is_confirmed)
   ck_assert_str_eq (cs_node_get_state (cs_model_get_node (team->nodes[2].model, "2")), "unclean");
   ck_assert_owner ("web", "n2");
   ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_BLOCKED);
-  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "fencing of node “n2”"));
+  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "fencing of unclean node “n2”"));
   ck_assert_seen (3, "web-0", "unknown");
   ck_assert_refused (team_do (team, 3, "group:web", "Move", team_path (team, "n3"), NULL), CLUSTER_ERROR_NODE_DOWN);
   ck_assert_refused (team_do (team, 3, "node:n2", "ConfirmDown", NULL, NULL), CLUSTER_ERROR_CONFIRMATION_NEEDED);
@@ -224,7 +224,7 @@ START_TEST (a_node_that_is_cut_off_stops_when_its_lease_ends)
   team_run (team, TEAM_LEASE_MS);
   ck_assert_runs_on ("web-1", "");
   ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_BLOCKED);
-  ck_assert_ptr_nonnull (strstr (team_resource (team, 3, "web-0")->reason, "lost contact with the majority"));
+  ck_assert_ptr_nonnull (strstr (team_resource (team, 3, "web-0")->reason, "lost quorum"));
   ck_assert_int_eq (team_group (team, 1, "web")->state, CS_GROUP_BLOCKED);
   team_reconnect (team, 3);
   team_run (team, 2000);

@@ -252,10 +252,10 @@ START_TEST (what_keeps_it_from_coming_is_told)
   fixture_fake (fixture, "disk")->fail_online = 100;
   bring ("group:web", "Online");
   assert_plan ("resource:server", "Restart", NULL, "");
-  assert_warned (1, "it waits for that: “server”");
+  assert_warned (1, "“server” will wait for dependencies");
   ck_assert_fine (fixture_do (fixture, "resource:disk", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
   assert_plan ("resource:disk", "Restart", NULL, "");
-  assert_warned (1, "in maintenance");
+  assert_warned (1, "until the maintenance or hold ends");
 }
 END_TEST
 

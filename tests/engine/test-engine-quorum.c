@@ -71,12 +71,12 @@ START_TEST (it_is_said_what_is_left)
   begin (3, 2);
   ck_assert (survives_next (1));
   ck_assert (what_if ("([objectpath '/org/cluster/node/2'],)", &text));
-  ck_assert_msg (strstr (text, "waits until an operator confirms") != NULL, "%s", text);
+  ck_assert_msg (strstr (text, "is blocked until an operator confirms") != NULL, "%s", text);
   ck_assert (!what_if ("([objectpath '/org/cluster/node/2', '/org/cluster/node/3'],)", &text));
-  ck_assert_msg (strstr (text, "1 of 3 votes are left, 2 are needed") != NULL, "%s", text);
+  ck_assert_msg (strstr (text, "loses quorum (votes: 1 of 3, needed: 2)") != NULL, "%s", text);
   protect_all ();
   ck_assert (what_if ("([objectpath '/org/cluster/node/2'],)", &text));
-  ck_assert_msg (strstr (text, "“web” goes to “n") != NULL, "%s", text);
+  ck_assert_msg (strstr (text, "“web” fails over to “n") != NULL, "%s", text);
   ck_assert_refused (team_do (team, 1, "quorum", "WhatIfDown", g_variant_new_parsed ("([objectpath '/org/cluster/node/9'],)"), NULL), CLUSTER_ERROR_NOT_FOUND);
   team_power_off (team, 3);
   team_run (team, 100);
@@ -108,7 +108,7 @@ START_TEST (of_two_one_is_enough_with_a_witness)
   ck_assert (survives_next (1));
   ck_assert (what_if ("([objectpath '/org/cluster/node/2'],)", &text));
   ck_assert (!what_if ("([objectpath '/org/cluster/node/1', '/org/cluster/node/2'],)", &text));
-  ck_assert_msg (strstr (text, "1 of 3 votes are left, 2 are needed") != NULL, "%s", text);
+  ck_assert_msg (strstr (text, "loses quorum (votes: 1 of 3, needed: 2)") != NULL, "%s", text);
 }
 END_TEST
 
@@ -133,7 +133,7 @@ START_TEST (the_survivor_of_two_has_the_other_cut_off_and_takes_over)
   team_power_off (team, 2);
   team_run (team, 4000);
   ck_assert_uint_eq (team->fences, 0); /* it ran less: were the other one alive, that one would be first */
-  ck_assert_ptr_nonnull (strstr (team_group (team, 1, "web")->reason, "cutting it off"));
+  ck_assert_ptr_nonnull (strstr (team_group (team, 1, "web")->reason, "is fenced, which is in progress"));
   team_run (team, 4000);
   ck_assert_uint_eq (team->fences, 1);
   ck_assert_runs_on ("web-0", "n1");
@@ -222,7 +222,7 @@ START_TEST (who_was_started_anew_cuts_nobody_off)
   team_start_service (team, 2);
   team_run (team, 60000);
   ck_assert_uint_eq (team->fences, 0);
-  ck_assert_ptr_nonnull (strstr (team_group (team, 2, "web")->reason, "may know more"));
+  ck_assert_ptr_nonnull (strstr (team_group (team, 2, "web")->reason, "may have newer data"));
   ck_assert_refused (team_do (team, 2, "node:n1", "ConfirmDown", NULL, TEAM_CONFIRM), CLUSTER_ERROR_NO_QUORUM);
   ck_assert_refused (team_do (team, 2, "quorum", "ForceQuorum", g_variant_new_parsed ("([objectpath '/org/cluster/node/2'],)"), NULL), CLUSTER_ERROR_CONFIRMATION_NEEDED);
   ck_assert_fine (team_do (team, 2, "quorum", "ForceQuorum", g_variant_new_parsed ("([objectpath '/org/cluster/node/2'],)"), TEAM_CONFIRM));
@@ -237,7 +237,7 @@ START_TEST (an_operator_says_that_the_other_one_is_off)
   begin (2, 2);
   team_power_off (team, 2);
   team_run (team, 60000);
-  ck_assert_ptr_nonnull (strstr (team_group (team, 1, "web")->reason, "no fence device can cut it off"));
+  ck_assert_ptr_nonnull (strstr (team_group (team, 1, "web")->reason, "has no fence device"));
   ck_assert_owner ("web", "n2");
   ck_assert_refused (team_do (team, 1, "node:n2", "ConfirmDown", NULL, NULL), CLUSTER_ERROR_CONFIRMATION_NEEDED);
   ck_assert_fine (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM));

@@ -256,7 +256,7 @@ START_TEST (priority_0_is_the_reason_after_a_node_loss)
   ck_assert_fine (team_do (team, 2, "node:n1", "ConfirmDown", NULL, TEAM_CONFIRM));
   team_run (team, 1000);
   ck_assert_runs_on ("web-0", "");
-  assert_reason ("Priority is 0");
+  assert_reason ("Priority=0");
 }
 END_TEST
 

@@ -67,7 +67,7 @@ START_TEST (the_groups_of_a_dead_node_wait_for_its_watchdog)
   team_power_off (team, 2);
   team_run (team, 2000);
   ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_BLOCKED);
-  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "its own watchdog ends them within 22 s"));
+  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "its watchdog resets it within 22s"));
   check_taken_after_wait (from_us);
 }
 END_TEST

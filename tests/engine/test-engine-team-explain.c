@@ -60,10 +60,10 @@ START_TEST (who_would_get_it_and_why_not_the_others)
   team_run (team, 100);
   for (guint number = 1; number <= 4; number++)
     {
-      ck_assert_says (number, "group:web", "Node “n1” owns it");
-      ck_assert_says (number, "group:web", "“n4” would get it (FewestGroups)");
-      ck_assert_says (number, "group:web", "Not “n2”: it is paused");
-      ck_assert_says (number, "group:web", "Not “n3”: it is not among the possible owners of “web-0”");
+      ck_assert_says (number, "group:web", "Group “web” is online on node “n1”");
+      ck_assert_says (number, "group:web", "If “n1” fails, “web” moves to “n4” (fewest groups).");
+      ck_assert_says (number, "group:web", "Node “n2” cannot take “web”: it is paused");
+      ck_assert_says (number, "group:web", "Node “n3” cannot take “web”: it is not a possible owner of “web-0”");
     }
 }
 END_TEST
@@ -80,8 +80,8 @@ START_TEST (why_it_moved)
       g_autoptr(GVariant) explanation = NULL, inputs = NULL;
       const char *rule = "", *resource = "";
 
-      ck_assert_says (number, "group:web", "Node “n2” owns it");
-      ck_assert_says (number, "group:web", "Failovers within the last 21600 s: 1");
+      ck_assert_says (number, "group:web", "Group “web” is online on node “n2”");
+      ck_assert_says (number, "group:web", "has failed over 1 time in the last 6h.");
       explanation = g_variant_get_child_value (team->result, 0);
       g_variant_lookup (explanation, "rule", "&s", &rule);
       inputs = g_variant_lookup_value (explanation, "inputs", G_VARIANT_TYPE_VARDICT);
@@ -100,8 +100,8 @@ START_TEST (why_it_waits)
   team_run (team, 1000);
   team_power_off (team, 2);
   team_run (team, 1000);
-  ck_assert_says (3, "group:web", "waits for fencing of that node");
-  ck_assert_says (3, "resource:web-0", "Its state is not known");
+  ck_assert_says (3, "group:web", "is waiting for fencing of node “n2”");
+  ck_assert_says (3, "resource:web-0", "The state of “web-0” is unknown");
   ck_assert_says (3, "node:n2", "unclean");
   ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, NULL));
   ck_assert_fine (team_do (team, 1, "node:n3", "Pause", NULL, NULL));
@@ -109,9 +109,9 @@ START_TEST (why_it_waits)
   team_run (team, 1000);
   ck_assert_str_eq (team_owner (team, "web"), "");
   ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_BLOCKED);
-  ck_assert_says (3, "group:web", "No node can own it now");
-  ck_assert_says (3, "group:web", "Not “n1”: it is paused");
-  ck_assert_says (3, "node:n2", "is known that what it owned has stopped (operator)");
+  ck_assert_says (3, "group:web", "no node can run the group");
+  ck_assert_says (3, "group:web", "Node “n1” cannot take “web”: it is paused");
+  ck_assert_says (3, "node:n2", "is confirmed down (operator)");
   ck_assert_fine (team_do (team, 1, "node:n3", "Resume", NULL, NULL));
   team_run (team, 1000);
   ck_assert_runs_on ("web-0", "n3");
@@ -145,7 +145,7 @@ START_TEST (a_drain_is_planned)
   steps = steps_of_plan ();
   warnings = warnings_of_plan ();
   ck_assert_str_eq (steps, "-two-0@n1 +two-0@n2");
-  ck_assert_ptr_nonnull (strstr (warnings, "“one” can go to no other node"));
+  ck_assert_ptr_nonnull (strstr (warnings, "“one” cannot move"));
   team_run (team, 1000);
   ck_assert_str_eq (cs_node_get_state (cs_model_get_node (team->nodes[0].model, "1")), "up");
 }
@@ -173,15 +173,15 @@ START_TEST (who_cannot_be_cut_off_is_told)
 {
   team_begin (2);
   ck_assert_says (1, "node:n2", "Node “n2” is up");
-  ck_assert_finds ("Nothing can cut off node “n1”");
-  ck_assert_finds ("Nothing can cut off node “n2”");
+  ck_assert_finds ("Fencing is not configured for node “n1”");
+  ck_assert_finds ("Fencing is not configured for node “n2”");
 }
 END_TEST
 
 START_TEST (what_nodes_lack_together_is_found)
 {
   team_begin (2);
-  ck_assert_finds ("does not go on by itself");
+  ck_assert_finds ("next node failure can cause loss of quorum");
   ck_assert_finds_no ("different versions");
   cs_model_set_node_up (team->nodes[0].model, "2", TRUE, "9.1");
   ck_assert_finds ("n2 9.1");
@@ -189,14 +189,14 @@ START_TEST (what_nodes_lack_together_is_found)
   team->fence = FENCE_FAILS;
   ck_assert_refused (team_do (team, 1, "fence-device:switch", "Test", team_path (team, "n2"), NULL), CLUSTER_ERROR_FAILED);
   team_run (team, 1000);
-  ck_assert_finds ("Fence device “switch” could cut nobody off");
+  ck_assert_finds ("Fence device “switch” failed its last test");
 }
 END_TEST
 
 START_TEST (three_nodes_go_on)
 {
   team_begin (3);
-  ck_assert_finds_no ("does not go on by itself");
+  ck_assert_finds_no ("next node failure can cause loss of quorum");
 }
 END_TEST
 

@@ -6,7 +6,7 @@
 /* Nodes with more than one vote. */
 
 #define PLAN "{'plan': <true>, 'confirm': <'test'>}"
-#define ALONE "“n1” alone is a majority"
+#define ALONE "“n1” has a majority of the votes by itself"
 
 static int
 set_votes (guint       node,
@@ -69,7 +69,7 @@ START_TEST (weights_need_their_level_and_no_quorum_device)
   team->device_wait_ms = 9000;
   team_run (team, 1000);
   ck_assert_refused (set_votes (2, 2, NULL), CLUSTER_ERROR_UNSUPPORTED);
-  ck_assert (says (validate (), "cannot count more than one vote"));
+  ck_assert (says (validate (), "supports only one vote per node"));
   ck_assert_fine (set_votes (1, 1, NULL));
 }
 END_TEST
@@ -102,9 +102,9 @@ START_TEST (outlooks_count_votes)
   begin ("211");
   ck_assert (!cs_engine_survives_next (team->nodes[0].engine));
   ck_assert (says (team_do (team, 1, "quorum", "WhatIfDown", g_variant_new_parsed ("([objectpath '/org/cluster/node/1'],)"), NULL),
-                   "stops: 2 of 4 votes are left, 3 are needed"));
-  ck_assert (says (team_do (team, 1, "node:n1", "Pause", NULL, PLAN), "no majority without"));
-  ck_assert (!says (team_do (team, 1, "node:n2", "Pause", NULL, PLAN), "no majority without"));
+                   "loses quorum (votes: 2 of 4, needed: 3)"));
+  ck_assert (says (team_do (team, 1, "node:n1", "Pause", NULL, PLAN), "loses quorum if"));
+  ck_assert (!says (team_do (team, 1, "node:n2", "Pause", NULL, PLAN), "loses quorum if"));
   team->has_witness = TRUE;
   team_run (team, 1000);
   ck_assert (cs_engine_survives_next (team->nodes[0].engine));
@@ -132,9 +132,9 @@ START_TEST (the_plan_of_a_new_node_counts_its_votes)
 {
   begin ("31");
   ck_assert (says (plan_newcomer (1), ALONE));
-  ck_assert (!says (plan_newcomer (2), "alone is a majority"));
-  ck_assert (!says (plan_newcomer (4), "alone is a majority"));
-  ck_assert (says (plan_newcomer (5), "“n3” alone is a majority"));
+  ck_assert (!says (plan_newcomer (2), "has a majority of the votes by itself"));
+  ck_assert (!says (plan_newcomer (4), "has a majority of the votes by itself"));
+  ck_assert (says (plan_newcomer (5), "“n3” has a majority of the votes by itself"));
 }
 END_TEST
 

@@ -73,8 +73,8 @@ step "fencing is required: where n1 lost power its group is not started elsewher
 "$lab" kill n1
 within 60 node_is n2 n1 unclean
 within 10 group_is n3 app blocked
-[[ "$(on n3 cluster group show app -g Reason)" == *"waits for fencing of node"*n1* ]] || wrong "it does not say what it waits for"
-[[ "$(on n3 cluster explain app)" == *Node*n1* ]] || wrong "Explain does not say that it is n1's fault"
+[[ "$(on n3 cluster group show app -g Reason)" == *"waiting for fencing of unclean node"*n1* ]] || wrong "it does not say what it waits for"
+[[ "$(on n3 cluster explain app)" == *"fencing of node"*n1* ]] || wrong "Explain does not say that it is n1's fault"
 [ "$(count_copies)" = 0 ] || wrong "the group was started although nobody knows whether n1 stopped"
 on n3 cluster node confirm-down n1 --confirm=lab --yes --reason "its power was cut"
 within 60 has_left n2 n1

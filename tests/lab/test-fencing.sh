@@ -21,7 +21,7 @@ application="sh -c 'exec 9>>/shared/lock; flock --nonblock 9 || { hostname >>/sh
 runs_on () { group_is n1 app online "$1"; }
 has_left () { [[ "$(owner_of "$1" app)" =~ ^n[123]$ ]] && [ "$(owner_of "$1" app)" != "$2" ] && group_is "$1" app online; }
 has_event () { on "$1" cluster events -n 60 | grep -q " $2 .* $3 "; }
-tells_of_lie () { [[ "$(on "$1" cluster events -n 1000)" == *"has been running all the time"* ]]; }
+tells_of_lie () { [[ "$(on "$1" cluster events -n 1000)" == *"but the node kept running"* ]]; }
 is_not_owner () { [[ "$(owner_of "$1" app)" =~ ^n[123]$ ]] && [ "$(owner_of "$1" app)" != "$2" ]; }
 says () { [[ "$(on "$1" cluster group show app -g Reason)" == *"$2"* ]]; }
 fencing_is () { [ "$(on "$1" cluster cluster show -g FencingState)" = "$2" ]; }
@@ -64,8 +64,8 @@ step "the service of n2 is stopped: the others know that this is no failure"
 move_to n2
 starts=$(grep --count . "$shared/starts")
 on n2 systemctl stop clusterd
-within 20 says n1 "stopped in order"
-[[ "$(on n1 cluster node confirm-down n2 --confirm=lab 2>&1)" == *"is not off"* ]] || wrong "a machine that answers was taken to be off"
+within 20 says n1 "stopped with its resources left running"
+[[ "$(on n1 cluster node confirm-down n2 --confirm=lab 2>&1)" == *"is not powered off"* ]] || wrong "a machine that answers was taken to be off"
 on n2 systemctl start clusterd
 within 30 runs_on n2
 [ "$(grep --count . "$shared/starts")" = "$starts" ] || wrong "the application was started anew"
@@ -95,7 +95,7 @@ step "the switch does not answer: the group waits, and says for what; then it an
 move_to n3
 echo fail >"$power/mode"
 "$lab" kill n3
-within 60 says n1 "could not be cut off"
+within 60 says n1 "fencing attempt"
 group_is n1 app blocked || wrong "the group does not wait"
 echo well >"$power/mode"
 within 90 has_left n1 n3

@@ -25,7 +25,7 @@ application_of () { on "$1" pgrep --full '^sleep 471105$'; }
 survives () { [ "$(on "$1" cluster quorum show -g SurvivesNext)" = "$2" ]; }
 corosync_is_quorate () { on "$1" corosync-quorumtool -s | grep -q 'Quorate: *Yes'; }
 never_twice () { [ ! -e "$shared/clashes" ] || wrong "the application was started while it ran elsewhere: $(cat "$shared/clashes")"; }
-listens () { [[ $(on "$1" cluster explain app) == *"listens for"* ]]; }
+listens () { [[ $(on "$1" cluster explain app) == *"has just started and waits for"* ]]; }
 has_two_node () { on "$1" grep -q 'two_node: 1' /etc/corosync/corosync.conf; }
 
 step "two machines, a switch, and a third one that waits"
@@ -148,9 +148,9 @@ value_is n3 forced
 step "n1 has three votes of five: it needs neither the others nor an operator, and Corosync counts alike"
 if on n1 cluster quorum votes n1 3; then wrong "a weight was given before all nodes are known to understand it"; fi
 on n1 cluster cluster raise-level --yes
-[[ $(on n1 cluster quorum votes n1 3 2>&1) == *"alone is a majority"* ]] || wrong "who gives the votes is not warned"
+[[ $(on n1 cluster quorum votes n1 3 2>&1) == *"has a majority of the votes by itself"* ]] || wrong "who gives the votes is not warned"
 for node in n1 n2 n3; do within 30 has_voters "$node" 5; done
-finds n2 "alone is a majority" || wrong "nobody is warned"
+finds n2 "has a majority of the votes by itself" || wrong "nobody is warned"
 before=$(application_of n1)
 lease_ends=$((SECONDS + 16))
 "$lab" kill n2

@@ -70,7 +70,7 @@ step "n3 hears nobody any more: its group starts elsewhere after the time that w
 cut=$(now)
 "$lab" cut n3
 within 60 group_is n1 app blocked
-[[ "$(on n1 cluster explain app)" == *"Its own watchdog ends them there"* ]] || wrong "nobody says what is waited for"
+[[ "$(on n1 cluster explain app)" == *"Its watchdog allows failover in"* ]] || wrong "nobody says what is waited for"
 within 90 has_left n1 n3
 waited=$(($(last_start) - cut))
 echo "started elsewhere after $waited ms; at most $wait ms after the last contact"

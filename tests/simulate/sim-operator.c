@@ -68,7 +68,7 @@ read_event (Sim      *sim,
   sim->counts[SIM_COUNT_PAUSED] += g_str_equal (kind, "node-paused");
   sim->counts[SIM_COUNT_RESUMED] += g_str_equal (kind, "node-resumed");
   if (g_str_equal (kind, "failover") && g_variant_lookup (event, "message", "&s", &message))
-    sim->counts[SIM_COUNT_FAILED_OVER] += g_str_has_suffix (message, "are tolerated");
+    sim->counts[SIM_COUNT_FAILED_OVER] += strstr (message, "(restart limit: ") != NULL;
   if (g_str_equal (kind, "node-drain") && g_variant_lookup (event, "message", "&s", &message))
     sim->counts[SIM_COUNT_DRAINED] += g_str_has_suffix (message, "is drained");
 }

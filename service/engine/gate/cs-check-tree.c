@@ -9,6 +9,7 @@
 #include "cs-engine-state.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
 #include "cs-remains.h"
@@ -44,7 +45,7 @@ check_names (CsModel       *now,
       if (*name != '\0' && g_hash_table_insert (seen, (gpointer) name, (gpointer) id))
         continue;
       *key = cs_engine_key (kind, other != NULL && g_strcmp0 (cs_model_get_name (now, kind, id), name) == 0 ? other : id, "Name");
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("The %s name “%s” would be there twice or be empty"), cs_path_kind_to_string (kind), name);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("The %s name “%s” is empty or already in use"), cs_path_kind_to_string (kind), name);
       return FALSE;
     }
   return TRUE;
@@ -61,13 +62,14 @@ check_resource (CsResource  *resource,
   if (resource->group == NULL)
     {
       *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, "Group");
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” would belong to a group that does not exist"), name);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The group of “%s” does not exist"), name);
       return FALSE;
     }
   if (*text != '\0' && resource->expression == NULL)
     {
       *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, "DependencyExpression");
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The dependency expression of “%s” cannot be read: %s"), name, text);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The dependency expression of “%s” is not "
+                                                                           "valid: %s"), name, text);
       return FALSE;
     }
   return TRUE;
@@ -87,8 +89,9 @@ check_deleted (CsEngine  *self,
 
       if (cs_remains_are_none (self, resource) || cs_model_get_resource (then, resource->id) != NULL)
         continue;
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("“%s” would be deleted and is %s; take it offline first"), cs_resource_get_name (resource),
-                   cs_resource_state_to_string (resource->state));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("Cannot delete “%s” while it is %s. Take it "
+                                                                        "offline first: cluster resource offline %s"), cs_resource_get_name (resource),
+                   cs_resource_state_to_string (resource->state), CS_WORD (cs_resource_get_name (resource)));
       return FALSE;
     }
   return TRUE;
@@ -111,8 +114,10 @@ check_regrouped (CsEngine  *self,
           (g_str_equal (cs_group_get_owner (now->group), cs_group_get_owner (later->group)) && !cs_ownership_is_moving (later->group)))
         continue;
       *key = cs_engine_key (CS_OBJECT_RESOURCE, now->id, "Group");
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("“%s” would come into a group that its node does not own; take it offline first"),
-                   cs_resource_get_name (now));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("Cannot move “%s” to a group on another node "
+                                                                        "while it is running. Take it offline first: "
+                                                                        "cluster resource offline %s"),
+                   cs_resource_get_name (now), CS_WORD (cs_resource_get_name (now)));
       return FALSE;
     }
   return TRUE;
@@ -135,8 +140,9 @@ check_nodes (CsModel  *one,
         continue;
       *key = cs_engine_key (CS_OBJECT_NODE, node->id, "Addresses");
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT,
-                   _("Node “%s” would come, go or get other addresses; only “cluster join” and “cluster node evict” do that safely. In a text to import, put the "
-                     "nodes as an export has them now"), cs_node_get_name (node));
+                   _("This change would add or remove node “%s”, or change its addresses. Use “cluster join”, “cluster "
+                     "node evict” or “cluster node set-address” for that. In a configuration file, list the nodes as "
+                     "“cluster config export” shows them"), cs_node_get_name (node));
       return FALSE;
     }
   return TRUE;
@@ -151,7 +157,9 @@ check_witness (CsTree  *now,
 
   if (is != NULL && would_be != NULL ? g_variant_equal (is, would_be) : is == would_be)
     return TRUE;
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT, _("The witness would change without being tried by the nodes; use “cluster quorum witness”"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT, _("The nodes must test a witness before it is "
+                                                                          "used. Change it with “cluster quorum "
+                                                                          "witness”"));
   return FALSE;
 }
 
@@ -176,7 +184,8 @@ check_votes (CsEngine  *self,
           if (now == NULL || (votes == 1 && cs_quorum_get_votes (self, now) <= 1) || cs_quorum_keeps_in (self, then))
             continue;
           g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_WOULD_LOSE_QUORUM,
-                               _("With these votes the nodes that are up would have no majority. Start the other nodes first"));
+                               _("With these votes, the nodes that are up would lose quorum. Start the other nodes "
+                                 "first"));
         }
       *key = cs_engine_key (CS_OBJECT_NODE, node->id, "Votes");
       g_prefix_error (error, _("“%s”: "), cs_node_get_name (node));
@@ -206,7 +215,7 @@ check_checkpoints (GPtrArray  *resources,
           if (user == NULL)
             continue;
           *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, "Checkpoints");
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("“%s” is a checkpoint of “%s” already"), paths[j], cs_resource_get_name (user));
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("“%s” is already a checkpoint of “%s”"), paths[j], cs_resource_get_name (user));
           return FALSE;
         }
     }
@@ -258,7 +267,8 @@ cs_check_tree (CsEngine  *self,
   cs_model_load (then, cs_model_get_revision (self->model));
   if (cs_model_get_node (then, cs_model_get_local_node_id (then)) == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT, _("This node would no longer be there"));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CORE_OBJECT, _("This change would remove the local node from the "
+                                                                      "cluster"));
       return FALSE;
     }
   for (guint i = 0; i < G_N_ELEMENTS (named); i++)

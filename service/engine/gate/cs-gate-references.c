@@ -12,6 +12,7 @@
 #include "cs-gate-private.h"
 #include "cs-gate.h"
 #include "cs-object-keys.h"
+#include "cs-phrase.h"
 #include "cs-remains.h"
 #include "cs-schema.h"
 #include "cs-syntax.h"
@@ -48,7 +49,7 @@ check_id (CsGate *gate, const CsKey *parts)
       && parts->id[0] != '.')
     return TRUE;
   return refuse (gate, CLUSTER_ERROR_INVALID_NAME,
-                 _("“%s” is not a valid id. Use up to %d letters, digits, “_” and “-”"), parts->id, ID_MAX);
+                 _("“%s” is not a valid ID. Use up to %d letters, digits, “_” and “-”"), parts->id, ID_MAX);
 }
 
 static gboolean
@@ -70,7 +71,7 @@ check_object (CsGate *gate, const CsKey *parts)
     default:
       if (!exists (gate, parts->kind, parts->id))
         return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("There is no %s with the id %s. Correct the id, or add a Name to create it"), kind,
+                       _("There is no %s with the ID %s. Correct the ID, or add a Name to create it"), kind,
                           parts->id);
       return is_known || check_id (gate, parts);
     }
@@ -98,10 +99,10 @@ check_name (CsGate *gate, const char *key, const CsKey *parts, const char *name)
   g_autofree char *required_key = cs_key_sibling (key, parts, required);
 
   if (cs_overlay_lookup (gate->after, required_key) == NULL)
-    return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” lacks the property %s"), name, required);
+    return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is missing the required property %s"), name, required);
   if (gate->source == CS_GATE_IMPORT && has_look_alike (gate, parts, name))
     return refuse (gate, CLUSTER_ERROR_EXISTS,
-                   _("The name “%s” is in use already, in another Unicode normal form"), name);
+                   _("The name “%s” is already in use, in another Unicode normal form"), name);
   return cs_syntax_check_name (name, &gate->error);
 }
 
@@ -118,13 +119,13 @@ check_type (CsGate *gate, const char *key, const CsKey *parts, const char *name)
 
   if (type == NULL && gate->source == CS_GATE_IMPORT && cs_overlay_lookup (gate->after, module_key) == NULL)
     return refuse (gate, CLUSTER_ERROR_NOT_FOUND,
-                   _("There is no resource type “%s”. List the installed types with: cluster type list"), name);
+                   _("Resource type “%s” does not exist. List the installed types with: cluster type list"), name);
   if (resource == NULL || g_str_equal (cs_resource_get_type_name (resource), name))
     return TRUE;
   if (!cs_remains_are_none (gate->engine, resource))
     return refuse (gate, CLUSTER_ERROR_INVALID_STATE,
                    _("The type of “%s” cannot change while it runs. Stop it first: cluster resource offline %s"),
-                      cs_resource_get_name (resource), cs_resource_get_name (resource));
+                   cs_resource_get_name (resource), CS_WORD (cs_resource_get_name (resource)));
   values = cs_overlay_get_private (gate->after, object);
   for (gsize i = 0; i < g_variant_n_children (values); i++)
     {
@@ -147,7 +148,7 @@ check_list (CsGate *gate, CsObjectKind kind, GVariant *list)
     {
       if (!exists (gate, kind, ids[i]))
         return refuse (gate, CLUSTER_ERROR_NOT_FOUND,
-                       _("There is no %s with the id “%s”"), cs_path_kind_to_string (kind), ids[i]);
+                       _("There is no %s with the ID “%s”"), cs_path_kind_to_string (kind), ids[i]);
       if (kind == CS_OBJECT_NODE && g_strv_contains (ids + i + 1, ids[i]))
         return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _("Node %s is listed twice"), ids[i]);
     }
@@ -162,7 +163,7 @@ check_fence_levels (CsGate *gate, GVariant *levels)
       g_autoptr(GVariant) level = g_variant_get_child_value (levels, i);
 
       if (g_variant_n_children (level) == 0)
-        return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _("A fence level names at least one device"));
+        return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _("A fence level needs at least one device"));
       if (!check_list (gate, CS_OBJECT_FENCE_DEVICE, level))
         return FALSE;
     }
@@ -176,7 +177,8 @@ check_checkpoints (CsGate *gate, GVariant *list)
 
   if (g_variant_n_children (list) > CS_CHECKPOINTS_MAX)
     return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("A resource has at most %d checkpoints; one may be a folder"), CS_CHECKPOINTS_MAX);
+                   _("A resource can have at most %d checkpoints. To include more files, use a directory as a "
+                     "checkpoint"), CS_CHECKPOINTS_MAX);
   for (guint i = 0; paths[i] != NULL; i++)
     if (!cs_checkpoint_check_path (paths[i], &gate->error))
       return FALSE;
@@ -237,7 +239,7 @@ check_device_unused (CsGate *gate, const char *id)
             continue;
           gate->key = g_steal_pointer (&key);
           return refuse (gate, CLUSTER_ERROR_NOT_EMPTY,
-                         _("Fence device “%s” would be deleted, but the fence levels of node “%s” use it"),
+                         _("Cannot delete fence device “%s”: the fence levels of node “%s” use it"),
                             cs_model_get_name (gate->engine->model, CS_OBJECT_FENCE_DEVICE, id),
                             cs_node_get_name (node));
         }
@@ -262,6 +264,6 @@ cs_gate_check_deletion (CsGate *gate, const char *key, const CsKey *parts)
     return TRUE;
   gate->key = cs_key_sibling (key, parts, "Name");
   return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("“%s” lacks the property %s"), cs_model_get_name (gate->engine->model, parts->kind, parts->id),
+                 _("“%s” is missing the required property %s"), cs_model_get_name (gate->engine->model, parts->kind, parts->id),
                     parts->property);
 }

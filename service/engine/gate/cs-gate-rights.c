@@ -7,6 +7,7 @@
 #include "cs-engine-state.h"
 #include "cs-gate-private.h"
 #include "cs-gate.h"
+#include "cs-phrase.h"
 
 /* A change needs the same rights and the same confirmation whichever method makes it. */
 
@@ -68,9 +69,9 @@ check_confirmed (CsGate *gate)
   gate->key = g_strdup ("/cluster/FencingPolicy");
   g_set_error (
     &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_CONFIRMATION_NEEDED,
-    _("FencingPolicy=none turns fencing off. Groups that allow it can then run on two nodes and damage their data. "
-                 "To go ahead, repeat the command with --confirm=%s"),
-       name);
+    _("FencingPolicy=none turns fencing off. Groups that allow an unfenced takeover then risk split brain and data "
+      "corruption. To continue, repeat the command with --confirm=%s"),
+    CS_WORD (name));
   return FALSE;
 }
 

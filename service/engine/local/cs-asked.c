@@ -73,7 +73,7 @@ begin_failure (CsEngine   *self,
   if (!is_meant (self) || !cs_ownership_is_mine (self, resource->group) || resource->state != CS_RESOURCE_ONLINE)
     return;
   cs_engine_resource_run (resource)->is_failure_asked = TRUE;
-  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, _("a failure is simulated"));
+  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, _("simulating a failure"));
   cs_engine_give_order (self, resource, CS_ORDER_TERMINATE);
 }
 
@@ -99,7 +99,7 @@ cancel (CsEngine   *self,
   CsResourceState wanted = cs_decide_wants (self, resource) ? CS_RESOURCE_ONLINE : CS_RESOURCE_OFFLINE;
 
   if (is_meant (self) && cs_ownership_is_mine (self, resource->group) && resource->state != wanted)
-    cs_asked_cancel (self, resource, _("cancelled"));
+    cs_asked_cancel (self, resource, _("canceled"));
 }
 
 static void
@@ -165,5 +165,5 @@ cs_asked_applied (CsEngine     *self,
   else if (resource != NULL)
     of_resource (self, resource, what);
   else if (kind == CS_OBJECT_CLUSTER && g_str_equal (what, CS_ASKED_SHUTDOWN) && is_meant (self))
-    cs_shutdown_begin (self, _("the cluster was shut down on request"), TRUE);
+    cs_shutdown_begin (self, _("a cluster shutdown was requested"), TRUE);
 }

@@ -187,7 +187,7 @@ cs_deadlines_reached (CsEngine    *self,
     }
   path = node != NULL ? node->path : group != NULL ? group->path : resource->path;
   name = node != NULL ? cs_node_get_name (node) : group != NULL ? cs_group_get_name (group) : cs_resource_get_name (resource);
-  change->summary = g_strdup_printf (_("“%s”: the time it was asked for is over"), name);
+  change->summary = g_strdup_printf (_("A temporary setting of “%s” expired"), name);
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "until-reached", path, name, "until", NULL, change->summary));
   cs_engine_commit (self, g_steal_pointer (&change), NULL);
   cs_timers_set (self->timers, kind, id, self->now.steady_us + TRY_AGAIN_US);

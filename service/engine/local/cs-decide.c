@@ -9,6 +9,7 @@
 #include "cs-lease.h"
 #include "cs-local-state.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-run.h"
@@ -215,11 +216,10 @@ waiting_for (CsEngine   *self,
           CsResource *provider = cs_model_get_resource (self->model, clause->pdata[j]);
 
           holds |= provider != NULL && is_online_to_stay (self, provider);
-          g_string_append_printf (names, _("%s“%s” (%s)"), j > 0 ? _(" or ") : "", provider != NULL ? cs_resource_get_name (provider) : (char *) clause->pdata[j],
-                                  provider != NULL ? cs_resource_state_to_string (provider->state) : _("deleted"));
+          g_string_append_printf (names, "%s“%s”", j > 0 ? ", " : "", provider != NULL ? cs_resource_get_name (provider) : (char *) clause->pdata[j]);
         }
       if (!holds)
-        return g_strdup_printf (_("waits for %s to be online"), names->str);
+        return g_strdup_printf (clause->len > 1 ? _("waiting for one of %s to come online") : _("waiting for %s to come online"), names->str);
     }
   return NULL;
 }
@@ -232,22 +232,24 @@ node_forbids (CsEngine   *self,
   g_autofree const char **possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
 
   if (node == NULL)
-    return g_strdup (_("no node owns its group"));
+    return g_strdup (_("the group has no owner"));
   if (!node->is_up)
     return g_strdup_printf (_("node “%s” is not up"), cs_node_get_name (node));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
-    return g_strdup_printf (_("node “%s” is paused; resume it"), cs_node_get_name (node));
+    return cs_phrase_with_hint (
+      CS_FORMAT (_("node “%s” is paused"), cs_node_get_name (node)),
+      CS_FORMAT (_("run: cluster node resume %s"), CS_WORD (cs_node_get_name (node))));
   if (!cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
-    return g_strdup_printf (_("node “%s” hosts no groups (CanHost)"), cs_node_get_name (node));
+    return g_strdup_printf (_("node “%s” cannot host groups (CanHost is off)"), cs_node_get_name (node));
   if (possible[0] != NULL && !g_strv_contains (possible, node->id))
-    return g_strdup_printf (_("node “%s” is not among its possible owners"), cs_node_get_name (node));
+    return g_strdup_printf (_("node “%s” is not a possible owner"), cs_node_get_name (node));
   if (!node->is_local && !cs_presence_is_alone (self))
     return cs_presence_has_type (self, node->id, cs_resource_get_type_name (resource))
-               ? NULL : g_strdup_printf (_("no module for its type “%s” on node “%s”; install it"), cs_resource_get_type_name (resource), cs_node_get_name (node));
+               ? NULL : g_strdup_printf (_("resource type “%s” is not installed on node “%s”"), cs_resource_get_type_name (resource), cs_node_get_name (node));
   if (resource->type != NULL && resource->type->problem != NULL)
-    return g_strdup_printf (_("the module of its type “%s” cannot be used: %s"), resource->type->name, resource->type->problem);
+    return g_strdup_printf (_("the module for resource type “%s” cannot be used: %s"), resource->type->name, resource->type->problem);
   if (resource->type == NULL || !resource->type->is_available)
-    return g_strdup_printf (_("no module for its type “%s” on node “%s”; install it"), cs_resource_get_type_name (resource), cs_node_get_name (node));
+    return g_strdup_printf (_("resource type “%s” is not installed on node “%s”"), cs_resource_get_type_name (resource), cs_node_get_name (node));
   return NULL;
 }
 
@@ -258,7 +260,7 @@ owner_forbids (CsEngine *self,
   CsNode *target = cs_model_get_node (self->model, cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO));
 
   if (cs_ownership_is_moving (group))
-    return g_strdup_printf (_("its group is on its way to node “%s” (%s)"), target != NULL ? cs_node_get_name (target) : "",
+    return g_strdup_printf (_("the group is moving to node “%s” (%s)"), target != NULL ? cs_node_get_name (target) : "",
                             cs_properties_get_string (&group->properties, CS_GROUP_MOVE_REASON));
   return cs_ownership_is_mine (self, group) ? cs_lease_why_no_start (self) : NULL;
 }
@@ -271,17 +273,24 @@ held_back (CsEngine   *self,
   gboolean is_held = g_variant_n_children (cs_properties_get (&resource->group->properties, CS_GROUP_HOLD)) > 0;
 
   if (!self->is_settled)
-    return g_strdup (_("waits until the resource monitors from before the start of the service have been found"));
+    return g_strdup (_("waiting for the cluster service to reattach to its resource monitors"));
   if (run->is_suspended)
-    return g_strdup (_("was left as it is when the operation was cancelled; bring it online or take it offline"));
+    return cs_phrase_with_hint (
+      _("the operation was canceled"),
+      CS_FORMAT (_("to continue, run: cluster resource online %s"), CS_WORD (cs_resource_get_name (resource))));
   if (run->is_given_up)
-    return g_strdup (resource->reason != NULL ? resource->reason : _("was given up after repeated failures"));
+    return g_strdup (resource->reason != NULL ? resource->reason : _("not restarted after repeated failures"));
   if (run->restart_us != 0)
-    return g_strdup_printf (_("failed; the restart waits RestartDelayMs, %u ms"), cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_DELAY));
+    return g_strdup_printf (_("restarting after a delay of %s (RestartDelayMs)"),
+                            CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_DELAY)));
   if (resource->state == CS_RESOURCE_FAILED && is_held)
-    return g_strdup (_("its group is on hold: nothing is restarted by itself; release it"));
+    return cs_phrase_with_hint (
+      _("not restarted while the group is on hold"),
+      CS_FORMAT (_("run: cluster group release %s"), CS_WORD (cs_group_get_name (resource->group))));
   if (resource->state == CS_RESOURCE_FAILED && cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE))
-    return g_strdup (_("is in maintenance: failures are noted, not acted on"));
+    return cs_phrase_with_hint (
+      _("not restarted during maintenance"),
+      CS_FORMAT (_("run: cluster resource maintenance %s off"), CS_WORD (cs_resource_get_name (resource))));
   return g_strdup (cs_probes_why_no_start (self, resource->group));
 }
 
@@ -326,7 +335,7 @@ cs_decide_may_start (CsEngine    *self,
   if (*why_not == NULL)
     *why_not = waiting_for (self, resource);
   if (*why_not == NULL && !cs_decide_may_stop (self, resource))
-    *why_not = g_strdup (_("waits until its dependents are down"));
+    *why_not = g_strdup (_("waiting for its dependents to stop"));
   return *why_not == NULL;
 }
 

@@ -45,10 +45,10 @@ why_send (CsEngine *self,
           CsNode   *here)
 {
   if (self->shutdown->is_begun)
-    return self->shutdown->is_cluster_wide ? NULL : _("the service of its node ends");
+    return self->shutdown->is_cluster_wide ? NULL : _("the cluster service on its node is stopping");
   if (cs_properties_get_boolean (&here->properties, CS_NODE_STOPPED))
     return _("its node was stopped");
-  return cs_drain_is_draining (here) ? _("its node is drained") : NULL;
+  return cs_drain_is_draining (here) ? _("its node is being drained") : NULL;
 }
 
 static void
@@ -60,7 +60,7 @@ send_one (CsEngine      *self,
           const char    *why)
 {
   CsNode *here = cs_model_get_node (self->model, cs_group_get_owner (group));
-  g_autofree char *message = g_strdup_printf (_("Group “%s” moves to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (place->node), why);
+  g_autofree char *message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (place->node), why);
 
   cs_ownership_require_node (self, change, place->node);
   cs_ownership_send (self, change, group, place->node, why);
@@ -110,7 +110,12 @@ cs_drain_add_outcome (CsEngine      *self,
 {
   g_autofree char *message = NULL;
 
-  message = g_strdup_printf (n_left == 0 ? _("Node “%s” is drained") : _("Node “%s” is not drained: %u groups can go nowhere else or are on hold"), cs_node_get_name (node), n_left);
+  if (n_left == 0)
+    message = g_strdup_printf (_("Node “%s” is drained"), cs_node_get_name (node));
+  else
+    message = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Node “%s” is not drained: %u group is on hold or cannot run on another node",
+                                            "Node “%s” is not drained: %u groups are on hold or cannot run on another node", n_left),
+                               cs_node_get_name (node), n_left);
   cs_ownership_require_same (self, change, CS_OBJECT_NODE, node->id, "Drain");
   cs_engine_set (change, CS_OBJECT_NODE, node->id, "Drain", g_variant_new_string (n_left == 0 ? "drained" : "failed"));
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, n_left == 0 ? CS_EVENT_NOTICE : CS_EVENT_WARNING, "node-drain", node->path, cs_node_get_name (node),

@@ -131,8 +131,8 @@ go_back (CsEngine *self,
          CsNode   *node)
 {
   CsTransaction *change = cs_engine_new_change (self, NULL);
-  const char *why = _("it goes back to a node that it prefers");
-  g_autofree char *message = g_strdup_printf (_("Group “%s” goes back to node “%s”, which it prefers"), cs_group_get_name (group), cs_node_get_name (node));
+  const char *why = _("failback to a preferred owner");
+  g_autofree char *message = g_strdup_printf (_("Group “%s” is failing back to its preferred owner “%s”"), cs_group_get_name (group), cs_node_get_name (node));
   GVariantDict inputs;
 
   g_variant_dict_init (&inputs, NULL);

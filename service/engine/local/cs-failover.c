@@ -43,8 +43,8 @@ send_away (CsEngine   *self,
 {
   CsGroup *group = resource->group;
   CsTransaction *change = cs_engine_new_change (self, NULL);
-  g_autofree char *reason = g_strdup_printf (_("“%s” %s"), cs_resource_get_name (resource), why);
-  g_autofree char *message = g_strdup_printf (_("Group “%s” fails over to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (place->node), reason);
+  g_autofree char *reason = g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (resource), why);
+  g_autofree char *message = g_strdup_printf (_("Group “%s” is failing over to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (place->node), reason);
   GVariant *event = g_variant_ref_sink (cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "failover", group->path, cs_group_get_name (group), place->rule,
                                                       inputs_of (self, group, place, resource), message));
 
@@ -67,7 +67,7 @@ choose (CsEngine *self,
 
   if (cs_presence_is_alone (self) || cs_group_is_held (group))
     {
-      place->why_not = g_strdup (cs_presence_is_alone (self) ? _("no other node can own its group") : _("its group is on hold"));
+      place->why_not = g_strdup (cs_presence_is_alone (self) ? _("no other node can run the group") : _("the group is on hold"));
       return FALSE;
     }
   placement = cs_placement_new (self, NULL);

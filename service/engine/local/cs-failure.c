@@ -12,6 +12,7 @@
 #include "cs-lease.h"
 #include "cs-local-state.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-record.h"
 #include "cs-retry-state.h"
 #include "cs-retry.h"
@@ -98,10 +99,11 @@ describe_restart (CsEngine   *self,
   g_autofree char *why_not = NULL;
 
   if (cs_engine_resource_run (resource)->restart_us != 0 && !cs_decide_is_forbidden (self, resource))
-    return g_strdup (_("to be restarted after RestartDelayMs"));
+    return g_strdup_printf (_("restarting after a delay of %s (RestartDelayMs)"),
+                            CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_DELAY)));
   if (cs_decide_is_forbidden (self, resource) || !cs_decide_is_satisfied (self, resource) || !cs_lease_is_held (self))
     cs_decide_may_start (self, resource, &why_not);
-  return why_not != NULL ? g_strdup_printf (_("not restarted yet: %s"), why_not) : g_strdup (_("restarted at once"));
+  return why_not != NULL ? g_strdup_printf (_("not restarted yet: %s"), why_not) : g_strdup (_("restarting now"));
 }
 
 static void
@@ -121,8 +123,8 @@ restart (CsEngine   *self,
     }
   self->runs->mark++;
   when = describe_restart (self, resource);
-  message = g_strdup_printf (_("failure %u of %u allowed within %u s: %s"), count, threshold,
-                             cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD) / 1000, when);
+  message = g_strdup_printf (_("failure %u of %u allowed within %s: %s"),
+                             count, threshold, CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD)), when);
   decide (self, resource, CS_EVENT_WARNING, "restart", "RestartThreshold", message);
 }
 
@@ -150,9 +152,9 @@ why_barred (CsNode     *owner,
   g_autofree const char **possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
 
   if (cs_properties_get_boolean (&owner->properties, CS_NODE_PAUSED))
-    return _("is down, and a paused node starts nothing");
+    return _("cannot start on a paused node");
   if (!cs_properties_get_boolean (&owner->properties, CS_NODE_CAN_HOST) || (possible[0] != NULL && !g_strv_contains (possible, owner->id)))
-    return _("is down, and may not be started on this node");
+    return _("not allowed to start on this node");
   return NULL;
 }
 
@@ -194,23 +196,25 @@ act (CsEngine   *self,
   g_autofree char *why = NULL;
 
   if (cs_group_is_held (resource->group) && !g_str_equal (action, "none"))
-    decide (self, resource, CS_EVENT_WARNING, "restart-held", "Hold", _("not restarted, because its group is on hold"));
+    decide (self, resource, CS_EVENT_WARNING, "restart-held", "Hold", _("not restarted while the group is on hold"));
   else if (verdict == CS_VERDICT_NOT_ON_ANY_NODE)
-    give_up (self, resource, "NotOnAnyNode", _("its module says that it cannot come online on any node; correct its properties"));
+    give_up (self, resource, "NotOnAnyNode", _("cannot start on any node with its current properties"));
   else if (verdict == CS_VERDICT_NOT_ON_THIS_NODE && g_str_equal (action, "failover"))
-    fail_over (self, resource, _("its module says that it cannot come online on this node"));
+    fail_over (self, resource, _("cannot start on this node"));
   else if (verdict == CS_VERDICT_NOT_ON_THIS_NODE)
-    give_up (self, resource, "RestartAction", _("its module says that it cannot come online on this node"));
+    give_up (self, resource, "RestartAction", _("cannot start on this node"));
   else if (g_str_equal (action, "none"))
-    give_up (self, resource, "RestartAction", _("RestartAction is “none”: a failure is not answered"));
+    give_up (self, resource, "RestartAction", _("automatic restart is off (RestartAction=none)"));
   else if (count <= threshold && cs_failure_leave_barred_node (self, resource))
     return;
   else if (count <= threshold)
     restart (self, resource, count, threshold);
   else
     {
-      why = g_strdup_printf (_("failed %u times within %u s, %u are tolerated"), count,
-                             cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD) / 1000, threshold);
+      why = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                          "failed %u time within %s (restart limit: %u)",
+                                          "failed %u times within %s (restart limit: %u)", count),
+                             count, CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD)), threshold);
       if (g_str_equal (action, "failover"))
         fail_over (self, resource, why);
       else
@@ -250,7 +254,7 @@ cs_failure_go_on (CsEngine   *self,
                   CsResource *resource)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autofree char *why = g_strdup (resource->reason != NULL ? resource->reason : _("cannot be kept online on this node"));
+  g_autofree char *why = g_strdup (resource->reason != NULL ? resource->reason : _("cannot stay online on this node"));
 
   if (cs_ownership_is_moving (resource->group) || cs_engine_group_run (resource->group)->is_change_asked)
     return;

@@ -86,16 +86,16 @@ cs_last_resort_look (CsEngine *self)
     return;
   if (is_stuck (self))
     {
-      end (self, CS_ACTION_REBOOT, _("resources could not be stopped when this node had lost contact with the majority of the cluster"));
+      end (self, CS_ACTION_REBOOT, _("resources could not be stopped after this node lost quorum"));
       return;
     }
   if (!counts_as_stopped (self))
     return;
   is_down = cs_shutdown_is_all_down (self);
   if ((!is_down || self->shutdown->is_begun) && !g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_FENCED), "panic"))
-    cs_shutdown_begin (self, _("the cluster counts this node as stopped (OnFenced)"), FALSE);
+    cs_shutdown_begin (self, _("the cluster considers this node fenced (OnFenced)"), FALSE);
   else if (is_down)
-    end (self, CS_ACTION_RESTART, _("the cluster counted this node as stopped while it was away"));
+    end (self, CS_ACTION_RESTART, _("the cluster declared this node down while it was unreachable"));
   else
-    end (self, CS_ACTION_REBOOT, _("the cluster counts this node as stopped, but resources still run here"));
+    end (self, CS_ACTION_REBOOT, _("the cluster considers this node fenced, but resources are still running on it"));
 }

@@ -32,12 +32,12 @@ cs_lease_why_no_start (CsEngine *self)
     return cs_pair_describe (self);
   if (!cs_lease_is_held (self))
     return g_strdup (
-      _("this node has lost contact with the majority of the cluster and may run nothing until it is back"));
+      _("this node has lost quorum and cannot run resources"));
   if (node == NULL || node->incarnation == 0 || !cs_node_is_admitted (node))
-    return g_strdup (_("this node has not been admitted to the cluster yet since its service started"));
+    return g_strdup (_("this node has not rejoined the cluster since its service started"));
   self->lease->is_start_awaited = !self->lease->may_start;
   if (!self->lease->may_start)
-    return g_strdup (_("this node has not caught up with the cluster's last decisions yet"));
+    return g_strdup (_("this node is still catching up with the cluster database"));
   return cs_self_fencing_why_not (self);
 }
 
@@ -77,7 +77,7 @@ terminate_now (CsEngine *self, CsResource *resource)
   if ((is_down && !cs_engine_resource_run (resource)->is_left) || resource->state == CS_RESOURCE_UNKNOWN)
     return;
   cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING,
-                       _("terminated at once: this node has lost contact with the majority of the cluster"));
+                       _("terminated because this node lost quorum"));
   cs_engine_give_order (self, resource, CS_ORDER_TERMINATE);
 }
 

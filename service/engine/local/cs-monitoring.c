@@ -120,7 +120,7 @@ void
 cs_monitoring_end_left (CsEngine   *self,
                         CsResource *resource)
 {
-  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, _("its resource monitor ended; what it left is being ended"));
+  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, _("cleaning up after its resource monitor exited"));
   cs_engine_give_order (self, resource, CS_ORDER_TERMINATE);
 }
 
@@ -147,7 +147,7 @@ went_offline (CsEngine   *self,
   if (run->is_failure_asked)
     {
       run->is_failure_asked = FALSE;
-      cs_failure_happened (self, resource, CS_VERDICT_NONE, TRUE, _("its failure was asked for, as a test"));
+      cs_failure_happened (self, resource, CS_VERDICT_NONE, TRUE, _("simulated failure"));
       return;
     }
   cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE, report->message);
@@ -166,8 +166,8 @@ state_failed (CsEngine   *self,
       return;
     }
   cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "offline-failed", resource->path, cs_resource_get_name (resource), NULL, NULL,
-                                        report->message != NULL ? report->message : _("did not go offline by itself")));
-  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, _("did not go offline by itself and is being terminated"));
+                                        report->message != NULL ? report->message : _("did not stop cleanly")));
+  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, _("did not stop cleanly and is being terminated"));
   cs_engine_give_order (self, resource, CS_ORDER_TERMINATE);
 }
 
@@ -190,7 +190,7 @@ handle_state (CsEngine   *self,
       if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
         went_offline (self, resource, report);
       else if (resource->state == CS_RESOURCE_ONLINE_PENDING || resource->state == CS_RESOURCE_ONLINE)
-        cs_failure_happened (self, resource, report->verdict, TRUE, report->message != NULL ? report->message : _("went offline though nobody asked for it"));
+        cs_failure_happened (self, resource, report->verdict, TRUE, report->message != NULL ? report->message : _("stopped unexpectedly"));
       break;
     case CS_RESOURCE_FAILED:
       if (resource->state != CS_RESOURCE_OFFLINE && resource->state != CS_RESOURCE_FAILED)
@@ -222,7 +222,7 @@ handle_failed (CsEngine   *self,
     {
       cs_engine_set_state (self, resource, CS_RESOURCE_ONLINE, report->message);
       cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "maintenance-failure", resource->path, cs_resource_get_name (resource), NULL, NULL,
-                                            report->message != NULL ? report->message : _("failed; left alone, being in maintenance")));
+                                            report->message != NULL ? report->message : _("failure ignored during maintenance")));
       return;
     }
   cs_engine_resource_run (resource)->is_failing = TRUE;
@@ -240,7 +240,7 @@ separate_culprit (CsEngine   *self,
   if (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_SEPARATE_MONITOR))
     return;
   change = cs_engine_new_change (self, NULL);
-  change->summary = g_strdup_printf (_("“%s” gets a resource monitor of its own, having brought down the one it shared"), cs_resource_get_name (resource));
+  change->summary = g_strdup_printf (_("“%s” crashed a shared resource monitor and now gets a separate one"), cs_resource_get_name (resource));
   cs_transaction_add_condition (change, CS_CONDITION_EXISTS, name_key, NULL, 0);
   cs_transaction_set (change, key, g_variant_new_boolean (TRUE));
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "separate-monitor", resource->path, cs_resource_get_name (resource),
@@ -277,7 +277,7 @@ handle_lost (CsEngine   *self,
       run->is_left = TRUE;
       /* what was online is innocent and starts again at once; a start that came to nothing counts, or it would be tried without end */
       counts = report->culprit || resource->state == CS_RESOURCE_ONLINE_PENDING;
-      cs_failure_happened (self, resource, CS_VERDICT_NONE, counts, report->message != NULL ? report->message : _("its resource monitor ended"));
+      cs_failure_happened (self, resource, CS_VERDICT_NONE, counts, report->message != NULL ? report->message : _("its resource monitor exited"));
     }
 }
 

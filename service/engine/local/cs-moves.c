@@ -65,7 +65,7 @@ hand_over (CsEngine *self,
            CsNode   *target)
 {
   CsTransaction *change = cs_engine_new_change (self, NULL);
-  g_autofree char *message = g_strdup_printf (_("Group “%s” was handed over to node “%s”"), cs_group_get_name (group), cs_node_get_name (target));
+  g_autofree char *message = g_strdup_printf (_("Group “%s” moved to node “%s”"), cs_group_get_name (group), cs_node_get_name (target));
   GVariantDict inputs;
 
   g_variant_dict_init (&inputs, NULL);
@@ -88,7 +88,7 @@ turn_back (CsEngine   *self,
 {
   CsTransaction *change = cs_engine_new_change (self, NULL);
   const char *name = target != NULL ? cs_node_get_name (target) : cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO);
-  g_autofree char *message = g_strdup_printf (_("Group “%s” does not go to node “%s”: %s"), cs_group_get_name (group), name, why);
+  g_autofree char *message = g_strdup_printf (_("Group “%s” cannot move to node “%s”: %s"), cs_group_get_name (group), name, why);
 
   cs_ownership_call_back (self, change, group);
   cs_failover_take_back (self, change, group);
@@ -115,7 +115,7 @@ cs_moves_check_target (CsEngine *self,
   if (!cs_ownership_is_moving (group) || cs_engine_group_run (group)->is_change_asked)
     return;
   placement = cs_placement_new (self, NULL);
-  why_not = target == NULL ? g_strdup (_("it is no longer there")) : cs_placement_why_not (placement, group, target);
+  why_not = target == NULL ? g_strdup (_("the node no longer exists")) : cs_placement_why_not (placement, group, target);
   if (why_not == NULL)
     return;
   cs_engine_group_run (group)->is_turning_back = TRUE;

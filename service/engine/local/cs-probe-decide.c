@@ -11,6 +11,7 @@
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
 #include "cs-probe-decide.h"
@@ -88,7 +89,7 @@ wait_for (Decision *decision, CsResource *resource, CsNode *node, gint64 until_u
   CsProbeGate *gate = cs_probe_watch_group (decision->engine, decision->group);
 
   cs_timers_set (decision->engine->timers, CS_TIMER_PROBE, decision->group->id, until_us);
-  decision->why = g_strdup (_("waiting for the probes that check whether it already runs"));
+  decision->why = g_strdup (_("probing whether it is already running"));
   gate->awaited_resource = g_strdup (resource->id);
   gate->awaited_node = g_strdup (node->id);
 }
@@ -267,7 +268,7 @@ hand_over (Decision *decision, CsNode *node)
   CsEngine *self = decision->engine;
   CsGroup *group = decision->group;
   CsTransaction *change = cs_engine_new_change (self, NULL);
-  g_autofree char *message = g_strdup_printf (_("Group “%s” was given to node “%s”, where it already runs"),
+  g_autofree char *message = g_strdup_printf (_("Group “%s” was assigned to node “%s”, where it is already running"),
                                                  cs_group_get_name (group), cs_node_get_name (node));
   GVariantDict inputs;
 
@@ -316,7 +317,7 @@ decide_as_owner (Decision *decision)
 
   if (why_not != NULL || cs_engine_group_run (decision->group)->is_change_asked)
     {
-      decision->why = g_strdup (_("a copy already runs, and the cluster is deciding whether to adopt it"));
+      decision->why = g_strdup (_("deciding whether to adopt a running copy"));
       return;
     }
   ordered = cs_dependencies_order (self, decision->starting);
@@ -330,7 +331,7 @@ decide_as_owner (Decision *decision)
     }
   hand_over (decision, node);
   decision->why =
-    g_strdup_printf (_("it already runs on node “%s”, which is about to adopt it"), cs_node_get_name (node));
+    g_strdup_printf (_("already running on node “%s”, which is about to adopt it"), cs_node_get_name (node));
 }
 
 static void
@@ -345,23 +346,23 @@ note_obstacle (Decision *decision, CsResource *resource, CsNode *node, const CsP
   g_free (decision->why);
   decision->is_blocked = is_blocked;
   if (!is_current && is_blocked)
-    decision->why = g_strdup_printf (_("a stray copy of “%s” may still run on node “%s”, which is unreachable. "
-                                       "Start clusterd there, or power the node off and run: "
-                                       "cluster node confirm-down %s"),
-                                        name, cs_node_get_name (node), cs_node_get_name (node));
+    decision->why = cs_phrase_with_hint (
+      CS_FORMAT (_("a stray copy of “%s” may be running on unreachable node “%s”"), name, cs_node_get_name (node)),
+      CS_FORMAT (_("start clusterd there, or power the node off and run: cluster node confirm-down %s"),
+               CS_WORD (cs_node_get_name (node))));
   else if (!is_current)
     decision->why = g_strdup_printf (_("waiting for node “%s” to report whether its stray copy of “%s” still runs"),
                                         cs_node_get_name (node), name);
   else if (copy->result == CS_PROBE_STUCK)
-    decision->why = g_strdup_printf (
-      _("a stray copy of “%s” on node “%s” cannot be stopped. Stop it there. If it is not a copy, run: "
-                                       "cluster resource set %s OnStrayCopy=ignore"),
-         name, cs_node_get_name (node), name);
+    decision->why = cs_phrase_with_hint (
+      CS_FORMAT (_("a stray copy of “%s” on node “%s” cannot be stopped"), name, cs_node_get_name (node)),
+      CS_FORMAT (_("stop it there or, if it is not a copy, run: cluster resource set %s OnStrayCopy=ignore"),
+               CS_WORD (name)));
   else if (copy->is_kept)
-    decision->why = g_strdup_printf (
-      _("a stray copy of “%s” on node “%s” is left running during maintenance or a hold. Stop it there, then run: "
-                                       "cluster resource probe %s"),
-         name, cs_node_get_name (node), name);
+    decision->why = cs_phrase_with_hint (
+      CS_FORMAT (_("a stray copy of “%s” on node “%s” is left running during maintenance or a hold"),
+               name, cs_node_get_name (node)),
+      CS_FORMAT (_("stop it there, then run: cluster resource probe %s"), CS_WORD (name)));
   else
     decision->why =
       g_strdup_printf (_("waiting for a stray copy of “%s” on node “%s” to stop"), name, cs_node_get_name (node));

@@ -85,7 +85,7 @@ assign_owner (CsEngine *self, CsGroup *group)
   cs_transaction_set (change, key, g_variant_new_string (cs_model_get_local_node_id (self->model)));
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_INFO, "owner-assigned", group->path,
                                                   cs_group_get_name (group), "OnlyNode", NULL,
-                                                  _("It had no owner; the only node of the cluster owns it now")));
+                                                  _("The group had no owner and was assigned to the only node")));
   cs_moves_commit (self, group, change);
 }
 

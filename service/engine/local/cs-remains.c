@@ -8,6 +8,7 @@
 #include "cs-event.h"
 #include "cs-local-state.h"
 #include "cs-monitoring.h"
+#include "cs-phrase.h"
 #include "cs-record.h"
 #include "cs-remains.h"
 #include "cs-run.h"
@@ -22,27 +23,36 @@
 /* Between two monitors that die of ending it */
 #define AGAIN_US (10 * G_USEC_PER_SEC)
 
+/* Returns: (nullable): what OnStopFailure does about it */
+static const char *
+describe_fencing (CsEngine   *self,
+                  CsResource *resource)
+{
+  switch (cs_stop_failure_choose (self, resource))
+    {
+    case CS_STOP_FAILURE_BLOCK:
+      return NULL;
+    case CS_STOP_FAILURE_CANNOT_FENCE:
+      return _("OnStopFailure=fence needs a second node and a fence device or watchdog");
+    case CS_STOP_FAILURE_DEFER:
+      return _("fencing waits until its dependents have stopped (OnStopFailure=fence)");
+    default:
+      return _("fencing of the node is requested (OnStopFailure=fence)");
+    }
+}
+
 static char *
 describe (CsEngine   *self,
           CsResource *resource,
           const char *what)
 {
   const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_model_get_local_node_id (self->model));
-  g_autofree char *reason = g_strdup_printf (_("cannot be stopped on node “%s”, so no other node may start it: %s. It is tried again by itself; remove the cause, "
-                                               "or reboot that node, or make sure that it is gone and say so with “cluster resource confirm-offline”"),
-                                             node, what != NULL ? what : _("did not go offline by itself"));
+  const char *fencing = describe_fencing (self, resource);
+  g_autofree char *cause = g_strdup_printf (_("cannot be stopped on node “%s”: %s"), node, what != NULL ? what : _("did not stop cleanly"));
+  g_autofree char *hint = g_strdup_printf (_("if you are sure that it has stopped, run: cluster resource confirm-offline %s"),
+                                           CS_WORD (cs_resource_get_name (resource)));
 
-  switch (cs_stop_failure_choose (self, resource))
-    {
-    case CS_STOP_FAILURE_BLOCK:
-      return g_steal_pointer (&reason);
-    case CS_STOP_FAILURE_CANNOT_FENCE:
-      return g_strdup_printf (_("%s. OnStopFailure is “fence”, but that needs a second node and a fence device or watchdog"), reason);
-    case CS_STOP_FAILURE_DEFER:
-      return g_strdup_printf (_("%s. OnStopFailure is “fence”, but fencing waits until its dependents have stopped"), reason);
-    default:
-      return g_strdup_printf (_("%s. OnStopFailure is “fence”, so fencing of the node is requested"), reason);
-    }
+  return fencing != NULL ? g_strjoin ("; ", cause, fencing, hint, NULL) : cs_phrase_with_hint (cause, hint);
 }
 
 /* Of a resource of this node that is stopping: the policy or the means of fencing may have changed. */
@@ -92,7 +102,7 @@ cs_remains_lost (CsEngine   *self,
                  CsResource *resource,
                  const char *why)
 {
-  cs_remains_found (self, resource, why != NULL ? why : _("its resource monitor ended"));
+  cs_remains_found (self, resource, why != NULL ? why : _("its resource monitor exited"));
   cs_timers_set (self->timers, CS_TIMER_TERMINATE, resource->id, self->now.steady_us + AGAIN_US);
 }
 

@@ -10,6 +10,7 @@
 #include "cs-gossip.h"
 #include "cs-local-state.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-record.h"
 #include "cs-retry-state.h"
@@ -77,12 +78,13 @@ describe_next_step (CsResource *resource)
   CsResourceRun *run = cs_engine_resource_run (resource);
 
   if (cs_group_is_held (resource->group) && run->retry_us != 0)
-    return g_strdup_printf (_("it is retried after “cluster group release %s”"), cs_group_get_name (resource->group));
+    return g_strdup_printf (_("to retry, run: cluster group release %s"),
+                            CS_WORD (cs_group_get_name (resource->group)));
   if (run->retry_us == 0)
-    return g_strdup_printf (_("remove the cause, then run “cluster resource online %s”"),
-                               cs_resource_get_name (resource));
-  return g_strdup_printf (_("it is retried automatically (current back-off: %u s)"),
-                             (run->retry.wait_ms + 999) / 1000);
+    return g_strdup_printf (_("fix the cause, then run: cluster resource online %s"),
+                            CS_WORD (cs_resource_get_name (resource)));
+  return g_strdup_printf (_("retrying automatically (current back-off: %s)"),
+                          CS_DURATION ((run->retry.wait_ms + 999) / 1000 * 1000));
 }
 
 /* Returns: (transfer full): the current reason of a resource that this node has given up */
@@ -94,8 +96,8 @@ cs_retry_describe (CsEngine *self, CsResource *resource, gboolean awaits_failove
   g_autofree char *why_not = awaits_failover ? cs_failover_why_not (self, resource->group) : NULL;
 
   if (why_not != NULL)
-    return g_strdup_printf (_("%s, and %s; %s"), cause, why_not, next_step);
-  return g_strdup_printf (_("%s; %s"), cause, next_step);
+    return g_strdup_printf ("%s; %s; %s", cause, why_not, next_step);
+  return g_strdup_printf ("%s; %s", cause, next_step);
 }
 
 /* Retries @resource, if this node has given it up. */

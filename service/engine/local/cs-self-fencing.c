@@ -10,6 +10,7 @@
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-self-fencing.h"
@@ -117,13 +118,15 @@ add_event (CsEngine      *self,
   GVariantDict inputs;
 
   if (stops_ms != 0)
-    message = g_strdup_printf (_("The watchdog of node “%s” (%s) ends what runs there within %u s when the node loses contact"), cs_node_get_name (node), watchdog,
-                               (stops_ms + 999) / 1000);
+    message = g_strdup_printf (_("The watchdog of node “%s” (%s) resets the node within %s if it loses contact with the "
+                                 "cluster"),
+                               cs_node_get_name (node), watchdog, CS_DURATION ((stops_ms + 999) / 1000 * 1000));
   else if (g_str_equal (watchdog, "busy"))
-    message = g_strdup_printf (_("The watchdog of node “%s” is held by another program (RuntimeWatchdogSec of systemd, corosync or sbd): take it from there, and it is "
-                                 "found"), cs_node_get_name (node));
+    message = g_strdup_printf (_("The watchdog of node “%s” is in use by another program (systemd with "
+                                 "RuntimeWatchdogSec, corosync or sbd). Turn it off there, and the cluster uses it "
+                                 "automatically"), cs_node_get_name (node));
   else
-    message = g_strdup_printf (_("No watchdog ends what runs on node “%s” any more when it loses contact"), cs_node_get_name (node));
+    message = g_strdup_printf (_("Node “%s” is no longer protected by a watchdog"), cs_node_get_name (node));
   g_variant_dict_init (&inputs, NULL);
   g_variant_dict_insert (&inputs, "watchdog", "s", watchdog);
   g_variant_dict_insert (&inputs, "stops-ms", "u", stops_ms);
@@ -181,7 +184,7 @@ cs_self_fencing_why_not (CsEngine *self)
 {
   if (self->watch->timeout_ms != 0 || get_promised_ms (self) == G_MAXUINT)
     return NULL;
-  return g_strdup (_("the cluster still counts on this node's watchdog, which is not there any more"));
+  return g_strdup (_("the cluster relies on this node's watchdog, which is no longer available"));
 }
 
 /* See cs_engine_set_watchdog(). */

@@ -126,7 +126,7 @@ cs_stop_failure_look (CsEngine *self, CsResource *resource)
   if (action != CS_STOP_FAILURE_FENCE && action != CS_STOP_FAILURE_RESET)
     return;
   run->is_fencing_asked = TRUE;
-  message = g_strdup_printf (_("Node “%s” cannot stop “%s” and is to be fenced (OnStopFailure)"),
+  message = g_strdup_printf (_("Node “%s” cannot stop “%s” and will be fenced (OnStopFailure)"),
                                 cs_node_get_name (here), cs_resource_get_name (resource));
   cs_engine_send_record (self);
   change = cs_engine_new_change (self, NULL);

@@ -88,7 +88,8 @@ admit (CsDecision     *self,
   if (!cs_presence_goes_on (node, member, FALSE)) /* a service that is started anew is no node that comes back */
     cs_ownership_drop (self->engine, change, CS_OBJECT_NODE, node->id, "Failback");
   add_event (self, node, CS_EVENT_NOTICE, "node-up",
-             g_hash_table_contains (self->rebooted, node->id) ? _("Node “%s” is up, started anew: what it owned is known to have stopped") : _("Node “%s” is up"));
+             g_hash_table_contains (self->rebooted, node->id) ? _("Node “%s” is up after a reboot, so its previous "
+                                                                  "resources are known to have stopped") : _("Node “%s” is up"));
 }
 
 /* The device that is said to have cut the node off, when its machine is there and was not started anew; else %NULL. */
@@ -108,8 +109,9 @@ tell_of_liar (CsDecision *self,
               const char *device)
 {
   g_autofree char *basis = g_strconcat ("doubted ", text_of (node, CS_NODE_STOPPED_BY), NULL);
-  g_autofree char *message = g_strdup_printf (_("Fence device “%s” said that node “%s” is off, but that machine has been running all the time: its groups may have run on two nodes. "
-                                                "Check their data, and look whether the device cuts off the right machine"), device, cs_node_get_name (node));
+  g_autofree char *message = g_strdup_printf (_("Fence device “%s” reported node “%s” as powered off, but the node kept "
+                                                "running. Its groups may have run on two nodes (split brain). Check "
+                                                "their data, and check that the device controls the right machine"), device, cs_node_get_name (node));
 
   cs_decision_require_node (self, node);
   if (!g_hash_table_contains (self->admitted, node->id))
@@ -133,10 +135,12 @@ miss (CsDecision *self,
   else
     cs_ownership_require_idle (self->engine, cs_decision_get_change (self), node);
   if (owns && has_left_ring)
-    add_event (self, node, CS_EVENT_WARNING, "node-away", _("Corosync was stopped in order on node “%s”, as when it is started anew: its groups run on there, and it is expected back"));
+    add_event (self, node, CS_EVENT_WARNING, "node-away", _("Corosync was stopped cleanly on node “%s”, probably for a "
+                                                            "restart. Its groups keep running, and the node is expected "
+                                                            "to rejoin"));
   else
     add_event (self, node, owns ? CS_EVENT_CRITICAL : CS_EVENT_WARNING, owns ? "node-lost" : "node-down",
-               owns ? _("Node “%s” was lost: its groups wait until it is known that their resources stopped there") : _("Node “%s” is gone; it owned nothing"));
+               owns ? _("Node “%s” was lost and is unclean. Its groups are blocked until it is known to be down") : _("Node “%s” is down. It owned no groups"));
 }
 
 /* Nothing is decided about a node that may still be booting, as the whole cluster is. */

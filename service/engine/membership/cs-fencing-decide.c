@@ -68,10 +68,10 @@ end_intent (CsDecision *self, CsFencingIntent *intent, CsNode *node, gboolean is
 
   cs_transaction_delete_tree (cs_decision_get_change (self), key);
   if (is_cancelled)
-    add_event (self, node, CS_EVENT_NOTICE, "fencing-cancelled", _("Node “%s” came back before it was cut off"));
+    add_event (self, node, CS_EVENT_NOTICE, "fencing-cancelled", _("Node “%s” rejoined before it was fenced"));
   else if (node != NULL && cs_node_is_admitted (node) && node->incarnation == intent->incarnation)
     add_event (self, node, CS_EVENT_WARNING, "fencing-cancelled",
-               _("Node “%s” is up, and it is no longer tried to cut it off"));
+               _("Node “%s” is up, so fencing was canceled"));
 }
 
 /* An operator cancels a fencing request. A running agent is not stopped, and a lost node is still fenced. */
@@ -141,8 +141,9 @@ cs_fencing_decide (CsDecision *self)
       add_event (
         self, node, CS_EVENT_WARNING, "fencing-wanted",
         cs_fencing_get_return (engine, node->id) == 0
-        ? _("Node “%s” was lost while it owned groups: it is to be cut off")
-        : _("Corosync was stopped on node “%s”, which owned groups: it is to be cut off unless it is back in a few seconds"));
+        ? _("Node “%s” was lost while it owned groups and will be fenced")
+        : _("Corosync was stopped on node “%s” while it owned groups. The node will be fenced unless it rejoins within "
+            "a few seconds"));
     }
 }
 
@@ -155,18 +156,18 @@ cs_fencing_describe (CsEngine *self, CsNode *node)
   g_autofree char *watchdog = cs_self_fencing_describe (self, node);
 
   if (!cs_fencing_has_levels (self, node))
-    return watchdog != NULL ? g_steal_pointer (&watchdog) : g_strdup (_("no fence device can cut it off"));
+    return watchdog != NULL ? g_steal_pointer (&watchdog) : g_strdup (_("it has no fence device"));
   if (intent == NULL)
-    return g_strdup (_("it is about to be cut off"));
+    return g_strdup (_("fencing is about to start"));
   if (intent->tries == 0 && *intent->author == '\0' && cs_fencing_get_return (self, node->id) != 0)
     return g_strdup (
-      _("its Corosync was stopped in order: unless it is back in a few seconds, its fence devices cut it off"));
+      _("Corosync was stopped there, and fencing starts unless it rejoins within a few seconds"));
   if (*intent->author == '\0' && cs_presence_get_awaited (self, node->id) > self->now.steady_us)
     return g_strdup (
-      _("the whole cluster is starting: unless it boots within half a minute, its fence devices cut it off"));
+      _("the cluster is starting, and fencing starts unless the node boots within 30 seconds"));
   if (intent->tries == 0)
-    return g_strdup (_("its fence devices are cutting it off"));
-  return g_strdup_printf (_("it could not be cut off (attempt %u): %s"), intent->tries, intent->message);
+    return g_strdup (_("fencing is in progress"));
+  return g_strdup_printf (_("fencing attempt %u failed: %s"), intent->tries, intent->message);
 }
 
 /* A device may wrongly report a node as off, and the same service may be lost again under the same id. So a device's

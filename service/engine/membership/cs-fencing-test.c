@@ -175,7 +175,7 @@ note (CsEngine      *self,
   cs_engine_set (change, CS_OBJECT_FENCE_DEVICE, device->id, "LastTest", g_variant_dict_end (&test));
   if (g_str_equal (before, ok ? "ready" : "failed"))
     return;
-  text = ok ? g_strdup_printf (_("Fence device “%s” answers"), cs_fence_device_get_name (device))
+  text = ok ? g_strdup_printf (_("Fence device “%s” is responding"), cs_fence_device_get_name (device))
             : g_strdup_printf (_("Fence device “%s” failed: %s"), cs_fence_device_get_name (device), message);
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, ok ? CS_EVENT_NOTICE : CS_EVENT_ERROR, ok ? "fence-device-ready" : "fence-device-failed", device->path,
                                                   cs_fence_device_get_name (device), NULL, NULL, text));
@@ -212,7 +212,7 @@ take_check (CsEngine      *self,
 {
   gboolean is_local = g_str_equal (executor, cs_model_get_local_node_id (self->model));
   CsNode *node = cs_model_get_node (self->model, executor);
-  g_autofree char *text = ok || is_local || node == NULL ? g_strdup (message) : g_strdup_printf (_("asked from node “%s”: %s"), cs_node_get_name (node), message);
+  g_autofree char *text = ok || is_local || node == NULL ? g_strdup (message) : g_strdup_printf (_("tested from node “%s”: %s"), cs_node_get_name (node), message);
   CsTransaction *change;
 
   if (ok && is_local && check_from_another_node (self, device))

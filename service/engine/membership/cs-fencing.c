@@ -13,6 +13,7 @@
 #include "cs-fencing.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-record.h"
 #include "cs-shutdown-state.h"
@@ -213,7 +214,8 @@ fail (CsEngine   *self,
       const char *why)
 {
   gint64 wait_us = MIN (MAX (get_boot_us (self, node->id), RETRY_FIRST_US << MIN (run->tries, 10)), RETRY_MOST_US);
-  g_autofree char *message = g_strdup_printf (_("Node “%s” was not cut off: %s; it is tried again in %d s"), cs_node_get_name (node), why, (int) (wait_us / G_USEC_PER_SEC));
+  g_autofree char *message = g_strdup_printf (_("Fencing of node “%s” failed: %s. Retrying in %s"),
+                                              cs_node_get_name (node), why, CS_DURATION (wait_us / G_USEC_PER_SEC * 1000));
 
   g_clear_pointer (&run->order, g_free);
   g_clear_pointer (&run->device, g_free);
@@ -236,7 +238,7 @@ begin (CsEngine *self,
 
   if (runs_there == NULL)
     {
-      fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", _("no other node is there that could do it"));
+      fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", _("no other node is available to run the fence agent"));
       return;
     }
   run->order = g_strdup_printf ("%s/%s-%" G_GUINT64_FORMAT, run->id, cs_model_get_local_node_id (self->model), ++self->fencing->last_order);
@@ -247,7 +249,7 @@ begin (CsEngine *self,
   limit_ms = cs_fencing_give_order (self, run->order, "fence", executor, node, cs_fencing_make_levels (self, node));
   run->begun_us = self->now.steady_us;
   run->deadline_us = self->now.steady_us + (gint64) limit_ms * 1000;
-  message = g_strdup_printf (_("Node “%s” is being cut off by its fence devices, from node “%s”"), cs_node_get_name (node), cs_node_get_name (runs_there));
+  message = g_strdup_printf (_("Fencing node “%s” from node “%s”"), cs_node_get_name (node), cs_node_get_name (runs_there));
   record (self, node, CS_EVENT_WARNING, "fencing-started", NULL, message);
 }
 
@@ -259,7 +261,7 @@ confirm_alone (CsEngine *self,
 {
   if (run->is_outlived)
     {
-      fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", _("it was started anew before that was known"));
+      fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", _("the node restarted before fencing was confirmed"));
       return;
     }
   g_hash_table_replace (self->fencing->results, g_strdup (run->id), g_strdup (run->device));
@@ -279,7 +281,9 @@ confirm (CsEngine        *self,
   if (!is_silent (self, run, node, intent))
     {
       if (self->now.steady_us >= run->believed_us)
-        fail (self, run, node, CS_EVENT_CRITICAL, "fencing-suspicious", _("its fence devices said that it is off, but it still answers: look whether they cut off the right machine"));
+        fail (self, run, node, CS_EVENT_CRITICAL, "fencing-suspicious", _("its fence devices report it as powered off, "
+                                                                          "but it still responds. Check that they "
+                                                                          "control the right machine"));
       return;
     }
   if (cs_pair_get_lost (self) == node)
@@ -336,7 +340,7 @@ look_at (CsEngine        *self,
 
       is_silent (self, run, node, intent);
       if (self->now.steady_us >= run->deadline_us || executor == NULL || executor->incarnation > run->incarnation)
-        fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", _("the node that was to do it gave no answer"));
+        fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", _("the node that runs the fence agent did not respond"));
     }
   else if (run->device != NULL)
     confirm (self, run, node, intent);

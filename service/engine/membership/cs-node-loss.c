@@ -99,9 +99,9 @@ tell (CsDecision *self,
   cs_dictionary_add (&inputs, "basis", g_variant_new_string (basis));
   cs_dictionary_add (&inputs, "node", g_variant_new_string (place->node != NULL ? cs_node_get_name (place->node) : ""));
   if (place->node != NULL && *cs_group_get_owner (group) != '\0' && cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0)
-    message = g_strdup_printf (_("Group “%s” is given to node “%s”, but not started: its Priority is 0"), cs_group_get_name (group), cs_node_get_name (place->node));
+    message = g_strdup_printf (_("Group “%s” was assigned to node “%s” but not started, because its Priority is 0"), cs_group_get_name (group), cs_node_get_name (place->node));
   else if (place->node != NULL)
-    message = g_strdup_printf (_("Group “%s” is given to node “%s”"), cs_group_get_name (group), cs_node_get_name (place->node));
+    message = g_strdup_printf (_("Group “%s” was assigned to node “%s”"), cs_group_get_name (group), cs_node_get_name (place->node));
   else
     message = g_strdup_printf (_("Group “%s” has no owner: %s"), cs_group_get_name (group), place->why_not);
   cs_transaction_add_event (cs_decision_get_change (self), cs_event_new (self->engine->now.wall_us, place->node == NULL ? CS_EVENT_ERROR : is_new ? CS_EVENT_INFO : CS_EVENT_WARNING,

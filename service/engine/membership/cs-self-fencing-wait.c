@@ -7,6 +7,7 @@
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-ownership-change.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-protection.h"
 #include "cs-self-fencing-wait.h"
@@ -85,5 +86,6 @@ cs_self_fencing_describe (CsEngine *self,
   cs_protection_get_promise (node, &promise);
   if (!cs_protection_is_trusted (self->model, node))
     return NULL;
-  return g_strdup_printf (_("its own watchdog ends them within %u s of the last contact, and then they start elsewhere"), (promise.stops_ms + 999) / 1000);
+  return g_strdup_printf (_("its watchdog resets it within %s of the last contact, and failover follows"),
+                          CS_DURATION ((promise.stops_ms + 999) / 1000 * 1000));
 }

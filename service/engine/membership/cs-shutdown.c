@@ -97,7 +97,7 @@ has_left (CsEngine *self)
   cs_ownership_require_node (self, change, here);
   cs_ownership_require_idle (self, change, here);
   cs_engine_set (change, CS_OBJECT_NODE, here->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_DOWN));
-  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "node-left", here->path, cs_node_get_name (here), NULL, NULL, _("Left in order")));
+  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "node-left", here->path, cs_node_get_name (here), NULL, NULL, _("The node left the cluster cleanly")));
   self->drain->is_sending = TRUE;
   cs_engine_commit_own (self, change, left, "");
   return FALSE;

@@ -153,7 +153,8 @@ cs_survivor_confirm (CsEngine       *self,
       return;
     }
   why = cs_pair_describe (self);
-  cs_request_return_new_error (request, CLUSTER_ERROR_NO_QUORUM, _("That does not suffice here: %s"), why);
+  cs_request_return_new_error (request, CLUSTER_ERROR_NO_QUORUM, _("Confirming that the node is powered off is not "
+                                                                   "enough: %s"), why);
 }
 
 /* An operator overrules the majority. */
@@ -182,7 +183,9 @@ look_at_request (CsEngine *self,
   else if (self->now.steady_us >= self->survivor->until_us)
     {
       request = g_steal_pointer (&self->survivor->request);
-      cs_request_return_new_error (request, CLUSTER_ERROR_TIMED_OUT, _("This node has not come to decide in time; look at “cluster quorum show” and the journal of clusterd, then repeat it"));
+      cs_request_return_new_error (request, CLUSTER_ERROR_TIMED_OUT, _("Timed out waiting for this node to regain "
+                                                                       "quorum. Check “cluster quorum show” and "
+                                                                       "“journalctl -u clusterd”, then try again"));
     }
 }
 

@@ -71,8 +71,8 @@ cs_failover_why_not_again (CsEngine *self, CsGroup *group, CsNode *node)
   if (last_failure_us (group, node, begin_us) == begin_us
       || (has_threshold (group) && cs_failover_count (self, group) < threshold))
     return NULL;
-  return g_strdup (has_threshold (group) ? _("the group failed there too, and FailoverThreshold is reached")
-                                         : _("the group failed there too"));
+  return g_strdup (has_threshold (group) ? _("the group already failed there and has reached FailoverThreshold")
+                                         : _("the group already failed there"));
 }
 
 /* Counts a failover from the present owner. */

@@ -59,7 +59,7 @@ collect (CsPlacement     *self,
       g_autofree char *why = NULL;
 
       if (g_str_equal (candidate.node->id, from) && which != CS_PLACE_START)
-        why = g_strdup (_("it is where the group comes from"));
+        why = g_strdup (_("it is the current owner"));
       else
         why = cs_placement_why_not (self, group, candidate.node);
       if (why == NULL && which == CS_PLACE_FAILURE)
@@ -88,7 +88,7 @@ keep_apart (GArray          *candidates,
     if (g_array_index (candidates, Candidate, i).is_crossed)
       {
         g_variant_builder_add (excluded, "{ss}", cs_node_get_name (g_array_index (candidates, Candidate, i).node),
-                               _("a group that shares a word of AntiAffinity is there"));
+                               _("it runs a group with the same AntiAffinity tag"));
         g_array_remove_index (candidates, i);
         crossed--;
       }
@@ -223,8 +223,8 @@ say_why_not (GVariant *excluded)
 
   g_variant_iter_init (&iter, excluded);
   while (g_variant_iter_next (&iter, "{&s&s}", &name, &why))
-    g_string_append_printf (text, _("%s“%s”: %s"), text->len > 0 ? "; " : "", name, why);
-  return g_strdup_printf (_("no node can own it now (%s)"), text->str);
+    g_string_append_printf (text, "%s“%s”: %s", text->len > 0 ? "; " : "", name, why);
+  return g_strdup_printf (_("no node can run the group (%s)"), text->str);
 }
 
 /**

@@ -189,15 +189,15 @@ why_node_cannot (CsPlacement *self,
   CsMember *member = self->engine->presence->membership != NULL ? cs_membership_find (self->engine->presence->membership, node->id) : NULL;
 
   if (self->missing != NULL && g_hash_table_contains (self->missing, node->id))
-    return g_strdup (_("it would be gone, too"));
+    return g_strdup (_("it would also be down"));
   if (!cs_node_is_admitted (node) && (self->admitted == NULL || !g_hash_table_contains (self->admitted, node->id)))
-    return g_strdup_printf (_("it is %s"), cs_node_get_state (node));
+    return g_strdup_printf (_("its state is %s"), cs_node_get_state (node));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED))
     return g_strdup (_("it is stopped"));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
     return g_strdup (_("it is paused"));
   if (!cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
-    return g_strdup (_("it hosts no groups"));
+    return g_strdup (_("it cannot host groups"));
   if ((member != NULL && !member->can_host) || (node->is_local && self->engine->shutdown->is_begun))
     return g_strdup (_("it is shutting down"));
   return NULL;
@@ -211,9 +211,9 @@ why_resource_cannot (CsPlacement *self,
   g_autofree const char **possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
 
   if (possible[0] != NULL && !g_strv_contains (possible, node->id))
-    return g_strdup_printf (_("it is not among the possible owners of “%s”"), cs_resource_get_name (resource));
+    return g_strdup_printf (_("it is not a possible owner of “%s”"), cs_resource_get_name (resource));
   if (!cs_presence_has_type (self->engine, node->id, cs_resource_get_type_name (resource)))
-    return g_strdup_printf (_("it has no module for the type “%s” of “%s”"), cs_resource_get_type_name (resource), cs_resource_get_name (resource));
+    return g_strdup_printf (_("it lacks the resource type “%s” for “%s”"), cs_resource_get_type_name (resource), cs_resource_get_name (resource));
   return NULL;
 }
 

@@ -7,25 +7,37 @@
 #include "cs-explain.h"
 #include "cs-explanation.h"
 #include "cs-failover-history.h"
+#include "cs-fencing-decide.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
+#include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-self-fencing-wait.h"
 
 /* Where a group is, where it would go and why not elsewhere; what a node is doing. */
 
 static const char *
-name_of (CsEngine   *self,
-         const char *node)
+describe_rule (const char *rule)
 {
-  CsNode *known = cs_model_get_node (self->model, node);
+  static const char *const words[][2] = {
+    { "PreferredOwners", N_("preferred owner") },
+    { "NextNode", N_("next node") },
+    { "LastOwner", N_("last owner") },
+    { "FewestGroups", N_("fewest groups") },
+  };
 
-  return known != NULL ? cs_node_get_name (known) : node;
+  for (guint i = 0; i < G_N_ELEMENTS (words); i++)
+    if (g_str_equal (rule, words[i][0]))
+      return _(words[i][1]);
+  return rule;
 }
 
+/* @skipped: (nullable): the name of a node that needs no mention */
 static void
 say_excluded (CsExplanation *explanation,
-              GVariant      *inputs)
+              CsGroup       *group,
+              GVariant      *inputs,
+              const char    *skipped)
 {
   g_autoptr(GVariant) excluded = g_variant_lookup_value (inputs, "excluded", G_VARIANT_TYPE ("a{ss}"));
   GVariantIter iter;
@@ -33,78 +45,100 @@ say_excluded (CsExplanation *explanation,
 
   g_variant_iter_init (&iter, excluded);
   while (g_variant_iter_next (&iter, "{&s&s}", &name, &why))
-    cs_explain_say (explanation, _("Not “%s”: %s."), name, why);
+    if (g_strcmp0 (name, skipped) != 0)
+      cs_explain_say (explanation, _("Node “%s” cannot take “%s”: %s."), name, cs_group_get_name (group), why);
 }
 
-/* Who would get it, and why not the others. */
 static void
-say_next (CsEngine      *self,
-          CsGroup       *group,
-          CsPlaceCase    which,
-          CsExplanation *explanation)
+say_first_owner (CsEngine      *self,
+                 CsGroup       *group,
+                 CsExplanation *explanation)
 {
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
   g_auto(CsPlace) place = { NULL };
-  const char *from = which == CS_PLACE_START && *cs_group_get_owner (group) == '\0' ? cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER) : cs_group_get_owner (group);
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+  const char *name = cs_group_get_name (group);
+  const char *from = *cs_group_get_owner (group) == '\0' ? cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER) : cs_group_get_owner (group);
 
-  if (!cs_placement_choose (placement, group, which, from, &place))
-    cs_explain_say (explanation, which == CS_PLACE_START ? _("No node can own it now.") : _("Should that node be lost, no other could own it."));
-  else if (which == CS_PLACE_START)
-    cs_explain_say (explanation, _("“%s” is to get it (%s)."), cs_node_get_name (place.node), place.rule);
+  if (owner != NULL)
+    cs_explain_say (explanation, _("The last owner of “%s”, node “%s”, is down."), name, cs_node_get_name (owner));
   else
-    cs_explain_say (explanation, _("Should that node be lost, “%s” would get it (%s)."), cs_node_get_name (place.node), place.rule);
-  say_excluded (explanation, place.inputs);
+    cs_explain_say (explanation, _("Group “%s” has no owner."), name);
+  if (cs_placement_choose (placement, group, CS_PLACE_START, from, &place))
+    cs_explain_say (explanation, _("“%s” would start on node “%s” (%s)."), name, cs_node_get_name (place.node), describe_rule (place.rule));
+  say_excluded (explanation, group, place.inputs, NULL);
 }
 
-/* How long it takes until the watchdog of a lost node must have acted. */
 static void
-say_watchdog (CsEngine      *self,
+say_failover_target (CsEngine      *self,
+                     CsGroup       *group,
+                     CsNode        *owner,
+                     CsExplanation *explanation)
+{
+  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_auto(CsPlace) place = { NULL };
+  const char *name = cs_group_get_name (group), *from = cs_node_get_name (owner);
+
+  if (cs_placement_choose (placement, group, CS_PLACE_NODE_LOSS, owner->id, &place))
+    cs_explain_lead (explanation, _("If “%s” fails, “%s” moves to “%s” (%s)."), from, name, cs_node_get_name (place.node), describe_rule (place.rule));
+  else
+    cs_explain_lead (explanation, _("If “%s” fails, no other node can run “%s”."), from, name);
+  say_excluded (explanation, group, place.inputs, from);
+}
+
+static gboolean
+is_unclean (CsNode *node)
+{
+  return !node->is_up && g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_LOST);
+}
+
+/* What ends the wait for an unclean node. */
+static void
+lead_fencing (CsEngine      *self,
               CsNode        *node,
               CsExplanation *explanation)
 {
+  g_autofree char *fencing = cs_fencing_describe (self, node);
+  const char *name = cs_node_get_name (node);
   int rest_s = cs_self_fencing_get_rest (self, node);
 
+  cs_explain_lead (explanation, _("Node “%s” has not been fenced: %s."), name, fencing);
   if (rest_s >= 0)
-    cs_explain_say (explanation, _("Its own watchdog ends them there: in %d s at the latest that is certain, and they start elsewhere."), rest_s);
+    cs_explain_lead (explanation, _("Its watchdog allows failover in %s at the latest."), CS_DURATION ((gint64) rest_s * 1000));
+  cs_explain_advise (explanation, _("Bring node “%s” back, or make sure that it is powered off and run: cluster node confirm-down %s"), name, CS_WORD (name));
 }
 
-static void
-say_lost (CsEngine      *self,
-          CsGroup       *group,
-          CsNode        *owner,
-          CsExplanation *explanation)
+/* Returns: whether the owner of @group was lost and is not known to be down */
+gboolean
+cs_explain_unclean_owner (CsEngine      *self,
+                          CsGroup       *group,
+                          CsExplanation *explanation)
 {
-  gboolean is_none = g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY), "none");
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+  const char *policy = cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY);
 
-  if (cs_pair_get_lost (self) == owner)
-    {
-      g_autofree char *why = cs_pair_describe (self);
-
-      cs_explain_say (explanation, _("Node “%s” owned it and is gone. It waits: %s."), cs_node_get_name (owner), why);
-      return;
-    }
-  if (!g_str_equal (cs_properties_get_string (&owner->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_LOST))
-    {
-      cs_explain_say (explanation, _("Node “%s” owns it and cannot be asked."), cs_node_get_name (owner));
-      return;
-    }
-  cs_explain_say (explanation, _("Node “%s” owned it and was lost. It waits for fencing of that node: nothing proves yet that its resources stopped there."), cs_node_get_name (owner));
-  say_watchdog (self, owner, explanation);
-  if (is_none && cs_properties_get_boolean (&group->properties, CS_GROUP_ALLOW_UNFENCED_TAKEOVER))
-    cs_explain_say (explanation, _("FencingPolicy is “none” and it allows to be taken over without: that happens after UnfencedTakeoverDelayMs."));
+  if (owner == NULL || !is_unclean (owner) || cs_pair_get_lost (self) == owner)
+    return FALSE;
+  cs_explain_lead (explanation, _("Group “%s” is waiting for fencing of node “%s”, which was lost and may still be running it."),
+                   cs_group_get_name (group), cs_node_get_name (owner));
+  if (g_str_equal (policy, "none") && cs_properties_get_boolean (&group->properties, CS_GROUP_ALLOW_UNFENCED_TAKEOVER))
+    cs_explain_lead (explanation, _("“%s” fails over without fencing after UnfencedTakeoverDelayMs (FencingPolicy=none)."), cs_group_get_name (group));
   else
-    cs_explain_advise (explanation, _("Make sure that the node is switched off, then confirm it with “cluster node confirm-down”, or bring the node back."));
+    lead_fencing (self, owner, explanation);
+  return TRUE;
 }
 
-static void
-say_failovers (CsEngine      *self,
-               CsGroup       *group,
-               CsExplanation *explanation)
+void
+cs_explain_move (CsEngine      *self,
+                 CsGroup       *group,
+                 CsExplanation *explanation)
 {
-  guint count = cs_failover_count (self, group);
+  const char *id = cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO);
+  CsNode *target = cs_model_get_node (self->model, id);
 
-  if (count > 0)
-    cs_explain_say (explanation, _("Failovers within the last %u s: %u."), (guint) (cs_properties_get_uint64 (&group->properties, CS_GROUP_FAILOVER_PERIOD) / 1000), count);
+  if (cs_ownership_is_moving (group))
+    cs_explain_lead (explanation, _("Group “%s” is moving to node “%s”: %s."), cs_group_get_name (group), target != NULL ? cs_node_get_name (target) : id,
+                     cs_properties_get_string (&group->properties, CS_GROUP_MOVE_REASON));
 }
 
 void
@@ -114,48 +148,75 @@ cs_explain_place (CsEngine      *self,
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  const char *name = cs_group_get_name (group);
+  guint count = cs_failover_count (self, group);
 
   if (cs_ownership_is_free (self, group))
+    say_first_owner (self, group, explanation);
+  else if (owner != NULL && owner->is_up)
     {
-      cs_explain_say (explanation, owner != NULL ? _("Node “%s” owned it and is down.") : _("No node owns it.%s"), owner != NULL ? cs_node_get_name (owner) : "");
-      say_next (self, group, CS_PLACE_START, explanation);
+      if (group->state != CS_GROUP_ONLINE)
+        cs_explain_say (explanation, _("Node “%s” owns “%s”."), cs_node_get_name (owner), name);
+      if (nodes->len == 1)
+        cs_explain_say (explanation, _("The cluster has only one node, so failover is not possible."));
+      else if (!cs_ownership_is_moving (group))
+        say_failover_target (self, group, owner, explanation);
     }
-  else if (owner != NULL && !owner->is_up)
-    say_lost (self, group, owner, explanation);
-  else if (nodes->len == 1)
-    cs_explain_say (explanation, _("Node “%s” owns it, the only node of this cluster."), owner != NULL ? cs_node_get_name (owner) : "");
-  else
-    cs_explain_say (explanation, _("Node “%s” owns it."), name_of (self, cs_group_get_owner (group)));
-  if (cs_ownership_is_moving (group))
-    cs_explain_say (explanation, _("It is on its way to node “%s”: %s."), name_of (self, cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO)),
-                    cs_properties_get_string (&group->properties, CS_GROUP_MOVE_REASON));
-  else if (owner != NULL && owner->is_up && nodes->len > 1)
-    say_next (self, group, CS_PLACE_NODE_LOSS, explanation);
-  say_failovers (self, group, explanation);
+  if (count > 0)
+    cs_explain_say (explanation,
+                    g_dngettext (GETTEXT_PACKAGE, "“%s” has failed over %u time in the last %s.", "“%s” has failed over %u times in the last %s.", count),
+                    name, count, CS_DURATION (cs_properties_get_uint64 (&group->properties, CS_GROUP_FAILOVER_PERIOD)));
 }
 
-static void
-say_membership (CsEngine      *self,
-                CsNode        *node,
-                CsExplanation *explanation)
+/* Returns: whether the membership of @node is anything but ordinary */
+static gboolean
+lead_membership (CsEngine      *self,
+                 CsNode        *node,
+                 CsExplanation *explanation)
 {
-  const char *membership = cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), *basis = cs_properties_get_string (&node->properties, CS_NODE_STOPPED_BY);
+  gboolean is_fenced = g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_FENCED);
+  const char *name = cs_node_get_name (node), *basis = cs_properties_get_string (&node->properties, CS_NODE_STOPPED_BY);
 
-  if (g_str_equal (membership, CS_MEMBERSHIP_LOST) && !node->is_up)
+  if (is_unclean (node))
     {
-      cs_explain_say (explanation, _("It vanished while it owned groups, and nothing proves that their resources stopped there: they wait."));
-      say_watchdog (self, node, explanation);
-      cs_explain_advise (explanation, _("Bring it back or, when you have made sure that it is switched off, confirm that with “cluster node confirm-down”."));
+      cs_explain_lead (explanation, _("Node “%s” is unclean: it was lost and may still be running its groups."), name);
+      lead_fencing (self, node, explanation);
     }
-  else if (g_str_equal (membership, CS_MEMBERSHIP_FENCED))
-    cs_explain_say (explanation, _("It is known that what it owned has stopped (%s)."), basis);
-  if (g_str_equal (membership, CS_MEMBERSHIP_FENCED) && node->is_up && !cs_node_is_admitted (node))
+  else if (is_fenced && node->is_up && !cs_node_is_admitted (node))
     {
-      cs_explain_say (explanation, _("Its service has run on since, and is not let in as if nothing had been."));
-      cs_explain_advise (explanation, _("Restart the machine, or its service."));
+      cs_explain_lead (explanation, _("Node “%s” cannot rejoin: it was declared down (%s), but its cluster service kept running."), name, basis);
+      cs_explain_advise (explanation, _("Reboot node “%s”, or run this command on it: systemctl restart clusterd"), name);
     }
+  else if (is_fenced)
+    cs_explain_lead (explanation, _("Node “%s” is confirmed down (%s)."), name, basis);
   else if (node->is_up && !cs_node_is_admitted (node))
-    cs_explain_say (explanation, _("Its service is there and is let in as soon as its database is up to date and the cluster has a majority."));
+    cs_explain_lead (explanation, _("Node “%s” joins as soon as its database is up to date and the cluster has quorum."), name);
+  else
+    return FALSE;
+  return TRUE;
+}
+
+/* The groups that a drain has left on @node. */
+static void
+lead_left_groups (CsEngine      *self,
+                  CsNode        *node,
+                  CsExplanation *explanation)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *group = groups->pdata[i];
+      g_auto(CsPlace) place = { NULL };
+
+      if (!g_str_equal (cs_group_get_owner (group), node->id))
+        continue;
+      if (cs_group_is_held (group))
+        cs_explain_lead (explanation, _("Group “%s” is on hold, so it is not restarted or moved automatically."), cs_group_get_name (group));
+      else if (!cs_placement_choose (placement, group, CS_PLACE_NODE_LOSS, node->id, &place))
+        cs_explain_lead (explanation, _("“%s” cannot move: %s."), cs_group_get_name (group), place.why_not);
+    }
 }
 
 void
@@ -164,21 +225,27 @@ cs_explain_node (CsEngine      *self,
                  CsExplanation *explanation)
 {
   const char *reason = cs_properties_get_string (&node->properties, CS_NODE_PAUSE_REASON), *drain = cs_properties_get_string (&node->properties, CS_NODE_DRAIN);
+  const char *name = cs_node_get_name (node);
+  gboolean is_paused = cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED), is_stopped = cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED);
 
-  cs_explain_say (explanation, _("Node “%s” is %s."), cs_node_get_name (node), cs_node_get_state (node));
-  say_membership (self, node, explanation);
-  if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
+  if (!lead_membership (self, node, explanation) && !(node->is_up && (is_paused || is_stopped)))
+    cs_explain_lead (explanation, node->is_up ? _("Node “%s” is up.") : _("Node “%s” is down."), name);
+  if (is_stopped)
     {
-      cs_explain_say (explanation, _("It was paused: nothing is brought online on it. %s"), reason);
-      cs_explain_advise (explanation, _("Resume it."));
+      cs_explain_lead (explanation, _("Node “%s” was stopped and hosts no groups."), name);
+      cs_explain_advise (explanation, _("To start the node, run: cluster node start %s"), CS_WORD (name));
     }
+  if (is_paused && *reason != '\0')
+    cs_explain_lead (explanation, _("Node “%s” is paused (“%s”), so no resources start on it."), name, reason);
+  else if (is_paused)
+    cs_explain_lead (explanation, _("Node “%s” is paused, so no resources start on it."), name);
+  if (is_paused)
+    cs_explain_advise (explanation, _("To resume the node, run: cluster node resume %s"), CS_WORD (name));
   if (g_str_equal (drain, "draining"))
-    cs_explain_say (explanation, _("Its groups move away."));
+    cs_explain_lead (explanation, _("Its groups are moving to other nodes."));
   else if (g_str_equal (drain, "failed"))
-    cs_explain_say (explanation, _("Some of its groups could go nowhere else, or are on hold."));
-  if (cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED))
     {
-      cs_explain_say (explanation, _("It was stopped: it hosts nothing until it is started."));
-      cs_explain_advise (explanation, _("Start it."));
+      cs_explain_lead (explanation, _("The drain could not move all of its groups."));
+      lead_left_groups (self, node, explanation);
     }
 }

@@ -3,207 +3,308 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cluster-error.h"
 #include "cs-decide.h"
 #include "cs-engine-state.h"
 #include "cs-explain.h"
 #include "cs-explanation.h"
 #include "cs-failure.h"
+#include "cs-lease-expiry.h"
 #include "cs-local-state.h"
 #include "cs-monitoring.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-probe-explain.h"
 #include "cs-reason.h"
 #include "cs-run.h"
 
-/* Why something is in the state it is in: what is wanted and by whose word, what stands in the way, what was decided last. */
+/* Why an object is in its state: the cause first, then what happens next, then the details. */
 
 #define TOLD_MAX 10 /* resources of a group, groups of the cluster: more is not read */
 
+static gboolean
+is_desired (CsGroup *group)
+{
+  return cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE);
+}
+
+static const char *
+get_owner_name (CsEngine   *self,
+                CsResource *resource)
+{
+  CsNode *owner = resource->group != NULL ? cs_model_get_node (self->model, cs_group_get_owner (resource->group)) : NULL;
+
+  return owner != NULL ? cs_node_get_name (owner) : "";
+}
+
+/* Returns: (transfer full) (nullable): why nothing of @group starts */
+static char *
+why_stopped (CsEngine *self,
+             CsGroup  *group)
+{
+  char *reason = cs_reason_not_started (self, group);
+
+  if (reason == NULL)
+    reason = g_strdup (group->reason);
+  if (reason == NULL && is_desired (group) && group->state != CS_GROUP_ONLINE && cs_ownership_is_mine (self, group))
+    reason = cs_lease_why_no_start (self);
+  return reason;
+}
+
 static void
-explain_wish (CsEngine    *self,
-              CsResource  *resource,
-              CsExplanation *explanation)
+lead_not_running (CsExplanation *explanation,
+                  CsResource    *resource,
+                  const char    *reason)
+{
+  g_autofree char *cause = cs_explain_take_cause (explanation, reason);
+
+  cs_explain_lead (explanation, _("“%s” is not running: %s."), cs_resource_get_name (resource), cause);
+}
+
+static void
+explain_unwanted (CsEngine      *self,
+                  CsResource    *resource,
+                  CsExplanation *explanation)
 {
   const char *own = cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE);
   const char *name = cs_resource_get_name (resource);
-  gboolean group_wants = resource->group != NULL && cs_properties_get_boolean (&resource->group->properties, CS_GROUP_PERSISTENT_STATE);
+  CsGroup *group = resource->group;
+  g_autofree char *not_started = group != NULL ? why_stopped (self, group) : NULL;
 
-  if (!g_str_equal (own, "group"))
-    cs_explain_say (explanation, _("“%s” was asked to be %s by itself."), name, own);
-  else if (resource->group == NULL)
-    cs_explain_say (explanation, _("“%s” belongs to no group."), name);
-  else
-    cs_explain_say (explanation, group_wants ? _("“%s” is to be online because its group “%s” is.") : _("“%s” is to be offline because its group “%s” is."), name,
-         cs_group_get_name (resource->group));
-  if (resource->group != NULL && cs_ownership_is_cold_held (self, resource->group))
+  if (group == NULL)
+    cs_explain_lead (explanation, _("“%s” belongs to no group."), name);
+  else if (g_str_equal (own, "offline"))
     {
-      g_autofree char *why = cs_reason_not_started (self, resource->group);
-
-      cs_explain_say (explanation, _("Its group is not started: %s."), why);
-      cs_explain_advise (explanation, _("Bring the group online."));
+      cs_explain_lead (explanation, _("“%s” was taken offline."), name);
+      cs_explain_advise (explanation, _("To start it, run: cluster resource online %s"), CS_WORD (name));
     }
+  else if (g_str_equal (own, "group") && !is_desired (group))
+    cs_explain_lead (explanation, _("“%s” is offline because the desired state of group “%s” is offline."), name, cs_group_get_name (group));
+  else if (not_started != NULL)
+    lead_not_running (explanation, resource, not_started);
+  else if (cs_ownership_is_moving (group))
+    cs_explain_lead (explanation, _("“%s” is offline while group “%s” moves to another node."), name, cs_group_get_name (group));
+  else
+    cs_explain_lead (explanation, _("“%s” is offline."), name);
 }
 
 static void
-explain_failures (CsEngine    *self,
-                  CsResource  *resource,
-                  CsExplanation *explanation)
-{
-  CsResourceRun *run = cs_engine_resource_run (resource);
-  guint count = cs_failure_count (resource, self->now.wall_us);
-
-  if (count > 0)
-    cs_explain_say (explanation, _("Failures within the last %u s: %u."), cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD) / 1000, count);
-  if (resource->detail != NULL && *resource->detail != '\0')
-    cs_explain_say (explanation, _("Its module says: %s."), resource->detail);
-  if (run->retry_us != 0)
-    cs_explain_say (explanation, _("It is tried again in %d s."), (int) (MAX (0, run->retry_us - self->now.steady_us) / G_USEC_PER_SEC));
-  if (run->is_given_up)
-    cs_explain_advise (explanation, _("Remove the cause its module names, then bring it online or reset its failures."));
-}
-
-static void
-explain_down (CsEngine    *self,
-              CsResource  *resource,
+explain_down (CsEngine      *self,
+              CsResource    *resource,
               CsExplanation *explanation)
 {
+  CsResourceRun *run = cs_engine_resource_run (resource);
   g_autofree char *why_not = NULL;
 
   if (!cs_decide_wants (self, resource))
-    {
-      if (resource->state == CS_RESOURCE_OFFLINE && resource->group != NULL && cs_ownership_is_cold_held (self, resource->group))
-        return;
-      if (resource->state == CS_RESOURCE_OFFLINE)
-        cs_explain_say (explanation, _("So it is."));
-      return;
-    }
-  if (!cs_ownership_is_mine (self, resource->group) && resource->reason != NULL) /* only the owner knows of leases and delays */
-    cs_explain_say (explanation, _("It is not online: %s."), resource->reason);
+    explain_unwanted (self, resource, explanation);
+  else if (!cs_ownership_is_mine (self, resource->group) && resource->reason != NULL) /* only the owner knows of leases and delays */
+    lead_not_running (explanation, resource, resource->reason);
   else if (cs_decide_may_start (self, resource, &why_not))
-    cs_explain_say (explanation, _("It is about to be started."));
+    cs_explain_lead (explanation, _("“%s” is about to start."), cs_resource_get_name (resource));
   else
-    cs_explain_say (explanation, _("It is not online: %s."), why_not);
+    lead_not_running (explanation, resource, why_not);
+  if (run->retry_us != 0)
+    cs_explain_lead (explanation, _("The next retry is in %s."), CS_DURATION ((run->retry_us - self->now.steady_us) / G_USEC_PER_SEC * 1000));
+  if (run->is_given_up && run->retry_us != 0)
+    cs_explain_advise (explanation, _("To retry now, run: cluster resource online %s"), CS_WORD (cs_resource_get_name (resource)));
 }
 
 static void
-add_step (CsExplanation *explanation,
-          GVariant    *decision)
+explain_pending (CsEngine      *self,
+                 CsResource    *resource,
+                 CsExplanation *explanation)
 {
-  if (decision != NULL)
-    g_variant_builder_add_value (&explanation->steps, decision);
+  gboolean is_starting = resource->state == CS_RESOURCE_ONLINE_PENDING;
+  guint expected_ms = cs_monitoring_expected_ms (resource, is_starting);
+  const char *name = cs_resource_get_name (resource);
+
+  cs_explain_lead (explanation, is_starting ? _("“%s” is starting on node “%s”.") : _("“%s” is stopping on node “%s”."), name,
+                   get_owner_name (self, resource));
+  if (expected_ms > 0)
+    cs_explain_say (explanation, is_starting ? _("“%s” usually starts within %s.") : _("“%s” usually stops within %s."), name,
+                    CS_DURATION (expected_ms));
 }
 
 static void
-explain_resource (CsEngine    *self,
-                  CsResource  *resource,
-                  CsExplanation *explanation)
-{
-  explain_wish (self, resource, explanation);
-  switch (resource->state)
-    {
-    case CS_RESOURCE_ONLINE:
-      cs_explain_say (explanation, cs_decide_wants (self, resource) ? _("So it is.") : _("It still runs: it stops when nothing that depends on it runs any more."));
-      break;
-    case CS_RESOURCE_ONLINE_PENDING:
-      cs_explain_say (explanation, _("It is starting; last starts took %u ms."), cs_monitoring_expected_ms (resource, TRUE));
-      break;
-    case CS_RESOURCE_OFFLINE_PENDING:
-      if (cs_remains_are_told (resource))
-        cs_explain_say (explanation, _("“%s”: %s."), cs_resource_get_name (resource), resource->reason);
-      else
-        cs_explain_say (explanation, _("It is stopping; last stops took %u ms."), cs_monitoring_expected_ms (resource, FALSE));
-      break;
-    case CS_RESOURCE_UNKNOWN:
-      cs_explain_say (explanation, _("Its state is not known: %s."), resource->reason != NULL ? resource->reason : _("its owner has not said yet how it is"));
-      break;
-    default:
-      explain_down (self, resource, explanation);
-    }
-  cs_probes_explain (self, resource, explanation);
-  explain_failures (self, resource, explanation);
-  if (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE))
-    {
-      cs_explain_say (explanation, _("It is in maintenance: failures are noted, not acted on."));
-      cs_explain_advise (explanation, _("End the maintenance when the work is done."));
-    }
-  add_step (explanation, cs_engine_resource_run (resource)->decision);
-}
-
-static void
-explain_group (CsEngine    *self,
-               CsGroup     *group,
+explain_state (CsEngine      *self,
+               CsResource    *resource,
                CsExplanation *explanation)
 {
-  gboolean wanted = cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE);
-  GVariant *hold = cs_properties_get (&group->properties, CS_GROUP_HOLD);
-  guint told = 0;
+  const char *name = cs_resource_get_name (resource);
+  g_autofree char *cause = NULL;
 
-  cs_explain_say (explanation, wanted ? _("Group “%s” is to be online and is %s.") : _("Group “%s” is to be offline and is %s."), cs_group_get_name (group),
-       cs_group_state_to_string (group->state));
-  cs_explain_place (self, group, explanation);
-  if (g_variant_n_children (hold) > 0)
-    cs_explain_say (explanation, _("It is on hold: nothing is moved or restarted by itself."));
-  for (guint i = 0; i < group->resources->len && told < TOLD_MAX; i++)
+  if (cs_remains_are_told (resource))
     {
-      CsResource *resource = group->resources->pdata[i];
-      gboolean as_wanted = (resource->state == CS_RESOURCE_ONLINE) == cs_decide_wants (self, resource);
-
-      if (as_wanted && resource->state != CS_RESOURCE_FAILED && !cs_remains_are_told (resource))
-        continue;
-      explain_resource (self, resource, explanation);
-      told++;
+      cause = cs_explain_take_cause (explanation, resource->reason);
+      cs_explain_lead (explanation, _("“%s” is blocked: %s."), name, cause);
+      cs_explain_lead (explanation, _("The cluster keeps trying to stop “%s”, and no other node may start it until then."), name);
+      cs_explain_advise (explanation, _("Fix the cause on node “%s”, or reboot that node."), get_owner_name (self, resource));
     }
-  if (told == 0 && group->reason != NULL)
-    cs_explain_say (explanation, _("Reason: %s."), group->reason);
+  else if (resource->state == CS_RESOURCE_UNKNOWN)
+    {
+      cause = cs_explain_take_cause (explanation, resource->reason != NULL ? resource->reason : _("waiting for the owner to report its state"));
+      cs_explain_lead (explanation, _("The state of “%s” is unknown: %s."), name, cause);
+    }
+  else if (resource->state == CS_RESOURCE_ONLINE && cs_decide_wants (self, resource))
+    cs_explain_lead (explanation, _("“%s” is online on node “%s”."), name, get_owner_name (self, resource));
+  else if (resource->state == CS_RESOURCE_ONLINE)
+    cs_explain_lead (explanation, _("“%s” will stop after its dependents have stopped."), name);
+  else if (resource->state == CS_RESOURCE_ONLINE_PENDING || resource->state == CS_RESOURCE_OFFLINE_PENDING)
+    explain_pending (self, resource, explanation);
+  else
+    explain_down (self, resource, explanation);
 }
 
 static void
-explain_cluster (CsEngine    *self,
+explain_resource (CsEngine      *self,
+                  CsResource    *resource,
+                  CsExplanation *explanation)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  const char *name = cs_resource_get_name (resource);
+  guint count = cs_failure_count (resource, self->now.wall_us);
+  g_autofree char *detail = cs_explain_take_cause (explanation, resource->detail != NULL ? resource->detail : "");
+
+  if (*detail != '\0' && resource->state == CS_RESOURCE_FAILED)
+    cs_explain_lead (explanation, _("“%s” failed on node “%s”: %s."), name, get_owner_name (self, resource), detail);
+  else if (*detail != '\0')
+    cs_explain_say (explanation, _("Last status message of “%s”: %s."), name, detail);
+  explain_state (self, resource, explanation);
+  cs_probes_explain (self, resource, explanation);
+  if (count > 0)
+    cs_explain_say (explanation,
+                    g_dngettext (GETTEXT_PACKAGE, "“%s” has failed %u time in the last %s.", "“%s” has failed %u times in the last %s.", count),
+                    name, count, CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD)));
+  if (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE))
+    {
+      if (resource->state != CS_RESOURCE_FAILED) /* else its reason says so */
+        cs_explain_lead (explanation, _("“%s” is in maintenance, so its failures are ignored."), name);
+      if (resource->state != CS_RESOURCE_FAILED || explanation->advice->len == 0)
+        cs_explain_advise (explanation, _("To end maintenance, run: cluster resource maintenance %s off"), CS_WORD (name));
+    }
+  if (run->decision != NULL)
+    g_ptr_array_add (explanation->steps, run->decision);
+}
+
+typedef enum
+{
+  TROUBLE_FAILED,
+  TROUBLE_PENDING,
+  TROUBLE_WAITING,
+  TROUBLE_NONE,
+} Trouble;
+
+/* The lower the value, the more likely it is that @resource causes the state of its group. */
+static Trouble
+rate (CsEngine   *self,
+      CsResource *resource)
+{
+  if (resource->state == CS_RESOURCE_FAILED || cs_remains_are_told (resource))
+    return TROUBLE_FAILED;
+  if (resource->state == CS_RESOURCE_ONLINE_PENDING || resource->state == CS_RESOURCE_OFFLINE_PENDING)
+    return TROUBLE_PENDING;
+  return (resource->state == CS_RESOURCE_ONLINE) == cs_decide_wants (self, resource) ? TROUBLE_NONE : TROUBLE_WAITING;
+}
+
+/* Only the worst resource gets into the summary. Returns: whether any resource needs an explanation */
+static gboolean
+explain_resources (CsEngine      *self,
+                   CsGroup       *group,
+                   CsExplanation *explanation)
+{
+  g_autoptr(GHashTable) reasons = g_hash_table_new (g_str_hash, g_str_equal);
+  guint told = 0;
+
+  for (Trouble trouble = TROUBLE_FAILED; trouble < TROUBLE_NONE; trouble++)
+    for (guint i = 0; i < group->resources->len && told < TOLD_MAX; i++)
+      {
+        CsResource *resource = group->resources->pdata[i];
+
+        if (rate (self, resource) != trouble
+            || (trouble == TROUBLE_WAITING && resource->reason != NULL && !g_hash_table_add (reasons, resource->reason)))
+          continue;
+        explain_resource (self, resource, explanation);
+        explanation->room = 0;
+        told++;
+      }
+  return told > 0;
+}
+
+static void
+lead_group_state (CsEngine      *self,
+                  CsGroup       *group,
+                  CsExplanation *explanation)
+{
+  const char *name = cs_group_get_name (group), *state = cs_group_state_to_string (group->state);
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+  g_autofree char *reason = group->reason != NULL || !is_desired (group) ? g_strdup (group->reason) : why_stopped (self, group);
+  g_autofree char *cause = reason != NULL ? cs_explain_take_cause (explanation, reason) : NULL;
+
+  if (cause != NULL && group->state == CS_GROUP_BLOCKED)
+    cs_explain_lead (explanation, _("Group “%s” is blocked: %s."), name, cause);
+  else if (cause != NULL && group->state == CS_GROUP_UNKNOWN)
+    cs_explain_lead (explanation, _("The state of group “%s” is unknown: %s."), name, cause);
+  else if (cause != NULL)
+    cs_explain_lead (explanation, _("Group “%s” is not online: %s."), name, cause);
+  else if (group->resources->len == 0)
+    cs_explain_lead (explanation, _("Group “%s” has no resources."), name);
+  else if (group->state == CS_GROUP_ONLINE && owner != NULL)
+    cs_explain_lead (explanation, _("Group “%s” is online on node “%s”."), name, cs_node_get_name (owner));
+  else if (group->state == CS_GROUP_OFFLINE && !is_desired (group))
+    cs_explain_lead (explanation, _("Group “%s” is offline, which is its desired state."), name);
+  else
+    cs_explain_lead (explanation, _("The state of group “%s” is %s."), name, state);
+}
+
+static void
+explain_group (CsEngine      *self,
+               CsGroup       *group,
+               CsExplanation *explanation)
+{
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+  gboolean is_reported = owner != NULL && owner->is_up && group->state != CS_GROUP_UNKNOWN;
+
+  cs_explain_move (self, group, explanation);
+  if (!cs_explain_unclean_owner (self, group, explanation) && !(is_reported && explain_resources (self, group, explanation)))
+    lead_group_state (self, group, explanation);
+  if (cs_group_is_held (group))
+    {
+      cs_explain_lead (explanation, _("Group “%s” is on hold, so it is not restarted or moved automatically."), cs_group_get_name (group));
+      if (explanation->advice->len == 0)
+        cs_explain_advise (explanation, _("To release the hold, run: cluster group release %s"), CS_WORD (cs_group_get_name (group)));
+    }
+  if (group->state != CS_GROUP_ONLINE || cs_group_is_held (group))
+    explanation->room = 0;
+  cs_explain_place (self, group, explanation);
+}
+
+static void
+explain_cluster (CsEngine      *self,
                  CsExplanation *explanation)
 {
   g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
-  guint troubled = 0;
+  g_autoptr(GPtrArray) troubled = g_ptr_array_new ();
+  guint n_led;
 
   for (guint i = 0; i < groups->len; i++)
+    if (((CsGroup *) groups->pdata[i])->state != (is_desired (groups->pdata[i]) ? CS_GROUP_ONLINE : CS_GROUP_OFFLINE))
+      g_ptr_array_add (troubled, groups->pdata[i]);
+  if (troubled->len == 0)
+    cs_explain_lead (explanation, "%s", groups->len > 0 ? _("All groups are in their desired state.") : _("The cluster has no groups."));
+  /* Several groups get one sentence each, and the last sentence counts those that do not fit. */
+  n_led = troubled->len <= CS_EXPLAIN_SUMMARY_MAX ? troubled->len : CS_EXPLAIN_SUMMARY_MAX - 1;
+  for (guint i = 0; i < MIN (troubled->len, TOLD_MAX); i++)
     {
-      CsGroup *group = groups->pdata[i];
-      gboolean wanted = cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE);
-
-      if (group->state == (wanted ? CS_GROUP_ONLINE : CS_GROUP_OFFLINE))
-        continue;
-      if (troubled++ < TOLD_MAX)
-        explain_group (self, group, explanation);
+      if (troubled->len > 1)
+        explanation->room = i < n_led ? 1 : 0;
+      explain_group (self, troubled->pdata[i], explanation);
     }
-  if (troubled == 0)
-    cs_explain_say (explanation, _("All %u groups are as they are to be."), groups->len);
-}
-
-static GVariant *
-finish (CsExplanation *explanation,
-        const char  *state,
-        gint64       since_us,
-        GVariant    *decision)
-{
-  GVariantDict result;
-  const char *rule = "configuration";
-  g_autoptr(GVariant) inputs = NULL;
-
-  if (decision != NULL)
-    {
-      g_variant_lookup (decision, "rule", "&s", &rule);
-      inputs = g_variant_lookup_value (decision, "inputs", G_VARIANT_TYPE_VARDICT);
-    }
-  g_variant_dict_init (&result, NULL);
-  g_variant_dict_insert (&result, "text", "s", explanation->text->str);
-  g_variant_dict_insert (&result, "state", "s", state);
-  g_variant_dict_insert (&result, "since", "t", (guint64) since_us);
-  g_variant_dict_insert (&result, "rule", "s", rule);
-  g_variant_dict_insert_value (&result, "inputs", inputs != NULL ? inputs : g_variant_new_array (G_VARIANT_TYPE ("{sv}"), NULL, 0));
-  g_variant_dict_insert_value (&result, "advice", g_variant_builder_end (&explanation->advice));
-  g_variant_dict_insert_value (&result, "steps", g_variant_builder_end (&explanation->steps));
-  g_string_free (explanation->text, TRUE);
-  return g_variant_dict_end (&result);
+  explanation->room = 1;
+  if (troubled->len > n_led)
+    cs_explain_lead (explanation,
+                     g_dngettext (GETTEXT_PACKAGE, "%u more group is not in its desired state.", "%u more groups are not in their desired state.",
+                                  troubled->len - n_led),
+                     troubled->len - n_led);
 }
 
 /* a{sv} as the Explain methods answer. */
@@ -215,26 +316,27 @@ cs_explain_object (CsEngine      *self,
   CsGroup *group = cs_model_get_group (self->model, id);
   CsResource *resource = cs_model_get_resource (self->model, id);
   CsNode *node = cs_model_get_node (self->model, id);
-  CsExplanation explanation = { g_string_new (NULL) };
+  CsExplanation explanation;
 
   self->runs->mark++;
-  g_variant_builder_init (&explanation.advice, G_VARIANT_TYPE_STRING_ARRAY);
-  g_variant_builder_init (&explanation.steps, G_VARIANT_TYPE ("aa{sv}"));
+  cs_explanation_init (&explanation);
   if (kind == CS_OBJECT_RESOURCE && resource != NULL)
     {
       explain_resource (self, resource, &explanation);
-      return finish (&explanation, cs_resource_state_to_string (resource->state), resource->state_since_us, cs_engine_resource_run (resource)->decision);
+      return cs_explanation_end (&explanation, cs_resource_state_to_string (resource->state), resource->state_since_us,
+                                 cs_engine_resource_run (resource)->decision);
     }
   if (kind == CS_OBJECT_GROUP && group != NULL)
     {
       explain_group (self, group, &explanation);
-      return finish (&explanation, cs_group_state_to_string (group->state), cs_engine_group_run (group)->since_us, cs_engine_group_run (group)->decision);
+      return cs_explanation_end (&explanation, cs_group_state_to_string (group->state), cs_engine_group_run (group)->since_us,
+                                 cs_engine_group_run (group)->decision);
     }
   if (kind == CS_OBJECT_NODE && node != NULL)
     {
       cs_explain_node (self, node, &explanation);
-      return finish (&explanation, cs_node_get_state (node), 0, NULL);
+      return cs_explanation_end (&explanation, cs_node_get_state (node), 0, NULL);
     }
   explain_cluster (self, &explanation);
-  return finish (&explanation, self->is_settled ? "up" : "starting", 0, NULL);
+  return cs_explanation_end (&explanation, self->is_settled ? "up" : "starting", 0, NULL);
 }

@@ -6,6 +6,8 @@
 G_BEGIN_DECLS
 
 /* cs-explain-place.c: where a group is and would go, what a node is doing */
+gboolean cs_explain_unclean_owner (CsEngine *self, CsGroup *group, CsExplanation *explanation);
+void cs_explain_move (CsEngine *self, CsGroup *group, CsExplanation *explanation);
 void cs_explain_place     (CsEngine *engine, CsGroup *group, CsExplanation *explanation);
 void cs_explain_node      (CsEngine *engine, CsNode *node, CsExplanation *explanation);
 

@@ -1,24 +1,124 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <string.h>
+
 #include "cs-explanation.h"
 
-/* Adds a sentence. */
+/* Collects the sentences of an explanation and builds the reply of Explain. */
+
+void
+cs_explanation_init (CsExplanation *explanation)
+{
+  explanation->summary = g_ptr_array_new_with_free_func (g_free);
+  explanation->details = g_ptr_array_new_with_free_func (g_free);
+  explanation->advice = g_ptr_array_new_with_free_func (g_free);
+  explanation->steps = g_ptr_array_new ();
+  explanation->room = CS_EXPLAIN_SUMMARY_MAX;
+}
+
+/* Takes @sentence. Returns: whether it is new */
+static gboolean
+add (CsExplanation *explanation, GPtrArray *list, char *sentence)
+{
+  if (g_ptr_array_find_with_equal_func (explanation->summary, sentence, g_str_equal, NULL)
+      || g_ptr_array_find_with_equal_func (list, sentence, g_str_equal, NULL))
+    {
+      g_free (sentence);
+      return FALSE;
+    }
+  g_ptr_array_add (list, sentence);
+  return TRUE;
+}
+
+/* Adds a sentence to the summary, or to the details if the summary is full. */
+void
+cs_explain_lead (CsExplanation *explanation, const char *format, ...)
+{
+  va_list arguments;
+
+  va_start (arguments, format);
+  if (explanation->room == 0)
+    add (explanation, explanation->details, g_strdup_vprintf (format, arguments));
+  else if (add (explanation, explanation->summary, g_strdup_vprintf (format, arguments)))
+    explanation->room--;
+  va_end (arguments);
+}
+
+/* Adds a sentence to the details. */
 void
 cs_explain_say (CsExplanation *explanation, const char *format, ...)
 {
   va_list arguments;
 
-  if (explanation->text->len > 0)
-    g_string_append_c (explanation->text, ' ');
   va_start (arguments, format);
-  g_string_append_vprintf (explanation->text, format, arguments);
+  add (explanation, explanation->details, g_strdup_vprintf (format, arguments));
   va_end (arguments);
 }
 
-/* Adds a piece of advice. */
+/* Adds a hint, which ends in a complete command where there is one. */
 void
-cs_explain_advise (CsExplanation *explanation, const char *what)
+cs_explain_advise (CsExplanation *explanation, const char *format, ...)
 {
-  g_variant_builder_add (&explanation->advice, "s", what);
+  va_list arguments;
+
+  va_start (arguments, format);
+  add (explanation, explanation->advice, g_strdup_vprintf (format, arguments));
+  va_end (arguments);
+}
+
+/*
+ * A Reason that needs an operator has the form "CAUSE; … run: COMMAND", on whichever node it was written.
+ * Adds that last clause as a hint.
+ *
+ * Returns: (transfer full): the cause, without a final period
+ */
+char *
+cs_explain_take_cause (CsExplanation *explanation, const char *reason)
+{
+  const char *command = g_strrstr (reason, " run: ");
+  const char *clause = command != NULL ? g_strrstr_len (reason, command + 1 - reason, "; ") : NULL;
+
+  if (clause == NULL)
+    return g_strndup (reason, strlen (reason) - (g_str_has_suffix (reason, ".") ? 1 : 0));
+  cs_explain_advise (explanation, "%c%s", g_ascii_toupper (clause[2]), clause + 3);
+  return g_strndup (reason, clause - reason);
+}
+
+static void
+insert_sentences (GVariantDict *result, const char *key, GPtrArray *list, GString *text)
+{
+  g_variant_dict_insert_value (result, key, g_variant_new_strv ((const char *const *) list->pdata, list->len));
+  for (guint i = 0; text != NULL && i < list->len; i++)
+    g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", (const char *) list->pdata[i]);
+  g_ptr_array_unref (list);
+}
+
+/* Frees the contents of @explanation. Returns: the a{sv} of the Explain methods */
+GVariant *
+cs_explanation_end (CsExplanation *explanation, const char *state, gint64 since_us, GVariant *decision)
+{
+  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr(GPtrArray) steps = explanation->steps;
+  g_autoptr(GVariant) inputs = NULL;
+  const char *rule = "configuration";
+  GVariantDict result;
+
+  if (decision != NULL)
+    {
+      g_variant_lookup (decision, "rule", "&s", &rule);
+      inputs = g_variant_lookup_value (decision, "inputs", G_VARIANT_TYPE_VARDICT);
+    }
+  g_variant_dict_init (&result, NULL);
+  insert_sentences (&result, "summary", explanation->summary, text);
+  insert_sentences (&result, "details", explanation->details, text);
+  insert_sentences (&result, "advice", explanation->advice, NULL);
+  g_variant_dict_insert (&result, "text", "s", text->str);
+  g_variant_dict_insert (&result, "state", "s", state);
+  g_variant_dict_insert (&result, "since", "t", (guint64) since_us);
+  g_variant_dict_insert (&result, "rule", "s", rule);
+  g_variant_dict_insert_value (&result, "inputs", inputs != NULL ? inputs : g_variant_new ("a{sv}", NULL));
+  g_variant_dict_insert_value (&result, "steps",
+                               g_variant_new_array (G_VARIANT_TYPE_VARDICT, (GVariant **) steps->pdata, steps->len));
+  return g_variant_dict_end (&result);
 }

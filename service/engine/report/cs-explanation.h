@@ -5,15 +5,23 @@
 
 G_BEGIN_DECLS
 
-/* An explanation under construction. */
+#define CS_EXPLAIN_SUMMARY_MAX 3 /* sentences */
+
+/* An explanation under construction. No sentence or hint appears twice. */
 typedef struct
 {
-  GString *text;
-  GVariantBuilder advice;
-  GVariantBuilder steps;
+  GPtrArray *summary;
+  GPtrArray *details;
+  GPtrArray *advice;
+  GPtrArray *steps;
+  guint room; /* how many more sentences may go into the summary */
 } CsExplanation;
 
-void cs_explain_say (CsExplanation *explanation, const char *format, ...);
-void cs_explain_advise (CsExplanation *explanation, const char *what);
+void cs_explanation_init (CsExplanation *explanation);
+GVariant *cs_explanation_end (CsExplanation *explanation, const char *state, gint64 since_us, GVariant *decision);
+void cs_explain_lead (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
+void cs_explain_say (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
+void cs_explain_advise (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
+char *cs_explain_take_cause (CsExplanation *explanation, const char *reason);
 
 G_END_DECLS

@@ -10,6 +10,7 @@
 #include "cs-fencing-intent.h"
 #include "cs-jobs.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-probe-explain.h"
 #include "cs-run.h"
@@ -102,7 +103,7 @@ fail (CsEngine   *self,
       CsResource *stuck)
 {
   g_autofree char *message = g_strdup_printf (_("“%s” did not come online: %s"), cs_resource_get_name (stuck),
-                                              stuck->detail != NULL ? stuck->detail : stuck->reason != NULL ? stuck->reason : _("see cluster explain"));
+                                              stuck->detail != NULL ? stuck->detail : stuck->reason != NULL ? stuck->reason : _("no reason was given"));
 
   cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, message);
 }
@@ -121,7 +122,8 @@ watch_resources (CsEngine   *self,
     run->look_us = self->now.steady_us + (gint64) scope->len * PAUSE_US;
   if (is_overtaken (self, run, scope))
     {
-      cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, _("it is no longer meant to be online: a newer request says so"));
+      cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, _("a newer request changed the desired state "
+                                                                           "to offline"));
       return;
     }
   for (guint i = 0; i < scope->len; i++)
@@ -170,10 +172,10 @@ watch_move (CsEngine   *self,
     {
       CsNode *target = cs_model_get_node (self->model, run->node_id);
       g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-      g_autofree char *why_not = target != NULL ? cs_placement_why_not (placement, group, target) : g_strdup (_("it is no longer there"));
+      g_autofree char *why_not = target != NULL ? cs_placement_why_not (placement, group, target) : g_strdup (_("the node no longer exists"));
 
-      message = g_strdup_printf (_("“%s” does not go to node “%s”: %s"), cs_group_get_name (group), target != NULL ? cs_node_get_name (target) : run->node_id,
-                                 why_not != NULL ? why_not : _("a newer request or a failure sent it elsewhere"));
+      message = g_strdup_printf (_("“%s” did not move to node “%s”: %s"), cs_group_get_name (group), target != NULL ? cs_node_get_name (target) : run->node_id,
+                                 why_not != NULL ? why_not : _("a newer request or a failure moved it elsewhere"));
       cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, message);
     }
 }
@@ -198,16 +200,20 @@ watch_drain (CsEngine *self,
   CsNode *node = cs_model_get_node (self->model, run->target_id);
   const char *drain = node != NULL ? cs_properties_get_string (&node->properties, CS_NODE_DRAIN) : "none";
   guint left = cs_jobs_count_groups (self, run);
-  g_autofree char *phase = g_strdup_printf (_("%u groups left"), left);
+  g_autofree char *phase = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                                         "%u group left",
+                                                         "%u groups left", left), left);
 
   if (g_str_equal (drain, "draining"))
     cs_jobs_progress (self, run, run->n_at_first > 0 ? 1 - (double) MIN (left, run->n_at_first) / run->n_at_first : 0, phase);
   else if (g_str_equal (drain, "drained"))
     cs_jobs_finish (self, run, CS_JOB_DONE, 0, NULL);
   else if (g_str_equal (drain, "failed"))
-    cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_NOT_POSSIBLE_OWNER, _("some groups can go to no other node or are on hold; “cluster explain” tells which and why"));
+    cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_NOT_POSSIBLE_OWNER,
+                    CS_FORMAT (_("some groups are on hold or cannot run on another node; for details, run: cluster explain node/%s"),
+                             CS_WORD (cs_node_get_name (node))));
   else
-    cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, _("the node was resumed meanwhile"));
+    cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, _("the node was resumed"));
 }
 
 static void
@@ -223,7 +229,8 @@ watch_fencing (CsEngine *self,
       cs_jobs_progress (self, run, 0, intent->message);
     }
   else if (node != NULL && cs_node_is_admitted (node) && node->incarnation == run->incarnation)
-    cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, _("the node was not cut off; “cluster events” tells what its fence devices said"));
+    cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, _("fencing failed; for details, run: cluster events "
+                                                                      "--kind fencing-failed"));
   else
     cs_jobs_finish (self, run, CS_JOB_DONE, 0, NULL);
 }

@@ -208,7 +208,7 @@ cs_jobs_begin (CsEngine     *self,
   gint64 limit_us;
 
   if (waits_of (kind) != CS_WAITS_PROBED) /* a probe does not replace an operation */
-    cs_jobs_cancel (self, target_kind, target_id, _("a newer request for the same object took its place"));
+    cs_jobs_cancel (self, target_kind, target_id, _("superseded by a newer request for the same object"));
   g_strlcpy (run->target_id, target_id, sizeof run->target_id);
   run->kind = target_kind;
   run->waits = waits_of (kind);
@@ -331,5 +331,6 @@ cs_jobs_expired (CsEngine   *self,
   CsJobRun *run = find (self, id);
 
   if (run != NULL)
-    cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_TIMED_OUT, _("not finished within the time limit; the work goes on, see cluster explain"));
+    cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_TIMED_OUT, _("timed out, but the operation continues in the "
+                                                                         "background; for details, run: cluster explain"));
 }

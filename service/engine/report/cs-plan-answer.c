@@ -230,13 +230,13 @@ static const struct
   Concern concern;
   const char *format; /* whom it is about */
 } concerns[] = {
-  { was_never_online, N_("no time is known for what has never been online here: %s") },
-  { lacks_module, N_("there is no module for its type, it will not come online: %s") },
-  { is_on_paused_node, N_("its node is paused, it will not come online there: %s") },
-  { is_not_possible_there, N_("no available node may run it, so it will not come online: %s") },
-  { is_not_restarted, N_("its restart policy leaves it failed: %s") },
-  { cs_plan_is_left_alone, N_("it failed in maintenance or on hold, and is left alone until that ends: %s") },
-  { lacks_support, N_("what it depends on is not online, it waits for that: %s") },
+  { was_never_online, N_("%s: start time unknown (never started on this node)") },
+  { lacks_module, N_("%s will not start: the resource type is not installed") },
+  { is_on_paused_node, N_("%s will not start: the node is paused") },
+  { is_not_possible_there, N_("%s will not start: no possible owner is available") },
+  { is_not_restarted, N_("%s will stay failed because of the restart policy") },
+  { cs_plan_is_left_alone, N_("%s will stay failed until the maintenance or hold ends") },
+  { lacks_support, N_("%s will wait for dependencies that are not online") },
 };
 
 static GVariant *

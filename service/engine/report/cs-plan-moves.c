@@ -84,7 +84,7 @@ hand_over (CsPlan        *plan,
   else if (!cannot_be_stopped (plan, group))
     cs_ownership_give (plan->engine, change, group, target);
   else if (cs_plan_concerns (plan, group))
-    add_note (plan, g_strdup_printf (_("“%s” has a resource that cannot be stopped, and moves only after that has stopped"), cs_group_get_name (group)));
+    add_note (plan, g_strdup_printf (_("“%s” cannot move until a resource that failed to stop has stopped"), cs_group_get_name (group)));
 }
 
 /* Whether a simulated failure of the resource is one too many for its node. */
@@ -156,9 +156,9 @@ drain (CsPlan        *plan,
   else if (group->resources->len == 0 || !cs_plan_concerns (plan, group))
     return;
   else if (cs_group_is_held (group))
-    add_note (plan, g_strdup_printf (_("“%s” is on hold and does not leave its node"), cs_group_get_name (group)));
+    add_note (plan, g_strdup_printf (_("“%s” is on hold and stays on its node"), cs_group_get_name (group)));
   else
-    add_note (plan, g_strdup_printf (_("“%s” can go to no other node: %s"), cs_group_get_name (group), place.why_not));
+    add_note (plan, g_strdup_printf (_("“%s” cannot move: %s"), cs_group_get_name (group), place.why_not));
 }
 
 /* As cs_failback_look(). */

@@ -46,7 +46,7 @@ warn_of_votes (CsPlan    *plan,
   if (node == NULL || warn_of_outweighing (plan, node, votes) || (votes == 1 && cs_quorum_get_votes (plan->engine, node) <= 1))
     return;
   if (!cs_quorum_keeps_with (plan->engine, node, votes, TRUE))
-    g_ptr_array_add (plan->notes, g_strdup (_("after that the failure of one node can cost the majority")));
+    g_ptr_array_add (plan->notes, g_strdup (_("after this change, a single node failure can cause loss of quorum")));
 }
 
 static void
@@ -81,14 +81,16 @@ warn_of_absence (CsPlan *plan,
     return;
   g_hash_table_add (down, node->id);
   if (cs_quorum_judge (plan->engine, down, &count) == CS_QUORUM_IS_LOST)
-    g_ptr_array_add (plan->notes, g_strdup_printf (_("the others have no majority without “%s”: the cluster stops when it is switched off"), cs_node_get_name (node)));
+    g_ptr_array_add (plan->notes, g_strdup_printf (_("the cluster loses quorum if “%s” is powered off"), cs_node_get_name (node)));
 }
 
 static void
 warn_of_force (CsPlan *plan)
 {
-  g_ptr_array_add (plan->notes, g_strdup (_("what only the other nodes have is lost; and if one of them still runs, its groups will run twice")));
-  g_ptr_array_add (plan->notes, g_strdup (_("start the others only when they can reach this node: out of its reach, a majority of the old database goes on with that (see the manual, Quorum)")));
+  g_ptr_array_add (plan->notes, g_strdup (_("changes that only the other nodes have are lost, and any of those nodes "
+                                            "that is still running causes split brain")));
+  g_ptr_array_add (plan->notes, g_strdup (_("start the other nodes only when they can reach this node, or they may form "
+                                            "a separate quorum with the old database (see Quorum in the manual)")));
 }
 
 void

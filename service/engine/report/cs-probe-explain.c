@@ -9,6 +9,7 @@
 #include "cs-explanation.h"
 #include "cs-findings.h"
 #include "cs-jobs.h"
+#include "cs-phrase.h"
 #include "cs-probe-explain.h"
 #include "cs-probe-state.h"
 #include "cs-timers.h"
@@ -122,7 +123,7 @@ void
 cs_probes_explain (CsEngine *self, CsResource *resource, CsExplanation *explanation)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  g_autofree char *results = NULL, *advice = NULL;
+  g_autofree char *results = NULL;
   gboolean is_notable = FALSE;
 
   for (guint i = 0; i < nodes->len; i++)
@@ -135,9 +136,9 @@ cs_probes_explain (CsEngine *self, CsResource *resource, CsExplanation *explanat
   if (!is_notable)
     return;
   results = describe_nodes (self, resource, nodes);
-  cs_explain_say (explanation, _("Last probe of “%s”: %s."), cs_resource_get_name (resource), results);
-  advice = g_strdup_printf (_("To probe again, run: cluster resource probe %s"), cs_resource_get_name (resource));
-  cs_explain_advise (explanation, advice);
+  cs_explain_lead (explanation, _("Last probe of “%s”: %s."), cs_resource_get_name (resource), results);
+  cs_explain_advise (explanation, _("To probe again, run: cluster resource probe %s"),
+                     CS_WORD (cs_resource_get_name (resource)));
 }
 
 void
@@ -150,7 +151,8 @@ cs_probes_validate (CsEngine *self, CsResource *resource, GVariantBuilder *findi
     {
       const CsProbeAnswer *copy = cs_probe_get_copy (self, resource, nodes->pdata[i]);
       g_autofree char *advice =
-        copy != NULL ? g_strdup_printf (_("For details, run: cluster resource explain %s"), name) : NULL;
+        copy != NULL ? g_strdup_printf (_("For details, run: cluster resource explain %s"),
+                                        CS_WORD (name)) : NULL;
 
       if (copy != NULL)
         cs_validate_find (findings, resource->path, "warning", advice,

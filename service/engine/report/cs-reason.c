@@ -6,6 +6,7 @@
 #include "cs-engine-state.h"
 #include "cs-local-state.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-probe-state.h"
 #include "cs-reason.h"
 #include "cs-run.h"
@@ -27,21 +28,21 @@ cs_reason_not_started (CsEngine *self, CsGroup *group)
   if (!cs_ownership_is_cold_held (self, group))
     return NULL;
   if (cs_properties_get_uint (properties, CS_GROUP_PRIORITY) == 0)
-    return g_strdup_printf (_("its Priority is 0, so it is not started automatically; "
-                              "run “cluster group online %s”"),
-                               name);
+    return cs_phrase_with_hint (
+      _("not started automatically (Priority=0)"),
+      CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
   if (g_str_equal (cs_properties_get_string (properties, CS_GROUP_COLD_START), "never"))
-    return g_strdup_printf (_("its ColdStart is “never”, so it was not started with the cluster; "
-                              "run “cluster group online %s”"),
-                               name);
+    return cs_phrase_with_hint (
+      _("not started with the cluster (ColdStart=never)"),
+      CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
   if (cs_properties_get_uint64 (properties, CS_GROUP_COLD_HELD) != G_MAXUINT64
       && cs_properties_get_uint (properties, CS_GROUP_START_DELAY) > 0)
-    return g_strdup_printf (_("it waits for its StartDelayMs after the start of the cluster; "
-                              "to start it now, run “cluster group online %s”"),
-                               name);
-  return g_strdup_printf (_("an earlier Priority or ColdStart setting kept it from starting; "
-                            "run “cluster group online %s”"),
-                             name);
+    return cs_phrase_with_hint (
+      _("waiting for its start delay (StartDelayMs)"),
+      CS_FORMAT (_("to start it now, run: cluster group online %s"), CS_WORD (name)));
+  return cs_phrase_with_hint (
+    _("not started because of an earlier Priority or ColdStart setting"),
+    CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
 }
 
 /* A failed resource says more than a resource that waits for it. */
@@ -62,16 +63,34 @@ find_resource_with_reason (CsGroup *group)
   return found;
 }
 
+/* Whether several resources are down, all for @reason. */
+static gboolean
+is_shared (CsGroup *group, const char *reason)
+{
+  guint count = 0;
+
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (resource->reason != NULL && (resource->state != CS_RESOURCE_OFFLINE || !g_str_equal (resource->reason, reason)))
+        return FALSE;
+      count += resource->reason != NULL;
+    }
+  return count > 1;
+}
+
 static char *
 describe_owner (CsEngine *self, CsGroup *group)
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
 
   if (owner == NULL)
-    return g_strdup (_("no node owns it"));
+    return g_strdup (_("the group has no owner"));
   if (cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED))
-    return g_strdup_printf (_("node “%s” is stopped; run “cluster node start %s”"), cs_node_get_name (owner),
-                               cs_node_get_name (owner));
+    return cs_phrase_with_hint (
+      CS_FORMAT (_("node “%s” is stopped"), cs_node_get_name (owner)),
+      CS_FORMAT (_("run: cluster node start %s"), CS_WORD (cs_node_get_name (owner))));
   if (self->shutdown->is_begun)
     return g_strdup_printf (_("node “%s” is shutting down"), cs_node_get_name (owner));
   return NULL;
@@ -87,9 +106,9 @@ describe_offline_resource (CsGroup *group)
       const char *desired = cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE);
 
       if (resource->state != CS_RESOURCE_ONLINE && g_str_equal (desired, "offline"))
-        return g_strdup_printf (_("the desired state of “%s” is offline; "
-                                  "run “cluster resource online %s”"),
-                                   name, name);
+        return cs_phrase_with_hint (
+          CS_FORMAT (_("the desired state of “%s” is offline"), name),
+          CS_FORMAT (_("run: cluster resource online %s"), CS_WORD (name)));
     }
   return NULL;
 }
@@ -142,6 +161,8 @@ cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state)
   resource = state == CS_GROUP_BLOCKED ? cs_remains_find (group) : NULL;
   if (resource == NULL)
     resource = find_resource_with_reason (group);
+  if (resource != NULL && is_shared (group, resource->reason))
+    return g_strdup (resource->reason);
   if (resource != NULL)
     return g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (resource), resource->reason);
   if (!cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))

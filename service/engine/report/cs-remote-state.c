@@ -10,6 +10,7 @@
 #include "cs-listening.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
+#include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
 #include "cs-remote-state.h"
@@ -35,14 +36,15 @@ why_unplaced (CsEngine *self, CsGroup *group, CsNode *owner)
   char *listening;
 
   if (cs_group_is_held (group))
-    return g_strdup (
-      _("it is on hold, and the node that owned it has stopped: release it, or move it to another node"));
+    return cs_phrase_with_hint (
+      _("its owner is down and the group is on hold"),
+      CS_FORMAT (_("move it, or run: cluster group release %s"), CS_WORD (cs_group_get_name (group))));
   listening = cs_listening_describe (self);
   if (listening != NULL)
     return listening;
   placement = cs_placement_new (self, NULL);
   if (cs_placement_is_possible (placement, group))
-    return g_strdup (_("it is about to be given to a node"));
+    return g_strdup (_("about to be assigned to a node"));
   cs_placement_choose (placement, group, CS_PLACE_START, from, &place);
   return g_steal_pointer (&place.why_not);
 }
@@ -67,26 +69,27 @@ cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state,
     {
       g_autofree char *fencing = cs_fencing_describe (self, owner);
 
-      return g_strdup_printf (_("waits for fencing of node “%s”, which owned it and was lost: nothing proves that its resources stopped there; %s. When you have "
-                                "made sure that the node is off, confirm it with “cluster node confirm-down”"),
-        cs_node_get_name (owner), fencing);
+      return cs_phrase_with_hint (
+        CS_FORMAT (_("waiting for fencing of unclean node “%s” (%s)"), cs_node_get_name (owner), fencing),
+        CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (cs_node_get_name (owner))));
     }
   if (cs_pair_get_lost (self) == owner)
     {
       g_autofree char *why = cs_pair_describe (self);
 
       *state = is_wanted (group) ? CS_GROUP_BLOCKED : CS_GROUP_UNKNOWN;
-      return g_strdup_printf (_("node “%s”, which owns it, is gone; %s"), cs_node_get_name (owner), why);
+      return g_strdup_printf (_("owner “%s” is unreachable; %s"), cs_node_get_name (owner), why);
     }
   if (cs_shutdown_is_unattended (self, owner))
-    return g_strdup_printf (_("the service of node “%s”, which owns it, was stopped in order: what ran there was left running, and nothing is restarted or "
-                              "moved until “systemctl start clusterd” there"),
-      cs_node_get_name (owner));
+    return cs_phrase_with_hint (
+      CS_FORMAT (_("unmanaged because the cluster service on node “%s” was stopped with its resources left running"),
+               cs_node_get_name (owner)),
+      _("on that node, run: systemctl start clusterd"));
   if (!owner->is_up && cs_presence_get_awaited (self, owner->id) > self->now.steady_us)
     return g_strdup_printf (
-      _("the whole cluster is starting, and node “%s”, which owns it, has half a minute to boot"),
+      _("the cluster is starting and waits up to 30 seconds for owner “%s” to boot"),
          cs_node_get_name (owner));
-  return g_strdup_printf (_("node “%s”, which owns it, cannot be asked"), cs_node_get_name (owner));
+  return g_strdup_printf (_("owner “%s” is unreachable"), cs_node_get_name (owner));
 }
 
 static void
@@ -195,7 +198,7 @@ cs_remote_state_show_group (CsEngine *self, CsGroup *group)
   gboolean can_ask = cs_presence_is_member (self, cs_group_get_owner (group)), is_down = FALSE;
   const CsGossipItem *said = can_ask ? cs_hearing_get_last (self, group, group->id, FALSE) : NULL;
   CsGroupState state = CS_GROUP_UNKNOWN;
-  g_autofree char *why = can_ask ? g_strdup (_("its owner has not said yet how it is"))
+  g_autofree char *why = can_ask ? g_strdup (_("waiting for the owner to report its state"))
                                  : cs_remote_state_why_silent (self, group, &state, &is_down);
   const char *reason = NULL;
   gint64 since_us = 0;

@@ -8,6 +8,7 @@
 #include "cs-engine-state.h"
 #include "cs-fence-targets.h"
 #include "cs-findings.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
 #include "cs-validate.h"
@@ -39,12 +40,14 @@ validate_votes (CsEngine        *self,
   g_autofree char *cost = heavy != NULL ? cs_quorum_describe_outweighing (cs_node_get_name (heavy)) : NULL;
 
   if (heavy != NULL)
-    cs_validate_find (findings, CLUSTER, "warning", _("Give it fewer votes than the others have together (cluster quorum votes)."), "%s", cost);
+    cs_validate_find (findings, CLUSTER, "warning", CS_FORMAT (_("Give the node fewer votes than the other nodes have "
+                                                               "together: cluster quorum votes %s 1"), CS_WORD (cs_node_get_name (heavy))), "%s", cost);
   else if (!cs_quorum_survives_next (self) && !has_own_finding (self))
     cs_validate_find (findings, CLUSTER, "warning",
-                      n_nodes == 2 ? _("Give it fence devices, a witness (cluster quorum witness), or a third node, which may be one that only votes.")
-                                   : _("Bring back the nodes that are down, or add one that only votes."),
-                      _("The cluster does not go on by itself whichever node fails next"));
+                      n_nodes == 2 ? _("Add fence devices (cluster-fence(8)), a witness (“cluster quorum witness”) or a "
+                                       "third node, which can be a voting-only node.")
+                                   : _("Start the nodes that are down, or add a voting-only node."),
+                      _("The next node failure can cause loss of quorum"));
 }
 
 /* A node is given its addresses when it joins; an adapter below an address can be doubled at any time. */
@@ -56,8 +59,9 @@ validate_ways (CsEngine        *self,
   CsNetwork *only = networks->len == 1 ? networks->pdata[0] : NULL;
 
   if (only != NULL)
-    cs_validate_find (findings, only->path, "warning", _("Put two adapters of each node, on switches of their own, together below its address (bonding); or join nodes with an address in each of two networks."),
-                      _("The nodes have only the network “%s” to hear each other: when it fails, the cluster does"), cs_network_get_name (only));
+    cs_validate_find (findings, only->path, "warning", _("Bond two adapters on separate switches on each node, or give "
+                                                         "each node an address on a second network."),
+                      _("Network “%s” is the only link between the nodes and a single point of failure"), cs_network_get_name (only));
 }
 
 static void
@@ -79,7 +83,8 @@ validate_versions (GPtrArray       *nodes,
       g_string_append_printf (text, "%s%s %s", text->len > 0 ? ", " : "", cs_node_get_name (node), node->version);
     }
   if (is_mixed)
-    cs_validate_find (findings, CLUSTER, "warning", _("Bring all of them to the newest."), _("The nodes have different versions of the service: %s"), text->str);
+    cs_validate_find (findings, CLUSTER, "warning", _("Upgrade all nodes to the same version."), _("The nodes run different versions of the "
+                                                                                             "cluster service: %s"), text->str);
 }
 
 static void
@@ -94,7 +99,8 @@ validate_targets (CsEngine        *self,
       g_autofree char *fault = cs_fence_targets_has (device, node) ? cs_fence_targets_find_fault (self->model, device, node) : NULL;
 
       if (fault != NULL)
-        cs_validate_find (findings, device->path, "error", _("Use an agent that cuts the power, and give each node its own plug (cluster-fence(8))."),
+        cs_validate_find (findings, device->path, "error", _("Use a power fencing agent, and give each node its own "
+                                                             "plug (cluster-fence(8))."),
                           _("Fence device “%s” does not protect node “%s”: %s"), cs_fence_device_get_name (device), cs_node_get_name (node), fault);
     }
 }
@@ -108,8 +114,9 @@ validate_device (CsFenceDevice   *device,
 
   g_variant_lookup (test, "message", "&s", &message);
   if (g_str_equal (cs_fence_device_get_state (device), "failed"))
-    cs_validate_find (findings, device->path, "error", _("Correct its parameters, or the way to it, and test it again (cluster-fence(8))."),
-                      _("Fence device “%s” could cut nobody off, its last test failed: %s"), cs_fence_device_get_name (device), message);
+    cs_validate_find (findings, device->path, "error", CS_FORMAT (_("Check the device's parameters and network connection "
+                                                                  "(cluster-fence(8)), then run: cluster fence test %s"), CS_WORD (cs_fence_device_get_name (device))),
+                      _("Fence device “%s” failed its last test: %s"), cs_fence_device_get_name (device), message);
 }
 
 /* A quorum device may have been set up later, and a backup may bring votes of another time. */
@@ -122,7 +129,9 @@ validate_weight (CsEngine        *self,
   g_autoptr(GError) error = NULL;
 
   if (!cs_quorum_check_votes (self, votes, &error))
-    cs_validate_find (findings, node->path, "error", error->message, _("The votes of node “%s” are set to %u"), cs_node_get_name (node), votes);
+    cs_validate_find (findings, node->path, "error", error->message, g_dngettext (GETTEXT_PACKAGE,
+                                                                                  "Node “%s” has %u vote",
+                                                                                  "Node “%s” has %u votes", votes), cs_node_get_name (node), votes);
 }
 
 static void
@@ -137,17 +146,20 @@ validate_member (CsEngine        *self,
   if (member == NULL)
     return;
   if (member->is_full)
-    cs_validate_find (findings, node->path, "error", _("Make room on it."), _("The disk of the cluster database is full on node “%s”"), cs_node_get_name (node));
+    cs_validate_find (findings, node->path, "error", _("Free some space on that disk."), _("The disk that holds the cluster database "
+                                                                              "is full on node “%s”"), cs_node_get_name (node));
   if (cs_quorum_has_device (self) && !member->has_device_vote)
     cs_validate_find (findings, node->path, "warning",
-                      member->has_device ? _("Look there whether corosync-qdevice runs and reaches its server (corosync-qdevice-tool -s).")
-                                         : _("Set corosync-qdevice up there as on the other nodes."),
+                      member->has_device ? _("Check that corosync-qdevice is running and can reach its server. On that "
+                                             "node, run: corosync-qdevice-tool -s")
+                                         : _("Set up corosync-qdevice on that node as on the other nodes."),
                       _("The quorum device does not vote for node “%s”"), cs_node_get_name (node));
   skew_us = cs_agreed_time_get_skew (self, member);
   if (skew_us != 0)
-    cs_validate_find (findings, node->path, "warning", _("Set the clocks of all nodes by the network (chrony)."),
-                      _("The clock of node “%s” differs from the others by %" PRIi64 " s: events and logs bear wrong times"), cs_node_get_name (node),
-                      ABS (skew_us) / G_USEC_PER_SEC);
+    cs_validate_find (findings, node->path, "warning", _("Synchronize the clocks of all nodes with NTP, for example "
+                                                         "with chrony."),
+                      _("The clock of node “%s” differs from the other nodes by %s, so its events and logs have wrong times"),
+                      cs_node_get_name (node), CS_DURATION (ABS (skew_us) / G_USEC_PER_SEC * 1000));
 }
 
 /* @only_object: (nullable): look at that one alone. */

@@ -6,6 +6,7 @@
 
 #include "cs-findings.h"
 #include "cs-mount-order.h"
+#include "cs-phrase.h"
 #include "cs-validate.h"
 
 /* Returns: (nullable): the resource with the innermost mount point above @path */
@@ -28,7 +29,7 @@ static void
 report_nested (CsResource *inner, CsResource *outer, GVariantBuilder *findings)
 {
   g_autofree char *advice = g_strdup_printf (_("Put both into one group: cluster resource move %s %s"),
-                                                cs_resource_get_name (inner), cs_group_get_name (outer->group));
+                                             CS_WORD (cs_resource_get_name (inner)), CS_WORD (cs_group_get_name (outer->group)));
 
   cs_validate_find (
     findings, inner->path, "warning", advice,

@@ -5,6 +5,7 @@
 
 #include "cs-engine-state.h"
 #include "cs-findings.h"
+#include "cs-phrase.h"
 #include "cs-validate.h"
 
 /* What is wrong with networks, and with addresses for clients in one that is not theirs. */
@@ -18,7 +19,9 @@ validate_interface (CsNetworkInterface *interface,
   if (!interface->is_told || g_str_equal (interface->state, "up"))
     return;
   problem = cs_network_interface_explain (interface);
-  cs_validate_find (findings, interface->path, "warning", _("Until then one more failure can part the nodes."), _("Network interface “%s” is lost: %s"),
+  cs_validate_find (findings, interface->path, "warning", _("Repair the link. Until then, one more failure can "
+                                                            "partition the cluster."), _("Network interface “%s” is unavailable: "
+                                                                                                                  "%s"),
                     cs_network_interface_get_name (interface), problem);
 }
 
@@ -35,8 +38,9 @@ validate_address (CsNetwork       *network,
     return;
   address = g_inet_address_new_from_string (g_variant_get_string (value, NULL));
   if (address != NULL && g_inet_address_get_family (address) == g_inet_address_mask_get_family (subnet) && g_inet_address_mask_matches (subnet, address))
-    cs_validate_find (findings, resource->path, "warning", _("Give it an address in a network for clients, or set the network's Role to both."),
-                      _("“%s” has the address %s in the network “%s”, whose Role is internal: clients do not come there"), cs_resource_get_name (resource),
+    cs_validate_find (findings, resource->path, "warning", CS_FORMAT (_("Use an address on a client network, or run: "
+                                                                      "cluster network set %s Role=both"), CS_WORD (cs_network_get_name (network))),
+                      _("“%s” has the address %s on network “%s”, which is not for clients (Role=internal)"), cs_resource_get_name (resource),
                       g_variant_get_string (value, NULL), cs_network_get_name (network));
 }
 

@@ -5,6 +5,7 @@
 
 #include "cs-engine-state.h"
 #include "cs-findings.h"
+#include "cs-phrase.h"
 #include "cs-probe-explain.h"
 #include "cs-protection.h"
 #include "cs-validate.h"
@@ -20,18 +21,25 @@ validate_resource (CsEngine        *self,
   const CsProperties *properties = &resource->properties;
 
   if (resource->type == NULL || !resource->type->is_available)
-    cs_validate_find (findings, resource->path, "error", _("Install the module, or delete the resource."), _("No module on this node offers the type “%s” of “%s”"),
+    cs_validate_find (findings, resource->path, "error", CS_FORMAT (_("Install the module, or run: cluster resource "
+                                                                    "delete %s"), CS_WORD (name)), _("Resource type “%s” of “%s” is not "
+                                                                                                             "installed on this node"),
           cs_resource_get_type_name (resource), name);
   for (ClusterPropertySpec *spec = resource->type != NULL ? resource->type->specs : NULL; spec != NULL && spec->name != NULL; spec++)
     if ((spec->flags & CLUSTER_PROPERTY_REQUIRED) && !g_hash_table_contains (resource->private_properties, spec->name))
-      cs_validate_find (findings, resource->path, "error", _("Set it."), _("“%s” lacks the property %s and cannot come online"), name, spec->name);
+      cs_validate_find (findings, resource->path, "error", CS_FORMAT (_("Set it with: cluster resource set %s --private "
+                                                                      "%s=VALUE"), CS_WORD (name), spec->name), _("“%s” cannot start without the property %s"), name, spec->name);
   if (g_str_equal (cs_properties_get_string (properties, CS_RESOURCE_RESTART_ACTION), "none"))
-    cs_validate_find (findings, resource->path, "warning", _("Set RestartAction to restart or failover, unless that is meant."), _("“%s” stays down after a failure: RestartAction is none"), name);
+    cs_validate_find (findings, resource->path, "warning", CS_FORMAT (_("To turn on automatic restart, run: cluster "
+                                                                      "resource set %s RestartAction=failover"), CS_WORD (name)), _("“%s” is not restarted after a failure "
+                                                                                                                                   "(RestartAction=none)"), name);
   if (cs_properties_get_boolean (properties, CS_RESOURCE_MAINTENANCE) && cs_properties_get_uint64 (properties, CS_RESOURCE_MAINTENANCE_UNTIL) == 0)
-    cs_validate_find (findings, resource->path, "warning", _("End the maintenance when the work is done."), _("“%s” is in maintenance without an end: a failure is not answered"), name);
+    cs_validate_find (findings, resource->path, "warning", CS_FORMAT (_("To end maintenance, run: cluster resource "
+                                                                      "maintenance %s off"), CS_WORD (name)), _("“%s” is in maintenance with no end time, "
+                                                                                                              "so its failures are ignored"), name);
   cs_probes_validate (self, resource, findings);
   if (resource->state == CS_RESOURCE_FAILED)
-    cs_validate_find (findings, resource->path, "error", _("See what cluster explain says."), _("“%s” has failed: %s"), name, resource->detail != NULL ? resource->detail : "");
+    cs_validate_find (findings, resource->path, "error", CS_FORMAT (_("For details, run: cluster resource explain %s"), CS_WORD (name)), _("“%s” has failed: %s"), name, resource->detail != NULL ? resource->detail : "");
 }
 
 static void
@@ -43,13 +51,15 @@ validate_group (CsEngine        *self,
   guint64 until = 0;
 
   if (group->resources->len == 0)
-    cs_validate_find (findings, group->path, "info", _("Make a resource in it, or delete it."), _("Group “%s” is empty"), cs_group_get_name (group));
+    cs_validate_find (findings, group->path, "info", CS_FORMAT (_("Create a resource in it, or run: cluster group delete "
+                                                                "%s"), CS_WORD (cs_group_get_name (group))), _("Group “%s” is empty"), cs_group_get_name (group));
   if (cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD) == 0)
     cs_validate_find (findings, group->path, "info", _("To keep it on its node when a resource fails, set RestartAction=restart on that resource."),
                       _("Group “%s” still fails over with FailoverThreshold=0, because a threshold never keeps a group down"), cs_group_get_name (group));
   g_variant_lookup (hold, "until", "t", &until);
   if (g_variant_n_children (hold) > 0 && until == 0)
-    cs_validate_find (findings, group->path, "warning", _("Release it when the work is done."), _("Group “%s” is on hold without an end: a failure is not answered"), cs_group_get_name (group));
+    cs_validate_find (findings, group->path, "warning", CS_FORMAT (_("To release the hold, run: cluster group release %s"), CS_WORD (cs_group_get_name (group))), _("Group “%s” is on hold with no end time, "
+                                                                                                  "so it is not restarted or failed over"), cs_group_get_name (group));
 }
 
 static void
@@ -57,7 +67,8 @@ validate_node (CsNode          *node,
                GVariantBuilder *findings)
 {
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
-    cs_validate_find (findings, node->path, "warning", _("Resume it when the work is done."), _("Node “%s” is paused: nothing is brought online on it"), cs_node_get_name (node));
+    cs_validate_find (findings, node->path, "warning", CS_FORMAT (_("To resume the node, run: cluster node resume %s"), CS_WORD (cs_node_get_name (node))), _("Node “%s” is paused, so no resources "
+                                                                                                "start on it"), cs_node_get_name (node));
 }
 
 /* What happens to the groups of nodes that nothing can cut off. */
@@ -76,9 +87,12 @@ validate_protection (CsEngine        *self,
 
       if (only_object != NULL && !g_str_equal (only_object, node->path))
         continue;
-      cs_validate_find (findings, node->path, "warning", _("Give it a fence device (cluster-fence(8)), or a watchdog (cluster-watchdog(8))."),
-                        is_careless ? _("Nothing can cut off node “%s”: should it be lost and still run, groups that allow it run twice, for FencingPolicy is none")
-                                    : _("Nothing can cut off node “%s”: should it be lost, its groups wait until somebody confirms that it is off"),
+      cs_validate_find (findings, node->path, "warning", _("Configure a fence device (cluster-fence(8)) or a watchdog "
+                                                           "(cluster-watchdog(8))."),
+                        is_careless ? _("Fencing is not configured for node “%s”. With FencingPolicy=none, groups that "
+                                        "allow an unfenced takeover risk split brain")
+                                    : _("Fencing is not configured for node “%s”. If it is lost, its groups are blocked "
+                                        "until an operator confirms that it is powered off"),
                         cs_node_get_name (node));
     }
 }
@@ -98,7 +112,8 @@ cs_validate (CsEngine   *self,
 
   g_variant_builder_init (&findings, G_VARIANT_TYPE ("aa{sv}"));
   if (nodes->len == 1 && only_object == NULL)
-    cs_validate_find (&findings, CS_PATH_ROOT "/Cluster", "info", _("Add a node."), _("The cluster has one node: nothing can fail over"));
+    cs_validate_find (&findings, CS_PATH_ROOT "/Cluster", "info", _("Add a second node: cluster node add NODE"), _("The cluster has only one node, so "
+                                                                                      "failover is not possible"));
   cs_validate_cluster (self, nodes, only_object, &findings);
   for (guint i = 0; i < nodes->len; i++)
     if (only_object == NULL || g_str_equal (only_object, ((CsNode *) nodes->pdata[i])->path))

@@ -38,7 +38,8 @@ cs_dependencies_resolve (CsEngine    *self,
 
           if (provider == NULL)
             {
-              g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There is no resource “%s” that “%s” could depend on"), (char *) clause->pdata[j],
+              g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Resource “%s” does not exist, so “%s” "
+                                                                            "cannot depend on it"), (char *) clause->pdata[j],
                            cs_resource_get_name (resource));
               return NULL;
             }
@@ -98,12 +99,14 @@ check_neighbour (CsResource  *resource,
 {
   if (provider == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There is no resource with the id %s"), id);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There is no resource with the ID %s"), id);
       return FALSE;
     }
   if (provider->group != resource->group)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_DIFFERENT_GROUP, _("“%s” is in group “%s” and “%s” in group “%s”; only resources of one group can depend on each other: move one first"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_DIFFERENT_GROUP, _("“%s” is in group “%s”, but “%s” is in group "
+                                                                          "“%s”. Dependencies work only within a group, "
+                                                                          "so move one of the resources first"),
                    cs_resource_get_name (resource), resource->group != NULL ? cs_group_get_name (resource->group) : "", cs_resource_get_name (provider),
                    provider->group != NULL ? cs_group_get_name (provider->group) : "");
       return FALSE;
@@ -130,7 +133,9 @@ check_provider (CsEngine    *self,
   text = g_string_new (cs_resource_get_name (resource));
   for (guint i = path->len; i-- > 0;)
     g_string_append_printf (text, " → %s", cs_resource_get_name (path->pdata[i]));
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_DEPENDENCY_CYCLE, _("“%s” cannot depend on “%s”, that would close a circle: %s; remove one of these dependencies first"),
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_DEPENDENCY_CYCLE, _("“%s” cannot depend on “%s”, because that "
+                                                                       "creates a dependency cycle: %s. Remove one of "
+                                                                       "these dependencies first"),
                cs_resource_get_name (resource), cs_resource_get_name (provider), text->str);
   return FALSE;
 }
@@ -148,7 +153,8 @@ cs_dependencies_check (CsEngine      *self,
 
   if (count > CS_EXPRESSION_TERMS_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The dependency expression of “%s” would have %u names; %d is the most"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The dependency expression of “%s” has too "
+                                                                           "many names (%u, limit: %d)"),
                    cs_resource_get_name (resource), count, CS_EXPRESSION_TERMS_MAX);
       return FALSE;
     }

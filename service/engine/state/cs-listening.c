@@ -6,6 +6,7 @@
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-listening.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-timers.h"
@@ -80,7 +81,7 @@ wait_for_others (CsEngine *self)
   if (cs_membership_find (membership, cs_model_get_local_node_id (self->model)) == NULL)
     {
       listening->since_us = 0;
-      return g_strdup (_("this node has not been admitted to the cluster yet since its service started"));
+      return g_strdup (_("this node has not rejoined the cluster since its service started"));
     }
   if (listening->since_us == 0)
     listening->since_us = self->now.steady_us;
@@ -88,8 +89,9 @@ wait_for_others (CsEngine *self)
   if (membership->detection_ms == 0 || self->now.steady_us >= listening->since_us + patience_us || !cs_presence_is_cold_start (self))
     return NULL;
   cs_timers_set (self->timers, CS_TIMER_LISTENING, "", listening->since_us + patience_us);
-  return g_strdup_printf (_("this node has just started and listens for “%s”, %u s at most: the quorum may have been forced there meanwhile"),
-                          cs_node_get_name (unheard), (guint) ((patience_us + G_USEC_PER_SEC - 1) / G_USEC_PER_SEC));
+  return g_strdup_printf (_("this node has just started and waits for “%s” for up to %s, in case quorum was forced "
+                            "there"),
+                          cs_node_get_name (unheard), CS_DURATION ((patience_us + G_USEC_PER_SEC - 1) / G_USEC_PER_SEC * 1000));
 }
 
 CsListening *
@@ -119,7 +121,7 @@ cs_listening_look (CsEngine *self)
   if (overruling != NULL)
     {
       listening->since_us = 0;
-      why = g_strdup_printf (_("the quorum was forced, and this node waits for the new database, which “%s” has"), overruling);
+      why = g_strdup_printf (_("quorum was forced, and this node is waiting for the new database from “%s”"), overruling);
     }
   else if (!listening->is_over)
     {

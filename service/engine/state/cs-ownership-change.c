@@ -126,7 +126,7 @@ cs_ownership_add_stopped (CsEngine      *self,
                           CsNode        *node,
                           const char    *basis)
 {
-  g_autofree char *message = g_strdup_printf (_("Node “%s” is known to have stopped (%s): its groups may start elsewhere"), cs_node_get_name (node), basis);
+  g_autofree char *message = g_strdup_printf (_("Node “%s” is confirmed down (%s). Its groups can fail over"), cs_node_get_name (node), basis);
   GVariantDict inputs;
 
   g_variant_dict_init (&inputs, NULL);

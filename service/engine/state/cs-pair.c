@@ -7,6 +7,7 @@
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-pair.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-timers.h"
 
@@ -107,28 +108,28 @@ cs_pair_describe (CsEngine *self)
   const char *name = cs_node_get_name (lost);
 
   if (!cs_pair_is_synced (self))
-    return g_strdup_printf (_("half of the votes are missing, those of “%s”, and this node was started anew since they met last: “%s” may know more. Bring it back; if it is gone for good, "
-                              "“cluster quorum force” lets this node go on with what it has"),
-      name, name);
+    return cs_phrase_with_hint (
+      CS_FORMAT (_("no quorum without “%s”, which may have newer data because this node restarted"), name),
+      CS_FORMAT (_("start that node or, if it is permanently lost, run: cluster quorum force %s"),
+               CS_WORD (cs_model_get_name (self->model, CS_OBJECT_NODE, cs_model_get_local_node_id (self->model)))));
   if (cs_pair_has_left (self, lost))
-    return g_strdup_printf (_("“%s” has left in order, and this node is about to go on alone"), name);
+    return g_strdup_printf (_("“%s” left cleanly, and this node is about to continue alone"), name);
   if (!cs_fencing_has_levels (self, lost))
-    return g_strdup_printf (_("half of the votes are missing, those of “%s”, and no fence device can cut it off. When you have made sure that it is off, confirm it with "
-                              "“cluster node confirm-down %s”"),
-      name, name);
+    return cs_phrase_with_hint (
+      CS_FORMAT (_("no quorum without “%s”, which has no fence device"), name),
+      CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (name)));
   if (!self->presence->membership->has_votes)
-    return g_strdup_printf (_("half of the votes are missing, those of “%s”, and the quorum device does not vote for this node: either the other one goes on, or the device "
-                              "is away. Bring the device back; or make sure that the other node is off, and confirm it with “cluster node confirm-down %s”"),
-      name, name);
+    return cs_phrase_with_hint (
+      CS_FORMAT (_("no quorum without “%s”, and the quorum device is unreachable or votes for that node"), name),
+      CS_FORMAT (_("restore the device, or power that node off and run: cluster node confirm-down %s"), CS_WORD (name)));
   if (self->survivor->tries > 0)
     return g_strdup_printf (
-      _("half of the votes are missing, those of “%s”, and it could not be cut off (attempt %u): %s"), name,
+      _("no quorum without “%s”, and fencing attempt %u failed: %s"), name,
          self->survivor->tries, self->survivor->message);
   if (cs_fencing_get_return (self, lost->id) != 0)
     return g_strdup_printf (
-      _("half of the votes are missing, those of “%s”: its Corosync was stopped in order, and unless it is back "
-                              "in a few seconds its fence devices cut it off"),
+      _("no quorum without “%s”, where Corosync was stopped, and fencing starts unless it rejoins within a few seconds"),
          name);
-  return g_strdup_printf (_("half of the votes are missing, those of “%s”: its fence devices are cutting it off"),
+  return g_strdup_printf (_("no quorum until “%s” is fenced, which is in progress"),
                              name);
 }

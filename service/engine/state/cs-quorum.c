@@ -168,7 +168,8 @@ cs_quorum_find_outweighing (CsEngine *self,
 char *
 cs_quorum_describe_outweighing (const char *name)
 {
-  return g_strdup_printf (_("“%s” alone is a majority: a change that was acknowledged may be on its disk only, and without it the cluster stops"), name);
+  return g_strdup_printf (_("“%s” has a majority of the votes by itself, so committed changes may exist only on its "
+                            "disk and the cluster loses quorum without it"), name);
 }
 
 /* Whether Corosync has a quorum device, other than the witness, on a node that is there. */
@@ -188,13 +189,16 @@ cs_quorum_check_votes (CsEngine  *self,
                        GError   **error)
 {
   if (votes > CS_MEMBERSHIP_VOTES_MAX)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A node has 0 to %u votes, not %u"), CS_MEMBERSHIP_VOTES_MAX, votes);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The number of votes must be between 0 and %u, "
+                                                                         "not %u"), CS_MEMBERSHIP_VOTES_MAX, votes);
   else if (votes > 1 && cs_quorum_has_device (self))
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                         _("Corosync's quorum device cannot count more than one vote for a node. Take it out of corosync.conf, or do with one vote"));
+                         _("The Corosync quorum device supports only one vote per node. Keep one vote, or remove the "
+                           "device from corosync.conf"));
   else if (votes > 1 && (cs_presence_is_alone (self) || self->presence->membership->level < CS_MEMBERSHIP_WEIGHTS_LEVEL))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-                 _("More than one vote for a node needs a cluster at level %u of the protocol, so that all nodes count alike. Raise it with “cluster cluster raise-level”"),
+                 _("More than one vote per node requires protocol level %u. Upgrade all nodes, then run: cluster "
+                   "cluster raise-level"),
                  CS_MEMBERSHIP_WEIGHTS_LEVEL);
   else
     return TRUE;
