@@ -62,7 +62,9 @@ add_dependencies (Making      *making,
 
           if (provider == NULL)
             {
-              g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("“%s” cannot depend on “%s”: no resource of that name stands before it in the application"),
+              g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("“%s” cannot depend on “%s”: the "
+                                                                            "application does not list that resource "
+                                                                            "before it"),
                            name, (char *) clause->pdata[j]);
               return FALSE;
             }
@@ -84,7 +86,8 @@ check_type (Making      *making,
 {
   if (cs_model_get_type_by_name (making->engine->model, type_name) != NULL)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There is no resource type “%s”, which “%s” would have; “cluster type list” names those there are"),
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Resource type “%s” of “%s” does not exist. List the "
+                                                                "installed types with: cluster type list"),
                type_name, name);
   return FALSE;
 }
@@ -96,7 +99,8 @@ check_resource_name (Making      *making,
 {
   if (!g_hash_table_contains (making->ids, name))
     return cs_calls_check_name (making->engine, CS_OBJECT_RESOURCE, name, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("The application would have two resources “%s”; choose another name for one"), name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("The application has two resources named “%s”. Rename one "
+                                                             "of them"), name);
   return FALSE;
 }
 
@@ -133,7 +137,9 @@ add_resources (Making    *making,
 {
   if (g_variant_n_children (resources) > RESOURCES_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("An application is made with at most %d resources at once; add the others to its group later"), RESOURCES_MAX);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("An application can be created with at most "
+                                                                           "%d resources. Add the others to its group "
+                                                                           "afterward"), RESOURCES_MAX);
       return FALSE;
     }
   for (gsize i = 0; i < g_variant_n_children (resources); i++)

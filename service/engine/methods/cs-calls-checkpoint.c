@@ -43,9 +43,11 @@ check_new (CsEngine    *self,
   if (!cs_checkpoint_check_path (path, error))
     return FALSE;
   if (user != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("“%s” is a checkpoint of “%s” already"), path, cs_resource_get_name (user));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("“%s” is already a checkpoint of “%s”"), path, cs_resource_get_name (user));
   else if (count >= CS_CHECKPOINTS_MAX)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A resource has at most %d checkpoints; one may be a folder"), CS_CHECKPOINTS_MAX);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A resource can have at most %d checkpoints. "
+                                                                         "To include more files, use a directory as a "
+                                                                         "checkpoint"), CS_CHECKPOINTS_MAX);
   else
     return TRUE;
   return FALSE;
@@ -92,14 +94,14 @@ cs_method_change_checkpoints (CsEngine  *self,
   if (is_new)
     {
       g_ptr_array_add (paths, (char *) path);
-      change->summary = g_strdup_printf (_("“%s” goes where “%s” goes"), path, cs_resource_get_name (resource));
+      change->summary = g_strdup_printf (_("Checkpoint “%s” added to “%s”"), path, cs_resource_get_name (resource));
     }
   else
     {
       g_autofree char *key = cs_checkpoint_build_key (resource->id, path);
 
       cs_transaction_delete (change, key);
-      change->summary = g_strdup_printf (_("“%s” does not follow “%s” any more"), path, cs_resource_get_name (resource));
+      change->summary = g_strdup_printf (_("Checkpoint “%s” removed from “%s”"), path, cs_resource_get_name (resource));
     }
   submit (self, request, change, paths);
 }

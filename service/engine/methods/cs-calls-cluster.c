@@ -15,6 +15,7 @@
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
+#include "cs-phrase.h"
 #include "cs-syntax.h"
 #include "cs-validate.h"
 
@@ -29,13 +30,14 @@ cs_method_cluster_find (CsEngine  *self,
   g_variant_get (request->parameters, "(&s&s)", &kind_name, &name);
   if (!cs_path_kind_from_string (kind_name, &kind))
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is no kind of object; say node, group, resource or resource-type"), kind_name);
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not an object kind. Use node, "
+                                                                              "group, resource or resource-type"), kind_name);
       return;
     }
   id = cs_model_find (self->model, kind, name);
   if (id == NULL)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("There is no %s “%s”"), cs_path_kind_to_string (kind), name);
+      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("The %s “%s” does not exist"), cs_path_kind_to_string (kind), name);
       return;
     }
   path = cs_path_build (kind, id);
@@ -79,7 +81,7 @@ cs_method_cluster_create_resource_type (CsEngine  *self,
   type = cs_model_get_type_by_name (self->model, name);
   name_key = g_strdup_printf ("%u/%s", CS_OBJECT_RESOURCE_TYPE, name);
   if (type != NULL || g_hash_table_contains (self->commits->names, name_key))
-    cs_request_return_new_error (request, CLUSTER_ERROR_EXISTS, _("There is a resource type “%s” already, offered by %s"), name,
+    cs_request_return_new_error (request, CLUSTER_ERROR_EXISTS, _("Resource type “%s” already exists (provided by %s)"), name,
                                  type != NULL && type->module != NULL ? type->module : _("no module"));
   else if (!cs_syntax_check_type_name (name, &error) || !cs_calls_add_properties (self, change, CS_OBJECT_RESOURCE_TYPE, name, values, &error))
     cs_request_return_error (request, error);
@@ -101,9 +103,15 @@ cs_method_resource_type_delete (CsEngine  *self,
   g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE_TYPE, type->name, NULL);
 
   if (type->resources->len > 0)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("%u resources have the type “%s”; delete them first"), type->resources->len, type->name);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, g_dngettext (GETTEXT_PACKAGE,
+                                                                                "%u resource still has the type “%s”. "
+                                                                                "Delete it first",
+                                                                                "%u resources still have the type “%s”. "
+                                                                                "Delete them first", type->resources->len), type->resources->len, type->name);
   else if (type->is_available && type->revision == 0)
-    cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("“%s” is offered by the installed module %s; remove the module to remove the type"), type->name, type->module);
+    cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("Resource type “%s” is provided by the installed "
+                                                                       "module %s. To remove the type, uninstall the "
+                                                                       "module"), type->name, type->module);
   else
     {
       change->summary = g_strdup_printf (_("Resource type “%s” deleted"), type->name);
@@ -146,11 +154,15 @@ cs_method_cluster_shutdown (CsEngine  *self,
 
   if (!request->plan && g_strcmp0 (request->confirm, name) != 0)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_CONFIRMATION_NEEDED, _("This takes every group offline and ends the service; repeat it with the option confirm set to “%s”"), name);
+      cs_request_return_new_error (request, CLUSTER_ERROR_CONFIRMATION_NEEDED, _("This takes every group offline and stops "
+                                                                                 "the cluster service on all nodes. To "
+                                                                                 "continue, repeat the command with "
+                                                                                 "--confirm=%s"),
+                                                                               CS_WORD (name));
       return;
     }
   change = cs_engine_new_change (self, request);
-  cs_calls_note_operator (self, change, request, "shutdown-requested", _("Shutdown of the cluster was asked for"));
+  cs_calls_note_operator (self, change, request, "shutdown-requested", _("Cluster shutdown requested"));
   cs_asked_add (self, change, CS_OBJECT_CLUSTER, "", CS_ASKED_SHUTDOWN);
   cs_calls_submit (self, request, g_steal_pointer (&change), "shutdown", NULL, NULL);
 }

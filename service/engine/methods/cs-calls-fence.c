@@ -16,6 +16,7 @@
 #include "cs-names.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-syntax.h"
 
@@ -84,8 +85,11 @@ cs_method_fence_device_delete (CsEngine  *self,
 
   if (user != NULL)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("“%s” is in the fence levels of node “%s”; take it out of them with “cluster node fence-levels” first"),
-                                   cs_fence_device_get_name (device), cs_node_get_name (user));
+      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Fence device “%s” is in the fence levels of "
+                                                                       "node “%s”. Set the levels without it first: "
+                                                                       "cluster node fence-levels %s DEVICE…"),
+                                   cs_fence_device_get_name (device), cs_node_get_name (user),
+                                                                     CS_WORD (cs_node_get_name (user)));
       return;
     }
   change = cs_engine_new_change (self, request);
@@ -136,14 +140,15 @@ resolve_level (CsEngine    *self,
 
       if (id == NULL)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There is no fence device “%s”; “cluster fence list” lists them"), names[i]);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Fence device “%s” does not exist. List the "
+                                                                        "devices with: cluster fence list"), names[i]);
           return NULL;
         }
       g_variant_builder_add (&ids, "s", id);
     }
   if (names[0] != NULL)
     return g_variant_builder_end (&ids);
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A fence level names at least one device"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A fence level needs at least one device"));
   return NULL;
 }
 
@@ -170,7 +175,7 @@ cs_method_node_set_fence_levels (CsEngine  *self,
       g_variant_builder_add_value (&resolved, ids);
     }
   change = cs_engine_new_change (self, request);
-  change->summary = g_strdup_printf (_("Fence levels of node “%s” chosen"), cs_node_get_name (node));
+  change->summary = g_strdup_printf (_("Fence levels of node “%s” changed"), cs_node_get_name (node));
   cs_engine_set (change, CS_OBJECT_NODE, node->id, "FenceLevels", g_variant_builder_end (&resolved));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
@@ -183,13 +188,15 @@ check_fence (CsEngine  *self,
   const char *membership = cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP);
 
   if (cs_presence_is_alone (self) || self->presence->membership->members->len < (node->is_up ? 2 : 1))
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("No other node is up that could cut “%s” off"), cs_node_get_name (node));
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Cannot fence node “%s”: no other node is up"), cs_node_get_name (node));
   else if (!cs_fencing_has_levels (self, node))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
-                                 _("No fence device can cut node “%s” off; make one with “cluster fence create”, then “cluster node fence-levels %s DEVICE”"), cs_node_get_name (node),
-                                 cs_node_get_name (node));
+                                 _("Node “%s” has no fence device. Create one with “cluster fence create”, then run: "
+                                   "cluster node fence-levels %s DEVICE"),
+                                 cs_node_get_name (node), CS_WORD (cs_node_get_name (node)));
   else if (!g_str_equal (membership, CS_MEMBERSHIP_UP) && !g_str_equal (membership, CS_MEMBERSHIP_LOST))
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is down already: nothing of the cluster runs there"), cs_node_get_name (node));
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is already down and runs no "
+                                                                         "resources"), cs_node_get_name (node));
   else
     return TRUE;
   return FALSE;
@@ -206,7 +213,7 @@ cs_method_node_fence (CsEngine  *self,
   if (!check_fence (self, request, node))
     return;
   change = cs_engine_new_change (self, request);
-  change->summary = g_strdup_printf (_("Node “%s” is to be cut off"), cs_node_get_name (node));
+  change->summary = g_strdup_printf (_("Fencing of node “%s” requested"), cs_node_get_name (node));
   cs_ownership_require_node (self, change, node);
   cs_fencing_intend (self, change, node, request->author != NULL && *request->author != '\0' ? request->author : "operator");
   cs_calls_note_operator (self, change, request, "fencing-wanted", change->summary);

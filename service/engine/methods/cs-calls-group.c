@@ -18,6 +18,7 @@
 #include "cs-names.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
+#include "cs-phrase.h"
 #include "cs-remains.h"
 
 static CsGroup *
@@ -83,7 +84,7 @@ cs_method_group_online (CsEngine  *self,
   cs_engine_unset (change, CS_OBJECT_GROUP, group->id, "OfflineUntil");
   forget_single_wishes (change, group);
   ask_afresh (self, change, request);
-  cs_calls_note_operator (self, change, request, "online-requested", _("Bringing it online was asked for"));
+  cs_calls_note_operator (self, change, request, "online-requested", _("Requested to come online"));
   cs_calls_submit (self, request, g_steal_pointer (&change), "online", NULL, NULL);
 }
 
@@ -98,7 +99,7 @@ cs_method_group_offline (CsEngine  *self,
   set_or_unset_until (change, request, "OfflineUntil");
   forget_single_wishes (change, group);
   ask_afresh (self, change, request);
-  cs_calls_note_operator (self, change, request, "offline-requested", _("Taking it offline was asked for"));
+  cs_calls_note_operator (self, change, request, "offline-requested", _("Requested to go offline"));
   cs_calls_submit (self, request, g_steal_pointer (&change), "offline", NULL, NULL);
 }
 
@@ -114,8 +115,15 @@ cs_method_group_delete (CsEngine  *self,
   g_variant_lookup (request->options, "destroy", "b", &destroy);
   if (group->resources->len > 0 && !destroy)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Group “%s” is not empty (resources in it: %u); delete them first, or set the option destroy"),
-                                   cs_group_get_name (group), group->resources->len);
+      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, g_dngettext (GETTEXT_PACKAGE,
+                                                                                  "Group “%s” still contains %u resource. "
+                                                                                  "To delete both, run: cluster group "
+                                                                                  "delete %s --destroy",
+                                                                                  "Group “%s” still contains %u resources. "
+                                                                                  "To delete them with the group, run: "
+                                                                                  "cluster group delete %s --destroy", group->resources->len),
+                                   cs_group_get_name (group), group->resources->len,
+                                                                     CS_WORD (cs_group_get_name (group)));
       return;
     }
   change = cs_engine_new_change (self, request);
@@ -127,8 +135,11 @@ cs_method_group_delete (CsEngine  *self,
 
       if (!cs_remains_are_none (self, resource))
         {
-          cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s; take group “%s” offline before you delete it"), cs_resource_get_name (resource),
-                                       cs_resource_state_to_string (resource->state), cs_group_get_name (group));
+          cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s. Take group “%s” offline "
+                                                                               "before deleting it: cluster group "
+                                                                               "offline %s"), cs_resource_get_name (resource),
+                                       cs_resource_state_to_string (resource->state), cs_group_get_name (group),
+                                                                             CS_WORD (cs_group_get_name (group)));
           return;
         }
       cs_names_release (self, change, CS_OBJECT_RESOURCE, resource->id);
@@ -162,7 +173,7 @@ cs_method_group_set_preferred_owners (CsEngine  *self,
         return;
       if (g_ptr_array_find_with_equal_func (ids, node->id, g_str_equal, NULL))
         {
-          cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("Node “%s” is named twice"), cs_node_get_name (node));
+          cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("Node “%s” is listed twice"), cs_node_get_name (node));
           return;
         }
       g_ptr_array_add (ids, node->id);
@@ -186,7 +197,8 @@ cs_method_group_create_resource (CsEngine  *self,
   g_variant_get (request->parameters, "(&s&s@a{sv}@a{sv})", &name, &type_name, &values, &private_values);
   type = cs_model_get_type_by_name (self->model, type_name);
   if (type == NULL)
-    g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There is no resource type “%s”; “cluster type list” names those there are"), type_name);
+    g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Resource type “%s” does not exist. List the "
+                                                                   "installed types with: cluster type list"), type_name);
   else if (cs_calls_check_name (self, CS_OBJECT_RESOURCE, name, &error) && cs_calls_add_properties (self, change, CS_OBJECT_RESOURCE, id, values, &error))
     cs_calls_add_private (self, change, CS_OBJECT_RESOURCE, id, type, private_values, &error);
   if (error != NULL)
@@ -231,7 +243,7 @@ cs_method_group_release (CsEngine  *self,
   CsGroup *group = group_of (self, request);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
-  change->summary = g_strdup_printf (_("Group “%s” released from its hold"), cs_group_get_name (group));
+  change->summary = g_strdup_printf (_("Hold on group “%s” released"), cs_group_get_name (group));
   cs_engine_unset (change, CS_OBJECT_GROUP, group->id, "Hold");
   cs_calls_note_operator (self, change, request, "release", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
@@ -250,14 +262,16 @@ cs_method_group_cancel_operation (CsEngine  *self,
       CsJob *job = jobs->pdata[i];
 
       if (job->state == CS_JOB_RUNNING && g_str_equal (job->target, group->path))
-        any |= request->plan || cs_jobs_stop (self, job->id, _("cancelled"));
+        any |= request->plan || cs_jobs_stop (self, job->id, _("canceled"));
     }
   if (any && request->plan)
     cs_calls_submit (self, request, cs_engine_new_change (self, request), NULL, NULL, NULL);
   else if (any)
     cs_request_return_changed (request, NULL, 0, NULL);
   else
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Group “%s” has no operation under way that was asked for on this node; cancel it on the node where it was"), cs_group_get_name (group));
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Group “%s” has no running operation that was "
+                                                                         "requested on this node. Cancel an operation "
+                                                                         "on the node where it was requested"), cs_group_get_name (group));
 }
 
 void

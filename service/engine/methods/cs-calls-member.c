@@ -17,6 +17,7 @@
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-quorum.h"
@@ -36,7 +37,9 @@ cs_calls_is_confirmed (CsEngine   *self,
 
   if (request->plan || g_strcmp0 (request->confirm, name) == 0)
     return TRUE;
-  cs_request_return_new_error (request, CLUSTER_ERROR_CONFIRMATION_NEEDED, _("%s; repeat it with the option confirm set to “%s”"), what, name);
+  cs_request_return_new_error (request, CLUSTER_ERROR_CONFIRMATION_NEEDED, _("%s. To continue, repeat the command with "
+                                                                             "--confirm=%s"),
+                                                                           what, CS_WORD (name));
   return FALSE;
 }
 
@@ -68,7 +71,7 @@ check_address (CsEngine    *self,
 
       if (node == replaced || !g_strv_contains (addresses, address))
         continue;
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("%s is an address of node “%s” already"), address, cs_node_get_name (node));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("Address %s already belongs to node “%s”"), address, cs_node_get_name (node));
       return FALSE;
     }
   return TRUE;
@@ -91,7 +94,8 @@ set_new_values (CsEngine       *self,
 
   if (!g_variant_lookup (values, "Addresses", "^as", &addresses) || addresses[0] == NULL)
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A new node needs Addresses: one on each network of the cluster"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A new node needs one address on each "
+                                                                                   "cluster network (Addresses)"));
       return FALSE;
     }
   for (guint i = 0; addresses[i] != NULL; i++)
@@ -103,7 +107,8 @@ set_new_values (CsEngine       *self,
       int at = cs_property_table_find (table, name);
 
       if (at != CS_NODE_ADDRESSES && at != CS_NODE_VOTES && at != CS_NODE_CAN_HOST)
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A new node is given Addresses, Votes and CanHost, not “%s”"), name);
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Only Addresses, Votes and CanHost can be "
+                                                                             "set for a new node, not “%s”"), name);
       else if (cs_property_check (&table->specs[at], value, error) && (at != CS_NODE_VOTES || cs_quorum_check_votes (self, g_variant_get_uint32 (value), error)))
         {
           cs_engine_set (change, CS_OBJECT_NODE, id, name, value);
@@ -128,7 +133,7 @@ cs_method_cluster_add_node (CsEngine  *self,
 
   g_variant_get (request->parameters, "(&s@a{sv})", &name, &values);
   change = cs_engine_new_change (self, request);
-  change->summary = g_strdup_printf (_("Node “%s” added with the number %s"), name, id);
+  change->summary = g_strdup_printf (_("Node “%s” added with node ID %s"), name, id);
   cs_ownership_require_same (self, change, CS_OBJECT_CLUSTER, "", "LastNodeId");
   cs_ownership_require_same (self, change, CS_OBJECT_NODE, id, "Name");
   cs_engine_set (change, CS_OBJECT_CLUSTER, "", "LastNodeId", g_variant_new_uint32 (next_id (self)));
@@ -218,22 +223,38 @@ check_evict (CsEngine  *self,
     if (!is_replaced || !can_be_released (groups->pdata[i], node))
       owned += g_str_equal (cs_group_get_owner (groups->pdata[i]), node->id) || g_str_equal (cs_properties_get_string (&((CsGroup *) groups->pdata[i])->properties, CS_GROUP_MOVING_TO), node->id) ? 1 : 0;
   if (nodes->len == 1)
-    cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("“%s” is the only node of the cluster; remove the cluster from the machine instead"), name);
+    cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("Cannot evict “%s”, the only node. To remove the "
+                                                                       "cluster from the machine, run: cluster setup "
+                                                                       "remove"), name);
   else if (owned > 0 && is_replaced && node->is_up)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%1$s” still runs groups, so it cannot leave. Take those offline that cannot move, then run: cluster node drain %1$s"), name);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%s” still runs groups, so it cannot leave. "
+                                                                     "Take the groups that cannot move offline, then "
+                                                                     "run: cluster node drain %s"), name,
+                                                                   CS_WORD (name));
   else if (owned > 0)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%s” owns %u groups, or they are on their way to it; drain it first or, when it is off, confirm that with "
-                                                                    "“cluster node confirm-down”"), name, owned);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, g_dngettext (GETTEXT_PACKAGE,
+                                                                                "Node “%s” owns or is receiving %u group. "
+                                                                                "If the node is up, run “cluster node "
+                                                                                "drain %s”. If it is powered off, run "
+                                                                                "“cluster node confirm-down %s”",
+                                                                                "Node “%s” owns or is receiving %u "
+                                                                                "groups. If the node is up, run “cluster "
+                                                                                "node drain %s”. If it is powered off, "
+                                                                                "run “cluster node confirm-down %s”", owned), name, owned,
+                                                                   CS_WORD (name), CS_WORD (name));
   else if (bound != NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%s” is the only possible owner of “%s”; give that resource another one, or delete it, first"),
-                                 name, cs_resource_get_name (bound));
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_EMPTY, _("Node “%s” is the only possible owner of “%s”. "
+                                                                     "Delete the resource, or add another owner first: "
+                                                                     "cluster resource add-owner %s NODE"),
+                                 name, cs_resource_get_name (bound), CS_WORD (cs_resource_get_name (bound)));
   else if (!cs_quorum_keeps_with (self, node, 0, FALSE))
-    cs_request_return_new_error (request, CLUSTER_ERROR_WOULD_LOSE_QUORUM, _("Without node “%s” the nodes that are up would have no majority; bring others up, or evict those that are "
-                                                                             "down, first"), name);
+    cs_request_return_new_error (request, CLUSTER_ERROR_WOULD_LOSE_QUORUM, _("Without node “%s”, the cluster would lose "
+                                                                             "quorum. First start or evict the nodes "
+                                                                             "that are down"), name);
   else if (is_replaced)
-    return cs_calls_is_confirmed (self, request, _("This takes the present machine of the node out of the cluster"));
+    return cs_calls_is_confirmed (self, request, _("This removes the node's current machine from the cluster"));
   else
-    return cs_calls_is_confirmed (self, request, _("This takes the node out of the cluster for good"));
+    return cs_calls_is_confirmed (self, request, _("This permanently removes the node from the cluster"));
   return FALSE;
 }
 
@@ -284,7 +305,9 @@ change_own_addresses (CsEngine  *self,
   g_autoptr(GError) error = NULL;
 
   if (addresses == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("“%s” is the only node, so no node would keep the cluster database; add a second node first with “cluster node add”"),
+    cs_request_return_new_error (request, CLUSTER_ERROR_CORE_OBJECT, _("“%s” is the only node, so the cluster database "
+                                                                       "would be lost. Add a second node first: cluster "
+                                                                       "node add NODE"),
                                  cs_node_get_name (node));
   else if (!set_new_values (self, change, node->id, node, values, &error))
     cs_request_return_error (request, error);
@@ -317,7 +340,7 @@ add_successor (CsEngine  *self,
   if (!g_variant_dict_contains (&dict, "Addresses"))
     g_variant_dict_insert_value (&dict, "Addresses", cs_properties_get (&node->properties, CS_NODE_ADDRESSES));
   values = g_variant_ref_sink (g_variant_dict_end (&dict));
-  change->summary = g_strdup_printf (_("Node “%s” replaced; its new number is %s"), name, id);
+  change->summary = g_strdup_printf (_("Node “%s” replaced. Its new node ID is %s"), name, id);
   cs_node_references_transfer (self, change, node, id);
   release_groups (self, change, node, id);
   if (!set_new_values (self, change, id, node, values, &error))
@@ -358,7 +381,8 @@ note_down (CsEngine  *self,
       cs_engine_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
       cs_engine_set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string ("operator"));
     }
-  cs_calls_note_operator (self, change, request, "node-confirmed-down", _("An operator said that the node is off: its groups may start elsewhere"));
+  cs_calls_note_operator (self, change, request, "node-confirmed-down", _("An operator confirmed that the node is "
+                                                                          "powered off. Its groups can fail over"));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
 
@@ -372,15 +396,21 @@ cs_method_node_confirm_down (CsEngine  *self,
   const char *name = cs_node_get_name (node);
 
   if (node->is_up)
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is there and %s; only of a node that cannot be asked it can be said that it is off"), name,
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is reachable (%s). Only an "
+                                                                         "unreachable node can be confirmed as powered "
+                                                                         "off"), name,
                                  cs_node_get_state (node));
   else if (!is_survived && !cs_probes_has_known_copies (self, node) &&
            (cs_ownership_is_stopped (node) || *cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP) == '\0'))
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is down, and that is known already; nothing waits for it"), name);
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is already known to be down. No "
+                                                                         "confirmation is needed"), name);
   else if (!cs_presence_is_alone (self) && cs_membership_has_machine (self->presence->membership, node->id))
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is not off: its Corosync answers, and its resources may be running without its "
-                                                                        "service. Start clusterd there, or switch the machine off"), name);
-  else if (!cs_calls_is_confirmed (self, request, _("If the node still runs, its groups will run twice and their data will be damaged; make sure that it is switched off")))
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is not powered off: Corosync still "
+                                                                         "responds there, and its resources may be "
+                                                                         "running. Start clusterd on that node, or "
+                                                                         "power it off"), name);
+  else if (!cs_calls_is_confirmed (self, request, _("Make sure that the node is powered off. If it is still running, "
+                                                    "this causes split brain and data corruption")))
     return;
   else if (is_survived && !request->plan)
     cs_survivor_confirm (self, request, note_down);

@@ -13,6 +13,7 @@
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
 
@@ -46,7 +47,7 @@ take_named (CsEngine    *self,
   why_not = cs_placement_why_not (placement, group, place->node);
   if (why_not == NULL)
     return TRUE;
-  text = g_strdup_printf (_("node “%s” cannot own it: %s"), cs_node_get_name (place->node), why_not);
+  text = g_strdup_printf (_("node “%s” cannot run it: %s"), cs_node_get_name (place->node), why_not);
   refuse (request, group, text);
   return FALSE;
 }
@@ -62,8 +63,10 @@ check_owner (CsEngine  *self,
   if (owner == NULL || cs_node_is_admitted (owner) || cs_ownership_is_free (self, group))
     return TRUE;
   cs_request_return_new_error (request, CLUSTER_ERROR_NODE_DOWN,
-                               _("Group “%s” belongs to node “%s”, which is %s, and nothing proves that its resources stopped there; wait until it is fenced or back, or confirm "
-                                 "that it is off with “cluster node confirm-down”"), cs_group_get_name (group), cs_node_get_name (owner), cs_node_get_state (owner));
+                               _("Group “%s” is owned by node “%s”, which is %s and may still be running its resources. "
+                                 "Wait until the node is fenced or rejoins, or power it off and run: cluster node "
+                                 "confirm-down %s"), cs_group_get_name (group), cs_node_get_name (owner), cs_node_get_state (owner),
+                               CS_WORD (cs_node_get_name (owner)));
   return FALSE;
 }
 
@@ -96,7 +99,7 @@ add_event (CsEngine      *self,
            CsPlace       *place,
            const char    *kind)
 {
-  g_autofree char *message = g_strdup_printf (_("Moving it to node “%s” was asked for"), cs_node_get_name (place->node));
+  g_autofree char *message = g_strdup_printf (_("Move to node “%s” requested"), cs_node_get_name (place->node));
   GVariantDict inputs;
 
   if (request->plan)
@@ -143,7 +146,8 @@ send (CsEngine    *self,
   if (!check_owner (self, request, group))
     return;
   change = cs_engine_new_change (self, request);
-  cs_calls_send_group (self, change, group, place.node, request->reason != NULL ? request->reason : _("an operator asked for it"));
+  change->summary = g_strdup_printf (_("Move of group “%s” to node “%s” requested"), cs_group_get_name (group), cs_node_get_name (place.node));
+  cs_calls_send_group (self, change, group, place.node, request->reason != NULL ? request->reason : _("requested by an operator"));
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "Failovers");
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "DrainedFrom");
   cs_engine_set (change, CS_OBJECT_GROUP, group->id, "ChosenOwner", g_variant_new_string (place.node->id));
@@ -185,6 +189,6 @@ cs_calls_find_host (CsEngine      *self,
     return;
   if (!cs_placement_choose (placement, group, CS_PLACE_START, cs_group_get_owner (group), &place) || (owner != NULL && !cs_node_is_admitted (owner) && !cs_ownership_is_free (self, group)))
     return;
-  cs_calls_send_group (self, change, group, place.node, _("it is to be online, and its node cannot host it"));
+  cs_calls_send_group (self, change, group, place.node, _("its previous owner cannot bring it online"));
   add_event (self, change, request, group, &place, "move");
 }

@@ -11,6 +11,7 @@
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
 
@@ -122,7 +123,9 @@ cs_method_node_pause (CsEngine  *self,
   if (drain && is_without_way_out (self, node))
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_NOT_POSSIBLE_OWNER,
-                                   _("Node “%s” cannot be drained: no other node could take its groups; pause it without drain, or take the groups offline"), cs_node_get_name (node));
+                                   _("Cannot drain node “%s”: no other node can run its groups. Take them offline, or "
+                                     "pause the node without draining: cluster node pause %s"), cs_node_get_name (node),
+                                   CS_WORD (cs_node_get_name (node)));
       return;
     }
   change->summary = g_strdup_printf (_("Node “%s” paused"), cs_node_get_name (node));
@@ -151,7 +154,8 @@ cs_method_node_resume (CsEngine  *self,
   g_variant_lookup (request->options, "failback", "&s", &failback);
   if (!g_str_equal (failback, "none") && !g_str_equal (failback, "immediately") && !g_str_equal (failback, "policy"))
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("failback is none, immediately or policy, not “%s”"), failback);
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("Failback must be none, immediately or "
+                                                                              "policy, not “%s”"), failback);
       return;
     }
   change = cs_engine_new_change (self, request);
@@ -172,7 +176,7 @@ cs_method_node_stop (CsEngine  *self,
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
-  change->summary = g_strdup_printf (_("Cluster service on node “%s” stopped: its groups go to other nodes or offline"), cs_node_get_name (node));
+  change->summary = g_strdup_printf (_("Node “%s” stopped. Its groups move to other nodes or go offline"), cs_node_get_name (node));
   cs_engine_set (change, CS_OBJECT_NODE, node->id, "Stopped", g_variant_new_boolean (TRUE));
   cs_calls_note_operator (self, change, request, "node-stopped", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), "stop", NULL, NULL);
@@ -185,7 +189,7 @@ cs_method_node_start (CsEngine  *self,
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
-  change->summary = g_strdup_printf (_("Cluster service on node “%s” started"), cs_node_get_name (node));
+  change->summary = g_strdup_printf (_("Node “%s” started"), cs_node_get_name (node));
   cs_engine_unset (change, CS_OBJECT_NODE, node->id, "Stopped");
   cs_calls_note_operator (self, change, request, "node-started", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), "start", NULL, NULL);

@@ -90,7 +90,7 @@ reset_one (CsEngine       *self,
 
       if (resource != NULL && resource->type != NULL && cs_resource_type_find_spec (resource->type, name) != NULL)
         return TRUE; /* has its default already */
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” has no property “%s” that could be reset"),
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” has no property “%s” that can be reset"),
                    cs_model_get_name (self->model, request->kind, request->object_id), name);
       return FALSE;
     }
@@ -183,8 +183,9 @@ void
 cs_method_job_cancel (CsEngine  *self,
                       CsRequest *request)
 {
-  if (cs_jobs_stop (self, request->object_id, _("cancelled")))
+  if (cs_jobs_stop (self, request->object_id, _("canceled")))
     cs_request_return (request, g_variant_new ("()"));
   else
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Operation %s has ended already; nothing is left to cancel"), request->object_id);
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Operation %s has already finished and cannot "
+                                                                         "be canceled"), request->object_id);
 }

@@ -8,6 +8,7 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-method-handlers.h"
+#include "cs-phrase.h"
 #include "cs-probe-state.h"
 
 void
@@ -21,8 +22,8 @@ cs_method_resource_probe (CsEngine *self, CsRequest *request)
     {
       cs_request_return_new_error (
         request, CLUSTER_ERROR_INVALID_STATE,
-        _("Probes are turned off for “%s”. To turn them on, run: cluster resource set %s OnStrayCopy=stop"), name,
-           name);
+        _("Probes are turned off for “%s”. To turn them on, run: cluster resource set %s OnStrayCopy=stop"),
+        name, CS_WORD (name));
       return;
     }
   if (resource->type != NULL && resource->type->is_available && !resource->type->can_probe)
@@ -34,6 +35,6 @@ cs_method_resource_probe (CsEngine *self, CsRequest *request)
       return;
     }
   change = cs_engine_new_change (self, request);
-  cs_calls_note_operator (self, change, request, CS_PROBE_REQUESTED, _("A probe was requested"));
+  cs_calls_note_operator (self, change, request, CS_PROBE_REQUESTED, _("Probe requested"));
   cs_calls_submit (self, request, change, "probe", NULL, NULL);
 }

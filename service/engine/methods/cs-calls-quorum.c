@@ -34,10 +34,11 @@ check_majority (CsEngine  *self,
     return TRUE;
   if (votes == 0)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_WOULD_LOSE_QUORUM,
-                 _("Without the vote of “%s” the nodes that are up would have no majority; bring others up, or take the votes of those that are down, first"), cs_node_get_name (node));
+                 _("Without the vote of “%s”, the cluster would lose quorum. First start the nodes that are down, or "
+                   "remove their votes"), cs_node_get_name (node));
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_WOULD_LOSE_QUORUM,
-                 _("With the votes of “%s” set to %u the nodes that are up would have no majority; bring the others up first"), cs_node_get_name (node), votes);
+                 _("With the votes of “%s” set to %u, the cluster would lose quorum. Start the other nodes first"), cs_node_get_name (node), votes);
   return FALSE;
 }
 
@@ -46,8 +47,10 @@ say_votes (CsNode *node,
            guint   votes)
 {
   if (votes > 1 || cs_properties_get_uint (&node->properties, CS_NODE_VOTES) > 1)
-    return g_strdup_printf (_("The votes of node “%s” are set to %u"), cs_node_get_name (node), votes);
-  return g_strdup_printf (votes == 0 ? _("Node “%s” votes no more") : _("Node “%s” votes"), cs_node_get_name (node));
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                         "Node “%s” has %u vote",
+                                         "Node “%s” has %u votes", votes), cs_node_get_name (node), votes);
+  return g_strdup_printf (votes == 0 ? _("Node “%s” no longer has a vote") : _("Node “%s” now has a vote"), cs_node_get_name (node));
 }
 
 static void
@@ -97,11 +100,12 @@ say_outlook (CsQuorumOutlook      outlook,
   switch (outlook)
     {
     case CS_QUORUM_HOLDS:
-      return g_strdup_printf (_("The cluster goes on: %u of %u votes are left, %u are needed."), count->left, count->all, count->needed);
+      return g_strdup_printf (_("The cluster keeps quorum (votes: %u of %u, needed: %u)."), count->left, count->all, count->needed);
     case CS_QUORUM_NEEDS_FENCING:
-      return g_strdup (_("Half of the votes are left, which is no majority: the cluster goes on as soon as the other node was cut off by its fence devices."));
+      return g_strdup (_("Exactly half of the votes remain. The cluster continues as soon as the other node is fenced."));
     default:
-      return g_strdup_printf (_("The cluster stops: %u of %u votes are left, %u are needed. Nothing can be changed then, and nothing is taken over."), count->left, count->all, count->needed);
+      return g_strdup_printf (_("The cluster loses quorum (votes: %u of %u, needed: %u). Changes and failovers are then "
+                                "impossible."), count->left, count->all, count->needed);
     }
 }
 
@@ -119,16 +123,17 @@ place (CsEngine        *self,
   g_auto(CsPlace) place = { NULL };
 
   if (cs_group_is_held (group))
-    g_string_append_printf (text, _(" “%s” is on hold and stays where it is."), cs_group_get_name (group));
+    g_string_append_printf (text, _("“%s” is on hold and does not fail over."), cs_group_get_name (group));
   else if (!cs_placement_choose (placement, group, CS_PLACE_NODE_LOSS, owner->id, &place))
-    g_string_append_printf (text, _(" “%s” runs nowhere: %s."), cs_group_get_name (group), place.why_not);
+    g_string_append_printf (text, _("“%s” cannot fail over: %s."), cs_group_get_name (group), place.why_not);
   else if (!cs_ownership_is_stopped (owner) && !cs_fencing_has_levels (self, owner) && !cs_protection_is_trusted (self->model, owner) && !is_none)
-    g_string_append_printf (text, _(" “%s” waits until an operator confirms that “%s” is off: no fence device can cut it off."), cs_group_get_name (group), cs_node_get_name (owner));
+    g_string_append_printf (text, _("“%s” is blocked until an operator confirms that “%s” is powered off, because that "
+                                    "node has no fence device."), cs_group_get_name (group), cs_node_get_name (owner));
   else
     {
       cs_placement_assign (placement, group, place.node);
       g_variant_builder_add (groups, "{oo}", group->path, place.node->path);
-      g_string_append_printf (text, _(" “%s” goes to “%s”."), cs_group_get_name (group), cs_node_get_name (place.node));
+      g_string_append_printf (text, _("“%s” fails over to “%s”."), cs_group_get_name (group), cs_node_get_name (place.node));
     }
 }
 
@@ -217,7 +222,9 @@ check_force (CsEngine    *self,
     }
   if (cs_presence_is_alone (self) || self->presence->membership->has_quorum)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("The cluster has a majority here: nothing has to be forced. “cluster node confirm-down” is for a node that is off"));
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("The cluster has quorum, so it cannot be "
+                                                                           "forced. To confirm that a node is powered "
+                                                                           "off, run: cluster node confirm-down NODE"));
       return FALSE;
     }
   for (guint i = 0; i < nodes->len; i++)
@@ -226,7 +233,8 @@ check_force (CsEngine    *self,
 
       if ((node != here && !node->is_up) || g_hash_table_contains (named, node->id))
         continue;
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("Node “%s” is there and is not named: name it, too, or stop it first"), cs_node_get_name (node));
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("Node “%s” is reachable but not listed. "
+                                                                              "Add it to the list, or stop it first"), cs_node_get_name (node));
       return FALSE;
     }
   return TRUE;
@@ -256,7 +264,7 @@ note_forced (CsEngine  *self,
       cs_engine_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
       cs_engine_set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string ("operator"));
     }
-  change->summary = g_strdup_printf (_("Quorum forced: the cluster goes on with what this node has, without a majority; off are %s"), off->len > 0 ? off->str : "–");
+  change->summary = g_strdup_printf (_("Quorum forced with this node's database. Nodes declared powered off: %s"), off->len > 0 ? off->str : "–");
   cs_calls_note_operator (self, change, request, "quorum-forced", change->summary);
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
@@ -268,7 +276,9 @@ cs_method_quorum_force_quorum (CsEngine  *self,
   g_autoptr(GHashTable) named = g_hash_table_new (g_str_hash, g_str_equal);
 
   if (!check_force (self, request, named) ||
-      !cs_calls_is_confirmed (self, request, _("What only the other nodes have is lost, and if one of them still runs, its groups will run twice; make sure that they are switched off")))
+      !cs_calls_is_confirmed (self, request, _("Make sure that the other nodes are powered off. If one is still "
+                                               "running, this causes split brain. Changes that only those nodes have "
+                                               "are lost")))
     return;
   if (request->plan)
     note_forced (self, request);

@@ -16,6 +16,7 @@
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
+#include "cs-phrase.h"
 #include "cs-run.h"
 
 static CsResource *
@@ -40,22 +41,28 @@ cs_calls_check_online (CsEngine  *self,
         continue;
       if (node != NULL && !cs_node_is_admitted (node))
         {
-          cs_request_return_new_error (request, CLUSTER_ERROR_NODE_DOWN, _("Node “%s”, which owns “%s”, is %s; wait until it is back, or see what “cluster explain” says of it"),
-                                       cs_node_get_name (node), cs_resource_get_name (resource), cs_node_get_state (node));
+          cs_request_return_new_error (request, CLUSTER_ERROR_NODE_DOWN, _("Node “%s”, which owns “%s”, is %s. Wait "
+                                                                           "until it rejoins. For details, run: cluster "
+                                                                           "explain node/%s"),
+                                       cs_node_get_name (node), cs_resource_get_name (resource), cs_node_get_state (node),
+                                                                         CS_WORD (cs_node_get_name (node)));
           return FALSE;
         }
       if (node != NULL && !g_str_equal (cs_node_get_state (node), "up"))
         {
-          cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s”, which owns “%s”, is %s; %s it first"), cs_node_get_name (node),
-                                       cs_resource_get_name (resource), cs_node_get_state (node),
-                                       cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED) ? _("start") : _("resume"));
+          cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s”, which owns “%s”, is %s. First "
+                                                                               "run: cluster node %s %s"),
+                                                                             cs_node_get_name (node), cs_resource_get_name (resource), cs_node_get_state (node), cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED) ? "start" : "resume", CS_WORD (cs_node_get_name (node)));
           return FALSE;
         }
       for (ClusterPropertySpec *spec = resource->type != NULL ? resource->type->specs : NULL; spec != NULL && spec->name != NULL; spec++)
         if ((spec->flags & CLUSTER_PROPERTY_REQUIRED) && !g_hash_table_contains (resource->private_properties, spec->name))
           {
-            cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” cannot come online before its property %s is set (%s)"), cs_resource_get_name (resource),
-                                         spec->name, spec->description);
+            cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” cannot start without the property "
+                                                                                    "%s (%s). Set it with: cluster resource "
+                                                                                    "set %s --private %s=VALUE"), cs_resource_get_name (resource),
+                                         spec->name, spec->description,
+                                                                                  CS_WORD (cs_resource_get_name (resource)), spec->name);
             return FALSE;
           }
     }
@@ -107,7 +114,7 @@ cs_method_resource_online (CsEngine  *self,
       wish (change, all->pdata[i], TRUE);
   if (resource->group != NULL)
     cs_ownership_drop (self, change, CS_OBJECT_GROUP, resource->group->id, "ColdHeld");
-  cs_calls_note_operator (self, change, request, "online-requested", _("Bringing it online was asked for"));
+  cs_calls_note_operator (self, change, request, "online-requested", _("Requested to come online"));
   ask (self, change, request, CS_ASKED_AFRESH);
   cs_calls_submit (self, request, g_steal_pointer (&change), "online", NULL, NULL);
 }
@@ -177,7 +184,7 @@ cs_method_resource_offline (CsEngine  *self,
       else
         cs_engine_unset (change, CS_OBJECT_RESOURCE, one->id, "OfflineUntil");
     }
-  cs_calls_note_operator (self, change, request, "offline-requested", _("Taking it offline was asked for"));
+  cs_calls_note_operator (self, change, request, "offline-requested", _("Requested to go offline"));
   ask (self, change, request, CS_ASKED_AFRESH);
   cs_calls_submit (self, request, g_steal_pointer (&change), "offline", NULL, NULL);
 }
@@ -193,18 +200,22 @@ cs_method_resource_restart (CsEngine  *self,
 
   if (!cs_decide_wants (self, resource))
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s and not meant to be online; bring it online instead of restarting it"),
-                                   cs_resource_get_name (resource), cs_resource_state_to_string (resource->state));
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s and its desired state is "
+                                                                           "offline. To start it, run: cluster resource "
+                                                                           "online %s"),
+                                   cs_resource_get_name (resource), cs_resource_state_to_string (resource->state),
+                                                                         CS_WORD (cs_resource_get_name (resource)));
       return;
     }
   if (cs_decide_is_forbidden (self, resource) && !cs_decide_may_start (self, resource, &why_not))
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is not stopped, for it could not be started again: %s"), cs_resource_get_name (resource), why_not);
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” was not restarted, because it could "
+                                                                           "not start again: %s"), cs_resource_get_name (resource), why_not);
       return;
     }
   change = cs_engine_new_change (self, request);
   g_ptr_array_add (afresh, resource);
-  cs_calls_note_operator (self, change, request, "restart-requested", _("A restart was asked for"));
+  cs_calls_note_operator (self, change, request, "restart-requested", _("Restart requested"));
   ask (self, change, request, CS_ASKED_RESTART);
   cs_calls_submit (self, request, g_steal_pointer (&change), "restart", afresh, NULL);
 }
@@ -219,13 +230,14 @@ cs_method_resource_fail (CsEngine  *self,
 
   if (resource->state != CS_RESOURCE_ONLINE)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s; only what is online can fail"), cs_resource_get_name (resource),
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s. A failure can be simulated only "
+                                                                           "for an online resource"), cs_resource_get_name (resource),
                                    cs_resource_state_to_string (resource->state));
       return;
     }
   change = cs_engine_new_change (self, request);
   g_ptr_array_add (afresh, resource);
-  cs_calls_note_operator (self, change, request, "failure-requested", _("Its failure was asked for, as a test"));
+  cs_calls_note_operator (self, change, request, "failure-requested", _("Simulated failure requested"));
   ask (self, change, request, CS_ASKED_FAIL);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, afresh, NULL);
 }
@@ -260,7 +272,7 @@ cs_method_resource_reset_failures (CsEngine  *self,
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
-  cs_calls_note_operator (self, change, request, "failures-reset", _("Its failures were reset"));
+  cs_calls_note_operator (self, change, request, "failures-reset", _("Failure count reset"));
   ask (self, change, request, CS_ASKED_RESET);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
@@ -274,14 +286,17 @@ cs_method_resource_confirm_offline (CsEngine  *self,
 
   if (!cs_remains_are_told (resource) && !cs_engine_resource_run (resource)->remains)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s; only what could not be stopped can be confirmed as offline"),
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s. Only a resource that failed to "
+                                                                           "stop can be confirmed as offline"),
                                    cs_resource_get_name (resource), cs_resource_state_to_string (resource->state));
       return;
     }
-  if (!cs_calls_is_confirmed (self, request, _("If the resource is still there, two nodes may use it and destroy its data")))
+  if (!cs_calls_is_confirmed (self, request, _("Make sure that the resource has stopped. If it is still running, this "
+                                               "causes split brain and data corruption")))
     return;
   change = cs_engine_new_change (self, request);
-  cs_calls_note_operator (self, change, request, "offline-confirmed", _("It was confirmed to be offline"));
+  cs_calls_note_operator (self, change, request, "offline-confirmed", _("An operator confirmed that the resource is "
+                                                                        "offline"));
   ask (self, change, request, CS_ASKED_GONE);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }

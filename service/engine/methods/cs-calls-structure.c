@@ -16,6 +16,7 @@
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-remains.h"
 #include "cs-schema.h"
 
@@ -38,7 +39,7 @@ resource_at (CsEngine   *self,
   CsResource *resource = cs_path_parse (path, &kind, &id) && kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, id) : NULL;
 
   if (resource == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("There is no resource at %s"), path);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("Resource %s does not exist"), path);
   return resource;
 }
 
@@ -54,14 +55,19 @@ cs_method_resource_delete (CsEngine  *self,
   for (guint i = 0; i < resource->dependents->len; i++)
     if (cs_mount_order_is_declared (resource->dependents->pdata[i], resource))
       {
-        cs_request_return_new_error (request, CLUSTER_ERROR_DEPENDENT_EXISTS, _("“%s” is needed by “%s”; remove that dependency first"), cs_resource_get_name (resource),
-                                     cs_resource_get_name (resource->dependents->pdata[i]));
+        cs_request_return_new_error (request, CLUSTER_ERROR_DEPENDENT_EXISTS, _("“%s” is required by “%s”. Remove the "
+                                                                                "dependency first: cluster resource "
+                                                                                "undepend %s %s"), cs_resource_get_name (resource),
+                                     cs_resource_get_name (resource->dependents->pdata[i]),
+                                                                              CS_WORD (cs_resource_get_name (resource->dependents->pdata[i])), CS_WORD (cs_resource_get_name (resource)));
         return;
       }
   if (!cs_remains_are_none (self, resource))
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s; take it offline before you delete it"), cs_resource_get_name (resource),
-                                   cs_resource_state_to_string (resource->state));
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Cannot delete “%s” while it is %s. Take it "
+                                                                           "offline first: cluster resource offline %s"), cs_resource_get_name (resource),
+                                   cs_resource_state_to_string (resource->state),
+                                                                         CS_WORD (cs_resource_get_name (resource)));
       return;
     }
   change = cs_engine_new_change (self, request);
@@ -85,7 +91,8 @@ require_at_rest (CsEngine      *self,
   cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
   if (!cs_ownership_is_moving (group))
     return TRUE;
-  cs_request_return_new_error (request, CLUSTER_ERROR_BUSY, _("Group “%s” is on its way to another node; try again when it is there"), cs_group_get_name (group));
+  cs_request_return_new_error (request, CLUSTER_ERROR_BUSY, _("Group “%s” is moving to another node. Try again when the "
+                                                              "move has finished"), cs_group_get_name (group));
   return FALSE;
 }
 
@@ -106,7 +113,8 @@ cs_method_resource_move_to_group (CsEngine  *self,
   if (group == NULL || resource->group == NULL || !g_str_equal (cs_group_get_owner (group), cs_group_get_owner (resource->group)))
     {
       cs_request_return_new_error (request, group == NULL ? CLUSTER_ERROR_NOT_FOUND : CLUSTER_ERROR_INVALID_STATE,
-                                   group == NULL ? _("There is no group at %s") : _("%s is owned by another node; move it first"), path);
+                                   group == NULL ? _("Group %s does not exist") : _("Group %s is owned by another node. Move "
+                                                                                    "both groups to the same node first"), path);
       return;
     }
   /* the whole dependency tree goes along: dependencies never cross groups */
@@ -114,7 +122,9 @@ cs_method_resource_move_to_group (CsEngine  *self,
   change = cs_engine_new_change (self, request);
   if (!require_at_rest (self, request, change, group) || !require_at_rest (self, request, change, resource->group))
     return;
-  change->summary = g_strdup_printf (_("“%s” moved to group “%s”, %u resources in all"), cs_resource_get_name (resource), cs_group_get_name (group), tree->len);
+  change->summary = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                                  "“%s” moved to group “%s” (%u resource in total)",
+                                                  "“%s” moved to group “%s” (%u resources in total)", tree->len), cs_resource_get_name (resource), cs_group_get_name (group), tree->len);
   for (guint i = 0; i < tree->len; i++)
     cs_engine_set (change, CS_OBJECT_RESOURCE, ((CsResource *) tree->pdata[i])->id, "Group", g_variant_new_string (group->id));
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
@@ -148,7 +158,8 @@ cs_method_add_or_remove_owner (CsEngine  *self,
   if (adds == g_ptr_array_find_with_equal_func (ids, node->id, g_str_equal, NULL))
     {
       cs_request_return_new_error (request, adds ? CLUSTER_ERROR_EXISTS : CLUSTER_ERROR_NOT_FOUND,
-                                   adds ? _("Node “%s” may run “%s” already") : _("Node “%s” is not among the possible owners of “%s”"), cs_node_get_name (node),
+                                   adds ? _("Node “%s” is already a possible owner of “%s”") : _("Node “%s” is not a possible owner of "
+                                                                                  "“%s”"), cs_node_get_name (node),
                                    cs_resource_get_name (resource));
       return;
     }
@@ -159,7 +170,8 @@ cs_method_add_or_remove_owner (CsEngine  *self,
     g_ptr_array_add (ids, node->id);
   if (ids->len == 0)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_POSSIBLE_OWNER, _("“%s” would be left without a node that may run it"), cs_resource_get_name (resource));
+      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_POSSIBLE_OWNER, _("Cannot remove the last possible owner of "
+                                                                                "“%s”"), cs_resource_get_name (resource));
       return;
     }
   change = cs_engine_new_change (self, request);
@@ -241,7 +253,7 @@ new_expression (CsEngine    *self,
     }
   if (cs_expression_contains (expression, provider->id))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("“%s” depends on “%s” already"), cs_resource_get_name (resource), cs_resource_get_name (provider));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("“%s” already depends on “%s”"), cs_resource_get_name (resource), cs_resource_get_name (provider));
       return NULL;
     }
   cs_expression_add_clause (expression, provider->id);

@@ -149,7 +149,7 @@ cs_calls_find_node (CsEngine *self, CsRequest *request, const char *path)
     cs_path_parse (path, &kind, &id) && kind == CS_OBJECT_NODE ? cs_model_get_node (self->model, id) : NULL;
 
   if (node == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("There is no node at %s"), path);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("Node %s does not exist"), path);
   return node;
 }
 
@@ -164,6 +164,9 @@ cs_calls_note_operator (CsEngine *self,
   g_autofree char *path = NULL;
   GVariantDict inputs;
 
+  if (change->summary == NULL)
+    change->summary =
+      g_strdup_printf ("“%s”: %s", cs_model_get_name (self->model, request->kind, request->object_id), message);
   if (request->plan)
     return;
   path = cs_path_build (request->kind, request->object_id);

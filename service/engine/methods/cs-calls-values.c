@@ -30,7 +30,7 @@ cs_calls_check_name (CsEngine      *self,
     return FALSE;
   if (taken != NULL || g_hash_table_contains (self->commits->names, key))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("There is a %s “%s” already; choose another name"), cs_path_kind_to_string (kind), name);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("A %s named “%s” already exists"), cs_path_kind_to_string (kind), name);
       return FALSE;
     }
   return TRUE;
@@ -58,10 +58,13 @@ cs_calls_add_properties (CsEngine       *self,
       g_autoptr(GVariant) spelled = cs_property_spell (at >= 0 ? &table->specs[at] : NULL, value);
 
       if (is_hidden)
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A %s has no common property “%s” that can be set; private ones are set with SetPrivateProperties"),
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A %s has no writable common property "
+                                                                             "“%s”. To set a private property, use "
+                                                                             "--private"),
                      cs_path_kind_to_string (kind), name);
       else if (table->specs[at].flags & CS_PROPERTY_READ_ONLY)
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not set as a property; a method of its own changes it"), name);
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is read-only and cannot be set as a "
+                                                                             "property"), name);
       else if (cs_property_check (&table->specs[at], spelled, error))
         {
           cs_engine_set (change, kind, id, name, spelled);

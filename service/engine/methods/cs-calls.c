@@ -11,6 +11,7 @@
 #include "cs-engine-state.h"
 #include "cs-method-handlers.h"
 #include "cs-method.h"
+#include "cs-phrase.h"
 #include "cs-plan.h"
 
 /* Calls from the bus: found in the method table, checked, and passed to their handlers. */
@@ -62,8 +63,9 @@ check_revision (CsEngine  *self,
   if (request->expect_revision == revision)
     return TRUE;
   cs_request_return_new_error (request, CLUSTER_ERROR_CONFLICT,
-                               _("“%s” is at revision %" PRIu64 ", not %" PRIu64 ": somebody changed it meanwhile; look at it again and repeat"),
-                               cs_model_get_name (self->model, request->kind, request->object_id), revision, request->expect_revision);
+                               _("“%s” was changed by someone else (revision %s, expected %s). Review it and try again"),
+                               cs_model_get_name (self->model, request->kind, request->object_id), CS_FORMAT ("%" PRIu64, revision),
+                               CS_FORMAT ("%" PRIu64, request->expect_revision));
   return FALSE;
 }
 
@@ -74,7 +76,7 @@ run_call (CsEngine     *self,
 {
   if (request->kind != CS_OBJECT_CLUSTER && cs_model_get_name (self->model, request->kind, request->object_id) == NULL)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("There is no %s with the id “%s” any more"), cs_path_kind_to_string (request->kind),
+      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("The %s with the ID “%s” no longer exists"), cs_path_kind_to_string (request->kind),
                                    request->object_id);
       return;
     }
@@ -177,7 +179,8 @@ plan_call (CsEngine    *self,
 
   if (!cs_path_parse (path, &kind, &id) || interfaces[kind] == NULL || (call = find_call (interfaces[kind], method)) == NULL || g_str_equal (method, "Plan"))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s of %s cannot be planned; name a changing method of that object"), name, path);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Cannot plan %s on %s. Only methods that "
+                                                                           "change the object can be planned"), name, path);
       return FALSE;
     }
   for (gsize i = 0; i < g_variant_n_children (arguments); i++)
