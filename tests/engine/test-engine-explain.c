@@ -39,6 +39,73 @@ START_TEST (what_is_as_it_should_be)
 }
 END_TEST
 
+static void
+assert_lines (const char *object,
+              const char *key,
+              const char *expected)
+{
+  g_autoptr(GVariant) answer = NULL;
+  g_autofree char **lines = NULL;
+  g_autofree char *joined = NULL;
+
+  ck_assert_fine (fixture_do (fixture, object, "Explain", NULL, NULL));
+  answer = g_variant_get_child_value (fixture->result, 0);
+  ck_assert (g_variant_lookup (answer, key, "^a&s", &lines));
+  joined = g_strjoinv ("|", lines);
+  ck_assert_str_eq (joined, expected);
+}
+
+START_TEST (the_summary_leads_with_the_cause)
+{
+  fixture_make (fixture, "g", "my db", NULL);
+  fixture_make (fixture, "g", "b", NULL);
+  bring ("group:g", "Online");
+  assert_lines ("group:g", "summary", "Group “g” is online on node “n1”.");
+  assert_lines ("group:g", "advice", "");
+  bring ("group:g", "Offline");
+  ck_assert_fine (fixture_do (fixture, "resource:my db", "SetProperties", g_variant_new_parsed ("({'RestartAction': <'none'>},)"), NULL));
+  fixture_fake (fixture, "my db")->fail_online = 100;
+  bring ("group:g", "Online");
+  assert_lines ("group:g", "summary", "“my db” failed on node “n1”: cannot start.|“my db” is not running: automatic restart is off (RestartAction=none).");
+  assert_lines ("group:g", "advice", "Fix the cause, then run: cluster resource online 'my db'");
+}
+END_TEST
+
+START_TEST (a_shared_cause_is_given_once)
+{
+  fixture_make (fixture, "g", "a", NULL);
+  fixture_make (fixture, "g", "b", NULL);
+  bring ("group:g", "Online");
+  bring ("node:n1", "Pause");
+  fake_resource_lose (fixture, fixture_fake (fixture, "a"), FALSE);
+  fake_resource_lose (fixture, fixture_fake (fixture, "b"), FALSE);
+  fixture_run (fixture, 1000);
+  assert_lines ("group:g", "advice", "Run: cluster node resume n1");
+}
+END_TEST
+
+START_TEST (the_cluster_summary_has_three_sentences)
+{
+  static const char *const names[] = { "g1", "g2", "g3", "g4" };
+  g_autoptr(GVariant) answer = NULL;
+  g_autofree const char **summary = NULL;
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_autofree char *group = g_strconcat ("group:", names[i], NULL);
+
+      fixture_make (fixture, names[i], names[i], NULL);
+      fixture_fake (fixture, names[i])->fail_online = 100;
+      bring (group, "Online");
+    }
+  assert_explained ("cluster", "“g4” failed on node “n1”");
+  answer = g_variant_get_child_value (fixture->result, 0);
+  ck_assert (g_variant_lookup (answer, "summary", "^a&s", &summary));
+  ck_assert_uint_eq (g_strv_length ((char **) summary), 3);
+  ck_assert_str_eq (summary[2], "2 more groups are not in their desired state.");
+}
+END_TEST
+
 START_TEST (what_waits)
 {
   fixture_make (fixture, "g", "a", NULL);
@@ -192,7 +259,7 @@ main (void)
 {
   const TTest *const tests[] = {
     what_is_as_it_should_be, what_waits, what_failed, what_somebody_holds_back, what_was_cancelled, a_group_says_why, validation_finds_what_would_hurt,
-    a_whole_configuration_is_checked,
+    a_whole_configuration_is_checked, the_summary_leads_with_the_cause, a_shared_cause_is_given_once, the_cluster_summary_has_three_sentences,
   };
 
   return engine_check_run ("engine-explain", tests, G_N_ELEMENTS (tests));

@@ -287,7 +287,7 @@ END_TEST
 static gboolean
 is_clock_named (const char *node)
 {
-  g_autofree char *part = g_strdup_printf ("The clock of node “%s” differs from the others by 3600 s", node), *text = NULL;
+  g_autofree char *part = g_strdup_printf ("The clock of node “%s” differs from the other nodes by 1h,", node), *text = NULL;
 
   team->nodes[1].ahead_us = G_TIME_SPAN_HOUR;
   team_run (team, 1000);

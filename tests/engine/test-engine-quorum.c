@@ -94,7 +94,7 @@ START_TEST (of_two_one_is_enough_only_when_the_other_can_be_cut_off)
   protect_all ();
   ck_assert (survives_next (1));
   ck_assert (what_if ("([objectpath '/org/cluster/node/2'],)", &text));
-  ck_assert_msg (strstr (text, "cut off") != NULL, "%s", text);
+  ck_assert_msg (strstr (text, "as soon as the other node is fenced") != NULL, "%s", text);
 }
 END_TEST
 

@@ -99,7 +99,8 @@ check_name (CsGate *gate, const char *key, const CsKey *parts, const char *name)
   g_autofree char *required_key = cs_key_sibling (key, parts, required);
 
   if (cs_overlay_lookup (gate->after, required_key) == NULL)
-    return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is missing the required property %s"), name, required);
+    return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("“%s” is missing the required property %s"), name, required);
   if (gate->source == CS_GATE_IMPORT && has_look_alike (gate, parts, name))
     return refuse (gate, CLUSTER_ERROR_EXISTS,
                    _("The name “%s” is already in use, in another Unicode normal form"), name);
@@ -125,7 +126,7 @@ check_type (CsGate *gate, const char *key, const CsKey *parts, const char *name)
   if (!cs_remains_are_none (gate->engine, resource))
     return refuse (gate, CLUSTER_ERROR_INVALID_STATE,
                    _("The type of “%s” cannot change while it runs. Stop it first: cluster resource offline %s"),
-                   cs_resource_get_name (resource), CS_WORD (cs_resource_get_name (resource)));
+                      cs_resource_get_name (resource), CS_WORD (cs_resource_get_name (resource)));
   values = cs_overlay_get_private (gate->after, object);
   for (gsize i = 0; i < g_variant_n_children (values); i++)
     {
@@ -178,7 +179,8 @@ check_checkpoints (CsGate *gate, GVariant *list)
   if (g_variant_n_children (list) > CS_CHECKPOINTS_MAX)
     return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT,
                    _("A resource can have at most %d checkpoints. To include more files, use a directory as a "
-                     "checkpoint"), CS_CHECKPOINTS_MAX);
+                     "checkpoint"),
+                      CS_CHECKPOINTS_MAX);
   for (guint i = 0; paths[i] != NULL; i++)
     if (!cs_checkpoint_check_path (paths[i], &gate->error))
       return FALSE;
@@ -264,6 +266,6 @@ cs_gate_check_deletion (CsGate *gate, const char *key, const CsKey *parts)
     return TRUE;
   gate->key = cs_key_sibling (key, parts, "Name");
   return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("“%s” is missing the required property %s"), cs_model_get_name (gate->engine->model, parts->kind, parts->id),
-                    parts->property);
+                 _("“%s” is missing the required property %s"),
+                    cs_model_get_name (gate->engine->model, parts->kind, parts->id), parts->property);
 }

@@ -51,13 +51,13 @@ cs_syntax_check_agent (const char *agent, GError **error)
 {
   if (!cs_fence_device_is_agent_name (agent))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("“%s” is not a fence agent name. Use the name of a program such as fence_ipmilan in /usr/sbin"), agent);
+                 _("“%s” is not a fence agent name. Use the name of a program such as fence_ipmilan in /usr/sbin"),
+                    agent);
   else if (!cs_fence_device_cuts_power (agent))
-    g_set_error (
-      error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-      _("%s does not cut the power, so it cannot prove that a node has stopped. Only power fencing agents "
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
+                 _("%s does not cut the power, so it cannot prove that a node has stopped. Only power fencing agents "
         "are supported"),
-        agent);
+                    agent);
   else
     return TRUE;
   return FALSE;

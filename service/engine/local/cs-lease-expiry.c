@@ -31,8 +31,7 @@ cs_lease_why_no_start (CsEngine *self)
   if (!cs_lease_is_held (self) && cs_pair_get_lost (self) != NULL)
     return cs_pair_describe (self);
   if (!cs_lease_is_held (self))
-    return g_strdup (
-      _("this node has lost quorum and cannot run resources"));
+    return g_strdup (_("this node has lost quorum and cannot run resources"));
   if (node == NULL || node->incarnation == 0 || !cs_node_is_admitted (node))
     return g_strdup (_("this node has not rejoined the cluster since its service started"));
   self->lease->is_start_awaited = !self->lease->may_start;
@@ -76,8 +75,7 @@ terminate_now (CsEngine *self, CsResource *resource)
 
   if ((is_down && !cs_engine_resource_run (resource)->is_left) || resource->state == CS_RESOURCE_UNKNOWN)
     return;
-  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING,
-                       _("terminated because this node lost quorum"));
+  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, _("terminated because this node lost quorum"));
   cs_engine_give_order (self, resource, CS_ORDER_TERMINATE);
 }
 

@@ -348,21 +348,21 @@ note_obstacle (Decision *decision, CsResource *resource, CsNode *node, const CsP
   if (!is_current && is_blocked)
     decision->why = cs_phrase_with_hint (
       CS_FORMAT (_("a stray copy of “%s” may be running on unreachable node “%s”"), name, cs_node_get_name (node)),
-      CS_FORMAT (_("start clusterd there, or power the node off and run: cluster node confirm-down %s"),
-               CS_WORD (cs_node_get_name (node))));
+                 CS_FORMAT (_("start clusterd there, or power the node off and run: cluster node confirm-down %s"),
+                               CS_WORD (cs_node_get_name (node))));
   else if (!is_current)
     decision->why = g_strdup_printf (_("waiting for node “%s” to report whether its stray copy of “%s” still runs"),
                                         cs_node_get_name (node), name);
   else if (copy->result == CS_PROBE_STUCK)
-    decision->why = cs_phrase_with_hint (
-      CS_FORMAT (_("a stray copy of “%s” on node “%s” cannot be stopped"), name, cs_node_get_name (node)),
+    decision->why = cs_phrase_with_hint (CS_FORMAT (
+      _("a stray copy of “%s” on node “%s” cannot be stopped"), name, cs_node_get_name (node)),
       CS_FORMAT (_("stop it there or, if it is not a copy, run: cluster resource set %s OnStrayCopy=ignore"),
-               CS_WORD (name)));
+                    CS_WORD (name)));
   else if (copy->is_kept)
     decision->why = cs_phrase_with_hint (
-      CS_FORMAT (_("a stray copy of “%s” on node “%s” is left running during maintenance or a hold"),
-               name, cs_node_get_name (node)),
-      CS_FORMAT (_("stop it there, then run: cluster resource probe %s"), CS_WORD (name)));
+      CS_FORMAT (_("a stray copy of “%s” on node “%s” is left running during maintenance or a hold"), name,
+                    cs_node_get_name (node)),
+                 CS_FORMAT (_("stop it there, then run: cluster resource probe %s"), CS_WORD (name)));
   else
     decision->why =
       g_strdup_printf (_("waiting for a stray copy of “%s” on node “%s” to stop"), name, cs_node_get_name (node));

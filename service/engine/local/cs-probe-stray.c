@@ -31,18 +31,16 @@ why_kept (CsEngine *self, CsResource *resource)
   const char *name = cs_resource_get_name (resource);
 
   if (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE))
-    return g_strdup_printf (
-      _("the resource is in maintenance. To end maintenance, run: cluster resource maintenance %s off"),
-      CS_WORD (name));
+    return g_strdup_printf (_("the resource is in maintenance. To end maintenance, run: cluster resource maintenance %s off"), CS_WORD (name));
   if (cs_group_is_held (resource->group))
     return g_strdup_printf (_("its group is on hold. To release the group, run: cluster group release %s"),
-                            CS_WORD (cs_group_get_name (resource->group)));
+                               CS_WORD (cs_group_get_name (resource->group)));
   if (!cs_probe_is_desired (resource) && !was_ever_started (resource)
       && !cs_probe_get_entry (self, resource)->is_offline_asked)
     return g_strdup_printf (
       _("the cluster has never started this resource. To adopt the copy, run: cluster resource online %s. To stop it, "
         "run: cluster resource offline %s"),
-      CS_WORD (name), CS_WORD (name));
+         CS_WORD (name), CS_WORD (name));
   for (guint i = 0; i < resource->dependents->len; i++)
     if (cs_probes_has_copy (self, resource->dependents->pdata[i])
         && cs_probe_get_entry (self, resource->dependents->pdata[i])->own.is_kept)
@@ -145,11 +143,12 @@ cs_probe_stray_look (CsEngine *self, CsResource *resource)
   if (is_tolerated && !entry->is_reported && resource->state == CS_RESOURCE_ONLINE)
     {
       entry->is_reported = TRUE;
-      cs_probe_record (self, resource, CS_EVENT_WARNING, "stray-copy",
-                       _("A stray copy may run on node “%s” (%s). It is not stopped, because the check may be seeing "
+      cs_probe_record (
+        self, resource, CS_EVENT_WARNING, "stray-copy",
+        _("A stray copy may run on node “%s” (%s). It is not stopped, because the check may be seeing "
                          "the owner's instance. If it is a copy, stop it there. Otherwise run: cluster resource set %s "
                          "OnStrayCopy=ignore"),
-                       cs_probe_get_local_name (self), get_finding (entry), CS_WORD (cs_resource_get_name (resource)));
+           cs_probe_get_local_name (self), get_finding (entry), CS_WORD (cs_resource_get_name (resource)));
     }
   if (entry->own.is_kept != (why != NULL))
     {
@@ -161,8 +160,7 @@ cs_probe_stray_look (CsEngine *self, CsResource *resource)
                             cs_probe_get_local_name (self), get_finding (entry), why);
     }
   /* Without a lease the database may be outdated, and a stop that hangs would reset the node. */
-  if (is_unwanted && why == NULL && !is_needed (self, resource) && cs_lease_is_held (self)
-      && !self->shutdown->is_begun)
+  if (is_unwanted && why == NULL && !is_needed (self, resource) && cs_lease_is_held (self) && !self->shutdown->is_begun)
     stop (self, resource);
 }
 

@@ -79,12 +79,12 @@ describe_next_step (CsResource *resource)
 
   if (cs_group_is_held (resource->group) && run->retry_us != 0)
     return g_strdup_printf (_("to retry, run: cluster group release %s"),
-                            CS_WORD (cs_group_get_name (resource->group)));
+                               CS_WORD (cs_group_get_name (resource->group)));
   if (run->retry_us == 0)
     return g_strdup_printf (_("fix the cause, then run: cluster resource online %s"),
-                            CS_WORD (cs_resource_get_name (resource)));
+                               CS_WORD (cs_resource_get_name (resource)));
   return g_strdup_printf (_("retrying automatically (current back-off: %s)"),
-                          CS_DURATION ((run->retry.wait_ms + 999) / 1000 * 1000));
+                             CS_DURATION ((run->retry.wait_ms + 999) / 1000 * 1000));
 }
 
 /* Returns: (transfer full): the current reason of a resource that this node has given up */

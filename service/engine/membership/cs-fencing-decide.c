@@ -70,8 +70,7 @@ end_intent (CsDecision *self, CsFencingIntent *intent, CsNode *node, gboolean is
   if (is_cancelled)
     add_event (self, node, CS_EVENT_NOTICE, "fencing-cancelled", _("Node “%s” rejoined before it was fenced"));
   else if (node != NULL && cs_node_is_admitted (node) && node->incarnation == intent->incarnation)
-    add_event (self, node, CS_EVENT_WARNING, "fencing-cancelled",
-               _("Node “%s” is up, so fencing was canceled"));
+    add_event (self, node, CS_EVENT_WARNING, "fencing-cancelled", _("Node “%s” is up, so fencing was canceled"));
 }
 
 /* An operator cancels a fencing request. A running agent is not stopped, and a lost node is still fenced. */
@@ -160,11 +159,9 @@ cs_fencing_describe (CsEngine *self, CsNode *node)
   if (intent == NULL)
     return g_strdup (_("fencing is about to start"));
   if (intent->tries == 0 && *intent->author == '\0' && cs_fencing_get_return (self, node->id) != 0)
-    return g_strdup (
-      _("Corosync was stopped there, and fencing starts unless it rejoins within a few seconds"));
+    return g_strdup (_("Corosync was stopped there, and fencing starts unless it rejoins within a few seconds"));
   if (*intent->author == '\0' && cs_presence_get_awaited (self, node->id) > self->now.steady_us)
-    return g_strdup (
-      _("the cluster is starting, and fencing starts unless the node boots within 30 seconds"));
+    return g_strdup (_("the cluster is starting, and fencing starts unless the node boots within 30 seconds"));
   if (intent->tries == 0)
     return g_strdup (_("fencing is in progress"));
   return g_strdup_printf (_("fencing attempt %u failed: %s"), intent->tries, intent->message);

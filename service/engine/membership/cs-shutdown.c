@@ -20,14 +20,15 @@
 #include "cs-shutdown.h"
 
 /*
- * The end of the service: everything goes offline or, when others stay, away; then this node says in the log that it is down, so that nobody
- * has to wonder what it may still run.
+ * The end of the service: everything goes offline or, when others stay, away; then this node says in the log that it is
+ * down, so that nobody has to wonder what it may still run.
  */
 
-#define LINGER_US (9 * G_TIME_SPAN_MINUTE) /* systemd gives the service ten */
+#define LINGER_US (9 * G_TIME_SPAN_MINUTE)   /* systemd gives the service ten */
 #define ALL_KNOW_US (5 * G_TIME_SPAN_SECOND) /* by then each node that was told to shut down has said that it does */
 
-/* Another node is still taking its resources offline. Without the vote of this one its lease might end, and they would be terminated. */
+/* Another node is still taking its resources offline. Without the vote of this one its lease might end, and they would
+ * be terminated. */
 static gboolean
 is_needed (CsEngine *self)
 {
@@ -41,7 +42,8 @@ is_needed (CsEngine *self)
       CsMember *member = membership->members->pdata[i];
       CsNode *node = cs_model_get_node (self->model, member->node);
 
-      if (node != NULL && !node->is_local && cs_node_is_admitted (node) && (!member->can_host || (self->shutdown->is_cluster_wide && passed_us < ALL_KNOW_US)))
+      if (node != NULL && !node->is_local && cs_node_is_admitted (node)
+          && (!member->can_host || (self->shutdown->is_cluster_wide && passed_us < ALL_KNOW_US)))
         return TRUE;
     }
   return FALSE;
@@ -55,7 +57,8 @@ cs_shutdown_still_decides (CsEngine *self)
 
   if (!self->shutdown->is_begun)
     return TRUE;
-  return !self->shutdown->is_cluster_wide && !self->shutdown->has_ended && here != NULL && (cs_node_is_admitted (here) || is_needed (self));
+  return !self->shutdown->is_cluster_wide && !self->shutdown->has_ended && here != NULL
+         && (cs_node_is_admitted (here) || is_needed (self));
 }
 
 static gboolean
@@ -66,16 +69,14 @@ is_group_leaving (CsEngine *self)
   if (self->drain->is_sending || (self->due->drain && !self->shutdown->is_cluster_wide))
     return TRUE;
   for (guint i = 0; i < groups->len; i++)
-    if (cs_ownership_is_mine (self, groups->pdata[i]) &&
-        (cs_ownership_is_moving (groups->pdata[i]) || cs_engine_group_run (groups->pdata[i])->is_change_asked))
+    if (cs_ownership_is_mine (self, groups->pdata[i])
+        && (cs_ownership_is_moving (groups->pdata[i]) || cs_engine_group_run (groups->pdata[i])->is_change_asked))
       return TRUE;
   return FALSE;
 }
 
 static void
-left (CsEngine     *self,
-      const char   *subject,
-      const GError *error)
+left (CsEngine *self, const char *subject, const GError *error)
 {
   self->drain->is_sending = FALSE;
   self->due->drain = TRUE;
@@ -89,7 +90,8 @@ has_left (CsEngine *self)
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
   CsTransaction *change;
 
-  if (self->shutdown->has_left || here == NULL || cs_presence_is_alone (self) || !self->presence->membership->has_quorum || !cs_node_is_admitted (here))
+  if (self->shutdown->has_left || here == NULL || cs_presence_is_alone (self) || !self->presence->membership->has_quorum
+      || !cs_node_is_admitted (here))
     return TRUE;
   if (is_group_leaving (self))
     return FALSE;
@@ -97,17 +99,21 @@ has_left (CsEngine *self)
   cs_ownership_require_node (self, change, here);
   cs_ownership_require_idle (self, change, here);
   cs_engine_set (change, CS_OBJECT_NODE, here->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_DOWN));
-  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "node-left", here->path, cs_node_get_name (here), NULL, NULL, _("The node left the cluster cleanly")));
+  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "node-left", here->path,
+                                                  cs_node_get_name (here), NULL, NULL,
+                                                  _("The node left the cluster cleanly")));
   self->drain->is_sending = TRUE;
   cs_engine_commit_own (self, change, left, "");
   return FALSE;
 }
 
-/* When all leave, the last ones are no majority any more: what they have to say cannot get into the log, and is not waited for. */
+/* When all leave, the last ones are no majority any more: what they have to say cannot get into the log, and is not
+ * waited for. */
 static gboolean
 is_among_last (CsEngine *self)
 {
-  return self->shutdown->is_cluster_wide && self->presence->membership != NULL && !self->presence->membership->has_quorum;
+  return self->shutdown->is_cluster_wide && self->presence->membership != NULL
+         && !self->presence->membership->has_quorum;
 }
 
 void
@@ -120,7 +126,8 @@ cs_shutdown_look (CsEngine *self)
     return;
   if (!is_among_last (self) && (self->record->in_flight > 0 || !has_left (self)))
     return;
-  /* Two that could not say that they have left would wait for each other. It is looked at with each renewal of the lease. */
+  /* Two that could not say that they have left would wait for each other. It is looked at with each renewal of the
+   * lease. */
   if (is_needed (self) && !(self->shutdown->has_left && here != NULL && cs_node_is_admitted (here)))
     return;
   action = g_new0 (CsAction, 1);
@@ -131,13 +138,14 @@ cs_shutdown_look (CsEngine *self)
 
 /* See cs_engine_take_leave(). */
 CsTransaction *
-cs_shutdown_take_leave (CsEngine      *self)
+cs_shutdown_take_leave (CsEngine *self)
 {
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
   CsTransaction *change;
 
   cs_engine_send_record (self);
-  if (here == NULL || cs_presence_is_alone (self) || !self->presence->membership->has_quorum || !cs_node_is_admitted (here))
+  if (here == NULL || cs_presence_is_alone (self) || !self->presence->membership->has_quorum
+      || !cs_node_is_admitted (here))
     return NULL;
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_node (self, change, here);

@@ -22,8 +22,8 @@ cs_method_resource_probe (CsEngine *self, CsRequest *request)
     {
       cs_request_return_new_error (
         request, CLUSTER_ERROR_INVALID_STATE,
-        _("Probes are turned off for “%s”. To turn them on, run: cluster resource set %s OnStrayCopy=stop"),
-        name, CS_WORD (name));
+        _("Probes are turned off for “%s”. To turn them on, run: cluster resource set %s OnStrayCopy=stop"), name,
+           CS_WORD (name));
       return;
     }
   if (resource->type != NULL && resource->type->is_available && !resource->type->can_probe)

@@ -122,6 +122,7 @@ place (CsEngine        *self,
                      cs_properties_get_boolean (&group->properties, CS_GROUP_ALLOW_UNFENCED_TAKEOVER);
   g_auto(CsPlace) place = { NULL };
 
+  g_string_append_c (text, ' ');
   if (cs_group_is_held (group))
     g_string_append_printf (text, _("“%s” is on hold and does not fail over."), cs_group_get_name (group));
   else if (!cs_placement_choose (placement, group, CS_PLACE_NODE_LOSS, owner->id, &place))

@@ -138,7 +138,7 @@ cs_probes_explain (CsEngine *self, CsResource *resource, CsExplanation *explanat
   results = describe_nodes (self, resource, nodes);
   cs_explain_lead (explanation, _("Last probe of “%s”: %s."), cs_resource_get_name (resource), results);
   cs_explain_advise (explanation, _("To probe again, run: cluster resource probe %s"),
-                     CS_WORD (cs_resource_get_name (resource)));
+                                     CS_WORD (cs_resource_get_name (resource)));
 }
 
 void
@@ -151,8 +151,7 @@ cs_probes_validate (CsEngine *self, CsResource *resource, GVariantBuilder *findi
     {
       const CsProbeAnswer *copy = cs_probe_get_copy (self, resource, nodes->pdata[i]);
       g_autofree char *advice =
-        copy != NULL ? g_strdup_printf (_("For details, run: cluster resource explain %s"),
-                                        CS_WORD (name)) : NULL;
+        copy != NULL ? g_strdup_printf (_("For details, run: cluster resource explain %s"), CS_WORD (name)) : NULL;
 
       if (copy != NULL)
         cs_validate_find (findings, resource->path, "warning", advice,

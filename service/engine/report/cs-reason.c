@@ -28,21 +28,17 @@ cs_reason_not_started (CsEngine *self, CsGroup *group)
   if (!cs_ownership_is_cold_held (self, group))
     return NULL;
   if (cs_properties_get_uint (properties, CS_GROUP_PRIORITY) == 0)
-    return cs_phrase_with_hint (
-      _("not started automatically (Priority=0)"),
-      CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
+    return cs_phrase_with_hint (_("not started automatically (Priority=0)"),
+                                   CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
   if (g_str_equal (cs_properties_get_string (properties, CS_GROUP_COLD_START), "never"))
-    return cs_phrase_with_hint (
-      _("not started with the cluster (ColdStart=never)"),
-      CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
+    return cs_phrase_with_hint (_("not started with the cluster (ColdStart=never)"),
+                                   CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
   if (cs_properties_get_uint64 (properties, CS_GROUP_COLD_HELD) != G_MAXUINT64
       && cs_properties_get_uint (properties, CS_GROUP_START_DELAY) > 0)
-    return cs_phrase_with_hint (
-      _("waiting for its start delay (StartDelayMs)"),
-      CS_FORMAT (_("to start it now, run: cluster group online %s"), CS_WORD (name)));
-  return cs_phrase_with_hint (
-    _("not started because of an earlier Priority or ColdStart setting"),
-    CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
+    return cs_phrase_with_hint (_("waiting for its start delay (StartDelayMs)"),
+                                   CS_FORMAT (_("to start it now, run: cluster group online %s"), CS_WORD (name)));
+  return cs_phrase_with_hint (_("not started because of an earlier Priority or ColdStart setting"),
+                                 CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
 }
 
 /* A failed resource says more than a resource that waits for it. */
@@ -73,7 +69,8 @@ is_shared (CsGroup *group, const char *reason)
     {
       CsResource *resource = group->resources->pdata[i];
 
-      if (resource->reason != NULL && (resource->state != CS_RESOURCE_OFFLINE || !g_str_equal (resource->reason, reason)))
+      if (resource->reason != NULL
+          && (resource->state != CS_RESOURCE_OFFLINE || !g_str_equal (resource->reason, reason)))
         return FALSE;
       count += resource->reason != NULL;
     }
@@ -90,7 +87,7 @@ describe_owner (CsEngine *self, CsGroup *group)
   if (cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED))
     return cs_phrase_with_hint (
       CS_FORMAT (_("node “%s” is stopped"), cs_node_get_name (owner)),
-      CS_FORMAT (_("run: cluster node start %s"), CS_WORD (cs_node_get_name (owner))));
+                 CS_FORMAT (_("run: cluster node start %s"), CS_WORD (cs_node_get_name (owner))));
   if (self->shutdown->is_begun)
     return g_strdup_printf (_("node “%s” is shutting down"), cs_node_get_name (owner));
   return NULL;
@@ -106,9 +103,8 @@ describe_offline_resource (CsGroup *group)
       const char *desired = cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE);
 
       if (resource->state != CS_RESOURCE_ONLINE && g_str_equal (desired, "offline"))
-        return cs_phrase_with_hint (
-          CS_FORMAT (_("the desired state of “%s” is offline"), name),
-          CS_FORMAT (_("run: cluster resource online %s"), CS_WORD (name)));
+        return cs_phrase_with_hint (CS_FORMAT (_("the desired state of “%s” is offline"), name),
+                                               CS_FORMAT (_("run: cluster resource online %s"), CS_WORD (name)));
     }
   return NULL;
 }

@@ -38,7 +38,7 @@ why_unplaced (CsEngine *self, CsGroup *group, CsNode *owner)
   if (cs_group_is_held (group))
     return cs_phrase_with_hint (
       _("its owner is down and the group is on hold"),
-      CS_FORMAT (_("move it, or run: cluster group release %s"), CS_WORD (cs_group_get_name (group))));
+         CS_FORMAT (_("move it, or run: cluster group release %s"), CS_WORD (cs_group_get_name (group))));
   listening = cs_listening_describe (self);
   if (listening != NULL)
     return listening;
@@ -69,8 +69,8 @@ cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state,
     {
       g_autofree char *fencing = cs_fencing_describe (self, owner);
 
-      return cs_phrase_with_hint (
-        CS_FORMAT (_("waiting for fencing of unclean node “%s” (%s)"), cs_node_get_name (owner), fencing),
+      return cs_phrase_with_hint (CS_FORMAT (
+        _("waiting for fencing of unclean node “%s” (%s)"), cs_node_get_name (owner), fencing),
         CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (cs_node_get_name (owner))));
     }
   if (cs_pair_get_lost (self) == owner)
@@ -83,12 +83,11 @@ cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state,
   if (cs_shutdown_is_unattended (self, owner))
     return cs_phrase_with_hint (
       CS_FORMAT (_("unmanaged because the cluster service on node “%s” was stopped with its resources left running"),
-               cs_node_get_name (owner)),
-      _("on that node, run: systemctl start clusterd"));
+                    cs_node_get_name (owner)),
+                 _("on that node, run: systemctl start clusterd"));
   if (!owner->is_up && cs_presence_get_awaited (self, owner->id) > self->now.steady_us)
-    return g_strdup_printf (
-      _("the cluster is starting and waits up to 30 seconds for owner “%s” to boot"),
-         cs_node_get_name (owner));
+    return g_strdup_printf (_("the cluster is starting and waits up to 30 seconds for owner “%s” to boot"),
+                               cs_node_get_name (owner));
   return g_strdup_printf (_("owner “%s” is unreachable"), cs_node_get_name (owner));
 }
 

@@ -28,8 +28,9 @@ find_outer (GHashTable *mounts, const char *path)
 static void
 report_nested (CsResource *inner, CsResource *outer, GVariantBuilder *findings)
 {
-  g_autofree char *advice = g_strdup_printf (_("Put both into one group: cluster resource move %s %s"),
-                                             CS_WORD (cs_resource_get_name (inner)), CS_WORD (cs_group_get_name (outer->group)));
+  g_autofree char *advice =
+    g_strdup_printf (_("Put both into one group: cluster resource move %s %s"), CS_WORD (cs_resource_get_name (inner)),
+                        CS_WORD (cs_group_get_name (outer->group)));
 
   cs_validate_find (
     findings, inner->path, "warning", advice,
