@@ -281,9 +281,8 @@ confirm (CsEngine        *self,
   if (!is_silent (self, run, node, intent))
     {
       if (self->now.steady_us >= run->believed_us)
-        fail (self, run, node, CS_EVENT_CRITICAL, "fencing-suspicious", _("its fence devices report it as powered off, "
-                                                                          "but it still responds. Check that they "
-                                                                          "control the right machine"));
+        fail (self, run, node, CS_EVENT_CRITICAL, "fencing-suspicious",
+              _("its fence devices report it as powered off, but it still responds. Check that they control the right machine"));
       return;
     }
   if (cs_pair_get_lost (self) == node)
