@@ -24,6 +24,7 @@ struct _AdminExplanation
   GtkWidget *since;
   GtkWidget *text;
   GtkWidget *advice;
+  GtkWidget *details; /* an expander */
   GtkWidget *expander;
   GtkWidget *steps;
 };
@@ -106,6 +107,19 @@ show_advice (AdminExplanation *self)
 }
 
 static void
+show_details (AdminExplanation *self)
+{
+  GtkWidget *box = gtk_expander_get_child (GTK_EXPANDER (self->details));
+  g_autofree const char **details = NULL;
+
+  g_variant_lookup (self->shown, "details", "^a&s", &details);
+  empty (box);
+  for (guint i = 0; details != NULL && details[i] != NULL; i++)
+    gtk_widget_set_margin_top (add_text (box, details[i], NULL), 9);
+  gtk_widget_set_visible (self->details, details != NULL && details[0] != NULL);
+}
+
+static void
 show_steps (AdminExplanation *self)
 {
   g_autoptr(GVariant) steps = g_variant_lookup_value (self->shown, "steps", G_VARIANT_TYPE ("aa{sv}"));
@@ -131,6 +145,7 @@ static void
 show (AdminExplanation *self,
       GVariant         *explanation)
 {
+  g_autofree const char **summary = NULL;
   g_autofree char *flat = NULL;
   const char *text = "";
 
@@ -140,10 +155,12 @@ show (AdminExplanation *self,
   g_clear_pointer (&self->shown, g_variant_unref);
   self->shown = g_variant_ref (explanation);
   g_variant_lookup (explanation, "text", "&s", &text);
-  flat = admin_value_flatten (g_strdup (text));
+  g_variant_lookup (explanation, "summary", "^a&s", &summary);
+  flat = admin_value_flatten (summary != NULL ? g_strjoinv (" ", (char **) summary) : g_strdup (text));
   show_sentences (self, flat);
   show_since (self);
   show_advice (self);
+  show_details (self);
   show_steps (self);
 }
 
@@ -195,6 +212,9 @@ admin_explanation_init (AdminExplanation *self)
   self->expander = g_object_new (GTK_TYPE_EXPANDER, "label", _("What Led Here"), "child", self->steps, "visible", FALSE, NULL);
   admin_accessible_set_name (self->expander, _("What Led Here"));
   gtk_box_append (GTK_BOX (box), self->advice);
+  self->details = g_object_new (GTK_TYPE_EXPANDER, "label", _("More Details"), "child", gtk_box_new (GTK_ORIENTATION_VERTICAL, 0), "visible", FALSE, NULL);
+  admin_accessible_set_name (self->details, _("More Details"));
+  gtk_box_append (GTK_BOX (box), self->details);
   gtk_box_append (GTK_BOX (box), self->expander);
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), box);
 }

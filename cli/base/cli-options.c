@@ -74,6 +74,7 @@ static const Option options[] = {
   { "kind", 0, AT (event_kind), CLI_OPTION_EVENT_KIND, N_("KIND"), N_("only events of this kind") },
   { "after", 0, AT (after), CLI_OPTION_AFTER, N_("N"), N_("only what came after this number") },
   { "decision", 0, AT (decision), CLI_OPTION_DECISION, N_("N"), N_("explain the decision that this event recorded") },
+  { "verbose", 0, AT (verbose), CLI_OPTION_VERBOSE, NULL, N_("also show the details and the last decision") },
   { "at", 0, AT (at), CLI_OPTION_AT, N_("TIME"), N_("the cluster as it was then") },
   { "problems", 0, AT (problems), CLI_OPTION_PROBLEMS, NULL, N_("only what is not well") },
   { "skip-invalid", 0, AT (skip_invalid), CLI_OPTION_SKIP_INVALID, NULL, N_("leave out invalid values instead of refusing the backup") },

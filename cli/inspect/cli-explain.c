@@ -56,41 +56,69 @@ print_steps (CliContext *context,
     }
 }
 
+/* Returns: whether the explanation has a list of sentences under @key */
+static gboolean
+print_lines (CliContext *context,
+             GVariant   *explanation,
+             const char *key,
+             CliColour   colour,
+             const char *prefix)
+{
+  g_autofree const char **lines = NULL;
+
+  if (!g_variant_lookup (explanation, key, "^a&s", &lines))
+    return FALSE;
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      g_autofree char *clean = cli_terminal_clean (&context->out, lines[i]);
+
+      cli_terminal_print (&context->out, colour, "%s%s\n", prefix, clean);
+    }
+  return TRUE;
+}
+
+static void
+print_rule (CliContext *context,
+            CliModel   *model,
+            GVariant   *explanation)
+{
+  g_autoptr(GVariant) inputs = g_variant_lookup_value (explanation, "inputs", G_VARIANT_TYPE_VARDICT);
+  g_autofree char *shown = NULL, *clean_rule = NULL, *clean_inputs = NULL;
+  const char *rule = "";
+
+  if (!g_variant_lookup (explanation, "rule", "&s", &rule) || *rule == '\0')
+    return;
+  shown = inputs != NULL ? cli_value_format (model, "inputs", inputs) : g_strdup ("");
+  clean_rule = cli_terminal_clean (&context->out, rule);
+  clean_inputs = cli_terminal_clean (&context->out, shown);
+  cli_terminal_print (&context->out, CLI_COLOUR_DIM, _("rule: %s%s%s\n"), clean_rule, *clean_inputs != '\0' ? "; " : "", clean_inputs);
+}
+
 static void
 print_text (CliContext      *context,
             CliModel        *model,
             const CliObject *object,
             GVariant        *explanation)
 {
-  g_autoptr(GVariant) advice = g_variant_lookup_value (explanation, "advice", G_VARIANT_TYPE_STRING_ARRAY);
-  g_autoptr(GVariant) inputs = g_variant_lookup_value (explanation, "inputs", G_VARIANT_TYPE_VARDICT);
-  const char *text = "", *rule = "";
-  g_autofree char *clean = NULL;
+  gboolean has_summary;
+  const char *text = "";
 
-  g_variant_lookup (explanation, "text", "&s", &text);
-  g_variant_lookup (explanation, "rule", "&s", &rule);
-  clean = cli_terminal_clean (&context->out, text);
   print_head (context, object, explanation);
-  cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
-  print_steps (context, explanation);
-  if (*rule != '\0')
+  has_summary = print_lines (context, explanation, "summary", CLI_COLOUR_NONE, "");
+  /* A recorded decision, and the answer of a 0.1 service, have only the text. */
+  if (!has_summary && g_variant_lookup (explanation, "text", "&s", &text))
     {
-      g_autofree char *shown = inputs != NULL ? cli_value_format (model, "inputs", inputs) : g_strdup ("");
-      g_autofree char *clean_rule = cli_terminal_clean (&context->out, rule);
-      g_autofree char *clean_inputs = cli_terminal_clean (&context->out, shown);
+      g_autofree char *clean = cli_terminal_clean (&context->out, text);
 
-      cli_terminal_print (&context->out, CLI_COLOUR_DIM, _("rule: %s%s%s\n"), clean_rule, *clean_inputs != '\0'
-                          ? "; " : "", clean_inputs);
+      cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
     }
-  for (gsize i = 0; advice != NULL && i < g_variant_n_children (advice); i++)
+  if (!has_summary || context->options->verbose)
     {
-      const char *one;
-      g_autofree char *clean_one = NULL;
-
-      g_variant_get_child (advice, i, "&s", &one);
-      clean_one = cli_terminal_clean (&context->out, one);
-      cli_terminal_print (&context->out, CLI_COLOUR_ACCENT, "-> %s\n", clean_one);
+      print_lines (context, explanation, "details", CLI_COLOUR_NONE, "  ");
+      print_steps (context, explanation);
+      print_rule (context, model, explanation);
     }
+  print_lines (context, explanation, "advice", CLI_COLOUR_ACCENT, "-> ");
 }
 
 /**

@@ -37,7 +37,7 @@ const CliVerb cli_verbs_daily[] = {
   { NULL, "resume", "Resume", NULL, { SELVES ("node", "NODE") }, CHANGE | CLI_OPTION_FAILBACK, NULL,
     N_("End a pause."), "resume B\nresume B --failback=immediately" },
   { NULL, "explain", NULL, cli_explain_run, { MAYBE_SELF ("group,resource,node,cluster", "OBJECT") },
-    CLI_OPTION_DECISION, NULL,
+    CLI_OPTION_DECISION | CLI_OPTION_VERBOSE, NULL,
     N_("Tell why a group or resource, or without one the cluster, is in the state it is in; with --decision, why something was decided."),
     "explain SQL\nexplain resource/web --json\nexplain --decision 4711" },
   { NULL, "plan", NULL, cli_plan_run, { TEXTS ("COMMANDS") }, CLI_OPTION_STRICT, NULL,

@@ -45,7 +45,7 @@ const CliVerb cli_verbs_group[] = {
   { "group", "owners", "Group.SetPreferredOwners", NULL, { SELF ("group", "GROUP"), MAYBE_OBJECTS ("node", "NODE") },
     CHANGE, NULL,
     N_("Choose the nodes a group prefers, in order; without nodes it prefers none."), "group owners SQL A B\ngroup owners SQL" },
-  { "group", "explain", NULL, cli_explain_run, { SELF ("group", "GROUP") }, CLI_OPTION_DECISION, NULL,
+  { "group", "explain", NULL, cli_explain_run, { SELF ("group", "GROUP") }, CLI_OPTION_DECISION | CLI_OPTION_VERBOSE, NULL,
     N_("Tell why a group is in its state."), "group explain SQL" },
   { "group", "control", NULL, cli_query_run_control, { SELF ("group", "GROUP"), TEXT ("WORD"), MAYBE_PROPERTIES },
     CLI_OPTION_NODE, NULL,

@@ -72,7 +72,7 @@ const CliVerb cli_verbs_resource[] = {
   { "resource", "confirm-offline", "Resource.ConfirmOffline", NULL, { RESOURCE }, CHANGE | CLI_OPTION_NAME_NEEDED,
     N_("Is %s really off? If it still runs, data may be destroyed."),
     N_("Give your word that a resource that could not be stopped is gone."), "resource confirm-offline db --confirm=Finance" },
-  { "resource", "explain", NULL, cli_explain_run, { RESOURCE }, CLI_OPTION_DECISION, NULL,
+  { "resource", "explain", NULL, cli_explain_run, { RESOURCE }, CLI_OPTION_DECISION | CLI_OPTION_VERBOSE, NULL,
     N_("Tell why a resource is in its state."), "resource explain db" },
   { "resource", "control", NULL, cli_query_run_control, { RESOURCE, TEXT ("WORD"), MAYBE_PROPERTIES }, CLI_OPTION_NODE,
     NULL,
