@@ -40,8 +40,9 @@ validate_votes (CsEngine        *self,
   g_autofree char *cost = heavy != NULL ? cs_quorum_describe_outweighing (cs_node_get_name (heavy)) : NULL;
 
   if (heavy != NULL)
-    cs_validate_find (findings, CLUSTER, "warning", CS_FORMAT (_("Give the node fewer votes than the other nodes have "
-                                                               "together: cluster quorum votes %s 1"), CS_WORD (cs_node_get_name (heavy))), "%s", cost);
+    cs_validate_find (findings, CLUSTER, "warning",
+                      CS_FORMAT (_("Give the node fewer votes than the other nodes have together: cluster quorum votes %s 1"), CS_WORD (cs_node_get_name (heavy))),
+                      "%s", cost);
   else if (!cs_quorum_survives_next (self) && !has_own_finding (self))
     cs_validate_find (findings, CLUSTER, "warning",
                       n_nodes == 2 ? _("Add fence devices (cluster-fence(8)), a witness (“cluster quorum witness”) or a "
@@ -114,8 +115,8 @@ validate_device (CsFenceDevice   *device,
 
   g_variant_lookup (test, "message", "&s", &message);
   if (g_str_equal (cs_fence_device_get_state (device), "failed"))
-    cs_validate_find (findings, device->path, "error", CS_FORMAT (_("Check the device's parameters and network connection "
-                                                                  "(cluster-fence(8)), then run: cluster fence test %s"), CS_WORD (cs_fence_device_get_name (device))),
+    cs_validate_find (findings, device->path, "error",
+                      CS_FORMAT (_("Check the device's parameters and network connection (cluster-fence(8)), then run: cluster fence test %s"), CS_WORD (cs_fence_device_get_name (device))),
                       _("Fence device “%s” failed its last test: %s"), cs_fence_device_get_name (device), message);
 }
 

@@ -38,10 +38,9 @@ validate_address (CsNetwork       *network,
     return;
   address = g_inet_address_new_from_string (g_variant_get_string (value, NULL));
   if (address != NULL && g_inet_address_get_family (address) == g_inet_address_mask_get_family (subnet) && g_inet_address_mask_matches (subnet, address))
-    cs_validate_find (findings, resource->path, "warning", CS_FORMAT (_("Use an address on a client network, or run: "
-                                                                      "cluster network set %s Role=both"), CS_WORD (cs_network_get_name (network))),
-                      _("“%s” has the address %s on network “%s”, which is not for clients (Role=internal)"), cs_resource_get_name (resource),
-                      g_variant_get_string (value, NULL), cs_network_get_name (network));
+    cs_validate_find (findings, resource->path, "warning",
+                      CS_FORMAT (_("Use an address on a client network, or run: cluster network set %s Role=both"), CS_WORD (cs_network_get_name (network))),
+                      _("“%s” has the address %s on network “%s”, which is not for clients (Role=internal)"), cs_resource_get_name (resource), g_variant_get_string (value, NULL), cs_network_get_name (network));
 }
 
 /* @only_object: (nullable): look at that one alone. */

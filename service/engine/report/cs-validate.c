@@ -21,25 +21,27 @@ validate_resource (CsEngine        *self,
   const CsProperties *properties = &resource->properties;
 
   if (resource->type == NULL || !resource->type->is_available)
-    cs_validate_find (findings, resource->path, "error", CS_FORMAT (_("Install the module, or run: cluster resource "
-                                                                    "delete %s"), CS_WORD (name)), _("Resource type “%s” of “%s” is not "
-                                                                                                             "installed on this node"),
-          cs_resource_get_type_name (resource), name);
+    cs_validate_find (findings, resource->path, "error",
+                      CS_FORMAT (_("Install the module, or run: cluster resource delete %s"), CS_WORD (name)),
+                      _("Resource type “%s” of “%s” is not installed on this node"), cs_resource_get_type_name (resource), name);
   for (ClusterPropertySpec *spec = resource->type != NULL ? resource->type->specs : NULL; spec != NULL && spec->name != NULL; spec++)
     if ((spec->flags & CLUSTER_PROPERTY_REQUIRED) && !g_hash_table_contains (resource->private_properties, spec->name))
-      cs_validate_find (findings, resource->path, "error", CS_FORMAT (_("Set it with: cluster resource set %s --private "
-                                                                      "%s=VALUE"), CS_WORD (name), spec->name), _("“%s” cannot start without the property %s"), name, spec->name);
+      cs_validate_find (findings, resource->path, "error",
+                        CS_FORMAT (_("Set it with: cluster resource set %s --private %s=VALUE"), CS_WORD (name), spec->name),
+                        _("“%s” cannot start without the property %s"), name, spec->name);
   if (g_str_equal (cs_properties_get_string (properties, CS_RESOURCE_RESTART_ACTION), "none"))
-    cs_validate_find (findings, resource->path, "warning", CS_FORMAT (_("To turn on automatic restart, run: cluster "
-                                                                      "resource set %s RestartAction=failover"), CS_WORD (name)), _("“%s” is not restarted after a failure "
-                                                                                                                                   "(RestartAction=none)"), name);
+    cs_validate_find (findings, resource->path, "warning",
+                      CS_FORMAT (_("To turn on automatic restart, run: cluster resource set %s RestartAction=failover"), CS_WORD (name)),
+                      _("“%s” is not restarted after a failure (RestartAction=none)"), name);
   if (cs_properties_get_boolean (properties, CS_RESOURCE_MAINTENANCE) && cs_properties_get_uint64 (properties, CS_RESOURCE_MAINTENANCE_UNTIL) == 0)
-    cs_validate_find (findings, resource->path, "warning", CS_FORMAT (_("To end maintenance, run: cluster resource "
-                                                                      "maintenance %s off"), CS_WORD (name)), _("“%s” is in maintenance with no end time, "
-                                                                                                              "so its failures are ignored"), name);
+    cs_validate_find (findings, resource->path, "warning",
+                      CS_FORMAT (_("To end maintenance, run: cluster resource maintenance %s off"), CS_WORD (name)),
+                      _("“%s” is in maintenance with no end time, so its failures are ignored"), name);
   cs_probes_validate (self, resource, findings);
   if (resource->state == CS_RESOURCE_FAILED)
-    cs_validate_find (findings, resource->path, "error", CS_FORMAT (_("For details, run: cluster resource explain %s"), CS_WORD (name)), _("“%s” has failed: %s"), name, resource->detail != NULL ? resource->detail : "");
+    cs_validate_find (findings, resource->path, "error",
+                      CS_FORMAT (_("For details, run: cluster resource explain %s"), CS_WORD (name)),
+                      _("“%s” has failed: %s"), name, resource->detail != NULL ? resource->detail : "");
 }
 
 static void
@@ -51,15 +53,17 @@ validate_group (CsEngine        *self,
   guint64 until = 0;
 
   if (group->resources->len == 0)
-    cs_validate_find (findings, group->path, "info", CS_FORMAT (_("Create a resource in it, or run: cluster group delete "
-                                                                "%s"), CS_WORD (cs_group_get_name (group))), _("Group “%s” is empty"), cs_group_get_name (group));
+    cs_validate_find (findings, group->path, "info",
+                      CS_FORMAT (_("Create a resource in it, or run: cluster group delete %s"), CS_WORD (cs_group_get_name (group))),
+                      _("Group “%s” is empty"), cs_group_get_name (group));
   if (cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD) == 0)
     cs_validate_find (findings, group->path, "info", _("To keep it on its node when a resource fails, set RestartAction=restart on that resource."),
                       _("Group “%s” still fails over with FailoverThreshold=0, because a threshold never keeps a group down"), cs_group_get_name (group));
   g_variant_lookup (hold, "until", "t", &until);
   if (g_variant_n_children (hold) > 0 && until == 0)
-    cs_validate_find (findings, group->path, "warning", CS_FORMAT (_("To release the hold, run: cluster group release %s"), CS_WORD (cs_group_get_name (group))), _("Group “%s” is on hold with no end time, "
-                                                                                                  "so it is not restarted or failed over"), cs_group_get_name (group));
+    cs_validate_find (findings, group->path, "warning",
+                      CS_FORMAT (_("To release the hold, run: cluster group release %s"), CS_WORD (cs_group_get_name (group))),
+                      _("Group “%s” is on hold with no end time, so it is not restarted or failed over"), cs_group_get_name (group));
 }
 
 static void
@@ -67,8 +71,9 @@ validate_node (CsNode          *node,
                GVariantBuilder *findings)
 {
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
-    cs_validate_find (findings, node->path, "warning", CS_FORMAT (_("To resume the node, run: cluster node resume %s"), CS_WORD (cs_node_get_name (node))), _("Node “%s” is paused, so no resources "
-                                                                                                "start on it"), cs_node_get_name (node));
+    cs_validate_find (findings, node->path, "warning",
+                      CS_FORMAT (_("To resume the node, run: cluster node resume %s"), CS_WORD (cs_node_get_name (node))),
+                      _("Node “%s” is paused, so no resources start on it"), cs_node_get_name (node));
 }
 
 /* What happens to the groups of nodes that nothing can cut off. */
