@@ -88,8 +88,8 @@ cs_bus_call_check_access (CsBusCall *call,
       if (!cs_bus_action_from_id (ids[i], &action))
         {
           g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("'%s' is no action of the cluster; there are org.cluster.view, .operate, .configure, .database, .administer "
-                         "and .force."), ids[i]);
+                       _("“%s” is not a cluster action. The actions are org.cluster.view, .operate, .configure, "
+                         ".database, .administer and .force."), ids[i]);
           cs_bus_call_return (call, NULL, error);
           return;
         }

@@ -104,7 +104,7 @@ send_cb (gpointer user_data)
   GDBusMethodInvocation *invocation = g_steal_pointer (&call->invocation);
 
   if (call->error == NULL && call->result != NULL && !cs_bus_wire_check (call->result, &call->error))
-    g_prefix_error (&call->error, _("The answer to %s cannot be sent; ask for less at a time. The cause: "),
+    g_prefix_error (&call->error, _("The reply to %s cannot be sent. Request less data at a time. Cause: "),
                     g_dbus_method_invocation_get_method_name (invocation));
 
   if (call->error != NULL)
@@ -113,8 +113,8 @@ send_cb (gpointer user_data)
     g_dbus_method_invocation_return_value (invocation, call->result);
   else
     g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                                           _("%s was done, but its answer has the type '%s', which the contract does not know. "
-                                             "Report this with the service's version."),
+                                           _("%s succeeded, but its reply has the unexpected type “%s”. Report this "
+                                             "bug, with the version of the cluster service."),
                                            g_dbus_method_invocation_get_method_name (invocation),
                                            call->result != NULL ? g_variant_get_type_string (call->result) : "");
   call_free (call);
@@ -189,11 +189,12 @@ is_there (CsBusCall  *call,
   if (call->bus->is_alone)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                           _("This machine belongs to no cluster; “cluster create” makes one of it, “cluster join” takes it into one"));
+                           _("This machine does not belong to a cluster. Create one with “cluster create NAME”, or join "
+                             "one with “cluster join ADDRESS”"));
       return FALSE;
     }
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-               _("There is no object %s; it may have been deleted. Look up what is there with GetManagedObjects or Find."),
+               _("Object %s does not exist; it may have been deleted. List the objects with GetManagedObjects or Find."),
                g_dbus_method_invocation_get_object_path (call->invocation));
   return FALSE;
 }
@@ -278,14 +279,16 @@ is_acceptable (CsBusCall  *call,
   if (call->rule == NULL)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                   _("No rule says who may call %s.%s, so nobody may. Report this with the service's version."),
+                   _("%s.%s has no authorization rule, so the call is refused. Report this bug, with the version of the "
+                     "cluster service."),
                    g_dbus_method_invocation_get_interface_name (invocation), g_dbus_method_invocation_get_method_name (invocation));
       return FALSE;
     }
   if (call->caller->n_calls > CS_BUS_CALLER_CALLS_MAX)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-                   _("%s has %d calls under way already, as many as one caller may. Wait for an answer, then call again."),
+                   _("%s already has %d calls in flight, which is the limit for one caller. Wait for a reply, then try "
+                     "again."),
                    call->caller->name, CS_BUS_CALLER_CALLS_MAX);
       return FALSE;
     }

@@ -176,8 +176,8 @@ credentials_cb (GObject      *source,
   if (credentials == NULL || !g_variant_lookup (credentials, "UnixUserID", "u", &caller->uid))
     {
       g_set_error (&refusal, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                   _("The bus does not say who %s is (%s), so nothing is done for it; connect again."), caller->name,
-                   error != NULL ? error->message : _("no user id"));
+                   _("The call is refused because the bus cannot identify the caller %s (%s). Connect again."), caller->name,
+                   error != NULL ? error->message : _("no user ID"));
       if (g_hash_table_lookup (lookup->callers->callers, caller->name) == caller)
         g_hash_table_remove (lookup->callers->callers, caller->name);
       tell_waiting (caller, refusal);

@@ -79,13 +79,13 @@ refusal_of_polkit (Check        *check,
   if (g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_SERVICE_UNKNOWN)
       || g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_NAME_HAS_NO_OWNER))
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                        _("%s cannot be asked for: polkit does not run here, so only root and the service's own user may. "
-                          "Start polkit, or call as root."), action);
+                        _("%s cannot be checked because polkit is not running. Start polkit, or run the command as "
+                          "root."), action);
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT) || g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_NO_REPLY))
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                        _("polkit gave no answer in time about %s, which counts as no. Try again."), action);
+                        _("Authorization for %s is denied because polkit timed out. Try again."), action);
   return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                      _("polkit could not decide about %s (%s), which counts as no. Look at polkit's log."), action,
+                      _("Authorization for %s is denied because polkit failed (%s). See: journalctl -u polkit"), action,
                       error->message);
 }
 
@@ -97,12 +97,12 @@ refusal_of_caller (Check   *check,
 
   if (is_challenge && !check->may_ask)
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                        _("%s may not %s without a password, and the call did not allow a question. Allow interactive "
-                          "authorization, or ask the administrator for membership in group cluster-admin."),
+                        _("%s needs a password for %s, but the call does not allow a prompt. Allow interactive "
+                          "authorization, or ask an administrator to add you to the group cluster-admin."),
                         check->caller->author, action);
   return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                      _("%s is not authorized for %s. Ask the administrator, who grants it by polkit's rules or the group "
-                        "cluster-admin."), check->caller->author, action);
+                      _("%s is not authorized for %s. An administrator can grant it with a polkit rule or through the "
+                        "group cluster-admin."), check->caller->author, action);
 }
 
 static void ask_queued (CsBusGate *self);

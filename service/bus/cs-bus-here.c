@@ -76,7 +76,8 @@ return_one (CsBusCall *call,
   properties = read_all (call, interface);
   value = g_variant_lookup_value (properties, property, NULL);
   if (value == NULL)
-    g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("%s has no property %s now; look at its introspection for those it has."),
+    g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("%s has no property %s. Introspect the object to "
+                                                                   "list its properties."),
                  g_dbus_method_invocation_get_object_path (call->invocation), property);
   cs_bus_call_return (call, value != NULL ? g_variant_new ("(v)", value) : NULL, error);
 }

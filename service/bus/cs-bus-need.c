@@ -13,14 +13,14 @@ static const struct
   const char *method;
   const char *question;
 } questions[] = {
-  { "ConfirmDown", N_("Authentication is required to declare that node $(name) is switched off") },
-  { "ConfirmOffline", N_("Authentication is required to declare that resource $(name) is offline") },
-  { "Fence", N_("Authentication is required to cut off node $(name)") },
-  { "ForceQuorum", N_("Authentication is required to let a minority of cluster $(name) go on alone") },
-  { "Import", N_("Authentication is required to let cluster $(name) take groups over without fencing") },
-  { "Restore", N_("Authentication is required to let cluster $(name) take groups over without fencing") },
-  { "SetProperties", N_("Authentication is required to let cluster $(name) take groups over without fencing") },
-  { "Undo", N_("Authentication is required to let cluster $(name) take groups over without fencing") },
+  { "ConfirmDown", N_("Authentication is required to confirm that node $(name) is powered off") },
+  { "ConfirmOffline", N_("Authentication is required to confirm that resource $(name) is offline") },
+  { "Fence", N_("Authentication is required to fence node $(name)") },
+  { "ForceQuorum", N_("Authentication is required to force quorum in cluster $(name)") },
+  { "Import", N_("Authentication is required to allow failover without fencing in cluster $(name)") },
+  { "Restore", N_("Authentication is required to allow failover without fencing in cluster $(name)") },
+  { "SetProperties", N_("Authentication is required to allow failover without fencing in cluster $(name)") },
+  { "Undo", N_("Authentication is required to allow failover without fencing in cluster $(name)") },
 };
 
 static gboolean

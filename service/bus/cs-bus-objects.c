@@ -371,8 +371,8 @@ cs_bus_objects_get_managed (CsBusObjects *self,
   if (size <= size_max)
     return g_variant_new_array (G_VARIANT_TYPE ("{oa{sa{sv}}}"), (GVariant *const *) entries->pdata, entries->len);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-               _("The cluster's %u objects are %zu bytes, more than the %d of one answer. Read them one by one, "
-                 "by introspection and GetAll."), entries->len, size, (int) size_max);
+               _("The cluster's %u objects take %zu bytes, and a reply is limited to %d. Read them one at a time with "
+                 "Introspect and GetAll."), entries->len, size, (int) size_max);
   return NULL;
 }
 

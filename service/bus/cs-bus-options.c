@@ -26,13 +26,13 @@ is_plain (GVariant *value,
   if (depth > CS_BUS_REQUEST_DEPTH_MAX)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("The call's arguments are nested deeper than %d levels; send flatter ones."), CS_BUS_REQUEST_DEPTH_MAX);
+                   _("The arguments are nested more than %d levels deep."), CS_BUS_REQUEST_DEPTH_MAX);
       return FALSE;
     }
   if (strchr (g_variant_get_type_string (value), 'h') != NULL)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("The call's arguments hold a file descriptor, which no method takes; leave it out."));
+                   _("The arguments contain a file descriptor, which no method accepts."));
       return FALSE;
     }
   if (strchr (g_variant_get_type_string (value), 'v') == NULL)
@@ -65,7 +65,7 @@ cs_bus_options_check_size (GVariant *parameters,
   if (size > CS_BUS_REQUEST_SIZE_MAX)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("The call's arguments are %zu bytes; at most %d are taken. Split the call."), size,
+                   _("The arguments take %zu bytes, and the limit is %d. Split the call."), size,
                    CS_BUS_REQUEST_SIZE_MAX);
       return FALSE;
     }
@@ -99,14 +99,14 @@ check_option (const CsBusRule *rule,
   if (!cs_bus_rule_find_option (rule, name, &type))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("%s has no option '%s'; leave it out, or look at the method's description for those it has."),
+                   _("%s has no option '%s'. The D-Bus reference lists the options of each method."),
                    rule->method, name);
       return FALSE;
     }
   if (!g_variant_is_of_type (value, G_VARIANT_TYPE (type)))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("Option '%s' of %s has type '%s'; send one of type '%s'."), name, rule->method,
+                   _("Option '%s' of %s has type '%s', but must have type '%s'."), name, rule->method,
                    g_variant_get_type_string (value), type);
       return FALSE;
     }
@@ -114,7 +114,7 @@ check_option (const CsBusRule *rule,
     if (g_str_equal (bounds[i].name, name) && g_variant_get_size (value) > bounds[i].bytes_max)
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                     _("Option '%s' of %s is longer than %zu bytes; shorten it."), name, rule->method,
+                     _("Option '%s' of %s is longer than the limit of %zu bytes."), name, rule->method,
                      bounds[i].bytes_max);
         return FALSE;
       }
@@ -139,7 +139,7 @@ check_options (const CsBusRule *rule,
       if (!g_hash_table_add (seen, (gpointer) name))
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("Option '%s' of %s was given twice; send it once."), name, rule->method);
+                       _("Option '%s' of %s was given twice."), name, rule->method);
           return FALSE;
         }
     }

@@ -126,7 +126,8 @@ cs_bus_wire_check (GVariant *body, GError **error)
 
   add_value (&measure, body, 0);
   if (measure.has_foreign_type)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("it holds a value that D-Bus cannot represent"));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
+                 _("it contains a value that D-Bus cannot represent"));
   else if (measure.is_too_deep)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
                  _("it is nested more than %d levels deep"), CS_BUS_WIRE_DEPTH_MAX);

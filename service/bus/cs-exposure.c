@@ -106,7 +106,7 @@ cs_exposure_render_past (CsTree      *tree,
   one = g_variant_lookup_value (all, object, G_VARIANT_TYPE ("a{sa{sv}}"));
   if (one == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There was no object %s then"), object);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Object %s did not exist at that time"), object);
       return NULL;
     }
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a{oa{sa{sv}}}"));

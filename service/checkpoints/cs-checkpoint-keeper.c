@@ -115,7 +115,8 @@ submitted (guint64       index,
 
   saved->is_under_way = FALSE;
   if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT))
-    g_message (_("What was saved of the checkpoint %s is dropped: its resource belongs to another node, or has no checkpoints any more"), saved->path);
+    g_message (_("The saved data of checkpoint %s was discarded, because its resource has moved to another node or no "
+                 "longer has checkpoints"), saved->path);
   if (is_newest && (error == NULL || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT)))
     g_hash_table_remove (self->waiting, saved->key);
   else if (is_newest && !self->is_closed && self->again_id == 0)

@@ -138,7 +138,8 @@ read_in_thread (GTask        *task,
     {
       sd_journal_close (journal);
       g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                               _("The journal of this machine has nothing of the Cluster Service: it is not kept, not readable for the service, or systemd did not start the service"));
+                               _("The journal has no entries from the cluster service. It is not persistent, the "
+                                 "service may not read it, or the service was not started by systemd"));
       return;
     }
   lines = collect (journal, task_data);
@@ -230,7 +231,7 @@ cs_journal_format_events (const char *why,
   GVariantIter iter;
   GVariant *event;
 
-  g_ptr_array_add (lines, g_strdup_printf (_("%s. These are the events that the cluster recorded:"), why));
+  g_ptr_array_add (lines, g_strdup_printf (_("%s. The cluster's events are shown instead:"), why));
   g_variant_iter_init (&iter, events);
   while ((event = g_variant_iter_next_value (&iter)) != NULL)
     {

@@ -38,7 +38,9 @@ cs_outer_calls_control (CsOuterCalls *self,
   g_variant_get (request->parameters, "(&s@a{sv})", &verb, &input);
   if (resource == NULL && type == NULL)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("A %s has no verb “%s”; resources and resource types have verbs of their own"),
+      cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("A %s has no control command “%s”. Only "
+                                                                         "resources and resource types have control "
+                                                                         "commands"),
                                    cs_path_kind_to_string (request->kind), verb);
       return;
     }
@@ -49,12 +51,14 @@ cs_outer_calls_control (CsOuterCalls *self,
     }
   if (type != NULL && type->problem != NULL)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_MODULE_FAILED, _("The module of the type “%s” cannot be used: %s"), type->name, type->problem);
+      cs_request_return_new_error (request, CLUSTER_ERROR_MODULE_FAILED, _("The module of resource type “%s” cannot be "
+                                                                           "used: %s"), type->name, type->problem);
       return;
     }
   if (type == NULL || !type->is_available)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_MODULE_FAILED, _("No module on this node offers the type “%s”; install it"),
+      cs_request_return_new_error (request, CLUSTER_ERROR_MODULE_FAILED, _("Resource type “%s” is not installed on this "
+                                                                           "node"),
                                    resource != NULL ? cs_resource_get_type_name (resource) : request->object_id);
       return;
     }
@@ -173,7 +177,7 @@ decision_read (GObject      *source,
       g_variant_lookup (event, "id", "t", &found);
     }
   if (event == NULL || found != wanted)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("There is no recorded event %" PRIu64 "; “cluster events” lists their numbers"), wanted);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("Event %" PRIu64 " does not exist. List the events with: cluster events"), wanted);
   else
     cs_request_return (request, g_variant_new ("(@a{sv})", explanation_of (event)));
 }

@@ -110,7 +110,7 @@ founded (guint64       index,
 
   self->is_founding = FALSE;
   if (error != NULL)
-    g_warning ("the cluster could not be made: %s", error->message);
+    g_warning ("The cluster could not be created: %s", error->message);
 }
 
 static void
@@ -165,9 +165,11 @@ record_full (CsService *self)
   self->is_full_told = is_full;
   if (is_full)
     cs_service_note (self, TRUE, CS_EVENT_CRITICAL, "storage-full",
-                     _("The disk of the cluster database is full: this node stores no changes, so its vote is missing when another one fails. Make room on it"));
+                     _("The disk of the cluster database is full. This node cannot store changes, so the cluster may "
+                       "lose quorum if another node fails. Free some space on the disk"));
   else
-    cs_service_note (self, TRUE, CS_EVENT_NOTICE, "storage-free", _("The disk of the cluster database has room again"));
+    cs_service_note (self, TRUE, CS_EVENT_NOTICE, "storage-free", _("The disk of the cluster database has free space "
+                                                                    "again"));
 }
 
 /* Every node knows what there is to tell of the links; the one that leads does. */
@@ -258,14 +260,16 @@ stranger_cb (CsCluster *cluster,
 
   if (g_str_equal (id, cs_model_get_local_node_id (self->model)))
     {
-      message = g_strdup_printf (_("This machine's disk is a copy of that of node “%s”, which runs beside it: Corosync ends here. “cluster setup remove” makes the machine free; give it a "
-                                   "name and addresses of its own, and let it join"), name != NULL ? name : id);
+      message = g_strdup_printf (_("This machine's disk is a copy of node “%s”, which is also running, so Corosync is "
+                                   "being stopped here. To use this machine, run “cluster setup remove”, give it its "
+                                   "own name and addresses, and join it to the cluster"), name != NULL ? name : id);
       if (self->node_list != NULL)
         cs_node_list_leave (self->node_list, message);
       return;
     }
-  message = g_strdup_printf (_("Another machine says that it is node “%s”: it was running while that node was still heard, so its disk is a copy. It is left out. Switch it off; or make it "
-                               "free with “cluster setup remove” there, give it addresses of its own, and let it join"), name != NULL ? name : id);
+  message = g_strdup_printf (_("Another machine claims to be node “%s” while that node is running, so its disk must be "
+                               "a copy. It is being ignored. Power it off, or run “cluster setup remove” on it, give it "
+                               "its own addresses and join it to the cluster"), name != NULL ? name : id);
   if (cs_database_leads (self->database))
     cs_service_note (self, FALSE, CS_EVENT_CRITICAL, "node-copied", message);
   else

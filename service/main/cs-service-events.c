@@ -89,7 +89,8 @@ storage_full_cb (CsDatabase *database,
                  gboolean    full,
                  CsService  *self)
 {
-  g_warning ("%s", full ? _("The disk of the cluster database is full: changes are refused until there is room") : _("The disk of the cluster database has room again"));
+  g_warning ("%s", full ? _("The disk of the cluster database is full. Changes are refused until you free some space") : _("The disk of the cluster database has "
+                                                                                                                     "free space again"));
 }
 
 static void
@@ -97,7 +98,8 @@ storage_failed_cb (CsDatabase *database,
                    const char *message,
                    CsService  *self)
 {
-  g_warning (_("The cluster database failed: %s. The service ends so that it is checked at the next start; resources run on"), message);
+  g_warning (_("The cluster database failed: %s. The cluster service exits and checks the database when it restarts. "
+               "Resources keep running"), message);
   g_signal_emit_by_name (self, "ended", CS_EXIT_STORAGE);
 }
 
@@ -250,7 +252,7 @@ quorum_lost_cb (CsMonitors *monitors,
                 CsService  *self)
 {
   CsResource *resource = cs_model_get_resource (self->model, resource_id);
-  g_autofree char *text = g_strdup_printf (_("This node no longer holds the quorum device “%s”: %s"), resource != NULL ? cs_resource_get_name (resource) : resource_id, message);
+  g_autofree char *text = g_strdup_printf (_("This node has lost the quorum device “%s”: %s"), resource != NULL ? cs_resource_get_name (resource) : resource_id, message);
 
   cs_service_note (self, FALSE, CS_EVENT_CRITICAL, "quorum-device-lost", text);
 }

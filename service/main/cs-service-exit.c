@@ -41,7 +41,7 @@ took_leave (guint64 index, const GError *error, gpointer user_data)
   g_autoptr(CsService) self = user_data;
 
   if (error != NULL)
-    g_message ("the others were not told that this service ends: %s", error->message);
+    g_message ("The other nodes were not told that the cluster service is stopping: %s", error->message);
   cs_service_finish (self, EXIT_SUCCESS);
 }
 

@@ -101,7 +101,8 @@ require_network (CsService *self, CsRequest *request)
     return TRUE;
   cs_request_return_new_error (
     request, CLUSTER_ERROR_UNSUPPORTED,
-    _("This cluster was made without a network, of this node alone (--standalone): it has no others, no key and no witness; “cluster create” makes one that does"));
+    _("This is a standalone cluster (--standalone), so it has no other nodes, key or witness. Create a networked "
+      "cluster with: cluster create NAME"));
   return FALSE;
 }
 
@@ -211,7 +212,7 @@ cs_service_dispatch (CsRequest *request, gpointer user_data)
 
   if (method == NULL)
     cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED,
-                                 _("%s.%s is not part of this version"), request->interface, request->method);
+                                 _("%s.%s is not supported in this version"), request->interface, request->method);
   else if (method->validate == NULL || method->validate (self, request))
     method->handle (self, request);
 }
@@ -225,7 +226,7 @@ cs_service_handle_request (CsRequest *request, gpointer user_data)
   request->time_us = g_get_real_time ();
   if (!self->is_running)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY,
-                                 _("The service is still starting; try again in a moment"));
+                                 _("The cluster service is still starting. Try again in a moment"));
   else
     cs_inspector_admit (self->inspector, request);
 }

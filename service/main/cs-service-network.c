@@ -37,7 +37,7 @@ wedged_cb (CsDriver *driver, CsService *self)
 {
   const char *socket = self->options.setup_socket != NULL ? self->options.setup_socket : CS_SETUP_SOCKET;
 
-  g_warning (_("Restarting Corosync on this node because it is wedged"));
+  g_warning (_("Restarting Corosync on this node because it is hung"));
   cs_setup_client_call_async (socket, "restart", g_variant_new ("a{sv}", NULL), restarted_cb, g_object_ref (self));
 }
 
@@ -57,7 +57,7 @@ cs_service_show_network (CsService *self)
   self->has_restarted_corosync = FALSE;
   cs_service_note (
     self, TRUE, CS_EVENT_WARNING, "corosync-restarted",
-    _("Corosync was wedged and has been restarted on this node. Check the cluster networks for packet loss"));
+    _("Corosync was hung and has been restarted on this node. Check the cluster networks for packet loss"));
 }
 
 void

@@ -46,7 +46,7 @@ commit_done (guint64       index,
   CsClock now = cs_service_read_clock ();
 
   if (error != NULL && commit->ticket == 0)
-    g_warning ("events could not be recorded: %s", error->message);
+    g_warning ("Events could not be recorded: %s", error->message);
   cs_engine_committed (self->engine, commit->ticket, index, error, &now);
   cs_service_schedule (self);
 }
@@ -60,7 +60,7 @@ went_on (guint64       index,
   CsClock now = cs_service_read_clock ();
 
   if (error != NULL)
-    g_warning ("this node cannot go on alone: %s", error->message);
+    g_warning ("This node cannot continue alone: %s", error->message);
   cs_engine_went_on (self->engine, error, &now);
   cs_service_schedule (self);
 }
@@ -113,7 +113,7 @@ survive_cb (CsAction *action,
 {
   CsService *self = user_data;
 
-  g_message ("the other node is known to be off (%s): this one goes on alone", g_variant_get_string (action->status, NULL));
+  g_message ("The other node is known to be off (%s), so this node continues alone", g_variant_get_string (action->status, NULL));
   cs_database_survive (self->database, g_variant_get_string (action->status, NULL), 0, went_on, g_object_ref (self));
 }
 
@@ -123,7 +123,7 @@ force_cb (CsAction *action,
 {
   CsService *self = user_data;
 
-  g_warning ("an operator overrules the majority: this node goes on with what it has");
+  g_warning ("An operator forced quorum, so this node continues with its own copy of the database");
   cs_database_force (self->database, 0, went_on, g_object_ref (self));
 }
 
@@ -142,7 +142,7 @@ restart_cb (CsAction *action,
 {
   CsService *self = user_data;
 
-  g_message (_("The service begins anew: %s"), g_variant_get_string (action->status, NULL));
+  g_message (_("The cluster service is restarting: %s"), g_variant_get_string (action->status, NULL));
   g_signal_emit_by_name (self, "ended", CS_EXIT_AGAIN);
 }
 

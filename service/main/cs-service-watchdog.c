@@ -32,7 +32,7 @@ cs_service_feed_watchdog (gint64   deadline_us,
 
   if (self->watchdog == NULL || cs_watchdog_feed_until (self->watchdog, deadline_us))
     return TRUE;
-  g_critical (_("The watchdog that the cluster counts on was given up, or this machine is about to end: the service begins anew"));
+  g_critical (_("The cluster service is restarting, because the watchdog was released or is about to reset this machine"));
   g_signal_emit_by_name (self, "ended", CS_EXIT_AGAIN);
   return FALSE;
 }
@@ -59,7 +59,8 @@ withdrawn_cb (gpointer user_data)
 
   self->leaving_id = 0;
   if (cs_engine_is_counted_on (self->engine))
-    g_warning (_("The others could not be told that the service ends: unless it is back in time, the watchdog starts this machine anew"));
+    g_warning (_("The other nodes could not be told that the cluster service is stopping. The watchdog will reset this "
+                 "machine unless the service restarts in time"));
   /* Here and whenever the lease is renewed until the end. */
   if (cs_engine_leaves_running (self->engine))
     cs_lease_record_drop_end (self->options.run_dir);
@@ -81,7 +82,8 @@ cs_service_leave (CsService *self)
   if (self->leaving_id != 0)
     return;
   if (runs_groups (self))
-    g_warning (_("Resources run on without the service, and a shutdown of this machine would not stop them in order: start clusterd again before that"));
+    g_warning (_("Resources keep running unmanaged, and a shutdown would not stop them cleanly. Before you shut down "
+                 "this machine, run: systemctl start clusterd"));
   cs_engine_withdraw (self->engine, &now);
   self->leaving_id = g_timeout_add (cs_engine_is_counted_on (self->engine) ? LEAVE_MS : 0, withdrawn_cb, self);
   cs_service_schedule (self);
@@ -101,7 +103,7 @@ void
 cs_service_reboot (CsService  *self,
                    const char *why)
 {
-  g_critical (_("This machine is started anew at once: %s"), why);
+  g_critical (_("Hard-resetting this machine: %s"), why);
   if (self->watchdog == NULL || !cs_watchdog_reboot (self->watchdog))
-    g_critical (_("cluster-watchdog does not run, and nobody else may do it: start this machine anew by hand"));
+    g_critical (_("This machine cannot reset itself because cluster-watchdog is not running. Reboot it now"));
 }

@@ -70,7 +70,7 @@ name_acquired (GDBusConnection *connection,
                gpointer         user_data)
 {
   sd_notify (0, "READY=1\nSTATUS=Running");
-  g_message (_("The Cluster Service is ready as %s"), name);
+  g_message (_("The cluster service is ready as %s"), name);
 }
 
 static void
@@ -81,9 +81,9 @@ name_lost (GDBusConnection *connection,
   Program *program = user_data;
 
   if (g_dbus_connection_is_closed (program->connection))
-    g_printerr (_("clusterd: the connection to the bus is gone; ending, resources run on\n"));
+    g_printerr (_("clusterd: lost the D-Bus connection; exiting, and leaving resources running\n"));
   else
-    g_printerr (_("clusterd: cannot own the name %s: another service has it, or the bus policy forbids it\n"), name);
+    g_printerr (_("clusterd: cannot own the bus name %s: another process owns it, or the bus policy forbids it\n"), name);
   quit (program, EXIT_FAILURE);
 }
 
@@ -152,13 +152,13 @@ system_state_read (GObject      *source,
     g_timeout_add (100, ask_again_cb, program);
   else if (state != NULL && g_strcmp0 (g_variant_get_string (state, NULL), "stopping") == 0)
     {
-      sd_notify (0, "STOPPING=1\nSTATUS=The machine goes down: taking resources offline");
-      cs_service_shut_down (program->service, _("the machine is shut down"));
+      sd_notify (0, "STOPPING=1\nSTATUS=The machine is shutting down: taking resources offline");
+      cs_service_shut_down (program->service, _("the machine is shutting down"));
     }
   else if (take_stop_resources_request (program))
     {
       sd_notify (0, "STOPPING=1\nSTATUS=Taking resources offline");
-      cs_service_shut_down (program->service, _("the Cluster Service is stopped together with its resources"));
+      cs_service_shut_down (program->service, _("the cluster service is being stopped with its resources"));
     }
   else
     cs_service_leave (program->service);
@@ -189,24 +189,27 @@ parse_options (Program  *program,
 {
   CsServiceOptions *options = &program->options;
   const GOptionEntry entries[] = {
-    { "standalone", 0, 0, G_OPTION_ARG_NONE, &options->is_standalone, N_("Make a cluster of this node alone when it belongs to none"), NULL },
-    { "cluster-name", 0, 0, G_OPTION_ARG_STRING, &options->cluster_name, N_("Name of the cluster that --standalone makes (the node's)"), N_("NAME") },
-    { "node-name", 0, 0, G_OPTION_ARG_STRING, &options->node_name, N_("Name of this node that --standalone makes (the host's)"), N_("NAME") },
-    { "state-dir", 0, 0, G_OPTION_ARG_FILENAME, &options->state_dir, N_("Where the cluster database is"), N_("DIR") },
-    { "run-dir", 0, 0, G_OPTION_ARG_FILENAME, &options->run_dir, N_("Where sockets and records are"), N_("DIR") },
-    { "resource-type-dir", 0, 0, G_OPTION_ARG_FILENAME, &program->resource_type_dir, N_("Where modules of resource types are"), N_("DIR") },
-    { "resource-monitor", 0, 0, G_OPTION_ARG_FILENAME, &program->monitor_program, N_("The resource monitor"), N_("PROGRAM") },
-    { "setup-socket", 0, 0, G_OPTION_ARG_FILENAME, &options->setup_socket, N_("Where cluster-setup listens"), N_("PATH") },
-    { "bus-address", 0, 0, G_OPTION_ARG_STRING, &program->bus_address, N_("A bus other than the system's"), N_("ADDRESS") },
+    { "standalone", 0, 0, G_OPTION_ARG_NONE, &options->is_standalone, N_("Create a single-node cluster if this machine "
+                                                                         "does not belong to a cluster"), NULL },
+    { "cluster-name", 0, 0, G_OPTION_ARG_STRING, &options->cluster_name, N_("Cluster name for --standalone (default: "
+                                                                            "the node name)"), N_("NAME") },
+    { "node-name", 0, 0, G_OPTION_ARG_STRING, &options->node_name, N_("Node name for --standalone (default: the host "
+                                                                      "name)"), N_("NAME") },
+    { "state-dir", 0, 0, G_OPTION_ARG_FILENAME, &options->state_dir, N_("Directory of the cluster database"), N_("DIR") },
+    { "run-dir", 0, 0, G_OPTION_ARG_FILENAME, &options->run_dir, N_("Directory for sockets and runtime state"), N_("DIR") },
+    { "resource-type-dir", 0, 0, G_OPTION_ARG_FILENAME, &program->resource_type_dir, N_("Directory of the resource type modules"), N_("DIR") },
+    { "resource-monitor", 0, 0, G_OPTION_ARG_FILENAME, &program->monitor_program, N_("Resource monitor program"), N_("PROGRAM") },
+    { "setup-socket", 0, 0, G_OPTION_ARG_FILENAME, &options->setup_socket, N_("Socket of cluster-setup"), N_("PATH") },
+    { "bus-address", 0, 0, G_OPTION_ARG_STRING, &program->bus_address, N_("Use this bus instead of the system bus"), N_("ADDRESS") },
 #if CLUSTER_TEST_BUILD
-    { "protocol-level", 0, 0, G_OPTION_ARG_INT, &options->understood, "Highest level of the protocol to speak", "LEVEL" },
+    { "protocol-level", 0, 0, G_OPTION_ARG_INT, &options->understood, "Highest protocol level to use", "LEVEL" },
 #endif
     { "version", 0, 0, G_OPTION_ARG_NONE, &program->show_version, N_("Show the version"), NULL },
     { NULL },
   };
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
 
-  g_option_context_set_summary (context, _("The Cluster Service: keeps applications running."));
+  g_option_context_set_summary (context, _("The cluster service of Cluster Server, a high-availability cluster manager."));
   g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
   return g_option_context_parse (context, argc, argv, error);
 }
@@ -285,7 +288,7 @@ run (Program *program)
   program->connection = connect_to_bus (program, &error);
   if (program->connection == NULL)
     {
-      g_printerr (_("clusterd: no connection to the bus: %s\n"), error->message);
+      g_printerr (_("clusterd: cannot connect to D-Bus: %s\n"), error->message);
       return EXIT_FAILURE;
     }
   g_dbus_connection_set_exit_on_close (program->connection, FALSE);

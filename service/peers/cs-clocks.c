@@ -37,8 +37,8 @@ cs_clocks_compare (GHashTable *skewed,
       return TRUE;
     }
   if (g_hash_table_add (skewed, GUINT_TO_POINTER (node)))
-    g_warning (seconds > 0 ? _("The clock of node “%s” is %" PRIi64 " s ahead of this one's: events and logs bear wrong times. Set both by the network (chrony)")
-                           : _("The clock of node “%s” is %" PRIi64 " s behind this one's: events and logs bear wrong times. Set both by the network (chrony)"),
+    g_warning (seconds > 0 ? _("The clock of node “%s” is %" PRIi64 " s ahead of this node's, so event and log times are wrong. Synchronize both with NTP")
+                           : _("The clock of node “%s” is %" PRIi64 " s behind this node's, so event and log times are wrong. Synchronize both with NTP"),
                name != NULL ? name : id, ABS (seconds));
   return FALSE;
 }

@@ -440,7 +440,8 @@ cs_cluster_forward (CsCluster  *self,
   if (cs_peers_has (self->peers, (guint32) node))
     cs_forward_call (self->forward, (guint32) node, request);
   else
-    cs_request_return_new_error (request, CLUSTER_ERROR_NODE_DOWN, _("Node %s is not reachable, and only it can do this; try again when it is up"), node_id);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NODE_DOWN, _("Node %s must handle this request, but it is "
+                                                                     "unreachable. Try again when it is up"), node_id);
   return TRUE;
 }
 

@@ -119,7 +119,9 @@ timeout_cb (gpointer user_data)
   Waiting *waiting = user_data;
 
   waiting->timeout_id = 0;
-  cs_request_return_new_error (waiting->request, CLUSTER_ERROR_TIMED_OUT, _("Node %u has not answered %s.%s in time; it may or may not have been done. Look, and try again"),
+  cs_request_return_new_error (waiting->request, CLUSTER_ERROR_TIMED_OUT, _("Node %u did not answer %s.%s in time. The "
+                                                                            "request may or may not have been carried "
+                                                                            "out. Check the result before you try again"),
                                waiting->node, waiting->request->interface, waiting->request->method);
   g_hash_table_remove (waiting->forward->waiting, &waiting->serial);
   return G_SOURCE_REMOVE;
@@ -286,7 +288,8 @@ cs_forward_keep (CsForward *self,
       if (is_among (nodes, waiting->node))
         continue;
       cs_request_return_new_error (waiting->request, CLUSTER_ERROR_NODE_DOWN,
-                                   _("Node %u left the cluster before it answered %s.%s; it may or may not have been done. Try again when the node is back"), waiting->node,
+                                   _("Node %u left the cluster before it answered %s.%s. The request may or may not "
+                                     "have been carried out. Try again when the node is back"), waiting->node,
                                    waiting->request->interface, waiting->request->method);
       g_hash_table_remove (self->waiting, &waiting->serial);
     }

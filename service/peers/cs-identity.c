@@ -37,7 +37,7 @@ read_file (CsIdentity  *self,
   self->is_founder = g_key_file_get_boolean (file, "node", "Founder", NULL);
   if (g_uuid_string_is_valid (self->cluster_id))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is no UUID"), self->cluster_id);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not a UUID"), self->cluster_id);
   return FALSE;
 }
 
@@ -60,9 +60,10 @@ cs_identity_load (const char  *state_dir,
   if (g_key_file_load_from_file (file, path, G_KEY_FILE_NONE, &problem) && read_file (self, file, &problem))
     return g_steal_pointer (&self);
   if (g_error_matches (problem, G_FILE_ERROR, G_FILE_ERROR_NOENT))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("This machine belongs to no cluster"));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("This machine does not belong to a cluster"));
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s cannot be used: %s. “cluster setup remove” makes the machine free again"), path, problem->message);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s cannot be used: %s. To reset this machine, run: "
+                                                               "cluster setup remove"), path, problem->message);
   return NULL;
 }
 

@@ -116,8 +116,9 @@ tell_network (CsLinkNews *self,
 {
   gboolean is_lost = g_str_equal (network->state, "down");
   const char *name = cs_network_get_name (network);
-  g_autofree char *message = is_lost ? g_strdup_printf (_("Network “%s” is down: no node hears another one on it; look at its switch"), name)
-                                     : g_strdup_printf (_("Network “%s” is back"), name);
+  g_autofree char *message = is_lost ? g_strdup_printf (_("Network “%s” is down: no node can reach another one on it. "
+                                                          "Check its switch"), name)
+                                     : g_strdup_printf (_("Network “%s” is up again"), name);
 
   tell (self, events, time_us, is_lost, is_lost ? "network-down" : "network-up", network->path, name, message);
 }
@@ -131,8 +132,8 @@ tell_interface (CsLinkNews         *self,
   gboolean is_lost = !g_str_equal (interface->state, "up");
   const char *name = cs_network_interface_get_name (interface);
   g_autofree char *problem = is_lost ? cs_network_interface_explain (interface) : NULL;
-  g_autofree char *message = is_lost ? g_strdup_printf (_("Network interface “%s” is lost: %s"), name, problem)
-                                     : g_strdup_printf (_("Network interface “%s” is back"), name);
+  g_autofree char *message = is_lost ? g_strdup_printf (_("Network interface “%s” is down: %s"), name, problem)
+                                     : g_strdup_printf (_("Network interface “%s” is up again"), name);
 
   tell (self, events, time_us, is_lost, is_lost ? "interface-down" : "interface-up", interface->path, name, message);
 }

@@ -54,7 +54,7 @@ complain (CsPeers      *self,
   self->dropped++;
   if (self->complained_us != 0 && now_us - self->complained_us < COMPLAIN_US)
     return;
-  g_warning (_("A message of node %u was not understood and is left out (%u so far): %s"), node, self->dropped, error->message);
+  g_warning (_("Ignored a malformed message from node %u (%u so far): %s"), node, self->dropped, error->message);
   self->complained_us = now_us;
 }
 

@@ -140,8 +140,9 @@ key_read (GObject      *source,
   if (token == NULL)
     {
       if (error == NULL)
-        g_set_error_literal (&error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The service ends at this moment"));
-      g_prefix_error (&error, _("Node “%s” is in the list of nodes, but what it needs to join cannot be put together (repeat the call for that): "), adding->name);
+        g_set_error_literal (&error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The cluster service is stopping"));
+      g_prefix_error (&error, _("Node “%s” was added, but its join token could not be created (repeat the command to "
+                                "get one): "), adding->name);
       cs_request_return_error (adding->request, error);
       return;
     }
@@ -168,7 +169,7 @@ conclude (Adding *owned)
   g_autoptr(Adding) adding = owned;
 
   if (adding->error == NULL && adding->adding->list == NULL)
-    adding->error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The service ends at this moment"));
+    adding->error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The cluster service is stopping"));
   if (adding->error == NULL && adding->all_know)
     give_token (g_steal_pointer (&adding));
   else if (adding->error == NULL && g_get_monotonic_time () < adding->limit_us)
@@ -176,8 +177,10 @@ conclude (Adding *owned)
   else
     {
       if (adding->error == NULL)
-        adding->error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("not every node has it in its corosync.conf yet; their journals say why (journalctl -u clusterd)"));
-      g_prefix_error (&adding->error, _("Node “%s” is in the list of nodes, but cannot join yet (repeat the call then): "), adding->name);
+        adding->error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("some nodes have not added it to their "
+                                                                                       "corosync.conf yet; see “journalctl -u "
+                                                                                       "clusterd” on those nodes"));
+      g_prefix_error (&adding->error, _("Node “%s” was added, but cannot join yet (repeat the command later): "), adding->name);
       cs_request_return_error (adding->request, adding->error);
     }
 }
@@ -314,7 +317,7 @@ examined (GObject      *source,
       g_clear_error (&error);
     }
   if (error == NULL && adding->adding->list == NULL)
-    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The service ends at this moment"));
+    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The cluster service is stopping"));
   if (error != NULL)
     cs_request_return_error (adding->request, error);
   else if (adding->object != NULL)

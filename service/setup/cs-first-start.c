@@ -18,7 +18,7 @@ make_cluster (const char *cluster_name,
   g_autofree char *name_key = g_strconcat ("/nodes/", node_id, "/Name", NULL);
 
   change->host = g_strdup (node_name);
-  change->summary = g_strdup_printf (_("Cluster “%s” created with the node “%s”"), cluster_name, node_name);
+  change->summary = g_strdup_printf (_("Cluster “%s” created with node “%s”"), cluster_name, node_name);
   cs_transaction_add_condition (change, CS_CONDITION_ABSENT, "/cluster/Name", NULL, 0);
   cs_transaction_set (change, "/cluster/Name", g_variant_new_string (cluster_name));
   cs_transaction_set (change, "/cluster/Id", g_variant_new_string (cluster_id));
@@ -105,7 +105,9 @@ cs_first_start_run (CsDatabase  *database,
     cluster_name = node_name;
   if (is_new && !is_standalone)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("This machine belongs to no cluster; start the service with --standalone to make one of this node alone"));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("This machine does not belong to a cluster. To "
+                                                                    "create a single-node cluster, start clusterd with "
+                                                                    "--standalone"));
       return FALSE;
     }
   if (is_new && !commit_and_wait (database, make_cluster (cluster_name, id, CS_FIRST_NODE_ID, node_name), error))

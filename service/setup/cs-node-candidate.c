@@ -37,13 +37,12 @@ are_others_up (CsNodeCandidate *self, CsModel *model, GError **error)
       if (node == self->waiting || node == self->replaced || (node->is_up && cs_node_candidate_has_come (node)))
         continue;
       if (cs_node_candidate_has_come (node))
-        g_set_error (
-          error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN,
-          _("Node “%s” is not up, and would not know the new one when it comes back; bring it up, or evict it, first"),
-             cs_node_get_name (node));
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN,
+                     _("Node “%s” is not up, so it would not learn about the new node. Start it or evict it first"),
+                        cs_node_get_name (node));
       else
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                     _("Node “%s” was added before and has not come yet; let it join, or evict it, first"),
+                     _("Node “%s” was added earlier and has not joined yet. Join it or evict it first"),
                         cs_node_get_name (node));
       return FALSE;
     }
@@ -132,14 +131,15 @@ cs_node_candidate_read (CsNodeCandidate *self, CsModel *model, CsNodeList *list,
   else if (self->replaced != NULL && node->is_local && !self->is_in_place)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-      _("“%s” is this machine, which leaves the cluster and could not issue the join token; run the same command on another node"),
-        self->name);
+      _("“%s” is this machine, which cannot issue a join token while it leaves the cluster. Run the same command on "
+        "another node"),
+         self->name);
   else if (node != NULL && self->waiting == NULL && self->replaced == NULL)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-      _("name: A node is called “%1$s” already. A machine joins under its host name unless you give it another name (--node). To put this machine in the place of that node, run "
-                   "first: cluster node replace %1$s"),
-        self->name);
+      _("name: A node named “%1$s” already exists. A machine joins under its host name unless you choose another name "
+        "with --node. To replace that node with this machine, first run: cluster node replace %1$s"),
+         self->name);
   else
     return may_speak (self, list, error) && are_others_up (self, model, error)
            && (self->waiting != NULL || fits (self, list, error));

@@ -238,7 +238,7 @@ say (CsNodeList *self,
      const char *problem)
 {
   if (problem != NULL && g_strcmp0 (problem, self->problem) != 0)
-    g_warning ("corosync.conf does not follow the list of nodes: %s", problem);
+    g_warning ("corosync.conf could not be updated for the current nodes: %s", problem);
   g_free (self->problem);
   self->problem = g_strdup (problem);
 }
@@ -367,7 +367,8 @@ cs_node_list_look (CsNodeList *self)
   else
     {
       if (self->was_listed)
-        cs_node_list_leave (self, _("This node was evicted: Corosync ends here; “cluster setup remove” makes the machine free"));
+        cs_node_list_leave (self, _("This node was evicted, so Corosync is being stopped. To reuse this machine, run: "
+                                    "cluster setup remove"));
       return;
     }
   /* Who is still catching up sees lists of long ago go by. */
@@ -434,7 +435,9 @@ cs_node_list_make_token (CsNodeList  *self,
   if (key == NULL || !g_variant_lookup (told, "corosync-name", "s", &corosync_name) || !g_variant_lookup (told, "token-ms", "u", &token->conf->token_ms)
       || !g_variant_lookup (told, "token-coefficient-ms", "u", &token->conf->token_coefficient_ms))
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("cluster-setup is of another version than the service; install both from one package"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("cluster-setup and clusterd have "
+                                                                               "different versions. Install both from "
+                                                                               "the same package"));
       return NULL;
     }
   g_free (token->conf->cluster_name);
@@ -451,7 +454,8 @@ cs_node_list_make_token (CsNodeList  *self,
     return NULL;
   if (cs_corosync_conf_get_node (token->conf, node) != NULL)
     return cs_setup_token_to_text (token);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Node “%s” was taken out of the list of nodes meanwhile"), name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Node “%s” has been removed from the cluster in the "
+                                                                "meantime"), name);
   return NULL;
 }
 

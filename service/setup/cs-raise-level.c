@@ -56,7 +56,7 @@ raised (guint64       index,
   change = cs_transaction_new ();
   change->author = g_strdup (raising->request->author);
   change->reason = g_strdup (raising->request->reason);
-  change->summary = g_strdup_printf (_("The protocol between the nodes was raised to level %u"), raising->level);
+  change->summary = g_strdup_printf (_("The cluster protocol level was raised to %u"), raising->level);
   cs_transaction_add_event (change, cs_event_new (g_get_real_time (), CS_EVENT_NOTICE, "protocol-raised", CS_PATH_ROOT "/Cluster",
                                                   cs_model_get_name (raising->model, CS_OBJECT_CLUSTER, ""), NULL, NULL, change->summary));
   cs_database_submit (raising->database, change, raising->request->timeout_ms, recorded, raising);
@@ -99,9 +99,11 @@ check_nodes (CsDatabase  *database,
         g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", cs_node_get_name (node));
     }
   if (old->len > 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("Level %u of the protocol is not understood by: %s. Update these nodes first"), level, old->str);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("Protocol level %u is not supported by: %s. "
+                                                                     "Upgrade these nodes first"), level, old->str);
   else if (unknown->len > 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN, _("Nobody knows whether level %u of the protocol is understood by: %s. Bring these nodes up, or evict them, first"), level,
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN, _("Support for protocol level %u is unknown for: %s. "
+                                                                  "Start or evict these nodes first"), level,
                  unknown->str);
   return old->len == 0 && unknown->len == 0;
 }
@@ -118,9 +120,11 @@ cs_raise_level (CsModel    *model,
   Raising *raising;
 
   if (request->plan)
-    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("This cannot be planned"));
+    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("This operation has no dry run"));
   else if (level <= cs_database_get_level (database))
-    error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("The protocol is at level %u already, the highest that any node understands; update the nodes first"),
+    error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("The protocol is already at level %u, the "
+                                                                       "highest that the nodes support. Upgrade the "
+                                                                       "nodes first"),
                          cs_database_get_level (database));
   if (error != NULL || !check_nodes (database, nodes, level, &error))
     {

@@ -33,15 +33,14 @@ cs_removal_check (CsModel *model, gboolean has_quorum, GError **error)
     if (g_str_equal (cs_group_get_owner (groups->pdata[i]), own) && has_running (groups->pdata[i]))
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY,
-                     _("Group “%s” runs on this machine; drain the node, or take the group offline, first"),
+                     _("Group “%s” is running on this machine. Drain the node or take the group offline first"),
                         cs_group_get_name (groups->pdata[i]));
         return FALSE;
       }
   if (nodes->len < 2 || cs_model_get_node (model, own) == NULL || !has_quorum)
     return TRUE;
-  g_set_error (
-    error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-    _("The other nodes count on this one: on one of them, “cluster node evict %s” takes it out of the cluster first"),
-       cs_model_get_name (model, CS_OBJECT_NODE, own));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+               _("This node is still a member of the cluster. On another node, first run: cluster node evict %s"),
+                  cs_model_get_name (model, CS_OBJECT_NODE, own));
   return FALSE;
 }

@@ -143,7 +143,8 @@ reloaded (GObject      *source,
 
   if (done == NULL)
     {
-      g_prefix_error (&rotation->error, _("Every node has the new key, but Corosync does not read it; call again: "));
+      g_prefix_error (&rotation->error, _("Every node has the new key, but Corosync has not loaded it. Run the command "
+                                          "again. Cause: "));
       cs_request_return_error (rotation->request, rotation->error);
       rotation_free (rotation);
       return;
@@ -151,7 +152,7 @@ reloaded (GObject      *source,
   change = cs_transaction_new ();
   change->author = g_strdup (rotation->request->author);
   change->reason = g_strdup (rotation->request->reason);
-  change->summary = g_strdup (_("The cluster has a new key for the messages between its nodes"));
+  change->summary = g_strdup (_("The cluster key was changed"));
   cs_transaction_add_event (change, cs_event_new (g_get_real_time (), CS_EVENT_NOTICE, "key-rotated", CS_PATH_ROOT "/Cluster", cs_model_get_name (self->model, CS_OBJECT_CLUSTER, ""), NULL, NULL,
                                                   change->summary));
   cs_database_submit (self->database, change, rotation->request->timeout_ms, recorded, rotation);
@@ -192,10 +193,11 @@ one_written (Writing      *writing,
   if (error != NULL && rotation->error == NULL)
     {
       rotation->error = g_error_copy (error);
-      g_prefix_error (&rotation->error, _("The key stays as it is, since a node could not write the new one: "));
+      g_prefix_error (&rotation->error, _("The key was not changed, because a node could not write the new one: "));
     }
   else if (error != NULL && rotation->is_undoing)
-    g_prefix_error (&rotation->error, _("Node “%s” may be left with another key, and would not find back after a restart: copy /etc/corosync/authkey to it from another node. "),
+    g_prefix_error (&rotation->error, _("Node “%s” may have a different key, and could then not rejoin after a restart. "
+                                        "Copy /etc/corosync/authkey to it from another node. "),
                     writing->node_name);
   g_free (writing->node_name);
   g_free (writing);
@@ -269,7 +271,7 @@ old_key_read (GObject      *source,
       return;
     }
   if (rotation->error == NULL)
-    rotation->error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The service ends at this moment"));
+    rotation->error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The cluster service is stopping"));
   cs_request_return_error (rotation->request, rotation->error);
   rotation_free (rotation);
 }
@@ -283,7 +285,8 @@ are_all_here (CsRotateKey  *self,
   for (guint i = 0; i < nodes->len; i++)
     if (!((CsNode *) nodes->pdata[i])->is_up)
       {
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN, _("Node “%s” is not up, and would not find back with the old key; bring it up or evict it first"),
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN, _("Node “%s” is not up, and could not rejoin with "
+                                                                      "the old key. Start it or evict it first"),
                      cs_node_get_name (nodes->pdata[i]));
         return FALSE;
       }
@@ -300,11 +303,11 @@ cs_rotate_key_begin (CsRotateKey *self,
   Rotation *rotation;
 
   if (request->plan)
-    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("This cannot be planned"));
+    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("This operation has no dry run"));
   else if (self->is_busy)
-    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("The key is being changed at this moment"));
+    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("The key is already being changed"));
   else if (!cs_database_has_contact (self->database))
-    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM, _("This node is not in contact with the majority"));
+    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM, _("This node does not have quorum"));
   if (error != NULL || !are_all_here (self, &error))
     {
       cs_request_return_error (request, error);

@@ -173,7 +173,8 @@ change (CsSetupCalls *self,
   if (self->is_busy)
     {
       g_variant_unref (g_variant_ref_sink (fields));
-      cs_request_return_new_error (request, CLUSTER_ERROR_BUSY, _("This machine is being set up at this moment; try again when that is done"));
+      cs_request_return_new_error (request, CLUSTER_ERROR_BUSY, _("This machine is already being set up. Try again when "
+                                                                  "that has finished"));
       return;
     }
   waiting = g_new0 (Waiting, 1);
@@ -199,7 +200,9 @@ check_fields (GVariant          *given,
         is_known = g_str_has_prefix (known[j], name) && known[j][strlen (name)] == ':' && g_str_equal (known[j] + strlen (name) + 1, g_variant_get_type_string (value));
       if (is_known)
         continue;
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” cannot be given here, or not as “%s”; everything else is set once the cluster runs"), name,
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Setup does not accept “%s” with type “%s”. "
+                                                                           "Set other properties once the cluster is "
+                                                                           "running"), name,
                    g_variant_get_type_string (value));
       return FALSE;
     }
@@ -215,7 +218,9 @@ check_name (const char  *name,
   for (const char *c = name; *c != '\0' && is_sound; c = g_utf8_next_char (c))
     is_sound = !g_unichar_iscntrl (g_utf8_get_char (c));
   if (!is_sound)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("name: “%s” is no name: 1 to 100 characters, no control characters, and no space at its beginning"), name);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _("name: “%s” is not a valid name. Use 1 to 100 "
+                                                                     "characters, without control characters or a "
+                                                                     "leading space"), name);
   return is_sound;
 }
 
@@ -239,8 +244,8 @@ cs_setup_calls_check_level (guint        spoken,
   if (spoken <= understood)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-               _("version: The cluster, of version %s, speaks level %u of its protocol; the machine that is to join has version %s, which understands level %u at most. "
-                 "Install the version of the other nodes there, and join then"),
+               _("version: The cluster runs version %s at protocol level %u, but the joining machine has version %s, "
+                 "which supports only level %u. Install the cluster's version on that machine, then join again"),
                by_version != NULL && *by_version != '\0' ? by_version : "?", spoken, version != NULL && *version != '\0' ? version : "?", understood);
   return FALSE;
 }
@@ -250,9 +255,12 @@ may_become_node (CsSetupCalls *self,
                  CsRequest    *request)
 {
   if (request->plan)
-    cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("Nothing can be planned before there is a cluster; “cluster setup check” examines the machine"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("A dry run needs an existing cluster. To check "
+                                                                       "this machine, run: cluster setup check"));
   else if (self->cluster_name != NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("configuration: This machine belongs to the cluster “%s” already; “cluster setup remove” takes it out"),
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("configuration: This machine already belongs "
+                                                                         "to cluster “%s”. To remove it from that "
+                                                                         "cluster, run: cluster setup remove"),
                                  self->cluster_name);
   else
     return TRUE;
@@ -351,11 +359,14 @@ take_out (CsSetupCalls *self,
   g_autoptr(GError) error = NULL;
 
   if (self->cluster_name == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("This machine belongs to no cluster"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("This machine does not belong to a cluster"));
   else if (request->plan)
-    cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("This cannot be planned"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _("This operation has no dry run"));
   else if (*self->cluster_name != '\0' && g_strcmp0 (request->confirm, self->cluster_name) != 0)
-    cs_request_return_new_error (request, CLUSTER_ERROR_CONFIRMATION_NEEDED, _("This machine forgets its cluster, and cannot come back but by joining anew; confirm with the cluster's name, “%s”"),
+    cs_request_return_new_error (request, CLUSTER_ERROR_CONFIRMATION_NEEDED, _("This removes the cluster configuration "
+                                                                               "from this machine, and it can return "
+                                                                               "only by joining again. Confirm with the "
+                                                                               "cluster's name, “%s”"),
                                  self->cluster_name);
   else if (self->may_remove != NULL && !self->may_remove (&error, self->may_remove_data))
     cs_request_return_error (request, error);

@@ -53,7 +53,9 @@ handle (CsRequest *request,
   CsUnconfigured *self = user_data;
 
   if (!cs_setup_calls_dispatch (self->calls, request))
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY, _("This machine belongs to no cluster; “cluster create” makes one of it, “cluster join” takes it into one"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY, _("This machine does not belong to a cluster. Create "
+                                                                     "one with “cluster create NAME”, or join one with "
+                                                                     "“cluster join ADDRESS”"));
 }
 
 /**

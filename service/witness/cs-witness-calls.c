@@ -115,7 +115,7 @@ record (CsWitnessCalls *self,
   change->author = g_strdup (request->author);
   change->reason = g_strdup (request->reason);
   change->request_id = g_strdup (request->request_id);
-  change->summary = path != NULL ? g_strdup_printf (_("The witness is %s"), path) : g_strdup (_("The cluster has no witness"));
+  change->summary = path != NULL ? g_strdup_printf (_("The witness is now %s"), path) : g_strdup (_("The cluster has no witness"));
   if (request->expect_revision != 0)
     {
       cs_transaction_add_condition (change, CS_CONDITION_UNCHANGED_SINCE, "/cluster", NULL, request->expect_revision);
@@ -232,7 +232,8 @@ looked_here (GObject      *source,
     }
   if (is_there && g_strcmp0 (choice->path, get_recorded (choice->owner, CS_WITNESS_KEY_PATH)) != 0)
     g_set_error (&choice->error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-                 _("%s is the present witness under another name, or a copy of it. To use it, run “cluster quorum witness none” first"), choice->path);
+                 _("%s is the current witness under another name, or a copy of it. To use it, first run: cluster quorum "
+                   "witness none"), choice->path);
   ask_others (choice);
 }
 
@@ -269,7 +270,9 @@ may_do_without (CsWitnessCalls  *self,
   count_votes (self, &all, &up);
   if (up >= all / 2 + 1)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_WOULD_LOSE_QUORUM, _("Of the %u votes of the nodes %u are there: without the witness they could decide nothing. Start the others first"), all, up);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_WOULD_LOSE_QUORUM, _("The nodes have %u votes, and only %u are "
+                                                                        "present. Without the witness the cluster would "
+                                                                        "lose quorum. Start the other nodes first"), all, up);
   return FALSE;
 }
 
@@ -282,7 +285,9 @@ read_path (GVariant  *properties,
 
   if (is_known && g_path_is_absolute (*path))
     return TRUE;
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A disk as witness needs Path, and nothing else: a disk, partition or file that all nodes reach under that name, from “/” on"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A disk witness takes only Path: the "
+                                                                               "absolute path of a disk, partition or "
+                                                                               "file that is the same on all nodes"));
   return FALSE;
 }
 
@@ -310,7 +315,7 @@ return_plan (CsWitnessCalls *self,
              CsRequest      *request,
              const char     *path)
 {
-  g_autofree char *what = path != NULL ? g_strdup_printf (_("The witness is %s"), path) : g_strdup (_("The cluster has no witness"));
+  g_autofree char *what = path != NULL ? g_strdup_printf (_("The witness is now %s"), path) : g_strdup (_("The cluster has no witness"));
   GVariantBuilder steps, warnings;
   GVariantDict plan, result;
   guint all, up;
@@ -320,11 +325,14 @@ return_plan (CsWitnessCalls *self,
   g_variant_builder_add (&steps, "(sossu)", "configure", CS_PATH_ROOT "/Cluster", what, "", 0);
   g_variant_builder_init (&warnings, G_VARIANT_TYPE_STRING_ARRAY);
   if (path != NULL)
-    g_variant_builder_add (&warnings, "s", _("Every node that is up looks for it first; nothing is changed unless all find it"));
+    g_variant_builder_add (&warnings, "s", _("Every node that is up checks the witness first. Nothing changes unless "
+                                             "all of them can access it"));
   if (path != NULL && all % 2 == 1)
-    g_variant_builder_add (&warnings, "s", _("The nodes have an odd number of votes, which needs no witness: it votes as soon as the number is even"));
+    g_variant_builder_add (&warnings, "s", _("The nodes have an odd number of votes, so no witness is needed now. The "
+                                             "witness votes whenever the number is even"));
   if (path == NULL && all % 2 == 0)
-    g_variant_builder_add (&warnings, "s", _("The nodes have an even number of votes: without a witness half of them can decide nothing"));
+    g_variant_builder_add (&warnings, "s", _("The nodes have an even number of votes. Without a witness, half of them "
+                                             "do not have quorum"));
   g_variant_dict_init (&plan, NULL);
   g_variant_dict_insert_value (&plan, "steps", g_variant_builder_end (&steps));
   g_variant_dict_insert (&plan, "duration-ms", "u", 0);
@@ -348,14 +356,16 @@ cs_witness_calls_set (CsWitnessCalls *self,
 
   g_variant_get (request->parameters, "(&s@a{sv})", &kind, &properties);
   if (self->is_busy)
-    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("The witness is being changed at this moment"));
+    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("The witness is already being changed"));
   else if (!cs_database_has_contact (self->database))
-    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM, _("This node is not in contact with the majority"));
+    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM, _("This node does not have quorum"));
   else if (!cs_database_is_synced (self->database)) /* it would not know the witness that there is, and overwrite it */
-    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("This node has not caught up with the others yet; try again, or ask another node"));
+    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("This node has not caught up with the "
+                                                                           "cluster yet. Try again, or use another node"));
   else if (!g_str_equal (kind, "none") && !g_str_equal (kind, "disk"))
     error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                         _("“%s” is no kind of witness: there are “disk” and “none”. A file on a share that every node has mounted is a “disk”; a third machine votes as a node"), kind);
+                         _("“%s” is not a witness type. Use “disk” or “none”. A file on a share that all nodes mount "
+                           "counts as a disk. To let a third machine vote, add it as a node"), kind);
   if (error == NULL && may_do_without (self, &error))
     {
       gboolean is_none = g_str_equal (kind, "none");

@@ -34,9 +34,9 @@ note_problem (CsWitness    *self,
   if (g_strcmp0 (message, self->problem) == 0)
     return;
   if (message != NULL)
-    g_warning (_("The witness cannot be reached: %s"), message);
+    g_warning (_("The witness is unreachable: %s"), message);
   else
-    g_message (_("The witness can be reached"));
+    g_message (_("The witness is reachable"));
   g_free (self->problem);
   self->problem = g_strdup (message);
 }

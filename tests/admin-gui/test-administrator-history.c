@@ -262,7 +262,7 @@ START_TEST (the_log_of_a_node_is_read)
   select_object (node);
   wait_for ((stack = find_type (GTK_WIDGET (window), ADW_TYPE_VIEW_STACK)) != NULL && adw_view_stack_get_child_by_name (ADW_VIEW_STACK (stack), "log") != NULL);
   adw_view_stack_set_visible_child_name (ADW_VIEW_STACK (stack), "log");
-  wait_for (says (find_type (adw_view_stack_get_visible_child (ADW_VIEW_STACK (stack)), GTK_TYPE_TEXT_VIEW), "created with the node"));
+  wait_for (says (find_type (adw_view_stack_get_visible_child (ADW_VIEW_STACK (stack)), GTK_TYPE_TEXT_VIEW), "created with node"));
 }
 END_TEST
 

@@ -117,7 +117,7 @@ START_TEST (a_witness_comes_and_goes)
   act ("quorum");
   act ("set-witness");
   type ("Disk, Partition or File", "relative");
-  wait_for (reads (get_question (), "needs Path"));
+  wait_for (reads (get_question (), "takes only Path"));
   type ("Disk, Partition or File", "/mnt/share/witness");
   agree ("set-witness", "Choose Witness");
   wait_for (reads (GTK_WIDGET (window), "/mnt/share/witness"));

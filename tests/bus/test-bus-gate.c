@@ -184,7 +184,7 @@ START_TEST (without_polkit_strangers_are_refused_and_told_why)
   g_dbus_connection_close_sync (fixture->authority, NULL, NULL);
   ck_assert (!online (G_DBUS_CALL_FLAGS_NONE, &error));
   ck_assert_refused (error, CLUSTER_ERROR_NOT_AUTHORIZED);
-  ck_assert_ptr_nonnull (strstr (error->message, "polkit does not run"));
+  ck_assert_ptr_nonnull (strstr (error->message, "polkit is not running"));
   ck_assert_uint_eq (fixture->n_requests, 0);
 }
 END_TEST

@@ -81,7 +81,7 @@ DESTDIR=$tree meson install -C "$build" --no-rebuild --quiet
 for node in n1 n2 n3 n4; do
   within 30 is_setup $node none
 done
-refused 'no cluster' on n1 cluster group create web
+refused 'not belong to a cluster' on n1 cluster group create web
 
 step "what cannot work is refused before anything is changed"
 refused 'network: ' on n1 cluster create Lab --address=10.77.1.9

@@ -12,7 +12,7 @@ here=$(dirname "$(readlink -f "$0")")
 open_lab wedged 1 "$1"
 
 status_says () { [[ $(on n1 cluster status) == *"$1"* ]]; }
-is_recorded () { [[ $(on n1 cluster events) == *"Corosync was wedged"* ]]; }
+is_recorded () { [[ $(on n1 cluster events) == *"Corosync was hung"* ]]; }
 
 "$lab" up 1 --tree "$tree"
 make_cluster 1
@@ -29,4 +29,4 @@ on n1 systemctl start cluster-setup.socket
 within 120 is_another_process n1 corosync "$corosync"
 within 60 is_recorded
 within 60 node_is n1 n1 up
-! status_says wedged || wrong "status still reports the wedge"
+! status_says "is hung" || wrong "status still reports that Corosync is hung"

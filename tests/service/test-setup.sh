@@ -32,8 +32,8 @@ setup () { gdbus call --address "$DBUS_SYSTEM_BUS_ADDRESS" --dest org.cluster.Se
 step "there is no cluster, and everything says so"
 start_unconfigured
 [ "$(cluster setup show -g State)" = none ] || die "the state is $(cluster setup show -g State)"
-refused 'no cluster' cluster group create web
-refused 'no cluster' cluster setup remove --confirm=x
+refused 'not belong to a cluster' cluster group create web
+refused 'not belong to a cluster' cluster setup remove --confirm=x
 cluster setup check "addresses:as=$address" | tee /dev/stderr | grep -v error >/dev/null
 
 step "what cannot work is refused before anything is changed"
@@ -42,8 +42,8 @@ refused 'network: ' cluster create Finance
 refused 'name: ' cluster create '' "--address=$address"
 refused 'name: ' cluster join no-such-host.invalid
 refused 'token' cluster join --token=nonsense
-refused 'version 7.0.0, speaks level 99' cluster join --token="$("$source_dir/tests/service/make-token.py" 99 7.0.0 "$address")"
-refused 'planned' setup Create Finance '{}' "{'plan': <true>}"
+refused 'version 7.0.0 at protocol level 99' cluster join --token="$("$source_dir/tests/service/make-token.py" 99 7.0.0 "$address")"
+refused 'dry run' setup Create Finance '{}' "{'plan': <true>}"
 refused 'FencingPolicy' setup Create Finance "{'FencingPolicy': <'none'>}" '{}'
 [ -z "$(find "$place/corosync" "$place/state" -mindepth 1 -not -name '.*')" ] || die "something was written: $(ls "$place/corosync" "$place/state")"
 
