@@ -56,7 +56,7 @@ update (AdminActionButtons *self)
       g_autoptr(GPtrArray) targets = admin_action_find_targets (action, G_LIST_MODEL (objects), cluster_object_get_client (self->object));
 
       gtk_widget_set_sensitive (button, targets != NULL);
-      gtk_widget_set_tooltip_text (button, is_past ? _("Nothing can be done to the past: go back to now first") : _(action->description));
+      gtk_widget_set_tooltip_text (button, is_past ? _("Actions are unavailable while viewing the past. Go back to now first.") : _(action->description));
     }
 }
 

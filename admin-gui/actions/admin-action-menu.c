@@ -38,7 +38,7 @@ add_others (GMenu *others,
   append (configuration, _("_Export Configuration…"), "export-config", NULL);
   g_menu_append_submenu (section, _("_Configuration"), G_MENU_MODEL (configuration));
   g_menu_append_submenu (section, _("_Quorum and Fencing"), G_MENU_MODEL (quorum));
-  g_menu_append_submenu (section, _("Dis_play"), G_MENU_MODEL (display));
+  g_menu_append_submenu (section, _("Customi_ze View"), G_MENU_MODEL (display));
   append (section, _("_Validate…"), "validate", NULL);
   append (section, _("Cop_y Last Command"), "copy-command", NULL);
   g_menu_append_section (others, NULL, G_MENU_MODEL (section));
@@ -60,7 +60,7 @@ admin_action_menu_new (gboolean is_for_objects)
   const AdminAction *actions = admin_action_get_all (&n_actions);
 
   append (configuration, _("_History"), "history", NULL);
-  append (quorum, _("_Votes and Losses"), "quorum", NULL);
+  append (quorum, _("Quorum and _Votes"), "quorum", NULL);
   append (quorum, _("Fen_ce Devices"), "fence-devices", NULL);
   for (guint i = 0; i < n_actions; i++)
     {

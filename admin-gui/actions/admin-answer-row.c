@@ -131,7 +131,7 @@ answered_cb (GObject      *source,
       g_ptr_array_add (self->values, value);
     }
   adw_combo_row_set_model (ADW_COMBO_ROW (self), G_LIST_MODEL (texts));
-  adw_action_row_set_subtitle (ADW_ACTION_ROW (self), error != NULL ? error->message : self->values->len == 0 ? _("None is there.") : "");
+  adw_action_row_set_subtitle (ADW_ACTION_ROW (self), error != NULL ? error->message : self->values->len == 0 ? _("None available") : "");
   g_signal_emit (self, chosen_signal, 0);
 }
 

@@ -156,7 +156,7 @@ add_nodes (AdminChoiceGroup *self)
       gtk_string_list_append (texts, cluster_object_get_name (CLUSTER_OBJECT (node)));
       g_ptr_array_add (self->values, g_steal_pointer (&node));
     }
-  adw_combo_row_set_selected (ADW_COMBO_ROW (add_list (self, _("To"), texts, G_CALLBACK (node_chosen_cb))), chosen);
+  adw_combo_row_set_selected (ADW_COMBO_ROW (add_list (self, _("Destination"), texts, G_CALLBACK (node_chosen_cb))), chosen);
 }
 
 /* One of several, of which there is always one. */
@@ -191,7 +191,7 @@ add_other_groups (AdminChoiceGroup *self)
 {
   ClusterResourceObject *resource = CLUSTER_RESOURCE_OBJECT (admin_request_get_object (self->request));
 
-  add_objects (self, _("To"), cluster_client_get_groups (cluster_object_get_client (CLUSTER_OBJECT (resource))), cluster_resource_object_get_group (resource));
+  add_objects (self, _("Destination"), cluster_client_get_groups (cluster_object_get_client (CLUSTER_OBJECT (resource))), cluster_resource_object_get_group (resource));
 }
 
 static void
@@ -253,14 +253,14 @@ add_until (AdminChoiceGroup *self)
   g_autoptr(GtkStringList) texts = gtk_string_list_new (NULL);
   guint chosen = find_hours (admin_request_get_until (self->request));
 
-  gtk_string_list_append (texts, _("Until Somebody Ends It"));
+  gtk_string_list_append (texts, _("Until Ended Manually"));
   for (guint i = 1; i < G_N_ELEMENTS (hours); i++)
     {
-      g_autofree char *text = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "For %u Hour", "For %u Hours", hours[i]), hours[i]);
+      g_autofree char *text = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u Hour", "%u Hours", hours[i]), hours[i]);
 
       gtk_string_list_append (texts, text);
     }
-  adw_combo_row_set_selected (ADW_COMBO_ROW (add_list (self, _("How Long"), texts, G_CALLBACK (until_chosen_cb))), chosen);
+  adw_combo_row_set_selected (ADW_COMBO_ROW (add_list (self, _("Duration"), texts, G_CALLBACK (until_chosen_cb))), chosen);
 }
 
 /* ---- the configuration ---- */
@@ -296,7 +296,7 @@ add_answers (AdminChoiceGroup *self,
     {
       GtkWidget *folder = adw_entry_row_new ();
 
-      adw_preferences_row_set_title (ADW_PREFERENCES_ROW (folder), _("Look in Another Folder of the Node"));
+      adw_preferences_row_set_title (ADW_PREFERENCES_ROW (folder), _("Other Backup Folder on the Node"));
       adw_entry_row_set_show_apply_button (ADW_ENTRY_ROW (folder), TRUE);
       g_signal_connect_object (folder, "apply", G_CALLBACK (folder_chosen_cb), row, G_CONNECT_SWAPPED);
       adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), folder);
@@ -346,7 +346,7 @@ add_file (AdminChoiceGroup *self)
 
   g_signal_connect_object (row, "read", G_CALLBACK (file_read_cb), self, G_CONNECT_SWAPPED);
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), row);
-  g_signal_connect_object (add_switch (self, _("Keep the Rest"), _("What the file does not mention stays; else it is deleted.")), "notify::active",
+  g_signal_connect_object (add_switch (self, _("Keep Unlisted Objects"), _("If off, objects that are not in the file are deleted.")), "notify::active",
                            G_CALLBACK (merge_chosen_cb), self, G_CONNECT_SWAPPED);
 }
 
@@ -378,7 +378,7 @@ add_survivors (AdminChoiceGroup *self)
     {
       g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, i);
       gboolean is_there = g_strv_contains (paths, cluster_object_get_path (node));
-      GtkWidget *toggle = add_switch (self, cluster_object_get_name (node), is_there ? _("Is there, and goes on.") : _("Is not heard. Off: you made sure that it has no power. On: it goes on, too."));
+      GtkWidget *toggle = add_switch (self, cluster_object_get_name (node), is_there ? _("Reachable. Stays in the cluster.") : _("Unreachable. Leave off to confirm that the node is powered off. Turn on if it keeps running in this cluster."));
 
       gtk_switch_set_active (GTK_SWITCH (toggle), is_there);
       gtk_widget_set_sensitive (toggle, !is_there);
@@ -395,7 +395,7 @@ add_witness (AdminChoiceGroup *self)
 {
   g_autofree char *path = admin_votes_dup_witness_path (cluster_object_get_client (admin_request_get_object (self->request)));
 
-  add_entry (self, _("Disk, Partition or File That All Nodes Reach"), path != NULL ? path : "", ADMIN_CHOICE_TEXT);
+  add_entry (self, _("Shared Disk, Partition or File"), path != NULL ? path : "", ADMIN_CHOICE_TEXT);
 }
 
 /* ---- fencing ---- */
@@ -433,12 +433,12 @@ add_levels (AdminChoiceGroup *self)
 
 /* What is only typed. */
 static const struct { AdminArgument argument; AdminChoice choice; const char *title; } entries[] = {
-  { ADMIN_ARGUMENT_FOLDER, ADMIN_CHOICE_TEXT, N_("Folder of the Node, or Nothing for the Usual One") },
+  { ADMIN_ARGUMENT_FOLDER, ADMIN_CHOICE_TEXT, N_("Backup Folder on the Node (Optional)") },
   { ADMIN_ARGUMENT_FILE, ADMIN_CHOICE_TEXT, N_("File or Folder on the Nodes") },
   { ADMIN_ARGUMENT_VOTES, ADMIN_CHOICE_TEXT, N_("Number of Votes") },
   { ADMIN_ARGUMENT_FENCE_DEVICE, ADMIN_CHOICE_TEXT, N_("Name") },
   { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TEXT, N_("Name") },
-  { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TYPE, N_("Module on the Nodes, as acme-sql.so") },
+  { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TYPE, N_("Module (for Example, acme-sql.so)") },
 };
 
 static void
@@ -446,7 +446,7 @@ add_confirmation (AdminChoiceGroup *self)
 {
   ClusterObject *object = admin_request_get_object (self->request);
   ClusterObject *cluster = CLUSTER_OBJECT (cluster_client_get_cluster (cluster_object_get_client (object)));
-  g_autofree char *title = g_strdup_printf (_("To go on, type the name of the cluster: %s"), cluster_object_get_name (cluster));
+  g_autofree char *title = g_strdup_printf (_("To confirm, type the cluster name: %s"), cluster_object_get_name (cluster));
   GtkWidget *row = add_entry (self, title, "", ADMIN_CHOICE_CONFIRM);
 
   adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (row), FALSE);
@@ -489,12 +489,12 @@ admin_choice_group_new (AdminRequest *request)
     if (entries[i].argument == action->argument)
       add_entry (self, _(entries[i].title), "", entries[i].choice);
   if (action->argument == ADMIN_ARGUMENT_FENCE_DEVICE)
-    admin_agent_menu_add (add_entry (self, _("Fence Agent, as fence_ipmilan"), "", ADMIN_CHOICE_TYPE), admin_request_get_object (request));
+    admin_agent_menu_add (add_entry (self, _("Fence Agent (for Example, fence_ipmilan)"), "", ADMIN_CHOICE_TYPE), admin_request_get_object (request));
   if (admin_action_takes_until (action))
     add_until (self);
-  add_entry (self, _("Reason, for the Log"), "", ADMIN_CHOICE_REASON);
+  add_entry (self, _("Reason (Optional)"), "", ADMIN_CHOICE_REASON);
   if (action->fuss == ADMIN_FUSS_GUARD)
     add_confirmation (self);
-  admin_accessible_name_lists (GTK_WIDGET (self), _("Choices"));
+  admin_accessible_name_lists (GTK_WIDGET (self), _("Options"));
   return GTK_WIDGET (self);
 }

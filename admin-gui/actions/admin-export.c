@@ -36,7 +36,7 @@ tell_problem (Export     *self,
               const char *problem)
 {
   g_autoptr(AdminContext) context = g_weak_ref_get (&self->context);
-  g_autofree char *text = g_strdup_printf (_("The configuration was not exported. %s"), problem);
+  g_autofree char *text = g_strdup_printf (_("Could not export the configuration. %s"), problem);
 
   if (context != NULL)
     admin_context_add_toast (context, admin_toast_new_problem (text));
@@ -46,7 +46,7 @@ static void
 tell_success (Export *self)
 {
   g_autoptr(AdminContext) context = g_weak_ref_get (&self->context);
-  g_autofree char *name = g_file_get_parse_name (self->file), *text = g_strdup_printf (_("Exported: %s"), name), *quoted = g_shell_quote (name);
+  g_autofree char *name = g_file_get_parse_name (self->file), *text = g_strdup_printf (_("Exported %s"), name), *quoted = g_shell_quote (name);
 
   if (context != NULL)
     admin_command_toast_add (context, text, g_strconcat (self->command, quoted, NULL));
@@ -110,7 +110,7 @@ admin_export_write (AdminContext *context,
       cluster_object_query_async (CLUSTER_OBJECT (cluster_client_get_cluster (client)), "Export", NULL, NULL, NULL, exported_cb, self);
       return;
     }
-  tell_problem (self, _("There is no contact with the cluster; try it again when there is."));
+  tell_problem (self, _("The cluster is unreachable. Try again when the connection is restored."));
   export_free (self);
 }
 

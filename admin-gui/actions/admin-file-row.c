@@ -108,7 +108,7 @@ admin_file_row_init (AdminFileRow *self)
   g_signal_connect_object (button, "clicked", G_CALLBACK (choose_cb), self, G_CONNECT_SWAPPED);
   adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (self), FALSE);
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self), _("File"));
-  adw_action_row_set_subtitle (ADW_ACTION_ROW (self), _("None is chosen."));
+  adw_action_row_set_subtitle (ADW_ACTION_ROW (self), _("No file selected"));
   adw_action_row_add_suffix (ADW_ACTION_ROW (self), button);
   adw_action_row_set_activatable_widget (ADW_ACTION_ROW (self), button);
 }
@@ -122,7 +122,7 @@ decode (const char  *content,
   g_autoptr(GError) error = NULL;
 
   if (length > MAX_BYTES)
-    return g_strdup (_("The file is larger than 16 MiB: it is no configuration."));
+    return g_strdup (_("The file is larger than 16 MiB, which is too large for a configuration file."));
   if (length == 0)
     return g_strdup (_("The file is empty."));
   *text = cluster_text_decode (content, length, &error);

@@ -53,5 +53,5 @@ admin_job_dup_phase (ClusterJob *job)
     g_variant_lookup (result, "message", "&s", &message);
   if (*message != '\0')
     return g_strdup (message);
-  return g_strdup (g_str_equal (state, "done") ? _("Done") : g_str_equal (state, "cancelled") ? _("Cancelled") : _("Failed"));
+  return g_strdup (g_str_equal (state, "done") ? _("Done") : g_str_equal (state, "cancelled") ? _("Canceled") : _("Failed"));
 }

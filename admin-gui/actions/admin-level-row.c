@@ -73,7 +73,7 @@ admin_level_row_new (ClusterObject *device,
   gtk_string_list_append (texts, _("Not Used"));
   for (guint i = 1; i <= n_levels; i++)
     {
-      g_autofree char *text = g_strdup_printf (_("Step %u"), i);
+      g_autofree char *text = g_strdup_printf (_("Level %u"), i);
 
       gtk_string_list_append (texts, text);
     }

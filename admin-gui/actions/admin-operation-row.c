@@ -103,7 +103,7 @@ admin_operation_row_init (AdminOperationRow *self)
   gtk_widget_set_visible (self->error, FALSE);
   self->progress = gtk_progress_bar_new ();
   self->cancel = gtk_button_new_with_label (_("Cancel"));
-  gtk_widget_set_tooltip_text (self->cancel, _("Stop it where it stands. What is done stays done."));
+  gtk_widget_set_tooltip_text (self->cancel, _("Cancel the operation. Completed steps are not undone."));
   gtk_widget_set_valign (self->cancel, GTK_ALIGN_CENTER);
   g_signal_connect_object (self->cancel, "clicked", G_CALLBACK (cancel_cb), self, G_CONNECT_SWAPPED);
   gtk_box_append (GTK_BOX (texts), self->title);

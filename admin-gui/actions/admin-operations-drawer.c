@@ -96,7 +96,7 @@ update (AdminOperationsDrawer *self)
   /* It slides away as it is. */
   if (!self->is_open && n_running == 0)
     return;
-  count = g_strdup_printf (_("Under way: %u"), n_running);
+  count = g_strdup_printf (_("In progress: %u"), n_running);
   gtk_label_set_text (GTK_LABEL (self->count), count);
   gtk_widget_set_visible (self->head, self->is_open);
   gtk_widget_set_visible (self->more, !self->is_open);
@@ -195,7 +195,7 @@ build_list (AdminOperationsDrawer *self)
 {
   GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
   GtkWidget *list = g_object_new (GTK_TYPE_LIST_BOX, "selection-mode", GTK_SELECTION_NONE, NULL);
-  GtkWidget *empty = gtk_label_new (_("Nothing is under way."));
+  GtkWidget *empty = gtk_label_new (_("No operations in progress"));
 
   gtk_widget_add_css_class (empty, "dim-label");
   gtk_list_box_set_placeholder (GTK_LIST_BOX (list), empty);

@@ -260,7 +260,7 @@ build_command (AdminPlanWindow *self)
   GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
   GtkWidget *copy = admin_text_button_new (_("C_opy"));
 
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("The Same in a Terminal"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("Equivalent Command"));
   self->command = new_text ("");
   gtk_label_set_selectable (GTK_LABEL (self->command), TRUE);
   gtk_label_set_lines (GTK_LABEL (self->command), 6);

@@ -198,7 +198,7 @@ sent_cb (GObject      *source,
         {
           admin_request_renew (self);
           if (self->n_sent > 0)
-            g_prefix_error (&error, _("%u of %u are done, the others are not. "), self->n_sent, self->objects->len);
+            g_prefix_error (&error, _("Only %u of %u completed. "), self->n_sent, self->objects->len);
         }
       g_task_return_error (task, error);
       g_object_unref (task);

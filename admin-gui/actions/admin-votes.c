@@ -95,16 +95,17 @@ admin_votes_dup_advice (ClusterClient *client)
       most = MAX (most, votes);
     }
   if (n_nodes > 1 && n_voters == 1)
-    return g_strdup (_("Only one node votes: when it fails, the whole cluster stops. Give the others their votes back."));
+    return g_strdup (_("Only one node has a vote. If it fails, the whole cluster stops. Add votes to the other nodes."));
   if (n_voters > 1 && most > all / 2)
-    return g_strdup_printf (_("“%s” alone is a majority: a change that was acknowledged may be on its disk only, and without it the cluster stops"), heaviest);
+    return g_strdup_printf (_("“%s” has a majority of the votes by itself. Acknowledged changes may be stored only on its disk, and the cluster stops if it fails."), heaviest);
   if (witness != NULL || n_voters < 2 || all % 2 == 1)
     return NULL;
   if (n_voters == 2)
-    return g_strdup (_("Two nodes vote, and one alone is no majority: when one fails, the other goes on only after its fence devices have cut the lost one off. "
-                       "Choose a witness, and it goes on by itself."));
+    return g_strdup (_("Two nodes have votes, so neither has quorum alone. If one fails, the other continues only after "
+                       "fencing it. Set a witness to keep quorum without fencing."));
   if (most > 1)
-    return g_strdup (_("The nodes have an even number of votes: without a witness half of them can decide nothing"));
-  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u node votes: when one half loses the other, neither goes on. Choose a witness, and one does.",
-                                       "%u nodes vote: when one half loses the other, neither goes on. Choose a witness, and one does.", n_voters), n_voters);
+    return g_strdup (_("The total number of votes is even. Without a witness, half of the votes is not enough for quorum."));
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u node has a vote. If the cluster splits in half, neither "
+                                                        "partition has quorum. Set a witness to break the tie.",
+                                       "%u nodes have votes. If the cluster splits in half, neither partition has quorum. Set a witness to break the tie.", n_voters), n_voters);
 }

@@ -155,7 +155,7 @@ admin_answers_explain (AdminAnswers          *self,
   g_autoptr(GHashTable) types = list_types (self);
   const char *missing = cluster_template_find_missing (template, types);
 
-  return missing != NULL ? g_strdup_printf (_("This cluster has no resource type “%s”."), missing) : NULL;
+  return missing != NULL ? g_strdup_printf (_("Resource type “%s” does not exist in this cluster."), missing) : NULL;
 }
 
 const ClusterTemplate *
@@ -279,20 +279,20 @@ find_name_problem (AdminAnswers *self)
   g_autoptr(ClusterBlueprint) blueprint = NULL;
 
   if (*name == '\0')
-    return g_strdup (_("This is needed."));
+    return g_strdup (_("Required"));
   if (strchr (name, '/') != NULL)
-    return g_strdup (_("A name holds no “/”."));
+    return g_strdup (_("Names cannot contain “/”."));
   if (self->client == NULL)
     return NULL;
   if (cluster_client_find_group (self->client, name) != NULL)
-    return g_strdup_printf (_("There is a group “%s” already."), name);
+    return g_strdup_printf (_("Group “%s” already exists."), name);
   blueprint = admin_answers_make_so_far (self);
   for (guint i = 0; i < blueprint->resources->len; i++)
     {
       const ClusterBlueprintResource *resource = blueprint->resources->pdata[i];
 
       if (cluster_client_find_resource (self->client, resource->name) != NULL)
-        return g_strdup_printf (_("There is a resource “%s” already, which this application would get, too."), resource->name);
+        return g_strdup_printf (_("This application would create resource “%s”, which already exists."), resource->name);
     }
   return NULL;
 }

@@ -94,7 +94,7 @@ add_problems (AdminWizardPage *page,
 
   if (problems->len == 0)
     return;
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("Templates That Cannot Be Read"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("Unreadable Templates"));
   for (guint i = 0; i < problems->len; i++)
     {
       GtkWidget *row = adw_action_row_new ();
@@ -115,7 +115,7 @@ add_problems (AdminWizardPage *page,
 AdminWizardPage *
 admin_application_page_new_templates (AdminAnswers *answers)
 {
-  AdminWizardPage *page = admin_wizard_page_new (_("What"));
+  AdminWizardPage *page = admin_wizard_page_new (_("Template"));
   GPtrArray *templates = admin_answers_get_templates (answers);
   GtkWidget *group = NULL, *first = NULL;
   const char *category = NULL;
@@ -237,7 +237,8 @@ admin_application_page_new_questions (AdminAnswers        *answers,
 {
   static const char *const titles[] = { N_("Address"), N_("Storage"), N_("Program") };
   static const char *const helps[] = {
-    N_("How people and programs find it."), N_("What it keeps, where every node can reach it. Leave this empty if it keeps nothing, or does that by itself."), N_("What runs on the nodes."),
+    N_("The address that clients use to reach the application."), N_("Shared storage for the application’s data. Leave empty if the "
+                                               "application stores no data or replicates it itself."), N_("The program that runs on the nodes."),
   };
   const ClusterTemplate *template = admin_answers_get_template (answers);
   g_autofree char *preparation = NULL;
@@ -255,7 +256,7 @@ admin_application_page_new_questions (AdminAnswers        *answers,
   group = add_group (self, _(titles[page]), preparation != NULL ? preparation : _(helps[page]));
   if (page == CLUSTER_TEMPLATE_ADDRESS)
     adw_preferences_group_add (ADW_PREFERENCES_GROUP (group),
-                               admin_question_row_new (trial, answers, CLUSTER_TEMPLATE_NAME, _("Name of the Application"), _("The group and its resources are called so.")));
+                               admin_question_row_new (trial, answers, CLUSTER_TEMPLATE_NAME, _("Application Name"), _("Used to name the group and its resources")));
   add_questions (self, answers, trial, page, group);
   g_object_set_data (G_OBJECT (self), "number", GUINT_TO_POINTER (page));
   g_object_set_data (G_OBJECT (self), "template", (gpointer) template);

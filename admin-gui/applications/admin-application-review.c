@@ -57,8 +57,8 @@ describe_place (AdminAnswers *answers)
   g_autoptr(GVariant) path = cluster != NULL ? cluster_object_get_value (CLUSTER_OBJECT (cluster), "LocalNode") : NULL;
   ClusterObject *node = path != NULL ? cluster_client_get_object (client, g_variant_get_string (path, NULL)) : NULL;
 
-  return node != NULL ? g_strdup_printf (_("It starts on %s. Nothing is done before you say so, and all of it or nothing."), cluster_object_get_name (node))
-                      : g_strdup (_("Nothing is done before you say so, and all of it or nothing."));
+  return node != NULL ? g_strdup_printf (_("The application will start on %s. Nothing changes until you create it. If any part cannot be created, nothing is."), cluster_object_get_name (node))
+                      : g_strdup (_("Nothing changes until you create the application. If any part cannot be created, nothing is."));
 }
 
 static void
@@ -118,8 +118,8 @@ build_remarks (Review *review)
   gtk_label_set_wrap_mode (GTK_LABEL (review->remark), PANGO_WRAP_WORD_CHAR);
   gtk_label_set_xalign (GTK_LABEL (review->remark), 0);
   gtk_widget_add_css_class (review->remark, "admin-lines");
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (review->remarks), _("What the Nodes Have Against It"));
-  adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (review->remarks), _("It can be made all the same; there it would not start."));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (review->remarks), _("Warnings"));
+  adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (review->remarks), _("You can still create the application, but it may not start on these nodes."));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (review->remarks), review->remark);
   return review->remarks;
 }
@@ -143,7 +143,7 @@ admin_application_page_new_review (AdminAnswers *answers,
   review->picture = adw_preferences_group_new ();
   review->sketch = admin_sketch_new ();
   review->commands = admin_command_group_new ();
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (review->picture), _("What Will Be Made"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (review->picture), _("Summary"));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (review->picture), review->sketch);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (page), ADW_PREFERENCES_GROUP (review->picture));
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (page), ADW_PREFERENCES_GROUP (build_remarks (review)));

@@ -65,9 +65,9 @@ end (AdminApplicationWizard *self,
   AdwToast *toast;
 
   if (error != NULL)
-    text = g_strdup_printf (_("“%s” is created, and does not start: %s"), admin_answers_get (self->answers, CLUSTER_TEMPLATE_NAME), error->message);
+    text = g_strdup_printf (_("“%s” was created but failed to start: %s"), admin_answers_get (self->answers, CLUSTER_TEMPLATE_NAME), error->message);
   else
-    text = g_strdup_printf (self->is_started ? _("Created and starting: %s") : _("Created: %s"), admin_answers_get (self->answers, CLUSTER_TEMPLATE_NAME));
+    text = g_strdup_printf (self->is_started ? _("Created %s and bringing it online") : _("Created %s"), admin_answers_get (self->answers, CLUSTER_TEMPLATE_NAME));
   if (context != NULL)
     {
       toast = error != NULL ? admin_toast_new_problem (text) : admin_toast_new (text);
@@ -165,7 +165,7 @@ admin_application_wizard_finish (AdminWizard *wizard,
 
   if (blueprint == NULL || client == NULL || cluster_client_get_cluster (client) == NULL)
     {
-      admin_wizard_show_problem (wizard, error != NULL ? error->message : _("There is no connection to the cluster. What you typed stays."));
+      admin_wizard_show_problem (wizard, error != NULL ? error->message : _("Not connected to the cluster. Your input has been kept."));
       return;
     }
   self->is_started = g_str_equal (verb, "create");

@@ -120,7 +120,7 @@ try_next (GTask *task)
     }
   if (address == NULL)
     {
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("No free address was found near the end of %s. Ask who gives out the addresses there."), search->subnet);
+      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("No free address was found near the end of %s. Ask your network administrator for an address."), search->subnet);
       g_object_unref (task);
       return;
     }
@@ -151,7 +151,7 @@ listed_cb (GObject      *source,
       try_next (task);
       return;
     }
-  g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The nodes have no IPv4 subnet in common; ask who gives out the addresses."));
+  g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The nodes do not share an IPv4 subnet. Ask your network administrator for an address."));
   g_object_unref (task);
 }
 

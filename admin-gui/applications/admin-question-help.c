@@ -83,7 +83,7 @@ add_item (AdminQuestionHelp    *self,
           guint                 n_nodes)
 {
   GtkWidget *row = adw_action_row_new ();
-  g_autofree char *missing = item->n_nodes < n_nodes ? g_strdup_printf (_("on %u of %u nodes only"), item->n_nodes, n_nodes) : NULL;
+  g_autofree char *missing = item->n_nodes < n_nodes ? g_strdup_printf (_("only on %u of %u nodes"), item->n_nodes, n_nodes) : NULL;
   g_autofree char *text = missing == NULL ? g_strdup (item->description) : *item->description != '\0' ? g_strdup_printf ("%s, %s", item->description, missing) : g_strdup (missing);
 
   adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (row), FALSE);
@@ -152,7 +152,7 @@ listed_cb (GObject      *source,
   g_autoptr(AdminQuestionHelp) self = user_data;
   guint n_nodes = 0;
   g_autoptr(GPtrArray) items = admin_stock_list_finish (result, &n_nodes, NULL);
-  g_autofree char *text = g_strdup_printf (_("What the Nodes Have: %s"), self->label);
+  g_autofree char *text = g_strdup_printf (_("Available on the Nodes: %s"), self->label);
   GtkWidget *button;
 
   if (items == NULL || items->len == 0 || admin_answers_get_template (self->answers) == NULL

@@ -25,7 +25,7 @@ format_number (const char *name,
   if (word != NULL)
     return g_strdup (word);
   if (number == G_MAXUINT32)
-    return g_strdup (g_str_has_suffix (name, "Ms") ? _("Never") : _("No limit"));
+    return g_strdup (g_str_has_suffix (name, "Ms") ? _("Never") : _("Unlimited"));
   if (g_str_has_suffix (name, "Ms"))
     return cluster_duration_format_spaced (number);
   if (g_str_has_suffix (name, "Us"))
@@ -97,7 +97,7 @@ format_failures (GVariant *value)
     return g_strdup (_("None"));
   moment = admin_moment_format (last);
   /* Translators: how many failures lately, and when the last was. */
-  return g_strdup_printf (_("%u lately, the last %s"), count, moment);
+  return g_strdup_printf (_("%u recent, most recently %s"), count, moment);
 }
 
 /* `time`, `ok` and `message` of the last test of a fence device. */
@@ -114,7 +114,7 @@ format_test (GVariant *value)
   g_variant_lookup (value, "ok", "b", &is_ok);
   g_variant_lookup (value, "message", "&s", &message);
   moment = admin_moment_format (time);
-  return g_strdup_printf ("%s · %s", moment, is_ok ? _("It answers") : message);
+  return g_strdup_printf ("%s · %s", moment, is_ok ? _("Responding") : message);
 }
 
 /* `by`, `reason` and `until` of a hold. */
@@ -144,12 +144,21 @@ format_hold (GVariant *value)
 }
 
 static char *
+format_boolean (const char *name,
+                gboolean    value)
+{
+  const char *word = admin_word_find (name, value ? "true" : "false");
+
+  return g_strdup (word != NULL ? word : value ? _("Yes") : _("No"));
+}
+
+static char *
 format_hours (GVariant *value)
 {
   int first, last;
 
   g_variant_get (value, "(ii)", &first, &last);
-  return first < 0 && last < 0 ? g_strdup (_("At any time")) : g_strdup_printf (_("%d:00 to %d:59"), first, last);
+  return first < 0 && last < 0 ? g_strdup (_("Any time")) : g_strdup_printf (_("%d:00 to %d:59"), first, last);
 }
 
 static char *
@@ -160,7 +169,7 @@ format (ClusterClient *client,
   switch (g_variant_classify (value))
     {
     case G_VARIANT_CLASS_BOOLEAN:
-      return g_strdup (g_variant_get_boolean (value) ? _("Yes") : _("No"));
+      return format_boolean (name, g_variant_get_boolean (value));
     case G_VARIANT_CLASS_STRING:
       return format_text (name, g_variant_get_string (value, NULL));
     case G_VARIANT_CLASS_OBJECT_PATH:

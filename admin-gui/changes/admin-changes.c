@@ -97,14 +97,14 @@ add_part (AdminDifference *difference,
     {
       g_autofree char *old = print_value (part->before), *new = print_value (part->after);
 
-      admin_difference_add (difference, key->property, part->is_secret ? NULL : old, part->is_secret ? _("a secret, changed") : new);
+      admin_difference_add (difference, key->property, part->is_secret ? NULL : old, part->is_secret ? _("changed (secret)") : new);
     }
   else if (part->is_secret)
     {
       g_autofree char *label = admin_lexicon_dup_label (lexicon, key->kind, key->id, key->property);
 
       if (label != NULL)
-        admin_difference_add (difference, label, NULL, _("a secret, changed"));
+        admin_difference_add (difference, label, NULL, _("changed (secret)"));
     }
   else
     admin_difference_add_value (difference, lexicon, key->kind, key->id, key->property, part->before, part->after);

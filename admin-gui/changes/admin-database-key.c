@@ -34,7 +34,7 @@ admin_database_key_parse (const char *key)
   const ClusterKindInfo *kind = cluster_database_key_parse (key, &id, &property);
 
   if (g_str_has_prefix (key, "/applications/"))
-    return new_key (NULL, _("Data of applications"), key + strlen ("/applications/"));
+    return new_key (NULL, _("Application data"), key + strlen ("/applications/"));
   if (g_str_equal (key, "/witness/Path"))
     return new_key (NULL, _("Quorum"), _("Witness"));
   return kind != NULL && !cluster_database_key_is_internal (key) ? new_key (kind->noun, id, property) : NULL;

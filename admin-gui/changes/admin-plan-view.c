@@ -41,11 +41,11 @@ admin_plan_view_init (AdminPlanView *self)
   gtk_box_set_spacing (GTK_BOX (self), 18);
   self->notes = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6);
   self->group = adw_preferences_group_new ();
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self->group), _("What Will Happen"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self->group), _("Planned Changes"));
   self->list = gtk_list_box_new ();
   gtk_list_box_set_selection_mode (GTK_LIST_BOX (self->list), GTK_SELECTION_NONE);
   gtk_widget_add_css_class (self->list, "boxed-list");
-  admin_accessible_set_name (self->list, _("What Will Happen"));
+  admin_accessible_set_name (self->list, _("Planned Changes"));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (self->group), self->list);
   gtk_box_append (GTK_BOX (self), self->notes);
   gtk_box_append (GTK_BOX (self), self->group);

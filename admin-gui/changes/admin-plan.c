@@ -108,13 +108,13 @@ add_effects (AdminPlan  *self,
       place = g_strdup (g_hash_table_lookup (places, name));
       g_hash_table_remove (places, name);
       g_ptr_array_add (self->effects, duration_ms == G_MAXUINT32
-                       ? g_strdup_printf (_("Clients of “%s” are interrupted until it is brought online again."), name)
-                       : place != NULL ? g_strdup_printf (_("“%s” runs on %s afterwards. Interruption for its clients: %s."), name, place, time)
-                       : g_strdup_printf (_("Interruption for clients of “%s”: %s."), name, time));
+                       ? g_strdup_printf (_("“%s” will be unavailable until it is brought online again."), name)
+                       : place != NULL ? g_strdup_printf (_("“%s” will run on %s. Expected downtime: %s."), name, place, time)
+                       : g_strdup_printf (_("Expected downtime of “%s”: %s."), name, time));
     }
   g_hash_table_iter_init (&iter, places);
   while (g_hash_table_iter_next (&iter, (gpointer *) &name, (gpointer *) &node))
-    g_ptr_array_add (self->effects, g_strdup_printf (_("“%s” runs on %s afterwards."), name, node));
+    g_ptr_array_add (self->effects, g_strdup_printf (_("“%s” will run on %s."), name, node));
 }
 
 static void
@@ -127,7 +127,7 @@ add_changes (AdminPlan     *self,
 
   self->changes = changes != NULL ? admin_changes_describe (changes, lexicon) : g_ptr_array_new ();
   if (changes != NULL && self->changes->len == 0)
-    g_ptr_array_add (self->effects, g_strdup (_("The configuration stays as it is.")));
+    g_ptr_array_add (self->effects, g_strdup (_("The configuration will not change.")));
 }
 
 /**

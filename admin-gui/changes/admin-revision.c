@@ -182,7 +182,7 @@ admin_revision_dup_origin (AdminRevision *self)
   g_snprintf (number, sizeof number, "%" G_GUINT64_FORMAT, admin_revision_get_number (self));
   if (*person == '\0')
     /* Translators: when, on which node, and the number of a revision that nobody asked for */
-    return g_strdup_printf (_("%s · by itself on %s · revision %s"), moment, host, number);
+    return g_strdup_printf (_("%s · automatic, on %s · revision %s"), moment, host, number);
   if (*host == '\0')
     /* Translators: when, who, and the number of a revision */
     return g_strdup_printf (_("%s · %s · revision %s"), moment, person, number);

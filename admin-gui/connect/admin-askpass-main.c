@@ -37,7 +37,7 @@ static GtkWidget *
 build (Question   *self,
        const char *question)
 {
-  GtkWidget *dialog = adw_message_dialog_new (NULL, wants_yes (question) ? _("Is This the Right Machine?") : _("Password Needed"), question);
+  GtkWidget *dialog = adw_message_dialog_new (NULL, wants_yes (question) ? _("Trust This Host?") : _("Password Required"), question);
   AdwMessageDialog *message = ADW_MESSAGE_DIALOG (dialog);
 
   adw_message_dialog_add_responses (message, "cancel", _("_Cancel"), "answer", wants_yes (question) ? _("_Yes") : _("_Continue"), NULL);
@@ -48,7 +48,7 @@ build (Question   *self,
       self->entry = gtk_password_entry_new ();
       gtk_password_entry_set_show_peek_icon (GTK_PASSWORD_ENTRY (self->entry), TRUE);
       g_object_set (self->entry, "activates-default", TRUE, NULL);
-      gtk_accessible_update_property (GTK_ACCESSIBLE (self->entry), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Answer"), -1);
+      gtk_accessible_update_property (GTK_ACCESSIBLE (self->entry), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Response"), -1);
       adw_message_dialog_set_extra_child (message, self->entry);
       adw_message_dialog_set_default_response (message, "answer");
       gtk_window_set_focus (GTK_WINDOW (dialog), self->entry);
@@ -74,7 +74,7 @@ main (int    argc,
     }
   if (!gtk_init_check ())
     {
-      g_printerr ("cluster-askpass: %s\n", _("there is no display to ask on"));
+      g_printerr ("cluster-askpass: %s\n", _("cannot open a display for the prompt"));
       return 1;
     }
   adw_init ();

@@ -205,7 +205,7 @@ static GtkWidget *
 new_saved_row (ClusterRemote *remote)
 {
   GtkWidget *row = adw_action_row_new ();
-  GtkWidget *forget = admin_icon_button_new ("user-trash-symbolic", _("Forget This Connection"), NULL);
+  GtkWidget *forget = admin_icon_button_new ("user-trash-symbolic", _("Remove Saved Connection"), NULL);
   g_autofree char *hosts = g_strjoinv (", ", (char **) cluster_remote_get_hosts (remote));
 
   adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (row), FALSE);
@@ -236,7 +236,7 @@ add_saved (AdminConnectWindow *self,
       return;
     }
   group = adw_preferences_group_new ();
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("Known Clusters"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("Saved Clusters"));
   for (guint i = 0; i < saved->len; i++)
     adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), new_saved_row (saved->pdata[i]));
   gtk_box_append (GTK_BOX (box), group);
@@ -250,11 +250,11 @@ add_host (AdminConnectWindow *self,
 
   self->host = adw_entry_row_new ();
   self->name = adw_entry_row_new ();
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("Any Node of a Cluster"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("Cluster Node"));
   adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (group),
-                                         _("Over SSH, with your own settings and keys. You need not be root there."));
-  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->host), _("Host, as in anna@fin-a"));
-  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->name), _("Remember as (optional)"));
+                                         _("Connect to any node over SSH, using your SSH settings and keys. Root access is not required."));
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->host), _("Host (for example, anna@fin-a)"));
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->name), _("Save as (optional)"));
   g_signal_connect_swapped (self->host, "changed", G_CALLBACK (update), self);
   g_signal_connect_swapped (self->host, "entry-activated", G_CALLBACK (go_cb), self);
   g_signal_connect_swapped (self->name, "entry-activated", G_CALLBACK (go_cb), self);
@@ -270,7 +270,7 @@ add_demo (AdminConnectWindow *self,
   GtkWidget *group = adw_preferences_group_new (), *row = adw_action_row_new ();
 
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), _("Try the Demo Cluster"));
-  adw_action_row_set_subtitle (ADW_ACTION_ROW (row), _("Three nodes that exist only here: nothing can be broken"));
+  adw_action_row_set_subtitle (ADW_ACTION_ROW (row), _("Three simulated nodes that are safe to experiment with"));
   adw_action_row_add_suffix (ADW_ACTION_ROW (row), gtk_image_new_from_icon_name ("go-next-symbolic"));
   gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (row), TRUE);
   g_signal_connect_swapped (row, "activated", G_CALLBACK (demo_cb), self);

@@ -101,7 +101,7 @@ silent_changed_cb (AdminConnection *self,
     return;
   if (cluster_client_get_silent (client))
     {
-      g_autofree char *problem = g_strdup_printf (_("%s does not answer. It is waited for, and the other nodes are tried."),
+      g_autofree char *problem = g_strdup_printf (_("%s is not responding. Still waiting, and trying the other nodes."),
                                                   cluster_remote_get_host (cluster_client_get_remote (client)));
 
       set_problem (self, problem);

@@ -177,11 +177,11 @@ char *
 admin_route_describe_absence (AdminRoute *self)
 {
   if (self->remote != NULL)
-    return g_strdup_printf (_("The cluster service of %s does not run. Start it there with “systemctl start clusterd”, or connect to another node."),
+    return g_strdup_printf (_("The cluster service is not running on %s. Run “systemctl start clusterd” on that node, or connect to another node."),
                             cluster_remote_get_host (self->remote));
   if (self->is_demo)
     return g_strdup (_("The demo cluster is not ready yet."));
-  return g_strdup (_("The cluster service of this machine does not run. Start it with “systemctl start clusterd”."));
+  return g_strdup (_("The cluster service is not running on this computer. Start it with “systemctl start clusterd”."));
 }
 
 /**
@@ -194,10 +194,10 @@ char *
 admin_route_describe_loss (AdminRoute *self)
 {
   if (self->remote != NULL)
-    return g_strdup_printf (_("The connection to %s was lost. It and the other nodes are tried again."), cluster_remote_get_host (self->remote));
+    return g_strdup_printf (_("The connection to %s was lost. Trying to reconnect to it or to another node."), cluster_remote_get_host (self->remote));
   if (self->is_demo)
-    return g_strdup (_("The demo cluster has ended. It is started again."));
-  return g_strdup (_("The connection to the message bus of this machine was lost."));
+    return g_strdup (_("The demo cluster stopped and is restarting."));
+  return g_strdup (_("The connection to this computer’s message bus was lost."));
 }
 
 /**

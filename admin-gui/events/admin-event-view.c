@@ -116,7 +116,7 @@ update (AdminEventView *self)
   g_autofree char *problem = NULL;
 
   g_object_get (self->events, "problem", &problem, NULL);
-  adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), problem != NULL ? _("The Events Cannot Be Read") : _("No Such Events"));
+  adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), problem != NULL ? _("Could Not Load Events") : _("No Events Found"));
   adw_status_page_set_description (ADW_STATUS_PAGE (self->nothing), problem);
   gtk_stack_set_visible_child_name (GTK_STACK (self->stack), is_empty ? "nothing" : "rows");
   /* A short list cannot be scrolled to its end. */
@@ -247,10 +247,10 @@ build_bar (AdminEventView *self)
   self->search_entry = gtk_search_entry_new ();
   gtk_editable_set_width_chars (GTK_EDITABLE (self->search_entry), 8);
   gtk_widget_set_hexpand (self->search_entry, TRUE);
-  admin_accessible_set_name_of_parts (self->search_entry, _("Search in the events"));
+  admin_accessible_set_name_of_parts (self->search_entry, _("Search events"));
   g_signal_connect_swapped (self->search_entry, "search-changed", G_CALLBACK (search_changed_cb), self);
   self->choice = gtk_drop_down_new_from_strings (titles);
-  admin_accessible_set_name_of_parts (self->choice, _("Which events"));
+  admin_accessible_set_name_of_parts (self->choice, _("Filter by severity"));
   g_signal_connect_swapped (self->choice, "notify::selected", G_CALLBACK (chosen_cb), self);
   gtk_box_append (GTK_BOX (bar), self->search_entry);
   gtk_box_append (GTK_BOX (bar), self->choice);
@@ -289,7 +289,7 @@ build (AdminEventView *self)
   gtk_stack_add_named (GTK_STACK (self->stack), build_list (self), "rows");
   gtk_stack_add_named (GTK_STACK (self->stack), self->nothing, "nothing");
   admin_accessible_set_name (gtk_widget_get_first_child (self->nothing), _("Events"));
-  self->older = admin_text_button_new (_("Look Through _Older Events"));
+  self->older = admin_text_button_new (_("Search _Older Events"));
   gtk_widget_add_css_class (self->older, "flat");
   g_signal_connect_swapped (self->older, "clicked", G_CALLBACK (admin_event_list_load_older), self->events);
   gtk_box_append (GTK_BOX (box), build_bar (self));

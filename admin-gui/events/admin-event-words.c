@@ -60,10 +60,10 @@ admin_event_dup_why (ClusterEvent  *event,
   if (rule == NULL || *rule == '\0')
     return NULL;
   if (inputs == NULL || g_variant_n_children (inputs) == 0)
-    return g_strdup_printf (_("Because of %s"), rule);
+    return g_strdup_printf (_("Rule: %s"), rule);
   words = admin_value_format (client, "inputs", inputs);
   /* Translators: the rule that decided something, and the values it went by. */
-  return g_strdup_printf (_("Because of %s (%s)"), rule, words);
+  return g_strdup_printf (_("Rule: %s (%s)"), rule, words);
 }
 
 /**

@@ -23,7 +23,7 @@ admin_extension_notice_new (AdminExtension *extension,
   if (reason == NULL)
     return NULL;
   /* Translators: the name of an extension, and a sentence. */
-  text = g_strdup_printf (_("The extension “%s” shows nothing here. %s"), admin_extension_get_title (extension), reason);
+  text = g_strdup_printf (_("The extension “%s” is unavailable. %s"), admin_extension_get_title (extension), reason);
   label = gtk_label_new (text);
   gtk_label_set_wrap (GTK_LABEL (label), TRUE);
   gtk_label_set_wrap_mode (GTK_LABEL (label), PANGO_WRAP_WORD_CHAR);

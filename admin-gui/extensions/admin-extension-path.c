@@ -57,18 +57,18 @@ check_component (const char  *path,
 
   if (lstat (path, &info) < 0)
     {
-      g_set_error (error, G_IO_ERROR, g_io_error_from_errno (errno), _("“%s” cannot be examined: %s"), path, g_strerror (errno));
+      g_set_error (error, G_IO_ERROR, g_io_error_from_errno (errno), _("Cannot access “%s”: %s"), path, g_strerror (errno));
       return FALSE;
     }
   if (!is_owner_good (info.st_uid))
     {
-      g_set_error (error, G_IO_ERROR, G_IO_ERROR_PERMISSION_DENIED, _("“%s” belongs to user %u. Make root its owner."), path, info.st_uid);
+      g_set_error (error, G_IO_ERROR, G_IO_ERROR_PERMISSION_DENIED, _("“%s” is owned by user %u. Change its owner to root."), path, info.st_uid);
       return FALSE;
     }
   /* From a sticky directory of root's, as /tmp, nobody can take away what is another's. */
   if ((info.st_mode & 0022) != 0 && !(is_on_the_way && info.st_uid == 0 && (info.st_mode & S_ISVTX) != 0))
     {
-      g_set_error (error, G_IO_ERROR, G_IO_ERROR_PERMISSION_DENIED, _("Others than its owner may write to “%s”. Run: chmod go-w '%s'"), path, path);
+      g_set_error (error, G_IO_ERROR, G_IO_ERROR_PERMISSION_DENIED, _("“%s” is writable by users other than its owner. Run: chmod go-w '%s'"), path, path);
       return FALSE;
     }
   return TRUE;
@@ -91,7 +91,7 @@ admin_extension_path_check (const char  *path,
   free (real);
   if (file == NULL)
     {
-      g_set_error (error, G_IO_ERROR, g_io_error_from_errno (errno), _("“%s” cannot be found: %s"), path, g_strerror (errno));
+      g_set_error (error, G_IO_ERROR, g_io_error_from_errno (errno), _("Cannot find “%s”: %s"), path, g_strerror (errno));
       return NULL;
     }
   folder = g_path_get_dirname (file);

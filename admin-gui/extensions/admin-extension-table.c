@@ -59,20 +59,22 @@ admin_extension_table_import (const ClusterAdminExtensionTable *offered, const c
     {
       g_set_error (
         error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED,
-        _("It was built for version %u of the extension interface, and this program has version %u. Install "
-                     "the one for this version."),
+        _("The extension was built for version %u of the extension API, but this program uses version %u. Install a "
+          "matching version of the extension."),
            offered->abi, CLUSTER_ADMIN_EXTENSION_ABI);
       return NULL;
     }
 
   table = convert (offered);
   if (table == NULL)
-    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("Its table states an invalid size."));
+    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("The extension’s function table has an invalid size."));
   else if (g_strcmp0 (table->type_name, type_name) != 0 || table->title == NULL || table->version == NULL)
     g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-                 _("It does not say that it is for the resource type “%s”, its title and its version."), type_name);
+                 _("The extension must declare the resource type “%s”, a title and a version."), type_name);
   else if (!are_complete (table->actions))
-    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("One of its actions has no label, or does nothing."));
+    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
+                 _("One of the extension’s actions has no label or no "
+                                                               "handler."));
   else
     return g_steal_pointer (&table);
   return NULL;

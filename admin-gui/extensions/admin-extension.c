@@ -45,10 +45,11 @@ read_state (AdminExtension *self)
 
   g_clear_pointer (&self->problem, g_free);
   if (asked != NULL)
-    self->problem = g_strdup_printf (_("Cluster Administrator crashed while it used this extension; the last it asked was “%s”. It stays off until you "
-                                       "switch it on again. Tell its vendor."), asked);
+    self->problem = g_strdup_printf (_("Cluster Administrator crashed while using this extension. The last call was "
+                                       "“%s”. The extension is disabled until you enable it again. Report the crash to "
+                                       "its vendor."), asked);
   else if (admin_extension_record_is_off (self->record))
-    self->problem = g_strdup (_("Switched off"));
+    self->problem = g_strdup (_("Disabled"));
 }
 
 /**
@@ -85,7 +86,7 @@ ask_module (AdminExtension  *self,
   g_module_make_resident (module);
   if (g_module_symbol (module, CLUSTER_ADMIN_EXTENSION_STARTUP_SYMBOL, (gpointer *) &startup))
     return startup (self->name, CLUSTER_ADMIN_EXTENSION_ABI, CLUSTER_ADMIN_EXTENSION_ABI, error);
-  g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("“%s” is no extension: it has no function %s."), path, CLUSTER_ADMIN_EXTENSION_STARTUP_SYMBOL);
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("“%s” is not an extension: the function %s is missing."), path, CLUSTER_ADMIN_EXTENSION_STARTUP_SYMBOL);
   return NULL;
 }
 
@@ -117,7 +118,7 @@ admin_extension_load (AdminExtension *self)
   if (table != NULL)
     self->table = admin_extension_table_import (table, self->name, &error);
   if (self->table == NULL)
-    self->problem = g_strdup (error != NULL ? error->message : _("It does not say why it cannot be used."));
+    self->problem = g_strdup (error != NULL ? error->message : _("The extension failed to load and gave no reason."));
   return self->table != NULL;
 }
 

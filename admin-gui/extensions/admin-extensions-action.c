@@ -30,7 +30,7 @@ tell_news_cb (GtkWidget *window)
 
       if (!admin_extension_take_news (extension))
         continue;
-      text = g_strdup_printf (_("The extension “%s” crashed, and is off now"), admin_extension_get_name (extension));
+      text = g_strdup_printf (_("The extension “%s” crashed and has been disabled"), admin_extension_get_name (extension));
       toast = adw_toast_new (text);
       adw_toast_set_timeout (toast, 0);
       adw_toast_set_button_label (toast, _("_Extensions"));

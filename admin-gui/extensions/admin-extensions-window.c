@@ -55,10 +55,10 @@ build_group (void)
 {
   GtkWidget *group = adw_preferences_group_new ();
   GListModel *list = admin_extension_list_get ();
-  g_autofree char *none = g_strdup_printf (_("None is installed in %s."), admin_extension_path_get_folder ());
+  g_autofree char *none = g_strdup_printf (_("No extensions are installed in %s."), admin_extension_path_get_folder ());
 
   adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (group), g_list_model_get_n_items (list) > 0
-                                                                          ? _("A switch counts for windows that are opened from then on.")
+                                                                          ? _("Changes apply to newly opened windows.")
                                                                           : none);
   for (guint i = 0; i < g_list_model_get_n_items (list); i++)
     {

@@ -49,7 +49,7 @@ admin_agent_fields_list (GVariant *declared)
       if (field->flags & ADMIN_FIELD_REQUIRED)
         {
           g_free (field->placeholder);
-          field->placeholder = g_strdup (_("needed"));
+          field->placeholder = g_strdup (_("required"));
         }
       adapt (field, common);
     }

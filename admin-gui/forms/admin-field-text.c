@@ -114,7 +114,7 @@ admin_field_describe (const AdminField *field,
   g_autofree char *text = admin_field_format (field, value);
 
   if (field->form == ADMIN_FIELD_SECRET)
-    return g_strdup (value != NULL ? _("a secret") : _("not set"));
+    return g_strdup (value != NULL ? _("secret") : _("not set"));
   if (*text == '\0')
     return g_strdup (*field->placeholder != '\0' ? field->placeholder : value != NULL || field->fallback != NULL ? _("empty") : _("not set"));
   if (field->form == ADMIN_FIELD_SWITCH)
@@ -209,11 +209,13 @@ refuse_number (const AdminField  *field,
   g_autofree char *range = admin_field_list_range (field);
 
   if (range != NULL)
-    *problem = g_strdup_printf (field->form == ADMIN_FIELD_DURATION ? _("“%s” is not a time from %s. Write it with its unit, as 10 s or 5 min.")
-                                                                    : _("“%s” is not a whole number from %s."), text, range);
+    *problem = g_strdup_printf (field->form == ADMIN_FIELD_DURATION ? _("“%s” is not a duration in the range %s. "
+                                                                        "Include a unit, for example 10 s or 5 min.")
+                                                                    : _("“%s” is not a whole number in the range %s."), text, range);
   else
-    *problem = g_strdup_printf (field->form == ADMIN_FIELD_DURATION ? _("“%s” is not a time. Write it with its unit, as 10 s or 5 min.")
-                                                                    : _("“%s” is not a whole number, or it is too large."), text);
+    *problem = g_strdup_printf (field->form == ADMIN_FIELD_DURATION ? _("“%s” is not a valid duration. Include a unit, "
+                                                                        "for example 10 s or 5 min.")
+                                                                    : _("“%s” is not a whole number or is too large."), text);
   return NULL;
 }
 
@@ -273,7 +275,8 @@ parse_hours (const char  *text,
     g_variant_get (value, "(ii)", &first, &last);
   if (first >= 0 && first <= 23 && last >= 0 && last <= 23)
     return g_steal_pointer (&value);
-  *problem = g_strdup_printf (_("“%s” is not a span of hours. Write the first and the last, from 0 to 23, as 22-6."), text);
+  *problem = g_strdup_printf (_("“%s” is not a valid range of hours. Enter the first and last hour, from 0 to 23, for "
+                                "example 22-6."), text);
   return NULL;
 }
 
@@ -286,7 +289,7 @@ parse_other (const AdminField  *field,
   GVariant *value = g_variant_parse (G_VARIANT_TYPE (field->type), text, NULL, NULL, &error);
 
   if (value == NULL)
-    *problem = g_strdup_printf (_("This is not a value of the type “%s”: %s."), field->type, error->message);
+    *problem = g_strdup_printf (_("Invalid value for type “%s”: %s."), field->type, error->message);
   return value;
 }
 
@@ -346,7 +349,7 @@ admin_field_parse (const AdminField  *field,
   *problem = NULL;
   if (*text == '\0' && (field->flags & ADMIN_FIELD_REQUIRED))
     {
-      *problem = g_strdup_printf (_("“%s” cannot be left empty."), field->label);
+      *problem = g_strdup_printf (_("“%s” is required."), field->label);
       return FALSE;
     }
   if (*text == '\0' && !can_be_empty (field))

@@ -67,9 +67,9 @@ admin_property_describe (AdminProperty *self)
     return g_strdup (admin_property_get_problem (self));
   before = admin_property_describe_before (self);
   if (admin_property_is_edited (self) && (field->flags & ADMIN_FIELD_NEW) == 0)
-    return g_strdup_printf (field->flags & ADMIN_FIELD_RESTART ? _("Before: %s. Counts from the next start.") : _("Before: %s"), before);
+    return g_strdup_printf (field->flags & ADMIN_FIELD_RESTART ? _("Previous value: %s. Takes effect at the next start.") : _("Previous value: %s"), before);
   if (admin_property_is_mixed (self))
-    return g_strdup_printf (_("Different: %s"), before);
+    return g_strdup_printf (_("Multiple values: %s"), before);
   range = admin_field_list_range (field);
   if (range == NULL)
     return g_strdup (field->help);
@@ -88,13 +88,13 @@ admin_property_get_placeholder (AdminProperty *self)
   const AdminField *field = admin_property_get_field (self);
 
   if (admin_property_is_mixed (self) && !admin_property_is_edited (self))
-    return g_strdup (_("different"));
+    return g_strdup (_("multiple values"));
   if (field->form == ADMIN_FIELD_SECRET)
-    return g_strdup (admin_property_get_before (self, 0) != NULL ? _("a stored secret, which stays") : _("not set"));
+    return g_strdup (admin_property_get_before (self, 0) != NULL ? _("stored secret (unchanged)") : _("not set"));
   if (*field->placeholder != '\0')
     return g_strdup (field->placeholder);
   /* Translators: in the place of a text that has to be written */
   if ((field->flags & ADMIN_FIELD_NEW) && (field->flags & ADMIN_FIELD_REQUIRED) && field->fallback == NULL)
-    return g_strdup (_("needed"));
+    return g_strdup (_("required"));
   return field->fallback != NULL ? admin_field_format (field, NULL) : g_strdup (field->road == ADMIN_ROAD_PRIVATE ? _("not set") : "");
 }

@@ -173,7 +173,7 @@ admin_founding_find_gap (AdminFounding *self)
   g_autoptr(GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
 
   if (self->n_networks == 0)
-    return g_strdup (_("The nodes need at least one network to hear each other."));
+    return g_strdup (_("The nodes need at least one network to communicate."));
   for (guint i = 0; i < get_n_machines (self); i++)
     for (guint j = 0; j < self->n_networks; j++)
       {
@@ -183,7 +183,7 @@ admin_founding_find_gap (AdminFounding *self)
         if (*address == '\0')
           return g_strdup_printf (_("%s has no address in network %u."), admin_machine_get_title (machine), j + 1);
         if (!g_hash_table_add (seen, (gpointer) address))
-          return g_strdup_printf (_("%s is chosen twice; each address belongs to one machine and one network."), address);
+          return g_strdup_printf (_("%s is selected twice. Each address can be used for only one machine and one network."), address);
       }
   return NULL;
 }

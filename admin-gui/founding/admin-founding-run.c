@@ -96,7 +96,7 @@ late_cb (gpointer user_data)
 
   run->timeout_id = 0;
   g_clear_pointer (&run->node, g_free);
-  fail (run, _("It was set up, but is not up as a node in time."), _("See why with “systemctl status clusterd corosync” there. It comes by itself when that is corrected."));
+  fail (run, _("The machine was set up, but timed out while joining the cluster."), _("Run “systemctl status clusterd corosync” on that machine to find the cause. It joins automatically once the problem is fixed."));
   return G_SOURCE_REMOVE;
 }
 
@@ -159,7 +159,7 @@ created_cb (GObject      *source,
   if (outcome != NULL)
     await (run, is_made);
   else
-    fail (run, error->message, _("Nothing was changed on the other machines. Correct it, and try again."));
+    fail (run, error->message, _("The other machines were not changed. Fix the problem and try again."));
 }
 
 static void
@@ -191,9 +191,9 @@ evicted_cb (GObject      *source,
 
   g_clear_pointer (&run->node, g_free);
   if (outcome == NULL)
-    rest = g_strdup_printf (_("It is still in the list of nodes (%s). Take it out with “cluster node evict %s”, and try again."), error->message,
+    rest = g_strdup_printf (_("The machine is still listed as a node (%s). Remove it with “cluster node evict %s” and try again."), error->message,
                             admin_machine_get_name (admin_step_get_machine (run->step)));
-  fail (run, why, rest != NULL ? rest : _("It was taken out of the list of nodes again, and is as it was before. Correct it, and try again."));
+  fail (run, why, rest != NULL ? rest : _("The machine was removed from the cluster again and is unchanged. Fix the problem and try again."));
 }
 
 /* What was begun for a machine that does not come. */
@@ -205,7 +205,7 @@ take_back (Run        *run,
 
   if (node == NULL)
     {
-      fail (run, why, _("Nothing was changed there. Correct it, and try again."));
+      fail (run, why, _("The machine was not changed. Fix the problem and try again."));
       return;
     }
   admin_step_set (run->step, ADMIN_STEP_RUNNING, why);
@@ -242,7 +242,7 @@ added_cb (GObject      *source,
 
   if (answer == NULL || !g_variant_lookup (answer, "token", "&s", &token))
     {
-      take_back (run, error != NULL ? error->message : _("The cluster gave nothing to join with."));
+      take_back (run, error != NULL ? error->message : _("The cluster did not return a join token."));
       return;
     }
   run->node = g_strdup (cluster_outcome_get_object_path (outcome));
@@ -282,7 +282,7 @@ witness_set_cb (GObject      *source,
   if (outcome != NULL)
     succeed (run);
   else
-    fail (run, error->message, _("The cluster works without it. Choose another path, and try again, or leave it out."));
+    fail (run, error->message, _("The cluster works without the witness. Try again with another path, or skip the witness."));
 }
 
 static void

@@ -52,7 +52,7 @@ add_join (AdminFounding *self,
   append_addresses (line, self, machine);
   g_string_append (line, self->may_replace ? " --replace" : "");
   /* Translators: a machine, then a cluster */
-  add (self, ADMIN_STEP_JOIN, machine, g_strdup_printf (_("“%s” joins “%s”"), admin_machine_get_name (machine), admin_founding_get_name (self)), line);
+  add (self, ADMIN_STEP_JOIN, machine, g_strdup_printf (_("Join “%s” to “%s”"), admin_machine_get_name (machine), admin_founding_get_name (self)), line);
 }
 
 /**
@@ -90,7 +90,7 @@ admin_founding_plan (AdminFounding *self)
       append_addresses (line, self, first);
       g_string_append (line, self->may_replace ? " --replace" : "");
       /* Translators: a machine, then a cluster */
-      add (self, ADMIN_STEP_CREATE, first, g_strdup_printf (_("“%s” becomes the first node of “%s”"), admin_machine_get_name (first), self->name), line);
+      add (self, ADMIN_STEP_CREATE, first, g_strdup_printf (_("Set up “%s” as the first node of “%s”"), admin_machine_get_name (first), self->name), line);
     }
   for (guint i = 1; i < n; i++)
     if (!admin_founding_has_joined (self, admin_founding_peek_machine (self, i)))
@@ -101,7 +101,7 @@ admin_founding_plan (AdminFounding *self)
       g_autofree char *word = g_strconcat ("Path=", self->witness, NULL);
 
       append_word (line, word);
-      add (self, ADMIN_STEP_WITNESS, first, g_strdup_printf (_("The witness “%s” votes"), self->witness), line);
+      add (self, ADMIN_STEP_WITNESS, first, g_strdup_printf (_("Set the witness to “%s”"), self->witness), line);
     }
 }
 

@@ -78,12 +78,13 @@ static void
 ask_for_application (GtkWindow  *window,
                      const char *name)
 {
-  g_autofree char *text = g_strdup_printf (_("“%s” runs"), name);
+  g_autofree char *text = g_strdup_printf (_("“%s” Is Running"), name);
   GtkWidget *dialog;
 
-  dialog = adw_message_dialog_new (window, text, _("Applications that you put into it now are kept running, and go to another node when theirs fails."));
+  dialog = adw_message_dialog_new (window, text, _("You can now add applications. The cluster restarts them when they "
+                                                   "fail, and fails them over when their node fails."));
   adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "close", _("_Close"));
-  adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "application", _("_Make Your First Application…"));
+  adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "application", _("_New Application…"));
   adw_message_dialog_set_response_appearance (ADW_MESSAGE_DIALOG (dialog), "application", ADW_RESPONSE_SUGGESTED);
   adw_message_dialog_set_default_response (ADW_MESSAGE_DIALOG (dialog), "application");
   g_signal_connect_object (dialog, "response", G_CALLBACK (response_cb), window, 0);
@@ -98,7 +99,7 @@ show_cluster (GtkApplication *application,
               gboolean        is_joined)
 {
   /* Translators: %s is a cluster */
-  g_autofree char *text = g_strdup_printf (_("This computer is a node of “%s” now"), name);
+  g_autofree char *text = g_strdup_printf (_("This computer is now a node of “%s”"), name);
   AdminContext *context;
 
   g_action_group_activate_action (G_ACTION_GROUP (application), "open", g_variant_new_string (key));
@@ -137,7 +138,7 @@ admin_founding_wizard_finish (AdminWizard *wizard,
 {
   AdminFoundingWizard *self = ADMIN_FOUNDING_WIZARD (wizard);
 
-  admin_wizard_show_work (wizard, _("The machines become nodes, one after the other…"));
+  admin_wizard_show_work (wizard, _("Setting up the nodes…"));
   admin_founding_run_async (self->founding, done_cb, g_object_ref (self));
 }
 

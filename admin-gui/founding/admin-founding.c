@@ -111,9 +111,9 @@ const char *
 admin_founding_explain_name (const char *name)
 {
   if (strlen (name) > NAME_MAX_BYTES || strspn (name, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "._-") < strlen (name))
-    return _("At most 64 letters from A to Z, digits, dots, underscores and hyphens, as in “finance-1”.");
+    return _("Use up to 64 letters (A to Z), digits, dots, underscores and hyphens, for example “finance-1”.");
   if (*name == '-' || *name == '.')
-    return _("It begins with a letter or a digit.");
+    return _("The name must start with a letter or digit.");
   return NULL;
 }
 
@@ -285,15 +285,15 @@ compare (AdminFounding *self,
 
   for (guint i = 0; (other = admin_founding_peek_machine (self, i)) != machine; i++)
     if (g_str_equal (admin_machine_get_name (other), admin_machine_get_name (machine)))
-      return g_strdup_printf (_("It is called “%s”, as %s is. If they are two machines, give one another name (hostnamectl hostname), and look again."),
+      return g_strdup_printf (_("The host name “%s” is also used by %s. If these are different machines, rename one with “hostnamectl hostname” and check again."),
                               admin_machine_get_name (machine), admin_machine_get_title (other));
   if (admin_machine_get_level (machine) < get_spoken_level (self))
-    return g_strdup_printf (_("Its cluster service, version %s, is too old for %s, which has %s. Install that version there."), admin_machine_get_version (machine),
+    return g_strdup_printf (_("The cluster service on this machine (version %s) is too old for %s, which runs version %s. Upgrade this machine to that version."), admin_machine_get_version (machine),
                             admin_machine_get_title (first), admin_machine_get_version (first));
   /* Of a node it is not known; the service compares. */
   if (admin_machine_get_state (first) == ADMIN_MACHINE_FIT && ABS (seconds) > CLOCK_MAX_S)
-    return g_strdup_printf (_("Its clock differs from that of %s by %" PRId64 " s. Set both by the network (chrony), and look again."), admin_machine_get_title (first),
-                            ABS (seconds));
+    return g_strdup_printf (_("This machine’s clock differs from that of %s by %" PRId64 " s. Synchronize both with NTP (chrony) and check again."),
+                            admin_machine_get_title (first), ABS (seconds));
   return NULL;
 }
 
@@ -316,9 +316,9 @@ admin_founding_find_problem (AdminFounding *self,
   if (admin_machine_get_state (machine) == ADMIN_MACHINE_ASKED || admin_founding_has_joined (self, machine))
     return NULL;
   if (is_first && self->joins)
-    return is_member ? NULL : g_strdup (_("It belongs to no cluster. Name a node of the cluster, or make a new cluster."));
+    return is_member ? NULL : g_strdup (_("This machine is not in a cluster. Enter a node of an existing cluster, or create a new cluster."));
   if (is_member && get_cluster (machine) != NULL)
-    return g_strdup_printf (_("It belongs to the cluster “%s” already. “cluster setup remove” takes it out, once it was evicted there."), cluster_object_get_name (get_cluster (machine)));
+    return g_strdup_printf (_("This machine is already in cluster “%s”. Evict it from that cluster, then run “cluster setup remove” on it."), cluster_object_get_name (get_cluster (machine)));
   if (is_first || admin_machine_get_state (first) == ADMIN_MACHINE_ASKED || admin_machine_get_state (first) == ADMIN_MACHINE_UNFIT)
     return NULL;
   return compare (self, machine);
@@ -361,13 +361,14 @@ admin_founding_describe_votes (AdminFounding *self)
     n -= admin_founding_has_joined (self, admin_founding_peek_machine (self, i)) ? 1 : 0;
   n += client != NULL ? g_list_model_get_n_items (cluster_client_get_nodes (client)) - 1 : 0;
   if (n == 1)
-    return g_strdup (_("One node: applications are restarted, but can go nowhere. Other nodes can join later."));
+    return g_strdup (_("One node: applications are restarted but cannot fail over. You can add nodes later."));
   if (n == 2)
-    return g_strdup (_("Two nodes: neither alone is a majority. With a witness, or with fence devices, either may fail and the other one goes on; without, it waits for somebody. "
-                       "A third node, which may be a small one that only votes, is better than a witness."));
+    return g_strdup (_("Two nodes: neither has quorum alone. With a witness or fence devices, the cluster survives the "
+                       "failure of either node. Without them, it waits for an administrator. A third node, even a small "
+                       "one that only votes, is better than a witness."));
   if (n % 2 == 0)
-    return g_strdup_printf (ngettext ("%u nodes: any one may fail, and the others go on. A witness would let one more fail.",
-                                      "%u nodes: any %u may fail, and the others go on. A witness would let one more fail.", (n - 1) / 2), n, (n - 1) / 2);
-  return g_strdup_printf (ngettext ("%u nodes: any one may fail, and the others go on. No witness is needed.",
-                                    "%u nodes: any %u may fail, and the others go on. No witness is needed.", (n - 1) / 2), n, (n - 1) / 2);
+    return g_strdup_printf (ngettext ("%u nodes: the cluster survives the failure of %u node. With a witness, it survives one more.",
+                                      "%u nodes: the cluster survives the failure of %u nodes. With a witness, it survives one more.", (n - 1) / 2), n, (n - 1) / 2);
+  return g_strdup_printf (ngettext ("%u nodes: the cluster survives the failure of %u node. No witness is needed.",
+                                    "%u nodes: the cluster survives the failure of %u nodes. No witness is needed.", (n - 1) / 2), n, (n - 1) / 2);
 }

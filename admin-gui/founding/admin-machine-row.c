@@ -67,7 +67,7 @@ update (AdminMachineRow *self)
 {
   gboolean is_asked = admin_machine_get_state (self->machine) == ADMIN_MACHINE_ASKED;
   g_autofree char *problem = admin_founding_find_problem (self->founding, self->machine);
-  g_autofree char *text = is_asked ? g_strdup (_("Looking…")) : problem != NULL ? g_strdup (problem) : describe (self->machine);
+  g_autofree char *text = is_asked ? g_strdup (_("Checking…")) : problem != NULL ? g_strdup (problem) : describe (self->machine);
   const AdminState *state = admin_state_find (problem != NULL ? "error" : admin_machine_get_remark (self->machine) != NULL ? "warning" : "ready");
   g_autofree char *spoken = g_strjoin (", ", admin_machine_get_title (self->machine), is_asked ? text : admin_state_get_word (state), is_asked ? NULL : text, NULL);
 
@@ -119,8 +119,8 @@ admin_machine_row_init (AdminMachineRow *self)
   adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (self), FALSE);
   adw_action_row_add_prefix (ADW_ACTION_ROW (self), self->spinner);
   adw_action_row_add_prefix (ADW_ACTION_ROW (self), self->image);
-  self->again = new_button (self, "view-refresh-symbolic", _("Look Again"), G_CALLBACK (again_cb));
-  new_button (self, "list-remove-symbolic", _("Leave It Out"), G_CALLBACK (remove_cb));
+  self->again = new_button (self, "view-refresh-symbolic", _("Check Again"), G_CALLBACK (again_cb));
+  new_button (self, "list-remove-symbolic", _("Remove Machine"), G_CALLBACK (remove_cb));
 }
 
 /**

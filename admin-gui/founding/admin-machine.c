@@ -159,7 +159,7 @@ examined_cb (GObject      *source,
   self->remark = admin_examination_list (findings, "warning");
   problem = admin_examination_list (findings, "error");
   if (problem == NULL && self->name == NULL)
-    problem = g_strdup (_("Its cluster service is too old to say how it can be reached. Install the version of this program there."));
+    problem = g_strdup (_("The cluster service on this machine is too old to report its addresses. Upgrade it to the version of this program."));
   set_state (self, problem != NULL ? ADMIN_MACHINE_UNFIT : ADMIN_MACHINE_FIT, problem);
 }
 
@@ -222,7 +222,9 @@ examine (AdminMachine *self)
   else if (g_strcmp0 (state, "none") == 0)
     cluster_object_query_async (setup, "Check", NULL, g_variant_new_parsed ("{'replace': <%b>}", self->may_replace), self->cancellable, examined_cb, g_object_ref (self));
   else
-    set_state (self, ADMIN_MACHINE_UNFIT, _("It belongs to a cluster that does not run there. See why with “systemctl status clusterd”, or take it out with “cluster setup remove”."));
+    set_state (self, ADMIN_MACHINE_UNFIT, _("This machine belongs to a cluster that is not running on it. Run "
+                                            "“systemctl status clusterd” to find the cause, or “cluster setup remove” "
+                                            "to leave that cluster."));
 }
 
 static void

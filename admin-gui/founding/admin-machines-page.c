@@ -180,7 +180,7 @@ add_name (AdminMachinesPage *self)
 {
   self->naming = add_group (self, _("Cluster"), NULL);
   self->name = adw_entry_row_new ();
-  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->name), _("Name of the cluster"));
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->name), _("Cluster name"));
   adw_preferences_group_add (self->naming, self->name);
   g_signal_connect_object (self->name, "changed", G_CALLBACK (name_changed_cb), self, G_CONNECT_SWAPPED);
 }
@@ -188,15 +188,15 @@ add_name (AdminMachinesPage *self)
 static void
 add_machines (AdminMachinesPage *self)
 {
-  AdwPreferencesGroup *group = self->joins ? add_group (self, _("Cluster"), _("Any node of it, over SSH, with your own settings and keys."))
-                                           : add_group (self, _("Machines"), _("The first is where the cluster begins. Others are reached over SSH, with your own settings and keys. Cluster Server must be installed on each."));
+  AdwPreferencesGroup *group = self->joins ? add_group (self, _("Cluster"), _("Enter any node of the cluster. The connection uses your SSH settings and keys."))
+                                           : add_group (self, _("Machines"), _("The cluster is created on the first machine. Other machines are reached with your SSH settings and keys. Cluster Server must be installed on each machine."));
   AdwPreferencesGroup *rows = ADW_PREFERENCES_GROUP (adw_preferences_group_new ());
 
   self->host = adw_entry_row_new ();
-  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->host), self->joins ? _("Node, as in root@fin-a") : _("Add a machine, as in root@fin-b"));
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->host), self->joins ? _("Node (for example, root@fin-a)") : _("Add a machine (for example, root@fin-b)"));
   adw_entry_row_set_show_apply_button (ADW_ENTRY_ROW (self->host), TRUE);
   self->hint = g_object_new (GTK_TYPE_LABEL, "accessible-role", GTK_ACCESSIBLE_ROLE_STATUS, "wrap", TRUE, "xalign", 0.0, "visible", FALSE,
-                             "label", _("Press Enter to have it looked at."), NULL);
+                             "label", _("Press Enter to check the machine."), NULL);
   gtk_widget_add_css_class (self->hint, "dim-label");
   gtk_widget_add_css_class (self->hint, "admin-link");
   g_signal_connect_object (self->host, "apply", G_CALLBACK (add_host_cb), self, G_CONNECT_SWAPPED);
@@ -220,9 +220,9 @@ add_replace (AdminMachinesPage *self)
 
   self->replace = gtk_switch_new ();
   gtk_widget_set_valign (self->replace, GTK_ALIGN_CENTER);
-  admin_accessible_set_name (self->replace, _("Put Aside What Is There of Earlier Clusters"));
-  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), _("Put Aside What Is There of Earlier Clusters"));
-  adw_action_row_set_subtitle (ADW_ACTION_ROW (row), _("Old databases and settings of Corosync are kept under another name."));
+  admin_accessible_set_name (self->replace, _("Archive Existing Cluster Configuration"));
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), _("Archive Existing Cluster Configuration"));
+  adw_action_row_set_subtitle (ADW_ACTION_ROW (row), _("Existing cluster databases and Corosync settings are renamed and kept."));
   adw_action_row_add_suffix (ADW_ACTION_ROW (row), self->replace);
   adw_action_row_set_activatable_widget (ADW_ACTION_ROW (row), self->replace);
   adw_preferences_group_add (group, row);

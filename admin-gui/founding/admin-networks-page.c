@@ -116,7 +116,7 @@ new_group (AdminNetworksPage *self,
            guint              network)
 {
   AdwPreferencesGroup *group = ADW_PREFERENCES_GROUP (adw_preferences_group_new ());
-  g_autofree char *title = g_strdup_printf (_("Network %u"), network + 1), *label = g_strdup_printf (_("Do Without Network %u"), network + 1);
+  g_autofree char *title = g_strdup_printf (_("Network %u"), network + 1), *label = g_strdup_printf (_("Remove Network %u"), network + 1);
   GtkWidget *button = admin_icon_button_new ("list-remove-symbolic", label, NULL);
   AdminMachine *machine;
 
@@ -229,12 +229,13 @@ admin_networks_page_init (AdminNetworksPage *self)
 
   self->groups = g_ptr_array_new ();
   self->gap = g_object_new (GTK_TYPE_LABEL, "accessible-role", GTK_ACCESSIBLE_ROLE_ALERT, "wrap", TRUE, "xalign", 0.0, NULL);
-  self->more = admin_text_button_new (_("_Add a Network"));
+  self->more = admin_text_button_new (_("_Add Network"));
   gtk_widget_add_css_class (self->gap, "error");
   gtk_widget_set_halign (self->more, GTK_ALIGN_START);
   g_signal_connect_object (self->more, "clicked", G_CALLBACK (add_cb), self, G_CONNECT_SWAPPED);
-  adw_preferences_group_set_description (head, _("The nodes hear each other by these addresses, which must stay the same. Two networks that share no switch are better than one: "
-                                                 "when one fails, nothing happens."));
+  adw_preferences_group_set_description (head, _("The nodes communicate over these addresses, which must be static. Use "
+                                                 "two networks that share no switch, so that the cluster is unaffected "
+                                                 "if one fails."));
   adw_preferences_group_add (head, self->gap);
   adw_preferences_group_add (head, self->more);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), head);

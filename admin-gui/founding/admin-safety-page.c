@@ -72,12 +72,14 @@ admin_safety_page_init (AdminSafetyPage *self)
   self->choice = ADW_PREFERENCES_GROUP (adw_preferences_group_new ());
   self->witness = adw_entry_row_new ();
   adw_preferences_group_set_title (self->votes, _("Quorum"));
-  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->witness), _("Witness: a disk or file that all nodes reach (optional)"));
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->witness), _("Witness: shared disk or file (optional)"));
   adw_preferences_group_add (self->choice, self->witness);
   adw_preferences_group_set_title (fencing, _("Fencing"));
-  adw_preferences_group_set_description (fencing, _("Applications of a node that failed start elsewhere only once it is certain that they have stopped there. "
-                                                    "A watchdog in the node gives that certainty by itself after some seconds, a fence device, which cuts the power, at once: set it up when the "
-                                                    "cluster runs (cluster-fence(8))."));
+  adw_preferences_group_set_description (fencing, _("The applications of a failed node fail over only after they are "
+                                                    "known to have stopped. A watchdog on the node guarantees this "
+                                                    "after a few seconds. A fence device does so immediately by "
+                                                    "powering off the node. Add fence devices once the cluster is "
+                                                    "running; see cluster-fence(8)."));
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), self->votes);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), self->choice);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), fencing);
@@ -93,7 +95,7 @@ admin_safety_page_init (AdminSafetyPage *self)
 AdminWizardPage *
 admin_safety_page_new (AdminFounding *founding)
 {
-  AdminSafetyPage *self = g_object_new (ADMIN_TYPE_SAFETY_PAGE, "title", _("Safety"), NULL);
+  AdminSafetyPage *self = g_object_new (ADMIN_TYPE_SAFETY_PAGE, "title", _("Protection"), NULL);
 
   self->founding = g_object_ref (founding);
   return ADMIN_WIZARD_PAGE (self);

@@ -29,7 +29,7 @@ update_row (GtkWidget *row,
             AdminStep *step)
 {
   static const char *const states[] = { [ADMIN_STEP_WAITING] = "offline", [ADMIN_STEP_RUNNING] = "pending", [ADMIN_STEP_DONE] = "ready", [ADMIN_STEP_FAILED] = "failed" };
-  static const char *const words[] = { [ADMIN_STEP_WAITING] = N_("To be done"), [ADMIN_STEP_RUNNING] = N_("Being done…"), [ADMIN_STEP_DONE] = N_("Done"), [ADMIN_STEP_FAILED] = N_("Failed") };
+  static const char *const words[] = { [ADMIN_STEP_WAITING] = N_("Pending"), [ADMIN_STEP_RUNNING] = N_("In progress…"), [ADMIN_STEP_DONE] = N_("Done"), [ADMIN_STEP_FAILED] = N_("Failed") };
   const AdminState *state = admin_state_find (states[admin_step_get_state (step)]);
   const char *word = _(words[admin_step_get_state (step)]), *text = admin_step_get_text (step);
   GtkWidget *image = g_object_get_data (G_OBJECT (row), "image");
@@ -95,8 +95,8 @@ admin_steps_page_init (AdminStepsPage *self)
 {
   self->group = ADW_PREFERENCES_GROUP (adw_preferences_group_new ());
   self->commands = admin_command_group_new ();
-  adw_preferences_group_set_title (self->group, _("What Will Be Done"));
-  adw_preferences_group_set_description (self->group, _("Nothing was changed on any machine so far."));
+  adw_preferences_group_set_title (self->group, _("Setup Steps"));
+  adw_preferences_group_set_description (self->group, _("No machine has been changed yet."));
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), self->group);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), ADW_PREFERENCES_GROUP (self->commands));
 }
@@ -116,7 +116,7 @@ admin_steps_page_new (AdminFounding *founding)
   self->founding = g_object_ref (founding);
   gtk_list_box_set_selection_mode (GTK_LIST_BOX (list), GTK_SELECTION_NONE);
   gtk_widget_add_css_class (list, "boxed-list");
-  admin_accessible_set_name (list, _("What Will Be Done"));
+  admin_accessible_set_name (list, _("Setup Steps"));
   gtk_list_box_bind_model (GTK_LIST_BOX (list), admin_founding_get_steps (founding), create_row_cb, self, NULL);
   adw_preferences_group_add (self->group, list);
   return ADMIN_WIZARD_PAGE (self);

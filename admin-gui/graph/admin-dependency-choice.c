@@ -138,7 +138,7 @@ list_others (AdminDependencyChoice *self)
         continue;
       if (g_ptr_array_find (needed, other, NULL))
         {
-          g_autofree char *reason = g_strdup_printf (_("“%s” needs it already."), cluster_object_get_name (self->resource));
+          g_autofree char *reason = g_strdup_printf (_("“%s” already depends on this resource."), cluster_object_get_name (self->resource));
 
           set_obstacle (self, other, reason);
         }
@@ -197,6 +197,6 @@ admin_dependency_choice_get_obstacle (AdminDependencyChoice *self,
                                       ClusterObject         *other)
 {
   if (!admin_dependency_choice_has (self, other))
-    return self->is_removal ? _("It is not needed.") : _("It is in another group.");
+    return self->is_removal ? _("This resource is not a dependency.") : _("This resource is in another group.");
   return g_hash_table_lookup (self->obstacles, other);
 }

@@ -110,7 +110,7 @@ describe_plan (AdminPlan *plan)
   for (guint i = 0; i < plan->warnings->len; i++)
     g_string_append_printf (text, "%s%s", text->len > 0 ? "\n" : "", (char *) plan->warnings->pdata[i]);
   if (text->len == 0)
-    g_string_append (text, _("Nothing is interrupted by it."));
+    g_string_append (text, _("No downtime is expected."));
   return g_string_free (text, FALSE);
 }
 
@@ -332,13 +332,13 @@ admin_dependency_draft_describe (AdminDependencyDraft *self)
   g_autofree char *words = admin_needs_describe_list (needs);
 
   if (g_list_model_get_n_items (admin_dependency_choice_get_others (self->choice)) == 0)
-    return self->is_removal ? g_strdup_printf (_("“%s” needs nothing else"), name) : g_strdup (_("The group has no other resource"));
+    return self->is_removal ? g_strdup_printf (_("“%s” has no dependencies"), name) : g_strdup (_("The group has no other resources"));
   if (self->other == NULL)
-    return g_strdup_printf (self->is_removal ? _("What does “%s” need no more?") : _("What does “%s” need?"), name);
+    return g_strdup_printf (self->is_removal ? _("Select the dependency to remove from “%s”") : _("Select a dependency for “%s”"), name);
   if (admin_dependency_draft_get_obstacle (self, self->other) != NULL)
-    return g_strdup_printf (_("Not possible: “%s”"), cluster_object_get_name (self->other));
+    return g_strdup_printf (_("Cannot select “%s”"), cluster_object_get_name (self->other));
   /* Translators: the second %s is a list of resources, as “disk and either address-1 or address-2” */
-  return words != NULL ? g_strdup_printf (_("“%s” will need %s"), name, words) : g_strdup_printf (_("“%s” will need nothing else"), name);
+  return words != NULL ? g_strdup_printf (_("“%s” will depend on %s"), name, words) : g_strdup_printf (_("“%s” will have no dependencies"), name);
 }
 
 /**

@@ -60,17 +60,17 @@ typedef struct
 } Tool;
 
 static const Tool picture_tools[] = {
-  { "document-save-symbolic", N_("Export Picture…"), "picture.export" },
-  { "admin-zoom-out-symbolic", N_("Smaller"), "picture.smaller" },
-  { "admin-zoom-fit-symbolic", N_("Fit"), "picture.fit" },
-  { "admin-zoom-in-symbolic", N_("Larger"), "picture.larger" },
+  { "document-save-symbolic", N_("Export Diagram…"), "picture.export" },
+  { "admin-zoom-out-symbolic", N_("Zoom Out"), "picture.smaller" },
+  { "admin-zoom-fit-symbolic", N_("Zoom to Fit"), "picture.fit" },
+  { "admin-zoom-in-symbolic", N_("Zoom In"), "picture.larger" },
   { NULL },
 };
 
 /* Behind the picture: there is something to do for them when one has come by a resource. */
 static const Tool link_tools[] = {
-  { "admin-link-symbolic", N_("Add a Dependency (L)"), "graph.link" },
-  { "admin-unlink-symbolic", N_("Remove a Dependency (U)"), "graph.unlink" },
+  { "admin-link-symbolic", N_("Add Dependency (L)"), "graph.link" },
+  { "admin-unlink-symbolic", N_("Remove Dependency (U)"), "graph.unlink" },
   { NULL },
 };
 
@@ -136,7 +136,7 @@ build_drawing (AdminDependencyView *self)
     admin_graph_select (ADMIN_GRAPH (self->graph), self->object);
   gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scrolled), GTK_POLICY_AUTOMATIC, GTK_POLICY_NEVER);
   gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), self->graph);
-  admin_accessible_set_name (scrolled, _("Picture"));
+  admin_accessible_set_name (scrolled, _("Diagram"));
   adw_bin_set_child (ADW_BIN (frame), scrolled);
   gtk_widget_set_layout_manager (frame, gtk_custom_layout_new (request_mode_cb, measure_cb, allocate_cb));
   gtk_box_append (GTK_BOX (box), build_tools (picture_tools));
@@ -151,10 +151,10 @@ build_outline (AdminDependencyView *self)
   GtkWidget *group = adw_preferences_group_new ();
   GtkWidget *list = gtk_list_box_new ();
 
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("In the Order in Which They Start"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("Start Order"));
   gtk_list_box_set_selection_mode (GTK_LIST_BOX (list), GTK_SELECTION_NONE);
   gtk_widget_add_css_class (list, "boxed-list");
-  admin_accessible_set_name (list, _("Dependencies in Words"));
+  admin_accessible_set_name (list, _("Dependency List"));
   gtk_list_box_bind_model (GTK_LIST_BOX (list), admin_picture_get_resources (self->picture), create_row_cb, NULL, NULL);
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), list);
   return group;
@@ -163,7 +163,7 @@ build_outline (AdminDependencyView *self)
 static GtkWidget *
 build_unclear (void)
 {
-  GtkWidget *label = gtk_label_new (_("There are too many dependencies for a picture. The page of a resource shows those around it."));
+  GtkWidget *label = gtk_label_new (_("There are too many dependencies to show in a diagram. Open a resource to see its own dependencies."));
 
   gtk_label_set_wrap (GTK_LABEL (label), TRUE);
   gtk_widget_add_css_class (label, "dim-label");
@@ -180,9 +180,9 @@ add_menu (AdminDependencyView *self)
 
   admin_action_menu_attach (GTK_WIDGET (self));
   menu = gtk_popover_menu_get_menu_model (GTK_POPOVER_MENU (g_object_get_data (G_OBJECT (self), "menu")));
-  g_menu_append (section, _("Add a De_pendency…"), "graph.link");
-  g_menu_append (section, _("Remove a Depe_ndency…"), "graph.unlink");
-  g_menu_append (section, _("Expo_rt Picture…"), "picture.export");
+  g_menu_append (section, _("Add De_pendency…"), "graph.link");
+  g_menu_append (section, _("Remove Depe_ndency…"), "graph.unlink");
+  g_menu_append (section, _("Expo_rt Diagram…"), "picture.export");
   g_menu_prepend_section (G_MENU (menu), NULL, G_MENU_MODEL (section));
 }
 

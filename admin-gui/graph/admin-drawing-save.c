@@ -35,7 +35,7 @@ written_cb (GObject      *source,
   g_autofree char *name = g_file_get_parse_name (G_FILE (source)), *text = NULL;
 
   g_file_replace_contents_finish (G_FILE (source), result, NULL, &error);
-  text = error != NULL ? g_strdup_printf (_("The picture was not exported. %s"), error->message) : g_strdup_printf (_("Exported: %s"), name);
+  text = error != NULL ? g_strdup_printf (_("Could not export the diagram. %s"), error->message) : g_strdup_printf (_("Exported %s"), name);
   admin_context_add_toast (context, error != NULL ? admin_toast_new_problem (text) : admin_toast_new (text));
 }
 
@@ -57,7 +57,7 @@ admin_drawing_write (AdminContext *context,
 
   if (format == NULL)
     {
-      admin_context_add_toast (context, admin_toast_new_problem (_("The picture was not exported. Let the name of the file end in .png, .svg or .pdf.")));
+      admin_context_add_toast (context, admin_toast_new_problem (_("Could not export the diagram. The file name must end in .png, .svg or .pdf.")));
       return;
     }
   content = admin_drawing_export (picture, gtk_widget_get_default_direction () == GTK_TEXT_DIR_RTL, format);
@@ -89,11 +89,11 @@ admin_drawing_save (AdminContext *context,
                     AdminPicture *picture,
                     const char   *name)
 {
-  GtkFileChooserNative *chooser = gtk_file_chooser_native_new (_("Export Picture (PNG, SVG or PDF)"), admin_context_get_window (context), GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), NULL);
+  GtkFileChooserNative *chooser = gtk_file_chooser_native_new (_("Export Diagram (PNG, SVG or PDF)"), admin_context_get_window (context), GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), NULL);
   g_autoptr(GtkFileFilter) filter = gtk_file_filter_new ();
   g_autofree char *file_name = g_strconcat (name, ".png", NULL);
 
-  gtk_file_filter_set_name (filter, _("Pictures"));
+  gtk_file_filter_set_name (filter, _("Images"));
   for (guint i = 0; i < G_N_ELEMENTS (formats); i++)
     gtk_file_filter_add_suffix (filter, formats[i]);
   gtk_file_chooser_add_filter (GTK_FILE_CHOOSER (chooser), filter);

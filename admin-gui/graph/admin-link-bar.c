@@ -113,9 +113,9 @@ update (AdminLinkBar *self)
   gtk_widget_set_visible (self->ways, ways[1] != NULL && !admin_dependency_draft_is_removal (self->draft));
   gtk_label_set_text (GTK_LABEL (self->title), title);
   set_text (self->effect, effect != NULL ? effect
-                          : admin_dependency_draft_get_other (self->draft) != NULL ? _("Asking the cluster…")
+                          : admin_dependency_draft_get_other (self->draft) != NULL ? _("Checking…")
                           : g_list_model_get_n_items (admin_dependency_draft_get_others (self->draft)) == 0 ? NULL
-                          : _("Go to it with the arrow keys, or choose it from the list. Enter does it, Escape leaves all as it is."));
+                          : _("Select a resource with the arrow keys or from the list. Press Enter to confirm or Escape to cancel."));
   set_text (self->command, admin_settings_get_on ("show-commands", TRUE) ? command : NULL);
   gtk_button_set_label (GTK_BUTTON (self->button), admin_dependency_draft_is_removal (self->draft) ? _("_Remove") : _("_Add"));
   gtk_widget_set_sensitive (self->button, admin_dependency_draft_can_apply (self->draft));
@@ -166,7 +166,7 @@ offer_undo (AdminLinkBar         *self,
             AdminDependencyDraft *draft)
 {
   ClusterObject *resource = admin_dependency_draft_get_resource (draft), *other = admin_dependency_draft_get_other (draft);
-  g_autofree char *text = g_strdup_printf (admin_dependency_draft_is_removal (draft) ? _("“%s” needs “%s” no more") : _("“%s” needs “%s” now"),
+  g_autofree char *text = g_strdup_printf (admin_dependency_draft_is_removal (draft) ? _("“%s” no longer depends on “%s”") : _("“%s” now depends on “%s”"),
                                            cluster_object_get_name (resource), cluster_object_get_name (other));
   AdwToast *toast = admin_toast_new (text);
   Way *way = g_new0 (Way, 1);
@@ -313,7 +313,7 @@ build_choice (AdminLinkBar *self)
 
   gtk_widget_set_layout_manager (line, admin_wrap_layout_new (6));
   self->others = add_list (line, self, _("Resource"), G_CALLBACK (other_chosen_cb));
-  self->ways = add_list (line, self, _("Whether It Is Always Needed"), G_CALLBACK (way_chosen_cb));
+  self->ways = add_list (line, self, _("Dependency Type"), G_CALLBACK (way_chosen_cb));
   self->button = admin_text_button_new (_("_Add"));
   gtk_actionable_set_action_name (GTK_ACTIONABLE (cancel), "graph.cancel");
   g_signal_connect_object (self->button, "clicked", G_CALLBACK (admin_link_bar_accept), self, G_CONNECT_SWAPPED);

@@ -62,7 +62,7 @@ admin_needs_list_ways (GPtrArray *needs)
 {
   g_autoptr(GStrvBuilder) ways = g_strv_builder_new ();
 
-  g_strv_builder_add (ways, _("In any case"));
+  g_strv_builder_add (ways, _("Always required"));
   for (guint i = 0; i < needs->len; i++)
     {
       g_autoptr(GPtrArray) one = g_ptr_array_new ();

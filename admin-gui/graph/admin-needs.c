@@ -201,14 +201,14 @@ admin_needs_speak (ClusterObject *resource)
   g_string_append_printf (text, _("%s, %s"), cluster_object_get_name (resource), admin_state_get_word (admin_state_of (resource)));
   g_string_append (text, _(", "));
   if (needed != NULL)
-    /* Translators: said after the name of a resource: “server, Online, needs address and disk, needed by agent”. */
-    g_string_append_printf (text, _("needs %s"), needed);
+    /* Translators: said after the name of a resource: “server, Online, depends on address and disk, required by agent”. */
+    g_string_append_printf (text, _("depends on %s"), needed);
   else
-    g_string_append (text, _("needs nothing else"));
+    g_string_append (text, _("no dependencies"));
   if (dependents != NULL)
     {
       g_string_append (text, _(", "));
-      g_string_append_printf (text, _("needed by %s"), dependents);
+      g_string_append_printf (text, _("required by %s"), dependents);
     }
   return g_string_free (text, FALSE);
 }

@@ -30,7 +30,7 @@ update (AdminOutlineRow *self)
   const AdminState *state = admin_state_of (self->resource);
   const char *classes[] = { state->style, NULL };
   g_autofree char *needed = admin_needs_describe (self->resource);
-  g_autofree char *text = needed != NULL ? g_strdup_printf (_("Needs %s"), needed) : g_strdup (_("Needs nothing else"));
+  g_autofree char *text = needed != NULL ? g_strdup_printf (_("Depends on %s"), needed) : g_strdup (_("No dependencies"));
   g_autofree char *spoken = admin_needs_speak (self->resource);
 
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self), cluster_object_get_name (self->resource));

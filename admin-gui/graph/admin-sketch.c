@@ -286,7 +286,7 @@ speak (const ClusterBlueprint *blueprint)
       g_string_append (text, i > 0 ? ". " : "");
       if (needed->len > 0)
         /* Translators: a resource, and those that it needs */
-        g_string_append_printf (text, _("%s needs %s"), resource->name, needed->str);
+        g_string_append_printf (text, _("%s depends on %s"), resource->name, needed->str);
       else
         g_string_append (text, resource->name);
     }

@@ -88,7 +88,7 @@ update (AdminHistoryView *self)
   gboolean is_empty = g_list_model_get_n_items (G_LIST_MODEL (self->selection)) == 0;
   const char *problem = admin_revision_list_get_problem (self->revisions);
 
-  adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), problem != NULL ? _("The History Cannot Be Read") : _("No Such Changes"));
+  adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), problem != NULL ? _("Could Not Load History") : _("No Changes Found"));
   adw_status_page_set_description (ADW_STATUS_PAGE (self->nothing), problem);
   gtk_stack_set_visible_child_name (GTK_STACK (self->stack), is_empty ? "nothing" : "rows");
   gtk_label_set_text (GTK_LABEL (self->problem), problem != NULL ? problem : "");
@@ -215,8 +215,8 @@ build_bar (AdminHistoryView *self,
   self->search_entry = gtk_search_entry_new ();
   gtk_editable_set_width_chars (GTK_EDITABLE (self->search_entry), 8);
   gtk_widget_set_hexpand (self->search_entry, TRUE);
-  admin_accessible_set_name (self->search_entry, _("Search in the history"));
-  admin_accessible_set_name (GTK_WIDGET (gtk_editable_get_delegate (GTK_EDITABLE (self->search_entry))), _("Search in the history"));
+  admin_accessible_set_name (self->search_entry, _("Search history"));
+  admin_accessible_set_name (GTK_WIDGET (gtk_editable_get_delegate (GTK_EDITABLE (self->search_entry))), _("Search history"));
   g_signal_connect_swapped (self->search_entry, "search-changed", G_CALLBACK (search_changed_cb), self);
   gtk_box_append (GTK_BOX (bar), self->search_entry);
   if (has_choice)
@@ -275,9 +275,9 @@ build_buttons (AdminHistoryView *self)
 {
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
 
-  self->undo = add_button (self, box, _("_Undo…"), _("Take back the selected change"), G_CALLBACK (undo_cb));
-  self->look = add_button (self, box, _("_Look Back"), _("Show the configuration as it was after the selected change"), G_CALLBACK (look_cb));
-  self->compare = add_button (self, box, _("C_ompare"), _("Select two changes, with Ctrl held down, to see what is different between them"), G_CALLBACK (look_cb));
+  self->undo = add_button (self, box, _("_Undo…"), _("Undo the selected change"), G_CALLBACK (undo_cb));
+  self->look = add_button (self, box, _("_View Revision"), _("Show the configuration as it was after the selected change"), G_CALLBACK (look_cb));
+  self->compare = add_button (self, box, _("C_ompare"), _("Ctrl+click two changes to compare them"), G_CALLBACK (look_cb));
   gtk_widget_add_css_class (box, "admin-event-bar");
   return box;
 }
@@ -298,7 +298,7 @@ build (AdminHistoryView *self,
   gtk_label_set_wrap (GTK_LABEL (self->problem), TRUE);
   gtk_widget_add_css_class (self->problem, "error");
   gtk_widget_add_css_class (self->problem, "admin-event-bar");
-  self->older = admin_text_button_new (_("Look Through _Older Changes"));
+  self->older = admin_text_button_new (_("Search Ol_der Changes"));
   gtk_widget_add_css_class (self->older, "flat");
   g_signal_connect_swapped (self->older, "clicked", G_CALLBACK (admin_revision_list_load_older), self->revisions);
   gtk_box_append (GTK_BOX (box), build_bar (self, client, has_choice));

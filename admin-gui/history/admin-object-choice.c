@@ -73,7 +73,7 @@ admin_object_choice_new (ClusterClient *client)
   choice = gtk_drop_down_new (G_LIST_MODEL (gtk_flatten_list_model_new (G_LIST_MODEL (all))), expression);
   gtk_drop_down_set_factory (GTK_DROP_DOWN (choice), factory);
   gtk_drop_down_set_enable_search (GTK_DROP_DOWN (choice), TRUE);
-  admin_accessible_set_name_of_parts (choice, _("Changes of which object"));
+  admin_accessible_set_name_of_parts (choice, _("Filter by object"));
   return choice;
 }
 

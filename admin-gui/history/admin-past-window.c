@@ -104,8 +104,8 @@ update_stack (AdminPastWindow *self)
 {
   gboolean is_there = self->states[0] != NULL && (self->states[1] != NULL || is_everything (self));
 
-  adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), self->problem != NULL ? _("The Past Cannot Be Read")
-                             : !is_there ? _("Looking Back…") : self->wanted != NULL ? _("No Such Objects") : _("Nothing Is Different"));
+  adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), self->problem != NULL ? _("Could Not Load Revision")
+                             : !is_there ? _("Loading…") : self->wanted != NULL ? _("No Objects Found") : _("No Differences"));
   adw_status_page_set_description (ADW_STATUS_PAGE (self->nothing), self->problem);
   gtk_stack_set_visible_child_name (GTK_STACK (self->stack), self->shown != NULL && g_list_model_get_n_items (self->shown) > 0 ? "rows" : "nothing");
 }
@@ -257,7 +257,7 @@ build_list (AdminPastWindow *self)
 static GtkWidget *
 build_bar (AdminPastWindow *self)
 {
-  static const char *const modes[] = { N_("Everything Then"), N_("What Is Different Now") };
+  static const char *const modes[] = { N_("Full Configuration"), N_("Changes Since Then") };
   const char *texts[] = { _(modes[MODE_EVERYTHING]), _(modes[MODE_CHANGED]), NULL };
   GtkWidget *bar = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
 
@@ -269,8 +269,8 @@ build_bar (AdminPastWindow *self)
   g_signal_connect_swapped (self->search_entry, "search-changed", G_CALLBACK (search_changed_cb), self);
   self->mode = gtk_drop_down_new_from_strings (texts);
   gtk_widget_set_visible (self->mode, !self->is_comparison);
-  admin_accessible_set_name (self->mode, _("What is shown"));
-  admin_accessible_set_name (gtk_widget_get_first_child (self->mode), _("What is shown"));
+  admin_accessible_set_name (self->mode, _("View mode"));
+  admin_accessible_set_name (gtk_widget_get_first_child (self->mode), _("View mode"));
   g_signal_connect_swapped (self->mode, "notify::selected", G_CALLBACK (update), self);
   gtk_box_append (GTK_BOX (bar), self->search_entry);
   gtk_box_append (GTK_BOX (bar), self->mode);
@@ -287,7 +287,7 @@ make_title (AdminRevision *first,
   char one[24], other[24];
 
   if (second == NULL)
-    return g_strdup_printf (_("Configuration of %s"), moment);
+    return g_strdup_printf (_("Configuration as of %s"), moment);
   g_snprintf (one, sizeof one, "%" G_GUINT64_FORMAT, admin_revision_get_number (first));
   g_snprintf (other, sizeof other, "%" G_GUINT64_FORMAT, admin_revision_get_number (second));
   /* Translators: the numbers of two revisions */

@@ -106,7 +106,7 @@ add_later (AdminRevisionRow *self,
     return;
   g_snprintf (number, sizeof number, "%" G_GUINT64_FORMAT, admin_revision_get_number (later));
   /* Translators: the number of a revision, and what it did */
-  text = g_strdup_printf (_("Revision %s built on it: %s. Undo that one first."), number, admin_revision_get_summary (later));
+  text = g_strdup_printf (_("Revision %s depends on this change: %s. Undo that revision first."), number, admin_revision_get_summary (later));
   add_line (self->details, text, "warning");
   g_string_append_printf (spoken, ", %s", text);
 }

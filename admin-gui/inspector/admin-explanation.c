@@ -100,7 +100,7 @@ show_advice (AdminExplanation *self)
 
   g_variant_lookup (self->shown, "advice", "^a&s", &advice);
   empty (self->advice);
-  add_text (self->advice, _("What You Can Do"), "heading");
+  add_text (self->advice, _("Suggested Actions"), "heading");
   for (guint i = 0; advice != NULL && advice[i] != NULL; i++)
     add_text (self->advice, advice[i], NULL);
   gtk_widget_set_visible (self->advice, advice != NULL && advice[0] != NULL);
@@ -205,12 +205,12 @@ admin_explanation_init (AdminExplanation *self)
 
   self->since = add_text (box, "", "dim-label");
   gtk_widget_set_visible (self->since, FALSE);
-  self->text = add_text (box, _("Asking…"), NULL);
+  self->text = add_text (box, _("Loading…"), NULL);
   gtk_label_set_selectable (GTK_LABEL (self->text), TRUE);
   self->advice = g_object_new (GTK_TYPE_BOX, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 6, "visible", FALSE, NULL);
   self->steps = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-  self->expander = g_object_new (GTK_TYPE_EXPANDER, "label", _("What Led Here"), "child", self->steps, "visible", FALSE, NULL);
-  admin_accessible_set_name (self->expander, _("What Led Here"));
+  self->expander = g_object_new (GTK_TYPE_EXPANDER, "label", _("Related Events"), "child", self->steps, "visible", FALSE, NULL);
+  admin_accessible_set_name (self->expander, _("Related Events"));
   gtk_box_append (GTK_BOX (box), self->advice);
   self->details = g_object_new (GTK_TYPE_EXPANDER, "label", _("More Details"), "child", gtk_box_new (GTK_ORIENTATION_VERTICAL, 0), "visible", FALSE, NULL);
   admin_accessible_set_name (self->details, _("More Details"));

@@ -44,7 +44,7 @@ new_status (guint n_selected)
 {
   g_autofree char *title = n_selected > 1 ? g_strdup_printf (_("Selected: %u"), n_selected) : g_strdup (_("Nothing Selected"));
   GtkWidget *status = g_object_new (ADW_TYPE_STATUS_PAGE, "icon-name", "admin-details-symbolic", "title", title,
-                                    "description", _("Select one object to see why it is as it is."), NULL);
+                                    "description", _("Select an item to see its details."), NULL);
 
   gtk_widget_add_css_class (status, "compact");
   gtk_widget_add_css_class (status, "dim-label");
@@ -167,7 +167,7 @@ static GtkWidget *
 build_side (AdminInspectorPane *self)
 {
   GtkWidget *overlay = gtk_overlay_new ();
-  GtkWidget *close = admin_icon_button_new ("window-close-symbolic", _("Close the Inspector"), "win.inspector");
+  GtkWidget *close = admin_icon_button_new ("window-close-symbolic", _("Close Inspector"), "win.inspector");
 
   self->holder = adw_bin_new ();
   g_signal_connect_object (self->holder, "map", G_CALLBACK (update_soon), self, G_CONNECT_SWAPPED);

@@ -137,7 +137,7 @@ add_reasons (AdminInspector *self,
   static const char *const signals[] = { "object-added", "object-changed", "object-removed" };
   GtkWidget *button = g_object_new (GTK_TYPE_BUTTON, "label", _("Explain"), "halign", GTK_ALIGN_START, NULL);
 
-  self->locked = add (self, g_object_new (ADW_TYPE_PREFERENCES_GROUP, "description", _("Something has changed. To see why, a password is needed again."), NULL));
+  self->locked = add (self, g_object_new (ADW_TYPE_PREFERENCES_GROUP, "description", _("The state has changed. Authenticate again to see the explanation."), NULL));
   g_signal_connect_swapped (button, "clicked", G_CALLBACK (ask), self);
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (self->locked), button);
   self->explanation = add (self, admin_explanation_new (self->object));

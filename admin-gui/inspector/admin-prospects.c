@@ -40,7 +40,7 @@ describe (GVariant *reply)
   g_variant_lookup (plan, "duration-ms", "u", &duration_ms);
   g_variant_lookup (plan, "warnings", "^a&s", &warnings);
   time = admin_duration_format (duration_ms);
-  g_string_printf (text, _("A move would take %s"), time);
+  g_string_printf (text, _("Estimated move time: %s"), time);
   for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
     g_string_append_printf (text, "\n%s", warnings[i]);
   return g_string_free (text, FALSE);
@@ -100,7 +100,7 @@ static GtkWidget *
 create_row_cb (gpointer node,
                gpointer user_data)
 {
-  GtkWidget *row = g_object_new (ADW_TYPE_ACTION_ROW, "name", cluster_object_get_path (node), "use-markup", FALSE, "subtitle", _("Asking…"), NULL);
+  GtkWidget *row = g_object_new (ADW_TYPE_ACTION_ROW, "name", cluster_object_get_path (node), "use-markup", FALSE, "subtitle", _("Loading…"), NULL);
   GtkWidget *arrow = gtk_image_new_from_icon_name ("admin-forward-symbolic");
 
   g_object_bind_property (node, "name", row, "title", G_BINDING_SYNC_CREATE);
@@ -134,9 +134,9 @@ admin_prospects_init (AdminProspects *self)
 {
   self->list = g_object_new (GTK_TYPE_LIST_BOX, "selection-mode", GTK_SELECTION_NONE, NULL);
   gtk_widget_add_css_class (self->list, "boxed-list");
-  admin_accessible_set_name (self->list, _("On Other Nodes"));
+  admin_accessible_set_name (self->list, _("Failover Targets"));
   g_signal_connect_swapped (self->list, "row-activated", G_CALLBACK (activated_cb), self);
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), _("On Other Nodes"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), _("Failover Targets"));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), self->list);
 }
 

@@ -243,7 +243,7 @@ admin_board_init (AdminBoard *self)
   self->cells = g_hash_table_new (NULL, NULL);
   self->view = gtk_column_view_new (NULL);
   gtk_widget_add_css_class (self->view, "admin-board");
-  admin_accessible_set_name (self->view, _("Who Runs What"));
+  admin_accessible_set_name (self->view, _("Group Placement"));
   /* Before the rows take the keys for themselves. */
   gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);
   g_signal_connect_swapped (keys, "key-pressed", G_CALLBACK (key_pressed_cb), self);
@@ -253,8 +253,8 @@ admin_board_init (AdminBoard *self)
   gtk_scrolled_window_set_max_content_height (GTK_SCROLLED_WINDOW (scrolled), MAX_HEIGHT);
   gtk_widget_add_css_class (scrolled, "card");
   gtk_widget_set_overflow (scrolled, GTK_OVERFLOW_HIDDEN);
-  admin_accessible_set_name (scrolled, _("Who Runs What"));
-  admin_accessible_set_name (get_rows (self), _("Who Runs What"));
+  admin_accessible_set_name (scrolled, _("Group Placement"));
+  admin_accessible_set_name (get_rows (self), _("Group Placement"));
   admin_accessible_set_name (gtk_widget_get_first_child (self->view), _("Columns"));
   adw_bin_set_child (ADW_BIN (self), admin_board_drag_new (self->view, scrolled));
 }

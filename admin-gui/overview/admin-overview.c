@@ -167,7 +167,7 @@ add_remarks (AdminOverview *self,
 static void
 add_well (AdminOverview *self)
 {
-  GtkWidget *image = gtk_image_new_from_icon_name ("admin-state-runs-symbolic"), *label = gtk_label_new (_("All is well"));
+  GtkWidget *image = gtk_image_new_from_icon_name ("admin-state-runs-symbolic"), *label = gtk_label_new (_("The cluster is healthy"));
 
   self->well = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
   gtk_widget_add_css_class (image, "success");
@@ -189,7 +189,7 @@ add_boards (AdminOverview *self)
   adw_squeezer_set_homogeneous (ADW_SQUEEZER (squeezer), FALSE);
   adw_squeezer_add (ADW_SQUEEZER (squeezer), self->board);
   adw_squeezer_add (ADW_SQUEEZER (squeezer), self->list);
-  add_part (self, _("Who Runs What"), squeezer);
+  add_part (self, _("Group Placement"), squeezer);
 }
 
 static void

@@ -25,28 +25,28 @@ typedef struct
 /* What many depend on comes first. */
 static const Kind kinds[] = {
   { cluster_client_get_nodes, "org.cluster.Node", N_("Node “%s”: %s"), NULL, {
-    { "down", N_("Start the machine, or see there why the service does not run: systemctl status clusterd") },
-    { "unclean", N_("Nothing proves that its resources have stopped. Fence it, or switch it off and confirm that it is off.") },
-    { "paused", N_("No group starts there. Resume the node when the work on it is done.") },
-    { "draining", N_("Its groups are moving to other nodes.") },
+    { "down", N_("Power on the node. If it is running, check the cluster service on it: systemctl status clusterd") },
+    { "unclean", N_("The node’s resources may still be running. Fence the node, or power it off and confirm that it is down.") },
+    { "paused", N_("No groups start on a paused node. Resume the node when maintenance is complete.") },
+    { "draining", N_("The node’s groups are moving to other nodes.") },
   } },
   { cluster_client_get_networks, "org.cluster.Network", N_("Network “%s”: %s"), NULL, {
-    { "partitioned", N_("Some nodes do not hear each other on it. Look at its cables and switches, and at the firewalls of the nodes.") },
-    { "down", N_("No node hears another one on it. Look at its cables and switches, and at the firewalls of the nodes.") },
+    { "partitioned", N_("Some nodes cannot reach each other on this network. Check the cables, the switches and the nodes’ firewalls.") },
+    { "down", N_("No nodes can reach each other on this network. Check the cables, the switches and the nodes’ firewalls.") },
   } },
   { cluster_client_get_resource_types, "org.cluster.ResourceType", N_("Resource type “%s”: %s"), "Problem", {
-    { "unusable", N_("Install the module again, in the version of the service.") },
+    { "unusable", N_("Reinstall the module in a version that matches the cluster service.") },
   } },
   { cluster_client_get_fence_devices, "org.cluster.FenceDevice", N_("Fence device “%s”: %s"), "LastTest", {
-    { "failed", N_("It could cut nobody off. Correct its address or its password, or repair the way to it, then test it.") },
+    { "failed", N_("The device cannot fence nodes. Check its address, password and network connection, then test it.") },
   } },
   { cluster_client_get_groups, "org.cluster.Group", N_("Group “%s”: %s"), "Reason", {
-    { "failed", N_("Correct what its failed resources say, then bring the group online.") },
-    { "partial", N_("Bring the group online to start the rest of it.") },
-    { "offline", N_("It should be online. Bring it online, or take it offline if it shall stay so.") },
+    { "failed", N_("Fix the errors of the failed resources, then bring the group online.") },
+    { "partial", N_("Bring the group online to start its remaining resources.") },
+    { "offline", N_("The desired state is online. Bring the group online, or take it offline to keep it stopped.") },
   } },
   { cluster_client_get_resources, "org.cluster.Resource", N_("Resource “%s”: %s"), "Reason", {
-    { "failed", N_("See why in the events and in the journal of the node, correct it, then bring the resource online.") },
+    { "failed", N_("Find the cause in the events and the node’s journal, fix it, then bring the resource online.") },
   } },
 };
 
@@ -185,18 +185,19 @@ add_fencing (GPtrArray     *problems,
   if (g_list_model_get_n_items (cluster_client_get_nodes (client)) < 2)
     return;
   if (g_str_equal (name, "not-protected") || g_str_equal (name, "partly-protected"))
-    add (problems, cluster, ADMIN_SEVERITY_WARNING, g_str_equal (name, "not-protected") ? _("No node can be cut off") : _("Some nodes cannot be cut off"),
-         is_careless (cluster) ? _("When such a node fails, groups that allow it start elsewhere without proof that it is off, and may then run twice. The others wait "
-                                   "until somebody confirms it.")
-                               : _("When such a node fails, its groups wait until somebody confirms that it is off."),
-         _("Set up fence devices, or a watchdog in every node."));
+    add (problems, cluster, ADMIN_SEVERITY_WARNING, g_str_equal (name, "not-protected") ? _("Fencing is not configured") : _("Fencing is not configured for some nodes"),
+         is_careless (cluster) ? _("If a node without fencing fails, groups that allow unfenced takeover fail over and "
+                                   "risk split brain. Other groups are blocked until you confirm that the node is "
+                                   "powered off.")
+                               : _("If a node without fencing fails, its groups are blocked until you confirm that the node is powered off."),
+         _("Set up fence devices, or a watchdog on every node."));
 }
 
 static AdminRemark *
 make_of_quorum (ClusterObject *cluster)
 {
-  return make (cluster, ADMIN_SEVERITY_ERROR, _("No quorum: no group runs here"), _("Too few nodes hear each other."),
-               _("Start the nodes that are missing, or repair the networks between them."));
+  return make (cluster, ADMIN_SEVERITY_ERROR, _("No quorum: groups cannot run in this partition"), _("Too few nodes can reach each other."),
+               _("Start the missing nodes, or repair the networks between the nodes."));
 }
 
 static void
@@ -213,9 +214,9 @@ add_of_cluster (GPtrArray     *problems,
   if (quorum != NULL && !is_true (quorum, "Quorate"))
     g_ptr_array_add (problems, make_of_quorum (cluster));
   if (is_true (cluster, "Stale"))
-    add (problems, cluster, ADMIN_SEVERITY_WARNING, _("What is shown may be old"), _("The node that answers is behind the cluster."), "");
+    add (problems, cluster, ADMIN_SEVERITY_WARNING, _("This view may be out of date"), _("The connected node has not caught up with the cluster."), "");
   if (witness != NULL && g_variant_lookup (witness, "problem", "&s", &problem) && *problem != '\0')
-    add (problems, cluster, ADMIN_SEVERITY_WARNING, _("The witness cannot be reached"), problem, _("Every node must reach it under the same path."));
+    add (problems, cluster, ADMIN_SEVERITY_WARNING, _("The witness is unreachable"), problem, _("Every node must be able to access the witness at the same path."));
   add_fencing (problems, client, cluster);
 }
 

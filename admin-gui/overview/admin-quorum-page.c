@@ -71,8 +71,8 @@ update_voters (AdminQuorumPage *self)
       ClusterObject *node = g_object_get_data (G_OBJECT (button), "node");
       guint votes = admin_votes_get (node);
       g_autofree char *count = admin_votes_describe (votes);
-      const char *verb = votes > 1 ? _("Set Votes…") : votes == 1 ? _("Take Vote…") : _("Give Vote…");
-      /* Translators: what is done, and to which node: “Take Vote…: alpha” */
+      const char *verb = votes > 1 ? _("Set Votes…") : votes == 1 ? _("Remove Vote…") : _("Add Vote…");
+      /* Translators: what is done, and to which node: “Remove Vote…: alpha” */
       g_autofree char *spoken = g_strdup_printf (_("%s: %s"), verb, cluster_object_get_name (node));
       g_autofree char *state = g_strjoin (" · ", count, admin_state_get_word (admin_state_of (node)), NULL);
 
@@ -202,9 +202,9 @@ add_witness (AdminQuorumPage *self)
   self->witness = adw_action_row_new ();
   self->remove = new_act_button (_("_Remove…"), "win.remove-witness");
   adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (self->witness), FALSE);
-  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->witness), _("Disk or File That Votes"));
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->witness), _("Witness Disk or File"));
   adw_action_row_add_suffix (ADW_ACTION_ROW (self->witness), self->remove);
-  adw_action_row_add_suffix (ADW_ACTION_ROW (self->witness), new_act_button (_("_Choose…"), "win.set-witness"));
+  adw_action_row_add_suffix (ADW_ACTION_ROW (self->witness), new_act_button (_("_Set…"), "win.set-witness"));
   gtk_list_box_append (GTK_LIST_BOX (list), self->witness);
   add_part (self, _("Witness"), list);
 }
@@ -240,7 +240,7 @@ admin_quorum_page_constructed (GObject *object)
   gtk_box_append (GTK_BOX (self->box), self->force);
   add_advice (self);
   self->what_if = admin_what_if_new (self->client);
-  add_part (self, _("What If Nodes Fail?"), self->what_if);
+  add_part (self, _("Simulate Node Failures"), self->what_if);
   self->voters = new_list (_("Votes"));
   gtk_list_box_bind_model (GTK_LIST_BOX (self->voters), cluster_client_get_nodes (self->client), create_voter_cb, NULL, NULL);
   add_part (self, _("Votes"), self->voters);

@@ -100,11 +100,11 @@ admin_seat_dup_text (const AdminSeat *self)
       return g_strdup (admin_state_get_word (self->state));
     case ADMIN_SEAT_PREFERRED:
       /* Translators: of the nodes where a group should rather run, this is the first, second, … */
-      return g_strdup_printf (_("Choice %u"), self->choice);
+      return g_strdup_printf (_("Preferred (#%u)"), self->choice);
     case ADMIN_SEAT_POSSIBLE:
-      return g_strdup (_("Possible"));
+      return g_strdup (_("Standby"));
     default:
-      return g_strdup (_("Never"));
+      return g_strdup (_("Not Allowed"));
     }
 }
 
@@ -141,5 +141,5 @@ admin_seat_dup_words (ClusterGroup *group)
   g_autofree char *here = owner != NULL ? g_strdup_printf (_("%s on %s"), state, cluster_object_get_name (CLUSTER_OBJECT (owner))) : g_strdup (state);
 
   /* Translators: where a group runs, then names of nodes. */
-  return *others != '\0' ? g_strdup_printf (_("%s · could run on %s"), here, others) : g_steal_pointer (&here);
+  return *others != '\0' ? g_strdup_printf (_("%s · can also run on %s"), here, others) : g_steal_pointer (&here);
 }

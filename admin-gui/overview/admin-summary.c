@@ -20,11 +20,11 @@ static const char *
 describe_witness (ClusterObject *quorum)
 {
   static const struct { const char *state; const char *text; } texts[] = {
-    { "voting", N_("The witness votes, too.") },
-    { "spare", N_("The witness is ready; an odd number of votes needs none.") },
-    { "waiting", N_("The witness does not vote yet: not every node has reached it.") },
-    { "away", N_("The witness cannot be reached from the node that answers.") },
-    { "ahead", N_("The witness knows of changes that the node that answers still waits for.") },
+    { "voting", N_("The witness has a vote.") },
+    { "spare", N_("The witness is on standby because the number of votes is odd.") },
+    { "waiting", N_("The witness has no vote until every node has reached it.") },
+    { "away", N_("The witness is unreachable from the connected node.") },
+    { "ahead", N_("The witness has recorded changes that the connected node has not received yet.") },
   };
   g_autoptr(GVariant) witness = cluster_object_get_value (quorum, "Witness");
   const char *state = "";
@@ -34,7 +34,7 @@ describe_witness (ClusterObject *quorum)
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     if (g_str_equal (texts[i].state, state))
       return _(texts[i].text);
-  return _("There is no witness.");
+  return _("No witness is configured.");
 }
 
 static const char *
@@ -43,10 +43,10 @@ describe_outlook (ClusterObject *quorum)
   g_autoptr(GVariant) quorate = cluster_object_get_value (quorum, "Quorate"), survives = cluster_object_get_value (quorum, "SurvivesNext");
 
   if (quorate == NULL || !g_variant_get_boolean (quorate))
-    return _("No group runs until enough nodes are there.");
+    return _("No groups can run until the cluster has quorum.");
   if (survives != NULL && g_variant_get_boolean (survives))
-    return _("The cluster goes on, whichever node fails next.");
-  return _("The cluster may stop when one more node fails.");
+    return _("The cluster keeps quorum if any one node fails.");
+  return _("The cluster may lose quorum if one more node fails.");
 }
 
 /* One that the next failure may stop is not well, unless it has but one voter. */
@@ -77,7 +77,7 @@ admin_summary_of_quorum (ClusterClient *client)
   if (cluster == NULL || quorum == NULL)
     return remarks;
   /* Translators: votes that are there, votes of all nodes, votes that are needed. */
-  title = g_strdup_printf (_("%u of %u votes, %u needed"), get_number (quorum, "Votes"), get_number (quorum, "ExpectedVotes"), get_number (quorum, "NeededVotes"));
+  title = g_strdup_printf (_("%u of %u votes, %u required"), get_number (quorum, "Votes"), get_number (quorum, "ExpectedVotes"), get_number (quorum, "NeededVotes"));
   text = g_strjoin (" ", describe_outlook (quorum), describe_witness (quorum), NULL);
   g_ptr_array_add (remarks, admin_remark_new (cluster, get_outlook_state (cluster, quorum), title, text));
   return remarks;
@@ -102,7 +102,7 @@ describe_network (ClusterObject *network)
       interface = cluster_client_get_object (client, path);
       n_up += interface != NULL && g_str_equal (admin_state_of (interface)->name, "up");
     }
-  count = g_strdup_printf (_("%u of %u interfaces work"), n_up, (guint) n);
+  count = g_strdup_printf (_("%u of %u interfaces up"), n_up, (guint) n);
   return *subnet != '\0' ? g_strdup_printf ("%s · %s", subnet, count) : g_steal_pointer (&count);
 }
 

@@ -64,7 +64,7 @@ admin_what_if_init (AdminWhatIf *self)
   gtk_flow_box_set_selection_mode (GTK_FLOW_BOX (self->nodes), GTK_SELECTION_NONE);
   gtk_flow_box_set_max_children_per_line (GTK_FLOW_BOX (self->nodes), MAX_COLUMNS);
   gtk_flow_box_set_homogeneous (GTK_FLOW_BOX (self->nodes), TRUE);
-  admin_accessible_set_name (self->nodes, _("Nodes that fail"));
+  admin_accessible_set_name (self->nodes, _("Nodes to simulate as failed"));
   self->image = gtk_image_new ();
   gtk_widget_set_valign (self->image, GTK_ALIGN_START);
   self->answer = gtk_label_new (NULL);
@@ -139,7 +139,7 @@ ask (AdminWhatIf *self)
   if (n_down == 0 || quorum == NULL)
     {
       g_variant_builder_clear (&paths);
-      show_answer (self, "info", _("Click the nodes that shall fail, to see what would happen. Nothing is done to them."));
+      show_answer (self, "info", _("Select nodes to see what would happen if they failed. The nodes are not affected."));
       return;
     }
   self->asking = g_cancellable_new ();
@@ -160,7 +160,7 @@ update_button (ClusterClient *client,
   const AdminState *shown = is_down ? admin_state_find ("down") : state;
   const char *classes[] = { shown->style, NULL };
   g_autofree char *vote = admin_votes_describe (node != NULL ? admin_votes_get (node) : 0);
-  const char *word = is_down ? _("Fails") : admin_state_get_word (state);
+  const char *word = is_down ? _("Simulated Failure") : admin_state_get_word (state);
   g_autofree char *spoken = NULL;
 
   if (node == NULL)

@@ -19,14 +19,14 @@ static const struct
   const char *property;
   const char *title;
 } links[] = {
-  { "org.cluster.Group", "PreferredOwners", N_("Preferred Nodes, in This Order") },
-  { "org.cluster.Resource", "Dependencies", N_("Needs") },
-  { "org.cluster.Resource", "Dependents", N_("Needed By") },
-  { "org.cluster.Resource", "PossibleOwners", N_("May Run On") },
+  { "org.cluster.Group", "PreferredOwners", N_("Preferred Owners, in Order") },
+  { "org.cluster.Resource", "Dependencies", N_("Depends On") },
+  { "org.cluster.Resource", "Dependents", N_("Required By") },
+  { "org.cluster.Resource", "PossibleOwners", N_("Possible Owners") },
   { "org.cluster.ResourceType", "PossibleOwners", N_("Installed On") },
-  { "org.cluster.NetworkInterface", "Peers", N_("Hears") },
-  { "org.cluster.FenceDevice", "Nodes", N_("Can Cut Off") },
-  { "org.cluster.Cluster", "UnprotectedNodes", N_("Nodes That Nothing Can Cut Off") },
+  { "org.cluster.NetworkInterface", "Peers", N_("Reachable Peers") },
+  { "org.cluster.FenceDevice", "Nodes", N_("Can Fence") },
+  { "org.cluster.Cluster", "UnprotectedNodes", N_("Nodes Without Fencing") },
 };
 
 static void

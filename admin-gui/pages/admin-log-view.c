@@ -64,7 +64,7 @@ read_cb (GObject      *source,
       words = g_variant_get_strv (lines, NULL);
       text = g_strjoinv ("\n", (char **) words);
     }
-  show_text (self, text == NULL ? error->message : *text != '\0' ? text : _("There is nothing in the log."));
+  show_text (self, text == NULL ? error->message : *text != '\0' ? text : _("The log is empty."));
 }
 
 static void
@@ -104,7 +104,7 @@ static void
 admin_log_view_init (AdminLogView *self)
 {
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0), *scrolled = gtk_scrolled_window_new ();
-  GtkWidget *again = admin_icon_button_new ("view-refresh-symbolic", _("Read the Log Again"), NULL);
+  GtkWidget *again = admin_icon_button_new ("view-refresh-symbolic", _("Reload Log"), NULL);
 
   self->text = gtk_text_view_new ();
   gtk_text_view_set_editable (GTK_TEXT_VIEW (self->text), FALSE);

@@ -91,7 +91,7 @@ update (GtkListBox    *list,
       const char *name;
 
       g_variant_get (entry, "{&sv}", &name, &value);
-      text = is_secret (object, name, value) ? g_strdup (_("Set, and secret")) : admin_value_format (cluster_object_get_client (object), name, value);
+      text = is_secret (object, name, value) ? g_strdup (_("Set (secret)")) : admin_value_format (cluster_object_get_client (object), name, value);
       gtk_list_box_append (list, new_row (name, text));
     }
   gtk_widget_set_visible (gtk_widget_get_ancestor (GTK_WIDGET (list), ADW_TYPE_PREFERENCES_GROUP), values != NULL && g_variant_n_children (values) > 0);

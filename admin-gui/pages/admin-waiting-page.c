@@ -22,18 +22,18 @@ update (AdwStatusPage   *page,
       gboolean is_past = cluster_client_get_record_time (admin_connection_get_client (connection)) != 0;
 
       adw_status_page_set_title (page, _("Nothing to Show"));
-      adw_status_page_set_description (page, is_past ? _("It was not there at that time.") : _("It was deleted, or has no page of its own."));
+      adw_status_page_set_description (page, is_past ? _("This item did not exist at that time.") : _("This item was deleted or has no page."));
     }
   else if (admin_connection_get_state (connection) == ADMIN_CONNECTION_CONNECTED)
     {
-      adw_status_page_set_title (page, _("No Cluster Yet"));
-      adw_status_page_set_description (page, _("This computer belongs to no cluster. Make one of it, or let it join one that is there."));
+      adw_status_page_set_title (page, _("No Cluster"));
+      adw_status_page_set_description (page, _("This computer is not in a cluster. Connect to a cluster, create one, or join an existing one."));
     }
   else if (problem != NULL)
     {
       g_autofree char *escaped = g_markup_escape_text (problem, -1);
 
-      adw_status_page_set_title (page, _("No Contact With the Cluster"));
+      adw_status_page_set_title (page, _("Cluster Unreachable"));
       adw_status_page_set_description (page, escaped);
     }
   else

@@ -49,7 +49,7 @@ done_cb (GtkPrintOperation       *operation,
   if (result != GTK_PRINT_OPERATION_RESULT_ERROR)
     return;
   gtk_print_operation_get_error (operation, &error);
-  text = g_strdup_printf (_("Nothing was printed. %s"), error != NULL ? error->message : "");
+  text = g_strdup_printf (_("Could not print. %s"), error != NULL ? error->message : "");
   admin_context_add_toast (context, admin_toast_new_problem (text));
 }
 

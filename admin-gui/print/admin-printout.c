@@ -86,7 +86,7 @@ add_overview (AdminPrintout *self,
               ClusterClient *client)
 {
   g_autoptr(GPtrArray) problems = admin_problems_list (client);
-  GPtrArray *rows = new_rows (_("State"), _("Problem"), _("What to Know"));
+  GPtrArray *rows = new_rows (_("State"), _("Problem"), _("Details"));
 
   for (guint i = 0; i < problems->len; i++)
     {
@@ -105,7 +105,7 @@ static void
 add_past (AdminPrintout *self,
           GListModel    *items)
 {
-  GPtrArray *rows = new_rows (_("Time"), _("What Happened"), _("Importance or Author"));
+  GPtrArray *rows = new_rows (_("Time"), _("Description"), _("Severity or Author"));
 
   for (guint i = 0; i < g_list_model_get_n_items (items); i++)
     {

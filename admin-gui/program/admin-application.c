@@ -213,7 +213,7 @@ about_cb (GSimpleAction *action,
                          "application-name", _("Cluster Administrator"),
                          "application-icon", "org.cluster.Administrator",
                          "version", PACKAGE_VERSION,
-                         "comments", _("See and run clusters of Cluster Server"),
+                         "comments", _("Monitor and manage high-availability clusters"),
                          "license-type", GTK_LICENSE_GPL_2_0,
                          "debug-info", versions,
                          NULL);
@@ -358,10 +358,10 @@ static void
 admin_application_init (AdminApplication *self)
 {
   static const GOptionEntry options[] = {
-    { "host", 'H', 0, G_OPTION_ARG_STRING, NULL, N_("Show the cluster of that node, over SSH"), N_("[USER@]HOST") },
-    { "connection", 'C', 0, G_OPTION_ARG_STRING, NULL, N_("Show the cluster saved under that name"), N_("NAME") },
-    { "demo", 0, 0, G_OPTION_ARG_NONE, NULL, N_("Show a cluster to play with"), NULL },
-    { "new-window", 0, 0, G_OPTION_ARG_NONE, NULL, N_("Open one more window"), NULL },
+    { "host", 'H', 0, G_OPTION_ARG_STRING, NULL, N_("Connect to a cluster node over SSH"), N_("[USER@]HOST") },
+    { "connection", 'C', 0, G_OPTION_ARG_STRING, NULL, N_("Connect to a saved cluster"), N_("NAME") },
+    { "demo", 0, 0, G_OPTION_ARG_NONE, NULL, N_("Open a simulated demo cluster"), NULL },
+    { "new-window", 0, 0, G_OPTION_ARG_NONE, NULL, N_("Open a new window"), NULL },
     { NULL },
   };
 

@@ -106,8 +106,8 @@ get_used_window (void)
 static void
 tell_where (const char *file)
 {
-  g_autofree char *text = g_strdup_printf (_("No program for help or web pages is installed here. Install the package “yelp”, or read this file:\n%s"), file);
-  GtkWidget *dialog = adw_message_dialog_new (get_used_window (), _("The Help Cannot Be Shown"), text);
+  g_autofree char *text = g_strdup_printf (_("No help viewer or web browser is installed. Install the “yelp” package, or read this file:\n%s"), file);
+  GtkWidget *dialog = adw_message_dialog_new (get_used_window (), _("Could Not Open Help"), text);
 
   adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "close", _("_Close"));
   gtk_window_present (GTK_WINDOW (dialog));

@@ -108,7 +108,7 @@ static void
 tell_loss (AdminWindow *window,
            GVariant    *written)
 {
-  GString *text = g_string_new (_("Something is gone from the cluster that you had written about:"));
+  GString *text = g_string_new (_("An item that you were editing no longer exists. These changes were not applied:"));
   GVariantIter iter;
   const char *name, *value;
 

@@ -87,14 +87,16 @@ add_choice (GtkWidget         *group,
 static void
 add_general (AdwPreferencesPage *page)
 {
-  static const char *const schemes[] = { N_("As the System"), N_("Light"), N_("Dark"), NULL };
-  static const char *const times[] = { N_("How Long Ago"), N_("Local Time"), N_("UTC"), NULL };
-  GtkWidget *appearance = add_group (page, _("Appearance")), *acting = add_group (page, _("Acting"));
+  static const char *const schemes[] = { N_("Follow System"), N_("Light"), N_("Dark"), NULL };
+  static const char *const times[] = { N_("Relative"), N_("Local Time"), N_("UTC"), NULL };
+  GtkWidget *appearance = add_group (page, _("Appearance")), *acting = add_group (page, _("Actions"));
 
   add_choice (appearance, "color-scheme", _("Style"), schemes);
-  add_choice (appearance, "times", _("Times"), times);
-  add_key (acting, "show-commands", _("Show Commands"), _("Beside everything that can be done, the command that does the same in a terminal"));
-  add_key (acting, "confirm-all", _("Ask Before Everything"), _("Also before what stops nothing and can be undone. What has consequences is always asked about."));
+  add_choice (appearance, "times", _("Time Format"), times);
+  add_key (acting, "show-commands", _("Show Commands"), _("Show the equivalent terminal command for each action"));
+  add_key (acting, "confirm-all", _("Confirm All Actions"), _("Also confirm actions that cause no downtime and can be "
+                                                                "undone. Disruptive actions always require "
+                                                                "confirmation."));
 }
 
 /* ---- notifications ---- */
@@ -134,10 +136,10 @@ static void
 add_notifications (AdwPreferencesPage *page,
                    GListModel         *connections)
 {
-  GtkWidget *events = add_group (page, _("Tell Me")), *clusters = add_group (page, _("Of These Clusters"));
+  GtkWidget *events = add_group (page, _("Notify About")), *clusters = add_group (page, _("Clusters"));
 
-  add_key (events, "notify-failures", _("What Has Failed"), _("A group, a resource or a node, and the loss of quorum"));
-  add_key (events, "notify-operations", _("When Long Operations End"), _("While another program is in front"));
+  add_key (events, "notify-failures", _("Failures"), _("Failed groups, resources and nodes, and loss of quorum"));
+  add_key (events, "notify-operations", _("Completed Long Operations"), _("Only while the window is in the background"));
   for (guint i = 0; i < g_list_model_get_n_items (connections); i++)
     {
       g_autoptr(AdminConnection) connection = g_list_model_get_item (connections, i);
@@ -166,7 +168,7 @@ add_saved (GtkWidget     *group,
 {
   g_autofree char *hosts = g_strjoinv (", ", (char **) cluster_remote_get_hosts (remote));
   GtkWidget *row = add_row (group, adw_action_row_new (), cluster_remote_get_name (remote), hosts);
-  GtkWidget *forget = admin_icon_button_new ("user-trash-symbolic", _("Forget This Connection"), NULL);
+  GtkWidget *forget = admin_icon_button_new ("user-trash-symbolic", _("Remove Saved Connection"), NULL);
 
   gtk_widget_set_valign (forget, GTK_ALIGN_CENTER);
   gtk_widget_add_css_class (forget, "flat");
@@ -177,14 +179,14 @@ add_saved (GtkWidget     *group,
 static void
 add_connections (AdwPreferencesPage *page)
 {
-  GtkWidget *start = add_group (page, _("At the Start")), *known = add_group (page, _("Known Clusters"));
+  GtkWidget *start = add_group (page, _("Startup")), *known = add_group (page, _("Saved Clusters"));
   g_autoptr(GError) error = NULL;
   g_autoptr(GPtrArray) saved = cluster_remote_list_saved (&error);
 
-  add_key (start, "reopen-connections", _("Connect Again"), _("To the clusters that were open last; otherwise to that of this computer"));
+  add_key (start, "reopen-connections", _("Restore Connections"), _("Reconnect to the clusters that were last open. If off, connect to this computer."));
   if (saved == NULL || saved->len == 0)
     adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (known),
-                                           error != NULL ? error->message : _("A cluster that you give a name when you connect is kept here."));
+                                           error != NULL ? error->message : _("To save a cluster here, enter a name when you connect to it."));
   for (guint i = 0; saved != NULL && i < saved->len; i++)
     add_saved (known, saved->pdata[i]);
 }

@@ -203,8 +203,8 @@ tell_doubt (AdminSession *self)
   if (self->doubtful == NULL || self->is_told || window == NULL)
     return;
   self->is_told = TRUE;
-  toast = admin_toast_new_problem (_("The program ended again when it brought back what was open."));
-  adw_toast_set_button_label (toast, _("_Bring It Back"));
+  toast = admin_toast_new_problem (_("Cluster Administrator quit unexpectedly while restoring the previous session."));
+  adw_toast_set_button_label (toast, _("_Restore Session"));
   adw_toast_set_action_name (toast, "app.bring-back");
   admin_window_add_toast (window, toast);
 }
@@ -217,7 +217,7 @@ tell_problem (AdminSession *self)
 
   if (window == NULL)
     return;
-  text = g_strdup_printf (_("Not everything came back that was open. %s"), self->problem);
+  text = g_strdup_printf (_("The previous session was only partly restored. %s"), self->problem);
   admin_window_add_toast (window, admin_toast_new_problem (text));
   g_clear_pointer (&self->problem, g_free);
 }
@@ -337,7 +337,7 @@ restore_all (AdminSession *self,
   try_soon (self);
   if (find_window (self, NULL) == NULL || self->problem != NULL)
     return;
-  toast = admin_toast_new (_("Everything is back as it was when the program ended"));
+  toast = admin_toast_new (_("Previous session restored"));
   /* Before what may be said of an extension, which stays until somebody closes it. */
   adw_toast_set_priority (toast, ADW_TOAST_PRIORITY_HIGH);
   admin_window_add_toast (find_window (self, NULL), toast);

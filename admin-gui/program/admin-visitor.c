@@ -184,7 +184,7 @@ admin_visitor_open (AdminVisitor *self,
   forget_link (self);
   if (cluster == NULL)
     {
-      text = g_strdup_printf (_("This is no link to a cluster: %s"), link);
+      text = g_strdup_printf (_("Not a valid cluster link: %s"), link);
       say (self, admin_toast_new_problem (text));
       return;
     }
@@ -193,7 +193,7 @@ admin_visitor_open (AdminVisitor *self,
   try (self);
   if (self->cluster == NULL)
     return;
-  text = g_strdup_printf (_("The link leads to the cluster “%s”. It is followed as soon as you are connected."), self->cluster);
+  text = g_strdup_printf (_("Connect to cluster “%s” to open this link."), self->cluster);
   self->toast = admin_toast_new_problem (text);
   adw_toast_set_button_label (self->toast, _("_Connect…"));
   adw_toast_set_action_name (self->toast, "app.connect");

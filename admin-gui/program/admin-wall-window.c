@@ -84,7 +84,7 @@ show_problems (AdminWallWindow *self)
   clear (self->problems);
   if (problems->len == 0)
     {
-      say (self, admin_state_find ("online"), _("All is well"));
+      say (self, admin_state_find ("online"), _("The cluster is healthy"));
       return;
     }
   text = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u problem", "%u problems", problems->len), problems->len);
@@ -152,7 +152,7 @@ update (AdminWallWindow *self)
   GDateTime *lost_at = admin_connection_get_lost_at (self->connection);
   g_autofree char *time = lost_at != NULL ? g_date_time_format (lost_at, "%H:%M") : NULL;
   /* Translators: a time of the day. */
-  g_autofree char *text = time != NULL ? g_strdup_printf (_("No contact since %s"), time) : g_strdup (_("Connecting…"));
+  g_autofree char *text = time != NULL ? g_strdup_printf (_("Unreachable since %s"), time) : g_strdup (_("Connecting…"));
   gboolean is_true = admin_connection_get_state (self->connection) == ADMIN_CONNECTION_CONNECTED && self->client != NULL;
 
   gtk_label_set_text (GTK_LABEL (self->name), admin_connection_get_title (self->connection));
@@ -344,7 +344,7 @@ wall_cb (GSimpleAction *action,
   gtk_window_present (GTK_WINDOW (window));
   /* A screen on the wall has nobody who moves a mouse. */
   ADMIN_WALL_WINDOW (window)->inhibition = gtk_application_inhibit (application, GTK_WINDOW (window), GTK_APPLICATION_INHIBIT_IDLE,
-                                                                    _("A cluster is shown on the wall"));
+                                                                    _("Showing a cluster in full screen"));
 }
 
 static void

@@ -129,7 +129,7 @@ summarise (AdminApplyBar *self,
   AdminProperty *problem = admin_form_find_problem (admin_editor_get_form (self->editor));
 
   if (problem != NULL)
-    return g_strdup_printf (_("To be corrected: %s"), admin_property_get_field (problem)->label);
+    return g_strdup_printf (_("Invalid value: %s"), admin_property_get_field (problem)->label);
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u change", "%u changes", n_edited), n_edited);
 }
 

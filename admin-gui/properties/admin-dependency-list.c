@@ -59,7 +59,7 @@ add_line (AdminDependencyList *self,
   GtkWidget *entry = gtk_entry_new ();
 
   gtk_editable_set_text (GTK_EDITABLE (entry), clause);
-  gtk_entry_set_placeholder_text (GTK_ENTRY (entry), _("a resource, or this | that"));
+  gtk_entry_set_placeholder_text (GTK_ENTRY (entry), _("resource, or resource1 | resource2"));
   admin_accessible_set_name (entry, admin_property_get_field (self->property)->label);
   g_signal_connect_object (entry, "changed", G_CALLBACK (written_cb), self, G_CONNECT_SWAPPED);
   gtk_box_append (GTK_BOX (self->lines), entry);
@@ -121,7 +121,7 @@ fill_menu_cb (GtkMenuButton *button,
       g_menu_append_item (menu, item);
     }
   if (names[0] == NULL)
-    g_menu_append (menu, _("The group has no other resource"), "dependency.none");
+    g_menu_append (menu, _("The group has no other resources"), "dependency.none");
   gtk_menu_button_set_menu_model (button, G_MENU_MODEL (menu));
 }
 
@@ -136,9 +136,9 @@ build (AdminDependencyList *self)
   g_action_map_add_action (G_ACTION_MAP (actions), G_ACTION (action));
   gtk_widget_insert_action_group (GTK_WIDGET (self), "dependency", G_ACTION_GROUP (actions));
   gtk_menu_button_set_icon_name (GTK_MENU_BUTTON (button), "list-add-symbolic");
-  gtk_widget_set_tooltip_text (button, _("Add a Resource"));
+  gtk_widget_set_tooltip_text (button, _("Add Resource"));
   gtk_widget_set_valign (button, GTK_ALIGN_END);
-  admin_accessible_set_name (button, _("Add a Resource"));
+  admin_accessible_set_name (button, _("Add Resource"));
   gtk_menu_button_set_create_popup_func (GTK_MENU_BUTTON (button), fill_menu_cb, self, NULL);
   gtk_widget_set_hexpand (self->lines, TRUE);
   gtk_box_append (GTK_BOX (self), self->lines);

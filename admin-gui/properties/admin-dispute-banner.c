@@ -77,7 +77,7 @@ admin_dispute_banner_init (AdminDisputeBanner *self)
   self->buttons = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
   gtk_widget_set_halign (self->buttons, GTK_ALIGN_CENTER);
   add_button (self, _("_Keep Mine"), G_CALLBACK (keep_cb));
-  add_button (self, _("_Take Theirs"), G_CALLBACK (take_cb));
+  add_button (self, _("_Use Theirs"), G_CALLBACK (take_cb));
   gtk_box_append (GTK_BOX (box), self->label);
   gtk_box_append (GTK_BOX (box), self->buttons);
   gtk_widget_add_css_class (box, "admin-banner");
@@ -94,8 +94,8 @@ describe_dispute (AdminDisputeBanner *self,
   g_autofree char *theirs = admin_property_describe_before (property);
 
   if (*rival != '\0')
-    return g_strdup_printf (_("Meanwhile %s changed “%s” to “%s”."), rival, label, theirs);
-  return g_strdup_printf (_("Meanwhile somebody else changed “%s” to “%s”."), label, theirs);
+    return g_strdup_printf (_("While you were editing, %s changed “%s” to “%s”."), rival, label, theirs);
+  return g_strdup_printf (_("While you were editing, another user changed “%s” to “%s”."), label, theirs);
 }
 
 static void

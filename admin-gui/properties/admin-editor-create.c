@@ -56,7 +56,7 @@ taken_back_cb (GObject      *source,
   g_autoptr(GPtrArray) outcomes = admin_request_send_finish (ADMIN_REQUEST (source), result, &error);
 
   if (outcomes == NULL)
-    g_prefix_error (&creation->error, _("“%s” was made, but is not complete: delete it, or change its properties. "), admin_form_get_name (self->form, 0));
+    g_prefix_error (&creation->error, _("“%s” was created but is incomplete. Delete it or edit its properties. "), admin_form_get_name (self->form, 0));
   else
     g_array_set_size (self->revisions, 0);
   end (task, g_steal_pointer (&creation->error));
@@ -192,7 +192,7 @@ admin_editor_create_async (AdminEditor         *self,
   g_array_set_size (self->revisions, 0);
   if (parent == NULL)
     {
-      end (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Its group is not there any more. Choose another one.")));
+      end (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The selected group no longer exists. Choose another group.")));
       return;
     }
   if (self->request_id == NULL)

@@ -50,13 +50,14 @@ add_start (AdminEditor *self,
   const char *name = admin_form_get_name (self->form, 0), *node = owner != NULL ? cluster_object_get_name (CLUSTER_OBJECT (owner)) : NULL;
 
   if (node == NULL)
-    g_ptr_array_add (plan->steps, g_strdup_printf (_("Bring %s online on the node that suits its group best"), name));
+    g_ptr_array_add (plan->steps, g_strdup_printf (_("Bring %s online on the best node for its group"), name));
   else
     g_ptr_array_add (plan->steps, g_strdup_printf (_("Bring %s online on %s"), name, node));
   g_ptr_array_add (plan->times, g_strdup (""));
-  g_ptr_array_add (plan->effects, g_strdup (_("It is made offline, and nothing is interrupted. The steps below are taken when it is brought online.")));
+  g_ptr_array_add (plan->effects, g_strdup (_("The resource is created offline, with no downtime. The steps below run when you bring it online.")));
   if (node != NULL && !may_run_on (self, node))
-    g_ptr_array_add (plan->warnings, g_strdup_printf (_("Its group is on %s, where it may not run. Move the group before you bring it online."), node));
+    g_ptr_array_add (plan->warnings, g_strdup_printf (_("The group is on %s, which is not a possible owner of this "
+                                                        "resource. Move the group before bringing the resource online."), node));
 }
 
 static void
@@ -148,7 +149,7 @@ admin_editor_foresee_async (AdminEditor         *self,
 
   if (parent == NULL)
     {
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, "%s", _("Its group is not there any more. Choose another one."));
+      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, "%s", _("The selected group no longer exists. Choose another group."));
       g_object_unref (task);
       return;
     }

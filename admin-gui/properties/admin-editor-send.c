@@ -56,7 +56,7 @@ sent_cb (GObject      *source,
       if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT))
         {
           g_clear_error (&error);
-          error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("“%s” was changed by somebody else at the same moment. Look at it, then apply again."),
+          error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("Another user changed “%s” at the same time. Review the value, then apply again."),
                                cluster_object_get_name (CLUSTER_OBJECT (source)));
         }
       end (self);
@@ -89,7 +89,7 @@ send_next (GTask *task)
   if (object == NULL)
     {
       end (self);
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("It is not there any more."));
+      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The item no longer exists."));
       g_object_unref (task);
       return;
     }
@@ -187,7 +187,7 @@ admin_editor_undo_async (AdminEditor         *self,
       admin_request_send_async (self->inverse, undone_cb, task);
       return;
     }
-  g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The connection is lost."));
+  g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The connection was lost."));
   g_object_unref (task);
 }
 

@@ -356,9 +356,9 @@ const char *
 admin_editor_get_obstacle (AdminEditor *self)
 {
   if (self->client == NULL || admin_connection_get_state (self->connection) != ADMIN_CONNECTION_CONNECTED)
-    return _("The connection is lost. What you wrote stays here, and can be applied once it is back.");
+    return _("The connection was lost. Your changes have been kept and can be applied when it is restored.");
   if (self->is_gone)
-    return _("This was deleted by somebody else. Nothing can be changed any more.");
+    return _("Another user deleted this item. It can no longer be edited.");
   return NULL;
 }
 

@@ -130,7 +130,7 @@ add_line (AdminNodeChoice *self,
   gtk_box_append (GTK_BOX (line), check);
   if (has_order (self) && is_chosen && index > 0)
     {
-      g_autofree char *label = g_strdup_printf (_("Prefer “%s” to the node above"), name);
+      g_autofree char *label = g_strdup_printf (_("Move “%s” Up"), name);
       GtkWidget *button = admin_icon_button_new ("go-up-symbolic", label, NULL);
 
       gtk_widget_add_css_class (button, "flat");

@@ -58,7 +58,7 @@ undone_cb (GObject      *source,
   g_autoptr(GError) error = NULL;
 
   if (admin_editor_undo_finish (ADMIN_EDITOR (source), result, &error))
-    add_toast (self, adw_toast_new (_("Everything is as it was before")));
+    add_toast (self, adw_toast_new (_("Changes undone")));
   else
     add_error (self, error);
 }
@@ -141,8 +141,8 @@ admin_properties_window_close_request (GtkWindow *window)
 
   if (self->may_close || admin_form_count_edited (admin_editor_get_form (self->editor)) == 0)
     return GTK_WINDOW_CLASS (admin_properties_window_parent_class)->close_request (window);
-  dialog = adw_message_dialog_new (window, _("Discard Changes?"), _("What you wrote has not been applied."));
-  adw_message_dialog_add_responses (ADW_MESSAGE_DIALOG (dialog), "cancel", _("_Go On Editing"), "discard", _("_Discard"), NULL);
+  dialog = adw_message_dialog_new (window, _("Discard Changes?"), _("Your changes have not been applied."));
+  adw_message_dialog_add_responses (ADW_MESSAGE_DIALOG (dialog), "cancel", _("_Keep Editing"), "discard", _("_Discard"), NULL);
   adw_message_dialog_set_response_appearance (ADW_MESSAGE_DIALOG (dialog), "discard", ADW_RESPONSE_DESTRUCTIVE);
   g_signal_connect_object (dialog, "response", G_CALLBACK (discarded_cb), self, G_CONNECT_SWAPPED);
   gtk_window_present (GTK_WINDOW (dialog));

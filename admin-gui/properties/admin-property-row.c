@@ -64,7 +64,7 @@ update_reset (AdminPropertyRow *self)
   const AdminField *field = admin_property_get_field (self->property);
   gboolean has_default = field->fallback != NULL || (field->flags & ADMIN_FIELD_REQUIRED) == 0;
   g_autofree char *value = admin_field_describe (field, NULL);
-  g_autofree char *label = g_strdup_printf (_("Use the default: %s"), field->form == ADMIN_FIELD_SECRET ? _("not set") : value);
+  g_autofree char *label = g_strdup_printf (_("Reset to default: %s"), field->form == ADMIN_FIELD_SECRET ? _("not set") : value);
 
   gtk_widget_set_visible (self->reset, has_default && !admin_property_is_default (self->property));
   gtk_widget_set_tooltip_text (self->reset, label);

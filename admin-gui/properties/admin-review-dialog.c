@@ -16,7 +16,7 @@ new_change_row (AdminProperty *property)
   g_autofree char *text = g_strdup_printf (_("%s → %s"), before, after), *plain = NULL;
   gboolean is_later = (admin_property_get_field (property)->flags & ADMIN_FIELD_RESTART) != 0;
 
-  plain = is_later ? g_strdup_printf (_("%s\nCounts from the next start of the resource"), text) : g_strdup (text);
+  plain = is_later ? g_strdup_printf (_("%s\nTakes effect the next time the resource starts"), text) : g_strdup (text);
   return g_object_new (ADW_TYPE_ACTION_ROW, "title", admin_property_get_field (property)->label, "use-markup", FALSE, "subtitle", plain, NULL);
 }
 
@@ -44,7 +44,7 @@ build_effect (GVariant     *plan,
   GtkWidget *view;
 
   if (words != NULL && words->effects->len + words->warnings->len == 0)
-    return gtk_label_new (_("Nothing is interrupted by it."));
+    return gtk_label_new (_("No downtime is expected."));
   view = admin_plan_view_new ();
   if (words != NULL)
     admin_plan_view_show_plan (ADMIN_PLAN_VIEW (view), words);

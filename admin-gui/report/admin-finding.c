@@ -234,7 +234,7 @@ const char *
 admin_finding_get_news_word (AdminFinding *self)
 {
   /* Translators: of a line in a report: it was not in the last one */
-  return self->news == ADMIN_NEWS_NEW ? C_("finding", "New") : self->news == ADMIN_NEWS_GONE ? C_("finding", "Gone") : "";
+  return self->news == ADMIN_NEWS_NEW ? C_("finding", "New") : self->news == ADMIN_NEWS_GONE ? C_("finding", "Resolved") : "";
 }
 
 /**

@@ -86,8 +86,8 @@ list_nodes (ClusterClient *client,
       if (is_in_state (node, "up") || is_in_state (node, "paused"))
         g_ptr_array_add (nodes, g_object_ref (node));
       else
-        report (into, "warning", node, g_strdup_printf (_("Node “%s” does not answer: nothing could be checked there"), cluster_object_get_name (node)), NULL,
-                _("Bring it up, and validate again."));
+        report (into, "warning", node, g_strdup_printf (_("Node “%s” is not responding and could not be checked"), cluster_object_get_name (node)), NULL,
+                _("Start the node and validate again."));
     }
   return nodes;
 }
@@ -203,8 +203,8 @@ add_problem (const AdminNodeCheck *self,
 
   /* Translators: a resource, then what is wrong with it on some nodes */
   report (into, is_unsure ? "info" : "warning", self->resource, g_strdup_printf (_("“%s”: %s"), cluster_object_get_name (self->resource), message), self->node,
-          is_unsure ? _("What it depends on is not online there, which may be the reason. Otherwise correct it before the group has to move there.")
-                    : _("Correct it before the group has to move there, or take the node from the possible owners."));
+          is_unsure ? _("This may be because its dependencies are not online on that node. If not, fix the problem before the group fails over to that node.")
+                    : _("Fix the problem before the group fails over to that node, or remove the node from the possible owners."));
 }
 
 /**
@@ -254,5 +254,5 @@ admin_node_check_take_error (const AdminNodeCheck *self,
   if (is_impossible || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
     return;
   report (into, "warning", self->resource, g_strdup_printf (_("“%s” could not be checked: %s"), cluster_object_get_name (self->resource), error->message), self->node,
-          _("Correct that there and validate again, or take the node from the possible owners."));
+          _("Fix the problem on that node and validate again, or remove the node from the possible owners."));
 }

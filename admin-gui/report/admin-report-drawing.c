@@ -162,7 +162,7 @@ add_head (AdminReportDrawing *self,
   place (self, new_text (self, title, strlen (title), 1.6, FALSE), NULL, 0);
   place (self, new_text (self, text, 0, 1, FALSE), NULL, 0);
   if (!admin_report_get_is_finished (report))
-    place (self, new_text (self, _("Not everything was looked at."), 0, 1, FALSE), NULL, 0);
+    place (self, new_text (self, _("The validation is incomplete."), 0, 1, FALSE), NULL, 0);
 }
 
 static void

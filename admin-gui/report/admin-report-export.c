@@ -118,7 +118,7 @@ done_cb (GtkPrintOperation       *operation,
   if (result != GTK_PRINT_OPERATION_RESULT_ERROR)
     return;
   gtk_print_operation_get_error (operation, &error);
-  dialog = adw_message_dialog_new (parent, _("The Report Was Not Printed"), error != NULL ? error->message : "");
+  dialog = adw_message_dialog_new (parent, _("Could Not Print Report"), error != NULL ? error->message : "");
   adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "close", _("_Close"));
   g_signal_connect (dialog, "response", G_CALLBACK (response_cb), NULL);
   gtk_window_present (GTK_WINDOW (dialog));

@@ -110,7 +110,7 @@ admin_report_html_new (AdminReport *report,
   if (comparison != NULL)
     add (html, "<p>%s</p>\n", comparison);
   if (!admin_report_get_is_finished (report))
-    add (html, "<p>%s</p>\n", _("Not everything was looked at."));
+    add (html, "<p>%s</p>\n", _("The validation is incomplete."));
   add_findings (html, admin_report_get_findings (report));
   g_string_append (html, "</body>\n</html>\n");
   return g_string_free (html, FALSE);

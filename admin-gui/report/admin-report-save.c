@@ -44,7 +44,7 @@ written_cb (GObject      *source,
 
   if (g_file_replace_contents_finish (G_FILE (source), result, NULL, &error) || !gtk_widget_get_visible (GTK_WIDGET (saving->parent)))
     return;
-  dialog = adw_message_dialog_new (saving->parent, _("The Report Was Not Saved"), error->message);
+  dialog = adw_message_dialog_new (saving->parent, _("Could Not Save Report"), error->message);
   adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "close", _("_Close"));
   g_signal_connect (dialog, "response", G_CALLBACK (close_cb), NULL);
   gtk_window_present (GTK_WINDOW (dialog));
@@ -78,7 +78,7 @@ save (AdminReport *report,
 
   g_strdelimit (name, "/", '-');
   valid = g_utf8_make_valid (name, -1);
-  *saving = (Saving) { gtk_file_chooser_native_new (_("Save the Report"), parent, GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), _("_Cancel")), content, g_object_ref (parent) };
+  *saving = (Saving) { gtk_file_chooser_native_new (_("Save Report"), parent, GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), _("_Cancel")), content, g_object_ref (parent) };
   gtk_file_chooser_set_current_name (GTK_FILE_CHOOSER (saving->chooser), valid);
   g_signal_connect (saving->chooser, "response", G_CALLBACK (chosen_cb), saving);
   gtk_native_dialog_show (GTK_NATIVE_DIALOG (saving->chooser));

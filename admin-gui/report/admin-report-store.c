@@ -104,7 +104,7 @@ admin_report_store_save (AdminReport  *report,
   text = g_variant_print (variant, TRUE);
   if (g_mkdir_with_parents (folder, 0700) < 0)
     {
-      g_set_error (error, G_FILE_ERROR, G_FILE_ERROR_FAILED, _("The folder “%s” cannot be made: %s"), folder, g_strerror (errno));
+      g_set_error (error, G_FILE_ERROR, G_FILE_ERROR_FAILED, _("Cannot create the folder “%s”: %s"), folder, g_strerror (errno));
       return FALSE;
     }
   if (!g_file_set_contents_full (path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, error))

@@ -50,7 +50,7 @@ update (AdminReportWindow *self)
   g_autofree char *comparison = is_running || !admin_report_get_is_finished (report) ? NULL : admin_report_dup_comparison (report);
 
   /* Short, for narrow windows. */
-  gtk_button_set_label (GTK_BUTTON (self->go), is_running ? _("_Cancel") : _("_Again"));
+  gtk_button_set_label (GTK_BUTTON (self->go), is_running ? _("_Cancel") : _("_Rerun"));
   admin_accessible_set_name (self->go, is_running ? _("Cancel") : _("Validate Again"));
   gtk_widget_set_tooltip_text (self->go, is_running ? NULL : _("Validate Again"));
   gtk_widget_set_visible (self->progress, is_running);
@@ -109,7 +109,7 @@ count_changed_cb (GListModel *all,
                   GtkWidget  *part)
 {
   guint n = g_list_model_get_n_items (all), n_more = n > MAX_ROWS ? n - MAX_ROWS : 0;
-  g_autofree char *more = g_strdup_printf (ngettext ("%u more is in the report that you can save", "%u more are in the report that you can save", n_more), n_more);
+  g_autofree char *more = g_strdup_printf (ngettext ("Save the report to see %u more finding", "Save the report to see %u more findings", n_more), n_more);
 
   gtk_widget_set_visible (part, n > 0);
   show_text (gtk_widget_get_last_child (part), n_more > 0 ? more : NULL);

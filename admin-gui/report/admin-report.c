@@ -338,7 +338,7 @@ admin_report_dup_summary (AdminReport *self)
   if (n_warnings == 0 && n_errors > 0)
     return g_steal_pointer (&errors);
   if (n_errors + n_warnings == 0)
-    return g_strdup (self->is_finished ? _("No errors, no warnings") : _("Nothing found so far"));
+    return g_strdup (self->is_finished ? _("No errors or warnings") : _("No problems found so far"));
   /* Translators: errors and warnings, as “2 errors, 1 warning” */
   return g_strdup_printf (_("%s, %s"), errors, warnings);
 }
@@ -357,6 +357,6 @@ admin_report_dup_comparison (AdminReport *self)
   if (time == NULL)
     return NULL;
   /* Translators: %s is date and time of the last report, then follows how many lines are new, the same, and gone */
-  return g_strdup_printf (_("Since %s: %u new, %u the same, %u gone"), time, count (self, ADMIN_SEVERITY_NONE, ADMIN_NEWS_NEW),
+  return g_strdup_printf (_("Since %s: %u new, %u unchanged, %u resolved"), time, count (self, ADMIN_SEVERITY_NONE, ADMIN_NEWS_NEW),
                           count (self, ADMIN_SEVERITY_NONE, ADMIN_NEWS_SAME), count (self, ADMIN_SEVERITY_NONE, ADMIN_NEWS_GONE));
 }

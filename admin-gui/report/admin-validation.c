@@ -89,7 +89,7 @@ end (AdminValidation *self,
     {
       admin_report_finish (self->report);
       if (!admin_report_store_save (self->report, &error))
-        self->problem = g_strdup_printf (_("The report is whole, but cannot be kept to compare the next one with: %s"), error->message);
+        self->problem = g_strdup_printf (_("The report is complete, but could not be stored for comparison with the next one: %s"), error->message);
     }
   else
     g_cancellable_cancel (self->cancellable);
@@ -126,14 +126,14 @@ checked_cb (GObject      *source,
     }
   else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED))
     {
-      g_autofree char *problem = g_strdup_printf (_("The nodes were not asked whether they have what the resources need: %s"), error->message);
+      g_autofree char *problem = g_strdup_printf (_("Could not check resource requirements on the nodes: %s"), error->message);
 
       end (self, problem);
       return;
     }
   else if (!cluster_client_get_connected (self->client))
     {
-      end (self, _("The connection to the cluster was lost. Validate again when it is back."));
+      end (self, _("The connection to the cluster was lost. Validate again when it is restored."));
       return;
     }
   else
@@ -224,7 +224,7 @@ admin_validation_new (ClusterClient *client)
 void
 admin_validation_cancel (AdminValidation *self)
 {
-  end (self, _("Cancelled: not everything was looked at."));
+  end (self, _("The validation was canceled and is incomplete."));
 }
 
 /**

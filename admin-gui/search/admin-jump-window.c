@@ -147,8 +147,8 @@ build_entry (AdminJumpWindow *self)
 
   self->entry = gtk_search_entry_new ();
   gtk_widget_set_hexpand (self->entry, TRUE);
-  g_object_set (self->entry, "placeholder-text", _("Jump to an object, or do something"), NULL);
-  admin_accessible_set_name (self->entry, _("Jump to an object, or do something"));
+  g_object_set (self->entry, "placeholder-text", _("Search objects and actions"), NULL);
+  admin_accessible_set_name (self->entry, _("Search objects and actions"));
   g_signal_connect_swapped (self->entry, "changed", G_CALLBACK (typed_cb), self);
   g_signal_connect_swapped (self->entry, "activate", G_CALLBACK (entered_cb), self);
   g_signal_connect_swapped (self->entry, "stop-search", G_CALLBACK (gtk_window_close), self);
@@ -169,8 +169,8 @@ build_list (AdminJumpWindow *self)
   self->view = gtk_list_view_new (GTK_SELECTION_MODEL (g_object_ref (self->selection)), factory);
   gtk_list_view_set_single_click_activate (GTK_LIST_VIEW (self->view), TRUE);
   gtk_widget_add_css_class (self->view, "navigation-sidebar");
-  admin_accessible_set_name (self->view, _("What was found"));
-  admin_accessible_set_name (scrolled, _("What was found"));
+  admin_accessible_set_name (self->view, _("Search results"));
+  admin_accessible_set_name (scrolled, _("Search results"));
   g_signal_connect_swapped (self->view, "activate", G_CALLBACK (row_activated_cb), self);
   gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scrolled), GTK_POLICY_NEVER, GTK_POLICY_AUTOMATIC);
   gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), self->view);
@@ -188,7 +188,7 @@ build (AdminJumpWindow *self)
 {
   GtkWidget *header = adw_header_bar_new (), *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
 
-  self->nothing = gtk_label_new (_("Nothing is called like that."));
+  self->nothing = gtk_label_new (_("No Results Found"));
   gtk_widget_add_css_class (self->nothing, "admin-words");
   gtk_widget_add_css_class (self->nothing, "dim-label");
   gtk_widget_set_visible (self->nothing, FALSE);
@@ -233,7 +233,7 @@ GtkWidget *
 admin_jump_window_new (AdminContext *context)
 {
   GtkWindow *parent = admin_context_get_window (context);
-  AdminJumpWindow *self = g_object_new (ADMIN_TYPE_JUMP_WINDOW, "title", _("Jump"), "transient-for", parent, "modal", TRUE, "default-width", 520,
+  AdminJumpWindow *self = g_object_new (ADMIN_TYPE_JUMP_WINDOW, "title", _("Go To"), "transient-for", parent, "modal", TRUE, "default-width", 520,
                                         "default-height", 480, NULL);
   GtkApplication *application = gtk_window_get_application (parent);
 

@@ -10,14 +10,14 @@
 static const AdminColumn columns[] = {
   { "Node", "Name", N_("Name") },
   { "Node", "State", N_("State") },
-  { "Node", "Groups", N_("Runs") },
+  { "Node", "Groups", N_("Groups") },
   { "Node", "Votes", N_("Votes") },
   { "Node", "Version", N_("Version") },
 
   { "Group", "Name", N_("Name") },
   { "Group", "State", N_("State") },
-  { "Group", "OwnerNode", N_("Runs On") },
-  { "Group", "PreferredOwners", N_("Prefers") },
+  { "Group", "OwnerNode", N_("Owner") },
+  { "Group", "PreferredOwners", N_("Preferred Owners") },
   { "Group", "Priority", N_("Priority") },
   { "Group", "Reason", N_("Reason") },
 
@@ -25,7 +25,7 @@ static const AdminColumn columns[] = {
   { "Resource", "State", N_("State") },
   { "Resource", "Type", N_("Type") },
   { "Resource", "Group", N_("Group") },
-  { "Resource", "OwnerNode", N_("Runs On") },
+  { "Resource", "OwnerNode", N_("Owner") },
   { "Resource", "Reason", N_("Reason") },
 
   { "ResourceType", "DisplayName", N_("Name") },
@@ -45,12 +45,12 @@ static const AdminColumn columns[] = {
   { "NetworkInterface", "Node", N_("Node") },
   { "NetworkInterface", "Address", N_("Address") },
   { "NetworkInterface", "Adapter", N_("Adapter") },
-  { "NetworkInterface", "LatencyUs", N_("Answer Time") },
+  { "NetworkInterface", "LatencyUs", N_("Latency") },
 
   { "FenceDevice", "Name", N_("Name") },
   { "FenceDevice", "State", N_("State") },
   { "FenceDevice", "Agent", N_("Agent") },
-  { "FenceDevice", "Nodes", N_("Can Cut Off") },
+  { "FenceDevice", "Nodes", N_("Can Fence") },
   { "FenceDevice", "LastTest", N_("Last Test") },
 };
 

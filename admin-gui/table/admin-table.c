@@ -284,7 +284,7 @@ build_search (AdminTable *self,
 
   self->search_entry = gtk_search_entry_new ();
   gtk_widget_set_hexpand (self->search_entry, TRUE);
-  admin_accessible_set_name_of_parts (self->search_entry, _("Search in the list"));
+  admin_accessible_set_name_of_parts (self->search_entry, _("Search list"));
   g_signal_connect_swapped (self->search_entry, "search-changed", G_CALLBACK (search_changed_cb), self);
   self->search_bar = gtk_search_bar_new ();
   gtk_search_bar_set_child (GTK_SEARCH_BAR (self->search_bar), line);
@@ -304,7 +304,7 @@ build_notice (AdminTable *self)
 
   self->notice = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
   gtk_box_append (GTK_BOX (self->notice),
-                  g_object_new (GTK_TYPE_LABEL, "label", _("Only what has a problem is listed."), "wrap", TRUE, "xalign", 0.0, "hexpand", TRUE, NULL));
+                  g_object_new (GTK_TYPE_LABEL, "label", _("Showing only items with problems."), "wrap", TRUE, "xalign", 0.0, "hexpand", TRUE, NULL));
   gtk_box_append (GTK_BOX (self->notice), all);
   gtk_widget_add_css_class (self->notice, "admin-notice");
   gtk_widget_set_visible (self->notice, FALSE);
@@ -333,8 +333,8 @@ build (AdminTable *self,
   self->stack = gtk_stack_new ();
   gtk_widget_set_vexpand (self->stack, TRUE);
   gtk_stack_add_named (GTK_STACK (self->stack), scrolled, "rows");
-  gtk_stack_add_named (GTK_STACK (self->stack), new_status (_("Nothing Here Yet"), NULL), "empty");
-  gtk_stack_add_named (GTK_STACK (self->stack), new_status (_("Nothing Found"), _("Try other words.")), "nothing-found");
+  gtk_stack_add_named (GTK_STACK (self->stack), new_status (_("No Items"), NULL), "empty");
+  gtk_stack_add_named (GTK_STACK (self->stack), new_status (_("No Results Found"), _("Try a different search.")), "nothing-found");
   gtk_stack_add_named (GTK_STACK (self->stack), new_status (_("No Problems"), NULL), "no-problems");
   gtk_box_append (GTK_BOX (box), build_search (self, columns));
   gtk_box_append (GTK_BOX (box), build_notice (self));

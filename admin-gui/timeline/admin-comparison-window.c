@@ -59,8 +59,9 @@ update (AdminComparisonWindow *self)
   remarks = admin_comparison_make (self->clients->pdata[before], self->clients->pdata[after]);
   g_list_store_splice (self->remarks, 0, g_list_model_get_n_items (G_LIST_MODEL (self->remarks)), remarks->pdata, remarks->len);
   gtk_label_set_text (GTK_LABEL (self->nothing), before == after
-                                                   ? _("Choose two. A snapshot is opened from the menu; a time of the past is chosen in the timeline of the events.")
-                                                   : _("Nothing differs."));
+                                                   ? _("Choose two states to compare. Open a snapshot from the main "
+                                                       "menu, or select a past time in the event timeline.")
+                                                   : _("No differences."));
   show_command (self, before, after);
 }
 

@@ -104,8 +104,8 @@ admin_comparison_make (ClusterClient *before,
       const char *title = find_title (change->interface);
       ClusterObject *old = cluster_client_get_object (before, change->path), *new = cluster_client_get_object (after, change->path);
       ClusterObject *shown = new != NULL ? new : old;
-      g_autofree char *text = title == NULL ? g_strdup ("") : change->is_new ? g_strdup (_("It is new"))
-                              : change->is_gone ? g_strdup (_("It is no longer there")) : describe (change, old, new);
+      g_autofree char *text = title == NULL ? g_strdup ("") : change->is_new ? g_strdup (_("Added"))
+                              : change->is_gone ? g_strdup (_("Removed")) : describe (change, old, new);
 
       if (*text != '\0')
         {

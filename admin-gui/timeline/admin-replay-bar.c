@@ -69,8 +69,8 @@ describe_time (AdminReplayBar *self)
 
   if (when != NULL)
     /* Translators: a date and a time. */
-    return g_strdup_printf (_("Snapshot of %s"), when);
-  return past != NULL ? past : g_strdup (_("As it is now"));
+    return g_strdup_printf (_("Snapshot from %s"), when);
+  return past != NULL ? past : g_strdup (_("Current state"));
 }
 
 static void
@@ -78,7 +78,7 @@ update_text (AdminReplayBar *self)
 {
   const char *problem = admin_replay_get_problem (self->replay);
   g_autofree char *title = describe_time (self);
-  const char *text = problem != NULL ? problem : self->happened != NULL ? self->happened : _("It can be looked at only.");
+  const char *text = problem != NULL ? problem : self->happened != NULL ? self->happened : _("This view is read-only.");
 
   gtk_label_set_text (GTK_LABEL (self->title), title);
   gtk_widget_set_tooltip_text (self->title, title);
@@ -198,7 +198,7 @@ build_buttons (AdminReplayBar *self)
   self->play = admin_icon_button_new ("media-playback-start-symbolic", _("Play"), NULL);
   g_signal_connect_swapped (self->play, "clicked", G_CALLBACK (play_cb), self);
   gtk_actionable_set_action_name (GTK_ACTIONABLE (now), "win.timeline-now");
-  gtk_box_append (GTK_BOX (buttons), admin_icon_button_new ("media-skip-backward-symbolic", _("Event Before"), "win.timeline-earlier"));
+  gtk_box_append (GTK_BOX (buttons), admin_icon_button_new ("media-skip-backward-symbolic", _("Previous Event"), "win.timeline-earlier"));
   gtk_box_append (GTK_BOX (buttons), self->play);
   gtk_box_append (GTK_BOX (buttons), admin_icon_button_new ("media-skip-forward-symbolic", _("Next Event"), "win.timeline-later"));
   gtk_box_append (GTK_BOX (buttons), build_speed (self));

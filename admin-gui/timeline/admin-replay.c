@@ -92,10 +92,10 @@ refuse (AdminReplay  *self,
   g_autofree char *when = admin_moment_format ((guint64) self->asked_us);
 
   if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_RESYNC))
-    set_problem (self, g_strdup_printf (_("The log no longer reaches back to %s."), when));
+    set_problem (self, g_strdup_printf (_("The event log no longer goes back to %s."), when));
   else
     /* Translators: a time, then why the cluster of that time cannot be shown. */
-    set_problem (self, g_strdup_printf (_("The cluster of %s cannot be shown: %s"), when, error->message));
+    set_problem (self, g_strdup_printf (_("Cannot show the cluster as of %s: %s"), when, error->message));
   if (self->wish_us == self->asked_us)
     self->wish_us = self->time_us;
   stop_playing (self);
@@ -263,7 +263,7 @@ admin_replay_show (AdminReplay *self,
     }
   if (admin_route_is_snapshot (admin_connection_get_route (self->connection)))
     {
-      set_problem (self, g_strdup (_("A snapshot has one time only, and what led there.")));
+      set_problem (self, g_strdup (_("A snapshot cannot be replayed. It contains one point in time and the events before it.")));
       tell (self);
       return;
     }
@@ -456,5 +456,5 @@ admin_replay_dup_text (AdminReplay *self)
   g_autofree char *when = self->time_us != 0 ? admin_moment_format ((guint64) self->time_us) : NULL;
 
   /* Translators: a date and a time. */
-  return when != NULL ? g_strdup_printf (_("As it was on %s"), when) : NULL;
+  return when != NULL ? g_strdup_printf (_("As of %s"), when) : NULL;
 }

@@ -33,11 +33,11 @@ saved_cb (GObject      *source,
     {
       g_autofree char *name = g_file_get_parse_name (self->file), *quoted = g_shell_quote (name);
 
-      admin_command_toast_add (self->context, _("The snapshot is saved"), g_strconcat (self->command, quoted, NULL));
+      admin_command_toast_add (self->context, _("Snapshot saved"), g_strconcat (self->command, quoted, NULL));
     }
   else
     {
-      g_autofree char *text = g_strdup_printf (_("The snapshot was not saved: %s"), error->message);
+      g_autofree char *text = g_strdup_printf (_("Could not save the snapshot: %s"), error->message);
 
       admin_context_add_toast (self->context, admin_toast_new_problem (text));
     }
@@ -94,7 +94,7 @@ save_cb (GSimpleAction *action,
 
   if (admin_connection_get_client (admin_context_get_connection (context)) == NULL)
     {
-      admin_context_add_toast (context, admin_toast_new_problem (_("There is nothing to save yet: the cluster was not reached.")));
+      admin_context_add_toast (context, admin_toast_new_problem (_("Cannot save a snapshot until the cluster is connected.")));
       return;
     }
   chooser = gtk_file_chooser_native_new (_("Save Snapshot"), admin_context_get_window (context), GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), NULL);
@@ -115,7 +115,7 @@ file_to_open_cb (AdminContext         *context,
   if (key != NULL)
     g_action_group_activate_action (G_ACTION_GROUP (gtk_window_get_application (admin_context_get_window (context))), "open", g_variant_new_string (key));
   else if (file != NULL)
-    admin_context_add_toast (context, admin_toast_new_problem (_("Only a file of this computer can be opened: copy it here first.")));
+    admin_context_add_toast (context, admin_toast_new_problem (_("Only local files can be opened. Copy the file to this computer first.")));
   g_object_unref (chooser);
 }
 
@@ -127,7 +127,7 @@ open_cb (GSimpleAction *action,
   GtkFileChooserNative *chooser = gtk_file_chooser_native_new (_("Open Snapshot"), admin_context_get_window (context), GTK_FILE_CHOOSER_ACTION_OPEN, _("_Open"), NULL);
   GtkFileFilter *filter = gtk_file_filter_new ();
 
-  gtk_file_filter_set_name (filter, _("Snapshots of clusters"));
+  gtk_file_filter_set_name (filter, _("Cluster snapshots"));
   gtk_file_filter_add_pattern (filter, "*" CLUSTER_SNAPSHOT_SUFFIX);
   gtk_file_chooser_add_filter (GTK_FILE_CHOOSER (chooser), filter);
   g_object_unref (filter);

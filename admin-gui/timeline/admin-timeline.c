@@ -38,11 +38,11 @@ describe_reach (AdminTimeline *self)
   g_autofree char *when = first != NULL ? admin_moment_format ((guint64) first->time_us) : NULL;
 
   if (problem != NULL)
-    return g_strdup_printf (_("The events cannot be read: %s"), problem);
+    return g_strdup_printf (_("Could not load events: %s"), problem);
   if (when == NULL || !admin_story_is_complete (story))
     return g_strdup ("");
   /* Translators: a date and a time. */
-  return g_strdup_printf (_("The log begins on %s"), when);
+  return g_strdup_printf (_("The event log starts at %s"), when);
 }
 
 static void
@@ -107,8 +107,8 @@ build_bar (AdminTimeline *self)
   g_signal_connect_swapped (self->all, "toggled", G_CALLBACK (toggled_cb), self);
   gtk_box_append (GTK_BOX (bar), self->note);
   gtk_box_append (GTK_BOX (bar), self->all);
-  gtk_box_append (GTK_BOX (bar), admin_icon_button_new ("admin-zoom-out-symbolic", _("Longer Time"), "timeline.farther"));
-  gtk_box_append (GTK_BOX (bar), admin_icon_button_new ("admin-zoom-in-symbolic", _("Shorter Time"), "timeline.closer"));
+  gtk_box_append (GTK_BOX (bar), admin_icon_button_new ("admin-zoom-out-symbolic", _("Zoom Out"), "timeline.farther"));
+  gtk_box_append (GTK_BOX (bar), admin_icon_button_new ("admin-zoom-in-symbolic", _("Zoom In"), "timeline.closer"));
   gtk_widget_add_css_class (bar, "admin-event-bar");
   return bar;
 }

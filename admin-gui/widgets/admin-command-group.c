@@ -46,7 +46,7 @@ admin_command_group_init (AdminCommandGroup *self)
   gtk_widget_add_css_class (copy, "flat");
   gtk_widget_set_valign (copy, GTK_ALIGN_CENTER);
   g_signal_connect_object (copy, "clicked", G_CALLBACK (copy_cb), self, G_CONNECT_SWAPPED);
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), _("The Same in a Terminal"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), _("Equivalent Command"));
   adw_preferences_group_set_header_suffix (ADW_PREFERENCES_GROUP (self), copy);
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), self->label);
 }

@@ -276,7 +276,7 @@ taken_back_cb (AdminActor      *self,
   if (self->window == NULL)
     return;
   if (!admin_request_find_again (inverse, client))
-    adw_toast_overlay_add_toast (self->toasts, admin_toast_new_problem (_("It is not there any more.")));
+    adw_toast_overlay_add_toast (self->toasts, admin_toast_new_problem (_("The item no longer exists.")));
   else if (admin_request_get_action (inverse)->fuss > admin_request_get_action (request)->fuss || admin_request_get_stopped (inverse) != NULL)
     ask (self, inverse);
   else

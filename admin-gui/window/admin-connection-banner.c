@@ -32,7 +32,7 @@ describe (AdminConnection *connection)
 
   if (since == NULL)
     return NULL;
-  return g_strdup_printf (_("No contact since %s; what is shown is from then. %s"), since, problem != NULL ? problem : "");
+  return g_strdup_printf (_("The cluster has been unreachable since %s. Showing its last known state. %s"), since, problem != NULL ? problem : "");
 }
 
 static void

@@ -18,14 +18,14 @@ build_menu (void)
   g_menu_append (clusters, _("_Disconnect"), "app.disconnect");
   g_menu_append (clusters, _("C_reate a Cluster…"), "app.create-cluster");
   g_menu_append (clusters, _("Jo_in This Computer…"), "app.join-cluster");
-  g_menu_append (clusters, _("Try the _Demo Cluster"), "app.demo");
+  g_menu_append (clusters, _("Try the Demo C_luster"), "app.demo");
   g_menu_append (snapshots, _("_Save Snapshot…"), "win.save-snapshot");
   g_menu_append (snapshots, _("_Open Snapshot…"), "win.open-snapshot");
   g_menu_append (snapshots, _("Co_mpare…"), "win.compare");
   g_menu_append (windows, _("_New Window"), "app.new-window");
-  g_menu_append (windows, _("_Full Screen, for a Wall"), "win.wall");
+  g_menu_append (windows, _("_Wall Display"), "win.wall");
   g_menu_append (windows, _("Prin_t…"), "win.print");
-  g_menu_append (program, _("_Jump to Anything…"), "win.jump");
+  g_menu_append (program, _("_Go To…"), "win.jump");
   g_menu_append (program, _("_Preferences"), "app.preferences");
   g_menu_append (program, _("_Keyboard Shortcuts"), "win.show-help-overlay");
   g_menu_append (program, _("_Help"), "app.help");
@@ -52,7 +52,7 @@ admin_menu_button_new (void)
 
   gtk_menu_button_set_icon_name (GTK_MENU_BUTTON (button), "admin-menu-symbolic");
   gtk_menu_button_set_menu_model (GTK_MENU_BUTTON (button), menu);
-  gtk_widget_set_tooltip_text (button, _("Menu"));
-  admin_accessible_set_name (button, _("Menu"));
+  gtk_widget_set_tooltip_text (button, _("Main Menu"));
+  admin_accessible_set_name (button, _("Main Menu"));
   return button;
 }

@@ -191,7 +191,7 @@ admin_sidebar_init (AdminSidebar *self)
 
   self->view = gtk_list_view_new (NULL, factory);
   gtk_widget_add_css_class (self->view, "navigation-sidebar");
-  admin_accessible_set_name (self->view, _("Clusters and what is in them"));
+  admin_accessible_set_name (self->view, _("Clusters and their objects"));
   g_signal_connect_swapped (self->view, "activate", G_CALLBACK (entered_cb), self);
   admin_action_menu_attach (self->view);
 
@@ -201,7 +201,7 @@ admin_sidebar_init (AdminSidebar *self)
   gtk_widget_add_controller (self->view, GTK_EVENT_CONTROLLER (click));
 
   gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scrolled), GTK_POLICY_NEVER, GTK_POLICY_AUTOMATIC);
-  admin_accessible_set_name (scrolled, _("Side Pane"));
+  admin_accessible_set_name (scrolled, _("Sidebar"));
   gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), self->view);
   gtk_widget_set_vexpand (scrolled, TRUE);
   adw_bin_set_child (ADW_BIN (self), scrolled);

@@ -108,7 +108,7 @@ admin_choice_button_new (AdminProperty *property,
 {
   GtkWidget *button = gtk_menu_button_new ();
   /* Translators: the first %s is a property, the second a node: “Device: choose from what n1 has” */
-  g_autofree char *name = g_strdup_printf (_("%s: choose from what %s has"), admin_property_get_field (property)->label, node);
+  g_autofree char *name = g_strdup_printf (_("%s: choose from the values available on %s"), admin_property_get_field (property)->label, node);
 
   gtk_menu_button_set_label (GTK_MENU_BUTTON (button), _("Choose"));
   gtk_menu_button_set_popover (GTK_MENU_BUTTON (button), build_popover (property, choices, name));

@@ -37,7 +37,7 @@ static void
 admin_finding_group_init (AdminFindingGroup *self)
 {
   self->rows = g_ptr_array_new ();
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), _("What the Nodes Say"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), _("Node Checks"));
   gtk_widget_set_visible (GTK_WIDGET (self), FALSE);
 }
 

@@ -92,7 +92,7 @@ admin_group_choice_init (AdminGroupChoice *self)
   admin_accessible_set_name (self->control, _("Group"));
   admin_accessible_set_name (gtk_widget_get_first_child (self->control), _("Group"));
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), _("Group"));
-  adw_action_row_set_subtitle (ADW_ACTION_ROW (row), _("Its resources run on one node, and move together"));
+  adw_action_row_set_subtitle (ADW_ACTION_ROW (row), _("The resources of a group run on the same node and fail over together"));
   adw_action_row_add_suffix (ADW_ACTION_ROW (row), self->control);
   adw_action_row_set_activatable_widget (ADW_ACTION_ROW (row), self->control);
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), row);

@@ -183,7 +183,7 @@ admin_object_wizard_finish (AdminWizard *wizard,
 
   g_free (self->next);
   self->next = g_strdup (verb);
-  admin_wizard_show_work (wizard, _("The cluster makes it…"));
+  admin_wizard_show_work (wizard, _("Creating…"));
   admin_editor_create_async (self->editor, made_cb, g_object_ref (self));
 }
 
@@ -238,8 +238,8 @@ describe (AdminObjectWizard *self)
 
   if (self->types == NULL)
     return admin_policy_describe (admin_editor_get_form (self->editor));
-  /* Translators: the first %s is a resource type, the second a group: “IP Address in the group “web”” */
-  return g_strdup_printf (_("%s in the group “%s”"), type != NULL ? cluster_resource_type_get_display_name (type) : self->type,
+  /* Translators: the first %s is a resource type, the second a group: “IP Address in group “web”” */
+  return g_strdup_printf (_("%s in group “%s”"), type != NULL ? cluster_resource_type_get_display_name (type) : self->type,
                           cluster_object_get_name (find_parent (self)));
 }
 
@@ -259,7 +259,7 @@ build_for_resource (AdminObjectWizard *self)
 
   self->types = admin_type_page_new (self->connection);
   self->group = admin_group_choice_new (self->connection, cluster_object_get_path (admin_request_get_object (self->request)));
-  self->identity = admin_form_page_new (_("Name and Place"), ADMIN_FORM_IDENTITY);
+  self->identity = admin_form_page_new (_("Name and Placement"), ADMIN_FORM_IDENTITY);
   self->behaviour = admin_form_page_new (_("Settings"), ADMIN_FORM_BEHAVIOUR);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self->identity), ADW_PREFERENCES_GROUP (self->group));
   admin_wizard_insert_page (wizard, ADMIN_WIZARD_PAGE (self->types), NULL);
@@ -282,13 +282,13 @@ build_for_group (AdminObjectWizard *self)
 {
   GtkWidget *group = adw_preferences_group_new ();
 
-  self->identity = admin_form_page_new (_("Name and Place"), ADMIN_FORM_IDENTITY);
+  self->identity = admin_form_page_new (_("Name and Placement"), ADMIN_FORM_IDENTITY);
   self->behaviour = admin_form_page_new (_("Failover"), ADMIN_FORM_BEHAVIOUR);
   self->policy = g_object_new (GTK_TYPE_LABEL, "accessible-role", GTK_ACCESSIBLE_ROLE_STATUS, "wrap", TRUE, "xalign", 0.0, NULL);
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), self->policy);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self->behaviour), ADW_PREFERENCES_GROUP (group));
   admin_wizard_add_verb (ADMIN_WIZARD (self), "", _("C_reate"));
-  admin_wizard_add_verb (ADMIN_WIZARD (self), "new-resource", _("Create and Add a _Resource"));
+  admin_wizard_add_verb (ADMIN_WIZARD (self), "new-resource", _("Create and Add _Resource"));
 }
 
 static AdminWizard *

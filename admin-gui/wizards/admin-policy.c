@@ -27,10 +27,10 @@ describe_place (AdminForm *form)
   g_autofree char *others = nodes[0] != NULL && nodes[1] != NULL ? g_strjoinv (", ", (char **) nodes + 1) : NULL;
 
   if (nodes[0] == NULL)
-    return g_strdup (_("It runs where the cluster finds it best placed."));
+    return g_strdup (_("The cluster selects the best node for the group."));
   if (others == NULL)
-    return g_strdup_printf (_("It runs on %s when that is possible, else where it is best placed."), nodes[0]);
-  return g_strdup_printf (_("It runs on %s when that is possible, else on the next of: %s."), nodes[0], others);
+    return g_strdup_printf (_("The group runs on %s if possible, otherwise on the best available node."), nodes[0]);
+  return g_strdup_printf (_("The group runs on %s if possible, otherwise on the first available of: %s."), nodes[0], others);
 }
 
 static char *
@@ -39,12 +39,11 @@ describe_failover (AdminForm *form)
   guint threshold = g_variant_get_uint32 (get_value (form, "FailoverThreshold"));
   g_autofree char *period = admin_duration_format (g_variant_get_uint64 (get_value (form, "FailoverPeriodMs")));
 
-  if (threshold == 0)
-    return g_strdup (_("When it fails for good on a node, it stays failed there."));
-  if (threshold == G_MAXUINT32)
-    return g_strdup_printf (_("When it fails for good on a node, it moves to another one, to each once in %s."), period);
-  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "When it fails for good on a node, it moves to another one, %u time at most in %s.",
-                                       "When it fails for good on a node, it moves to another one, %u times at most in %s.", threshold), threshold, period);
+  if (threshold == 0 || threshold == G_MAXUINT32)
+    return g_strdup_printf (_("If restarts do not help, the group fails over to a node where it has not failed in the last %s."), period);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "If restarts do not help, the group fails over. For %u failover "
+                                                        "in %s, it may return immediately to a node where it failed.",
+                                       "If restarts do not help, the group fails over. For %u failovers in %s, it may return immediately to a node where it failed.", threshold), threshold, period);
 }
 
 static char *
@@ -54,11 +53,11 @@ describe_failback (AdminForm *form)
 
   g_variant_get (get_value (form, "FailbackWindow"), "(ii)", &from, &to);
   if (!g_variant_get_boolean (get_value (form, "AutoFailback")))
-    return g_strdup (_("It does not go back by itself."));
+    return g_strdup (_("Automatic failback is off."));
   if (from < 0)
-    return g_strdup (_("It goes back as soon as a node that it prefers is up again."));
+    return g_strdup (_("The group fails back as soon as a preferred owner is up again."));
   /* Translators: hours of the day */
-  return g_strdup_printf (_("It goes back when a node that it prefers is up again, between %d:00 and %d:59."), from, to);
+  return g_strdup_printf (_("The group fails back between %d:00 and %d:59 when a preferred owner is up again."), from, to);
 }
 
 static const char *
@@ -67,8 +66,8 @@ describe_start (AdminForm *form)
   const char *when = g_variant_get_string (get_value (form, "ColdStart"), NULL);
 
   if (g_str_equal (when, "never") || g_variant_get_uint32 (get_value (form, "Priority")) == 0)
-    return _("When the cluster starts, it waits until somebody brings it online.");
-  return _("When the cluster starts, it starts too if it was online.");
+    return _("When the cluster starts, the group stays offline until you bring it online.");
+  return _("When the cluster starts, the group starts if it was online before.");
 }
 
 /**

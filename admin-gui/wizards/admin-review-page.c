@@ -154,7 +154,7 @@ admin_review_page_init (AdminReviewPage *self)
   self->findings = admin_finding_group_new ();
   self->plan = admin_plan_view_new ();
   self->commands = admin_command_group_new ();
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self->summary), _("What Will Be Made"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self->summary), _("Summary"));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), self->plan);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), ADW_PREFERENCES_GROUP (self->findings));
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), ADW_PREFERENCES_GROUP (self->summary));

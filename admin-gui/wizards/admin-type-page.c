@@ -76,7 +76,7 @@ found_cb (GObject      *source,
   for (guint i = 0; findings != NULL && i < findings->len; i++)
     if (((AdminObjection *) findings->pdata[i])->is_missing)
       g_string_append_printf (nodes, "%s%s", nodes->len > 0 ? ", " : "", ((AdminObjection *) findings->pdata[i])->node);
-  text = nodes->len > 0 ? g_strdup_printf (_("Not installed on: %s. It cannot run there."), nodes->str) : g_strdup (_("Installed on all nodes that are there."));
+  text = nodes->len > 0 ? g_strdup_printf (_("Not installed on %s. Resources of this type cannot run there."), nodes->str) : g_strdup (_("Installed on all reachable nodes."));
   if (findings != NULL)
     gtk_label_set_text (GTK_LABEL (self->place), text);
   gtk_widget_set_visible (self->place, findings != NULL);
@@ -220,7 +220,7 @@ search_activated_cb (AdminTypePage *self)
 static void
 admin_type_page_init (AdminTypePage *self)
 {
-  GtkWidget *group = adw_preferences_group_new (), *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 12), *empty = gtk_label_new (_("Nothing is like that."));
+  GtkWidget *group = adw_preferences_group_new (), *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 12), *empty = gtk_label_new (_("No Results Found"));
 
   self->search = gtk_search_entry_new ();
   self->list = gtk_list_box_new ();
@@ -236,7 +236,7 @@ admin_type_page_init (AdminTypePage *self)
   gtk_box_append (GTK_BOX (box), self->search);
   gtk_box_append (GTK_BOX (box), self->place);
   gtk_box_append (GTK_BOX (box), self->list);
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("What Shall Run?"));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("Choose a Resource Type"));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), box);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), ADW_PREFERENCES_GROUP (group));
   g_signal_connect_object (self->search, "search-changed", G_CALLBACK (search_changed_cb), self, G_CONNECT_SWAPPED);

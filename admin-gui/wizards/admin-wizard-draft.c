@@ -45,14 +45,14 @@ describe_draft (GVariant *draft)
   time = g_date_time_new_from_unix_local (time_us / G_USEC_PER_SEC);
   text = time != NULL ? g_date_time_format (time, "%c") : g_strdup ("?");
   /* Translators: %s is a date with a time */
-  return g_strdup_printf (_("You did not finish it on %s. Nothing was done yet."), text);
+  return g_strdup_printf (_("You have an unfinished draft from %s. No changes have been made yet."), text);
 }
 
 GtkWidget *
 admin_wizard_build_offer (AdminWizard *self)
 {
   GtkWidget *page = adw_status_page_new (), *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 12);
-  GtkWidget *go_on = admin_text_button_new (_("_Continue the Draft")), *afresh = admin_text_button_new (_("_Start Afresh"));
+  GtkWidget *go_on = admin_text_button_new (_("_Continue Draft")), *afresh = admin_text_button_new (_("_Start Over"));
 
   gtk_widget_add_css_class (go_on, "pill");
   gtk_widget_add_css_class (go_on, "suggested-action");
@@ -61,10 +61,10 @@ admin_wizard_build_offer (AdminWizard *self)
   gtk_box_append (GTK_BOX (box), go_on);
   gtk_box_append (GTK_BOX (box), afresh);
   adw_status_page_set_icon_name (ADW_STATUS_PAGE (page), "document-edit-symbolic");
-  adw_status_page_set_title (ADW_STATUS_PAGE (page), _("Continue the Draft?"));
+  adw_status_page_set_title (ADW_STATUS_PAGE (page), _("Continue Draft?"));
   adw_status_page_set_child (ADW_STATUS_PAGE (page), box);
   /* what scrolls takes the focus */
-  admin_accessible_set_name (gtk_widget_get_first_child (page), _("Continue the Draft?"));
+  admin_accessible_set_name (gtk_widget_get_first_child (page), _("Continue Draft?"));
   g_signal_connect_object (go_on, "clicked", G_CALLBACK (admin_wizard_continue_draft), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (afresh, "clicked", G_CALLBACK (start_afresh_cb), self, G_CONNECT_SWAPPED);
   return page;

@@ -135,7 +135,7 @@ checked_cb (GObject      *source,
   if (priv->checking == check->cancellable && is_right)
     admin_wizard_show_index (check->wizard, priv->target);
   else if (priv->checking == check->cancellable)
-    admin_wizard_bar_show_problem (ADMIN_WIZARD_BAR (priv->bar), error->message, _("_Go On Anyway"));
+    admin_wizard_bar_show_problem (ADMIN_WIZARD_BAR (priv->bar), error->message, _("Continue An_yway"));
   g_object_unref (check->cancellable);
   g_object_unref (check->wizard);
   g_free (check);
@@ -166,7 +166,7 @@ admin_wizard_go (AdminWizard *self,
   admin_wizard_stop_check (self);
   priv->checking = g_cancellable_new ();
   priv->target = index;
-  admin_wizard_bar_show_work (ADMIN_WIZARD_BAR (priv->bar), _("Checking what you chose…"), _("_Go On Anyway"));
+  admin_wizard_bar_show_work (ADMIN_WIZARD_BAR (priv->bar), _("Checking your settings…"), _("Continue An_yway"));
   check = g_new (Check, 1);
   check->wizard = g_object_ref (self);
   check->cancellable = g_object_ref (priv->checking);

@@ -182,7 +182,7 @@ build_lost (void)
 {
   GtkWidget *label = g_object_new (GTK_TYPE_LABEL, "accessible-role", GTK_ACCESSIBLE_ROLE_ALERT, "wrap", TRUE, "visible", FALSE, NULL);
 
-  gtk_label_set_text (GTK_LABEL (label), _("The connection is lost. What you typed stays here; you can finish once it is back."));
+  gtk_label_set_text (GTK_LABEL (label), _("The connection was lost. Your input has been kept, and you can finish when it is restored."));
   gtk_widget_add_css_class (label, "admin-banner");
   return label;
 }

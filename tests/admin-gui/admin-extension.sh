@@ -37,7 +37,7 @@ crashes ()
 
   step "a crash in $where"
   ! EXTENSION_CRASH=$where user "$@" 2>/dev/null || die "no crash in $where"
-  EXTENSION_CRASH=$where user properties app 'the last it asked was “'"$asked"'”'
+  EXTENSION_CRASH=$where user properties app 'The last call was “'"$asked"'”'
   rm "$XDG_STATE_HOME/cluster-administrator/extensions/generic-application.off"
 }
 
@@ -84,7 +84,7 @@ install -D -m 644 "$FIXTURE" "$folder/generic-application.so"
 CLUSTER_ADMIN_EXTENSION_DIR=$folder
 step "the next start says which one crashed, and a switch brings it back"
 ! EXTENSION_CRASH=startup user properties app zzz 2>/dev/null || die "no crash"
-EXTENSION_CRASH=startup user start 'The extension “generic-application” crashed, and is off now'
+EXTENSION_CRASH=startup user start 'The extension “generic-application” crashed and has been disabled'
 user switch
 user properties app 'the page of the fixture'
 
@@ -99,7 +99,7 @@ crashes activate misbehave menu resource app _Misbehave
 
 step "what may not be loaded"
 user page app 'The fixture has no status.'
-EXTENSION_ABI=99 user properties app 'It was built for version 99 of the extension interface'
+EXTENSION_ABI=99 user properties app 'The extension was built for version 99 of the extension API'
 chmod o+w "$folder"
 user properties app "Run: chmod go-w '$folder'"
 chmod o-w "$folder"

@@ -10,7 +10,7 @@ class Administrator(Screen):
         super().__init__(command, **environment)
         try:
             self.window(cluster)
-            self.tree = self.find("Clusters and what is in them", Role.LIST)
+            self.tree = self.find("Clusters and their objects", Role.LIST)
         except BaseException:
             self.close()
             raise

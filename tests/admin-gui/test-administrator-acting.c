@@ -38,7 +38,7 @@ START_TEST (nothing_stops_without_a_question)
   agree ("offline-mail", "Take Offline");
   wait_for (is_in_state (group, "offline"));
   act ("bring-online");
-  wait_for (is_in_state (group, "online") && find_widget (GTK_WIDGET (window), "GtkLabel", "Coming online: mail") != NULL);
+  wait_for (is_in_state (group, "online") && find_widget (GTK_WIDGET (window), "GtkLabel", "Bringing mail online") != NULL);
   press_toast ("Undo");
   wait_for (get_question () != NULL);
   ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (get_question ())), "Take Offline: mail");
@@ -130,7 +130,7 @@ START_TEST (resources_are_worked_on)
 
   select_object (resource);
   act ("maintenance");
-  agree ("maintenance", "Begin");
+  agree ("maintenance", "Start Maintenance");
   act ("end-maintenance");
   wait_for (is_enabled ("maintenance"));
   act ("restart");

@@ -107,7 +107,7 @@ START_TEST (plans_are_told_in_words)
   ck_assert_str_eq (plan->times->pdata[0], "9 seconds");
   ck_assert_str_eq (plan->steps->pdata[1], "Bring db online on B");
   ck_assert_str_eq (plan->times->pdata[1], "62 seconds");
-  ck_assert_str_eq (plan->effects->pdata[0], "Interruption for clients of “SQL”: 3 minutes.");
+  ck_assert_str_eq (plan->effects->pdata[0], "Expected downtime of “SQL”: 3 minutes.");
   ck_assert_str_eq (plan->warnings->pdata[0], "B is slow");
 }
 END_TEST
@@ -119,7 +119,7 @@ START_TEST (plans_that_only_configure_say_so)
   g_autoptr(AdminPlan) nothing = new_plan ("{}");
 
   ck_assert_str_eq (plan->steps->pdata[0], "“a” renamed to “b”");
-  ck_assert_str_eq (plan->effects->pdata[0], "Clients of “SQL” are interrupted until it is brought online again.");
+  ck_assert_str_eq (plan->effects->pdata[0], "“SQL” will be unavailable until it is brought online again.");
   ck_assert_uint_eq (nothing->steps->len + nothing->effects->len + nothing->warnings->len, 0);
 }
 END_TEST

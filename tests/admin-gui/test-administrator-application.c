@@ -57,7 +57,7 @@ open_wizard (const char *template)
   g_object_set (gtk_settings_get_default (), "gtk-enable-animations", FALSE, NULL);
   act ("new-application");
   wait_for (get_question () != NULL);
-  afresh = find_widget (get_question (), "GtkButton", "_Start Afresh");
+  afresh = find_widget (get_question (), "GtkButton", "_Start Over");
   if (afresh != NULL && gtk_widget_get_mapped (afresh))
     g_signal_emit_by_name (afresh, "clicked");
   wait_for ((row = find_row (get_question (), template)) != NULL);
@@ -88,9 +88,9 @@ START_TEST (an_application_is_made_and_taken_back)
 {
   open_wizard ("Program");
   go_on ("application-what");
-  answer ("Name of the Application", "web");
-  wait_for (find_widget (get_question (), "GtkLabel", "There is a group “web” already.") != NULL);
-  answer ("Name of the Application", "sleeper");
+  answer ("Application Name", "web");
+  wait_for (find_widget (get_question (), "GtkLabel", "Group “web” already exists.") != NULL);
+  answer ("Application Name", "sleeper");
   go_on ("application-address");
   go_on ("application-storage");
   answer ("Command Line", "/nowhere/sleep 1000");
@@ -116,7 +116,7 @@ START_TEST (a_web_server_is_reviewed)
 {
   open_wizard ("Web Server");
   go_on ("web-what");
-  answer ("Name of the Application", "pages");
+  answer ("Application Name", "pages");
   ck_assert (!gtk_widget_is_sensitive (find_widget (get_question (), "GtkButton", "_Next")));
   answer ("Virtual IP Address", "192.0.2.77");
   answer ("Host Name", "www.example.org");
@@ -138,7 +138,7 @@ START_TEST (it_can_be_left_offline)
 {
   open_wizard ("Program");
   go_on ("application-what");
-  answer ("Name of the Application", "later");
+  answer ("Application Name", "later");
   go_on ("application-address");
   go_on ("application-storage");
   answer ("Command Line", "sleep 1000");
@@ -158,15 +158,15 @@ START_TEST (a_draft_is_continued)
 
   open_wizard ("Script");
   go_on ("application-what");
-  answer ("Name of the Application", "half");
+  answer ("Application Name", "half");
   gtk_window_close (GTK_WINDOW (get_question ()));
   wait_for (get_question () == NULL);
   act ("new-application");
   wait_for (get_question () != NULL && (button = find_widget (get_question (), "GtkButton", "_Continue")) != NULL);
   take_picture (get_question (), "application-draft");
   g_signal_emit_by_name (button, "clicked");
-  wait_for (find_row (get_question (), "Name of the Application") != NULL);
-  ck_assert_str_eq (gtk_editable_get_text (GTK_EDITABLE (find_entry (find_row (get_question (), "Name of the Application")))), "half");
+  wait_for (find_row (get_question (), "Application Name") != NULL);
+  ck_assert_str_eq (gtk_editable_get_text (GTK_EDITABLE (find_entry (find_row (get_question (), "Application Name")))), "half");
   gtk_window_close (GTK_WINDOW (get_question ()));
   wait_for (get_question () == NULL);
 }

@@ -53,7 +53,7 @@ START_TEST (properties_have_the_words_of_the_properties_window)
                   " {'key': <'/groups/a1/FailoverPeriodMs'>, 'before': <uint64 60000>},"
                   " {'key': <'/groups/a1/Revised'>, 'after': <uint64 7>},"
                   " {'key': <'/names/group/SQL'>, 'after': <'a1'>}]",
-                  "[Group “a1”]\nPriority: 2000 → 3000\nGo back by itself: off → on\nPeriod: 1 min → 6 h");
+                  "[Group “a1”]\nPriority: 2000 → 3000\nAutomatic failback: off → on\nFailover period: 1 min → 6 h");
 }
 END_TEST
 
@@ -71,7 +71,7 @@ START_TEST (ids_become_names)
 {
   assert_changes ("[{'key': <'/nodes/1/Name'>, 'before': <'alpha'>, 'after': <'beta'>},"
                   " {'key': <'/groups/a1/PreferredOwners'>, 'after': <['1']>}]",
-                  "[Node “beta”]\nName: alpha → beta\n[Group “a1”]\nPreferred nodes: no node is preferred → beta");
+                  "[Node “beta”]\nName: alpha → beta\n[Group “a1”]\nPreferred owners: no preference → beta");
 }
 END_TEST
 
@@ -87,7 +87,7 @@ START_TEST (secrets_and_data_are_told_apart)
 {
   assert_changes ("[{'key': <'/resources/b1/private/Password'>, 'secret': <true>},"
                   " {'key': <'/applications/shop/color'>, 'before': <'blue'>, 'after': <'red'>}]",
-                  "[Resource “b1”]\nPassword: a secret, changed\n[Data of applications]\nshop/color: blue → red");
+                  "[Resource “b1”]\nPassword: changed (secret)\n[Application data]\nshop/color: blue → red");
 }
 END_TEST
 
@@ -105,11 +105,11 @@ START_TEST (two_times_are_compared)
   g_autoptr(GPtrArray) nothing = admin_past_compare (before, before, lexicon), all = admin_past_describe (after, lexicon);
   g_autofree char *there_text = join (there), *back_text = join (back), *all_text = join (all);
 
-  ck_assert_str_eq (there_text, "[Cluster “demo”]\nEvents kept: 1000 → 5000\n[Group “SQL”]\nPriority: 2000 → 3000\n[Group “web”]\nCreated");
-  ck_assert_str_eq (back_text, "[Cluster “demo”]\nEvents kept: 5000 → 1000\n[Group “SQL”]\nPriority: 3000 → 2000\n[Group “web”]\nDeleted");
+  ck_assert_str_eq (there_text, "[Cluster “demo”]\nEvents to keep: 1000 → 5000\n[Group “SQL”]\nPriority: 2000 → 3000\n[Group “web”]\nCreated");
+  ck_assert_str_eq (back_text, "[Cluster “demo”]\nEvents to keep: 5000 → 1000\n[Group “SQL”]\nPriority: 3000 → 2000\n[Group “web”]\nDeleted");
   ck_assert_uint_eq (nothing->len, 0);
   /* What is as nobody set it says nothing. */
-  ck_assert_str_eq (all_text, "[Cluster “demo”]\nEvents kept: 5000\n[Group “SQL”]\nPriority: 3000\n[Group “web”]\n");
+  ck_assert_str_eq (all_text, "[Cluster “demo”]\nEvents to keep: 5000\n[Group “SQL”]\nPriority: 3000\n[Group “web”]\n");
 }
 END_TEST
 
@@ -166,7 +166,7 @@ START_TEST (plans_tell_what_changes)
   ck_assert_uint_eq (plan->changes->len, 1);
   ck_assert_str_eq (admin_difference_get_text (plan->changes->pdata[0]), "Priority: 2 → 3");
   ck_assert_uint_eq (empty->changes->len, 0);
-  ck_assert_str_eq (empty->effects->pdata[0], "The configuration stays as it is.");
+  ck_assert_str_eq (empty->effects->pdata[0], "The configuration will not change.");
 }
 END_TEST
 

@@ -89,7 +89,7 @@ START_TEST (test_cluster_elsewhere_is_shown_beside)
   g_autoptr(GError) error = NULL;
 
   window_fixture_wait_for (window, "web");
-  gtk_editable_set_text (GTK_EDITABLE (find_row (GTK_WIDGET (connect), "Remember as")), "Finance");
+  gtk_editable_set_text (GTK_EDITABLE (find_row (GTK_WIDGET (connect), "Save as")), "Finance");
   type_host (connect, "anna@fin-a");
   while (g_list_model_get_n_items (connections) < 2)
     g_main_context_iteration (NULL, TRUE);
@@ -131,7 +131,7 @@ open_silent (const char *second)
   admin_window_show (window, connection, ADMIN_PLACE_CLUSTER);
   fixture_wait (can_act, window);
   fixture_signal_ssh ("fin-a", SIGSTOP);
-  window_fixture_wait_for (window, "fin-a does not answer");
+  window_fixture_wait_for (window, "fin-a is not responding");
   return window;
 }
 
@@ -139,7 +139,7 @@ START_TEST (test_silent_node_gives_way)
 {
   AdminWindow *window = open_silent ("fin-b");
 
-  window_fixture_wait_until_gone (window, "No contact since");
+  window_fixture_wait_until_gone (window, "has been unreachable since");
   ck_assert_str_eq (cluster_remote_get_host (admin_route_get_remote (admin_connection_get_route (admin_window_get_connection (window)))), "fin-b");
   fixture_wait (can_act, window);
   window_fixture_show (window, "/org/cluster/node/1");
@@ -168,7 +168,7 @@ START_TEST (test_node_that_speaks_again_is_kept)
 
   fixture_wait (cannot_act, window);
   fixture_signal_ssh ("fin-a", SIGCONT);
-  window_fixture_wait_until_gone (window, "No contact since");
+  window_fixture_wait_until_gone (window, "has been unreachable since");
   ck_assert_ptr_eq (admin_connection_get_client (admin_window_get_connection (window)), client);
   fixture_wait (can_act, window);
 }

@@ -137,10 +137,10 @@ START_TEST (test_leads_to_the_review_and_back)
   gtk_window_set_default_size (GTK_WINDOW (wizard), _i == 0 ? 680 : 360, 700);
   wait_for (wizard, "10.1.0.1");
   ck_assert (!gtk_widget_get_sensitive (find_button (GTK_WIDGET (wizard), "_Next")));
-  gtk_editable_set_text (find_entry (wizard, "Name of the cluster"), "Finance Department");
-  wait_for (wizard, "At most 64 letters");
+  gtk_editable_set_text (find_entry (wizard, "Cluster name"), "Finance Department");
+  wait_for (wizard, "Use up to 64 letters");
   ck_assert (!gtk_widget_get_sensitive (find_button (GTK_WIDGET (wizard), "_Next")));
-  gtk_editable_set_text (find_entry (wizard, "Name of the cluster"), "Finance");
+  gtk_editable_set_text (find_entry (wizard, "Cluster name"), "Finance");
   gtk_editable_set_text (find_entry (wizard, "Add a machine"), "root@fin-b");
   ck_assert (!gtk_widget_get_sensitive (find_button (GTK_WIDGET (wizard), "_Next")));
   take_picture (GTK_WIDGET (wizard), _i == 0 ? "create-machines" : "create-machines-narrow");
@@ -157,7 +157,7 @@ START_TEST (test_leads_to_the_review_and_back)
   gtk_widget_measure (GTK_WIDGET (wizard), GTK_ORIENTATION_HORIZONTAL, -1, &least, NULL, NULL, NULL);
   ck_assert_int_le (least, 360);
   press (wizard, "_Create");
-  wait_for (wizard, "Correct it, and try again");
+  wait_for (wizard, "Fix the problem and try again");
   take_picture (GTK_WIDGET (wizard), _i == 0 ? "create-failed" : "create-failed-narrow");
   ck_assert_str_eq (admin_founding_get_name (admin_founding_wizard_get_founding (ADMIN_FOUNDING_WIZARD (wizard))), "Finance");
   admin_wizard_done (wizard);
@@ -167,7 +167,7 @@ END_TEST
 START_TEST (test_who_joins_names_a_node)
 {
   AdminWizard *wizard = open_wizard ("join-cluster", "join-cluster");
-  GtkEditable *host = find_entry (wizard, "Node, as in");
+  GtkEditable *host = find_entry (wizard, "Node (for example");
 
   gtk_editable_set_text (host, "anna@unknown");
   g_signal_emit_by_name (host, "apply");

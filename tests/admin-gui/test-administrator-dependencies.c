@@ -54,7 +54,7 @@ open_picture (void)
   window_fixture_wait_for (window, "server");
   view = find_type (GTK_WIDGET (window), ADMIN_TYPE_DEPENDENCY_VIEW);
   adw_view_stack_set_visible_child (ADW_VIEW_STACK (gtk_widget_get_ancestor (view, ADW_TYPE_VIEW_STACK)), view);
-  window_fixture_wait_for (window, "Needs address and disk");
+  window_fixture_wait_for (window, "Depends on address and disk");
   gtk_test_widget_wait_for_draw (GTK_WIDGET (window));
   return window;
 }
@@ -114,7 +114,7 @@ START_TEST (test_follows)
   window_fixture_set (RESOURCE "s", "org.cluster.Resource",
                       "{'State': <'failed'>, 'DependencyExpression': <'disk'>, 'Dependencies': <[objectpath '" RESOURCE "d']>}");
   window_fixture_set (GROUP, "org.cluster.Group", "{'Resources': <[objectpath '" RESOURCE "d', '" RESOURCE "s']>}");
-  window_fixture_wait_for (window, "Needs disk");
+  window_fixture_wait_for (window, "Depends on disk");
   window_fixture_wait_until_gone (window, "address");
   ck_assert_ptr_eq (find_card (window, "server"), card);
   ck_assert_ptr_eq (gtk_window_get_focus (GTK_WINDOW (window)), card);

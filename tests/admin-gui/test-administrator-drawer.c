@@ -48,7 +48,7 @@ START_TEST (test_open_it_has_what_ended)
   window_fixture_wait_for (window, "no such disk");
   ck_assert_int_eq (get_position (window, "Move: web"), 0);
   window_fixture_set (JOB, "org.cluster.Job", "{'State': <'done'>}");
-  window_fixture_wait_for (window, "Under way: 0");
+  window_fixture_wait_for (window, "In progress: 0");
   ck_assert_int_eq (get_position (window, "Move: web"), 1);
   ck_assert (gtk_widget_activate_action (GTK_WIDGET (window), "win.operations", NULL));
   window_fixture_wait_until_gone (window, "no such disk");
@@ -71,7 +71,7 @@ START_TEST (test_nothing_is_cancelled_without_contact)
 
   ck_assert (gtk_widget_is_sensitive (window_fixture_find (GTK_WIDGET (window), "Cancel")));
   fixture_stop_service ();
-  window_fixture_wait_for (window, "No contact since");
+  window_fixture_wait_for (window, "has been unreachable since");
   ck_assert (!gtk_widget_is_sensitive (window_fixture_find (GTK_WIDGET (window), "Cancel")));
 }
 END_TEST

@@ -120,7 +120,7 @@ START_TEST (test_words)
 
   ck_assert_str_eq (text, "site: is online");
   ck_assert_str_eq (other, "Group “web” moves");
-  ck_assert_str_eq (why, "Because of Failover (failures: 1)");
+  ck_assert_str_eq (why, "Rule: Failover (failures: 1)");
   ck_assert_ptr_null (no_reason);
   ck_assert (admin_event_mentions (terse, "site"));
   ck_assert (!admin_event_mentions (terse, "web"));

@@ -45,7 +45,7 @@ open_events (const char *place)
 {
   AdminWindow *window = window_fixture_open ();
 
-  window_fixture_wait_for (window, "Who Runs What");
+  window_fixture_wait_for (window, "Group Placement");
   window_fixture_show (window, place);
   return window;
 }
@@ -64,7 +64,7 @@ START_TEST (test_live_and_searched)
   window_fixture_wait_until_gone (window, "another thing");
   window_fixture_wait_for (window, "the first thing");
   gtk_editable_set_text (GTK_EDITABLE (find_in_view (window, GTK_TYPE_SEARCH_ENTRY)), "no such thing");
-  window_fixture_wait_for (window, "No Such Events");
+  window_fixture_wait_for (window, "No Events Found");
 }
 END_TEST
 
@@ -77,10 +77,10 @@ START_TEST (test_selected_event)
   tell_event (1, "info", GROUP, "the first thing");
   window = open_events ("events");
   window_fixture_wait_for (window, "the first thing");
-  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Because of Failover"));
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Rule: Failover"));
   view = find_in_view (window, GTK_TYPE_LIST_VIEW);
   gtk_selection_model_select_item (gtk_list_view_get_model (GTK_LIST_VIEW (view)), 0, TRUE);
-  window_fixture_wait_for (window, "Because of Failover");
+  window_fixture_wait_for (window, "Rule: Failover");
   object = g_list_model_get_item (admin_window_get_selection (window), 0);
   ck_assert_str_eq (cluster_object_get_name (object), "web");
   g_signal_emit_by_name (view, "activate", 0);
@@ -96,7 +96,7 @@ START_TEST (test_log_does_not_reach)
   AdminReplay *replay = admin_replay_of (admin_window_get_connection (window));
 
   admin_replay_show (replay, G_USEC_PER_SEC);
-  window_fixture_wait_for (window, "The log no longer reaches back to");
+  window_fixture_wait_for (window, "The event log no longer goes back to");
   ck_assert_int_eq (admin_replay_get_time (replay), 0);
   ck_assert_int_eq (admin_replay_get_wish (replay), 0);
   ck_assert_uint_eq (cluster_client_get_record_time (admin_connection_get_client (admin_window_get_connection (window))), 0);

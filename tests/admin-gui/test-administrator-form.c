@@ -185,11 +185,11 @@ END_TEST
 START_TEST (problems_are_sentences)
 {
   static const char *const cases[][3] = {
-    { "QueryTimeoutMs", "11 min", "“11 min” is not a time from 1 s to 10 min. Write it with its unit, as 10 s or 5 min." },
-    { "QueryTimeoutMs", "10", "“10” is not a time from 1 s to 10 min. Write it with its unit, as 10 s or 5 min." },
-    { "RestartThreshold", "-1", "“-1” is not a whole number, or it is too large." },
-    { "RestartThreshold", "4294967296", "“4294967296” is not a whole number, or it is too large." },
-    { "Address", "", "“Address” cannot be left empty." },
+    { "QueryTimeoutMs", "11 min", "“11 min” is not a duration in the range 1 s to 10 min. Include a unit, for example 10 s or 5 min." },
+    { "QueryTimeoutMs", "10", "“10” is not a duration in the range 1 s to 10 min. Include a unit, for example 10 s or 5 min." },
+    { "RestartThreshold", "-1", "“-1” is not a whole number or is too large." },
+    { "RestartThreshold", "4294967296", "“4294967296” is not a whole number or is too large." },
+    { "Address", "", "“Address” is required." },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
@@ -442,17 +442,17 @@ START_TEST (policies_in_words)
   g_autoptr(AdminForm) form = admin_form_new_draft ("group", NULL, "");
   g_autofree char *first = admin_policy_describe (form), *second = NULL;
 
-  ck_assert_str_eq (first, "It runs where the cluster finds it best placed. When it fails for good on a node, it moves to another one, to each once in 6 hours. "
-                           "It does not go back by itself. When the cluster starts, it starts too if it was online.");
+  ck_assert_str_eq (first, "The cluster selects the best node for the group. If restarts do not help, the group fails over to a node where it has not failed in the last 6 hours. "
+                           "Automatic failback is off. When the cluster starts, the group starts if it was online before.");
   admin_property_set_text (admin_form_find (form, "PreferredOwners"), "B\nA");
   admin_property_set_text (admin_form_find (form, "FailoverThreshold"), "2");
   admin_property_set_text (admin_form_find (form, "AutoFailback"), "yes");
   admin_property_set_text (admin_form_find (form, "FailbackWindow"), "22-6");
   admin_property_set_text (admin_form_find (form, "Priority"), "0");
   second = admin_policy_describe (form);
-  ck_assert_str_eq (second, "It runs on B when that is possible, else on the next of: A. When it fails for good on a node, it moves to another one, 2 times at most "
-                            "in 6 hours. It goes back when a node that it prefers is up again, between 22:00 and 6:59. When the cluster starts, it waits until "
-                            "somebody brings it online.");
+  ck_assert_str_eq (second, "The group runs on B if possible, otherwise on the first available of: A. If restarts do not help, the group fails over. For 2 failovers "
+                            "in 6 hours, it may return immediately to a node where it failed. The group fails back between 22:00 and 6:59 when a preferred owner "
+                            "is up again. When the cluster starts, the group stays offline until you bring it online.");
 }
 END_TEST
 

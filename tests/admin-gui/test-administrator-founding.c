@@ -136,7 +136,7 @@ START_TEST (a_step_that_fails_says_where)
   admin_founding_run_async (founding, keep_cb, &result);
   fixture_wait (is_set, &result);
   ck_assert (!admin_founding_run_finish (founding, result, &error));
-  ck_assert_msg (strstr (error->message, "Nothing was changed on the other machines") != NULL, "%s", error->message);
+  ck_assert_msg (strstr (error->message, "The other machines were not changed") != NULL, "%s", error->message);
   step = g_list_model_get_item (admin_founding_get_steps (founding), 0);
   ck_assert_int_eq (admin_step_get_state (step), ADMIN_STEP_FAILED);
   ck_assert (!admin_founding_get_joins (founding));

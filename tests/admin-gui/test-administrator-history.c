@@ -125,7 +125,7 @@ START_TEST (what_others_built_on_stays)
   list = open_history ();
   wait_for (reads (GTK_WIDGET (list), "“papers” renamed to “letters”"));
   ck_assert (gtk_selection_model_select_item (gtk_list_view_get_model (list), 1, TRUE));
-  wait_for (reads (GTK_WIDGET (list), "built on it"));
+  wait_for (reads (GTK_WIDGET (list), "depends on this change"));
   press (GTK_WIDGET (window), "_Undo…");
   wait_for (get_question () != NULL && reads (get_question (), "Name of “letters”"));
   question = get_question ();
@@ -143,7 +143,7 @@ START_TEST (the_past_is_shown_and_compared)
 
   wait_for (reads (GTK_WIDGET (list), "“papers” renamed to “letters”"));
   ck_assert (gtk_selection_model_select_item (gtk_list_view_get_model (list), 1, TRUE));
-  press (GTK_WIDGET (window), "_Look Back");
+  press (GTK_WIDGET (window), "_View Revision");
   wait_for (get_question () != NULL);
   past = get_question ();
   wait_for (reads (past, "Group “papers”") || reads (past, "Group “letters”"));
@@ -174,17 +174,17 @@ END_TEST
 static void
 confirm (void)
 {
-  type ("To go on", cluster_object_get_name (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ()))));
+  type ("To confirm", cluster_object_get_name (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ()))));
 }
 
 START_TEST (a_backup_is_restored)
 {
   act ("backup");
-  type ("Folder of the Node", "nowhere");
+  type ("Backup Folder on the Node", "nowhere");
   wait_for (reads (get_question (), "“nowhere” is not an absolute path"));
-  type ("Folder of the Node", "");
+  type ("Backup Folder on the Node", "");
   agree ("backup", "Back Up");
-  wait_for (reads (GTK_WIDGET (window), "Backed up: /"));
+  wait_for (reads (GTK_WIDGET (window), "Backed up /"));
 
   make_group ("passing");
   act ("restore");
@@ -214,7 +214,7 @@ START_TEST (a_configuration_goes_out_and_comes_back)
   g_auto(GStrv) parts = NULL;
 
   admin_export_write (admin_window_get_context (window), file);
-  wait_for (reads (GTK_WIDGET (window), "Exported: "));
+  wait_for (reads (GTK_WIDGET (window), "Exported "));
   press_toast ("_Copy Command");
   wait_for (reads (GTK_WIDGET (window), "Copied: cluster config export > "));
   ck_assert (g_file_get_contents (path, &text, NULL, NULL));

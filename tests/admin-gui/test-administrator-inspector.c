@@ -41,14 +41,14 @@ START_TEST (it_follows_the_selection)
   ck_assert_ptr_nonnull (strstr (gtk_label_get_text (GTK_LABEL (find_text ("Group “database”"))), ".\n \nIf “"));
   rows = gtk_column_view_get_model (find_type (admin_window_get_page (window), GTK_TYPE_COLUMN_VIEW));
   gtk_selection_model_select_item (rows, 0, TRUE);
-  wait_for (find_text ("cluster resource explain database-address") && find_text ("Needed By"));
+  wait_for (find_text ("cluster resource explain database-address") && find_text ("Required By"));
   gtk_selection_model_select_item (rows, 1, FALSE);
   wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Selected: 2"));
 
   /* What the page has is not there twice. */
   select_object (find (CLUSTER_TYPE_RESOURCE_OBJECT, "database-address"));
   wait_for (find_text ("cluster resource explain database-address"));
-  ck_assert_ptr_null (find_text ("Needed By"));
+  ck_assert_ptr_null (find_text ("Required By"));
 }
 END_TEST
 
@@ -77,7 +77,7 @@ START_TEST (it_says_why_not_there_and_leads_there)
   select_object (CLUSTER_OBJECT (group));
   wait_for (find_text ("Group “wiki”"));
   row = get_prospect (other);
-  wait_for (g_str_has_prefix (adw_action_row_get_subtitle (row), "A move would take"));
+  wait_for (g_str_has_prefix (adw_action_row_get_subtitle (row), "Estimated move time"));
   call (find (CLUSTER_TYPE_NODE, other), "Pause");
   wait_for (strstr (adw_action_row_get_subtitle (row), "paused") != NULL);
   ck_assert (!gtk_list_box_row_get_activatable (GTK_LIST_BOX_ROW (row)));
@@ -103,7 +103,7 @@ count_answers (GtkWidget *prospects)
   guint count = 0;
 
   for (GtkWidget *row = find_type (prospects, ADW_TYPE_ACTION_ROW); row != NULL; row = gtk_widget_get_next_sibling (row))
-    count += !g_str_equal (adw_action_row_get_subtitle (ADW_ACTION_ROW (row)), "Asking…");
+    count += !g_str_equal (adw_action_row_get_subtitle (ADW_ACTION_ROW (row)), "Loading…");
   return count;
 }
 

@@ -101,7 +101,7 @@ START_TEST (test_best_first)
 
   g_list_store_append (connections, connection);
   list = admin_jump_list_new (G_LIST_MODEL (connections));
-  admin_jump_list_add (list, admin_jump_item_new_act ("win.move", "Move", "Run it on another node.", "<Control>m"));
+  admin_jump_list_add (list, admin_jump_item_new_act ("win.move", "Move", "Move the group to another node.", "<Control>m"));
   assert_first (list, "", "Move");
   assert_first (list, "MOV", "Move");
   assert_first (list, "node", "Nodes");

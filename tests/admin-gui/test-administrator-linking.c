@@ -142,7 +142,7 @@ START_TEST (a_need_is_added_and_taken_back)
   wait_for (is_dim ("mail-boxes") && is_dim ("mail-transport"));
   ck_assert (!is_dim ("mail-address"));
   gtk_widget_child_focus (GTK_WIDGET (window), GTK_DIR_UP);
-  wait_for (find_text ("“mail-files” will need mail-address") != NULL);
+  wait_for (find_text ("“mail-files” will depend on mail-address") != NULL);
   wait_for (find_text ("cluster resource depend mail-files mail-address") != NULL);
   take_picture (GTK_WIDGET (window), "link");
   press (GDK_KEY_Return);
@@ -162,7 +162,7 @@ START_TEST (what_is_impossible_says_why)
   press (GDK_KEY_l);
   wait_for (is_dim ("mail-boxes"));
   gtk_widget_grab_focus (find_card ("mail-boxes"));
-  wait_for (find_text ("Not possible: “mail-boxes”") != NULL);
+  wait_for (find_text ("Cannot select “mail-boxes”") != NULL);
   ck_assert (strstr (gtk_widget_get_tooltip_text (find_card ("mail-boxes")), "mail-files") != NULL);
   take_picture (GTK_WIDGET (window), "link-impossible");
   press (GDK_KEY_Return);

@@ -164,13 +164,13 @@ START_TEST (a_group_and_its_first_resource)
   press ("make-group-name", "_Next");
   press ("make-group-failover", "_Next");
   wait_for (seek (get_wizard (), says, "cluster group create files") != NULL);
-  press ("make-group-review", "Create and Add a _Resource");
+  press ("make-group-review", "Create and Add _Resource");
 
-  wait_for (seek (get_wizard (), says, "What Shall Run?") != NULL);
+  wait_for (seek (get_wizard (), says, "Choose a Resource Type") != NULL);
   ck_assert (is_selected ("files"));
   ck_assert (!can_press ("_Next"));
   choose_type (get_type_title ());
-  wait_for (seek (get_wizard (), says, "Installed on all nodes") != NULL);
+  wait_for (seek (get_wizard (), says, "Installed on all reachable nodes") != NULL);
   press ("make-type", "_Next");
   write_text ("Name", "share");
   press ("make-name", "_Next");
@@ -201,7 +201,7 @@ START_TEST (what_is_made_is_undone)
   press (NULL, "_Next");
   press (NULL, "C_reate");
   wait_for (find (CLUSTER_TYPE_GROUP, "short") != NULL && find_widget (GTK_WIDGET (window), "GtkButton", "Undo") != NULL);
-  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Group created: short") != NULL);
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Created group short") != NULL);
   press_toast ("Undo");
   wait_for (find (CLUSTER_TYPE_GROUP, "short") == NULL);
 }
@@ -273,18 +273,18 @@ START_TEST (nodes_are_asked_and_drafts_kept)
   press (NULL, "_Next");
   write_text ("CommandLine", "/nowhere/at-all");
   press (NULL, "_Next");
-  wait_for (seek (get_wizard (), says, "What the Nodes Say") != NULL);
-  press ("make-finding", "_Go On Anyway");
+  wait_for (seek (get_wizard (), says, "Node Checks") != NULL);
+  press ("make-finding", "Continue An_yway");
   wait_for (seek (get_wizard (), says, "cluster resource create gone") != NULL);
   close_wizard ();
 
   act ("new-resource");
-  press ("make-draft", "_Continue the Draft");
+  press ("make-draft", "_Continue Draft");
   wait_for (seek (get_wizard (), says, "/nowhere/at-all") != NULL);
   close_wizard ();
   act ("new-resource");
-  press (NULL, "_Start Afresh");
-  wait_for (seek (get_wizard (), says, "What Shall Run?") != NULL);
+  press (NULL, "_Start Over");
+  wait_for (seek (get_wizard (), says, "Choose a Resource Type") != NULL);
   ck_assert (!can_press ("_Next"));
   close_wizard ();
 }
@@ -352,14 +352,14 @@ START_TEST (a_value_of_any_type_is_written)
   take_picture (get_wizard (), "make-odd");
   write_lines ("Parameters", "{'state': '/run/it'}");
   press (NULL, "_Next");
-  wait_for (can_press ("_Go On Anyway") || can_press ("C_reate"));
-  if (can_press ("_Go On Anyway"))
-    press (NULL, "_Go On Anyway");
+  wait_for (can_press ("Continue An_yway") || can_press ("C_reate"));
+  if (can_press ("Continue An_yway"))
+    press (NULL, "Continue An_yway");
   wait_for (seek (get_wizard (), says, "/run/it") != NULL);
   take_picture (get_wizard (), "make-odd-review");
   close_wizard ();
   act ("new-resource");
-  press (NULL, "_Start Afresh");
+  press (NULL, "_Start Over");
   close_wizard ();
 }
 END_TEST
@@ -378,7 +378,7 @@ START_TEST (a_lost_connection_loses_nothing_typed)
   press (NULL, "_Next");
   ck_assert_int_eq (kill (atoi (g_getenv ("CLUSTER_SERVICE")), SIGTERM), 0);
   wait_for (admin_connection_get_state (connection) == ADMIN_CONNECTION_LOST);
-  wait_for (seek (get_wizard (), says, "The connection is lost") != NULL);
+  wait_for (seek (get_wizard (), says, "The connection was lost") != NULL);
   write_text ("CommandLine", "sleep 1000");
   take_picture (get_wizard (), "make-lost");
   ck_assert (g_spawn_sync (NULL, (char **) start, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, NULL, NULL, NULL, NULL));

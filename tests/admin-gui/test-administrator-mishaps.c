@@ -181,10 +181,10 @@ START_TEST (test_no_answer)
   window_fixture_set (GROUP, "org.cluster.Group", "{'Reason': <'goes on'>}");
   window_fixture_wait_for (window, "goes on");
   fixture_stop_service ();
-  window_fixture_wait_for (window, "No contact since");
+  window_fixture_wait_for (window, "has been unreachable since");
   ck_assert_str_eq (gtk_editable_get_text (GTK_EDITABLE (find_entry (question))), "shop");
   fixture_start_service (0);
-  window_fixture_wait_until_gone (window, "No contact since");
+  window_fixture_wait_until_gone (window, "has been unreachable since");
   fixture_wait (can_press, button);
 }
 END_TEST

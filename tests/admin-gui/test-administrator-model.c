@@ -66,7 +66,7 @@ START_TEST (test_values)
   assert_text ("FailoverPeriodMs", "uint64 21600000", "6 h");
   assert_text ("RestartPeriodMs", "uint32 900000", "15 min");
   assert_text ("RetryPeriodOnFailureMs", "uint32 4294967295", "Never");
-  assert_text ("FailoverThreshold", "uint32 4294967295", "One less than there are nodes");
+  assert_text ("FailoverThreshold", "uint32 4294967295", "Automatic");
   assert_text ("StartDelayMs", "uint32 0", "None");
   assert_text ("DetectionTimeMs", "uint32 0", "0 s");
   assert_text ("LatencyUs", "uint32 300", "300 µs");
@@ -74,13 +74,13 @@ START_TEST (test_values)
   assert_text ("LatencyUs", "uint32 0", "—");
   assert_text ("Priority", "uint32 2000", "Medium");
   assert_text ("Priority", "uint32 2001", "2001");
-  assert_text ("RestartAction", "'restart'", "Restart, and never move");
+  assert_text ("RestartAction", "'restart'", "Restart without failover");
   assert_text ("RestartAction", "'of a later version'", "of a later version");
   assert_text ("AutoFailback", "true", "Yes");
   assert_text ("Description", "''", "—");
   assert_text ("Description", "'a\\t\\tb'", "a  b");
   assert_text ("FailbackWindow", "(22, 6)", "22:00 to 6:59");
-  assert_text ("FailbackWindow", "(-1, -1)", "At any time");
+  assert_text ("FailbackWindow", "(-1, -1)", "Any time");
   assert_text ("AntiAffinity", "['a', 'b']", "a, b");
   assert_text ("AntiAffinity", "@as []", "—");
   assert_text ("Hold", "{'by': <'anna'>, 'until': <uint64 0>, 'reason': <'disk swap'>}", "By anna: disk swap");

@@ -57,7 +57,7 @@ START_TEST (groups_go_where_it_is_best)
   act ("test-failover");
   agree ("test-failover", "Test Failover");
   wait_for (!g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
-  wait_for ((result = find_widget (GTK_WIDGET (window), "GtkLabel", "Under way: 0")) != NULL && gtk_widget_get_mapped (result));
+  wait_for ((result = find_widget (GTK_WIDGET (window), "GtkLabel", "In progress: 0")) != NULL && gtk_widget_get_mapped (result));
   wait_for ((result = find_widget (GTK_WIDGET (window), "GtkLabel", "Done · ")) != NULL);
   ck_assert (g_regex_match_simple ("· [0-9.]+ s \\(predicted: [0-9.]+ s\\)$", gtk_label_get_text (GTK_LABEL (result)), 0, 0));
 }
@@ -74,7 +74,7 @@ START_TEST (drains_are_undone)
   act ("drain");
   agree ("drain-wiki", "Drain");
   wait_for (!g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
-  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Being drained") != NULL);
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Draining ") != NULL);
   press_toast ("Undo");
   wait_for (g_str_equal (get_owner (group), origin) && is_in_state (group, "online") && is_in_state (node, "up"));
 }
@@ -115,11 +115,11 @@ START_TEST (nodes_are_fenced)
   select_object (node);
   act ("fence");
   wait_for (get_question () != NULL);
-  wait_for (find_widget (get_question (), "GtkLabel", "Interruption") != NULL || find_widget (get_question (), "AdwEntryRow", "To go on") != NULL);
+  wait_for (find_widget (get_question (), "GtkLabel", "Expected downtime") != NULL || find_widget (get_question (), "AdwEntryRow", "To confirm") != NULL);
   button = find_widget (get_question (), "GtkButton", "Fence");
-  type ("To go on", "another cluster");
+  type ("To confirm", "another cluster");
   ck_assert (!gtk_widget_get_sensitive (button));
-  type ("To go on", cluster_object_get_name (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ()))));
+  type ("To confirm", cluster_object_get_name (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ()))));
   agree ("fence", "Fence");
   wait_for (!is_in_state (node, "up"));
   wait_for (is_in_state (node, "up"));
@@ -135,7 +135,7 @@ START_TEST (nodes_are_evicted)
   agree ("stop-hosting", "Stop Hosting");
   wait_for (is_in_state (node, "stopped"));
   act ("evict");
-  type ("To go on", "Demo");
+  type ("To confirm", "Demo");
   agree ("evict", "Evict");
   wait_for (find (CLUSTER_TYPE_NODE, "ash") == NULL);
 }
@@ -148,7 +148,7 @@ START_TEST (the_cluster_is_backed_up_and_shut_down)
   agree ("backup", "Back Up");
   wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Backed up") != NULL);
   act ("shut-down");
-  type ("To go on", "Demo");
+  type ("To confirm", "Demo");
   agree ("shut-down", "Shut Down");
   wait_for (is_in_state (find (CLUSTER_TYPE_GROUP, "wiki"), "offline"));
 }

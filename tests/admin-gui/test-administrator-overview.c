@@ -68,13 +68,13 @@ START_TEST (test_problems_come_and_go)
 {
   AdminWindow *window = window_fixture_open ();
 
-  window_fixture_wait_for (window, "All is well");
+  window_fixture_wait_for (window, "The cluster is healthy");
   window_fixture_set (GROUP, "org.cluster.Group", "{'State': <'failed'>, 'Reason': <'nobody may run it'>}");
   window_fixture_wait_for (window, "Group “web”: Failed");
   window_fixture_wait_for (window, "nobody may run it");
-  window_fixture_wait_until_gone (window, "All is well");
+  window_fixture_wait_until_gone (window, "The cluster is healthy");
   window_fixture_set (GROUP, "org.cluster.Group", "{'State': <'online'>, 'Reason': <''>}");
-  window_fixture_wait_for (window, "All is well");
+  window_fixture_wait_for (window, "The cluster is healthy");
 }
 END_TEST
 
@@ -84,7 +84,7 @@ START_TEST (test_keys_go_from_cell_to_cell)
 
   window_fixture_add ("/org/cluster/group/00000000000000a2", "org.cluster.Group", "{'Name': <'zoo'>, 'State': <'online'>}");
   window_fixture_wait_for (window, "zoo");
-  window_fixture_wait_for (window, "Who Runs What");
+  window_fixture_wait_for (window, "Group Placement");
   gtk_widget_grab_focus (find_type (GTK_WIDGET (window), ADMIN_TYPE_SEAT_BUTTON));
   assert_focus (window, "web ");
   press (window, GDK_KEY_Right);
@@ -98,7 +98,7 @@ START_TEST (test_keys_go_from_cell_to_cell)
   press (window, GDK_KEY_Home);
   assert_focus (window, "web a");
   ck_assert (gtk_widget_activate (gtk_window_get_focus (GTK_WINDOW (window))));
-  window_fixture_wait_until_gone (window, "Who Runs What");
+  window_fixture_wait_until_gone (window, "Group Placement");
   {
     g_autoptr(ClusterObject) shown = g_list_model_get_item (admin_window_get_selection (window), 0);
 
@@ -126,7 +126,7 @@ START_TEST (test_large_board)
     }
   window = window_fixture_open ();
   window_fixture_wait_for (window, "g001");
-  window_fixture_wait_for (window, "Who Runs What");
+  window_fixture_wait_for (window, "Group Placement");
   gtk_widget_grab_focus (find_type (GTK_WIDGET (window), ADMIN_TYPE_SEAT_BUTTON));
   assert_focus (window, "g001 ");
   press (window, GDK_KEY_Right);
@@ -139,7 +139,7 @@ START_TEST (test_narrow_board_says_it_in_words)
 {
   AdminWindow *window = window_fixture_open ();
 
-  window_fixture_wait_for (window, "Who Runs What");
+  window_fixture_wait_for (window, "Group Placement");
   ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Offline on a"));
   window_size_set (GTK_WINDOW (window), 360, 600);
   ck_assert (gtk_widget_activate_action (GTK_WIDGET (window), "win.show", "s", "/org/cluster/Cluster"));
@@ -191,7 +191,7 @@ START_TEST (test_drop_asks)
   graphene_rect_t bounds;
   gboolean is_taken = FALSE;
 
-  window_fixture_wait_for (window, "Who Runs What");
+  window_fixture_wait_for (window, "Group Placement");
   gtk_test_widget_wait_for_draw (GTK_WIDGET (window));
   view = find_type (find_type (GTK_WIDGET (window), ADMIN_TYPE_BOARD), GTK_TYPE_COLUMN_VIEW);
   cell = find_cell (view, "b");
@@ -224,9 +224,9 @@ START_TEST (test_quorum_is_forced_only_when_it_is_lost)
 {
   AdminWindow *window = window_fixture_open ();
 
-  window_fixture_wait_for (window, "All is well");
+  window_fixture_wait_for (window, "The cluster is healthy");
   window_fixture_show (window, "quorum");
-  window_fixture_wait_for (window, "What If Nodes Fail?");
+  window_fixture_wait_for (window, "Simulate Node Failures");
   ck_assert (!can_force (window));
   ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Force Quorum"));
   window_fixture_set ("/org/cluster/Cluster", "org.cluster.Quorum", "{'Quorate': <false>}");

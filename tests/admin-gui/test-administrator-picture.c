@@ -93,8 +93,8 @@ START_TEST (test_needs_in_words)
   ck_assert_uint_eq (((GPtrArray *) needs->pdata[0])->len, 2);
   server = admin_needs_speak (get_resource (client, "s"));
   clock = admin_needs_speak (get_resource (client, "c"));
-  ck_assert_str_eq (server, "server, Online, needs disk and either one or the \"other\", needed by agent");
-  ck_assert_str_eq (clock, "clock, Online, needs nothing else");
+  ck_assert_str_eq (server, "server, Online, depends on disk and either one or the \"other\", required by agent");
+  ck_assert_str_eq (clock, "clock, Online, no dependencies");
 }
 END_TEST
 

@@ -286,7 +286,7 @@ START_TEST (panes_are_whole)
   n_complaints = 0;
   select_object (find (CLUSTER_TYPE_GROUP, "builds"));
   act ("explain");
-  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "A move would") != NULL);
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Estimated move time") != NULL);
   look_at (GTK_WIDGET (window), "inspector");
   act ("inspector");
   act ("bring-online");

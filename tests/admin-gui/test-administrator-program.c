@@ -103,7 +103,7 @@ START_TEST (test_wall)
   window_fixture_set (GROUP, "org.cluster.Group", "{'State': <'failed'>}");
   window_fixture_wait_for ((AdminWindow *) wall, "Group “web”: Failed");
   fixture_stop_service ();
-  window_fixture_wait_for ((AdminWindow *) wall, "No contact since");
+  window_fixture_wait_for ((AdminWindow *) wall, "Unreachable since");
   gtk_window_close (GTK_WINDOW (wall));
   ck_assert_ptr_null (find_window ("AdminWallWindow"));
 }
@@ -130,7 +130,7 @@ START_TEST (test_preferences)
   activate (window, "win.bring-online");
   question = find_window ("AdminPlanWindow");
   ck_assert_ptr_nonnull (question);
-  ck_assert_ptr_null (window_fixture_find (question, "The Same in a Terminal"));
+  ck_assert_ptr_null (window_fixture_find (question, "Equivalent Command"));
 }
 END_TEST
 
@@ -169,11 +169,11 @@ START_TEST (test_links)
   follow_link (window, "cluster:demo/group/00000000000000a1");
   ck_assert_str_eq (get_selected_name (window), "web");
   follow_link (window, "cluster:Finance/events");
-  window_fixture_wait_for (window, "leads to the cluster “Finance”");
+  window_fixture_wait_for (window, "Connect to cluster “Finance”");
   ck_assert_str_eq (get_selected_name (window), "web");
   /* The cluster is renamed, or one of that name is connected. */
   window_fixture_set ("/org/cluster/Cluster", "org.cluster.Cluster", "{'Name': <'Finance'>}");
-  window_fixture_wait_until_gone (window, "leads to the cluster");
+  window_fixture_wait_until_gone (window, "to open this link");
   ck_assert_str_eq (get_selected_name (window), "");
 }
 END_TEST

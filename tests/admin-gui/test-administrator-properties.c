@@ -244,9 +244,9 @@ START_TEST (invalid_input)
 {
   open_window (find_object (CLUSTER_TYPE_RESOURCE_OBJECT, "app"), NULL);
   write_into ("StopTimeoutMs", "soon");
-  wait_for (find_text (window, "“soon” is not a time from 0 s to 1 d. Write it with its unit, as 10 s or 5 min.") != NULL);
+  wait_for (find_text (window, "“soon” is not a duration in the range 0 s to 1 d. Include a unit, for example 10 s or 5 min.") != NULL);
   ck_assert (!gtk_widget_activate_action (window, "properties.apply", NULL) || has_private (find_object (CLUSTER_TYPE_RESOURCE_OBJECT, "app"), "StopTimeoutMs", NULL));
-  wait_for (find_text (window, "To be corrected: Stop timeout") != NULL);
+  wait_for (find_text (window, "Invalid value: Stop timeout") != NULL);
   take_picture ("resource-wrong");
   write_into ("StopTimeoutMs", "20 s");
 
@@ -311,7 +311,7 @@ START_TEST (several_objects)
 
   open_window (web, mail);
   ck_assert_ptr_nonnull (find_text (window, "2 objects"));
-  ck_assert_ptr_nonnull (find_text (window, "Different: 3000, 2000"));
+  ck_assert_ptr_nonnull (find_text (window, "Multiple values: 3000, 2000"));
   write_into ("Priority", "1000");
   take_picture ("several");
   click ("Apply");
@@ -370,7 +370,7 @@ START_TEST (review)
   write_into ("User", "nobody");
   click ("Review…");
   wait_for ((dialog = get_dialog ()) != NULL);
-  wait_for (find_text (dialog, "20 s → 4 s") != NULL && find_text (dialog, "Nothing is interrupted by it.") != NULL);
+  wait_for (find_text (dialog, "20 s → 4 s") != NULL && find_text (dialog, "No downtime is expected.") != NULL);
   main_window = window;
   window = dialog;
   take_picture ("review");
@@ -391,7 +391,7 @@ START_TEST (lost_and_back)
   open_window (find_object (CLUSTER_TYPE_RESOURCE_OBJECT, "app"), NULL);
   write_into ("StopTimeoutMs", "9 s");
   kill (atoi (g_getenv ("CLUSTER_SERVICE")), SIGKILL);
-  wait_for (find_text (window, "The connection is lost.") != NULL);
+  wait_for (find_text (window, "The connection was lost.") != NULL);
   ck_assert (!admin_editor_can_apply (admin_properties_window_get_editor (ADMIN_PROPERTIES_WINDOW (window))));
   write_into ("User", "nobody");
   take_picture ("lost");

@@ -46,7 +46,7 @@ set_down (const char *name,
 START_TEST (losses_are_thought_through)
 {
   act ("quorum");
-  wait_for (reads (GTK_WIDGET (window), "3 of 3 votes, 2 needed"));
+  wait_for (reads (GTK_WIDGET (window), "3 of 3 votes, 2 required"));
   set_down ("elm", TRUE);
   wait_for (reads (GTK_WIDGET (window), "The cluster keeps quorum (votes: 2 of 3"));
   set_down ("ash", TRUE);
@@ -54,7 +54,7 @@ START_TEST (losses_are_thought_through)
   take_picture (GTK_WIDGET (window), "quorum");
   set_down ("elm", FALSE);
   set_down ("ash", FALSE);
-  wait_for (reads (GTK_WIDGET (window), "Click the nodes that shall fail"));
+  wait_for (reads (GTK_WIDGET (window), "Select nodes to see what would happen"));
   ck_assert (!is_enabled ("force-quorum"));
 }
 END_TEST
@@ -73,13 +73,13 @@ START_TEST (votes_are_taken_and_given)
 
   select_object (node);
   act ("take-vote");
-  agree ("take-vote", "Take Vote");
+  agree ("take-vote", "Remove Vote");
   wait_for (!votes (node));
   act ("quorum");
-  wait_for (reads (GTK_WIDGET (window), "Two nodes vote"));
+  wait_for (reads (GTK_WIDGET (window), "Two nodes have votes"));
   select_object (node);
   act ("give-vote");
-  agree ("give-vote", "Give Vote");
+  agree ("give-vote", "Add Vote");
   wait_for (votes (node));
 }
 END_TEST
@@ -94,12 +94,12 @@ START_TEST (a_weight_is_set_and_taken_back)
   select_object (node);
   act ("set-votes");
   type ("Number of Votes", "3");
-  wait_for (reads (get_question (), "alone is a majority"));
+  wait_for (reads (get_question (), "has a majority of the votes by itself"));
   agree ("set-votes", "Set Votes");
   act ("quorum");
-  wait_for (reads (GTK_WIDGET (window), "5 of 5 votes, 3 needed") && reads (GTK_WIDGET (window), "“ash” alone is a majority"));
+  wait_for (reads (GTK_WIDGET (window), "5 of 5 votes, 3 required") && reads (GTK_WIDGET (window), "“ash” has a majority of the votes by itself"));
   act ("undo");
-  wait_for (reads (GTK_WIDGET (window), "3 of 3 votes, 2 needed"));
+  wait_for (reads (GTK_WIDGET (window), "3 of 3 votes, 2 required"));
 }
 END_TEST
 
@@ -119,7 +119,7 @@ START_TEST (a_witness_comes_and_goes)
   type ("Disk, Partition or File", "relative");
   wait_for (reads (get_question (), "takes only Path"));
   type ("Disk, Partition or File", "/mnt/share/witness");
-  agree ("set-witness", "Choose Witness");
+  agree ("set-witness", "Set Witness");
   wait_for (reads (GTK_WIDGET (window), "/mnt/share/witness"));
   act ("remove-witness");
   agree ("remove-witness", "Remove Witness");
@@ -134,7 +134,7 @@ START_TEST (another_witness_is_taken_back)
 {
   act ("set-witness");
   type ("Disk, Partition or File", "/mnt/share/other");
-  agree ("set-witness", "Choose Witness");
+  agree ("set-witness", "Set Witness");
   wait_for (has_witness ("/mnt/share/other"));
   press_toast ("Undo");
   wait_for (has_witness ("/mnt/share/witness"));
@@ -176,9 +176,9 @@ START_TEST (one_node_goes_on_by_force)
   wait_for (!is_quorate ());
   act ("force-quorum");
   wait_for (get_question () != NULL);
-  wait_for (reads (get_question (), "data will be damaged"));
+  wait_for (reads (get_question (), "split brain will corrupt the data"));
   ck_assert (!gtk_widget_get_sensitive (find_widget (get_question (), "GtkButton", "Force Quorum")));
-  type ("To go on, type the name", "Demo");
+  type ("To confirm, type the cluster name", "Demo");
   agree ("force-quorum", "Force Quorum");
   wait_for (is_quorate ());
   wait_for (!is_enabled ("force-quorum"));

@@ -133,7 +133,7 @@ START_TEST (the_past_is_looked_at_only)
   wait_for (is_enabled ("move") && !is_enabled ("timeline-now"));
   show (time_us);
   wait_for (!is_enabled ("move") && !is_enabled ("take-offline") && !is_enabled ("properties") && !is_enabled ("explain") && is_enabled ("timeline-now"));
-  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "As it was on") != NULL);
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "As of ") != NULL);
   ck_assert (gtk_widget_has_css_class (GTK_WIDGET (window), "admin-past"));
   ck_assert_ptr_ne (find (CLUSTER_TYPE_GROUP, "wiki"), group);
   take_picture (GTK_WIDGET (window), "past-group");
@@ -194,7 +194,7 @@ START_TEST (a_snapshot_goes_out_and_comes_back)
   GtkWidget *label;
 
   admin_snapshot_actions_save (admin_window_get_context (window), file);
-  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "The snapshot is saved") != NULL);
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Snapshot saved") != NULL);
   press_toast ("_Copy Command");
   wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Copied: cluster snapshot save ") != NULL);
 

@@ -64,7 +64,7 @@ START_TEST (findings_have_their_places_and_are_compared)
   summary = admin_report_dup_summary (report);
   ck_assert_str_eq (summary, "1 error, 1 warning");
   comparison = admin_report_dup_comparison (report);
-  ck_assert_msg (g_str_has_suffix (comparison, "2 new, 1 the same, 1 gone"), "%s", comparison);
+  ck_assert_msg (g_str_has_suffix (comparison, "2 new, 1 unchanged, 1 resolved"), "%s", comparison);
 }
 END_TEST
 

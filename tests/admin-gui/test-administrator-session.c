@@ -120,7 +120,7 @@ START_TEST (test_killed)
 
   run_and_kill ();
   window = window_fixture_open ();
-  window_fixture_wait_for (window, "Everything is back");
+  window_fixture_wait_for (window, "Previous session restored");
   fixture_wait (is_written_again, NULL);
   fixture_wait (is_asked_again, NULL);
   shown = g_list_model_get_item (admin_window_get_selection (window), 0);
@@ -152,7 +152,7 @@ START_TEST (test_ended_again)
   kept = admin_drafts_load (drafts, key);
   admin_drafts_save (drafts, trial_key, kept);
   window = window_fixture_open ();
-  window_fixture_wait_for (window, "ended again");
+  window_fixture_wait_for (window, "quit unexpectedly while restoring");
   ck_assert_ptr_null (find_description ());
   ck_assert (gtk_widget_activate_action (GTK_WIDGET (window), "app.bring-back", NULL));
   fixture_wait (is_written_again, NULL);
@@ -165,7 +165,7 @@ START_TEST (test_cluster_is_gone)
   g_autofree char *key = g_strconcat ("session ", g_getenv ("CLUSTER_BUS_ADDRESS"), NULL);
 
   admin_drafts_save (admin_drafts_get_default (), key, g_variant_new_parsed ("[('window', <'saved%3Agone /org/cluster/Cluster'>)]"));
-  window_fixture_wait_for (window_fixture_open (), "Not everything came back");
+  window_fixture_wait_for (window_fixture_open (), "only partly restored");
 }
 END_TEST
 

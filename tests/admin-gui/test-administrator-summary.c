@@ -82,7 +82,7 @@ START_TEST (test_problems_worst_first)
   set (client, GROUP, "org.cluster.Group", "State", "'failed'");
   assert_problems (client, "Error: Group “web”: Failed; Warning: Node “b”: Paused");
   set (client, "quorum", "org.cluster.Quorum", "Quorate", "false");
-  assert_problems (client, "Error: No quorum: no group runs here; Error: Group “web”: Failed; Warning: Node “b”: Paused");
+  assert_problems (client, "Error: No quorum: groups cannot run in this partition; Error: Group “web”: Failed; Warning: Node “b”: Paused");
 }
 END_TEST
 
@@ -110,7 +110,7 @@ START_TEST (test_resource_of_failed_group)
   set (client, RESOURCE, "org.cluster.Resource", "State", "'failed'");
   assert_problems (client, "Error: Resource “site”: Failed");
   set (client, GROUP, "org.cluster.Group", "State", "'partial'");
-  assert_problems (client, "Warning: Group “web”: Partly Online");
+  assert_problems (client, "Warning: Group “web”: Partially Online");
 }
 END_TEST
 
@@ -123,7 +123,7 @@ START_TEST (test_problem_says_why_and_what_to_do)
   set (client, GROUP, "org.cluster.Group", "State", "'failed'");
   problems = admin_problems_list (client);
   ck_assert_uint_eq (problems->len, 1);
-  ck_assert_str_eq (admin_remark_get_text (problems->pdata[0]), "nobody may run it\nCorrect what its failed resources say, then bring the group online.");
+  ck_assert_str_eq (admin_remark_get_text (problems->pdata[0]), "nobody may run it\nFix the errors of the failed resources, then bring the group online.");
   ck_assert_str_eq (cluster_object_get_name (admin_remark_get_object (problems->pdata[0])), "web");
 }
 END_TEST
@@ -134,12 +134,12 @@ START_TEST (test_unprotected_nodes)
   g_autoptr(GPtrArray) waiting = NULL, careless = NULL;
 
   set (client, CLUSTER, "org.cluster.Cluster", "FencingState", "'not-protected'");
-  assert_problems (client, "Warning: No node can be cut off");
+  assert_problems (client, "Warning: Fencing is not configured");
   waiting = admin_problems_list (client);
-  ck_assert (strstr (admin_remark_get_text (waiting->pdata[0]), "its groups wait until somebody confirms") != NULL);
+  ck_assert (strstr (admin_remark_get_text (waiting->pdata[0]), "its groups are blocked until you confirm") != NULL);
   set (client, CLUSTER, "org.cluster.Cluster", "Settings", "{'FencingPolicy': <'none'>}");
   careless = admin_problems_list (client);
-  ck_assert (strstr (admin_remark_get_text (careless->pdata[0]), "start elsewhere without proof") != NULL);
+  ck_assert (strstr (admin_remark_get_text (careless->pdata[0]), "fail over and risk split brain") != NULL);
   set (client, CLUSTER, "org.cluster.Cluster", "FencingState", "'protected-weak'");
   assert_problems (client, "");
 }
@@ -162,15 +162,15 @@ START_TEST (test_seats)
   g_autofree char *words = NULL;
 
   assert_seat (client, "a", "Offline");
-  assert_seat (client, "b", "Never");
+  assert_seat (client, "b", "Not Allowed");
   set (client, NODE, "org.cluster.Node", "CanHost", "true");
-  assert_seat (client, "b", "Possible");
+  assert_seat (client, "b", "Standby");
   set (client, GROUP, "org.cluster.Group", "PreferredOwners", "[objectpath '/org/cluster/node/1', '" NODE "']");
-  assert_seat (client, "b", "Choice 2");
+  assert_seat (client, "b", "Preferred (#2)");
   words = admin_seat_dup_words (cluster_client_find_group (client, "web"));
-  ck_assert_str_eq (words, "Offline on a · could run on b");
+  ck_assert_str_eq (words, "Offline on a · can also run on b");
   set (client, RESOURCE, "org.cluster.Resource", "PossibleOwners", "[objectpath '/org/cluster/node/1']");
-  assert_seat (client, "b", "Never");
+  assert_seat (client, "b", "Not Allowed");
 }
 END_TEST
 
@@ -182,14 +182,14 @@ START_TEST (test_quorum_in_a_sentence)
   set (client, "quorum", "org.cluster.Quorum", "ExpectedVotes", "uint32 3");
   set (client, "quorum", "org.cluster.Quorum", "NeededVotes", "uint32 2");
   before = admin_summary_of_quorum (client);
-  ck_assert_str_eq (admin_remark_get_title (before->pdata[0]), "2 of 3 votes, 2 needed");
-  ck_assert_str_eq (admin_remark_get_text (before->pdata[0]), "The cluster may stop when one more node fails. There is no witness.");
+  ck_assert_str_eq (admin_remark_get_title (before->pdata[0]), "2 of 3 votes, 2 required");
+  ck_assert_str_eq (admin_remark_get_text (before->pdata[0]), "The cluster may lose quorum if one more node fails. No witness is configured.");
   ck_assert_str_eq (admin_remark_get_state (before->pdata[0])->name, "warning");
   set (client, "quorum", "org.cluster.Quorum", "SurvivesNext", "true");
   set (client, "quorum", "org.cluster.Quorum", "Witness", "{'kind': <'disk'>, 'state': <'voting'>}");
   after = admin_summary_of_quorum (client);
   ck_assert_str_eq (admin_remark_get_state (after->pdata[0])->name, "quorate");
-  ck_assert_str_eq (admin_remark_get_text (after->pdata[0]), "The cluster goes on, whichever node fails next. The witness votes, too.");
+  ck_assert_str_eq (admin_remark_get_text (after->pdata[0]), "The cluster keeps quorum if any one node fails. The witness has a vote.");
 }
 END_TEST
 

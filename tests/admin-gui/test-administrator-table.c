@@ -51,7 +51,7 @@ open_nodes (void)
   window_fixture_add ("/org/cluster/node/9", "org.cluster.Node", "{'Id': <'9'>, 'Name': <'node 9'>, 'State': <'up'>}");
   window_fixture_wait_for (window, "node 9");
   window_fixture_show (window, "nodes");
-  window_fixture_wait_for (window, "Runs");
+  window_fixture_wait_for (window, "Groups");
   return window;
 }
 
@@ -96,7 +96,7 @@ START_TEST (test_searches)
   fixture_wait (is_only_nine, window);
   ck_assert_str_eq (get_name (window, 0), "node 9");
   gtk_editable_set_text (GTK_EDITABLE (entry), "nowhere");
-  window_fixture_wait_for (window, "Nothing Found");
+  window_fixture_wait_for (window, "No Results Found");
 }
 END_TEST
 

@@ -82,10 +82,10 @@ START_TEST (test_lost_and_back)
   window_fixture_wait_for (window, "web");
   window_fixture_show (window, GROUP);
   fixture_stop_service ();
-  window_fixture_wait_for (window, "No contact since");
+  window_fixture_wait_for (window, "has been unreachable since");
   ck_assert_str_eq (get_selected_name (window), "web");
   fixture_start_service (0);
-  window_fixture_wait_until_gone (window, "No contact since");
+  window_fixture_wait_until_gone (window, "has been unreachable since");
 }
 END_TEST
 
@@ -97,9 +97,9 @@ START_TEST (test_another_bus)
   window_fixture_wait_for (window, "web");
   window_fixture_show (window, GROUP);
   fixture_down ();
-  window_fixture_wait_for (window, "No contact since");
+  window_fixture_wait_for (window, "has been unreachable since");
   fixture_up ();
-  window_fixture_wait_until_gone (window, "No contact since");
+  window_fixture_wait_until_gone (window, "has been unreachable since");
   ck_assert_str_eq (get_selected_name (window), "web");
   window_fixture_set (GROUP, "org.cluster.Group", "{'Reason': <'seen over the new bus'>}");
   window_fixture_wait_for (window, "seen over the new bus");
@@ -160,7 +160,7 @@ START_TEST (test_opened_before_the_service)
 {
   AdminWindow *window = window_fixture_open ();
 
-  window_fixture_wait_for (window, "No Contact With the Cluster");
+  window_fixture_wait_for (window, "Cluster Unreachable");
   window_fixture_wait_for (window, "systemctl start clusterd");
   fixture_start_service (0);
   window_fixture_wait_for (window, "web");
@@ -218,13 +218,13 @@ START_TEST (test_inspector_asks_for_no_password_by_itself)
 
   window_fixture_wait_for (window, "web");
   window_fixture_show (window, GROUP);
-  window_fixture_wait_for (window, "On Other Nodes");
+  window_fixture_wait_for (window, "Failover Targets");
   fixture_tell ("Answer", g_variant_new_parsed ("('org.cluster.Cluster.CheckAccess', <({'org.cluster.view': false},)>)"));
   window_fixture_set (GROUP, "org.cluster.Group", "{'State': <'failed'>}");
-  window_fixture_wait_for (window, "a password is needed again");
-  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "On Other Nodes"));
+  window_fixture_wait_for (window, "Authenticate again");
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Failover Targets"));
   g_signal_emit_by_name (gtk_widget_get_parent (window_fixture_find (GTK_WIDGET (window), "Explain")), "clicked");
-  window_fixture_wait_for (window, "On Other Nodes");
+  window_fixture_wait_for (window, "Failover Targets");
 }
 END_TEST
 

@@ -208,7 +208,7 @@ START_TEST (test_leads_to_the_end)
   press (wizard, "_Next");
   answer (wizard, "n2 does not know it");
   ck_assert_ptr_eq (admin_wizard_get_page (base), wizard->first);
-  press (wizard, "_Go On Anyway");
+  press (wizard, "Continue An_yway");
   press (wizard, "_Next");
   ck_assert_ptr_eq (admin_wizard_get_page (base), wizard->review);
   press (wizard, "Create and _Start");
@@ -269,12 +269,12 @@ START_TEST (test_draft)
     g_main_context_iteration (NULL, TRUE);
 
   wizard = open_wizard ();
-  press (wizard, "_Continue the Draft");
+  press (wizard, "_Continue Draft");
   ck_assert_str_eq (gtk_editable_get_text (GTK_EDITABLE (wizard->first->entry)), text);
   gtk_window_close (GTK_WINDOW (wizard));
 
   wizard = open_wizard ();
-  press (wizard, "_Start Afresh");
+  press (wizard, "_Start Over");
   ck_assert_str_eq (gtk_editable_get_text (GTK_EDITABLE (wizard->first->entry)), "");
   ck_assert_ptr_null (admin_drafts_load (admin_drafts_get_default (), KEY));
   admin_wizard_done (ADMIN_WIZARD (wizard));

@@ -33,7 +33,7 @@ step "a cluster of them, with a witness; Corosync does not start on one"
 on n3 sh -c 'mv /usr/sbin/corosync /usr/sbin/corosync.whole; printf "#!/bin/sh\n[ \"\$1\" = -v ] && exec /usr/sbin/corosync.whole -v\nexit 1\n" >/usr/sbin/corosync; chmod 755 /usr/sbin/corosync'
 ! said=$(found --witness=/shared/witness Finance n1 n2 n3 2>&1) || wrong "n3 cannot have joined: $said"
 echo "$said"
-[[ $said == *"taken out of the list of nodes again"* ]] || wrong "it does not say what was taken back"
+[[ $said == *"removed from the cluster again"* ]] || wrong "it does not say what was taken back"
 within 60 are_up n1 n2
 [ "$(on n1 cluster node list -g Name | wc -l)" = 2 ] || wrong "n3 is still in the list"
 has_setup n3 none || wrong "n3 was changed"

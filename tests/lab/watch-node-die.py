@@ -40,11 +40,11 @@ def lose_node(screen, cluster, group):
     """Nobody lets it in until it has said that what it shows is old."""
     do("close n2")
     do("kill n1")
-    screen.wait("it to say that what it shows is old", lambda: screen.look("No contact since"), SILENCE_S)
-    screen.wait_for_row(cluster, "No Contact")
+    screen.wait("it to say that what it shows is old", lambda: screen.look("The cluster has been unreachable since"), SILENCE_S)
+    screen.wait_for_row(cluster, "Unreachable")
     do("open n2")
     screen.wait_for_row(cluster, "Has Quorum", LOSS_S)
-    screen.wait_for_row("n1", "Down, Not Confirmed", LOSS_S)  # nothing fences it, and n2 cannot know
+    screen.wait_for_row("n1", "Unclean", LOSS_S)  # nothing fences it, and n2 cannot know
     screen.wait_for_row("n2", "Up")
     screen.wait(f"{group} to be online on n2", lambda: screen.look("Online on n2", Role.LABEL), LOSS_S)
 
