@@ -276,7 +276,7 @@ describe_quorum (const CliObject *quorum)
       2 * cli_object_get_number (quorum, "Votes") <= cli_object_get_number (quorum, "ExpectedVotes"))
     return "";
   return _("Enough nodes are reachable, but they have not elected a coordinator. If this lasts, look for a full disk or a lost cluster database on each node. "
-           "If too many databases are lost, run “cluster quorum force” on the node with the most recent one.");
+           "If too many databases are lost, power off the unreachable nodes and name all others in: cluster quorum force NODE…");
 }
 
 static void

@@ -72,7 +72,7 @@ make_no_quorum (CsDatabase *self)
     if (cs_replica_has_lost_vote (self->replica, ((CsVoter *) voters->voters->pdata[i])->node))
       return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
                           _("No quorum: node %u has lost its cluster database, so its vote does not count. Nothing was changed. Start all other nodes. If that "
-                            "does not help, run “cluster quorum force” on the node with the most recent database"), ((CsVoter *) voters->voters->pdata[i])->node);
+                            "does not help, power off the unreachable nodes and name all others in: cluster quorum force NODE…"), ((CsVoter *) voters->voters->pdata[i])->node);
   if (missing[0] == '\0')
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
                         _("All voters (%u) are reachable, but no coordinator has been elected yet. Nothing was changed. Try again in a few seconds"), voters->voters->len);
