@@ -40,7 +40,8 @@ report (CliContext   *context,
     cli_terminal_print (&context->err, CLI_COLOUR_DIM, "%s\n", remedy);
   if (code == CLI_EXIT_NOT_PERMITTED && context->connection != NULL && context->connection->remote != NULL
       && !cluster_remote_get_can_ask (context->connection->remote))
-    cli_terminal_print (&context->err, CLI_COLOUR_DIM, _("Nobody could be asked for a password: cluster-bridge is not installed on %s.\n"),
+    cli_terminal_print (&context->err, CLI_COLOUR_DIM, _("cluster-bridge is not installed on %s, so polkit could not "
+                                                         "ask for a password.\n"),
                         cluster_remote_get_host (context->connection->remote));
   return code;
 }
@@ -87,7 +88,8 @@ check_encoding (char   **words,
       {
         g_autofree char *shown = g_utf8_make_valid (words[i], -1);
 
-        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not UTF-8; write it so"), shown);
+        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not valid UTF-8. Check the encoding of your "
+                                                              "terminal or script"), shown);
         return FALSE;
       }
   return TRUE;
@@ -160,7 +162,8 @@ finish_output (CliContext *context,
 
   if (!ferror (stdout))
     return code;
-  error = g_error_new (CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("cannot write to standard output, so the output is incomplete%s%s"),
+  error = g_error_new (CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("Cannot write to standard output, so the output is "
+                                                           "incomplete%s%s"),
                        cause != 0 ? ": " : "", cause != 0 ? g_strerror (cause) : "");
   if (poll (&output, 1, 0) <= 0 || (output.revents & (POLLERR | POLLHUP)) == 0)
     report (context, error);

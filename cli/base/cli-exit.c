@@ -47,26 +47,28 @@ static const struct
   const char *description; /* in cluster(1) */
   const char *remedy;      /* what usually helps */
 } exits[CLI_N_EXITS] = {
-  [CLI_EXIT_DONE] = { "Done", N_("done"), NULL },
-  [CLI_EXIT_GENERAL] = { "General", N_("any other error"), NULL },
-  [CLI_EXIT_USAGE] = { "Usage", N_("the command line, a name or a value is wrong"), N_("See “cluster help”.") },
-  [CLI_EXIT_NOT_FOUND] = { "NotFound", N_("no such object"), N_("“cluster status” shows what there is.") },
-  [CLI_EXIT_NOT_PERMITTED] = { "NotPermitted", N_("not permitted"),
-                               N_("Ask to be in the group cluster-admin, or use sudo.") },
-  [CLI_EXIT_REFUSED] = { "Refused", N_("refused: it would break a rule, which the message names"), NULL },
-  [CLI_EXIT_CONFIRMATION] = { "ConfirmationNeeded", N_("needs --yes, or --confirm with the name of the cluster"),
-                              N_("Add --yes, or --confirm=NAME with the name of the cluster where it is asked for.") },
-  [CLI_EXIT_FAILED] = { "OperationFailed", N_("the operation ran and failed"),
-                        N_("“cluster explain OBJECT” tells why.") },
+  [CLI_EXIT_DONE] = { "Done", N_("Success"), NULL },
+  [CLI_EXIT_GENERAL] = { "General", N_("An error that no other code covers"), NULL },
+  [CLI_EXIT_USAGE] = { "Usage", N_("Invalid command line, name or value"), N_("For usage, run: cluster help") },
+  [CLI_EXIT_NOT_FOUND] = { "NotFound", N_("The object does not exist"), N_("To list the cluster's objects, run: cluster status") },
+  [CLI_EXIT_NOT_PERMITTED] = { "NotPermitted", N_("Permission denied"),
+                               N_("Use sudo, or ask to be added to the group cluster-admin.") },
+  [CLI_EXIT_REFUSED] = { "Refused", N_("The cluster refused the request; the message gives the reason"), NULL },
+  [CLI_EXIT_CONFIRMATION] = { "ConfirmationNeeded", N_("Confirmation is required: use --yes, or --confirm with the "
+                                                       "cluster name"),
+                              N_("To confirm, add --yes, or --confirm=CLUSTER-NAME if the command requires it.") },
+  [CLI_EXIT_FAILED] = { "OperationFailed", N_("The operation ran and failed"),
+                        N_("To find the cause, run: cluster status --problems") },
   [CLI_EXIT_RUNNING] = { "StillRunning",
-                         N_("stopped waiting: the time is over or Ctrl-C was pressed; the operation goes on"), N_("“cluster operation list” shows it.") },
-  [CLI_EXIT_UNREACHABLE] = { "Unreachable", N_("the cluster cannot be reached, or the connection was lost"),
-                             N_("Is the service running? See “systemctl status clusterd”.") },
-  [CLI_EXIT_NO_QUORUM] = { "NoQuorum", N_("the cluster has no quorum"),
-                           N_("“cluster quorum show” tells who is missing.") },
-  [CLI_EXIT_CONFLICT] = { "Conflict", N_("the configuration changed meanwhile"),
-                          N_("Look at the object again and repeat the command.") },
-  [CLI_EXIT_PARTLY] = { "Partly", N_("done for some of the objects only"), NULL },
+                         N_("The wait timed out or was interrupted; the operation is still running"), N_("To check its progress, run: cluster "
+                                                                                                                  "operation list") },
+  [CLI_EXIT_UNREACHABLE] = { "Unreachable", N_("The cluster is unreachable, or the connection was lost"),
+                             N_("To check the cluster service, run: systemctl status clusterd") },
+  [CLI_EXIT_NO_QUORUM] = { "NoQuorum", N_("The cluster has no quorum"),
+                           N_("To see which votes are missing, run: cluster quorum show") },
+  [CLI_EXIT_CONFLICT] = { "Conflict", N_("The configuration was changed by another request"),
+                          N_("Review the current configuration, then repeat the command.") },
+  [CLI_EXIT_PARTLY] = { "Partly", N_("The command succeeded for only some of the objects"), NULL },
 };
 
 static CliExit

@@ -24,80 +24,93 @@ typedef struct
 
 static const Option options[] = {
   { "host", 'H', AT (host), 0, N_("HOST,…"),
-    N_("the cluster of that machine, over ssh, as HOST or USER@HOST; of several, the first that answers") },
+    N_("Connect over ssh to HOST or USER@HOST. With several hosts, use the first that responds") },
   { "connection", 'C', AT (connection), 0, N_("NAME"),
-    N_("a saved connection, see “cluster connection” (also CLUSTER_CONNECTION)") },
+    N_("Use a connection saved with “cluster connection add” (default: CLUSTER_CONNECTION)") },
   { "bus-address", 0, AT (bus_address), 0, N_("ADDRESS"),
-    N_("connect to this bus instead of the system bus (also CLUSTER_BUS_ADDRESS)") },
-  { "demo", 0, AT (demo), 0, NULL, N_("the demo cluster, which is started when it does not run, and ends ten minutes after it was last used") },
-  { "json", 0, AT (json), 0, N_("[=pretty|short|lines]"), N_("write JSON, errors too; see cluster-json(5)") },
-  { "output", 'o', AT (output), 0, N_("name|wide|FIELD,…"), N_("what a list shows") },
-  { "get", 'g', AT (get), 0, N_("FIELD,…"), N_("only the values of these fields, an object a line") },
-  { "no-legend", 0, AT (no_legend), 0, NULL, N_("no headings") },
-  { "color", 0, AT (color), 0, N_("auto|always|never"), N_("when to use colours") },
+    N_("Connect to this D-Bus address instead of the system bus (default: CLUSTER_BUS_ADDRESS)") },
+  { "demo", 0, AT (demo), 0, NULL, N_("Use a simulated cluster. It starts on demand and stops after 10 minutes without "
+                                      "use") },
+  { "json", 0, AT (json), 0, N_("[=pretty|short|lines]"), N_("Print results and errors as JSON; see cluster-json(5)") },
+  { "output", 'o', AT (output), 0, N_("name|wide|FIELD,…"), N_("Select the columns of a list") },
+  { "get", 'g', AT (get), 0, N_("FIELD,…"), N_("Print only the values of these fields, one object per line") },
+  { "no-legend", 0, AT (no_legend), 0, NULL, N_("Do not print column headings") },
+  { "color", 0, AT (color), 0, N_("auto|always|never"), N_("When to use color") },
   { "timeout", 0, AT (timeout), 0, N_("TIME"),
-    N_("how long the service may take to answer, and to make a change durable") },
-  { "help", 'h', AT (help), 0, NULL, N_("explain the command or the verb") },
-  { "version", 0, AT (version), 0, NULL, N_("the version of this program") },
+    N_("Time limit for the service to respond and to commit a change") },
+  { "help", 'h', AT (help), 0, NULL, N_("Show help for the command") },
+  { "version", 0, AT (version), 0, NULL, N_("Show the version") },
   { "plan", 0, AT (plan), CLI_OPTION_PLAN, NULL,
-    N_("only tell what would happen; exits with 5 if it would be refused") },
-  { "dry-run", 0, AT (plan), CLI_OPTION_PLAN, NULL, N_("the same as --plan") },
-  { "if-exists", 0, AT (if_exists), CLI_OPTION_IF_EXISTS, NULL, N_("succeed without a change if it does not exist") },
-  { "if-not-exists", 0, AT (if_not_exists), CLI_OPTION_IF_NOT_EXISTS, NULL, N_("succeed without a change if it already exists") },
-  { "format", 0, AT (format), CLI_OPTION_FORMAT, N_("1|2"), N_("1, the default, lists database keys; 2 uses names and plain values") },
+    N_("Show what would happen without changing anything. Exit with 5 if the change would be refused") },
+  { "dry-run", 0, AT (plan), CLI_OPTION_PLAN, NULL, N_("Same as --plan") },
+  { "if-exists", 0, AT (if_exists), CLI_OPTION_IF_EXISTS, NULL, N_("Succeed without a change if the object does not "
+                                                                   "exist") },
+  { "if-not-exists", 0, AT (if_not_exists), CLI_OPTION_IF_NOT_EXISTS, NULL, N_("Succeed without a change if the object "
+                                                                               "already exists") },
+  { "format", 0, AT (format), CLI_OPTION_FORMAT, N_("1|2"), N_("Format 1 (default) lists database keys. Format 2 uses "
+                                                               "names and plain values") },
   { "wait", 0, AT (wait), CLI_OPTION_WAIT, N_("[=TIME]"),
-    N_("wait for the operation to end (the default), at most that long") },
-  { "no-wait", 0, AT (no_wait), CLI_OPTION_WAIT, NULL, N_("do not wait; print the number of the operation") },
-  { "yes", 'y', AT (yes), CLI_OPTION_YES, NULL, N_("do not ask") },
+    N_("Wait for the operation to finish (default), for at most TIME") },
+  { "no-wait", 0, AT (no_wait), CLI_OPTION_WAIT, NULL, N_("Print the operation's number and do not wait") },
+  { "yes", 'y', AT (yes), CLI_OPTION_YES, NULL, N_("Answer yes to confirmation prompts") },
   { "confirm", 0, AT (confirm), CLI_OPTION_CONFIRM, N_("NAME"),
-    N_("the name of the cluster, where an act asks for it") },
-  { "reason", 0, AT (reason), CLI_OPTION_REASON, N_("TEXT"), N_("why; kept in the log and shown by status") },
+    N_("Confirm a dangerous action by giving the cluster name") },
+  { "reason", 0, AT (reason), CLI_OPTION_REASON, N_("TEXT"), N_("Record a reason, which the event log and the status "
+                                                                "show") },
   { "expect-revision", 0, AT (expect_revision), CLI_OPTION_EXPECT_REVISION, N_("N"),
-    N_("refuse if the object changed after this revision") },
+    N_("Refuse the change if the object was modified after revision N") },
   { "request-id", 0, AT (request_id), CLI_OPTION_REQUEST_ID, N_("TEXT"),
-    N_("done at most once, however often it is sent") },
-  { "strict", 0, AT (strict), CLI_OPTION_STRICT, NULL, N_("a warning of the plan counts as a refusal") },
-  { "until", 0, AT (until), CLI_OPTION_UNTIL, N_("TIME"), N_("ends by itself then: 18:00, 2h, “2026-01-31 18:00”") },
-  { "since", 0, AT (since), CLI_OPTION_SINCE, N_("TIME"), N_("from then on: 10:30, 2h (ago), “2026-01-31 18:00”") },
-  { "limit", 'n', AT (limit), CLI_OPTION_LIMIT, N_("N"), N_("at most so many") },
-  { "drain", 0, AT (drain), CLI_OPTION_DRAIN, NULL, N_("move its groups away") },
+    N_("Identify the request, so that it runs only once even if it is repeated") },
+  { "strict", 0, AT (strict), CLI_OPTION_STRICT, NULL, N_("Treat warnings as errors") },
+  { "until", 0, AT (until), CLI_OPTION_UNTIL, N_("TIME"), N_("End time, such as 18:00, 2h or “2026-01-31 18:00”") },
+  { "since", 0, AT (since), CLI_OPTION_SINCE, N_("TIME"), N_("Start time, such as 10:30, 2h (ago) or “2026-01-31 18:00”") },
+  { "limit", 'n', AT (limit), CLI_OPTION_LIMIT, N_("N"), N_("Show at most N entries") },
+  { "drain", 0, AT (drain), CLI_OPTION_DRAIN, NULL, N_("Also move the node's groups to other nodes") },
   { "failback", 0, AT (failback), CLI_OPTION_FAILBACK, N_("none|immediately|policy"),
-    N_("whether drained groups come back") },
-  { "destroy", 0, AT (destroy), CLI_OPTION_DESTROY, NULL, N_("with its resources, after they went offline") },
-  { "node", 0, AT (node), CLI_OPTION_NODE, N_("NODE"), N_("where it is done") },
-  { "group", 0, AT (group), CLI_OPTION_GROUP, N_("GROUP"), N_("the group it belongs to") },
-  { "type", 0, AT (type), CLI_OPTION_TYPE, N_("TYPE"), N_("its resource type") },
-  { "private", 0, AT (private), CLI_OPTION_PRIVATE, NULL, N_("the properties are private ones, whatever their names") },
-  { "follow", 'f', AT (follow), CLI_OPTION_FOLLOW, NULL, N_("go on with what happens from now on") },
+    N_("Whether drained groups fail back to the node") },
+  { "destroy", 0, AT (destroy), CLI_OPTION_DESTROY, NULL, N_("Also take the group's resources offline and delete them") },
+  { "node", 0, AT (node), CLI_OPTION_NODE, N_("NODE"), N_("The node to act on") },
+  { "group", 0, AT (group), CLI_OPTION_GROUP, N_("GROUP"), N_("The group of the new resource") },
+  { "type", 0, AT (type), CLI_OPTION_TYPE, N_("TYPE"), N_("The type of the new resource") },
+  { "private", 0, AT (private), CLI_OPTION_PRIVATE, NULL, N_("Treat all given properties as private properties") },
+  { "follow", 'f', AT (follow), CLI_OPTION_FOLLOW, NULL, N_("Keep running and print new entries as they occur") },
   { "severity", 0, AT (severity), CLI_OPTION_SEVERITY, N_("info|notice|warning|error|critical"),
-    N_("at least so severe") },
-  { "kind", 0, AT (event_kind), CLI_OPTION_EVENT_KIND, N_("KIND"), N_("only events of this kind") },
-  { "after", 0, AT (after), CLI_OPTION_AFTER, N_("N"), N_("only what came after this number") },
-  { "decision", 0, AT (decision), CLI_OPTION_DECISION, N_("N"), N_("explain the decision that this event recorded") },
-  { "verbose", 0, AT (verbose), CLI_OPTION_VERBOSE, NULL, N_("also show the details and the last decision") },
-  { "at", 0, AT (at), CLI_OPTION_AT, N_("TIME"), N_("the cluster as it was then") },
-  { "problems", 0, AT (problems), CLI_OPTION_PROBLEMS, NULL, N_("only what is not well") },
-  { "skip-invalid", 0, AT (skip_invalid), CLI_OPTION_SKIP_INVALID, NULL, N_("leave out invalid values instead of refusing the backup") },
-  { "merge", 0, AT (merge), CLI_OPTION_MERGE, NULL, N_("leave alone what the file does not mention") },
-  { "recursive", 'r', AT (recursive), CLI_OPTION_RECURSIVE, NULL, N_("all below the key too") },
-  { "values", 0, AT (values), CLI_OPTION_VALUES, NULL, N_("with the values") },
+    N_("Show only events of this severity or higher") },
+  { "kind", 0, AT (event_kind), CLI_OPTION_EVENT_KIND, N_("KIND"), N_("Show only events of this kind") },
+  { "after", 0, AT (after), CLI_OPTION_AFTER, N_("N"), N_("Show only entries with a number above N") },
+  { "decision", 0, AT (decision), CLI_OPTION_DECISION, N_("N"), N_("Explain the decision recorded in event N") },
+  { "verbose", 0, AT (verbose), CLI_OPTION_VERBOSE, NULL, N_("Also show the details and the last decision") },
+  { "at", 0, AT (at), CLI_OPTION_AT, N_("TIME"), N_("Show the cluster as it was at this time") },
+  { "problems", 0, AT (problems), CLI_OPTION_PROBLEMS, NULL, N_("Show only objects that have a problem") },
+  { "skip-invalid", 0, AT (skip_invalid), CLI_OPTION_SKIP_INVALID, NULL, N_("Skip invalid values instead of refusing "
+                                                                            "the backup") },
+  { "merge", 0, AT (merge), CLI_OPTION_MERGE, NULL, N_("Keep objects and settings that are not in the file") },
+  { "recursive", 'r', AT (recursive), CLI_OPTION_RECURSIVE, NULL, N_("Include all subkeys") },
+  { "values", 0, AT (values), CLI_OPTION_VALUES, NULL, N_("Show values as well as keys") },
   { "linearizable", 0, AT (linearizable), CLI_OPTION_LINEARIZABLE, NULL,
-    N_("read through the order of changes instead of the local replica") },
+    N_("Include every change that the cluster has committed, even if this node is behind") },
   { "signature", 0, AT (signature), CLI_OPTION_SIGNATURE, N_("TYPE"),
-    N_("the value is GVariant text of this D-Bus type; without it, a string") },
-  { "priority", 0, AT (priority), CLI_OPTION_PRIORITY, N_("0…7"), N_("only lines of the log at most so unimportant") },
-  { "best", 0, AT (best), CLI_OPTION_BEST, NULL, N_("the cluster chooses the node") },
-  { "agent", 0, AT (agent), CLI_OPTION_AGENT, N_("AGENT"), N_("the fence agent") },
-  { "module", 0, AT (module), CLI_OPTION_MODULE, N_("FILE"), N_("the module in the directory of resource types") },
+    N_("Parse the value as GVariant text of this D-Bus type (default: a plain string)") },
+  { "priority", 0, AT (priority), CLI_OPTION_PRIORITY, N_("0…7"), N_("Show only messages of this syslog priority or "
+                                                                     "more severe (0 is the most severe)") },
+  { "best", 0, AT (best), CLI_OPTION_BEST, NULL, N_("Let the cluster choose the node") },
+  { "agent", 0, AT (agent), CLI_OPTION_AGENT, N_("AGENT"), N_("The fence agent that controls the device") },
+  { "module", 0, AT (module), CLI_OPTION_MODULE, N_("FILE"), N_("The module's file name in the resource type directory") },
   { "address", 0, AT (address), CLI_OPTION_ADDRESS, N_("ADDRESS"),
-    N_("an IP address that the nodes reach the machine by; once more for each further network, in the same order everywhere"), TRUE },
-  { "token", 0, AT (token), CLI_OPTION_TOKEN, N_("TOKEN"), N_("what “cluster node add” printed on a node of the cluster; a secret") },
-  { "token-file", 0, AT (token_file), CLI_OPTION_TOKEN, N_("FILE"), N_("the file that holds the token") },
-  { "replace", 0, AT (replace), CLI_OPTION_REPLACE, NULL, N_("put aside what is there of an earlier cluster") },
-  { "clock", 0, AT (clock), CLI_OPTION_CLOCK, N_("MICROSECONDS"), N_("the time of the new machine, to be compared; “cluster join” gives it") },
-  { "speaks", 0, AT (speaks), CLI_OPTION_CLOCK, N_("LEVEL/VERSION"), N_("the protocol and the version of the new machine, to be compared; “cluster join” gives it") },
-  { "template", 0, AT (template), CLI_OPTION_TEMPLATE, N_("TEMPLATE"), N_("with the resources that this template makes, see “cluster template”") },
-  { "set", 0, AT (set), CLI_OPTION_TEMPLATE, N_("QUESTION=ANSWER"), N_("an answer to a question of the template; once more for each further one"), TRUE },
+    N_("The node's IP address for cluster traffic. Repeat for each network, in the same order on all nodes"), TRUE },
+  { "token", 0, AT (token), CLI_OPTION_TOKEN, N_("TOKEN"), N_("The join token printed by “cluster node add”. Keep it "
+                                                              "secret") },
+  { "token-file", 0, AT (token_file), CLI_OPTION_TOKEN, N_("FILE"), N_("Read the join token from this file") },
+  { "replace", 0, AT (replace), CLI_OPTION_REPLACE, NULL, N_("Move aside the files of a previous cluster on this "
+                                                             "machine") },
+  { "clock", 0, AT (clock), CLI_OPTION_CLOCK, N_("MICROSECONDS"), N_("The new node's clock, for a compatibility check. "
+                                                                     "Set by “cluster join”") },
+  { "speaks", 0, AT (speaks), CLI_OPTION_CLOCK, N_("LEVEL/VERSION"), N_("The new node's protocol level and version, for "
+                                                                        "a compatibility check. Set by “cluster join”") },
+  { "template", 0, AT (template), CLI_OPTION_TEMPLATE, N_("TEMPLATE"), N_("Create the group's resources from a "
+                                                                          "template; see “cluster template list”") },
+  { "set", 0, AT (set), CLI_OPTION_TEMPLATE, N_("QUESTION=ANSWER"), N_("Answer a question of the template. Repeat for "
+                                                                       "each question"), TRUE },
 };
 
 /**
@@ -175,7 +188,7 @@ parse_json_form (CliOptions  *self,
   if (self->json_form != CLI_JSON_NONE)
     return TRUE;
   self->json_form = CLI_JSON_SHORT;
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--json is pretty, short or lines, not “%s”"), self->json);
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--json must be pretty, short or lines, not “%s”"), self->json);
   return FALSE;
 }
 
@@ -298,13 +311,14 @@ cli_options_check (CliOptions  *self,
   for (guint i = 0; i < G_N_ELEMENTS (options); i++)
     if ((self->given & options[i].bit & ~allowed) != 0)
       {
-        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” takes no option --%s; see “cluster help %s”"), verb,
+        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” does not accept --%s. To list its options, run: "
+                                                              "cluster help %s"), verb,
                      options[i].name, verb);
         return FALSE;
       }
   if (self->no_wait && self->wait != NULL)
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--wait and --no-wait contradict each other"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--wait and --no-wait cannot be used together"));
       return FALSE;
     }
   return TRUE;

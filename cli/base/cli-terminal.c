@@ -66,7 +66,7 @@ cli_terminal_init (CliTerminal  *self,
     self->has_colour = g_str_equal (when, "always");
   else
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--color is auto, always or never, not “%s”"), when);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--color must be auto, always or never, not “%s”"), when);
       return FALSE;
     }
   return TRUE;

@@ -118,7 +118,8 @@ cli_time_parse (const char  *text,
       *time_us = (*text == '+' || (*text != '-' && ahead)) ? now_us + duration_us : now_us - duration_us;
       return TRUE;
     }
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not a time: write 18:00, “2026-01-31 18:00” or 2h"),
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not a valid time. Use a form such as 18:00, "
+                                                        "“2026-01-31 18:00” or 2h"),
                text);
   return FALSE;
 }

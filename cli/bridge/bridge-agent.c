@@ -76,7 +76,7 @@ request_cb (PolkitAgentSession *session,
 {
   Authentication *self = g_task_get_task_data (user_data);
   const char *user = POLKIT_IS_UNIX_USER (self->identity) ? polkit_unix_user_get_name (POLKIT_UNIX_USER (self->identity)) : NULL;
-  g_autofree char *question = g_strdup_printf ("%s%s\n%s: %s", self->tries > 1 ? _("That was not right. ") : "", self->message,
+  g_autofree char *question = g_strdup_printf ("%s%s\n%s: %s", self->tries > 1 ? _("Authentication failed. ") : "", self->message,
                                                user != NULL ? user : "?", request);
 
   bridge_link_ask (self->link, question, echo_on, answered, g_object_ref (user_data));

@@ -208,7 +208,7 @@ log_in (BridgeLink  *self,
   if (write_all (self->to_bus, (const guint8 *) words->str, words->len) && fgets (line, sizeof line, self->from_bus) != NULL
       && g_str_has_prefix (line, "OK ") && write_all (self->to_bus, (const guint8 *) "BEGIN\r\n", 7))
     return TRUE;
-  g_set_error (error, G_IO_ERROR, G_IO_ERROR_PERMISSION_DENIED, _("the message bus does not let user %s in: %s"), uid, g_strchomp (line));
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_PERMISSION_DENIED, _("The message bus rejected user %s: %s"), uid, g_strchomp (line));
   return FALSE;
 }
 

@@ -44,7 +44,8 @@ main (int    argc,
   signal (SIGPIPE, SIG_IGN);
   if (isatty (STDIN_FILENO))
     {
-      fprintf (stderr, _("cluster-bridge is started by ssh, for: cluster -H %s status\n"), g_get_host_name ());
+      fprintf (stderr, _("cluster-bridge relays remote connections and is started by ssh.\n"
+                         "To connect from another machine, run: cluster -H %s status\n"), g_get_host_name ());
       return 2;
     }
   address = find_bus (&error);

@@ -160,7 +160,7 @@ make_argument (CliCommand         *command,
 
       if (choice != NULL)
         return cli_value_parse (argument->label, type, NULL, choice, error);
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s is one of %s, not “%s”"), argument->label, argument->nouns, word);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s must be one of %s, not “%s”"), argument->label, argument->nouns, word);
       return NULL;
     }
   return cli_value_parse (argument->label, type, NULL, word, error);
@@ -201,7 +201,7 @@ find_method (CliCommand     *command,
   GDBusMethodInfo *method = cli_contract_get_method (kind, dot != NULL ? dot + 1 : command->verb->call);
 
   if (method == NULL)
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not possible for a %s"), command->verb->name,
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” does not apply to %s objects"), command->verb->name,
                  kind->noun);
   return method;
 }
@@ -247,7 +247,7 @@ add_calls (CliCommand       *command,
     return FALSE;
   if (command->context->options->best && command->words[position] != NULL)
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--best and a node contradict each other"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Give either a node or --best, not both"));
       return FALSE;
     }
   repeat = argument != NULL && (argument->flags & CLI_ARGUMENT_MANY) != 0 && g_str_equal (method->in_args[0]->signature,

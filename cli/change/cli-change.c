@@ -47,15 +47,15 @@ confirm (CliCommand  *command,
   if (!cli_context_may_ask (context))
     {
       g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_CONFIRMATION,
-                   _("“%s” needs --confirm=NAME with the name of the cluster"), command->verb->name);
+                   _("“%s” requires confirmation. Repeat the command with --confirm=CLUSTER-NAME"), command->verb->name);
       return NULL;
     }
   question = g_strdup_printf (_(command->verb->question), first->reference);
-  cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("%s Type the name of the cluster to go on: "), question);
+  cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("%s Type the cluster name to continue: "), question);
   fflush (context->err.file);
   if (fgets (name, sizeof name, stdin) == NULL || *g_strstrip (name) == '\0')
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_CONFIRMATION, _("nothing was changed"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_CONFIRMATION, _("Canceled. Nothing was changed"));
       return NULL;
     }
   g_variant_dict_insert (&dict, "confirm", "s", name);
@@ -97,7 +97,7 @@ check_warnings (CliContext  *context,
   if (!cli_context_is_json (context))
     cli_plan_print (context, plan);
   g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-                       _("the plan has warnings, and --strict was given; nothing was changed"));
+                       _("The plan has warnings and --strict is set. Nothing was changed"));
   return FALSE;
 }
 
@@ -189,13 +189,11 @@ make_calls (CliContext *context,
   for (guint i = 0; i < outcomes->len && !context->options->no_wait; i++)
     {
       CliOutcome *outcome = outcomes->pdata[i];
-      g_autofree char *label = NULL;
 
       if (outcome->error != NULL || g_str_equal (outcome->job, "/"))
         continue;
-      label = g_strdup_printf ("%s %s", outcome->call->method, outcome->call->reference);
       cli_context_set_subject (context, outcome->call->reference);
-      cli_wait_run (wait, outcome->job, label, &outcome->error);
+      cli_wait_run (wait, outcome->job, outcome->call->reference, &outcome->error);
     }
 }
 
@@ -225,7 +223,7 @@ conclude (CliContext  *context,
   if (failed < outcomes->len)
     {
       cli_context_set_subject (context, NULL);
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_PARTLY, _("%u of %u were not done"), failed, outcomes->len);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_PARTLY, _("%u of %u changes did not complete"), failed, outcomes->len);
       return CLI_EXIT_PARTLY;
     }
   cli_context_set_subject (context, first->call->reference);

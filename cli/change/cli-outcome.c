@@ -29,6 +29,58 @@ static const struct
   { "ConfirmOffline", NULL },
 };
 
+/* What the user is told after any other method has succeeded. */
+static const struct
+{
+  const char *method;
+  const char *text;
+} summaries[] = {
+  { "AddCheckpoint", N_("checkpoint added") },
+  { "AddDependency", N_("dependency added") },
+  { "AddNode", N_("node added") },
+  { "AddPossibleOwner", N_("possible owner added") },
+  { "CancelOperation", N_("operation canceled") },
+  { "CancelRequest", N_("request canceled") },
+  { "ConfirmDown", N_("confirmed as powered off") },
+  { "Delete", N_("deleted") },
+  { "Evict", N_("evicted") },
+  { "Fence", N_("fenced") },
+  { "ForceQuorum", N_("quorum forced") },
+  { "Hold", N_("put on hold") },
+  { "Import", N_("configuration applied") },
+  { "MoveToGroup", N_("moved to the group") },
+  { "RaiseProtocolLevel", N_("protocol level raised") },
+  { "Release", N_("hold released") },
+  { "RemoveCheckpoint", N_("checkpoint removed") },
+  { "RemoveDependency", N_("dependency removed") },
+  { "RemovePossibleOwner", N_("possible owner removed") },
+  { "Rename", N_("renamed") },
+  { "ResetProperties", N_("defaults restored") },
+  { "Restore", N_("backup restored") },
+  { "RotateKey", N_("key replaced") },
+  { "Set", N_("value set") },
+  { "SetDependencyExpression", N_("dependencies set") },
+  { "SetFenceLevels", N_("fence levels set") },
+  { "SetMaintenance", N_("maintenance mode changed") },
+  { "SetPreferredOwners", N_("preferred owners set") },
+  { "SetPrivateProperties", N_("properties changed") },
+  { "SetProperties", N_("properties changed") },
+  { "SetVotes", N_("votes set") },
+  { "SetWitness", N_("witness changed") },
+  { "Test", N_("test passed") },
+  { "Transact", N_("transaction committed") },
+  { "Undo", N_("change undone") },
+};
+
+static const char *
+summarize (const CliCall *call)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (summaries); i++)
+    if (g_str_equal (summaries[i].method, call->method))
+      return _(summaries[i].text);
+  return _("done");
+}
+
 /**
  * cli_outcome_new:
  * @call: (transfer none): a call; lives longer than the outcome
@@ -120,7 +172,7 @@ print_state (const CliOutcome *self,
   if (was_already (self))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s is already %s\n"), clean, state);
   else if (object == NULL)
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: %s done\n"), clean, self->call->method);
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s: %s\n", clean, summarize (self->call));
   else if (node == NULL || !g_str_equal (state, "online"))
     cli_terminal_print (&context->out, look->colour, _("%s %s is %s\n"), cli_state_mark (look, &context->out), clean,
                         state);
@@ -161,10 +213,10 @@ print_result (const CliOutcome *self,
   else if (was_already (self))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: nothing to change\n"), clean);
   else if (revision != 0)
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: %s done, revision %" PRIu64 "\n"), clean,
-                        self->call->method, revision);
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: %s (revision %" PRIu64 ")\n"), clean,
+                        summarize (self->call), revision);
   else
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: %s done\n"), clean, self->call->method);
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s: %s\n", clean, summarize (self->call));
 }
 
 /* Returns: (nullable): what each node found, if the call was a probe that has succeeded */

@@ -111,7 +111,7 @@ print_moves (CliContext *context,
 
       g_variant_lookup (move, "name", "&s", &name);
       g_variant_lookup (move, "to", "&s", &to);
-      text = *to != '\0' ? g_strdup_printf (_("Group %s moves to %s."), name, to) : g_strdup_printf (_("Group %s is left without an owner."), name);
+      text = *to != '\0' ? g_strdup_printf (_("Group %s moves to %s."), name, to) : g_strdup_printf (_("Group %s would have no node to run on."), name);
       clean = cli_terminal_clean (&context->out, text);
       cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
     }
@@ -136,9 +136,9 @@ print_interruptions (CliContext *context,
 
       if (duration_ms == G_MAXUINT32)
         cli_terminal_print (&context->out, CLI_COLOUR_WARNING,
-                            _("Clients of %s are interrupted until it is brought online again.\n"), clean);
+                            _("Clients of %s lose service until it is brought online again.\n"), clean);
       else
-        cli_terminal_print (&context->out, CLI_COLOUR_WARNING, _("Clients of %s are interrupted for about %s.\n"),
+        cli_terminal_print (&context->out, CLI_COLOUR_WARNING, _("Clients of %s lose service for about %s.\n"),
                             clean, time);
     }
 }
@@ -179,7 +179,7 @@ print_text (CliContext *context,
   g_variant_lookup (plan, "duration-ms", "u", &duration_ms);
   time = cli_time_format_duration ((gint64) duration_ms * 1000);
   if (duration_ms > 0)
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("In all about %s.\n"), time);
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("Estimated total time: %s.\n"), time);
   print_interruptions (context, plan);
   cli_plan_print_warnings (&context->out, plan);
 }
@@ -281,7 +281,7 @@ cli_plan_fetch_one (CliContext  *context,
   result = g_variant_get_child_value (reply, 1);
   plan = g_variant_lookup_value (result, "plan", G_VARIANT_TYPE_VARDICT);
   if (plan == NULL)
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("the service gave no plan for %s"), call->method);
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("The cluster service did not return a plan for %s"), call->reference);
   return plan;
 }
 
@@ -358,7 +358,7 @@ cli_plan_run_calls (CliContext  *context,
       if (code == CLI_EXIT_UNREACHABLE || code == CLI_EXIT_NOT_PERMITTED || local->domain == CLI_EXIT_ERROR)
         g_propagate_error (error, g_steal_pointer (&local));
       else
-        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("it would be refused: %s"), local->message);
+        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("The change would be refused: %s"), local->message);
       return code;
     }
   cli_plan_print (context, plan);
@@ -385,7 +385,8 @@ add_part (CliCommand  *command,
     return FALSE;
   if (part.verb->call == NULL || part.verb->run != NULL)
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” cannot be part of a plan; use its own option --plan"),
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” cannot be combined in a plan. Run it separately with "
+                                                            "--plan"),
                    text);
       g_strfreev (part.words);
       return FALSE;
@@ -422,7 +423,7 @@ cli_plan_run (CliCommand  *command,
   if (calls->len == 0)
     {
       g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                           _("nothing to plan: write cluster plan 'pause node B; move SQL C'"));
+                           _("No commands were given. Example: cluster plan 'pause node B; move SQL C'"));
       return CLI_EXIT_USAGE;
     }
   return cli_plan_run_calls (command->context, calls, options, error);

@@ -139,7 +139,7 @@ draw (CliWait *self)
     return;
   elapsed = cli_time_format_duration ((g_get_monotonic_time () - self->begin_us) / G_USEC_PER_SEC * G_USEC_PER_SEC);
   limit = cli_time_format_duration (self->limit_us / G_USEC_PER_SEC * G_USEC_PER_SEC);
-  line = g_strdup_printf (_("%s %s: %s %.0f %%, %s of at most %s; Ctrl-C stops waiting only"), terminal->has_unicode
+  line = g_strdup_printf (_("%s %s: %s %.0f %%, %s elapsed (limit %s). Press Ctrl-C to stop waiting"), terminal->has_unicode
                           ? "↻" : "~",
                           self->label, self->phase != NULL ? self->phase : "", self->progress * 100, elapsed, limit);
   clean = cli_terminal_clean (terminal, line);
@@ -223,18 +223,21 @@ report (CliWait  *self,
       g_variant_get (outcome, "(b&s&s)", &ok, NULL, &message);
       if (!ok)
         g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_FAILED, "%s", *message != '\0'
-                     ? message : _("the operation was stopped"));
+                     ? message : _("The operation was canceled"));
       return ok;
     }
   if (self->is_lost)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
-                 _("the connection to the cluster service was lost while operation %s was under way; see “cluster status”"), number);
+                 _("The connection to the cluster service was lost while operation %s was running. To check the result, "
+                   "run: cluster status"), number);
   else if (self->interrupted)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING,
-                 _("stopped waiting, but operation %s goes on: “cluster operation wait %s” waits again, “cluster operation cancel %s” stops it"), number, number, number);
+                 _("Stopped waiting. Operation %s is still running. To wait again, run “cluster operation wait %s”. To "
+                   "cancel it, run “cluster operation cancel %s”"), number, number, number);
   else
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING,
-                 _("operation %s is still running after %s: “cluster operation wait %s” waits again, “cluster operation cancel %s” stops it"), number, limit, number, number);
+                 _("Operation %s is still running after %s. To wait again, run “cluster operation wait %s”. To cancel "
+                   "it, run “cluster operation cancel %s”"), number, limit, number, number);
   return FALSE;
 }
 

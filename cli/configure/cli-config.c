@@ -81,7 +81,7 @@ cli_config_run_export (CliCommand  *command,
 
   if (!g_str_equal (format, "1") && !g_str_equal (format, "2"))
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--format is 1 or 2, not “%s”"), format);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--format must be 1 or 2, not “%s”"), format);
       return CLI_EXIT_USAGE;
     }
   if (command->words[0] != NULL && (object = cli_call_find_object (command, &command->verb->arguments[0],
@@ -317,7 +317,7 @@ cli_config_run_undo (CliCommand  *command,
       number = last != NULL ? g_variant_lookup_value (last, "revision", G_VARIANT_TYPE_UINT64) : NULL;
       if (number == NULL)
         g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND,
-                             _("the configuration was never changed: nothing to undo"));
+                             _("The configuration has no changes to undo"));
     }
   if (number == NULL)
     return CLI_EXIT_USAGE;

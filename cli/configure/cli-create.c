@@ -34,7 +34,8 @@ find_option (CliCommand  *command,
 
   if (given == NULL)
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--%s is missing: a resource has a group and a type"),
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--%s is missing. Usage: cluster resource create NAME "
+                                                            "--group=GROUP --type=TYPE"),
                    noun);
       return NULL;
     }
@@ -51,7 +52,7 @@ need_no_reset (CliSettings  *settings,
 {
   if (settings->reset->len == 0)
     return TRUE;
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s= has no value: what is left out has its default"),
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s= has no value. Omit the property to use its default"),
                (const char *) settings->reset->pdata[0]);
   return FALSE;
 }
@@ -76,7 +77,8 @@ make_of_cluster (CliCommand  *command,
   else if (g_hash_table_size (settings->private) > 0)
     {
       g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                   _("private properties are set once the object is there, with “cluster %s set”"), noun);
+                   _("Private properties cannot be set at creation. Set them afterward with: cluster %s set NAME "
+                     "--private PROPERTY=VALUE"), noun);
       return CLI_EXIT_USAGE;
     }
   return make (command, "cluster", "/org/cluster/Cluster", reference, method,
@@ -102,7 +104,8 @@ cli_create_run_group (CliCommand  *command,
     return cli_template_run_create (command, error);
   if (options->set == NULL)
     return make_of_cluster (command, "group", "CreateGroup", g_variant_new ("(s)", command->words[0]), error);
-  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--set answers a question of a template; --template is missing"));
+  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--set requires --template. To list the templates, run: "
+                                                                "cluster template list"));
   return CLI_EXIT_USAGE;
 }
 
@@ -124,7 +127,7 @@ cli_create_run_type (CliCommand  *command,
   if (module == NULL)
     {
       g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                           _("--module is missing: the file in the directory of resource types"));
+                           _("--module is missing. Usage: cluster type create NAME --module=FILE"));
       return CLI_EXIT_USAGE;
     }
   return make_of_cluster (command, "type", "CreateResourceType",
@@ -148,7 +151,8 @@ cli_create_run_fence (CliCommand  *command,
 
   if (agent == NULL)
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--agent is missing: the name of the fence agent"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--agent is missing. To list the fence agents, run: "
+                                                                    "cluster fence agents"));
       return CLI_EXIT_USAGE;
     }
   return make_of_cluster (command, "fence", "CreateFenceDevice", g_variant_new ("(ss)", command->words[0], agent),

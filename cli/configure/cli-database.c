@@ -156,7 +156,7 @@ cli_database_run_get (CliCommand  *command,
       g_variant_get (reply, "(@a{sv}t)", &value, &revision);
       print_values (context, command->words, value, revision);
       if (g_variant_n_children (value) < g_strv_length (command->words))
-        g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("some of these keys have no value"));
+        g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("Some of these keys have no value"));
       return CLI_EXIT_DONE;
     }
   reply = call (command, "Get", g_variant_new ("(s@a{sv})", command->words[0], make_options (command)), "(vt)", error);
@@ -478,6 +478,8 @@ cli_database_run_watch (CliCommand  *command,
   cli_connection_watch (command->context->connection, NULL, NULL);
   g_dbus_connection_signal_unsubscribe (bus, subscription);
   if (self.is_lost)
-    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE, _("the cluster service is gone"));
+    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE, _("The connection to the cluster service was "
+                                                                        "lost. To check the service, run: systemctl "
+                                                                        "status clusterd"));
   return CLI_EXIT_DONE;
 }

@@ -176,12 +176,6 @@ take_common (CliSettings  *self,
       g_ptr_array_add (self->reset, g_strdup (name));
       return TRUE;
     }
-  if (g_str_equal (type, "o") || g_str_equal (type, "ao") || g_str_equal (type, "a{sv}"))
-    {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                   _("%s is not set as a property: it has a verb of its own, or is the service's; see “cluster help”"), name);
-      return FALSE;
-    }
   value = cli_value_parse (name, type, NULL, text, error);
   if (value != NULL)
     g_hash_table_replace (self->common, g_strdup (name), value);
@@ -248,12 +242,14 @@ take_word (CliSettings      *self,
 
   if (equals == NULL || equals == word)
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not NAME=VALUE"), word);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not in the form NAME=VALUE"), word);
       return FALSE;
     }
   declared = find_declared (type, written);
   if (!context->options->private)
     signature = find_common (kind, object, written, &name);
+  if (signature != NULL && equals[1] != '\0' && !cli_hints_check_settable (kind, object, name, signature, error))
+    return FALSE;
   if (signature != NULL && is_agent_delay (kind, written, equals + 1))
     {
       g_autofree char *number = g_strstrip (g_strdup (equals + 1)), *seconds = g_strconcat (number, "s", NULL);
@@ -270,11 +266,13 @@ take_word (CliSettings      *self,
     return take_free (self, object, written, equals + 1, error);
   if (type != NULL)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                 _("a %s of the type %s has no property “%s”; “cluster type show %s” lists its own, “cluster help %s set” those of every %s"),
-                 kind->noun, cli_object_get_name (type), written, cli_object_get_name (type), kind->noun, kind->noun);
+                 _("This %s (type %s) has no property “%s”. To list the properties, run “cluster type show %s” and "
+                   "“cluster help %s set”"),
+                 kind->noun, cli_object_get_name (type), written, cli_object_get_name (type), kind->noun);
   else
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                 _("a %s has no property “%s”; “cluster help %s set” lists them, --private sets a private one"),
+                 _("This %s has no property “%s”. To set a private property, add --private. To list the properties, run "
+                   "“cluster help %s set”"),
                  kind->noun, written, kind->noun);
   cli_hints_suggest_property (kind, object, type, written, error);
   return FALSE;
@@ -361,7 +359,8 @@ find_target (CliCommand       *command,
     {
       object = cli_model_get_single (model, command->verb->noun);
       if (object == NULL)
-        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("this machine belongs to no cluster"));
+        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("This machine is not in a cluster. To create one, "
+                                                                  "run: cluster create NAME"));
       return object;
     }
   object = cli_call_find_object (command, &command->verb->arguments[0], command->words[0], error);
@@ -426,7 +425,8 @@ cli_settings_run_set (CliCommand  *command,
   if (calls->len > 1 && command->context->options->expect_revision != NULL)
     {
       g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                           _("--expect-revision goes with one kind of change: set common properties, private ones and defaults in separate commands"));
+                           _("With --expect-revision, this version of the service accepts one kind of change at a time. "
+                             "Use separate commands for common properties, private properties and defaults"));
       return CLI_EXIT_USAGE;
     }
   return cli_change_run (command, calls, TRUE, error);
@@ -480,6 +480,6 @@ cli_settings_run_check (CliCommand  *command,
       cli_terminal_print (&context->out, CLI_COLOUR_WARNING, "%s: %s %s\n", name, what, advice);
     }
   if (!cli_context_is_json (context) && g_variant_n_children (problems) == 0)
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("no problems\n"));
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("No problems found.\n"));
   return g_variant_n_children (problems) > 0 ? CLI_EXIT_REFUSED : CLI_EXIT_DONE;
 }

@@ -97,7 +97,7 @@ cli_snapshot_run_save (CliCommand  *command,
 {
   g_autoptr(ClusterSnapshot) snapshot = take (command->context, error);
   g_autoptr(GFile) file = g_file_new_for_path (command->words[0]);
-  g_autofree char *path = g_file_get_path (file), *text = g_strdup_printf (_("the cluster is written to %s"), path);
+  g_autofree char *path = g_file_get_path (file), *text = g_strdup_printf (_("Snapshot saved to %s"), path);
 
   if (snapshot == NULL || !cluster_snapshot_write (snapshot, file, NULL, error))
     return CLI_EXIT_GENERAL;
@@ -118,7 +118,7 @@ read_snapshot (const char  *path,
   if (snapshot == NULL && strstr (problem->message, path) != NULL)
     g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, problem->message);
   else if (snapshot == NULL)
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("cannot read “%s”: %s"), path, problem->message);
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Cannot read “%s”: %s"), path, problem->message);
   return snapshot;
 }
 
@@ -164,7 +164,7 @@ cli_snapshot_run_show (CliCommand  *command,
     return CLI_EXIT_USAGE;
   name = cli_verb_get_name (inner.verb);
   if (!cli_snapshot_can_run (inner.verb))
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("“%s” needs the cluster itself: a snapshot can be looked at only"), name);
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("“%s” requires a live cluster and cannot run on a snapshot"), name);
   else if (cli_options_check (context->options, inner.verb->options, name, error) && (context->snapshot = read_snapshot (command->words[0], error)) != NULL)
     code = inner.verb->run (&inner, error);
   g_strfreev (inner.words);
@@ -203,9 +203,9 @@ print_changes (CliContext                *context,
   g_autofree char *reference = object != NULL ? cli_object_get_reference (object) : g_strdup (change->path), *clean = cli_terminal_clean (out, reference);
 
   if (change->is_new)
-    cli_terminal_print (out, CLI_COLOUR_SUCCESS, _("%s: is new\n"), clean);
+    cli_terminal_print (out, CLI_COLOUR_SUCCESS, _("%s: added\n"), clean);
   if (change->is_gone)
-    cli_terminal_print (out, CLI_COLOUR_ERROR, _("%s: is gone\n"), clean);
+    cli_terminal_print (out, CLI_COLOUR_ERROR, _("%s: removed\n"), clean);
   for (guint i = 0; i < change->values->len; i++)
     {
       const ClusterValueChange *value = change->values->pdata[i];
@@ -335,16 +335,17 @@ cli_snapshot_run_open (CliCommand  *command,
   g_autoptr(ClusterSnapshot) snapshot = read_snapshot (command->words[0], error);
   g_autoptr(GFile) file = g_file_new_for_path (command->words[0]);
   g_autofree char *path = g_file_get_path (file), *program = g_find_program_in_path (ADMINISTRATOR);
-  g_autofree char *text = g_strdup_printf (_("Cluster Administrator shows %s"), path);
+  g_autofree char *text = g_strdup_printf (_("Opened %s in Cluster Administrator"), path);
   char *words[] = { program, path, NULL };
 
   if (snapshot == NULL)
     return CLI_EXIT_USAGE;
   if (program == NULL || !has_screen ())
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, "%s", program == NULL
-                   ? _("Cluster Administrator is not installed here; install it, copy the file to where it is, or use “cluster snapshot show”")
-                   : _("there is no graphical session here; copy the file to where there is one, or use “cluster snapshot show”"));
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, program == NULL
+                   ? _("Cluster Administrator is not installed on this machine. To view the snapshot as text, run: "
+                       "cluster snapshot show %s")
+                   : _("No graphical session is available. To view the snapshot as text, run: cluster snapshot show %s"), path);
       return CLI_EXIT_REFUSED;
     }
   if (!g_spawn_async (NULL, words, NULL, G_SPAWN_STDOUT_TO_DEV_NULL | G_SPAWN_STDERR_TO_DEV_NULL, leave_terminal, NULL, NULL, error))

@@ -21,7 +21,7 @@ print_list (CliContext *context,
   g_autoptr(CliTable) table = cli_table_new (2);
 
   cli_table_add (table, _("NAME"), CLI_COLOUR_BOLD);
-  cli_table_add (table, _("WHAT IT MAKES"), CLI_COLOUR_BOLD);
+  cli_table_add (table, _("DESCRIPTION"), CLI_COLOUR_BOLD);
   for (guint i = 0; i < templates->len; i++)
     {
       const ClusterTemplate *template = templates->pdata[i];
@@ -65,7 +65,7 @@ cli_template_run_list (CliCommand  *command,
   JsonObject *document;
 
   for (guint i = 0; i < problems->len; i++)
-    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("left out: %s\n"), (char *) problems->pdata[i]);
+    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("Skipped: %s\n"), (char *) problems->pdata[i]);
   if (!cli_context_is_json (context))
     {
       print_list (context, templates);
@@ -95,9 +95,9 @@ describe_answer (const ClusterTemplateQuestion *question)
   if (question->form == CLUSTER_TEMPLATE_SWITCH)
     g_string_append (text, "yes|no");
   if (*question->fallback != '\0')
-    g_string_append_printf (text, text->len > 0 ? _(", else %s") : _("else %s"), question->fallback);
+    g_string_append_printf (text, text->len > 0 ? _(", default %s") : _("default %s"), question->fallback);
   else if (question->is_required)
-    g_string_append (text, _("needed"));
+    g_string_append (text, _("required"));
   return text->len > 0 ? g_strdup (text->str) : g_strdup ("-");
 }
 
@@ -156,7 +156,7 @@ cli_template_run_show (CliCommand  *command,
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n\n", template->preparation);
   cli_table_add (table, _("QUESTION"), CLI_COLOUR_BOLD);
   cli_table_add (table, _("ANSWER"), CLI_COLOUR_BOLD);
-  cli_table_add (table, _("WHAT IT IS"), CLI_COLOUR_BOLD);
+  cli_table_add (table, _("DESCRIPTION"), CLI_COLOUR_BOLD);
   for (guint i = 0; i < template->questions->len; i++)
     {
       const ClusterTemplateQuestion *question = template->questions->pdata[i];
@@ -204,7 +204,8 @@ read_answers (CliCommand             *command,
 
       if (equals == NULL || equals == given[i] || strncmp (given[i], CLUSTER_TEMPLATE_NAME "=", strlen (CLUSTER_TEMPLATE_NAME "=")) == 0)
         {
-          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--set=%s: it takes QUESTION=ANSWER; “cluster template show %s” has the questions"), given[i],
+          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--set=%s is not a valid QUESTION=ANSWER. To list the "
+                                                                "questions, run: cluster template show %s"), given[i],
                        command->context->options->template);
           return NULL;
         }
@@ -257,7 +258,9 @@ cli_template_run_create (CliCommand  *command,
     return CLI_EXIT_USAGE;
   if (settings->reset->len > 0 || g_hash_table_size (settings->private) > 0)
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("only common properties of the group can be given here; answers to the template are given with --set"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Only common group properties can be set here. "
+                                                                    "Answer the template's questions with "
+                                                                    "--set=QUESTION=ANSWER"));
       return CLI_EXIT_USAGE;
     }
   types = list_types (model, template);

@@ -74,7 +74,7 @@ add_condition (const char       *kind,
       g_variant_dict_clear (&dict);
       if (error != NULL && *error == NULL)
         g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, type != NULL
-                     ? _("%s needs KEY=%s") : _("%s needs KEY alone"), kind,
+                     ? _("“%s” requires KEY=%s") : _("“%s” takes a key without a value"), kind,
                      type != NULL && *type == 't' ? "REVISION" : "VALUE");
       return FALSE;
     }
@@ -96,7 +96,7 @@ add_change (const char       *kind,
   if (g_str_equal (kind, "set") != (value != NULL))
     {
       g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, value != NULL
-                   ? _("%s needs KEY alone") : _("%s needs KEY=VALUE"), kind);
+                   ? _("“%s” takes a key without a value") : _("“%s” requires KEY=VALUE"), kind);
       return FALSE;
     }
   g_variant_builder_add (builder, "(ssv)", kind, key, value != NULL ? value : g_variant_new_boolean (FALSE));
@@ -118,7 +118,8 @@ add_pair (const char       *kind,
   if (g_strv_contains (change_kinds, kind))
     return add_change (kind, word, changes, error);
   g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-               _("“%s” is neither a condition (exists, absent, equal, not-equal, revision, unchanged-since) nor a change (set, delete, delete-tree)"), kind);
+               _("“%s” is not a condition (exists, absent, equal, not-equal, revision, unchanged-since) or a change "
+                 "(set, delete, delete-tree)"), kind);
   return FALSE;
 }
 
@@ -143,7 +144,7 @@ cli_transact_run (CliCommand  *command,
     {
       if (command->words[i + 1] == NULL)
         {
-          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s needs a key"), command->words[i]);
+          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” requires a key"), command->words[i]);
           return CLI_EXIT_USAGE;
         }
       if (!add_pair (command->words[i], command->words[i + 1], &guards, &changes, error))

@@ -7,6 +7,7 @@
 #include <sys/time.h>
 #include <unistd.h>
 
+#include "cli-cluster-settings.h"
 #include "cli-complete.h"
 #include "cli-contract.h"
 #include "cli-snapshot.h"
@@ -228,6 +229,8 @@ offer_properties (Completion *self)
       else if (g_str_equal (property->name, name) && g_str_equal (property->signature, "b"))
         offer_words (self, assignment, "yes,no");
     }
+  for (guint i = 0; name == NULL && kind == &cluster_kinds[CLUSTER_KIND_CLUSTER] && cli_cluster_settings[i].name != NULL; i++)
+    offer (self, cli_cluster_settings[i].name, "=");
   fflush (self->context->out.file);
   offer_declared (self, name);
 }

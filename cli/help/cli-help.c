@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cli-cluster-settings.h"
 #include "cli-contract.h"
 #include "cli-help.h"
 #include "cli-json.h"
@@ -85,7 +86,8 @@ print_properties (CliContext    *context,
 {
   GDBusInterfaceInfo *interface = cli_contract_get_interface (kind);
 
-  cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("\nProperties of a %s\n"), kind->noun);
+  cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("\n"
+                                                        "Properties (%s)\n"), kind->noun);
   for (guint i = 0; interface->properties[i] != NULL; i++)
     {
       const GDBusPropertyInfo *property = interface->properties[i];
@@ -96,6 +98,8 @@ print_properties (CliContext    *context,
       doc = cli_contract_get_doc (kind, property->name);
       print_item (context, property->name, doc != NULL ? doc : "");
     }
+  for (guint i = 0; kind->id == CLUSTER_KIND_CLUSTER && cli_cluster_settings[i].name != NULL; i++)
+    print_item (context, cli_cluster_settings[i].name, _(cli_cluster_settings[i].help));
 }
 
 /**
@@ -120,14 +124,15 @@ cli_help_print_verb (CliContext    *context,
   cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("  cluster %s [OPTION…]\n\n"), usage);
   print_wrapped (context, 0, _(verb->help));
   if (verb->call != NULL)
-    cli_terminal_print (&context->out, CLI_COLOUR_DIM, _("On the bus: org.cluster.%s%s\n"),
+    cli_terminal_print (&context->out, CLI_COLOUR_DIM, _("D-Bus method: org.cluster.%s%s\n"),
                         strchr (verb->call, '.') != NULL ? "" : "Group.", verb->call);
   if ((verb->options & ~CLI_OPTION_NAME_NEEDED) != 0)
     {
       cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("\nOptions\n"));
       print_options (context, verb->options);
     }
-  cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("\nOptions of every verb\n"));
+  cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("\n"
+                                                        "Global options\n"));
   print_options (context, 0);
   if (kind != NULL && (g_str_equal (verb->name, "set") || g_str_equal (verb->name, "create"))
       && !g_str_equal (verb->noun, "setup")
@@ -138,8 +143,10 @@ cli_help_print_verb (CliContext    *context,
 static void
 print_all (CliContext *context)
 {
+  print_wrapped (context, 0, _("Manage a high-availability cluster. Cluster Server restarts failed applications and fails them over to other nodes."));
+  cli_terminal_print (&context->out, CLI_COLOUR_NONE, "\n");
   cli_terminal_print (&context->out, CLI_COLOUR_NONE,
-                      _("usage: cluster [NOUN] VERB [NAME…] [PROPERTY=VALUE…] [OPTION…]\n"));
+                      _("Usage: cluster [NOUN] VERB [NAME…] [PROPERTY=VALUE…] [OPTION…]\n"));
   for (const CliNoun *noun = context->nouns; noun->verbs != NULL; noun++)
     {
       if (noun->name == NULL)
@@ -147,12 +154,15 @@ print_all (CliContext *context)
           cli_terminal_print (&context->out, CLI_COLOUR_BOLD, "\n%s\n", _(noun->help));
           print_verbs (context, noun);
           cli_terminal_print (&context->out, CLI_COLOUR_BOLD,
-                              _("\nnouns; “cluster help NOUN” lists the verbs of each\n"));
+                              _("\n"
+                                "Nouns (run “cluster help NOUN” to list their verbs)\n"));
         }
       else
         print_item (context, noun->name, _(noun->help));
     }
-  cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("\noptions of every verb; “cluster help VERB” lists more\n"));
+  cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("\n"
+                                                        "Global options (run “cluster help VERB” for the options of a "
+                                                        "verb)\n"));
   print_options (context, 0);
 }
 
@@ -209,7 +219,8 @@ cli_help_run (CliCommand  *command,
                                                                                                  TRUE) : NULL;
   if (verb == NULL && (second != NULL || (first != NULL && noun == NULL)))
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("there is no verb “%s”; “cluster help” lists all"),
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Unknown command “%s”. To list the commands, run: cluster "
+                                                            "help"),
                    second != NULL ? second : first);
       return CLI_EXIT_USAGE;
     }

@@ -12,7 +12,7 @@ static const char head[] =
   ".\\\" SPDX-License-Identifier: GPL-2.0-or-later\n"
   ".TH CLUSTER 1 \"\" \"Cluster Server " PACKAGE_VERSION "\" \"User Commands\"\n"
   ".SH NAME\n"
-  "cluster \\- look at and command the cluster\n"
+  "cluster \\- manage a high\\-availability cluster\n"
   ".SH EXAMPLES\n"
   ".nf\n"
   "cluster status\n"
@@ -21,36 +21,41 @@ static const char head[] =
   "cluster \\-H anna@fin\\-a status\n"
   ".fi\n"
   ".PP\n"
-  "More are in\n.BR cluster\\-examples (7).\n"
+  "For more examples, see\n.BR cluster\\-examples (7).\n"
   ".SH SYNOPSIS\n"
   ".B cluster\n"
   "[\\fINOUN\\fR] \\fIVERB\\fR [\\fINAME\\fR...] [\\fIPROPERTY\\fR=\\fIVALUE\\fR...] [\\fIOPTION\\fR...]\n"
   ".SH DESCRIPTION\n"
-  "Talks to the cluster service of this machine over D-Bus; any node answers for the whole cluster.\n"
-  "With \\fB\\-H\\fR or \\fB\\-C\\fR, to that of another machine, over\n.BR ssh (1):\n"
-  "with the rights of who logs in there, and asking for a password here if polkit wants one.\n"
-  "Without words it shows the status. On a terminal the beginning of a noun or verb is enough; in scripts it is not.\n"
+  "Cluster Server is a high\\-availability cluster manager. It restarts failed applications and fails them over to other nodes.\n"
   ".PP\n"
-  "An object is named by its name, its id, or with its kind before: \\fIgroup/SQL\\fR.\n"
-  "Short verbs also take kind and name as two words: \\fIpause node B\\fR.\n"
+  "\\fBcluster\\fR connects to the local cluster service over D-Bus. You can manage the whole cluster from any node.\n"
+  "With \\fB\\-H\\fR or \\fB\\-C\\fR, it connects to another machine through\n.BR ssh (1)\n"
+  "and has the permissions of the remote user. If polkit requires a password, you are prompted locally.\n"
   ".PP\n"
-  "Names of properties are written as on the bus, FailoverPeriodMs, or in another case and with dashes, failover\\-period;\n"
-  "durations as 10s, 5min, 1h 30min, 250ms or never; yes and no, lists with commas, hours as 22\\-6.\n"
-  "\\fINAME\\fR= gives the default back. A secret is never written on the command line:\n"
-  "\\fINAME\\fR=@\\fIFILE\\fR reads it from a file, \\fINAME\\fR=\\- from standard input, \\fINAME\\fR=? asks for it.\n"
+  "Without arguments, it shows the status. On a terminal, nouns and verbs can be abbreviated. In scripts they cannot.\n"
+  ".PP\n"
+  "Refer to an object by its name, its ID, or its kind and name: \\fIgroup/SQL\\fR.\n"
+  "The common commands also accept the kind and name as two words: \\fIpause node B\\fR.\n"
+  ".PP\n"
+  "Property names ignore case and dashes, and the unit is optional: FailoverPeriodMs and failover\\-period are the same.\n"
+  "Write durations as 10s, 5min, 1h 30min, 250ms or never, booleans as yes or no, lists with commas, and hours as 22\\-6.\n"
+  "\\fINAME\\fR= restores the default.\n"
+  ".PP\n"
+  "Secrets are not accepted on the command line.\n"
+  "\\fINAME\\fR=@\\fIFILE\\fR reads a secret from a file, \\fINAME\\fR=\\- reads standard input, and \\fINAME\\fR=? prompts for it.\n"
   "Empty input is an error. \\fINAME\\fR=secret:\\fIFILE\\fR makes each node read /etc/cluster/secrets.d/\\fIFILE\\fR.\n"
   ".PP\n"
-  "A verb that changes something waits for the operation to end, until its deadline and 10 seconds more, unless \\-\\-no\\-wait is given.\n"
-  "Ctrl-C stops waiting, never the operation.\n";
+  "Unless you give \\-\\-no\\-wait, a command waits for its operation to finish, for up to 10 seconds past the operation's deadline.\n"
+  "Ctrl-C stops the wait but does not cancel the operation.\n";
 
 static const char tail[] =
   ".SH ENVIRONMENT\n"
-  ".TP\n.B CLUSTER_BUS_ADDRESS\nD-Bus address of the bus instead of the system bus.\n"
+  ".TP\n.B CLUSTER_BUS_ADDRESS\nD-Bus address to use instead of the system bus.\n"
   ".TP\n.B CLUSTER_CONNECTION\nName of a saved connection, as with \\-C.\n"
-  ".TP\n.B CLUSTER_COMPLETION_MS\nHow many milliseconds the completion of a word may take; 150 without it, 1000 over ssh.\n"
-  ".TP\n.B SSH_ASKPASS\nThe program that asks questions, those of polkit too; see ssh(1).\n"
-  ".TP\n.B CLUSTER_DEMO_PROGRAM\nAnother cluster\\-demo than the installed one, for \\-\\-demo.\n"
-  ".TP\n.B NO_COLOR\nNo colours.\n"
+  ".TP\n.B CLUSTER_COMPLETION_MS\nTime limit for shell completion, in milliseconds. The default is 150, or 1000 over ssh.\n"
+  ".TP\n.B SSH_ASKPASS\nProgram that shows ssh and polkit prompts; see ssh(1).\n"
+  ".TP\n.B CLUSTER_DEMO_PROGRAM\nProgram that \\-\\-demo starts instead of the installed cluster\\-demo.\n"
+  ".TP\n.B NO_COLOR\nDisables color.\n"
   ".SH FILES\n.TP\n.I ~/.config/cluster/connections.conf\nThe saved connections.\n"
   ".SH SEE ALSO\n"
   ".BR cluster\\-examples (7),\n.BR cluster\\-json (5),\n.BR cluster\\-demo (8),\n.BR busctl (1)\n";
@@ -118,7 +123,7 @@ write_verb (FILE          *file,
       fprintf (file, ".\n");
     }
   if ((verb->options & CLI_OPTION_PLAN) != 0)
-    fprintf (file, "Takes the options of changes.\n");
+    fprintf (file, "Also accepts the change options.\n");
   fprintf (file, ".nf\n");
   for (guint i = 0; examples[i] != NULL; i++)
     {
@@ -140,21 +145,21 @@ cli_man_write (FILE          *file,
                const CliNoun *nouns)
 {
   fputs (head, file);
-  fputs (".SH OPTIONS OF EVERY VERB\n", file);
+  fputs (".SH GLOBAL OPTIONS\n", file);
   write_options (file, 0);
-  fputs (".SH OPTIONS OF CHANGES\n", file);
+  fputs (".SH CHANGE OPTIONS\n", file);
   write_options (file, CLI_OPTIONS_CHANGE);
   fputs (".SH OTHER OPTIONS\n", file);
   write_options (file, ~CLI_OPTIONS_CHANGE);
   for (const CliNoun *noun = nouns; noun->verbs != NULL; noun++)
     {
       if (noun->name == NULL)
-        fputs (".SH VERBS OF DAILY WORK\n", file);
+        fputs (".SH COMMON COMMANDS\n", file);
       else
         {
           g_autofree char *name = g_ascii_strup (noun->name, -1), *help = escape (noun->help);
 
-          fprintf (file, ".SH %s\nAbout %s.\n", name, help);
+          fprintf (file, ".SH %s\n%s.\n", name, help);
         }
       for (const CliVerb *verb = noun->verbs; verb->name != NULL; verb++)
         write_verb (file, verb);
@@ -166,7 +171,7 @@ cli_man_write (FILE          *file,
 
       fprintf (file, ".TP\n.B %u\n%s.\n", i, text);
     }
-  fputs (".PP\nWarnings never change it, but with \\-\\-strict they are refusals. \\fBcheck\\fR has the codes of monitoring plugins instead,\n"
+  fputs (".PP\nWarnings do not affect the exit status unless you give \\-\\-strict. \\fBcheck\\fR uses the exit codes of monitoring plugins,\n"
          "and \\fBconfig diff\\fR exits with 1 when there is a difference.\n", file);
   fputs (tail, file);
 }

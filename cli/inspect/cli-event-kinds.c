@@ -127,11 +127,11 @@ cli_event_kinds_check (CliContext *context, GError **error)
     return TRUE;
   if (suggestion.best == NULL)
     {
-      warning = g_strdup_printf (_("“%s” is not a known kind of event, and no such event was recorded."), *kind);
+      warning = g_strdup_printf (_("“%s” is not a known event kind, and no such event was recorded."), *kind);
       cli_context_warn (context, warning);
       return TRUE;
     }
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not a known kind of event"), *kind);
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not a known event kind"), *kind);
   cluster_suggestion_add_to_error (&suggestion, error);
   return FALSE;
 }

@@ -214,7 +214,7 @@ make_filter (Stream  *self,
   if (options->severity != NULL && rank (options->severity) == 0 && !g_str_equal (options->severity, "info"))
     {
       g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                   _("--severity is info, notice, warning, error or critical, not “%s”"), options->severity);
+                   _("--severity must be info, notice, warning, error or critical, not “%s”"), options->severity);
       return NULL;
     }
   if (options->severity != NULL)

@@ -197,7 +197,8 @@ cli_explain_run (CliCommand  *command,
   if (argument->form == CLI_ARGUMENT_SELF && command->words[0] != NULL)
     object = cli_call_find_object (command, argument, command->words[0], error);
   else if ((object = cli_model_get_single (model, "cluster")) == NULL)
-    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("this machine belongs to no cluster"));
+    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("This machine is not in a cluster. To create one, "
+                                                                      "run: cluster create NAME"));
   if (object == NULL)
     return CLI_EXIT_NOT_FOUND;
   if (number != NULL && (decision = cli_value_parse ("decision", "t", NULL, number, error)) == NULL)

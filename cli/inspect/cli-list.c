@@ -25,8 +25,9 @@ find_field (const CliKind  *kind,
     return property->name;
   if (g_ascii_strcasecmp (written, "id") == 0)
     return "Id";
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("a %s has no field “%s”; “cluster %s show” lists them"),
-               kind->noun, written, kind->noun);
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Unknown %s field “%s”. To list the fields, run “cluster %s "
+                                                        "show%s”"),
+               kind->noun, written, kind->noun, cluster_kind_is_single (kind) ? "" : " NAME");
   for (GDBusPropertyInfo **known = cli_contract_get_interface (kind)->properties; *known != NULL; known++)
     cluster_suggestion_consider (&suggestion, (*known)->name);
   cluster_suggestion_add_to_error (&suggestion, error);
@@ -99,6 +100,23 @@ cli_list_print_cell (CliContext       *context,
     *text = cli_value_format (model, field, value);
 }
 
+/* A reason that an earlier row has is replaced by a reference to that row. @first maps each reason to the row's name. */
+static void
+shorten_repeated (GHashTable       *first,
+                  const CliObject  *object,
+                  char            **text)
+{
+  const char *name = g_hash_table_lookup (first, *text);
+
+  if (name != NULL)
+    {
+      g_free (*text);
+      *text = g_strdup_printf (_("(same as %s)"), name);
+    }
+  else if (**text != '\0')
+    g_hash_table_insert (first, g_strdup (*text), (gpointer) cli_object_get_name (object));
+}
+
 static void
 print_table (CliContext *context,
              CliModel   *model,
@@ -106,6 +124,7 @@ print_table (CliContext *context,
              GPtrArray  *columns)
 {
   g_autoptr(CliTable) table = cli_table_new (columns->len);
+  g_autoptr(GHashTable) reasons = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (guint i = 0; i < columns->len; i++)
     {
@@ -121,6 +140,8 @@ print_table (CliContext *context,
         CliColour colour;
 
         cli_list_print_cell (context, model, objects->pdata[row], columns->pdata[i], &text, &colour);
+        if (g_str_equal (columns->pdata[i], "Reason") && !context->options->no_legend)
+          shorten_repeated (reasons, objects->pdata[row], &text);
         cli_table_add (table, text, colour);
       }
   cli_table_print (table, &context->out, "", !context->options->no_legend);

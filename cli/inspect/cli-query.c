@@ -47,7 +47,7 @@ cli_query_run_log (CliCommand  *command,
     node = cli_call_find_object (command, &command->verb->arguments[0], command->words[0], error);
   else if (cluster == NULL || (node = cli_model_get (model, cli_object_get_string (cluster, "LocalNode"))) == NULL)
     g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND,
-                         _("this machine is no node of a cluster: name a node"));
+                         _("This machine is not a cluster node. Name the node: cluster log NODE"));
   if (node == NULL)
     return CLI_EXIT_NOT_FOUND;
   reply = cli_context_call (context, node->path, "Node", "ReadLog",
@@ -73,18 +73,36 @@ cli_query_run_log (CliCommand  *command,
   return CLI_EXIT_DONE;
 }
 
+/* Advice that several findings share is printed once. @advised maps each advice to the object that it was printed for. */
+static char *
+describe_finding (GHashTable *advised,
+                  const char *reference,
+                  const char *what,
+                  const char *advice)
+{
+  const char *first = g_hash_table_lookup (advised, advice);
+  const char *stop = g_str_has_suffix (what, ".") ? "" : ".";
+
+  if (first != NULL)
+    return g_strdup_printf (_("%s: %s%s (same fix as for %s)"), reference, what, stop, first);
+  if (*advice != '\0')
+    g_hash_table_insert (advised, g_strdup (advice), g_strdup (reference));
+  return g_strchomp (g_strdup_printf ("%s: %s%s %s", reference, what, stop, advice));
+}
+
 /* Findings, the worst decides: an error is a refusal of the configuration. */
 static CliExit
 print_findings (CliContext *context,
                 GVariant   *findings)
 {
+  g_autoptr(GHashTable) advised = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   CliExit result = CLI_EXIT_DONE;
 
   for (gsize i = 0; i < g_variant_n_children (findings); i++)
     {
       g_autoptr(GVariant) finding = g_variant_get_child_value (findings, i);
       const char *severity = "info", *what = "", *advice = "", *path = "/";
-      g_autofree char *reference = NULL, *clean_what = NULL, *clean_advice = NULL;
+      g_autofree char *reference = NULL, *text = NULL, *clean = NULL;
       gboolean is_error;
 
       g_variant_lookup (finding, "severity", "&s", &severity);
@@ -97,12 +115,12 @@ print_findings (CliContext *context,
       if (cli_context_is_json (context))
         continue;
       reference = cli_model_describe (cli_context_peek_model (context), path);
-      clean_what = cli_terminal_clean (&context->out, what);
-      clean_advice = cli_terminal_clean (&context->out, advice);
+      text = describe_finding (advised, reference, what, advice);
+      clean = cli_terminal_clean (&context->out, text);
       cli_terminal_print (&context->out, is_error ? CLI_COLOUR_ERROR : g_str_equal (severity, "warning")
                           ? CLI_COLOUR_WARNING : CLI_COLOUR_NONE,
                           "%-8s", severity);
-      cli_terminal_print (&context->out, CLI_COLOUR_NONE, " %s: %s. %s\n", reference, clean_what, clean_advice);
+      cli_terminal_print (&context->out, CLI_COLOUR_NONE, " %s\n", clean);
     }
   if (cli_context_is_json (context))
     {
@@ -112,7 +130,7 @@ print_findings (CliContext *context,
       cli_json_print (context, document);
     }
   else if (g_variant_n_children (findings) == 0)
-    cli_terminal_print (&context->out, CLI_COLOUR_SUCCESS, _("nothing found\n"));
+    cli_terminal_print (&context->out, CLI_COLOUR_SUCCESS, _("No problems found.\n"));
   return result;
 }
 
@@ -167,7 +185,7 @@ add_words (char         **words,
       if (parts[0] == NULL || parts[1] == NULL)
         {
           g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                       _("“%s” is not NAME=VALUE, or NAME:TYPE=VALUE with a D-Bus type"), *words);
+                       _("“%s” is not in the form NAME=VALUE or NAME:TYPE=VALUE, where TYPE is a D-Bus type"), *words);
           return FALSE;
         }
       name = colon != NULL ? g_strndup (parts[0], colon - parts[0]) : g_strdup (parts[0]);

@@ -134,7 +134,8 @@ print_declared_all (CliContext      *context,
 
   if (all == NULL || !g_variant_is_of_type (all, G_VARIANT_TYPE ("aa{sv}")) || g_variant_n_children (all) == 0)
     return;
-  cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("\nProperties of its resources\n"));
+  cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("\n"
+                                                        "Properties of resources of this type\n"));
   for (gsize i = 0; i < g_variant_n_children (all); i++)
     {
       g_autoptr(GVariant) declared = g_variant_get_child_value (all, i);
@@ -168,7 +169,8 @@ cli_show_run (CliCommand  *command,
     object = cli_call_find_object (command, &command->verb->arguments[0], command->words[0], error);
   else if ((object = cli_model_get_single (model, command->verb->noun)) == NULL)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND,
-                 _("this machine shows no %s: it may belong to no cluster; see “cluster setup show”"), command->verb->noun);
+                 _("No %s information is available. To check whether this machine is in a cluster, run: cluster setup "
+                   "show"), command->verb->noun);
   if (object == NULL)
     return CLI_EXIT_NOT_FOUND;
   if (cli_context_is_json (context))

@@ -7,6 +7,7 @@
 
 #include "cli-json.h"
 #include "cli-overview.h"
+#include "cli-problems.h"
 #include "cli-state.h"
 #include "cli-status.h"
 #include "cli-time.h"
@@ -16,6 +17,7 @@ typedef struct
   CliContext *context;
   GMainLoop *loop;
   gboolean lost;
+  GString *last_reason; /* of the previous line, which the next one does not repeat */
 } Follow;
 
 static void
@@ -28,7 +30,7 @@ print_json (CliContext *context,
   };
   static const char *const singles[] = { "cluster", "quorum" };
   JsonObject *document = cli_json_document ("status");
-  g_autoptr(GPtrArray) problems = cli_overview_list_problems (model);
+  g_autoptr(GPtrArray) problems = cli_problems_list (model);
   JsonArray *array = json_array_new ();
 
   for (guint i = 0; i < G_N_ELEMENTS (singles); i++)
@@ -56,15 +58,17 @@ print_json (CliContext *context,
 }
 
 static void
-print_change (CliContext      *context,
+print_change (Follow          *follow,
               CliModel        *model,
               const CliObject *object,
               const char      *from,
               const char      *to)
 {
+  CliContext *context = follow->context;
   g_autofree char *reference = cli_object_get_reference (object);
   g_autofree char *clean = cli_terminal_clean (&context->out, reference);
   g_autofree char *time = NULL, *reason = cli_terminal_clean (&context->out, cli_object_get_string (object, "Reason"));
+  const char *shown = g_str_equal (reason, follow->last_reason->str) ? "" : reason;
   JsonObject *document;
 
   if (cli_context_is_json (context))
@@ -80,7 +84,8 @@ print_change (CliContext      *context,
     }
   time = cli_time_format (g_get_real_time (), g_get_real_time ());
   cli_terminal_print (&context->out, cli_state_find (to)->colour, "%s  %s  %s -> %s%s%s\n", time, clean, from, to,
-                      *reason != '\0' ? "  " : "", reason);
+                      *shown != '\0' ? "  " : "", shown);
+  g_string_assign (follow->last_reason, reason);
   fflush (context->out.file);
 }
 
@@ -104,7 +109,7 @@ changed_cb (CliModel        *model,
   if (before != NULL)
     g_variant_lookup (before, "State", "&s", &from);
   if (!g_str_equal (from, to) && *to != '\0')
-    print_change (follow->context, model, object, from, to);
+    print_change (follow, model, object, from, to);
   if (ferror (follow->context->out.file))
     g_main_loop_quit (follow->loop);
 }
@@ -147,7 +152,8 @@ follow (CliContext  *context,
         GError     **error)
 {
   g_autoptr(GMainLoop) loop = g_main_loop_new (NULL, FALSE);
-  Follow self = { context, loop, FALSE };
+  g_autoptr(GString) last_reason = g_string_new (NULL);
+  Follow self = { context, loop, FALSE, last_reason };
   gboolean goes_on = cli_context_connect (context, error) != NULL && follow_node (&self, error);
 
   while (goes_on && self.lost)
@@ -280,16 +286,16 @@ cli_status_run_check (CliCommand  *command,
   if (model == NULL)
     g_string_append (words, local->message);
   else if (cli_model_get_single (model, "cluster") == NULL)
-    g_string_append (words, "this machine belongs to no cluster");
+    g_string_append (words, "this machine is not in a cluster");
   else
     result = check (model, words, data);
-  clean = cli_terminal_clean (&context->out, words->len > 0 ? words->str : "all is well");
+  clean = cli_terminal_clean (&context->out, words->len > 0 ? words->str : "no problems");
   if (cli_context_is_json (context))
     {
       JsonObject *document = cli_json_document ("check");
 
       json_object_set_string_member (document, "result", results[result]);
-      json_object_set_string_member (document, "message", words->len > 0 ? words->str : "all is well");
+      json_object_set_string_member (document, "message", words->len > 0 ? words->str : "no problems");
       json_object_set_string_member (document, "data", data->str);
       cli_json_print (context, document);
       return result;

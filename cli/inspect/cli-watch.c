@@ -11,6 +11,7 @@
 
 #include "cli-explain.h"
 #include "cli-overview.h"
+#include "cli-problems.h"
 #include "cli-watch.h"
 
 /* Many objects may change in one moment: one picture shows them all. */
@@ -60,7 +61,7 @@ show (Watch *self,
     fprintf (screen, "%s\033[K\n", lines[i]);
   if (shown < count)
     {
-      cli_terminal_print (&self->context->out, CLI_COLOUR_DIM, _("(%d more lines; / and p show less)"), count - shown);
+      cli_terminal_print (&self->context->out, CLI_COLOUR_DIM, _("(%d more lines; press / or p to filter)"), count - shown);
       fputs ("\033[K\n", screen);
     }
   fputs ("\033[J", screen);
@@ -80,7 +81,7 @@ static void
 print_explanations (Watch      *self,
                     CliContext *context)
 {
-  g_autoptr(GPtrArray) problems = cli_overview_list_problems (self->model);
+  g_autoptr(GPtrArray) problems = cli_problems_list (self->model);
 
   if (problems->len == 0)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("No problems to explain.\n"));
@@ -293,7 +294,7 @@ cli_watch_run (CliCommand  *command,
   if (!context->out.is_terminal || !isatty (STDIN_FILENO) || cli_context_is_json (context))
     {
       g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                           _("“watch” needs a terminal; “cluster status --follow” writes lines"));
+                           _("“watch” requires a terminal. For line-by-line output, run: cluster status --follow"));
       return CLI_EXIT_USAGE;
     }
   goes_on = cli_context_connect (context, error) != NULL;

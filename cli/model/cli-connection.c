@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-duration.h"
 #include "cluster-error.h"
 #include "cluster-relay.h"
 #include "cli-connection.h"
@@ -46,7 +47,7 @@ cli_connection_open (const char  *address,
     bus = g_bus_get_sync (G_BUS_TYPE_SYSTEM, NULL, &local);
   if (bus == NULL)
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE, _("cannot connect to the bus “%s”: %s"),
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE, _("Cannot connect to the bus “%s”: %s"),
                    address != NULL && *address != '\0' ? address : _("system bus"), local->message);
       return NULL;
     }
@@ -157,23 +158,26 @@ get_endpoint (CliConnection *self)
 
 static void
 explain_error (CliConnection  *self,
-               const char     *method,
                GError         *local,
                GError        **error)
 {
+  g_autofree char *limit = cluster_duration_format (self->timeout_ms * G_TIME_SPAN_MILLISECOND);
+
   g_dbus_error_strip_remote_error (local);
   if (g_error_matches (local, G_DBUS_ERROR, G_DBUS_ERROR_SERVICE_UNKNOWN)
       || g_error_matches (local, G_DBUS_ERROR, G_DBUS_ERROR_NAME_HAS_NO_OWNER))
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
-                 _("the cluster service does not run on %s: nobody is %s on the bus"),
-                 self->remote != NULL ? cluster_remote_get_host (self->remote) : _("this machine"), CLUSTER_SERVICE_NAME);
+                 _("The cluster service is not running on %s. To start it, run there: systemctl start clusterd"),
+                 self->remote != NULL ? cluster_remote_get_host (self->remote) : _("this machine"));
   else if (g_error_matches (local, G_IO_ERROR, G_IO_ERROR_CLOSED)
            || g_error_matches (local, G_DBUS_ERROR, G_DBUS_ERROR_NO_REPLY))
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
-                 _("the connection to the cluster service was lost during %s: whether it was done is not known"), method);
+                 _("The connection to the cluster service was lost, so the result of the request is unknown. To check "
+                   "it, run: cluster status"));
   else if (g_error_matches (local, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING,
-                 _("the cluster service did not answer %s in %d s: whether it was done is not known"), method, self->timeout_ms / 1000);
+                 _("The cluster service did not respond within %s, so the result of the request is unknown. To check "
+                   "it, run: cluster status"), limit);
   else
     g_propagate_error (error, g_error_copy (local));
 }
@@ -206,7 +210,7 @@ cli_connection_call (CliConnection  *self,
   GVariant *reply = cluster_endpoint_call_sync (&endpoint, path, interface, method, parameters, G_VARIANT_TYPE (reply_type), NULL, &local);
 
   if (reply == NULL)
-    explain_error (self, method, local, error);
+    explain_error (self, local, error);
   return reply;
 }
 
@@ -233,6 +237,6 @@ cli_connection_list (CliConnection  *self,
   GVariant *objects = cluster_endpoint_list_sync (&endpoint, NULL, &local);
 
   if (objects == NULL)
-    explain_error (self, "GetObjects", local, error);
+    explain_error (self, local, error);
   return objects;
 }

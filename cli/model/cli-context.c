@@ -50,7 +50,8 @@ choose_remote (CliContext     *self,
 
   if ((options->host != NULL) + (options->connection != NULL) + (options->bus_address != NULL) + options->demo > 1)
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--host, --connection, --demo and --bus-address contradict each other"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Use only one of --host, --connection, --demo and "
+                                                                    "--bus-address"));
       return FALSE;
     }
   if (options->host != NULL)
@@ -59,7 +60,7 @@ choose_remote (CliContext     *self,
 
       if (hosts[0] == NULL || g_strv_contains ((const char *const *) hosts, ""))
         {
-          g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--host needs the name of a machine"));
+          g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--host requires a host name"));
           return FALSE;
         }
       *remote = cluster_remote_new ((const char *const *) hosts);
@@ -93,7 +94,8 @@ cli_context_connect (CliContext  *self,
     return self->connection;
   if (self->snapshot != NULL)
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("a snapshot does not tell that; ask the cluster itself"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("A snapshot does not contain this information. "
+                                                                      "Run the command on the live cluster"));
       return NULL;
     }
   if (self->options->timeout != NULL
@@ -134,10 +136,12 @@ cli_context_connect_again (CliContext  *self,
   cli_context_forget (self);
   if (remote == NULL)
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE, _("the cluster service is gone"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE, _("The connection to the cluster service was "
+                                                                          "lost. To check the service, run: systemctl "
+                                                                          "status clusterd"));
       return FALSE;
     }
-  cli_terminal_print (&self->err, CLI_COLOUR_WARNING, _("%s does not answer any more\n"), cluster_remote_get_host (remote));
+  cli_terminal_print (&self->err, CLI_COLOUR_WARNING, _("Lost the connection to %s\n"), cluster_remote_get_host (remote));
   g_clear_pointer (&self->connection, cli_connection_free);
   self->connection = cli_connection_open_remote (remote, error);
   if (self->connection != NULL)
@@ -378,7 +382,8 @@ cli_context_ask (CliContext  *self,
     return TRUE;
   if (!cli_context_may_ask (self))
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_CONFIRMATION, _("%s — needs --yes, for nobody can be asked"),
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_CONFIRMATION, _("%s To confirm without a prompt, repeat the command "
+                                                                   "with --yes"),
                    question);
       return FALSE;
     }
@@ -386,6 +391,6 @@ cli_context_ask (CliContext  *self,
   fflush (self->err.file);
   if (fgets (answer, sizeof answer, stdin) != NULL && (answer[0] == 'y' || answer[0] == 'Y'))
     return TRUE;
-  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_CONFIRMATION, _("nothing was changed"));
+  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_CONFIRMATION, _("Canceled. Nothing was changed"));
   return FALSE;
 }

@@ -133,7 +133,8 @@ choose_kinds (const char *nouns, const char **name, char **words, GError **error
   *words = noun != NULL && kinds->len > 0 ? g_strdup (noun) : g_strjoinv (_(" or "), possible);
   if (kinds->len == 0)
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s”: a %s is needed here"), *name, *words);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
+                   _("“%s” is the wrong kind of object. Expected: %s"), *name, *words);
       return NULL;
     }
   if (slash != NULL)
@@ -158,7 +159,7 @@ find (CliModel *self, const char *nouns, const char *name, gboolean is_exact, GE
       if (object != NULL && found != NULL)
         {
           g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                       _("“%s” is the name of several objects: write %s/%s or %s/%s"), name, found->kind->noun, name,
+                       _("The name “%s” is ambiguous. Use %s/%s or %s/%s"), name, found->kind->noun, name,
                           object->kind->noun, name);
           return NULL;
         }
@@ -171,7 +172,7 @@ find (CliModel *self, const char *nouns, const char *name, gboolean is_exact, GE
   found = find_similar (self, kinds, name, &suggestion);
   if (found != NULL && !is_exact)
     return found;
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("there is no %s “%s”"), words, name);
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("The %s “%s” does not exist"), words, name);
   cluster_suggestion_add_to_error (&suggestion, error);
   return NULL;
 }

@@ -47,11 +47,13 @@ advise_on_nodes (CliModel *model, const CliObject *cluster, gboolean is_alone)
     return NULL;
   if (has_devices)
     return g_strdup_printf (
-      _("Fencing does not work for %s, so a safe failover is not possible; to see why, run “cluster validate”."),
+      _("Fencing does not work for %s, so a safe failover is not possible. To find the cause, run: cluster validate"),
          names->str);
-  return g_strdup_printf (_("Fencing is not set up for %s, so no failover will happen after a node failure; add a device with “cluster fence create”, then "
-                            "assign it with “cluster node fence-levels NODE DEVICE”."),
-    names->str);
+  return g_strdup_printf (
+    _("Fencing is not configured for %s, so no failover will happen after a node failure. Add a "
+                            "device with “cluster fence create DEVICE --agent=AGENT”, then assign it with “cluster node "
+                            "fence-levels NODE DEVICE”."),
+       names->str);
 }
 
 /* One of two voters has no majority, so it cannot take over on the strength of the other node's watchdog. */
@@ -85,6 +87,8 @@ cli_failover_advice_new (CliModel *model, gboolean even_for_one_node)
   advice = requires_fencing (cluster) ? advise_on_nodes (model, cluster, nodes->len < 2) : NULL;
   if (advice != NULL || !is_unfenced_pair (model, nodes))
     return advice;
-  return g_strdup (_("Two nodes need fence devices or a witness to keep quorum, so no failover will happen after a node failure; add them with "
-                     "“cluster fence create” or “cluster quorum witness”."));
+  return g_strdup (
+    _("Two nodes need fence devices or a witness to keep quorum, so no failover will happen after a node "
+                     "failure. Add them with “cluster fence create DEVICE --agent=AGENT” or “cluster quorum witness "
+                     "disk Path=PATH”."));
 }

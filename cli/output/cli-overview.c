@@ -7,6 +7,7 @@
 
 #include "cli-failover-advice.h"
 #include "cli-overview.h"
+#include "cli-problems.h"
 #include "cli-state.h"
 #include "cli-time.h"
 #include "cli-value.h"
@@ -69,11 +70,9 @@ describe_group (const CliOverview *self,
     }
   if (hold != NULL && g_variant_n_children (hold) > 0)
     {
-      g_string_append (text, _("  held"));
+      g_string_append (text, _("  on hold"));
       append_details (text, hold);
     }
-  if (cli_state_get_severity (group) > 0)
-    g_string_append_printf (text, "  %s", cli_object_get_string (group, "Reason"));
   return g_string_free (text, FALSE);
 }
 
@@ -82,7 +81,6 @@ describe_resource (const CliOverview *self,
                    const CliObject   *resource)
 {
   GString *text = g_string_new (cli_object_get_string (resource, "Type"));
-  const char *reason = cli_object_get_string (resource, "Reason");
 
   if (cli_object_get_boolean (resource, "Maintenance"))
     {
@@ -93,8 +91,6 @@ describe_resource (const CliOverview *self,
       if (time != NULL)
         g_string_append_printf (text, _(" until %s"), time);
     }
-  if (cli_state_get_severity (resource) > 0)
-    g_string_append_printf (text, "  %s", *reason != '\0' ? reason : cli_object_get_string (resource, "StateDetail"));
   return g_string_free (text, FALSE);
 }
 
@@ -108,7 +104,7 @@ describe_node (const CliOverview *self,
                                                                    information) : g_strdup ("");
   gboolean is_local = g_str_equal (cli_object_get_string (cli_model_get_single (self->model, "cluster"), "LocalNode"), node->path);
   gboolean is_remote = self->context->connection != NULL && self->context->connection->remote != NULL;
-  const char *local = !is_local || self->context->snapshot != NULL ? "" : is_remote ? _("answers") : _("this machine");
+  const char *local = !is_local || self->context->snapshot != NULL ? "" : is_remote ? _("connected") : _("this machine");
 
   return g_strdup_printf ("%s%s%s%s%s", local, *drain != '\0' && !g_str_equal (drain, "none") ? "  " : "",
                           g_str_equal (drain, "none") ? "" : drain, *words != '\0' ? "  " : "", words);
@@ -259,14 +255,16 @@ print_head (const CliOverview *self,
       g_autofree char *time = cli_time_format ((gint64) self->context->snapshot->time_us, g_get_real_time ());
 
       /* Translators: a time */
-      cli_terminal_print (out, CLI_COLOUR_WARNING, _("  as it was at %s"), time);
+      cli_terminal_print (out, CLI_COLOUR_WARNING, _("  snapshot from %s"), time);
     }
   cli_terminal_print (out, CLI_COLOUR_NONE, "\n");
   if (was_evicted (self->model, cluster))
     cli_terminal_print (out, CLI_COLOUR_WARNING,
-                        _("This machine was taken out of the cluster: what it shows is old. “cluster setup remove --confirm=%s” frees it for another one.\n"), name);
+                        _("This node was evicted, so the status below is out of date. To reset this machine, run: "
+                          "cluster setup remove --confirm=%s\n"), name);
   else if (cli_object_get_boolean (cluster, "Stale"))
-    cli_terminal_print (out, CLI_COLOUR_WARNING, _("This node is behind the cluster: what it shows may be old.\n"));
+    cli_terminal_print (out, CLI_COLOUR_WARNING, _("This node is not in sync with the cluster. The status below may be "
+                                                   "out of date.\n"));
 }
 
 static const char *
@@ -296,49 +294,37 @@ print_warnings (const CliOverview *self)
     }
 }
 
+/* The reason follows a single object on its line, and several objects on a line of its own. */
+static void
+print_cause (const CliOverview *self,
+             const CliCause    *cause)
+{
+  g_autofree char *clean = cli_terminal_clean (&self->context->out, cause->reason);
+  gboolean is_shared = cause->objects->len > 1;
+
+  for (guint i = 0; i < cause->objects->len; i++)
+    {
+      const CliObject *object = cause->objects->pdata[i];
+      g_autofree char *reference = cli_object_get_reference (object);
+
+      line (self, "  ", cli_object_get_string (object, "State"), reference, is_shared ? "" : cause->reason);
+    }
+  if (is_shared)
+    cli_terminal_print (&self->context->out, CLI_COLOUR_NONE, _("    Cause: %s\n"), clean);
+}
+
 static void
 print_problems (const CliOverview *self)
 {
   const CliTerminal *out = &self->context->out;
-  g_autoptr(GPtrArray) problems = cli_overview_list_problems (self->model);
+  g_autoptr(GPtrArray) causes = cli_problems_list_causes (self->model);
 
-  if (problems->len == 0)
-    {
-      if (self->problems)
-        cli_terminal_print (out, CLI_COLOUR_SUCCESS, _("No problems.\n"));
-      return;
-    }
-  cli_terminal_print (out, CLI_COLOUR_BOLD, _("Problems (%u)\n"), problems->len);
-  for (guint i = 0; i < problems->len; i++)
-    {
-      const CliObject *object = problems->pdata[i];
-      g_autofree char *reference = cli_object_get_reference (object);
-
-      line (self, "  ", cli_object_get_string (object, "State"), reference, cli_object_get_string (object, "Reason"));
-    }
-}
-
-/**
- * cli_overview_list_problems:
- * @model: the objects
- *
- * Returns: (transfer container) (element-type CliObject): nodes, groups, resources and networks that are not well
- */
-GPtrArray *
-cli_overview_list_problems (CliModel *model)
-{
-  static const char *const nouns[] = { "node", "group", "resource", "network", "interface" };
-  GPtrArray *problems = g_ptr_array_new ();
-
-  for (guint i = 0; i < G_N_ELEMENTS (nouns); i++)
-    {
-      g_autoptr(GPtrArray) objects = cli_model_list (model, cluster_kind_find (nouns[i]));
-
-      for (guint j = 0; j < objects->len; j++)
-        if (cli_state_get_severity (objects->pdata[j]) > 0)
-          g_ptr_array_add (problems, objects->pdata[j]);
-    }
-  return problems;
+  if (causes->len > 0)
+    cli_terminal_print (out, CLI_COLOUR_BOLD, _("Problems (%u)\n"), causes->len);
+  else if (self->problems)
+    cli_terminal_print (out, CLI_COLOUR_SUCCESS, _("No problems.\n"));
+  for (guint i = 0; i < causes->len; i++)
+    print_cause (self, causes->pdata[i]);
 }
 
 /**
@@ -357,7 +343,8 @@ cli_overview_print (CliOverview *self)
   if (cluster == NULL)
     {
       cli_terminal_print (&self->context->out, CLI_COLOUR_WARNING,
-                          _("This machine belongs to no cluster: “cluster create NAME” makes one of it, “cluster join HOST” takes it into one.\n"));
+                          _("This machine is not in a cluster. To create one, run “cluster create NAME”. To join one, "
+                            "run “cluster join HOST”.\n"));
       return;
     }
   print_head (self, cluster);
@@ -366,7 +353,7 @@ cli_overview_print (CliOverview *self)
   print_nodes (self);
   if (self->by_node)
     {
-      cli_terminal_print (&self->context->out, CLI_COLOUR_BOLD, _("Groups on no node\n"));
+      cli_terminal_print (&self->context->out, CLI_COLOUR_BOLD, _("Unassigned groups\n"));
       print_groups (self, "/", "  ");
     }
   else

@@ -30,6 +30,5 @@ typedef struct
 } CliOverview;
 
 void       cli_overview_print         (CliOverview *self);
-GPtrArray *cli_overview_list_problems (CliModel *model);
 
 G_END_DECLS

@@ -141,12 +141,12 @@ decode_secret (CliContext  *context,
 
   if (secret == NULL || !g_utf8_validate (secret, -1, NULL))
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s: %s. Nothing was changed. To remove the value, write %s="), name,
-                   cause != NULL ? cause->message : _("the secret is not text in UTF-8"), name);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s: %s. Nothing was changed. To remove the value, use %s="), name,
+                   cause != NULL ? cause->message : _("the secret is not valid UTF-8"), name);
       return NULL;
     }
   if (had_blanks)
-    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("%s: blanks around the secret were removed\n"), name);
+    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("%s: removed whitespace around the secret\n"), name);
   return g_steal_pointer (&secret);
 }
 
@@ -218,7 +218,8 @@ cli_value_read_secret (CliContext  *context,
   if (*source != '@')
     {
       g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                   _("%s is a secret, which everybody would see on the command line: write %s=@FILE, or %s=- to have it read from standard input"), name, name, name);
+                   _("%s is a secret, and other users can see the command line. Use %s=@FILE to read it from a file, or "
+                     "%s=- to read it from standard input"), name, name, name);
       return NULL;
     }
   file = fopen (source + 1, "re");

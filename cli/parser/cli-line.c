@@ -60,7 +60,7 @@ complain (const char     *word,
   for (guint i = 0; i < G_N_ELEMENTS (synonyms); i++)
     if (g_str_equal (synonyms[i].word, word) && cli_verb_find (noun, synonyms[i].verb, FALSE) != NULL)
       suggestion.best = synonyms[i].verb;
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not a command here; see “%s”"), word, line);
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Unknown command “%s”. To list the commands, run “%s”"), word, line);
   cluster_suggestion_add_to_error (&suggestion, error);
   return FALSE;
 }

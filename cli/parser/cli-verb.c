@@ -136,14 +136,14 @@ cli_verb_check_words (const CliVerb  *self,
   for (const CliArgument *argument = self->arguments; argument->form != CLI_ARGUMENT_NONE; argument++, position++)
     if (position >= count && (argument->flags & CLI_ARGUMENT_OPTIONAL) == 0)
       {
-        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s is missing; usage: cluster %s"), argument->label,
+        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s is missing. Usage: cluster %s"), argument->label,
                      usage);
         return FALSE;
       }
   for (guint i = 0; i < count; i++)
     if (cli_verb_get_argument (self, i) == NULL)
       {
-        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is too much; usage: cluster %s"), words[i], usage);
+        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Unexpected argument “%s”. Usage: cluster %s"), words[i], usage);
         return FALSE;
       }
   return TRUE;

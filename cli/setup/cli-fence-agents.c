@@ -57,7 +57,7 @@ describe_type (GVariant *row)
 static char *
 describe_rest (GVariant *row)
 {
-  static const char *const words[][2] = { { "required", N_("required") }, { "secret", N_("secret") }, { "supplied", N_("given by the cluster, from Plugs") } };
+  static const char *const words[][2] = { { "required", N_("required") }, { "secret", N_("secret") }, { "supplied", N_("set by the cluster from Plugs") } };
   g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func (g_free);
   g_autoptr(GVariant) fallback = g_variant_lookup_value (row, "default", NULL);
   g_autofree char *shown = fallback != NULL ? g_variant_print (fallback, FALSE) : NULL;
@@ -117,7 +117,8 @@ cli_fence_agents_run_list (CliCommand  *command,
   for (guint i = 0; names[i] != NULL; i++)
     print_line (context, names[i]);
   if (names[0] == NULL)
-    cli_terminal_print (&context->err, CLI_COLOUR_NONE, "%s\n", _("This node has no fence agent; install the package fence-agents on all nodes"));
+    cli_terminal_print (&context->err, CLI_COLOUR_NONE, "%s\n", _("No fence agents are installed on this node. Install "
+                                                                  "the fence-agents package on all nodes."));
   return CLI_EXIT_DONE;
 }
 

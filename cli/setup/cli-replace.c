@@ -16,13 +16,13 @@ print_next_steps (CliContext *context, const char *cluster_name, gboolean is_sam
 
   if (is_same_machine)
     cli_terminal_print (&context->err, CLI_COLOUR_NONE,
-                        _("The node is down until it joins with its new addresses. Run there:\n"
+                        _("The node is down until it rejoins with its new addresses. Run on that node:\n"
                           "  cluster setup remove --confirm=%s\n"
                           "  cluster join --token=TOKEN\n"),
                            quoted);
   else
     cli_terminal_print (&context->err, CLI_COLOUR_NONE,
-                        _("Check that the fence devices of the node control the new machine. Then run there:\n"
+                        _("Check that the node's fence devices control the new machine. Then run on the new machine:\n"
                           "  cluster join --token=TOKEN\n"));
 }
 

@@ -76,7 +76,7 @@ cli_saved_run_list (CliCommand  *command,
     }
   cli_table_add (table, _("NAME"), CLI_COLOUR_BOLD);
   cli_table_add (table, _("HOSTS"), CLI_COLOUR_BOLD);
-  cli_table_add (table, _("OTHER WAYS"), CLI_COLOUR_BOLD);
+  cli_table_add (table, _("OTHER ADDRESSES"), CLI_COLOUR_BOLD);
   for (guint i = 0; i < saved->len; i++)
     {
       const char *name[] = { cluster_remote_get_name (saved->pdata[i]), NULL };
@@ -115,8 +115,9 @@ cli_saved_run_add (CliCommand  *command,
   if (cli_context_is_json (context))
     return cli_saved_run_list (command, error);
   cluster = cli_model_get_single (model, "cluster");
-  cli_terminal_print (&context->err, CLI_COLOUR_NONE, _("“cluster -C %s” now goes to the cluster %s, over %s\n"), command->words[0],
-                      cluster != NULL ? cli_object_get_name (cluster) : _("that will be made there"), cluster_remote_get_host (remote));
+  cli_terminal_print (&context->err, CLI_COLOUR_NONE, _("Connection saved. “cluster -C %s” now connects to cluster %s "
+                                                        "through %s\n"), command->words[0],
+                      cluster != NULL ? cli_object_get_name (cluster) : _("(not created yet)"), cluster_remote_get_host (remote));
   return CLI_EXIT_DONE;
 }
 

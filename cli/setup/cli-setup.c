@@ -63,7 +63,8 @@ belongs_to_none (CliContext  *context,
 {
   if (!runs (context))
     return TRUE;
-  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("configuration: this machine belongs to a cluster already; “cluster setup remove” takes it out"));
+  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("configuration: This machine is already in a cluster. "
+                                                                  "To leave that cluster, run: cluster setup remove"));
   return FALSE;
 }
 
@@ -124,7 +125,8 @@ show_cluster (CliContext  *context,
         break;
       if (g_get_monotonic_time () > end)
         {
-          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING, _("%s, but the cluster service has not started anew yet; look at its journal (journalctl -u clusterd)"), done);
+          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING, _("%s, but the cluster service has not restarted yet. "
+                                                                  "To find the cause, run: journalctl -u clusterd"), done);
           return CLI_EXIT_RUNNING;
         }
       g_usleep (LOOK_AGAIN_US);
@@ -173,7 +175,7 @@ cli_setup_run_create (CliCommand  *command,
 {
   CliContext *context = command->context;
   g_auto(GStrv) addresses = context->options->address != NULL ? g_strdupv (context->options->address) : no_addresses ();
-  g_autofree char *done = g_strdup_printf (_("The cluster “%s” is made"), command->words[0]);
+  g_autofree char *done = g_strdup_printf (_("The cluster “%s” was created"), command->words[0]);
   GVariantDict properties;
   CliExit code;
 
@@ -188,7 +190,9 @@ cli_setup_run_create (CliCommand  *command,
     return CLI_EXIT_GENERAL;
   code = show_cluster (context, done, error);
   if (code == CLI_EXIT_DONE && !cli_context_is_json (context))
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", _("Other machines come with “cluster join”. Firewalls must let UDP 5405 to 5412 through between the nodes."));
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE,
+                        _("To add a node, allow UDP ports 5405 to 5412 between the nodes, then run on the new machine: "
+                          "cluster join %s\n"), g_get_host_name ());
   return code;
 }
 
@@ -233,7 +237,8 @@ find_token (CliContext  *context,
       return g_strdup (json_array_get_string_element (tokens, 0));
     }
   g_clear_error (error);
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("version: what “cluster node add” on “%s” answers cannot be understood; both machines must have the same version"), host);
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("version: Cannot parse the output of “cluster node add” on "
+                                                          "“%s”. Install the same version on both machines"), host);
   return NULL;
 }
 
@@ -251,7 +256,7 @@ make_readable (const char  *host,
   if (found == NULL || json_array_get_length (json_node_get_array (found)) != 1)
     return;
   g_clear_error (error);
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("%s says: %s"), host, json_array_get_string_element (json_node_get_array (found), 0));
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("%s reports: %s"), host, json_array_get_string_element (json_node_get_array (found), 0));
 }
 
 /* (transfer full) (nullable): what the cluster compares before it takes this machine into its list */
@@ -299,7 +304,8 @@ get_token (CliContext   *context,
 
   if ((context->options->token != NULL || context->options->token_file != NULL) && (addresses != NULL || context->options->node != NULL))
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("a token has the name and the addresses that “cluster node add” was given; leave out --node and --address"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("The join token already contains the node's name "
+                                                                    "and addresses. Omit --node and --address"));
       return NULL;
     }
   if (context->options->token != NULL)
@@ -308,7 +314,10 @@ get_token (CliContext   *context,
     return cluster_text_read_file (context->options->token_file, TOKEN_MAX, error);
   if (host == NULL)
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("give a node of the cluster, or --token or --token-file with what “cluster node add” printed there"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("A cluster node or a join token is required. Run "
+                                                                    "“cluster join HOST”, or “cluster join "
+                                                                    "--token-file=FILE” with a token from “cluster node "
+                                                                    "add”"));
       return NULL;
     }
   if (addresses == NULL)
@@ -349,7 +358,8 @@ cli_setup_run_join (CliCommand  *command,
   if (call (command, "Join", g_variant_new ("(s@a{sv})", host != NULL ? host : "", g_variant_dict_end (&properties)), error))
     return show_cluster (context, _("This machine has joined the cluster"), error);
   if (context->options->token == NULL && context->options->token_file == NULL)
-    g_prefix_error (error, _("“%1$s” is in the cluster's list of nodes now, but has not joined (repeat this command, or take it out there with “cluster node evict %1$s”): "),
+    g_prefix_error (error, _("“%1$s” was added to the cluster but has not joined. Repeat this command, or run “cluster "
+                             "node evict %1$s” on a member. Cause: "),
                     get_node_name (context));
   return CLI_EXIT_GENERAL;
 }
@@ -375,7 +385,8 @@ cli_setup_run_remove (CliCommand  *command,
       if (g_get_monotonic_time () > end)
         {
           g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING,
-                               _("This machine is in no cluster any more, but the cluster service has not started anew yet; look at its journal (journalctl -u clusterd)"));
+                               _("This machine has left the cluster, but the cluster service has not restarted yet. To "
+                                 "find the cause, run: journalctl -u clusterd"));
           return CLI_EXIT_RUNNING;
         }
       g_usleep (LOOK_AGAIN_US);
@@ -390,7 +401,8 @@ read_properties (CliCommand  *command,
   g_autoptr(CliSettings) settings = cli_settings_parse (command->context, cluster_kind_find ("node"), NULL, NULL, command->words + 1, error);
 
   if (settings != NULL && g_hash_table_size (settings->private) > 0)
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("private properties are set once the object is there, with “cluster %s set”"), "node");
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Private properties cannot be set at creation. Set them "
+                                                          "afterward with: cluster %s set NAME --private PROPERTY=VALUE"), "node");
   else if (settings != NULL)
     return g_variant_ref_sink (cli_settings_to_variant (settings->common));
   return NULL;
@@ -419,7 +431,8 @@ cli_setup_run_add (CliCommand  *command,
 
   if (options->address == NULL)
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--address is missing: the address of the new machine, and one more for each further network"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--address is missing. Give one for each network: "
+                                                                    "cluster node add NAME --address=ADDRESS"));
       return CLI_EXIT_USAGE;
     }
   given = read_properties (command, error);

@@ -90,7 +90,9 @@ cli_ssh_run (const char         *host,
     return g_steal_pointer (&output);
   if (g_subprocess_get_if_exited (process) && g_subprocess_get_exit_status (process) == SSH_FAILED)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
-                 _("network: ssh does not come to “%s”: %s. It must let you in as somebody who may administer the cluster; or run “cluster node add” there, and give what it prints with --token"), host, said);
+                 _("network: Cannot connect to “%s” with ssh: %s. Joining requires an ssh login as a cluster "
+                   "administrator. Without ssh, run “cluster node add NAME --address=ADDRESS” on that node, then "
+                   "“cluster join --token=TOKEN” here"), host, said);
   else
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, "%s: %s", host, said);
   return NULL;
@@ -116,13 +118,14 @@ cli_ssh_find_own_address (const char  *host,
 
   if (far == NULL)
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("name: “%s” cannot be found (%s); put it into /etc/hosts or the DNS, or give an address"), host, problem->message);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("name: Cannot resolve “%s” (%s). Add the name to DNS or "
+                                                              "/etc/hosts, or use an IP address"), host, problem->message);
       return NULL;
     }
   socket = g_socket_new (g_socket_address_get_family (far), G_SOCKET_TYPE_DATAGRAM, G_SOCKET_PROTOCOL_UDP, error);
   if (socket == NULL || !g_socket_connect (socket, far, NULL, &problem))
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("network: there is no way to “%s”: %s"), host, problem != NULL ? problem->message : "");
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("network: No route to “%s”: %s"), host, problem != NULL ? problem->message : "");
       return NULL;
     }
   own = g_socket_get_local_address (socket, error);

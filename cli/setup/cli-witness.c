@@ -30,7 +30,7 @@ cli_witness_run (CliCommand  *command,
 
       if (parts[0] == NULL || parts[1] == NULL)
         {
-          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not NAME=VALUE"), command->words[i]);
+          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not in the form NAME=VALUE"), command->words[i]);
           return CLI_EXIT_USAGE;
         }
       g_variant_dict_insert (&properties, cluster_spelling_is_property ("Path", parts[0]) ? "Path" : parts[0], "s", parts[1]);

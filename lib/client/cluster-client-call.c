@@ -24,12 +24,14 @@ check_open (ClusterClient  *self,
   if (self->record != NULL)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                           _("this is the cluster as it was: it can be looked at, and nothing can be done to it; go back to now first"));
+                           _("This view shows a past state of the cluster and is read-only. Return to the live cluster "
+                             "first"));
       return FALSE;
     }
   if (self->connection != NULL && !g_dbus_connection_is_closed (self->connection))
     return TRUE;
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("the connection to the bus is closed; connect again"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The connection to the bus is closed. Reconnect "
+                                                                        "to the cluster"));
   return FALSE;
 }
 
@@ -164,7 +166,7 @@ cluster_client_fetch_object_async (ClusterClient       *self,
   kind = cluster_kind_find_for_path (path);
   if (kind == NULL)
     {
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("no object of the cluster has the path %s"), path);
+      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The object %s does not exist"), path);
       return;
     }
   known = cluster_store_lookup (self->store, path);

@@ -125,7 +125,8 @@ explain_no_bus (GError     *error,
 {
   if (!g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
     {
-      g_autofree char *message = g_strdup_printf (_("there is no message bus at %s (%s): check the address, and that dbus is running"),
+      g_autofree char *message = g_strdup_printf (_("Cannot connect to the message bus at %s (%s). Check the address "
+                                                    "and that D-Bus is running"),
                                                   address, error->message);
 
       g_error_free (error);

@@ -16,7 +16,8 @@ report_no_cluster (ClusterClient       *self,
                    gpointer             user_data)
 {
   g_task_report_new_error (self, callback, user_data, report_no_cluster, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                           _("there is no cluster here: the service is not running, or this machine belongs to none yet"));
+                           _("No cluster was found. The cluster service is not running, or this machine is not in a "
+                             "cluster"));
 }
 
 static GVariant *

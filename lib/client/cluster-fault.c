@@ -21,15 +21,15 @@ static const struct
   const char *text;       /* instead of the message; NULL keeps that */
 } faults[] = {
   { DOMAIN_DBUS, G_DBUS_ERROR_SERVICE_UNKNOWN, CLUSTER_ERROR_NOT_READY, FALSE,
-    N_("the cluster service is not running on this bus; start it with: systemctl start clusterd") },
+    N_("The cluster service is not running. To start it, run: systemctl start clusterd") },
   { DOMAIN_DBUS, G_DBUS_ERROR_NAME_HAS_NO_OWNER, CLUSTER_ERROR_NOT_READY, FALSE,
-    N_("the cluster service is not running on this bus; start it with: systemctl start clusterd") },
+    N_("The cluster service is not running. To start it, run: systemctl start clusterd") },
   { DOMAIN_DBUS, G_DBUS_ERROR_NO_REPLY, CLUSTER_ERROR_TIMED_OUT, TRUE,
-    N_("the cluster service did not answer; ask again, and see the journal of clusterd if it stays silent") },
+    N_("The cluster service did not respond. Try again, or check its log with: journalctl -u clusterd") },
   { DOMAIN_DBUS, G_DBUS_ERROR_TIMEOUT, CLUSTER_ERROR_TIMED_OUT, TRUE, NULL },
   { DOMAIN_DBUS, G_DBUS_ERROR_TIMED_OUT, CLUSTER_ERROR_TIMED_OUT, TRUE, NULL },
   { DOMAIN_DBUS, G_DBUS_ERROR_DISCONNECTED, CLUSTER_ERROR_NOT_READY, TRUE,
-    N_("the connection to the bus is closed; connect again") },
+    N_("The connection to the bus is closed. Reconnect to the cluster") },
   { DOMAIN_DBUS, G_DBUS_ERROR_ACCESS_DENIED, CLUSTER_ERROR_NOT_AUTHORIZED, FALSE, NULL },
   { DOMAIN_DBUS, G_DBUS_ERROR_AUTH_FAILED, CLUSTER_ERROR_NOT_AUTHORIZED, FALSE, NULL },
   { DOMAIN_DBUS, G_DBUS_ERROR_UNKNOWN_OBJECT, CLUSTER_ERROR_NOT_FOUND, FALSE, NULL },
@@ -38,10 +38,10 @@ static const struct
   { DOMAIN_DBUS, G_DBUS_ERROR_INVALID_ARGS, CLUSTER_ERROR_INVALID_ARGUMENT, FALSE, NULL },
   { DOMAIN_DBUS, G_DBUS_ERROR_LIMITS_EXCEEDED, CLUSTER_ERROR_BUSY, FALSE, NULL },
   { DOMAIN_IO, G_IO_ERROR_TIMED_OUT, CLUSTER_ERROR_TIMED_OUT, TRUE,
-    N_("the cluster service did not answer in time; ask again, and see the journal of clusterd if it stays silent") },
+    N_("The request to the cluster service timed out. Try again, or check its log with: journalctl -u clusterd") },
   { DOMAIN_IO, G_IO_ERROR_INVALID_ARGUMENT, CLUSTER_ERROR_INCOMPATIBLE, TRUE, NULL },
   { DOMAIN_IO, G_IO_ERROR_CLOSED, CLUSTER_ERROR_NOT_READY, TRUE,
-    N_("the connection to the bus is closed; connect again") },
+    N_("The connection to the bus is closed. Reconnect to the cluster") },
 };
 
 /*
@@ -72,7 +72,8 @@ cluster_fault_translate (GError          *error,
         continue;
       if (faults[i].lost && kind == CLUSTER_CALL_CHANGES)
         return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_IN_DOUBT,
-                            _("the answer was lost (%s): the change may or may not have been made; look before you repeat it"),
+                            _("No reply was received (%s), so the change may or may not have been made. Check the "
+                              "result before you repeat it"),
                             owned->message);
       return g_error_new_literal (CLUSTER_ERROR, faults[i].becomes,
                                   faults[i].text != NULL ? _(faults[i].text) : owned->message);

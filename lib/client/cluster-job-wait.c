@@ -71,7 +71,8 @@ static GError *
 service_gone_error (void)
 {
   return g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_IN_DOUBT,
-                              _("the cluster service stopped while the operation went on; look at the object to see how far it came"));
+                              _("The cluster service stopped during the operation, so the result is unknown. Check the "
+                                "state of the object"));
 }
 
 static void
@@ -108,7 +109,8 @@ static gboolean
 cancelled_cb (GCancellable *cancellable,
               gpointer      user_data)
 {
-  job_wait_end (user_data, g_error_new_literal (G_IO_ERROR, G_IO_ERROR_CANCELLED, _("the waiting was cancelled; the operation goes on")));
+  job_wait_end (user_data, g_error_new_literal (G_IO_ERROR, G_IO_ERROR_CANCELLED, _("Stopped waiting. The operation is still "
+                                                                                    "running")));
   return G_SOURCE_REMOVE;
 }
 
@@ -161,7 +163,8 @@ got_properties_cb (GObject      *source,
     {
       g_clear_error (&error);
       error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_IN_DOUBT,
-                                   _("the operation is no longer known to the cluster service; look at the object to see how it ended"));
+                                   _("The cluster service no longer has a record of the operation. Check the state of "
+                                     "the object"));
     }
   job_wait_end (task, g_steal_pointer (&error));
 }

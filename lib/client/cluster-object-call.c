@@ -74,7 +74,7 @@ build_parameters (const ClusterLayout  *layout,
   if ((options != NULL && !with_options) || !g_variant_is_of_type (parameters, G_VARIANT_TYPE (signature)))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("%s.%s takes %s, and was given %s: see the contract in org.cluster.*.xml"),
+                   _("%s.%s takes arguments of type %s, not %s. See the D-Bus API reference"),
                    layout->info->name, method_name, signature, g_variant_get_type_string (parameters));
       return NULL;
     }
@@ -89,7 +89,7 @@ get_live_client (ClusterObject  *self,
 
   if (client == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                 _("the client that “%s” came from is gone; connect again"), cluster_object_get_name (self));
+                 _("The connection that “%s” belongs to is closed. Reconnect to the cluster"), cluster_object_get_name (self));
   return client;
 }
 

@@ -41,7 +41,8 @@ made_cb (GObject      *source,
   if (path == NULL || client == NULL)
     {
       g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                               _("the call made no object; with the option “plan”, use cluster_object_call_async()"));
+                               _("The call did not create an object. With the “plan” option, use "
+                                 "cluster_object_call_async()"));
       return;
     }
   cluster_client_fetch_object_async (client, path, g_task_get_cancellable (task), fetched_cb, g_object_ref (task));

@@ -70,7 +70,7 @@ cluster_outcome_new (ClusterClient  *client,
   else
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("the method answers %s, which is not the outcome of a change; use the query functions for it"),
+                   _("The method returns %s, which is not the result of a change. Call it with the query functions"),
                    g_variant_get_type_string (reply));
       return NULL;
     }

@@ -19,7 +19,7 @@
 static GError *
 make_dismissed (void)
 {
-  return g_error_new_literal (G_IO_ERROR, G_IO_ERROR_CANCELLED, _("the question was not answered"));
+  return g_error_new_literal (G_IO_ERROR, G_IO_ERROR_CANCELLED, _("The prompt was not answered"));
 }
 
 static char *

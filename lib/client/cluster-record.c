@@ -192,6 +192,6 @@ cluster_record_get_events_async (ClusterRecord *self,
       return;
     }
   else
-    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("what happened until then was not kept"));
+    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("No events were recorded for that time"));
   g_object_unref (task);
 }

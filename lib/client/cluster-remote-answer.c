@@ -84,12 +84,12 @@ make_reply (Question *self)
   gboolean is_visible;
 
   if (!self->answerer->may_ask || arguments == NULL || !g_variant_is_of_type (arguments, G_VARIANT_TYPE ("(sb)")))
-    return g_dbus_message_new_method_error_literal (self->call, "org.freedesktop.DBus.Error.NotSupported", "nobody can be asked");
+    return g_dbus_message_new_method_error_literal (self->call, "org.freedesktop.DBus.Error.NotSupported", "The client cannot prompt for a password");
   g_variant_get (arguments, "(&sb)", &text, &is_visible);
   question = make_question (self->answerer->host, text);
   g_mutex_lock (&self->answerer->one_at_a_time);
   if (g_dbus_connection_is_closed (self->connection))
-    g_set_error_literal (&error, G_IO_ERROR, G_IO_ERROR_CLOSED, "nobody waits for the answer");
+    g_set_error_literal (&error, G_IO_ERROR, G_IO_ERROR_CLOSED, "The prompt was canceled");
   else
     answer = cluster_question_ask (self->answerer->askpass, question, is_visible, &error);
   g_mutex_unlock (&self->answerer->one_at_a_time);

@@ -137,11 +137,13 @@ explain_no_service (Attempt *self,
 
   if (g_error_matches (owned, G_DBUS_ERROR, G_DBUS_ERROR_NAME_HAS_NO_OWNER))
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                        _("you are logged in to “%s”, but the cluster service does not run there; start it with: systemctl start clusterd"), host);
+                        _("Logged in to “%s”, but the cluster service is not running. To start it, run there: systemctl "
+                          "start clusterd"), host);
   if (owned->domain == CLUSTER_ERROR || g_error_matches (owned, G_IO_ERROR, G_IO_ERROR_CANCELLED))
     return g_steal_pointer (&owned);
   return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                      _("you are logged in to “%s”, but its message bus does not answer (%s); check that dbus is running there"), host, owned->message);
+                      _("Logged in to “%s”, but its message bus does not respond (%s). To check it, run there: "
+                        "systemctl status dbus"), host, owned->message);
 }
 
 /*
@@ -171,7 +173,7 @@ go_on (ClusterRemote  *remote,
   if (!is_final && ++self->next < self->hosts->len)
     return TRUE;
   if (!is_final && self->hosts->len > 1)
-    g_prefix_error (&self->first, _("none of %u ways to the cluster works; the first: "), self->hosts->len);
+    g_prefix_error (&self->first, _("None of the cluster's %u addresses could be used. First error: "), self->hosts->len);
   g_propagate_error (error, g_steal_pointer (&self->first));
   return FALSE;
 }

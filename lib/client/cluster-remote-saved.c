@@ -47,7 +47,7 @@ write_file (GKeyFile  *file,
   g_mkdir_with_parents (folder, 0700);
   if (g_key_file_save_to_file (file, path, &fault))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the connection cannot be saved in %s: %s"), path, fault->message);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Cannot save the connection in %s: %s"), path, fault->message);
   return FALSE;
 }
 
@@ -100,7 +100,8 @@ cluster_remote_new_saved (const char  *name,
   self = read_group (file, name);
   if (self == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                 _("there is no saved connection “%s”; “cluster connection list” shows them, “cluster connection add” makes one"), name);
+                 _("The saved connection “%s” does not exist. To list the saved connections, run: cluster connection "
+                   "list"), name);
   return self;
 }
 
@@ -142,7 +143,8 @@ check_name (const char  *name,
     is_good = is_good && *p != '[' && *p != ']' && !g_ascii_iscntrl (*p);
   if (!is_good)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME,
-                 _("a connection cannot be called “%s”: the name must not be empty and has no brackets or control characters"), name);
+                 _("“%s” is not a valid connection name. The name must not be empty or contain brackets or control "
+                   "characters"), name);
   return is_good;
 }
 

@@ -45,17 +45,18 @@ static const struct
   const char *text; /* the host, what ssh said */
 } failures[] = {
   { "Could not resolve", "reach", CLUSTER_ERROR_NOT_READY,
-    N_("“%s” cannot be reached: nobody knows the name (%s); check how it is written, or give an address") },
+    N_("Cannot resolve the host name “%s” (%s). Check the spelling, or use an IP address") },
   { "Host key verification failed", "host-key", CLUSTER_ERROR_NOT_AUTHORIZED,
-    N_("“%s” answers, but is not known to be the right machine (%s); log in once with ssh and compare its key, or correct ~/.ssh/known_hosts if it was installed anew") },
+    N_("The host key of “%s” could not be verified (%s). Log in once with ssh and check the key. If the machine was "
+       "reinstalled, update ~/.ssh/known_hosts") },
   { "HOST IDENTIFICATION HAS CHANGED", "host-key", CLUSTER_ERROR_NOT_AUTHORIZED,
-    N_("“%s” answers with another key than before (%s); if it was installed anew, correct ~/.ssh/known_hosts") },
+    N_("The host key of “%s” has changed (%s). If the machine was reinstalled, update ~/.ssh/known_hosts") },
   { "Permission denied", "login", CLUSTER_ERROR_NOT_AUTHORIZED,
-    N_("“%s” does not let you log in (%s); check the user, and that your key or password is accepted there: ssh must work") },
+    N_("Login to “%s” failed (%s). Check the user name, and that ssh accepts your key or password") },
   { "Too many authentication failures", "login", CLUSTER_ERROR_NOT_AUTHORIZED,
-    N_("“%s” does not let you log in (%s); name the right key in ~/.ssh/config") },
+    N_("Login to “%s” failed (%s). Select the correct key in ~/.ssh/config") },
   { "", "reach", CLUSTER_ERROR_NOT_READY,
-    N_("“%s” cannot be reached: %s; check that it is switched on, and that ssh comes there") },
+    N_("“%s” is unreachable: %s. Check that it is powered on and accepts ssh connections") },
 };
 
 /* Ctrl-C is for the program that runs ssh: it may have something left to say to the node. */
@@ -115,7 +116,8 @@ await_byte (const ClusterSsh  *self,
   if (can_cancel)
     g_cancellable_release_fd (cancellable);
   if (n_ready == 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("“%s” does not go on after the login; look at that machine, or name another node"), self->host);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The ssh session to “%s” timed out. Check that "
+                                                                  "machine, or connect to another node"), self->host);
   return n_ready != 0 && !g_cancellable_set_error_if_cancelled (cancellable, error);
 }
 
@@ -156,7 +158,7 @@ find_last_line (const char *text)
   for (guint i = g_strv_length (lines); i-- > 0;)
     if (*g_strstrip (lines[i]) != '\0')
       return g_utf8_make_valid (lines[i], -1);
-  return g_strdup (_("ssh says nothing"));
+  return g_strdup (_("ssh gave no error message"));
 }
 
 static void
@@ -177,7 +179,8 @@ explain_failure (const ClusterSsh  *self,
     {
       *step = "bridge";
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                   _("you are logged in to “%s”, but do not come to its message bus (%s); check that dbus is running there"), self->host, last);
+                   _("Logged in to “%s”, but cannot connect to its message bus (%s). To check it, run there: systemctl "
+                     "status dbus"), self->host, last);
       return;
     }
   while (strstr (text, failures[i].says) == NULL)
@@ -228,7 +231,8 @@ cluster_ssh_open (const ClusterSsh  *self,
     {
       *step = "bridge";
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                   _("you are logged in to “%s”, but it has neither cluster-bridge nor systemd-stdio-bridge; install Cluster Server there"), self->host);
+                   _("Logged in to “%s”, but neither cluster-bridge nor systemd-stdio-bridge is installed. Install "
+                     "Cluster Server on that machine"), self->host);
     }
   else if (process != NULL && (error == NULL || *error == NULL))
     {

@@ -43,7 +43,7 @@ cluster_demo_find_address (GError **error)
 
   if (!g_spawn_async_with_pipes (NULL, (char **) words, NULL, G_SPAWN_DEFAULT, NULL, NULL, NULL, NULL, &output, &errors, error))
     {
-      g_prefix_error (error, _("The demo cannot be started: "));
+      g_prefix_error (error, _("Cannot start the demo cluster: "));
       return NULL;
     }
   address = read_text (output, TRUE);
@@ -53,6 +53,6 @@ cluster_demo_find_address (GError **error)
       return g_steal_pointer (&address);
     }
   said = read_text (errors, FALSE);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The demo does not start: %s"), said);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The demo cluster failed to start: %s"), said);
   return NULL;
 }

@@ -78,7 +78,7 @@ read_answer (ClusterAdminCheck  *self,
 {
   g_autoptr(GVariant) problems = g_variant_lookup_value (answer, "problems", G_VARIANT_TYPE ("aa{sv}"));
   g_autoptr(GString) text = g_string_new (NULL);
-  const char *message = _("Nothing speaks against it");
+  const char *message = _("No problems found");
   gboolean is_free = TRUE;
 
   for (gsize i = 0; problems != NULL && i < g_variant_n_children (problems); i++)
@@ -129,7 +129,7 @@ describe (ClusterAdminCheck  *self,
   if (answer != NULL)
     return read_answer (self, answer, icon);
   *icon = problem != NULL ? "dialog-warning-symbolic" : "content-loading-symbolic";
-  return g_strdup (problem != NULL ? problem : _("Asking…"));
+  return g_strdup (problem != NULL ? problem : _("Checking…"));
 }
 
 static void
@@ -203,8 +203,8 @@ build (ClusterAdminCheck *self)
   gtk_widget_set_margin_end (self->lines, 12);
   gtk_list_box_row_set_child (GTK_LIST_BOX_ROW (self), self->lines);
   gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (self), FALSE);
-  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self), _("On the Nodes"));
-  gtk_accessible_update_property (GTK_ACCESSIBLE (self), GTK_ACCESSIBLE_PROPERTY_LABEL, _("On the Nodes"), -1);
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self), _("Node Checks"));
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Node Checks"), -1);
 }
 
 /**

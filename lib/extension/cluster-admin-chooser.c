@@ -134,11 +134,11 @@ tell_status (ClusterAdminChooser *self,
         n_waiting++;
     }
   if (n_waiting > 0)
-    g_string_append_printf (text, "%s%s", text->len > 0 ? "\n" : "", _("Asking the nodes…"));
+    g_string_append_printf (text, "%s%s", text->len > 0 ? "\n" : "", _("Querying the nodes…"));
   else if (n_nodes == 0)
-    g_string_append (text, _("No node is up that could be asked."));
+    g_string_append (text, _("No node is up."));
   else if (n_choices == 0 && text->len == 0)
-    g_string_append (text, _("The nodes have none."));
+    g_string_append (text, _("Nothing was found on the nodes."));
   gtk_label_set_text (GTK_LABEL (self->status), text->str);
   gtk_widget_set_visible (self->status, text->len > 0);
 }

@@ -29,8 +29,8 @@ find_obstacle (GVariant   *file,
   if (g_variant_lookup (file, "problem", "&s", &problem))
     return problem;
   if (g_str_equal (kind, "other"))
-    return _("This is no ordinary file");
-  return g_str_equal (kind, "file") && is_for_programs && !(mode & 0111) ? _("Nobody may run it: it is not executable") : NULL;
+    return _("Not a regular file");
+  return g_str_equal (kind, "file") && is_for_programs && !(mode & 0111) ? _("Not executable") : NULL;
 }
 
 /* Returns: (transfer full): who may do what with it, and why it cannot be chosen */

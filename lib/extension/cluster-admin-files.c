@@ -93,7 +93,7 @@ show_files (ClusterAdminFiles *self,
 
       gtk_list_box_append (GTK_LIST_BOX (self->list), cluster_admin_file_row_new (file, self->is_for_programs));
     }
-  tell (self, is_cut ? _("There are more. Write the path of the file above.") : n_files == 0 ? _("Nothing is in this folder.") : "");
+  tell (self, is_cut ? _("Not all files are shown. Enter the full path above.") : n_files == 0 ? _("This folder is empty.") : "");
 }
 
 static void
@@ -128,10 +128,10 @@ list (ClusterAdminFiles *self)
     gtk_list_box_remove (GTK_LIST_BOX (self->list), row);
   if (node == NULL)
     {
-      tell (self, _("No node is there that could be asked."));
+      tell (self, _("No node is available."));
       return;
     }
-  tell (self, _("Asking the node…"));
+  tell (self, _("Loading…"));
   self->cancellable = g_cancellable_new ();
   cluster_object_query_async (CLUSTER_OBJECT (self->type), "Control", g_variant_new_parsed ("('browse', {'directory': <%s>})", self->directory),
                               g_variant_new_parsed ("{'node': <%o>}", cluster_object_get_path (CLUSTER_OBJECT (node))), self->cancellable, listed_cb,
@@ -194,9 +194,9 @@ build_header (ClusterAdminFiles *self)
   self->node = gtk_drop_down_new (G_LIST_MODEL (g_object_ref (self->nodes)), NULL);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->node), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Node"), -1);
   gtk_accessible_update_property (GTK_ACCESSIBLE (gtk_widget_get_first_child (self->node)), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Node"), -1);
-  gtk_widget_set_tooltip_text (self->node, _("The node whose files are shown"));
-  gtk_accessible_update_property (GTK_ACCESSIBLE (up), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Folder Above"), -1);
-  gtk_widget_set_tooltip_text (up, _("Folder Above"));
+  gtk_widget_set_tooltip_text (self->node, _("The node to browse"));
+  gtk_accessible_update_property (GTK_ACCESSIBLE (up), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Parent Folder"), -1);
+  gtk_widget_set_tooltip_text (up, _("Parent Folder"));
   g_signal_connect_object (up, "clicked", G_CALLBACK (up_cb), self, G_CONNECT_SWAPPED);
   adw_header_bar_pack_start (ADW_HEADER_BAR (header), up);
   adw_header_bar_pack_end (ADW_HEADER_BAR (header), self->node);

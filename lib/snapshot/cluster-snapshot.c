@@ -135,12 +135,14 @@ cluster_snapshot_new_parsed (const char  *text,
 
   if (contents != NULL && g_variant_lookup (contents, "format", "u", &format) && format > FORMAT)
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("This snapshot was made by a newer version of Cluster Server."));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _("This snapshot was created by a newer "
+                                                                               "version of Cluster Server."));
       return NULL;
     }
   if (format == 0 || objects == NULL || events == NULL || !g_variant_lookup (contents, "time", "t", &time_us) || time_us == 0 || time_us > MAX_TIME_US)
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("This file is no snapshot of a cluster, or it is damaged."));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("This file is not a cluster snapshot, or "
+                                                                                   "it is damaged."));
       return NULL;
     }
   g_variant_lookup (contents, "configuration", "&s", &configuration);

@@ -45,7 +45,7 @@ parse_boolean (const char *name, const char *text, GError **error)
 
   if (is_on || is_one_of ("no|n|false|off|0", text))
     return g_variant_new_boolean (is_on);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is yes or no, not “%s”"), name, text);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s must be yes or no, not “%s”"), name, text);
   return NULL;
 }
 
@@ -91,8 +91,9 @@ parse_integer (const char *name, const char *type, gint64 unit_us, const char *t
   value = cluster_plain_value_parse_variant (type, digits, NULL);
   if (value == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 strchr ("yqut", *type) != NULL ? _("%s is a whole number, 0 or more, not “%s”, or it is too large")
-                                                : _("%s is a whole number, not “%s”, or it is too large"), name, text);
+                 strchr ("yqut", *type) != NULL
+                 ? _("%s must be a whole number, 0 or more. “%s” is invalid or too large")
+                 : _("%s must be a whole number. “%s” is invalid or too large"), name, text);
   return value;
 }
 
@@ -121,7 +122,7 @@ parse_hours (const char *name, const char *text, GError **error)
       || (scan_hour (&at, &first) && *at++ == '-' && scan_hour (&at, &last) && *at == '\0'))
     return g_variant_new ("(ii)", first, last);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("%s is the first and the last hour, as 22-6, or none; not “%s”"), name, text);
+               _("%s must be a range of hours such as 22-6, or none. “%s” is invalid"), name, text);
   return NULL;
 }
 
@@ -142,7 +143,7 @@ parse_trimmed (const char *name, const char *type, const char *unit, const char 
   value = cluster_plain_value_parse_variant (type, text, NULL);
   if (value == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s: “%s” is not a value of the type “%s”, written as GVariant text"), name, text, type);
+                 _("%s: “%s” is not valid GVariant text of type “%s”"), name, text, type);
   return value;
 }
 
@@ -232,7 +233,7 @@ cluster_plain_value_parse (const char *name, const char *type, const char *unit,
 
   if (!g_variant_type_string_is_valid (type) || !g_variant_type_is_definite (G_VARIANT_TYPE (type)))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not a type on the bus"), type);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not a valid D-Bus type"), type);
       return NULL;
     }
   if (!g_utf8_validate (text, -1, NULL))

@@ -74,7 +74,7 @@ START_TEST (test_failure_is_told_and_nothing_lost)
 
   window_fixture_wait_for (window, "web");
   type_host (connect, "anna@unknown");
-  window_fixture_wait_for ((AdminWindow *) connect, "cannot be reached");
+  window_fixture_wait_for ((AdminWindow *) connect, "Cannot resolve the host name");
   ck_assert_str_eq (gtk_editable_get_text (GTK_EDITABLE (find_row (GTK_WIDGET (connect), "Host"))), "anna@unknown");
 }
 END_TEST

@@ -171,7 +171,7 @@ START_TEST (test_who_joins_names_a_node)
 
   gtk_editable_set_text (host, "anna@unknown");
   g_signal_emit_by_name (host, "apply");
-  wait_for (wizard, "cannot be reached");
+  wait_for (wizard, "Cannot resolve the host name");
   take_picture (GTK_WIDGET (wizard), "join");
   ck_assert (!gtk_widget_get_sensitive (find_button (GTK_WIDGET (wizard), "_Next")));
   admin_wizard_done (wizard);

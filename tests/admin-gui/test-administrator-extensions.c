@@ -96,7 +96,7 @@ START_TEST (a_service_is_chosen)
   ck_assert (find_widget (row, "GtkLabel", "ash, oak: stopped · elm: running") != NULL);
   activate (row);
   ck_assert_str_eq (get_text (properties, "ServiceName"), "postgresql.service");
-  wait_for (find_widget (properties, "GtkLabel", "ash, elm, oak: Nothing speaks against it") != NULL);
+  wait_for (find_widget (properties, "GtkLabel", "ash, elm, oak: No problems found") != NULL);
   finish (properties, "extension-service");
 }
 END_TEST

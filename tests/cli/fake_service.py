@@ -111,14 +111,14 @@ class Service:
         for number, (name, kind, group, state) in enumerate([
                 ("db", "generic-service", 1, "online"), ("disk", "generic-application", 1, "online"),
                 ("web", "generic-application", 3, "offline"), ("web-ip", "ip-address", 3, "offline"),
-                ("ip1", "ip-address", 1, "online"), ("ip2", "ip-address", 1, "online"),
+                ("ip1", "ip-address", 1, "blocked"), ("ip2", "ip-address", 1, "blocked"),
                 ("broken", "generic-application", 6, "failed"), ("Twin", "generic-application", 2, "offline")], 1):
             identity = f"a{number:015x}"
             self.add(path_of("resource", identity), "Resource", Id=identity, Name=name, State=state,
                      Type=kind, Group=path_of("group", f"{group:016x}"),
                      OwnerNode=node["A"], RestartThreshold=3, RestartPeriodMs=900000, PendingTimeoutMs=180000,
                      Maintenance=name == "db", DependencyExpression="web-ip" if name == "web" else "",
-                     Reason="esc \033[31m and\nline" if state == "failed" else "",
+                     Reason="esc \033[31m and\nline" if state == "failed" else "node C is unclean" if state == "blocked" else "",
                      PrivateProperties={"CommandLine": variant("s", "it's a 'test'"), "Password": variant("b", True)}
                      if name == "web" else {})
 

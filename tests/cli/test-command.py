@@ -186,13 +186,21 @@ class Shown(ClusterCase):
 
     def test_status(self):
         output = self.check_line("status")
-        for part in ("Finance", "quorum (3 of 3 votes)", "● SQL", "✖ Bad", "the disk is gone", "held by anna “end of month”", "maintenance"):
+        for part in ("Finance", "quorum (3 of 3 votes)", "● SQL", "✖ Bad", "the disk is gone", "on hold by anna “end of month”", "maintenance"):
             self.assertIn(part, output)
         self.assertNotIn("\033", output)
         document = self.check_json("status")
         self.assertEqual(document["quorum"]["quorate"], True)
         self.assertIn({"kind": "group", "id": "0000000000000006", "name": "Bad"}, document["problems"])
         self.assertIn("SQL", self.check_line("status --at 10:00"))
+
+    def test_shared_cause_is_said_once(self):
+        output = self.check_line("status")
+        self.assertEqual((output.count("the disk is gone"), output.count("node C is unclean")), (1, 1), output)
+        self.assertRegex(output, r"resource/ip1 +blocked\n.*resource/ip2 +blocked\n +Cause: node C is unclean\n")
+        output = self.check_line("resource list -o Name,Reason")
+        self.assertRegex(output, r"ip1 +node C is unclean\nip2 +\(same as ip1\)\n")
+        self.assertEqual(self.check_line("resource list -g Reason").count("node C is unclean"), 2)
 
     def test_ascii_and_colour(self):
         output = self.check_line("status", LC_ALL="C")
@@ -266,7 +274,7 @@ class Shown(ClusterCase):
     def test_help(self):
         self.assertIn("FailoverPeriodMs", self.check_line("help group set"))
         self.assertEqual(self.check_line("group set --help"), self.check_line("help group set"))
-        self.assertIn("usage:", self.check_line("--help"))
+        self.assertIn("Usage:", self.check_line("--help"))
         self.check_line("help frobnicate", 2)
         self.assertRegex(self.check_line("--version"), r"^cluster \d")
 
@@ -291,11 +299,12 @@ class Exits(ClusterCase):
     def test_text_is_utf8(self):
         result, output, talk = self.run_words("group", "create", b"\xff\xfe")
         self.assertEqual((result, output), (2, ""))
-        self.assertEqual(talk, "cluster: “\N{REPLACEMENT CHARACTER}\N{REPLACEMENT CHARACTER}” is not UTF-8; write it so\n")
+        self.assertEqual(talk, "cluster: “\N{REPLACEMENT CHARACTER}\N{REPLACEMENT CHARACTER}” is not valid UTF-8. "
+                               "Check the encoding of your terminal or script\n")
 
     def test_wrong_number(self):
         _result, _output, talk = self.run_line("group set SQL Priority=x")
-        self.assertIn("Priority is a whole number, 0 or more, not “x”", talk)
+        self.assertIn("Priority must be a whole number, 0 or more. “x” is invalid", talk)
 
     def test_findings(self):
         self.assertIn(": one node only. add one\n", self.check_line("validate"))
@@ -363,7 +372,7 @@ class Exits(ClusterCase):
             waiting.send_signal(signal.SIGINT)
             _, talk = waiting.communicate(timeout=LIMIT_S)
             self.assertEqual(waiting.returncode, 8)
-            self.assertIn("goes on", talk)
+            self.assertIn("is still running", talk)
 
     @staticmethod
     def is_waiting(pid):

@@ -49,7 +49,7 @@ class Remote(ClusterCase):
         self.addCleanup(self.end_stream, stream)
         first = json.loads(stream.stdout.readline())
         subprocess.run(["pkill", "-KILL", "-P", str(stream.pid), "cluster-bridge"], check=True)
-        self.assertEqual(stream.stderr.readline(), "good does not answer any more\n")
+        self.assertEqual(stream.stderr.readline(), "Lost the connection to good\n")
         return stream, first
 
     def test_events_go_on_from_another_node(self):
@@ -63,8 +63,8 @@ class Remote(ClusterCase):
         self.assertEqual(self.hosts(), ["good", "192.0.2.9"])
 
     def test_each_failure_says_what_to_do(self):
-        for host, words in {"dead": "switched on", "unknown": "how it is written", "stranger": "compare its key", "closed": "does not let you log in",
-                            "bare": "install Cluster Server there", "busless": "dbus is running"}.items():
+        for host, words in {"dead": "powered on", "unknown": "Check the spelling", "stranger": "check the key", "closed": "Login to “closed” failed",
+                            "bare": "Install Cluster Server", "busless": "systemctl status dbus"}.items():
             code, _, talk = self.run_line(f"-H {host} status")
             self.assertEqual(code, 9, host)
             self.assertIn(words, talk)
@@ -82,7 +82,7 @@ class Remote(ClusterCase):
         self.assertEqual(self.hosts(), ["dead", "stranger", "anna@good"])
         code, _, talk = self.run_line("-H dead,unknown status")
         self.assertEqual(code, 9)
-        self.assertIn("none of 2", talk)
+        self.assertIn("None of the cluster's 2 addresses", talk)
 
     def test_saved_connections(self):
         self.check_line("-C finance status", 3)
@@ -164,7 +164,7 @@ class Remote(ClusterCase):
             subprocess.run(["pkill", "-KILL", "-P", str(pid), "cluster-bridge"], check=True)
 
         code, shown = self.on_terminal("-H", "good,192.0.2.9", "watch", keys=[
-            (b"q quit", cut), (b"good does not answer any more\r\n\033[0m\033[?1049h", b"q")])
+            (b"q quit", cut), (b"Lost the connection to good\r\n\033[0m\033[?1049h", b"q")])
         self.assertEqual(code, 0, shown)
         self.assertEqual(self.hosts(), ["good", "192.0.2.9"])
 

@@ -21,6 +21,16 @@ class Scripting(ServiceCase):
     def private(self, name):
         return json.loads(self.check(f"resource show {name} --json"))["resource"]["private_properties"]
 
+    def test_help_lists_every_cluster_setting(self):
+        settings = json.loads(self.check("cluster show --json"))["cluster"]["settings"]
+        listed = re.findall(r"^  ([A-Z]\w+)", self.check("help cluster set"), re.M)
+        self.assertIn("FencingPolicy", listed)
+        self.assertEqual(set(listed), {"Description", *settings})
+
+    def test_results_and_hints_name_no_methods(self):
+        self.assertRegex(self.check("group set web Priority=1"), r"^group/web: properties changed \(revision \d+\)\n$")
+        self.assertIn("run: cluster group owners 'web' NODE…", self.check("group set web PreferredOwners=A", 2))
+
     def test_conditions(self):
         self.check(APP.replace("app ", "base ", 1))
         for make, remove in [("group create g", "group delete g"),
@@ -107,7 +117,7 @@ class Scripting(ServiceCase):
                 done = subprocess.run(["cluster", *line.split()], stdout=full, stderr=subprocess.PIPE, env=ENVIRONMENT,
                                       text=True, timeout=LIMIT_S, check=False)
             self.assertEqual(done.returncode, 1, line)
-            self.assertIn("cannot write to standard output", done.stderr)
+            self.assertIn("Cannot write to standard output", done.stderr)
 
     def test_events_survive_a_restart(self):
         def read_until(kind):

@@ -30,7 +30,7 @@ class Snapshots(ClusterCase):
         self.assertEqual(self.look("events SQL -n 1"), self.look("events --after=1"))
         self.assertEqual(self.look("events Files"), "")
         shown = self.look("").splitlines()
-        self.assertRegex(shown[0], r"^Finance  quorum \(3 of 3 votes\) .* as it was at \d\d:\d\d:\d\d$")
+        self.assertRegex(shown[0], r"^Finance  quorum \(3 of 3 votes\) .* snapshot from \d\d:\d\d:\d\d$")
         self.assertIn("  ● A                       up", shown)
         self.assertEqual(self.look("check", 2), self.check_line("check", 2))
 
@@ -60,11 +60,11 @@ class Snapshots(ClusterCase):
         text = self.file.read_text()
         other = self.file.with_name("other.cluster-snapshot")
         other.write_text(text.replace("/org/cluster/fence_device/1", "/org/cluster/fence_device/2").replace("'ipmi-b'", "'\\u001b[31m'"))
-        self.assertEqual(self.check_line(f"snapshot diff {self.file} {other}", 1).splitlines(), ["fence/\\u001b[31m: is new", "fence/ipmi-b: is gone"])
+        self.assertEqual(self.check_line(f"snapshot diff {self.file} {other}", 1).splitlines(), ["fence/\\u001b[31m: added", "fence/ipmi-b: removed"])
         self.assertEqual([item["change"] for item in self.check_json(f"snapshot diff {self.file} {other}", 1)["items"]], ["new", "gone"])
         # An object at the place of another kind, which no service ever says.
         other.write_text(text.replace("/org/cluster/fence_device/1", "/org/cluster/node/9"))
-        self.assertIn("/org/cluster/node/9: is new", self.check_line(f"snapshot diff {self.file} {other}", 1))
+        self.assertIn("/org/cluster/node/9: added", self.check_line(f"snapshot diff {self.file} {other}", 1))
         self.assertEqual(len(self.check_json(f"snapshot diff {self.file} {other}", 1)["items"]), 2)
 
     def test_no_snapshot(self):
@@ -83,11 +83,11 @@ class Snapshots(ClusterCase):
         program.chmod(0o700)
         self.check_line(f"snapshot open {self.file}", DISPLAY=":99")
         self.assertEqual(told.read_text(), f"{self.file}\n")
-        self.assertIn("no graphical session", self.run_line(f"snapshot open {self.file}", DISPLAY="", WAYLAND_DISPLAY="")[2])
+        self.assertIn("No graphical session", self.run_line(f"snapshot open {self.file}", DISPLAY="", WAYLAND_DISPLAY="")[2])
         program.unlink()
         code, _, talk = self.run_line(f"snapshot open {self.file}", PATH=str(self.file.parent))
         self.assertEqual(code, 5)
-        self.assertIn("not installed here", talk)
+        self.assertIn("not installed on this machine", talk)
 
     def test_completion(self):
         def complete(*words):

@@ -21,11 +21,11 @@ class Terminal(ClusterCase):
     def test_question(self):
         code, shown = self.on_terminal("group", "delete", "SQL", "--destroy", keys=[(b"[y/N]", b"n\n")])
         self.assertEqual(code, 6)
-        self.assertIn("nothing was changed", shown)
+        self.assertIn("Nothing was changed", shown)
         self.assertEqual(self.calls("Group.Delete"), [])
         self.assertEqual(self.on_terminal("group", "delete", "SQL", "--destroy", keys=[(b"[y/N]", b"y\n")])[0], 0)
         self.assertEqual(len(self.calls("Group.Delete")), 1)
-        self.assertEqual(self.on_terminal("cluster", "shutdown", keys=[(b"go on:", b"Finance\n")])[0], 0)
+        self.assertEqual(self.on_terminal("cluster", "shutdown", keys=[(b"to continue:", b"Finance\n")])[0], 0)
         self.assertIn("'confirm': <'Finance'>", self.last_call("Cluster.Shutdown")[1])
 
     def test_prompt_hides_the_secret(self):

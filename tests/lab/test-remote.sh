@@ -150,10 +150,10 @@ else
   echo "skipped: Cluster Administrator over ssh: $missing"
   cut_power n1
 fi
-within 60 on n3 grep -q 'does not answer any more' /root/events
+within 60 on n3 grep -q 'Lost the connection to' /root/events
 within 30 on n3 grep -q 'failover.*web' /root/events
 on n2 cluster node resume n2
 within 30 on n3 grep -q 'node-resumed' /root/events
 far -C lab node list
-far -C lab status | grep 'n2.*answers' || wrong "n2 does not answer"
+far -C lab status | grep 'n2.*connected' || wrong "n2 does not answer"
 step "done"

@@ -72,7 +72,7 @@ votes_of () { on "$1" corosync-quorumtool -s | sed -n 's/^Expected votes: *//p';
 has_members () { [ "$(members_of "$1")" = "$2" ]; }
 has_votes () { [ "$(votes_of "$1")" = "$2" ]; }
 conf_of () { on "$1" cat /etc/corosync/corosync.conf; }
-says_taken_out () { on "$1" cluster status | grep -q 'taken out of the cluster'; }
+says_taken_out () { on "$1" cluster status | grep -q 'This node was evicted'; }
 has_nothing () { ! on "$1" ls /etc/corosync/authkey /var/lib/cluster/node.conf >/dev/null 2>&1; }
 
 step "machines that belong to no cluster"
@@ -96,7 +96,7 @@ has_nothing n2 || wrong "n2 was changed"
 on n1 systemctl is-active --quiet corosync && wrong "Corosync runs on n1"
 
 step "a cluster of one"
-[[ "$(on n1 cluster create Lab --address=10.77.1.1 --address=10.77.2.1)" == *"UDP 5405"* ]] || wrong "it is not made, or there is no word of firewalls"
+[[ "$(on n1 cluster create Lab --address=10.77.1.1 --address=10.77.2.1)" == *"UDP ports 5405"* ]] || wrong "it is not made, or there is no word of firewalls"
 is_setup n1 running || wrong "n1 is $(setup_state n1)"
 within 30 is_up n1 n1
 [ "$(on n1 stat -c '%a %U' /etc/corosync/authkey)" = '400 root' ] || wrong "the key is not root's alone"
@@ -141,7 +141,7 @@ step "with a token, as where there is no ssh"
 token=$(on n2 cluster node add n3 --address=10.77.1.3 --address=10.77.2.3 CanHost=no)
 [[ "$(on n2 cluster node show n3 -g CanHost)" =~ no|false ]] || wrong "CanHost was not taken"
 on n2 cluster node set n3 CanHost=yes
-refused 'leave out --node' on n3 cluster join --token="$token" --node=other
+refused 'Omit --node' on n3 cluster join --token="$token" --node=other
 [ "$(on n2 cluster node add n3 --address=10.77.1.3 --address=10.77.2.3 | cut -c 1-15)" = cluster-join-1: ] || wrong "no second token"
 refused 'token' on n3 cluster join --token="${token:0:200}"
 on n3 cluster join --token="$token"
