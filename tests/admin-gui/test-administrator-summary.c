@@ -98,7 +98,7 @@ START_TEST (test_offline_by_will)
   set (client, GROUP, "org.cluster.Group", "State", "'pending'");
   assert_problems (client, "");
   set (client, GROUP, "org.cluster.Group", "Reason", "'site is still starting'");
-  assert_problems (client, "Warning: Group “web”: Pending");
+  assert_problems (client, "Warning: Group “web”: Pending…");
 }
 END_TEST
 
