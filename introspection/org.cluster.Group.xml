@@ -324,8 +324,11 @@
     <!--
       Explain:
       @options: `decision` (t): the event ID of a recorded decision to explain instead of the current state
-      @explanation: `text` (s), `state` (s), `since` (t), `rule` (s), `inputs` (a{sv}), `advice` (as), and
-        `steps` (aa{sv}), the steps that led to the state
+      @explanation: `summary` (as), at most three sentences that start with the cause; `details` (as), further
+        sentences; `text` (s), both joined; `advice` (as), hints with commands; `state` (s), `since` (t), `rule` (s),
+        `inputs` (a{sv}), and `steps` (aa{sv}), the steps that led to the state. A recorded decision and a 0.1
+        service give no `summary` or `details`. The sentences are in English, and libcluster translates them
+        into the language of its caller
 
       Explains the current state of the group, or a recorded decision.
     -->

@@ -9,6 +9,7 @@
 #include "cli-time.h"
 #include "cli-wait.h"
 #include "cluster-job-result.h"
+#include "cluster-translate.h"
 
 /* The default PendingTimeoutMs, and the 10 s that every wait adds to what it waits for. */
 #define DEFAULT_LIMIT_US (180 * G_USEC_PER_SEC)
@@ -45,7 +46,7 @@ finished_cb (GDBusConnection *bus,
   CliWait *self = user_data;
 
   if (g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(bss)")))
-    g_hash_table_replace (self->finished, g_strdup (path), g_variant_ref (parameters));
+    g_hash_table_replace (self->finished, g_strdup (path), cluster_translate_value (parameters));
 }
 
 static void
@@ -57,7 +58,7 @@ take_progress (CliWait  *self,
   if (g_variant_lookup (properties, "Phase", "&s", &phase))
     {
       g_free (self->phase);
-      self->phase = g_strdup (phase);
+      self->phase = cluster_translate_text (phase);
     }
   g_variant_lookup (properties, "Progress", "d", &self->progress);
 }

@@ -11,6 +11,7 @@
 #include "cli-json.h"
 #include "cli-time.h"
 #include "cli-value.h"
+#include "cluster-translate.h"
 
 /* How often a stream that lost the service tries to continue. */
 #define RECONNECT_INTERVAL_MS 250
@@ -125,11 +126,12 @@ event_cb (GDBusConnection *bus,
           gpointer         user_data)
 {
   Stream *self = user_data;
+  g_autoptr(GVariant) translated = cluster_translate_value (parameters);
   g_autoptr(GVariant) event = NULL;
 
   if (!g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a{sv})")))
     return;
-  event = g_variant_get_child_value (parameters, 0);
+  event = g_variant_get_child_value (translated, 0);
   if (is_wanted (self, event))
     show_event (self, event);
 }

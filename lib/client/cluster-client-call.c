@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-translate.h"
 #include "cluster.h"
 #include "cluster-client-private.h"
 #include "cluster-sync.h"
@@ -42,7 +43,7 @@ invoked_cb (GObject      *source,
 {
   g_autoptr(GTask) task = user_data;
   GError *error = NULL;
-  GVariant *reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, &error);
+  GVariant *reply = cluster_endpoint_call_finish (G_DBUS_CONNECTION (source), result, GPOINTER_TO_INT (g_task_get_task_data (task)), &error);
 
   if (reply != NULL)
     g_task_return_pointer (task, reply, (GDestroyNotify) g_variant_unref);
@@ -72,6 +73,7 @@ cluster_client_invoke_async (ClusterClient       *self,
       g_task_return_error (task, error);
       return;
     }
+  g_task_set_task_data (task, GINT_TO_POINTER (cluster_translate_is_for (interface, method)), NULL);
   cluster_endpoint_call (&endpoint, path, interface, method, own_parameters, reply_type, cancellable, invoked_cb, g_steal_pointer (&task));
 }
 

@@ -3,6 +3,7 @@
 
 #include <libintl.h>
 
+#include "cluster-translate.h"
 #include "cluster.h"
 #include "cluster-client-private.h"
 
@@ -80,7 +81,8 @@ void
 cluster_client_take_event (ClusterClient *self,
                            GVariant      *event)
 {
-  g_autoptr(ClusterEvent) object = cluster_event_new (event);
+  g_autoptr(GVariant) translated = cluster_translate_value (event);
+  g_autoptr(ClusterEvent) object = cluster_event_new (translated);
 
   g_signal_emit (self, signals[SIGNAL_EVENT], 0, object);
 }

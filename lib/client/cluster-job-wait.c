@@ -7,6 +7,7 @@
 #include "cluster-job-result.h"
 #include "cluster-job-wait.h"
 #include "cluster-subscription.h"
+#include "cluster-translate.h"
 
 /*
  * Waiting for a job. It listens first and asks afterwards, so that a job which ends at any moment, also before the call that began it has returned, is
@@ -84,12 +85,13 @@ finished_cb (GDBusConnection *connection,
              GVariant        *parameters,
              gpointer         user_data)
 {
+  g_autoptr(GVariant) translated = cluster_translate_value (parameters);
   const char *name, *message;
   gboolean ok;
 
   if (!g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(bss)")))
     return;
-  g_variant_get (parameters, "(b&s&s)", &ok, &name, &message);
+  g_variant_get (translated, "(b&s&s)", &ok, &name, &message);
   job_wait_end (user_data, ok ? NULL : cluster_fault_new (name, message));
 }
 

@@ -7,6 +7,7 @@
 #include "cluster-job-wait.h"
 #include "cluster-object-private.h"
 #include "cluster-sync.h"
+#include "cluster-translate.h"
 
 /**
  * ClusterJob:
@@ -57,11 +58,12 @@ void
 cluster_job_take_end (ClusterJob *self,
                       GVariant   *parameters)
 {
+  g_autoptr(GVariant) translated = cluster_translate_value (parameters);
   g_autoptr(GError) error = NULL;
   const char *name, *message;
   gboolean ok;
 
-  g_variant_get (parameters, "(b&s&s)", &ok, &name, &message);
+  g_variant_get (translated, "(b&s&s)", &ok, &name, &message);
   if (!ok)
     error = cluster_fault_new (name, message);
   g_signal_emit (self, signals[SIGNAL_FINISHED], 0, error);

@@ -2,11 +2,13 @@
 #include "config.h"
 
 #include "cluster-cache.h"
+#include "cluster-translate.h"
 
 struct _ClusterCache
 {
   const ClusterCacheFuncs *funcs;
   gpointer owner;
+  ClusterTranslator *translator;        /* (nullable) */
   GHashTable *objects[CLUSTER_N_KINDS]; /* by path */
 };
 
@@ -25,6 +27,7 @@ cluster_cache_new (const ClusterCacheFuncs *funcs, gpointer owner)
 
   self->funcs = funcs;
   self->owner = owner;
+  self->translator = cluster_translator_new ();
   for (guint kind = 0; kind < CLUSTER_N_KINDS; kind++)
     self->objects[kind] = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, funcs->unref);
   return self;
@@ -35,6 +38,7 @@ cluster_cache_free (ClusterCache *self)
 {
   for (guint kind = 0; kind < CLUSTER_N_KINDS; kind++)
     g_hash_table_unref (self->objects[kind]);
+  g_clear_pointer (&self->translator, cluster_translator_free);
   g_free (self);
 }
 
@@ -63,7 +67,9 @@ cluster_cache_list (ClusterCache *self, ClusterKind kind)
 static void
 update (ClusterCache *self, gpointer object, GVariant *properties, gboolean is_complete)
 {
-  self->funcs->update (self->owner, self->funcs->ref (object), properties, is_complete);
+  g_autoptr(GVariant) translated = cluster_translate_with (self->translator, properties);
+
+  self->funcs->update (self->owner, self->funcs->ref (object), translated, is_complete);
   self->funcs->unref (object);
 }
 
@@ -87,6 +93,7 @@ static void
 take_object (ClusterCache *self, Batch *batch, ClusterKind kind, const char *path, GVariant *properties)
 {
   gpointer object = cluster_cache_lookup (self, kind, path);
+  g_autoptr(GVariant) translated = NULL;
 
   if (batch->missing[kind] != NULL)
     g_hash_table_remove (batch->missing[kind], path);
@@ -96,7 +103,8 @@ take_object (ClusterCache *self, Batch *batch, ClusterKind kind, const char *pat
         update (self, object, properties, TRUE);
       return;
     }
-  object = self->funcs->create (self->owner, &cluster_kinds[kind], path, properties);
+  translated = cluster_translate_with (self->translator, properties);
+  object = self->funcs->create (self->owner, &cluster_kinds[kind], path, translated);
   if (object == NULL)
     return;
   g_hash_table_insert (self->objects[kind], g_strdup (path), object);

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cluster-endpoint.h"
+#include "cluster-translate.h"
 
 #define OBJECT_MANAGER "org.freedesktop.DBus.ObjectManager"
 #define OBJECTS_TYPE "a{oa{sa{sv}}}"
@@ -30,7 +31,20 @@ get_flags (const ClusterEndpoint *self)
          | (self->is_interactive ? G_DBUS_CALL_FLAGS_ALLOW_INTERACTIVE_AUTHORIZATION : 0);
 }
 
-/* Finish with g_dbus_connection_call_finish(). */
+/* Takes @reply and @fault, one of which is %NULL. */
+static GVariant *
+translate_reply (GVariant *reply, GError *fault, gboolean has_messages, GError **error)
+{
+  g_autoptr(GVariant) original = reply;
+
+  if (reply != NULL)
+    return has_messages ? cluster_translate_value (original) : g_steal_pointer (&original);
+  cluster_translate_error (fault);
+  g_propagate_error (error, fault);
+  return NULL;
+}
+
+/* Finish with cluster_endpoint_call_finish(). */
 void
 cluster_endpoint_call (const ClusterEndpoint *self,
                        const char *path,
@@ -46,6 +60,16 @@ cluster_endpoint_call (const ClusterEndpoint *self,
                           get_flags (self), self->timeout_ms, cancellable, callback, user_data);
 }
 
+/* @has_messages: the result of cluster_translate_is_for() for the method */
+GVariant *
+cluster_endpoint_call_finish (GDBusConnection *connection, GAsyncResult *result, gboolean has_messages, GError **error)
+{
+  GError *fault = NULL;
+  GVariant *reply = g_dbus_connection_call_finish (connection, result, &fault);
+
+  return translate_reply (reply, fault, has_messages, error);
+}
+
 GVariant *
 cluster_endpoint_call_sync (const ClusterEndpoint *self,
                             const char *path,
@@ -56,8 +80,12 @@ cluster_endpoint_call_sync (const ClusterEndpoint *self,
                             GCancellable *cancellable,
                             GError **error)
 {
-  return g_dbus_connection_call_sync (self->connection, get_destination (self), path, interface, method, parameters,
-                                      reply_type, get_flags (self), self->timeout_ms, cancellable, error);
+  GError *fault = NULL;
+  GVariant *reply =
+    g_dbus_connection_call_sync (self->connection, get_destination (self), path, interface, method, parameters,
+                                 reply_type, get_flags (self), self->timeout_ms, cancellable, &fault);
+
+  return translate_reply (reply, fault, cluster_translate_is_for (interface, method), error);
 }
 
 /*
@@ -95,7 +123,7 @@ listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   g_autoptr(GTask) task = user_data;
   const ClusterEndpoint *fallback = g_task_get_task_data (task);
   g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, &error);
+  g_autoptr(GVariant) reply = cluster_endpoint_call_finish (G_DBUS_CONNECTION (source), result, FALSE, &error);
 
   if (reply != NULL)
     g_task_return_pointer (task, unpack_objects (reply), (GDestroyNotify) g_variant_unref);

@@ -17,7 +17,8 @@ G_BEGIN_DECLS
  * @is_interactive: whether polkit may ask for a password
  * @timeout_ms: the time limit of each call
  *
- * How to call the service. It owns nothing. The functions return GDBus's errors unchanged.
+ * How to call the service. It owns nothing. The functions return GDBus's errors. The service's
+ * messages in errors and replies are translated into this process's language.
  */
 typedef struct
 {
@@ -38,6 +39,8 @@ void cluster_endpoint_call (const ClusterEndpoint *self,
                             GCancellable *cancellable,
                             GAsyncReadyCallback callback,
                             gpointer user_data);
+GVariant *
+cluster_endpoint_call_finish (GDBusConnection *connection, GAsyncResult *result, gboolean has_messages, GError **error);
 GVariant *cluster_endpoint_call_sync (const ClusterEndpoint *self,
                                       const char *path,
                                       const char *interface,

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cluster-job-result.h"
+#include "cluster-translate.h"
 
 /**
  * cluster_job_result_read:
@@ -16,6 +17,7 @@ cluster_job_result_read (GVariant *properties)
 {
   g_autoptr(GVariant) result = g_variant_lookup_value (properties, "Result", G_VARIANT_TYPE_VARDICT);
   const char *state = "", *name = "", *message = "";
+  g_autofree char *translated = NULL;
 
   g_variant_lookup (properties, "State", "&s", &state);
   if (g_str_equal (state, "running"))
@@ -25,5 +27,6 @@ cluster_job_result_read (GVariant *properties)
       g_variant_lookup (result, "error", "&s", &name);
       g_variant_lookup (result, "message", "&s", &message);
     }
-  return g_variant_ref_sink (g_variant_new ("(bss)", g_str_equal (state, "done"), name, message));
+  translated = cluster_translate_text (message);
+  return g_variant_ref_sink (g_variant_new ("(bss)", g_str_equal (state, "done"), name, translated));
 }

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <locale.h>
 
 #include "cs-demo-content.h"
 #include "cs-event.h"
@@ -115,6 +116,19 @@ cs_demo_content_dup_addresses (guint32 node)
   return addresses;
 }
 
+/* Clients do not translate descriptions, so these are stored in the language of the user who starts the demo. */
+static GVariant *
+new_description (const char *text)
+{
+  locale_t users = newlocale (LC_ALL_MASK, "", (locale_t) 0), before = uselocale (users);
+  GVariant *description = g_variant_new_string (_(text));
+
+  uselocale (before);
+  if (users != (locale_t) 0)
+    freelocale (users);
+  return description;
+}
+
 static void
 set (CsTransaction *change,
      const char    *folder,
@@ -187,7 +201,7 @@ add_surroundings (CsTransaction *change)
   set (change, "networks", "1", "Role", g_variant_new_string ("internal"));
   set_name (change, "fence-devices", CS_OBJECT_FENCE_DEVICE, POWER_ID, "power-strip");
   set (change, "fence-devices", POWER_ID, "Agent", g_variant_new_string ("fence_apc"));
-  set (change, "fence-devices", POWER_ID, "Description", g_variant_new_string (_("Switched power distribution unit for the nodes")));
+  set (change, "fence-devices", POWER_ID, "Description", new_description (N_("Switched power distribution unit for the nodes")));
   set_all (change, "fence-devices", POWER_ID, "private/", "{'ip': <'198.51.100.9'>}");
 }
 
@@ -250,7 +264,7 @@ add_example (CsTransaction *change,
   guint n = 0;
 
   add_group (change, group_id, group->name, MIN (group->node, n_nodes));
-  set (change, "groups", group_id, "Description", g_variant_new_string (_(group->description)));
+  set (change, "groups", group_id, "Description", new_description (group->description));
   if (n_nodes >= 3)
     set_all (change, "groups", group_id, "", group->more);
   for (; n < G_N_ELEMENTS (group->resources) && group->resources[n].name != NULL; n++)

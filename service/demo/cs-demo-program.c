@@ -351,8 +351,13 @@ main (int    argc,
     program.status = 2;
   else if (program.show_version)
     g_print ("cluster-demo %s\n", PACKAGE_VERSION);
-  else if (!run (&program, &error))
-    program.status = EXIT_FAILURE;
+  else
+    {
+      /* Messages leave this process in English, and each client translates them. */
+      setlocale (LC_MESSAGES, "C");
+      if (!run (&program, &error))
+        program.status = EXIT_FAILURE;
+    }
   if (error != NULL)
     g_printerr ("cluster-demo: %s\n", error->message);
   program_clear (&program);

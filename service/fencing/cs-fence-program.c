@@ -218,6 +218,8 @@ main (int    argc,
       g_printerr ("cluster-fence: %s\n", error->message);
       return 2;
     }
+  /* Messages leave this process in English, and each client translates them. */
+  setlocale (LC_MESSAGES, "C");
   program.places.agents = program.agents != NULL ? program.agents : "/usr/sbin";
   program.places.known = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) cs_fence_metadata_free);
   program.places.secrets = program.secrets != NULL ? program.secrets : CLUSTER_SECRET_FOLDER;

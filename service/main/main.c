@@ -352,6 +352,8 @@ main (int    argc,
       program_clear (&program);
       return 2;
     }
+  /* Messages leave this process in English, and each client translates them. */
+  setlocale (LC_MESSAGES, "C");
   fill_in_defaults (&program);
   if (program.show_version)
     g_print ("clusterd %s\n", PACKAGE_VERSION);

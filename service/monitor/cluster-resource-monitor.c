@@ -107,6 +107,8 @@ main (int    argc,
       g_printerr ("%s: %s\n", g_get_prgname (), error != NULL ? error->message : _("the monitor instance name is missing; see --help"));
       return 2;
     }
+  /* Messages leave this process in English, and each client translates them. */
+  setlocale (LC_MESSAGES, "C");
   become_independent (is_spawned);
   /* Makes the error names of the bus known, for what a module answers. */
   cluster_error_quark ();

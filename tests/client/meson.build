@@ -26,6 +26,17 @@ foreach name : ['client-connect', 'client-objects', 'client-calls', 'client-data
   )
 endforeach
 
+test('client-translate',
+  executable('test-client-translate', 'test-client-translate.c', 'client-fixture.c',
+    include_directories: root_inc,
+    dependencies: [gio_dep, check_dep, cluster_dep, cluster_protocol_dep],
+  ),
+  suite: 'client',
+  env: client_env + ['TINY_CATALOG=' + meson.current_source_dir() / 'tiny-catalog.txt'],
+  depends: fake_cluster,
+  timeout: 120,
+)
+
 test('client-snapshot', executable('test-client-snapshot', 'test-client-snapshot.c', include_directories: root_inc, dependencies: [cluster_snapshot_dep, check_dep]),
   suite: 'client')
 

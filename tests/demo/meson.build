@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # cluster-demo as it is built, from outside.
-foreach name : ['agents', 'cluster', 'program', 'round-trips', 'shared']
+foreach name : ['agents', 'cluster', 'language', 'program', 'round-trips', 'shared']
   test('demo-' + name, bash, args: files('test-demo-' + name + '.sh'), suite: 'demo', depends: [cluster_demo, cluster_command], timeout: 60)
 endforeach
 
