@@ -101,7 +101,7 @@ START_TEST (import_names_the_bad_line)
     { "[/groups/g]\nPriority = 5000", "between" },
     { "[/groups/g]\npriority = 1", "closest name is Priority" },
     { "[/groups/g]\nName = 'a/b'", "“/”" },
-    { "[/groups/h]\nName = 'web'", "twice" },
+    { "[/groups/h]\nName = 'web'", "already in use" },
     { "[/groups/typo]\nPriority = 1", "no group with the ID" },
     { "[/groups/..]\nName = 'x'", "not a valid ID" },
     { "[/group/g]\nPriority = 1", "not a configuration key" },
