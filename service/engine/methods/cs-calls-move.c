@@ -146,7 +146,8 @@ send (CsEngine    *self,
   if (!check_owner (self, request, group))
     return;
   change = cs_engine_new_change (self, request);
-  change->summary = g_strdup_printf (_("Move of group “%s” to node “%s” requested"), cs_group_get_name (group), cs_node_get_name (place.node));
+  if (request->plan)
+    change->summary = g_strdup_printf (_("Move of group “%s” to node “%s” requested"), cs_group_get_name (group), cs_node_get_name (place.node));
   cs_calls_send_group (self, change, group, place.node, request->reason != NULL ? request->reason : _("requested by an operator"));
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "Failovers");
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "DrainedFrom");

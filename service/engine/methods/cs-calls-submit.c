@@ -164,7 +164,8 @@ cs_calls_note_operator (CsEngine *self,
   g_autofree char *path = NULL;
   GVariantDict inputs;
 
-  if (change->summary == NULL)
+  /* Only for the plan: a committed summary would make the request an entry of the history, and of undo. */
+  if (request->plan && change->summary == NULL)
     change->summary =
       g_strdup_printf ("“%s”: %s", cs_model_get_name (self->model, request->kind, request->object_id), message);
   if (request->plan)
