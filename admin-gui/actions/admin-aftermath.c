@@ -37,7 +37,7 @@ ended_cb (GObject      *source,
     return;
   subject = admin_request_get_subject (self->request);
   text = g_strdup_printf (_("%s: %s. %s"), _(admin_request_get_action (self->request)->verb), subject, error->message);
-  adw_toast_overlay_add_toast (toasts, admin_toast_new_problem (text));
+  admin_toast_show (toasts, admin_toast_new_problem (text));
 }
 
 /**

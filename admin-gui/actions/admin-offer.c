@@ -4,14 +4,10 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-offer.h"
-#include "admin-toast-guard.h"
 #include "admin-toast.h"
 
 /* Seconds for which Undo is offered. */
 #define TOAST_S 8
-
-/* Seconds after which a toast has surely come: libadwaita 1.2 does not survive one that is dismissed before. */
-#define COMING_S 2
 
 /**
  * AdminOffer:
@@ -24,7 +20,6 @@ struct _AdminOffer
 
   AdwToastOverlay *toasts;       /* of the window */
   AdwToast *toast;               /* (nullable): while it is shown */
-  gint64 since_us;               /* when it began to come */
   AdminConnection *connection;   /* (owned) (nullable): where it was done */
   AdminRequest *request;         /* (owned) (nullable): what was done */
   AdminRequest *inverse;         /* (owned) (nullable): what takes it back */
@@ -111,8 +106,7 @@ show (AdminOffer *self)
   g_signal_connect_object (toast, "button-clicked", G_CALLBACK (clicked_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (toast, "dismissed", G_CALLBACK (dismissed_cb), self, G_CONNECT_SWAPPED);
   g_set_weak_pointer (&self->toast, toast);
-  self->since_us = g_get_monotonic_time ();
-  adw_toast_overlay_add_toast (self->toasts, toast);
+  admin_toast_show (self->toasts, toast);
 }
 
 /**
@@ -138,14 +132,9 @@ admin_offer_make (AdminOffer      *self,
   g_set_object (&self->connection, connection);
   g_set_object (&self->request, request);
   g_set_object (&self->inverse, inverse);
-  /* On a busy machine the animation can outlast COMING_S, because it only ends when a frame is drawn. */
-  if (self->toast != NULL && g_get_monotonic_time () - self->since_us > COMING_S * G_USEC_PER_SEC && !admin_toast_guard_is_busy (GTK_WIDGET (self->toasts)))
-    {
-      adw_toast_dismiss (self->toast);
-      g_clear_weak_pointer (&self->toast);
-    }
-  if (self->toast == NULL)
-    show (self);
+  if (self->toast != NULL)
+    adw_toast_dismiss (self->toast);
+  show (self);
   adw_toast_set_title (self->toast, escaped);
   adw_toast_set_button_label (self->toast, inverse == NULL ? NULL : is_redo ? _("Redo") : _("Undo"));
 }

@@ -11,7 +11,6 @@
 #include "admin-properties-window.h"
 #include "admin-property-section.h"
 #include "admin-review-dialog.h"
-#include "admin-toast-guard.h"
 #include "admin-toast.h"
 
 /**
@@ -38,7 +37,7 @@ static void
 add_toast (AdminPropertiesWindow *self,
            AdwToast              *toast)
 {
-  adw_toast_overlay_add_toast (ADW_TOAST_OVERLAY (self->toasts), toast);
+  admin_toast_show (ADW_TOAST_OVERLAY (self->toasts), toast);
 }
 
 static void
@@ -187,7 +186,6 @@ admin_properties_window_init (AdminPropertiesWindow *self)
 {
   self->cancellable = g_cancellable_new ();
   self->toasts = adw_toast_overlay_new ();
-  admin_toast_guard (ADW_TOAST_OVERLAY (self->toasts));
   self->box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
   gtk_window_set_default_size (GTK_WINDOW (self), 600, 700);
   gtk_widget_set_size_request (GTK_WIDGET (self), 360, 294);

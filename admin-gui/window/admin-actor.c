@@ -276,7 +276,7 @@ taken_back_cb (AdminActor      *self,
   if (self->window == NULL)
     return;
   if (!admin_request_find_again (inverse, client))
-    adw_toast_overlay_add_toast (self->toasts, admin_toast_new_problem (_("The item no longer exists.")));
+    admin_toast_show (self->toasts, admin_toast_new_problem (_("The item no longer exists.")));
   else if (admin_request_get_action (inverse)->fuss > admin_request_get_action (request)->fuss || admin_request_get_stopped (inverse) != NULL)
     ask (self, inverse);
   else
@@ -364,7 +364,7 @@ copy_command_cb (GSimpleAction *simple,
   g_autofree char *text = g_strdup_printf (_("Copied: %s"), self->last_command);
 
   gdk_clipboard_set_text (gtk_widget_get_clipboard (GTK_WIDGET (self->window)), self->last_command);
-  adw_toast_overlay_add_toast (self->toasts, admin_toast_new (text));
+  admin_toast_show (self->toasts, admin_toast_new (text));
 }
 
 static void

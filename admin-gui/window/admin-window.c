@@ -19,7 +19,7 @@
 #include "admin-settings.h"
 #include "admin-shortcuts.h"
 #include "admin-sidebar.h"
-#include "admin-toast-guard.h"
+#include "admin-toast.h"
 #include "admin-travel.h"
 #include "admin-validate-action.h"
 #include "admin-waiting-page.h"
@@ -282,7 +282,6 @@ build (AdminWindow *self)
   adw_leaflet_set_can_navigate_back (ADW_LEAFLET (self->leaflet), TRUE);
   g_object_bind_property (self->leaflet, "folded", side_header, "show-end-title-buttons", G_BINDING_SYNC_CREATE);
   self->toasts = adw_toast_overlay_new ();
-  admin_toast_guard (ADW_TOAST_OVERLAY (self->toasts));
   adw_toast_overlay_set_child (ADW_TOAST_OVERLAY (self->toasts), self->leaflet);
   self->drawer = admin_operations_drawer_new ();
   gtk_box_append (GTK_BOX (box), self->toasts);
@@ -458,5 +457,5 @@ void
 admin_window_add_toast (AdminWindow *self,
                         AdwToast    *toast)
 {
-  adw_toast_overlay_add_toast (ADW_TOAST_OVERLAY (self->toasts), toast);
+  admin_toast_show (ADW_TOAST_OVERLAY (self->toasts), toast);
 }

@@ -426,19 +426,24 @@ START_TEST (commands_are_those_of_the_command_line)
 }
 END_TEST
 
-/* libadwaita before 1.3 crashes when one goes before it has come. */
-START_TEST (a_toast_can_be_pressed_when_it_has_come)
+START_TEST (a_toast_can_be_dismissed_at_once)
 {
-  GtkWidget *label, *toast;
+  g_autoptr(AdwToast) first = adw_toast_new ("First"), second = adw_toast_new ("Second"), third = adw_toast_new ("Third");
+  gboolean is_animated;
 
-  admin_window_add_toast (window, adw_toast_new ("Something was done"));
-  admin_window_add_toast (window, adw_toast_new ("Something else was done"));
-  wait_for ((label = find_widget (GTK_WIDGET (window), "GtkLabel", "Something was done")) != NULL);
-  toast = gtk_widget_get_parent (label);
-  while (!ADW_IS_TOAST_OVERLAY (gtk_widget_get_parent (toast)))
-    toast = gtk_widget_get_parent (toast);
-  ck_assert (!gtk_widget_get_can_target (toast));
-  wait_for (gtk_widget_get_can_target (toast));
+  adw_toast_set_priority (first, ADW_TOAST_PRIORITY_HIGH);
+  adw_toast_set_priority (second, ADW_TOAST_PRIORITY_HIGH);
+  adw_toast_set_priority (third, ADW_TOAST_PRIORITY_HIGH);
+  admin_window_add_toast (window, g_object_ref (first));
+  adw_toast_dismiss (first);
+  admin_window_add_toast (window, g_object_ref (second));
+  adw_toast_dismiss (second);
+  admin_window_add_toast (window, g_object_ref (third));
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Second") == NULL && find_widget (GTK_WIDGET (window), "GtkLabel", "Third") != NULL);
+  adw_toast_dismiss (third);
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Third") == NULL);
+  g_object_get (gtk_settings_get_default (), "gtk-enable-animations", &is_animated, NULL);
+  ck_assert (is_animated);
 }
 END_TEST
 
@@ -463,7 +468,7 @@ acting_suite (void)
   tcase_add_test (tcase, a_lost_connection_loses_nothing_typed);
   tcase_add_test (tcase, states_are_explained);
   tcase_add_test (tcase, commands_are_those_of_the_command_line);
-  tcase_add_test (tcase, a_toast_can_be_pressed_when_it_has_come);
+  tcase_add_test (tcase, a_toast_can_be_dismissed_at_once);
   tcase_set_timeout (tcase, 120);
   suite_add_tcase (suite, tcase);
   return suite;
