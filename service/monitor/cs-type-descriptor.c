@@ -74,6 +74,19 @@ check_types (const char  *name,
   return TRUE;
 }
 
+/* Release 0.1 loaded such a file, so a bad value must not disable the type. */
+static int
+read_priority (GKeyFile   *file,
+               const char *name)
+{
+  g_autoptr(GError) error = NULL;
+  int priority = g_key_file_get_integer (file, GROUP, "Priority", &error);
+
+  if (g_error_matches (error, G_KEY_FILE_ERROR, G_KEY_FILE_ERROR_INVALID_VALUE))
+    g_message (_("Priority in '%s.type' is not a whole number, so 0 is used"), name);
+  return priority;
+}
+
 /**
  * cs_type_descriptor_parse:
  * @name: the descriptor's name
@@ -109,7 +122,7 @@ cs_type_descriptor_parse (const char  *name,
   self->run_as = g_key_file_get_string (file, GROUP, "RunAs", NULL);
   self->capabilities = cluster_key_file_get_list (file, GROUP, "Capabilities");
   self->replaces = cluster_key_file_get_list (file, GROUP, "Replaces");
-  self->priority = g_key_file_get_integer (file, GROUP, "Priority", NULL);
+  self->priority = read_priority (file, name);
   if (self->run_as == NULL)
     self->run_as = g_strdup ("dynamic");
   if (self->module == NULL || self->module[0] == '\0' || strchr (self->module, '/') != NULL)
