@@ -53,6 +53,23 @@ START_TEST (a_single_copy_is_adopted_where_it_runs)
 }
 END_TEST
 
+/* The new owner reports that its copy is no longer stray before the old owner has applied its own handover. */
+START_TEST (the_old_owner_starts_nothing_during_an_adoption)
+{
+  begin ();
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  team->commit_ms = 20;
+  ask ("group:web", "Online", 0);
+  while (team_resource (team, 1, "web-0")->reason == NULL
+         || strstr (team_resource (team, 1, "web-0")->reason, "adopt") == NULL)
+    team_run (team, 1);
+  team->nodes[0].stall_until_us = team->now.steady_us + G_USEC_PER_SEC;
+  team_run (team, 3000);
+  ck_assert_uint_eq (team->nodes[0].orders[CS_ORDER_ONLINE], 0);
+  assert_runs_once ("n2");
+}
+END_TEST
+
 static gboolean
 plan_says (const char *method, const char *words)
 {
@@ -438,6 +455,7 @@ main (void)
 {
   const TTest *const tests[] = {
     a_single_copy_is_adopted_where_it_runs,
+    the_old_owner_starts_nothing_during_an_adoption,
     a_plan_shows_what_happens_to_known_copies,
     two_copies_are_both_stopped_before_the_start,
     a_copy_without_its_provider_is_restarted,

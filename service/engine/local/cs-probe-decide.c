@@ -442,6 +442,9 @@ cs_probes_look_at_group (CsEngine *self, CsGroup *group)
   if ((gate == NULL && self->now.steady_us >= self->probes->joins_end_us) || !cs_probe_is_enabled (self)
       || self->probes->is_start_due)
     return;
+  /* The new owner may adopt its copy, and stop reporting it, before this node has applied the handover. */
+  if (gate != NULL && gate->why != NULL && cs_engine_group_run (group)->is_change_asked)
+    return;
   decision.is_partly_up = is_partly_up (group);
   if (gate != NULL ? is_still_waiting (&decision, gate) : decision.is_partly_up)
     return;
