@@ -56,6 +56,8 @@ START_TEST (misspelled_plugs_are_refused)
   ck_assert_fine (set_plugs ("{'n1': '1', 'future': '3'}"));
   ck_assert_str_eq (get_state (), "partly-protected");
   ck_assert (validate_says ("future"));
+  ck_assert (validate_says ("No fence level of node “n2” works"));
+  ck_assert (!validate_says ("not configured"));
 }
 END_TEST
 
@@ -283,6 +285,16 @@ START_TEST (a_coordinator_that_outruns_its_device_is_fenced_once)
 }
 END_TEST
 
+/* The node boots before the turn of the survivor comes, and finds the operator's request still in the log. */
+START_TEST (a_coordinator_that_an_operator_fences_is_fenced_once)
+{
+  begin_pair ();
+  team->fence_boot_ms = 2000;
+  ck_assert_fine (team_do (team, 2, "node:n1", "Fence", NULL, NULL));
+  assert_fenced_once ();
+}
+END_TEST
+
 static void
 assert_restart_is_not_fenced (guint n_nodes)
 {
@@ -331,6 +343,7 @@ main (void)
     a_node_that_was_paused_loses,
     a_node_that_outruns_its_device_hands_over_and_is_fenced_once,
     a_coordinator_that_outruns_its_device_is_fenced_once,
+    a_coordinator_that_an_operator_fences_is_fenced_once,
     one_of_two_nodes_may_restart_a_wedged_corosync,
     one_of_three_nodes_may_restart_a_wedged_corosync,
   };

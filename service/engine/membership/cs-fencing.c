@@ -308,7 +308,8 @@ find_run (CsEngine        *self,
   run = g_new0 (Run, 1);
   run->id = g_strdup (intent->id);
   run->tries = intent->tries;
-  run->next_us = self->now.steady_us;
+  /* A node that has rebooted since an operator asked gets time to be admitted, which ends the intent. */
+  run->next_us = self->now.steady_us + (*intent->author != '\0' && is_anew (self, cs_model_get_node (self->model, intent->node)) ? RETRY_FIRST_US : 0);
   if (lost != NULL)
     run->next_us += (gint64) cs_survivor_get_delay_ms (self, lost) * 1000 + get_boot_us (self, lost->id);
   else if (*intent->author == '\0')

@@ -92,6 +92,14 @@ validate_protection (CsEngine        *self,
 
       if (only_object != NULL && !g_str_equal (only_object, node->path))
         continue;
+      if (!is_careless && g_variant_n_children (cs_properties_get (&node->properties, CS_NODE_FENCE_LEVELS)) > 0)
+        {
+          cs_validate_find (findings, node->path, "warning", _("To see the state of the devices, run: cluster fence list"),
+                            _("No fence level of node “%s” works. If the node is lost, its groups are blocked until an "
+                              "operator confirms that it is powered off"),
+                            cs_node_get_name (node));
+          continue;
+        }
       cs_validate_find (findings, node->path, "warning", _("Configure a fence device (cluster-fence(8)) or a watchdog "
                                                            "(cluster-watchdog(8))."),
                         is_careless ? _("Fencing is not configured for node “%s”. With FencingPolicy=none, groups that "
