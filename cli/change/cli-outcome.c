@@ -25,7 +25,6 @@ static const struct
   { "Move", NULL },
   { "Fail", NULL },
   { "TestFailover", NULL },
-  { "ResetFailures", NULL },
   { "ConfirmOffline", NULL },
 };
 
@@ -55,6 +54,7 @@ static const struct
   { "RemoveDependency", N_("dependency removed") },
   { "RemovePossibleOwner", N_("possible owner removed") },
   { "Rename", N_("renamed") },
+  { "ResetFailures", N_("failure count reset") },
   { "ResetProperties", N_("defaults restored") },
   { "Restore", N_("backup restored") },
   { "RotateKey", N_("key replaced") },
