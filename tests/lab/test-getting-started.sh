@@ -219,13 +219,24 @@ step "fence the node"
 take "cluster node fence n1"
 execute_and_answer "$(places)" "$command" y
 run "cluster status"
-expect_failover n1 n2 1
+if [ "$machines" = 2 ]; then
+  # Either node may get the group, depending on whether n1 boots within FenceDelay.
+  within 90 are_up "${nodes[@]}"
+  [ "$(sort -u "$power/cuts")" = n1 ] || wrong "the fenced nodes are: $(cat "$power/cuts")"
+  within 60 group_is n2 web online
+  expect_served_by "$(owner_of n2 web)"
+else
+  expect_failover n1 n2 1
+fi
 
 step "crash the node"
 skip "echo c >/proc/sysrq-trigger" "it would crash this machine, so the lab kills the node instead"
 crashed=$(places)
+viewer=n1
+[ "$crashed" != n1 ] || viewer=n2
+earlier_cuts=$(cuts)
 "$lab" kill "$crashed"
-expect_failover "$crashed" n1 2
+expect_failover "$crashed" "$viewer" $((earlier_cuts + 1))
 
 [ $position = ${#page[@]} ] || wrong "the page has a command that this test neither runs nor skips: ${page[position]}"
 step "done"
