@@ -16,8 +16,6 @@
 #define CLUSTER "org.cluster.Cluster"
 #define QUORUM "org.cluster.Quorum"
 
-#define LEASE_LEAST_MS 10000
-
 static char *
 path_of (guint32 node)
 {
@@ -64,13 +62,12 @@ show_votes (CsService *self)
   cs_bus_set_fact (self->bus, CLUSTER, "DetectionTimeMs", g_variant_new_uint32 (timing->detection_ms + timing->device_wait_ms));
 }
 
-/* A lease outlasts two regroups of the network in a row, the wait for a quorum device, and some heartbeats: one node that dies stops nobody else. */
 static void
 set_lease (CsService *self)
 {
   const CsDriverTiming *network = cs_driver_get_timing (cs_peers_get_driver (cs_cluster_get_peers (self->cluster)));
   CsReplicaTiming timing = CS_REPLICA_TIMING_DEFAULT;
-  guint lease_ms = MAX (LEASE_LEAST_MS, 2 * (network->detection_ms + 200) + 4000) + network->device_wait_ms;
+  guint lease_ms = cs_driver_timing_get_lease_ms (network);
 
   if (network->detection_ms != 0 && lease_ms != self->lease_ms)
     {

@@ -233,3 +233,12 @@ cs_driver_facts_equal (CsDriverFacts *self,
       return FALSE;
   return TRUE;
 }
+
+/* A lease outlasts two regroups in a row, the wait for a quorum device, and some heartbeats, so one node's failure stops no other node. */
+guint
+cs_driver_timing_get_lease_ms (const CsDriverTiming *self)
+{
+  const guint shortest_ms = 10000;
+
+  return MAX (shortest_ms, 2 * (self->detection_ms + 200) + 4000) + self->device_wait_ms;
+}

@@ -24,6 +24,8 @@ typedef struct
   guint device_wait_ms;
 } CsDriverTiming;
 
+guint cs_driver_timing_get_lease_ms (const CsDriverTiming *self);
+
 /**
  * CsDriverLink:
  * @node: another node
