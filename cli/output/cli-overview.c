@@ -274,7 +274,7 @@ describe_quorum (const CliObject *quorum)
     return "";
   if (2 * cli_object_get_number (quorum, "Votes") <= cli_object_get_number (quorum, "ExpectedVotes"))
     return _("This node has no quorum, so it refuses changes and takes over no groups. Nodes that it cannot reach may still be running. "
-             "Start them or check the network. If they are permanently lost, see: cluster help quorum force");
+             "Start them or check the network. If they are permanently lost, see Troubleshooting in the manual.");
   return _("Enough nodes are reachable, but they have not elected a coordinator. If this lasts, look for a full disk or a lost cluster database on each node. "
            "If too many databases are lost, power off the unreachable nodes and name all others in: cluster quorum force NODE…");
 }
