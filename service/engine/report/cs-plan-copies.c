@@ -68,7 +68,7 @@ note_group (CsPlan *plan, CsGroup *group, GPtrArray *nodes)
 void
 cs_plan_copies (CsPlan *plan)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
+  GPtrArray *groups = plan->scope;
   g_autoptr(GPtrArray) nodes = cs_model_list (plan->engine->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < groups->len; i++)

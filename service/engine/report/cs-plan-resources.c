@@ -38,6 +38,7 @@ cs_plan_get_group_outlook (CsPlan *plan, CsGroup *group)
   if (outlook == NULL)
     {
       outlook = g_new0 (CsGroupOutlook, 1);
+      outlook->was_cold = cs_engine_group_run (group)->is_cold_held;
       g_hash_table_insert (plan->groups, group, outlook);
     }
   return outlook;
