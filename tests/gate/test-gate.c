@@ -209,6 +209,15 @@ START_TEST (a_disk_in_use_keeps_its_name)
 }
 END_TEST
 
+START_TEST (a_disk_name_may_pass_to_another_disk)
+{
+  begin (STORED "[/resources/d]\nName = 'data'\nType = 'physical-disk'\nGroup = 'g'\n"
+                "[/resources/e]\nName = 'spare'\nType = 'physical-disk'\nGroup = 'g'\n"
+                "[/resources/r/private]\nDevice = '/dev/cluster/data'\n");
+  ck_assert_msg (import_as (0, NULL, "[/resources/d]\nName = 'retired'\n[/resources/e]\nName = 'data'"), "%s", refusal);
+}
+END_TEST
+
 START_TEST (undoing_a_node_rename_keeps_its_plugs)
 {
   begin (STORED "[/fence-devices/f]\nPlugs = {'a': '4'}\n");
@@ -334,6 +343,7 @@ main (void)
     import_needs_the_rights_of_its_changes,
     required_keys_cannot_be_deleted,
     a_disk_in_use_keeps_its_name,
+    a_disk_name_may_pass_to_another_disk,
     undoing_a_node_rename_keeps_its_plugs,
     a_type_in_use_stays_registered,
     only_dbus_values_are_sendable,

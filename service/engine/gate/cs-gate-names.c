@@ -23,6 +23,22 @@ has_value (CsGate *gate, const char *object, const char *text)
   return strstr (printed, quoted) != NULL;
 }
 
+/* Whether the same change gives the name of @disk to another disk of its group. */
+static gboolean
+has_successor (CsGate *gate, CsResource *disk)
+{
+  for (guint i = 0; disk->group != NULL && i < disk->group->resources->len; i++)
+    {
+      CsResource *other = disk->group->resources->pdata[i];
+      g_autofree char *object = cs_engine_key (CS_OBJECT_RESOURCE, other->id, NULL);
+
+      if (g_strcmp0 (cs_overlay_get_string (gate->after, object, "Name"), cs_resource_get_name (disk)) == 0
+          && g_strcmp0 (cs_overlay_get_string (gate->after, object, "Type"), "physical-disk") == 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* The device of a disk is named after its resource (plugins/physical-disk/disk-place.c). A resource that uses the old
  * name would fail only at the next failover. */
 static gboolean
@@ -91,7 +107,7 @@ cs_gate_check_rename (CsGate *gate, const CsKey *parts, const char *name)
   if (old_name == NULL || g_str_equal (old_name, name))
     return TRUE;
   if (resource != NULL && g_str_equal (cs_resource_get_type_name (resource), "physical-disk"))
-    return check_disk (gate, resource);
+    return has_successor (gate, resource) || check_disk (gate, resource);
   return parts->kind != CS_OBJECT_NODE || gate->source != CS_GATE_UNDO || check_node (gate, old_name, name);
 }
 
