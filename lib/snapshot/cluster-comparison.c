@@ -3,6 +3,7 @@
 
 #include "cluster-comparison.h"
 #include "cluster-snapshot-kind.h"
+#include "cluster-translate.h"
 
 /* Another object's property says the same the other way round, or it is a number that is another one each time it is looked at. */
 static const char *const silent[] = {
@@ -208,11 +209,13 @@ GPtrArray *
 cluster_comparison_make (GVariant *before,
                          GVariant *after)
 {
-  g_autoptr(GHashTable) old = index_objects (before), new = index_objects (after);
+  /* libcluster has already translated the objects that come from it. */
+  g_autoptr(GVariant) first = cluster_translate_value (before), second = cluster_translate_value (after);
+  g_autoptr(GHashTable) old = index_objects (first), new = index_objects (second);
   GPtrArray *changes = g_ptr_array_new_with_free_func (object_change_free);
 
-  compare_objects (changes, after, old, FALSE);
-  compare_objects (changes, before, new, TRUE);
+  compare_objects (changes, second, old, FALSE);
+  compare_objects (changes, first, new, TRUE);
   g_ptr_array_sort (changes, compare_kinds);
   return changes;
 }

@@ -6,7 +6,7 @@ cluster_snapshot_dep = declare_dependency(
     'cluster-snapshot-kind.c',
     'cluster-snapshot.c',
     include_directories: root_inc,
-    dependencies: [gio_dep, cluster_error_dep, cluster_text_dep, introspection_dep],
+    dependencies: [gio_dep, cluster_error_dep, cluster_protocol_dep, cluster_text_dep, introspection_dep],
     pic: true),
   include_directories: include_directories('.'),
   dependencies: [gio_dep, cluster_error_dep],
