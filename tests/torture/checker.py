@@ -190,7 +190,7 @@ class Checker:
         for _t, revision in began:
             highest.append(max(revision, highest[-1] if highest else 0))
         for operation in self.operations.values():
-            if operation.expected is None:
+            if operation.expected is None or self.follows_unplaced(operation):
                 continue
             if operation.name in self.place:
                 value, _ended = self.value_at(operation.key, self.place[operation.name] - 1)
@@ -202,6 +202,15 @@ class Checker:
                 before = bisect.bisect_left(began, (operation.ended, 0))
                 if value == operation.expected and (before == 0 or ended > highest[before - 1]):
                     self.blame("condition", f"{operation.name} was refused although {operation.key} held {value} all the time")
+
+    def follows_unplaced(self, operation):
+        """Whether the register may have held a value whose revision nobody lived to write down. The condition cannot be judged then."""
+        if operation.expected in self.unplaced():
+            return True
+        writer = self.operations.get(operation.expected)
+        others = (self.operations[name] for name in self.unplaced() if name in self.operations)
+        return operation.is_conflict and writer is not None and any(
+            other.key == operation.key and writer.began < other.began < operation.ended for other in others)
 
     def check_values(self):
         for read, event in self.values:
