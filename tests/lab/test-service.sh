@@ -257,7 +257,7 @@ within 30 journal_has "would not stop them cleanly" --unit clusterd --priority w
 on systemctl stop 'cluster-resource-monitor@physical-disk-*' # one that still runs would be asked
 on sh -c 'rm /run/cluster/monitor/*.types'
 on systemctl start clusterd
-within 30 has_problem refused
+within 30 has_problem "systemd rejected"
 on mv /var/tmp/org.cluster.rules "$rules"
 within 30 has_problem '^$'
 runs_once || wrong "the application was disturbed"

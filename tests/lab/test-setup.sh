@@ -90,7 +90,7 @@ on n4 touch /etc/corosync/corosync.conf
 refused 'configuration: ' on n4 cluster create Lab --address=10.77.1.4
 on n4 rm /etc/corosync/corosync.conf
 refused 'name: ' on n2 cluster join no-such-host
-refused 'no cluster' on n2 cluster join n1
+refused 'not belong to a cluster' on n2 cluster join n1
 has_nothing n1 || wrong "n1 was changed"
 has_nothing n2 || wrong "n2 was changed"
 on n1 systemctl is-active --quiet corosync && wrong "Corosync runs on n1"
