@@ -127,6 +127,7 @@ disk_defense_challenge (DiskReservation  *reservation,
     return FALSE;
   if (disk_reservation_state_has (&after, own))
     return disk_reservation_take (reservation, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("another node holds and defends the quorum disk"));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("another node has reserved the quorum disk and is "
+                                                               "renewing its reservation"));
   return FALSE;
 }

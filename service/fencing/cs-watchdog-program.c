@@ -249,7 +249,7 @@ main (int    argc,
   program.device.lab = program.lab;
   if (program.lab == NULL && is_detected ("--container"))
     {
-      g_printerr (_("cluster-watchdog: not running in a container, because the watchdog would reset the host\n"));
+      g_printerr (_("cluster-watchdog: refusing to run in a container, because the watchdog would reset the host\n"));
       return EXIT_FAILURE;
     }
   program.is_virtual = is_detected ("--vm");

@@ -56,7 +56,7 @@ cs_setup_findings_add (CsSetupFindings *self,
   what = g_strdup_vprintf (format, arguments);
   va_end (arguments);
   if (self->first_error == NULL && g_str_equal (severity, "error"))
-    self->first_error = g_strdup_printf ("%s: %s%s%s", topic, what, *advice != '\0' ? "; " : "", advice);
+    self->first_error = g_strdup_printf ("%s: %s%s%s", topic, what, *advice != '\0' ? ". " : "", advice);
   g_variant_dict_init (&finding, NULL);
   g_variant_dict_insert (&finding, "severity", "s", severity);
   g_variant_dict_insert (&finding, "topic", "s", topic);

@@ -289,7 +289,7 @@ read_findings (GVariant  *findings,
       g_variant_lookup (finding, "what", "&s", &what);
       g_variant_lookup (finding, "advice", "&s", &advice);
       if (g_str_equal (severity, "error"))
-        return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, "%s: %s; %s", topic, what, advice);
+        return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, "%s: %s. %s", topic, what, advice);
       if (g_str_equal (severity, "warning"))
         g_ptr_array_add (warnings, g_strdup_printf ("%s: %s. %s", topic, what, advice));
     }

@@ -310,7 +310,7 @@ START_TEST (a_quorum_disk_is_defended)
   ck_assert_int_eq (table->arbitrate (module_host_get_resource (first), NULL), CLUSTER_RESOURCE_DONE);
   before = read_state ("holder");
   ck_assert_int_eq (table->arbitrate (module_host_get_resource (second), &error), CLUSTER_RESOURCE_FAILED);
-  ck_assert_msg (strstr (error->message, "defends") != NULL, "%s", error->message);
+  ck_assert_msg (strstr (error->message, "renewing its reservation") != NULL, "%s", error->message);
   after = read_state ("holder");
   ck_assert_str_eq (before, after);
   ck_assert_uint_eq (count_keys (), 1);

@@ -56,9 +56,11 @@ check_disk (CsGate *gate, CsResource *disk)
 
       if (!has_value (gate, object, device))
         continue;
-      g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_DEPENDENT_EXISTS,
-                   _("“%s” uses this disk as %s. Take the disk offline and enter the new name there first"),
-                      cs_resource_get_name (user), device);
+      g_set_error (
+        &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_DEPENDENT_EXISTS,
+        _("“%s” uses this disk as %s. Take the disk offline and change that resource to the new device name "
+                     "first"),
+           cs_resource_get_name (user), device);
       return FALSE;
     }
   return TRUE;

@@ -123,7 +123,7 @@ restart (CsEngine   *self,
     }
   self->runs->mark++;
   when = describe_restart (self, resource);
-  message = g_strdup_printf (_("failure %u of %u allowed within %s: %s"),
+  message = g_strdup_printf (_("failure %u of the %u that are allowed within %s: %s"),
                              count, threshold, CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD)), when);
   decide (self, resource, CS_EVENT_WARNING, "restart", "RestartThreshold", message);
 }

@@ -58,7 +58,8 @@ validate_group (CsEngine        *self,
                       _("Group “%s” is empty"), cs_group_get_name (group));
   if (cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD) == 0)
     cs_validate_find (findings, group->path, "info", _("To keep it on its node when a resource fails, set RestartAction=restart on that resource."),
-                      _("Group “%s” still fails over with FailoverThreshold=0, because a threshold never keeps a group down"), cs_group_get_name (group));
+                      _("Group “%s” still fails over with FailoverThreshold=0, because the threshold does not stop a "
+                        "failover to a node that has not been tried"), cs_group_get_name (group));
   g_variant_lookup (hold, "until", "t", &until);
   if (g_variant_n_children (hold) > 0 && until == 0)
     cs_validate_find (findings, group->path, "warning",
