@@ -37,7 +37,9 @@ picture ()
     xdotool mousemove 0 0
     sleep 1
     import -window root "$picture"
-    kill $administrator' bash "$pictures/$1.png" "$build/admin-gui/cluster-administrator" "${@:2}" 2>"$place/log" \
+    status=$?
+    kill $administrator
+    exit $status' bash "$pictures/$1.png" "$build/admin-gui/cluster-administrator" "${@:2}" 2>"$place/log" \
     || { cat "$place/log" >&2; return 1; }
   echo "docs/pictures/$1.png"
 }
