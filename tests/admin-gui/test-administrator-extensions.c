@@ -69,7 +69,7 @@ open_chooser (GtkWidget  *properties,
 
   ck_assert_msg (row != NULL, "no row “%s”", title);
   adw_expander_row_set_expanded (ADW_EXPANDER_ROW (row), TRUE);
-  wait_for (find_widget (row, "GtkLabel", label) != NULL && find_widget (row, "GtkLabel", "Asking") == NULL);
+  wait_for (find_widget (row, "GtkLabel", label) != NULL && find_widget (row, "GtkLabel", "Querying") == NULL);
   return gtk_widget_get_ancestor (find_widget (row, "GtkLabel", label), GTK_TYPE_LIST_BOX_ROW);
 }
 
@@ -206,7 +206,7 @@ START_TEST (each_has_a_page_for_a_new_resource)
       g_autoptr(ClusterAdminPage) page = g_list_model_get_item (pages, 0);
 
       ck_assert_msg (page != NULL, "none for %s", types[i]);
-      ck_assert_msg (find_row (cluster_admin_page_get_widget (page), "Available on the Nodes") != NULL, "%s: a notice instead of a page", types[i]);
+      ck_assert_msg (find_row (cluster_admin_page_get_widget (page), "Node Checks") != NULL, "%s: a notice instead of a page", types[i]);
     }
 }
 END_TEST

@@ -33,7 +33,7 @@ START_TEST (groups_move_and_come_back)
   act ("move");
   wait_for (get_question () != NULL);
   choose (get_question (), 1);
-  wait_for (find_widget (get_question (), "GtkLabel", "“wiki” runs on") != NULL);
+  wait_for (find_widget (get_question (), "GtkLabel", "“wiki” will run on") != NULL);
   agree ("move", "Move");
   wait_for (!g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
   take_picture (GTK_WIDGET (window), "moved");

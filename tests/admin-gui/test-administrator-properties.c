@@ -269,7 +269,7 @@ START_TEST (somebody_else)
   write_into ("RestartThreshold", "5");
   outcome = cluster_object_call_sync (app, "SetProperties", g_variant_new_parsed ("({'RestartThreshold': <@u 9>},)"), NULL, NULL, &error);
   ck_assert_msg (outcome != NULL, "%s", error != NULL ? error->message : "");
-  wait_for (find_text (window, "changed “Restarts” to “9”") != NULL);
+  wait_for (find_text (window, "changed “Maximum restarts” to “9”") != NULL);
   ck_assert_str_eq (admin_property_get_text (get_property ("RestartThreshold")), "5");
   take_picture ("resource-disputed");
   click ("Keep Mine");

@@ -116,9 +116,9 @@ START_TEST (a_witness_comes_and_goes)
 {
   act ("quorum");
   act ("set-witness");
-  type ("Disk, Partition or File", "relative");
+  type ("Shared Disk, Partition or File", "relative");
   wait_for (reads (get_question (), "takes only Path"));
-  type ("Disk, Partition or File", "/mnt/share/witness");
+  type ("Shared Disk, Partition or File", "/mnt/share/witness");
   agree ("set-witness", "Set Witness");
   wait_for (reads (GTK_WIDGET (window), "/mnt/share/witness"));
   act ("remove-witness");
@@ -133,7 +133,7 @@ END_TEST
 START_TEST (another_witness_is_taken_back)
 {
   act ("set-witness");
-  type ("Disk, Partition or File", "/mnt/share/other");
+  type ("Shared Disk, Partition or File", "/mnt/share/other");
   agree ("set-witness", "Set Witness");
   wait_for (has_witness ("/mnt/share/other"));
   press_toast ("Undo");

@@ -346,7 +346,7 @@ carry_out (const AdminAction *action,
   command = admin_request_get_command (request);
   /* Of several lines the next is possible only after the first; a name may stand behind `--`. */
   line = g_strdup_printf ("cluster --plan %.*s%s", (int) (strcspn (command, "\n") - strlen ("cluster ")), command + strlen ("cluster "),
-                          action->has_no_plan ? " 2>&1 | grep 'cannot be planned'" : "");
+                          action->has_no_plan ? " 2>&1 | grep 'has no dry run'" : "");
   output = run (action->name, line);
 
   g_signal_connect_swapped (client, "object-changed", G_CALLBACK (look), &sight);
