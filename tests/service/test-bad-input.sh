@@ -30,7 +30,7 @@ cluster resource delete --yes incomplete >/dev/null
 step "large values"
 large=$(head -c 100000 /dev/zero | tr '\0' x)
 refused 'the limit is 32768' cluster resource set a "CommandLine=$large"
-refused 'most' cluster group rename 'web server' "$large"
+refused 'longer than 255 bytes' cluster group rename 'web server' "$large"
 head -c 1100000 /dev/zero | tr '\0' x >"$place/large"
 refused '1048576' "$CLUSTER_SOURCE_DIR/tests/service/set-large.py" "$DBUS_SYSTEM_BUS_ADDRESS" "$place/large"
 
