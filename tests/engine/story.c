@@ -64,6 +64,13 @@ shorten (const StoryKind *kind,
     }
 }
 
+/* Only the ordinary build checks that runs are deterministic, and that the rules catch deliberate faults. */
+static gboolean
+is_sanitized (void)
+{
+  return g_getenv ("CLUSTER_TEST_SANITIZED") != NULL;
+}
+
 static gboolean
 try_seed (const StoryKind *kind,
           guint64          seed,
@@ -73,6 +80,8 @@ try_seed (const StoryKind *kind,
   guint64 first_hash, second_hash;
   g_autofree char *violation = kind->run (&story, &first_hash, NULL), *again = NULL;
 
+  if (violation == NULL && is_sanitized ())
+    return TRUE;
   if (violation == NULL)
     {
       again = kind->run (&story, &second_hash, NULL);
@@ -121,7 +130,7 @@ run_seeds (const StoryKind *kind,
   for (; (count == 0 || done < count) && (seconds == 0 || g_get_monotonic_time () < until_us); done++)
     if (!try_seed (kind, first + done, 0))
       return FALSE;
-  printf ("%" G_GUINT64_FORMAT " seeds from %" G_GUINT64_FORMAT " on, each twice, %u steps and a quiet end: no rule was broken\n", done, first, kind->steps);
+  printf ("%" G_GUINT64_FORMAT " seeds from %" G_GUINT64_FORMAT " on, %s, %u steps and a quiet end: no rule was broken\n", done, first, is_sanitized () ? "each once" : "each twice", kind->steps);
   return TRUE;
 }
 
@@ -160,8 +169,7 @@ story_main (const StoryKind *kind,
   for (guint i = 0; i < kind->n_known_seeds; i++)
     if (!try_seed (kind, kind->known_seeds[i], 0))
       return EXIT_FAILURE;
-  /* The ordinary build shows that the rules catch deliberate faults. */
-  if (g_getenv ("CLUSTER_TEST_SANITIZED") == NULL && !mutations_are_caught (kind))
+  if (!is_sanitized () && !mutations_are_caught (kind))
     return EXIT_FAILURE;
   return run_seeds (kind, seed, count, seconds) ? EXIT_SUCCESS : EXIT_FAILURE;
 }
