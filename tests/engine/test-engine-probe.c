@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-run.h"
 #include "team-check.h"
 
 /* Copies of a resource that the cluster did not start. */
@@ -80,22 +79,6 @@ plan_says (const char *method, const char *words)
   plan = g_variant_print (team->result, FALSE);
   return strstr (plan, words) != NULL;
 }
-
-START_TEST (a_plan_for_another_group_keeps_the_cold_start_hold)
-{
-  CsGroupRun *run;
-
-  begin ();
-  team_make (team, "mail", 1);
-  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
-  ask ("resource:web-0", "Probe", 1000);
-  run = cs_engine_group_run (team_group (team, 1, "web"));
-  run->is_cold_held = TRUE;
-  ck_assert_fine (team_do (team, 1, "resource:mail-0", "SetProperties",
-                           g_variant_new_parsed ("({'Description': <'x'>},)"), "{'plan': <true>}"));
-  ck_assert (run->is_cold_held);
-}
-END_TEST
 
 START_TEST (a_plan_shows_what_happens_to_known_copies)
 {
@@ -474,7 +457,6 @@ main (void)
     a_single_copy_is_adopted_where_it_runs,
     the_old_owner_starts_nothing_during_an_adoption,
     a_plan_shows_what_happens_to_known_copies,
-    a_plan_for_another_group_keeps_the_cold_start_hold,
     two_copies_are_both_stopped_before_the_start,
     a_copy_without_its_provider_is_restarted,
     a_copy_on_a_paused_node_is_stopped,

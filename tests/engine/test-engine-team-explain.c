@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-run.h"
 #include "team-check.h"
 
 /* What several nodes say of why a group is where it is, who would get it, and what a change would do. */
@@ -200,11 +201,32 @@ START_TEST (three_nodes_go_on)
 }
 END_TEST
 
+START_TEST (a_plan_for_another_group_keeps_the_cold_start_hold)
+{
+  CsGroupRun *run;
+
+  team = team_new (3);
+  team->has_probes = TRUE;
+  team_start_all (team);
+  team_make (team, "web", 1);
+  team_make (team, "mail", 1);
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "Probe", NULL, NULL));
+  team_run (team, 1000);
+  run = cs_engine_group_run (team_group (team, 1, "web"));
+  run->is_cold_held = TRUE;
+  ck_assert_fine (team_do (team, 1, "resource:mail-0", "SetProperties",
+                           g_variant_new_parsed ("({'Description': <'x'>},)"), "{'plan': <true>}"));
+  ck_assert (run->is_cold_held);
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = { who_would_get_it_and_why_not_the_others, why_it_moved, why_it_waits, a_move_is_planned, a_drain_is_planned,
-                                 who_cannot_be_cut_off_is_told, what_nodes_lack_together_is_found, three_nodes_go_on };
+                                 who_cannot_be_cut_off_is_told, what_nodes_lack_together_is_found, three_nodes_go_on,
+                                 a_plan_for_another_group_keeps_the_cold_start_hold };
 
   return team_check_run ("engine-team-explain", tests, G_N_ELEMENTS (tests));
 }
