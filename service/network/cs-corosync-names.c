@@ -3,9 +3,9 @@
 
 #include <inttypes.h>
 #include <string.h>
-#include <sys/utsname.h>
 
 #include "cs-corosync-names.h"
+#include "cs-host-name.h"
 
 static gboolean
 have_same_short_name (const char *one, const char *other)
@@ -29,12 +29,10 @@ void
 cs_corosync_names_disambiguate (CsCorosyncConf *conf, guint32 local_node, const char *host_name)
 {
   CsCorosyncConfNode *local = cs_corosync_conf_get_node (conf, local_node);
-  struct utsname system;
 
-  /* g_get_host_name() would not notice a change. */
-  if (host_name == NULL && uname (&system) == 0)
-    host_name = system.nodename;
-  if (host_name == NULL || local == NULL || g_str_equal (local->name, host_name))
+  if (host_name == NULL)
+    host_name = cs_host_name_get ();
+  if (local == NULL || g_str_equal (local->name, host_name))
     return;
   for (guint i = 0; i < conf->nodes->len; i++)
     {

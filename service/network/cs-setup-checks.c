@@ -8,6 +8,7 @@
 #include <sys/timex.h>
 
 #include "cluster-error.h"
+#include "cs-host-name.h"
 #include "cs-setup-checks.h"
 #include "cs-setup-corosync.h"
 
@@ -93,9 +94,9 @@ cs_setup_check_machine (const CsSetupPlaces *places,
 void
 cs_setup_tell_name (CsSetupFindings *findings)
 {
-  g_autofree char *what = g_strdup_printf (_("This machine's host name is “%s”"), g_get_host_name ());
+  g_autofree char *what = g_strdup_printf (_("This machine's host name is “%s”"), cs_host_name_get ());
 
-  cs_setup_findings_tell (findings, "name", what, g_variant_new_parsed ("{'node': <%s>, 'time': <%x>}", g_get_host_name (), g_get_real_time ()));
+  cs_setup_findings_tell (findings, "name", what, g_variant_new_parsed ("{'node': <%s>, 'time': <%x>}", cs_host_name_get (), g_get_real_time ()));
 }
 
 /**

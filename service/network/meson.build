@@ -29,6 +29,7 @@ network_dep = declare_dependency(
       'cs-corosync-names.c',
       'cs-driver-facts.c',
       'cs-driver.c',
+      'cs-host-name.c',
       'cs-pieces.c',
       'cs-process-group.c',
       'cs-send-window.c',

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-host-name.h"
 #include "cs-setup-calls.h"
 #include "cs-setup-client.h"
 #include "cs-setup-token.h"
@@ -297,7 +298,7 @@ create (CsSetupCalls *self,
   g_autoptr(GError) error = NULL;
   g_autofree char *id = g_uuid_string_random ();
   g_auto(GStrv) addresses = NULL;
-  const char *name, *node = g_get_host_name ();
+  const char *name, *node = cs_host_name_get ();
   gboolean may_replace = FALSE;
   GVariantDict fields;
 

@@ -39,7 +39,8 @@ within 60 on n3 cluster node set n3 Description=moved
 on n3 sh -ec 'cluster group offline web; cluster setup remove --confirm=solo'
 
 step "n3 joins with the host name of n1"
-on n3 sh -ec 'hostname n1; systemctl restart clusterd'
+# clusterd and cluster-setup are running, and must notice the new name.
+on n3 sh -ec 'systemctl start cluster-setup; hostname n1'
 make_cluster 3
 on n1 sh -ec "cluster group create web
   cluster resource create app --group web --type generic-application 'CommandLine=sleep 471113'
