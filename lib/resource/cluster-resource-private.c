@@ -162,6 +162,7 @@ cluster_resource_free (ClusterResource *resource)
   g_free (resource->node_name);
   g_free (resource->run_directory);
   g_free (resource->remains);
+  g_clear_pointer (&resource->clone, g_variant_unref);
   g_strfreev (resource->environment);
   g_hash_table_unref (resource->properties);
   g_object_unref (resource->cancellable);

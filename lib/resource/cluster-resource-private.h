@@ -37,6 +37,9 @@ struct _ClusterResource
   gpointer instance;          /* what @open returned */
   int was_started;            /* (atomic): see cluster_resource_was_started() */
   int was_found;              /* (atomic): see cluster_resource_was_found() */
+  int role;                   /* (atomic): see cluster_resource_get_role() */
+  int declines_notify;        /* (atomic): see cluster_resource_set_wants_notify() */
+  int check_interval_ms;      /* (atomic): see cluster_resource_set_check_interval() */
   char **node_addresses;      /* (nullable): the cluster addresses of this node; set before a probe */
   char **disks;               /* (nullable): likewise the name, then the Path, of each physical-disk that it depends on */
 
@@ -44,6 +47,7 @@ struct _ClusterResource
   GHashTable *properties;     /* name -> GVariant, defaults already in */
   GCancellable *cancellable;  /* cancelled by Terminate and Cancel; fresh at each Online and Offline */
   guint pending_timeout_ms;
+  GVariant *clone;            /* (nullable): a{sv}, the key Clone of the latest order */
   char *remains;              /* (nullable): what Terminate could not end */
   char **environment;         /* (nullable): what every program of it finds in its environment, made for the first one; never changes */
 };
@@ -51,6 +55,7 @@ struct _ClusterResource
 ClusterResource *cluster_resource_new            (const ClusterResourceHost *host, gpointer host_data, const char *id, const char *name,
                                                   const char *type_name, const char *group_name, const char *node_name, const char *run_directory);
 void             cluster_resource_set_properties (ClusterResource *resource, const ClusterPropertySpec *specs, GVariant *values);
+void             cluster_resource_set_clone      (ClusterResource *resource, GVariant *clone);
 void             cluster_resource_renew_cancellable (ClusterResource *resource);
 char            *cluster_resource_take_remains   (ClusterResource *resource);
 void             cluster_resource_free           (ClusterResource *resource);

@@ -88,6 +88,85 @@ typedef enum
 } ClusterProbeResult;
 
 /**
+ * ClusterRole:
+ * @CLUSTER_ROLE_NONE: the resource is not promotable
+ * @CLUSTER_ROLE_REPLICA: it runs and is not promoted
+ * @CLUSTER_ROLE_PRIMARY: it runs and is promoted
+ * @CLUSTER_ROLE_UNKNOWN: the role could not be determined, or is changing
+ *
+ * The role of one instance of a clone.
+ *
+ * Since: 0.2
+ */
+typedef enum
+{
+  CLUSTER_ROLE_NONE,
+  CLUSTER_ROLE_REPLICA,
+  CLUSTER_ROLE_PRIMARY,
+  CLUSTER_ROLE_UNKNOWN,
+} ClusterRole;
+
+/**
+ * ClusterNotifyPhase:
+ * @CLUSTER_NOTIFY_PRE: the action begins once every running instance has handled this notification
+ * @CLUSTER_NOTIFY_POST: the action has ended, successfully or not
+ *
+ * Since: 0.2
+ */
+typedef enum
+{
+  CLUSTER_NOTIFY_PRE,
+  CLUSTER_NOTIFY_POST,
+} ClusterNotifyPhase;
+
+/**
+ * ClusterNotifyAction:
+ * @CLUSTER_NOTIFY_START: instances start on the nodes in %CLUSTER_NODES_STARTING
+ * @CLUSTER_NOTIFY_STOP: instances stop on the nodes in %CLUSTER_NODES_STOPPING
+ * @CLUSTER_NOTIFY_PROMOTE: the instances in %CLUSTER_NODES_PROMOTING are promoted
+ * @CLUSTER_NOTIFY_DEMOTE: the instances in %CLUSTER_NODES_DEMOTING are demoted
+ *
+ * Since: 0.2
+ */
+typedef enum
+{
+  CLUSTER_NOTIFY_START,
+  CLUSTER_NOTIFY_STOP,
+  CLUSTER_NOTIFY_PROMOTE,
+  CLUSTER_NOTIFY_DEMOTE,
+} ClusterNotifyAction;
+
+/**
+ * ClusterNodeSet:
+ * @CLUSTER_NODES_ALL: the nodes that may run an instance
+ * @CLUSTER_NODES_ACTIVE: the nodes that run one, in any role
+ * @CLUSTER_NODES_INACTIVE: the nodes that may run one and do not
+ * @CLUSTER_NODES_PRIMARY: the nodes whose instance is a primary
+ * @CLUSTER_NODES_REPLICA: the active nodes whose instance is not a primary
+ * @CLUSTER_NODES_STARTING: the nodes whose instance starts in the current transition
+ * @CLUSTER_NODES_STOPPING: the nodes whose instance stops in it
+ * @CLUSTER_NODES_PROMOTING: the nodes whose instance is promoted in it
+ * @CLUSTER_NODES_DEMOTING: the nodes whose instance is demoted in it
+ *
+ * Selects nodes of a clone for cluster_resource_dup_nodes(). The first five describe the state before the current
+ * transition, also during a %CLUSTER_NOTIFY_POST notification.
+ *
+ * Since: 0.2
+ */
+typedef enum
+{
+  CLUSTER_NODES_ALL,
+  CLUSTER_NODES_ACTIVE,
+  CLUSTER_NODES_INACTIVE,
+  CLUSTER_NODES_PRIMARY,
+  CLUSTER_NODES_REPLICA,
+  CLUSTER_NODES_STARTING,
+  CLUSTER_NODES_STOPPING,
+  CLUSTER_NODES_PROMOTING,
+  CLUSTER_NODES_DEMOTING,
+} ClusterNodeSet;
+
+/**
  * ClusterResourceFlags:
  * @CLUSTER_RESOURCE_FLAG_NONE: no flags
  * @CLUSTER_RESOURCE_FLAG_QUORUM: the type implements @arbitrate and @release
@@ -191,6 +270,16 @@ typedef struct
  * @probe: (nullable): checks, without changing anything, whether the resource runs on this node although the cluster did not start it here. May set
  *   `finding` to a newly allocated description of the copy. It may be called on a temporary instance, and should return soon when it is
  *   cancelled. See cluster_resource_was_found(). Since 0.2
+ * @promote: (nullable): makes an online replica the primary. It may block for up to PendingTimeoutMs between progress reports, and must not return
+ *   pending. %CLUSTER_RESOURCE_NOT_ON_THIS_NODE refuses the promotion and promises that the instance is still a healthy replica. After any other
+ *   failure the monitor calls @terminate. A type has all of @promote, @demote and @role, or none. Since 0.2
+ * @demote: (nullable): makes the primary a replica, within the same time. After any failure the monitor calls @terminate. It is also called before
+ *   @offline if the resource is still a primary, but not before @terminate. Since 0.2
+ * @notify: (nullable): tells an online instance of a clone about a transition, within the same time. A failure is logged and otherwise ignored.
+ *   Since 0.2
+ * @role: (nullable): returns the current role, or %CLUSTER_ROLE_UNKNOWN with @error set. In a clone with primaries, it is called after each successful
+ *   @online and @is_alive, and after a @probe that found a copy. @online must start a replica. Any role other than the one that the cluster
+ *   assigned is a failure. Since 0.2
  *
  * The entry points and metadata of one resource type. New members are optional and are only added at the end. A
  * monitor accepts the table of any version: it treats members beyond @size as unset and ignores members that it
@@ -228,6 +317,10 @@ typedef struct
   /* Since 0.2 */
   gsize property_size;
   ClusterProbeResult (*probe) (ClusterResource *resource, char **finding, GError **error);
+  ClusterResourceResult (*promote) (ClusterResource *resource, GError **error);
+  ClusterResourceResult (*demote) (ClusterResource *resource, GError **error);
+  ClusterResourceResult (*notify) (ClusterResource *resource, ClusterNotifyPhase phase, ClusterNotifyAction action, GError **error);
+  ClusterRole (*role) (ClusterResource *resource, GError **error);
 } ClusterResourceTable;
 
 /**
@@ -280,5 +373,15 @@ gboolean     cluster_resource_was_started      (ClusterResource *resource);
 gboolean     cluster_resource_was_found        (ClusterResource *resource);
 void         cluster_resource_quorum_lost      (ClusterResource *resource, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void         cluster_resource_set_status       (ClusterResource *resource, const char *name, GVariant *value);
+
+/* Clones. Since 0.2 */
+
+guint        cluster_resource_get_max_instances (ClusterResource *resource);
+guint        cluster_resource_get_max_primaries (ClusterResource *resource);
+char       **cluster_resource_dup_nodes        (ClusterResource *resource, ClusterNodeSet set);
+char        *cluster_resource_dup_node_address (ClusterResource *resource, const char *node);
+ClusterRole  cluster_resource_get_role         (ClusterResource *resource);
+void         cluster_resource_set_wants_notify (ClusterResource *resource, gboolean wants_notify);
+void         cluster_resource_set_check_interval (ClusterResource *resource, guint interval_ms);
 
 G_END_DECLS

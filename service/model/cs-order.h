@@ -14,6 +14,12 @@ G_BEGIN_DECLS
  * @CS_ORDER_UPDATE: new configuration for a resource that is online (intervals, maintenance, private properties that need no restart)
  * @CS_ORDER_CLOSE: the resource was deleted, or is to leave this monitor: forget it
  * @CS_ORDER_PROBE: check whether a copy runs on this node; answered by exactly one %CS_REPORT_PROBED. Probes have their own run numbers
+ * @CS_ORDER_PROMOTE: make an online replica the primary
+ * @CS_ORDER_DEMOTE: make an online primary a replica
+ * @CS_ORDER_NOTIFY: tell an online instance of a clone about a transition
+ *
+ * The last three are role orders. They have their own run numbers and do not change the state of the resource. The monitor runs them one at a time,
+ * in order, and answers each with exactly one %CS_REPORT_ANSWERED, also when the resource is not online or its monitor dies.
  */
 typedef enum
 {
@@ -24,7 +30,18 @@ typedef enum
   CS_ORDER_UPDATE,
   CS_ORDER_CLOSE,
   CS_ORDER_PROBE,
+  CS_ORDER_PROMOTE,
+  CS_ORDER_DEMOTE,
+  CS_ORDER_NOTIFY,
 } CsOrderKind;
+
+#define CS_ORDER_N_KINDS (CS_ORDER_NOTIFY + 1)
+
+static inline gboolean
+cs_order_kind_is_role (CsOrderKind kind)
+{
+  return kind == CS_ORDER_PROMOTE || kind == CS_ORDER_DEMOTE || kind == CS_ORDER_NOTIFY;
+}
 
 /**
  * CsOrder:
@@ -37,9 +54,16 @@ typedef enum
  *   of what a dead monitor has left, also for terminate: Started a{sv}, which is Private as it was at the start;
  *   for terminate: Confirmed b, see cs_order_is_confirmed();
  *   for online and offline of a copy that a probe found: Found b; for these and for probe: NodeAddresses as, Disks as, and Twin b (another resource with the
- *   same identifying properties belongs on this node)
+ *   same identifying properties belongs on this node);
+ *   for an instance of a clone, in every order that has a config: Clone a{sv}, see below;
+ *   for notify: Phase s (`pre` or `post`) and Action s (`start`, `stop`, `promote` or `demote`). Role orders need no other keys
  *
  * What the engine wants of a resource monitor.
+ *
+ * `Clone` has MaxInstances u, MaxPrimaries u (0: the clone has no primary role), Addresses a{ss} (node name to its cluster address), and lists of node
+ * names, each `as` and empty if absent: Nodes (may run an instance), Active (run one), Primaries, and the current transition in Starting, Stopping,
+ * Promoting and Demoting. Active and Primaries describe the state before that transition, also in a `post` notification. The module sees the latest
+ * `Clone` that any order carried. Name and Group are the names that the user gave.
  */
 typedef struct
 {

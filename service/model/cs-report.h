@@ -3,6 +3,7 @@
 
 #include "cs-probe-result.h"
 #include "cs-resource-state.h"
+#include "cs-role.h"
 
 G_BEGIN_DECLS
 
@@ -18,6 +19,8 @@ G_BEGIN_DECLS
  * @CS_REPORT_LEFT: after a start of clusterd, before %CS_REPORT_SETTLED: the resource was not down, and its monitor is gone; as after
  *   %CS_REPORT_LOST something of it may be there
  * @CS_REPORT_PROBED: the probe order @run has ended with @probe
+ * @CS_REPORT_ANSWERED: the role order @run has ended; see @succeeded, @role and @message. If a promotion or demotion leaves the role
+ *   %CS_ROLE_UNKNOWN, the resource may be a primary until it is reported failed or offline. If it was online, the monitor terminates it
  */
 typedef enum
 {
@@ -29,6 +32,7 @@ typedef enum
   CS_REPORT_SETTLED,
   CS_REPORT_LEFT,
   CS_REPORT_PROBED,
+  CS_REPORT_ANSWERED,
 } CsReportKind;
 
 /**
@@ -54,6 +58,9 @@ typedef enum
  * @state: for state and attached
  * @verdict: with state failed or offline-pending
  * @probe: for probed
+ * @role: for state online, attached, probed and answered. A check that finds another role is a failure of the resource
+ * @succeeded: for answered
+ * @wants_notify: for state online and attached: the resource uses notifications. Otherwise a notify order succeeds and does nothing
  * @checkpoint: for checkpoint
  * @culprit: for lost: this resource's call hung or crashed the monitor
  * @process: pid of its monitor, 0 when there is none
@@ -69,6 +76,9 @@ typedef struct
   CsResourceState state;
   CsVerdict verdict;
   CsProbeResult probe;
+  CsRole role;
+  gboolean succeeded;
+  gboolean wants_notify;
   guint checkpoint;
   gboolean culprit;
   guint process;

@@ -31,6 +31,7 @@ extern const ClusterPropertySpec cs_resource_type_specs[];
  * @owners: (nullable): ids of the nodes whose modules offer it, ended by %NULL; %NULL: there is no other node to hear of
  * @is_available: a module on this node offers it; what follows is then known
  * @can_probe: the module has a probe entry point
+ * @can_promote: the module has the role entry points. Whether one of its resources is promotable shows in the role that it reports when online
  * @display_name, @description, @module, @version, @class, @run_as: as the module says
  * @looks_alive_poll_ms, @is_alive_poll_ms, @pending_timeout_ms, @deadlock_timeout_ms: as the module says
  * @problem: (nullable): why the module that is there cannot be used
@@ -48,6 +49,7 @@ typedef struct
 
   gboolean is_available;
   gboolean can_probe;
+  gboolean can_promote;
   char *display_name;
   char *description;
   char *module;
@@ -63,7 +65,7 @@ typedef struct
 } CsResourceType;
 
 /*
- * What a monitor tells of a type, a{sv}: Name s, DisplayName s, Description s, Module s, Version s, Class s, RunAs s, CanProbe b (optional),
+ * What a monitor tells of a type, a{sv}: Name s, DisplayName s, Description s, Module s, Version s, Class s, RunAs s, CanProbe b and CanPromote b (optional),
  * LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, PendingTimeoutMs u, DeadlockTimeoutMs u,
  * Properties a(ssvxxssus): name, type, default (of another type than the property's: none), min, max, choices ("" none), unit ("" none), flags, description.
  */

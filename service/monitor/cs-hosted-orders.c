@@ -380,6 +380,9 @@ cs_hosted_give (CsHosted *self,
       return;
 
     case CS_ORDER_PROBE: /* arrives as a control */
+    case CS_ORDER_PROMOTE:
+    case CS_ORDER_DEMOTE:
+    case CS_ORDER_NOTIFY:
       return;
     }
 }

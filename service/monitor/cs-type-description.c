@@ -91,6 +91,11 @@ cs_type_table_check (const ClusterResourceTable  *table,
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's table for '%s' is missing one of open, online, offline, terminate and is_alive"), type);
       return FALSE;
     }
+  if ((table->promote == NULL) != (table->demote == NULL) || (table->promote == NULL) != (table->role == NULL))
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module's table for '%s' must have all or none of promote, demote and role"), type);
+      return FALSE;
+    }
   for (const ClusterPropertySpec *spec = table->properties; spec != NULL && spec->name != NULL; spec++)
     if (++n > CS_TYPE_PROPERTIES_MAX || !check_property (type, spec, error))
       {
@@ -159,6 +164,7 @@ cs_type_description_from_table (const ClusterResourceTable *table)
   g_variant_dict_insert (&dict, "Class", "s", class_of (table->flags));
   g_variant_dict_insert (&dict, "Flags", "u", table->flags);
   g_variant_dict_insert (&dict, "CanProbe", "b", table->probe != NULL);
+  g_variant_dict_insert (&dict, "CanPromote", "b", table->promote != NULL);
   g_variant_dict_insert (&dict, "LooksAlivePollIntervalMs", "u", table->looks_alive_poll_ms != 0 ? table->looks_alive_poll_ms : 5000);
   g_variant_dict_insert (&dict, "IsAlivePollIntervalMs", "u", table->is_alive_poll_ms != 0 ? table->is_alive_poll_ms : 60000);
   g_variant_dict_insert (&dict, "PendingTimeoutMs", "u", table->pending_timeout_ms != 0 ? table->pending_timeout_ms : 180000);
@@ -202,7 +208,7 @@ cs_type_description_complete (GVariant               *said,
   g_autofree char *module = g_path_get_basename (descriptor->module);
   const char *name;
   const char *problem = NULL;
-  gboolean can_probe;
+  gboolean can_probe, can_promote;
   GVariantDict dict;
 
   if (!g_variant_lookup (said, "Name", "&s", &name) || !g_strv_contains ((const char *const *) descriptor->types, name))
@@ -211,6 +217,8 @@ cs_type_description_complete (GVariant               *said,
   g_variant_lookup (said, "Problem", "&s", &problem);
   if (g_variant_lookup (said, "CanProbe", "b", &can_probe)) /* a monitor of version 0.1 does not say */
     g_variant_dict_insert (&dict, "CanProbe", "b", can_probe);
+  if (g_variant_lookup (said, "CanPromote", "b", &can_promote))
+    g_variant_dict_insert (&dict, "CanPromote", "b", can_promote);
   for (guint i = 0; problem == NULL && i < G_N_ELEMENTS (keys); i++)
     {
       g_autoptr(GVariant) value = g_variant_lookup_value (said, keys[i].key, G_VARIANT_TYPE (keys[i].type));

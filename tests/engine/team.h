@@ -87,7 +87,7 @@ typedef struct
   gboolean is_mute;       /* its probes hang until this is reset */
   char **types;
   gboolean has_exited;
-  guint orders[CS_ORDER_PROBE + 1];
+  guint orders[CS_ORDER_N_KINDS];
   guint gossips;
   gboolean is_unplugged;  /* it has no link */
   gboolean was_wedged;    /* its Corosync, a moment ago */
