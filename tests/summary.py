@@ -14,6 +14,7 @@ With --failed: prints the names of the tests that failed, for `meson test`.
 """
 import json
 import pathlib
+import re
 import sys
 
 PASSED = {"OK", "EXPECTEDFAIL"}
@@ -24,6 +25,7 @@ LINES_EACH = 60
 LINES_LEAST = 5
 WIDTH = 240
 SLOWEST = 20
+COMPLAINT = re.compile(r"^WRONG: |:\d+:[FE]:|^SUMMARY: |runtime error: |-CRITICAL |^\w*Error: ")
 
 
 def read_records(directory, base="testlog"):
@@ -49,6 +51,11 @@ def last_line(record):
     """The last thing a test printed: for a skipped one, its reason."""
     lines = printed_lines(record)
     return lines[-1].strip() if lines else "no reason given"
+
+
+def first_complaint(record):
+    """The line that most likely says why a test failed, which the end of a long output often does not."""
+    return next((f": {line.strip()}" for line in printed_lines(record) if COMPLAINT.search(line)), "")
 
 
 class Summary:
@@ -82,7 +89,7 @@ class Summary:
             self.passed_later.append(title)
             self.outputs.append((f"{title}, which failed first", record))
         else:
-            self.failed.append(f"{title} ({record['result'].lower()})")
+            self.failed.append(f"{title} ({record['result'].lower()}){first_complaint(record)}")
             self.outputs.append((title, record))
 
     def print_outputs(self):

@@ -55,6 +55,11 @@ class Summary(unittest.TestCase):
         self.assertNotIn("  line 39", lines)
         self.assertNotIn("  all went well", lines)
 
+    def test_the_cause_is_beside_the_name(self):
+        self.record("a", {"bad": ("FAIL", "begun\nWRONG: no quorum\n" + "journal\n" * 100)})
+        _, lines = self.run_summary("first=a")
+        self.assertEqual(lines[-2], "FAILED   first: cluster-server:area / bad (fail): WRONG: no quorum")
+
     def test_many_failures_share_the_lines(self):
         text = "".join(f"line {i}\n" for i in range(100))
         for n in (2, 7, 18, 150):

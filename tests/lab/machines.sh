@@ -21,6 +21,7 @@ open_lab ()
   tree=$(mktemp -d)
   shared=/tmp/cluster-$CLUSTER_LAB/shared
   trap close_lab EXIT
+  trap 'echo "WRONG: exit code $? in line $LINENO: $BASH_COMMAND"' ERR
   DESTDIR=$tree meson install -C "$build" --no-rebuild --quiet
 }
 
