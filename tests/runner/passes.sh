@@ -49,8 +49,7 @@ build_ordinary ()
 
 build_with_sanitizers ()
 {
-  configure_for_tests gcc build-asan -Dgir=false -Db_sanitize=address,undefined -Db_lundef=false -Doptimization=1 \
-    -Ddebug=false -Dc_args=-g1 \
+  configure_for_tests gcc build-asan -Dgir=false -Db_sanitize=address,undefined -Db_lundef=false \
     && ninja -C build-asan
 }
 
@@ -61,7 +60,7 @@ build_fuzzers ()
   # Building every target also shows clang's warnings.
   ! $is_long || target=all
   configure_for_tests clang build-fuzz -Dgir=false -Dadministrator=disabled -Dfuzz=true -Db_sanitize=address,undefined \
-    -Db_lundef=false -Doptimization=1 -Ddebug=false -Dc_args='-g1 -fsanitize=fuzzer-no-link' \
+    -Db_lundef=false -Dc_args='-g1 -fsanitize=fuzzer-no-link' \
     && ninja -C build-fuzz $target
 }
 
