@@ -135,6 +135,7 @@ found (CsService *self)
   first = cs_first_start_found (self->identity, (const char *const *) addresses);
   if (self->options.found != NULL)
     self->options.found (first, self->options.found_data);
+  cs_first_start_set_level (self->database);
   cs_database_submit (self->database, first, 0, founded, g_object_ref (self));
 }
 

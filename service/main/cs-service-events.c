@@ -7,6 +7,7 @@
 #include "cs-event.h"
 #include "cs-gate.h"
 #include "cs-journal.h"
+#include "cs-level.h"
 #include "cs-service-private.h"
 #include "cs-severity.h"
 
@@ -17,6 +18,7 @@ cs_service_show_database (CsService *self)
 {
   g_autofree char *digest = cs_database_get_digest (self->database);
 
+  cs_level_set (self->model, cs_database_get_level (self->database));
   cs_bus_set_fact (self->bus, "org.cluster.Database", "Digest", g_variant_new_string (digest));
   cs_bus_set_fact (self->bus, "org.cluster.Cluster", "ProtocolLevel", g_variant_new_uint32 (cs_database_get_level (self->database)));
 }
@@ -68,6 +70,7 @@ applied_cb (CsDatabase *database,
 {
   CsClock now = cs_service_read_clock ();
 
+  cs_level_set (self->model, cs_database_get_level (database));
   cs_loop_apply (&self->loop, applied, &now);
   self->has_caught_up |= cs_database_is_synced (database);
   for (guint i = 0; i < applied->events->len; i++)

@@ -14,6 +14,7 @@ struct _CsModel
   char *local_node_id;
   CsTree *tree;
   guint64 revision;
+  guint level;                 /* see cs-level.h */
   CsPropertyTable tables[CS_N_OBJECT_KINDS];
   CsProperties cluster;
   GHashTable *cluster_private; /* name -> GVariant */

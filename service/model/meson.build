@@ -3,6 +3,7 @@
 model_dep = declare_dependency(
   link_with: static_library('cluster-model', files(
     'cs-applied.c',
+    'cs-attributes.c',
     'cs-checkpoint.c',
     'cs-dictionary.c', 'cs-event.c',
     'cs-entries.c',
@@ -13,6 +14,7 @@ model_dep = declare_dependency(
     'cs-group.c',
     'cs-job.c',
     'cs-key.c',
+    'cs-level.c',
     'cs-membership.c',
     'cs-model-change.c',
     'cs-model-links.c',

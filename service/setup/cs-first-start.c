@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include "cluster-error.h"
+#include "cs-database-cluster.h"
 #include "cs-event.h"
 #include "cs-first-start.h"
 
@@ -74,6 +75,13 @@ record_recovery (CsDatabase  *database,
   return commit_and_wait (database, change, error);
 }
 
+/* A new cluster has no older nodes, so it starts at the highest level. Call this just before submitting its first transaction. */
+void
+cs_first_start_set_level (CsDatabase *database)
+{
+  cs_database_raise_level (database, cs_database_get_understood (database), 0, NULL, NULL);
+}
+
 /**
  * cs_first_start_run:
  * @database: the open database
@@ -110,6 +118,8 @@ cs_first_start_run (CsDatabase  *database,
                                                                     "--standalone"));
       return FALSE;
     }
+  if (is_new)
+    cs_first_start_set_level (database);
   if (is_new && !commit_and_wait (database, make_cluster (cluster_name, id, CS_FIRST_NODE_ID, node_name), error))
     return FALSE;
   return record_recovery (database, model, error);

@@ -11,6 +11,7 @@ G_BEGIN_DECLS
 #define CS_FIRST_NODE_ID "1"
 
 gboolean       cs_first_start_run   (CsDatabase *database, CsModel *model, gboolean is_standalone, const char *cluster_name, const char *node_name, GError **error);
+void           cs_first_start_set_level (CsDatabase *database);
 CsTransaction *cs_first_start_found (const CsIdentity *identity, const char *const *addresses);
 
 G_END_DECLS

@@ -86,11 +86,8 @@ END_TEST
 
 START_TEST (a_weight_is_set_and_taken_back)
 {
-  ClusterObject *node = find (CLUSTER_TYPE_NODE, "ash"), *cluster = CLUSTER_OBJECT (cluster_client_get_cluster (get_client ()));
+  ClusterObject *node = find (CLUSTER_TYPE_NODE, "ash");
 
-  select_object (cluster);
-  cluster_object_call_async (cluster, "RaiseProtocolLevel", NULL, NULL, NULL, NULL, NULL);
-  wait_for (!is_enabled ("raise-level"));
   select_object (node);
   act ("set-votes");
   type ("Number of Votes", "3");

@@ -71,7 +71,7 @@ static const Trial trials[] = {
   { "test-fence-device", "fence power-strip", NULL, NULL, "oak", CHANGES, "LastTest", NULL },
   { "give-vote", "node ash", "cluster quorum votes ash 0 --yes", NULL, NULL, BECOMES, "Votes", "uint32 1" },
   { "take-vote", "node fir", NULL, NULL, NULL, BECOMES, "Votes", "uint32 0" },
-  { "set-votes", "node oak", "cluster cluster raise-level --yes", NULL, "2", BECOMES, "Votes", "uint32 2" },
+  { "set-votes", "node oak", NULL, NULL, "2", BECOMES, "Votes", "uint32 2" },
   { "evict", "node fir", "cluster node stop fir --yes", NULL, NULL, VANISHES, "node fir", NULL },
 
   { "new-group", "cluster", NULL, NULL, "\"it's new\"", APPEARS, "group it's new", NULL },
@@ -372,14 +372,6 @@ is_updated (const char *path)
   return cluster_client_get_connected (client) && g_str_equal (stale, "false") && g_strcmp0 (state, "'up'") == 0 && g_strcmp0 (level, spoken) > 0;
 }
 
-static gboolean
-is_raised (void)
-{
-  g_autofree char *spoken = print (find ("cluster"), "ProtocolLevel");
-
-  return !g_str_equal (spoken, "uint32 1");
-}
-
 /* What no command brings about. */
 static void
 set_stage (const AdminAction *action)
@@ -389,8 +381,6 @@ set_stage (const AdminAction *action)
   if (!g_str_equal (action->name, "raise-level"))
     return;
   ck_assert (start_demo ("--nodes=3"));
-  g_free (run (action->name, "cluster cluster raise-level --yes"));
-  wait_for (is_raised (), "the protocol is not raised to the level of this version");
   for (guint i = G_N_ELEMENTS (machines); i > 0; i--)
     {
       g_autofree char *path = g_strdup_printf ("/org/cluster/node/%u", i), *line = g_strdup_printf ("update %s\n", machines[i - 1]);

@@ -6,6 +6,7 @@ test('compat-type-table', executable('test-type-table', 'test-type-table.c', inc
   suite: 'compat')
 
 test_frames = executable('test-frames', 'test-frames.c', include_directories: root_inc, dependencies: [replication_dep, check_dep])
+test('compat-frames-level-3', test_frames, args: files('0.2/frames.txt'), suite: 'compat')
 
 foreach version, commit : releases
   test('compat-frames-' + version, test_frames, args: files(version / 'frames.txt'), suite: 'compat')

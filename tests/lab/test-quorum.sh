@@ -146,8 +146,6 @@ within 30 has_voters n1 3
 value_is n3 forced
 
 step "n1 has three votes of five: it needs neither the others nor an operator, and Corosync counts alike"
-if on n1 cluster quorum votes n1 3; then wrong "a weight was given before all nodes are known to understand it"; fi
-on n1 cluster cluster raise-level --yes
 [[ $(on n1 cluster quorum votes n1 3 2>&1) == *"has a majority of the votes by itself"* ]] || wrong "who gives the votes is not warned"
 for node in n1 n2 n3; do within 30 has_voters "$node" 5; done
 finds n2 "has a majority of the votes by itself" || wrong "nobody is warned"

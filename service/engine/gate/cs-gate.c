@@ -11,6 +11,7 @@
 #include "cs-event.h"
 #include "cs-gate-private.h"
 #include "cs-gate.h"
+#include "cs-level.h"
 #include "cs-limits.h"
 #include "cs-schema.h"
 #include "cs-validate.h"
@@ -39,6 +40,8 @@ check_value (CsGate *gate, const char *key, GVariant *value)
   g_autofree char *object = NULL;
   CsKey parts;
 
+  if (!cs_level_check_key (model, key, value, &gate->error))
+    return FALSE;
   if (!cs_key_parse (key, &parts))
     {
       if (gate->source != CS_GATE_IMPORT || cs_key_is_application (key))

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-model.h"
+
+G_BEGIN_DECLS
+
+/* Node attributes, placement rules, group dependencies, clones, alerts and maintenance mode. */
+#define CS_LEVEL_3 3
+
+/* A flag for a row of a property table. Below level 3, the gate accepts only the default value of the property. */
+#define CS_PROPERTY_LEVEL_3 (1 << 15)
+
+void cs_level_set (CsModel *model, guint level);
+gboolean cs_level_is_reached (CsModel *model, guint level);
+gboolean cs_level_require (CsModel *model, guint level, const char *feature, GError **error);
+gboolean cs_level_check_key (CsModel *model, const char *key, GVariant *value, GError **error);
+
+G_END_DECLS
