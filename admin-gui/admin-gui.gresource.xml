@@ -3,6 +3,7 @@
 <gresources>
   <gresource prefix="/org/cluster/Administrator">
     <file>style.css</file>
+    <file>actions/admin-plan-window.ui</file>
   </gresource>
   <gresource prefix="/org/cluster/Administrator/icons/scalable/actions">
     <file alias="admin-back-symbolic.svg">icons/admin-back-symbolic.svg</file>

@@ -429,8 +429,6 @@ add_levels (AdminChoiceGroup *self)
   level_chosen_cb (self);
 }
 
-/* ---- the group ---- */
-
 /* What is only typed. */
 static const struct { AdminArgument argument; AdminChoice choice; const char *title; } entries[] = {
   { ADMIN_ARGUMENT_FOLDER, ADMIN_CHOICE_TEXT, N_("Backup Folder on the Node (Optional)") },
@@ -492,7 +490,8 @@ admin_choice_group_new (AdminRequest *request)
     admin_agent_menu_add (add_entry (self, _("Fence Agent (for Example, fence_ipmilan)"), "", ADMIN_CHOICE_TYPE), admin_request_get_object (request));
   if (admin_action_takes_until (action))
     add_until (self);
-  add_entry (self, _("Reason (Optional)"), "", ADMIN_CHOICE_REASON);
+  if (action->argument != ADMIN_ARGUMENT_ASKED_NODE && action->argument != ADMIN_ARGUMENT_FOLDER)
+    add_entry (self, _("Reason (Optional)"), "", ADMIN_CHOICE_REASON);
   if (action->fuss == ADMIN_FUSS_GUARD)
     add_confirmation (self);
   admin_accessible_name_lists (GTK_WIDGET (self), _("Options"));

@@ -78,11 +78,14 @@ admin_offer_new (AdwToastOverlay *toasts)
   return self;
 }
 
+/* A toast that is still sliding out must not undo what its successor announces, and a double click undoes only once. */
 static void
-clicked_cb (AdminOffer *self)
+clicked_cb (AdminOffer *self,
+            AdwToast   *toast)
 {
   g_autoptr(AdminConnection) connection = g_object_ref (self->connection);
-  g_autoptr(AdminRequest) request = g_object_ref (self->request), inverse = self->inverse != NULL ? g_object_ref (self->inverse) : NULL;
+  g_autoptr(AdminRequest) request = g_object_ref (self->request);
+  g_autoptr(AdminRequest) inverse = toast == self->toast ? g_steal_pointer (&self->inverse) : NULL;
 
   if (inverse != NULL)
     g_signal_emit (self, taken_signal, 0, connection, request, inverse);

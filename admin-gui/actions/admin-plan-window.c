@@ -5,15 +5,29 @@
 
 #include "admin-accessible.h"
 #include "admin-choice-group.h"
+#include "admin-command-group.h"
 #include "admin-plan-view.h"
 #include "admin-plan-window.h"
 #include "admin-settings.h"
 
+#define WIDTH 520
+#define MAX_HEIGHT 680
+
+/* The service's answer to the present choices. */
+typedef enum
+{
+  VERDICT_NONE,
+  VERDICT_POSSIBLE,
+  VERDICT_REFUSED,
+} Verdict;
+
 /**
  * AdminPlanWindow:
  *
- * What stands between a click and an act that has consequences: what is to be chosen, what will happen, the command that does the same. Nothing waits for
- * it. What was typed stays while the connection is away, and when the service refuses.
+ * Asks for confirmation of a request, and shows its options, its plan and the equivalent command.
+ * The input stays while the connection is away, and when the service refuses.
+ *
+ * A click is never lost: the button stays sensitive while the plan loads, and the request is sent when the plan has arrived.
  */
 struct _AdminPlanWindow
 {
@@ -21,12 +35,24 @@ struct _AdminPlanWindow
 
   AdminRequest *request;          /* (owned) */
   AdminConnection *connection;    /* (owned) */
-  GCancellable *planning;         /* (owned) (nullable): of the question under way */
+  GSignalGroup *client_signals;   /* (owned) */
+  GCancellable *planning;         /* (owned) (nullable): while a plan is on its way */
+  gboolean is_plan_old;           /* the cluster has changed since that plan was requested */
+  guint plan_serial;              /* of the request, when its verdict was last reset */
+  Verdict verdict;
+  gboolean is_confirmed;          /* the button was pressed before there was a verdict */
   gboolean is_sending;
-  gboolean is_possible;           /* as the last plan said; not before there is one */
 
+  GtkWidget *header;
+  GtkWidget *title;
   GtkWidget *act;
+  GtkWidget *scrolled;
+  GtkWidget *clamp;
+  GtkWidget *body;
+  GtkWidget *description;
   GtkWidget *error;
+  GtkWidget *progress;
+  GtkWidget *progress_text;
   GtkWidget *plan;
   GtkWidget *command;
 };
@@ -42,132 +68,48 @@ static guint signals[N_SIGNALS];
 
 G_DEFINE_FINAL_TYPE (AdminPlanWindow, admin_plan_window, ADW_TYPE_WINDOW)
 
-static void
-admin_plan_window_dispose (GObject *object)
-{
-  AdminPlanWindow *self = ADMIN_PLAN_WINDOW (object);
+static void refresh (AdminPlanWindow *self);
 
+static gboolean
+is_connected (AdminPlanWindow *self)
+{
+  return admin_connection_get_state (self->connection) == ADMIN_CONNECTION_CONNECTED;
+}
+
+static void
+stop_planning (AdminPlanWindow *self)
+{
   if (self->planning != NULL)
     g_cancellable_cancel (self->planning);
   g_clear_object (&self->planning);
-  g_clear_object (&self->connection);
-  G_OBJECT_CLASS (admin_plan_window_parent_class)->dispose (object);
+}
+
+/* The window grows with its content and never shrinks, so that nothing moves under the pointer. */
+static void
+fit_height (AdminPlanWindow *self)
+{
+  int width, height, least_width, header_height, body_height;
+
+  gtk_window_get_default_size (GTK_WINDOW (self), &width, &height);
+  gtk_widget_measure (self->clamp, GTK_ORIENTATION_HORIZONTAL, -1, &least_width, NULL, NULL, NULL);
+  gtk_widget_measure (self->clamp, GTK_ORIENTATION_VERTICAL, MAX (width, least_width), NULL, &body_height, NULL, NULL);
+  gtk_widget_measure (self->header, GTK_ORIENTATION_VERTICAL, -1, NULL, &header_height, NULL, NULL);
+  if (MIN (header_height + body_height, MAX_HEIGHT) > height)
+    gtk_window_set_default_size (GTK_WINDOW (self), width, MIN (header_height + body_height, MAX_HEIGHT));
 }
 
 static void
-admin_plan_window_finalize (GObject *object)
+update (AdminPlanWindow *self)
 {
-  g_clear_object (&ADMIN_PLAN_WINDOW (object)->request);
-  G_OBJECT_CLASS (admin_plan_window_parent_class)->finalize (object);
-}
+  gboolean is_ready = is_connected (self) && self->verdict != VERDICT_REFUSED && admin_request_can_send (self->request);
+  gboolean is_busy;
 
-static void
-admin_plan_window_class_init (AdminPlanWindowClass *klass)
-{
-  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
-
-  G_OBJECT_CLASS (klass)->dispose = admin_plan_window_dispose;
-  G_OBJECT_CLASS (klass)->finalize = admin_plan_window_finalize;
-  gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close", NULL);
-
-  /**
-   * AdminPlanWindow::chosen:
-   *
-   * The user typed or chose something.
-   */
-  signals[SIGNAL_CHOSEN] = g_signal_new ("chosen", ADMIN_TYPE_PLAN_WINDOW, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
-  /**
-   * AdminPlanWindow::sent:
-   * @outcomes: (element-type ClusterOutcome): what was decided
-   *
-   * The service does it. The window closes.
-   */
-  signals[SIGNAL_SENT] = g_signal_new ("sent", ADMIN_TYPE_PLAN_WINDOW, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_PTR_ARRAY);
-}
-
-static void
-admin_plan_window_init (AdminPlanWindow *self)
-{
-}
-
-static void
-update_act (AdminPlanWindow *self)
-{
-  gboolean is_connected = admin_connection_get_state (self->connection) == ADMIN_CONNECTION_CONNECTED;
-
-  gtk_widget_set_sensitive (self->act, is_connected && !self->is_sending && self->is_possible && admin_request_can_send (self->request));
-}
-
-static void
-planned_cb (GObject      *source,
-            GAsyncResult *result,
-            gpointer      user_data)
-{
-  g_autoptr(AdminPlanWindow) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(AdminPlan) plan = admin_request_plan_finish (ADMIN_REQUEST (source), result, &error);
-
-  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED) || self->connection == NULL)
-    return;
-  self->is_possible = plan != NULL || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED);
-  if (plan != NULL)
-    admin_plan_view_show_plan (ADMIN_PLAN_VIEW (self->plan), plan);
-  else if (!self->is_possible)
-    admin_plan_view_show_refusal (ADMIN_PLAN_VIEW (self->plan), error->message);
-  update_act (self);
-}
-
-/* Things have changed, here or in the cluster. The last answer stays until the next one is there. */
-static void
-refresh (AdminPlanWindow *self)
-{
-  g_autofree char *command = admin_request_get_command (self->request);
-
-  gtk_label_set_text (GTK_LABEL (self->command), command);
-  if (self->planning != NULL)
-    g_cancellable_cancel (self->planning);
-  g_clear_object (&self->planning);
-  if (admin_request_get_action (self->request)->has_no_plan)
-    self->is_possible = TRUE;
-  else if (!admin_request_can_plan (self->request))
-    admin_plan_view_clear (ADMIN_PLAN_VIEW (self->plan));
-  else if (admin_connection_get_state (self->connection) == ADMIN_CONNECTION_CONNECTED && !self->is_sending)
-    {
-      self->planning = g_cancellable_new ();
-      admin_request_plan_async (self->request, self->planning, planned_cb, g_object_ref (self));
-    }
-  update_act (self);
-}
-
-static void
-chosen_cb (AdminPlanWindow *self)
-{
-  gtk_widget_set_visible (self->error, FALSE);
-  self->is_possible = FALSE;
-  g_signal_emit (self, signals[SIGNAL_CHOSEN], 0);
-  refresh (self);
-}
-
-/* What was refused may become possible, and what is planned may come to nothing. */
-static void
-follow (AdminPlanWindow *self)
-{
-  ClusterObject *object = admin_request_get_object (self->request);
-
-  g_signal_handlers_disconnect_by_func (object, refresh, self);
-  g_signal_connect_object (object, "changed", G_CALLBACK (refresh), self, G_CONNECT_SWAPPED);
-  refresh (self);
-}
-
-static void
-connection_changed_cb (AdminPlanWindow *self)
-{
-  ClusterClient *client = admin_connection_get_live_client (self->connection);
-
-  if (admin_connection_get_state (self->connection) == ADMIN_CONNECTION_CONNECTED && client != NULL && !admin_request_find_again (self->request, client))
-    gtk_window_close (GTK_WINDOW (self));
-  else
-    follow (self);
+  self->is_confirmed = self->is_confirmed && is_ready;
+  is_busy = self->is_confirmed || self->is_sending;
+  gtk_widget_set_sensitive (self->act, is_ready && !is_busy);
+  gtk_label_set_text (GTK_LABEL (self->progress_text), is_busy ? _("Waiting for the cluster…") : _("Loading the plan…"));
+  gtk_widget_set_visible (self->progress, is_busy || admin_plan_window_is_planning (self));
+  fit_height (self);
 }
 
 static void
@@ -186,135 +128,211 @@ sent_cb (GObject      *source,
       gtk_window_destroy (GTK_WINDOW (self));
     }
   else if (self->connection != NULL)
-    {
-      admin_plan_window_show_error (self, error);
-      update_act (self);
-    }
+    admin_plan_window_show_error (self, error);
+}
+
+static void
+send_if_confirmed (AdminPlanWindow *self)
+{
+  update (self);
+  if (!self->is_confirmed || self->verdict != VERDICT_POSSIBLE)
+    return;
+  self->is_confirmed = FALSE;
+  self->is_sending = TRUE;
+  stop_planning (self);
+  admin_request_send_async (self->request, sent_cb, g_object_ref (self));
 }
 
 static void
 act_cb (AdminPlanWindow *self)
 {
-  self->is_sending = TRUE;
-  if (self->planning != NULL)
-    g_cancellable_cancel (self->planning);
-  update_act (self);
-  admin_request_send_async (self->request, sent_cb, g_object_ref (self));
+  self->is_confirmed = !self->is_sending;
+  send_if_confirmed (self);
 }
 
 static void
-copy_cb (AdminPlanWindow *self)
+planned_cb (GObject      *source,
+            GAsyncResult *result,
+            gpointer      user_data)
 {
-  gdk_clipboard_set_text (gtk_widget_get_clipboard (GTK_WIDGET (self)), gtk_label_get_text (GTK_LABEL (self->command)));
+  g_autoptr(AdminPlanWindow) self = user_data;
+  g_autoptr(GError) error = NULL;
+  g_autoptr(AdminPlan) plan = admin_request_plan_finish (ADMIN_REQUEST (source), result, &error);
+
+  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED) || self->connection == NULL)
+    return;
+  g_clear_object (&self->planning);
+  self->verdict = plan != NULL || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED) ? VERDICT_POSSIBLE : VERDICT_REFUSED;
+  if (plan != NULL)
+    admin_plan_view_show_plan (ADMIN_PLAN_VIEW (self->plan), plan);
+  else if (self->verdict == VERDICT_REFUSED)
+    admin_plan_view_show_refusal (ADMIN_PLAN_VIEW (self->plan), error->message);
+  send_if_confirmed (self);
+  if (self->is_plan_old)
+    refresh (self);
 }
 
-/* ---- widgets ---- */
-
-static GtkWidget *
-new_text (const char *text)
+static void
+show_command (AdminPlanWindow *self)
 {
-  GtkWidget *label = gtk_label_new (text);
+  g_autofree char *command = admin_request_get_command (self->request);
 
-  gtk_label_set_wrap (GTK_LABEL (label), TRUE);
-  gtk_label_set_wrap_mode (GTK_LABEL (label), PANGO_WRAP_WORD_CHAR);
-  gtk_label_set_xalign (GTK_LABEL (label), 0);
-  return label;
+  admin_command_group_set (ADMIN_COMMAND_GROUP (self->command), command);
 }
 
-static GtkWidget *
-build_header (AdminPlanWindow   *self,
-              const AdminAction *action)
+/* Requests one plan at a time, so that a busy cluster cannot keep the answer from arriving. The last plan stays until then. */
+static void
+refresh (AdminPlanWindow *self)
 {
-  GtkWidget *header = adw_header_bar_new ();
-  GtkWidget *title = adw_window_title_new (gtk_window_get_title (GTK_WINDOW (self)), admin_connection_get_title (self->connection));
-  GtkWidget *cancel = admin_text_button_new (_("_Cancel"));
-  gboolean is_destructive = action->fuss == ADMIN_FUSS_GUARD || g_strcmp0 (action->option, "destroy") == 0;
-
-  self->act = gtk_button_new_with_label (_(action->verb));
-  gtk_widget_add_css_class (self->act, is_destructive ? "destructive-action" : "suggested-action");
-  gtk_actionable_set_action_name (GTK_ACTIONABLE (cancel), "window.close");
-  g_signal_connect_object (self->act, "clicked", G_CALLBACK (act_cb), self, G_CONNECT_SWAPPED);
-  adw_header_bar_set_show_start_title_buttons (ADW_HEADER_BAR (header), FALSE);
-  adw_header_bar_set_show_end_title_buttons (ADW_HEADER_BAR (header), FALSE);
-  adw_header_bar_set_title_widget (ADW_HEADER_BAR (header), title);
-  adw_header_bar_pack_start (ADW_HEADER_BAR (header), cancel);
-  adw_header_bar_pack_end (ADW_HEADER_BAR (header), self->act);
-  return header;
+  self->is_plan_old = self->planning != NULL;
+  if (self->is_plan_old)
+    return;
+  show_command (self);
+  if (admin_request_get_action (self->request)->has_no_plan)
+    self->verdict = VERDICT_POSSIBLE;
+  else if (!admin_request_can_plan (self->request))
+    admin_plan_view_clear (ADMIN_PLAN_VIEW (self->plan));
+  else if (is_connected (self) && !self->is_sending)
+    {
+      self->planning = g_cancellable_new ();
+      admin_request_plan_async (self->request, self->planning, planned_cb, g_object_ref (self));
+    }
+  update (self);
 }
 
-static GtkWidget *
-build_error (AdminPlanWindow *self)
+static void
+plan_again (AdminPlanWindow *self)
 {
-  self->error = new_text ("");
-  gtk_label_set_selectable (GTK_LABEL (self->error), TRUE);
-  gtk_widget_add_css_class (self->error, "error");
+  stop_planning (self);
+  self->plan_serial = admin_request_get_plan_serial (self->request);
+  self->verdict = VERDICT_NONE;
+  self->is_confirmed = FALSE;
+  refresh (self);
+}
+
+static void
+chosen_cb (AdminPlanWindow *self)
+{
   gtk_widget_set_visible (self->error, FALSE);
-  return self->error;
+  g_signal_emit (self, signals[SIGNAL_CHOSEN], 0);
+  show_command (self);
+  /* A refusal may be about the reason, which otherwise does not affect the plan. */
+  if (self->plan_serial != admin_request_get_plan_serial (self->request) || self->verdict == VERDICT_REFUSED)
+    plan_again (self);
+  else
+    update (self);
 }
 
-static GtkWidget *
-build_command (AdminPlanWindow *self)
+static void
+object_changed_cb (AdminPlanWindow *self,
+                   ClusterObject   *object)
 {
-  GtkWidget *group = adw_preferences_group_new ();
-  GtkWidget *row = adw_preferences_row_new ();
-  GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
-  GtkWidget *copy = admin_text_button_new (_("C_opy"));
-
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), _("Equivalent Command"));
-  self->command = new_text ("");
-  gtk_label_set_selectable (GTK_LABEL (self->command), TRUE);
-  gtk_label_set_lines (GTK_LABEL (self->command), 6);
-  gtk_label_set_ellipsize (GTK_LABEL (self->command), PANGO_ELLIPSIZE_END);
-  gtk_widget_add_css_class (self->command, "monospace");
-  gtk_widget_set_hexpand (self->command, TRUE);
-  gtk_widget_set_valign (copy, GTK_ALIGN_CENTER);
-  g_signal_connect_object (copy, "clicked", G_CALLBACK (copy_cb), self, G_CONNECT_SWAPPED);
-  gtk_widget_set_margin_start (line, 12);
-  gtk_widget_set_margin_end (line, 12);
-  gtk_widget_set_margin_top (line, 9);
-  gtk_widget_set_margin_bottom (line, 9);
-  gtk_box_append (GTK_BOX (line), self->command);
-  gtk_box_append (GTK_BOX (line), copy);
-  gtk_list_box_row_set_child (GTK_LIST_BOX_ROW (row), line);
-  gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (row), FALSE);
-  gtk_widget_set_focusable (row, FALSE);
-  adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), row);
-  gtk_widget_set_visible (group, admin_settings_get_on ("show-commands", TRUE));
-  return group;
+  if (object == admin_request_get_object (self->request) || CLUSTER_IS_NODE (object)
+      || (self->verdict == VERDICT_REFUSED && CLUSTER_IS_GROUP (object)))
+    refresh (self);
 }
 
-static GtkWidget *
-build_body (AdminPlanWindow   *self,
-            const AdminAction *action)
+static void
+connection_changed_cb (AdminPlanWindow *self)
 {
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 18);
-  GtkWidget *clamp = adw_clamp_new (), *scrolled = gtk_scrolled_window_new ();
-  GtkWidget *choices = admin_choice_group_new (self->request);
+  ClusterClient *client = admin_connection_get_live_client (self->connection);
 
-  g_signal_connect_object (choices, "changed", G_CALLBACK (chosen_cb), self, G_CONNECT_SWAPPED);
-  self->plan = admin_plan_view_new ();
-  gtk_box_append (GTK_BOX (box), new_text (_(action->description)));
-  gtk_box_append (GTK_BOX (box), build_error (self));
-  gtk_box_append (GTK_BOX (box), choices);
-  gtk_box_append (GTK_BOX (box), self->plan);
-  gtk_box_append (GTK_BOX (box), build_command (self));
-  gtk_widget_set_margin_start (box, 18);
-  gtk_widget_set_margin_end (box, 18);
-  gtk_widget_set_margin_top (box, 18);
-  gtk_widget_set_margin_bottom (box, 18);
-  adw_clamp_set_child (ADW_CLAMP (clamp), box);
-  admin_accessible_set_name (scrolled, gtk_window_get_title (GTK_WINDOW (self)));
-  gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), clamp);
-  gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scrolled), GTK_POLICY_NEVER, GTK_POLICY_AUTOMATIC);
-  gtk_widget_set_vexpand (scrolled, TRUE);
-  return scrolled;
+  if (is_connected (self) && client != NULL && !admin_request_find_again (self->request, client))
+    {
+      gtk_window_close (GTK_WINDOW (self));
+      return;
+    }
+  g_signal_group_set_target (self->client_signals, client);
+  plan_again (self);
+}
+
+/* A pending callback keeps a closed window alive. It must not send what was canceled. */
+static void
+admin_plan_window_unrealize (GtkWidget *widget)
+{
+  ADMIN_PLAN_WINDOW (widget)->is_confirmed = FALSE;
+  GTK_WIDGET_CLASS (admin_plan_window_parent_class)->unrealize (widget);
+}
+
+static void
+admin_plan_window_dispose (GObject *object)
+{
+  AdminPlanWindow *self = ADMIN_PLAN_WINDOW (object);
+
+  stop_planning (self);
+  g_clear_object (&self->client_signals);
+  g_clear_object (&self->connection);
+  G_OBJECT_CLASS (admin_plan_window_parent_class)->dispose (object);
+}
+
+static void
+admin_plan_window_finalize (GObject *object)
+{
+  g_clear_object (&ADMIN_PLAN_WINDOW (object)->request);
+  G_OBJECT_CLASS (admin_plan_window_parent_class)->finalize (object);
+}
+
+static void
+admin_plan_window_class_init (AdminPlanWindowClass *klass)
+{
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+
+  G_OBJECT_CLASS (klass)->dispose = admin_plan_window_dispose;
+  G_OBJECT_CLASS (klass)->finalize = admin_plan_window_finalize;
+  widget_class->unrealize = admin_plan_window_unrealize;
+  gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close", NULL);
+
+  g_type_ensure (ADMIN_TYPE_COMMAND_GROUP);
+  g_type_ensure (ADMIN_TYPE_PLAN_VIEW);
+  gtk_widget_class_set_template_from_resource (widget_class, "/org/cluster/Administrator/actions/admin-plan-window.ui");
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, header);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, title);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, act);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, scrolled);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, clamp);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, body);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, description);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, error);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, progress);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, progress_text);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, plan);
+  gtk_widget_class_bind_template_child (widget_class, AdminPlanWindow, command);
+  gtk_widget_class_bind_template_callback (widget_class, act_cb);
+
+  /**
+   * AdminPlanWindow::chosen:
+   *
+   * The user typed or chose something.
+   */
+  signals[SIGNAL_CHOSEN] = g_signal_new ("chosen", ADMIN_TYPE_PLAN_WINDOW, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+
+  /**
+   * AdminPlanWindow::sent:
+   * @outcomes: (element-type ClusterOutcome): what was decided
+   *
+   * The service has accepted the request. The window closes.
+   */
+  signals[SIGNAL_SENT] = g_signal_new ("sent", ADMIN_TYPE_PLAN_WINDOW, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_PTR_ARRAY);
+}
+
+static void
+admin_plan_window_init (AdminPlanWindow *self)
+{
+  GtkWidget *cancel = admin_text_button_new (_("_Cancel"));
+
+  gtk_widget_init_template (GTK_WIDGET (self));
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (cancel), "window.close");
+  adw_header_bar_pack_start (ADW_HEADER_BAR (self->header), cancel);
+  gtk_widget_set_visible (self->command, admin_settings_get_on ("show-commands", TRUE));
+  self->client_signals = g_signal_group_new (CLUSTER_TYPE_CLIENT);
+  g_signal_group_connect_swapped (self->client_signals, "object-changed", G_CALLBACK (object_changed_cb), self);
 }
 
 /**
  * admin_plan_window_new:
- * @request: what is meant
+ * @request: the request to confirm
  * @connection: its cluster
- * @parent: (nullable): above which it stands
+ * @parent: (nullable): the main window
  *
  * Returns: (transfer none): the window, not shown yet
  */
@@ -324,22 +342,52 @@ admin_plan_window_new (AdminRequest    *request,
                        GtkWindow       *parent)
 {
   const AdminAction *action = admin_request_get_action (request);
+  gboolean is_destructive = action->fuss == ADMIN_FUSS_GUARD || g_strcmp0 (action->option, "destroy") == 0;
+  int room = parent != NULL ? gtk_widget_get_width (GTK_WIDGET (parent)) : 0;
   g_autofree char *subject = admin_request_get_subject (request);
   /* Translators: what is done, and to what: “Move: SQL” */
   g_autofree char *title = g_strdup_printf (_("%s: %s"), _(action->verb), subject);
-  AdminPlanWindow *self = g_object_new (ADMIN_TYPE_PLAN_WINDOW, "title", title, "transient-for", parent, "default-width", 520, "default-height", 620, NULL);
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
+  AdminPlanWindow *self = g_object_new (ADMIN_TYPE_PLAN_WINDOW, "title", title, "transient-for", parent,
+                                        "default-width", room > 0 ? MIN (room, WIDTH) : WIDTH, NULL);
+  GtkWidget *choices = admin_choice_group_new (request);
 
   self->request = g_object_ref (request);
   self->connection = g_object_ref (connection);
-  gtk_box_append (GTK_BOX (box), build_header (self, action));
-  gtk_box_append (GTK_BOX (box), build_body (self, action));
-  adw_window_set_content (ADW_WINDOW (self), box);
-  gtk_window_set_default_widget (GTK_WINDOW (self), self->act);
+  g_object_set (self->title, "title", title, "subtitle", admin_connection_get_title (connection), NULL);
+  admin_accessible_set_name (self->scrolled, title);
+  gtk_button_set_label (GTK_BUTTON (self->act), _(action->verb));
+  gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (self->act))), PANGO_ELLIPSIZE_END);
+  gtk_widget_add_css_class (self->act, is_destructive ? "destructive-action" : "suggested-action");
+  gtk_label_set_text (GTK_LABEL (self->description), _(action->description));
+  gtk_box_insert_child_after (GTK_BOX (self->body), choices, self->error);
+
+  g_signal_connect_object (choices, "changed", G_CALLBACK (chosen_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (connection, "notify::state", G_CALLBACK (connection_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (connection, "notify::live-client", G_CALLBACK (connection_changed_cb), self, G_CONNECT_SWAPPED);
-  follow (self);
+  g_signal_group_set_target (self->client_signals, admin_connection_get_live_client (connection));
+  plan_again (self);
   return GTK_WIDGET (self);
+}
+
+/**
+ * admin_plan_window_find:
+ * @request: a request
+ *
+ * Returns: (transfer none) (nullable): the open window that already asks the same question
+ */
+AdminPlanWindow *
+admin_plan_window_find (AdminRequest *request)
+{
+  GListModel *windows = gtk_window_get_toplevels ();
+
+  for (guint i = 0; i < g_list_model_get_n_items (windows); i++)
+    {
+      g_autoptr(GtkWidget) window = g_list_model_get_item (windows, i);
+
+      if (ADMIN_IS_PLAN_WINDOW (window) && admin_request_covers (ADMIN_PLAN_WINDOW (window)->request, request))
+        return ADMIN_PLAN_WINDOW (window);
+    }
+  return NULL;
 }
 
 AdminRequest *
@@ -355,11 +403,23 @@ admin_plan_window_get_connection (AdminPlanWindow *self)
 }
 
 /**
+ * admin_plan_window_is_planning:
+ * @self: a window
+ *
+ * Returns: whether it waits for the first plan of the present choices
+ */
+gboolean
+admin_plan_window_is_planning (AdminPlanWindow *self)
+{
+  return self->verdict == VERDICT_NONE && self->planning != NULL;
+}
+
+/**
  * admin_plan_window_show_error:
  * @self: a window
- * @error: why it was not done
+ * @error: why the request failed
  *
- * Says so; everything chosen stays, to be tried again.
+ * Shows the error. The choices stay for another attempt.
  */
 void
 admin_plan_window_show_error (AdminPlanWindow *self,
@@ -367,4 +427,5 @@ admin_plan_window_show_error (AdminPlanWindow *self,
 {
   gtk_label_set_text (GTK_LABEL (self->error), error->message);
   gtk_widget_set_visible (self->error, TRUE);
+  update (self);
 }

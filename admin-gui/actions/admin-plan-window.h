@@ -14,6 +14,8 @@ G_DECLARE_FINAL_TYPE (AdminPlanWindow, admin_plan_window, ADMIN, PLAN_WINDOW, Ad
 GtkWidget    *admin_plan_window_new         (AdminRequest    *request,
                                              AdminConnection *connection,
                                              GtkWindow       *parent);
+AdminPlanWindow *admin_plan_window_find     (AdminRequest    *request);
+gboolean      admin_plan_window_is_planning (AdminPlanWindow *self);
 AdminRequest *admin_plan_window_get_request (AdminPlanWindow *self);
 AdminConnection *admin_plan_window_get_connection (AdminPlanWindow *self);
 void          admin_plan_window_show_error  (AdminPlanWindow *self,

@@ -14,6 +14,8 @@ struct _AdminRequest
   AdminChoices choices;     /* (owned) */
   char *id;                 /* (owned): with which it is done at most once, however often the answer gets lost */
   guint n_sent;             /* of the objects, from the first */
+  guint n_conflicts;        /* in a row, of the call that is being sent */
+  guint plan_serial;        /* changes with each choice that affects the plan */
   guint expected_ms;        /* as the last plan said; 0: there was none */
   gint64 sent_us;           /* when it was sent last, by the monotonic clock */
   char *origin;             /* (owned) (nullable): path of the node that all groups were on, or of the witness that there was */

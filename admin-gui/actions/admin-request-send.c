@@ -9,6 +9,8 @@
 
 /* What the service is asked about a request, and how it is carried out. */
 
+#define MAX_CONFLICTS 20
+
 /* ---- plan ---- */
 
 static void
@@ -178,6 +180,18 @@ admin_request_plan_finish (AdminRequest  *self,
 
 static void send_next (GTask *task);
 
+/*
+ * The service refuses a change if the cluster changed between its decision and its commit, as when a group is handed over during a drain.
+ * Nothing was changed then, and the next attempt is decided from the new state. A conflict of Undo is final.
+ */
+static gboolean
+lost_race (AdminRequest *self,
+           const GError *error)
+{
+  return g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT) && !g_str_equal (self->action->method, "Undo")
+         && self->n_conflicts < MAX_CONFLICTS;
+}
+
 /* What was done stays done: what is sent again after an error begins where that was. */
 static void
 sent_cb (GObject      *source,
@@ -192,6 +206,15 @@ sent_cb (GObject      *source,
   const char *path;
   guint64 revision;
 
+  if (lost_race (self, error))
+    {
+      g_error_free (error);
+      self->n_conflicts++;
+      admin_request_renew (self);
+      send_next (task);
+      return;
+    }
+  self->n_conflicts = 0;
   if (outcome == NULL)
     {
       if (!g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_IN_DOUBT))

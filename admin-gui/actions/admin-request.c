@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "admin-aim.h"
 #include "admin-request-private.h"
@@ -279,8 +280,11 @@ admin_request_set (AdminRequest *self,
                    AdminChoice   choice,
                    const char   *value)
 {
-  if (admin_choices_set (&self->choices, choice, value))
-    admin_request_renew (self);
+  if (!admin_choices_set (&self->choices, choice, value))
+    return;
+  admin_request_renew (self);
+  if (choice != ADMIN_CHOICE_REASON && choice != ADMIN_CHOICE_CONFIRM)
+    self->plan_serial++;
 }
 
 gint64
@@ -301,7 +305,40 @@ admin_request_set_until (AdminRequest *self,
   if (self->choices.until_us == until_us)
     return;
   self->choices.until_us = until_us;
+  self->plan_serial++;
   admin_request_renew (self);
+}
+
+/**
+ * admin_request_get_plan_serial:
+ * @self: a request
+ *
+ * Returns: a number that changes whenever a choice makes the last plan obsolete
+ */
+guint
+admin_request_get_plan_serial (AdminRequest *self)
+{
+  return self->plan_serial;
+}
+
+/**
+ * admin_request_covers:
+ * @self: a request
+ * @other: another one
+ *
+ * Returns: whether both have the same action and objects, and @self has every choice that @other has
+ */
+gboolean
+admin_request_covers (AdminRequest *self,
+                      AdminRequest *other)
+{
+  if (self->action != other->action || self->objects->len != other->objects->len
+      || memcmp (self->objects->pdata, other->objects->pdata, self->objects->len * sizeof (gpointer)) != 0)
+    return FALSE;
+  for (guint i = 0; i < ADMIN_N_CHOICES; i++)
+    if (other->choices.values[i] != NULL && g_strcmp0 (self->choices.values[i], other->choices.values[i]) != 0)
+      return FALSE;
+  return TRUE;
 }
 
 /**

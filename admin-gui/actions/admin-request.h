@@ -32,6 +32,9 @@ void               admin_request_set          (AdminRequest         *self,
 gint64             admin_request_get_until    (AdminRequest         *self);
 void               admin_request_set_until    (AdminRequest         *self,
                                                gint64                until_us);
+guint              admin_request_get_plan_serial (AdminRequest      *self);
+gboolean           admin_request_covers       (AdminRequest         *self,
+                                               AdminRequest         *other);
 gboolean           admin_request_can_plan     (AdminRequest         *self);
 gboolean           admin_request_can_send     (AdminRequest         *self);
 char              *admin_request_get_command  (AdminRequest         *self);

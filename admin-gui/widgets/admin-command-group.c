@@ -2,9 +2,13 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "admin-accessible.h"
 #include "admin-command-group.h"
+
+/* Anything longer is a user's text, which has to wrap. */
+#define MAX_OPTION_LENGTH 20
 
 /**
  * AdminCommandGroup:
@@ -71,5 +75,21 @@ void
 admin_command_group_set (AdminCommandGroup *self,
                          const char        *commands)
 {
+  g_autoptr(PangoAttrList) attributes = pango_attr_list_new ();
+
+  /* A line break must neither add a hyphen nor separate an option from its dashes. */
+  pango_attr_list_insert (attributes, pango_attr_insert_hyphens_new (FALSE));
+  for (const char *at = strstr (commands, " -"); at != NULL; at = strstr (at + 1, " -"))
+    {
+      PangoAttribute *whole = pango_attr_allow_breaks_new (FALSE);
+
+      whole->start_index = (guint) (at + 1 - commands);
+      whole->end_index = whole->start_index + (guint) strspn (at + 1, "-abcdefghijklmnopqrstuvwxyzH");
+      if (whole->end_index - whole->start_index <= MAX_OPTION_LENGTH)
+        pango_attr_list_insert (attributes, whole);
+      else
+        pango_attribute_destroy (whole);
+    }
   gtk_label_set_text (GTK_LABEL (self->label), commands);
+  gtk_label_set_attributes (GTK_LABEL (self->label), attributes);
 }

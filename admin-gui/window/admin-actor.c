@@ -202,12 +202,15 @@ ask (AdminActor   *self,
      AdminRequest *request)
 {
   AdminConnection *connection = find_connection (self, cluster_object_get_client (admin_request_get_object (request)));
-  GtkWidget *window;
+  GtkWidget *window = GTK_WIDGET (admin_plan_window_find (request));
 
   if (connection == NULL)
     return NULL;
-  window = admin_plan_window_new (request, connection, GTK_WINDOW (self->window));
-  g_signal_connect_object (window, "sent", G_CALLBACK (window_sent_cb), self, G_CONNECT_SWAPPED);
+  if (window == NULL)
+    {
+      window = admin_plan_window_new (request, connection, GTK_WINDOW (self->window));
+      g_signal_connect_object (window, "sent", G_CALLBACK (window_sent_cb), self, G_CONNECT_SWAPPED);
+    }
   gtk_window_present (GTK_WINDOW (window));
   return ADMIN_PLAN_WINDOW (window);
 }

@@ -4,16 +4,29 @@
 #include <stdlib.h>
 
 #include "acting-fixture.h"
+#include "admin-plan-window.h"
 #include "name-watch.h"
 
 /* The program with its window, on the cluster that CLUSTER_BUS_ADDRESS names: objects are selected, actions called, questions answered. */
 
 AdminWindow *window;
 
+static void
+print_labels (GtkWidget *widget)
+{
+  if (GTK_IS_LABEL (widget) && gtk_widget_get_mapped (widget))
+    g_printerr ("  %s\n", gtk_label_get_text (GTK_LABEL (widget)));
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL; child = gtk_widget_get_next_sibling (child))
+    print_labels (child);
+}
+
+/* An open question usually says why the wait failed. */
 gboolean
 acting_late_cb (gpointer user_data)
 {
   *(gboolean *) user_data = TRUE;
+  if (get_question () != NULL)
+    print_labels (get_question ());
   return G_SOURCE_REMOVE;
 }
 
@@ -127,45 +140,98 @@ act (const char *name)
   g_action_group_activate_action (G_ACTION_GROUP (window), name, NULL);
 }
 
-/* The question may stay when the cluster has changed since its plan was made, as while groups of an earlier test still move. */
-static gboolean
-agree_again_cb (gpointer label)
-{
-  GtkWidget *button = get_question () != NULL ? find_widget (get_question (), "GtkButton", label) : NULL;
-
-  if (button != NULL && gtk_widget_get_sensitive (button))
-    g_signal_emit_by_name (button, "clicked");
-  return G_SOURCE_CONTINUE;
-}
-
-/* Presses the button of the question, once it can be pressed. */
+/* Reads the plan, then presses the button of the question once. */
 void
 agree (const char *picture,
        const char *label)
 {
   GtkWidget *question, *button;
-  guint again;
 
   wait_for (get_question () != NULL);
   question = get_question ();
   button = find_widget (question, "GtkButton", label);
   ck_assert_msg (button != NULL, "no button “%s”", label);
-  wait_for (gtk_widget_get_sensitive (button));
+  wait_for (gtk_widget_get_sensitive (button) && !(ADMIN_IS_PLAN_WINDOW (question) && admin_plan_window_is_planning (ADMIN_PLAN_WINDOW (question))));
   take_picture (question, picture);
   g_signal_emit_by_name (button, "clicked");
-  again = g_timeout_add_seconds (5, agree_again_cb, (gpointer) label);
   wait_for (get_question () == NULL);
-  g_source_remove (again);
+}
+
+static GtkWidget *
+find_toast (GtkWidget *widget)
+{
+  GtkWidget *found = g_str_equal (G_OBJECT_TYPE_NAME (widget), "AdwToastWidget") && gtk_widget_get_can_target (widget) ? widget : NULL;
+
+  for (GtkWidget *child = gtk_widget_get_last_child (widget); child != NULL && found == NULL; child = gtk_widget_get_prev_sibling (child))
+    found = find_toast (child);
+  return found;
+}
+
+/* Rests the pointer on the toast, which then stays however long the test takes. */
+void
+hold_toast (void)
+{
+  GtkWidget *toast = find_toast (GTK_WIDGET (window));
+  g_autoptr(GListModel) controllers = NULL;
+
+  ck_assert_ptr_nonnull (toast);
+  controllers = gtk_widget_observe_controllers (toast);
+  for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
+    {
+      g_autoptr(GtkEventController) controller = g_list_model_get_item (controllers, i);
+
+      if (GTK_IS_EVENT_CONTROLLER_MOTION (controller))
+        g_signal_emit_by_name (controller, "enter", 0.0, 0.0);
+    }
+}
+
+/* Closes the toast and all that wait behind it. */
+void
+dismiss_toasts (void)
+{
+  GtkWidget *widget;
+
+  while ((widget = find_toast (GTK_WIDGET (window))) != NULL)
+    {
+      g_autoptr(AdwToast) toast = NULL;
+
+      g_object_get (widget, "toast", &toast, NULL);
+      adw_toast_dismiss (toast);
+    }
+}
+
+static gboolean
+has_state (GListModel *objects,
+           const char *state)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (objects); i++)
+    {
+      g_autoptr(ClusterObject) object = g_list_model_get_item (objects, i);
+
+      if (is_in_state (object, state))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A checked fixture: removes the windows and toasts of the previous test, and waits for its operations. */
+void
+acting_set_up (void)
+{
+  while (get_question () != NULL)
+    gtk_window_destroy (GTK_WINDOW (get_question ()));
+  wait_for (!has_state (cluster_client_get_jobs (get_client ()), "running") && !has_state (cluster_client_get_groups (get_client ()), "pending"));
+  dismiss_toasts ();
 }
 
 /* Presses the button of the toast that tells what was done, as soon as a person could. */
 void
 press_toast (const char *label)
 {
-  GtkWidget *button;
+  GtkWidget *toast, *button;
 
-  wait_for ((button = find_widget (GTK_WIDGET (window), "GtkButton", label)) != NULL && gtk_widget_get_mapped (button)
-            && gtk_widget_get_can_target (gtk_widget_get_parent (button)));
+  wait_for ((toast = find_toast (GTK_WIDGET (window))) != NULL && (button = find_widget (toast, "GtkButton", label)) != NULL
+            && gtk_widget_get_mapped (button));
   g_signal_emit_by_name (button, "clicked");
 }
 

@@ -9,6 +9,7 @@
 extern AdminWindow *window;
 
 gboolean       acting_late_cb  (gpointer       user_data);
+void           acting_set_up   (void);
 int            acting_run      (Suite         *suite);
 int            acting_run_demo (Suite         *suite,
                                 const char    *program);
@@ -40,6 +41,8 @@ void           select_object  (ClusterObject *object);
 void           act            (const char    *name);
 void           agree          (const char    *picture,
                                const char    *label);
+void           hold_toast     (void);
+void           dismiss_toasts (void);
 void           press_toast    (const char    *label);
 void           type           (const char    *title,
                                const char    *text);

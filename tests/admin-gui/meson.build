@@ -34,7 +34,7 @@ window_test_dep = declare_dependency(
 )
 
 # The real windows, in the test's own process, on a display that nobody sees.
-foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 'events', 'mishaps', 'overview', 'program', 'session', 'table', 'window']
+foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 'events', 'mishaps', 'overview', 'program', 'questions', 'session', 'table', 'window']
   test('administrator-' + name, bash,
     args: [files('with-display.sh'),
       executable('test-administrator-' + name, 'test-administrator-' + name + '.c', 'window-fixture.c', '../client/client-fixture.c',
@@ -43,7 +43,8 @@ foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 
       )],
     suite: name == 'mishaps' ? ['administrator', 'slow'] : ['administrator'],
     priority: name == 'mishaps' ? 5 : 0,
-    env: client_env + ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
+    env: client_env + ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator',
+                       'TEST_ANIMATIONS=' + (name == 'questions' ? '1' : '')],
     depends: [fake_cluster, cluster_bridge, admin_schemas],
     timeout: 120,
   )
@@ -160,7 +161,7 @@ if has_service and get_option('test-build') and get_option('b_sanitize') == 'non
   )
 endif
 
-# Every page, drawn in each way people may have it; the pictures stay in the build directory.
+# Every page, drawn in each way people may have it.
 test('administrator-pictures', bash,
   args: [files('pictures.sh'),
     executable('test-administrator-pictures', 'test-administrator-pictures.c', 'acting-fixture.c',

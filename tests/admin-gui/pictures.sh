@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Draws every page of the Administrator, of the demo, in each way people may have it. The pictures are in FOLDER afterwards.
+# Draws every page of the Administrator, of the demo, in each way people may have it. FOLDER gets the faulty pictures, or all if ADMIN_PICTURES is set.
 #
 #   pictures.sh PROGRAM FOLDER
 set -euo pipefail

@@ -426,27 +426,6 @@ START_TEST (commands_are_those_of_the_command_line)
 }
 END_TEST
 
-START_TEST (a_toast_can_be_dismissed_at_once)
-{
-  g_autoptr(AdwToast) first = adw_toast_new ("First"), second = adw_toast_new ("Second"), third = adw_toast_new ("Third");
-  gboolean is_animated;
-
-  adw_toast_set_priority (first, ADW_TOAST_PRIORITY_HIGH);
-  adw_toast_set_priority (second, ADW_TOAST_PRIORITY_HIGH);
-  adw_toast_set_priority (third, ADW_TOAST_PRIORITY_HIGH);
-  admin_window_add_toast (window, g_object_ref (first));
-  adw_toast_dismiss (first);
-  admin_window_add_toast (window, g_object_ref (second));
-  adw_toast_dismiss (second);
-  admin_window_add_toast (window, g_object_ref (third));
-  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Second") == NULL && find_widget (GTK_WIDGET (window), "GtkLabel", "Third") != NULL);
-  adw_toast_dismiss (third);
-  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Third") == NULL);
-  g_object_get (gtk_settings_get_default (), "gtk-enable-animations", &is_animated, NULL);
-  ck_assert (is_animated);
-}
-END_TEST
-
 static Suite *
 acting_suite (void)
 {
@@ -468,7 +447,6 @@ acting_suite (void)
   tcase_add_test (tcase, a_lost_connection_loses_nothing_typed);
   tcase_add_test (tcase, states_are_explained);
   tcase_add_test (tcase, commands_are_those_of_the_command_line);
-  tcase_add_test (tcase, a_toast_can_be_dismissed_at_once);
   tcase_set_timeout (tcase, 120);
   suite_add_tcase (suite, tcase);
   return suite;

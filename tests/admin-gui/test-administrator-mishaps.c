@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-plan-window.h"
 #include "window-fixture.h"
 
 /* What a cluster should not say, or says once in a year: the window lives, shows what there is to show, and stays as narrow as it can be. */
@@ -110,6 +111,12 @@ can_press (gpointer button)
 }
 
 static gboolean
+has_plan (gpointer question)
+{
+  return !admin_plan_window_is_planning (question);
+}
+
+static gboolean
 cannot_press (gpointer button)
 {
   return !gtk_widget_get_sensitive (button);
@@ -143,7 +150,8 @@ ask_for_name (AdminWindow  *window,
   question = get_question (window);
   gtk_editable_set_text (GTK_EDITABLE (find_entry (question)), "shop");
   *button = gtk_window_get_default_widget (GTK_WINDOW (question));
-  fixture_wait (can_press, *button);
+  fixture_wait (has_plan, question);
+  ck_assert (can_press (*button));
   return question;
 }
 

@@ -35,6 +35,7 @@ START_TEST (groups_move_and_come_back)
   choose (get_question (), 1);
   wait_for (find_widget (get_question (), "GtkLabel", "“wiki” will run on") != NULL);
   agree ("move", "Move");
+  hold_toast ();
   wait_for (!g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
   take_picture (GTK_WIDGET (window), "moved");
   press_toast ("Undo");
@@ -63,7 +64,7 @@ START_TEST (groups_go_where_it_is_best)
 }
 END_TEST
 
-/* What ran there comes back with Undo. */
+/* Undo brings the groups back, while others of the node are still being handed over. */
 START_TEST (drains_are_undone)
 {
   ClusterObject *group = find (CLUSTER_TYPE_GROUP, "wiki");
@@ -73,6 +74,7 @@ START_TEST (drains_are_undone)
   select_object (node);
   act ("drain");
   agree ("drain-wiki", "Drain");
+  hold_toast ();
   wait_for (!g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
   wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Draining ") != NULL);
   press_toast ("Undo");
@@ -134,6 +136,7 @@ START_TEST (nodes_are_evicted)
   act ("stop-hosting");
   agree ("stop-hosting", "Stop Hosting");
   wait_for (is_in_state (node, "stopped"));
+  acting_set_up (); /* its groups have left */
   act ("evict");
   type ("To confirm", "Demo");
   agree ("evict", "Evict");
@@ -160,6 +163,7 @@ moving_suite (void)
   Suite *suite = suite_create ("moving");
   TCase *tcase = tcase_create ("demo");
 
+  tcase_add_checked_fixture (tcase, acting_set_up, NULL);
   tcase_add_test (tcase, groups_move_and_come_back);
   tcase_add_test (tcase, groups_go_where_it_is_best);
   tcase_add_test (tcase, drains_are_undone);

@@ -5,11 +5,12 @@
 
 #include "acting-fixture.h"
 #include "admin-section.h"
+#include "admin-settings.h"
 #include "window-size.h"
 
 /*
  * Draws every page and looks at it as far as a program can: it has its size, something is on it, it is as light as it should be, and each label has the room
- * that it needs. The pictures stay, for people.
+ * that it needs. Pictures with a complaint are saved; with ADMIN_PICTURES set, all are.
  *
  *   test-administrator-pictures NAME WIDTH FOLDER [rtl]
  */
@@ -136,7 +137,8 @@ check_colours (GdkTexture *texture,
   gdk_texture_download (texture, (guchar *) pixels, gdk_texture_get_width (texture) * sizeof *pixels);
   for (int i = 0; i < n_pixels; i++)
     {
-      g_hash_table_add (colours, GUINT_TO_POINTER (pixels[i]));
+      if (g_hash_table_size (colours) < MIN_COLOURS)
+        g_hash_table_add (colours, GUINT_TO_POINTER (pixels[i]));
       light += (pixels[i] >> 8) & 0xff; /* green, of which brightness has the most */
     }
   if (g_hash_table_size (colours) < MIN_COLOURS)
@@ -181,10 +183,11 @@ look_at (GtkWidget  *shown,
   for (guint i = 0; i < MAX_FRAMES && (texture = draw (shown)) == NULL; i++)
     gtk_test_widget_wait_for_draw (shown);
   ck_assert_ptr_nonnull (texture);
-  ck_assert_msg (gdk_texture_save_to_png (texture, file), "%s cannot be written", file);
   check_width (shown, complaints);
   check_colours (texture, complaints);
   check_labels (shown, complaints);
+  if (complaints->len > 0 || g_getenv ("ADMIN_PICTURES") != NULL)
+    ck_assert_msg (gdk_texture_save_to_png (texture, file), "%s cannot be written", file);
   if (complaints->len == 0)
     return;
   n_complaints += complaints->len;
@@ -315,8 +318,9 @@ main (int    argc,
   width = atoi (argv[2]);
   folder = argv[3];
   gtk_init ();
-  /* What slides in is there at once. */
-  g_object_set (gtk_settings_get_default (), "gtk-enable-animations", FALSE, NULL);
+  /* The group "builds" fails again. This session has no notification service, GLib would warn about that, and warnings are fatal here. */
+  g_settings_set_boolean (admin_settings_get (), "notify-failures", FALSE);
+  g_settings_set_boolean (admin_settings_get (), "notify-operations", FALSE);
   if (argc > 4)
     gtk_widget_set_default_direction (GTK_TEXT_DIR_RTL);
   tcase_add_test (tcase, it_has_the_width_that_is_asked);

@@ -120,6 +120,7 @@ START_TEST (a_witness_comes_and_goes)
   wait_for (reads (GTK_WIDGET (window), "/mnt/share/witness"));
   act ("remove-witness");
   agree ("remove-witness", "Remove Witness");
+  hold_toast ();
   wait_for (!is_enabled ("remove-witness"));
   press_toast ("Undo");
   wait_for (has_witness ("/mnt/share/witness"));
@@ -132,6 +133,7 @@ START_TEST (another_witness_is_taken_back)
   act ("set-witness");
   type ("Shared Disk, Partition or File", "/mnt/share/other");
   agree ("set-witness", "Set Witness");
+  hold_toast ();
   wait_for (has_witness ("/mnt/share/other"));
   press_toast ("Undo");
   wait_for (has_witness ("/mnt/share/witness"));

@@ -21,6 +21,8 @@ def wanted_files(root):
         for path in sorted((root / folder).rglob("*")):
             if path.suffix in (".c", ".h") and MARKED.search(path.read_text(errors="replace")):
                 yield str(path.relative_to(root))
+            elif path.suffix == ".ui" and 'translatable="yes"' in path.read_text():
+                yield str(path.relative_to(root))
             elif path.name.endswith((".desktop.in", ".metainfo.xml.in", ".gschema.xml")):
                 yield str(path.relative_to(root))
             elif path.name.endswith(".policy.in") and POLICY.search(path.read_text()):
