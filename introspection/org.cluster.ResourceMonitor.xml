@@ -52,6 +52,8 @@
         for none)
 
       Sends orders from the engine. The signal Reported delivers the results.
+
+      Version 3 adds the orders promote, demote and notify, and the key `Clone` of the configuration.
     -->
     <method name="Give">
       <annotation name="org.freedesktop.DBus.Method.NoReply" value="true"/>
@@ -71,7 +73,8 @@
       Calls the module's control entry point.
 
       Since version 2 the verb `org.cluster.probe` calls the module's probe entry point with @config; @output
-      has `result` (u) and `message` (s). A monitor of version 1 answers it as an unknown verb.
+      has `result` (u) and `message` (s). A monitor of version 1 answers it as an unknown verb. Version 3
+      adds `role` (u).
     -->
     <method name="Control">
       <arg name="type" type="s" direction="in"/>
@@ -107,6 +110,28 @@
     -->
     <signal name="Reported">
       <arg name="reports" type="a(ustuuus)"/>
+    </signal>
+
+    <!--
+      RolesReported:
+      @reports: for each report: the fields of Reported, the role, whether the order succeeded, and whether the
+        resource wants notifications
+
+      Replaces Reported for the answers to promote, demote and notify, and when an instance of a clone comes
+      online. The two signals together are in order. Since version 3.
+    -->
+    <signal name="RolesReported">
+      <arg name="reports" type="a((ustuuus)ubb)"/>
+    </signal>
+
+    <!--
+      Holding:
+      @roles: for the ID of each instance of a clone: its role, and whether it wants notifications
+
+      Emitted immediately before the reply to Attach, which it completes. Since version 3.
+    -->
+    <signal name="Holding">
+      <arg name="roles" type="a{s(ub)}"/>
     </signal>
 
     <!--

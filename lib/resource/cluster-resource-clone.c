@@ -88,6 +88,25 @@ cluster_resource_get_max_primaries (ClusterResource *resource)
 }
 
 /**
+ * cluster_resource_has_notifications:
+ * @resource: a resource
+ *
+ * Returns: whether the resource's group is a clone whose setting Notify is on
+ *
+ * Since: 0.2
+ */
+gboolean
+cluster_resource_has_notifications (ClusterResource *resource)
+{
+  g_autoptr (GVariant) clone = ref_clone (resource);
+  gboolean is_on = clone != NULL;
+
+  if (clone != NULL)
+    g_variant_lookup (clone, "Notify", "b", &is_on);
+  return is_on;
+}
+
+/**
  * cluster_resource_dup_nodes:
  * @resource: a resource
  * @set: which nodes

@@ -378,6 +378,7 @@ void         cluster_resource_set_status       (ClusterResource *resource, const
 
 guint        cluster_resource_get_max_instances (ClusterResource *resource);
 guint        cluster_resource_get_max_primaries (ClusterResource *resource);
+gboolean     cluster_resource_has_notifications (ClusterResource *resource);
 char       **cluster_resource_dup_nodes        (ClusterResource *resource, ClusterNodeSet set);
 char        *cluster_resource_dup_node_address (ClusterResource *resource, const char *node);
 ClusterRole  cluster_resource_get_role         (ClusterResource *resource);

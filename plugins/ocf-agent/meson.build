@@ -3,4 +3,4 @@ module_sources = files('ocf-action.c', 'ocf-agent.c', 'ocf-catalog.c', 'ocf-chec
   'ocf-promotable.c', 'ocf-setup.c', 'ocf-shell.c', 'ocf-shells.c')
 subdir('ocf-compat')
 module_sources += files('ocf-compat/compat-attribute.c', 'ocf-health.c')
-module_sources += files('ocf-probe.c')
+module_sources += files('ocf-instance.c', 'ocf-lsb.c', 'ocf-meta.c', 'ocf-probe.c', 'ocf-role.c')

@@ -8,6 +8,7 @@
 
 #include "cluster-error.h"
 #include "ocf-action.h"
+#include "ocf-lsb.h"
 
 #define REASON_PREFIX "ocf-exit-reason:"
 
@@ -28,10 +29,10 @@ static const struct
   { OCF_ERR_INSTALLED, CLUSTER_RESOURCE_NOT_ON_THIS_NODE, N_("agent or required software not installed on this node") },
   { OCF_ERR_CONFIGURED, CLUSTER_RESOURCE_NOT_ON_ANY_NODE, N_("invalid configuration on all nodes") },
   { OCF_NOT_RUNNING, CLUSTER_RESOURCE_FAILED, N_("not running") },
-  { OCF_RUNNING_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("promoted (not supported)") },
-  { OCF_FAILED_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("promoted and failed (not supported)") },
+  { OCF_RUNNING_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("running as a primary") },
+  { OCF_FAILED_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("failed as a primary") },
   { OCF_DEGRADED, CLUSTER_RESOURCE_DONE, N_("running, but degraded") },
-  { OCF_DEGRADED_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("promoted and degraded (not supported)") },
+  { OCF_DEGRADED_PROMOTED, CLUSTER_RESOURCE_FAILED, N_("running as a primary, but degraded") },
   { OCF_TIMED_OUT, CLUSTER_RESOURCE_FAILED, N_("killed") },
 };
 
@@ -107,8 +108,9 @@ wait_for_agent (ClusterResource *resource,
           *reason = g_strdup (_("the action was canceled"));
           return FALSE;
         }
+      /* One operation may run several actions, and its checkpoints must rise throughout. */
       if (call->interval_ms == 0)
-        cluster_resource_report (resource, 1 + waited_ms / REPORT_INTERVAL_MS, _("%s has been running for %u s (timeout %u s)"), call->action,
+        cluster_resource_report (resource, (guint) (g_get_monotonic_time () / G_USEC_PER_SEC), _("%s has been running for %u s (timeout %u s)"), call->action,
                                  (waited_ms + slice_ms) / 1000, call->timeout_ms / 1000);
     }
   *reason = g_strdup_printf (_("timed out after %u ms"), call->timeout_ms);
@@ -135,7 +137,7 @@ ocf_action_run (ClusterResource  *resource,
                 GCancellable     *cancellable,
                 char            **reason)
 {
-  const char *argv[] = { call->identity->path, call->action, NULL };
+  const char *argv[] = { call->identity->path, call->identity->is_lsb ? ocf_lsb_get_action (call->action) : call->action, NULL };
   const ClusterProcessOptions options = {
     .argv = argv,
     .environment = (const char *const *) environment,
@@ -144,6 +146,7 @@ ocf_action_run (ClusterResource  *resource,
   g_autoptr(GError) error = NULL;
   g_autoptr(ClusterProcess) process = cluster_process_spawn (resource, &options, &error);
   g_autofree char *errors = NULL;
+  OcfExit code = OCF_ERR_GENERIC;
   int status;
 
   *reason = NULL;
@@ -161,9 +164,11 @@ ocf_action_run (ClusterResource  *resource,
   errors = cluster_process_dup_output (process, 2);
   status = cluster_process_get_wait_status (process);
   *reason = ocf_action_get_reason (errors);
-  if (status != 0 && call->interval_ms == 0 && !(WIFEXITED (status) && WEXITSTATUS (status) == OCF_NOT_RUNNING && g_str_equal (call->action, "monitor")))
+  if (WIFEXITED (status))
+    code = call->identity->is_lsb ? ocf_lsb_translate (call->action, WEXITSTATUS (status)) : (OcfExit) WEXITSTATUS (status);
+  if (code != OCF_SUCCESS && call->interval_ms == 0 && !((code == OCF_NOT_RUNNING || code == OCF_RUNNING_PROMOTED) && g_str_equal (call->action, "monitor")))
     log_errors (resource, call, errors);
-  return WIFEXITED (status) ? (OcfExit) WEXITSTATUS (status) : OCF_ERR_GENERIC;
+  return code;
 }
 
 /**

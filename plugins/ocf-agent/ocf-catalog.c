@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "ocf-catalog.h"
+#include "ocf-lsb.h"
 
 #define METADATA_LIMIT_MS 10000
 
@@ -183,6 +184,8 @@ load (const OcfIdentity  *identity,
   g_autofree char *errors = NULL;
   int exit_code;
 
+  if (identity->is_lsb)
+    return ocf_lsb_describe (error);
   if (!ocf_catalog_execute (&call, &exit_code, &output, &errors, error))
     return NULL;
   return ocf_metadata_parse (output, error);

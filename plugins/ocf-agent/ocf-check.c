@@ -47,7 +47,9 @@ ocf_check_run (ClusterResource  *resource,
                char            **reason)
 {
   char **environment = ocf_setup_get_monitor (setup, call);
-  OcfShell *shell = ocf_shells_take (call->identity->path, resource);
+  /* A kept shell only runs `monitor` and only believes exit code 0. */
+  gboolean needs_process = call->identity->is_lsb || cluster_resource_get_role (resource) == CLUSTER_ROLE_PRIMARY;
+  OcfShell *shell = needs_process ? NULL : ocf_shells_take (call->identity->path, resource);
   const char *script = shell != NULL ? get_script (resource, setup, call, environment) : NULL;
   OcfShellAnswer answer = script != NULL ? ocf_shell_run (shell, script, call->timeout_ms, cancellable) : OCF_SHELL_UNSURE;
 

@@ -8,6 +8,7 @@
 #include "ocf-action.h"
 #include "ocf-catalog.h"
 #include "ocf-control.h"
+#include "ocf-meta.h"
 #include "ocf-promotable.h"
 
 #define VALIDATE_LIMIT_MS 20000
@@ -258,6 +259,7 @@ static void
 ask_agent (GVariantBuilder   *problems,
            const OcfIdentity *identity,
            GVariant          *parameters,
+           char             **meta,
            guint              depth)
 {
   const OcfCall call = {
@@ -265,6 +267,7 @@ ask_agent (GVariantBuilder   *problems,
     .action = "validate-all",
     .instance = "validate",
     .parameters = parameters,
+    .meta = meta,
     .timeout_ms = VALIDATE_LIMIT_MS,
     .depth = depth,
   };
@@ -294,8 +297,12 @@ find_problems (GVariantBuilder *problems,
   g_autoptr(GError) error = NULL;
   g_autoptr(OcfIdentity) identity = read_identity (input, &error);
   g_autoptr(OcfMetadata) metadata = identity != NULL ? ocf_catalog_get (identity, &error) : NULL;
+  g_auto(GStrv) meta = NULL;
+  OcfClone clone = { .notify = TRUE };
 
-  if (metadata == NULL || !ocf_promotable_check (identity, metadata, parameters, &error))
+  g_variant_lookup (input, "max-instances", "u", &clone.max_instances);
+  g_variant_lookup (input, "max-primaries", "u", &clone.max_primaries);
+  if (metadata == NULL || (clone.max_primaries == 0 && !ocf_promotable_check (identity, metadata, parameters, &error)))
     {
       report (problems, "Agent", "%s", error->message);
       return;
@@ -308,11 +315,12 @@ find_problems (GVariantBuilder *problems,
   if (is_local && g_str_equal (identity->type, "storage-mon"))
     report (problems, "Agent", _("agent '%s' reports only to Pacemaker, so a disk failure does not cause a failover; use a physical-disk resource"), identity->text);
   check_parameters (problems, metadata, parameters);
+  meta = ocf_meta_build_settings (&clone, metadata);
   if (ocf_metadata_find_action (metadata, "validate-all") != NULL)
-    ask_agent (problems, identity, parameters, is_local ? 10 : 0);
+    ask_agent (problems, identity, parameters, meta, is_local ? 10 : 0);
 }
 
-/* Input: Agent, Parameters. Output: `problems` aa{sv} */
+/* Input: Agent, Parameters; for a resource of a clone also `max-instances` u and `max-primaries` u. Output: `problems` aa{sv} */
 static ClusterResourceResult
 validate (GVariant  *input,
           GVariant **output,

@@ -123,6 +123,8 @@ ocf_environment_build (const OcfCall *call)
       add (environment, "OCF_RESKEY_CRM_meta_on_node", call->node);
       add (environment, "OCF_RESKEY_CRM_meta_on_node_uuid", call->node);
     }
+  for (guint i = 0; call->meta != NULL && call->meta[i] != NULL; i++)
+    g_ptr_array_add (environment, g_strdup (call->meta[i]));
   add (environment, "HA_RSCTMP", get_state_dir ());
   add (environment, "HA_SBIN_DIR", get_compat_dir ());
   add (environment, "HA_LOGFACILITY", "none");
@@ -154,7 +156,7 @@ ocf_environment_check_parameters (GVariant  *parameters,
       if (g_str_has_prefix (name, "CRM_meta_"))
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                       _("'%.64s' is a meta attribute, not an agent parameter; clones, promotable resources and live migration are not supported"),
+                       _("'%.64s' is a meta attribute, not an agent parameter; the cluster sets these from the settings of the group and the resource"),
                        name);
           return FALSE;
         }

@@ -12,6 +12,7 @@ G_BEGIN_DECLS
  * @instance: (nullable): the resource, as agents may use it in file names
  * @node: (nullable): this node's name
  * @parameters: (nullable): `a{ss}`
+ * @meta: (nullable): further NAME=VALUE entries, which describe the clone
  * @timeout_ms: how long it may take, which agents reckon with
  * @interval_ms: of a recurring monitor; 0: once
  * @depth: OCF_CHECK_LEVEL
@@ -25,6 +26,7 @@ typedef struct
   const char *instance;
   const char *node;
   GVariant *parameters;
+  char **meta;
   guint timeout_ms;
   guint interval_ms;
   guint depth;

@@ -32,9 +32,22 @@ identity_new (const char *provider,
   return identity;
 }
 
+static OcfIdentity *
+init_script_new (const char *name)
+{
+  OcfIdentity *identity = g_new0 (OcfIdentity, 1);
+
+  identity->text = g_strconcat ("lsb:", name, NULL);
+  identity->provider = g_strdup ("");
+  identity->type = g_strdup (name);
+  identity->path = g_build_filename ("/etc/init.d", name, NULL);
+  identity->is_lsb = TRUE;
+  return identity;
+}
+
 /**
  * ocf_identity_parse:
- * @text: (nullable): `ocf:PROVIDER:TYPE` or `PROVIDER:TYPE`
+ * @text: (nullable): `ocf:PROVIDER:TYPE`, `PROVIDER:TYPE` or `lsb:NAME`
  * @error: %CLUSTER_ERROR_INVALID_ARGUMENT
  *
  * Source: OCF resource agent API 1.1, "Resource agent location".
@@ -52,7 +65,7 @@ ocf_identity_parse (const char  *text,
     rest += strlen ("ocf:");
   parts = g_strsplit (rest, ":", 3);
   if (g_strv_length (parts) == 2 && is_name (parts[0]) && is_name (parts[1]))
-    return identity_new (parts[0], parts[1]);
+    return g_str_has_prefix (text, "lsb:") ? init_script_new (parts[1]) : identity_new (parts[0], parts[1]);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Agent '%.128s' is not a valid agent name; use a name such as ocf:heartbeat:Dummy"),
                text != NULL ? text : "");
   return NULL;

@@ -9,10 +9,11 @@ G_BEGIN_DECLS
 
 /**
  * OcfIdentity:
- * @text: `ocf:PROVIDER:TYPE`
+ * @text: `ocf:PROVIDER:TYPE` or `lsb:TYPE`
  * @provider: who wrote the agent
  * @type: its name
  * @path: the program
+ * @is_lsb: it is an init script
  *
  * Which agent is meant.
  */
@@ -22,6 +23,7 @@ typedef struct
   char *provider;
   char *type;
   char *path;
+  gboolean is_lsb;
 } OcfIdentity;
 
 OcfIdentity *ocf_identity_parse     (const char   *text,

@@ -56,7 +56,7 @@ is_plain (const OcfIdentity *identity,
  * An agent with the actions `promote` and `demote` means to be started on several nodes, one of which is promoted. Started as a plain resource it
  * would say that it runs, and serve nothing.
  *
- * Returns: whether the agent can be used as a plain resource
+ * Returns: whether the agent can be used outside a clone with primaries
  */
 gboolean
 ocf_promotable_check (const OcfIdentity  *identity,
@@ -67,7 +67,8 @@ ocf_promotable_check (const OcfIdentity  *identity,
   if (ocf_metadata_find_action (metadata, "promote") == NULL || is_plain (identity, parameters))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-               _("agent '%s' requires a promotable resource, which is not supported; use an agent that only starts and stops"),
+               _("agent '%s' is promotable and serves nothing until it is promoted; create the resource in a clone with a primary: "
+                 "cluster group create NAME --clone --primaries=1"),
                identity->text);
   return FALSE;
 }

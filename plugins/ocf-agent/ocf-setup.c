@@ -113,7 +113,7 @@ ocf_setup_get_timeout (const OcfSetup  *setup,
 /**
  * ocf_setup_get_monitor:
  * @setup: a setup, its agent's lock held
- * @call: a recurring monitor of it
+ * @call: a recurring monitor of it, with `meta` set
  *
  * Returns: (transfer none): the environment for @call, made only when it differs from that of the last one
  */
@@ -121,8 +121,11 @@ char **
 ocf_setup_get_monitor (OcfSetup      *setup,
                        const OcfCall *call)
 {
-  if (setup->monitor != NULL && setup->monitor_timeout_ms == call->timeout_ms && setup->monitor_depth == call->depth)
+  if (setup->monitor != NULL && setup->monitor_timeout_ms == call->timeout_ms && setup->monitor_depth == call->depth
+      && g_strv_equal ((const char *const *) setup->monitor_meta, (const char *const *) call->meta))
     return setup->monitor;
+  g_strfreev (setup->monitor_meta);
+  setup->monitor_meta = g_strdupv (call->meta);
   g_clear_pointer (&setup->monitor, g_strfreev);
   g_clear_pointer (&setup->script, g_free);
   setup->monitor = ocf_environment_build (call);
@@ -154,6 +157,7 @@ setup_clear (gpointer data)
   g_clear_pointer (&setup->metadata, ocf_metadata_unref);
   g_clear_pointer (&setup->instance, g_free);
   g_clear_pointer (&setup->monitor, g_strfreev);
+  g_clear_pointer (&setup->monitor_meta, g_strfreev);
   g_clear_pointer (&setup->script, g_free);
 }
 

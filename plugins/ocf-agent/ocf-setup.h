@@ -18,6 +18,7 @@ G_BEGIN_DECLS
  * @script: (nullable): the same monitor for a shell that is kept, once there was one
  * @monitor_timeout_ms: what @monitor says about that
  * @monitor_depth: likewise
+ * @monitor_meta: (nullable): likewise
  *
  * All that an action needs, read from the resource's properties.
  */
@@ -32,6 +33,7 @@ typedef struct
   char *script;
   guint monitor_timeout_ms;
   guint monitor_depth;
+  char **monitor_meta;
 } OcfSetup;
 
 OcfSetup    *ocf_setup_read        (ClusterResource  *resource,

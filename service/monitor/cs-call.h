@@ -49,6 +49,7 @@ typedef struct
  * @deadlock_timeout_ms: how long one entry point may take
  * @result: what came of it
  * @is_alive: of a check
+ * @role: what the module said when it was last asked for the role of a running copy
  * @is_quiet: it has found nothing that would be new: nobody waits to hear of it
  * @error: (nullable): why it failed
  * @output: (nullable): of a control; of a look and of a stop: the checkpoints to save
@@ -76,6 +77,7 @@ struct _CsCall
 
   ClusterResourceResult result;
   gboolean is_alive;
+  ClusterRole role;
   gboolean is_quiet;
   GError *error;
   GVariant *output;

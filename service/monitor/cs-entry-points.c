@@ -8,6 +8,7 @@
 #include "cluster-resource-private.h"
 #include "cs-entry-points.h"
 #include "cs-entry-probe.h"
+#include "cs-entry-role.h"
 
 /* A control's answer goes through clusterd to whoever asked: a bound on what a module can make them carry. */
 #define OUTPUT_MAX (1024 * 1024)
@@ -144,7 +145,7 @@ cs_entry_online (CsCall *call)
  * cs_entry_offline:
  * @call: the call
  *
- * Stops the resource; when that is done, what is left of its processes is killed.
+ * Demotes a primary and stops the resource; when that is done, what is left of its processes is killed.
  */
 void
 cs_entry_offline (CsCall *call)
@@ -160,6 +161,14 @@ cs_entry_offline (CsCall *call)
     {
       call->result = CLUSTER_RESOURCE_DONE;
       return;
+    }
+  if (call->role == CLUSTER_ROLE_PRIMARY || cluster_resource_get_role (call->instance->resource) == CLUSTER_ROLE_PRIMARY)
+    {
+      g_atomic_int_set (&call->instance->resource->role, CLUSTER_ROLE_UNKNOWN);
+      cs_entry_demote (call);
+      if (call->result != CLUSTER_RESOURCE_DONE)
+        return;
+      g_atomic_int_set (&call->instance->resource->role, CLUSTER_ROLE_REPLICA);
     }
   cs_call_enter (call, "offline");
   call->result = call->table->offline (call->instance->resource, &call->error);
@@ -246,11 +255,14 @@ cs_entry_check (CsCall *call)
   cs_call_enter (call, "is_alive");
   call->is_alive = call->table->is_alive (resource, &call->error);
   cs_call_leave (call);
-  call->is_quiet = call->is_alive;
   if (call->is_alive)
-    g_clear_error (&call->error);
+    {
+      g_clear_error (&call->error);
+      call->is_alive = cs_entry_check_role (call);
+    }
   else if (call->error == NULL)
     g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the thorough health check failed without an error message"));
+  call->is_quiet = call->is_alive;
 }
 
 /**

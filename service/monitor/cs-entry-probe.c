@@ -7,6 +7,7 @@
 #include "cluster-process-private.h"
 #include "cluster-resource-private.h"
 #include "cs-entry-probe.h"
+#include "cs-entry-role.h"
 #include "cs-hosted-secrets.h"
 #include "cs-monitor-wire.h"
 #include "cs-resource-log.h"
@@ -81,11 +82,15 @@ call_probe (CsCall *call, ClusterResource *resource, GVariant *config, char **me
   cs_call_enter (call, "probe");
   result = call->table->probe (resource, message, &error);
   cs_call_leave (call);
-  if (result != CLUSTER_PROBE_UNKNOWN && result < G_N_ELEMENTS (results))
-    return results[result];
-  g_free (*message);
-  *message = error != NULL ? g_strdup (error->message) : NULL;
-  return CS_PROBE_UNKNOWN;
+  if (result == CLUSTER_PROBE_UNKNOWN || result >= G_N_ELEMENTS (results))
+    {
+      g_free (*message);
+      *message = error != NULL ? g_strdup (error->message) : NULL;
+      return CS_PROBE_UNKNOWN;
+    }
+  if (cs_probe_result_is_found (results[result]) && cs_entry_has_roles (call->table, resource))
+    call->role = cs_entry_ask_role (call, resource, NULL);
+  return results[result];
 }
 
 static gboolean
@@ -117,6 +122,7 @@ static CsProbeResult
 probe_as (CsCall *call, GVariant *config, const char *id, const char *name, char **message)
 {
   g_autoptr(GVariant) properties = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
+  g_autoptr(GVariant) clone = g_variant_lookup_value (config, "Clone", G_VARIANT_TYPE_VARDICT);
   ClusterResource *hosted = call->instance->resource, *resource;
   g_autoptr(GError) error = NULL;
   CsProbeResult result = CS_PROBE_UNKNOWN;
@@ -131,6 +137,7 @@ probe_as (CsCall *call, GVariant *config, const char *id, const char *name, char
   resource = cluster_resource_new (&temporary_host, secrets, id, name, call->table->type_name, group, node,
                                    hosted->run_directory);
   set_properties (resource, call->table, config, properties);
+  cluster_resource_set_clone (resource, clone);
   g_set_object (&resource->cancellable, cluster_resource_get_cancellable (hosted));
   g_variant_lookup (config, "PendingTimeoutMs", "u", &resource->pending_timeout_ms);
   cs_call_enter (call, "open");
@@ -180,7 +187,8 @@ cs_entry_probe (CsCall *call)
     rule_out_twin (call, call->input, probe_as (call, call->input, call->instance->resource->id, name, &message));
   text = cs_wire_dup_message (message);
   call->is_quiet = TRUE;
-  call->output = g_variant_ref_sink (g_variant_new_parsed ("{'result': <%u>, 'message': <%s>}", (guint) result, text));
+  call->output = g_variant_ref_sink (
+    g_variant_new_parsed ("{'result': <%u>, 'message': <%s>, 'role': <%u>}", (guint) result, text, (guint) call->role));
 }
 
 /* The earlier probe may be long ago, so the copy is looked for again right before it is touched. */

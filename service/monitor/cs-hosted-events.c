@@ -92,6 +92,12 @@ take_progress (CsHosted *self,
 
   if (self->is_terminating && checkpoint > self->checkpoint)
     take_terminate_progress (self, checkpoint);
+  if (self->role_deadline != 0 && checkpoint > self->checkpoint)
+    {
+      self->checkpoint = checkpoint;
+      self->role_deadline = now + (gint64) self->pending_timeout_ms * 1000;
+      cs_call_touch (self->call);
+    }
   if (self->pending_deadline == 0 || checkpoint <= self->checkpoint)
     return;
   self->checkpoint = checkpoint;

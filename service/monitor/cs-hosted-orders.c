@@ -149,6 +149,8 @@ begin_offline (CsHosted *self,
     }
   self->state = CS_RESOURCE_OFFLINE_PENDING;
   cs_hosted_unwatch (self);
+  cs_hosted_fail_role_orders (self, NULL);
+  cs_hosted_take_clone (self, owned->config);
   cs_hosted_begin_pending (self);
   cs_hosted_start_call (self, cs_entry_offline, cs_hosted_operated);
 }
@@ -283,13 +285,16 @@ cs_hosted_control (CsHosted      *self,
  * cs_hosted_advance:
  * @self: a resource
  *
- * Begins what waits, when nothing is under way: closing, an order, a control, a check.
+ * Begins what waits, when nothing is under way: closing, an order, a role order, a control, a check.
  */
 void
 cs_hosted_advance (CsHosted *self)
 {
   CsCall *control;
 
+  /* Some role orders are answered without a call. */
+  while (self->call == NULL && self->next == NULL && !g_queue_is_empty (&self->role_orders))
+    cs_hosted_begin_role_order (self);
   if (self->call != NULL || self->is_terminating || self->is_waiting)
     return;
   if (self->is_closing)
@@ -379,10 +384,13 @@ cs_hosted_give (CsHosted *self,
       cs_hosted_advance (self);
       return;
 
-    case CS_ORDER_PROBE: /* arrives as a control */
     case CS_ORDER_PROMOTE:
     case CS_ORDER_DEMOTE:
     case CS_ORDER_NOTIFY:
+      cs_hosted_give_role_order (self, g_steal_pointer (&owned));
+      return;
+
+    case CS_ORDER_PROBE: /* arrives as a control */
       return;
     }
 }

@@ -22,11 +22,15 @@ struct _CsHosted
   GTree                 *status;            /* (owned) (nullable): what its module publishes, as text by name */
 
   CsCall                *call;              /* the one call under way, but for terminate and cancel */
-  gboolean               is_operation;      /* @call is online or offline */
+  gboolean               is_operation;      /* @call is online, offline or a role order */
   gboolean               is_waiting;        /* the module answered pending and has not completed yet */
   CsOrder               *next;              /* (owned) (nullable): waits until nothing is under way */
   GQueue                 controls;          /* (owned): CsCall, wait as well */
   gboolean               is_closing;
+
+  GQueue                 role_orders;       /* (owned): CsOrder, not begun yet */
+  CsOrder               *role_order;        /* (owned) (nullable): the one that @call runs, until it is answered */
+  gint64                 role_deadline;     /* of @call, if it runs a role order; otherwise 0 */
 
   gboolean               is_terminating;
   CsCall                *terminate_call;
@@ -94,6 +98,18 @@ void      cs_hosted_finish_terminate (CsHosted        *self);
 gint64    cs_hosted_tick_terminate   (CsHosted        *self,
                                       gint64           now);
 
+/* cs-hosted-role.c: roles and notifications */
+void      cs_hosted_set_role           (CsHosted *self, ClusterRole role);
+CsRole    cs_hosted_get_role           (CsHosted *self);
+gboolean  cs_hosted_wants_notify       (CsHosted *self);
+void      cs_hosted_take_clone         (CsHosted *self, GVariant *config);
+void      cs_hosted_give_role_order    (CsHosted *self, CsOrder *order);
+void      cs_hosted_begin_role_order   (CsHosted *self);
+void      cs_hosted_fail_role_orders   (CsHosted *self, const char *why);
+void      cs_hosted_forget_role_orders (CsHosted *self);
+gint64    cs_hosted_tick_role          (CsHosted *self, gint64 now);
+void      cs_hosted_finish_start       (CsHosted *self);
+
 /* cs-hosted-orders.c: what clusterd wants */
 void      cs_hosted_advance         (CsHosted *self);
 
@@ -118,6 +134,9 @@ void      cs_hosted_finish          (CsHosted              *self,
                                      const GError          *error);
 void      cs_hosted_fail            (CsHosted              *self,
                                      const char            *message);
+void      cs_hosted_fail_now        (CsHosted              *self,
+                                     const char            *message);
+void      cs_hosted_enter_online    (CsHosted              *self);
 
 const char      *cs_hosted_get_text     (GVariant   *config,
                                          const char *key);

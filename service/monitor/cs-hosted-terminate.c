@@ -86,6 +86,7 @@ cs_hosted_terminate (CsHosted        *self,
   self->checkpoint = self->new_checkpoint = 0;
   g_mutex_unlock (&self->lock);
   cs_hosted_unwatch (self);
+  cs_hosted_fail_role_orders (self, owned);
   cs_hosted_drop_sources (self);
   g_cancellable_cancel (self->instance.resource->cancellable);
   start_terminate_call (self);

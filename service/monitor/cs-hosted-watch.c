@@ -43,6 +43,18 @@ round_up (gint64 time,
 }
 
 static gint64
+next_thorough (CsHosted *self,
+               gint64    now,
+               gdouble   part)
+{
+  guint interval_ms = (guint) g_atomic_int_get (&self->instance.resource->check_interval_ms);
+
+  if (interval_ms == 0)
+    interval_ms = self->is_alive_ms;
+  return round_up (now + (gint64) (interval_ms * 1000.0 * part), interval_ms);
+}
+
+static gint64
 next_quick (CsHosted *self,
             gint64    time)
 {
@@ -88,7 +100,7 @@ cs_hosted_apply_config (CsHosted *self)
 {
   const ClusterResourceTable *table = self->instance.table;
   ClusterResource *resource = self->instance.resource;
-  g_autoptr(GVariant) private_values = NULL, checkpoints = NULL;
+  g_autoptr(GVariant) private_values = NULL, checkpoints = NULL, clone = NULL;
   gboolean was_maintained = self->is_maintained;
   gboolean is_maintained = FALSE;
 
@@ -97,7 +109,9 @@ cs_hosted_apply_config (CsHosted *self)
       private_values = g_variant_lookup_value (self->config, "Private", G_VARIANT_TYPE_VARDICT);
       g_variant_lookup (self->config, "Maintenance", "b", &is_maintained);
       checkpoints = g_variant_lookup_value (self->config, "Checkpoints", G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
+      clone = g_variant_lookup_value (self->config, "Clone", G_VARIANT_TYPE_VARDICT);
     }
+  cluster_resource_set_clone (resource, clone);
   cs_checkpoints_give (self->instance.checkpoints, checkpoints);
   self->is_maintained = is_maintained;
   self->pending_timeout_ms = get_number (self, "PendingTimeoutMs", table->pending_timeout_ms, 180000);
@@ -144,7 +158,7 @@ cs_hosted_watch (CsHosted *self)
   gdouble part = g_random_double_range (0.2, 1.0);
 
   self->looks_alive_due = next_quick (self, now + (gint64) (self->looks_alive_ms * 1000.0 * part));
-  self->is_alive_due = round_up (now + (gint64) (self->is_alive_ms * 1000.0 * part), self->is_alive_ms);
+  self->is_alive_due = next_thorough (self, now, part);
   self->look_due = cs_checkpoints_has_any (self->instance.checkpoints) ? now : G_MAXINT64;
   self->context->wake_at (MIN (self->look_due, cs_hosted_get_check_due (self)), self->context->user_data);
 }
@@ -222,7 +236,7 @@ cs_hosted_check (CsHosted *self,
   self->looks_alive_due = next_quick (self, now + (gint64) self->looks_alive_ms * 1000);
   /* What is confirmed together keeps the time that it was spread to. */
   if (!is_quick && (!self->is_unconfirmed || now >= self->is_alive_due))
-    self->is_alive_due = round_up (now + (gint64) self->is_alive_ms * 1000, self->is_alive_ms);
+    self->is_alive_due = next_thorough (self, now, 1.0);
   call = cs_hosted_new_call (self, cs_entry_check, checked_cb);
   call->is_quick = is_quick;
   call->is_patient = is_patient;
@@ -322,6 +336,7 @@ tick_checkpoints (CsHosted *self,
 void
 cs_hosted_repeat (CsHosted *self)
 {
+  cs_hosted_forget_role_orders (self);
   if (!cs_checkpoints_has_any (self->instance.checkpoints))
     return;
   cs_checkpoints_repeat (self->instance.checkpoints);
@@ -355,9 +370,13 @@ gint64
 cs_hosted_tick (CsHosted *self,
                 gint64    now)
 {
+  gint64 role_due = cs_hosted_tick_role (self, now);
+  gint64 due;
+
   if (self->is_terminating)
     return cs_hosted_tick_terminate (self, now);
   if (self->pending_deadline != 0)
     return tick_pending (self, now);
-  return MIN (tick_checks (self, now), tick_checkpoints (self, now));
+  due = MIN (tick_checks (self, now), tick_checkpoints (self, now));
+  return MIN (due, role_due);
 }

@@ -64,6 +64,11 @@ cs_hosted_report (CsHosted     *self,
   report->state = self->state;
   report->verdict = kind == CS_REPORT_STATE && self->state == CS_RESOURCE_FAILED ? self->verdict : CS_VERDICT_NONE;
   report->checkpoint = self->checkpoint;
+  if (kind == CS_REPORT_STATE && self->state == CS_RESOURCE_ONLINE)
+    {
+      report->role = cs_hosted_get_role (self);
+      report->wants_notify = cs_hosted_wants_notify (self);
+    }
   report->message = cs_hosted_secrets_scrub (self->secrets, message);
   self->context->report (report, self->context->user_data);
 }
@@ -86,6 +91,12 @@ cs_hosted_enter (CsHosted        *self,
   self->state = state;
   g_atomic_int_set (&self->instance.resource->was_started, state == CS_RESOURCE_ONLINE);
   g_atomic_int_set (&self->instance.resource->was_found, FALSE);
+  if (state != CS_RESOURCE_ONLINE)
+    {
+      cs_hosted_set_role (self, CLUSTER_ROLE_NONE);
+      cluster_resource_set_check_interval (self->instance.resource, 0);
+      cluster_resource_set_wants_notify (self->instance.resource, TRUE);
+    }
   g_free (self->message);
   self->message = cs_hosted_secrets_scrub (self->secrets, owned);
   cs_hosted_report (self, CS_REPORT_STATE, owned);
@@ -120,10 +131,16 @@ cs_hosted_fail (CsHosted   *self,
                 const char *message)
 {
   if (self->is_maintained)
-    {
-      cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _("ignoring a failure during maintenance: %s"), message);
-      return;
-    }
+    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _("ignoring a failure during maintenance: %s"), message);
+  else
+    cs_hosted_fail_now (self, message);
+}
+
+/* As cs_hosted_fail(), also in maintenance. */
+void
+cs_hosted_fail_now (CsHosted   *self,
+                    const char *message)
+{
   self->verdict = CS_VERDICT_NONE;
   cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _("failed: %s"), message);
   cs_hosted_report (self, CS_REPORT_FAILED, message);
@@ -135,9 +152,6 @@ finish_online (CsHosted              *self,
                ClusterResourceResult  result,
                const GError          *error)
 {
-  g_autofree char *suspicion = NULL;
-  gboolean is_certain;
-
   if (result != CLUSTER_RESOURCE_DONE)
     {
       self->verdict = result == CLUSTER_RESOURCE_NOT_ON_THIS_NODE ? CS_VERDICT_NOT_ON_THIS_NODE
@@ -145,6 +159,16 @@ finish_online (CsHosted              *self,
       cs_hosted_terminate (self, CS_RESOURCE_FAILED, error->message);
       return;
     }
+  cs_hosted_finish_start (self);
+}
+
+/* The start has succeeded. The resource is online, unless its module has reported a failure meanwhile. */
+void
+cs_hosted_enter_online (CsHosted *self)
+{
+  g_autofree char *suspicion = NULL;
+  gboolean is_certain;
+
   g_mutex_lock (&self->lock);
   suspicion = g_steal_pointer (&self->new_suspicion);
   is_certain = self->is_certain;
@@ -339,6 +363,15 @@ cs_hosted_to_held (CsHosted *self)
   return g_variant_new ("(stus)", self->instance.resource->id, run, state, self->message != NULL ? self->message : "");
 }
 
+/* Returns: (transfer floating) (nullable): its entry of the signal Holding, or %NULL if it is not an instance of a clone */
+GVariant *
+cs_hosted_to_held_role (CsHosted *self)
+{
+  if (cluster_resource_get_max_instances (self->instance.resource) == 0)
+    return NULL;
+  return g_variant_new ("{s(ub)}", self->instance.resource->id, cs_hosted_get_role (self), cs_hosted_wants_notify (self));
+}
+
 /**
  * cs_hosted_is_idle:
  * @self: a resource
@@ -382,6 +415,7 @@ hosted_clear (gpointer data)
 
   cs_hosted_drop_sources (self);
   cs_hosted_forget_events (self);
+  cs_hosted_forget_role_orders (self);
   g_ptr_array_unref (self->sources);
   cluster_process_forget (self->instance.resource);
   cluster_resource_free (self->instance.resource);

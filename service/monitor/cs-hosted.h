@@ -67,6 +67,7 @@ gint64      cs_hosted_tick    (CsHosted                    *self,
 void        cs_hosted_abandon (CsHosted                    *self,
                                const char                  *why);
 GVariant   *cs_hosted_to_held (CsHosted                    *self);
+GVariant   *cs_hosted_to_held_role (CsHosted               *self);
 gboolean    cs_hosted_is_idle (CsHosted                    *self);
 const char *cs_hosted_get_id  (CsHosted                    *self);
 void        cs_hosted_unref   (CsHosted                    *self);

@@ -11,6 +11,7 @@
 #include "cs-module.h"
 #include "cs-monitor-host.h"
 #include "cs-monitor-wire.h"
+#include "cs-report-batch.h"
 #include "cs-unattended.h"
 #include "cs-uplink.h"
 
@@ -32,28 +33,11 @@ typedef struct
   GDBusConnection *connection; /* (unowned) (nullable) */
   gboolean is_attached;
   GPtrArray *attaching;        /* GDBusMethodInvocation: they wait until the module is loaded */
-  GPtrArray *reports;          /* GVariant */
-  guint flush_source;
+  CsReportBatch *reports;
   GSource *ticker;
   CsUnattended *unattended;
   gboolean is_leaving;
 } CsMonitorHost;
-
-static gboolean
-flush_cb (gpointer user_data)
-{
-  CsMonitorHost *self = user_data;
-  GVariant *reports;
-
-  self->flush_source = 0;
-  reports = g_variant_new_array (G_VARIANT_TYPE (CS_WIRE_REPORT), (GVariant *const *) self->reports->pdata, self->reports->len);
-  if (self->connection != NULL && self->is_attached)
-    g_dbus_connection_emit_signal (self->connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "Reported", g_variant_new_tuple (&reports, 1), NULL);
-  else
-    g_variant_unref (g_variant_ref_sink (reports));
-  g_ptr_array_set_size (self->reports, 0);
-  return G_SOURCE_REMOVE;
-}
 
 static void
 report_cb (CsReport *report,
@@ -62,12 +46,8 @@ report_cb (CsReport *report,
   CsMonitorHost *self = user_data;
 
   /* Without a clusterd nothing is kept: the next one asks what is held and in which state. */
-  if (self->is_attached)
-    {
-      g_ptr_array_add (self->reports, g_variant_ref_sink (cs_report_to_wire (report)));
-      if (self->flush_source == 0)
-        self->flush_source = g_idle_add_full (G_PRIORITY_DEFAULT, flush_cb, self, NULL);
-    }
+  if (self->is_attached && self->connection != NULL)
+    cs_report_batch_add (self->reports, self->connection, report);
   cs_report_free (report);
 }
 
@@ -163,6 +143,23 @@ dispatch_ticker (GSource     *source,
 }
 
 static void
+emit_held_roles (CsMonitorHost   *self,
+                 GDBusConnection *connection)
+{
+  GVariantBuilder roles;
+  GHashTableIter iter;
+  gpointer hosted;
+  GVariant *role;
+
+  g_variant_builder_init (&roles, G_VARIANT_TYPE (CS_WIRE_HELD_ROLES));
+  g_hash_table_iter_init (&iter, self->hosted);
+  while (g_hash_table_iter_next (&iter, NULL, &hosted))
+    if ((role = cs_hosted_to_held_role (hosted)) != NULL)
+      g_variant_builder_add_value (&roles, role);
+  g_dbus_connection_emit_signal (connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "Holding", g_variant_new ("(" CS_WIRE_HELD_ROLES ")", &roles), NULL);
+}
+
+static void
 answer_attach (CsMonitorHost         *self,
                GDBusMethodInvocation *invocation)
 {
@@ -172,6 +169,7 @@ answer_attach (CsMonitorHost         *self,
   gpointer hosted;
   int index = -1;
 
+  emit_held_roles (self, g_dbus_method_invocation_get_connection (invocation));
   g_variant_builder_init (&held, G_VARIANT_TYPE ("a" CS_WIRE_HELD));
   g_hash_table_iter_init (&iter, self->hosted);
   while (g_hash_table_iter_next (&iter, NULL, &hosted))
@@ -238,7 +236,7 @@ answer_order (CsMonitorHost   *self,
               CsResourceState  state,
               const char      *message)
 {
-  CsReport *report = cs_report_new (CS_REPORT_STATE, order->resource_id, order->run);
+  CsReport *report = cs_report_new (cs_order_kind_is_role (order->kind) ? CS_REPORT_ANSWERED : CS_REPORT_STATE, order->resource_id, order->run);
 
   report->state = state;
   report->verdict = state == CS_RESOURCE_FAILED ? CS_VERDICT_NOT_ON_THIS_NODE : CS_VERDICT_NONE;
@@ -266,6 +264,8 @@ give (CsMonitorHost *self,
     }
   else if (hosted == NULL && (order->kind == CS_ORDER_OFFLINE || order->kind == CS_ORDER_TERMINATE))
     answer_order (self, order, CS_RESOURCE_OFFLINE, NULL);
+  else if (hosted == NULL && cs_order_kind_is_role (order->kind))
+    answer_order (self, order, CS_RESOURCE_OFFLINE, _("the resource is not online"));
   if (hosted != NULL)
     cs_hosted_give (hosted, g_steal_pointer (&owned));
 }
@@ -414,7 +414,7 @@ changed_cb (GDBusConnection *connection,
 
   self->connection = connection;
   self->is_attached = FALSE;
-  g_ptr_array_set_size (self->reports, 0);
+  cs_report_batch_clear (self->reports);
   if (connection == NULL)
     cs_unattended_begin (self->unattended);
 }
@@ -454,7 +454,7 @@ cs_monitor_host_run (const CsTypeDescriptor *descriptor,
   self->board = cs_call_board_new ();
   self->hosted = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, unref_hosted);
   self->attaching = g_ptr_array_new ();
-  self->reports = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  self->reports = cs_report_batch_new ();
   self->ticker = g_source_new (&ticker_funcs, sizeof (GSource));
   g_source_set_callback (self->ticker, tick_cb, self, NULL);
   g_source_attach (self->ticker, NULL);

@@ -16,6 +16,8 @@ G_BEGIN_DECLS
  * @pool: (unowned): whose
  * @is_awaited: it was there before this clusterd, and has not come back yet
  * @is_asked: types wait for what it says
+ * @is_outdated: it was there before this clusterd and has an older protocol. It keeps its resources and gets no new ones
+ * @role_orders: (owned) (element-type CsOrder): the role orders that it has not answered yet
  * @n_active: resources in it that are neither offline nor failed
  * @idle_timeout: running while it has nothing to do
  */
@@ -26,6 +28,8 @@ typedef struct
   gboolean is_awaited;
   gboolean is_asked;
   gboolean has_attached; /* before, it gets no order */
+  gboolean is_outdated;
+  GPtrArray *role_orders;
   guint n_active;
   guint idle_timeout;
 } CsPoolMember;
@@ -104,6 +108,16 @@ void          cs_pool_again_free      (CsPoolAgain            *again);
 void          cs_pool_give            (CsMonitors             *monitors,
                                        CsOrder                *order);
 
+/* cs-pool-role.c */
+void          cs_pool_give_role_order (CsMonitorPool          *pool,
+                                       CsOrder                *order);
+void          cs_pool_take_answer     (CsMonitorPool          *pool,
+                                       CsPoolMember           *member,
+                                       CsReport               *report);
+void          cs_pool_fail_role_orders (CsMonitorPool         *pool,
+                                        CsPoolMember          *member,
+                                        const char            *message);
+
 /* cs-pool-probe.c */
 void          cs_pool_give_probe      (CsMonitorPool          *pool,
                                        CsOrder                *order);
@@ -123,6 +137,8 @@ void          cs_pool_route_set_state (CsPoolRoute            *route,
 void          cs_pool_route_leave (CsPoolRoute *route);
 void          cs_pool_route_free      (CsPoolRoute            *route);
 void          cs_pool_emit_report     (CsMonitorPool          *pool,
+                                       CsReport               *report);
+void          cs_pool_emit_later      (CsMonitorPool          *pool,
                                        CsReport               *report);
 void          cs_pool_emit_types      (CsMonitorPool          *pool,
                                        GPtrArray              *descriptions);

@@ -29,6 +29,7 @@ struct _CsMonitor
   GDBusConnection       *connection;   /* (owned) (nullable) */
   GCancellable          *cancellable;  /* (owned): of calls on the connection */
   guint                  protocol;     /* the version that both sides know; valid once attached */
+  GVariant              *held_roles;   /* (owned) (nullable): from the signal Holding */
   guint                  subscription;
   gulong                 closed_handler;
   guint                  start_timeout;

@@ -66,7 +66,7 @@ take_reports (CsMonitor *self,
   GVariantIter iter;
   GVariant *wire;
 
-  if (!g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_REPORT ")")))
+  if (!g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_REPORT ")")) && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_ROLE_REPORT ")")))
     return;
   reports = g_variant_get_child_value (parameters, 0);
   g_variant_iter_init (&iter, reports);
@@ -137,9 +137,11 @@ signal_cb (GDBusConnection *connection,
   const char *id;
   const char *text;
 
+  if (self->held_roles == NULL && g_str_equal (signal, "Holding") && g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(" CS_WIRE_HELD_ROLES ")")))
+    self->held_roles = g_variant_get_child_value (parameters, 0);
   if (self->state < CS_MONITOR_READY || self->state > CS_MONITOR_LEAVING)
     return;
-  if (g_str_equal (signal, "Reported"))
+  if (g_str_equal (signal, "Reported") || g_str_equal (signal, "RolesReported"))
     take_reports (self, parameters);
   else if (g_str_equal (signal, "Saved"))
     take_saved (self, parameters);
@@ -282,6 +284,17 @@ guint
 cs_monitor_get_protocol (CsMonitor *self)
 {
   return self->protocol;
+}
+
+/* Completes @report, a %CS_REPORT_ATTACHED, with the role that the resource had when the monitor was attached. */
+void
+cs_monitor_fill_held_role (CsMonitor *self,
+                           CsReport  *report)
+{
+  guint role;
+
+  if (self->held_roles != NULL && g_variant_lookup (self->held_roles, report->resource_id, "(ub)", &role, &report->wants_notify))
+    report->role = MIN (role, CS_ROLE_UNKNOWN);
 }
 
 /**

@@ -78,7 +78,7 @@ cs_order_from_wire (GVariant  *wire,
       return NULL;
     }
   g_variant_get (wire, "(u&st@a{sv})", &kind, &id, &run, &config);
-  if (kind > CS_ORDER_CLOSE || !cs_resource_id_is_valid (id))
+  if (kind >= CS_ORDER_N_KINDS || kind == CS_ORDER_PROBE || !cs_resource_id_is_valid (id))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("rejected unknown command %u for resource '%.32s'"), kind, id);
       return NULL;
@@ -90,26 +90,22 @@ cs_order_from_wire (GVariant  *wire,
  * cs_report_to_wire:
  * @report: a report; its @culprit and @process are clusterd's to know and not carried
  *
- * Returns: (transfer floating): what org.cluster.ResourceMonitor.Reported carries for it
+ * Returns: (transfer floating): what org.cluster.ResourceMonitor.Reported carries for it, or RolesReported if the type is %CS_WIRE_ROLE_REPORT
  */
 GVariant *
 cs_report_to_wire (const CsReport *report)
 {
   g_autofree char *message = cs_wire_dup_message (report->message);
+  GVariant *plain = g_variant_new (CS_WIRE_REPORT, report->kind, report->resource_id, report->run, report->state, report->verdict, report->checkpoint, message);
 
-  return g_variant_new (CS_WIRE_REPORT, report->kind, report->resource_id, report->run, report->state, report->verdict, report->checkpoint, message);
+  if (report->kind != CS_REPORT_ANSWERED && report->role == CS_ROLE_NONE && !report->wants_notify)
+    return plain;
+  return g_variant_new ("(@" CS_WIRE_REPORT "ubb)", plain, report->role, report->succeeded, report->wants_notify);
 }
 
-/**
- * cs_report_from_wire:
- * @wire: anything; a monitor holds a vendor's code, so nothing in it is believed
- * @error: %CLUSTER_ERROR_INVALID_ARGUMENT: it is no report that a monitor may make
- *
- * Returns: (transfer full): the report
- */
-CsReport *
-cs_report_from_wire (GVariant  *wire,
-                     GError   **error)
+static CsReport *
+plain_report_from_wire (GVariant  *wire,
+                        GError   **error)
 {
   const char *id;
   const char *message;
@@ -127,7 +123,7 @@ cs_report_from_wire (GVariant  *wire,
       return NULL;
     }
   g_variant_get (wire, "(u&stuuu&s)", &kind, &id, &run, &state, &verdict, &checkpoint, &message);
-  if (kind > CS_REPORT_FAILED || state >= CS_RESOURCE_UNKNOWN || verdict > CS_VERDICT_REMAINS || !cs_resource_id_is_valid (id))
+  if ((kind > CS_REPORT_FAILED && kind != CS_REPORT_ANSWERED) || state >= CS_RESOURCE_UNKNOWN || verdict > CS_VERDICT_REMAINS || !cs_resource_id_is_valid (id))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                    _("rejected unknown report %u (state %u, verdict %u) for resource '%.32s'"), kind, state, verdict, id);
@@ -139,4 +135,35 @@ cs_report_from_wire (GVariant  *wire,
   report->checkpoint = checkpoint;
   report->message = message[0] != '\0' ? cs_wire_dup_message (message) : NULL;
   return report;
+}
+
+static CsReport *
+role_report_from_wire (GVariant  *wire,
+                       GError   **error)
+{
+  g_autoptr(GVariant) plain = g_variant_get_child_value (wire, 0);
+  CsReport *report = plain_report_from_wire (plain, error);
+  guint role;
+
+  if (report == NULL)
+    return NULL;
+  g_variant_get (wire, "(@" CS_WIRE_REPORT "ubb)", NULL, &role, &report->succeeded, &report->wants_notify);
+  report->role = MIN (role, CS_ROLE_UNKNOWN);
+  return report;
+}
+
+/**
+ * cs_report_from_wire:
+ * @wire: anything; a monitor holds a vendor's code, so nothing in it is believed
+ * @error: %CLUSTER_ERROR_INVALID_ARGUMENT: it is no report that a monitor may make
+ *
+ * Returns: (transfer full): the report
+ */
+CsReport *
+cs_report_from_wire (GVariant  *wire,
+                     GError   **error)
+{
+  if (g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_WIRE_ROLE_REPORT)))
+    return role_report_from_wire (wire, error);
+  return plain_report_from_wire (wire, error);
 }

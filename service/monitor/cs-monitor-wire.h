@@ -12,15 +12,19 @@ G_BEGIN_DECLS
 #define CS_MONITOR_PATH "/org/cluster/ResourceMonitor"
 #define CS_MONITOR_SOCKET "monitor.sock"
 
-/* Versions of the protocol; org.cluster.ResourceMonitor.xml has the rules. 1: release 0.1. 2: release 0.2. */
+/* Versions of the protocol; org.cluster.ResourceMonitor.xml has the rules. 1: release 0.1. 2: probes. 3: roles, release 0.2. */
 #define CS_MONITOR_PROTOCOL_OLDEST 1
-#define CS_MONITOR_PROTOCOL 2
+#define CS_MONITOR_PROTOCOL_ROLES 3
+#define CS_MONITOR_PROTOCOL 3
 
 #define CS_WIRE_ORDER "(usta{sv})"
 #define CS_WIRE_REPORT "(ustuuus)"
+/* A report about an instance of a clone: the above, then role, succeeded and wants_notify. */
+#define CS_WIRE_ROLE_REPORT "(" CS_WIRE_REPORT "ubb)"
+#define CS_WIRE_HELD_ROLES "a{s(ub)}"
 #define CS_WIRE_HELD "(stus)"
 
-/* A probe travels as Control with this verb, which a monitor of version 0.1 answers as unknown. Output: result u (#CsProbeResult), message s. */
+/* A probe travels as Control with this verb, which a monitor of version 0.1 answers as unknown. Output: result u (#CsProbeResult), message s, role u. */
 #define CS_WIRE_PROBE_VERB "org.cluster.probe"
 
 /* The longest message of a report, in bytes: more than anybody reads, less than what would fill clusterd. */

@@ -240,6 +240,7 @@ cs_monitor_finalize (GObject *object)
   g_ptr_array_unref (self->orders);
   g_ptr_array_unref (self->controls);
   g_clear_pointer (&self->culprit, cs_call_culprit_free);
+  g_clear_pointer (&self->held_roles, g_variant_unref);
   g_free (self->message);
   G_OBJECT_CLASS (cs_monitor_parent_class)->finalize (object);
 }

@@ -57,6 +57,8 @@ void              cs_monitor_end             (CsMonitor              *self,
 void              cs_monitor_detach          (CsMonitor              *self);
 gboolean          cs_monitor_is_usable       (CsMonitor              *self);
 guint             cs_monitor_get_protocol    (CsMonitor              *self);
+void              cs_monitor_fill_held_role  (CsMonitor              *self,
+                                              CsReport               *report);
 gboolean          cs_monitor_is_attached     (CsMonitor              *self);
 const char       *cs_monitor_get_instance    (CsMonitor              *self);
 const char       *cs_monitor_get_descriptor  (CsMonitor              *self);

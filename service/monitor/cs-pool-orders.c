@@ -5,32 +5,6 @@
 
 #include "cs-monitor-pool-private.h"
 
-typedef struct
-{
-  CsMonitorPool *pool;
-  CsReport *report;
-} LateReport;
-
-static gboolean
-late_report_cb (gpointer user_data)
-{
-  LateReport *late = user_data;
-
-  cs_pool_emit_report (late->pool, g_steal_pointer (&late->report));
-  return G_SOURCE_REMOVE;
-}
-
-static void
-late_report_free (gpointer data)
-{
-  LateReport *late = data;
-
-  g_clear_pointer (&late->report, cs_report_free);
-  g_object_unref (late->pool);
-  g_free (late);
-}
-
-/* In a later turn of the loop: whoever gives an order is not told its outcome before cs_pool_give() has returned. */
 static void
 answer_later (CsMonitorPool   *pool,
               const CsOrder   *order,
@@ -38,14 +12,12 @@ answer_later (CsMonitorPool   *pool,
               CsVerdict        verdict,
               char            *owned_message)
 {
-  LateReport *late = g_new0 (LateReport, 1);
+  CsReport *report = cs_report_new (CS_REPORT_STATE, order->resource_id, order->run);
 
-  late->pool = g_object_ref (pool);
-  late->report = cs_report_new (CS_REPORT_STATE, order->resource_id, order->run);
-  late->report->state = state;
-  late->report->verdict = verdict;
-  late->report->message = owned_message;
-  g_idle_add_full (G_PRIORITY_DEFAULT, late_report_cb, late, late_report_free);
+  report->state = state;
+  report->verdict = verdict;
+  report->message = owned_message;
+  cs_pool_emit_later (pool, report);
 }
 
 static gboolean
@@ -83,6 +55,19 @@ route_for_left (CsMonitorPool *pool,
   return add_route (pool, order, type, cs_pool_member_choose (pool, descriptor, is_separate (pool, order) ? order->resource_id : NULL));
 }
 
+/* A restart leaves a resource in its outdated monitor, which may hold a quorum device for it, unless the order needs a newer one. */
+static gboolean
+stays_in_outdated_monitor (CsMonitorPool     *pool,
+                           const CsPoolRoute *route,
+                           const CsOrder     *order)
+{
+  CsMonitor *monitor = route->member->monitor;
+  gboolean has_own_monitor = cs_monitor_process_get_record (cs_monitor_get_process (monitor))->resource_id != NULL;
+
+  return route->member->is_outdated && cs_monitor_is_usable (monitor) && has_own_monitor == is_separate (pool, order)
+         && !g_variant_lookup (order->config, "Clone", "@a{sv}", NULL);
+}
+
 static CsPoolRoute *
 route_for_online (CsMonitorPool *pool,
                   const CsOrder *order)
@@ -96,6 +81,8 @@ route_for_online (CsMonitorPool *pool,
   g_variant_lookup (order->config, "Type", "&s", &type);
   /* Where it is active it stays: one copy and no more. A monitor that is being ended reports it lost. */
   if (route != NULL && route->state != CS_RESOURCE_OFFLINE && route->state != CS_RESOURCE_FAILED)
+    return route;
+  if (route != NULL && stays_in_outdated_monitor (pool, route, order))
     return route;
   descriptor = cs_type_catalog_find (pool->catalog, type);
   if (descriptor == NULL)
@@ -220,6 +207,9 @@ static void (*const givers[]) (CsMonitorPool *pool, CsOrder *order) = {
   [CS_ORDER_UPDATE] = give_hint,
   [CS_ORDER_CLOSE] = give_close,
   [CS_ORDER_PROBE] = cs_pool_give_probe,
+  [CS_ORDER_PROMOTE] = cs_pool_give_role_order,
+  [CS_ORDER_DEMOTE] = cs_pool_give_role_order,
+  [CS_ORDER_NOTIFY] = cs_pool_give_role_order,
 };
 
 /**

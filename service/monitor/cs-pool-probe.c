@@ -16,12 +16,13 @@ probed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   CsReport *report = user_data;
   g_autoptr(GError) error = NULL;
   g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
-  guint found = CS_PROBE_NONE;
+  guint found = CS_PROBE_NONE, role = CS_ROLE_NONE;
   const char *message = "";
 
   if (output != NULL)
     {
       g_variant_lookup (output, "result", "u", &found);
+      g_variant_lookup (output, "role", "u", &role);
       g_variant_lookup (output, "message", "&s", &message);
     }
   else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
@@ -29,6 +30,7 @@ probed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   else
     message = error->message;
   report->probe = found > CS_PROBE_NONE && found <= CS_PROBE_SKIPPED ? found : CS_PROBE_UNKNOWN;
+  report->role = cs_probe_result_is_found (report->probe) ? MIN (role, CS_ROLE_UNKNOWN) : CS_ROLE_NONE;
   report->message = *message != '\0' ? cs_wire_dup_message (message) : NULL;
   cs_pool_emit_report (CS_MONITOR_POOL (source), report);
 }

@@ -6,6 +6,7 @@
 #include "cs-monitor-child.h"
 #include "cs-monitor-pool-private.h"
 #include "cs-monitor-unit.h"
+#include "cs-monitor-wire.h"
 #include "cs-resource-sweep.h"
 #include "cs-type-description.h"
 
@@ -134,6 +135,20 @@ tell_problem (CsMonitorPool *pool,
   cs_pool_emit_types (pool, changed);
 }
 
+/* An outdated monitor has the module of an earlier release, so a new one describes the installed module. */
+static void
+ask_new_monitor (CsMonitorPool *pool,
+                 CsPoolMember  *outdated)
+{
+  const CsTypeDescriptor *descriptor = cs_type_catalog_get_descriptor (pool->catalog, cs_monitor_get_descriptor (outdated->monitor));
+  CsPoolMember *member;
+
+  if (!outdated->is_asked || descriptor == NULL)
+    return;
+  member = cs_pool_member_choose (pool, descriptor, NULL);
+  member->is_asked = !cs_monitor_is_attached (member->monitor);
+}
+
 static void
 attached_cb (CsMonitor  *monitor,
              GVariant   *types,
@@ -145,7 +160,10 @@ attached_cb (CsMonitor  *monitor,
   g_autoptr(CsMonitorPool) pool = g_object_ref (member->pool);
   g_autoptr(GPtrArray) changed = NULL;
 
-  if (problem[0] != '\0')
+  member->is_outdated = member->is_awaited && cs_monitor_get_protocol (monitor) < CS_MONITOR_PROTOCOL;
+  if (member->is_outdated)
+    ask_new_monitor (pool, member);
+  else if (problem[0] != '\0')
     tell_problem (pool, member, problem);
   else
     {
@@ -171,7 +189,10 @@ reported_cb (CsMonitor *monitor,
 {
   CsPoolMember *member = user_data;
 
-  cs_pool_take_report (member->pool, member, report);
+  if (report->kind == CS_REPORT_ANSWERED)
+    cs_pool_take_answer (member->pool, member, report);
+  else
+    cs_pool_take_report (member->pool, member, report);
 }
 
 static gboolean
@@ -259,6 +280,7 @@ gone_cb (CsMonitor           *monitor,
   member->is_awaited = FALSE;
   cs_monitor_record_remove (cs_monitor_process_get_record (cs_monitor_get_process (monitor)), pool->run_dir);
   cs_pool_lose (pool, member, message, culprit);
+  cs_pool_fail_role_orders (pool, member, message);
   if (g_ptr_array_find (pool->members, member, &index))
     g_ptr_array_remove_index (pool->members, index);
   cs_pool_check_settled (pool);
@@ -315,6 +337,7 @@ cs_pool_member_free (CsPoolMember *member)
   g_clear_handle_id (&member->idle_timeout, g_source_remove);
   cs_monitor_detach (member->monitor);
   g_object_unref (member->monitor);
+  g_ptr_array_unref (member->role_orders);
   g_free (member);
 }
 
@@ -327,6 +350,7 @@ add_member (CsMonitorPool   *pool,
 
   process = pool->use_systemd ? cs_monitor_unit_new (record, pool->run_dir) : cs_monitor_child_new (record, pool->run_dir, pool->program);
   member->pool = pool;
+  member->role_orders = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_order_free);
   member->monitor = cs_monitor_new (process, &pool->limits, &cs_pool_member_events, member);
   g_ptr_array_add (pool->members, member);
   return member;
@@ -411,7 +435,7 @@ cs_pool_member_choose (CsMonitorPool          *pool,
     {
       CsPoolMember *member = g_ptr_array_index (pool->members, i);
 
-      if (cs_monitor_is_usable (member->monitor) && g_str_equal (cs_monitor_get_descriptor (member->monitor), descriptor->name)
+      if (cs_monitor_is_usable (member->monitor) && !member->is_outdated && g_str_equal (cs_monitor_get_descriptor (member->monitor), descriptor->name)
           && g_strcmp0 (get_only_resource (member), resource_id) == 0)
         return member;
     }

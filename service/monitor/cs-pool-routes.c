@@ -118,6 +118,43 @@ cs_pool_emit_report (CsMonitorPool *pool,
   g_signal_emit_by_name (pool, "report", owned);
 }
 
+typedef struct
+{
+  CsMonitorPool *pool;
+  CsReport *report;
+} LateReport;
+
+static gboolean
+late_report_cb (gpointer user_data)
+{
+  LateReport *late = user_data;
+
+  cs_pool_emit_report (late->pool, g_steal_pointer (&late->report));
+  return G_SOURCE_REMOVE;
+}
+
+static void
+late_report_free (gpointer data)
+{
+  LateReport *late = data;
+
+  g_clear_pointer (&late->report, cs_report_free);
+  g_object_unref (late->pool);
+  g_free (late);
+}
+
+/* As cs_pool_emit_report(), in a later turn of the loop: the outcome of an order is never reported before cs_pool_give() has returned. */
+void
+cs_pool_emit_later (CsMonitorPool *pool,
+                    CsReport      *report)
+{
+  LateReport *late = g_new0 (LateReport, 1);
+
+  late->pool = g_object_ref (pool);
+  late->report = report;
+  g_idle_add_full (G_PRIORITY_DEFAULT, late_report_cb, late, late_report_free);
+}
+
 /**
  * cs_pool_emit_types:
  * @pool: a pool
@@ -196,6 +233,7 @@ cs_pool_take_held (CsMonitorPool *pool,
       report = cs_report_new (CS_REPORT_ATTACHED, id, run);
       report->state = state;
       report->process = cs_monitor_get_pid (member->monitor);
+      cs_monitor_fill_held_role (member->monitor, report);
       report->message = message[0] != '\0' ? g_strdup (message) : NULL;
       cs_pool_emit_report (pool, report);
     }

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Real monitors with modules that misbehave.
 monitor_test_modules = []
-foreach name : ['mock-resource', 'broken-resource', 'no-symbol']
+foreach name : ['mock-resource', 'mock-roles', 'broken-resource', 'no-symbol']
   monitor_test_modules += shared_module(name, name + '.c',
     include_directories: root_inc,
     dependencies: [cluster_resource_dep, gio_unix_dep],
@@ -22,7 +22,7 @@ monitor_fixture = static_library('monitor-fixture', 'marked-processes.c', 'monit
   include_directories: root_inc,
   dependencies: [monitor_dep, check_dep],
 )
-foreach name : ['monitor-basics', 'monitor-controls', 'monitor-faults', 'monitor-lives', 'monitor-remains']
+foreach name : ['monitor-basics', 'monitor-controls', 'monitor-faults', 'monitor-lives', 'monitor-remains', 'monitor-roles']
   test(name, files('contained.sh'),
     args: executable('test-' + name, 'test-' + name + '.c',
       include_directories: root_inc,

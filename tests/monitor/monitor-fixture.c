@@ -27,6 +27,10 @@ report_cb (CsMonitorPool  *pool,
   copy->state = report->state;
   copy->verdict = report->verdict;
   copy->checkpoint = report->checkpoint;
+  copy->probe = report->probe;
+  copy->role = report->role;
+  copy->succeeded = report->succeeded;
+  copy->wants_notify = report->wants_notify;
   copy->culprit = report->culprit;
   copy->process = report->process;
   copy->message = g_strdup (report->message);

@@ -23,7 +23,7 @@ endforeach
 type_env = test_env
 type_env.set('CLUSTER_OCF_COMPAT_DIR', meson.project_build_root() / 'plugins' / 'ocf-agent' / 'ocf-compat')
 foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic-application', 'generic-script', 'generic-service', 'ip-address',
-              'network-name', 'network-name-kerberos', 'network-name-mdns', 'ocf-agent', 'ocf-control', 'ocf-shells', 'physical-disk']
+              'network-name', 'network-name-kerberos', 'network-name-mdns', 'ocf-agent', 'ocf-control', 'ocf-roles', 'ocf-shells', 'physical-disk']
   if fs.exists('test-' + name + '.c')
     extra = []
     if name == 'generic-service'

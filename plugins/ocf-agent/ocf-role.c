@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cluster-error.h"
+#include "cluster-resource-private.h"
+#include "ocf-promotable.h"
+#include "ocf-role.h"
+
+/* Promotion, demotion and notifications of OCF agents. An agent shows its role in the exit code of `monitor`. */
+
+/* An agent whose metadata cannot be read any more keeps its role. */
+static gboolean
+is_promotable (ClusterResource *resource, const OcfSetup *setup)
+{
+  if (cluster_resource_get_role (resource) != CLUSTER_ROLE_NONE)
+    return TRUE;
+  return cluster_resource_get_max_primaries (resource) > 0 && setup->metadata != NULL
+         && ocf_metadata_find_action (setup->metadata, "promote") != NULL;
+}
+
+static void
+set_role (ClusterResource *resource, ClusterRole role)
+{
+  OcfInstance *self = cluster_resource_get_instance (resource);
+  gint64 interval_ms =
+    role == CLUSTER_ROLE_PRIMARY ? cluster_resource_get_integer (resource, "PrimaryMonitorIntervalMs") : 0;
+
+  g_atomic_int_set (&self->role, (int) role);
+  cluster_resource_set_check_interval (resource, (guint) interval_ms);
+}
+
+/* The cluster cannot tell how far a failed action got, so no failure counts as a clean refusal. */
+static ClusterResourceResult
+run (ClusterResource *resource, const char *action, const char *timeout_property, const char *const *notification,
+     GError **error)
+{
+  g_autoptr (OcfSetup) setup = ocf_instance_take_setup (resource, FALSE, error);
+  g_autofree char *reason = NULL;
+  OcfExit code;
+
+  if (setup == NULL)
+    return CLUSTER_RESOURCE_FAILED;
+  code = ocf_instance_run (resource, setup, action, timeout_property, notification, &reason);
+  if (code == OCF_SUCCESS)
+    return CLUSTER_RESOURCE_DONE;
+  ocf_instance_set_error (error, setup, action, code, reason);
+  return CLUSTER_RESOURCE_FAILED;
+}
+
+ClusterResourceResult
+ocf_role_promote (ClusterResource *resource, GError **error)
+{
+  OcfInstance *self = cluster_resource_get_instance (resource);
+  ClusterResourceResult result;
+
+  g_atomic_int_set (&self->needs_demote, TRUE);
+  result = run (resource, "promote", "PromoteTimeoutMs", NULL, error);
+  set_role (resource, result == CLUSTER_RESOURCE_DONE ? CLUSTER_ROLE_PRIMARY : CLUSTER_ROLE_UNKNOWN);
+  return result;
+}
+
+ClusterResourceResult
+ocf_role_demote (ClusterResource *resource, GError **error)
+{
+  OcfInstance *self = cluster_resource_get_instance (resource);
+  ClusterResourceResult result;
+
+  g_atomic_int_set (&self->needs_demote, FALSE);
+  result = run (resource, "demote", "DemoteTimeoutMs", NULL, error);
+  set_role (resource, result == CLUSTER_RESOURCE_DONE ? CLUSTER_ROLE_REPLICA : CLUSTER_ROLE_UNKNOWN);
+  return result;
+}
+
+ClusterResourceResult
+ocf_role_notify (ClusterResource *resource, ClusterNotifyPhase phase, ClusterNotifyAction action, GError **error)
+{
+  static const char *const operations[] = {
+    [CLUSTER_NOTIFY_START] = "start",
+    [CLUSTER_NOTIFY_STOP] = "stop",
+    [CLUSTER_NOTIFY_PROMOTE] = "promote",
+    [CLUSTER_NOTIFY_DEMOTE] = "demote",
+  };
+  const char *const notification[] = { phase == CLUSTER_NOTIFY_PRE ? "pre" : "post", operations[action] };
+
+  return run (resource, "notify", "NotifyTimeoutMs", notification, error);
+}
+
+ClusterRole
+ocf_role_get (ClusterResource *resource, GError **error)
+{
+  OcfInstance *self = cluster_resource_get_instance (resource);
+  ClusterRole role = (ClusterRole) g_atomic_int_get (&self->role);
+
+  if (role == CLUSTER_ROLE_UNKNOWN)
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the agent's last action failed"));
+  return role;
+}
+
+/* Checks before a start that the agent fits its group. Returns: done, or the result of the start */
+ClusterResourceResult
+ocf_role_prepare (ClusterResource *resource, const OcfSetup *setup, GError **error)
+{
+  gboolean has_primaries = cluster_resource_get_max_primaries (resource) > 0;
+
+  if (setup->metadata == NULL && has_primaries)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                   _("agent '%s' is missing or its meta-data action failed, so it is unknown whether it is promotable"),
+                   setup->identity->text);
+      return CLUSTER_RESOURCE_FAILED;
+    }
+  if (setup->metadata != NULL && !has_primaries
+      && !ocf_promotable_check (setup->identity, setup->metadata, setup->parameters, error))
+    return CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
+  cluster_resource_set_wants_notify (resource, setup->metadata != NULL
+                                                 && ocf_metadata_find_action (setup->metadata, "notify") != NULL);
+  return CLUSTER_RESOURCE_DONE;
+}
+
+gboolean
+ocf_role_is_promoted (OcfExit code)
+{
+  return code == OCF_RUNNING_PROMOTED || code == OCF_FAILED_PROMOTED || code == OCF_DEGRADED_PROMOTED;
+}
+
+/* Returns: whether @code, from `monitor`, means that the resource works, in any role that it can have */
+gboolean
+ocf_role_is_running (ClusterResource *resource, const OcfSetup *setup, OcfExit code)
+{
+  if (code == OCF_RUNNING_PROMOTED || code == OCF_DEGRADED_PROMOTED)
+    return is_promotable (resource, setup);
+  return code == OCF_SUCCESS || code == OCF_DEGRADED;
+}
+
+/* Records the role that @code, from `start` or `monitor`, shows. */
+void
+ocf_role_observe (ClusterResource *resource, const OcfSetup *setup, OcfExit code)
+{
+  OcfInstance *self = cluster_resource_get_instance (resource);
+
+  if (!is_promotable (resource, setup))
+    set_role (resource, CLUSTER_ROLE_NONE);
+  else if (ocf_role_is_promoted (code))
+    {
+      g_atomic_int_set (&self->needs_demote, TRUE);
+      set_role (resource, CLUSTER_ROLE_PRIMARY);
+    }
+  else
+    set_role (resource, code == OCF_SUCCESS || code == OCF_DEGRADED ? CLUSTER_ROLE_REPLICA : CLUSTER_ROLE_UNKNOWN);
+}
+
+/* Demotes what may be a primary, because agents expect that before `stop`. A demote that has just failed is not
+ * repeated, unless `stop` fails too and `monitor` still finds a primary. */
+void
+ocf_role_terminate (ClusterResource *resource, OcfSetup *setup)
+{
+  OcfInstance *self = cluster_resource_get_instance (resource);
+  g_autoptr (GError) error = NULL;
+  g_autofree char *reason = NULL;
+  OcfExit code;
+
+  if (!g_atomic_int_compare_and_exchange (&self->needs_demote, TRUE, FALSE))
+    return;
+  /* Another node may be promoted soon, and without quorum the agent may wait for node attributes. */
+  if (resource->host->is_urgent != NULL && resource->host->is_urgent (resource))
+    cluster_process_tree_kill (resource);
+  code = ocf_instance_run_finally (resource, setup, "demote", "DemoteTimeoutMs", &reason);
+  if (code == OCF_SUCCESS || code == OCF_NOT_RUNNING)
+    return;
+  ocf_instance_set_error (&error, setup, "demote", code, reason);
+  cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s", error->message);
+}
