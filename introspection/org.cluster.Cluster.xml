@@ -44,6 +44,15 @@
     <!-- Epoch: The coordinator's epoch, which increases with every election. -->
     <property name="Epoch" type="t" access="read"/>
 
+    <!-- Maintenance: Whether maintenance mode was turned on for the whole cluster. -->
+    <property name="Maintenance" type="b" access="read"/>
+
+    <!-- MaintenanceUntil: The time when maintenance mode ends automatically, or 0 for never. -->
+    <property name="MaintenanceUntil" type="t" access="read"/>
+
+    <!-- MaintenanceReason: The reason that was given for maintenance mode. -->
+    <property name="MaintenanceReason" type="s" access="read"/>
+
     <!-- Stale: Whether the data on the local node may be out of date. -->
     <property name="Stale" type="b" access="read"/>
 
@@ -555,12 +564,31 @@
     </method>
 
     <!--
+      SetMaintenance:
+      @on: true to enter maintenance mode, false to leave it
+      @options: the common options (see org.cluster.Cluster), and `until` (t): the time to leave maintenance
+        mode automatically
+      @job: always `/`
+      @result: `revision` (t), `plan` (a{sv}) if requested
+
+      Turns maintenance mode on or off for all groups (see org.cluster.Group). In maintenance mode, lost nodes
+      are not fenced automatically. Requires protocol level 3.
+    -->
+    <method name="SetMaintenance">
+      <arg name="on" type="b" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
       Shutdown:
       @options: the common options (see org.cluster.Cluster)
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Takes every group offline and stops the cluster service on every node. Requires `confirm`.
+      Takes every group offline and stops the cluster service on every node. Requires `confirm`. If the
+      cluster is in maintenance mode and FencingPolicy is not `none`, the resources keep running.
     -->
     <method name="Shutdown">
       <arg name="options" type="a{sv}" direction="in"/>

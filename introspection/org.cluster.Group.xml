@@ -61,6 +61,18 @@
     <!-- ColdStart: Whether the group starts when the cluster starts: `always` or `never`. -->
     <property name="ColdStart" type="s" access="read"/>
 
+    <!-- Maintenance: Whether maintenance mode was turned on for the group itself. -->
+    <property name="Maintenance" type="b" access="read"/>
+
+    <!-- MaintenanceUntil: The time when maintenance mode ends automatically, or 0 for never. -->
+    <property name="MaintenanceUntil" type="t" access="read"/>
+
+    <!-- MaintenanceReason: The reason that was given for maintenance mode. -->
+    <property name="MaintenanceReason" type="s" access="read"/>
+
+    <!-- InMaintenance: Whether the group or the whole cluster is in maintenance mode. -->
+    <property name="InMaintenance" type="b" access="read"/>
+
     <!-- Hold: While automatic moves and restarts are suspended: `until` (t, 0 for indefinitely), `reason` (s)
          and `by` (s). Otherwise empty. -->
     <property name="Hold" type="a{sv}" access="read"/>
@@ -273,6 +285,25 @@
       <arg name="type" type="s" direction="in"/>
       <arg name="properties" type="a{sv}" direction="in"/>
       <arg name="private_properties" type="a{sv}" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      SetMaintenance:
+      @on: true to enter maintenance mode, false to leave it
+      @options: the common options (see org.cluster.Cluster), and `until` (t): the time to leave maintenance
+        mode automatically
+      @job: always `/`
+      @result: `revision` (t), `plan` (a{sv}) if requested
+
+      Turns maintenance mode on or off. In maintenance mode, the resources are not started, stopped, moved,
+      promoted or demoted. Online and Offline only change the desired state, and add `warnings` (as) to their
+      result. When the mode ends, the resources are probed first. Requires protocol level 3.
+    -->
+    <method name="SetMaintenance">
+      <arg name="on" type="b" direction="in"/>
       <arg name="options" type="a{sv}" direction="in"/>
       <arg name="job" type="o" direction="out"/>
       <arg name="result" type="a{sv}" direction="out"/>

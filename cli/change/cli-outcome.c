@@ -189,12 +189,8 @@ print_result (const CliOutcome *self,
   g_autofree char *made = NULL;
   g_autofree char *clean = cli_terminal_clean (&context->out, self->call->reference);
   const char *path = "/", *file = NULL, *token = NULL;
-  g_autofree const char **warnings = NULL;
   guint64 revision = 0;
 
-  g_variant_lookup (self->result, "warnings", "^a&s", &warnings);
-  for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
-    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, "%s\n", warnings[i]);
   g_variant_lookup (self->result, "object", "&o", &path);
   g_variant_lookup (self->result, "path", "&s", &file);
   g_variant_lookup (self->result, "revision", "t", &revision);
@@ -256,7 +252,16 @@ print_text (const CliOutcome *self,
 {
   g_autofree char *clean = cli_terminal_clean (&context->out, self->call->reference);
   g_autofree char *operation = get_operation (self), *results = read_probe_results (self, context);
+  g_autofree const char **warnings = NULL;
 
+  if (self->result != NULL)
+    g_variant_lookup (self->result, "warnings", "^a&s", &warnings);
+  for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
+    {
+      g_autofree char *warning = cli_terminal_clean (&context->err, warnings[i]);
+
+      cli_terminal_print (&context->err, CLI_COLOUR_WARNING, "%s\n", warning);
+    }
   if (self->call->is_needless && g_str_has_prefix (self->call->method, "Create"))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s already exists; nothing was changed\n"), clean);
   else if (self->call->is_needless && g_str_equal (self->call->path, "/"))

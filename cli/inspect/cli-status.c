@@ -247,6 +247,11 @@ check (CliModel *model,
       critical++;
       g_string_append (words, "no quorum");
     }
+  if (cli_object_get_boolean (cli_model_get_single (model, "cluster"), "Maintenance"))
+    {
+      warning++;
+      g_string_append (words, words->len > 0 ? ", maintenance mode" : "maintenance mode");
+    }
   for (guint i = 0; i < G_N_ELEMENTS (nouns); i++)
     {
       Count count = { 0 };

@@ -102,7 +102,7 @@ cli_contract_is_settable (const GDBusPropertyInfo *property)
 {
   static const char *const others[] = {
     "Id", "Name", "Type", "Group", "State", "StateDetail", "Reason", "Revision", "PersistentState", "DependencyExpression", "Checkpoints", "MonitorProcess",
-    "Maintenance", "MaintenanceUntil", "Drain", "Version", "ProtocolLevel", "StatusInformation", "Watchdog", "Votes", "Agent",
+    "Maintenance", "MaintenanceUntil", "MaintenanceReason", "InMaintenance", "Drain", "Version", "ProtocolLevel", "StatusInformation", "Watchdog", "Votes", "Agent",
     "Address", "LinkState", "LatencyUs", "Adapter", "Module", "Class", "RunAs", "Epoch", "Stale", "FencingState", "DetectionTimeMs",
     "LeaseMs", "TakeoverWaitMs", "Path", "Digest", NULL,
   };

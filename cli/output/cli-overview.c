@@ -54,6 +54,16 @@ append_details (GString  *text,
     }
 }
 
+static void
+append_maintenance (GString         *text,
+                    const CliObject *object)
+{
+  g_autoptr(GVariant) record = g_variant_ref_sink (g_variant_new_parsed ("{'reason': <%s>, 'until': <%t>}", cli_object_get_string (object, "MaintenanceReason"),
+                                                                         cli_object_get_number (object, "MaintenanceUntil")));
+
+  append_details (text, record);
+}
+
 static char *
 describe_group (const CliOverview *self,
                 const CliObject   *group)
@@ -67,6 +77,11 @@ describe_group (const CliOverview *self,
       const CliObject *node = cli_model_get (self->model, owner);
 
       g_string_append_printf (text, _("on %s"), node != NULL ? cli_object_get_name (node) : owner);
+    }
+  if (cli_object_get_boolean (group, "InMaintenance"))
+    {
+      g_string_append (text, _("  maintenance"));
+      append_maintenance (text, group);
     }
   if (hold != NULL && g_variant_n_children (hold) > 0)
     {
@@ -84,12 +99,8 @@ describe_resource (const CliOverview *self,
 
   if (cli_object_get_boolean (resource, "Maintenance"))
     {
-      guint64 until_us = cli_object_get_number (resource, "MaintenanceUntil");
-      g_autofree char *time = until_us != 0 ? cli_time_format ((gint64) until_us, g_get_real_time ()) : NULL;
-
       g_string_append (text, _("  maintenance"));
-      if (time != NULL)
-        g_string_append_printf (text, _(" until %s"), time);
+      append_maintenance (text, resource);
     }
   return g_string_free (text, FALSE);
 }
@@ -267,6 +278,28 @@ print_head (const CliOverview *self,
                                                    "out of date.\n"));
 }
 
+static void
+print_maintenance (const CliOverview *self,
+                   const CliObject   *object)
+{
+  const CliTerminal *out = &self->context->out;
+  g_autoptr(GString) details = NULL;
+  g_autofree char *text = NULL, *clean = NULL, *word = NULL;
+
+  if (!cli_object_get_boolean (object, "Maintenance"))
+    return;
+  details = g_string_new (NULL);
+  append_maintenance (details, object);
+  word = g_shell_quote (cli_object_get_name (object));
+  if (object->kind->id == CLUSTER_KIND_CLUSTER)
+    text = g_strdup_printf (_("MAINTENANCE MODE%s: no resource is started, stopped or failed over. To end it, run: cluster maintenance off"), details->str);
+  else
+    text = g_strdup_printf (_("MAINTENANCE MODE%s: group “%s” is not started, stopped or failed over. To end it, run: cluster maintenance off %s"),
+                            details->str, cli_object_get_name (object), word);
+  clean = cli_terminal_clean (out, text);
+  cli_terminal_print (out, CLI_COLOUR_WARNING, "%s\n", clean);
+}
+
 static const char *
 describe_quorum (const CliObject *quorum)
 {
@@ -340,6 +373,7 @@ cli_overview_print (CliOverview *self)
 {
   const CliObject *cluster = cli_model_get_single (self->model, "cluster");
   g_autoptr(GHashTable) members = make_members (self->model);
+  g_autoptr(GPtrArray) groups = cli_model_list (self->model, cluster_kind_find ("group"));
 
   self->members = members;
   if (cluster == NULL)
@@ -350,6 +384,9 @@ cli_overview_print (CliOverview *self)
       return;
     }
   print_head (self, cluster);
+  print_maintenance (self, cluster);
+  for (guint i = 0; i < groups->len; i++)
+    print_maintenance (self, groups->pdata[i]);
   print_warnings (self);
   print_problems (self);
   print_nodes (self);

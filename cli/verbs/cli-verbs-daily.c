@@ -7,6 +7,7 @@
 #include "cli-events.h"
 #include "cli-explain.h"
 #include "cli-help.h"
+#include "cli-maintenance.h"
 #include "cli-plan.h"
 #include "cli-query.h"
 #include "cli-setup.h"
@@ -37,6 +38,11 @@ const CliVerb cli_verbs_daily[] = {
     "pause B --drain --reason 'new memory' --until 2h\npause B --plan\npause B" },
   { NULL, "resume", "Resume", NULL, { SELVES ("node", "NODE") }, CHANGE | CLI_OPTION_FAILBACK, NULL,
     N_("Resume paused nodes."), "resume B\nresume B --failback=immediately" },
+  { NULL, "maintenance", "SetMaintenance", cli_maintenance_run, { SWITCH ("on|off"), MAYBE_OBJECTS ("group", "GROUP") },
+    CHANGE | CLI_OPTION_UNTIL, NULL,
+    N_("Turn maintenance mode on or off for groups, or for the whole cluster. In maintenance mode, resources are not "
+       "started, stopped or moved. When it ends, they are probed first."),
+    "maintenance on --reason 'storage upgrade'\nmaintenance on SQL --until 2h\nmaintenance off" },
   { NULL, "explain", NULL, cli_explain_run, { MAYBE_SELF ("group,resource,node,cluster", "OBJECT") },
     CLI_OPTION_DECISION | CLI_OPTION_VERBOSE, NULL,
     N_("Explain the state of a group, resource or node, or of the cluster. With --decision, explain a past decision."),

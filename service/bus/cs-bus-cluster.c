@@ -51,6 +51,8 @@ cs_bus_render_cluster (CsBusTable *values,
   cs_bus_table_add (values, "Description", cs_properties_get (properties, CS_CLUSTER_DESCRIPTION));
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (cs_model_get_cluster_revision (model)));
   cs_bus_table_add (values, "Settings", render_settings (properties));
+  for (guint i = CS_CLUSTER_MAINTENANCE; i <= CS_CLUSTER_MAINTENANCE_REASON; i++)
+    cs_bus_table_add (values, properties->specs[i].name, cs_properties_get (properties, i));
   cs_bus_values_add_private (values, properties, cs_model_get_cluster_private (model), FALSE, NULL);
   cs_bus_values_add_path (values, "LocalNode", CS_OBJECT_NODE, cs_model_get_local_node_id (model));
   add_protection (values, model);

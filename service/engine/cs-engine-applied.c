@@ -5,6 +5,7 @@
 #include "cs-action.h"
 #include "cs-asked.h"
 #include "cs-attributes.h"
+#include "cs-calls-maintenance.h"
 #include "cs-calls.h"
 #include "cs-check-tree.h"
 #include "cs-commit.h"
@@ -16,6 +17,7 @@
 #include "cs-fencing.h"
 #include "cs-gossip.h"
 #include "cs-jobs.h"
+#include "cs-maintenance-mode.h"
 #include "cs-monitoring.h"
 #include "cs-ownership.h"
 #include "cs-probe-triggers.h"
@@ -40,7 +42,7 @@ answer_committed (CsEngine *self, CsPending *pending, guint64 index)
     pending->after (self, request, &self->now);
   if (request == NULL)
     return;
-  if (pending->job_kind != NULL)
+  if (pending->job_kind != NULL && !cs_calls_is_deferred (self, request))
     job = cs_jobs_begin (self, pending->job_kind, request->kind, request->object_id, pending->counts);
   if (job != NULL)
     job_path = cs_path_build (CS_OBJECT_JOB, job->id);
@@ -257,6 +259,7 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
       note_applied_change (self, change, told);
       cs_fencing_applied (self, change->key);
     }
+  cs_maintenance_applied (self, applied);
   cs_probes_applied (self, applied);
   if (!any_node)
     return;

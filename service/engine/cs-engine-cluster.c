@@ -9,6 +9,7 @@
 #include "cs-hearing.h"
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
+#include "cs-maintenance-state.h"
 #include "cs-quorum.h"
 #include "cs-regroup.h"
 #include "cs-retry.h"
@@ -59,15 +60,16 @@ cs_engine_withdraw (CsEngine *self, const CsClock *now)
   self->watch->is_withdrawn = self->watch->is_due = TRUE;
 }
 
-/* Whether the resources may outlive the lease without this service: OnLeaseLost keeps them, or the service exits
- * cleanly and no other node takes them over without proof. */
+/* Whether the resources may outlive the lease without this service: OnLeaseLost or maintenance mode keeps them, or the
+ * service exits cleanly and no other node takes them over without proof. */
 gboolean
 cs_engine_leaves_running (CsEngine *self)
 {
   const char *policy = cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY);
 
   return !cs_self_fencing_is_counted_on (self)
-         && (cs_lease_always_keeps (self) || (self->watch->is_withdrawn && !g_str_equal (policy, "none")));
+         && (cs_lease_always_keeps (self) || cs_maintenance_outlives_lease (self)
+             || (self->watch->is_withdrawn && !g_str_equal (policy, "none")));
 }
 
 /* Takes the @status of a CS_ACTION_GOSSIP on the node with the id @node. Malformed gossip is ignored. */

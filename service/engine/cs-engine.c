@@ -216,6 +216,7 @@ cs_engine_start (CsEngine      *self,
   self->now = *now;
   self->is_started = TRUE;
   cs_probes_start (self);
+  cs_deadlines_arm (self, CS_OBJECT_CLUSTER, "");
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     {
       g_autoptr(GPtrArray) objects = cs_model_list (self->model, kinds[i]);

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <stdlib.h>
-
 #include "cs-database-cluster.h"
 #include "cs-service-private.h"
 
@@ -42,7 +40,7 @@ took_leave (guint64 index, const GError *error, gpointer user_data)
 
   if (error != NULL)
     g_message ("The other nodes were not told that the cluster service is stopping: %s", error->message);
-  cs_service_finish (self, EXIT_SUCCESS);
+  cs_service_finish (self, self->exit_status);
 }
 
 /**
@@ -62,5 +60,5 @@ cs_service_end (CsService *self)
   if (change != NULL)
     cs_database_submit (self->database, change, TAKE_LEAVE_MS, took_leave, g_object_ref (self));
   else
-    cs_service_finish (self, EXIT_SUCCESS);
+    cs_service_finish (self, self->exit_status);
 }

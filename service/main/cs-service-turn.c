@@ -152,7 +152,11 @@ exit_cb (CsAction *action,
 {
   CsService *self = user_data;
 
-  cs_service_finish (self, CS_EXIT_SHUT_DOWN);
+  self->exit_status = CS_EXIT_SHUT_DOWN;
+  if (action->status != NULL)
+    cs_service_leave (self);
+  else
+    cs_service_finish (self, CS_EXIT_SHUT_DOWN);
 }
 
 const CsLoopHost cs_service_loop_host = {

@@ -14,6 +14,7 @@
 #include "cluster-error.h"
 #include "cs-bus-signals.h"
 #include "cs-corosync-driver.h"
+#include "cs-maintenance.h"
 #include "cs-message.h"
 #include "cs-monitor-pool.h"
 #include "cs-service.h"
@@ -155,7 +156,7 @@ system_state_read (GObject      *source,
       sd_notify (0, "STOPPING=1\nSTATUS=The machine is shutting down: taking resources offline");
       cs_service_shut_down (program->service, _("the machine is shutting down"));
     }
-  else if (take_stop_resources_request (program))
+  else if (take_stop_resources_request (program) && !cs_cluster_is_maintained (cs_model_get_cluster (cs_service_get_model (program->service))))
     {
       sd_notify (0, "STOPPING=1\nSTATUS=Taking resources offline");
       cs_service_shut_down (program->service, _("the cluster service is being stopped with its resources"));

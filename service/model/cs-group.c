@@ -3,6 +3,8 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-level.h"
+#include "cs-maintenance.h"
 #include "cs-path.h"
 #include "cs-resource.h"
 
@@ -25,6 +27,9 @@ const ClusterPropertySpec cs_group_specs[] = {
   [CS_GROUP_ALLOW_UNFENCED_TAKEOVER] = { "AllowUnfencedTakeover", "b", "false", 0, 0, NULL, NULL, 0, N_("Allow failover from a lost node that was not fenced") },
   [CS_GROUP_TERMINATE_TIMEOUT] = { "TerminateTimeoutMs", "u", "5000", 100, 120000, NULL, "ms", 0, N_("Time allowed for a forced stop before it counts as failed") },
   [CS_GROUP_HOLD] = { "Hold", "a{sv}", "@a{sv} {}", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Hold that suspends automatic restarts and moves: who set it, why, and until when") },
+  [CS_GROUP_MAINTENANCE] = { "Maintenance", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY | CS_PROPERTY_LEVEL_3, N_("Maintenance mode: resources are not started, stopped or moved") },
+  [CS_GROUP_MAINTENANCE_UNTIL] = { "MaintenanceUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_READ_ONLY, N_("When maintenance ends automatically; 0 means never") },
+  [CS_GROUP_MAINTENANCE_REASON] = { "MaintenanceReason", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Reason for maintenance mode") },
   [CS_GROUP_OWNER] = { "Owner", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Node that owns the group") },
   [CS_GROUP_OFFLINE_UNTIL] = { "OfflineUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_HIDDEN, N_("When the group is brought online again automatically; 0 means never") },
   [CS_GROUP_MOVING_TO] = { "MovingTo", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Destination node of the current move") },
@@ -109,12 +114,12 @@ cs_group_get_owner (CsGroup *self)
  * cs_group_is_held:
  * @self: a group
  *
- * Returns: whether it is on hold: nothing is moved or restarted by itself
+ * Returns: whether it is on hold or in maintenance mode: nothing is moved or restarted by itself
  */
 gboolean
 cs_group_is_held (CsGroup *self)
 {
-  return g_variant_n_children (cs_properties_get (&self->properties, CS_GROUP_HOLD)) > 0;
+  return g_variant_n_children (cs_properties_get (&self->properties, CS_GROUP_HOLD)) > 0 || cs_group_is_maintained (self);
 }
 
 /**

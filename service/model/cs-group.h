@@ -24,6 +24,9 @@ enum
   CS_GROUP_ALLOW_UNFENCED_TAKEOVER,
   CS_GROUP_TERMINATE_TIMEOUT,
   CS_GROUP_HOLD,
+  CS_GROUP_MAINTENANCE,
+  CS_GROUP_MAINTENANCE_UNTIL,
+  CS_GROUP_MAINTENANCE_REASON,
   CS_GROUP_OWNER,
   CS_GROUP_OFFLINE_UNTIL,
   CS_GROUP_MOVING_TO,
@@ -60,6 +63,7 @@ typedef enum
  * @id: 16 hexadecimal digits, stable for life
  * @path: on the bus
  * @properties: see the enumeration
+ * @cluster: (nullable): the properties of the cluster
  * @private_properties: name → value, free
  * @resources: (element-type CsResource): in the order of their ids; not owned
  * @revision: of its last change
@@ -73,6 +77,7 @@ typedef struct
   char *id;
   char *path;
   CsProperties properties;
+  const CsProperties *cluster;
   GHashTable *private_properties;
   GPtrArray *resources;
   guint64 revision;

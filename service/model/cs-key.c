@@ -78,7 +78,7 @@ cs_key_is_operational (const CsKey *parts)
 {
   static const char *const names[] = {
     "Hold",       "Maintenance", "MaintenanceUntil", "OfflineUntil", "PauseReason",
-    "PauseUntil", "Paused",      "PersistentState",  NULL,
+    "PauseUntil", "Paused",      "PersistentState",  "MaintenanceReason", NULL,
   };
 
   return !parts->is_private && g_strv_contains (names, parts->property);

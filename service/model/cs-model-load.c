@@ -118,6 +118,8 @@ make_object (CsModel      *self,
     return cs_model_make_type (self, id);
   object = new_object (self, kind, id);
   g_hash_table_insert (cs_model_get_objects (self, kind), *(char **) object, object);
+  if (kind == CS_OBJECT_GROUP)
+    ((CsGroup *) object)->cluster = &self->cluster;
   if (kind == CS_OBJECT_NODE)
     ((CsNode *) object)->is_local = g_str_equal (id, self->local_node_id);
   return object;

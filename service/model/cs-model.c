@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-level.h"
 #include "cs-model-private.h"
 
 const ClusterPropertySpec cs_cluster_specs[] = {
@@ -22,6 +23,9 @@ const ClusterPropertySpec cs_cluster_specs[] = {
   [CS_CLUSTER_ON_FENCED] = { "OnFenced", "s", "'panic'", 0, 0, "panic|stop", NULL, 0, N_("What a node does when it learns that it was fenced: hard reset (panic) or stop the cluster service (stop)") },
   [CS_CLUSTER_ON_STOP_FAILURE] = { "OnStopFailure", "s", "'block'", 0, 0, "block|fence", NULL, 0, N_("Action when a resource cannot be stopped: block its group or fence its node") },
   [CS_CLUSTER_LAST_NODE_ID] = { "LastNodeId", "u", "0", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Highest node ID ever assigned") },
+  [CS_CLUSTER_MAINTENANCE] = { "Maintenance", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN | CS_PROPERTY_LEVEL_3, N_("Maintenance mode: resources are not started, stopped or moved") },
+  [CS_CLUSTER_MAINTENANCE_UNTIL] = { "MaintenanceUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_HIDDEN, N_("When maintenance ends automatically; 0 means never") },
+  [CS_CLUSTER_MAINTENANCE_REASON] = { "MaintenanceReason", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Reason for maintenance mode") },
   { NULL },
 };
 

@@ -15,6 +15,7 @@ model_dep = declare_dependency(
     'cs-job.c',
     'cs-key.c',
     'cs-level.c',
+    'cs-maintenance.c',
     'cs-membership.c',
     'cs-model-change.c',
     'cs-model-links.c',

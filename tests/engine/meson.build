@@ -45,7 +45,7 @@ endforeach
 test('engine-protection', executable('test-engine-protection', 'test-engine-protection.c', include_directories: root_inc, dependencies: team_dep),
   suite: 'engine')
 
-foreach name : ['retry', 'stop-failure']
+foreach name : ['maintenance-mode', 'retry', 'stop-failure']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach

@@ -165,5 +165,5 @@ cs_asked_applied (CsEngine     *self,
   else if (resource != NULL)
     of_resource (self, resource, what);
   else if (kind == CS_OBJECT_CLUSTER && g_str_equal (what, CS_ASKED_SHUTDOWN) && is_meant (self))
-    cs_shutdown_begin (self, _("a cluster shutdown was requested"), TRUE);
+    cs_shutdown_begin_with_all (self);
 }

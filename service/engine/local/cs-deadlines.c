@@ -48,10 +48,13 @@ next_of (CsEngine     *self,
   CsGroup *group = cs_model_get_group (self->model, id);
   CsResource *resource = cs_model_get_resource (self->model, id);
 
+  if (kind == CS_OBJECT_CLUSTER)
+    return cs_properties_get_uint64 (cs_model_get_cluster (self->model), CS_CLUSTER_MAINTENANCE_UNTIL);
   if (kind == CS_OBJECT_NODE && node != NULL)
     return cs_properties_get_uint64 (&node->properties, CS_NODE_PAUSE_UNTIL);
   if (kind == CS_OBJECT_GROUP && group != NULL)
-    return earlier (hold_until (group), cs_properties_get_uint64 (&group->properties, CS_GROUP_OFFLINE_UNTIL));
+    return earlier (earlier (hold_until (group), cs_properties_get_uint64 (&group->properties, CS_GROUP_OFFLINE_UNTIL)),
+                    cs_properties_get_uint64 (&group->properties, CS_GROUP_MAINTENANCE_UNTIL));
   if (kind == CS_OBJECT_RESOURCE && resource != NULL)
     return earlier (cs_properties_get_uint64 (&resource->properties, CS_RESOURCE_MAINTENANCE_UNTIL),
                     cs_properties_get_uint64 (&resource->properties, CS_RESOURCE_OFFLINE_UNTIL));
@@ -64,7 +67,7 @@ cs_deadlines_arm (CsEngine     *self,
                   CsObjectKind  kind,
                   const char   *id)
 {
-  CsTimerKind timer = kind == CS_OBJECT_NODE ? CS_TIMER_NODE_UNTIL : kind == CS_OBJECT_GROUP ? CS_TIMER_GROUP_UNTIL : CS_TIMER_RESOURCE_UNTIL;
+  CsTimerKind timer = kind == CS_OBJECT_NODE ? CS_TIMER_NODE_UNTIL : kind == CS_OBJECT_RESOURCE ? CS_TIMER_RESOURCE_UNTIL : CS_TIMER_GROUP_UNTIL;
   guint64 until = next_of (self, kind, id);
 
   if (until == 0)
@@ -108,12 +111,25 @@ drop_if_unchanged (CsEngine      *self,
 }
 
 static void
+end_maintenance (CsEngine      *self,
+                 CsTransaction *change,
+                 CsObjectKind   kind,
+                 const char    *id)
+{
+  drop (change, kind, id, "Maintenance");
+  drop (change, kind, id, "MaintenanceReason");
+  drop_if_unchanged (self, change, kind, id, "MaintenanceUntil");
+}
+
+static void
 end_group (CsEngine      *self,
            CsGroup       *group,
            CsTransaction *change)
 {
   g_autofree char *key = NULL;
 
+  if (is_over (self, cs_properties_get_uint64 (&group->properties, CS_GROUP_MAINTENANCE_UNTIL)))
+    end_maintenance (self, change, CS_OBJECT_GROUP, group->id);
   if (is_over (self, hold_until (group)))
     drop_if_unchanged (self, change, CS_OBJECT_GROUP, group->id, "Hold");
   if (!is_over (self, cs_properties_get_uint64 (&group->properties, CS_GROUP_OFFLINE_UNTIL)))
@@ -131,10 +147,7 @@ end_resource (CsEngine      *self,
   g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, "PersistentState");
 
   if (is_over (self, cs_properties_get_uint64 (&resource->properties, CS_RESOURCE_MAINTENANCE_UNTIL)))
-    {
-      drop (change, CS_OBJECT_RESOURCE, resource->id, "Maintenance");
-      drop_if_unchanged (self, change, CS_OBJECT_RESOURCE, resource->id, "MaintenanceUntil");
-    }
+    end_maintenance (self, change, CS_OBJECT_RESOURCE, resource->id);
   if (!is_over (self, cs_properties_get_uint64 (&resource->properties, CS_RESOURCE_OFFLINE_UNTIL)))
     return;
   drop_if_unchanged (self, change, CS_OBJECT_RESOURCE, resource->id, "OfflineUntil");
@@ -165,14 +178,18 @@ cs_deadlines_reached (CsEngine    *self,
   CsGroup *group = cs_model_get_group (self->model, id);
   CsResource *resource = cs_model_get_resource (self->model, id);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, NULL);
-  const char *path = NULL, *name = NULL;
+  CsObjectKind object_kind = *id == '\0' ? CS_OBJECT_CLUSTER : kind == CS_TIMER_NODE_UNTIL ? CS_OBJECT_NODE : kind == CS_TIMER_GROUP_UNTIL ? CS_OBJECT_GROUP : CS_OBJECT_RESOURCE;
+  g_autofree char *path = cs_path_build (object_kind, id);
+  const char *name = cs_model_get_name (self->model, object_kind, id);
 
   if (!cs_presence_is_alone (self) && !self->presence->membership->has_quorum) /* it has only its own clock to go by */
     {
       cs_timers_set (self->timers, kind, id, self->now.steady_us + AWAIT_OTHERS_US);
       return;
     }
-  if (kind == CS_TIMER_NODE_UNTIL && node != NULL && is_over (self, cs_properties_get_uint64 (&node->properties, CS_NODE_PAUSE_UNTIL)))
+  if (object_kind == CS_OBJECT_CLUSTER && is_over (self, next_of (self, object_kind, id)))
+    end_maintenance (self, change, object_kind, id);
+  else if (kind == CS_TIMER_NODE_UNTIL && node != NULL && is_over (self, cs_properties_get_uint64 (&node->properties, CS_NODE_PAUSE_UNTIL)))
     end_node (self, node, change);
   else if (kind == CS_TIMER_GROUP_UNTIL && group != NULL)
     end_group (self, group, change);
@@ -180,13 +197,9 @@ cs_deadlines_reached (CsEngine    *self,
     end_resource (self, resource, change);
   if (change->changes->len == 0)
     {
-      CsObjectKind object_kind = kind == CS_TIMER_NODE_UNTIL ? CS_OBJECT_NODE : kind == CS_TIMER_GROUP_UNTIL ? CS_OBJECT_GROUP : CS_OBJECT_RESOURCE;
-
       cs_deadlines_arm (self, object_kind, id); /* the wall clock was set back meanwhile */
       return;
     }
-  path = node != NULL ? node->path : group != NULL ? group->path : resource->path;
-  name = node != NULL ? cs_node_get_name (node) : group != NULL ? cs_group_get_name (group) : cs_resource_get_name (resource);
   change->summary = g_strdup_printf (_("A temporary setting of “%s” expired"), name);
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "until-reached", path, name, "until", NULL, change->summary));
   cs_engine_commit (self, g_steal_pointer (&change), NULL);

@@ -8,6 +8,7 @@
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
 #include "cs-local-state.h"
+#include "cs-maintenance-state.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-presence.h"
@@ -48,6 +49,21 @@ may_host (CsEngine   *self,
   return !(self->shutdown->is_begun && node->is_local) && !cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED);
 }
 
+static gboolean
+lease_allows (CsEngine *self,
+              CsGroup  *group)
+{
+  return cs_lease_is_held (self) || cs_presence_is_alone (self) || cs_lease_runs_on (self) || !cs_ownership_is_mine (self, group);
+}
+
+/* In maintenance mode, a resource stops only with its machine, or because other nodes may take it over. */
+static gboolean
+is_left_alone (CsEngine   *self,
+               CsResource *resource)
+{
+  return cs_group_is_maintained (resource->group) && !self->shutdown->is_begun && lease_allows (self, resource->group);
+}
+
 /* Whether the group may run here at this moment: it is not on its way to another node, and this one has not lost its lease. */
 static gboolean
 may_run (CsEngine   *self,
@@ -55,7 +71,7 @@ may_run (CsEngine   *self,
 {
   if (cs_ownership_is_moving (resource->group) && !cs_engine_group_run (resource->group)->is_turning_back)
     return FALSE;
-  return cs_lease_is_held (self) || cs_presence_is_alone (self) || cs_lease_runs_on (self) || !cs_ownership_is_mine (self, resource->group);
+  return lease_allows (self, resource->group);
 }
 
 /* Whether the resource is meant to be online, whatever stands in the way. */
@@ -141,6 +157,8 @@ cs_decide_stays (CsEngine   *self,
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
 
+  if (is_left_alone (self, resource))
+    return TRUE;
   if (run->mark == self->runs->mark)
     return run->stays;
   run->mark = self->runs->mark;
@@ -177,7 +195,7 @@ gboolean
 cs_decide_is_left_to_end (CsEngine   *self,
                           CsResource *resource)
 {
-  return cs_engine_resource_run (resource)->is_left &&
+  return cs_engine_resource_run (resource)->is_left && !is_left_alone (self, resource) &&
          (!cs_decide_wants (self, resource) || !may_run (self, resource) || cs_remains_find (resource->group) != NULL);
 }
 
@@ -274,6 +292,8 @@ held_back (CsEngine   *self,
 
   if (!self->is_settled)
     return g_strdup (_("waiting for the cluster service to reattach to its resource monitors"));
+  if (cs_group_is_maintained (resource->group))
+    return cs_maintenance_describe (resource->group);
   if (run->is_suspended)
     return cs_phrase_with_hint (
       _("the operation was canceled"),
@@ -314,7 +334,7 @@ cs_decide_is_blocked (CsEngine   *self,
 
   if (!self->is_settled || run->is_failing_over || (resource->group != NULL && cs_ownership_is_moving (resource->group)))
     return FALSE;
-  if (run->is_given_up || run->is_suspended || cs_probes_is_blocked (self, resource->group))
+  if (run->is_given_up || run->is_suspended || cs_probes_is_blocked (self, resource->group) || cs_group_is_maintained (resource->group))
     return TRUE;
   if (resource->state == CS_RESOURCE_FAILED && (is_held || cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE)))
     return TRUE;

@@ -11,8 +11,10 @@
 #include "cs-gossip.h"
 #include "cs-lease.h"
 #include "cs-local-state.h"
+#include "cs-maintenance.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
+#include "cs-probe-state.h"
 #include "cs-record.h"
 #include "cs-retry-state.h"
 #include "cs-retry.h"
@@ -231,11 +233,12 @@ cs_failure_happened (CsEngine   *self,
                      const char *message)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  gboolean is_maintained = cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE);
+  gboolean is_maintained = cs_resource_is_maintained (resource);
 
   cs_engine_set_state (self, resource, CS_RESOURCE_FAILED, message);
   cs_engine_record (self, cs_event_new (self->now.wall_us, is_maintained ? CS_EVENT_NOTICE : CS_EVENT_ERROR, "resource-failed", resource->path,
                                         cs_resource_get_name (resource), NULL, NULL, message != NULL ? message : _("failed")));
+  cs_probes_note_failure (self, resource);
   run->restart_us = 0;
   if (!cs_decide_wants (self, resource))
     return;

@@ -87,7 +87,7 @@ cs_lease_ended (CsEngine *self)
 
   if (self->lease->is_over || cs_presence_is_alone (self))
     return;
-  self->lease->runs_on = cs_pair_runs_on (self) && !cs_self_fencing_is_counted_on (self);
+  self->lease->runs_on = cs_lease_may_run_on (self) && !cs_self_fencing_is_counted_on (self);
   self->lease->is_over = TRUE;
   self->lease->terminated_us = self->is_settled ? self->now.steady_us : 0;
   groups = cs_model_list (self->model, CS_OBJECT_GROUP);

@@ -11,6 +11,7 @@
 #include "cs-event.h"
 #include "cs-failure.h"
 #include "cs-local-state.h"
+#include "cs-maintenance.h"
 #include "cs-monitoring.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
@@ -214,7 +215,7 @@ handle_failed (CsEngine   *self,
                CsResource *resource,
                CsReport   *report)
 {
-  gboolean is_maintained = cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE);
+  gboolean is_maintained = cs_resource_is_maintained (resource);
 
   if (resource->state != CS_RESOURCE_ONLINE)
     return;

@@ -7,6 +7,7 @@
 #include "cs-event.h"
 #include "cs-lease.h"
 #include "cs-local-state.h"
+#include "cs-maintenance-state.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-probe-state.h"
@@ -32,6 +33,8 @@ why_kept (CsEngine *self, CsResource *resource)
 
   if (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE))
     return g_strdup_printf (_("the resource is in maintenance. To end maintenance, run: cluster resource maintenance %s off"), CS_WORD (name));
+  if (cs_group_is_maintained (resource->group))
+    return cs_maintenance_describe (resource->group);
   if (cs_group_is_held (resource->group))
     return g_strdup_printf (_("its group is on hold. To release the group, run: cluster group release %s"),
                                CS_WORD (cs_group_get_name (resource->group)));

@@ -163,6 +163,16 @@ cs_probes_applied (CsEngine *self, CsApplied *applied)
     note_event (self, applied->events->pdata[i]);
 }
 
+/* Anything may have been started or stopped by hand during maintenance mode. */
+void
+cs_probes_end_maintenance (CsEngine *self, CsResource *resource)
+{
+  if (self->probes->is_start_due)
+    return;
+  probe_everywhere (self, resource, TRUE);
+  cs_probe_get_entry (self, resource)->doubted_until_us = self->now.steady_us + CS_PROBE_SILENCE_US;
+}
+
 /* The service has started, or its database was replaced. */
 void
 cs_probes_start (CsEngine *self)

@@ -12,6 +12,7 @@
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
+#include "cs-maintenance.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
@@ -127,7 +128,8 @@ cs_fencing_decide (CsDecision *self)
       if (is_over (self, node, intent, &is_cancelled))
         end_intent (self, intent, node, is_cancelled);
     }
-  for (guint i = 0; i < nodes->len; i++)
+  /* No group fails over in maintenance mode, so fencing would only kill resources. */
+  for (guint i = 0; i < nodes->len && !cs_cluster_is_maintained (cs_model_get_cluster (engine->model)); i++)
     {
       CsNode *node = nodes->pdata[i];
 
@@ -156,6 +158,8 @@ cs_fencing_describe (CsEngine *self, CsNode *node)
 
   if (!cs_fencing_has_levels (self, node))
     return watchdog != NULL ? g_steal_pointer (&watchdog) : g_strdup (_("it has no fence device"));
+  if (intent == NULL && cs_cluster_is_maintained (cs_model_get_cluster (self->model)))
+    return g_strdup (_("fencing starts when maintenance mode ends"));
   if (intent == NULL)
     return g_strdup (_("fencing is about to start"));
   if (intent->tries == 0 && *intent->author == '\0' && cs_fencing_get_return (self, node->id) != 0)

@@ -12,6 +12,7 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-first-owner.h"
+#include "cs-maintenance-state.h"
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
@@ -154,11 +155,11 @@ cs_method_cluster_shutdown (CsEngine  *self,
 
   if (!request->plan && g_strcmp0 (request->confirm, name) != 0)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_CONFIRMATION_NEEDED, _("This takes every group offline and stops "
-                                                                                 "the cluster service on all nodes. To "
-                                                                                 "continue, repeat the command with "
-                                                                                 "--confirm=%s"),
-                                                                               CS_WORD (name));
+      cs_request_return_new_error (request, CLUSTER_ERROR_CONFIRMATION_NEEDED,
+                                   cs_maintenance_outlives_lease (self)
+                                     ? _("This stops the cluster service on all nodes and leaves the resources running. To continue, repeat the command with --confirm=%s")
+                                     : _("This takes every group offline and stops the cluster service on all nodes. To continue, repeat the command with --confirm=%s"),
+                                   CS_WORD (name));
       return;
     }
   change = cs_engine_new_change (self, request);

@@ -173,6 +173,34 @@ cs_method_set_private_properties (CsEngine  *self,
 }
 
 void
+cs_method_set_maintenance (CsEngine  *self,
+                           CsRequest *request)
+{
+  CsTransaction *change = cs_engine_new_change (self, request);
+  const char *id = request->object_id, *name = cs_model_get_name (self->model, request->kind, id);
+  guint64 until = 0;
+  gboolean on;
+
+  g_variant_get (request->parameters, "(b)", &on);
+  g_variant_lookup (request->options, "until", "t", &until);
+  change->summary = g_strdup_printf (on ? _("“%s” put into maintenance") : _("Maintenance of “%s” ended"), name);
+  if (on)
+    cs_engine_set (change, request->kind, id, "Maintenance", g_variant_new_boolean (TRUE));
+  else
+    cs_engine_unset (change, request->kind, id, "Maintenance");
+  if (on && until != 0)
+    cs_engine_set (change, request->kind, id, "MaintenanceUntil", g_variant_new_uint64 (until));
+  else
+    cs_engine_unset (change, request->kind, id, "MaintenanceUntil");
+  if (request->kind != CS_OBJECT_RESOURCE && on && request->reason != NULL)
+    cs_engine_set (change, request->kind, id, "MaintenanceReason", g_variant_new_string (request->reason));
+  else if (request->kind != CS_OBJECT_RESOURCE)
+    cs_engine_unset (change, request->kind, id, "MaintenanceReason");
+  cs_calls_note_operator (self, change, request, on ? "maintenance-on" : "maintenance-off", change->summary);
+  cs_calls_submit (self, request, change, NULL, NULL, NULL);
+}
+
+void
 cs_method_explain (CsEngine  *self,
                    CsRequest *request)
 {

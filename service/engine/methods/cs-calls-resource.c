@@ -243,30 +243,6 @@ cs_method_resource_fail (CsEngine  *self,
 }
 
 void
-cs_method_resource_set_maintenance (CsEngine  *self,
-                                    CsRequest *request)
-{
-  CsResource *resource = resource_of (self, request);
-  g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
-  guint64 until = 0;
-  gboolean on;
-
-  g_variant_get (request->parameters, "(b)", &on);
-  g_variant_lookup (request->options, "until", "t", &until);
-  change->summary = g_strdup_printf (on ? _("“%s” put into maintenance") : _("Maintenance of “%s” ended"), cs_resource_get_name (resource));
-  if (on)
-    cs_engine_set (change, CS_OBJECT_RESOURCE, resource->id, "Maintenance", g_variant_new_boolean (TRUE));
-  else
-    cs_engine_unset (change, CS_OBJECT_RESOURCE, resource->id, "Maintenance");
-  if (on && until != 0)
-    cs_engine_set (change, CS_OBJECT_RESOURCE, resource->id, "MaintenanceUntil", g_variant_new_uint64 (until));
-  else
-    cs_engine_unset (change, CS_OBJECT_RESOURCE, resource->id, "MaintenanceUntil");
-  cs_calls_note_operator (self, change, request, on ? "maintenance-on" : "maintenance-off", change->summary);
-  cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
-}
-
-void
 cs_method_resource_reset_failures (CsEngine  *self,
                                    CsRequest *request)
 {

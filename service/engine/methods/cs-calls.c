@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-calls-maintenance.h"
 #include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
@@ -80,7 +81,7 @@ run_call (CsEngine     *self,
                                    request->object_id);
       return;
     }
-  if (!check_revision (self, request))
+  if (!check_revision (self, request) || !cs_calls_pass_maintenance (self, request))
     return;
   request->call = call;
   call->handler (self, request);

@@ -77,7 +77,7 @@ void cs_method_resource_online (CsEngine *self, CsRequest *request);
 void cs_method_resource_offline (CsEngine *self, CsRequest *request);
 void cs_method_resource_restart (CsEngine *self, CsRequest *request);
 void cs_method_resource_fail (CsEngine *self, CsRequest *request);
-void cs_method_resource_set_maintenance (CsEngine *self, CsRequest *request);
+void cs_method_set_maintenance (CsEngine *self, CsRequest *request);
 void cs_method_resource_reset_failures (CsEngine *self, CsRequest *request);
 void cs_method_resource_confirm_offline (CsEngine *self, CsRequest *request);
 

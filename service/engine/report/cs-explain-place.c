@@ -8,6 +8,7 @@
 #include "cs-explanation.h"
 #include "cs-failover-history.h"
 #include "cs-fencing-decide.h"
+#include "cs-maintenance.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
 #include "cs-phrase.h"
@@ -212,7 +213,9 @@ lead_left_groups (CsEngine      *self,
 
       if (!g_str_equal (cs_group_get_owner (group), node->id))
         continue;
-      if (cs_group_is_held (group))
+      if (cs_group_is_maintained (group))
+        cs_explain_lead (explanation, _("Group “%s” is in maintenance mode, so its resources are not started, stopped or moved."), cs_group_get_name (group));
+      else if (cs_group_is_held (group))
         cs_explain_lead (explanation, _("Group “%s” is on hold, so it is not restarted or moved automatically."), cs_group_get_name (group));
       else if (!cs_placement_choose (placement, group, CS_PLACE_NODE_LOSS, node->id, &place))
         cs_explain_lead (explanation, _("“%s” cannot move: %s."), cs_group_get_name (group), place.why_not);

@@ -10,6 +10,7 @@
 #include "cs-failure.h"
 #include "cs-lease-expiry.h"
 #include "cs-local-state.h"
+#include "cs-maintenance-state.h"
 #include "cs-monitoring.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
@@ -267,7 +268,15 @@ explain_group (CsEngine      *self,
   cs_explain_move (self, group, explanation);
   if (!cs_explain_unclean_owner (self, group, explanation) && !(is_reported && explain_resources (self, group, explanation)))
     lead_group_state (self, group, explanation);
-  if (cs_group_is_held (group))
+  if (cs_group_is_maintained (group))
+    {
+      g_autofree char *command = cs_maintenance_get_end_command (group);
+
+      cs_explain_lead (explanation, _("Group “%s” is in maintenance mode, so its resources are not started, stopped or moved."), cs_group_get_name (group));
+      if (explanation->advice->len == 0)
+        cs_explain_advise (explanation, _("To end maintenance mode, run: %s"), command);
+    }
+  else if (cs_group_is_held (group))
     {
       cs_explain_lead (explanation, _("Group “%s” is on hold, so it is not restarted or moved automatically."), cs_group_get_name (group));
       if (explanation->advice->len == 0)

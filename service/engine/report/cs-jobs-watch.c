@@ -210,7 +210,7 @@ watch_drain (CsEngine *self,
     cs_jobs_finish (self, run, CS_JOB_DONE, 0, NULL);
   else if (g_str_equal (drain, "failed"))
     cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_NOT_POSSIBLE_OWNER,
-                    CS_FORMAT (_("some groups are on hold or cannot run on another node; for details, run: cluster explain node/%s"),
+                    CS_FORMAT (_("some groups are on hold, are in maintenance mode or cannot run on another node; for details, run: cluster explain node/%s"),
                              CS_WORD (cs_node_get_name (node))));
   else
     cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, _("the node was resumed"));

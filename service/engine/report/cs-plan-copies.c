@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-engine-state.h"
+#include "cs-maintenance.h"
 #include "cs-plan.h"
 #include "cs-probe-decide.h"
 #include "cs-probe-state.h"
@@ -54,7 +55,7 @@ note_group (CsPlan *plan, CsGroup *group, GPtrArray *nodes)
         const char *name = cs_resource_get_name (resource), *node = cs_node_get_name (nodes->pdata[j]);
         const CsProbeAnswer *copy = cs_probe_get_copy (plan->engine, resource, nodes->pdata[j]);
 
-        if (nodes->pdata[j] == adopter && g_ptr_array_find (adopted, resource, NULL))
+        if (nodes->pdata[j] == adopter && !cs_group_is_maintained (group) && g_ptr_array_find (adopted, resource, NULL))
           g_ptr_array_add (
             plan->notes,
             g_strdup_printf (_("“%s” already runs on node “%s” and will be adopted without a restart"), name, node));

@@ -11,6 +11,7 @@
 #include "cs-failover.h"
 #include "cs-failure.h"
 #include "cs-local-state.h"
+#include "cs-maintenance.h"
 #include "cs-node-loss.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -155,6 +156,8 @@ drain (CsPlan        *plan,
     send (plan, placement, group, place.node, change);
   else if (group->resources->len == 0 || !cs_plan_concerns (plan, group))
     return;
+  else if (cs_group_is_maintained (group))
+    add_note (plan, g_strdup_printf (_("“%s” is in maintenance mode and stays on its node"), cs_group_get_name (group)));
   else if (cs_group_is_held (group))
     add_note (plan, g_strdup_printf (_("“%s” is on hold and stays on its node"), cs_group_get_name (group)));
   else

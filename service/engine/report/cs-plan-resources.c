@@ -6,6 +6,7 @@
 #include "cs-engine-state.h"
 #include "cs-failure.h"
 #include "cs-local-state.h"
+#include "cs-maintenance-state.h"
 #include "cs-ownership.h"
 #include "cs-plan.h"
 #include "cs-retry-state.h"
@@ -172,6 +173,8 @@ foresee (CsPlan *plan, CsGroup *group)
   gboolean cannot_run = cs_ownership_is_moving (group) || cs_ownership_is_free (plan->engine, group)
                         || cs_trial_is_deleted (plan->trial, group->id);
 
+  if (plan->is_shutdown ? cs_maintenance_outlives_lease (plan->engine) : cs_group_is_maintained (group))
+    g_ptr_array_set_size (order, 0);
   for (guint i = 0; i < order->len; i++)
     {
       CsResource *resource = order->pdata[i];

@@ -185,6 +185,8 @@ note_change (CsPlan         *plan,
   if (g_str_equal (property, "Asked") && change->value != NULL && g_variant_is_of_type (change->value, G_VARIANT_TYPE ("(st)")))
     g_variant_get (change->value, "(&st)", &asked, NULL);
   plan->is_shutdown |= g_strcmp0 (asked, CS_ASKED_SHUTDOWN) == 0;
+  for (guint i = 0; g_str_equal (change->key, "/cluster/Maintenance") && i < plan->scope->len; i++)
+    cs_plan_get_group_outlook (plan, plan->scope->pdata[i])->is_touched = TRUE;
   if (kind == CS_OBJECT_NODE)
     touch_groups_of (plan, cs_model_get_node (model, id));
   resource = kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (model, id) : NULL;

@@ -8,6 +8,7 @@
 #include "cs-fencing-decide.h"
 #include "cs-hearing.h"
 #include "cs-listening.h"
+#include "cs-maintenance-state.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
 #include "cs-phrase.h"
@@ -35,6 +36,8 @@ why_unplaced (CsEngine *self, CsGroup *group, CsNode *owner)
   const char *from = owner != NULL ? owner->id : cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER);
   char *listening;
 
+  if (cs_group_is_maintained (group))
+    return cs_maintenance_describe (group);
   if (cs_group_is_held (group))
     return cs_phrase_with_hint (
       _("its owner is down and the group is on hold"),

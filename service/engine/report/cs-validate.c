@@ -5,6 +5,7 @@
 
 #include "cs-engine-state.h"
 #include "cs-findings.h"
+#include "cs-maintenance.h"
 #include "cs-phrase.h"
 #include "cs-probe-explain.h"
 #include "cs-protection.h"
@@ -60,6 +61,10 @@ validate_group (CsEngine        *self,
     cs_validate_find (findings, group->path, "info", _("To keep it on its node when a resource fails, set RestartAction=restart on that resource."),
                       _("Group “%s” still fails over with FailoverThreshold=0, because the threshold does not stop a "
                         "failover to a node that has not been tried"), cs_group_get_name (group));
+  if (cs_properties_get_boolean (&group->properties, CS_GROUP_MAINTENANCE) && cs_properties_get_uint64 (&group->properties, CS_GROUP_MAINTENANCE_UNTIL) == 0)
+    cs_validate_find (findings, group->path, "warning",
+                      CS_FORMAT (_("To end maintenance mode, run: %s"), CS_FORMAT ("cluster maintenance off %s", CS_WORD (cs_group_get_name (group)))),
+                      _("Group “%s” is in maintenance mode with no end time, so it is not restarted or failed over"), cs_group_get_name (group));
   g_variant_lookup (hold, "until", "t", &until);
   if (g_variant_n_children (hold) > 0 && until == 0)
     cs_validate_find (findings, group->path, "warning",
@@ -128,6 +133,9 @@ cs_validate (CsEngine   *self,
   if (nodes->len == 1 && only_object == NULL)
     cs_validate_find (&findings, CS_PATH_ROOT "/Cluster", "info", _("Add a second node: cluster node add NODE"), _("The cluster has only one node, so "
                                                                                       "failover is not possible"));
+  if (only_object == NULL && cs_cluster_is_maintained (cs_model_get_cluster (self->model)))
+    cs_validate_find (&findings, CS_PATH_ROOT "/Cluster", "warning", CS_FORMAT (_("To end maintenance mode, run: %s"), "cluster maintenance off"),
+                      _("The cluster is in maintenance mode, so nothing is restarted or failed over"));
   cs_validate_cluster (self, nodes, only_object, &findings);
   for (guint i = 0; i < nodes->len; i++)
     if (only_object == NULL || g_str_equal (only_object, ((CsNode *) nodes->pdata[i])->path))

@@ -12,7 +12,8 @@ typedef enum
   CS_ACTION_COMMIT,
   /* Send `order` to its resource monitor. */
   CS_ACTION_ORDER,
-  /* Everything is offline after a shutdown, so the service may exit. */
+  /* Everything is offline after a shutdown, so the service may exit. With `status` (s, the reason), the service is to
+     exit and leave its resources running. */
   CS_ACTION_EXIT,
   /* Send `status` (a{sv}, see cs-gossip.h) to all other members, which pass it to cs_engine_hear(). */
   CS_ACTION_GOSSIP,

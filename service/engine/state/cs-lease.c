@@ -3,6 +3,7 @@
 
 #include "cs-engine-state.h"
 #include "cs-lease.h"
+#include "cs-maintenance-state.h"
 #include "cs-pair.h"
 
 gboolean
@@ -18,9 +19,16 @@ cs_lease_always_keeps (CsEngine *self)
   return g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_LEASE_LOST), "keep");
 }
 
+/* Whether resources may outlive the lease for now, unless other nodes count on this node's watchdog. */
+gboolean
+cs_lease_may_run_on (CsEngine *self)
+{
+  return cs_pair_runs_on (self) || cs_maintenance_outlives_lease (self);
+}
+
 /* Whether the resources that run now stay running when the lease ends, or stayed running when it did. */
 gboolean
 cs_lease_runs_on (CsEngine *self)
 {
-  return cs_lease_always_keeps (self) || (self->lease->is_over ? self->lease->runs_on : cs_pair_runs_on (self));
+  return cs_lease_always_keeps (self) || (self->lease->is_over ? self->lease->runs_on : cs_lease_may_run_on (self));
 }

@@ -19,6 +19,7 @@ typedef struct _CsLease
 
 gboolean cs_lease_is_held (CsEngine *self);
 gboolean cs_lease_always_keeps (CsEngine *self);
+gboolean cs_lease_may_run_on (CsEngine *self);
 gboolean cs_lease_runs_on (CsEngine *self);
 
 G_END_DECLS

@@ -435,6 +435,20 @@ cs_probes_note_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
   cs_probe_set_result (self, resource, CS_PROBE_MANAGED);
 }
 
+/* A resource that is found dead at the end of maintenance mode may run on another node now, so its restart waits for
+ * the probes. */
+void
+cs_probes_note_failure (CsEngine *self, CsResource *resource)
+{
+  CsProbeEntry *entry = g_hash_table_lookup (self->probes->entries, resource->id);
+
+  if (entry == NULL || resource->group == NULL || entry->doubted_until_us <= self->now.steady_us)
+    return;
+  entry->doubted_until_us = 0;
+  entry->is_awaited = TRUE;
+  cs_probe_watch_group (self, resource->group);
+}
+
 /* Returns: (nullable): why no resource of the group may start now */
 const char *
 cs_probes_why_no_start (CsEngine *self, CsGroup *group)

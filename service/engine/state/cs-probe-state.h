@@ -46,6 +46,7 @@ typedef struct
   CsProbeAnswer own;
   guint64 needed_revision; /* older answers do not count */
   gint64 asked_us;         /* steady time of the last trigger */
+  gint64 doubted_until_us; /* steady time until which a failure may stem from maintenance mode */
   guint64 serial;          /* of the probe order whose report counts; 0: none */
   guint64 begun_revision;  /* of the database when that order was given */
   gboolean is_desired;     /* its desired state is online */
@@ -122,6 +123,7 @@ gboolean cs_probes_has_copy (CsEngine *self, CsResource *resource);
 gboolean cs_probes_stops_presumed_copy (CsEngine *self, CsResource *resource);
 void cs_probes_add_config (CsEngine *self, CsResource *resource, GVariantBuilder *config);
 void cs_probes_note_order (CsEngine *self, CsResource *resource, CsOrderKind kind);
+void cs_probes_note_failure (CsEngine *self, CsResource *resource);
 const char *cs_probes_why_no_start (CsEngine *self, CsGroup *group);
 gboolean cs_probes_is_blocked (CsEngine *self, CsGroup *group);
 

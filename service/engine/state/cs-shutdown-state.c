@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
+#include "cs-action.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-maintenance-state.h"
 #include "cs-object-keys.h"
 #include "cs-presence.h"
 #include "cs-record.h"
@@ -26,6 +30,23 @@ cs_shutdown_begin (CsEngine *self, const char *reason, gboolean with_all)
   cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "shutdown", CS_PATH_ROOT "/Cluster",
                                         cs_model_get_name (self->model, CS_OBJECT_CLUSTER, ""), NULL, NULL, reason));
   cs_engine_mark_all (self);
+}
+
+/* Shuts this node down with all others. In maintenance mode the resources keep running, if that is safe. */
+void
+cs_shutdown_begin_with_all (CsEngine *self)
+{
+  CsAction *action;
+
+  if (self->shutdown->is_begun || !cs_maintenance_outlives_lease (self))
+    {
+      cs_shutdown_begin (self, _("a cluster shutdown was requested"), TRUE);
+      return;
+    }
+  action = g_new0 (CsAction, 1);
+  action->kind = CS_ACTION_EXIT;
+  action->status = g_variant_ref_sink (g_variant_new_string ("maintenance"));
+  g_ptr_array_add (self->actions, action);
 }
 
 /* Such a node's resources ended with its lease. It knows nothing of a policy that was set later. */

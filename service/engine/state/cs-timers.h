@@ -11,7 +11,7 @@ G_BEGIN_DECLS
  * @CS_TIMER_RETRY: everything failed; start over
  * @CS_TIMER_TERMINATE: another monitor is to end what remains of a resource
  * @CS_TIMER_START: start delay of a group is over
- * @CS_TIMER_GROUP_UNTIL: a hold or a timed offline of a group may have ended
+ * @CS_TIMER_GROUP_UNTIL: a hold, maintenance or a timed offline of a group may have ended; without an id, maintenance of the cluster
  * @CS_TIMER_RESOURCE_UNTIL: maintenance or a timed offline of a resource may have ended
  * @CS_TIMER_NODE_UNTIL: a pause may have ended
  * @CS_TIMER_JOB: a job has reached its deadline

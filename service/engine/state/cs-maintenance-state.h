@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+#include "cs-maintenance.h"
+
+G_BEGIN_DECLS
+
+char *cs_maintenance_get_end_command (CsGroup *group);
+char *cs_maintenance_describe (CsGroup *group);
+gboolean cs_maintenance_outlives_lease (CsEngine *self);
+
+G_END_DECLS
