@@ -55,6 +55,17 @@
     <!-- AntiAffinity: A list of words. Groups that share a word run on different nodes when possible. -->
     <property name="AntiAffinity" type="as" access="read"/>
 
+    <!-- EnforceAntiAffinity: Whether the group never runs on the same node as a group that shares an
+         AntiAffinity word, even if one of them then stays offline. Needs protocol level 3. -->
+    <property name="EnforceAntiAffinity" type="b" access="read"/>
+
+    <!-- DependsOn: The groups that this group depends on. Each value has the word `anywhere` or `same-node`,
+         followed by `primary` and `optional` if they apply. -->
+    <property name="DependsOn" type="a{os}" access="read"/>
+
+    <!-- Dependents: The groups that depend on this group. -->
+    <property name="Dependents" type="ao" access="read"/>
+
     <!-- StartDelayMs: The delay before the group starts when the cluster starts, in milliseconds. -->
     <property name="StartDelayMs" type="u" access="read"/>
 
@@ -182,7 +193,8 @@
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Brings the group online on its owner, or on the best other node if the owner cannot run it.
+      Brings the group online on its owner, or on the best other node if the owner cannot run it. Also brings
+      its mandatory providers online.
     -->
     <method name="Online">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -197,7 +209,8 @@
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Takes the group offline and keeps it offline.
+      Takes the group offline and keeps it offline. Its mandatory dependents stop first, and start again when
+      it is back.
     -->
     <method name="Offline">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -212,7 +225,7 @@
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Moves the group to another node.
+      Moves the group to another node, together with the groups that same-node dependencies tie to it.
     -->
     <method name="Move">
       <arg name="node" type="o" direction="in"/>
@@ -244,7 +257,8 @@
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Deletes the group. Fails with NotEmpty if it has resources and `destroy` is not set.
+      Deletes the group. Fails with NotEmpty if it has resources and `destroy` is not set, or if another
+      group depends on it.
     -->
     <method name="Delete">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -263,6 +277,42 @@
     -->
     <method name="SetPreferredOwners">
       <arg name="nodes" type="ao" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      AddDependency:
+      @provider: the group to depend on
+      @options: the common options (see org.cluster.Cluster), and `same-node` (b): the provider must run on
+        the same node; `primary` (b): depend on the primary of a clone; `optional` (b): only order starts and
+        stops
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
+
+      Makes the group depend on another group, or changes the kind of an existing dependency. Fails with
+      Exists if it has exactly this dependency, with DependencyCycle, and with InvalidState if the dependency
+      would stop the group because the provider is offline. Needs protocol level 3.
+    -->
+    <method name="AddDependency">
+      <arg name="provider" type="o" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      RemoveDependency:
+      @provider: the group that it depends on
+      @options: the common options (see org.cluster.Cluster)
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
+
+      Removes a dependency on another group. Fails with DependencyMissing if there is none.
+    -->
+    <method name="RemoveDependency">
+      <arg name="provider" type="o" direction="in"/>
       <arg name="options" type="a{sv}" direction="in"/>
       <arg name="job" type="o" direction="out"/>
       <arg name="result" type="a{sv}" direction="out"/>

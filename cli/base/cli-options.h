@@ -50,6 +50,7 @@ G_BEGIN_DECLS
 #define CLI_OPTION_IF_EXISTS (G_GUINT64_CONSTANT (1) << 50)
 #define CLI_OPTION_IF_NOT_EXISTS (G_GUINT64_CONSTANT (1) << 51)
 #define CLI_OPTION_FORMAT (G_GUINT64_CONSTANT (1) << 52)
+#define CLI_OPTION_DEPENDENCY (G_GUINT64_CONSTANT (1) << 57)
 
 /* No option, but a property of a verb: the service wants the name of the cluster repeated. */
 #define CLI_OPTION_NAME_NEEDED (G_GUINT64_CONSTANT (1) << 63)
@@ -109,6 +110,9 @@ typedef struct
   gboolean drain;
   char *failback;
   gboolean destroy;
+  gboolean same_node;
+  gboolean primary;
+  gboolean optional;
   gboolean skip_invalid;
   char *node;
   char *group;

@@ -396,6 +396,9 @@ cli_call_make_options (CliCommand  *command,
   add_text (&dict, "failback", options->failback);
   add_switch (&dict, "drain", options->drain || g_str_equal (command->verb->name, "drain"));
   add_switch (&dict, "destroy", options->destroy);
+  add_switch (&dict, "same-node", options->same_node);
+  add_switch (&dict, "primary", options->primary);
+  add_switch (&dict, "optional", options->optional);
   add_switch (&dict, "merge", options->merge);
   add_switch (&dict, "skip-invalid", options->skip_invalid);
   add_switch (&dict, "recursive", options->recursive);

@@ -347,6 +347,27 @@ write_dependencies (Writer *self)
 }
 
 static void
+write_providers (Writer *self)
+{
+  g_autoptr(GVariant) providers = cli_object_get (self->object, "DependsOn");
+
+  for (gsize i = 0; providers != NULL && i < g_variant_n_children (providers); i++)
+    {
+      g_auto(GStrv) options = NULL;
+      const char *path, *words;
+
+      g_variant_get_child (providers, i, "{&o&s}", &path, &words);
+      options = g_strsplit (words, " ", -1);
+      begin (self, "depend");
+      cli_script_add_word (self->script, get_name (self, path));
+      for (guint j = 0; options[j] != NULL; j++)
+        if (!g_str_equal (options[j], "anywhere"))
+          cli_script_add_option (self->script, options[j], NULL);
+      cli_script_end (self->script, TRUE);
+    }
+}
+
+static void
 write_desired_state (Writer *self)
 {
   const char *state = cli_object_get_string (self->object, "PersistentState");
@@ -374,6 +395,7 @@ static const struct
   { "group", "/groups/", write_group },
   { "resource", "/resources/", write_resource },
   { "resource", "/resources/", write_dependencies },
+  { "group", "/groups/", write_providers },
   { "group", "/groups/", write_desired_state },
   { "resource", "/resources/", write_desired_state },
 };

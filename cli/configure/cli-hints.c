@@ -35,6 +35,7 @@ static const struct
   { "group", "PreferredOwners", "owners", "NODE…" },     { "group", "OwnerNode", "move", "NODE" },
   { "group", "Hold", "hold", "--reason=TEXT" },          { "resource", "PossibleOwners", "add-owner", "NODE…" },
   { "resource", "Dependencies", "depend", "PROVIDER…" }, { "resource", "Group", "move", "GROUP" },
+  { "group", "DependsOn", "depend", "PROVIDER…" },
 };
 
 /* Refuses a property of a D-Bus type that `set` cannot change, and names the command that can. @object may be NULL. */

@@ -14,6 +14,7 @@ static const char *const kinds[] = {
   "database-recovered",
   "database-replaced",
   "databases-differ",
+  "dependent-stopping",
   "failback",
   "failover",
   "failover-tested",

@@ -120,6 +120,31 @@ node_from_dictionary (CliModel   *model,
   return take_object (object);
 }
 
+/* The property DependsOn of a group, as a list of objects. */
+static JsonNode *
+node_from_dependencies (CliModel *model,
+                        GVariant *value)
+{
+  JsonNode *node = json_node_new (JSON_NODE_ARRAY);
+  JsonArray *array = json_array_new ();
+  const char *path, *words;
+  GVariantIter iter;
+
+  g_variant_iter_init (&iter, value);
+  while (g_variant_iter_next (&iter, "{&o&s}", &path, &words))
+    {
+      JsonObject *item = json_object_new ();
+
+      json_object_set_object_member (item, "provider", cli_json_reference (model, path));
+      json_object_set_boolean_member (item, "same_node", strstr (words, "same-node") != NULL);
+      json_object_set_boolean_member (item, "primary", strstr (words, "primary") != NULL);
+      json_object_set_boolean_member (item, "optional", strstr (words, "optional") != NULL);
+      json_array_add_object_element (array, item);
+    }
+  json_node_take_array (node, array);
+  return node;
+}
+
 static JsonNode *
 node_from_array (CliModel   *model,
                  const char *name,
@@ -136,6 +161,8 @@ node_from_array (CliModel   *model,
 
       return json_node_init_string (json_node_alloc (), text);
     }
+  if (g_strcmp0 (name, "DependsOn") == 0 && g_variant_is_of_type (value, G_VARIANT_TYPE ("a{os}")))
+    return node_from_dependencies (model, value);
   if (g_variant_is_of_type (value, G_VARIANT_TYPE_DICTIONARY))
     return node_from_dictionary (model, name, value);
   array = json_array_new ();

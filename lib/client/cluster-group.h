@@ -72,5 +72,56 @@ ClusterResourceObject *cluster_group_create_resource_sync   (ClusterGroup  *self
                                                              GCancellable  *cancellable,
                                                              GError       **error);
 
+/**
+ * ClusterDependencyFlags:
+ * @CLUSTER_DEPENDENCY_NONE: the provider is mandatory, and may run on any node
+ * @CLUSTER_DEPENDENCY_SAME_NODE: the provider must run on the same node
+ * @CLUSTER_DEPENDENCY_PRIMARY: the provider is the primary of a clone
+ * @CLUSTER_DEPENDENCY_OPTIONAL: the dependency only orders starts and stops
+ *
+ * The kind of a dependency between groups.
+ *
+ * Since: 0.2
+ */
+typedef enum /*< flags >*/
+{
+  CLUSTER_DEPENDENCY_NONE = 0,
+  CLUSTER_DEPENDENCY_SAME_NODE = 1 << 0,
+  CLUSTER_DEPENDENCY_PRIMARY = 1 << 1,
+  CLUSTER_DEPENDENCY_OPTIONAL = 1 << 2,
+} ClusterDependencyFlags;
+
+gboolean        cluster_group_get_dependency_flags (ClusterGroup *self, ClusterGroup *provider, ClusterDependencyFlags *flags);
+void            cluster_group_add_dependency_async (ClusterGroup *self,
+                                                    ClusterGroup *provider,
+                                                    ClusterDependencyFlags flags,
+                                                    GVariant *options,
+                                                    GCancellable *cancellable,
+                                                    GAsyncReadyCallback callback,
+                                                    gpointer user_data);
+ClusterOutcome *cluster_group_add_dependency_finish (ClusterGroup *self,
+                                                     GAsyncResult *result,
+                                                     GError **error);
+ClusterOutcome *cluster_group_add_dependency_sync (ClusterGroup *self,
+                                                   ClusterGroup *provider,
+                                                   ClusterDependencyFlags flags,
+                                                   GVariant *options,
+                                                   GCancellable *cancellable,
+                                                   GError **error);
+void            cluster_group_remove_dependency_async (ClusterGroup *self,
+                                                       ClusterGroup *provider,
+                                                       GVariant *options,
+                                                       GCancellable *cancellable,
+                                                       GAsyncReadyCallback callback,
+                                                       gpointer user_data);
+ClusterOutcome *cluster_group_remove_dependency_finish (ClusterGroup *self,
+                                                        GAsyncResult *result,
+                                                        GError **error);
+ClusterOutcome *cluster_group_remove_dependency_sync (ClusterGroup *self,
+                                                      ClusterGroup *provider,
+                                                      GVariant *options,
+                                                      GCancellable *cancellable,
+                                                      GError **error);
+
 #pragma GCC visibility pop
 G_END_DECLS

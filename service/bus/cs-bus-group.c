@@ -3,6 +3,7 @@
 
 #include "cs-bus-render.h"
 #include "cs-bus-values.h"
+#include "cs-group-links.h"
 #include "cs-maintenance.h"
 
 static void
@@ -16,15 +17,37 @@ add_resources (CsBusTable *values,
   cs_bus_values_add_paths (values, "Resources", CS_OBJECT_RESOURCE, (const char *const *) ids->pdata, ids->len);
 }
 
+static void
+add_links (CsBusTable *values,
+           CsModel    *model,
+           CsGroup    *group)
+{
+  const GArray *links = cs_group_links_get (model, group);
+  const GPtrArray *dependents = cs_group_links_get_dependent_ids (model, group);
+  GVariantBuilder builder;
+
+  g_variant_builder_init (&builder, G_VARIANT_TYPE ("a{os}"));
+  for (guint i = 0; i < links->len; i++)
+    {
+      g_autofree char *path = cs_path_build (CS_OBJECT_GROUP, g_array_index (links, CsLink, i).provider);
+
+      g_variant_builder_add (&builder, "{os}", path, cs_link_flags_to_string (g_array_index (links, CsLink, i).flags));
+    }
+  cs_bus_table_add (values, "DependsOn", g_variant_builder_end (&builder));
+  cs_bus_values_add_paths (values, "Dependents", CS_OBJECT_GROUP, (const char *const *) dependents->pdata, dependents->len);
+}
+
 /**
  * cs_bus_render_group:
  * @values: a table that is being filled
+ * @model: the model
  * @group: a group
  *
  * Adds the properties of org.cluster.Group.
  */
 void
 cs_bus_render_group (CsBusTable *values,
+                     CsModel    *model,
                      CsGroup    *group)
 {
   g_autofree const char **owners = cs_properties_get_strv (&group->properties, CS_GROUP_PREFERRED_OWNERS);
@@ -40,4 +63,5 @@ cs_bus_render_group (CsBusTable *values,
   cs_bus_values_add_paths (values, "PreferredOwners", CS_OBJECT_NODE, owners, -1);
   cs_bus_values_add_times (values, "Failures", group->failovers);
   add_resources (values, group);
+  add_links (values, model, group);
 }

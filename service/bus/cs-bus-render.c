@@ -39,7 +39,7 @@ add_one_of_many (CsBusTable   *values,
   if (kind == CS_OBJECT_NODE && (object = cs_model_get_node (model, id)) != NULL)
     cs_bus_render_node (begin (values, "org.cluster.Node"), model, object);
   else if (kind == CS_OBJECT_GROUP && (object = cs_model_get_group (model, id)) != NULL)
-    cs_bus_render_group (begin (values, "org.cluster.Group"), object);
+    cs_bus_render_group (begin (values, "org.cluster.Group"), model, object);
   else if (kind == CS_OBJECT_RESOURCE && (object = cs_model_get_resource (model, id)) != NULL)
     cs_bus_render_resource (begin (values, "org.cluster.Resource"), model, object);
   else if (kind == CS_OBJECT_RESOURCE_TYPE && (object = cs_model_get_type_by_name (model, id)) != NULL)

@@ -12,7 +12,7 @@ void     cs_bus_render_quorum            (CsBusTable *values, CsBusFacts *facts)
 void     cs_bus_render_database          (CsBusTable *values, CsModel *model, CsBusFacts *facts);
 void     cs_bus_render_setup             (CsBusTable *values, CsBusFacts *facts);
 void     cs_bus_render_node              (CsBusTable *values, CsModel *model, CsNode *node);
-void     cs_bus_render_group             (CsBusTable *values, CsGroup *group);
+void     cs_bus_render_group             (CsBusTable *values, CsModel *model, CsGroup *group);
 void     cs_bus_render_resource          (CsBusTable *values, CsModel *model, CsResource *resource);
 void     cs_bus_render_resource_type     (CsBusTable *values, CsModel *model, CsResourceType *type);
 void     cs_bus_render_fence_device      (CsBusTable *values, CsModel *model, CsFenceDevice *device);

@@ -5,6 +5,7 @@
 
 #include "cluster-spelling.h"
 #include "cs-config-schema.h"
+#include "cs-group-links.h"
 
 /*
  * What configuration format 2 knows beyond the property tables of the model. A new property needs nothing here, unless
@@ -26,6 +27,7 @@ const CsConfigKind cs_config_kinds[] = {
 static const CsConfigReference references[] = {
   { CS_OBJECT_NODE, "FenceLevels", CS_OBJECT_FENCE_DEVICE },
   { CS_OBJECT_GROUP, "PreferredOwners", CS_OBJECT_NODE },
+  { CS_OBJECT_GROUP, "DependsOn", CS_OBJECT_GROUP },
   { CS_OBJECT_RESOURCE, "Group", CS_OBJECT_GROUP },
   { CS_OBJECT_RESOURCE, "DependencyExpression", CS_OBJECT_RESOURCE, .is_expression = TRUE },
   { CS_OBJECT_RESOURCE, "PossibleOwners", CS_OBJECT_NODE, .is_set = TRUE },
@@ -166,10 +168,24 @@ translate_expression (CsObjectKind target,
   return g_variant_ref_sink (g_variant_new_take_string (cs_expression_to_string (expression)));
 }
 
+/* An entry of DependsOn. Its words get their usual spelling, so that the spelling in a file changes nothing. */
+static GVariant *
+translate_link (CsObjectKind target, GVariant *entry, CsConfigTranslate translate, gpointer user_data, GError **error)
+{
+  const char *provider, *words;
+  CsLinkFlags flags;
+
+  g_variant_get (entry, "{&s&s}", &provider, &words);
+  provider = translate (target, provider, user_data, error);
+  if (provider == NULL || !cs_link_flags_parse (words, &flags, error))
+    return NULL;
+  return g_variant_ref_sink (g_variant_new ("{ss}", provider, cs_link_flags_to_string (flags)));
+}
+
 /**
  * cs_config_translate:
  * @reference: a property that refers to objects
- * @value: its value: a string, or lists of strings
+ * @value: its value: a string, lists of strings, or the dictionary of DependsOn
  * @translate: (scope call): called for each id or name
  * @user_data: for @translate
  * @error: from @translate; %CLUSTER_ERROR_INVALID_ARGUMENT for a malformed expression
@@ -187,6 +203,8 @@ cs_config_translate (const CsConfigReference *reference,
 
   if (reference->is_expression)
     return translate_expression (reference->target, g_variant_get_string (value, NULL), translate, user_data, error);
+  if (g_variant_is_of_type (value, G_VARIANT_TYPE ("{ss}")))
+    return translate_link (reference->target, value, translate, user_data, error);
   if (g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
     {
       const char *word = translate (reference->target, g_variant_get_string (value, NULL), user_data, error);

@@ -7,6 +7,7 @@
 #include "cluster-plain-value.h"
 #include "cluster-spelling.h"
 #include "cs-config-values.h"
+#include "cs-group-links.h"
 
 /* Turns the lines of one section of format 2 into typed values. */
 
@@ -141,6 +142,23 @@ add_member (CsConfigValue *value, const CsConfigEntry *entry, GError **error)
                                                entry->member);
 }
 
+/* A line of DependsOn names a group. The strings that it stores outlive the values. */
+static gboolean
+add_link (CsConfigValues *self, CsConfigValue *value, const CsConfigEntry *entry, GError **error)
+{
+  const CsConfigObject *provider = cs_config_objects_find (self->objects, CS_OBJECT_GROUP, entry->member, error);
+  CsConfigEntry stored = *entry;
+  CsLinkFlags flags = 0;
+
+  if (provider == NULL || (entry->text != NULL && !cs_link_flags_parse (entry->text, &flags, error)))
+    return FALSE;
+  if (value->members != NULL && g_hash_table_contains (value->members, provider->id))
+    return cs_config_syntax_refuse (error, _("%s contains “%s” twice. Remove one of them"), entry->name, entry->member);
+  stored.member = (char *) provider->id;
+  stored.text = entry->text != NULL ? (char *) cs_link_flags_to_string (flags) : NULL;
+  return add_member (value, &stored, error);
+}
+
 static gboolean
 read_entry (CsConfigValues *self, const CsConfigEntry *entry, GError **error)
 {
@@ -163,6 +181,8 @@ read_entry (CsConfigValues *self, const CsConfigEntry *entry, GError **error)
       *value = (CsConfigValue){ entry->line, target.spec };
       g_hash_table_insert (self->values, g_steal_pointer (&path), value);
     }
+  if (target.member != NULL && !target.is_private && g_str_equal (target.name, "DependsOn"))
+    return add_link (self, value, entry, error);
   if (target.member != NULL)
     return add_member (value, entry, error);
   if (entry->text == NULL)

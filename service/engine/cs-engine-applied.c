@@ -20,10 +20,12 @@
 #include "cs-maintenance-mode.h"
 #include "cs-monitoring.h"
 #include "cs-ownership.h"
+#include "cs-phase-keeper.h"
 #include "cs-probe-triggers.h"
 #include "cs-record.h"
 #include "cs-regroup.h"
 #include "cs-retry.h"
+#include "cs-rivals.h"
 #include "cs-run.h"
 #include "cs-watch.h"
 
@@ -148,6 +150,8 @@ note_group (CsEngine *self, CsGroup *group, const char *property)
                                                      "AutoFailback", "FailbackWindow", "FailoverPeriodMs",
                                                      "Failovers",    "Hold",           NULL };
 
+  cs_phase_keeper_note_change (self, group, property);
+  cs_rivals_note_change (self, group, property);
   if (group == NULL)
     return;
   if (g_str_equal (property, "Owner"))

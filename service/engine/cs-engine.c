@@ -29,6 +29,7 @@
 #include "cs-moves.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
+#include "cs-phase-keeper.h"
 #include "cs-plan.h"
 #include "cs-presence.h"
 #include "cs-probe-decide.h"
@@ -42,6 +43,7 @@
 #include "cs-remote-state.h"
 #include "cs-resource-config.h"
 #include "cs-retry.h"
+#include "cs-rivals.h"
 #include "cs-run.h"
 #include "cs-self-fencing.h"
 #include "cs-shutdown-state.h"
@@ -159,6 +161,26 @@ is_blocked (CsEngine *self,
   return FALSE;
 }
 
+/* A group that waits for another group is pending if waiting helps, and blocked if not. */
+static CsGroupState
+consider_other_groups (CsEngine     *self,
+                       CsGroup      *group,
+                       CsGroupState  state)
+{
+  g_autofree char *waits = NULL, *blocked = NULL;
+  gboolean is_missed = FALSE;
+
+  if (!self->is_settled || (state != CS_GROUP_OFFLINE && state != CS_GROUP_PARTIAL))
+    return state;
+  waits = cs_decide_why_group_waits (self, group);
+  for (guint i = 0; waits != NULL && i < group->resources->len; i++)
+    is_missed |= ((CsResource *) group->resources->pdata[i])->state == CS_RESOURCE_OFFLINE && cs_decide_wants (self, group->resources->pdata[i]);
+  if (!is_missed)
+    return state;
+  blocked = cs_decide_why_group_is_blocked (self, group);
+  return blocked != NULL ? CS_GROUP_BLOCKED : CS_GROUP_PENDING;
+}
+
 static void
 derive_group_state (CsEngine *self,
                     CsGroup  *group)
@@ -168,6 +190,7 @@ derive_group_state (CsEngine *self,
 
   if ((state == CS_GROUP_OFFLINE || state == CS_GROUP_PARTIAL) && cs_probes_why_no_start (self, group) != NULL)
     state = CS_GROUP_PENDING;
+  state = consider_other_groups (self, group, state);
   reason = cs_reason_of_group (self, group, state);
   if (state == group->state && g_strcmp0 (reason, group->reason) == 0)
     return;
@@ -360,6 +383,8 @@ cs_engine_take_actions (CsEngine      *self,
       cs_probes_look_at_group (self, group);
       cs_moves_check_target (self, group);
       cs_retry_look (self, group);
+      cs_rivals_look (self, group);
+      cs_phase_keeper_look (self, group);
       cs_reconcile_group (self, group);
       derive_group_state (self, group);
       cs_moves_look (self, group);

@@ -40,6 +40,9 @@ const ClusterPropertySpec cs_group_specs[] = {
   [CS_GROUP_DRAINED_FROM] = { "DrainedFrom", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Node that the group was drained from and may fail back to") },
   [CS_GROUP_LAST_OWNER] = { "LastOwner", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Last node that owned the group") },
   [CS_GROUP_CHOSEN_OWNER] = { "ChosenOwner", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Node that an operator moved the group to; the group stays there until a preferred node comes back") },
+  [CS_GROUP_DEPENDS_ON] = { "DependsOn", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN | CS_PROPERTY_LEVEL_3, N_("Groups that this group depends on") },
+  [CS_GROUP_ENFORCE_ANTI_AFFINITY] = { "EnforceAntiAffinity", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_3, N_("Never run on the same node as a group that shares an AntiAffinity tag") },
+  [CS_GROUP_PHASE] = { "Phase", "(ttsb)", "(@t 0, @t 0, '', false)", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("State that the owner has recorded for dependencies between groups") },
   { NULL },
 };
 

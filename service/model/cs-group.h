@@ -36,6 +36,9 @@ enum
   CS_GROUP_DRAINED_FROM,
   CS_GROUP_LAST_OWNER,
   CS_GROUP_CHOSEN_OWNER,
+  CS_GROUP_DEPENDS_ON,
+  CS_GROUP_ENFORCE_ANTI_AFFINITY,
+  CS_GROUP_PHASE,
 };
 
 extern const ClusterPropertySpec cs_group_specs[];

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-group-links.h"
 #include "cs-model-private.h"
 
 /* How a resource hangs together with its group, its type and what it depends on. */
@@ -132,4 +133,24 @@ cs_model_unlink_type (CsModel        *self,
 {
   for (guint i = 0; type != NULL && i < type->resources->len; i++)
     ((CsResource *) type->resources->pdata[i])->type = NULL;
+}
+
+/* Brings the index of dependencies between groups up to date. */
+void
+cs_model_link_groups (CsModel *self, CsTouched *touched)
+{
+  g_autoptr(GHashTable) changed = NULL;
+  GHashTableIter iter;
+  gpointer id;
+
+  if (g_hash_table_size (touched->ids[CS_OBJECT_GROUP]) == 0)
+    return;
+  changed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_hash_table_iter_init (&iter, touched->ids[CS_OBJECT_GROUP]);
+  while (g_hash_table_iter_next (&iter, &id, NULL))
+    cs_group_links_update (self->group_links, id, cs_model_get_group (self, id), changed);
+  g_hash_table_iter_init (&iter, changed);
+  while (g_hash_table_iter_next (&iter, &id, NULL))
+    if (cs_model_get_group (self, id) != NULL)
+      cs_touched_note (touched, CS_OBJECT_GROUP, id);
 }

@@ -352,6 +352,7 @@ load_touched (CsModel *self,
     }
   for (guint i = 0; i < G_N_ELEMENTS (cs_folders); i++)
     load_folder (self, &cs_folders[i], touched);
+  cs_model_link_groups (self, touched);
   link_touched (self, touched);
   cs_mount_order_link (self, touched);
   tell_touched (self, touched);

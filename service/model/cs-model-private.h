@@ -29,6 +29,7 @@ struct _CsModel
   GHashTable *jobs;            /* id -> CsJob */
   GHashTable *missing;         /* set of ids that do not exist: resources that an expression names, groups that a resource names */
   GHashTable *names;           /* "KIND/NAME" -> id */
+  struct _CsGroupLinks *group_links;
   gboolean is_on_trial;        /* see cs-trial.h */
   CsTouched touched;           /* by the last transaction */
 };
@@ -42,6 +43,7 @@ void            cs_model_emit_removed (CsModel *self, CsObjectKind kind, const c
 void            cs_model_link_resource    (CsModel *self, CsResource *resource, CsTouched *touched);
 void            cs_model_link_group       (CsModel *self, CsResource *resource, CsGroup *group, CsTouched *touched);
 void            cs_model_link_type        (CsModel *self, CsResource *resource, CsResourceType *type, CsTouched *touched);
+void            cs_model_link_groups      (CsModel *self, CsTouched *touched);
 void            cs_model_unlink_providers (CsModel *self, CsResource *resource, CsTouched *touched);
 void            cs_model_unlink_type      (CsModel *self, CsResourceType *type);
 

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-group-links.h"
 #include "cs-level.h"
 #include "cs-model-private.h"
 
@@ -55,6 +56,7 @@ cs_model_finalize (GObject *object)
   g_hash_table_unref (self->fence_devices);
   g_hash_table_unref (self->jobs);
   g_hash_table_unref (self->missing);
+  cs_group_links_free (self->group_links);
   g_hash_table_unref (self->names);
   g_hash_table_unref (self->cluster_private);
   cs_properties_clear (&self->cluster);
@@ -90,6 +92,7 @@ cs_model_init (CsModel *self)
   self->interfaces = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_network_interface_free);
   self->jobs = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_job_free);
   self->missing = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->group_links = cs_group_links_new ();
   self->names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->cluster_private = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
   cs_property_table_init (&self->tables[CS_OBJECT_CLUSTER], cs_cluster_specs);

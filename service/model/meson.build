@@ -11,6 +11,7 @@ model_dep = declare_dependency(
     'cs-fence-device.c',
     'cs-fence-parameters.c',
     'cs-fence-targets.c',
+    'cs-group-links.c',
     'cs-group.c',
     'cs-job.c',
     'cs-key.c',

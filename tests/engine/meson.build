@@ -25,6 +25,7 @@ team_dep = declare_dependency(
     'team-calls.c',
     'team-check.c',
     'team-fence.c',
+    'team-links.c',
     'team-log.c',
     'team-monitor.c',
     'team-nodes.c',
@@ -40,6 +41,11 @@ team_dep = declare_dependency(
 foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'quorum', 'remains', 'self-fencing', 'team-explain', 'weights']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: name == 'failover' ? ['engine', 'slow'] : ['engine']) # it simulates days
+endforeach
+
+foreach name : ['depend', 'ties']
+  test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
+    suite: 'engine')
 endforeach
 
 test('engine-protection', executable('test-engine-protection', 'test-engine-protection.c', include_directories: root_inc, dependencies: team_dep),

@@ -13,6 +13,8 @@
 #include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
+#include "cs-providers.h"
+#include "cs-rivals.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 
@@ -64,12 +66,15 @@ is_left_alone (CsEngine   *self,
   return cs_group_is_maintained (resource->group) && !self->shutdown->is_begun && lease_allows (self, resource->group);
 }
 
-/* Whether the group may run here at this moment: it is not on its way to another node, and this one has not lost its lease. */
+/* Whether the group may run here at this moment: it is not moving, no provider or rival stops it, and this node has its lease. */
 static gboolean
 may_run (CsEngine   *self,
          CsResource *resource)
 {
   if (cs_ownership_is_moving (resource->group) && !cs_engine_group_run (resource->group)->is_turning_back)
+    return FALSE;
+  if (cs_ownership_is_mine (self, resource->group)
+      && (cs_engine_group_run (resource->group)->phase.is_unsupported || cs_engine_group_run (resource->group)->seat.is_denied))
     return FALSE;
   return lease_allows (self, resource->group);
 }
@@ -128,6 +133,14 @@ cs_decide_is_satisfied (CsEngine   *self,
                         CsResource *resource)
 {
   return clauses_hold (self, resource, is_online);
+}
+
+/* Whether it depends on a resource that is not meant to be online. */
+gboolean
+cs_decide_lacks_wanted_provider (CsEngine   *self,
+                                 CsResource *resource)
+{
+  return !clauses_hold (self, resource, cs_decide_wants);
 }
 
 /* Whether one may be started on it: it is online and is not about to stop. */
@@ -283,6 +296,26 @@ owner_forbids (CsEngine *self,
   return cs_ownership_is_mine (self, group) ? cs_lease_why_no_start (self) : NULL;
 }
 
+/* Returns: (transfer full) (nullable): which other group keeps this one from starting now. Only its owner knows. */
+char *
+cs_decide_why_group_waits (CsEngine *self,
+                           CsGroup  *group)
+{
+  char *why = cs_rivals_why_no_start (self, group);
+
+  return why != NULL ? why : cs_providers_why_no_start (self, group);
+}
+
+/* Returns: (transfer full) (nullable): which other group keeps this one from starting until something is fixed */
+char *
+cs_decide_why_group_is_blocked (CsEngine *self,
+                                CsGroup  *group)
+{
+  char *why = cs_rivals_why_blocked (self, group);
+
+  return why != NULL ? why : cs_providers_why_blocked (self, group);
+}
+
 static char *
 held_back (CsEngine   *self,
            CsResource *resource)
@@ -311,7 +344,9 @@ held_back (CsEngine   *self,
     return cs_phrase_with_hint (
       _("not restarted during maintenance"),
       CS_FORMAT (_("run: cluster resource maintenance %s off"), CS_WORD (cs_resource_get_name (resource))));
-  return g_strdup (cs_probes_why_no_start (self, resource->group));
+  if (cs_probes_why_no_start (self, resource->group) != NULL)
+    return g_strdup (cs_probes_why_no_start (self, resource->group));
+  return cs_decide_why_group_waits (self, resource->group);
 }
 
 /* Whether its node, or the lack of a module there, keeps it from coming online, whatever one waits for. */
@@ -331,6 +366,7 @@ cs_decide_is_blocked (CsEngine   *self,
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
   gboolean is_held = resource->group != NULL && g_variant_n_children (cs_properties_get (&resource->group->properties, CS_GROUP_HOLD)) > 0;
+  g_autofree char *of_group = NULL;
 
   if (!self->is_settled || run->is_failing_over || (resource->group != NULL && cs_ownership_is_moving (resource->group)))
     return FALSE;
@@ -338,7 +374,8 @@ cs_decide_is_blocked (CsEngine   *self,
     return TRUE;
   if (resource->state == CS_RESOURCE_FAILED && (is_held || cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE)))
     return TRUE;
-  return cs_decide_is_forbidden (self, resource);
+  of_group = resource->group != NULL ? cs_decide_why_group_is_blocked (self, resource->group) : NULL;
+  return of_group != NULL || cs_decide_is_forbidden (self, resource);
 }
 
 /* Whether a resource that is down and wanted may start now; else the reason in @why_not, for people. */

@@ -14,5 +14,8 @@ gboolean cs_decide_is_forbidden (CsEngine *self, CsResource *resource);
 gboolean cs_decide_is_blocked (CsEngine *self, CsResource *resource);
 gboolean cs_decide_may_start (CsEngine *self, CsResource *resource, char **why_not);
 gboolean cs_decide_is_due (CsEngine *self, CsResource *resource);
+gboolean cs_decide_lacks_wanted_provider (CsEngine *self, CsResource *resource);
+char *cs_decide_why_group_waits (CsEngine *self, CsGroup *group);
+char *cs_decide_why_group_is_blocked (CsEngine *self, CsGroup *group);
 
 G_END_DECLS

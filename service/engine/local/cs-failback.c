@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-agreed-time.h"
+#include "cs-colocation.h"
 #include "cs-commit.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
@@ -18,6 +19,7 @@
 #include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
+#include "cs-ties.h"
 #include "cs-timers.h"
 
 /*
@@ -29,9 +31,9 @@
 #define LOOK_AGAIN_US (60 * G_USEC_PER_SEC)
 #define HOUR_S 3600
 
-static gboolean
-is_in_window (CsEngine *self,
-              CsGroup  *group)
+gboolean
+cs_failback_is_in_window (CsEngine *self,
+                          CsGroup  *group)
 {
   gint64 local_s = cs_agreed_time_get (self) / G_USEC_PER_SEC + self->failback->utc_offset_s;
   int hour = (int) (local_s / HOUR_S % 24), from, to;
@@ -74,13 +76,38 @@ may_go_back_to (CsEngine    *self,
                 CsNode      *node)
 {
   g_autofree char *why_not = NULL;
+  g_autoptr(GPtrArray) members = NULL;
 
   if (g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_FAILBACK), "none"))
     return FALSE;
   if (is_chosen (self, group) && changed_at (self, CS_OBJECT_NODE, node->id, "Membership") < cs_ownership_get_token (self, group))
     return FALSE;
   why_not = cs_placement_why_not (placement, group, node);
-  return why_not == NULL && !cs_placement_is_crossed (placement, group, node);
+  if (why_not == NULL)
+    why_not = cs_colocation_why_not (placement, group, node);
+  members = cs_ties_collect (self->model, group);
+  for (guint i = 0; i < members->len; i++)
+    if (cs_placement_is_crossed (placement, members->pdata[i], node))
+      return FALSE;
+  return why_not == NULL;
+}
+
+/* Microseconds until no group of the tie has a recent failure on the node. */
+static gint64
+get_barred (CsEngine *self,
+            CsGroup  *group,
+            CsNode   *node)
+{
+  g_autoptr(GPtrArray) members = cs_ties_collect (self->model, group);
+  gint64 longest_us = 0;
+
+  for (guint i = 0; i < members->len; i++)
+    {
+      gint64 barred_us = cs_failover_get_barred (self, members->pdata[i], node);
+
+      longest_us = MAX (longest_us, barred_us);
+    }
+  return longest_us;
 }
 
 /* The first in the list of preferred owners, before the owner itself, that can own it. @wait_us: (inout): lowered when one can in so much time. */
@@ -99,7 +126,7 @@ better_node (CsEngine    *self,
 
       if (node == NULL || !may_go_back_to (self, placement, group, node))
         continue;
-      barred_us = cs_failover_get_barred (self, group, node);
+      barred_us = get_barred (self, group, node);
       if (barred_us == 0)
         return node;
       *wait_us = MIN (*wait_us, barred_us);
@@ -116,19 +143,21 @@ cs_failback_get_target (CsEngine    *self,
 {
   CsNode *node;
 
-  if (!cs_properties_get_boolean (&group->properties, CS_GROUP_AUTO_FAILBACK) || cs_group_is_held (group) || cs_ownership_is_moving (group))
+  if (!cs_properties_get_boolean (&group->properties, CS_GROUP_AUTO_FAILBACK) || cs_group_is_held (group) || cs_ownership_is_moving (group)
+      || cs_ties_get_leader (self->model, group) != group)
     return NULL;
   node = better_node (self, placement, group, wait_us);
-  if (node == NULL || is_in_window (self, group))
+  if (node == NULL || cs_failback_is_in_window (self, group))
     return node;
   *wait_us = MIN (*wait_us, LOOK_AGAIN_US);
   return NULL;
 }
 
 static void
-go_back (CsEngine *self,
-         CsGroup  *group,
-         CsNode   *node)
+go_back (CsEngine    *self,
+         CsPlacement *placement,
+         CsGroup     *group,
+         CsNode      *node)
 {
   CsTransaction *change = cs_engine_new_change (self, NULL);
   const char *why = _("failback to a preferred owner");
@@ -142,6 +171,7 @@ go_back (CsEngine *self,
   cs_ownership_send (self, change, group, node, why);
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "failback", group->path, cs_group_get_name (group), "AutoFailback",
                                                   g_variant_dict_end (&inputs), message));
+  cs_colocation_send_companions (placement, change, group, node, FALSE);
   cs_moves_commit (self, group, change);
 }
 
@@ -166,7 +196,7 @@ cs_failback_look (CsEngine *self)
       node = cs_failback_get_target (self, placement, groups->pdata[i], &wait_us);
       if (node == NULL)
         continue;
-      go_back (self, groups->pdata[i], node);
+      go_back (self, placement, groups->pdata[i], node);
       cs_placement_assign (placement, groups->pdata[i], node);
     }
   if (wait_us != G_MAXINT64) /* the wall clock may be set meanwhile */

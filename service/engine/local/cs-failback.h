@@ -11,6 +11,7 @@ typedef struct _CsFailback
 } CsFailback;
 
 CsNode *cs_failback_get_target (CsEngine *self, CsPlacement *placement, CsGroup *group, gint64 *wait_us);
+gboolean cs_failback_is_in_window (CsEngine *self, CsGroup *group);
 void cs_failback_look (CsEngine *self);
 
 G_END_DECLS

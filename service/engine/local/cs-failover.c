@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-colocation.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
@@ -43,6 +44,7 @@ send_away (CsEngine   *self,
 {
   CsGroup *group = resource->group;
   CsTransaction *change = cs_engine_new_change (self, NULL);
+  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
   g_autofree char *reason = g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (resource), why);
   g_autofree char *message = g_strdup_printf (_("Group “%s” is failing over to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (place->node), reason);
   GVariant *event = g_variant_ref_sink (cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "failover", group->path, cs_group_get_name (group), place->rule,
@@ -53,6 +55,7 @@ send_away (CsEngine   *self,
   cs_failover_note (self, change, group, resource->state == CS_RESOURCE_FAILED);
   cs_transaction_add_event (change, event);
   g_variant_unref (event);
+  cs_colocation_send_companions (placement, change, group, place->node, FALSE);
   cs_moves_commit (self, group, change);
 }
 

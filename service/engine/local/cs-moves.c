@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-colocation.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
@@ -13,6 +14,7 @@
 #include "cs-placement.h"
 #include "cs-record.h"
 #include "cs-run.h"
+#include "cs-ties.h"
 
 /*
  * A group on its way to another node: the log says where to; its owner takes it offline, whatever is wanted, and then hands it over. When
@@ -60,22 +62,39 @@ is_all_down (CsGroup *group)
 }
 
 static void
-hand_over (CsEngine *self,
-           CsGroup  *group,
-           CsNode   *target)
+add_hand_over (CsEngine      *self,
+               CsTransaction *change,
+               CsGroup       *group,
+               CsNode        *target)
 {
-  CsTransaction *change = cs_engine_new_change (self, NULL);
   g_autofree char *message = g_strdup_printf (_("Group “%s” moved to node “%s”"), cs_group_get_name (group), cs_node_get_name (target));
   GVariantDict inputs;
 
   g_variant_dict_init (&inputs, NULL);
   g_variant_dict_insert (&inputs, "node", "s", cs_node_get_name (target));
-  cs_engine_send_record (self); /* that the last of it is offline comes first */
   cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
-  cs_ownership_require_node (self, change, target);
   cs_ownership_give (self, change, group, target);
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "group-moved", group->path, cs_group_get_name (group), NULL,
                                                   g_variant_dict_end (&inputs), message));
+}
+
+/* Groups that are tied to one node change their owner together, when the last of them is down. */
+static void
+hand_over (CsEngine *self,
+           CsGroup  *group,
+           CsNode   *target)
+{
+  g_autoptr(GPtrArray) movers = cs_ties_list_fellow_movers (self->model, group);
+  CsTransaction *change;
+
+  for (guint i = 0; i < movers->len; i++)
+    if (!is_all_down (movers->pdata[i]) || cs_engine_group_run (movers->pdata[i])->is_change_asked)
+      return;
+  change = cs_engine_new_change (self, NULL);
+  cs_engine_send_record (self); /* that the last of it is offline comes first */
+  cs_ownership_require_node (self, change, target);
+  for (guint i = 0; i < movers->len; i++)
+    add_hand_over (self, change, movers->pdata[i], target);
   cs_moves_commit (self, group, change);
 }
 
@@ -87,11 +106,15 @@ turn_back (CsEngine   *self,
            const char *why)
 {
   CsTransaction *change = cs_engine_new_change (self, NULL);
+  g_autoptr(GPtrArray) movers = cs_ties_list_fellow_movers (self->model, group);
   const char *name = target != NULL ? cs_node_get_name (target) : cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO);
   g_autofree char *message = g_strdup_printf (_("Group “%s” cannot move to node “%s”: %s"), cs_group_get_name (group), name, why);
 
-  cs_ownership_call_back (self, change, group);
-  cs_failover_take_back (self, change, group);
+  for (guint i = 0; i < movers->len; i++)
+    {
+      cs_ownership_call_back (self, change, movers->pdata[i]);
+      cs_failover_take_back (self, change, movers->pdata[i]);
+    }
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "move-ended", group->path, cs_group_get_name (group), "NotPossibleOwner", NULL, message));
   cs_moves_commit (self, group, change);
 }
@@ -116,6 +139,8 @@ cs_moves_check_target (CsEngine *self,
     return;
   placement = cs_placement_new (self, NULL);
   why_not = target == NULL ? g_strdup (_("the node no longer exists")) : cs_placement_why_not (placement, group, target);
+  if (why_not == NULL)
+    why_not = cs_colocation_why_not_alone (placement, group, target);
   if (why_not == NULL)
     return;
   cs_engine_group_run (group)->is_turning_back = TRUE;

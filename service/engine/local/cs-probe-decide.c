@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-colocation.h"
 #include "cs-commit.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
@@ -266,6 +267,7 @@ static void
 hand_over (Decision *decision, CsNode *node)
 {
   CsEngine *self = decision->engine;
+  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
   CsGroup *group = decision->group;
   CsTransaction *change = cs_engine_new_change (self, NULL);
   g_autofree char *message = g_strdup_printf (_("Group “%s” was assigned to node “%s”, where it is already running"),
@@ -281,6 +283,7 @@ hand_over (Decision *decision, CsNode *node)
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "group-moved", group->path,
                                                   cs_group_get_name (group), "AlreadyRunning",
                                                   g_variant_dict_end (&inputs), message));
+  cs_colocation_send_companions (placement, change, group, node, FALSE);
   cs_moves_commit (self, group, change);
 }
 

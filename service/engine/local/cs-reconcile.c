@@ -13,6 +13,7 @@
 #include "cs-moves.h"
 #include "cs-object-keys.h"
 #include "cs-presence.h"
+#include "cs-providers.h"
 #include "cs-reconcile.h"
 #include "cs-remains.h"
 #include "cs-retry-state.h"
@@ -62,7 +63,7 @@ look_at_running (CsEngine *self, CsResource *resource)
 {
   gboolean is_starting = resource->state == CS_RESOURCE_ONLINE_PENDING;
 
-  if (!self->is_settled || cs_decide_stays (self, resource) || !cs_decide_may_stop (self, resource))
+  if (!self->is_settled || cs_decide_stays (self, resource) || !cs_decide_may_stop (self, resource) || !cs_providers_may_stop (self, resource->group))
     return;
   cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, NULL);
   cs_engine_give_order (self, resource, is_starting ? CS_ORDER_TERMINATE : CS_ORDER_OFFLINE);

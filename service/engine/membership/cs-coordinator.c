@@ -11,6 +11,7 @@
 #include "cs-fencing-decide.h"
 #include "cs-node-loss.h"
 #include "cs-presence.h"
+#include "cs-relocation.h"
 #include "cs-self-fencing-wait.h"
 #include "cs-shutdown.h"
 
@@ -53,6 +54,8 @@ cs_coordinator_look (CsEngine *self)
   cs_node_loss_decide (&decision);
   cs_fencing_decide (&decision);
   cs_drain_decide (&decision);
+  if (decision.change == NULL)
+    cs_relocation_decide (&decision);
   if (decision.change != NULL)
     {
       self->coordinator->is_deciding = TRUE;

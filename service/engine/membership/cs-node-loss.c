@@ -148,15 +148,14 @@ place_group (CsDecision  *self,
     return; /* as before */
   if (owner != NULL && !self->is_cold && cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0) /* it never starts by itself */
     cs_decision_set (self, CS_OBJECT_GROUP, group->id, "ColdHeld", g_variant_new_uint64 (G_MAXUINT64));
+  if (place.node != NULL)
+    cs_placement_assign (placement, group, place.node);
   if (place.node == owner)
     return; /* it comes back where it was */
   if (owner != NULL)
     cs_decision_require_node (self, owner);
   if (place.node != NULL)
-    {
-      cs_decision_require_node (self, place.node);
-      cs_placement_assign (placement, group, place.node);
-    }
+    cs_decision_require_node (self, place.node);
   if (which == CS_PLACE_NODE_LOSS)
     cs_failover_note (engine, cs_decision_get_change (self), group, FALSE);
   cs_ownership_give (engine, cs_decision_get_change (self), group, place.node);
@@ -187,6 +186,7 @@ cs_node_loss_decide (CsDecision *self)
   g_autoptr(CsPlacement) placement = cs_placement_new (self->engine, self->admitted);
   g_autoptr(GPtrArray) groups = cs_model_list (self->engine->model, CS_OBJECT_GROUP);
 
+  placement->is_recovery = TRUE;
   g_ptr_array_sort (groups, cs_engine_compare_priorities);
   for (guint i = 0; i < groups->len; i++)
     {

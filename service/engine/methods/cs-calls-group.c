@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-asked.h"
+#include "cs-calls-depend.h"
 #include "cs-calls-move.h"
 #include "cs-calls-resource.h"
 #include "cs-calls-submit.h"
@@ -84,6 +85,7 @@ cs_method_group_online (CsEngine  *self,
   cs_engine_unset (change, CS_OBJECT_GROUP, group->id, "OfflineUntil");
   forget_single_wishes (change, group);
   ask_afresh (self, change, request);
+  cs_calls_start_providers (self, change, group);
   cs_calls_note_operator (self, change, request, "online-requested", _("Requested to come online"));
   cs_calls_submit (self, request, g_steal_pointer (&change), "online", NULL, NULL);
 }

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-calls-move.h"
 #include "cs-calls-submit.h"
+#include "cs-colocation.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
@@ -46,6 +47,8 @@ take_named (CsEngine    *self,
     return TRUE;
   why_not = cs_placement_why_not (placement, group, place->node);
   if (why_not == NULL)
+    why_not = cs_colocation_why_not (placement, group, place->node);
+  if (why_not == NULL)
     return TRUE;
   text = g_strdup_printf (_("node “%s” cannot run it: %s"), cs_node_get_name (place->node), why_not);
   refuse (request, group, text);
@@ -78,17 +81,8 @@ cs_calls_send_group (CsEngine      *self,
                      CsNode        *node,
                      const char    *reason)
 {
-  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
-
   cs_ownership_require_node (self, change, node);
-  if (owner != NULL && cs_ownership_is_free (self, group)) /* it may be back by then, and run the group */
-    cs_ownership_require_node (self, change, owner);
-  if (cs_ownership_is_free (self, group))
-    cs_ownership_give (self, change, group, node);
-  else if (!g_str_equal (node->id, cs_group_get_owner (group)))
-    cs_ownership_send (self, change, group, node, reason);
-  else
-    cs_ownership_keep (self, change, group);
+  cs_ownership_direct (self, change, group, node, reason);
 }
 
 static void
@@ -153,6 +147,7 @@ send (CsEngine    *self,
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "DrainedFrom");
   cs_engine_set (change, CS_OBJECT_GROUP, group->id, "ChosenOwner", g_variant_new_string (place.node->id));
   add_event (self, change, request, group, &place, kind);
+  cs_colocation_send_companions (placement, change, group, place.node, TRUE);
   cs_calls_submit (self, request, g_steal_pointer (&change), "move", NULL, NULL);
 }
 
@@ -192,4 +187,5 @@ cs_calls_find_host (CsEngine      *self,
     return;
   cs_calls_send_group (self, change, group, place.node, _("its previous owner cannot bring it online"));
   add_event (self, change, request, group, &place, "move");
+  cs_colocation_send_companions (placement, change, group, place.node, FALSE);
 }

@@ -148,6 +148,7 @@ place_all (CsEngine   *self,
   GVariantBuilder places;
 
   placement->missing = down;
+  placement->is_recovery = TRUE;
   g_variant_builder_init (&places, G_VARIANT_TYPE ("a{oo}"));
   g_ptr_array_sort (groups, cs_engine_compare_priorities);
   for (guint i = 0; i < groups->len; i++)

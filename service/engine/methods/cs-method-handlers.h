@@ -34,6 +34,8 @@ void cs_method_group_online (CsEngine *self, CsRequest *request);
 void cs_method_group_offline (CsEngine *self, CsRequest *request);
 void cs_method_group_delete (CsEngine *self, CsRequest *request);
 void cs_method_group_set_preferred_owners (CsEngine *self, CsRequest *request);
+void cs_method_group_add_dependency (CsEngine *self, CsRequest *request);
+void cs_method_group_remove_dependency (CsEngine *self, CsRequest *request);
 void cs_method_group_create_resource (CsEngine *self, CsRequest *request);
 void cs_method_group_hold (CsEngine *self, CsRequest *request);
 void cs_method_group_release (CsEngine *self, CsRequest *request);

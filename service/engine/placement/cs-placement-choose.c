@@ -4,11 +4,14 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-colocation.h"
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
 #include "cs-failover-history.h"
+#include "cs-group-links.h"
 #include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-ties.h"
 
 /* Which of the nodes that can own a group gets it. Source: Microsoft's rules for the next owner. */
 
@@ -73,6 +76,61 @@ collect (CsPlacement     *self,
       g_array_append_val (candidates, candidate);
     }
   return candidates;
+}
+
+/* Removes the nodes that @why_not objects to. Unless @is_strict, it removes none if it objects to all. */
+static void
+narrow (CsPlacement     *self,
+        CsGroup         *group,
+        char          *(*why_not) (CsPlacement *, CsGroup *, CsNode *),
+        gboolean         is_strict,
+        GArray          *candidates,
+        GVariantBuilder *excluded)
+{
+  g_autoptr(GPtrArray) reasons = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < candidates->len; i++)
+    {
+      g_ptr_array_add (reasons, why_not (self, group, g_array_index (candidates, Candidate, i).node));
+      is_strict |= reasons->pdata[i] == NULL;
+    }
+  for (guint i = candidates->len; is_strict && i-- > 0;)
+    if (reasons->pdata[i] != NULL)
+      {
+        g_variant_builder_add (excluded, "{ss}", cs_node_get_name (g_array_index (candidates, Candidate, i).node), reasons->pdata[i]);
+        g_array_remove_index (candidates, i);
+      }
+}
+
+/*
+ * A planned move takes the whole tie or does not happen. After a failure, a provider leaves behind the dependents that cannot follow it.
+ * Returns: (nullable): the node to which another member of the tie has gone already
+ */
+static CsNode *
+keep_together (CsPlacement     *self,
+               CsGroup         *group,
+               CsPlaceCase      which,
+               const char      *from,
+               GArray          *candidates,
+               GVariantBuilder *excluded)
+{
+  g_autoptr(GPtrArray) members = NULL;
+
+  if (!cs_group_links_has_any (self->engine->model, group))
+    return NULL;
+  narrow (self, group, cs_colocation_why_not_alone, !self->is_recovery, candidates, excluded);
+  narrow (self, group, cs_colocation_why_not, which == CS_PLACE_BEST, candidates, excluded);
+  members = cs_ties_collect (self->engine->model, group);
+  for (guint i = 1; i < members->len; i++)
+    {
+      const char *place = cs_placement_get_place (self, members->pdata[i]);
+      gboolean is_assigned = self->assigned != NULL && g_hash_table_contains (self->assigned, members->pdata[i]);
+
+      for (guint j = 0; j < candidates->len && (is_assigned || !g_str_equal (place, from)); j++)
+        if (g_str_equal (g_array_index (candidates, Candidate, j).node->id, place))
+          return g_array_index (candidates, Candidate, j).node;
+    }
+  return NULL;
 }
 
 /* Groups with a word in common are kept apart, unless there is no other node. */
@@ -245,7 +303,7 @@ cs_placement_choose (CsPlacement *self,
                      CsPlace     *place)
 {
   guint n_preferred;
-  g_autoptr(GPtrArray) list = list_of (self, group, &n_preferred);
+  g_autoptr(GPtrArray) list = list_of (self, cs_ties_get_leader (self->engine->model, group), &n_preferred);
   g_autoptr(GArray) candidates = NULL;
   g_autoptr(GVariant) excluded = NULL;
   CsNode *from_node = cs_model_get_node (self->engine->model, from);
@@ -254,9 +312,13 @@ cs_placement_choose (CsPlacement *self,
   memset (place, 0, sizeof *place);
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a{ss}"));
   candidates = collect (self, group, list, which, from, &builder);
-  keep_apart (candidates, &builder);
+  place->node = keep_together (self, group, which, from, candidates, &builder);
+  place->rule = "SameNode";
+  if (place->node == NULL)
+    keep_apart (candidates, &builder);
   excluded = g_variant_ref_sink (g_variant_builder_end (&builder));
-  pick (self, group, which, from, list, n_preferred, candidates, place);
+  if (place->node == NULL)
+    pick (self, group, which, from, list, n_preferred, candidates, place);
   g_variant_builder_init (&names, G_VARIANT_TYPE_STRING_ARRAY);
   for (guint i = 0; i < candidates->len; i++)
     g_variant_builder_add_value (&names, cs_properties_get (&g_array_index (candidates, Candidate, i).node->properties, CS_NODE_NAME));

@@ -4,7 +4,9 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-anti-affinity.h"
 #include "cs-engine-state.h"
+#include "cs-group-links.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
 #include "cs-shutdown-state.h"
@@ -59,11 +61,15 @@ cs_placement_index_of (CsPlacement *self,
 }
 
 /* Where the group is or will be. */
-static const char *
-place_of (CsGroup *group)
+const char *
+cs_placement_get_place (CsPlacement *self,
+                        CsGroup     *group)
 {
+  const char *assigned = self->assigned != NULL ? g_hash_table_lookup (self->assigned, group) : NULL;
   const char *moving_to = cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO);
 
+  if (assigned != NULL)
+    return assigned;
   return *moving_to != '\0' ? moving_to : cs_group_get_owner (group);
 }
 
@@ -109,7 +115,7 @@ count (CsPlacement *self)
   self->is_counted = TRUE;
   groups = cs_model_list (self->engine->model, CS_OBJECT_GROUP);
   for (guint i = 0; i < groups->len; i++)
-    count_group (self, groups->pdata[i], place_of (groups->pdata[i]), 1);
+    count_group (self, groups->pdata[i], cs_placement_get_place (self, groups->pdata[i]), 1);
 }
 
 /**
@@ -146,6 +152,8 @@ cs_placement_free (CsPlacement *self)
 {
   g_ptr_array_unref (self->nodes);
   g_hash_table_unref (self->words);
+  g_clear_pointer (&self->assigned, g_hash_table_unref);
+  g_clear_pointer (&self->tagged, g_ptr_array_unref);
   g_ptr_array_unref (self->choosy);
   g_free (self->loads);
   g_free (self);
@@ -178,8 +186,11 @@ cs_placement_assign (CsPlacement *self,
                      CsNode      *node)
 {
   count (self);
-  count_group (self, group, place_of (group), -1);
+  count_group (self, group, cs_placement_get_place (self, group), -1);
   count_group (self, group, node->id, 1);
+  if (self->assigned == NULL)
+    self->assigned = g_hash_table_new (NULL, NULL);
+  g_hash_table_insert (self->assigned, group, node->id);
 }
 
 static char *
@@ -215,6 +226,38 @@ why_resource_cannot (CsPlacement *self,
   if (!cs_presence_has_type (self->engine, node->id, cs_resource_get_type_name (resource)))
     return g_strdup_printf (_("it lacks the resource type “%s” for “%s”"), cs_resource_get_type_name (resource), cs_resource_get_name (resource));
   return NULL;
+}
+
+/* Returns: (nullable): a group that is to be online on @node, and that anti-affinity separates from @group */
+CsGroup *
+cs_placement_find_rival (CsPlacement *self,
+                         CsGroup     *group,
+                         CsNode      *node,
+                         gboolean     only_enforced)
+{
+  if ((only_enforced && !cs_group_links_is_any_enforcing (self->engine->model)) || !cs_placement_is_crossed (self, group, node))
+    return NULL;
+  if (self->tagged == NULL)
+    self->tagged = cs_anti_affinity_list_tagged (self->engine->model);
+  for (guint i = 0; i < self->tagged->len; i++)
+    {
+      CsGroup *other = self->tagged->pdata[i];
+
+      if (cs_properties_get_boolean (&other->properties, CS_GROUP_PERSISTENT_STATE) && g_str_equal (cs_placement_get_place (self, other), node->id)
+          && cs_anti_affinity_are_rivals (self->engine->model, group, other, only_enforced))
+        return other;
+    }
+  return NULL;
+}
+
+static char *
+why_rival_forbids (CsPlacement *self,
+                   CsGroup     *group,
+                   CsNode      *node)
+{
+  CsGroup *rival = cs_placement_find_rival (self, group, node, TRUE);
+
+  return rival != NULL ? g_strdup_printf (_("it runs “%s”, and anti-affinity is enforced"), cs_group_get_name (rival)) : NULL;
 }
 
 static gboolean
@@ -266,6 +309,8 @@ cs_placement_why_not (CsPlacement *self,
   ask_about (self, group);
   for (guint i = 0; i < self->choosy->len && why == NULL; i++)
     why = why_resource_cannot (self, self->choosy->pdata[i], node);
+  if (why == NULL)
+    why = why_rival_forbids (self, group, node);
   return why;
 }
 
@@ -284,7 +329,7 @@ cs_placement_is_crossed (CsPlacement *self,
                          CsNode      *node)
 {
   g_autofree const char **words = cs_properties_get_strv (&group->properties, CS_GROUP_ANTI_AFFINITY);
-  int own = g_str_equal (place_of (group), node->id) ? 1 : 0;
+  int own = g_str_equal (cs_placement_get_place (self, group), node->id) ? 1 : 0;
 
   if (words[0] != NULL)
     count (self);

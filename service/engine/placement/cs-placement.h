@@ -33,6 +33,9 @@ typedef enum
  * @is_counted: what follows is known; it is counted when it is first asked for
  * @loads: for each, how many groups that are to be online it has or is about to get
  * @words: "NODE WORD" → how many groups with that word of AntiAffinity it has
+ * @assigned: (nullable): CsGroup → id of the node that cs_placement_assign() has counted it on
+ * @tagged: (nullable) (element-type CsGroup): the groups with AntiAffinity, listed when first needed
+ * @is_recovery: the groups have lost their node, so each gets one even if its same-node providers cannot follow
  * @asked: (nullable): the group that was asked about last
  * @choosy: (element-type CsResource): those of its resources that may be particular about the node: the first of each type, and those with
  *   possible owners
@@ -49,6 +52,9 @@ typedef struct
   gboolean is_counted;
   guint *loads;
   GHashTable *words;
+  GHashTable *assigned;
+  GPtrArray *tagged;
+  gboolean is_recovery;
   CsGroup *asked;
   GPtrArray *choosy;
 } CsPlacement;
@@ -77,6 +83,8 @@ int          cs_placement_index_of  (CsPlacement *self, const char *id);
 guint        cs_placement_get_load  (CsPlacement *self, CsNode *node);
 gboolean     cs_placement_is_crossed (CsPlacement *self, CsGroup *group, CsNode *node);
 char        *cs_placement_why_not   (CsPlacement *self, CsGroup *group, CsNode *node);
+const char  *cs_placement_get_place (CsPlacement *self, CsGroup *group);
+CsGroup     *cs_placement_find_rival (CsPlacement *self, CsGroup *group, CsNode *node, gboolean only_enforced);
 void         cs_place_clear         (CsPlace *place);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsPlacement, cs_placement_free)

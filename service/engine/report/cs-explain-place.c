@@ -25,6 +25,7 @@ describe_rule (const char *rule)
     { "NextNode", N_("next node") },
     { "LastOwner", N_("last owner") },
     { "FewestGroups", N_("fewest groups") },
+    { "SameNode", N_("same-node dependency") },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (words); i++)

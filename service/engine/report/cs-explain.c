@@ -16,6 +16,7 @@
 #include "cs-phrase.h"
 #include "cs-probe-explain.h"
 #include "cs-reason.h"
+#include "cs-report-links.h"
 #include "cs-run.h"
 
 /* Why an object is in its state: the cause first, then what happens next, then the details. */
@@ -282,6 +283,7 @@ explain_group (CsEngine      *self,
       if (explanation->advice->len == 0)
         cs_explain_advise (explanation, _("To release the hold, run: cluster group release %s"), CS_WORD (cs_group_get_name (group)));
     }
+  cs_explain_links (self, group, explanation);
   if (group->state != CS_GROUP_ONLINE || cs_group_is_held (group))
     explanation->room = 0;
   cs_explain_place (self, group, explanation);

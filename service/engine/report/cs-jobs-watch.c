@@ -102,8 +102,9 @@ fail (CsEngine   *self,
       CsJobRun   *run,
       CsResource *stuck)
 {
+  g_autofree char *of_group = stuck->state == CS_RESOURCE_OFFLINE && stuck->group != NULL ? cs_decide_why_group_is_blocked (self, stuck->group) : NULL;
   g_autofree char *message = g_strdup_printf (_("“%s” did not come online: %s"), cs_resource_get_name (stuck),
-                                              stuck->detail != NULL ? stuck->detail : stuck->reason != NULL ? stuck->reason : _("no reason was given"));
+                                              of_group != NULL ? of_group : stuck->detail != NULL ? stuck->detail : stuck->reason != NULL ? stuck->reason : _("no reason was given"));
 
   cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, message);
 }

@@ -13,7 +13,9 @@
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-report-links.h"
 #include "cs-run.h"
+#include "cs-ties.h"
 #include "cs-timers.h"
 
 /* Jobs: what a caller waits for. A job only watches; what is done follows from the configuration alone. */
@@ -147,6 +149,8 @@ deadline_of (CsEngine *self,
     return FENCING_US;
   for (guint i = 0; i < scope->len; i++)
     longest = MAX (longest, cs_resource_get_effective (scope->pdata[i], CS_RESOURCE_PENDING_TIMEOUT));
+  if (scope->len > 0 && ((CsResource *) scope->pdata[0])->group != NULL)
+    longest += cs_links_get_wait_ms (self, ((CsResource *) scope->pdata[0])->group);
   ms += longest * (run->counts != NULL || run->waits >= CS_WAITS_MOVE ? 4 : 2);
   return (gint64) ms * 1000;
 }
@@ -262,10 +266,10 @@ cancel_move (CsEngine *self,
              CsGroup  *group)
 {
   CsTransaction *change = cs_engine_new_change (self, NULL);
+  g_autoptr(GPtrArray) movers = cs_ties_list_fellow_movers (self->model, group);
 
-  cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "Owner");
-  cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
-  cs_ownership_keep (self, change, group);
+  for (guint i = 0; i < movers->len; i++)
+    cs_ownership_call_back (self, change, movers->pdata[i]);
   cs_moves_commit (self, group, change);
 }
 

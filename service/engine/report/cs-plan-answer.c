@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-engine-state.h"
+#include "cs-group-links.h"
 #include "cs-monitoring.h"
 #include "cs-ownership.h"
 #include "cs-plan.h"
@@ -48,7 +49,8 @@ when_begins (CsPlan     *plan,
              CsResource *resource,
              gboolean    online)
 {
-  guint begin = 0;
+  gboolean is_linked = resource->group != NULL && cs_group_links_has_any (plan->engine->model, resource->group);
+  guint begin = is_linked ? cs_plan_when_group_begins (plan, resource->group, online) : 0;
 
   for (guint i = 0; online && resource->expression != NULL && i < resource->expression->clauses->len; i++)
     begin = MAX (begin, when_clause_holds (plan, resource->expression->clauses->pdata[i]));
@@ -68,6 +70,16 @@ new_step (GVariant *action,
   GVariant *parts[] = { action, path, name, place, expected_ms };
 
   return g_variant_new_tuple (parts, G_N_ELEMENTS (parts));
+}
+
+static void
+note_group_time (CsGroupOutlook *outlook,
+                 gboolean        online,
+                 guint           ready_ms)
+{
+  guint *last_ms = online ? &outlook->started_ms : &outlook->stopped_ms;
+
+  *last_ms = MAX (*last_ms, ready_ms);
 }
 
 static guint
@@ -94,6 +106,8 @@ add_steps (CsPlan    *plan,
       group = resource->group;
       cs_plan_get_outlook (plan, resource)->ready_ms = ready_ms;
       total_ms = MAX (total_ms, ready_ms);
+      if (group != NULL && cs_group_links_is_in_use (plan->engine->model))
+        note_group_time (cs_plan_get_group_outlook (plan, group), online, ready_ms);
       if (g_variant_get_uint32 (expected) != expected_ms)
         {
           g_variant_unref (expected);

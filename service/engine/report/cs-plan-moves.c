@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-colocation.h"
 #include "cs-decide.h"
 #include "cs-decision.h"
 #include "cs-engine-state.h"
@@ -19,6 +20,7 @@
 #include "cs-placement.h"
 #include "cs-plan.h"
 #include "cs-presence.h"
+#include "cs-relocation.h"
 #include "cs-retry-state.h"
 #include "cs-retry.h"
 #include "cs-run.h"
@@ -57,6 +59,7 @@ send (CsPlan        *plan,
 {
   cs_ownership_send (plan->engine, change, group, node, "");
   cs_placement_assign (placement, group, node);
+  cs_colocation_send_companions (placement, change, group, node, FALSE);
   cs_plan_get_group_outlook (plan, group)->is_touched = TRUE;
 }
 
@@ -251,6 +254,8 @@ ask_owners (CsPlan    *plan,
       CsGroup *group = groups->pdata[i];
       CsNode *owner = get_owner (plan, group);
 
+      if (placement->assigned != NULL && g_hash_table_contains (placement->assigned, group))
+        continue; /* it goes along with its tie */
       if (owner != NULL && cs_node_is_admitted (owner) && cs_ownership_is_moving (group) == (rule == hand_over) && !cs_trial_is_deleted (plan->trial, group->id))
         rule (plan, placement, group, change);
     }
@@ -266,6 +271,8 @@ ask_coordinator (CsPlan    *plan,
   CsDecision decision = { .engine = plan->engine, .change = change, .admitted = none, .rebooted = none, .lost = none, .stopped = none, .required = required };
 
   cs_node_loss_decide (&decision);
+  if (change->changes->len == 0)
+    cs_relocation_decide (&decision);
   return change->changes->len > 0 && apply (plan, groups, change);
 }
 

@@ -8,6 +8,7 @@
 #include "cs-local-state.h"
 #include "cs-maintenance-state.h"
 #include "cs-ownership.h"
+#include "cs-phase.h"
 #include "cs-plan.h"
 #include "cs-retry-state.h"
 #include "cs-run.h"
@@ -121,7 +122,7 @@ will_be_online (CsPlan *plan, CsResource *provider)
 gboolean
 cs_plan_is_supported (CsPlan *plan, CsResource *resource)
 {
-  return clauses_hold (plan, resource, will_be_online);
+  return clauses_hold (plan, resource, will_be_online) && (resource->group == NULL || !cs_plan_get_group_outlook (plan, resource->group)->lacks_provider);
 }
 
 /* Whether a hold or maintenance keeps the resource down after a failure. */
@@ -171,7 +172,8 @@ foresee (CsPlan *plan, CsGroup *group)
   GPtrArray *order = cs_dependencies_order (plan->engine, group->resources);
   gboolean has_moved = cs_plan_get_group_outlook (plan, group)->has_moved;
   gboolean cannot_run = cs_ownership_is_moving (group) || cs_ownership_is_free (plan->engine, group)
-                        || cs_trial_is_deleted (plan->trial, group->id);
+                        || cs_trial_is_deleted (plan->trial, group->id)
+                        || cs_plan_get_group_outlook (plan, group)->is_displaced;
 
   if (plan->is_shutdown ? cs_maintenance_outlives_lease (plan->engine) : cs_group_is_maintained (group))
     g_ptr_array_set_size (order, 0);
@@ -182,8 +184,7 @@ foresee (CsPlan *plan, CsGroup *group)
       gboolean wanted = is_wanted (plan, resource);
 
       outlook->goes_down = is_running (resource)
-                           && (!wanted || has_moved || cannot_run || outlook->begins_afresh
-                               || !clauses_hold (plan, resource, keeps_dependents_running));
+                           && (!wanted || has_moved || cannot_run || outlook->begins_afresh || cs_plan_get_group_outlook (plan, group)->is_interrupted || !clauses_hold (plan, resource, keeps_dependents_running));
       outlook->is_missed = wanted && (outlook->goes_down || !is_running (resource));
       outlook->is_due = outlook->is_missed && !cannot_run && (has_moved || !is_held_back (plan, resource))
                         && cs_plan_is_supported (plan, resource);
@@ -214,6 +215,7 @@ add_group (CsPlan *plan, CsGroup *group)
 {
   g_autoptr(GPtrArray) order = foresee (plan, group);
   gboolean has_moved = cs_plan_get_group_outlook (plan, group)->has_moved;
+  guint at = cs_group_links_get (plan->engine->model, group)->len > 0 ? 0 : plan->stops->len; /* dependents stop first */
 
   for (guint i = 0; i < order->len; i++)
     {
@@ -226,16 +228,51 @@ add_group (CsPlan *plan, CsGroup *group)
     }
   for (guint i = order->len; i-- > 0;)
     if (cs_plan_get_outlook (plan, order->pdata[i])->goes_down)
-      g_ptr_array_add (plan->stops, order->pdata[i]);
+      g_ptr_array_insert (plan->stops, (int) at++, order->pdata[i]);
+}
+
+/* As the owner's cs_phase_keeper_look(). The resources of the group have their outlooks. */
+static void
+foresee_service (CsPlan *plan, CsGroup *group)
+{
+  CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
+  gboolean is_up = group->resources->len == 0 && !plan->is_shutdown, is_stopped = FALSE, is_complete = TRUE;
+
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+      CsOutlook *its = cs_plan_get_outlook (plan, resource);
+
+      if (!is_wanted (plan, resource))
+        continue;
+      is_up = TRUE;
+      is_stopped |= its->goes_down && !(its->fails && is_maintained (resource));
+      is_complete &= will_be_online (plan, resource);
+    }
+  is_up = is_up && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE) && !outlook->lacks_provider;
+  outlook->keeps_serving = ((is_up && !is_stopped && !outlook->is_interrupted) || cs_group_is_maintained (group))
+                           && cs_phase_kind_keeps_dependents (cs_phase_read (plan->engine, group).kind);
+  outlook->will_serve = outlook->keeps_serving || (is_up && is_complete);
 }
 
 /* Fills the lists of the plan. The groups must be on their final owners. */
 void
 cs_plan_resources (CsPlan *plan)
 {
-  GPtrArray *groups = plan->scope;
+  g_autoptr(GPtrArray) groups = cs_plan_order_groups (plan);
 
   for (guint i = 0; i < groups->len; i++)
-    if (cs_plan_concerns (plan, groups->pdata[i]))
-      add_group (plan, groups->pdata[i]);
+    {
+      CsGroup *group = groups->pdata[i];
+      gboolean is_provider = cs_group_links_get_dependent_ids (plan->engine->model, group)->len > 0;
+
+      cs_plan_follow_providers (plan, group);
+      cs_plan_follow_rivals (plan, group);
+      if (cs_plan_concerns (plan, group))
+        add_group (plan, group);
+      else if (is_provider)
+        g_ptr_array_unref (foresee (plan, group));
+      if (is_provider)
+        foresee_service (plan, group);
+    }
 }

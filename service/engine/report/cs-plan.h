@@ -19,6 +19,13 @@ typedef struct
   gboolean was_cold;     /* its is_cold_held before the change */
   gboolean has_given_up; /* one of its resources waits for a retry */
   guint64 candidates;    /* with that: cs_retry_get_candidates() before the change */
+  gboolean is_interrupted; /* a provider or a rival makes it stop */
+  gboolean lacks_provider; /* a mandatory provider will not be online */
+  gboolean is_displaced;   /* enforced anti-affinity keeps it down */
+  gboolean keeps_serving;  /* its dependents can run throughout */
+  gboolean will_serve;     /* its dependents can run in the end */
+  guint stopped_ms;        /* when its last resource has stopped, counted from the first stop */
+  guint started_ms;        /* likewise for starts */
 } CsGroupOutlook;
 
 /**
@@ -47,6 +54,12 @@ gboolean        cs_plan_is_left_alone     (CsPlan *plan, CsResource *resource);
 gboolean        cs_plan_concerns          (CsPlan *plan, CsGroup *group);
 CsResource     *cs_plan_find_barred       (CsPlan *plan, CsGroup *group);
 void            cs_plan_resources         (CsPlan *plan);
+
+/* cs-plan-links.c */
+GPtrArray *cs_plan_order_groups (CsPlan *plan);
+void cs_plan_follow_providers (CsPlan *plan, CsGroup *group);
+void cs_plan_follow_rivals (CsPlan *plan, CsGroup *group);
+guint cs_plan_when_group_begins (CsPlan *plan, CsGroup *group, gboolean online);
 
 /* cs-plan-copies.c */
 CsNode *cs_plan_find_adopter (CsPlan *plan, CsGroup *group);

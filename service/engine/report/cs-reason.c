@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-decide.h"
 #include "cs-engine-state.h"
 #include "cs-local-state.h"
 #include "cs-ownership.h"
@@ -140,7 +141,9 @@ describe_pending (CsEngine *self, CsGroup *group)
       if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
         return g_strdup_printf (_("“%s” is still stopping"), cs_resource_get_name (resource));
     }
-  return g_strdup (cs_probes_why_no_start (self, group));
+  if (cs_probes_why_no_start (self, group) != NULL)
+    return g_strdup (cs_probes_why_no_start (self, group));
+  return cs_decide_why_group_waits (self, group);
 }
 
 /* Returns: (transfer full) (nullable): why @group, which this node owns, is in @state */

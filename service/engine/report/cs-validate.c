@@ -9,6 +9,7 @@
 #include "cs-phrase.h"
 #include "cs-probe-explain.h"
 #include "cs-protection.h"
+#include "cs-report-links.h"
 #include "cs-validate.h"
 
 /* Looks for what would hurt at the next failure. */
@@ -65,6 +66,7 @@ validate_group (CsEngine        *self,
     cs_validate_find (findings, group->path, "warning",
                       CS_FORMAT (_("To end maintenance mode, run: %s"), CS_FORMAT ("cluster maintenance off %s", CS_WORD (cs_group_get_name (group)))),
                       _("Group “%s” is in maintenance mode with no end time, so it is not restarted or failed over"), cs_group_get_name (group));
+  cs_validate_links (self, group, findings);
   g_variant_lookup (hold, "until", "t", &until);
   if (g_variant_n_children (hold) > 0 && until == 0)
     cs_validate_find (findings, group->path, "warning",

@@ -106,6 +106,26 @@ cs_ownership_call_back (CsEngine      *self,
   cs_ownership_keep (self, change, group);
 }
 
+/* Gives a free group to @node. Otherwise its owner hands it over, or keeps it if that is @node. */
+void
+cs_ownership_direct (CsEngine      *self,
+                     CsTransaction *change,
+                     CsGroup       *group,
+                     CsNode        *node,
+                     const char    *reason)
+{
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+
+  if (owner != NULL && cs_ownership_is_free (self, group)) /* it may be back by then, and run the group */
+    cs_ownership_require_node (self, change, owner);
+  if (cs_ownership_is_free (self, group))
+    cs_ownership_give (self, change, group, node);
+  else if (!g_str_equal (node->id, cs_group_get_owner (group)))
+    cs_ownership_send (self, change, group, node, reason);
+  else
+    cs_ownership_keep (self, change, group);
+}
+
 /* It is on its way nowhere any more. */
 void
 cs_ownership_keep (CsEngine      *self,

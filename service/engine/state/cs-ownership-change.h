@@ -16,6 +16,7 @@ void cs_ownership_drop (CsEngine *self, CsTransaction *change, CsObjectKind kind
 void cs_ownership_give (CsEngine *self, CsTransaction *change, CsGroup *group, CsNode *node);
 void cs_ownership_send (CsEngine *self, CsTransaction *change, CsGroup *group, CsNode *node, const char *reason);
 void cs_ownership_call_back (CsEngine *self, CsTransaction *change, CsGroup *group);
+void cs_ownership_direct (CsEngine *self, CsTransaction *change, CsGroup *group, CsNode *node, const char *reason);
 void cs_ownership_keep (CsEngine *self, CsTransaction *change, CsGroup *group);
 void cs_ownership_add_stopped (CsEngine *self, CsTransaction *change, CsNode *node, const char *basis);
 

@@ -80,8 +80,35 @@ typedef struct
   gboolean is_touched; /* it is in its group's `touched` */
   guint mark;          /* the pass that computed `stays` */
   gboolean stays;
+  gboolean has_served;  /* it has been online since it was last not wanted */
   CsResourceState here; /* its state on this node, whichever node owns it */
 } CsResourceRun;
+
+/* What the owner knows about a group that has providers or dependents, beyond its Phase. */
+typedef struct
+{
+  gboolean is_unsupported; /* a mandatory provider is missing, so it must stop */
+  gboolean has_asked;      /* this service has committed "waiting" for the present start */
+  gboolean is_cleared;     /* its providers have confirmed, so it may start */
+  gboolean is_serving;     /* dependents may use it */
+  gboolean must_withdraw;  /* it has stopped serving, and the log does not say so yet */
+  gboolean is_committing;  /* a phase is being committed */
+  gboolean is_asking;      /* that commit will set has_asked */
+  gboolean is_claiming;    /* that commit will set is_cleared */
+  gboolean is_unrecorded;  /* the log refused the last phase */
+  gint64 failed_us;        /* with that: the steady time of the refusal */
+  guint64 token;           /* the ownership token at the last pass */
+  gint64 terminated_us;    /* CsLease.terminated_us at the last pass */
+} CsPhaseRun;
+
+/* A group's standing on this node against its rivals under enforced anti-affinity. */
+typedef struct
+{
+  guint64 token; /* the ownership token that this is valid for */
+  gboolean is_taken;
+  gboolean is_denied;
+  gboolean is_busy; /* some resource was not down */
+} CsSeat;
 
 /* The runtime state of a group. */
 typedef struct
@@ -102,6 +129,8 @@ typedef struct
   GVariant *decision;       /* (nullable): the event of the last decision about it */
   GVariant *said;           /* (nullable): the last gossip about it */
   guint64 said_settled;     /* as for a resource */
+  CsPhaseRun phase;
+  CsSeat seat;
 } CsGroupRun;
 
 typedef struct _CsRuns

@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-colocation.h"
+#include "cs-engine-state.h"
+#include "cs-event.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-ownership.h"
+#include "cs-phase.h"
+#include "cs-ties.h"
+
+/* What same-node dependencies mean for placement: where a group may go, and which groups go with it. */
+
+static gboolean
+is_at (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  return g_str_equal (cs_placement_get_place (placement, group), node->id);
+}
+
+/* Why @member cannot be taken to @node along with another group. */
+static char *
+why_not_taken (CsPlacement *placement, CsGroup *member, CsNode *node)
+{
+  CsNode *owner = cs_model_get_node (placement->engine->model, cs_group_get_owner (member));
+  g_autofree char *why = NULL;
+
+  if (is_at (placement, member, node))
+    return NULL;
+  if (cs_group_is_held (member))
+    return g_strdup_printf (_("“%s” must run on the same node and is on hold"), cs_group_get_name (member));
+  if (owner != NULL && !placement->is_recovery && !cs_node_is_admitted (owner)
+      && !cs_ownership_is_free (placement->engine, member))
+    return g_strdup_printf (_("“%s” must run on the same node, and its owner “%s” is unreachable"),
+                               cs_group_get_name (member), cs_node_get_name (owner));
+  why = cs_placement_why_not (placement, member, node);
+  return why != NULL ? g_strdup_printf (_("“%s” must run on the same node, but %s"), cs_group_get_name (member), why)
+                     : NULL;
+}
+
+/* Why the same-node providers of @group cannot be on @node. Its dependents do not count. NULL: they can. */
+char *
+cs_colocation_why_not_alone (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, group);
+  char *why = NULL;
+
+  for (guint i = 1; i < needed->len && why == NULL; i++)
+    why = why_not_taken (placement, needed->pdata[i], node);
+  return why;
+}
+
+/* Why the rest of the tie of @group cannot be on @node. A dependent that is to be offline does not count. */
+char *
+cs_colocation_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  g_autoptr(GPtrArray) members = cs_ties_collect (placement->engine->model, group);
+  char *why = cs_colocation_why_not_alone (placement, group, node);
+
+  for (guint i = 1; i < members->len && why == NULL; i++)
+    {
+      CsGroup *member = members->pdata[i];
+
+      if (cs_properties_get_boolean (&member->properties, CS_GROUP_PERSISTENT_STATE))
+        why = why_not_taken (placement, member, node);
+    }
+  return why;
+}
+
+/* Whether all same-node providers of @group are on @node, or are moving there. */
+static gboolean
+has_providers_at (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, group);
+
+  for (guint i = 1; i < needed->len; i++)
+    if (!is_at (placement, needed->pdata[i], node))
+      return FALSE;
+  return TRUE;
+}
+
+static gboolean
+can_take (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  g_autofree char *why = why_not_taken (placement, group, node);
+  g_autofree char *providers = why == NULL ? cs_colocation_why_not_alone (placement, group, node) : NULL;
+
+  return why == NULL && providers == NULL;
+}
+
+static gboolean
+can_take_tie (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  g_autofree char *why = cs_colocation_why_not (placement, group, node);
+  g_autofree char *of_node = cs_placement_why_not (placement, NULL, node);
+
+  return why == NULL && of_node == NULL && can_take (placement, group, node);
+}
+
+/* Returns: (nullable): the node on which @group can rejoin its same-node providers. NULL if it is with them, or if no
+ * node will do. Providers move only for a group that is to be online, and only if their whole tie can follow. */
+CsNode *
+cs_colocation_find_meeting (CsPlacement *placement, CsGroup *group)
+{
+  CsModel *model = placement->engine->model;
+  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (model, group);
+  CsNode *here = cs_model_get_node (model, cs_placement_get_place (placement, group));
+
+  if (here == NULL || has_providers_at (placement, group, here))
+    return NULL;
+  for (guint i = 0; i < placement->nodes->len; i++)
+    if (has_providers_at (placement, group, placement->nodes->pdata[i])
+        && can_take (placement, group, placement->nodes->pdata[i]))
+      return placement->nodes->pdata[i];
+  if (!cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
+    return NULL;
+  for (guint i = needed->len; i-- > 0;)
+    {
+      CsNode *node = cs_model_get_node (model, cs_placement_get_place (placement, needed->pdata[i]));
+
+      if (node != NULL && can_take_tie (placement, group, node))
+        return node;
+    }
+  for (guint i = 0; i < placement->nodes->len; i++)
+    if (can_take_tie (placement, group, placement->nodes->pdata[i]))
+      return placement->nodes->pdata[i];
+  return NULL;
+}
+
+/* Returns: (transfer container): the members of the tie that move when @group goes to @node. A dependent that cannot
+ * run there stays behind, with the groups that only it connects to the tie. */
+GPtrArray *
+cs_colocation_list_companions (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  g_autoptr(GPtrArray) reached = g_ptr_array_new ();
+  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
+  GPtrArray *companions = g_ptr_array_new ();
+
+  g_ptr_array_add (reached, group);
+  g_hash_table_add (seen, group);
+  for (guint i = 0; i < reached->len; i++)
+    {
+      g_autoptr(GPtrArray) next = cs_ties_list_neighbors (placement->engine->model, reached->pdata[i]);
+
+      for (guint j = 0; j < next->len; j++)
+        {
+          if (!g_hash_table_add (seen, next->pdata[j]) || !can_take (placement, next->pdata[j], node))
+            continue;
+          g_ptr_array_add (reached, next->pdata[j]);
+          if (!is_at (placement, next->pdata[j], node))
+            g_ptr_array_add (companions, next->pdata[j]);
+        }
+    }
+  return companions;
+}
+
+/* @change sends @group to @node. Adds the rest of its tie. @is_chosen: an operator named the node. */
+void
+cs_colocation_send_companions (CsPlacement *placement,
+                               CsTransaction *change,
+                               CsGroup *group,
+                               CsNode *node,
+                               gboolean is_chosen)
+{
+  CsEngine *engine = placement->engine;
+  g_autoptr(GPtrArray) companions = NULL;
+  g_autofree char *why = NULL;
+
+  if (!cs_group_links_has_any (engine->model, group))
+    return;
+  cs_placement_assign (placement, group, node);
+  companions = cs_colocation_list_companions (placement, group, node);
+  why = g_strdup_printf (_("it must run on the same node as “%s”"), cs_group_get_name (group));
+  for (guint i = 0; i < companions->len; i++)
+    {
+      CsGroup *member = companions->pdata[i];
+      g_autofree char *message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"),
+                                                     cs_group_get_name (member), cs_node_get_name (node), why);
+
+      cs_ownership_direct (engine, change, member, node, why);
+      cs_placement_assign (placement, member, node);
+      if (is_chosen)
+        {
+          cs_ownership_drop (engine, change, CS_OBJECT_GROUP, member->id, "Failovers");
+          cs_ownership_drop (engine, change, CS_OBJECT_GROUP, member->id, "DrainedFrom");
+          cs_engine_set (change, CS_OBJECT_GROUP, member->id, "ChosenOwner", g_variant_new_string (node->id));
+        }
+      cs_transaction_add_event (change, cs_event_new (engine->now.wall_us, CS_EVENT_NOTICE, "move", member->path,
+                                                      cs_group_get_name (member), "SameNode", NULL, message));
+    }
+}

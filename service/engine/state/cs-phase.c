@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-engine-state.h"
+#include "cs-maintenance.h"
+#include "cs-object-keys.h"
+#include "cs-ownership.h"
+#include "cs-phase.h"
+#include "cs-presence.h"
+#include "cs-run.h"
+#include "cs-shutdown-state.h"
+
+/*
+ * Reads and writes the Phase of a group. Gossip may be late or lost, so everything that one group decides about another
+ * rests on this record in the log. A phase names the ownership token under which it was written, so a new owner voids
+ * it.
+ */
+
+static const char *const kind_names[] = { "", "offline", "waiting", "active", "online", "maintenance" };
+
+static guint64
+get_revision (CsEngine *self, CsObjectKind kind, const char *id, const char *property)
+{
+  g_autofree char *key = cs_engine_key (kind, id, property);
+  guint64 revision = 0;
+
+  cs_tree_lookup (cs_model_get_tree (self->model), key, &revision);
+  return revision;
+}
+
+static CsNode *
+get_owner (CsEngine *self, CsGroup *group)
+{
+  return cs_model_get_node (self->model, cs_group_get_owner (group));
+}
+
+static gboolean
+is_desired (CsGroup *group)
+{
+  return cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE);
+}
+
+CsPhase
+cs_phase_read (CsEngine *self, CsGroup *group)
+{
+  CsPhase phase = { .kind = CS_PHASE_OFFLINE, .revision = get_revision (self, CS_OBJECT_GROUP, group->id, "Phase") };
+  gboolean is_stalled;
+  const char *name;
+  guint64 token, seen;
+
+  if (cs_ownership_is_free (self, group))
+    return phase;
+  g_variant_get (cs_properties_get (&group->properties, CS_GROUP_PHASE), "(tt&sb)", &token, &seen, &name, &is_stalled);
+  if (*name != '\0' && token != cs_ownership_get_token (self, group))
+    return phase;
+  for (guint i = 0; i < G_N_ELEMENTS (kind_names); i++)
+    if (g_str_equal (name, kind_names[i]))
+      phase.kind = i;
+  phase.seen = seen;
+  /* An operator's request begins a new attempt. */
+  phase.is_stalled = is_stalled && seen >= get_revision (self, CS_OBJECT_GROUP, group->id, "Asked");
+  phase.is_current =
+    *name != '\0' && seen >= get_revision (self, CS_OBJECT_NODE, cs_group_get_owner (group), "Membership");
+  return phase;
+}
+
+static void
+require_revision (CsTransaction *change, CsGroup *group, const char *property, guint64 revision)
+{
+  g_autofree char *key = cs_engine_key (CS_OBJECT_GROUP, group->id, property);
+
+  cs_transaction_add_condition (change, CS_CONDITION_REVISION, key, NULL, revision);
+}
+
+/* @change applies only if the owner and the phase of @group are still as they are known here. */
+void
+cs_phase_require_same (CsEngine *self, CsTransaction *change, CsGroup *group)
+{
+  require_revision (change, group, "Owner", cs_ownership_get_token (self, group));
+  require_revision (change, group, "Phase", get_revision (self, CS_OBJECT_GROUP, group->id, "Phase"));
+}
+
+/* %CS_PHASE_UNKNOWN removes the record. */
+void
+cs_phase_write (CsEngine *self, CsTransaction *change, CsGroup *group, CsPhaseKind kind, gboolean is_stalled)
+{
+  cs_phase_require_same (self, change, group);
+  if (kind == CS_PHASE_UNKNOWN)
+    cs_engine_unset (change, CS_OBJECT_GROUP, group->id, "Phase");
+  else
+    cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Phase",
+                   g_variant_new ("(ttsb)", cs_ownership_get_token (self, group), cs_model_get_revision (self->model),
+                                  kind_names[kind], is_stalled));
+}
+
+/* Whether dependents that already run may continue. */
+gboolean
+cs_phase_kind_keeps_dependents (CsPhaseKind kind)
+{
+  return kind == CS_PHASE_UNKNOWN || kind == CS_PHASE_ONLINE || kind == CS_PHASE_MAINTENANCE;
+}
+
+static gboolean
+is_in_reach (CsGroup *dependent, const CsLink *link, CsGroup *provider)
+{
+  return !(link->flags & CS_LINK_SAME_NODE)
+         || g_str_equal (cs_group_get_owner (dependent), cs_group_get_owner (provider));
+}
+
+/* Whether @link lets @dependent keep running. A provider on a lost node counts until that node is known to be down. */
+gboolean
+cs_phase_is_satisfied (CsEngine *self, CsGroup *dependent, const CsLink *link)
+{
+  g_autoptr(GPtrArray) providers = cs_group_links_resolve (self->model, link);
+
+  for (guint i = 0; i < providers->len; i++)
+    if (is_in_reach (dependent, link, providers->pdata[i])
+        && cs_phase_kind_keeps_dependents (cs_phase_read (self, providers->pdata[i]).kind))
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether all mandatory dependencies let @dependent keep running. */
+gboolean
+cs_phase_is_supported (CsEngine *self, CsGroup *dependent)
+{
+  const GArray *links = cs_group_links_get (self->model, dependent);
+
+  for (guint i = 0; i < links->len; i++)
+    {
+      const CsLink *link = &g_array_index (links, CsLink, i);
+
+      if (!(link->flags & CS_LINK_OPTIONAL) && !cs_phase_is_satisfied (self, dependent, link))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+static gboolean
+has_live_owner (CsEngine *self, CsGroup *group)
+{
+  CsNode *owner = get_owner (self, group);
+
+  return cs_presence_is_alone (self) || (owner != NULL && cs_node_is_admitted (owner));
+}
+
+/* Returns: (nullable): a provider for @link that was online after revision @since, and that is not about to stop */
+CsGroup *
+cs_phase_find_ready (CsEngine *self, CsGroup *dependent, const CsLink *link, guint64 since)
+{
+  g_autoptr(GPtrArray) providers = cs_group_links_resolve (self->model, link);
+
+  for (guint i = 0; i < providers->len; i++)
+    {
+      CsGroup *provider = providers->pdata[i];
+      CsPhase phase = cs_phase_read (self, provider);
+
+      if (phase.kind == CS_PHASE_ONLINE && phase.is_current && phase.seen >= since
+          && is_in_reach (dependent, link, provider) && has_live_owner (self, provider) && is_desired (provider)
+          && !cs_ownership_is_moving (provider)
+          && (!cs_ownership_is_mine (self, provider) || cs_engine_group_run (provider)->phase.is_serving))
+        return provider;
+    }
+  return NULL;
+}
+
+/* Whether @provider is online, or will be without an operator or a retry. */
+gboolean
+cs_phase_is_coming (CsEngine *self, CsGroup *provider)
+{
+  CsPhase phase = cs_phase_read (self, provider);
+
+  return is_desired (provider) && has_live_owner (self, provider) && !phase.is_stalled
+         && phase.kind != CS_PHASE_MAINTENANCE;
+}
+
+/* Whether @group may be running, on a node that can be expected to stop it. A lost node terminates it unasked. */
+static gboolean
+can_be_awaited (CsEngine *self, CsGroup *group)
+{
+  CsPhaseKind kind = cs_phase_read (self, group).kind;
+  CsNode *owner = get_owner (self, group);
+
+  if (kind == CS_PHASE_OFFLINE || kind == CS_PHASE_WAITING
+      || (cs_group_is_maintained (group) && !self->shutdown->is_cluster_wide))
+    return FALSE;
+  return cs_presence_is_alone (self)
+         || (g_str_equal (cs_properties_get_string (&owner->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP)
+             && !cs_shutdown_is_unattended (self, owner));
+}
+
+static gboolean
+is_stopping_anyway (CsEngine *self, CsGroup *group)
+{
+  CsNode *owner = get_owner (self, group);
+
+  if (self->shutdown->is_begun && (self->shutdown->is_cluster_wide || cs_ownership_is_mine (self, group)))
+    return TRUE;
+  if (cs_ownership_is_moving (group) || !cs_phase_is_supported (self, group)
+      || (owner != NULL && cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED)))
+    return TRUE;
+  for (guint i = 0; i < group->resources->len; i++)
+    if (g_str_equal (cs_properties_get_string (&((CsResource *) group->resources->pdata[i])->properties,
+                                               CS_RESOURCE_PERSISTENT_STATE),
+                     "online"))
+      return FALSE;
+  return !is_desired (group);
+}
+
+/* Returns: (nullable): a dependent that is stopping because @provider is not online. With @with_optional, also an
+ * optional dependent that is stopping for a reason of its own. */
+CsGroup *
+cs_phase_find_user (CsEngine *self, CsGroup *provider, gboolean with_optional)
+{
+  g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (self->model, provider);
+
+  for (guint i = 0; i < dependents->len; i++)
+    {
+      CsGroup *dependent = dependents->pdata[i];
+      const CsLink *link = cs_group_links_find (self->model, dependent, provider);
+
+      if (is_in_reach (dependent, link, provider) && can_be_awaited (self, dependent)
+          && !cs_phase_is_satisfied (self, dependent, link)
+          && (!(link->flags & CS_LINK_OPTIONAL) || (with_optional && is_stopping_anyway (self, dependent))))
+        return dependent;
+    }
+  return NULL;
+}
