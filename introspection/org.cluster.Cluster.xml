@@ -531,6 +531,61 @@
     </method>
 
     <!--
+      SetAttribute:
+      @node: the name of a node, or empty for a cluster-wide value
+      @name: the attribute
+      @value: one line of text; an empty value deletes the attribute
+      @options: the common options; `lifetime` (s): `permanent` (default), `reboot` or `private`; `delay-ms`
+        (u): placement keeps the old value for this long; `state` (b): an agent writes the value, so it is not
+        part of the configuration; `linearizable` (b): see ListAttributes
+      @job: always `/`
+      @result: `revision` (t), `changed` (b) if it is false, `plan` (a{sv}) if requested
+
+      Sets a node attribute. Repeating the current value writes nothing. Requires protocol level 3.
+    -->
+    <method name="SetAttribute">
+      <arg name="node" type="s" direction="in"/>
+      <arg name="name" type="s" direction="in"/>
+      <arg name="value" type="s" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      DeleteAttribute:
+      @node: the name of a node, or empty for a cluster-wide value
+      @name: the attribute
+      @options: those of SetAttribute. With `lifetime`, only a value of that lifetime is deleted
+      @job: always `/`
+      @result: `revision` (t), `changed` (b) if it is false, `plan` (a{sv}) if requested
+
+      Deletes a node attribute. With the option `state`, a configured value stays, and an attribute that is not
+      set is not an error. Otherwise the error is NotFound.
+    -->
+    <method name="DeleteAttribute">
+      <arg name="node" type="s" direction="in"/>
+      <arg name="name" type="s" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      ListAttributes:
+      @options: `node` (s): only this node, or only the cluster if it is empty; `name` (s): only this attribute;
+        `linearizable` (b): fail without quorum, instead of using this node's copy
+      @attributes: for each: `node` (s), `name` (s), `value` (s), `lifetime` (s), `configured` (b), and
+        `effective` (s), the value that placement uses
+
+      Lists node attributes. With quorum, the list includes every write that has completed on any node.
+    -->
+    <method name="ListAttributes">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="attributes" type="aa{sv}" direction="out"/>
+    </method>
+
+    <!--
       RaiseProtocolLevel:
       @options: the common options (see org.cluster.Cluster)
       @job: the job that tracks the remaining work, or `/` if there is none

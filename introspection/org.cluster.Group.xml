@@ -66,6 +66,13 @@
     <!-- Dependents: The groups that depend on this group. -->
     <property name="Dependents" type="ao" access="read"/>
 
+    <!-- PlacementRules: Rules on node attributes, such as `require pingd > 0` or `prefer site = east`. The
+         group leaves a node that a `require` or `forbid` rule excludes. -->
+    <property name="PlacementRules" type="as" access="read"/>
+
+    <!-- PrimaryRules: Like PlacementRules, for the primary of a promotable clone. -->
+    <property name="PrimaryRules" type="as" access="read"/>
+
     <!-- StartDelayMs: The delay before the group starts when the cluster starts, in milliseconds. -->
     <property name="StartDelayMs" type="u" access="read"/>
 

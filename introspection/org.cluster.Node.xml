@@ -48,6 +48,10 @@
          already running stay until they are moved. -->
     <property name="CanHost" type="b" access="read"/>
 
+    <!-- Attributes: The configured attributes of the node. Cluster.ListAttributes also returns those that
+         agents have written. -->
+    <property name="Attributes" type="a{ss}" access="read"/>
+
     <!-- Watchdog: The watchdog that resets the node if it loses contact and its resources do not stop:
          `hardware`, `weak` (a software watchdog in the node's kernel), `virtual` (provided by a virtual
          machine), `busy` (in use by another program) or `none`. `weak` and `virtual` count as protection only

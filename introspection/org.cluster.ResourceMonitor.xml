@@ -87,6 +87,22 @@
     </method>
 
     <!--
+      Ask:
+      @method: `ListAttributes` or `SetAttribute` of org.cluster.Cluster
+      @arguments: its arguments without the options
+      @options: its options; `SetAttribute` must have `state`
+      @result: its out arguments, as a tuple
+
+      The only method that the monitor calls and clusterd serves, on behalf of a module. Since version 2.
+    -->
+    <method name="Ask">
+      <arg name="method" type="s" direction="in"/>
+      <arg name="arguments" type="as" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="result" type="v" direction="out"/>
+    </method>
+
+    <!--
       Ping:
 
       Checks that the monitor's main loop is responsive. The monitor replies immediately.

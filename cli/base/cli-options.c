@@ -92,6 +92,9 @@ static const Option options[] = {
   { "values", 0, AT (values), CLI_OPTION_VALUES, NULL, N_("Show values as well as keys") },
   { "linearizable", 0, AT (linearizable), CLI_OPTION_LINEARIZABLE, NULL,
     N_("Include every change that the cluster has committed, even if this node is behind") },
+  { "lifetime", 0, AT (lifetime), CLI_OPTION_LIFETIME, N_("permanent|reboot|private"),
+    N_("How long the attribute is kept (default: permanent)") },
+  { "delay", 0, AT (delay), CLI_OPTION_LIFETIME, N_("TIME"), N_("Let placement rules see the new value only after TIME") },
   { "signature", 0, AT (signature), CLI_OPTION_SIGNATURE, N_("TYPE"),
     N_("Parse the value as GVariant text of this D-Bus type (default: a plain string)") },
   { "priority", 0, AT (priority), CLI_OPTION_PRIORITY, N_("0…7"), N_("Show only messages of this syslog priority or "

@@ -46,6 +46,7 @@ G_BEGIN_DECLS
 #define CLI_OPTION_REPLACE (G_GUINT64_CONSTANT (1) << 36)
 #define CLI_OPTION_CLOCK (G_GUINT64_CONSTANT (1) << 37)
 #define CLI_OPTION_TEMPLATE (G_GUINT64_CONSTANT (1) << 38)
+#define CLI_OPTION_LIFETIME (G_GUINT64_CONSTANT (1) << 44)
 #define CLI_OPTION_VERBOSE (G_GUINT64_CONSTANT (1) << 45)
 #define CLI_OPTION_IF_EXISTS (G_GUINT64_CONSTANT (1) << 50)
 #define CLI_OPTION_IF_NOT_EXISTS (G_GUINT64_CONSTANT (1) << 51)
@@ -134,6 +135,8 @@ typedef struct
   gboolean values;
   gboolean linearizable;
   char *signature;
+  char *lifetime;
+  char *delay;
   char *priority;
   gboolean best;
   char *agent;

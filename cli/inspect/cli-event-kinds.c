@@ -9,6 +9,8 @@
 
 /* Only for suggestions. The service may know more kinds, so a kind that is missing here is still accepted. */
 static const char *const kinds[] = {
+  "attribute-changed",
+  "attribute-flapping",
   "changes-discarded",
   "cluster-created",
   "database-recovered",

@@ -12,6 +12,7 @@ const CliNoun cli_nouns[] = {
       { "resource", N_("Resources, such as services, file systems and virtual IP addresses"), cli_verbs_resource },
         { "template", N_("Templates for common applications"), cli_verbs_template },
           { "node", N_("The machines in the cluster"), cli_verbs_node },
+            { "attribute", N_("Node attributes, which placement rules and resource agents use"), cli_verbs_attribute },
             { "type", N_("Resource types"), cli_verbs_type },
               { "network", N_("Networks between the nodes"), cli_verbs_network },
                 { "interface", N_("Network interfaces of the nodes"), cli_verbs_interface },

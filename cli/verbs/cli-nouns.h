@@ -7,6 +7,7 @@ G_BEGIN_DECLS
 
 extern const CliVerb cli_verbs_daily[];
 extern const CliVerb cli_verbs_node[];
+extern const CliVerb cli_verbs_attribute[];
 extern const CliVerb cli_verbs_group[];
 extern const CliVerb cli_verbs_resource[];
 extern const CliVerb cli_verbs_type[];

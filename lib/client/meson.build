@@ -3,6 +3,7 @@
 cluster_public_headers = files(
   '../error/cluster-error.h',
   'cluster-client.h',
+  'cluster-attributes.h',
   'cluster-cluster.h',
   'cluster-database.h',
   'cluster-event.h',
@@ -31,6 +32,7 @@ cluster_sources = files(
   'cluster-client-record.c',
   'cluster-client-remote.c',
   'cluster-client.c',
+  'cluster-attributes.c',
   'cluster-cluster.c',
   'cluster-database.c',
   'cluster-event.c',
@@ -83,6 +85,7 @@ cluster_lib = shared_library('cluster-1', cluster_sources,
 
 install_headers(
   'cluster-client.h',
+  'cluster-attributes.h',
   'cluster-cluster.h',
   'cluster-database.h',
   'cluster-event.h',

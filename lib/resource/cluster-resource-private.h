@@ -23,10 +23,15 @@ typedef struct
   gboolean (*is_urgent) (ClusterResource *resource);
 } ClusterResourceHost;
 
+/* Calls a method of org.cluster.Cluster and blocks. Returns its out arguments. No reference is floating. */
+typedef GVariant *(*ClusterResourceAsk) (gpointer data, const char *method, GVariant *arguments, GVariant *options, GCancellable *cancellable, GError **error);
+
 struct _ClusterResource
 {
   const ClusterResourceHost *host;
   gpointer host_data;         /* the monitor's own object */
+  ClusterResourceAsk ask;     /* (nullable): for cluster-resource-attributes.h */
+  gpointer ask_data;
 
   char *id;                   /* 16 hexadecimal digits */
   char *name;

@@ -127,6 +127,8 @@ ocf_environment_build (const OcfCall *call)
     g_ptr_array_add (environment, g_strdup (call->meta[i]));
   add (environment, "HA_RSCTMP", get_state_dir ());
   add (environment, "HA_SBIN_DIR", get_compat_dir ());
+  if (g_getenv ("DBUS_SYSTEM_BUS_ADDRESS") != NULL) /* the stand-ins must find a service on a private bus */
+    add (environment, "DBUS_SYSTEM_BUS_ADDRESS", g_getenv ("DBUS_SYSTEM_BUS_ADDRESS"));
   add (environment, "HA_LOGFACILITY", "none");
   add (environment, "HA_debug", "0");
   g_ptr_array_add (environment, NULL);

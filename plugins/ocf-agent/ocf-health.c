@@ -50,15 +50,15 @@ dup_attribute_name (const OcfSetup *setup)
  * @setup: its setup
  * @error: %CLUSTER_ERROR_FAILED
  *
- * The cluster has no location rules, so a lost connection that an agent reports in a node attribute is a failure of the
- * resource. That is what moves its group.
+ * In a plain group, a lost connection that an agent reports in a node attribute is a failure of the resource, which
+ * moves the group. In a clone the agent keeps running, and placement rules act on the attribute.
  *
  * Returns: whether the agent has reported no loss
  */
 gboolean
 ocf_health_check (ClusterResource *resource, const OcfSetup *setup, GError **error)
 {
-  g_autofree char *name = dup_attribute_name (setup);
+  g_autofree char *name = cluster_resource_get_max_instances (resource) == 0 ? dup_attribute_name (setup) : NULL;
   g_autofree char *value =
     name != NULL ? compat_attribute_get (resource->run_directory, resource->node_name, name) : NULL;
 

@@ -191,6 +191,7 @@ add_node (CsTransaction *change,
   set_name (change, "nodes", CS_OBJECT_NODE, id, name);
   set (change, "nodes", id, "Addresses", g_variant_new_strv ((const char *const *) addresses, -1));
   set (change, "nodes", id, "FenceLevels", g_variant_new_array (NULL, &level, 1));
+  set (change, "nodes", id, "Attributes", g_variant_new_parsed ("{'site': %s}", node % 3 != 0 ? "east" : "west"));
 }
 
 static void

@@ -4,7 +4,7 @@
 #include "cluster-error.h"
 #include "cs-action.h"
 #include "cs-asked.h"
-#include "cs-attributes.h"
+#include "cs-attribute-watch.h"
 #include "cs-calls-maintenance.h"
 #include "cs-calls.h"
 #include "cs-check-tree.h"
@@ -182,8 +182,7 @@ note_applied_change (CsEngine *self, const CsAppliedChange *change, GHashTable *
   if (g_str_has_prefix (change->key, "/durations/")
       && (resource = cs_model_get_resource (self->model, parts[2])) != NULL)
     cs_monitoring_load_durations (self, resource);
-  if (cs_attributes_key_matters (change->key))
-    cs_due_mark_all (self);
+  cs_attribute_watch_applied (self, change);
   if (g_str_equal (change->key, "/cluster/OnStopFailure"))
     cs_engine_mark_all (self);
   if (g_strv_length (parts) < 4)

@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-action.h"
+#include "cs-attribute-watch.h"
 #include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-coordinator.h"
@@ -44,6 +45,7 @@
 #include "cs-resource-config.h"
 #include "cs-retry.h"
 #include "cs-rivals.h"
+#include "cs-rule-moves.h"
 #include "cs-run.h"
 #include "cs-self-fencing.h"
 #include "cs-shutdown-state.h"
@@ -80,6 +82,7 @@ cs_engine_new (CsModel *model)
   self->survivor = g_new0 (CsSurvivor, 1);
   self->shutdown = g_new0 (CsShutdown, 1);
   self->hearing = cs_hearing_new ();
+  self->attributes = cs_attribute_watch_new ();
   self->drain = g_new0 (CsDrain, 1);
   self->failback = g_new0 (CsFailback, 1);
   self->coordinator = g_new0 (CsCoordinator, 1);
@@ -116,6 +119,7 @@ cs_engine_free (CsEngine *self)
   cs_watch_free (self->watch);
   g_free (self->shutdown);
   cs_hearing_free (self->hearing);
+  cs_attribute_watch_free (self->attributes);
   g_free (self->drain);
   g_free (self->failback);
   g_free (self->coordinator);
@@ -240,6 +244,7 @@ cs_engine_start (CsEngine      *self,
   self->is_started = TRUE;
   cs_probes_start (self);
   cs_deadlines_arm (self, CS_OBJECT_CLUSTER, "");
+  cs_attribute_watch_start (self);
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     {
       g_autoptr(GPtrArray) objects = cs_model_list (self->model, kinds[i]);
@@ -364,6 +369,7 @@ cs_engine_take_actions (CsEngine      *self,
 
   self->now = *now;
   cs_listening_look (self);
+  cs_attribute_watch_look (self);
   cs_probes_look (self);
   while (self->runs->dirty->len > 0)
     {
@@ -382,6 +388,7 @@ cs_engine_take_actions (CsEngine      *self,
         }
       cs_probes_look_at_group (self, group);
       cs_moves_check_target (self, group);
+      cs_rule_moves_look (self, group);
       cs_retry_look (self, group);
       cs_rivals_look (self, group);
       cs_phase_keeper_look (self, group);

@@ -264,6 +264,7 @@ void
 cs_service_watch_monitors (CsService *self)
 {
   self->checkpoint_keeper = cs_checkpoint_keeper_new (self->model, self->database);
+  g_signal_connect_object (self->monitors, "asked", G_CALLBACK (cs_service_answer_module), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->monitors, "saved", G_CALLBACK (saved_cb), self, 0);
   g_signal_connect_object (self->monitors, "quorum-lost", G_CALLBACK (quorum_lost_cb), self, 0);
   g_signal_connect_object (self->monitors, "report", G_CALLBACK (report_cb), self, 0);

@@ -103,6 +103,11 @@ void     cs_service_handle_request (CsRequest *request, gpointer user_data);
 void     cs_service_dispatch       (CsRequest *request, gpointer user_data);
 void     cs_service_call_engine    (CsRequest *request, gpointer user_data);
 
+/* cs-service-attributes.c */
+gboolean cs_service_catch_up       (CsService *self, CsRequest *request);
+void     cs_service_answer_module  (CsService *self, GDBusMethodInvocation *invocation);
+void     cs_service_expire_attributes (CsService *self);
+
 /* cs-service-fences.c: fence devices are asked */
 void     cs_service_begin_fences   (CsService *self);
 void     cs_service_watch_fences   (CsService *self);

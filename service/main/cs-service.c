@@ -255,6 +255,8 @@ cs_service_start_async (CsService           *self,
     cs_lease_record_remove (self->options.run_dir);
   cs_loop_start (&self->loop, &now);
   self->is_running = TRUE;
+  if (self->identity == NULL)
+    cs_service_expire_attributes (self);
   cs_service_watch_devices (self);
   if (self->identity != NULL && !cs_service_open_cluster (self, &error))
     {

@@ -8,6 +8,9 @@
 #include "cs-attributes.h"
 #include "cs-key.h"
 
+/* By lifetime. None is called "private", which in a key means the private properties of an object. */
+static const char *const folders[] = { "permanent", "reboot", "unplaced" };
+
 const char *
 cs_attribute_lifetime_to_string (CsAttributeLifetime lifetime)
 {
@@ -54,7 +57,7 @@ lookup_from (CsModel *model, const char *node, const char *name, CsAttributeLife
 
   for (int lifetime = (int) first; lifetime >= 0; lifetime--)
     {
-      GVariant *value = lookup_state (model, node, cs_attribute_lifetime_to_string (lifetime), name, "s");
+      GVariant *value = lookup_state (model, node, folders[lifetime], name, "s");
 
       if (value != NULL)
         return (CsAttribute){ g_variant_get_string (value, NULL), lifetime, FALSE };
@@ -132,7 +135,7 @@ cs_attribute_parse_number (const char *text, double *number)
 gboolean
 cs_attributes_get_score (CsModel *model, const char *node, const char *resource_name, int *score)
 {
-  g_autofree char *name = g_strconcat ("master-", resource_name, NULL);
+  g_autofree char *name = g_strconcat (CS_ATTRIBUTE_SCORE_PREFIX, resource_name, NULL);
   const char *value = cs_attributes_get (model, node, name);
   double number;
 
@@ -152,7 +155,7 @@ cs_attributes_key_matters (const char *key)
     return g_str_has_suffix (key, "/Attributes")
            && (g_str_has_prefix (key, "/nodes/") || g_str_has_prefix (key, "/cluster/"));
   folder = strchr (key + strlen (CS_ATTRIBUTES_FOLDER), '/');
-  return folder != NULL && !g_str_has_prefix (folder, "/private/");
+  return folder != NULL && !g_str_has_prefix (folder, "/unplaced/");
 }
 
 static gboolean
@@ -202,7 +205,7 @@ cs_attributes_put (CsTransaction *change,
 {
   for (CsAttributeLifetime each = 0; each < CS_N_ATTRIBUTE_LIFETIMES; each++)
     {
-      g_autofree char *key = cs_attributes_build_key (node, cs_attribute_lifetime_to_string (each), name);
+      g_autofree char *key = cs_attributes_build_key (node, folders[each], name);
 
       if (each == lifetime && value != NULL && *value != '\0')
         cs_transaction_set (change, key, g_variant_new_string (value));
@@ -233,8 +236,8 @@ drop_folder (CsModel *model, CsTransaction *change, const char *node, const char
 void
 cs_attributes_drop_transient (CsModel *model, CsTransaction *change, const char *node)
 {
-  drop_folder (model, change, node, cs_attribute_lifetime_to_string (CS_ATTRIBUTE_REBOOT));
-  drop_folder (model, change, node, cs_attribute_lifetime_to_string (CS_ATTRIBUTE_PRIVATE));
+  drop_folder (model, change, node, folders[CS_ATTRIBUTE_REBOOT]);
+  drop_folder (model, change, node, folders[CS_ATTRIBUTE_PRIVATE]);
   drop_folder (model, change, node, CS_ATTRIBUTES_HELD);
 }
 
@@ -299,4 +302,23 @@ cs_attribute_check (const char *name, const char *value, GError **error)
   else
     return TRUE;
   return FALSE;
+}
+
+/* Checks the value of the property Attributes, an `a{ss}`. */
+gboolean
+cs_attribute_check_list (GVariant *attributes, GError **error)
+{
+  const char *name, *value;
+  GVariantIter iter;
+
+  if (g_variant_iter_init (&iter, attributes) > CS_ATTRIBUTES_PER_NODE_MAX)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("A node, or the cluster, can have at most %d attributes"), CS_ATTRIBUTES_PER_NODE_MAX);
+      return FALSE;
+    }
+  while (g_variant_iter_next (&iter, "{&s&s}", &name, &value))
+    if (!cs_attribute_check (name, value, error))
+      return FALSE;
+  return TRUE;
 }

@@ -22,6 +22,8 @@ G_BEGIN_DECLS
 #define CS_ATTRIBUTES_PER_NODE_MAX 1000
 #define CS_ATTRIBUTE_DELAY_MAX_MS 3600000
 
+#define CS_ATTRIBUTE_SCORE_PREFIX "master-"
+
 /* The value of INFINITY, as in Pacemaker. */
 #define CS_SCORE_INFINITY 1000000
 
@@ -58,6 +60,7 @@ void cs_attributes_drop_transient (CsModel *model, CsTransaction *change, const 
 void cs_attributes_follow_nodes (CsModel *model, CsTransaction *change);
 
 gboolean cs_attribute_check (const char *name, const char *value, GError **error);
+gboolean cs_attribute_check_list (GVariant *attributes, GError **error);
 gboolean cs_attribute_parse_number (const char *text, double *number);
 const char *cs_attribute_lifetime_to_string (CsAttributeLifetime lifetime);
 

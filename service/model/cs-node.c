@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-level.h"
 #include "cs-membership.h"
 #include "cs-node.h"
 #include "cs-path.h"
@@ -18,6 +19,7 @@ const ClusterPropertySpec cs_node_specs[] = {
   [CS_NODE_ADDRESSES] = { "Addresses", "as", "@as []", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Address of the node on each link") },
   [CS_NODE_VOTES] = { "Votes", "u", "1", 0, CS_MEMBERSHIP_VOTES_MAX, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Number of quorum votes") },
   [CS_NODE_CAN_HOST] = { "CanHost", "b", "true", 0, 0, NULL, NULL, 0, N_("Whether groups may be placed on the node; groups that already run there stay until they are moved") },
+  [CS_NODE_ATTRIBUTES] = { "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_3, N_("Configured attributes of the node, for placement rules") },
   [CS_NODE_DRAIN] = { "Drain", "s", "'none'", 0, 0, "none|draining|drained|failed", NULL, CS_PROPERTY_HIDDEN, N_("Progress of draining the node") },
   [CS_NODE_MEMBERSHIP] = { "Membership", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Membership state that the cluster has agreed on") },
   [CS_NODE_INCARNATION] = { "Incarnation", "t", "0", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Incarnation of the node's cluster service when it last joined") },

@@ -6,8 +6,10 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-attributes.h"
 #include "cs-limits.h"
 #include "cs-path.h"
+#include "cs-rule-syntax.h"
 #include "cs-schema.h"
 #include "cs-value.h"
 
@@ -118,6 +120,15 @@ refuse_unknown (CsModel *model, const CsKey *parts, GError **error)
   return FALSE;
 }
 
+/* Checks the common properties that have a syntax of their own. @value has its declared type. */
+static gboolean
+check_contents (const CsKey *parts, GVariant *value, GError **error)
+{
+  if (cs_key_is (parts, CS_OBJECT_GROUP, "PlacementRules") || cs_key_is (parts, CS_OBJECT_GROUP, "PrimaryRules"))
+    return cs_rule_check_list (value, error);
+  return !g_str_equal (parts->property, "Attributes") || cs_attribute_check_list (value, error);
+}
+
 /**
  * cs_schema_check:
  * @model: the model
@@ -148,6 +159,6 @@ cs_schema_check (CsModel *model, const char *key, GVariant *value, const char *t
     return FALSE;
   spec = cs_schema_find (model, &parts, NULL);
   if (spec != NULL)
-    return cs_property_check (spec, value, error);
+    return cs_property_check (spec, value, error) && check_contents (&parts, value, error);
   return cs_key_is_internal (key) || refuse_unknown (model, &parts, error);
 }

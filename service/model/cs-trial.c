@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-attributes.h"
 #include "cs-model-private.h"
 #include "cs-trial.h"
 
@@ -135,17 +136,18 @@ apply_change (CsTrial *self, const CsChange *change)
   GVariant *before = cs_tree_lookup (tree, change->key, &key_revision);
   Undo *undo;
 
-  if (id == NULL || g_hash_table_contains (self->deleted, id) || before == change->value
+  if ((id != NULL ? g_hash_table_contains (self->deleted, id) : !g_str_has_prefix (change->key, CS_ATTRIBUTES_FOLDER))
+      || before == change->value
       || (before != NULL && change->value != NULL && g_variant_equal (before, change->value)))
     return NULL;
   /* These two add and remove networks and interfaces, which have run-time state too. */
-  if (kind == CS_OBJECT_NODE && (g_str_equal (property, "Name") || g_str_equal (property, "Addresses")))
+  if (id != NULL && kind == CS_OBJECT_NODE && (g_str_equal (property, "Name") || g_str_equal (property, "Addresses")))
     return NULL;
   undo = g_new0 (Undo, 1);
   undo->change.key = g_strdup (change->key);
   undo->change.before = before != NULL ? g_variant_ref (before) : NULL;
   undo->key_revision = key_revision;
-  undo->object_revision = find_object_revision (self, kind, id);
+  undo->object_revision = id != NULL ? find_object_revision (self, kind, id) : NULL;
   undo->old_object_revision = undo->object_revision != NULL ? *undo->object_revision : 0;
   g_ptr_array_add (self->undos, undo);
   if (change->value != NULL)
@@ -158,7 +160,7 @@ apply_change (CsTrial *self, const CsChange *change)
 /**
  * cs_trial_apply:
  * @self: a trial
- * @change: changes to the cluster, nodes, groups and resources; other keys and all conditions are
+ * @change: changes to the cluster, nodes, groups, resources and attributes; other keys and all conditions are
  *   ignored
  *
  * Applies @change as the next revision. Deleted objects stay: see cs_trial_is_deleted().

@@ -39,6 +39,8 @@ model_dep = declare_dependency(
     'cs-resource-state.c',
     'cs-resource-type.c',
     'cs-resource.c',
+    'cs-rule-syntax.c',
+    'cs-rules.c',
     'cs-runtime.c',
     'cs-schema.c',
     'cs-secret.c',

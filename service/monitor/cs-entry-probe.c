@@ -136,6 +136,8 @@ probe_as (CsCall *call, GVariant *config, const char *id, const char *name, char
   g_variant_lookup (config, "Node", "&s", &node);
   resource = cluster_resource_new (&temporary_host, secrets, id, name, call->table->type_name, group, node,
                                    hosted->run_directory);
+  resource->ask = hosted->ask;
+  resource->ask_data = hosted->ask_data;
   set_properties (resource, call->table, config, properties);
   cluster_resource_set_clone (resource, clone);
   g_set_object (&resource->cancellable, cluster_resource_get_cancellable (hosted));

@@ -6,6 +6,7 @@
 #include "cluster-process-private.h"
 #include "cs-entry-points.h"
 #include "cs-hosted-private.h"
+#include "cs-monitor-ask.h"
 
 /**
  * cs_hosted_new_call:
@@ -311,8 +312,13 @@ ClusterResource *
 cs_hosted_new_resource (CsHosted   *self,
                         const char *id)
 {
-  return cluster_resource_new (&cs_hosted_host, self, id, cs_hosted_get_text (self->config, "Name"), self->instance.table->type_name,
-                               cs_hosted_get_text (self->config, "Group"), cs_hosted_get_text (self->config, "Node"), self->context->run_directory);
+  ClusterResource *resource = cluster_resource_new (&cs_hosted_host, self, id, cs_hosted_get_text (self->config, "Name"), self->instance.table->type_name,
+                                                    cs_hosted_get_text (self->config, "Group"), cs_hosted_get_text (self->config, "Node"),
+                                                    self->context->run_directory);
+
+  resource->ask = self->context->uplink != NULL ? cs_monitor_ask : NULL;
+  resource->ask_data = self->context->uplink;
+  return resource;
 }
 
 /**

@@ -20,6 +20,7 @@ typedef struct _CsHosted CsHosted;
  * @calls: the worker threads
  * @run_dir: has the record of the lease
  * @run_directory: for records of processes
+ * @uplink: (nullable): the connection to clusterd, for cs_monitor_ask()
  * @report: (transfer full): tells clusterd
  * @quorum_lost: a quorum device was lost
  * @saved: checkpoints that were changed, %CS_CHECKPOINTS_CHANGED_TYPE
@@ -34,6 +35,7 @@ typedef struct
   CsCallPool *calls;
   const char *run_dir;
   const char *run_directory;
+  GWeakRef *uplink;
   void (*report) (CsReport *report, gpointer user_data);
   void (*quorum_lost) (const char *resource_id, const char *message, gpointer user_data);
   void (*saved) (const char *resource_id, GVariant *changed, gpointer user_data);

@@ -31,6 +31,7 @@ typedef struct
   CsModule *module;
   GHashTable *hosted;          /* id → CsHosted */
   GDBusConnection *connection; /* (unowned) (nullable) */
+  GWeakRef uplink;             /* the same, for other threads */
   gboolean is_attached;
   GPtrArray *attaching;        /* GDBusMethodInvocation: they wait until the module is loaded */
   CsReportBatch *reports;
@@ -413,6 +414,7 @@ changed_cb (GDBusConnection *connection,
   CsMonitorHost *self = user_data;
 
   self->connection = connection;
+  g_weak_ref_set (&self->uplink, connection);
   self->is_attached = FALSE;
   cs_report_batch_clear (self->reports);
   if (connection == NULL)
@@ -462,6 +464,7 @@ cs_monitor_host_run (const CsTypeDescriptor *descriptor,
     .calls = cs_call_pool_new (self->board, deadlock_cb, self),
     .run_dir = run_dir,
     .run_directory = run_directory,
+    .uplink = &self->uplink,
     .report = report_cb,
     .quorum_lost = quorum_lost_cb,
     .saved = saved_cb,

@@ -31,6 +31,7 @@ struct _CsMonitor
   guint                  protocol;     /* the version that both sides know; valid once attached */
   GVariant              *held_roles;   /* (owned) (nullable): from the signal Holding */
   guint                  subscription;
+  guint                  registration; /* of the object that serves Ask */
   gulong                 closed_handler;
   guint                  start_timeout;
   guint                  ping_timeout;

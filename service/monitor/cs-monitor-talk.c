@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-interface-info.h"
 #include "cs-checkpoint.h"
 #include "cs-monitor-private.h"
 #include "cs-monitor-wire.h"
@@ -152,6 +153,24 @@ signal_cb (GDBusConnection *connection,
       g_variant_get (parameters, "(&s&s)", &id, &text);
       self->events->quorum_lost (self, id, text, self->user_data);
     }
+}
+
+static void
+method_cb (GDBusConnection       *connection,
+           const char            *sender,
+           const char            *path,
+           const char            *interface,
+           const char            *method,
+           GVariant              *parameters,
+           GDBusMethodInvocation *invocation,
+           gpointer               user_data)
+{
+  CsMonitor *self = CS_MONITOR (user_data);
+
+  if (self->events != NULL && g_str_equal (method, "Ask"))
+    self->events->asked (self, invocation, self->user_data);
+  else
+    g_dbus_method_invocation_return_error_literal (invocation, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD, method);
 }
 
 static void
@@ -306,6 +325,10 @@ cs_monitor_fill_held_role (CsMonitor *self,
 void
 cs_monitor_listen (CsMonitor *self)
 {
+  static const GDBusInterfaceVTable vtable = { .method_call = method_cb };
+
+  self->registration = g_dbus_connection_register_object (self->connection, CS_MONITOR_PATH, (GDBusInterfaceInfo *) &org_cluster_resource_monitor_interface,
+                                                          &vtable, self, NULL, NULL);
   self->subscription = g_dbus_connection_signal_subscribe (self->connection, NULL, CS_MONITOR_INTERFACE, NULL, CS_MONITOR_PATH, NULL,
                                                            G_DBUS_SIGNAL_FLAGS_NONE, signal_cb, self, NULL);
 }

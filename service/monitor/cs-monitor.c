@@ -26,7 +26,9 @@ drop_connection (CsMonitor *self)
   g_clear_signal_handler (&self->closed_handler, self->connection);
   if (self->subscription != 0)
     g_dbus_connection_signal_unsubscribe (self->connection, self->subscription);
-  self->subscription = 0;
+  if (self->registration != 0)
+    g_dbus_connection_unregister_object (self->connection, self->registration);
+  self->subscription = self->registration = 0;
   g_dbus_connection_close (self->connection, NULL, NULL, NULL);
   g_clear_object (&self->connection);
 }

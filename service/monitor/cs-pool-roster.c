@@ -217,6 +217,19 @@ quorum_lost_cb (CsMonitor  *monitor,
 }
 
 static void
+asked_cb (CsMonitor             *monitor,
+          GDBusMethodInvocation *invocation,
+          gpointer               user_data)
+{
+  CsPoolMember *member = user_data;
+
+  if (g_signal_has_handler_pending (member->pool, g_signal_lookup ("asked", CS_TYPE_MONITORS), 0, FALSE))
+    g_signal_emit_by_name (member->pool, "asked", invocation);
+  else
+    g_dbus_method_invocation_return_error_literal (invocation, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD, "Ask");
+}
+
+static void
 saved_cb (CsMonitor  *monitor,
           const char *resource_id,
           const char *path,
@@ -293,6 +306,7 @@ const CsMonitorEvents cs_pool_member_events = {
   .reported = reported_cb,
   .quorum_lost = quorum_lost_cb,
   .saved = saved_cb,
+  .asked = asked_cb,
   .list_held = list_held_cb,
   .gone = gone_cb,
 };

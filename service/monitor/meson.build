@@ -76,6 +76,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'cs-monitor-host.c',
     'cs-monitor-rights.c',
     'cs-unattended.c',
+    'cs-monitor-ask.c',
     'cs-uplink.c',
   ),
   include_directories: root_inc,

@@ -48,6 +48,9 @@ foreach name : ['depend', 'ties']
     suite: 'engine')
 endforeach
 
+test('engine-attributes', executable('test-engine-attributes', 'test-engine-attributes.c', include_directories: root_inc, dependencies: team_dep),
+  suite: 'engine')
+
 test('engine-protection', executable('test-engine-protection', 'test-engine-protection.c', include_directories: root_inc, dependencies: team_dep),
   suite: 'engine')
 

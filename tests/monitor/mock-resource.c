@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "cluster-process.h"
+#include "cluster-resource-attributes.h"
 #include "cluster-resource.h"
 
 /* A resource that does what its property Behaviour says: `entry=way` for any entry point, ways as in misbehave() and below. */
@@ -311,6 +312,20 @@ mock_is_alive (ClusterResource  *resource,
   return !behaves (resource, "is_alive", "silent");
 }
 
+/* Copies the cluster-wide attribute `wanted` to this node's attribute `seen`, and counts the nodes with `seen` in the score. */
+static gboolean
+use_attributes (ClusterResource  *resource,
+                GError          **error)
+{
+  g_autoptr(GHashTable) seen = NULL;
+  g_autofree char *wanted = NULL;
+
+  if (cluster_resource_get_attribute (resource, CLUSTER_ATTRIBUTE_CLUSTER, "wanted", &wanted, error)
+      && cluster_resource_set_attribute (resource, NULL, "seen", wanted, CLUSTER_ATTRIBUTE_PRIVATE, error))
+    seen = cluster_resource_list_attribute (resource, "seen", error);
+  return seen != NULL && cluster_resource_set_promotion_score (resource, NULL, (int) g_hash_table_size (seen), CLUSTER_ATTRIBUTE_REBOOT, error);
+}
+
 static ClusterResourceResult
 mock_control (ClusterResource  *resource,
               const char       *verb,
@@ -326,6 +341,8 @@ mock_control (ClusterResource  *resource,
       *output = g_variant_new_string ("rubbish");
       return CLUSTER_RESOURCE_DONE;
     }
+  if (g_str_equal (verb, "attributes"))
+    return use_attributes (resource, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
   if (g_str_equal (verb, "quorum-lost"))
     cluster_resource_quorum_lost (resource, "the disk is gone");
   else if (g_str_equal (verb, "forget-count"))

@@ -3,7 +3,7 @@
 stray = executable('stray', 'stray.c', include_directories: root_inc, dependencies: glib_dep)
 
 module_host_dep = declare_dependency(
-  link_with: static_library('module-host', 'module-host.c',
+  link_with: static_library('module-host', 'memory-attributes.c', 'module-host.c',
     include_directories: root_inc,
     dependencies: [cluster_resource_dep, check_dep],
   ),

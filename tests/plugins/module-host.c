@@ -8,6 +8,7 @@
 
 #include "cluster-process-private.h"
 #include "cluster-resource-private.h"
+#include "memory-attributes.h"
 #include "module-host.h"
 
 struct _ModuleHost
@@ -214,6 +215,7 @@ module_host_new (const char *module,
   host->run_dir = g_dir_make_tmp ("cluster-test-XXXXXX", NULL);
   host->resource = cluster_resource_new (&functions, host, id, name, type_name, "group", "node1", host->run_dir);
   host->resource->pending_timeout_ms = 20000;
+  host->resource->ask = memory_attributes_ask;
   host->context = g_main_context_new ();
   host->loop = g_main_loop_new (host->context, FALSE);
   host->log = g_string_new (NULL);

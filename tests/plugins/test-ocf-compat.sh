@@ -5,7 +5,7 @@ tools=$1
 CLUSTER_RUN_DIR=$(mktemp -d)
 trap 'rm -rf "$CLUSTER_RUN_DIR"' EXIT
 export CLUSTER_RUN_DIR CLUSTER_NODE=node1 OCF_RESOURCE_INSTANCE=db
-# No Cluster Service answers here.
+# No cluster service runs here, so only this node's attributes until a reboot work. tests/service has the rest.
 export DBUS_SYSTEM_BUS_ADDRESS="unix:path=$CLUSTER_RUN_DIR/no-bus"
 failures=0
 
@@ -29,7 +29,7 @@ expect 0 'name="status" host="node1" value="PRI "1" ü"' attrd_updater -Q -n sta
 expect 0 '' crm_attribute -l reboot -n status -D
 expect 0 '' crm_attribute -l reboot -n status -D
 expect 105 '' crm_attribute -n status -t status -Q -G
-expect 0 'none' crm_attribute -n status -G -q -d none
+expect 0 'none' crm_attribute -l reboot -n status -G -q -d none
 expect 64 '' crm_attribute -G
 expect 64 '' crm_attribute --no-such-option
 
@@ -37,11 +37,11 @@ expect 0 '' attrd_updater -n pingd -v 100 -d 5s -q
 expect 0 'name="pingd" host="node1" value="100"' attrd_updater --name pingd --query
 expect 0 '' attrd_updater -n pingd -U 200 -p
 expect 0 'name="pingd" host="node1" value="200"' attrd_updater -n pingd -Q -N node1
-expect 3 '' attrd_updater -n pingd -Q -N node2
-expect 3 '' attrd_updater -n pingd -Q -A
-expect 3 '' crm_attribute -n pingd -G -N node2 -d 0
+expect 102 '' attrd_updater -n pingd -Q -N node2
+expect 102 '' attrd_updater -n pingd -Q -A
+expect 102 '' crm_attribute -n pingd -G -N node2 -d 0
 expect 0 '' attrd_updater -D -n pingd
-expect 105 '' attrd_updater -n pingd -Q
+expect 105 'name="pingd" host="node1" value=""' attrd_updater -n pingd -Q
 
 expect 105 '' crm_master -l reboot -G -q
 expect 0 '' crm_master -l reboot -v 10
@@ -49,24 +49,24 @@ expect 0 '10' crm_master -l reboot -Q -G
 expect 0 '10' crm_attribute -p -G -q
 expect 0 '10' crm_attribute -p db -G -q
 expect 0 '' crm_attribute --promotion=db -v 5
-expect 0 '' crm_master -D
+expect 0 '' crm_master -l reboot -D
 expect 105 '' crm_attribute -p -G -q
 
 expect 0 node1 crm_node -n
-expect 3 '' crm_node -l
-expect 3 '' crm_node -p
-expect 0 1 crm_node -q
-expect 3 '' crm_node -i
+expect 102 '' crm_node -l
+expect 102 '' crm_node -p
+expect 102 '' crm_node -q
+expect 102 '' crm_node -i
 
 # What cannot be known or kept here fails, and nothing is printed that an agent could take for an answer.
-expect 3 '' crm_attribute -l forever -n data-status -v LATEST
-expect 3 '' crm_attribute -t crm_config -n x -v y
+expect 102 '' crm_attribute -l forever -n data-status -v LATEST
+expect 102 '' crm_attribute -t crm_config -n x -v y
 expect 105 '' crm_attribute -l forever -n data-status -G -q
-expect 3 '' attrd_updater -n x -v y -N node2
+expect 102 '' attrd_updater -n x -v y -N node2
 expect 3 '' crm_mon -1 -n
-expect 3 '' crm_mon --as-xml
-expect 3 '' cibadmin -Q
-expect 3 '' crm_resource -W -r db
+expect 102 '' crm_mon --as-xml
+expect 3 '' cibadmin -Q --xpath //node_state
+expect 102 '' crm_resource -W -r db
 
 # Names that would leave the folder
 expect 0 '' attrd_updater -n ../../x -v 1

@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The service as it is built, on a private bus, treated badly.
-foreach name : ['bad-input', 'module-says', 'remains', 'setup', 'survival']
+foreach name : ['attributes', 'bad-input', 'module-says', 'remains', 'setup', 'survival']
   test('service-' + name, bash, args: files('test-' + name + '.sh'), suite: 'service', depends: monitor_test_modules, timeout: 180)
 endforeach
+
+test('service-pacemaker-tools', bash, args: files('test-pacemaker-tools.sh'), suite: 'service', depends: monitor_test_modules, timeout: 180)
 
 test('service-copies', executable('test-copies', 'test-copies.c', include_directories: root_inc, dependencies: [check_dep, service_dep]), suite: 'service')
 

@@ -1,8 +1,16 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # One program under the names of Pacemaker's tools, in a folder of its own that only agents have in their PATH.
-ocf_compat = executable('ocf-compat', files('compat-attribute.c', 'compat-nodes.c', 'ocf-compat.c'),
+ocf_compat = executable('ocf-compat', files(
+    'compat-attribute-tools.c',
+    'compat-attribute.c',
+    'compat-request.c',
+    'compat-service.c',
+    'compat-status-tools.c',
+    'compat-status.c',
+    'ocf-compat.c',
+  ),
   include_directories: root_inc,
-  dependencies: gio_dep,
+  dependencies: [gio_dep, cluster_error_dep],
   install: true,
   install_dir: libexecdir / 'ocf-compat',
 )

@@ -11,6 +11,7 @@
 #include "cs-maintenance-state.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
+#include "cs-placement-rules.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-providers.h"
@@ -66,7 +67,7 @@ is_left_alone (CsEngine   *self,
   return cs_group_is_maintained (resource->group) && !self->shutdown->is_begun && lease_allows (self, resource->group);
 }
 
-/* Whether the group may run here at this moment: it is not moving, no provider or rival stops it, and this node has its lease. */
+/* Whether the group may run here at this moment: it is not moving, no provider, rival or rule stops it, and this node has its lease. */
 static gboolean
 may_run (CsEngine   *self,
          CsResource *resource)
@@ -76,7 +77,7 @@ may_run (CsEngine   *self,
   if (cs_ownership_is_mine (self, resource->group)
       && (cs_engine_group_run (resource->group)->phase.is_unsupported || cs_engine_group_run (resource->group)->seat.is_denied))
     return FALSE;
-  return lease_allows (self, resource->group);
+  return !cs_placement_rules_evict (self->model, resource->group) && lease_allows (self, resource->group);
 }
 
 /* Whether the resource is meant to be online, whatever stands in the way. */
@@ -261,6 +262,7 @@ node_forbids (CsEngine   *self,
 {
   CsNode *node = owner_of (self, resource);
   g_autofree const char **possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
+  char *excluded;
 
   if (node == NULL)
     return g_strdup (_("the group has no owner"));
@@ -274,6 +276,9 @@ node_forbids (CsEngine   *self,
     return g_strdup_printf (_("node “%s” cannot host groups (CanHost is off)"), cs_node_get_name (node));
   if (possible[0] != NULL && !g_strv_contains (possible, node->id))
     return g_strdup_printf (_("node “%s” is not a possible owner"), cs_node_get_name (node));
+  excluded = cs_placement_rules_why_not_owner (self->model, resource->group);
+  if (excluded != NULL)
+    return excluded;
   if (!node->is_local && !cs_presence_is_alone (self))
     return cs_presence_has_type (self, node->id, cs_resource_get_type_name (resource))
                ? NULL : g_strdup_printf (_("resource type “%s” is not installed on node “%s”"), cs_resource_get_type_name (resource), cs_node_get_name (node));

@@ -15,6 +15,7 @@
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-placement-rules.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
 #include "cs-run.h"
@@ -110,6 +111,35 @@ get_barred (CsEngine *self,
   return longest_us;
 }
 
+/* The node that the group's rules prefer most, if they prefer it to the owner. */
+static CsNode *
+favorite_node (CsEngine    *self,
+               CsPlacement *placement,
+               CsGroup     *group,
+               gint64       score,
+               gint64      *wait_us)
+{
+  CsNode *favorite = NULL;
+
+  for (guint i = 0; i < placement->nodes->len; i++)
+    {
+      CsNode *node = placement->nodes->pdata[i];
+      gint64 its_score = cs_placement_rules_get_score (self->model, group, node), barred_us;
+
+      if (its_score <= score || !may_go_back_to (self, placement, group, node))
+        continue;
+      barred_us = get_barred (self, group, node);
+      if (barred_us != 0)
+        {
+          *wait_us = MIN (*wait_us, barred_us);
+          continue;
+        }
+      favorite = node;
+      score = its_score;
+    }
+  return favorite;
+}
+
 /* The first in the list of preferred owners, before the owner itself, that can own it. @wait_us: (inout): lowered when one can in so much time. */
 static CsNode *
 better_node (CsEngine    *self,
@@ -118,13 +148,18 @@ better_node (CsEngine    *self,
              gint64      *wait_us)
 {
   g_autofree const char **preferred = cs_properties_get_strv (&group->properties, CS_GROUP_PREFERRED_OWNERS);
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+  gint64 score = owner != NULL ? cs_placement_rules_get_score (self->model, group, owner) : 0;
+  CsNode *favorite = favorite_node (self, placement, group, score, wait_us);
 
+  if (favorite != NULL)
+    return favorite;
   for (guint i = 0; preferred[i] != NULL && !g_str_equal (preferred[i], cs_group_get_owner (group)); i++)
     {
       CsNode *node = cs_model_get_node (self->model, preferred[i]);
       gint64 barred_us;
 
-      if (node == NULL || !may_go_back_to (self, placement, group, node))
+      if (node == NULL || cs_placement_rules_get_score (self->model, group, node) < score || !may_go_back_to (self, placement, group, node))
         continue;
       barred_us = get_barred (self, group, node);
       if (barred_us == 0)

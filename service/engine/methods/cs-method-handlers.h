@@ -10,6 +10,10 @@ G_BEGIN_DECLS
 /* cs-calls-application.c */
 void cs_method_cluster_create_application (CsEngine *self, CsRequest *request);
 
+/* cs-calls-attribute.c */
+void cs_method_change_attribute (CsEngine *self, CsRequest *request);
+void cs_method_list_attributes (CsEngine *self, CsRequest *request);
+
 /* cs-calls-checkpoint.c */
 void cs_method_change_checkpoints (CsEngine *self, CsRequest *request);
 

@@ -10,6 +10,7 @@
 #include "cs-failover-history.h"
 #include "cs-group-links.h"
 #include "cs-ownership.h"
+#include "cs-placement-rules.h"
 #include "cs-placement.h"
 #include "cs-ties.h"
 
@@ -150,6 +151,23 @@ keep_apart (GArray          *candidates,
         g_array_remove_index (candidates, i);
         crossed--;
       }
+}
+
+/* Keeps the candidates that the group's rules prefer most. Returns: whether that removed any */
+static gboolean
+keep_favorites (CsPlacement *self,
+                CsGroup     *group,
+                GArray      *candidates)
+{
+  guint count = candidates->len;
+  gint64 best = G_MININT64;
+
+  for (guint i = 0; i < count; i++)
+    best = MAX (best, cs_placement_rules_get_score (self->engine->model, group, g_array_index (candidates, Candidate, i).node));
+  for (guint i = count; i-- > 0;)
+    if (cs_placement_rules_get_score (self->engine->model, group, g_array_index (candidates, Candidate, i).node) < best)
+      g_array_remove_index (candidates, i);
+  return candidates->len < count;
 }
 
 /* The next in the list below @from, round at the end. */
@@ -308,6 +326,7 @@ cs_placement_choose (CsPlacement *self,
   g_autoptr(GVariant) excluded = NULL;
   CsNode *from_node = cs_model_get_node (self->engine->model, from);
   GVariantBuilder builder, names, inputs;
+  gboolean is_narrowed;
 
   memset (place, 0, sizeof *place);
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a{ss}"));
@@ -317,8 +336,11 @@ cs_placement_choose (CsPlacement *self,
   if (place->node == NULL)
     keep_apart (candidates, &builder);
   excluded = g_variant_ref_sink (g_variant_builder_end (&builder));
+  is_narrowed = place->node == NULL && keep_favorites (self, cs_ties_get_leader (self->engine->model, group), candidates);
   if (place->node == NULL)
     pick (self, group, which, from, list, n_preferred, candidates, place);
+  if (is_narrowed && candidates->len == 1)
+    place->rule = "PlacementRules";
   g_variant_builder_init (&names, G_VARIANT_TYPE_STRING_ARRAY);
   for (guint i = 0; i < candidates->len; i++)
     g_variant_builder_add_value (&names, cs_properties_get (&g_array_index (candidates, Candidate, i).node->properties, CS_NODE_NAME));

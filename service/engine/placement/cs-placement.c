@@ -7,6 +7,7 @@
 #include "cs-anti-affinity.h"
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
+#include "cs-placement-rules.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
 #include "cs-shutdown-state.h"
@@ -309,6 +310,8 @@ cs_placement_why_not (CsPlacement *self,
   ask_about (self, group);
   for (guint i = 0; i < self->choosy->len && why == NULL; i++)
     why = why_resource_cannot (self, self->choosy->pdata[i], node);
+  if (why == NULL)
+    why = cs_placement_rules_why_not (self->engine->model, group, node);
   if (why == NULL)
     why = why_rival_forbids (self, group, node);
   return why;

@@ -22,6 +22,7 @@ describe_rule (const char *rule)
 {
   static const char *const words[][2] = {
     { "PreferredOwners", N_("preferred owner") },
+    { "PlacementRules", N_("placement rules") },
     { "NextNode", N_("next node") },
     { "LastOwner", N_("last owner") },
     { "FewestGroups", N_("fewest groups") },

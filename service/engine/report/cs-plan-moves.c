@@ -23,6 +23,7 @@
 #include "cs-relocation.h"
 #include "cs-retry-state.h"
 #include "cs-retry.h"
+#include "cs-rule-moves.h"
 #include "cs-run.h"
 
 /* Which groups a change moves. The decisions of the owners and of the coordinator are applied on trial, until none is left to make. */
@@ -165,6 +166,19 @@ drain (CsPlan        *plan,
     add_note (plan, g_strdup_printf (_("“%s” is on hold and stays on its node"), cs_group_get_name (group)));
   else
     add_note (plan, g_strdup_printf (_("“%s” cannot move: %s"), cs_group_get_name (group), place.why_not));
+}
+
+/* As cs_rule_moves_look(). */
+static void
+obey_rules (CsPlan        *plan,
+            CsPlacement   *placement,
+            CsGroup       *group,
+            CsTransaction *change)
+{
+  g_auto(CsPlace) place = { NULL };
+
+  if (cs_rule_moves_choose (plan->engine, placement, group, &place))
+    send (plan, placement, group, place.node, change);
 }
 
 /* As cs_failback_look(). */
@@ -316,7 +330,7 @@ cs_plan_moves (CsPlan        *plan,
   if (cs_presence_is_alone (plan->engine))
     ask_owners (plan, groups, retry);
   for (guint round = 0; round < MOST_ROUNDS && is_changed; round++)
-    is_changed = ask_coordinator (plan, groups) || ask_owners (plan, groups, adopt) ||
+    is_changed = ask_coordinator (plan, groups) || ask_owners (plan, groups, adopt) || ask_owners (plan, groups, obey_rules) ||
                  ask_owners (plan, by_priority, answer_failure) || ask_owners (plan, by_priority, drain) ||
                  ask_owners (plan, groups, fail_back) || ask_owners (plan, groups, hand_over) || ask_owners (plan, groups, retry);
 }

@@ -9,6 +9,7 @@
 #include "cs-maintenance-state.h"
 #include "cs-ownership.h"
 #include "cs-phase.h"
+#include "cs-placement-rules.h"
 #include "cs-plan.h"
 #include "cs-retry-state.h"
 #include "cs-run.h"
@@ -173,7 +174,8 @@ foresee (CsPlan *plan, CsGroup *group)
   gboolean has_moved = cs_plan_get_group_outlook (plan, group)->has_moved;
   gboolean cannot_run = cs_ownership_is_moving (group) || cs_ownership_is_free (plan->engine, group)
                         || cs_trial_is_deleted (plan->trial, group->id)
-                        || cs_plan_get_group_outlook (plan, group)->is_displaced;
+                        || cs_plan_get_group_outlook (plan, group)->is_displaced
+                        || cs_placement_rules_evict (plan->engine->model, group);
 
   if (plan->is_shutdown ? cs_maintenance_outlives_lease (plan->engine) : cs_group_is_maintained (group))
     g_ptr_array_set_size (order, 0);

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-asked.h"
+#include "cs-attributes.h"
 #include "cs-decide.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
@@ -9,6 +10,7 @@
 #include "cs-plan.h"
 #include "cs-retry-state.h"
 #include "cs-retry.h"
+#include "cs-rules.h"
 #include "cs-run.h"
 #include "cs-schema.h"
 
@@ -168,6 +170,14 @@ touch_groups_of (CsPlan *plan,
     ((CsGroupOutlook *) outlook)->is_touched |= ((CsGroupOutlook *) outlook)->origin == node;
 }
 
+static void
+touch_groups_with_rules (CsPlan *plan)
+{
+  for (guint i = 0; i < plan->scope->len; i++)
+    if (cs_rules_are_set (plan->scope->pdata[i], CS_GROUP_PLACEMENT_RULES) || cs_rules_are_set (plan->scope->pdata[i], CS_GROUP_PRIMARY_RULES))
+      cs_plan_get_group_outlook (plan, plan->scope->pdata[i])->is_touched = TRUE;
+}
+
 /* @change has been applied on trial. */
 static void
 note_change (CsPlan         *plan,
@@ -180,6 +190,8 @@ note_change (CsPlan         *plan,
   CsResource *resource;
   CsGroup *group;
 
+  if (cs_attributes_key_matters (change->key))
+    touch_groups_with_rules (plan);
   if (id == NULL)
     return;
   if (g_str_equal (property, "Asked") && change->value != NULL && g_variant_is_of_type (change->value, G_VARIANT_TYPE ("(st)")))

@@ -67,6 +67,7 @@ validate_group (CsEngine        *self,
                       CS_FORMAT (_("To end maintenance mode, run: %s"), CS_FORMAT ("cluster maintenance off %s", CS_WORD (cs_group_get_name (group)))),
                       _("Group “%s” is in maintenance mode with no end time, so it is not restarted or failed over"), cs_group_get_name (group));
   cs_validate_links (self, group, findings);
+  cs_validate_rules (self, group, findings);
   g_variant_lookup (hold, "until", "t", &until);
   if (g_variant_n_children (hold) > 0 && until == 0)
     cs_validate_find (findings, group->path, "warning",

@@ -10,5 +10,6 @@ void cs_validate_mounts (GPtrArray *resources, const char *only_object, GVariant
 void cs_validate_networks (CsEngine *self, const char *only_object, GVariantBuilder *findings);
 void cs_validate_stored (CsEngine *self, const char *only_object, GVariantBuilder *findings);
 GVariant *cs_validate (CsEngine *self, const char *only_object);
+void cs_validate_rules (CsEngine *self, CsGroup *group, GVariantBuilder *findings);
 
 G_END_DECLS

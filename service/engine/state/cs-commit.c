@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-action.h"
+#include "cs-attributes.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-presence.h"
@@ -114,6 +115,7 @@ cs_engine_commit (CsEngine      *self,
   guint64 *key = g_new (guint64, 1);
 
   keep_revisions (self, transaction);
+  cs_attributes_follow_nodes (self->model, transaction);
   action->kind = CS_ACTION_COMMIT;
   action->transaction = transaction;
   action->ticket = *key = ++self->commits->last_ticket;

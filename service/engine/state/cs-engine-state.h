@@ -30,6 +30,7 @@ struct _CsEngine
   struct _CsSurvivor *survivor;
   struct _CsShutdown *shutdown;
   struct _CsHearing *hearing;
+  struct _CsAttributeWatch *attributes;
   struct _CsDrain *drain;
   struct _CsFailback *failback;
   struct _CsCoordinator *coordinator;
