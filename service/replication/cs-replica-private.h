@@ -11,7 +11,7 @@ G_BEGIN_DECLS
 #define CS_DIGEST_TABLE "tree"
 
 /*
- * CsRole:
+ * CsReplicaRole:
  * @CS_ROLE_IDLE: no majority is near
  * @CS_ROLE_SYNC: the nodes of the view tell each other where they stand
  * @CS_ROLE_FOLLOWER: of @leader; without one it has given a promise and waits what comes of it
@@ -25,7 +25,7 @@ typedef enum
   CS_ROLE_FOLLOWER,
   CS_ROLE_CANDIDATE,
   CS_ROLE_LEADER,
-} CsRole;
+} CsReplicaRole;
 
 /* Why somebody wants to lead. */
 enum
@@ -202,7 +202,7 @@ struct _CsReplica
   CsReplicaTime now;
 
   /* where it stands */
-  CsRole role;
+  CsReplicaRole role;
   guint64 promised;
   guint64 durable_promised;
   guint64 seen_epoch;      /* the highest heard of */

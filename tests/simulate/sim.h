@@ -117,7 +117,7 @@ typedef struct
   guint64 last_commit;
   guint64 last_applied;
   guint64 said_epoch; /* the highest epoch it promised or acknowledged something in, with this disk */
-  CsRole last_role;
+  CsReplicaRole last_role;
   gint64 lease_us;    /* in the time of the simulation */
   guint64 lease_epoch;
 } SimNode;
