@@ -88,10 +88,8 @@ agent_terminate (ClusterResource *resource)
   g_autofree char *reason = NULL;
   OcfExit code = OCF_SUCCESS;
 
-  if (setup != NULL)
-    ocf_role_terminate (resource, setup);
   if (setup != NULL && (cluster_resource_was_started (resource) || g_file_test (setup->identity->path, G_FILE_TEST_EXISTS)))
-    code = ocf_instance_run_finally (resource, setup, "stop", "StopTimeoutMs", &reason);
+    code = ocf_role_stop_finally (resource, setup, &reason);
   cluster_process_tree_kill (resource);
   if (code == OCF_SUCCESS || code == OCF_NOT_RUNNING)
     return;

@@ -126,18 +126,36 @@ add_force (char **environment, const OcfIdentity *identity)
   return environment;
 }
 
-/* Runs @action for terminate: it cannot be cancelled, and its timeout is limited. */
-OcfExit
-ocf_instance_run_finally (ClusterResource *resource, OcfSetup *setup, const char *action, const char *timeout_property,
-                          char **reason)
+static OcfExit
+run_finally (ClusterResource *resource, OcfSetup *setup, const char *action, const char *timeout_property, char **meta,
+             char **reason)
 {
-  g_auto (GStrv) meta = ocf_meta_build (resource, setup, TRUE, NULL);
   OcfCall call = describe_call (resource, setup, action, timeout_property, meta);
   g_auto (GStrv) environment = NULL;
 
   call.timeout_ms = MIN (call.timeout_ms, TERMINATE_LIMIT_MS);
   environment = add_force (ocf_environment_build (&call), setup->identity);
   return run_locked (resource, &call, environment, NULL, reason);
+}
+
+/* Runs @action for terminate: it cannot be cancelled, and its timeout is limited. */
+OcfExit
+ocf_instance_run_finally (ClusterResource *resource, OcfSetup *setup, const char *action, const char *timeout_property,
+                          char **reason)
+{
+  g_auto (GStrv) meta = ocf_meta_build (resource, setup, TRUE, NULL);
+
+  return run_finally (resource, setup, action, timeout_property, meta, reason);
+}
+
+/* Sends the notification of ocf_meta_build_recovery(), during terminate. */
+void
+ocf_instance_notify_recovery (ClusterResource *resource, OcfSetup *setup, gboolean is_primary)
+{
+  g_auto (GStrv) meta = ocf_meta_build_recovery (resource, setup, is_primary);
+  g_autofree char *reason = NULL;
+
+  run_finally (resource, setup, "notify", "NotifyTimeoutMs", meta, &reason);
 }
 
 /* Runs the recurring monitor. */

@@ -29,6 +29,7 @@ OcfExit ocf_instance_run (ClusterResource *resource, OcfSetup *setup, const char
                           const char *const *notification, char **reason);
 OcfExit ocf_instance_run_finally (ClusterResource *resource, OcfSetup *setup, const char *action,
                                   const char *timeout_property, char **reason);
+void ocf_instance_notify_recovery (ClusterResource *resource, OcfSetup *setup, gboolean is_primary);
 OcfExit ocf_instance_run_check (ClusterResource *resource, OcfSetup *setup, char **reason);
 void ocf_instance_set_error (GError **error, const OcfSetup *setup, const char *action, OcfExit code,
                              const char *reason);

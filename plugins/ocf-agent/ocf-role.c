@@ -151,10 +151,17 @@ ocf_role_observe (ClusterResource *resource, const OcfSetup *setup, OcfExit code
     set_role (resource, code == OCF_SUCCESS || code == OCF_DEGRADED ? CLUSTER_ROLE_REPLICA : CLUSTER_ROLE_UNKNOWN);
 }
 
+/* Returns: whether another node may be promoted soon, because this one has lost its lease */
+static gboolean
+is_urgent (ClusterResource *resource)
+{
+  return resource->host->is_urgent != NULL && resource->host->is_urgent (resource);
+}
+
 /* Demotes what may be a primary, because agents expect that before `stop`. A demote that has just failed is not
  * repeated, unless `stop` fails too and `monitor` still finds a primary. */
-void
-ocf_role_terminate (ClusterResource *resource, OcfSetup *setup)
+static void
+demote_finally (ClusterResource *resource, OcfSetup *setup)
 {
   OcfInstance *self = cluster_resource_get_instance (resource);
   g_autoptr (GError) error = NULL;
@@ -163,12 +170,51 @@ ocf_role_terminate (ClusterResource *resource, OcfSetup *setup)
 
   if (!g_atomic_int_compare_and_exchange (&self->needs_demote, TRUE, FALSE))
     return;
-  /* Another node may be promoted soon, and without quorum the agent may wait for node attributes. */
-  if (resource->host->is_urgent != NULL && resource->host->is_urgent (resource))
+  /* Without quorum, the agent may wait for node attributes while the primary still accepts writes. */
+  if (is_urgent (resource))
     cluster_process_tree_kill (resource);
   code = ocf_instance_run_finally (resource, setup, "demote", "DemoteTimeoutMs", &reason);
   if (code == OCF_SUCCESS || code == OCF_NOT_RUNNING)
     return;
   ocf_instance_set_error (&error, setup, "demote", code, reason);
   cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s", error->message);
+}
+
+/*
+ * pgsqlms refuses to stop a crashed server. It runs the crash recovery when it is notified of a restart in place, and
+ * can stop the server afterwards. That recovery starts a primary, so it needs the primary role to be on this node.
+ *
+ * Returns: whether the agent was notified
+ */
+static gboolean
+recover (ClusterResource *resource, OcfSetup *setup)
+{
+  g_autofree char *reason = NULL;
+  OcfExit code;
+
+  if (!is_promotable (resource, setup) || !cluster_resource_has_notifications (resource) || setup->metadata == NULL
+      || ocf_metadata_find_action (setup->metadata, "notify") == NULL)
+    return FALSE;
+  code = ocf_instance_run_finally (resource, setup, "monitor", "MonitorTimeoutMs", &reason);
+  if (is_urgent (resource)
+      || code != (cluster_resource_get_role (resource) == CLUSTER_ROLE_PRIMARY ? OCF_FAILED_PROMOTED : OCF_ERR_GENERIC))
+    return FALSE;
+  ocf_role_observe (resource, setup, code);
+  ocf_instance_notify_recovery (resource, setup, code == OCF_FAILED_PROMOTED);
+  return TRUE;
+}
+
+/* Runs `stop` for terminate, and what a promotable agent needs before it. Returns: the exit code of `stop` */
+OcfExit
+ocf_role_stop_finally (ClusterResource *resource, OcfSetup *setup, char **reason)
+{
+  OcfExit code;
+
+  demote_finally (resource, setup);
+  code = ocf_instance_run_finally (resource, setup, "stop", "StopTimeoutMs", reason);
+  if (code != OCF_ERR_GENERIC || !recover (resource, setup))
+    return code;
+  g_clear_pointer (reason, g_free);
+  demote_finally (resource, setup);
+  return ocf_instance_run_finally (resource, setup, "stop", "StopTimeoutMs", reason);
 }

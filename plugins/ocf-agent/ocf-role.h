@@ -17,6 +17,6 @@ ClusterResourceResult ocf_role_prepare (ClusterResource *resource, const OcfSetu
 gboolean ocf_role_is_promoted (OcfExit code);
 gboolean ocf_role_is_running (ClusterResource *resource, const OcfSetup *setup, OcfExit code);
 void ocf_role_observe (ClusterResource *resource, const OcfSetup *setup, OcfExit code);
-void ocf_role_terminate (ClusterResource *resource, OcfSetup *setup);
+OcfExit ocf_role_stop_finally (ClusterResource *resource, OcfSetup *setup, char **reason);
 
 G_END_DECLS

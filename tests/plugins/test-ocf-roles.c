@@ -194,6 +194,33 @@ START_TEST (a_failed_demotion_is_repeated_only_if_stop_fails)
 }
 END_TEST
 
+static const struct
+{
+  ClusterRole role;
+  const char *monitor;
+  const char *calls;
+  const char *list; /* (nullable): it is not notified */
+} crashes[] = {
+  { CLUSTER_ROLE_PRIMARY, "exit 9", "start stop monitor notify demote stop ", "notify_demote_uname=node1\n" },
+  { CLUSTER_ROLE_REPLICA, "exit 1", "start stop monitor notify stop ", "notify_start_uname=node1\n" },
+  { CLUSTER_ROLE_NONE, "exit 9", "start stop monitor monitor ", NULL },
+};
+
+/* The agent behaves like pgsqlms: only a notification makes a crashed server stoppable. */
+START_TEST (a_crashed_server_is_recovered_before_it_is_stopped)
+{
+  g_autoptr (ModuleHost) host = start_promotable ();
+
+  module_host_get_resource (host)->role = (int) crashes[_i].role;
+  write_file ("monitor", crashes[_i].monitor);
+  write_file ("stop", "exit 1");
+  write_file ("notify", "rm stop");
+  ck_assert_int_eq (module_host_terminate (host), crashes[_i].list != NULL);
+  assert_calls (crashes[_i].calls);
+  ck_assert (crashes[_i].list == NULL || has_meta ("notify.env", crashes[_i].list));
+}
+END_TEST
+
 START_TEST (an_init_script_is_an_agent)
 {
   g_autofree char *script = g_strdup_printf ("#!/bin/sh\ncd %s; printf '%%s ' $1 >>calls; [ ! -e $1 ] || . ./$1\n",
@@ -241,6 +268,7 @@ main (void)
   tcase_add_loop_test (tests, monitor_shows_the_role, 0, G_N_ELEMENTS (codes));
   tcase_add_test (tests, a_failed_promotion_is_undone);
   tcase_add_test (tests, a_failed_demotion_is_repeated_only_if_stop_fails);
+  tcase_add_loop_test (tests, a_crashed_server_is_recovered_before_it_is_stopped, 0, G_N_ELEMENTS (crashes));
   tcase_add_test (tests, an_init_script_is_an_agent);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_NORMAL);
