@@ -6,4 +6,5 @@ if not has_service
 endif
 
 install_data('../resource-api.md', install_dir: datadir / 'doc' / 'cluster-server')
+install_subdir('promotable-type', install_dir: datadir / 'doc' / 'cluster-server' / 'examples')
 install_subdir('resource-type', install_dir: datadir / 'doc' / 'cluster-server' / 'examples')

@@ -4,3 +4,4 @@ module_sources = files('ocf-action.c', 'ocf-agent.c', 'ocf-catalog.c', 'ocf-chec
 subdir('ocf-compat')
 module_sources += files('ocf-compat/compat-attribute.c', 'ocf-health.c')
 module_sources += files('ocf-instance.c', 'ocf-lsb.c', 'ocf-meta.c', 'ocf-probe.c', 'ocf-role.c')
+install_data('drbd-fence-peer', install_dir: libexecdir, install_mode: 'rwxr-xr-x')

@@ -288,6 +288,20 @@ ask_agent (GVariantBuilder   *problems,
   report (problems, "Parameters", _("the agent's validation failed: %s%s%s"), ocf_action_describe ((OcfExit) exit_code), *reason != '\0' ? ": " : "", reason);
 }
 
+/* A caller that knows the resource's group says whether the resource can be promoted there. */
+static gboolean
+check_group (GVariant           *input,
+             const OcfIdentity  *identity,
+             const OcfMetadata  *metadata,
+             GVariant           *parameters,
+             GError            **error)
+{
+  gboolean is_promotable = TRUE;
+
+  g_variant_lookup (input, "promotable", "b", &is_promotable);
+  return is_promotable || ocf_promotable_check (identity, metadata, parameters, error);
+}
+
 static void
 find_problems (GVariantBuilder *problems,
                GVariant        *input,
@@ -298,11 +312,9 @@ find_problems (GVariantBuilder *problems,
   g_autoptr(OcfIdentity) identity = read_identity (input, &error);
   g_autoptr(OcfMetadata) metadata = identity != NULL ? ocf_catalog_get (identity, &error) : NULL;
   g_auto(GStrv) meta = NULL;
-  OcfClone clone = { .notify = TRUE };
+  const OcfClone clone = { .max_instances = 2, .max_primaries = 1, .notify = TRUE };
 
-  g_variant_lookup (input, "max-instances", "u", &clone.max_instances);
-  g_variant_lookup (input, "max-primaries", "u", &clone.max_primaries);
-  if (metadata == NULL || (clone.max_primaries == 0 && !ocf_promotable_check (identity, metadata, parameters, &error)))
+  if (metadata == NULL || !check_group (input, identity, metadata, parameters, &error))
     {
       report (problems, "Agent", "%s", error->message);
       return;
@@ -315,12 +327,14 @@ find_problems (GVariantBuilder *problems,
   if (is_local && g_str_equal (identity->type, "storage-mon"))
     report (problems, "Agent", _("agent '%s' reports only to Pacemaker, so a disk failure does not cause a failover; use a physical-disk resource"), identity->text);
   check_parameters (problems, metadata, parameters);
-  meta = ocf_meta_build_settings (&clone, metadata);
+  /* Promotable agents validate their clone too. Every one of them accepts this one. */
+  if (!ocf_promotable_check (identity, metadata, parameters, NULL))
+    meta = ocf_meta_build_settings (&clone, metadata);
   if (ocf_metadata_find_action (metadata, "validate-all") != NULL)
     ask_agent (problems, identity, parameters, meta, is_local ? 10 : 0);
 }
 
-/* Input: Agent, Parameters; for a resource of a clone also `max-instances` u and `max-primaries` u. Output: `problems` aa{sv} */
+/* Input: Agent, Parameters, and optionally `promotable` b. Output: `problems` aa{sv} */
 static ClusterResourceResult
 validate (GVariant  *input,
           GVariant **output,
@@ -333,7 +347,7 @@ validate (GVariant  *input,
   return CLUSTER_RESOURCE_DONE;
 }
 
-/* As validate, but without asking the agent, so that the answer is the same on every node */
+/* As validate, but without `validate-all`, so that the answer is the same on every node. Metadata is read only if `promotable` is given. */
 static ClusterResourceResult
 validate_syntax (GVariant  *input,
                  GVariant **output)
@@ -342,8 +356,11 @@ validate_syntax (GVariant  *input,
   g_autoptr(GVariant) parameters = g_variant_lookup_value (input, "Parameters", G_VARIANT_TYPE ("a{ss}"));
   g_autoptr(GError) agent_error = NULL, parameter_error = NULL;
   g_autoptr(OcfIdentity) identity = read_identity (input, &agent_error);
+  g_autoptr(OcfMetadata) metadata = NULL;
 
-  if (identity == NULL)
+  if (identity != NULL && g_variant_lookup (input, "promotable", "b", NULL))
+    metadata = ocf_catalog_get_since (identity, 0, NULL);
+  if (identity == NULL || (metadata != NULL && !check_group (input, identity, metadata, parameters, &agent_error)))
     report (&problems, "Agent", "%s", agent_error->message);
   if (!ocf_environment_check_parameters (parameters, &parameter_error))
     report (&problems, "Parameters", "%s", parameter_error->message);

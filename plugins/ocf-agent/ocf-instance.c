@@ -79,7 +79,10 @@ ocf_instance_get_depth (ClusterResource *resource)
 }
 
 static OcfCall
-describe_call (ClusterResource *resource, OcfSetup *setup, const char *action, const char *timeout_property,
+describe_call (ClusterResource *resource,
+               OcfSetup *setup,
+               const char *action,
+               const char *timeout_property,
                char **meta)
 {
   return (OcfCall){
@@ -94,7 +97,10 @@ describe_call (ClusterResource *resource, OcfSetup *setup, const char *action, c
 }
 
 static OcfExit
-run_locked (ClusterResource *resource, const OcfCall *call, char **environment, GCancellable *cancellable,
+run_locked (ClusterResource *resource,
+            const OcfCall *call,
+            char **environment,
+            GCancellable *cancellable,
             char **reason)
 {
   OcfInstance *self = cluster_resource_get_instance (resource);
@@ -105,8 +111,12 @@ run_locked (ClusterResource *resource, const OcfCall *call, char **environment, 
 
 /* Runs @action once, until it ends, times out or is cancelled. @notification: (nullable): see ocf_meta_build() */
 OcfExit
-ocf_instance_run (ClusterResource *resource, OcfSetup *setup, const char *action, const char *timeout_property,
-                  const char *const *notification, char **reason)
+ocf_instance_run (ClusterResource *resource,
+                  OcfSetup *setup,
+                  const char *action,
+                  const char *timeout_property,
+                  const char *const *notification,
+                  char **reason)
 {
   g_auto (GStrv) meta = ocf_meta_build (resource, setup, TRUE, notification);
   const OcfCall call = describe_call (resource, setup, action, timeout_property, meta);
@@ -127,7 +137,11 @@ add_force (char **environment, const OcfIdentity *identity)
 }
 
 static OcfExit
-run_finally (ClusterResource *resource, OcfSetup *setup, const char *action, const char *timeout_property, char **meta,
+run_finally (ClusterResource *resource,
+             OcfSetup *setup,
+             const char *action,
+             const char *timeout_property,
+             char **meta,
              char **reason)
 {
   OcfCall call = describe_call (resource, setup, action, timeout_property, meta);
@@ -140,7 +154,10 @@ run_finally (ClusterResource *resource, OcfSetup *setup, const char *action, con
 
 /* Runs @action for terminate: it cannot be cancelled, and its timeout is limited. */
 OcfExit
-ocf_instance_run_finally (ClusterResource *resource, OcfSetup *setup, const char *action, const char *timeout_property,
+ocf_instance_run_finally (ClusterResource *resource,
+                          OcfSetup *setup,
+                          const char *action,
+                          const char *timeout_property,
                           char **reason)
 {
   g_auto (GStrv) meta = ocf_meta_build (resource, setup, TRUE, NULL);
@@ -175,7 +192,7 @@ ocf_instance_run_check (ClusterResource *resource, OcfSetup *setup, char **reaso
 void
 ocf_instance_set_error (GError **error, const OcfSetup *setup, const char *action, OcfExit code, const char *reason)
 {
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' action of agent '%s': %s (exit code %d)%s%s"),
-               action, setup->identity->text, ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "",
-               reason);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+               _("'%s' action of agent '%s': %s (exit code %d)%s%s"), action, setup->identity->text,
+                  ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "", reason);
 }

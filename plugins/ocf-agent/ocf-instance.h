@@ -25,13 +25,20 @@ void ocf_instance_close (ClusterResource *resource);
 OcfSetup *ocf_instance_take_setup (ClusterResource *resource, gboolean is_recurring, GError **error);
 OcfSetup *ocf_instance_take_described_setup (ClusterResource *resource, gboolean is_recurring, GError **error);
 guint ocf_instance_get_depth (ClusterResource *resource);
-OcfExit ocf_instance_run (ClusterResource *resource, OcfSetup *setup, const char *action, const char *timeout_property,
-                          const char *const *notification, char **reason);
-OcfExit ocf_instance_run_finally (ClusterResource *resource, OcfSetup *setup, const char *action,
-                                  const char *timeout_property, char **reason);
+OcfExit ocf_instance_run (ClusterResource *resource,
+                          OcfSetup *setup,
+                          const char *action,
+                          const char *timeout_property,
+                          const char *const *notification,
+                          char **reason);
+OcfExit ocf_instance_run_finally (ClusterResource *resource,
+                                  OcfSetup *setup,
+                                  const char *action,
+                                  const char *timeout_property,
+                                  char **reason);
 void ocf_instance_notify_recovery (ClusterResource *resource, OcfSetup *setup, gboolean is_primary);
 OcfExit ocf_instance_run_check (ClusterResource *resource, OcfSetup *setup, char **reason);
-void ocf_instance_set_error (GError **error, const OcfSetup *setup, const char *action, OcfExit code,
-                             const char *reason);
+void
+ocf_instance_set_error (GError **error, const OcfSetup *setup, const char *action, OcfExit code, const char *reason);
 
 G_END_DECLS

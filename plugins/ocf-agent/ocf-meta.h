@@ -15,8 +15,8 @@ typedef struct
 } OcfClone;
 
 char **ocf_meta_build_settings (const OcfClone *clone, const OcfMetadata *metadata);
-char **ocf_meta_build (ClusterResource *resource, const OcfSetup *setup, gboolean with_lists,
-                       const char *const *notification);
+char **
+ocf_meta_build (ClusterResource *resource, const OcfSetup *setup, gboolean with_lists, const char *const *notification);
 char **ocf_meta_build_recovery (ClusterResource *resource, const OcfSetup *setup, gboolean is_primary);
 
 G_END_DECLS

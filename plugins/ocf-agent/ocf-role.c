@@ -33,7 +33,10 @@ set_role (ClusterResource *resource, ClusterRole role)
 
 /* The cluster cannot tell how far a failed action got, so no failure counts as a clean refusal. */
 static ClusterResourceResult
-run (ClusterResource *resource, const char *action, const char *timeout_property, const char *const *notification,
+run (ClusterResource *resource,
+     const char *action,
+     const char *timeout_property,
+     const char *const *notification,
      GError **error)
 {
   g_autoptr (OcfSetup) setup = ocf_instance_take_setup (resource, FALSE, error);
@@ -106,9 +109,10 @@ ocf_role_prepare (ClusterResource *resource, const OcfSetup *setup, GError **err
 
   if (setup->metadata == NULL && has_primaries)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                   _("agent '%s' is missing or its meta-data action failed, so it is unknown whether it is promotable"),
-                   setup->identity->text);
+      g_set_error (
+        error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+        _("agent '%s' is missing or its meta-data action failed, so it is unknown whether it is promotable"),
+           setup->identity->text);
       return CLUSTER_RESOURCE_FAILED;
     }
   if (setup->metadata != NULL && !has_primaries

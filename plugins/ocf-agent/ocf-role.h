@@ -8,8 +8,8 @@ G_BEGIN_DECLS
 /* Entry points */
 ClusterResourceResult ocf_role_promote (ClusterResource *resource, GError **error);
 ClusterResourceResult ocf_role_demote (ClusterResource *resource, GError **error);
-ClusterResourceResult ocf_role_notify (ClusterResource *resource, ClusterNotifyPhase phase, ClusterNotifyAction action,
-                                       GError **error);
+ClusterResourceResult
+ocf_role_notify (ClusterResource *resource, ClusterNotifyPhase phase, ClusterNotifyAction action, GError **error);
 ClusterRole ocf_role_get (ClusterResource *resource, GError **error);
 
 /* For the other entry points */

@@ -12,6 +12,20 @@
 /* How often the checks of a running resource ask again an agent that has not described itself */
 #define METADATA_RETRY_US (5 * G_TIME_SPAN_MINUTE)
 
+/* The instances of a clone have different ids, but agents must see one name on all nodes. */
+static char *
+build_instance (ClusterResource *resource)
+{
+  const char *name = cluster_resource_get_name (resource);
+  g_autofree char *digest = NULL;
+
+  if (cluster_resource_get_max_instances (resource) == 0)
+    return ocf_environment_build_instance (name, cluster_resource_get_id (resource));
+  digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, name, -1);
+  digest[16] = '\0';
+  return ocf_environment_build_instance (name, digest);
+}
+
 /**
  * ocf_setup_read:
  * @resource: a resource
@@ -34,7 +48,7 @@ ocf_setup_read (ClusterResource  *resource,
   if (setup->agent != NULL && g_variant_is_of_type (setup->agent, G_VARIANT_TYPE_STRING))
     agent = g_variant_get_string (setup->agent, NULL);
   setup->identity = ocf_identity_parse (agent, error);
-  setup->instance = ocf_environment_build_instance (cluster_resource_get_name (resource), cluster_resource_get_id (resource));
+  setup->instance = build_instance (resource);
   if (setup->identity == NULL || !ocf_environment_check_parameters (setup->parameters, error))
     return NULL;
   setup->metadata = ocf_catalog_get_since (setup->identity, 0, NULL);

@@ -130,8 +130,8 @@ cs_entry_ask_role (CsCall *call, ClusterResource *resource, GError **error)
   cs_call_leave (call);
   if (role == CLUSTER_ROLE_NONE || role == CLUSTER_ROLE_REPLICA || role == CLUSTER_ROLE_PRIMARY)
     return role;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot determine the role: %s"),
-               cause != NULL ? cause->message : _("the module gave no reason"));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+               _("cannot determine the role: %s"), cause != NULL ? cause->message : _("the module gave no reason"));
   return CLUSTER_ROLE_UNKNOWN;
 }
 
@@ -150,7 +150,7 @@ cs_entry_check_role (CsCall *call)
   if (call->error == NULL)
     g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                          role == CLUSTER_ROLE_PRIMARY
-                           ? _("the resource is a primary, but the cluster has not promoted it")
-                           : _("the resource has lost the role that the cluster gave it"));
+                         ? _("the resource is a primary, but the cluster has not promoted it")
+                         : _("the resource has lost the role that the cluster gave it"));
   return FALSE;
 }

@@ -124,8 +124,8 @@ finish_change (CsHosted *self, const CsCall *call)
   if (call->error != NULL)
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("refused the promotion: %s"), call->error->message);
   else
-    cluster_resource_log (resource, G_LOG_LEVEL_INFO, is_primary ? _("'%s' was promoted") : _("'%s' was demoted"),
-                          resource->name);
+    cluster_resource_log (resource, G_LOG_LEVEL_INFO,
+                          is_primary ? _("'%s' was promoted") : _("'%s' was demoted"), resource->name);
   answer_running (self, call->error != NULL ? call->error->message : NULL);
   check_soon (self);
 }
@@ -134,8 +134,8 @@ static void
 finish_notify (CsHosted *self, const CsCall *call)
 {
   if (call->error != NULL)
-    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _("ignoring a failed notification: %s"),
-                          call->error->message);
+    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING,
+                          _("ignoring a failed notification: %s"), call->error->message);
   g_cancellable_reset (self->instance.resource->cancellable); /* after a timeout; the checks use it too */
   answer_running (self, call->error != NULL ? call->error->message : NULL);
   /* Agents set their scores in their checks. */

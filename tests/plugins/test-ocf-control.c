@@ -28,13 +28,13 @@ START_TEST (an_agent_is_updated)
 }
 END_TEST
 
-START_TEST (promotable_agents_are_refused)
+START_TEST (promotable_agents_are_refused_in_plain_groups)
 {
   g_autoptr(ModuleHost) host = agent_fixture_open ("stateful", "{'Agent': <'ocf:heartbeat:Stateful'>}");
-  g_autofree char *problems = agent_fixture_validate (host, "ocf:heartbeat:Stateful", "@a{ss} {}");
+  g_autofree char *problems = agent_fixture_ask (host, "validate-syntax", "{'Agent': <'ocf:heartbeat:Stateful'>, 'promotable': <false>}");
   g_autofree char *meta = agent_fixture_validate (host, "ocf:heartbeat:Dummy", "{'CRM_meta_allow_migrate': 'true'}");
-  g_autofree char *plain = agent_fixture_validate (host, "ocf:heartbeat:pgsql", "@a{ss} {}");
-  g_autofree char *replicated = agent_fixture_validate (host, "ocf:heartbeat:pgsql", "{'rep_mode': 'sync'}");
+  g_autofree char *plain = agent_fixture_ask (host, "validate", "{'Agent': <'ocf:heartbeat:pgsql'>, 'promotable': <false>}");
+  g_autofree char *replicated = agent_fixture_ask (host, "validate", "{'Agent': <'ocf:heartbeat:pgsql'>, 'Parameters': <{'rep_mode': 'sync'}>, 'promotable': <false>}");
 
   ck_assert_msg (strstr (problems, "Stateful") != NULL && strstr (problems, "promotable") != NULL, "%s", problems);
   ck_assert_msg (strstr (meta, "CRM_meta_allow_migrate") != NULL, "%s", meta);
@@ -113,7 +113,7 @@ main (void)
   tcase_add_checked_fixture (tests, agent_fixture_setup, agent_fixture_teardown);
   tcase_set_timeout (tests, 60);
   tcase_add_test (tests, an_agent_is_updated);
-  tcase_add_test (tests, promotable_agents_are_refused);
+  tcase_add_test (tests, promotable_agents_are_refused_in_plain_groups);
   tcase_add_test (tests, wizards_are_answered);
   tcase_add_test (tests, what_cannot_start);
   suite_add_tcase (suite, tests);

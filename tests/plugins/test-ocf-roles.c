@@ -85,11 +85,25 @@ has_meta (const char *file, const char *entry)
 START_TEST (notifications_have_old_and_new_names)
 {
   static const char *const entries[] = {
-    "clone=1\n", "clone_max=3\n", "clone_node_max=1\n", "globally_unique=false\n", "promotable=true\n",
-    "master_max=1\n", "promoted_max=1\n", "master_node_max=1\n", "notify=true\n", "notify_type=pre\n",
-    "notify_operation=promote\n", "notify_master_uname=a\n", "notify_promoted_uname=a\n", "notify_slave_uname=node1\n",
-    "notify_active_uname=a node1\n", "notify_active_resource=db:0 db:1\n", "notify_inactive_resource=db:2\n",
-    "notify_promote_uname=node1\n", "notify_demote_uname= \n",
+    "clone=1\n",
+    "clone_max=3\n",
+    "clone_node_max=1\n",
+    "globally_unique=false\n",
+    "promotable=true\n",
+    "master_max=1\n",
+    "promoted_max=1\n",
+    "master_node_max=1\n",
+    "notify=true\n",
+    "notify_type=pre\n",
+    "notify_operation=promote\n",
+    "notify_master_uname=a\n",
+    "notify_promoted_uname=a\n",
+    "notify_slave_uname=node1\n",
+    "notify_active_uname=a node1\n",
+    "notify_active_resource=db:0 db:1\n",
+    "notify_inactive_resource=db:2\n",
+    "notify_promote_uname=node1\n",
+    "notify_demote_uname= \n",
   };
   g_autoptr (ModuleHost) host = start_promotable ();
   const ClusterResourceTable *table = module_host_get_table (host);
@@ -126,8 +140,7 @@ END_TEST
 START_TEST (a_promotable_agent_needs_primaries)
 {
   g_autoptr (ModuleHost) host = open_agent (_i == 0 ? NULL : CLONE ("0"), "<action name=\"promote\"/>");
-  g_autofree char *problems = agent_fixture_ask (
-    host, "validate", "{'Agent': <'ocf:test:roles'>, 'max-instances': <uint32 2>, 'max-primaries': <uint32 1>}");
+  g_autofree char *problems = agent_fixture_ask (host, "validate", "{'Agent': <'ocf:test:roles'>}");
 
   agent_fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "--primaries=1");
   ck_assert_msg (strstr (problems, "message") == NULL, "%s", problems);
@@ -140,9 +153,12 @@ static const struct
   ClusterRole role;
   ClusterProbeResult probe;
 } codes[] = {
-  { "exit 0", CLUSTER_ROLE_REPLICA, CLUSTER_PROBE_RUNNING }, { "exit 190", CLUSTER_ROLE_REPLICA, CLUSTER_PROBE_RUNNING },
-  { "exit 8", CLUSTER_ROLE_PRIMARY, CLUSTER_PROBE_RUNNING }, { "exit 191", CLUSTER_ROLE_PRIMARY, CLUSTER_PROBE_RUNNING },
-  { "exit 9", CLUSTER_ROLE_PRIMARY, CLUSTER_PROBE_PARTIAL }, { "exit 1", CLUSTER_ROLE_UNKNOWN, CLUSTER_PROBE_PARTIAL },
+  { "exit 0", CLUSTER_ROLE_REPLICA, CLUSTER_PROBE_RUNNING },
+  { "exit 190", CLUSTER_ROLE_REPLICA, CLUSTER_PROBE_RUNNING },
+  { "exit 8", CLUSTER_ROLE_PRIMARY, CLUSTER_PROBE_RUNNING },
+  { "exit 191", CLUSTER_ROLE_PRIMARY, CLUSTER_PROBE_RUNNING },
+  { "exit 9", CLUSTER_ROLE_PRIMARY, CLUSTER_PROBE_PARTIAL },
+  { "exit 1", CLUSTER_ROLE_UNKNOWN, CLUSTER_PROBE_PARTIAL },
 };
 
 START_TEST (monitor_shows_the_role)
@@ -223,8 +239,8 @@ END_TEST
 
 START_TEST (an_init_script_is_an_agent)
 {
-  g_autofree char *script = g_strdup_printf ("#!/bin/sh\ncd %s; printf '%%s ' $1 >>calls; [ ! -e $1 ] || . ./$1\n",
-                                             agent_fixture_directory);
+  g_autofree char *script =
+    g_strdup_printf ("#!/bin/sh\ncd %s; printf '%%s ' $1 >>calls; [ ! -e $1 ] || . ./$1\n", agent_fixture_directory);
   g_autoptr (ModuleHost) host = agent_fixture_open ("mail", "{'Agent': <'lsb:mail'>}");
   g_autofree char *finding = NULL;
   g_autofree char *missing = agent_fixture_validate (host, "lsb:missing", "@a{ss} {}");
