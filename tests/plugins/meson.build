@@ -20,6 +20,9 @@ foreach tree : ['cgroup', 'cgroup-v1', 'session']
   test('process-races-in-' + tree, races_test, suite: 'plugins', env: tree_env, timeout: 120)
 endforeach
 
+test('share-definition', executable('test-share-definition', 'test-share-definition.c', '../../plugins/file-share/share-definition.c',
+  include_directories: [root_inc, include_directories('../../plugins/file-share')], dependencies: [glib_dep, check_dep]), suite: 'plugins')
+
 type_env = test_env
 type_env.set('CLUSTER_OCF_COMPAT_DIR', meson.project_build_root() / 'plugins' / 'ocf-agent' / 'ocf-compat')
 foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic-application', 'generic-script', 'generic-service', 'ip-address',
