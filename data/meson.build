@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
+subdir('ansible')
 subdir('templates')
 if has_administrator
   subdir('administrator')

@@ -4,6 +4,8 @@ test('package-contents', bash, args: [files('test-package-contents.sh'), meson.p
   suite: ['package', 'lab'], timeout: 1200, priority: 20)
 test('package-lifecycle', bash, args: [files('test-package-lifecycle.sh'), meson.project_build_root()],
   suite: ['package', 'lab'], timeout: 1200, priority: 5)
+test('ansible', bash, args: [files('test-ansible.sh'), meson.project_build_root()], suite: 'long', timeout: 1200)
+test('ansible-syntax', bash, args: files('test-ansible-syntax.sh'), suite: 'house', timeout: 60)
 # These download Debian or build with optimization.
 test('package-minimal', bash, args: [files('test-package-minimal.sh'), meson.project_build_root()], suite: 'long', timeout: 2400)
 test('package-clone', bash, args: files('test-package-clone.sh'), suite: 'long', timeout: 2400)
