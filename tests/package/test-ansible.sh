@@ -44,6 +44,7 @@ write_inventory ()
   cat <<END
 cluster:
   vars:
+    ansible_user: root
     ansible_python_interpreter: /usr/bin/python3
     cluster_server_name: lab
     cluster_server_addresses: ["10.77.1.{{ inventory_hostname[1:] }}", "10.77.2.{{ inventory_hostname[1:] }}"]
@@ -121,14 +122,14 @@ on n1 cluster group move web n1
 boots=("$(boot_of n1)" "$(boot_of n2)" "$(boot_of n3)")
 on n1 cluster node pause n3
 ! play patch.yml --extra-vars cluster_server_health_timeout=2 || wrong "a cluster with a paused node was patched"
-said "Wait until the cluster is healthy" && ! said "Drain the node" || wrong "it did not stop at the health check"
+{ said "Wait until the cluster is healthy" && ! said "Drain the node"; } || wrong "it did not stop at the health check"
 on n1 cluster node resume n3
 
 step "the nodes that have updates are patched and rebooted"
 start_rebooted_machines &
 firmware=$!
 play patch.yml
-[ "$(boot_of n1)" != "${boots[0]}" ] && [ "$(boot_of n2)" != "${boots[1]}" ] || wrong "a patched node did not reboot"
+[[ $(boot_of n1) != "${boots[0]}" && $(boot_of n2) != "${boots[1]}" ]] || wrong "a patched node did not reboot"
 [ "$(boot_of n3)" = "${boots[2]}" ] || wrong "a node without updates rebooted"
 [ "$(on n2 dpkg-query --show lab-update)" = $'lab-update\t2' ] || wrong "the update is not installed"
 within 30 are_up n1 n2 n3 n4
