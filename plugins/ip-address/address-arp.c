@@ -31,6 +31,9 @@ typedef struct __attribute__ ((packed))
   guint8 target[4];
 } ArpFrame;
 
+/* Marks the probes of an inquiry. Receivers ignore the target hardware address of a request (RFC 5227 section 2.1.1). */
+static const guint8 inquiry_mark[ETH_ALEN] = { 0x02, 'c', 'h', 'e', 'c', 'k' };
+
 static int
 open_socket (const AddressLink *link)
 {
@@ -48,7 +51,8 @@ static gboolean
 send_request (int                 fd,
               const AddressLink  *link,
               const guint8       *sender,
-              const AddressEntry *entry)
+              const AddressEntry *entry,
+              AddressArpPurpose   purpose)
 {
   struct sockaddr_ll address = { .sll_family = AF_PACKET, .sll_protocol = htons (ETH_P_ARP), .sll_ifindex = link->index, .sll_halen = ETH_ALEN };
   ArpFrame frame = {
@@ -63,15 +67,21 @@ send_request (int                 fd,
   memcpy (frame.sender_hardware, link->hardware, ETH_ALEN);
   if (sender != NULL)
     memcpy (frame.sender, sender, 4);
+  if (purpose == ADDRESS_ARP_INQUIRE)
+    memcpy (frame.target_hardware, inquiry_mark, ETH_ALEN);
   memcpy (frame.target, entry->bytes, 4);
   return sendto (fd, &frame, sizeof frame, 0, (const struct sockaddr *) &address, sizeof address) == sizeof frame;
 }
 
-/* Who has the address says so as a sender; who wants it too probes for it, RFC 5227 2.1.1. */
+/*
+ * A machine that has the address names it as the sender. A machine that is about to take it probes for it (RFC 5227 section 2.1.1), which is a conflict
+ * only between two claims: all nodes inquire about an address at the same time.
+ */
 static gboolean
 is_conflict (const ArpFrame     *frame,
              const AddressLink  *link,
-             const AddressEntry *entry)
+             const AddressEntry *entry,
+             AddressArpPurpose   purpose)
 {
   static const guint8 nobody[4] = { 0 };
 
@@ -80,6 +90,8 @@ is_conflict (const ArpFrame     *frame,
     return FALSE;
   if (memcmp (frame->sender, entry->bytes, 4) == 0)
     return TRUE;
+  if (purpose == ADDRESS_ARP_INQUIRE || memcmp (frame->target_hardware, inquiry_mark, ETH_ALEN) == 0)
+    return FALSE;
   return ntohs (frame->operation) == ARPOP_REQUEST && memcmp (frame->sender, nobody, 4) == 0 && memcmp (frame->target, entry->bytes, 4) == 0;
 }
 
@@ -87,12 +99,13 @@ is_conflict (const ArpFrame     *frame,
 static char *
 read_answers (int                 fd,
               const AddressLink  *link,
-              const AddressEntry *entry)
+              const AddressEntry *entry,
+              AddressArpPurpose   purpose)
 {
   ArpFrame frame;
 
   while (recv (fd, &frame, sizeof frame, 0) >= 0)
-    if (is_conflict (&frame, link, entry))
+    if (is_conflict (&frame, link, entry, purpose))
       return g_strdup_printf ("%02x:%02x:%02x:%02x:%02x:%02x", frame.sender_hardware[0], frame.sender_hardware[1], frame.sender_hardware[2],
                               frame.sender_hardware[3], frame.sender_hardware[4], frame.sender_hardware[5]);
   return NULL;
@@ -103,6 +116,7 @@ static gboolean
 probe (int                 fd,
        const AddressLink  *link,
        const AddressEntry *entry,
+       AddressArpPurpose   purpose,
        guint               timeout_ms,
        GCancellable       *cancellable,
        char              **owner)
@@ -121,12 +135,12 @@ probe (int                 fd,
         break;
       if (n_sent < N_PROBES && passed_ms >= n_sent * (gint64) timeout_ms / N_PROBES)
         {
-          send_request (fd, link, NULL, entry);
+          send_request (fd, link, NULL, entry, purpose);
           n_sent++;
         }
       next_ms = n_sent < N_PROBES ? n_sent * (gint64) timeout_ms / N_PROBES : timeout_ms;
       g_poll (fds, has_cancel_fd ? 2 : 1, (int) MAX (next_ms - passed_ms, 1));
-      *owner = read_answers (fd, link, entry);
+      *owner = read_answers (fd, link, entry, purpose);
     }
   if (has_cancel_fd)
     g_cancellable_release_fd (cancellable);
@@ -137,6 +151,7 @@ probe (int                 fd,
  * address_arp_probe:
  * @link: an Ethernet interface that is up
  * @entry: an IPv4 address that this node does not have
+ * @purpose: whether this node is about to take the address
  * @timeout_ms: how long to listen
  * @cancellable: (nullable): ends the wait early
  * @owner: (out) (nullable): hardware address of the machine that has it
@@ -151,6 +166,7 @@ probe (int                 fd,
 gboolean
 address_arp_probe (const AddressLink   *link,
                    const AddressEntry  *entry,
+                   AddressArpPurpose    purpose,
                    guint                timeout_ms,
                    GCancellable        *cancellable,
                    char               **owner,
@@ -166,7 +182,7 @@ address_arp_probe (const AddressLink   *link,
                    g_strerror (errno));
       return FALSE;
     }
-  probe (fd, link, entry, timeout_ms, cancellable, owner);
+  probe (fd, link, entry, purpose, timeout_ms, cancellable, owner);
   close (fd);
   return !g_cancellable_set_error_if_cancelled (cancellable, error);
 }
@@ -191,7 +207,7 @@ address_arp_announce (const AddressLink  *link,
 
   if (fd < 0)
     return FALSE;
-  is_sent = send_request (fd, link, entry->bytes, entry);
+  is_sent = send_request (fd, link, entry->bytes, entry, ADDRESS_ARP_CLAIM);
   close (fd);
   return is_sent;
 }

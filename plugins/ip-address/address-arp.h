@@ -5,8 +5,15 @@
 
 G_BEGIN_DECLS
 
+typedef enum
+{
+  ADDRESS_ARP_CLAIM,   /* this node takes the address if it is free */
+  ADDRESS_ARP_INQUIRE, /* this node only reports whether it is free */
+} AddressArpPurpose;
+
 gboolean address_arp_probe    (const AddressLink   *link,
                                const AddressEntry  *entry,
+                               AddressArpPurpose    purpose,
                                guint                timeout_ms,
                                GCancellable        *cancellable,
                                char               **owner,

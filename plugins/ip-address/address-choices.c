@@ -200,7 +200,8 @@ is_free (const AddressOptions *options,
                                   options->text);
       return FALSE;
     }
-  if (options->family == AF_INET && place.link.is_ethernet && !address_arp_probe (&place.link, &place.entry, options->check_ms, NULL, &owner, error))
+  if (options->family == AF_INET && place.link.is_ethernet
+      && !address_arp_probe (&place.link, &place.entry, ADDRESS_ARP_INQUIRE, options->check_ms, NULL, &owner, error))
     return FALSE;
   if (owner != NULL)
     *message = g_strdup_printf (_("%s is in use on '%s' by the machine with MAC address %s"), options->text, place.link.name, owner);

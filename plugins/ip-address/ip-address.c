@@ -109,7 +109,7 @@ check_conflict (ClusterResource       *resource,
   if (!options->is_checked || options->family != AF_INET || !place->link.is_ethernet)
     return TRUE;
   cluster_resource_report (resource, 1, _("checking whether %s is already in use"), options->text);
-  if (!address_arp_probe (&place->link, &place->entry, options->check_ms, cluster_resource_get_cancellable (resource), &owner, error))
+  if (!address_arp_probe (&place->link, &place->entry, ADDRESS_ARP_CLAIM, options->check_ms, cluster_resource_get_cancellable (resource), &owner, error))
     return FALSE;
   if (owner == NULL)
     return TRUE;

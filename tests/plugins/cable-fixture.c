@@ -127,6 +127,36 @@ cable_listen (guint16       protocol,
   return pid;
 }
 
+/* Broadcasts @payload from the peer's end every millisecond, until cable_stop(). */
+pid_t
+cable_repeat (guint16       protocol,
+              const guint8 *payload,
+              gsize         size)
+{
+  pid_t listener = cable_listen (ETH_P_ALL, payload, size), pid = fork_into_peer ();
+
+  if (pid == 0)
+    {
+      struct sockaddr_ll address = { .sll_family = AF_PACKET, .sll_protocol = htons (protocol), .sll_ifindex = (int) if_nametoindex ("v1"), .sll_halen = 6 };
+      int fd = socket (AF_PACKET, SOCK_DGRAM, 0);
+      pid_t parent = getppid ();
+
+      memset (address.sll_addr, 0xff, 6);
+      while (getppid () == parent && poll (NULL, 0, 1) >= 0)
+        sendto (fd, payload, size, 0, (struct sockaddr *) &address, sizeof address);
+      _exit (0);
+    }
+  cable_assert_heard (listener);
+  return pid;
+}
+
+void
+cable_stop (pid_t sender)
+{
+  kill (sender, SIGKILL);
+  ck_assert_int_eq (waitpid (sender, NULL, 0), sender);
+}
+
 void
 cable_assert_heard (pid_t listener)
 {

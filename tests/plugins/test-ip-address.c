@@ -289,6 +289,33 @@ ask (ModuleHost *host,
   return g_variant_print (output, FALSE);
 }
 
+/* ARP probes for 192.0.2.7: of a machine that is about to take it, and of a node that only checks it. */
+#define PROBE(...) { 0, 1, 8, 0, 6, 4, 0, 1, 2, 0, 0, 0, 0, 9, 0, 0, 0, 0, __VA_ARGS__, 192, 0, 2, 7 }
+static const guint8 claim[] = PROBE (0, 0, 0, 0, 0, 0), inquiry[] = PROBE (2, 'c', 'h', 'e', 'c', 'k');
+
+START_TEST (a_check_ignores_probes)
+{
+  g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.9'>}");
+  pid_t sender = cable_repeat (ETH_P_ARP, claim, sizeof claim), listener = cable_listen (ETH_P_ARP, inquiry + 14, sizeof inquiry - 14);
+  g_autofree char *answer = ask (host, "check", "{'Address': <'192.0.2.7'>, 'ConflictTimeoutMs': <uint32 100>}");
+
+  ck_assert_msg (strstr (answer, "'free': <true>") != NULL, "%s", answer);
+  cable_assert_heard (listener);
+  fail_online ("{'Address': <'192.0.2.7'>, 'ConflictTimeoutMs': <uint32 5000>}", CLUSTER_RESOURCE_FAILED, "02:00:00:00:00:09");
+  cable_stop (sender);
+}
+END_TEST
+
+START_TEST (a_check_on_another_node_does_not_stop_a_start)
+{
+  g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.7'>, 'ConflictTimeoutMs': <uint32 100>}");
+  pid_t sender = cable_repeat (ETH_P_ARP, inquiry, sizeof inquiry);
+
+  bring_online (host);
+  cable_stop (sender);
+}
+END_TEST
+
 START_TEST (wizards_are_answered)
 {
   g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.9'>}");
@@ -363,6 +390,8 @@ main (void)
   tcase_add_test (tests, a_removal_is_an_event);
   tcase_add_test (tests, a_dead_link_is_an_event);
   tcase_add_test (tests, an_ipv4_conflict_is_found);
+  tcase_add_test (tests, a_check_ignores_probes);
+  tcase_add_test (tests, a_check_on_another_node_does_not_stop_a_start);
   tcase_add_test (tests, an_ipv6_conflict_is_found);
   tcase_add_test (tests, without_check_it_is_taken);
   tcase_add_test (tests, the_nodes_own_address_is_not_touched);
