@@ -4,6 +4,10 @@
   <gresource prefix="/org/cluster/Administrator">
     <file>style.css</file>
     <file>actions/admin-plan-window.ui</file>
+    <file>fencing/admin-fence-agent-page.ui</file>
+    <file>fencing/admin-fence-nodes-page.ui</file>
+    <file>fencing/admin-fence-test-page.ui</file>
+    <file>properties/admin-plug-table.ui</file>
   </gresource>
   <gresource prefix="/org/cluster/Administrator/icons/scalable/actions">
     <file alias="admin-back-symbolic.svg">icons/admin-back-symbolic.svg</file>

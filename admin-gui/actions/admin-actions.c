@@ -410,7 +410,7 @@ static const AdminAction actions[] = {
   },
   {
     .name = "new-fence-device", .label = N_("New Fence _Device…"), .verb = N_("Create Fence Device"),
-    .description = N_("Add a fence device. Then set its address and password in its properties, and add it to the fence levels of the nodes."),
+    .description = N_("Set up fencing: add a fence device, test it, and assign it to the nodes."),
     .done = N_("Created fence device %s"),
     .menu = ADMIN_MENU_QUORUM, .scope = CLUSTER | BELOW,
     .method = "CreateFenceDevice", .argument = ADMIN_ARGUMENT_FENCE_DEVICE,

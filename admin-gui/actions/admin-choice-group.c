@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
-#include "admin-agent-menu.h"
 #include "admin-answer-row.h"
 #include "admin-choice-group.h"
 #include "admin-file-row.h"
@@ -487,7 +486,7 @@ admin_choice_group_new (AdminRequest *request)
     if (entries[i].argument == action->argument)
       add_entry (self, _(entries[i].title), "", entries[i].choice);
   if (action->argument == ADMIN_ARGUMENT_FENCE_DEVICE)
-    admin_agent_menu_add (add_entry (self, _("Fence Agent (for Example, fence_ipmilan)"), "", ADMIN_CHOICE_TYPE), admin_request_get_object (request));
+    add_entry (self, _("Fence Agent"), "", ADMIN_CHOICE_TYPE);
   if (admin_action_takes_until (action))
     add_until (self);
   if (action->argument != ADMIN_ARGUMENT_ASKED_NODE && action->argument != ADMIN_ARGUMENT_FOLDER)

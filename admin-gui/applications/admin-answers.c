@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "admin-answers.h"
+#include "admin-inquiry.h"
 #include "cluster-answers.h"
 #include "cluster-template-list.h"
 
@@ -297,6 +298,30 @@ find_name_problem (AdminAnswers *self)
   return NULL;
 }
 
+/* An address that another resource has is an error, not a warning: only one of the two could ever be online. */
+static char *
+find_duplicate (AdminAnswers *self,
+                const char   *id)
+{
+  g_autoptr(ClusterBlueprint) blueprint = admin_answers_make_so_far (self);
+
+  for (guint i = 0; i < blueprint->resources->len; i++)
+    {
+      const ClusterBlueprintResource *resource = blueprint->resources->pdata[i];
+
+      for (guint j = 0; j < resource->from->private_properties->len; j++)
+        {
+          const ClusterTemplateSetting *setting = resource->from->private_properties->pdata[j];
+          gboolean is_source = g_str_equal (setting->name, "Address") && setting->text != NULL && cluster_answers_use (setting->text, id);
+          char *problem = is_source ? admin_inquiry_find_duplicate (self->client, resource->from->type, resource->private_properties) : NULL;
+
+          if (problem != NULL)
+            return problem;
+        }
+    }
+  return NULL;
+}
+
 /**
  * admin_answers_find_problem:
  * @self: answers with a template
@@ -309,11 +334,13 @@ admin_answers_find_problem (AdminAnswers *self,
                             const char   *id)
 {
   g_autoptr(GHashTable) answers = NULL;
+  char *problem;
 
   if (g_str_equal (id, CLUSTER_TEMPLATE_NAME))
     return find_name_problem (self);
   answers = collect (self);
-  return cluster_answers_find_problem (answers, self->template, cluster_template_find_question (self->template, id));
+  problem = cluster_answers_find_problem (answers, self->template, cluster_template_find_question (self->template, id));
+  return problem != NULL || self->client == NULL ? problem : find_duplicate (self, id);
 }
 
 /**

@@ -243,7 +243,7 @@ show_verdict (AdminQuestionRow *self)
 
   text = said != NULL ? g_strdup_printf ("%s %s", marks[verdict], said) : g_strdup ("");
   gtk_label_set_text (GTK_LABEL (self->verdict), text);
-  gtk_widget_set_visible (self->verdict, said != NULL);
+  gtk_widget_set_visible (self->verdict, said != NULL && !gtk_widget_has_css_class (self->hint, "error"));
   set_class (self->verdict, "success", verdict == ADMIN_VERDICT_GOOD);
   set_class (self->verdict, "warning", verdict == ADMIN_VERDICT_BAD);
 }

@@ -5,7 +5,9 @@
 #include <adwaita.h>
 #include <glib/gi18n-lib.h>
 #include <locale.h>
+#include <signal.h>
 #include <string.h>
+#include <unistd.h>
 
 typedef struct
 {
@@ -42,6 +44,8 @@ build (Question   *self,
 
   adw_message_dialog_add_responses (message, "cancel", _("_Cancel"), "answer", wants_yes (question) ? _("_Yes") : _("_Continue"), NULL);
   adw_message_dialog_set_response_appearance (message, "answer", ADW_RESPONSE_SUGGESTED);
+  /* GTK 4.8 can crash when it destroys a password entry that has the focus. */
+  gtk_window_set_hide_on_close (GTK_WINDOW (dialog), TRUE);
   adw_message_dialog_set_close_response (message, "cancel");
   if (!wants_yes (question))
     {
@@ -55,6 +59,22 @@ build (Question   *self,
     }
   g_signal_connect_swapped (dialog, "response", G_CALLBACK (response_cb), self);
   return dialog;
+}
+
+/*
+ * ssh takes a missing answer for an empty password: it sends that, the server logs a failed login, and ssh asks again. So ssh is ended before it can go on.
+ * libcluster recognizes the line on standard error.
+ */
+static void
+cancel_login (void)
+{
+  pid_t parent = getppid ();
+  g_autofree char *path = g_strdup_printf ("/proc/%d/comm", (int) parent), *name = NULL;
+
+  if (!g_file_get_contents (path, &name, NULL, NULL) || !g_str_equal (name, "ssh\n"))
+    return;
+  g_printerr ("cluster-askpass: cancelled\n");
+  kill (parent, SIGTERM);
 }
 
 int
@@ -72,6 +92,7 @@ main (int    argc,
       g_printerr ("usage: cluster-askpass QUESTION\n");
       return 2;
     }
+  g_set_prgname ("cluster-askpass");
   if (!gtk_init_check ())
     {
       g_printerr ("cluster-askpass: %s\n", _("cannot open a display for the prompt"));
@@ -80,5 +101,7 @@ main (int    argc,
   adw_init ();
   gtk_window_present (GTK_WINDOW (build (&question, argv[1])));
   g_main_loop_run (loop);
+  if (question.code != 0)
+    cancel_login ();
   return question.code;
 }

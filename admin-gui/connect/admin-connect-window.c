@@ -101,7 +101,7 @@ attempt_changed_cb (AdminConnectWindow *self)
     }
   else if (problem != NULL)
     {
-      say (self, problem, TRUE);
+      say (self, admin_route_was_cancelled (admin_connection_get_route (connection)) ? "" : problem, TRUE);
       give_up (self);
       admin_connection_close (connection);
       update (self);
@@ -314,6 +314,8 @@ admin_connect_window_init (AdminConnectWindow *self)
   GtkWidget *outer = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0), *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 24);
   GtkWidget *scrolled = gtk_scrolled_window_new (), *clamp = adw_clamp_new (), *status = build_status (self);
 
+  /* GTK 4.8 leaves a window without its role if a child gets the focus before the window is shown. */
+  g_object_set (self, "accessible-role", GTK_ACCESSIBLE_ROLE_WINDOW, NULL);
   gtk_window_set_title (GTK_WINDOW (self), _("Connect to a Cluster"));
   gtk_window_set_default_size (GTK_WINDOW (self), 520, 560);
   gtk_widget_set_margin_top (box, 24);

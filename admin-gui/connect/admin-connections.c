@@ -9,6 +9,9 @@
  * AdminConnections:
  *
  * The clusters that are open in this program: a #GListModel of #AdminConnection. The next run opens them again.
+ *
+ * A cluster is listed once, however it is reached: the connection that was opened last replaces the others. The signal `replaced` has the old and the
+ * new connection, and is emitted while both are in the list.
  */
 struct _AdminConnections
 {
@@ -16,6 +19,8 @@ struct _AdminConnections
 
   GListStore *list;   /* (owned) */
 };
+
+static guint replaced_signal;
 
 static GType
 get_item_type (GListModel *model)
@@ -59,6 +64,8 @@ static void
 admin_connections_class_init (AdminConnectionsClass *klass)
 {
   G_OBJECT_CLASS (klass)->finalize = admin_connections_finalize;
+  replaced_signal = g_signal_new ("replaced", ADMIN_TYPE_CONNECTIONS, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 2, ADMIN_TYPE_CONNECTION,
+                                  ADMIN_TYPE_CONNECTION);
 }
 
 static void
@@ -99,6 +106,41 @@ keep (AdminConnections *self)
   g_settings_set_strv (admin_settings_get (), "connections", (const char * const *) keys);
 }
 
+/* NULL while it is unknown. Snapshots and the demo may stand beside any cluster. */
+static const char *
+get_cluster_id (AdminConnection *connection)
+{
+  ClusterClient *client = admin_connection_get_live_client (connection);
+  ClusterCluster *cluster = client != NULL ? cluster_client_get_cluster (client) : NULL;
+  const char *id = cluster != NULL ? cluster_object_get_id (CLUSTER_OBJECT (cluster)) : NULL;
+
+  if (admin_route_is_snapshot (admin_connection_get_route (connection)) || g_str_equal (admin_connection_get_id (connection), "demo"))
+    return NULL;
+  return id != NULL && *id != '\0' ? id : NULL;
+}
+
+static void
+remove_duplicate (AdminConnections *self,
+                  GParamSpec       *pspec,
+                  AdminConnection  *connection)
+{
+  const char *id = get_cluster_id (connection);
+  guint position;
+
+  if (id == NULL || !g_list_store_find (self->list, connection, &position))
+    return;
+  for (guint i = 0; i < get_n_items (G_LIST_MODEL (self)); i++)
+    {
+      g_autoptr(AdminConnection) other = get_item (G_LIST_MODEL (self), i);
+
+      if (other == connection || g_strcmp0 (get_cluster_id (other), id) != 0)
+        continue;
+      g_signal_emit (self, replaced_signal, 0, i < position ? other : connection, i < position ? connection : other);
+      admin_connections_remove (self, i < position ? other : connection);
+      return;
+    }
+}
+
 /**
  * admin_connections_add:
  * @self: the clusters
@@ -118,12 +160,22 @@ admin_connections_add (AdminConnections *self,
     {
       g_autoptr(AdminConnection) other = get_item (G_LIST_MODEL (self), i);
 
-      if (g_str_equal (admin_connection_get_id (other), admin_connection_get_id (connection)))
-        return g_steal_pointer (&other);
+      if (!g_str_equal (admin_connection_get_id (other), admin_connection_get_id (connection)))
+        continue;
+      /* After a cancelled login, it waits to be opened again. */
+      if (admin_route_was_cancelled (admin_connection_get_route (other)))
+        {
+          admin_connection_close (other);
+          admin_connection_open (other);
+        }
+      return g_steal_pointer (&other);
     }
   g_list_store_append (self->list, connection);
   admin_connection_open (connection);
   keep (self);
+  /* The title is announced whenever the cluster object appears or changes. */
+  g_signal_connect_object (connection, "notify::title", G_CALLBACK (remove_duplicate), self, G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  remove_duplicate (self, NULL, connection);
   return g_steal_pointer (&owned);
 }
 

@@ -130,8 +130,8 @@ made_cb (GObject      *source,
       g_autofree char *problem = admin_route_describe_failure (error);
 
       set_problem (self, problem);
-      /* A file does not get better by itself. */
-      if (!admin_route_is_snapshot (self->route))
+      /* A file does not get better by itself, and a user who cancelled the login is not asked again. */
+      if (!admin_route_is_snapshot (self->route) && !admin_route_was_cancelled (self->route))
         try_later (self);
       return;
     }

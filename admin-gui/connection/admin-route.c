@@ -168,6 +168,18 @@ admin_route_get_remote (AdminRoute *self)
 }
 
 /**
+ * admin_route_was_cancelled:
+ * @self: a route
+ *
+ * Returns: whether the user cancelled the last login
+ */
+gboolean
+admin_route_was_cancelled (AdminRoute *self)
+{
+  return self->remote != NULL && g_strcmp0 (cluster_remote_get_step (self->remote), "cancelled") == 0;
+}
+
+/**
  * admin_route_describe_absence:
  * @self: a way
  *

@@ -12,11 +12,17 @@ static void
 adapt (AdminField *field,
        GPtrArray  *common)
 {
+  static const char *const former[][2] = { { "ipaddr", "ip" }, { "login", "username" }, { "passwd", "password" } };
+  const char *name = field->name;
+
+  for (guint i = 0; i < G_N_ELEMENTS (former); i++)
+    if (g_str_equal (name, former[i][0]))
+      name = former[i][1];
   for (guint i = 0; i < common->len; i++)
     {
       const AdminField *usual = common->pdata[i];
 
-      if (usual->road != ADMIN_ROAD_PRIVATE || !g_str_equal (usual->name, field->name))
+      if (usual->road != ADMIN_ROAD_PRIVATE || !g_str_equal (usual->name, name))
         continue;
       g_free (field->label);
       g_free (field->help);

@@ -132,7 +132,7 @@ static const Row fence_rows[] = {
   SECRETS,
   { "Action", "s", "'reboot'", 0, 0, "reboot|off", N_("Reboot|Power off"), NULL, 0, ADMIN_ROAD_COMMON, GENERAL, N_("Fence action"), "", NULL },
   { "DelayMs", "u", "0", 0, 600000, NULL, NULL, "ms", 0, ADMIN_ROAD_COMMON, GENERAL, N_("Delay"), N_("Time before the device acts, so that two nodes do not fence each other at once"), NULL },
-  { "Plugs", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, GENERAL, N_("Plugs"), N_("The plug of each node on the device, for example {'node-a': '3'}"), NULL },
+  { "Plugs", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, GENERAL, N_("Plugs"), N_("The outlet, port or name by which the device knows each node"), NULL },
   /* What most agents take; others have more. */
   { "ip", "s", "''", 0, 0, NULL, NULL, NULL, UNDECLARED, ADMIN_ROAD_PRIVATE, AGENT, N_("Address"), N_("Host name or IP address of the fence device"), NULL },
   { "username", "s", "''", 0, 0, NULL, NULL, NULL, UNDECLARED, ADMIN_ROAD_PRIVATE, AGENT, N_("User"), "", NULL },

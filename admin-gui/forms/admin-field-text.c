@@ -100,6 +100,29 @@ admin_field_format (const AdminField *field,
   return g_variant_print (value, FALSE);
 }
 
+static gboolean
+is_table (GVariant *value)
+{
+  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE ("a{ss}"));
+}
+
+static char *
+join_pairs (GVariant   *table,
+            const char *sign,
+            const char *separator)
+{
+  GString *text = g_string_new (NULL);
+
+  for (gsize i = 0; i < g_variant_n_children (table); i++)
+    {
+      const char *key, *value;
+
+      g_variant_get_child (table, i, "{&s&s}", &key, &value);
+      g_string_append_printf (text, "%s%s%s%s", i > 0 ? separator : "", key, sign, value);
+    }
+  return g_string_free (text, FALSE);
+}
+
 /**
  * admin_field_describe:
  * @field: a property
@@ -115,6 +138,8 @@ admin_field_describe (const AdminField *field,
 
   if (field->form == ADMIN_FIELD_SECRET)
     return g_strdup (value != NULL ? _("secret") : _("not set"));
+  if (g_str_equal (field->type, "a{ss}") && (value == NULL || is_table (value)))
+    return value != NULL && g_variant_n_children (value) > 0 ? join_pairs (value, ": ", ", ") : g_strdup (_("empty"));
   if (*text == '\0')
     return g_strdup (*field->placeholder != '\0' ? field->placeholder : value != NULL || field->fallback != NULL ? _("empty") : _("not set"));
   if (field->form == ADMIN_FIELD_SWITCH)
@@ -135,9 +160,9 @@ admin_field_describe (const AdminField *field,
 static char *
 join_words (GVariant *value)
 {
-  g_autofree const char **words = g_variant_get_strv (value, NULL);
-  g_autofree char *text = g_strjoinv (",", (char **) words);
-  g_autoptr(GVariant) again = cluster_plain_value_parse ("", "as", NULL, text, NULL);
+  g_autofree const char **words = is_table (value) ? NULL : g_variant_get_strv (value, NULL);
+  g_autofree char *text = words != NULL ? g_strjoinv (",", (char **) words) : join_pairs (value, "=", ",");
+  g_autoptr(GVariant) again = cluster_plain_value_parse ("", g_variant_get_type_string (value), NULL, text, NULL);
 
   return again != NULL && g_variant_equal (again, value) ? g_steal_pointer (&text) : cluster_plain_value_format ("", NULL, value);
 }
@@ -157,7 +182,7 @@ admin_field_quote (const AdminField *field,
 
   if (field->form == ADMIN_FIELD_SECRET)
     return g_strdup ("?");
-  if (field->form == ADMIN_FIELD_LINES || field->form == ADMIN_FIELD_NODES)
+  if (field->form == ADMIN_FIELD_LINES || field->form == ADMIN_FIELD_NODES || (is_table (value) && g_variant_n_children (value) > 0))
     return join_words (value);
   if (field->form == ADMIN_FIELD_HOURS || field->form == ADMIN_FIELD_SWITCH)
     return cluster_plain_value_format (field->name, NULL, value);

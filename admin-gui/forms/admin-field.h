@@ -64,6 +64,7 @@ typedef enum
  * @ADMIN_FIELD_SINGLE: of one object, never of several together
  * @ADMIN_FIELD_UNDECLARED: private, and no resource type declares it
  * @ADMIN_FIELD_NEW: of an object that is still to be made: there was nothing before
+ * @ADMIN_FIELD_COVERED: another widget edits it, so its section has no row for it
  */
 typedef enum
 {
@@ -74,6 +75,7 @@ typedef enum
   ADMIN_FIELD_SINGLE = 1 << 4,
   ADMIN_FIELD_UNDECLARED = 1 << 5,
   ADMIN_FIELD_NEW = 1 << 6,
+  ADMIN_FIELD_COVERED = 1 << 7,
 } AdminFieldFlags;
 
 /**

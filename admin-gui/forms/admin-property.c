@@ -430,3 +430,10 @@ admin_property_update (AdminProperty *self,
     show_before (self);
   emit_changed (self);
 }
+
+/* Sections that are built from now on leave the property out, because another widget edits it. */
+void
+admin_property_cover (AdminProperty *self)
+{
+  self->field->flags |= ADMIN_FIELD_COVERED;
+}

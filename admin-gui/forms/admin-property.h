@@ -26,6 +26,7 @@ gboolean          admin_property_changes       (AdminProperty *self,
                                                 guint          index);
 void              admin_property_set_text      (AdminProperty *self,
                                                 const char    *text);
+void              admin_property_cover         (AdminProperty *self);
 void              admin_property_set_default   (AdminProperty *self);
 void              admin_property_set_refusal   (AdminProperty *self,
                                                 const char    *sentence);

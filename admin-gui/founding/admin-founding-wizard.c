@@ -14,7 +14,7 @@
 /**
  * AdminFoundingWizard:
  *
- * Makes a cluster of machines, or lets this computer join one.
+ * Creates a cluster, adds nodes to one, or joins this computer to one.
  */
 struct _AdminFoundingWizard
 {
@@ -22,6 +22,7 @@ struct _AdminFoundingWizard
 
   AdminFounding *founding;   /* (owned) */
   gboolean joins;            /* from the beginning */
+  AdminConnection *target;   /* (owned) (nullable): the cluster that nodes are added to */
   AdminWizardPage *machines;
 };
 
@@ -110,6 +111,20 @@ show_cluster (GtkApplication *application,
     ask_for_application (admin_context_get_window (context), name);
 }
 
+/* The cluster is open already, and gets no second connection. */
+static void
+announce_nodes (AdminFoundingWizard *self)
+{
+  GtkWindow *parent = gtk_window_get_transient_for (GTK_WINDOW (self));
+  AdminContext *context = parent != NULL ? admin_context_for_widget (GTK_WIDGET (parent)) : NULL;
+  guint n = g_list_model_get_n_items (admin_founding_get_machines (self->founding)) - 1;
+  g_autofree char *text = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Added %u node to “%s”", "Added %u nodes to “%s”", n), n,
+                                           admin_connection_get_title (self->target));
+
+  if (context != NULL)
+    admin_context_add_toast (context, admin_toast_new (text));
+}
+
 /* ---- the wizard ---- */
 
 static void
@@ -125,8 +140,13 @@ done_cb (GObject      *source,
 
   if (admin_founding_run_finish (founding, result, &error))
     {
+      gboolean is_added = self->target != NULL;
+
+      if (is_added)
+        announce_nodes (self);
       admin_wizard_done (ADMIN_WIZARD (self));
-      show_cluster (application, key, name, self->joins);
+      if (!is_added)
+        show_cluster (application, key, name, self->joins);
       return;
     }
   admin_wizard_show_problem (ADMIN_WIZARD (self), error->message);
@@ -169,6 +189,7 @@ static void
 admin_founding_wizard_dispose (GObject *object)
 {
   g_clear_object (&ADMIN_FOUNDING_WIZARD (object)->founding);
+  g_clear_object (&ADMIN_FOUNDING_WIZARD (object)->target);
   G_OBJECT_CLASS (admin_founding_wizard_parent_class)->dispose (object);
 }
 
@@ -184,6 +205,21 @@ admin_founding_wizard_class_init (AdminFoundingWizardClass *klass)
 static void
 admin_founding_wizard_init (AdminFoundingWizard *self)
 {
+}
+
+static void
+start (AdminFoundingWizard *self,
+       const char          *verb,
+       const char          *key)
+{
+  self->machines = admin_machines_page_new (self->founding);
+  admin_wizard_insert_page (ADMIN_WIZARD (self), self->machines, NULL);
+  admin_wizard_insert_page (ADMIN_WIZARD (self), admin_networks_page_new (self->founding), NULL);
+  admin_wizard_insert_page (ADMIN_WIZARD (self), admin_safety_page_new (self->founding), NULL);
+  admin_wizard_insert_page (ADMIN_WIZARD (self), admin_steps_page_new (self->founding), NULL);
+  admin_wizard_add_verb (ADMIN_WIZARD (self), "go", verb);
+  admin_wizard_start (ADMIN_WIZARD (self), key);
+  gtk_window_present (GTK_WINDOW (self));
 }
 
 /**
@@ -209,14 +245,7 @@ admin_founding_wizard_show (GtkApplication *application,
   self = g_object_new (ADMIN_TYPE_FOUNDING_WIZARD, "application", application, "title", joins ? _("Join This Computer") : _("Create a Cluster"), NULL);
   self->founding = admin_founding_new (joins);
   self->joins = joins;
-  self->machines = admin_machines_page_new (self->founding);
-  admin_wizard_insert_page (ADMIN_WIZARD (self), self->machines, NULL);
-  admin_wizard_insert_page (ADMIN_WIZARD (self), admin_networks_page_new (self->founding), NULL);
-  admin_wizard_insert_page (ADMIN_WIZARD (self), admin_safety_page_new (self->founding), NULL);
-  admin_wizard_insert_page (ADMIN_WIZARD (self), admin_steps_page_new (self->founding), NULL);
-  admin_wizard_add_verb (ADMIN_WIZARD (self), "go", joins ? _("_Join") : _("_Create"));
-  admin_wizard_start (ADMIN_WIZARD (self), key);
-  gtk_window_present (GTK_WINDOW (self));
+  start (self, joins ? _("_Join") : _("_Create"), key);
 }
 
 /**
@@ -262,4 +291,63 @@ admin_founding_wizard_add_actions (GtkApplication *application)
   };
 
   g_action_map_add_action_entries (G_ACTION_MAP (application), actions, G_N_ELEMENTS (actions), application);
+}
+
+/* Real machines cannot join the demo or a snapshot. */
+static gboolean
+can_add_nodes (AdminConnection *connection)
+{
+  ClusterClient *client = connection != NULL ? admin_connection_get_live_client (connection) : NULL;
+
+  return client != NULL && cluster_client_get_cluster (client) != NULL && !admin_route_is_snapshot (admin_connection_get_route (connection))
+         && !g_str_equal (admin_connection_get_id (connection), "demo");
+}
+
+static void
+add_node_cb (AdminContext *context)
+{
+  AdminConnection *connection = admin_context_get_connection (context);
+  g_autofree char *key = g_strconcat ("add-node ", admin_connection_get_id (connection), NULL);
+  ClusterRemote *remote = admin_route_get_remote (admin_connection_get_route (connection));
+  AdminFoundingWizard *self = (AdminFoundingWizard *) admin_wizard_find (key);
+  g_autoptr(AdminMachine) member = NULL;
+
+  if (self != NULL)
+    gtk_window_present (GTK_WINDOW (self));
+  if (self != NULL || !can_add_nodes (connection))
+    return;
+  member = admin_machine_new_connected (remote != NULL ? admin_route_new_remote (remote) : admin_route_new_bus (NULL),
+                                        admin_connection_get_live_client (connection));
+  self = g_object_new (ADMIN_TYPE_FOUNDING_WIZARD, "title", _("Add Node"), "transient-for", admin_context_get_window (context), NULL);
+  self->founding = admin_founding_new (TRUE);
+  self->target = g_object_ref (connection);
+  admin_founding_add_machine (self->founding, member);
+  admin_wizard_set_connection (ADMIN_WIZARD (self), connection);
+  start (self, _("_Add"), key);
+}
+
+static void
+update_add_node (AdminContext *context)
+{
+  GAction *action = g_action_map_lookup_action (G_ACTION_MAP (admin_context_get_window (context)), "add-node");
+
+  g_simple_action_set_enabled (G_SIMPLE_ACTION (action), can_add_nodes (admin_context_get_connection (context)));
+}
+
+/**
+ * admin_add_node_action_add:
+ * @context: the context of a window
+ *
+ * Adds the action `win.add-node`, which adds machines to the cluster that is shown.
+ */
+void
+admin_add_node_action_add (AdminContext *context)
+{
+  g_autoptr(GSimpleAction) action = g_simple_action_new ("add-node", NULL);
+
+  g_signal_connect_object (action, "activate", G_CALLBACK (add_node_cb), context, G_CONNECT_SWAPPED);
+  admin_context_add_action (context, action);
+  /* Every new page comes with a new selection. */
+  g_signal_connect_object (admin_context_get_selection (context), "items-changed", G_CALLBACK (update_add_node), context, G_CONNECT_SWAPPED);
+  update_add_node (context);
 }

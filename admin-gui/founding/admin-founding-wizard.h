@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "admin-context.h"
 #include "admin-founding.h"
 #include "admin-wizard.h"
 
@@ -13,5 +14,6 @@ void           admin_founding_wizard_show         (GtkApplication      *applicat
                                                    gboolean             joins);
 AdminFounding *admin_founding_wizard_get_founding (AdminFoundingWizard *self);
 void           admin_founding_wizard_add_actions  (GtkApplication      *application);
+void           admin_add_node_action_add          (AdminContext        *context);
 
 G_END_DECLS

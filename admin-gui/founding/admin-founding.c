@@ -345,6 +345,19 @@ admin_founding_is_fit (AdminFounding *self)
   return n > 0;
 }
 
+/* Returns: the number of nodes that the cluster will have */
+guint
+admin_founding_count_nodes (AdminFounding *self)
+{
+  ClusterClient *client = self->joins ? admin_machine_get_client (admin_founding_peek_machine (self, 0)) : NULL;
+  guint n = g_list_model_get_n_items (G_LIST_MODEL (self->machines));
+
+  for (guint i = 1; client != NULL && i < g_list_model_get_n_items (G_LIST_MODEL (self->machines)); i++)
+    n -= admin_founding_has_joined (self, admin_founding_peek_machine (self, i)) ? 1 : 0;
+  n += client != NULL ? g_list_model_get_n_items (cluster_client_get_nodes (client)) - 1 : 0;
+  return n;
+}
+
 /**
  * admin_founding_describe_votes:
  * @self: a founding
@@ -354,12 +367,8 @@ admin_founding_is_fit (AdminFounding *self)
 char *
 admin_founding_describe_votes (AdminFounding *self)
 {
-  ClusterClient *client = self->joins ? admin_machine_get_client (admin_founding_peek_machine (self, 0)) : NULL;
-  guint n = g_list_model_get_n_items (G_LIST_MODEL (self->machines));
+  guint n = admin_founding_count_nodes (self);
 
-  for (guint i = 1; client != NULL && i < g_list_model_get_n_items (G_LIST_MODEL (self->machines)); i++)
-    n -= admin_founding_has_joined (self, admin_founding_peek_machine (self, i)) ? 1 : 0;
-  n += client != NULL ? g_list_model_get_n_items (cluster_client_get_nodes (client)) - 1 : 0;
   if (n == 1)
     return g_strdup (_("One node: applications are restarted but cannot fail over. You can add nodes later."));
   if (n == 2)

@@ -31,6 +31,7 @@ void           admin_founding_remove_machine   (AdminFounding       *self,
 char          *admin_founding_find_problem     (AdminFounding       *self,
                                                 AdminMachine        *machine);
 gboolean       admin_founding_is_fit           (AdminFounding       *self);
+guint          admin_founding_count_nodes      (AdminFounding       *self);
 char          *admin_founding_describe_votes   (AdminFounding       *self);
 
 /* admin-founding-networks.c */

@@ -25,6 +25,7 @@ struct _AdminMachineRow
   GtkWidget *image;
   GtkWidget *spinner;
   GtkWidget *again;
+  GtkWidget *remove;
 };
 
 G_DEFINE_FINAL_TYPE (AdminMachineRow, admin_machine_row, ADW_TYPE_ACTION_ROW)
@@ -78,6 +79,8 @@ update (AdminMachineRow *self)
   gtk_widget_set_css_classes (self->image, (const char *[]) { state->style, NULL });
   admin_accessible_set_name (self->image, admin_state_get_word (state));
   gtk_widget_set_visible (self->again, problem != NULL);
+  /* The others join the cluster of the first machine. */
+  gtk_widget_set_visible (self->remove, !admin_founding_get_joins (self->founding) || self->machine != admin_founding_peek_machine (self->founding, 0));
   adw_action_row_set_subtitle (ADW_ACTION_ROW (self), text);
   admin_accessible_set_name (GTK_WIDGET (self), spoken);
 }
@@ -120,7 +123,7 @@ admin_machine_row_init (AdminMachineRow *self)
   adw_action_row_add_prefix (ADW_ACTION_ROW (self), self->spinner);
   adw_action_row_add_prefix (ADW_ACTION_ROW (self), self->image);
   self->again = new_button (self, "view-refresh-symbolic", _("Check Again"), G_CALLBACK (again_cb));
-  new_button (self, "list-remove-symbolic", _("Remove Machine"), G_CALLBACK (remove_cb));
+  self->remove = new_button (self, "list-remove-symbolic", _("Remove Machine"), G_CALLBACK (remove_cb));
 }
 
 /**

@@ -264,6 +264,18 @@ reached_cb (GObject      *source,
   connected_changed_cb (self);
 }
 
+/* Like admin_machine_new(), with an open connection: the user does not log in again. */
+AdminMachine *
+admin_machine_new_connected (AdminRoute    *route,
+                             ClusterClient *client)
+{
+  AdminMachine *self = admin_machine_new (route);
+
+  self->client = g_object_ref (client);
+  g_signal_connect_swapped (client, "notify::connected", G_CALLBACK (connected_changed_cb), self);
+  return self;
+}
+
 /**
  * admin_machine_ask:
  * @self: a machine

@@ -25,6 +25,8 @@ typedef enum
 G_DECLARE_FINAL_TYPE (AdminMachine, admin_machine, ADMIN, MACHINE, GObject)
 
 AdminMachine      *admin_machine_new             (AdminRoute          *route);
+AdminMachine      *admin_machine_new_connected   (AdminRoute          *route,
+                                                  ClusterClient       *client);
 void               admin_machine_ask             (AdminMachine        *self,
                                                   gboolean             may_replace);
 

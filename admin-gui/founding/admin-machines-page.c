@@ -11,14 +11,16 @@
 /**
  * AdminMachinesPage:
  *
- * Which machines become a cluster, and its name; or which cluster this computer joins. Each machine is asked as soon as it is named.
+ * Which machines become a cluster, and its name; which cluster this computer joins; or which machines are added to a cluster. Each machine is asked as soon as it is named.
  */
 struct _AdminMachinesPage
 {
   AdminWizardPage parent_instance;
 
   AdminFounding *founding;   /* (owned) */
-  gboolean joins;            /* from the beginning */
+  gboolean joins;            /* this computer joins the cluster that is entered */
+  gboolean adds;             /* the machines that are entered join the cluster of the first */
+  AdminMachine *proposed;    /* (nullable): this computer, until it has answered */
   AdwPreferencesGroup *naming; /* (nullable): says what is wrong with the name */
   GtkWidget *name;           /* (nullable) */
   GtkWidget *host;
@@ -32,6 +34,7 @@ G_DEFINE_FINAL_TYPE (AdminMachinesPage, admin_machines_page, ADMIN_TYPE_WIZARD_P
 static void
 admin_machines_page_dispose (GObject *object)
 {
+  g_clear_weak_pointer (&ADMIN_MACHINES_PAGE (object)->proposed);
   g_clear_object (&ADMIN_MACHINES_PAGE (object)->founding);
   G_OBJECT_CLASS (admin_machines_page_parent_class)->dispose (object);
 }
@@ -105,7 +108,7 @@ update (AdminMachinesPage *self)
     }
   gtk_widget_set_visible (self->list, n > 0);
   gtk_widget_set_visible (self->hint, is_left);
-  admin_wizard_page_changed (ADMIN_WIZARD_PAGE (self), has_name && !is_left && n > (self->joins ? 1 : 0) && admin_founding_is_fit (self->founding));
+  admin_wizard_page_changed (ADMIN_WIZARD_PAGE (self), has_name && !is_left && n > (self->joins || self->adds ? 1 : 0) && admin_founding_is_fit (self->founding));
 }
 
 static void
@@ -126,6 +129,29 @@ add_machine (AdminMachinesPage *self,
     admin_askpass_use (remote);
   machine = admin_machine_new (remote != NULL ? admin_route_new_remote (remote) : admin_route_new_bus (NULL));
   admin_founding_add_machine (self->founding, machine);
+}
+
+/* This computer is proposed as the first node, unless it is a workstation without the service, or a node of another cluster. */
+static void
+proposed_changed_cb (AdminMachinesPage *self,
+                     AdminMachine      *machine)
+{
+  g_autoptr(AdminMachine) held = g_object_ref (machine);
+  ClusterClient *client = admin_machine_get_client (machine);
+
+  if (machine != self->proposed || admin_machine_get_state (machine) == ADMIN_MACHINE_ASKED)
+    return;
+  g_clear_weak_pointer (&self->proposed);
+  if (client == NULL || !cluster_client_get_connected (client) || admin_machine_get_state (machine) == ADMIN_MACHINE_MEMBER)
+    admin_founding_remove_machine (self->founding, machine);
+}
+
+static void
+propose_this_computer (AdminMachinesPage *self)
+{
+  add_machine (self, "");
+  g_set_weak_pointer (&self->proposed, admin_founding_peek_machine (self->founding, 0));
+  g_signal_connect_object (self->proposed, "changed", G_CALLBACK (proposed_changed_cb), self, G_CONNECT_SWAPPED);
 }
 
 /* Who joins names one node; whom it joins with comes first. */
@@ -189,17 +215,22 @@ static void
 add_machines (AdminMachinesPage *self)
 {
   AdwPreferencesGroup *group = self->joins ? add_group (self, _("Cluster"), _("Enter any node of the cluster. The connection uses your SSH settings and keys."))
+                               : self->adds ? add_group (self, _("Machines"), _("Enter the machines to add. They are reached with your SSH settings and keys. Cluster Server must be installed on each machine."))
                                            : add_group (self, _("Machines"), _("The cluster is created on the first machine. Other machines are reached with your SSH settings and keys. Cluster Server must be installed on each machine."));
   AdwPreferencesGroup *rows = ADW_PREFERENCES_GROUP (adw_preferences_group_new ());
+  GtkWidget *check = admin_icon_button_new ("list-add-symbolic", _("Check Machine"), NULL);
 
+  gtk_widget_set_valign (check, GTK_ALIGN_CENTER);
+  gtk_widget_add_css_class (check, "flat");
+  g_signal_connect_object (check, "clicked", G_CALLBACK (add_host_cb), self, G_CONNECT_SWAPPED);
   self->host = adw_entry_row_new ();
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->host), self->joins ? _("Node (for example, root@fin-a)") : _("Add a machine (for example, root@fin-b)"));
-  adw_entry_row_set_show_apply_button (ADW_ENTRY_ROW (self->host), TRUE);
+  adw_entry_row_add_suffix (ADW_ENTRY_ROW (self->host), check);
   self->hint = g_object_new (GTK_TYPE_LABEL, "accessible-role", GTK_ACCESSIBLE_ROLE_STATUS, "wrap", TRUE, "xalign", 0.0, "visible", FALSE,
                              "label", _("Press Enter to check the machine."), NULL);
   gtk_widget_add_css_class (self->hint, "dim-label");
   gtk_widget_add_css_class (self->hint, "admin-link");
-  g_signal_connect_object (self->host, "apply", G_CALLBACK (add_host_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->host, "entry-activated", G_CALLBACK (add_host_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->host, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   self->list = gtk_list_box_new ();
   gtk_list_box_set_selection_mode (GTK_LIST_BOX (self->list), GTK_SELECTION_NONE);
@@ -232,7 +263,7 @@ add_replace (AdminMachinesPage *self)
 
 /**
  * admin_machines_page_new:
- * @founding: what is filled
+ * @founding: what is filled; if it has a machine already, the page adds nodes to the cluster of that machine
  *
  * Returns: (transfer floating): the page
  */
@@ -242,14 +273,15 @@ admin_machines_page_new (AdminFounding *founding)
   AdminMachinesPage *self = g_object_new (ADMIN_TYPE_MACHINES_PAGE, "title", _("Machines"), NULL);
 
   self->founding = g_object_ref (founding);
-  self->joins = admin_founding_get_joins (founding);
-  if (!self->joins)
+  self->adds = admin_founding_peek_machine (founding, 0) != NULL;
+  self->joins = admin_founding_get_joins (founding) && !self->adds;
+  if (!admin_founding_get_joins (founding))
     add_name (self);
   add_machines (self);
   add_replace (self);
   g_signal_connect_object (founding, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
-  if (!self->joins)
-    add_machine (self, "");
+  if (!admin_founding_get_joins (founding))
+    propose_this_computer (self);
   update (self);
   return ADMIN_WIZARD_PAGE (self);
 }
@@ -267,11 +299,13 @@ admin_machines_page_save (AdminMachinesPage *self)
   AdminMachine *machine;
 
   g_variant_builder_init (&hosts, G_VARIANT_TYPE_STRING_ARRAY);
-  for (guint i = 0; (machine = admin_founding_peek_machine (self->founding, i)) != NULL; i++)
+  for (guint i = self->adds ? 1 : 0; (machine = admin_founding_peek_machine (self->founding, i)) != NULL; i++)
     {
       g_autofree char *host = admin_machine_dup_host (machine);
 
-      g_variant_builder_add (&hosts, "s", host);
+      /* This computer alone is the proposal, not something that the user entered. */
+      if (*host != '\0' || *admin_founding_get_name (self->founding) != '\0' || admin_founding_peek_machine (self->founding, 1) != NULL)
+        g_variant_builder_add (&hosts, "s", host);
     }
   return g_variant_new ("(sasb)", self->name != NULL ? gtk_editable_get_text (GTK_EDITABLE (self->name)) : "", &hosts, admin_founding_get_may_replace (self->founding));
 }
@@ -293,7 +327,7 @@ admin_machines_page_restore (AdminMachinesPage *self,
   AdminMachine *machine;
 
   g_variant_get (draft, "(&s^a&sb)", &name, &hosts, &may_replace);
-  while ((machine = admin_founding_peek_machine (self->founding, 0)) != NULL)
+  while ((machine = admin_founding_peek_machine (self->founding, self->adds ? 1 : 0)) != NULL)
     admin_founding_remove_machine (self->founding, machine);
   if (self->name != NULL)
     gtk_editable_set_text (GTK_EDITABLE (self->name), name);

@@ -40,7 +40,7 @@ static void
 admin_safety_page_entered (AdminWizardPage *page)
 {
   AdminSafetyPage *self = ADMIN_SAFETY_PAGE (page);
-  guint n = g_list_model_get_n_items (admin_founding_get_machines (self->founding));
+  guint n = admin_founding_count_nodes (self->founding);
   g_autofree char *votes = admin_founding_describe_votes (self->founding);
 
   adw_preferences_group_set_description (self->votes, votes);
@@ -78,8 +78,8 @@ admin_safety_page_init (AdminSafetyPage *self)
   adw_preferences_group_set_description (fencing, _("The applications of a failed node fail over only after they are "
                                                     "known to have stopped. A watchdog on the node guarantees this "
                                                     "after a few seconds. A fence device does so immediately by "
-                                                    "powering off the node. Add fence devices once the cluster is "
-                                                    "running; see cluster-fence(8)."));
+                                                    "powering off the node. Set up fencing for the new nodes once "
+                                                    "they are running."));
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), self->votes);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), self->choice);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), fencing);

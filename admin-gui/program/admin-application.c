@@ -187,6 +187,16 @@ connections_changed_cb (AdminApplication *self,
   g_simple_action_set_enabled (G_SIMPLE_ACTION (action), g_list_model_get_n_items (G_LIST_MODEL (self->connections)) > 1);
 }
 
+static void
+connection_replaced_cb (GtkApplication  *application,
+                        AdminConnection *old,
+                        AdminConnection *connection)
+{
+  for (GList *l = gtk_application_get_windows (application); l != NULL; l = l->next)
+    if (ADMIN_IS_WINDOW (l->data) && admin_window_get_connection (l->data) == old)
+      admin_window_show (l->data, connection, ADMIN_PLACE_CLUSTER);
+}
+
 /* What a report of a defect should have with it. */
 static char *
 describe_versions (AdminApplication *self)
@@ -252,6 +262,7 @@ admin_application_startup (GApplication *application)
   admin_preferences_window_add_action (GTK_APPLICATION (self), G_LIST_MODEL (self->connections));
   admin_wall_window_add_action (GTK_APPLICATION (self));
   g_signal_connect_object (self->connections, "items-changed", G_CALLBACK (connections_changed_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->connections, "replaced", G_CALLBACK (connection_replaced_cb), self, G_CONNECT_SWAPPED);
   connections_changed_cb (self, 0, 0, 0);
   self->notifier = admin_notifier_new (GTK_APPLICATION (self), G_LIST_MODEL (self->connections));
   self->session = admin_session_new (GTK_APPLICATION (self), self->connections);

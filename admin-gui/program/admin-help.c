@@ -19,6 +19,7 @@ typedef struct
 static const Topic window_topics[] = {
   { "AdminApplicationWizard", "new-application" },
   { "AdminConnectWindow", "connect" },
+  { "AdminFenceWizard", "fencing" },
   { "AdminFoundingWizard", "create" },
   { "AdminJumpWindow", "find" },
   { "AdminObjectWizard", "new-application" },

@@ -200,6 +200,7 @@ admin_change_list_creation (AdminForm         *form,
   if (*name == '-')
     append_new_name (line, name);
   append_values (line, form, 0, FALSE);
+  append_values (line, form, 0, TRUE);
   end (line, text);
   for (guint i = 0; i < changes->len; i++)
     if (!g_str_equal (((AdminChange *) changes->pdata[i])->method, "Rename"))

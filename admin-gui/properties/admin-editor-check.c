@@ -98,7 +98,8 @@ check_property (AdminEditor   *self,
   g_autoptr(GVariant) arguments = change != NULL ? g_variant_ref (change->arguments) : NULL;
   Check *check;
 
-  if (object == NULL)
+  /* The parameters of a new fence device can only be checked together. */
+  if (object == NULL || (self->agent != NULL && admin_property_get_field (property)->road == ADMIN_ROAD_PRIVATE))
     return;
   if (self->parent != NULL)
     {

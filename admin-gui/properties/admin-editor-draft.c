@@ -34,6 +34,29 @@ admin_editor_new_draft (AdminConnection     *connection,
 }
 
 /**
+ * admin_editor_new_fence_draft:
+ * @connection: the connection to its cluster
+ * @agent: the name of a fence agent
+ * @declared: its parameters, as DescribeFenceAgent lists them
+ *
+ * Returns: (transfer full): an editor for a new fence device
+ */
+AdminEditor *
+admin_editor_new_fence_draft (AdminConnection *connection,
+                              const char      *agent,
+                              GVariant        *declared)
+{
+  AdminEditor *self = g_object_new (ADMIN_TYPE_EDITOR, NULL);
+
+  self->connection = g_object_ref (connection);
+  self->parent = g_strdup ("/org/cluster/Cluster");
+  self->agent = g_strdup (agent);
+  self->form = admin_form_new_draft ("fence", declared, "");
+  admin_editor_follow (self);
+  return self;
+}
+
+/**
  * admin_editor_set_parent:
  * @self: the editor of an object that is still to be made
  * @parent: another group for it
@@ -75,8 +98,27 @@ admin_editor_build_creation (AdminEditor  *self,
 {
   g_autoptr(GVariant) common = get_dictionary (changes, "SetProperties"), private = get_dictionary (changes, "SetPrivateProperties");
 
+  if (self->agent != NULL)
+    {
+      g_auto(GVariantDict) all = G_VARIANT_DICT_INIT (common);
+
+      *method = "CreateFenceDevice";
+      if (g_variant_n_children (private) > 0)
+        g_variant_dict_insert_value (&all, "PrivateProperties", private);
+      return g_variant_new ("(ss@a{sv})", name, self->agent, g_variant_dict_end (&all));
+    }
   *method = self->type != NULL ? "CreateResource" : "CreateGroup";
   return self->type != NULL ? g_variant_new ("(ss@a{sv}@a{sv})", name, self->type, common, private) : g_variant_new ("(s@a{sv})", name, common);
+}
+
+/* Returns: (transfer floating): the arguments of the method that creates the object */
+GVariant *
+admin_editor_get_arguments (AdminEditor *self)
+{
+  g_autoptr(GPtrArray) changes = admin_change_list (self->form, self->nodes, NULL);
+  const char *method;
+
+  return admin_editor_build_creation (self, changes, admin_form_get_name (self->form, 0), &method);
 }
 
 /**
@@ -91,7 +133,8 @@ admin_editor_get_creation (AdminEditor *self)
   ClusterObject *parent = admin_editor_find_object (self, self->parent);
   g_autofree char *group = g_strconcat ("--group=", parent != NULL ? cluster_object_get_name (parent) : "", NULL);
   g_autofree char *type = g_strconcat ("--type=", self->type, NULL);
-  const char *const options[] = { group, type, NULL }, *const none[] = { NULL };
+  g_autofree char *agent = self->agent != NULL ? g_strconcat ("--agent=", self->agent, NULL) : NULL;
+  const char *const options[] = { group, type, NULL }, *const others[] = { agent, NULL };
 
-  return admin_aim_commands (self->client, admin_change_list_creation (self->form, self->nodes, self->type != NULL ? options : none));
+  return admin_aim_commands (self->client, admin_change_list_creation (self->form, self->nodes, self->type != NULL ? options : others));
 }

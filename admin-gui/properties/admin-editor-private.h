@@ -21,6 +21,7 @@ struct _AdminEditor
   char *rival;                  /* (owned) (nullable) */
   char *parent;                 /* (owned) (nullable): path of what makes the object, which is not there yet */
   char *type;                   /* (owned) (nullable): resource type of that object */
+  char *agent;                  /* (owned) (nullable): fence agent of that object */
   char *request_id;             /* (owned) (nullable): with which it is made, while nobody knows whether it was */
   gboolean is_gone;
   gboolean is_busy;

@@ -49,6 +49,7 @@ admin_editor_finalize (GObject *object)
   g_free (self->rival);
   g_free (self->parent);
   g_free (self->type);
+  g_free (self->agent);
   g_free (self->request_id);
   G_OBJECT_CLASS (admin_editor_parent_class)->finalize (object);
 }

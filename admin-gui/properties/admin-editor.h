@@ -16,6 +16,10 @@ AdminEditor      *admin_editor_new_draft      (AdminConnection     *connection,
                                                const char          *kind,
                                                ClusterObject       *parent,
                                                ClusterResourceType *type);
+AdminEditor      *admin_editor_new_fence_draft (AdminConnection *connection,
+                                                const char      *agent,
+                                                GVariant        *declared);
+GVariant         *admin_editor_get_arguments  (AdminEditor *self);
 void              admin_editor_set_parent     (AdminEditor   *self,
                                                ClusterObject *parent);
 char             *admin_editor_get_creation   (AdminEditor *self);

@@ -184,6 +184,8 @@ admin_properties_window_class_init (AdminPropertiesWindowClass *klass)
 static void
 admin_properties_window_init (AdminPropertiesWindow *self)
 {
+  /* GTK 4.8 leaves a window without its role if a child gets the focus before the window is shown. */
+  g_object_set (self, "accessible-role", GTK_ACCESSIBLE_ROLE_WINDOW, NULL);
   self->cancellable = g_cancellable_new ();
   self->toasts = adw_toast_overlay_new ();
   self->box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);

@@ -6,6 +6,7 @@
 #include "admin-accessible.h"
 #include "admin-dependency-list.h"
 #include "admin-node-choice.h"
+#include "admin-plug-table.h"
 #include "admin-property-control.h"
 #include "admin-property-hint.h"
 
@@ -306,6 +307,8 @@ admin_property_control_new (AdminEditor   *editor,
 
   if (field->road == ADMIN_ROAD_DEPENDENCIES)
     return admin_dependency_list_new (editor, property);
+  if (field->road == ADMIN_ROAD_COMMON && g_str_equal (field->name, "Plugs"))
+    return admin_plug_table_new (editor, property, ADMIN_PLUG_TABLE_PLUGS);
   switch (field->form)
     {
     case ADMIN_FIELD_SWITCH:

@@ -54,7 +54,7 @@ build_advanced (AdminEditor *editor,
  * @editor: an editor
  * @title: of one of the sections of its form
  *
- * Returns: (transfer floating): the rows of that section
+ * Returns: (transfer floating): the rows of that section; hidden if it has none
  */
 GtkWidget *
 admin_property_section_new (AdminEditor *editor,
@@ -64,13 +64,15 @@ admin_property_section_new (AdminEditor *editor,
   g_autoptr(GPtrArray) advanced = g_ptr_array_new ();
   GtkWidget *group = adw_preferences_group_new ();
 
+  gtk_widget_set_visible (group, FALSE);
   adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), title);
   for (guint i = 0; i < properties->len; i++)
     {
       const AdminField *field = admin_property_get_field (properties->pdata[i]);
 
-      if (!g_str_equal (field->section, title))
+      if (!g_str_equal (field->section, title) || (field->flags & ADMIN_FIELD_COVERED))
         continue;
+      gtk_widget_set_visible (group, TRUE);
       if (field->flags & ADMIN_FIELD_ADVANCED)
         g_ptr_array_add (advanced, properties->pdata[i]);
       else

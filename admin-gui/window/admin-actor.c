@@ -7,6 +7,7 @@
 #include "admin-actor.h"
 #include "admin-aftermath.h"
 #include "admin-explanation.h"
+#include "admin-fence-wizard.h"
 #include "admin-object-wizard.h"
 #include "admin-offer.h"
 #include "admin-place.h"
@@ -256,12 +257,19 @@ made_cb (AdminActor    *self,
     gtk_widget_activate_action (GTK_WIDGET (self->window), "win.act-on", "(ss)", next, cluster_object_get_path (object));
 }
 
+static gboolean
+has_wizard (const AdminAction *action)
+{
+  return admin_object_wizard_is_for (action) || action->argument == ADMIN_ARGUMENT_FENCE_DEVICE;
+}
+
 static void
 open_wizard (AdminActor   *self,
              AdminRequest *request)
 {
   AdminConnection *connection = find_connection (self, self->client);
-  AdminWizard *wizard = connection != NULL ? admin_object_wizard_open (request, connection, GTK_WINDOW (self->window)) : NULL;
+  gboolean is_object = admin_object_wizard_is_for (admin_request_get_action (request));
+  AdminWizard *wizard = connection != NULL ? (is_object ? admin_object_wizard_open : admin_fence_wizard_open) (request, connection, GTK_WINDOW (self->window)) : NULL;
 
   if (wizard != NULL)
     g_signal_connect_object (wizard, "made", G_CALLBACK (made_cb), self, G_CONNECT_SWAPPED);
@@ -306,7 +314,7 @@ start (AdminActor        *self,
       self->deleted = g_strdup (cluster_object_get_path (targets->pdata[0]));
     }
   /* To take back what runs by now interrupts people. */
-  if (request != NULL && admin_object_wizard_is_for (action))
+  if (request != NULL && has_wizard (action))
     open_wizard (self, request);
   else if (request != NULL && action->fuss == ADMIN_FUSS_QUIET && admin_request_get_stopped (request) == NULL && !admin_settings_get_on ("confirm-all", FALSE))
     send (self, request);
@@ -352,7 +360,7 @@ ask_cb (GSimpleAction *simple,
   AdminActor *self = user_data;
   g_autoptr(AdminRequest) request = self->client != NULL ? admin_request_new_asked (self->client, g_action_get_name (G_ACTION (simple)), parameter) : NULL;
 
-  if (request != NULL && admin_object_wizard_is_for (admin_request_get_action (request)))
+  if (request != NULL && has_wizard (admin_request_get_action (request)))
     open_wizard (self, request);
   else if (request != NULL)
     ask (self, request);

@@ -6,6 +6,7 @@
 #include "admin-application-action.h"
 #include "admin-connection-banner.h"
 #include "admin-export.h"
+#include "admin-founding-wizard.h"
 #include "admin-inspector-pane.h"
 #include "admin-menu.h"
 #include "admin-operations-drawer.h"
@@ -339,8 +340,9 @@ AdminWindow *
 admin_window_new (GtkApplication *application,
                   GListModel     *connections)
 {
-  AdminWindow *self = g_object_new (ADMIN_TYPE_WINDOW, "application", application, "default-width", 1240, "default-height", 700, NULL);
+  /* Created first: GTK 4.8 crashes if a screen reader asks for a window that has just closed while the newest window has never been shown. */
   g_autoptr(GtkWidget) shortcuts = admin_shortcuts_window_new ();
+  AdminWindow *self = g_object_new (ADMIN_TYPE_WINDOW, "application", application, "default-width", 1240, "default-height", 700, NULL);
   g_autoptr(AdminConnection) first = g_list_model_get_item (connections, 0);
 
   admin_context_set_connections (self->context, connections);
@@ -357,6 +359,7 @@ admin_window_new (GtkApplication *application,
   self->actor = admin_actor_new (GTK_APPLICATION_WINDOW (self), connections, G_LIST_MODEL (self->selection), ADW_TOAST_OVERLAY (self->toasts));
   admin_window_show (self, first, ADMIN_PLACE_CLUSTER);
   admin_validate_action_add (self->context);
+  admin_add_node_action_add (self->context);
   g_signal_connect_object (connections, "items-changed", G_CALLBACK (connections_changed_cb), self, G_CONNECT_SWAPPED);
   connections_changed_cb (self, 0, 0, g_list_model_get_n_items (connections));
   if (admin_settings_get () != NULL)

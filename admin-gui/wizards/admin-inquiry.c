@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
 #include "admin-inquiry.h"
 
 /* What the nodes know of a resource that is still to be made: its module is asked on each of them. All of that changes nothing. */
@@ -103,6 +105,52 @@ answered_cb (GObject      *source,
   g_free (question);
 }
 
+static GInetAddress *
+dup_address (const char *type,
+             GVariant   *properties)
+{
+  const char *text;
+
+  if (g_strcmp0 (type, "ip-address") != 0 || properties == NULL || !g_variant_lookup (properties, "Address", "&s", &text))
+    return NULL;
+  return g_inet_address_new_from_string (text);
+}
+
+/**
+ * admin_inquiry_find_duplicate:
+ * @client: a cluster
+ * @type: the name of the resource type of a new resource
+ * @properties: `a{sv}`: its private properties
+ *
+ * Looks for a resource that has the same IP address. The nodes cannot report it: it does not answer probes while it is offline.
+ *
+ * Returns: (transfer full) (nullable): a sentence that names that resource
+ */
+char *
+admin_inquiry_find_duplicate (ClusterClient *client,
+                              const char    *type,
+                              GVariant      *properties)
+{
+  g_autoptr(GInetAddress) wanted = dup_address (type, properties);
+  GListModel *resources = cluster_client_get_resources (client);
+
+  /* Each interface can have the same link-local address. */
+  if (wanted == NULL || g_inet_address_get_is_link_local (wanted))
+    return NULL;
+  for (guint i = 0; i < g_list_model_get_n_items (resources); i++)
+    {
+      g_autoptr(ClusterObject) resource = g_list_model_get_item (resources, i);
+      ClusterResourceType *its_type = cluster_resource_object_get_resource_type (CLUSTER_RESOURCE_OBJECT (resource));
+      g_autoptr(GVariant) values = cluster_object_get_value (resource, "PrivateProperties");
+      g_autoptr(GInetAddress) taken = its_type != NULL ? dup_address (cluster_object_get_name (CLUSTER_OBJECT (its_type)), values) : NULL;
+      g_autofree char *text = taken != NULL && g_inet_address_equal (taken, wanted) ? g_inet_address_to_string (taken) : NULL;
+
+      if (text != NULL)
+        return g_strdup_printf (_("%s is already used by resource “%s”."), text, cluster_object_get_name (resource));
+    }
+  return NULL;
+}
+
 /**
  * admin_inquiry_check_async:
  * @type: a resource type
@@ -124,14 +172,18 @@ admin_inquiry_check_async (ClusterResourceType *type,
 {
   g_autoptr(GTask) task = g_task_new (type, cancellable, callback, user_data);
   g_autoptr(GVariant) input = g_variant_ref_sink (properties != NULL ? properties : g_variant_new ("a{sv}", NULL));
+  ClusterClient *client = cluster_object_get_client (CLUSTER_OBJECT (type));
+  g_autofree char *duplicate = client != NULL ? admin_inquiry_find_duplicate (client, cluster_object_get_name (CLUSTER_OBJECT (type)), input) : NULL;
   Inquiry *inquiry = g_new0 (Inquiry, 1);
 
   inquiry->findings = g_ptr_array_new_with_free_func (free_finding);
   inquiry->n_open = nodes->len;
   g_task_set_task_data (task, inquiry, free_inquiry);
-  if (nodes->len == 0)
+  for (guint i = 0; duplicate != NULL && i < nodes->len; i++)
+    add_finding (inquiry, cluster_object_get_name (nodes->pdata[i]), "Address", duplicate, FALSE);
+  if (nodes->len == 0 || duplicate != NULL)
     g_task_return_pointer (task, g_ptr_array_ref (inquiry->findings), (GDestroyNotify) g_ptr_array_unref);
-  for (guint i = 0; i < nodes->len; i++)
+  for (guint i = 0; duplicate == NULL && i < nodes->len; i++)
     {
       Question *question = g_new (Question, 1);
 

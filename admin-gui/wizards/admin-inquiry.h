@@ -22,6 +22,9 @@ typedef struct
   gboolean is_missing;
 } AdminObjection;
 
+char      *admin_inquiry_find_duplicate (ClusterClient        *client,
+                                         const char           *type,
+                                         GVariant             *properties);
 void       admin_inquiry_check_async    (ClusterResourceType  *type,
                                          GVariant             *properties,
                                          GPtrArray            *nodes,

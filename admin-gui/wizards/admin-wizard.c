@@ -213,6 +213,8 @@ admin_wizard_init (AdminWizard *self)
   AdminWizardPrivate *priv = admin_wizard_get_private (self);
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
 
+  /* GTK 4.8 leaves a window without its role if a child gets the focus before the window is shown. */
+  g_object_set (self, "accessible-role", GTK_ACCESSIBLE_ROLE_WINDOW, NULL);
   priv->pages = g_ptr_array_new ();
   priv->steps = admin_wizard_steps_new ();
   priv->lost = build_lost ();

@@ -157,7 +157,8 @@ go_on (ClusterRemote  *remote,
        GError         *fault,
        GError        **error)
 {
-  gboolean is_final = g_error_matches (fault, G_IO_ERROR, G_IO_ERROR_CANCELLED) || (g_str_equal (self->step, "login") && self->may_ask);
+  gboolean is_final = g_error_matches (fault, G_IO_ERROR, G_IO_ERROR_CANCELLED) || g_str_equal (self->step, "cancelled")
+                      || (g_str_equal (self->step, "login") && self->may_ask);
 
   if (self->connection != NULL)
     g_dbus_connection_close (self->connection, NULL, NULL, NULL);

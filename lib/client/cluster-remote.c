@@ -234,6 +234,8 @@ cluster_remote_get_host (ClusterRemote *self)
  *
  * - `login`: authentication failed
  *
+ * - `cancelled`: the user cancelled a prompt of cluster-askpass
+ *
  * - `bridge`: the program that connects to the node's message bus is missing
  *
  * - `service`: the cluster service is not running on the node

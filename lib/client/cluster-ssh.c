@@ -28,6 +28,8 @@
 #define OURS "cluster-bridge 1"
 #define PLAIN "systemd-stdio-bridge"
 #define NONE "no-cluster-bridge"
+/* What cluster-askpass writes before it ends ssh. */
+#define CANCELLED "cluster-askpass: cancelled"
 
 /* In quotes for a shell of any kind, as the login shell over there may be one of its own. */
 static const char far_command[] =
@@ -175,6 +177,12 @@ explain_failure (const ClusterSsh  *self,
   if (said >= 0 && pread (said, text, SAID_MAX, 0) < 0)
     *text = '\0';
   last = find_last_line (text);
+  if (strstr (text, CANCELLED) != NULL)
+    {
+      *step = "cancelled";
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("Login to “%s” was cancelled"), self->host);
+      return;
+    }
   if (!g_subprocess_get_if_exited (process) || g_subprocess_get_exit_status (process) != SSH_FAILED)
     {
       *step = "bridge";
@@ -199,7 +207,7 @@ end_process (gpointer process)
 /*
  * cluster_ssh_open:
  * @end: (out): what answers
- * @step: (out): when it fails: how far it came: `reach`, `host-key`, `login`, `bridge`
+ * @step: (out): when it fails: how far it came: `reach`, `host-key`, `login`, `cancelled`, `bridge`
  * @error: %CLUSTER_ERROR_NOT_READY, %CLUSTER_ERROR_NOT_AUTHORIZED, %G_IO_ERROR_CANCELLED
  *
  * Logs in, and blocks until the node's end answers: people may be asked meanwhile. ssh ends with the stream.

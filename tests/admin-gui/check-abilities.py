@@ -15,7 +15,7 @@ SCOPES = {"CLUSTER": "Cluster", "NODE": "Node", "GROUP": "Group", "RESOURCE": "R
 
 # The file that calls them, for a page, a window or a wizard.
 CALLED = {
-    "admin-gui/actions/admin-agent-menu.c": ["Cluster.ListFenceAgents"],
+    "admin-gui/fencing/admin-fence-agent-page.c": ["Cluster.ListFenceAgents"],
     "admin-gui/actions/admin-answer-row.c": ["Cluster.ListBackups"],
     "admin-gui/actions/admin-export.c": ["Cluster.Export"],
     "admin-gui/actions/admin-operation-row.c": ["Job.Cancel"],

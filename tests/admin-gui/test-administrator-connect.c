@@ -79,7 +79,7 @@ START_TEST (test_failure_is_told_and_nothing_lost)
 }
 END_TEST
 
-START_TEST (test_cluster_elsewhere_is_shown_beside)
+START_TEST (test_a_cluster_is_listed_once)
 {
   AdminWindow *window = window_fixture_open ();
   GtkApplication *application = gtk_window_get_application (GTK_WINDOW (window));
@@ -91,8 +91,10 @@ START_TEST (test_cluster_elsewhere_is_shown_beside)
   window_fixture_wait_for (window, "web");
   gtk_editable_set_text (GTK_EDITABLE (find_row (GTK_WIDGET (connect), "Save as")), "Finance");
   type_host (connect, "anna@fin-a");
-  while (g_list_model_get_n_items (connections) < 2)
+  while (g_str_equal (admin_connection_get_id (admin_window_get_connection (window)), "local"))
     g_main_context_iteration (NULL, TRUE);
+  /* Both connections lead to the same cluster. */
+  ck_assert_uint_eq (g_list_model_get_n_items (connections), 1);
   ck_assert_str_eq (admin_connection_get_id (admin_window_get_connection (window)), "ssh:anna%40fin-a");
   saved = cluster_remote_list_saved (&error);
   ck_assert_msg (saved != NULL, "%s", error != NULL ? error->message : "");
@@ -100,9 +102,10 @@ START_TEST (test_cluster_elsewhere_is_shown_beside)
   ck_assert_str_eq (cluster_remote_get_name (saved->pdata[0]), "Finance");
 
   /* The window goes back to the one that is left. */
+  g_object_unref (admin_connections_add (ADMIN_CONNECTIONS (connections), admin_connection_new ("unix:path=/nonexistent")));
   g_action_group_activate_action (G_ACTION_GROUP (application), "disconnect", NULL);
   ck_assert_uint_eq (g_list_model_get_n_items (connections), 1);
-  ck_assert_str_eq (admin_connection_get_id (admin_window_get_connection (window)), "local");
+  ck_assert_str_eq (admin_connection_get_id (admin_window_get_connection (window)), "unix:path=/nonexistent");
   ck_assert (!g_action_group_get_action_enabled (G_ACTION_GROUP (application), "disconnect"));
 }
 END_TEST
@@ -183,7 +186,7 @@ main (void)
   tcase_add_checked_fixture (tcase, set_up, fixture_down);
   tcase_set_timeout (tcase, 60);
   tcase_add_test (tcase, test_failure_is_told_and_nothing_lost);
-  tcase_add_test (tcase, test_cluster_elsewhere_is_shown_beside);
+  tcase_add_test (tcase, test_a_cluster_is_listed_once);
   tcase_add_test (tcase, test_silent_node_gives_way);
   tcase_add_test (tcase, test_commands_name_their_cluster);
   tcase_add_test (tcase, test_node_that_speaks_again_is_kept);

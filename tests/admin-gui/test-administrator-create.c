@@ -170,7 +170,7 @@ START_TEST (test_who_joins_names_a_node)
   GtkEditable *host = find_entry (wizard, "Node (for example");
 
   gtk_editable_set_text (host, "anna@unknown");
-  g_signal_emit_by_name (host, "apply");
+  g_signal_emit_by_name (host, "entry-activated");
   wait_for (wizard, "Cannot resolve the host name");
   take_picture (GTK_WIDGET (wizard), "join");
   ck_assert (!gtk_widget_get_sensitive (find_button (GTK_WIDGET (wizard), "_Next")));
