@@ -108,6 +108,13 @@ test('administrator-extensions', bash,
 )
 # On machines of the lab.
 if has_service
+  test('administrator-jobs', bash,
+    args: [files('../lab/test-administrator-jobs.sh'), meson.project_build_root()],
+    depends: [admin_schemas, cluster_templates],
+    suite: 'lab',
+    timeout: 900,
+    priority: 10,
+  )
   test('founding', bash,
     args: [files('../lab/test-founding.sh'), meson.project_build_root(),
       executable('found-cluster', 'found-cluster.c', include_directories: root_inc, dependencies: admin_model_dep)],
