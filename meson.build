@@ -55,6 +55,7 @@ if has_service
   polkit_dep = dependency('polkit-gobject-1')
   mount_dep = dependency('mount')
   nl_route_dep = dependency('libnl-route-3.0')
+  soup_dep = dependency('libsoup-3.0')
   # Before 3.1.6 Corosync could lose or damage messages when two partitions met.
   corosync_deps += dependency('libcpg', version: '>= 3.1.6')
   foreach library : ['libquorum', 'libvotequorum', 'libcmap', 'libcfg', 'libcorosync_common']

@@ -2,6 +2,7 @@
 <!-- SPDX-License-Identifier: GPL-2.0-or-later -->
 <gresources>
   <gresource prefix="/org/cluster/interfaces">
+    <file compressed="true">org.cluster.Alert.xml</file>
     <file compressed="true">org.cluster.Cluster.xml</file>
     <file compressed="true">org.cluster.Database.xml</file>
     <file compressed="true">org.cluster.FenceDevice.xml</file>

@@ -16,6 +16,7 @@ if systemdunitdir == ''
 endif
 
 places = configuration_data({
+  'bindir': prefix / get_option('bindir'),
   'libexecdir': libexecdir,
   'rundir': rundir,
   'statedir': statedir,
@@ -26,8 +27,12 @@ foreach file, folder : {
   'clusterd.service': systemdunitdir,
   'cluster-resource-monitor@.service': systemdunitdir,
   'cluster-mount-order@.target': systemdunitdir,
+  'cluster-alert.socket': systemdunitdir,
+  'cluster-alert@.service': systemdunitdir,
   'cluster-fence.socket': systemdunitdir,
   'cluster-fence@.service': systemdunitdir,
+  'cluster-metrics.service': systemdunitdir,
+  'cluster-metrics.timer': systemdunitdir,
   'cluster-setup.service': systemdunitdir,
   'cluster-watchdog.service': systemdunitdir,
   'cluster-setup.socket': systemdunitdir,
@@ -46,5 +51,6 @@ install_data('corosync-restart.conf', rename: 'cluster-server.conf', install_dir
 install_data('org.cluster.rules', install_dir: datadir / 'polkit-1' / 'rules.d')
 i18n.merge_file(input: 'org.cluster.policy.in', output: 'org.cluster.policy', po_dir: '../po',
   install: true, install_dir: datadir / 'polkit-1' / 'actions')
-install_man('man/cluster-bridge.1', 'man/cluster-fence.8', 'man/cluster-resource-monitor.8', 'man/cluster-setup.8', 'man/cluster-watchdog.8',
+install_data('prometheus/cluster-server.rules.yml', install_dir: datadir / 'cluster-server' / 'prometheus')
+install_man('man/cluster-alert.8', 'man/cluster-bridge.1', 'man/cluster-fence.8', 'man/cluster-resource-monitor.8', 'man/cluster-setup.8', 'man/cluster-watchdog.8',
   'man/cluster-witness.8', 'man/clusterd.8')

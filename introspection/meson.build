@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The contract: everything that names a D-Bus member of ours is generated from these files.
 interface_files = files(
+  'org.cluster.Alert.xml',
   'org.cluster.Cluster.xml',
   'org.cluster.Database.xml',
   'org.cluster.FenceDevice.xml',

@@ -91,7 +91,7 @@
 
     <!--
       Find:
-      @kind: `node`, `group`, `resource`, `resource-type`, `network`, `network-interface` or `fence-device`
+      @kind: `node`, `group`, `resource`, `resource-type`, `network`, `network-interface`, `fence-device` or `alert`
       @name: the name or ID of the object
       @object: the object path
 
@@ -241,6 +241,24 @@
       <arg name="name" type="s" direction="in"/>
       <arg name="display_name" type="s" direction="in"/>
       <arg name="module" type="s" direction="in"/>
+      <arg name="properties" type="a{sv}" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      CreateAlert:
+      @name: the name of the alert
+      @properties: properties of org.cluster.Alert, including one of `Program`, `Webhook` and `Mail`
+      @options: the common options (see org.cluster.Cluster)
+      @job: always `/`
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
+
+      Creates an alert. `object` in the result is its path. Requires protocol level 3.
+    -->
+    <method name="CreateAlert">
+      <arg name="name" type="s" direction="in"/>
       <arg name="properties" type="a{sv}" direction="in"/>
       <arg name="options" type="a{sv}" direction="in"/>
       <arg name="job" type="o" direction="out"/>
@@ -481,6 +499,18 @@
     <method name="Events">
       <arg name="filter" type="a{sv}" direction="in"/>
       <arg name="events" type="aa{sv}" direction="out"/>
+    </method>
+
+    <!--
+      GetStatistics:
+      @counters: one entry for each object and activity that has occurred: `object` (o), `activity` (s: `failover`
+        of a group, `failure` or `restart` of a resource, `fencing` or `fencing-failure` of a node), `count` (t),
+        `completed` (t: how many have been timed) and `duration` (t: their total in microseconds)
+
+      Counts what has happened in the whole cluster since the service on the local node started.
+    -->
+    <method name="GetStatistics">
+      <arg name="counters" type="aa{sv}" direction="out"/>
     </method>
 
     <!--

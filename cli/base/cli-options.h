@@ -52,6 +52,7 @@ G_BEGIN_DECLS
 #define CLI_OPTION_IF_NOT_EXISTS (G_GUINT64_CONSTANT (1) << 51)
 #define CLI_OPTION_FORMAT (G_GUINT64_CONSTANT (1) << 52)
 #define CLI_OPTION_DEPENDENCY (G_GUINT64_CONSTANT (1) << 57)
+#define CLI_OPTION_ALERT (G_GUINT64_CONSTANT (1) << 58)
 
 /* No option, but a property of a verb: the service wants the name of the cluster repeated. */
 #define CLI_OPTION_NAME_NEEDED (G_GUINT64_CONSTANT (1) << 63)
@@ -140,6 +141,9 @@ typedef struct
   char *priority;
   gboolean best;
   char *agent;
+  char *program;
+  char *webhook;
+  char *mail;
   char *module;
   char **address;
   char *token;

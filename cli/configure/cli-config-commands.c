@@ -223,6 +223,13 @@ write_fence_device (Writer *self)
 }
 
 static void
+write_alert (Writer *self)
+{
+  begin (self, "create");
+  end_creation (self);
+}
+
+static void
 write_node (Writer *self)
 {
   g_autoptr(GVariant) levels = cli_object_get (self->object, "FenceLevels"), votes = get_stored (self, "", "Votes");
@@ -389,6 +396,7 @@ static const struct
   { "network", "/networks/", write_network },
   { "interface", "/interfaces/", write_network },
   { "fence", "/fence-devices/", write_fence_device },
+  { "alert", "/alerts/", write_alert },
   { "node", "/nodes/", write_node },
   { "quorum", "/witness", write_witness },
   { "type", "/types/", write_type },

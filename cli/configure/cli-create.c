@@ -159,6 +159,32 @@ cli_create_run_fence (CliCommand  *command,
                           error);
 }
 
+/* The options stand for properties. */
+CliExit
+cli_create_run_alert (CliCommand  *command,
+                      GError     **error)
+{
+  const CliOptions *options = command->context->options;
+  const char *const given[][2] = {
+    { "Program", options->program },   { "Webhook", options->webhook },  { "Mail", options->mail },
+    { "Severity", options->severity }, { "Kinds", options->event_kind },
+  };
+  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto(GStrv) words = NULL;
+  CliCommand expanded = *command;
+
+  g_strv_builder_addv (builder, (const char **) command->words);
+  for (guint i = 0; i < G_N_ELEMENTS (given); i++)
+    {
+      g_autofree char *word = given[i][1] != NULL ? g_strconcat (given[i][0], "=", given[i][1], NULL) : NULL;
+
+      if (word != NULL)
+        g_strv_builder_add (builder, word);
+    }
+  expanded.words = words = g_strv_builder_end (builder);
+  return make_of_cluster (&expanded, "alert", "CreateAlert", g_variant_new ("(s)", words[0]), error);
+}
+
 /**
  * cli_create_run_resource:
  * @command: a command: a name, --group, --type, and NAME=VALUE words

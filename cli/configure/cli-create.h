@@ -11,6 +11,8 @@ CliExit cli_create_run_resource (CliCommand  *command,
                                  GError     **error);
 CliExit cli_create_run_type     (CliCommand  *command,
                                  GError     **error);
+CliExit cli_create_run_alert    (CliCommand  *command,
+                                 GError     **error);
 CliExit cli_create_run_fence    (CliCommand  *command,
                                  GError     **error);
 

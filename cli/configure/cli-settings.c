@@ -6,6 +6,7 @@
 
 #include "cli-change.h"
 #include "cli-contract.h"
+#include "cli-event-kinds.h"
 #include "cli-hints.h"
 #include "cli-json.h"
 #include "cli-settings.h"
@@ -202,9 +203,10 @@ reads_secret_itself (const CliKind   *kind,
   return g_str_equal (kind->noun, "fence") || (declared != NULL && has_flag (declared, "secret"));
 }
 
-/* A property that the user marked as secret can be read from a file too. Returns: (transfer full) (nullable): @word with the value */
+/* A property that the user marked as secret can be read from a file too, and so can a webhook. Returns: (transfer full) (nullable): @word with the value */
 static char *
 read_marked (CliContext       *context,
+             const CliKind    *kind,
              const CliObject  *object,
              const char       *word,
              GError          **error)
@@ -214,17 +216,18 @@ read_marked (CliContext       *context,
                               : object != NULL ? cli_object_get (object, "SecretProperties") : NULL;
   g_autofree const char **names = marks != NULL ? g_variant_get_strv (marks, NULL) : NULL;
   g_auto(GStrv) parts = g_strsplit (word, "=", 2);
+  g_autofree char *secret = NULL;
+  gboolean is_secret;
 
-  if (names == NULL || g_strv_length (parts) < 2 || (*parts[1] != '@' && !g_str_equal (parts[1], "-") && !g_str_equal (parts[1], "?")))
+  if (g_strv_length (parts) < 2 || (*parts[1] != '@' && !g_str_equal (parts[1], "-") && !g_str_equal (parts[1], "?")))
     return g_strdup (word);
-  for (guint i = 0; names[i] != NULL; i++)
-    if (g_ascii_strcasecmp (names[i], parts[0]) == 0)
-      {
-        g_autofree char *secret = cli_value_read_secret (context, parts[0], parts[1], error);
-
-        return secret != NULL ? g_strconcat (parts[0], "=", secret, NULL) : NULL;
-      }
-  return g_strdup (word);
+  is_secret = kind->id == CLUSTER_KIND_ALERT && cli_contract_names_match ("Webhook", parts[0]);
+  for (guint i = 0; names != NULL && names[i] != NULL; i++)
+    is_secret |= g_ascii_strcasecmp (names[i], parts[0]) == 0;
+  if (!is_secret)
+    return g_strdup (word);
+  secret = cli_value_read_secret (context, parts[0], parts[1], error);
+  return secret != NULL ? g_strconcat (parts[0], "=", secret, NULL) : NULL;
 }
 
 static gboolean
@@ -307,11 +310,13 @@ cli_settings_parse (CliContext       *context,
   self->reset = g_ptr_array_new_with_free_func (g_free);
   for (; *words != NULL; words++)
     {
-      g_autofree char *word = reads_secret_itself (kind, type, *words) ? g_strdup (*words) : read_marked (context, object, *words, error);
+      g_autofree char *word = reads_secret_itself (kind, type, *words) ? g_strdup (*words) : read_marked (context, kind, object, *words, error);
 
       if (word == NULL || !take_word (self, context, kind, object, type, word, error))
         return NULL;
     }
+  if (kind->id == CLUSTER_KIND_ALERT && !cli_event_kinds_check_list (context, g_hash_table_lookup (self->common, "Kinds"), error))
+    return NULL;
   if (prefix_length != NULL && !cluster_plain_value_split_address (self->private, error))
     {
       cli_exit_make_usage_error (error);

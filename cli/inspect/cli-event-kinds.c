@@ -9,6 +9,9 @@
 
 /* Only for suggestions. The service may know more kinds, so a kind that is missing here is still accepted. */
 static const char *const kinds[] = {
+  "alert-dropped",
+  "alert-failed",
+  "alert-ready",
   "attribute-changed",
   "attribute-flapping",
   "changes-discarded",
@@ -69,6 +72,8 @@ static const char *const kinds[] = {
   "protocol-raised",
   "quorum-device-lost",
   "quorum-forced",
+  "quorum-lost",
+  "quorum-regained",
   "release",
   "resource-failed",
   "resource-offline",
@@ -98,19 +103,10 @@ was_recorded (CliContext *context, const char *kind)
   return events != NULL && g_variant_n_children (events) > 0;
 }
 
-/**
- * cli_event_kinds_check:
- * @context: a context; the spelling of its option --kind is corrected
- * @error: %CLI_EXIT_USAGE, with a suggestion
- *
- * A misspelled kind would match no event, which looks like good news. May wait.
- *
- * Returns: %FALSE if the kind is unknown, was never recorded, and resembles a known one
- */
-gboolean
-cli_event_kinds_check (CliContext *context, GError **error)
+/* Corrects the spelling of @kind. */
+static gboolean
+check_kind (CliContext *context, char **kind, GError **error)
 {
-  char **kind = &context->options->event_kind;
   ClusterSuggestion suggestion = { *kind };
   g_autofree char *warning = NULL;
 
@@ -137,4 +133,32 @@ cli_event_kinds_check (CliContext *context, GError **error)
   g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not a known event kind"), *kind);
   cluster_suggestion_add_to_error (&suggestion, error);
   return FALSE;
+}
+
+/**
+ * cli_event_kinds_check:
+ * @context: a context; the spelling of its option --kind is corrected
+ * @error: %CLI_EXIT_USAGE, with a suggestion
+ *
+ * A misspelled kind would match no event, which looks like good news. May wait.
+ *
+ * Returns: %FALSE if the kind is unknown, was never recorded, and resembles a known one
+ */
+gboolean
+cli_event_kinds_check (CliContext *context, GError **error)
+{
+  return check_kind (context, &context->options->event_kind, error);
+}
+
+/* Likewise for the filter of an alert. @list (nullable) is an `as`, which may also name classes of events. */
+gboolean
+cli_event_kinds_check_list (CliContext *context, GVariant *list, GError **error)
+{
+  static const char *const classes[] = { "attribute", "fencing", "node", "resource", NULL };
+  g_auto(GStrv) words = list != NULL ? g_variant_dup_strv (list, NULL) : NULL;
+
+  for (guint i = 0; words != NULL && words[i] != NULL; i++)
+    if (!g_strv_contains (classes, words[i]) && !check_kind (context, &words[i], error))
+      return FALSE;
+  return TRUE;
 }

@@ -6,5 +6,6 @@
 G_BEGIN_DECLS
 
 gboolean cli_event_kinds_check (CliContext *context, GError **error);
+gboolean cli_event_kinds_check_list (CliContext *context, GVariant *list, GError **error);
 
 G_END_DECLS

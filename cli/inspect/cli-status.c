@@ -26,7 +26,7 @@ print_json (CliContext *context,
 {
   static const struct { const char *noun; const char *member; } lists[] = {
     { "node", "nodes" }, { "group", "groups" }, { "resource", "resources" }, { "network", "networks" },
-    { "interface", "interfaces" }, { "operation", "operations" },
+    { "interface", "interfaces" }, { "operation", "operations" }, { "alert", "alerts" },
   };
   static const char *const singles[] = { "cluster", "quorum" };
   JsonObject *document = cli_json_document ("status");

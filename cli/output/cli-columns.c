@@ -19,4 +19,5 @@ const CliColumns cli_columns[CLUSTER_N_KINDS] = {
   [CLUSTER_KIND_NETWORK_INTERFACE] = { "Name,State,Node,Network,Adapter,Address,LatencyUs", "Id,LinkState,Peers" },
   [CLUSTER_KIND_FENCE_DEVICE] = { "Name,Agent,State,Nodes", "Id,DelayMs,LastTest" },
   [CLUSTER_KIND_JOB] = { "Id,Kind,Target,State,Progress,Phase", "Started,Deadline,Result" },
+  [CLUSTER_KIND_ALERT] = { "Name,State,Method,Target,Severity,Kinds", "Id,TimeoutMs,LastDelivery" },
 };

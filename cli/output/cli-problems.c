@@ -10,12 +10,12 @@
  * cli_problems_list:
  * @model: the objects
  *
- * Returns: (transfer container) (element-type CliObject): nodes, groups, resources and networks that have a problem
+ * Returns: (transfer container) (element-type CliObject): nodes, groups, resources, networks and alerts that have a problem
  */
 GPtrArray *
 cli_problems_list (CliModel *model)
 {
-  static const char *const nouns[] = { "node", "group", "resource", "network", "interface" };
+  static const char *const nouns[] = { "node", "group", "resource", "network", "interface", "alert" };
   GPtrArray *problems = g_ptr_array_new ();
 
   for (guint i = 0; i < G_N_ELEMENTS (nouns); i++)
@@ -47,7 +47,10 @@ find_reason (CliModel *model, const CliObject *object)
   const char *reason = cli_object_get_string (object, "Reason");
   const char *shared =
     group != NULL && cli_state_get_severity (group) > 0 ? cli_object_get_string (group, "Reason") : "";
+  g_autoptr(GVariant) delivery = cli_object_get (object, "LastDelivery");
 
+  if (delivery != NULL)
+    g_variant_lookup (delivery, "message", "&s", &reason);
   if (*reason == '\0' && object->kind->id == CLUSTER_KIND_RESOURCE)
     reason = cli_object_get_string (object, "StateDetail");
   if (*reason == '\0' || strstr (shared, reason) == NULL)

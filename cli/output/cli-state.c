@@ -7,9 +7,11 @@ static const CliState states[] = {
   { "online", "●", "*", CLI_COLOUR_SUCCESS, 0 },
   { "up", "●", "*", CLI_COLOUR_SUCCESS, 0 },
   { "running", "↻", "~", CLI_COLOUR_ACCENT, 0 },
+  { "ready", "●", "*", CLI_COLOUR_SUCCESS, 0 },
   { "done", "●", "*", CLI_COLOUR_SUCCESS, 0 },
   { "offline", "◌", "o", CLI_COLOUR_DIM, 0 },
   { "stopped", "◌", "o", CLI_COLOUR_DIM, 0 },
+  { "disabled", "◌", "o", CLI_COLOUR_DIM, 0 },
   { "cancelled", "◌", "o", CLI_COLOUR_DIM, 0 },
   { "failed", "✖", "x", CLI_COLOUR_ERROR, 2 },
   { "down", "✖", "x", CLI_COLOUR_ERROR, 2 },
@@ -57,6 +59,8 @@ cli_state_get_severity (const CliObject *object)
 
   if (g_str_has_prefix (object->path, "/org/cluster/group/") && g_str_equal (state, "offline") && cli_object_get_boolean (object, "PersistentState"))
     return 2;
+  if (object->kind->id == CLUSTER_KIND_ALERT)
+    return g_str_equal (state, "failed") ? 1 : 0;
   if (g_str_equal (state, "pending") && *cli_object_get_string (object, "Reason") != '\0')
     return 1;
   return cli_state_find (state)->severity;

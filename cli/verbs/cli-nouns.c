@@ -24,6 +24,7 @@ const CliNoun cli_nouns[] = {
                           N_("The replicated cluster database, which can also store application settings"),
                               cli_verbs_database },
                           { "event", N_("The event log"), cli_verbs_event },
+                          { "alert", N_("Alerts, which send events to programs, webhooks and mail addresses"), cli_verbs_alert },
                             { "config", N_("Configuration files and configuration history"), cli_verbs_config },
                               { "snapshot",
                                 N_("Snapshots of the cluster's state, for troubleshooting and comparison"),

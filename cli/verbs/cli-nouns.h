@@ -18,6 +18,7 @@ extern const CliVerb cli_verbs_quorum[];
 extern const CliVerb cli_verbs_fence[];
 extern const CliVerb cli_verbs_database[];
 extern const CliVerb cli_verbs_event[];
+extern const CliVerb cli_verbs_alert[];
 extern const CliVerb cli_verbs_config[];
 extern const CliVerb cli_verbs_operation[];
 extern const CliVerb cli_verbs_setup[];

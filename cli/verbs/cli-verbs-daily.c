@@ -8,6 +8,7 @@
 #include "cli-explain.h"
 #include "cli-help.h"
 #include "cli-maintenance.h"
+#include "cli-metrics.h"
 #include "cli-plan.h"
 #include "cli-query.h"
 #include "cli-setup.h"
@@ -51,7 +52,7 @@ const CliVerb cli_verbs_daily[] = {
     N_("Show the combined effect of several commands, separated by semicolons. Nothing is changed."),
     "plan 'pause node B; move SQL C'\nplan 'offline SQL'" },
   { NULL, "events", NULL, cli_events_run,
-    { MAYBE_SELF ("group,resource,node,cluster,type,network,interface,fence", "OBJECT") },
+    { MAYBE_SELF ("group,resource,node,cluster,type,network,interface,fence,alert", "OBJECT") },
     CLI_OPTION_FOLLOW | CLI_OPTION_SINCE | CLI_OPTION_UNTIL | CLI_OPTION_AFTER | CLI_OPTION_LIMIT | CLI_OPTION_SEVERITY | CLI_OPTION_EVENT_KIND, NULL,
     N_("Show the event log. With -f, keep printing new events."),
     "events --since 2h --severity warning\nevents -f --json=lines\nevents SQL" },
@@ -62,7 +63,10 @@ const CliVerb cli_verbs_daily[] = {
     N_("Run as a Nagios-compatible monitoring plugin. Print one line with performance data, and exit with 0 (OK), 1 "
        "(warning), 2 (critical) or 3 (unknown)."),
     "check" },
-  { NULL, "validate", NULL, cli_query_run_validate, { MAYBE_SELF ("group,resource,node,type,network,fence", "OBJECT") },
+  { NULL, "metrics", NULL, cli_metrics_run, { MAYBE_FILE_NAME ("FILE") }, 0, NULL,
+    N_("Print metrics in the text format of Prometheus, or replace FILE with them atomically."),
+    "metrics\nmetrics /var/lib/prometheus/node-exporter/cluster.prom" },
+  { NULL, "validate", NULL, cli_query_run_validate, { MAYBE_SELF ("group,resource,node,type,network,fence,alert", "OBJECT") },
     CLI_OPTION_STRICT, NULL,
     N_("Check the configuration for problems that could prevent recovery from a failure."), "validate\nvalidate SQL\nvalidate --strict" },
   { NULL, "undo", "Cluster.Undo", cli_config_run_undo, { MAYBE_NUMBER ("REVISION") }, CHANGE, NULL,

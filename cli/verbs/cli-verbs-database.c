@@ -57,7 +57,7 @@ const CliVerb cli_verbs_database[] = {
 
 const CliVerb cli_verbs_event[] = {
   { "event", "list", NULL, cli_events_run,
-    { MAYBE_SELF ("group,resource,node,cluster,type,network,interface,fence", "OBJECT") },
+    { MAYBE_SELF ("group,resource,node,cluster,type,network,interface,fence,alert", "OBJECT") },
     CLI_OPTION_FOLLOW | CLI_OPTION_SINCE | CLI_OPTION_UNTIL | CLI_OPTION_AFTER | CLI_OPTION_LIMIT | CLI_OPTION_SEVERITY | CLI_OPTION_EVENT_KIND, NULL,
     N_("Show the event log."), "event list --since 1h\nevent list SQL -n 5" },
   { "event", "explain", NULL, cli_explain_run, { NUMBER ("N") }, 0, NULL,
@@ -67,7 +67,7 @@ const CliVerb cli_verbs_event[] = {
 
 const CliVerb cli_verbs_config[] = {
   { "config", "export", NULL, cli_config_run_export,
-    { MAYBE_SELF ("group,resource,node,type,network,fence", "OBJECT") }, CLI_OPTION_FORMAT, NULL,
+    { MAYBE_SELF ("group,resource,node,type,network,fence,alert", "OBJECT") }, CLI_OPTION_FORMAT, NULL,
     N_("Print the configuration, without secrets."), "config export > cluster.conf\nconfig export --format=2 > cluster.conf\nconfig export SQL" },
   { "config", "diff", NULL, cli_config_run_diff, { FILE_NAME ("FILE") }, CLI_OPTION_MERGE, NULL,
     N_("Show what applying a file would change. Exit with 1 if there are differences."), "config diff cluster.conf" },
@@ -76,7 +76,7 @@ const CliVerb cli_verbs_config[] = {
     N_("Change the configuration to match a file, in one transaction."), "config apply cluster.conf --plan\nconfig apply cluster.conf --merge --yes" },
   { "config", "commands", NULL, cli_config_run_commands, { { 0 } }, 0, NULL,
     N_("Print the commands that recreate this configuration."), "config commands" },
-  { "config", "log", NULL, cli_config_run_log, { MAYBE_SELF ("group,resource,node,type,network,fence", "OBJECT") },
+  { "config", "log", NULL, cli_config_run_log, { MAYBE_SELF ("group,resource,node,type,network,fence,alert", "OBJECT") },
     CLI_OPTION_SINCE | CLI_OPTION_UNTIL | CLI_OPTION_AFTER | CLI_OPTION_LIMIT, NULL, N_("List the revisions of the configuration, newest first."), "config log -n 5\nconfig log SQL" },
   { "config", "undo", "Cluster.Undo", cli_config_run_undo, { MAYBE_NUMBER ("REVISION") }, CHANGE, NULL,
     N_("Undo a configuration change by creating a new revision."), "config undo 214" },

@@ -172,6 +172,21 @@ cluster_client_get_fence_devices (ClusterClient *self)
 }
 
 /**
+ * cluster_client_get_alerts:
+ * @self: a client
+ *
+ * Gets the list of all alerts. The list is updated automatically and is not sorted.
+ *
+ * Returns: (transfer none): a list of [class@Cluster.Alert]
+ */
+GListModel *
+cluster_client_get_alerts (ClusterClient *self)
+{
+  g_return_val_if_fail (CLUSTER_IS_CLIENT (self), NULL);
+  return cluster_store_get_list (self->store, CLUSTER_KIND_ALERT);
+}
+
+/**
  * cluster_client_get_jobs:
  * @self: a client
  *

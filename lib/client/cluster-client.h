@@ -76,6 +76,7 @@ GListModel      *cluster_client_get_resource_types      (ClusterClient        *s
 GListModel      *cluster_client_get_networks            (ClusterClient        *self);
 GListModel      *cluster_client_get_network_interfaces  (ClusterClient        *self);
 GListModel      *cluster_client_get_fence_devices       (ClusterClient        *self);
+GListModel      *cluster_client_get_alerts              (ClusterClient        *self);
 GListModel      *cluster_client_get_jobs                (ClusterClient        *self);
 
 ClusterObject   *cluster_client_get_object              (ClusterClient        *self,

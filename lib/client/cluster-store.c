@@ -27,6 +27,7 @@ static GType (*const classes[CLUSTER_N_KINDS]) (void) = {
   [CLUSTER_KIND_NETWORK_INTERFACE] = cluster_network_interface_get_type,
   [CLUSTER_KIND_FENCE_DEVICE] = cluster_fence_device_get_type,
   [CLUSTER_KIND_JOB] = cluster_job_get_type,
+  [CLUSTER_KIND_ALERT] = cluster_alert_get_type,
 };
 
 static gpointer

@@ -3,6 +3,7 @@
 
 /* The main header of libcluster, the Cluster API. */
 
+#include "cluster-alert.h"
 #include "cluster-attributes.h"
 #include "cluster-client.h"
 #include "cluster-cluster.h"

@@ -7,6 +7,7 @@ cluster_public_headers = files(
   'cluster-cluster.h',
   'cluster-database.h',
   'cluster-event.h',
+  'cluster-alert.h',
   'cluster-fence-device.h',
   'cluster-group.h',
   'cluster-job.h',
@@ -25,6 +26,7 @@ cluster_public_headers = files(
   'cluster.h',
 )
 cluster_sources = files(
+  'cluster-alert.c',
   'cluster-client-call.c',
   'cluster-client-connect.c',
   'cluster-client-daily.c',
@@ -89,6 +91,7 @@ install_headers(
   'cluster-cluster.h',
   'cluster-database.h',
   'cluster-event.h',
+  'cluster-alert.h',
   'cluster-fence-device.h',
   'cluster-group.h',
   'cluster-job.h',

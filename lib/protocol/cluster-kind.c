@@ -18,6 +18,7 @@ const ClusterKindInfo cluster_kinds[CLUSTER_N_KINDS + 1] = {
   KIND (CLUSTER_KIND_NETWORK_INTERFACE, "interface", "NetworkInterface", "network_interface/", "interfaces"),
   KIND (CLUSTER_KIND_FENCE_DEVICE, "fence", "FenceDevice", "fence_device/", "fence-devices"),
   KIND (CLUSTER_KIND_JOB, "operation", "Job", "job/", NULL),
+  KIND (CLUSTER_KIND_ALERT, "alert", "Alert", "alert/", "alerts"),
 };
 
 /* Returns the kind that has @text in the column at @offset, or NULL. */

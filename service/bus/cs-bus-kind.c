@@ -18,6 +18,7 @@ static const GDBusInterfaceInfo *const interfaces[CS_N_OBJECT_KINDS][INTERFACES_
   [CS_OBJECT_NETWORK_INTERFACE] = { &org_cluster_network_interface_interface },
   [CS_OBJECT_FENCE_DEVICE] = { &org_cluster_fence_device_interface },
   [CS_OBJECT_JOB] = { &org_cluster_job_interface },
+  [CS_OBJECT_ALERT] = { &org_cluster_alert_interface },
 };
 
 /**

@@ -12,7 +12,7 @@ static const char *const run_time[] = { "Adapter", "CanHost", "Coordinator", "De
                                         "StatusInformation", "TakeoverWaitMs", "UnprotectedNodes", "Version", "Watchdog", NULL };
 
 static const CsObjectKind kinds[] = { CS_OBJECT_NODE, CS_OBJECT_GROUP, CS_OBJECT_RESOURCE, CS_OBJECT_RESOURCE_TYPE, CS_OBJECT_FENCE_DEVICE,
-                                      CS_OBJECT_NETWORK, CS_OBJECT_NETWORK_INTERFACE };
+                                      CS_OBJECT_NETWORK, CS_OBJECT_NETWORK_INTERFACE, CS_OBJECT_ALERT };
 
 typedef struct
 {

@@ -46,6 +46,8 @@ add_one_of_many (CsBusTable   *values,
     cs_bus_render_resource_type (begin (values, "org.cluster.ResourceType"), model, object);
   else if (kind == CS_OBJECT_FENCE_DEVICE && (object = cs_model_get_fence_device (model, id)) != NULL)
     cs_bus_render_fence_device (begin (values, "org.cluster.FenceDevice"), model, object);
+  else if (kind == CS_OBJECT_ALERT && (object = cs_model_get_alert (model, id)) != NULL)
+    cs_bus_render_alert (begin (values, "org.cluster.Alert"), model, object);
   else if (kind == CS_OBJECT_NETWORK && (object = cs_model_get_network (model, id)) != NULL)
     cs_bus_render_network (begin (values, "org.cluster.Network"), model, object);
   else if (kind == CS_OBJECT_NETWORK_INTERFACE && (object = cs_model_get_interface (model, id)) != NULL)

@@ -16,6 +16,7 @@ void     cs_bus_render_group             (CsBusTable *values, CsModel *model, Cs
 void     cs_bus_render_resource          (CsBusTable *values, CsModel *model, CsResource *resource);
 void     cs_bus_render_resource_type     (CsBusTable *values, CsModel *model, CsResourceType *type);
 void     cs_bus_render_fence_device      (CsBusTable *values, CsModel *model, CsFenceDevice *device);
+void     cs_bus_render_alert             (CsBusTable *values, CsModel *model, CsAlert *alert);
 void     cs_bus_render_network           (CsBusTable *values, CsModel *model, CsNetwork *network);
 void     cs_bus_render_network_interface (CsBusTable *values, CsModel *model, CsNetworkInterface *interface);
 void     cs_bus_render_job               (CsBusTable *values, CsJob *job);

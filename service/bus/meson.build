@@ -4,6 +4,7 @@ bus_dep = declare_dependency(
   link_with: static_library('cluster-bus', files(
     'cs-bus-access.c',
     'cs-bus-action.c',
+    'cs-bus-alert.c',
     'cs-bus-call.c',
     'cs-bus-caller.c',
     'cs-bus-callers.c',

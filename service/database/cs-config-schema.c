@@ -18,6 +18,7 @@ const CsConfigKind cs_config_kinds[] = {
   { "network", CS_OBJECT_NETWORK, "/networks/", CS_CONFIG_RENAMED },
   { "interface", CS_OBJECT_NETWORK_INTERFACE, "/interfaces/", CS_CONFIG_RENAMED },
   { "fence", CS_OBJECT_FENCE_DEVICE, "/fence-devices/", CS_CONFIG_CREATED },
+  { "alert", CS_OBJECT_ALERT, "/alerts/", CS_CONFIG_CREATED },
   { "type", CS_OBJECT_RESOURCE_TYPE, "/types/", 0 },
   { "group", CS_OBJECT_GROUP, "/groups/", CS_CONFIG_CREATED },
   { "resource", CS_OBJECT_RESOURCE, "/resources/", CS_CONFIG_CREATED },

@@ -138,7 +138,7 @@ write_common (Writer *self, const Object *object, const ClusterPropertySpec *spe
   g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, spec->name);
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
   const CsConfigReference *reference = cs_config_find_reference (object->kind->kind, spec->name);
-  g_autoptr(GVariant) named = NULL, sorted = NULL;
+  g_autoptr(GVariant) named = NULL, sorted = NULL, shown = NULL;
 
   if (stored == NULL || !g_variant_is_of_type (stored, G_VARIANT_TYPE (spec->type))
       || !cs_config_has_property (self->source, object->kind, spec) || cs_config_is_default (spec, stored))
@@ -148,7 +148,9 @@ write_common (Writer *self, const Object *object, const ClusterPropertySpec *spe
     stored = sorted = cs_config_sort (named);
   else if (named != NULL)
     stored = named;
-  write_property (self->text, specs, spec, stored);
+  shown = cs_secret_show (self->source->tree, key, stored, FALSE);
+  if (shown != NULL)
+    write_property (self->text, specs, spec, shown);
 }
 
 static gboolean

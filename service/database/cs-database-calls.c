@@ -22,7 +22,7 @@ static const struct
 };
 
 /* Below each of these something may have changed since the revision that the caller expects. */
-static const char *const top_keys[] = { "/applications", "/cluster", "/fence-devices", "/groups", "/interfaces", "/networks", "/nodes", "/resources", "/types" };
+static const char *const top_keys[] = { "/alerts", "/applications", "/cluster", "/fence-devices", "/groups", "/interfaces", "/networks", "/nodes", "/resources", "/types" };
 
 /**
  * cs_database_calls_new:

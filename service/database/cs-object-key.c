@@ -19,6 +19,7 @@ static const char *const folders[CS_N_OBJECT_KINDS] = {
   [CS_OBJECT_NETWORK] = "/networks",
   [CS_OBJECT_NETWORK_INTERFACE] = "/interfaces",
   [CS_OBJECT_FENCE_DEVICE] = "/fence-devices",
+  [CS_OBJECT_ALERT] = "/alerts",
 };
 
 /**

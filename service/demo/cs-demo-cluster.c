@@ -108,6 +108,7 @@ cs_demo_cluster_new (const CsDemoOptions  *options,
   self->place.witness_socket = cs_demo_witness_get_socket (self->witness);
   self->place.setup_socket = cs_demo_root_get_setup_socket (self->root);
   self->place.fence_socket = cs_demo_root_get_fence_socket (self->root);
+  self->place.alert_socket = cs_demo_root_get_alert_socket (self->root);
   for (guint32 node = 1; node <= options->n_nodes; node++)
     add_machine (self, node, types);
   for (guint i = 0; i < self->machines->len; i++)

@@ -140,6 +140,7 @@ begin_service (CsDemoMachine  *self,
     .run_dir = self->run_dir,
     .setup_socket = (char *) self->place->setup_socket,
     .fence_socket = (char *) self->place->fence_socket,
+    .alert_socket = (char *) self->place->alert_socket,
     .witness_socket = (char *) self->place->witness_socket,
     /* Nobody is there: the demo never touches the machine that it runs on. */
     .watchdog_page = self->run_dir,

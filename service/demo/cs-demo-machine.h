@@ -15,6 +15,7 @@ G_BEGIN_DECLS
  * @network: between the machines
  * @setup_socket: where cluster-setup is asked
  * @fence_socket: where cluster-fence is asked
+ * @alert_socket: where cluster-alert is asked
  * @witness_socket: where cluster-witness is asked
  * @found: adds to the first entries of the cluster
  * @found_data: for @found
@@ -31,6 +32,7 @@ typedef struct
   CsDemoNetwork *network;
   const char *setup_socket;
   const char *fence_socket;
+  const char *alert_socket;
   const char *witness_socket;
   CsServiceFound found;
   gpointer found_data;

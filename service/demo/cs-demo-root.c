@@ -5,6 +5,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-alert-wire.h"
 #include "cs-corosync-conf.h"
 #include "cs-demo-agents.h"
 #include "cs-demo-root.h"
@@ -19,8 +20,10 @@ struct _CsDemoRoot
 {
   char *setup_socket;
   char *fence_socket;
+  char *alert_socket;
   GSocketService *setup;
   GSocketService *fence;
+  GSocketService *alert;
   CsDemoRootAsked asked;
   gpointer user_data;
 };
@@ -176,6 +179,23 @@ fence_cb (GThreadedSocketService *service,
   return TRUE;
 }
 
+/* As cluster-alert, but nothing leaves the machine. */
+static gboolean
+alert_cb (GThreadedSocketService *service,
+          GSocketConnection      *connection,
+          GObject                *source,
+          gpointer                user_data)
+{
+  g_autoptr(GVariant) reply = g_variant_ref_sink (g_variant_new ("(us)", CS_ALERT_DELIVERED, ""));
+  GSocket *socket = g_socket_connection_get_socket (connection);
+  char ignored[4096];
+
+  while (g_socket_receive (socket, ignored, sizeof ignored, NULL, NULL) > 0)
+    continue;
+  g_socket_send (socket, g_variant_get_data (reply), g_variant_get_size (reply), NULL, NULL);
+  return TRUE;
+}
+
 static GSocketService *
 listen_at (const char   *path,
            GSocketType   type,
@@ -216,10 +236,13 @@ cs_demo_root_new (const char       *folder,
   self->user_data = user_data;
   self->setup_socket = g_build_filename (folder, "setup", NULL);
   self->fence_socket = g_build_filename (folder, "fence", NULL);
+  self->alert_socket = g_build_filename (folder, "alert", NULL);
   self->setup = listen_at (self->setup_socket, G_SOCKET_TYPE_STREAM, G_CALLBACK (setup_cb), self, error);
   if (self->setup != NULL)
     self->fence = listen_at (self->fence_socket, G_SOCKET_TYPE_SEQPACKET, G_CALLBACK (fence_cb), self, error);
-  return self->fence != NULL ? g_steal_pointer (&self) : NULL;
+  if (self->fence != NULL)
+    self->alert = listen_at (self->alert_socket, G_SOCKET_TYPE_STREAM, G_CALLBACK (alert_cb), self, error);
+  return self->alert != NULL ? g_steal_pointer (&self) : NULL;
 }
 
 static void
@@ -241,6 +264,8 @@ cs_demo_root_free (CsDemoRoot *self)
 {
   stop (self->setup);
   stop (self->fence);
+  stop (self->alert);
+  g_free (self->alert_socket);
   g_free (self->setup_socket);
   g_free (self->fence_socket);
   g_free (self);
@@ -268,4 +293,10 @@ const char *
 cs_demo_root_get_fence_socket (CsDemoRoot *self)
 {
   return self->fence_socket;
+}
+
+const char *
+cs_demo_root_get_alert_socket (CsDemoRoot *self)
+{
+  return self->alert_socket;
 }

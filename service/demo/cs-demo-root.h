@@ -30,6 +30,7 @@ CsDemoRoot *cs_demo_root_new              (const char *folder, CsDemoRootAsked a
 void        cs_demo_root_free             (CsDemoRoot *self);
 const char *cs_demo_root_get_setup_socket (CsDemoRoot *self);
 const char *cs_demo_root_get_fence_socket (CsDemoRoot *self);
+const char *cs_demo_root_get_alert_socket (CsDemoRoot *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsDemoRoot, cs_demo_root_free)
 

@@ -5,6 +5,7 @@ diagnostics_dep = declare_dependency(
   link_with: static_library('cluster-service-diagnostics', files(
     'cs-journal.c',
     'cs-outer-calls.c',
+    'cs-statistics.c',
   ), include_directories: root_inc, dependencies: diagnostics_deps),
   include_directories: include_directories('.'),
   dependencies: diagnostics_deps,

@@ -77,11 +77,15 @@ applied_cb (CsDatabase *database,
     {
       if (self->has_caught_up) /* else the journal would tell the past as if it happened now */
         put_into_journal (self, applied->events->pdata[i]);
+      if (self->has_caught_up && self->statistics != NULL)
+        cs_statistics_add_event (self->statistics, applied->events->pdata[i]);
       if (self->bus != NULL)
         cs_bus_emit_event (self->bus, applied->events->pdata[i]);
     }
   if (self->bus != NULL)
     tell_changed (self, applied);
+  if (self->alerts != NULL)
+    cs_alerts_applied (self->alerts, applied);
   cs_service_look_at_nodes (self, applied);
   cs_service_be_ready (self, applied);
   cs_service_schedule (self);
@@ -179,6 +183,8 @@ replaced_cb (CsDatabase *database,
     cs_model_load (self->model, cs_database_get_revision (database));
   if (self->bus != NULL)
     cs_service_show_database (self);
+  if (self->alerts != NULL)
+    cs_alerts_reload (self->alerts);
   cs_service_be_ready (self, NULL);
   cs_service_schedule (self);
 }

@@ -92,6 +92,12 @@ read_log (CsService *self, CsRequest *request)
   cs_outer_calls_read_log (&self->outer_calls, request);
 }
 
+static void
+get_statistics (CsService *self, CsRequest *request)
+{
+  cs_request_return (request, g_variant_new ("(@aa{sv})", cs_statistics_list (self->statistics)));
+}
+
 /* Validations. TRUE means that the handler runs now. FALSE means that the validation has taken over the call. */
 
 static gboolean
@@ -118,6 +124,15 @@ static gboolean
 check_fence_agent (CsService *self, CsRequest *request)
 {
   return !cs_agent_calls_submit (self->agent_calls, request);
+}
+
+static gboolean
+test_alert (CsService *self, CsRequest *request)
+{
+  if (request->plan || cs_model_get_alert (self->model, request->object_id) == NULL)
+    return TRUE;
+  cs_alerts_test (self->alerts, request);
+  return FALSE;
 }
 
 static gboolean

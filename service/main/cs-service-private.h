@@ -3,6 +3,7 @@
 
 #include "cs-add-node.h"
 #include "cs-agent-calls.h"
+#include "cs-alerts.h"
 #include "cs-bus.h"
 #include "cs-checkpoint-keeper.h"
 #include "cs-cluster.h"
@@ -21,6 +22,7 @@
 #include "cs-rotate-key.h"
 #include "cs-service.h"
 #include "cs-setup-calls.h"
+#include "cs-statistics.h"
 #include "cs-watchdog.h"
 #include "cs-witness-calls.h"
 
@@ -41,6 +43,8 @@ struct _CsService
   CsDatabaseCalls *database_calls;
   CsCluster *cluster;      /* NULL: this node alone */
   CsFences *fences;
+  CsAlerts *alerts;
+  CsStatistics *statistics;
   CsAgentCalls *agent_calls;
   CsInspector *inspector;
   CsWatchdog *watchdog;    /* NULL: this node alone */

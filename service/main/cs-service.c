@@ -28,6 +28,7 @@ copy_options (CsServiceOptions       *to,
   to->setup_socket = g_strdup (from->setup_socket);
   to->boot_id = g_strdup (from->boot_id);
   to->fence_socket = g_strdup (from->fence_socket);
+  to->alert_socket = from->alert_socket != NULL ? g_strdup (from->alert_socket) : g_strconcat (from->run_dir, "-alert.socket", NULL);
   to->witness_socket = g_strdup (from->witness_socket);
   to->watchdog_page = g_strdup (from->watchdog_page);
   if (to->driver != NULL)
@@ -57,6 +58,7 @@ cs_service_finalize (GObject *object)
   g_free (self->options.setup_socket);
   g_free (self->options.boot_id);
   g_free (self->options.fence_socket);
+  g_free (self->options.alert_socket);
   g_free (self->options.witness_socket);
   g_free (self->options.watchdog_page);
   g_clear_object (&self->options.driver);
@@ -246,6 +248,9 @@ cs_service_start_async (CsService           *self,
   cs_service_watch_monitors (self);
   self->outer_calls = (CsOuterCalls) { self->model, self->engine, self->database, self->monitors };
   cs_service_begin_fences (self);
+  self->statistics = cs_statistics_new (self->model);
+  self->alerts = cs_alerts_new (self->model, self->database, self->options.alert_socket);
+  cs_alerts_look_at_cluster (self->alerts, TRUE);
   self->agent_calls = cs_agent_calls_new (self->options.fence_socket, self->model, cs_service_call_engine, self);
   self->inspector = cs_inspector_new (self->model, self->monitors, self->agent_calls, cs_service_dispatch, self);
   cs_engine_set_utc_offset (self->engine, cs_service_get_utc_offset ());
@@ -340,6 +345,8 @@ cs_service_close (CsService *self)
   g_clear_handle_id (&self->link_news_id, g_source_remove);
   g_clear_pointer (&self->link_news, cs_link_news_free);
   g_clear_pointer (&self->fences, cs_fences_free);
+  g_clear_pointer (&self->alerts, cs_alerts_close);
+  g_clear_pointer (&self->statistics, cs_statistics_free);
   g_clear_pointer (&self->watchdog, cs_watchdog_free);
   g_clear_object (&self->monitors);
   g_clear_pointer (&self->checkpoint_keeper, cs_checkpoint_keeper_free);

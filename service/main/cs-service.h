@@ -46,6 +46,7 @@ typedef void (*CsServiceFound) (CsTransaction *first, gpointer user_data);
  * @monitors: what runs the resources, not started
  * @boot_id: (nullable): of a machine that is only played, and was started just now; %NULL: this one's
  * @fence_socket: (nullable): where cluster-fence listens; %NULL: the usual place
+ * @alert_socket: (nullable): where cluster-alert listens; %NULL: beside @run_dir
  * @witness_socket: (nullable): where cluster-witness listens; %NULL: the usual place
  * @watchdog_page: (nullable): what is shared with cluster-watchdog; %NULL: the usual place
  * @found: (nullable): adds to the first entries of a new cluster
@@ -64,6 +65,7 @@ typedef struct
   CsMonitors *monitors;
   char *boot_id;
   char *fence_socket;
+  char *alert_socket;
   char *witness_socket;
   char *watchdog_page;
   CsServiceFound found;

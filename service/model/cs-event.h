@@ -15,6 +15,7 @@ G_BEGIN_DECLS
  *   message s     a sentence
  *   rule s        (decisions) the rule that decided
  *   inputs a{sv}  (decisions) what it was decided from
+ *   node s        (some) the name of the node that reported it
  * The database adds: id t (rises; unique).
  */
 

@@ -12,6 +12,7 @@
 #define CS_LIMIT_RESOURCES 12000
 #define CS_LIMIT_GROUPS 12000
 #define CS_LIMIT_FENCE_DEVICES 1000
+#define CS_LIMIT_ALERTS 64
 #define CS_LIMIT_RESOURCE_TYPES 1000
 #define CS_LIMIT_CONFIGURATION_BYTES (12 * CS_MIB)
 /* The list of all objects is the configuration plus the defaults and the state of each object. It must fit one reply.

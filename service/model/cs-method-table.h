@@ -54,6 +54,12 @@
 #define EXCLUSIVE CS_METHOD_EXCLUSIVE
 #define SHARED CS_METHOD_SHARED
 
+ENGINE_METHOD ("org.cluster.Alert", "Rename", "(s)", ADMINISTER, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_rename_object)
+ENGINE_METHOD ("org.cluster.Alert", "SetProperties", "(a{sv})", ADMINISTER, CHANGES, "private:a{sv} reset:as", NULL, cs_method_set_properties)
+ENGINE_METHOD ("org.cluster.Alert", "ResetProperties", "(as)", ADMINISTER, CHANGES, NULL, NULL, cs_method_reset_properties)
+ENGINE_METHOD ("org.cluster.Alert", "Test", "()", ADMINISTER, CHANGES, NULL, test_alert, cs_method_alert_test)
+ENGINE_METHOD ("org.cluster.Alert", "Delete", "()", ADMINISTER, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_alert_delete)
+
 ENGINE_METHOD ("org.cluster.Cluster", "Find", "(ss)", VIEW, 0, NULL, NULL, cs_method_cluster_find)
 BUS_METHOD ("org.cluster.Cluster", "GetObjects", "()", VIEW, 0, NULL, NULL, return_packed)
 ENGINE_METHOD ("org.cluster.Cluster", "Rename", "(s)", CONFIGURE, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_rename_object)
@@ -63,6 +69,7 @@ ENGINE_METHOD ("org.cluster.Cluster", "SetPrivateProperties", "(a{sv})", CONFIGU
 ENGINE_METHOD ("org.cluster.Cluster", "CreateGroup", "(sa{sv})", CONFIGURE, CHANGES, NULL, NULL, cs_method_cluster_create_group)
 ENGINE_METHOD ("org.cluster.Cluster", "CreateApplication", "(sa{sv}a(sssa{sv}a{sv}))", CONFIGURE, CHANGES | SHARED, NULL, NULL, cs_method_cluster_create_application)
 ENGINE_METHOD ("org.cluster.Cluster", "CreateResourceType", "(sssa{sv})", CONFIGURE, CHANGES, NULL, NULL, cs_method_cluster_create_resource_type)
+ENGINE_METHOD ("org.cluster.Cluster", "CreateAlert", "(sa{sv})", ADMINISTER, CHANGES, NULL, NULL, cs_method_cluster_create_alert)
 ENGINE_METHOD ("org.cluster.Cluster", "CreateFenceDevice", "(ssa{sv})", ADMINISTER, CHANGES, NULL, check_fence_agent, cs_method_cluster_create_fence_device)
 SERVICE_METHOD ("org.cluster.Cluster", "ListFenceAgents", "()", VIEW, OPTIONS, NULL, NULL, ask_fence_agents)
 SERVICE_METHOD ("org.cluster.Cluster", "DescribeFenceAgent", "(s)", VIEW, OPTIONS, NULL, NULL, ask_fence_agents)
@@ -76,6 +83,7 @@ DATABASE_METHOD ("org.cluster.Cluster", "Restore", "(s)", ADMINISTER, CHANGES, "
 DATABASE_METHOD ("org.cluster.Cluster", "Export", "()", VIEW, OPTIONS, "object:o format:u proposed:s merge:b", NULL, cs_database_calls_export)
 DATABASE_METHOD ("org.cluster.Cluster", "Import", "(s)", CONFIGURE, CHANGES, "merge:b", NULL, cs_database_calls_import)
 DATABASE_METHOD ("org.cluster.Cluster", "Events", "()", VIEW, OPTIONS, "since:t until:t after:t before:t limit:u object:o severity:s kind:s", NULL, cs_database_calls_events)
+SERVICE_METHOD ("org.cluster.Cluster", "GetStatistics", "()", VIEW, 0, NULL, NULL, get_statistics)
 DATABASE_METHOD ("org.cluster.Cluster", "History", "()", VIEW, OPTIONS, "since:t until:t after:t before:t limit:u object:o", NULL, cs_database_calls_history)
 DATABASE_METHOD ("org.cluster.Cluster", "StateAt", "(t)", VIEW, OPTIONS, "object:o", NULL, cs_database_calls_state_at)
 DATABASE_METHOD ("org.cluster.Cluster", "Undo", "(t)", CONFIGURE, CHANGES, NULL, NULL, cs_database_calls_undo)

@@ -100,6 +100,8 @@ new_object (CsModel      *self,
       return cs_resource_new (id, table);
     case CS_OBJECT_FENCE_DEVICE:
       return cs_fence_device_new (id, table);
+    case CS_OBJECT_ALERT:
+      return cs_alert_new (id, table);
     case CS_OBJECT_NETWORK:
       return cs_network_new (id, table);
     default:
@@ -142,6 +144,7 @@ parts_of (gpointer     object,
   CsResource *resource = object;
   CsResourceType *type = object;
   CsFenceDevice *device = object;
+  CsAlert *alert = object;
   CsNetwork *network = object;
   CsNetworkInterface *interface = object;
 
@@ -155,6 +158,8 @@ parts_of (gpointer     object,
       return (Parts) { &resource->properties, resource->private_properties, &resource->revision };
     case CS_OBJECT_FENCE_DEVICE:
       return (Parts) { &device->properties, device->private_properties, &device->revision };
+    case CS_OBJECT_ALERT:
+      return (Parts) { &alert->properties, alert->private_properties, &alert->revision };
     case CS_OBJECT_NETWORK:
       return (Parts) { &network->properties, network->private_properties, &network->revision };
     case CS_OBJECT_NETWORK_INTERFACE:

@@ -24,6 +24,7 @@ struct _CsModel
   GHashTable *resources;       /* id -> CsResource */
   GHashTable *types;           /* name -> CsResourceType */
   GHashTable *fence_devices;   /* id -> CsFenceDevice */
+  GHashTable *alerts;          /* id -> CsAlert */
   GHashTable *networks;        /* id -> CsNetwork */
   GHashTable *interfaces;      /* id -> CsNetworkInterface */
   GHashTable *jobs;            /* id -> CsJob */

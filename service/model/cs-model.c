@@ -55,6 +55,7 @@ cs_model_finalize (GObject *object)
   g_hash_table_unref (self->interfaces);
   g_hash_table_unref (self->types);
   g_hash_table_unref (self->fence_devices);
+  g_hash_table_unref (self->alerts);
   g_hash_table_unref (self->jobs);
   g_hash_table_unref (self->missing);
   cs_group_links_free (self->group_links);
@@ -89,6 +90,7 @@ cs_model_init (CsModel *self)
   self->resources = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_resource_free);
   self->types = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_resource_type_free);
   self->fence_devices = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_fence_device_free);
+  self->alerts = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_alert_free);
   self->networks = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_network_free);
   self->interfaces = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_network_interface_free);
   self->jobs = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_job_free);
@@ -102,6 +104,7 @@ cs_model_init (CsModel *self)
   cs_property_table_init (&self->tables[CS_OBJECT_RESOURCE], cs_resource_specs);
   cs_property_table_init (&self->tables[CS_OBJECT_RESOURCE_TYPE], cs_resource_type_specs);
   cs_property_table_init (&self->tables[CS_OBJECT_FENCE_DEVICE], cs_fence_device_specs);
+  cs_property_table_init (&self->tables[CS_OBJECT_ALERT], cs_alert_specs);
   cs_property_table_init (&self->tables[CS_OBJECT_NETWORK], cs_network_specs);
   cs_property_table_init (&self->tables[CS_OBJECT_NETWORK_INTERFACE], cs_network_interface_specs);
   cs_properties_init (&self->cluster, &self->tables[CS_OBJECT_CLUSTER]);
@@ -285,6 +288,13 @@ cs_model_get_fence_device (CsModel    *self,
   return g_hash_table_lookup (self->fence_devices, id);
 }
 
+CsAlert *
+cs_model_get_alert (CsModel    *self,
+                    const char *id)
+{
+  return g_hash_table_lookup (self->alerts, id);
+}
+
 /**
  * cs_model_get_network:
  * @self: the model
@@ -357,6 +367,8 @@ cs_model_get_objects (CsModel      *self,
       return self->types;
     case CS_OBJECT_FENCE_DEVICE:
       return self->fence_devices;
+    case CS_OBJECT_ALERT:
+      return self->alerts;
     case CS_OBJECT_NETWORK:
       return self->networks;
     case CS_OBJECT_NETWORK_INTERFACE:
@@ -443,6 +455,8 @@ cs_model_get_name (CsModel      *self,
       return ((CsResourceType *) object)->name;
     case CS_OBJECT_FENCE_DEVICE:
       return cs_fence_device_get_name (object);
+    case CS_OBJECT_ALERT:
+      return cs_alert_get_name (object);
     case CS_OBJECT_NETWORK:
       return cs_network_get_name (object);
     case CS_OBJECT_NETWORK_INTERFACE:

@@ -3,6 +3,7 @@
 
 #include <glib-object.h>
 
+#include "cs-alert.h"
 #include "cs-fence-device.h"
 #include "cs-job.h"
 #include "cs-network-interface.h"
@@ -77,6 +78,7 @@ CsNode         *cs_model_get_node           (CsModel *self, const char *id);
 CsGroup        *cs_model_get_group          (CsModel *self, const char *id);
 CsResource     *cs_model_get_resource       (CsModel *self, const char *id);
 CsFenceDevice  *cs_model_get_fence_device   (CsModel *self, const char *id);
+CsAlert        *cs_model_get_alert          (CsModel *self, const char *id);
 CsNetwork      *cs_model_get_network        (CsModel *self, const char *id);
 CsNetworkInterface *cs_model_get_interface  (CsModel *self, const char *id);
 CsResourceType *cs_model_get_type_by_name   (CsModel *self, const char *name);

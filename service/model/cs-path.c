@@ -20,6 +20,7 @@ static const struct
   [CS_OBJECT_NETWORK_INTERFACE] = { "network_interface", "network_interface", FALSE },
   [CS_OBJECT_FENCE_DEVICE] = { "fence_device", "fence_device", FALSE },
   [CS_OBJECT_JOB] = { "job", "job", FALSE },
+  [CS_OBJECT_ALERT] = { "alert", "alert", FALSE },
 };
 
 /**

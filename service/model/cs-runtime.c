@@ -25,7 +25,7 @@ cs_runtime_is_key (const char *key)
 
   if (g_str_has_prefix (key, "/names/") || g_str_has_prefix (key, "/durations/") || g_str_has_prefix (key, "/fencings/") || g_str_equal (key, "/structure") ||
       g_str_has_prefix (key, CS_ATTRIBUTES_FOLDER) ||
-      g_str_equal (key, "/cluster/Asked") || g_str_equal (key, "/cluster/LastNodeId"))
+      g_str_has_prefix (key, "/deliveries/") || g_str_equal (key, "/cluster/Asked") || g_str_equal (key, "/cluster/LastNodeId"))
     return TRUE;
   if (!is_direct)
     return FALSE;
@@ -57,7 +57,7 @@ clear_deleted (CsTransaction *change)
       gboolean is_resource = g_str_has_prefix (one->key, "/resources/");
       g_autofree char *object = NULL, *durations = NULL, *checkpoints = NULL;
 
-      if (one->kind != CS_CHANGE_DELETE || g_strv_length (parts) != 4 || !g_str_equal (parts[3], "Name") || (!is_resource && !g_str_equal (parts[1], "groups")))
+      if (one->kind != CS_CHANGE_DELETE || g_strv_length (parts) != 4 || !g_str_equal (parts[3], "Name") || (!is_resource && !g_str_equal (parts[1], "groups") && !g_str_equal (parts[1], "alerts")))
         continue;
       object = g_strconcat ("/", parts[1], "/", parts[2], NULL);
       cs_transaction_delete_tree (change, object);

@@ -77,6 +77,8 @@ contains_password (const char *text)
 static gboolean
 is_marked (const CsSecretRules *rules, const char *name)
 {
+  if (g_strcmp0 (rules->declared, name) == 0)
+    return TRUE;
   for (gsize i = 0; rules->marks != NULL && i < g_variant_n_children (rules->marks); i++)
     {
       g_autoptr(GVariant) mark = g_variant_get_child_value (rules->marks, i);
@@ -105,6 +107,14 @@ static gboolean
 is_worth_hiding (const char *text)
 {
   return *text != '\0' && !g_str_has_prefix (text, CS_SECRET_FILE_PREFIX);
+}
+
+/* Whether the property can hold secrets: any private one, and those with credentials for an alert. */
+gboolean
+cs_secret_can_be_in (const CsKey *parts)
+{
+  return parts->is_private || cs_key_is (parts, CS_OBJECT_ALERT, "Webhook")
+         || cs_key_is (parts, CS_OBJECT_ALERT, "Environment");
 }
 
 CsSecretRules
@@ -137,7 +147,8 @@ cs_secret_rules_of_key (CsTree *tree, const char *key, const CsKey *parts, gbool
   GVariant *marks = cs_tree_lookup (tree, marks_key, NULL);
 
   return (CsSecretRules){ marks != NULL && g_variant_is_of_type (marks, G_VARIANT_TYPE_STRING_ARRAY) ? marks : NULL,
-                          parts->kind == CS_OBJECT_RESOURCE };
+                          parts->kind == CS_OBJECT_RESOURCE || parts->kind == CS_OBJECT_ALERT,
+                          parts->kind == CS_OBJECT_ALERT ? "Webhook" : NULL };
 }
 
 static const char *
@@ -176,7 +187,7 @@ cs_secret_show (CsTree *tree, const char *key, GVariant *value, gboolean is_past
 
   if (!cs_value_is_sendable (value))
     return NULL;
-  if (!cs_key_parse (key, &parts) || !parts.is_private)
+  if (!cs_key_parse (key, &parts) || !cs_secret_can_be_in (&parts))
     return g_variant_ref (value);
   rules = cs_secret_rules_of_key (tree, key, &parts, is_past);
   return cs_secret_mask (&rules, parts.property, value);

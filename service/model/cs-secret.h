@@ -17,6 +17,7 @@ G_BEGIN_DECLS
  * CsSecretRules:
  * @marks: (nullable): `as`, the names of private properties and of entries in them that the user marked
  * @guesses: whether entries with names like `password` count as secrets without a mark
+ * @declared: (nullable): a property that is always secret
  *
  * What is secret in the private properties of one object, apart from the properties that are declared secret.
  */
@@ -24,8 +25,10 @@ typedef struct
 {
   GVariant *marks;
   gboolean guesses;
+  const char *declared;
 } CsSecretRules;
 
+gboolean cs_secret_can_be_in (const CsKey *parts);
 CsSecretRules cs_secret_rules_of_object (const CsProperties *properties, gboolean is_resource);
 CsSecretRules cs_secret_rules_of_key (CsTree *tree, const char *key, const CsKey *parts, gboolean is_past);
 char *cs_secret_build_past_marks_key (const char *key, const CsKey *parts);

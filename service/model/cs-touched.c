@@ -13,6 +13,7 @@ const CsFolder cs_folders[CS_N_FOLDERS] = {
   { CS_OBJECT_RESOURCE, "/resources/" },
   { CS_OBJECT_RESOURCE_TYPE, "/types/" },
   { CS_OBJECT_FENCE_DEVICE, "/fence-devices/" },
+  { CS_OBJECT_ALERT, "/alerts/" },
   { CS_OBJECT_NETWORK, "/networks/" },          /* these two follow from the nodes, which come before them */
   { CS_OBJECT_NETWORK_INTERFACE, "/interfaces/" },
 };

@@ -12,7 +12,7 @@ typedef struct
   const char *folder;
 } CsFolder;
 
-#define CS_N_FOLDERS 7
+#define CS_N_FOLDERS 8
 
 extern const CsFolder cs_folders[CS_N_FOLDERS];
 

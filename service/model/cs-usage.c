@@ -68,6 +68,7 @@ cs_usage_check (const CsUsage *before, const CsUsage *after, GError **error)
     { N_("number of resources"), before->objects[CS_OBJECT_RESOURCE], after->objects[CS_OBJECT_RESOURCE],
           CS_LIMIT_RESOURCES },
       { N_("number of groups"), before->objects[CS_OBJECT_GROUP], after->objects[CS_OBJECT_GROUP], CS_LIMIT_GROUPS },
+      { N_("number of alerts"), before->objects[CS_OBJECT_ALERT], after->objects[CS_OBJECT_ALERT], CS_LIMIT_ALERTS },
         { N_("number of fence devices"), before->objects[CS_OBJECT_FENCE_DEVICE],
               after->objects[CS_OBJECT_FENCE_DEVICE], CS_LIMIT_FENCE_DEVICES },
           { N_("number of resource types"), before->objects[CS_OBJECT_RESOURCE_TYPE],

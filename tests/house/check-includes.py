@@ -12,7 +12,7 @@ import sys
 
 # service/ from below; folders of one layer do not know each other.
 LAYERS = [["model"], ["engine", "replication"], ["database", "network", "monitor", "fencing", "loop"],
-          ["bus", "peers", "checkpoints", "diagnostics"], ["setup", "witness", "validation"], ["main"], ["demo"]]
+          ["bus", "peers", "checkpoints", "alerts", "diagnostics"], ["setup", "witness", "validation"], ["main"], ["demo"]]
 RANKS = {folder: rank for rank, layer in enumerate(LAYERS) for folder in layer}
 # service/engine/ from below. The files in that folder itself are on top.
 ENGINE_LAYERS = ["state", "placement", "local", "membership", "report", "gate", "methods"]

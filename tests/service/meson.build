@@ -21,3 +21,6 @@ test('service-fences', executable('test-fences', 'test-fences.c', include_direct
 test('service-losses', executable('test-losses', 'test-losses.c', include_directories: root_inc, dependencies: [check_dep, service_dep],
     link_args: '-Wl,--wrap=cs_driver_send_all'),
   suite: 'service', timeout: 60)
+
+test('service-statistics', executable('test-statistics', 'test-statistics.c', include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]),
+  suite: 'service')

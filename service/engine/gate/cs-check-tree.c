@@ -258,7 +258,7 @@ cs_check_tree (CsEngine  *self,
                char     **key,
                GError   **error)
 {
-  static const CsObjectKind named[] = { CS_OBJECT_NODE, CS_OBJECT_GROUP, CS_OBJECT_RESOURCE, CS_OBJECT_FENCE_DEVICE, CS_OBJECT_NETWORK, CS_OBJECT_NETWORK_INTERFACE };
+  static const CsObjectKind named[] = { CS_OBJECT_NODE, CS_OBJECT_GROUP, CS_OBJECT_RESOURCE, CS_OBJECT_FENCE_DEVICE, CS_OBJECT_ALERT, CS_OBJECT_NETWORK, CS_OBJECT_NETWORK_INTERFACE };
   g_autoptr(CsModel) then = cs_model_new (cs_model_get_local_node_id (self->model));
   g_autofree char *unused = NULL;
 

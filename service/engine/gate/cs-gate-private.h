@@ -22,6 +22,7 @@ gboolean cs_gate_check_deletion (CsGate *gate, const char *key, const CsKey *par
 gboolean cs_gate_check_links (CsGate *gate);
 gboolean cs_gate_check_rename (CsGate *gate, const CsKey *parts, const char *name);
 gboolean cs_gate_check_unregistration (CsGate *gate, const char *name);
+gboolean cs_gate_check_alerts (CsGate *gate);
 gboolean cs_gate_keep_secrets (CsGate *gate, CsTransaction *change);
 void cs_gate_remember_marks (CsGate *gate, CsTransaction *change);
 gboolean cs_gate_authorize (CsGate *gate);

@@ -51,7 +51,7 @@ add_need_cb (const char *key, GVariant *value, guint64 revision, gpointer user_d
     need->rights |= CS_RIGHT_DATABASE;
   if (!cs_key_parse (key, &parts))
     return TRUE;
-  if (parts.kind == CS_OBJECT_FENCE_DEVICE
+  if (parts.kind == CS_OBJECT_FENCE_DEVICE || parts.kind == CS_OBJECT_ALERT
       || (parts.kind == CS_OBJECT_NODE && !parts.is_private && g_strv_contains (administered, parts.property)))
     need->rights |= CS_RIGHT_ADMINISTER;
   else if (cs_key_is_operational (&parts) && is_operation (need->gate, key, &parts))

@@ -80,7 +80,7 @@ cs_gate_keep_secrets (CsGate *gate, CsTransaction *change)
 
       if (one->kind != CS_CHANGE_SET || !cs_key_parse (one->key, &parts))
         continue;
-      stored = is_user_input && parts.is_private ? cs_tree_lookup (tree, one->key, NULL) : NULL;
+      stored = is_user_input && cs_secret_can_be_in (&parts) ? cs_tree_lookup (tree, one->key, NULL) : NULL;
       if (stored == NULL)
         continue;
       if (!check_not_emptied (gate, one, &parts, stored))

@@ -49,7 +49,7 @@ check_value (CsGate *gate, const char *key, GVariant *value)
       g_set_error (
         &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
         _("%s is not a configuration key. Valid sections are [/cluster], and [/KIND/ID] with the kinds nodes, groups, resources, types, "
-                     "fence-devices, networks and interfaces"),
+                     "fence-devices, alerts, networks and interfaces"),
           key);
       return FALSE;
     }
@@ -196,7 +196,8 @@ examine (CsGate *gate, CsTransaction *change)
   if (!cs_gate_keep_secrets (gate, change))
     return FALSE;
   gate->after = cs_overlay_new (cs_model_get_tree (gate->engine->model), change);
-  if (!check_keys (gate) || !cs_gate_check_links (gate) || !cs_gate_authorize (gate) || !pass_inspection (gate) || !check_whole (gate))
+  if (!check_keys (gate) || !cs_gate_check_links (gate) || !cs_gate_check_alerts (gate)
+      || !cs_gate_authorize (gate) || !pass_inspection (gate) || !check_whole (gate))
     return FALSE;
   cs_gate_remember_marks (gate, change);
   return TRUE;

@@ -169,6 +169,7 @@ plan_call (CsEngine    *self,
     [CS_OBJECT_CLUSTER] = "org.cluster.Cluster", [CS_OBJECT_NODE] = "org.cluster.Node", [CS_OBJECT_GROUP] = "org.cluster.Group",
     [CS_OBJECT_RESOURCE] = "org.cluster.Resource", [CS_OBJECT_RESOURCE_TYPE] = "org.cluster.ResourceType", [CS_OBJECT_FENCE_DEVICE] = "org.cluster.FenceDevice",
     [CS_OBJECT_NETWORK] = "org.cluster.Network", [CS_OBJECT_NETWORK_INTERFACE] = "org.cluster.NetworkInterface",
+    [CS_OBJECT_ALERT] = "org.cluster.Alert",
   };
   const char *method = strrchr (name, '.') != NULL ? strrchr (name, '.') + 1 : name;
   g_autoptr(CsRequest) request = NULL;

@@ -27,6 +27,9 @@ void cs_method_cluster_shutdown (CsEngine *self, CsRequest *request);
 void cs_method_resource_type_delete (CsEngine *self, CsRequest *request);
 
 /* cs-calls-fence.c */
+void cs_method_alert_delete (CsEngine *self, CsRequest *request);
+void cs_method_alert_test (CsEngine *self, CsRequest *request);
+void cs_method_cluster_create_alert (CsEngine *self, CsRequest *request);
 void cs_method_cluster_create_fence_device (CsEngine *self, CsRequest *request);
 void cs_method_fence_device_delete (CsEngine *self, CsRequest *request);
 void cs_method_fence_device_test (CsEngine *self, CsRequest *request);

@@ -120,6 +120,27 @@ validate_device (CsFenceDevice   *device,
                       _("Fence device “%s” failed its last test: %s"), cs_fence_device_get_name (device), message);
 }
 
+static void
+validate_alerts (CsEngine        *self,
+                 const char      *only_object,
+                 GVariantBuilder *findings)
+{
+  g_autoptr(GPtrArray) alerts = cs_model_list (self->model, CS_OBJECT_ALERT);
+  CsTree *tree = cs_model_get_tree (self->model);
+
+  for (guint i = 0; i < alerts->len; i++)
+    {
+      CsAlert *alert = alerts->pdata[i];
+      const char *message = "";
+
+      if ((only_object != NULL && !g_str_equal (only_object, alert->path)) || !g_str_equal (cs_alert_get_state (alert, tree), "failed"))
+        continue;
+      g_variant_lookup (cs_alert_get_last_delivery (alert, tree), "message", "&s", &message);
+      cs_validate_find (findings, alert->path, "warning", CS_FORMAT (_("Correct the cause, then run: cluster alert test %s"), CS_WORD (cs_alert_get_name (alert))),
+                        _("Alert “%s” could not be delivered: %s"), cs_alert_get_name (alert), message);
+    }
+}
+
 /* A quorum device may have been set up later, and a backup may bring votes of another time. */
 static void
 validate_weight (CsEngine        *self,
@@ -177,6 +198,7 @@ cs_validate_cluster (CsEngine        *self,
       validate_votes (self, nodes->len, findings);
       validate_versions (nodes, findings);
     }
+  validate_alerts (self, only_object, findings);
   if (nodes->len > 1 && only_object == NULL)
     validate_ways (self, findings);
   for (guint i = 0; i < nodes->len; i++)

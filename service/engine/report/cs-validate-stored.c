@@ -38,6 +38,7 @@ build_advice (const CsKey *parts, const char *name, gboolean is_settable)
     [CS_OBJECT_NETWORK] = "network",
     [CS_OBJECT_NETWORK_INTERFACE] = "interface",
     [CS_OBJECT_FENCE_DEVICE] = "fence",
+    [CS_OBJECT_ALERT] = "alert",
   };
   g_autofree char *quoted = g_shell_quote (name);
 
@@ -70,7 +71,7 @@ check_owners (CsModel *model, const CsKey *parts, GVariant *value, GError **erro
 static gboolean
 check_secret_is_set (const CsKey *parts, GVariant *value, GError **error)
 {
-  if (!parts->is_private || !cs_secret_has_placeholder (value))
+  if (!cs_secret_can_be_in (parts) || !cs_secret_has_placeholder (value))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                _("a secret in %s is not set, because exports do not contain secrets"), parts->property);

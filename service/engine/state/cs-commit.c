@@ -68,7 +68,7 @@ cs_engine_new_change (CsEngine  *self,
 static char *
 object_of (const char *key)
 {
-  static const char *const folders[] = { "/nodes/", "/groups/", "/resources/", "/fence-devices/", "/networks/", "/interfaces/" };
+  static const char *const folders[] = { "/nodes/", "/groups/", "/resources/", "/fence-devices/", "/alerts/", "/networks/", "/interfaces/" };
 
   if (g_str_has_prefix (key, "/cluster/"))
     return g_strdup ("/cluster");

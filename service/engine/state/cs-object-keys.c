@@ -13,6 +13,7 @@ cs_engine_key (CsObjectKind kind, const char *id, const char *property)
     [CS_OBJECT_GROUP] = "/groups/",        [CS_OBJECT_RESOURCE] = "/resources/",
     [CS_OBJECT_RESOURCE_TYPE] = "/types/", [CS_OBJECT_FENCE_DEVICE] = "/fence-devices/",
     [CS_OBJECT_NETWORK] = "/networks/",    [CS_OBJECT_NETWORK_INTERFACE] = "/interfaces/",
+    [CS_OBJECT_ALERT] = "/alerts/",
   };
 
   g_return_val_if_fail (folders[kind] != NULL, NULL);

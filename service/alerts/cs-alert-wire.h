@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include <glib.h>
+
+G_BEGIN_DECLS
+
+/*
+ * clusterd connects to cluster-alert, writes one request, and closes its direction of the socket.
+ * The request has the properties of the alert, and `cluster` (s), `sender` (s: the node's name) and `event` (a{sv}).
+ * The reply is a CsAlertResult and a message.
+ */
+#define CS_ALERT_REQUEST_TYPE G_VARIANT_TYPE_VARDICT
+#define CS_ALERT_REPLY_TYPE G_VARIANT_TYPE ("(us)")
+
+typedef enum
+{
+  CS_ALERT_DELIVERED,
+  CS_ALERT_FAILED,   /* the receiver was not reached, or is not ready */
+  CS_ALERT_REJECTED, /* the receiver saw the event and refused it, so it may never accept this one */
+} CsAlertResult;
+
+G_END_DECLS

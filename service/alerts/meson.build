@@ -1,0 +1,24 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+alerts_deps = [database_dep, gio_unix_dep]
+alerts_dep = declare_dependency(
+  link_with: static_library('cluster-service-alerts', files(
+    'cs-alert-channel.c',
+    'cs-alert-class.c',
+    'cs-alert-client.c',
+    'cs-alert-queue.c',
+    'cs-alerts.c',
+  ), include_directories: root_inc, dependencies: alerts_deps),
+  include_directories: include_directories('.'),
+  dependencies: alerts_deps,
+)
+
+if not has_service
+  subdir_done()
+endif
+
+cluster_alert = executable('cluster-alert', 'cs-alert-class.c', 'cs-alert-delivery.c', 'cs-alert-program.c', 'cs-alert-text.c',
+  include_directories: root_inc,
+  dependencies: [monitor_dep, json_glib_dep, soup_dep],
+  install: true,
+  install_dir: libexecdir,
+)

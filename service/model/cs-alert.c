@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include <glib/gi18n-lib.h>
+
+#include "cluster-error.h"
+#include "cs-alert.h"
+#include "cs-level.h"
+#include "cs-path.h"
+#include "cs-secret.h"
+
+#define SETTINGS_BYTES_MAX (32 * 1024)
+#define MAIL_BYTES_MAX 254
+#define ALPHANUMERIC G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS
+
+/* clang-format off */
+const ClusterPropertySpec cs_alert_specs[] = {
+  [CS_ALERT_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY | CS_PROPERTY_LEVEL_3, N_("Name of the alert") },
+  [CS_ALERT_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free-form description") },
+  [CS_ALERT_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Entries of Environment whose values are never shown") },
+  [CS_ALERT_PROGRAM] = { "Program", "s", "''", 0, 0, NULL, NULL, 0, N_("Program to run for each event") },
+  [CS_ALERT_WEBHOOK] = { "Webhook", "s", "''", 0, 0, NULL, NULL, 0, N_("URL to post each event to") },
+  [CS_ALERT_MAIL] = { "Mail", "s", "''", 0, 0, NULL, NULL, 0, N_("Address to mail each event to") },
+  [CS_ALERT_SEVERITY] = { "Severity", "s", "'warning'", 0, 0, "info|notice|warning|error|critical", NULL, 0, N_("Lowest severity that is delivered") },
+  [CS_ALERT_KINDS] = { "Kinds", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Kinds of events that are delivered; empty means all") },
+  [CS_ALERT_ENABLED] = { "Enabled", "b", "true", 0, 0, NULL, NULL, 0, N_("Whether events are delivered") },
+  [CS_ALERT_TIMEOUT] = { "TimeoutMs", "u", "30000", 1000, 600000, NULL, "ms", 0, N_("Time limit for one delivery") },
+  [CS_ALERT_RECIPIENT] = { "Recipient", "s", "''", 0, 0, NULL, NULL, 0, N_("Passed to the program as CRM_alert_recipient") },
+  [CS_ALERT_TIMESTAMP_FORMAT] = { "TimestampFormat", "s", "'%H:%M:%S.%06N'", 0, 0, NULL, NULL, 0, N_("Format of CRM_alert_timestamp") },
+  [CS_ALERT_ENVIRONMENT] = { "Environment", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, 0, N_("Environment variables for the delivery") },
+  { NULL },
+};
+/* clang-format on */
+
+static const char *
+get (CsAlert *self, guint property)
+{
+  return cs_properties_get_string (&self->properties, property);
+}
+
+static gboolean
+consists_of (const char *text, const char *characters)
+{
+  return *text != '\0' && text[strspn (text, characters)] == '\0';
+}
+
+/* Returns: (nullable): the URL, if it is one that a webhook can use */
+static GUri *
+parse_webhook (const char *url)
+{
+  g_autoptr(GUri) uri = g_uri_parse (url, G_URI_FLAGS_ENCODED, NULL);
+
+  if (uri == NULL || g_uri_get_host (uri) == NULL || *g_uri_get_host (uri) == '\0' || strpbrk (url, " \t\r\n") != NULL)
+    return NULL;
+  if (!g_str_equal (g_uri_get_scheme (uri), "http") && !g_str_equal (g_uri_get_scheme (uri), "https"))
+    return NULL;
+  return g_steal_pointer (&uri);
+}
+
+/* The following return why the property is invalid, or NULL. */
+
+static const char *
+find_program_fault (CsAlert *self)
+{
+  const char *path = get (self, CS_ALERT_PROGRAM);
+
+  return *path == '\0' || *path == '/' ? NULL : _("Program must be an absolute path");
+}
+
+/* The placeholder comes from an export of another cluster. Validate reports it. */
+static const char *
+find_webhook_fault (CsAlert *self)
+{
+  const char *url = get (self, CS_ALERT_WEBHOOK);
+  g_autoptr(GUri) uri = parse_webhook (url);
+
+  if (*url == '\0' || uri != NULL || g_str_equal (url, CS_SECRET_PLACEHOLDER))
+    return NULL;
+  return _("Webhook must be an http:// or https:// URL without blanks");
+}
+
+/* sendmail takes other forms as an option, a file or a command. */
+static const char *
+find_mail_fault (CsAlert *self)
+{
+  const char *address = get (self, CS_ALERT_MAIL), *at = strchr (address, '@');
+
+  if (*address == '\0'
+      || (consists_of (address, ALPHANUMERIC "._+='-@") && strchr ("-@", *address) == NULL
+          && strlen (address) <= MAIL_BYTES_MAX && at == strrchr (address, '@') && (at == NULL || at[1] != '\0')))
+    return NULL;
+  return _("Mail must be one plain address, such as ops@example.org");
+}
+
+static const char *
+find_kinds_fault (CsAlert *self)
+{
+  g_autofree const char **kinds = cs_properties_get_strv (&self->properties, CS_ALERT_KINDS);
+
+  for (guint i = 0; kinds[i] != NULL; i++)
+    if (!consists_of (kinds[i], G_CSET_a_2_z G_CSET_DIGITS "-"))
+      return _("Kinds must list event kinds in lower case, such as failover or node-lost");
+  return NULL;
+}
+
+static const char *
+find_environment_fault (CsAlert *self)
+{
+  const char *name;
+  GVariantIter iter;
+
+  g_variant_iter_init (&iter, cs_properties_get (&self->properties, CS_ALERT_ENVIRONMENT));
+  while (g_variant_iter_next (&iter, "{&s&s}", &name, NULL))
+    if (!consists_of (name, ALPHANUMERIC "_-."))
+      return _("The names in Environment may contain only letters, digits, “_”, “-” and “.”");
+  return NULL;
+}
+
+static const char *
+find_method_fault (CsAlert *self)
+{
+  guint count = 0;
+
+  for (guint i = CS_ALERT_PROGRAM; i <= CS_ALERT_MAIL; i++)
+    count += *get (self, i) != '\0' ? 1 : 0;
+  return count == 1 ? NULL : _("Exactly one of Program, Webhook and Mail must be set");
+}
+
+static const char *
+find_size_fault (CsAlert *self)
+{
+  gsize size = 0;
+
+  for (guint i = 0; i < self->properties.count; i++)
+    size += g_variant_get_size (cs_properties_get (&self->properties, i));
+  return size <= SETTINGS_BYTES_MAX ? NULL : _("The properties exceed the limit of 32 KiB");
+}
+
+CsAlert *
+cs_alert_new (const char *id, const CsPropertyTable *table)
+{
+  CsAlert *self = g_new0 (CsAlert, 1);
+
+  self->id = g_strdup (id);
+  self->path = cs_path_build (CS_OBJECT_ALERT, id);
+  self->private_properties = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
+  cs_properties_init (&self->properties, table);
+  return self;
+}
+
+void
+cs_alert_free (CsAlert *self)
+{
+  g_free (self->id);
+  g_free (self->path);
+  g_hash_table_unref (self->private_properties);
+  cs_properties_clear (&self->properties);
+  g_free (self);
+}
+
+const char *
+cs_alert_get_name (CsAlert *self)
+{
+  return get (self, CS_ALERT_NAME);
+}
+
+/* Returns: `program`, `webhook` or `mail` */
+const char *
+cs_alert_get_method (CsAlert *self)
+{
+  if (*get (self, CS_ALERT_PROGRAM) != '\0')
+    return "program";
+  return *get (self, CS_ALERT_WEBHOOK) != '\0' ? "webhook" : "mail";
+}
+
+/* Returns: (transfer full): where events go. Of a URL, only the scheme, host and port are shown. */
+char *
+cs_alert_describe_target (CsAlert *self)
+{
+  g_autoptr(GUri) uri = parse_webhook (get (self, CS_ALERT_WEBHOOK));
+
+  if (uri == NULL)
+    return g_strconcat (get (self, CS_ALERT_PROGRAM), get (self, CS_ALERT_MAIL), NULL);
+  return g_uri_join (G_URI_FLAGS_ENCODED, g_uri_get_scheme (uri), NULL, g_uri_get_host (uri), g_uri_get_port (uri), "",
+                     NULL, NULL);
+}
+
+/* Returns: (transfer none) (nullable): `a{sv}` */
+GVariant *
+cs_alert_get_last_delivery (CsAlert *self, CsTree *tree)
+{
+  g_autofree char *key = g_strconcat (CS_DELIVERIES_FOLDER, self->id, "/Last", NULL);
+  GVariant *last = cs_tree_lookup (tree, key, NULL);
+
+  return last != NULL && g_variant_is_of_type (last, G_VARIANT_TYPE_VARDICT) ? last : NULL;
+}
+
+/* Returns: `disabled`, or `unknown`, `ready` or `failed` by the last delivery */
+const char *
+cs_alert_get_state (CsAlert *self, CsTree *tree)
+{
+  GVariant *last = cs_alert_get_last_delivery (self, tree);
+  gboolean is_ok;
+
+  if (!cs_properties_get_boolean (&self->properties, CS_ALERT_ENABLED))
+    return "disabled";
+  if (last == NULL || !g_variant_lookup (last, "ok", "b", &is_ok))
+    return "unknown";
+  return is_ok ? "ready" : "failed";
+}
+
+/* Checks what the property table cannot express. On an error, @property is the one at fault. */
+gboolean
+cs_alert_check (CsAlert *self, guint *property, GError **error)
+{
+  static const struct
+  {
+    guint property;
+    const char *(*find_fault) (CsAlert *self);
+  } checks[] = {
+    { CS_ALERT_NAME, find_size_fault },       { CS_ALERT_NAME, find_method_fault },
+    { CS_ALERT_PROGRAM, find_program_fault }, { CS_ALERT_WEBHOOK, find_webhook_fault },
+    { CS_ALERT_MAIL, find_mail_fault },       { CS_ALERT_KINDS, find_kinds_fault },
+    { CS_ALERT_ENVIRONMENT, find_environment_fault },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (checks); i++)
+    {
+      const char *fault = checks[i].find_fault (self);
+
+      if (fault == NULL)
+        continue;
+      *property = checks[i].property;
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("Alert “%s” is not valid: %s"), cs_alert_get_name (self), fault);
+      return FALSE;
+    }
+  return TRUE;
+}

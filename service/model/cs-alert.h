@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-properties.h"
+
+G_BEGIN_DECLS
+
+/* Common properties of an alert; the order is that of cs_alert_specs. */
+enum
+{
+  CS_ALERT_NAME,
+  CS_ALERT_DESCRIPTION,
+  CS_ALERT_SECRET_PROPERTIES,
+  CS_ALERT_PROGRAM,
+  CS_ALERT_WEBHOOK,
+  CS_ALERT_MAIL,
+  CS_ALERT_SEVERITY,
+  CS_ALERT_KINDS,
+  CS_ALERT_ENABLED,
+  CS_ALERT_TIMEOUT,
+  CS_ALERT_RECIPIENT,
+  CS_ALERT_TIMESTAMP_FORMAT,
+  CS_ALERT_ENVIRONMENT,
+};
+
+/* The state of deliveries is kept apart from the alerts, so that it is no part of the configuration or its history.
+ * Below the id of an alert are `Cursor` (t: events up to this id are done) and `Last` (a{sv}: LastDelivery). */
+#define CS_DELIVERIES_FOLDER "/deliveries/"
+
+extern const ClusterPropertySpec cs_alert_specs[];
+
+/* Where events are sent, and which ones. */
+typedef struct
+{
+  char *id;
+  char *path;
+  CsProperties properties;
+  GHashTable *private_properties; /* always empty */
+  guint64 revision;
+} CsAlert;
+
+CsAlert *cs_alert_new (const char *id, const CsPropertyTable *table);
+void cs_alert_free (CsAlert *self);
+const char *cs_alert_get_name (CsAlert *self);
+const char *cs_alert_get_method (CsAlert *self);
+char *cs_alert_describe_target (CsAlert *self);
+GVariant *cs_alert_get_last_delivery (CsAlert *self, CsTree *tree);
+const char *cs_alert_get_state (CsAlert *self, CsTree *tree);
+gboolean cs_alert_check (CsAlert *self, guint *property, GError **error);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsAlert, cs_alert_free)
+
+G_END_DECLS
