@@ -9,6 +9,7 @@ simulate_sources = files(
   'sim-fences.c',
   'sim-force.c',
   'sim-groups.c',
+  'sim-links.c',
   'sim-machine.c',
   'sim-network.c',
   'sim-node.c',
@@ -50,6 +51,10 @@ originals = []
 foreach name : ['apply', 'elect', 'follow', 'forward', 'heartbeat', 'log', 'promise', 'read', 'store', 'witness']
   mutated += 'mutated-cs-replica-' + name + '.c'
   originals += files('../../service/replication/cs-replica-' + name + '.c')
+endforeach
+foreach name : ['state/cs-phase.c', 'local/cs-phase-keeper.c', 'local/cs-providers.c']
+  mutated += 'mutated-' + name.split('/')[1]
+  originals += files('../../service/engine' / name)
 endforeach
 mutants = custom_target('mutants', output: ['mutants.c'] + mutated, depend_files: originals,
   command: [python3, files('mutants.py'), meson.project_source_root() / 'service/replication', '@OUTDIR@'])

@@ -12,6 +12,8 @@ import sys
 
 FILES = ["cs-replica-apply.c", "cs-replica-elect.c", "cs-replica-follow.c", "cs-replica-forward.c", "cs-replica-heartbeat.c",
          "cs-replica-log.c", "cs-replica-promise.c", "cs-replica-read.c", "cs-replica-store.c", "cs-replica-witness.c"]
+# The faults of these files have names that start with "engine: ".
+FILES += ["../engine/state/cs-phase.c", "../engine/local/cs-phase-keeper.c", "../engine/local/cs-providers.c"]
 
 # name, [(file, what is there, what is there with the fault)]; %s is the condition that the fault is switched on.
 MUTANTS = [
@@ -62,6 +64,19 @@ MUTANTS = [
      [("cs-replica-witness.c", "  return cs_witness_block_compare (&self->witness.tag,", "  return %s || cs_witness_block_compare (&self->witness.tag,")]),
     ("the witness votes for two at a time",
      [("cs-replica-witness.c", "it->first.promised <= self->promised;", "(%s || it->first.promised <= self->promised);")]),
+    ("engine: a dependent starts without waiting for its provider",
+     [("../engine/local/cs-providers.c", "if (awaited == NULL && run->is_cleared)",
+       "if (%s || (awaited == NULL && run->is_cleared))"),
+      ("../engine/local/cs-phase-keeper.c", "is_unsupported = !cs_phase_is_supported",
+       "is_unsupported = !%s && !cs_phase_is_supported")]),
+    ("engine: a provider's record from before an outage is believed",
+     [("../engine/state/cs-phase.c", "phase.is_current && phase.seen >= since",
+       "(%s || (phase.is_current && phase.seen >= since))")]),
+    ("engine: a provider does not answer a dependent that asks",
+     [("../engine/local/cs-phase-keeper.c", "its.kind == CS_PHASE_WAITING &&", "!%s && its.kind == CS_PHASE_WAITING &&")]),
+    ("engine: a dependent keeps running without its provider",
+     [("../engine/state/cs-phase.c", "&& cs_phase_kind_keeps_dependents (cs_phase_read (self, providers->pdata[i]).kind))",
+       "&& (%s || cs_phase_kind_keeps_dependents (cs_phase_read (self, providers->pdata[i]).kind)))")]),
 ]
 
 
@@ -81,7 +96,7 @@ def main(source, output):
     texts = {file: (source / file).read_text() for file in FILES}
     made = mutate(texts)
     for file, text in texts.items():
-        (output / f"mutated-{file}").write_text("extern unsigned int sim_mutant;\n" + text)
+        (output / f"mutated-{pathlib.Path(file).name}").write_text("extern unsigned int sim_mutant;\n" + text)
     rows = "".join(f'  {{ "{name}", {int(is_there)} }},\n' for name, is_there in made)
     (output / "mutants.c").write_text(f'#include "sim-mutants.h"\n\nconst SimMutant sim_mutants[] = {{\n{rows}  {{ NULL, 0 }},\n}};\n')
 

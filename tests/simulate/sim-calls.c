@@ -40,7 +40,7 @@ add_names (Sim           *self,
   if (self->story->has_witness)
     cs_transaction_set (transaction, "/witness/Id", g_variant_new_string (self->witness->id));
   if ((self->story->way & SIM_ENGINES) != 0)
-    sim_groups_add (transaction);
+    sim_groups_add (self->story, transaction);
   if (self->story->fence_levels > 0)
     sim_fences_add (self, transaction);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "sim-links.h"
 #include "sim-machine.h"
 
 /* The groups of a story with engines, what an operator does to them, and the rules about where they run. */
@@ -40,7 +41,8 @@ add_resource (CsTransaction *transaction,
 
 /* All are wanted online, and have no owner yet. */
 void
-sim_groups_add (CsTransaction *transaction)
+sim_groups_add (const SimStory *story,
+                CsTransaction  *transaction)
 {
   cs_transaction_set (transaction, "/cluster/Name", g_variant_new_string ("test"));
   for (guint i = 0; i < SIM_GROUPS; i++)
@@ -52,6 +54,7 @@ sim_groups_add (CsTransaction *transaction)
     add_resource (transaction, resources[i], groups[i % SIM_GROUPS]);
   set (transaction, "groups", SPARE, "Name", g_variant_new_string (SPARE));
   add_resource (transaction, SPARE, SPARE);
+  sim_links_add (story, transaction);
 }
 
 /* An operator calls on @node; @number decides what for. */
@@ -118,6 +121,7 @@ sim_groups_check (SimNode *node)
         count_move (node, sim->ran_on[i]);
       sim->ran_on[i] = node->number;
     }
+  sim_links_check (sim);
 }
 
 /* With all that it has; a service that does not run finds out when it starts. */
@@ -133,6 +137,7 @@ kill_monitor (SimNode *node,
         continue;
       node->sim->counts[SIM_COUNT_MONITOR_DIED]++;
       monitor->state = MONITOR_LOST;
+      sim_links_excuse (node->sim, i % SIM_GROUPS);
       if (sim_operator_reaches (node) && (node->sim->story->way & SIM_MUTE_MONITORS) == 0)
         team_lose (node->machine->team, 1, resources[i], i == culprit);
     }
@@ -150,6 +155,7 @@ sim_groups_fail (Sim            *sim,
   if (node->machine == NULL || (node->replica != NULL && !sim_operator_reaches (node)))
     return;
   sim_machine_enter (node->machine);
+  sim_links_excuse (sim, i % SIM_GROUPS);
   if (fault->kind == SIM_FAULT_MONITOR)
     kill_monitor (node, i);
   else if (sim_random_hits (&random, 500))
@@ -167,7 +173,7 @@ check_resource (SimNode    *node,
   gboolean is_wanted, is_here;
 
   g_assert_nonnull (resource);
-  is_wanted = cs_properties_get_boolean (&resource->group->properties, CS_GROUP_PERSISTENT_STATE);
+  is_wanted = sim_links_allow (node->sim, host->model, *id - 'a');
   is_here = is_wanted && g_str_equal (cs_group_get_owner (resource->group), host->id);
   if (is_wanted && cs_model_get_node (host->model, cs_group_get_owner (resource->group)) == NULL)
     return g_strdup_printf ("%s has no owner in the end", id);
@@ -190,7 +196,7 @@ sim_groups_find_unrest (SimNode *node)
     return g_strdup_printf ("%u still has a resource that was deleted", node->number);
   for (guint i = 0; i < SIM_RESOURCES && unrest == NULL; i++)
     unrest = check_resource (node, resources[i]);
-  return unrest;
+  return unrest != NULL ? unrest : sim_links_find_unrest (node->sim, node->machine->host->model);
 }
 
 guint

@@ -90,7 +90,7 @@ CsDriver      *sim_driver_new        (SimNode *node);
 CsMessage     *sim_driver_peek       (const SimPacket *packet);
 
 /* sim-groups.c */
-void           sim_groups_add        (CsTransaction *transaction);
+void           sim_groups_add        (const SimStory *story, CsTransaction *transaction);
 void           sim_groups_ask        (SimNode *node, guint64 number);
 void           sim_groups_check      (SimNode *node);
 void           sim_groups_fail       (Sim *sim, const SimFault *fault);

@@ -63,6 +63,7 @@ static const char *const counts[SIM_N_COUNTS] = {
   [SIM_COUNT_PAUSED] = "nodes paused",
   [SIM_COUNT_DRAINED] = "nodes drained",
   [SIM_COUNT_RESUMED] = "nodes resumed",
+  [SIM_COUNT_DEPENDENT_STARTED] = "starts after a provider",
   [SIM_COUNT_TORN_LOST] = "torn blocks of the witness that are lost",
   [SIM_COUNT_TORN_KEPT] = "that are kept",
 };

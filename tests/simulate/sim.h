@@ -174,6 +174,17 @@ typedef struct
   gint64 until;
 } SimDevice;
 
+/* What the rules about dependencies remember of a group. */
+typedef struct
+{
+  gboolean is_live; /* a resource starts or runs */
+  guint32 node;     /* where one last did */
+  gint64 stopped_at;
+  gint64 up_at[SIM_NODES_MAX + 1]; /* just after it was last seen wholly up: on any node, then on each */
+  gboolean is_excused;             /* it has not recovered from a failure of its own */
+  gint64 excused_at;
+} SimLinkState;
+
 struct _Sim
 {
   const SimStory *story;
@@ -214,6 +225,7 @@ struct _Sim
   guint64 settled;  /* so much must be applied everywhere in the end */
   guint64 told;     /* highest index that anybody was told was done */
   guint32 ran_on[SIM_RESOURCES]; /* the node where each did last */
+  SimLinkState links[SIM_GROUPS];
 
   guint64 hash;
   FILE *trace;

@@ -33,7 +33,7 @@ static const struct
 };
 
 /* In the order of mutants.py. */
-static const guint mutant_seeds[] = { 33, 3, 229, 77, 16, 1, 16, 50, 1, 11, 24, 330, 6, 229, 2, 197, 513 };
+static const guint mutant_seeds[] = { 33, 3, 229, 77, 16, 1, 16, 50, 1, 11, 24, 330, 6, 229, 2, 197, 513, 5, 29, 37, 120 };
 
 static gboolean always_searches;
 
@@ -52,6 +52,7 @@ static gboolean
 is_found (guint mutant)
 {
   guint only = g_str_has_prefix (sim_mutants[mutant - 1].name, "the witness") ? SIM_ONLY_WITNESS : 0;
+  guint way = g_str_has_prefix (sim_mutants[mutant - 1].name, "engine: ") ? SIM_ENGINES : 0;
   SimTotal total;
 
   if (!sim_mutants[mutant - 1].is_made)
@@ -59,7 +60,7 @@ is_found (guint mutant)
       printf ("%u “%s” cannot be made: mutants.py does not find its place\n", mutant, sim_mutants[mutant - 1].name);
       return FALSE;
     }
-  if (stays_hidden (&total, mutant <= G_N_ELEMENTS (mutant_seeds) ? mutant_seeds[mutant - 1] : 0, mutant | only))
+  if (stays_hidden (&total, mutant <= G_N_ELEMENTS (mutant_seeds) ? mutant_seeds[mutant - 1] : 0, mutant | only | way))
     {
       printf ("%u “%s” is NOT FOUND in %" G_GUINT64_FORMAT " seeds\n", mutant, sim_mutants[mutant - 1].name, total.done);
       return FALSE;
