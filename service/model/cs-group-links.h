@@ -5,9 +5,6 @@
 
 G_BEGIN_DECLS
 
-/* The most providers that one group can have. */
-#define CS_LIMIT_PROVIDERS 64
-
 typedef enum
 {
   CS_LINK_SAME_NODE = 1 << 0,

@@ -11,6 +11,6 @@ endforeach
 
 # The service as it is built.
 test('cli-road', bash, args: files('road-cli.sh'), suite: 'cli', timeout: 180)
-foreach name : ['configuration', 'scripting']
+foreach name : ['configuration', 'group-dependencies', 'scripting']
   test('cli-' + name, bash, args: files('on-private-bus.sh', 'test-' + name + '.py'), suite: 'cli', timeout: 180)
 endforeach

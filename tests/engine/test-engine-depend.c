@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-level.h"
+#include "cs-phase.h"
 #include "team-links.h"
 
 /* Dependencies between groups on any node: the order of starts and stops, failures, and what callers are told. */
@@ -165,7 +166,7 @@ START_TEST (nothing_restarts_without_a_reason)
     }
   ck_assert_fine (team_undepend ("app", "db"));
   team_run (team, 500);
-  ck_assert_uint_eq (team_get_revision ("db", "Phase") + team_get_revision ("app", "Phase"), 0);
+  ck_assert_int_eq (cs_phase_read (team->nodes[0].engine, team_group (team, 1, "db")).kind, CS_PHASE_UNKNOWN);
   ck_assert_fine (team_depend ("app", "db", NULL));
   ck_assert_fine (team_do (team, 1, "group:db", "CreateResource",
                            g_variant_new_parsed ("('extra', 'app', @a{sv} {}, @a{sv} {})"), NULL));

@@ -18,8 +18,8 @@ sim_links_are_used (const SimStory *story)
 static const char *
 get_link (const SimStory *story, guint dependent, guint provider)
 {
-  static const char *const kinds[] = { "anywhere", "same-node", "anywhere", "anywhere optional", "same-node optional",
-                                       NULL,       NULL };
+  static const char *const kinds[] = { "anywhere",           "same-node", "anywhere", "anywhere optional",
+                                       "same-node optional", NULL,        NULL };
   SimRandom random = { story->seed * 41 + dependent * 7 + provider };
 
   if (!sim_links_are_used (story) || provider >= dependent)

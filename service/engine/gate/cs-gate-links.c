@@ -7,6 +7,7 @@
 #include "cs-engine-state.h"
 #include "cs-gate-private.h"
 #include "cs-group-links.h"
+#include "cs-limits.h"
 #include "cs-object-keys.h"
 #include "cs-phrase.h"
 

@@ -268,7 +268,8 @@ forget (CsEngine *self, CsGroup *group)
   run->is_dirty_whole |= run->phase.is_unsupported;
   run->phase.is_unsupported = run->phase.is_cleared = run->phase.is_serving = run->phase.must_withdraw = FALSE;
   run->phase.has_asked = run->phase.is_asking = run->phase.is_claiming = FALSE;
-  if (group->properties.values[CS_GROUP_PHASE] != NULL)
+  if (group->properties.values[CS_GROUP_PHASE] != NULL && cs_phase_read (self, group).kind != CS_PHASE_UNKNOWN
+      && !cs_ownership_is_free (self, group))
     commit_phase (self, group, CS_PHASE_UNKNOWN, FALSE, FALSE);
 }
 

@@ -80,17 +80,14 @@ cs_phase_require_same (CsEngine *self, CsTransaction *change, CsGroup *group)
   require_revision (change, group, "Phase", get_revision (self, CS_OBJECT_GROUP, group->id, "Phase"));
 }
 
-/* %CS_PHASE_UNKNOWN removes the record. */
+/* The key is never deleted, because a deletion counts as a change of the group and would get in the way of undo. */
 void
 cs_phase_write (CsEngine *self, CsTransaction *change, CsGroup *group, CsPhaseKind kind, gboolean is_stalled)
 {
   cs_phase_require_same (self, change, group);
-  if (kind == CS_PHASE_UNKNOWN)
-    cs_engine_unset (change, CS_OBJECT_GROUP, group->id, "Phase");
-  else
-    cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Phase",
-                   g_variant_new ("(ttsb)", cs_ownership_get_token (self, group), cs_model_get_revision (self->model),
-                                  kind_names[kind], is_stalled));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Phase",
+                 g_variant_new ("(ttsb)", cs_ownership_get_token (self, group), cs_model_get_revision (self->model),
+                                kind_names[kind], is_stalled));
 }
 
 /* Whether dependents that already run may continue. */
