@@ -99,8 +99,9 @@ add_row (CliTable *table, CliContext *context, GVariant *item)
 {
   const char *node = get_field (item, "node"), *lifetime = get_field (item, "lifetime");
   gboolean is_configured = FALSE;
-  const char *cells[] = { *node != '\0' ? node : _("(cluster)"), get_field (item, "name"), get_field (item, "value"),
-                          lifetime, "" };
+  const char *cells[] = { *node != '\0'
+                            ? node
+                            : _("(cluster)"), get_field (item, "name"), get_field (item, "value"), lifetime, "" };
 
   g_variant_lookup (item, "configured", "b", &is_configured);
   if (!g_str_equal (lifetime, "private") && !g_str_equal (get_field (item, "effective"), get_field (item, "value")))

@@ -77,7 +77,8 @@ cluster_resource_set_attribute (ClusterResource *resource,
   return reply != NULL;
 }
 
-/* Returns: (transfer full) (nullable): node name -> value, for @node or, if it is %NULL, for the cluster and all nodes */
+/* Returns: (transfer full) (nullable): node name -> value, for @node or, if it is %NULL, for the cluster and all nodes
+ */
 static GHashTable *
 list (ClusterResource *resource, const char *node, const char *name, GError **error)
 {

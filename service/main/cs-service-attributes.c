@@ -96,8 +96,9 @@ cs_service_answer_module (CsService *self, GDBusMethodInvocation *invocation)
                                              _("A resource module can only read and write attributes"));
       return;
     }
-  request = cs_request_new (CS_OBJECT_CLUSTER, "", "org.cluster.Cluster", method, writes ? g_variant_new ("(sss)", words[0], words[1], words[2]) : g_variant_new ("()"), options, answer_module_cb,
-                            invocation);
+  request = cs_request_new (CS_OBJECT_CLUSTER, "", "org.cluster.Cluster", method,
+                            writes ? g_variant_new ("(sss)", words[0], words[1], words[2]) : g_variant_new ("()"),
+                            options, answer_module_cb, invocation);
   request->time_us = g_get_real_time ();
   cs_service_dispatch (request, self);
 }

@@ -294,11 +294,11 @@ cs_attribute_check (const char *name, const char *value, GError **error)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME,
                  _("An attribute name must be 1 to %d bytes long, must not begin with “#”, and must not contain “/” "
                    "or control characters"),
-                 CS_ATTRIBUTE_NAME_MAX);
+                    CS_ATTRIBUTE_NAME_MAX);
   else if (strlen (value) > CS_ATTRIBUTE_VALUE_MAX || has_control_character (value))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                  _("The value of attribute “%s” must be one line of at most %d bytes, without control characters"),
-                 name, CS_ATTRIBUTE_VALUE_MAX);
+                    name, CS_ATTRIBUTE_VALUE_MAX);
   else
     return TRUE;
   return FALSE;

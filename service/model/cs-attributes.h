@@ -9,8 +9,8 @@ G_BEGIN_DECLS
  * Node attributes. In all functions, @node is the id of a node, or "" for the values of the whole cluster.
  *
  *   /nodes/ID/Attributes, /cluster/Attributes   a{ss}: configured by an operator; exported, undone and restored
- *   /attributes/ID/LIFETIME/NAME                s: state, which hides a configured value; ID is "cluster" for the cluster
- *   /attributes/ID/held/NAME                    (su): while a change is damped, the old value and the delay in ms
+ *   /attributes/ID/LIFETIME/NAME                s: state, which hides a configured value; ID is "cluster" for the
+ * cluster /attributes/ID/held/NAME                    (su): while a change is damped, the old value and the delay in ms
  *
  * An empty value means that the attribute is not set.
  */

@@ -40,7 +40,7 @@ cs_level_require (CsModel *model, guint level, const char *feature, GError **err
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
                _("%s: this feature requires protocol level %u, and the cluster is at level %u. Upgrade all nodes, "
                  "then run: cluster cluster raise-level"),
-               feature, level, model->level);
+                  feature, level, model->level);
   return FALSE;
 }
 

@@ -37,8 +37,8 @@ static const struct
   const char *word;
   gboolean if_less, if_equal, if_greater;
 } operators[] = {
-  { "=", "eq", FALSE, TRUE, FALSE }, { "==", "eq", FALSE, TRUE, FALSE }, { "!=", "ne", TRUE, FALSE, TRUE },
-  { "<", "lt", TRUE, FALSE, FALSE }, { "<=", "lte", TRUE, TRUE, FALSE }, { ">", "gt", FALSE, FALSE, TRUE },
+  { "=", "eq", FALSE, TRUE, FALSE },  { "==", "eq", FALSE, TRUE, FALSE }, { "!=", "ne", TRUE, FALSE, TRUE },
+  { "<", "lt", TRUE, FALSE, FALSE },  { "<=", "lte", TRUE, TRUE, FALSE }, { ">", "gt", FALSE, FALSE, TRUE },
   { ">=", "gte", FALSE, TRUE, TRUE },
 };
 
@@ -245,17 +245,17 @@ cs_rule_evaluate (const char *rule, CsRuleLookup look_up, gpointer user_data, Cs
   *result = (CsRuleResult){ FALSE, 0 };
   if (strlen (rule) > CS_RULE_BYTES_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A rule can be at most %d bytes long"),
-                   CS_RULE_BYTES_MAX);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("A rule can be at most %d bytes long"), CS_RULE_BYTES_MAX);
       return FALSE;
     }
   read_rule (&self, result);
   if (self.problem != NULL && *self.start != '\0')
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The rule “%s” is not valid at “%s”: %s"),
-                 rule, self.start, _(self.problem));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                 _("The rule “%s” is not valid at “%s”: %s"), rule, self.start, _(self.problem));
   else if (self.problem != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The rule “%s” is incomplete: %s"), rule,
-                 _(self.problem));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                 _("The rule “%s” is incomplete: %s"), rule, _(self.problem));
   return self.problem == NULL;
 }
 
@@ -268,8 +268,8 @@ cs_rule_check_list (GVariant *rules, GError **error)
 
   if (g_variant_n_children (rules) > CS_RULES_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("A list can have at most %d rules"),
-                   CS_RULES_MAX);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("A list can have at most %d rules"), CS_RULES_MAX);
       return FALSE;
     }
   for (guint i = 0; texts[i] != NULL; i++)

@@ -41,10 +41,10 @@ cs_monitor_ask (gpointer uplink,
 
   cluster_error_quark (); /* registers the D-Bus names of the errors */
   if (connection != NULL)
-    reply = g_dbus_connection_call_sync (connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "Ask",
-                                         g_variant_new ("(s@as@a{sv})", method, list_arguments (arguments), options),
-                                         G_VARIANT_TYPE ("(v)"), G_DBUS_CALL_FLAGS_NONE, TIMEOUT_MS, cancellable,
-                                         &problem);
+    reply =
+      g_dbus_connection_call_sync (connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "Ask",
+                                   g_variant_new ("(s@as@a{sv})", method, list_arguments (arguments), options),
+                                   G_VARIANT_TYPE ("(v)"), G_DBUS_CALL_FLAGS_NONE, TIMEOUT_MS, cancellable, &problem);
   if (reply != NULL)
     {
       g_variant_get (reply, "(v)", &result);
@@ -54,8 +54,9 @@ cs_monitor_ask (gpointer uplink,
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT,
                          _("the cluster service did not answer in time"));
   else if (problem == NULL || (problem->domain != CLUSTER_ERROR && !g_cancellable_is_cancelled (cancellable)))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("the cluster service is not available: %s"),
-                 problem != NULL ? problem->message : _("not connected"));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
+                 _("the cluster service is not available: %s"),
+                    problem != NULL ? problem->message : _("not connected"));
   else
     {
       g_dbus_error_strip_remote_error (problem);

@@ -86,7 +86,7 @@ parse_delay (const char *text, guint *delay_ms)
   {
     const char *unit;
     guint ms;
-  } units[] = { { "", 1000 }, { "s", 1000 },  { "sec", 1000 },  { "ms", 1 },      { "msec", 1 },
+  } units[] = { { "", 1000 },   { "s", 1000 },    { "sec", 1000 },  { "ms", 1 },      { "msec", 1 },
                 { "m", 60000 }, { "min", 60000 }, { "h", 3600000 }, { "hr", 3600000 } };
   char *end;
   guint64 number = g_ascii_strtoull (text, &end, 10);

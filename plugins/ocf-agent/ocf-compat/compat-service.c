@@ -106,8 +106,8 @@ compat_service_call (const char *path, const char *interface, const char *method
 GVariant *
 compat_service_get_all (const char *path, const char *interface, GError **error)
 {
-  g_autoptr(GVariant) reply =
-    compat_service_call (path, "org.freedesktop.DBus.Properties", "GetAll", g_variant_new ("(s)", interface), error);
+  g_autoptr(GVariant) reply = compat_service_call (path, "org.freedesktop.DBus.Properties", "GetAll",
+                                                    g_variant_new ("(s)", interface), error);
 
   return reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
 }
@@ -117,8 +117,8 @@ char *
 compat_service_find (const char *kind, const char *name, GError **error)
 {
   g_autofree char *valid = g_utf8_make_valid (name, -1);
-  g_autoptr(GVariant) reply =
-    compat_service_call (COMPAT_CLUSTER_PATH, COMPAT_CLUSTER, "Find", g_variant_new ("(ss)", kind, valid), error);
+  g_autoptr(GVariant) reply = compat_service_call (COMPAT_CLUSTER_PATH, COMPAT_CLUSTER, "Find",
+                                                    g_variant_new ("(ss)", kind, valid), error);
   char *path = NULL;
 
   if (reply != NULL)
@@ -140,6 +140,6 @@ int
 compat_refuse (const char *what)
 {
   fprintf (stderr, _("%s: %s is not supported by Cluster Server's replacement for this Pacemaker tool\n"),
-           g_get_prgname (), what);
+                      g_get_prgname (), what);
   return COMPAT_UNIMPLEMENTED;
 }

@@ -97,7 +97,8 @@ print_xml (CompatStatus *status, const char *resource)
   for (guint i = 0; i < status->instances->len; i++)
     {
       const CompatInstance *instance = &g_array_index (status->instances, CompatInstance, i);
-      g_autofree char *id = g_markup_escape_text (resource, -1), *name = g_markup_escape_text (instance->node->name, -1);
+      g_autofree char *id = g_markup_escape_text (resource, -1),
+                      *name = g_markup_escape_text (instance->node->name, -1);
 
       printf ("    <resource id=\"%s\" resource_agent=\"ocf\" role=\"%s\" active=\"true\" orphaned=\"false\" "
               "managed=\"true\" failed=\"%s\" nodes_running_on=\"1\">\n"
@@ -196,14 +197,10 @@ int
 compat_crm_resource (int argc, char **argv)
 {
   static const struct option options[] = {
-    { "resource", required_argument, NULL, 'r' },
-    { "node", required_argument, NULL, 'N' },
-    { "locate", no_argument, NULL, 'W' },
-    { "ban", no_argument, NULL, 'B' },
-    { "meta", no_argument, NULL, 'm' },
-    { "get-parameter", required_argument, NULL, 'g' },
-    { "quiet", no_argument, NULL, 'Q' },
-    { NULL },
+    { "resource", required_argument, NULL, 'r' }, { "node", required_argument, NULL, 'N' },
+    { "locate", no_argument, NULL, 'W' },         { "ban", no_argument, NULL, 'B' },
+    { "meta", no_argument, NULL, 'm' },           { "get-parameter", required_argument, NULL, 'g' },
+    { "quiet", no_argument, NULL, 'Q' },          { NULL },
   };
   const char *given[128] = { NULL };
   int option;

@@ -132,7 +132,8 @@ compat_status_read (const char *resource, GError **error)
 
   self->nodes = g_ptr_array_new_with_free_func (node_free);
   self->instances = g_array_new (FALSE, FALSE, sizeof (CompatInstance));
-  if (!read_nodes (self, error) || (resource != NULL && !read_resource (self, compat_get_resource_name (resource), error)))
+  if (!read_nodes (self, error)
+      || (resource != NULL && !read_resource (self, compat_get_resource_name (resource), error)))
     return NULL;
   return g_steal_pointer (&self);
 }

@@ -13,7 +13,8 @@
 #include "cs-run.h"
 #include "cs-timers.h"
 
-/* What follows a change of an attribute: the groups whose rules read it are reconciled, and its damping ends in time. */
+/* What follows a change of an attribute: the groups whose rules read it are reconciled, and its damping ends in time.
+ */
 
 #define RETRY_US G_TIME_SPAN_SECOND
 #define PACES_PRUNED_AT 1024

@@ -46,7 +46,7 @@ cs_rule_moves_look (CsEngine *self, CsGroup *group)
     return;
   why = cs_placement_rules_why_not_owner (self->model, group);
   message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
-                             cs_node_get_name (place.node), why);
+                                cs_node_get_name (place.node), why);
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_node (self, change, place.node);
   cs_ownership_send (self, change, group, place.node, why);

@@ -197,7 +197,8 @@ add_record (CsEngine *self, CsRequest *request, const Write *write, gboolean is_
 
   if (request->plan)
     change->summary = describe (write, owner);
-  if (request->plan || (!is_configuration && (*write->value != '\0' ? write->lifetime : write->old.lifetime) == CS_ATTRIBUTE_PRIVATE))
+  if (request->plan
+      || (!is_configuration && (*write->value != '\0' ? write->lifetime : write->old.lifetime) == CS_ATTRIBUTE_PRIVATE))
     return;
   pace = cs_attribute_watch_count (self, write->node, write->name);
   if (pace == CS_ATTRIBUTE_PACE_FAST)
@@ -205,16 +206,17 @@ add_record (CsEngine *self, CsRequest *request, const Write *write, gboolean is_
   if (pace == CS_ATTRIBUTE_PACE_NORMAL)
     message = describe (write, owner);
   else
-    message = g_strdup_printf (_("Attribute “%s” of “%s” changes more than %d times a minute. Its changes take effect, "
+    message =
+      g_strdup_printf (_("Attribute “%s” of “%s” changes more than %d times a minute. Its changes take effect, "
                                  "but they are not recorded until it is unchanged for a minute"),
-                               write->name, owner, CS_ATTRIBUTE_RECORDED_MAX);
+                          write->name, owner, CS_ATTRIBUTE_RECORDED_MAX);
   if (is_configuration)
     change->summary = describe (write, owner);
   cs_transaction_add_event (
-    change, cs_event_new (self->now.wall_us, pace == CS_ATTRIBUTE_PACE_NORMAL ? CS_EVENT_INFO : CS_EVENT_WARNING,
-                          pace == CS_ATTRIBUTE_PACE_NORMAL ? "attribute-changed" : "attribute-flapping", path, owner,
-                          NULL, g_variant_new_parsed ("{'attribute': <%s>, 'value': <%s>}", write->name, write->value),
-                          message));
+    change,
+    cs_event_new (self->now.wall_us, pace == CS_ATTRIBUTE_PACE_NORMAL ? CS_EVENT_INFO : CS_EVENT_WARNING,
+                  pace == CS_ATTRIBUTE_PACE_NORMAL ? "attribute-changed" : "attribute-flapping", path, owner, NULL,
+                  g_variant_new_parsed ("{'attribute': <%s>, 'value': <%s>}", write->name, write->value), message));
 }
 
 static void
@@ -303,8 +305,9 @@ cs_method_list_attributes (CsEngine *self, CsRequest *request)
   g_variant_lookup (request->options, "name", "&s", &name);
   if (g_variant_lookup (request->options, "node", "&s", &node_name))
     node = find_node (self, node_name, &error);
-  if (node == NULL || !cs_level_require (self->model, CS_LEVEL_3, _("Node attributes"), &error)
-      || (name != NULL && !cs_attribute_check (name, "", &error)))
+  if (node == NULL
+      || !cs_level_require (self->model, CS_LEVEL_3, _("Node attributes"), &error)
+                            || (name != NULL && !cs_attribute_check (name, "", &error)))
     {
       cs_request_return_error (request, error);
       return;

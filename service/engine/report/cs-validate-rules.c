@@ -34,12 +34,12 @@ validate_list (CsEngine *self, CsGroup *group, guint property, GPtrArray *nodes,
         count++;
       }
   if (allowed == NULL)
-    cs_validate_find (findings, group->path, "error", advice, _("No node satisfies the %s of group “%s”"), rules,
-                      cs_group_get_name (group));
+    cs_validate_find (findings, group->path, "error", advice,
+                      _("No node satisfies the %s of group “%s”"), rules, cs_group_get_name (group));
   else if (count == 1 && nodes->len > 1)
     cs_validate_find (findings, group->path, "warning", advice,
                       _("Only node “%s” satisfies the %s of group “%s”, so failover is not possible"),
-                      cs_node_get_name (allowed), rules, cs_group_get_name (group));
+                         cs_node_get_name (allowed), rules, cs_group_get_name (group));
 }
 
 /* Finds rules that leave @group too few nodes, and attributes that are probably misspelled. */
@@ -58,7 +58,7 @@ cs_validate_rules (CsEngine *self, CsGroup *group, GVariantBuilder *findings)
     if (!is_set_anywhere (self, nodes, names->pdata[i]))
       cs_validate_find (findings, group->path, "warning",
                         CS_FORMAT (_("Check the spelling, or run: cluster attribute set %s VALUE --node=NODE"),
-                                   CS_WORD (names->pdata[i])),
-                        _("A rule of group “%s” reads attribute “%s”, which no node has"), cs_group_get_name (group),
-                        (const char *) names->pdata[i]);
+                                      CS_WORD (names->pdata[i])),
+                                   _("A rule of group “%s” reads attribute “%s”, which no node has"),
+                                      cs_group_get_name (group), (const char *) names->pdata[i]);
 }
