@@ -93,7 +93,7 @@
       @options: its options; `SetAttribute` must have `state`
       @result: its out arguments, as a tuple
 
-      The only method that the monitor calls and clusterd serves, on behalf of a module. Since version 2.
+      The only method that the monitor calls and clusterd serves, on behalf of a module. Since version 3.
     -->
     <method name="Ask">
       <arg name="method" type="s" direction="in"/>

@@ -48,6 +48,7 @@ static const Row cluster_rows[] = {
   { "OnLeaseLost", "s", "'terminate'", 0, 0, "terminate|keep", N_("Terminate groups|Keep groups running"), NULL, ADVANCED, ADMIN_ROAD_COMMON, FENCING, N_("When a node is isolated"), N_("Applies when a node has lost contact with the majority"), NULL },
   { "OnFenced", "s", "'panic'", 0, 0, "panic|stop", N_("Reboot immediately|Stop the cluster service"), NULL, ADVANCED, ADMIN_ROAD_COMMON, FENCING, N_("When a node is fenced"), N_("Applies when a running node learns that it has been fenced"), NULL },
   { "OnStopFailure", "s", "'block'", 0, 0, "block|fence", N_("Block the group|Fence the node"), NULL, ADVANCED, ADMIN_ROAD_COMMON, FENCING, N_("After a failed stop"), N_("Fencing lets the group fail over, but interrupts every group on the node"), NULL },
+  { "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, GENERAL, N_("Attributes"), N_("Cluster-wide values for resource agents. Enter one NAME=VALUE per line"), NULL },
   { "EventsKept", "u", "100000", 100, 10000000, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, KEPT, N_("Events to keep"), "", NULL },
   { "BackupIntervalMs", "u", "86400000", 60000, G_MAXUINT32, NULL, NULL, "ms", 0, ADMIN_ROAD_COMMON, KEPT, N_("Backup interval"), N_("The configuration is backed up only if it has changed"), NULL },
   { "BackupsKept", "u", "10", 1, 1000, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, KEPT, N_("Backups to keep"), "", NULL },
@@ -59,6 +60,7 @@ static const Row node_rows[] = {
   DESCRIPTION,
   SECRETS,
   { "CanHost", "b", "true", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, GENERAL, N_("Can host groups"), N_("If off, the node only votes. Groups that are running there stay until moved"), NULL },
+  { "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, GENERAL, N_("Attributes"), N_("Facts for placement rules. Enter one per line, for example site=east"), NULL },
   { NULL },
 };
 
@@ -71,6 +73,8 @@ static const Row group_rows[] = {
   { "StartDelayMs", "u", "0", 0, 1800000, NULL, NULL, "ms", ADVANCED, ADMIN_ROAD_COMMON, START, N_("Start delay"), N_("Time to wait when the group starts with the cluster"), NULL },
   { "PreferredOwners", "as", "@as []", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_PREFERRED, OWNERS, N_("Preferred owners"), N_("The group uses the first node that can run it"), N_("no preference") },
   { "AntiAffinity", "as", "@as []", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, OWNERS, N_("Anti-affinity"), N_("Groups that share a word run on different nodes when possible. Enter one word per line"), NULL },
+  { "PlacementRules", "as", "@as []", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, OWNERS, N_("Placement rules"), N_("Rules on node attributes. Enter one per line, for example: prefer site = east"), NULL },
+  { "PrimaryRules", "as", "@as []", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, OWNERS, N_("Rules for the primary"), N_("Placement rules for the primary of a promotable clone"), NULL },
   { "AutoFailback", "b", "false", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, START, N_("Automatic failback"), N_("Move the group back when a preferred owner is up again"), NULL },
   { "FailbackWindow", "(ii)", "(-1, -1)", -1, 23, NULL, NULL, "h", 0, ADMIN_ROAD_COMMON, START, N_("Failback window"), N_("First and last hour, for example 22-6"), N_("any time") },
   { "FailoverThreshold", "u", "4294967295", 0, G_MAXUINT32, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, FAILURE, N_("Failover threshold"), N_("After this many failovers in the failover period, the group waits before returning to a node where it failed"), N_("automatic") },

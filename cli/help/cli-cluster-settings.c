@@ -20,6 +20,7 @@ const CliClusterSetting cli_cluster_settings[] = {
               { "OnStopFailure",
                 N_("What happens when a resource fails to stop: block (default) blocks its group, fence fences its node.") },
                 { "SecretProperties", N_("Names of private properties whose values are never shown.") },
+                  { "Attributes", N_("Cluster-wide attributes; see “cluster attribute”.") },
                   { "EventsKept", N_("Number of events to keep. Default: 100000.") },
                     { "BackupIntervalMs",
                       N_("Interval between automatic database backups, if anything has changed. Default: 1d.") },

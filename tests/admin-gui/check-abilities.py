@@ -43,6 +43,9 @@ CALLED = {
 # Another method does the same for the window.
 INSTEAD = {
     "Cluster.Find": "Cluster.GetObjects",
+    "Cluster.SetAttribute": "Node.SetProperties",  # the configured attributes
+    "Cluster.DeleteAttribute": "Node.SetProperties",
+    "Cluster.ListAttributes": "Cluster.GetObjects",
     "Group.CancelOperation": "Job.Cancel",
     "Resource.AddDependency": "Resource.SetDependencyExpression",
     "Resource.RemoveDependency": "Resource.SetDependencyExpression",

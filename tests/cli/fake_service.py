@@ -229,6 +229,11 @@ class Service:
                       {"key": variant("s", "/groups/1/Priority"), "before": variant("u", 2000), "after": variant("u", 3000)}])}],)
 
     @staticmethod
+    def answer_ListAttributes(arguments):
+        texts = {"node": "fin-a", "name": "site", "value": "east", "lifetime": "permanent", "effective": "east"}
+        return ([{key: variant("s", text) for key, text in texts.items()} | {"configured": variant("b", True)}],)
+
+    @staticmethod
     def answer_ListBackups(arguments):
         return ([{"path": variant("s", "/var/lib/cluster/backup/cluster-20260102T030405Z-r214.db"), "time": variant("t", NOW),
                   "revision": variant("t", 214)}],)

@@ -139,10 +139,13 @@ for node in n1 n2 n3; do
 done
 update "$last"
 level_is n1 2 || wrong "the level rose by itself"
+said=$(on n1 cluster attribute set site east --node=n1 2>&1) && wrong "a feature of level 3 was accepted"
+[[ "$said" == *"cluster cluster raise-level"* ]] || wrong "it does not say how to raise the level: $said"
 
 step "the cluster raises itself"
 on n2 cluster cluster raise-level --yes
 for node in n1 n2 n3; do within 20 level_is "$node" 9; done
+on n1 cluster attribute set site east --node=n1
 uninterrupted
 
 step "an old service does not start any more, says why, and leaves its database as it is"

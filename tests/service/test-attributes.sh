@@ -7,6 +7,7 @@ source_dir=${CLUSTER_SOURCE_DIR:?the source directory}
 . "$source_dir/tests/service/service.bash"
 
 value_is () { [ "$(cluster attribute get "$1" --node="$node" 2>/dev/null)" = "$2" ]; }
+expect () { value_is "$1" "$2" || die "$1 is not $2: $(cluster attribute list)"; }
 state_is () { [ "$(cluster group show web -g State)" = "$1" ]; }
 count () { grep -c "$1" || true; }
 
@@ -34,7 +35,8 @@ cluster group create web
 cluster resource create app --group web --type mock Needed=yes
 cluster online web
 cluster resource control app attributes
-value_is seen blue && value_is master-app 1 || die "$(cluster attribute list)"
+expect seen blue
+expect master-app 1
 
 step "the configuration has the rules and the configured values, and leaves the state alone"
 cluster group set web 'PlacementRules=require link > 0 and defined site, prefer site != "a b"'
@@ -48,13 +50,23 @@ for format in 1 2; do
   cluster attribute delete wanted
   within "${limit_seconds:?}" state_is blocked || die "the group ignores its rule"
   cluster config apply "$place/export" --yes
-  value_is site 'east, "1"' && value_is link 1 && [ "$(cluster attribute get wanted)" = blue ] || die "$(cluster attribute list)"
+  expect site 'east, "1"'
+  expect link 1
+  [ "$(cluster attribute get wanted)" = blue ] || die "the cluster-wide value was not imported"
   within "$limit_seconds" state_is online || die "the group does not return"
 done
+[ "$(cluster config commands | count 'east\|blue\|require link')" = 3 ] || die "$(cluster config commands)"
+cluster config commands | grep Attributes= >"$place/commands"
+cluster node set "$node" Attributes=
+cluster cluster set Attributes=
+# shellcheck disable=SC1091
+. "$place/commands"
+cluster config export --format=2 | diff "$place/export" -
 cluster attribute set site west --node="$node"
 cluster attribute set link 2 --node="$node" --lifetime=reboot
 cluster config undo --yes
-value_is site 'east, "1"' && value_is link 2 || die "undo: $(cluster attribute list)"
+expect site 'east, "1"'
+expect link 2
 
 step "a flood of writes fills neither the history nor the event log"
 for i in $(seq 60); do cluster attribute set load "$i" --node="$node" >/dev/null; done

@@ -89,6 +89,17 @@ for form in -1X --as-xml --output-as=xml; do
     "$place/xml" || die "$(cat "$place/xml")"
 done
 
+step "a notification sees the roles after its transition"
+notified () {
+  OCF_RESKEY_CRM_meta_notify_type=$1 OCF_RESKEY_CRM_meta_notify_operation=$2 OCF_RESKEY_CRM_meta_notify_master_uname=$3 \
+    OCF_RESKEY_CRM_meta_notify_promote_uname=$node OCF_RESKEY_CRM_meta_notify_demote_uname=$node \
+    expect 0 "resource $OCF_RESOURCE_INSTANCE is running on: $node$4" crm_resource -r "$OCF_RESOURCE_INSTANCE" -W
+}
+notified pre promote ' ' ''
+notified post promote ' ' ' Master'
+notified pre demote "$node" ' Master'
+notified post demote "$node" ''
+
 step "calls survive a restart of the service"
 end_service KILL
 expect 0 '' attrd_updater -n pingd -v 100 -d 5s

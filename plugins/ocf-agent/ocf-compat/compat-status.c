@@ -6,6 +6,7 @@
 
 /* Reads single objects, because the list of all objects is large in a large cluster. */
 
+#define NOTIFY_PREFIX "OCF_RESKEY_CRM_meta_notify_"
 #define NODES_PATH "/org/cluster/node"
 
 static void
@@ -103,6 +104,52 @@ add_instance (CompatStatus *self, GVariant *values, const char *node_key, const 
     g_array_append_val (self->instances, instance);
 }
 
+/* Whether the notification list @name of the agent's action has @node. */
+static gboolean
+is_listed (const char *name, const CompatNode *node)
+{
+  g_autofree char *variable = g_strconcat (NOTIFY_PREFIX, name, "_uname", NULL);
+  const char *list = g_getenv (variable);
+  g_auto(GStrv) nodes = g_strsplit (list != NULL ? list : "", " ", -1);
+
+  return g_strv_contains ((const char *const *) nodes, node->name);
+}
+
+static gboolean
+is_primary_in_transition (const CompatNode *node)
+{
+  const char *operation = g_getenv (NOTIFY_PREFIX "operation");
+
+  if (g_strcmp0 (g_getenv (NOTIFY_PREFIX "type"), "post") == 0 && operation != NULL && is_listed (operation, node))
+    return g_str_equal (operation, "promote");
+  return is_listed ("master", node);
+}
+
+/* The state of another node's instance can arrive later than the notification about it, so during an action the roles
+ * come from the action's own lists. */
+static void
+follow_transition (CompatStatus *self)
+{
+  for (guint i = 0; i < self->nodes->len; i++)
+    {
+      CompatInstance primary = { self->nodes->pdata[i], "Promoted", FALSE };
+      gboolean is_missing = primary.node->is_member && is_primary_in_transition (primary.node);
+
+      for (guint j = 0; j < self->instances->len; j++)
+        {
+          CompatInstance *instance = &g_array_index (self->instances, CompatInstance, j);
+
+          if (instance->node != primary.node)
+            continue;
+          if (is_missing || g_str_equal (instance->role, "Promoted"))
+            instance->role = is_missing ? "Promoted" : "Unpromoted";
+          is_missing = FALSE;
+        }
+      if (is_missing)
+        g_array_append_val (self->instances, primary);
+    }
+}
+
 static gboolean
 read_resource (CompatStatus *self, const char *name, GError **error)
 {
@@ -135,5 +182,9 @@ compat_status_read (const char *resource, GError **error)
   if (!read_nodes (self, error)
       || (resource != NULL && !read_resource (self, compat_get_resource_name (resource), error)))
     return NULL;
+  if (resource != NULL && g_strcmp0 (resource, g_getenv ("OCF_RESOURCE_INSTANCE")) == 0
+      && g_getenv (NOTIFY_PREFIX "master_uname") != NULL
+      && g_strcmp0 (g_getenv ("OCF_RESKEY_CRM_meta_name"), "monitor") != 0)
+    follow_transition (self);
   return g_steal_pointer (&self);
 }
