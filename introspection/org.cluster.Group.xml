@@ -26,6 +26,31 @@
     <!-- PreferredOwners: The nodes that the group should run on, in order of preference. -->
     <property name="PreferredOwners" type="ao" access="read"/>
 
+    <!-- Clone: Whether the group runs on several nodes at once. For a clone, OwnerNode is the node that holds the
+         first primary role, or `/`. -->
+    <property name="Clone" type="b" access="read"/>
+
+    <!-- InstanceCount: The number of instances of a clone. 0 means one on every eligible node. -->
+    <property name="InstanceCount" type="u" access="read"/>
+
+    <!-- PrimaryCount: The number of instances of a clone that are promoted to primary. -->
+    <property name="PrimaryCount" type="u" access="read"/>
+
+    <!-- Notify: Whether the instances of a clone are notified before and after each start, stop, promotion and
+         demotion. -->
+    <property name="Notify" type="b" access="read"/>
+
+    <!-- Instances: The nodes on which an instance of a clone is online. -->
+    <property name="Instances" type="ao" access="read"/>
+
+    <!-- Primaries: The nodes on which a clone is promoted. -->
+    <property name="Primaries" type="ao" access="read"/>
+
+    <!-- InstanceStates: One entry for each node that has an instance of a clone: `node` (o), `state` (s, as State),
+         `role` (s: `primary`, `replica`, `promoting`, `demoting` or empty), `reason` (s), and `score` (i) if the
+         node has a promotion score. -->
+    <property name="InstanceStates" type="aa{sv}" access="read"/>
+
     <!-- Resources: The resources in the group. -->
     <property name="Resources" type="ao" access="read"/>
 
@@ -235,6 +260,23 @@
       Moves the group to another node, together with the groups that same-node dependencies tie to it.
     -->
     <method name="Move">
+      <arg name="node" type="o" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      Promote:
+      @node: the new primary, or `/` to let the cluster choose
+      @options: the common options (see org.cluster.Cluster); `from` (o): the primary to demote, if there are several
+      @job: the job that tracks the remaining work, or `/` if there is none
+      @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
+
+      Switches the primary of a clone over to another node. The node needs an online instance and a promotion score
+      that is not negative. On a clone with primaries, Move and TestFailover do the same.
+    -->
+    <method name="Promote">
       <arg name="node" type="o" direction="in"/>
       <arg name="options" type="a{sv}" direction="in"/>
       <arg name="job" type="o" direction="out"/>

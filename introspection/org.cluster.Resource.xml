@@ -94,6 +94,17 @@
          possible, otherwise stopped) or `ignore` (the resource is never probed). Since 0.2. -->
     <property name="OnStrayCopy" type="s" access="read"/>
 
+    <!-- PrimaryOnly: In a clone with primaries, whether the resource runs only on a primary. It starts after the
+         promotion and stops before the demotion. -->
+    <property name="PrimaryOnly" type="b" access="read"/>
+
+    <!-- Promotable: In a clone with primaries, whether the resource is promoted if its type has roles. -->
+    <property name="Promotable" type="b" access="read"/>
+
+    <!-- InstanceStates: In a clone, one entry for each node that the resource belongs on: `node` (o), `state` (s, as
+         State), `role` (s, see org.cluster.Group) and `reason` (s, the Reason or else the StateDetail there). -->
+    <property name="InstanceStates" type="aa{sv}" access="read"/>
+
     <!-- PersistentState: The desired state: `group` (follow the group), `online` or `offline`. -->
     <property name="PersistentState" type="s" access="read"/>
 

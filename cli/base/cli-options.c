@@ -116,6 +116,8 @@ static const Option options[] = {
                                                                      "Set by “cluster join”") },
   { "speaks", 0, AT (speaks), CLI_OPTION_CLOCK, N_("LEVEL/VERSION"), N_("The new node's protocol level and version, for "
                                                                         "a compatibility check. Set by “cluster join”") },
+  { "clone", 0, AT (clone), CLI_OPTION_CLONE, N_("[=COUNT]"), N_("Run the group on every eligible node, or on COUNT nodes") },
+  { "primaries", 0, AT (primaries), CLI_OPTION_CLONE, N_("N"), N_("Promote N instances of the clone to primary") },
   { "template", 0, AT (template), CLI_OPTION_TEMPLATE, N_("TEMPLATE"), N_("Create the group's resources from a "
                                                                           "template; see “cluster template list”") },
   { "set", 0, AT (set), CLI_OPTION_TEMPLATE, N_("QUESTION=ANSWER"), N_("Answer a question of the template. Repeat for "
@@ -155,7 +157,7 @@ static void
 close_open_options (char **arguments)
 {
   for (; *arguments != NULL && !g_str_equal (*arguments, "--"); arguments++)
-    if (g_str_equal (*arguments, "--json") || g_str_equal (*arguments, "--wait"))
+    if (g_str_equal (*arguments, "--json") || g_str_equal (*arguments, "--wait") || g_str_equal (*arguments, "--clone"))
       {
         char *closed = g_strconcat (*arguments, "=", NULL);
 

@@ -48,6 +48,7 @@ G_BEGIN_DECLS
 #define CLI_OPTION_TEMPLATE (G_GUINT64_CONSTANT (1) << 38)
 #define CLI_OPTION_LIFETIME (G_GUINT64_CONSTANT (1) << 44)
 #define CLI_OPTION_VERBOSE (G_GUINT64_CONSTANT (1) << 45)
+#define CLI_OPTION_CLONE           (G_GUINT64_CONSTANT (1) << 48)
 #define CLI_OPTION_IF_EXISTS (G_GUINT64_CONSTANT (1) << 50)
 #define CLI_OPTION_IF_NOT_EXISTS (G_GUINT64_CONSTANT (1) << 51)
 #define CLI_OPTION_FORMAT (G_GUINT64_CONSTANT (1) << 52)
@@ -151,6 +152,8 @@ typedef struct
   gboolean replace;
   char *clock;
   char *speaks;
+  char *clone;
+  char *primaries;
   char *template;
   char **set;
 

@@ -57,6 +57,38 @@ need_no_reset (CliSettings  *settings,
   return FALSE;
 }
 
+static gboolean
+add_count (CliSettings *settings,
+           const char  *option,
+           const char  *property,
+           const char  *text,
+           GError     **error)
+{
+  guint64 count;
+
+  if (!g_ascii_string_to_unsigned (text, 10, 1, G_MAXUINT32, &count, NULL))
+    {
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--%s must be a positive number, not “%s”"), option, text);
+      return FALSE;
+    }
+  g_hash_table_replace (settings->common, g_strdup (property), g_variant_ref_sink (g_variant_new_uint32 (count)));
+  return TRUE;
+}
+
+/* --primaries implies --clone. */
+static gboolean
+add_clone_options (CliSettings      *settings,
+                   const CliOptions *options,
+                   GError          **error)
+{
+  if ((options->given & CLI_OPTION_CLONE) == 0)
+    return TRUE;
+  g_hash_table_replace (settings->common, g_strdup ("Clone"), g_variant_ref_sink (g_variant_new_boolean (TRUE)));
+  if (options->clone != NULL && *options->clone != '\0' && !add_count (settings, "clone", "InstanceCount", options->clone, error))
+    return FALSE;
+  return options->primaries == NULL || add_count (settings, "primaries", "PrimaryCount", options->primaries, error);
+}
+
 /* Makes something of the cluster that has a name, some arguments of its own, and common properties. */
 static CliExit
 make_of_cluster (CliCommand  *command,
@@ -70,7 +102,7 @@ make_of_cluster (CliCommand  *command,
   g_autoptr(CliSettings) settings = cli_settings_parse (command->context, cluster_kind_find (noun), NULL, NULL,
                                                         command->words + 1, error);
 
-  if (settings == NULL || !need_no_reset (settings, error))
+  if (settings == NULL || !need_no_reset (settings, error) || !add_clone_options (settings, command->context->options, error))
     return CLI_EXIT_USAGE;
   if (g_hash_table_size (settings->private) > 0 && g_str_equal (noun, "fence"))
     g_hash_table_replace (settings->common, g_strdup ("PrivateProperties"), g_variant_ref_sink (cli_settings_to_variant (settings->private)));
@@ -100,6 +132,11 @@ cli_create_run_group (CliCommand  *command,
 {
   const CliOptions *options = command->context->options;
 
+  if (options->template != NULL && (options->given & CLI_OPTION_CLONE) != 0)
+    {
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--clone and --primaries cannot be used with --template"));
+      return CLI_EXIT_USAGE;
+    }
   if (options->template != NULL)
     return cli_template_run_create (command, error);
   if (options->set == NULL)

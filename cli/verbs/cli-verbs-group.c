@@ -12,9 +12,10 @@ const CliVerb cli_verbs_group[] = {
     "group list\ngroup list -o wide\ngroup list -g Name,State" },
   { "group", "show", NULL, cli_show_run, { SELF ("group", "GROUP") }, 0, NULL, N_("Show all properties of a group."),
     "group show SQL\ngroup show SQL -g State" },
-  { "group", "create", "Cluster.CreateGroup", cli_create_run_group, { TEXT ("NAME"), MAYBE_PROPERTIES }, CHANGE | CLI_OPTION_IF_NOT_EXISTS | CLI_OPTION_TEMPLATE, NULL,
+  { "group", "create", "Cluster.CreateGroup", cli_create_run_group, { TEXT ("NAME"), MAYBE_PROPERTIES }, CHANGE | CLI_OPTION_IF_NOT_EXISTS | CLI_OPTION_TEMPLATE | CLI_OPTION_CLONE, NULL,
     N_("Create a group, either empty or from a template. The new group is offline."),
     "group create SQL\ngroup create Files Priority=3000 AutoFailback=yes FailbackWindow=22-6\n"
+    "group create proxy --clone\ngroup create db --clone --primaries=1\n"
     "group create web --template=web-server --set=address=192.0.2.10 --set=unit=nginx.service" },
   { "group", "delete", "Group.Delete", NULL, { SELVES ("group", "GROUP") }, CHANGE | CLI_OPTION_IF_EXISTS | CLI_OPTION_DESTROY,
     N_("Delete %s and all its resources?"),
@@ -34,6 +35,9 @@ const CliVerb cli_verbs_group[] = {
   { "group", "move", "Group.Move", NULL, { SELF ("group", "GROUP"), MAYBE_OBJECT ("node", "NODE") },
     CHANGE | CLI_OPTION_BEST, NULL,
     N_("Move a group to a node. Without a node, the cluster chooses one."), "group move SQL C\ngroup move SQL" },
+  { "group", "promote", "Group.Promote", NULL, { SELF ("group", "GROUP"), MAYBE_OBJECT ("node", "NODE") }, CHANGE, NULL,
+    N_("Switch the primary of a clone over to a node. Without a node, the cluster chooses one."),
+    "group promote db B\ngroup promote db" },
   { "group", "hold", "Group.Hold", NULL, { SELVES ("group", "GROUP") }, CHANGE | CLI_OPTION_UNTIL, NULL,
     N_("Put groups on hold, which suspends automatic restarts and moves."), "group hold SQL --reason 'end of month' --until 8h" },
   { "group", "release", "Group.Release", NULL, { SELVES ("group", "GROUP") }, CHANGE, NULL, N_("Release groups from hold."),

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-bus-clone.h"
 #include "cs-bus-render.h"
 #include "cs-bus-values.h"
+#include "cs-clone.h"
 #include "cs-group-links.h"
 #include "cs-maintenance.h"
 
@@ -59,9 +61,10 @@ cs_bus_render_group (CsBusTable *values,
   cs_bus_values_add_string (values, "State", cs_group_state_to_string (group->state));
   cs_bus_values_add_string (values, "Reason", group->reason);
   cs_bus_table_add (values, "InMaintenance", g_variant_new_boolean (cs_group_is_maintained (group)));
-  cs_bus_values_add_path (values, "OwnerNode", CS_OBJECT_NODE, cs_group_get_owner (group));
+  cs_bus_values_add_path (values, "OwnerNode", CS_OBJECT_NODE, cs_group_get_shown_owner (group));
   cs_bus_values_add_paths (values, "PreferredOwners", CS_OBJECT_NODE, owners, -1);
   cs_bus_values_add_times (values, "Failures", group->failovers);
   add_resources (values, group);
   add_links (values, model, group);
+  cs_bus_clone_add_group (values, model, group);
 }

@@ -5,6 +5,7 @@
 
 #include "cs-bus-render.h"
 #include "cs-bus-values.h"
+#include "cs-clone.h"
 #include "cs-protection.h"
 
 static void
@@ -16,7 +17,7 @@ add_groups (CsBusTable *values,
   g_autoptr(GPtrArray) ids = g_ptr_array_new ();
 
   for (guint i = 0; i < groups->len; i++)
-    if (g_strcmp0 (cs_group_get_owner (groups->pdata[i]), node->id) == 0)
+    if (g_strcmp0 (cs_group_get_shown_owner (groups->pdata[i]), node->id) == 0)
       g_ptr_array_add (ids, ((CsGroup *) groups->pdata[i])->id);
   cs_bus_values_add_paths (values, "Groups", CS_OBJECT_GROUP, (const char *const *) ids->pdata, ids->len);
 }

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-bus-clone.h"
 #include "cs-bus-render.h"
 #include "cs-bus-values.h"
+#include "cs-clone.h"
 #include "cs-mount-order.h"
 
 /* The expression with names for ids: ids are for programs. */
@@ -70,9 +72,10 @@ cs_bus_render_resource (CsBusTable *values,
   cs_bus_values_add_string (values, "StateDetail", resource->detail);
   cs_bus_values_add_string (values, "Reason", resource->reason);
   cs_bus_values_add_path (values, "Group", CS_OBJECT_GROUP, group != NULL ? group->id : NULL);
-  cs_bus_values_add_path (values, "OwnerNode", CS_OBJECT_NODE, group != NULL ? cs_group_get_owner (group) : NULL);
+  cs_bus_values_add_path (values, "OwnerNode", CS_OBJECT_NODE, group != NULL ? cs_group_get_shown_owner (group) : NULL);
   cs_bus_values_add_paths (values, "PossibleOwners", CS_OBJECT_NODE, owners, -1);
   cs_bus_table_add (values, "MonitorProcess", g_variant_new_uint32 (resource->monitor_process));
   cs_bus_values_add_times (values, "Failures", resource->failures);
   add_dependencies (values, model, resource);
+  cs_bus_clone_add_resource (values, model, resource);
 }

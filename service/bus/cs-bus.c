@@ -6,6 +6,7 @@
 #include "cs-bus-kind.h"
 #include "cs-bus-private.h"
 #include "cs-bus-render.h"
+#include "cs-clone.h"
 
 static const char manager_xml[] = "<node>"
                                   "  <interface name='org.freedesktop.DBus.ObjectManager'>"
@@ -64,7 +65,7 @@ change_others (CsBus        *self,
   CsGroup *group = kind == CS_OBJECT_GROUP ? cs_model_get_group (self->model, id) : NULL;
   CsResource *resource = kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, id) : NULL;
 
-  if (group != NULL && cs_bus_objects_share (self->objects, kind, id, cs_group_get_owner (group)))
+  if (group != NULL && cs_bus_objects_share (self->objects, kind, id, cs_group_get_shown_owner (group)))
     {
       change_nodes (self);
       change_resources_of (self, group);
@@ -85,7 +86,7 @@ get_urgency (CsBus        *self,
 
   if (job != NULL)
     return job->state == CS_JOB_RUNNING ? CS_BUS_STEP : CS_BUS_AWAITED;
-  if (resource != NULL && resource->group != NULL && g_strcmp0 (cs_group_get_owner (resource->group), cs_model_get_local_node_id (self->model)) == 0)
+  if (resource != NULL && resource->group != NULL && g_strcmp0 (cs_group_get_shown_owner (resource->group), cs_model_get_local_node_id (self->model)) == 0)
     return CS_BUS_STEP;
   return CS_BUS_GATHERED;
 }

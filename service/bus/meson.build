@@ -9,6 +9,7 @@ bus_dep = declare_dependency(
     'cs-bus-caller.c',
     'cs-bus-callers.c',
     'cs-bus-changes.c',
+    'cs-bus-clone.c',
     'cs-bus-cluster.c',
     'cs-bus-database.c',
     'cs-bus-facts.c',

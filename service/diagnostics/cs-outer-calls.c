@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include "cluster-error.h"
+#include "cs-clone.h"
 #include "cs-journal.h"
 #include "cs-outer-calls.h"
 
@@ -46,6 +47,7 @@ cs_outer_calls_control (CsOuterCalls *self,
     }
   if (resource != NULL)
     {
+      resource = cs_resource_get_part_on (resource, cs_model_get_local_node_id (self->model));
       type = resource->type;
       config = g_variant_ref_sink (cs_engine_get_config (self->engine, resource->id));
     }
@@ -210,8 +212,8 @@ node_of_control (CsOuterCalls *self,
   if (g_variant_lookup (request->options, "node", "&o", &path) && cs_path_parse (path, &kind, &id) && kind == CS_OBJECT_NODE)
     return id;
   g_free (id);
-  if (path == NULL && resource != NULL && resource->group != NULL && cs_group_get_owner (resource->group)[0] != '\0')
-    return g_strdup (cs_group_get_owner (resource->group));
+  if (path == NULL && resource != NULL && resource->group != NULL && cs_resource_find_host (resource)[0] != '\0')
+    return g_strdup (cs_resource_find_host (resource));
   return NULL;
 }
 

@@ -11,11 +11,13 @@
 #include "cs-commit.h"
 #include "cs-deadlines.h"
 #include "cs-due.h"
+#include "cs-engine-parts.h"
 #include "cs-engine-state.h"
 #include "cs-engine.h"
 #include "cs-fencing-decide.h"
 #include "cs-fencing.h"
 #include "cs-gossip.h"
+#include "cs-instances.h"
 #include "cs-jobs.h"
 #include "cs-maintenance-mode.h"
 #include "cs-monitoring.h"
@@ -119,6 +121,7 @@ close_deleted (CsEngine *self, const char *id)
   action->kind = CS_ACTION_ORDER;
   action->order = cs_order_new (CS_ORDER_CLOSE, id, 0, NULL);
   g_ptr_array_add (self->actions, action);
+  cs_instances_forget (self, id);
 }
 
 /* The group that a resource has left must be reconciled too. */
@@ -158,8 +161,12 @@ note_group (CsEngine *self, CsGroup *group, const char *property)
     cs_engine_group_run (group)->token = 0;
   if (g_str_equal (property, "ColdHeld"))
     cs_ownership_arm_cold (self, group);
-  if (cs_ownership_is_free (self, group))
+  if (cs_ownership_is_free (self, group) || group->clone != NULL)
     self->due->coordinator = TRUE;
+  self->due->drain |= group->clone != NULL;
+  /* An instance waits for its primary role, and for those on other nodes. */
+  if (group->part == CS_PART_PRIMARY)
+    cs_engine_mark_group (self, cs_clone_get_instance (group->clone, cs_model_get_local_node_id (self->model)));
   self->watch->is_due |= g_str_equal (property, "Owner") || g_str_equal (property, "TerminateTimeoutMs");
   if (cs_ownership_is_mine (self, group))
     {
@@ -247,11 +254,16 @@ void
 cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
 {
   g_autoptr(GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr(GPtrArray) with_parts = cs_engine_parts_expand (self, applied);
+  CsApplied expanded = *applied;
   gboolean any_node = FALSE;
 
   self->now = *now;
   if (!self->is_started)
     return;
+  if (with_parts != NULL)
+    expanded.changes = with_parts;
+  applied = &expanded;
   for (guint i = 0; i < applied->events->len; i++)
     note_decision (self, applied->events->pdata[i]);
   for (guint i = 0; i < applied->changes->len; i++)
@@ -261,6 +273,7 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
       any_node |= g_str_has_prefix (change->key, "/nodes/");
       note_applied_change (self, change, told);
       cs_fencing_applied (self, change->key);
+      cs_engine_parts_note_scores (self, change->key);
     }
   cs_maintenance_applied (self, applied);
   cs_probes_applied (self, applied);
@@ -275,7 +288,7 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
 void
 cs_engine_reload (CsEngine *self, guint64 revision, const CsClock *now)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
   g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func (g_free), groups = NULL;
 
   for (guint i = 0; i < resources->len; i++)
@@ -285,7 +298,7 @@ cs_engine_reload (CsEngine *self, guint64 revision, const CsClock *now)
   cs_engine_start (self, now);
   if (revision == 0) /* no data has arrived yet */
     return;
-  groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   for (guint i = 0; i < groups->len; i++)
     note_group (self, groups->pdata[i], "Owner");
   for (guint i = 0; i < ids->len; i++)

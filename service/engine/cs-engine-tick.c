@@ -20,7 +20,7 @@
 static void
 try_again (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     if (cs_presence_is_alone (self))
@@ -56,6 +56,8 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
       break;
     case CS_TIMER_PENDING:
     case CS_TIMER_PROBE:
+    case CS_TIMER_NOTICE:
+    case CS_TIMER_INSTANCE:
       break;
     case CS_TIMER_JOB:
       cs_jobs_expired (self, id);

@@ -7,6 +7,8 @@
 #include "cs-action.h"
 #include "cs-attribute-watch.h"
 #include "cs-calls.h"
+#include "cs-clone-release.h"
+#include "cs-clone-state.h"
 #include "cs-commit.h"
 #include "cs-coordinator.h"
 #include "cs-deadlines.h"
@@ -21,6 +23,9 @@
 #include "cs-gossip.h"
 #include "cs-handover.h"
 #include "cs-hearing.h"
+#include "cs-instance-gossip.h"
+#include "cs-instance.h"
+#include "cs-instances.h"
 #include "cs-jobs.h"
 #include "cs-last-resort.h"
 #include "cs-lease.h"
@@ -45,6 +50,7 @@
 #include "cs-resource-config.h"
 #include "cs-retry.h"
 #include "cs-rivals.h"
+#include "cs-roles.h"
 #include "cs-rule-moves.h"
 #include "cs-run.h"
 #include "cs-self-fencing.h"
@@ -78,6 +84,7 @@ cs_engine_new (CsModel *model)
   self->gossip = cs_gossip_new ();
   self->listening = cs_listening_new ();
   self->probes = cs_probes_new ();
+  self->instances = cs_instances_new ();
   self->watch = cs_watch_new ();
   self->survivor = g_new0 (CsSurvivor, 1);
   self->shutdown = g_new0 (CsShutdown, 1);
@@ -116,6 +123,7 @@ cs_engine_free (CsEngine *self)
   cs_gossip_free (self->gossip);
   cs_listening_free (self->listening);
   cs_probes_free (self->probes);
+  cs_instances_free (self->instances);
   cs_watch_free (self->watch);
   g_free (self->shutdown);
   cs_hearing_free (self->hearing);
@@ -239,6 +247,7 @@ cs_engine_start (CsEngine      *self,
                  const CsClock *now)
 {
   static const CsObjectKind kinds[] = { CS_OBJECT_NODE, CS_OBJECT_GROUP, CS_OBJECT_RESOURCE };
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   self->now = *now;
   self->is_started = TRUE;
@@ -253,9 +262,10 @@ cs_engine_start (CsEngine      *self,
         cs_deadlines_arm (self, kinds[i], *(char **) objects->pdata[j]);
       for (guint j = 0; j < objects->len && kinds[i] == CS_OBJECT_GROUP; j++)
         cs_ownership_arm_cold (self, objects->pdata[j]);
-      for (guint j = 0; j < objects->len && kinds[i] == CS_OBJECT_RESOURCE; j++)
-        cs_monitoring_load_durations (self, objects->pdata[j]);
-    }
+      }
+  for (guint i = 0; i < resources->len; i++)
+    cs_monitoring_load_durations (self, resources->pdata[i]);
+  self->due->coordinator |= cs_presence_is_alone (self);
   cs_engine_mark_all (self);
 }
 
@@ -306,7 +316,7 @@ cs_engine_report (CsEngine      *self,
   self->now = *now;
   if (report->kind == CS_REPORT_SETTLED)
     {
-      g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+      g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
       for (guint i = 0; i < groups->len && !self->is_settled && cs_presence_is_alone (self); i++)
         hold_cold (self, groups->pdata[i]);
@@ -314,9 +324,10 @@ cs_engine_report (CsEngine      *self,
       cs_engine_mark_all (self);
       return;
     }
+  cs_roles_report (self, report);
   if (report->kind == CS_REPORT_PROBED)
     cs_probes_report (self, report);
-  else
+  else if (report->kind != CS_REPORT_ANSWERED)
     cs_monitoring_report (self, report);
 }
 
@@ -333,6 +344,7 @@ cs_engine_look (CsEngine      *self,
 {
   self->now = *now;
   cs_probes_note_types (self);
+  self->due->coordinator |= cs_model_get_clones (self->model)->len > 0;
   cs_engine_mark_all (self);
 }
 
@@ -350,6 +362,30 @@ cs_engine_get_config (CsEngine   *self,
   CsResource *resource = cs_model_get_resource (self->model, resource_id);
 
   return resource != NULL ? cs_resource_config_new (self, resource, FALSE) : NULL;
+}
+
+static void
+look_at_group (CsEngine *self,
+               CsGroup  *group)
+{
+  cs_handover_look (self, group);
+  if (!cs_ownership_is_mine (self, group))
+    {
+      cs_remote_state_show_group (self, group);
+      cs_probes_look_at_group (self, group);
+      return;
+    }
+  cs_probes_look_at_group (self, group);
+  cs_moves_check_target (self, group);
+  cs_rule_moves_look (self, group);
+  cs_retry_look (self, group);
+  cs_rivals_look (self, group);
+  cs_phase_keeper_look (self, group);
+  cs_reconcile_group (self, group);
+  derive_group_state (self, group);
+  if (group->part != CS_PART_NONE)
+    cs_clone_release_look (self, group);
+  cs_moves_look (self, group);
 }
 
 /**
@@ -379,22 +415,14 @@ cs_engine_take_actions (CsEngine      *self,
       if (group == NULL)
         continue;
       cs_engine_group_run (group)->is_dirty = FALSE;
-      cs_handover_look (self, group);
-      if (!cs_ownership_is_mine (self, group))
-        {
-          cs_remote_state_show_group (self, group);
-          cs_probes_look_at_group (self, group);
-          continue;
-        }
-      cs_probes_look_at_group (self, group);
-      cs_moves_check_target (self, group);
-      cs_rule_moves_look (self, group);
-      cs_retry_look (self, group);
-      cs_rivals_look (self, group);
-      cs_phase_keeper_look (self, group);
-      cs_reconcile_group (self, group);
-      derive_group_state (self, group);
-      cs_moves_look (self, group);
+      if (cs_group_is_clone (group))
+        cs_clone_state_derive (self, group);
+      else
+        look_at_group (self, group);
+      if (group->part == CS_PART_INSTANCE)
+        cs_instance_look (self, group);
+      if (group->clone != NULL)
+        cs_engine_touch_group (self, group->clone);
     }
   cs_drain_look (self);
   cs_failback_look (self);
@@ -405,6 +433,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_jobs_look (self);
   cs_engine_flush_record (self);
   cs_probes_flush (self);
+  cs_instance_gossip_flush (self);
   cs_gossip_flush (self);
   cs_shutdown_look (self);
   cs_last_resort_look (self);

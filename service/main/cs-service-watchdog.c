@@ -40,7 +40,7 @@ cs_service_feed_watchdog (gint64   deadline_us,
 static gboolean
 runs_groups (CsService *self)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     {

@@ -5,6 +5,7 @@
 
 #include "cs-level.h"
 #include "cs-maintenance.h"
+#include "cs-limits.h"
 #include "cs-path.h"
 #include "cs-resource.h"
 
@@ -45,6 +46,14 @@ const ClusterPropertySpec cs_group_specs[] = {
   [CS_GROUP_DEPENDS_ON] = { "DependsOn", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN | CS_PROPERTY_LEVEL_3, N_("Groups that this group depends on") },
   [CS_GROUP_ENFORCE_ANTI_AFFINITY] = { "EnforceAntiAffinity", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_3, N_("Never run on the same node as a group that shares an AntiAffinity tag") },
   [CS_GROUP_PHASE] = { "Phase", "(ttsb)", "(@t 0, @t 0, '', false)", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("State that the owner has recorded for dependencies between groups") },
+  [CS_GROUP_CLONE] = { "Clone", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_3,
+                       N_("Run an instance of the group on several nodes") },
+  [CS_GROUP_INSTANCE_COUNT] = { "InstanceCount", "u", "0", 0, CS_LIMIT_INSTANCES, NULL, NULL, CS_PROPERTY_LEVEL_3,
+                                N_("Number of instances of a clone; 0 means one on every eligible node") },
+  [CS_GROUP_PRIMARY_COUNT] = { "PrimaryCount", "u", "0", 0, CS_LIMIT_INSTANCES, NULL, NULL, CS_PROPERTY_LEVEL_3,
+                               N_("Number of instances of a clone that are promoted to primary") },
+  [CS_GROUP_NOTIFY] = { "Notify", "b", "true", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_3,
+                        N_("Notify the instances of a clone before and after each start, stop, promotion and demotion") },
   { NULL },
 };
 
@@ -88,6 +97,9 @@ cs_group_free (CsGroup *self)
   g_free (self->id);
   g_free (self->path);
   g_free (self->reason);
+  g_free (self->node);
+  g_clear_pointer (&self->instances, g_ptr_array_unref);
+  g_clear_pointer (&self->primaries, g_ptr_array_unref);
   g_free (self);
 }
 

@@ -41,6 +41,10 @@ enum
   CS_GROUP_DEPENDS_ON,
   CS_GROUP_ENFORCE_ANTI_AFFINITY,
   CS_GROUP_PHASE,
+  CS_GROUP_CLONE,
+  CS_GROUP_INSTANCE_COUNT,
+  CS_GROUP_PRIMARY_COUNT,
+  CS_GROUP_NOTIFY,
 };
 
 extern const ClusterPropertySpec cs_group_specs[];
@@ -63,6 +67,14 @@ typedef enum
   CS_GROUP_UNKNOWN,
 } CsGroupState;
 
+/* What a group is to its clone. See cs-clone.h. */
+typedef enum
+{
+  CS_PART_NONE,
+  CS_PART_INSTANCE,
+  CS_PART_PRIMARY,
+} CsPart;
+
 /**
  * CsGroup:
  * @id: 16 hexadecimal digits, stable for life
@@ -75,9 +87,15 @@ typedef enum
  * @state: derived
  * @reason: (nullable): why it is in that state, when that is not what was asked for
  * @failovers: (element-type gint64): times of the last failovers
+ * @part: what it is to @clone
+ * @clone: (nullable): the clone that it is a part of
+ * @node: (nullable): of an instance: the id of the only node that can own it
+ * @instances: (nullable) (element-type CsGroup): of a clone: one for each node, in the order of the nodes' ids
+ * @primaries: (nullable) (element-type CsGroup): of a clone: its primary roles
+ * @is_provisional: a trial has created this part
  * @engine: what the engine keeps about it
  */
-typedef struct
+typedef struct _CsGroup
 {
   char *id;
   char *path;
@@ -89,6 +107,13 @@ typedef struct
   CsGroupState state;
   char *reason;
   GArray *failovers;
+  CsPart part;
+  struct _CsGroup *clone;
+  char *node;
+  GPtrArray *instances;
+  GPtrArray *primaries;
+  gboolean is_provisional;
+
   gpointer engine;
   GDestroyNotify engine_free;
 } CsGroup;

@@ -122,6 +122,7 @@ ENGINE_METHOD ("org.cluster.Group", "SetPrivateProperties", "(a{sv})", CONFIGURE
 ENGINE_METHOD ("org.cluster.Group", "Online", "()", OPERATE, CHANGES, NULL, NULL, cs_method_group_online)
 ENGINE_METHOD ("org.cluster.Group", "Offline", "()", OPERATE, CHANGES, "until:t", NULL, cs_method_group_offline)
 ENGINE_METHOD ("org.cluster.Group", "Move", "(o)", OPERATE, CHANGES, NULL, NULL, cs_method_group_move)
+ENGINE_METHOD ("org.cluster.Group", "Promote", "(o)", OPERATE, CHANGES, "from:o", NULL, cs_method_group_move)
 ENGINE_METHOD ("org.cluster.Group", "TestFailover", "(o)", OPERATE, CHANGES, NULL, NULL, cs_method_group_test_failover)
 ENGINE_METHOD ("org.cluster.Group", "Delete", "()", CONFIGURE, CHANGES | EXCLUSIVE, "destroy:b", NULL, cs_method_group_delete)
 ENGINE_METHOD ("org.cluster.Group", "SetPreferredOwners", "(ao)", CONFIGURE, CHANGES, NULL, NULL, cs_method_group_set_preferred_owners)

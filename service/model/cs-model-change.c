@@ -10,6 +10,8 @@ static void
 touch_resources_of (CsModel        *self,
                     CsResourceType *type)
 {
+  for (guint i = 0; i < self->clones->len && type->resources->len > 0; i++)
+    cs_model_derive_clone (self, self->clones->pdata[i]);
   for (guint i = 0; i < type->resources->len; i++)
     cs_model_touch (self, CS_OBJECT_RESOURCE, ((CsResource *) type->resources->pdata[i])->id);
 }

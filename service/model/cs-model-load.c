@@ -197,6 +197,7 @@ remove_object (CsModel      *self,
       break;
     case CS_OBJECT_GROUP:
       group = cs_model_get_group (self, copy);
+      cs_model_drop_group_parts (self, group);
       for (guint i = 0; i < group->resources->len; i++)
         ((CsResource *) group->resources->pdata[i])->group = NULL;
       if (group->resources->len > 0)
@@ -205,6 +206,7 @@ remove_object (CsModel      *self,
       break;
     case CS_OBJECT_RESOURCE:
       resource = cs_model_get_resource (self, copy);
+      cs_model_drop_resource_parts (self, resource);
       cs_model_unlink_providers (self, resource, touched);
       cs_model_link_group (self, resource, NULL, touched);
       cs_model_link_type (self, resource, NULL, touched);
@@ -360,6 +362,7 @@ load_touched (CsModel *self,
   cs_model_link_groups (self, touched);
   link_touched (self, touched);
   cs_mount_order_link (self, touched);
+  cs_model_derive_parts (self, touched);
   tell_touched (self, touched);
   if (g_hash_table_size (touched->ids[CS_OBJECT_NETWORK_INTERFACE]) > 0)
     cs_model_judge_networks (self);
@@ -423,6 +426,7 @@ cs_model_applied (CsModel   *self,
                   CsApplied *applied)
 {
   self->revision = applied->index;
+  g_ptr_array_set_size (self->retired, 0);
   if (applied->changes->len == 0)
     return;
   cs_touched_reset (&self->touched, applied->index);

@@ -31,6 +31,10 @@ struct _CsModel
   GHashTable *missing;         /* set of ids that do not exist: resources that an expression names, groups that a resource names */
   GHashTable *names;           /* "KIND/NAME" -> id */
   struct _CsGroupLinks *group_links;
+  GHashTable *group_parts;     /* id -> CsGroup, see cs-clone.h */
+  GHashTable *resource_parts;  /* id -> CsResource */
+  GPtrArray *clones;           /* CsGroup, in the order of their ids */
+  GPtrArray *retired;          /* ids of the resource parts that the last change removed */
   gboolean is_on_trial;        /* see cs-trial.h */
   CsTouched touched;           /* by the last transaction */
 };
@@ -39,6 +43,12 @@ GHashTable     *cs_model_get_objects  (CsModel *self, CsObjectKind kind);
 CsResourceType *cs_model_make_type    (CsModel *self, const char *name);
 void            cs_model_emit_added   (CsModel *self, CsObjectKind kind, const char *id);
 void            cs_model_emit_removed (CsModel *self, CsObjectKind kind, const char *id);
+
+/* cs-model-clones.c */
+void cs_model_derive_parts (CsModel *self, CsTouched *touched);
+void cs_model_derive_clone (CsModel *self, CsGroup *clone);
+void cs_model_drop_group_parts (CsModel *self, CsGroup *clone);
+void cs_model_drop_resource_parts (CsModel *self, CsResource *definition);
 
 /* cs-model-links.c */
 void            cs_model_link_resource    (CsModel *self, CsResource *resource, CsTouched *touched);

@@ -48,6 +48,10 @@ cs_model_finalize (GObject *object)
 {
   CsModel *self = CS_MODEL (object);
 
+  g_hash_table_unref (self->resource_parts);
+  g_hash_table_unref (self->group_parts);
+  g_ptr_array_unref (self->clones);
+  g_ptr_array_unref (self->retired);
   g_hash_table_unref (self->resources);
   g_hash_table_unref (self->groups);
   g_hash_table_unref (self->nodes);
@@ -94,6 +98,10 @@ cs_model_init (CsModel *self)
   self->networks = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_network_free);
   self->interfaces = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_network_interface_free);
   self->jobs = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_job_free);
+  self->group_parts = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_group_free);
+  self->resource_parts = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_resource_free);
+  self->clones = g_ptr_array_new ();
+  self->retired = g_ptr_array_new_with_free_func (g_free);
   self->missing = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->group_links = cs_group_links_new ();
   self->names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
@@ -228,6 +236,14 @@ cs_model_touch (CsModel      *self,
                 CsObjectKind  kind,
                 const char   *id)
 {
+  CsGroup *group = kind == CS_OBJECT_GROUP ? g_hash_table_lookup (self->group_parts, id) : NULL;
+  CsResource *resource = kind == CS_OBJECT_RESOURCE ? g_hash_table_lookup (self->resource_parts, id) : NULL;
+
+  /* Listeners know only what the user defined. */
+  if (group != NULL || resource != NULL)
+    id = group != NULL ? group->clone->id : resource->definition->id;
+  if (resource != NULL)
+    cs_model_touch (self, CS_OBJECT_GROUP, resource->group->id);
   if (!self->is_on_trial)
     g_signal_emit (self, signals[CHANGED], 0, kind, id);
 }
@@ -257,7 +273,9 @@ CsGroup *
 cs_model_get_group (CsModel    *self,
                     const char *id)
 {
-  return g_hash_table_lookup (self->groups, id);
+  CsGroup *group = g_hash_table_lookup (self->groups, id);
+
+  return group != NULL ? group : g_hash_table_lookup (self->group_parts, id);
 }
 
 /**
@@ -271,7 +289,9 @@ CsResource *
 cs_model_get_resource (CsModel    *self,
                        const char *id)
 {
-  return g_hash_table_lookup (self->resources, id);
+  CsResource *resource = g_hash_table_lookup (self->resources, id);
+
+  return resource != NULL ? resource : g_hash_table_lookup (self->resource_parts, id);
 }
 
 /**

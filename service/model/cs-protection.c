@@ -93,7 +93,7 @@ static gboolean
 owns_any (CsModel *model,
           CsNode  *node)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     if (g_str_equal (cs_group_get_owner (groups->pdata[i]), node->id))

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-level.h"
 #include "cs-path.h"
 #include "cs-resource.h"
 
@@ -36,6 +37,10 @@ const ClusterPropertySpec cs_resource_specs[] = {
   [CS_RESOURCE_MAINTENANCE_UNTIL] = { "MaintenanceUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_READ_ONLY, N_("When maintenance ends automatically; 0 means never") },
   [CS_RESOURCE_OFFLINE_UNTIL] = { "OfflineUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_HIDDEN, N_("When the group is brought online again automatically; 0 means never") },
   [CS_RESOURCE_ON_STOP_FAILURE] = { "OnStopFailure", "s", "'cluster'", 0, 0, "cluster|block|fence", NULL, 0, N_("Action when the resource cannot be stopped: use the cluster's setting, block its group or fence its node") },
+  [CS_RESOURCE_PRIMARY_ONLY] = { "PrimaryOnly", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_3,
+                                 N_("In a clone with primaries, run the resource only on a primary") },
+  [CS_RESOURCE_PROMOTABLE] = { "Promotable", "b", "true", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_3,
+                               N_("In a clone with primaries, promote the resource if its type has roles") },
   { NULL },
 };
 
@@ -57,6 +62,7 @@ cs_resource_new (const char            *id,
   self->path_value = g_variant_ref_sink (g_variant_new_object_path (self->path));
   self->private_properties = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
   self->dependents = g_ptr_array_new ();
+  self->parts = g_ptr_array_new ();
   self->failures = g_array_new (FALSE, FALSE, sizeof (gint64));
   cs_properties_init (&self->properties, table);
   return self;
@@ -77,6 +83,7 @@ cs_resource_free (CsResource *self)
   g_hash_table_unref (self->private_properties);
   g_clear_pointer (&self->expression, cs_expression_free);
   g_ptr_array_unref (self->dependents);
+  g_ptr_array_unref (self->parts);
   g_array_unref (self->failures);
   g_free (self->id);
   g_free (self->path);

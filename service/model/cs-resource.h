@@ -35,6 +35,8 @@ enum
   CS_RESOURCE_MAINTENANCE_UNTIL,
   CS_RESOURCE_OFFLINE_UNTIL,
   CS_RESOURCE_ON_STOP_FAILURE,
+  CS_RESOURCE_PRIMARY_ONLY,
+  CS_RESOURCE_PROMOTABLE,
 };
 
 extern const ClusterPropertySpec cs_resource_specs[];
@@ -57,6 +59,10 @@ extern const ClusterPropertySpec cs_resource_specs[];
  * @reason: (nullable): why it is in that state, when that is not what was asked for
  * @monitor_process: pid of its resource monitor, 0: none
  * @failures: (element-type gint64): times of failures within RestartPeriodMs, microseconds
+ * @definition: (nullable): in a part of a clone: the resource that the user defined. See cs-clone.h
+ * @parts: (element-type CsResource): the resources that have it as their @definition; not owned
+ * @is_role: it stands for the primary role of @definition: to start it is to promote, and to stop it is to demote
+ * @is_provisional: a trial has created this part
  * @engine: what the engine keeps about it
  */
 typedef struct _CsResource CsResource;
@@ -80,6 +86,11 @@ struct _CsResource
   char *reason;
   guint monitor_process;
   GArray *failures;
+  CsResource *definition;
+  GPtrArray *parts;
+  gboolean is_role;
+  gboolean is_provisional;
+
   gpointer engine;
   GDestroyNotify engine_free;
 };

@@ -5,6 +5,7 @@
 
 #include "cs-attributes.h"
 #include "cs-checkpoint.h"
+#include "cs-clone.h"
 #include "cs-runtime.h"
 
 /* What stands in the tree about who runs what now. A configuration of another time must not bring it back: groups would run twice. */
@@ -43,12 +44,34 @@ is_of_living (const char *key,
 
   if (!g_str_has_prefix (key, "/nodes/") && !g_str_has_prefix (key, "/groups/") && !g_str_has_prefix (key, "/resources/"))
     return TRUE;
-  return cs_tree_lookup (tree, name, NULL) != NULL;
+  return strchr (object, CS_PART_SEPARATOR) != NULL || cs_tree_lookup (tree, name, NULL) != NULL;
+}
+
+static gboolean
+delete_key_cb (const char *key,
+               GVariant   *value,
+               guint64     revision,
+               gpointer    user_data)
+{
+  cs_transaction_delete (user_data, key);
+  return TRUE;
+}
+
+/* Deletes what @tree says about the parts of the clone with the id @group. */
+void
+cs_runtime_clear_parts (CsTransaction *change,
+                        CsTree        *tree,
+                        const char    *group)
+{
+  g_autofree char *prefix = g_strdup_printf ("/groups/%s%c", group, CS_PART_SEPARATOR);
+
+  cs_tree_visit (tree, prefix, delete_key_cb, change);
 }
 
 /* Of a group or resource that is taken away nothing stays: neither who ran it nor what was set later, which may be a password. */
 static void
-clear_deleted (CsTransaction *change)
+clear_deleted (CsTransaction *change,
+               CsTree        *tree)
 {
   for (guint i = change->changes->len; i-- > 0;)
     {
@@ -62,7 +85,10 @@ clear_deleted (CsTransaction *change)
       object = g_strconcat ("/", parts[1], "/", parts[2], NULL);
       cs_transaction_delete_tree (change, object);
       if (!is_resource)
-        continue;
+        {
+          cs_runtime_clear_parts (change, tree, parts[2]);
+          continue;
+        }
       durations = g_strconcat ("/durations/", parts[2], NULL);
       checkpoints = cs_checkpoint_build_key (parts[2], NULL);
       cs_transaction_delete (change, durations);
@@ -88,5 +114,5 @@ cs_runtime_keep (CsTransaction *change,
       if (one->kind != CS_CHANGE_DELETE_TREE && cs_runtime_is_key (one->key) && is_of_living (one->key, tree))
         g_ptr_array_remove_index (change->changes, i);
     }
-  clear_deleted (change);
+  clear_deleted (change, tree);
 }

@@ -24,6 +24,7 @@ team_dep = declare_dependency(
   link_with: static_library('team-test', files(
     'team-calls.c',
     'team-check.c',
+    'team-clones.c',
     'team-fence.c',
     'team-links.c',
     'team-log.c',
@@ -31,6 +32,7 @@ team_dep = declare_dependency(
     'team-nodes.c',
     'team-probe.c',
     'team-queue.c',
+    'team-roles.c',
     'team-watchdog.c',
     'team.c',
   ), include_directories: root_inc, dependencies: [loop_dep, check_dep]),
@@ -55,6 +57,11 @@ test('engine-protection', executable('test-engine-protection', 'test-engine-prot
   suite: 'engine')
 
 foreach name : ['maintenance-mode', 'retry', 'stop-failure']
+  test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
+    suite: 'engine')
+endforeach
+
+foreach name : ['clones', 'primaries']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-clone.h"
 #include "team.h"
 
 #define STUCK_MS 1000
@@ -45,6 +46,8 @@ report (TeamNode        *node,
   resource = cs_model_get_resource (node->model, monitor->id);
   one->state = state;
   one->process = 4711;
+  one->role = state == CS_RESOURCE_ONLINE ? monitor->role : CS_ROLE_NONE;
+  one->wants_notify = *monitor->name != '\0';
   one->message = g_strdup (message);
   if (state == CS_RESOURCE_FAILED && resource != NULL && g_hash_table_contains (node->refused, cs_resource_get_name (resource)))
     one->verdict = CS_VERDICT_NOT_ON_THIS_NODE;
@@ -140,7 +143,7 @@ void
 team_order (TeamNode *node,
             CsOrder  *order)
 {
-  static const char *const words[] = { "ONLINE", "OFFLINE", "TERMINATE", "CANCEL", "UPDATE", "CLOSE", "PROBE" };
+  static const char *const words[] = { "ONLINE", "OFFLINE", "TERMINATE", "CANCEL", "UPDATE", "CLOSE", "PROBE", "PROMOTE", "DEMOTE", "NOTIFY" };
   Team *self = node->team;
   TeamMonitor *monitor = monitor_of (node, order->resource_id);
 
@@ -151,6 +154,9 @@ team_order (TeamNode *node,
       team_probe (node, order);
       return;
     }
+  team_roles_order (node, monitor, order);
+  if (cs_order_kind_is_role (order->kind))
+    return;
   team_probe_take (node, monitor, order);
   monitor->is_confirmed = order->config != NULL && g_variant_lookup (order->config, "Confirmed", "b", NULL);
   switch (order->kind)
@@ -196,6 +202,16 @@ team_attach (TeamNode *node)
   cs_engine_report (node->engine, settled, &node->team->now);
 }
 
+void
+team_monitor_fail (TeamNode    *node,
+                   TeamMonitor *monitor)
+{
+  g_assert_cmpint (monitor->state, ==, MONITOR_UP);
+  monitor->is_failing = TRUE;
+  report (node, CS_REPORT_FAILED, monitor, CS_RESOURCE_FAILED, "died");
+  begin_turn (node, monitor, MONITOR_STOPPING, 5);
+}
+
 /* A check finds the resource failed. */
 void
 team_fail (Team       *self,
@@ -203,13 +219,8 @@ team_fail (Team       *self,
            const char *name)
 {
   TeamNode *node = &self->nodes[number - 1];
-  CsResource *resource = team_resource (self, number, name);
-  TeamMonitor *monitor = monitor_of (node, resource->id);
-
-  g_assert_cmpint (monitor->state, ==, MONITOR_UP);
-  monitor->is_failing = TRUE;
-  report (node, CS_REPORT_FAILED, monitor, CS_RESOURCE_FAILED, "died");
-  begin_turn (node, monitor, MONITOR_STOPPING, 5);
+  
+  team_monitor_fail (node, monitor_of (node, cs_resource_get_part_on (team_resource (self, number, name), node->id)->id));
 }
 
 /* Its monitor dies and leaves something behind. */
@@ -220,7 +231,7 @@ team_lose (Team       *self,
            gboolean    is_culprit)
 {
   TeamNode *node = &self->nodes[number - 1];
-  TeamMonitor *monitor = monitor_of (node, team_resource (self, number, name)->id);
+  TeamMonitor *monitor = monitor_of (node, cs_resource_get_part_on (team_resource (self, number, name), node->id)->id);
   g_autoptr(CsReport) lost = cs_report_new (CS_REPORT_LOST, monitor->id, monitor->run);
 
   team_note (self, "the monitor of %s on %s dies", name, node->name);
@@ -238,6 +249,7 @@ team_check (Team *self)
 {
   g_autoptr(GHashTable) running = g_hash_table_new (g_str_hash, g_str_equal);
 
+  team_roles_check (self);
   for (guint i = 0; i < self->n_nodes && !self->is_taken_over; i++)
     {
       GHashTableIter iter;
@@ -267,7 +279,12 @@ team_runs_on (Team       *self,
 
   for (guint i = 0; i < self->n_nodes && id == NULL; i++)
     if (self->nodes[i].model != NULL)
-      id = cs_model_find (self->nodes[i].model, CS_OBJECT_RESOURCE, name);
+      {
+        CsResource *resource = team_resource (self, i + 1, name);
+
+        if (resource != NULL)
+          id = g_strdup (resource->parts->len > 0 ? ((CsResource *) resource->parts->pdata[0])->id : resource->id);
+      }
   for (guint i = 0; i < self->n_nodes; i++)
     {
       TeamMonitor *monitor = id != NULL ? g_hash_table_lookup (self->nodes[i].monitors, id) : NULL;

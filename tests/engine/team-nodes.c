@@ -156,7 +156,7 @@ team_start_engine (TeamNode *node,
                    guint64   revision)
 {
   Team *self = node->team;
-  g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed ("{'Name': <'app'>, 'DisplayName': <'App'>, 'Module': <'/app.so'>, 'CanProbe': <%b>}", self->has_probes));
+  g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed ("{'Name': <'app'>, 'DisplayName': <'App'>, 'Module': <'/app.so'>, 'CanProbe': <%b>, 'CanPromote': <true>}", self->has_probes));
   g_autoptr(CsMembership) nobody = cs_membership_new ();
   CsLoop loop;
 

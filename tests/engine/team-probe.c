@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-clone.h"
 #include "team.h"
 
 /* Copies that the cluster did not start, and the probes that find them. */
@@ -26,7 +27,7 @@ void
 team_stray (Team *self, guint number, const char *name, CsProbeResult result)
 {
   TeamNode *node = &self->nodes[number - 1];
-  const char *id = team_resource (self, number, name)->id;
+  const char *id = cs_resource_get_part_on (team_resource (self, number, name), node->id)->id;
   TeamMonitor *monitor = g_hash_table_lookup (node->monitors, id);
 
   if (monitor != NULL && monitor->state != MONITOR_DOWN)
@@ -47,7 +48,9 @@ has_stray (TeamNode *node, const char *id)
 gboolean
 team_has_stray (Team *self, guint number, const char *name)
 {
-  return has_stray (&self->nodes[number - 1], team_resource (self, number, name)->id);
+  TeamNode *node = &self->nodes[number - 1];
+
+return has_stray (node, cs_resource_get_part_on (team_resource (self, number, name), node->id)->id);
 }
 
 static void

@@ -123,6 +123,8 @@ team_free (Team *self)
   g_clear_pointer (&self->result, g_variant_unref);
   if (self->trace != NULL)
     g_string_free (self->trace, TRUE);
+  if (self->steps != NULL)
+    g_string_free (self->steps, TRUE);
   g_free (self->violation);
   g_free (self);
 }

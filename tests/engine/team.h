@@ -35,6 +35,13 @@ typedef enum
   FENCE_IS_MUTE,  /* no answer ever comes */
 } TeamFence;
 
+typedef enum
+{
+  PROMOTION_WORKS,
+  PROMOTION_IS_REFUSED, /* it stays a replica */
+  PROMOTION_BREAKS,     /* it may be a primary, and is terminated */
+} TeamPromotion;
+
 /* What a node's resource monitor has of a resource. */
 typedef struct
 {
@@ -45,6 +52,10 @@ typedef struct
   gboolean is_stray;      /* it is stopping a copy that the cluster did not start */
   guint64 run;
   guint generation;
+  char name[32];        /* of an instance of a clone: the resource's name */
+  guint max_primaries;
+  CsRole role;          /* CS_ROLE_UNKNOWN from the order to promote or demote until it is done */
+  gint64 busy_until_us; /* with role orders */
 } TeamMonitor;
 
 typedef struct
@@ -83,6 +94,10 @@ typedef struct
   GHashTable *stuck;      /* set of names of resources that cannot be stopped here */
   GHashTable *refused;    /* likewise, and say that trying here is useless */
   GHashTable *strays;     /* id -> CsProbeResult: copies that the cluster did not start */
+  TeamPromotion promotion;
+  gboolean cannot_demote;
+  gboolean strays_are_primaries;
+  guint notify_ms;       /* if not 0, notifications take so long, and fail */
   gboolean cannot_probe;  /* like version 0.1 */
   gboolean is_mute;       /* its probes hang until this is reset */
   char **types;
@@ -135,6 +150,7 @@ struct _Team
   gint64 leads_since_us;
   guint64 chaos;          /* state of random numbers that delays are drawn from; 0: they are as given */
   gboolean has_probes;    /* the resource type can be probed; set it before the nodes start */
+  GString *steps;        /* (nullable): the orders to instances of clones, a line each */
   guint adoptions;
   guint doubled;          /* starts while a stray copy ran */
   gboolean has_leases;    /* FALSE: a deliberate fault: they never end */
@@ -202,10 +218,18 @@ void      team_go_on        (TeamNode *node, const char *basis);
 void      team_monitor_free (gpointer data);
 void      team_order        (TeamNode *node, CsOrder *order);
 void      team_attach       (TeamNode *node);
+void        team_monitor_fail (TeamNode *node, TeamMonitor *monitor);
 void      team_fail         (Team *self, guint number, const char *name);
 void      team_lose         (Team *self, guint number, const char *name, gboolean is_culprit);
 void      team_check        (Team *self);
 const char *team_runs_on    (Team *self, const char *name);
+
+/* team-roles.c */
+void        team_roles_order    (TeamNode *node, TeamMonitor *monitor, const CsOrder *order);
+guint       team_roles_count    (TeamNode *node, const char *name);
+void        team_roles_check    (Team *self);
+char       *team_list_primaries (Team *self, const char *name);
+char       *team_list_instances (Team *self, const char *name);
 
 /* team-probe.c */
 void      team_stray        (Team *self, guint number, const char *name, CsProbeResult result);

@@ -27,4 +27,7 @@ gboolean cs_gate_keep_secrets (CsGate *gate, CsTransaction *change);
 void cs_gate_remember_marks (CsGate *gate, CsTransaction *change);
 gboolean cs_gate_authorize (CsGate *gate);
 
+/* cs-gate-clones.c */
+gboolean cs_gate_check_clones (CsGate *gate, CsTransaction *change);
+
 G_END_DECLS

@@ -9,6 +9,7 @@
 #include "cs-engine-state.h"
 #include "cs-failure.h"
 #include "cs-hearing.h"
+#include "cs-instances.h"
 #include "cs-local-state.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
@@ -62,15 +63,31 @@ begin_restart (CsEngine   *self,
                CsResource *resource)
 {
   begin_afresh (self, resource);
-  if (is_meant (self) && cs_ownership_is_mine (self, resource->group))
+  if (cs_instances_is_local (self, resource) && is_meant (self))
+    cs_instances_get_run (self, resource)->restart_due = cs_model_get_revision (self->model);
+  else if (cs_instances_is_local (self, resource))
+    cs_instances_get_run (self, resource)->restarted = cs_model_get_revision (self->model);
+  else if (is_meant (self) && cs_ownership_is_mine (self, resource->group) && !resource->is_role)
     cs_engine_resource_run (resource)->is_restart_asked = resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING;
+}
+
+/* In a clone, only one instance fails: that of the primary, or else the first. */
+static gboolean
+is_spared (CsResource *resource)
+{
+  CsGroup *clone = resource->group->clone;
+  const char *node = clone != NULL ? cs_group_get_shown_owner (clone) : "";
+
+  for (guint i = 0; clone != NULL && i < clone->instances->len && *node == '\0'; i++)
+    node = cs_group_get_owner (clone->instances->pdata[i]);
+  return clone != NULL && (resource->is_role || !g_str_equal (node, cs_group_get_owner (resource->group)));
 }
 
 static void
 begin_failure (CsEngine   *self,
                CsResource *resource)
 {
-  if (!is_meant (self) || !cs_ownership_is_mine (self, resource->group) || resource->state != CS_RESOURCE_ONLINE)
+  if (!is_meant (self) || !cs_ownership_is_mine (self, resource->group) || resource->state != CS_RESOURCE_ONLINE || is_spared (resource))
     return;
   cs_engine_resource_run (resource)->is_failure_asked = TRUE;
   cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, _("simulating a failure"));
@@ -114,6 +131,7 @@ of_group (CsEngine   *self,
       return;
     }
   cs_engine_group_run (group)->is_cold_held = FALSE;
+  cs_engine_group_run (group)->asked_us = self->now.steady_us;
   cs_timers_clear (self->timers, CS_TIMER_START, group->id);
   for (guint i = 0; i < group->resources->len; i++)
     begin_afresh (self, group->resources->pdata[i]);

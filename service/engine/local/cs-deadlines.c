@@ -48,6 +48,8 @@ next_of (CsEngine     *self,
   CsGroup *group = cs_model_get_group (self->model, id);
   CsResource *resource = cs_model_get_resource (self->model, id);
 
+  if ((group != NULL && group->clone != NULL) || (resource != NULL && resource->definition != NULL))
+    return 0; /* the setting belongs to the clone */
   if (kind == CS_OBJECT_CLUSTER)
     return cs_properties_get_uint64 (cs_model_get_cluster (self->model), CS_CLUSTER_MAINTENANCE_UNTIL);
   if (kind == CS_OBJECT_NODE && node != NULL)

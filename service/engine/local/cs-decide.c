@@ -3,6 +3,8 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone-placement.h"
+#include "cs-clone.h"
 #include "cs-decide.h"
 #include "cs-engine-state.h"
 #include "cs-lease-expiry.h"
@@ -48,7 +50,7 @@ may_host (CsEngine   *self,
   CsNode *node = owner_of (self, resource);
 
   if (node == NULL)
-    return !cs_presence_is_alone (self);
+    return !cs_presence_is_alone (self) || resource->definition != NULL || cs_resource_is_cloned (resource);
   return !(self->shutdown->is_begun && node->is_local) && !cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED);
 }
 
@@ -265,7 +267,7 @@ node_forbids (CsEngine   *self,
   char *excluded;
 
   if (node == NULL)
-    return g_strdup (_("the group has no owner"));
+    return cs_resource_is_cloned (resource) ? NULL : g_strdup (_("the group has no owner"));
   if (!node->is_up)
     return g_strdup_printf (_("node “%s” is not up"), cs_node_get_name (node));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
@@ -295,6 +297,8 @@ owner_forbids (CsEngine *self,
 {
   CsNode *target = cs_model_get_node (self->model, cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO));
 
+  if (cs_ownership_is_released (group))
+    return g_strdup (cs_properties_get_string (&group->properties, CS_GROUP_MOVE_REASON));
   if (cs_ownership_is_moving (group))
     return g_strdup_printf (_("the group is moving to node “%s” (%s)"), target != NULL ? cs_node_get_name (target) : "",
                             cs_properties_get_string (&group->properties, CS_GROUP_MOVE_REASON));
@@ -396,6 +400,8 @@ cs_decide_may_start (CsEngine    *self,
     *why_not = node_forbids (self, resource);
   if (*why_not == NULL)
     *why_not = waiting_for (self, resource);
+  if (*why_not == NULL && resource->is_role)
+    *why_not = cs_clone_placement_why_no_promotion (self, resource);
   if (*why_not == NULL && !cs_decide_may_stop (self, resource))
     *why_not = g_strdup (_("waiting for its dependents to stop"));
   return *why_not == NULL;

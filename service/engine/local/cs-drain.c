@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-drain.h"
 #include "cs-due.h"
@@ -91,14 +92,20 @@ look_at_group (CsEngine    *self,
       drain->n_moving++;
       return;
     }
-  if (cs_group_is_held (group) || !cs_placement_choose (placement, group, CS_PLACE_BEST, cs_group_get_owner (group), &place))
+  /* An instance stays until its primary role has left, and that counts for both. */
+  if (group->part == CS_PART_INSTANCE && cs_clone_get_primary (group->clone, group->node) != NULL)
+    return;
+  if (cs_group_is_held (group) || (!cs_placement_choose (placement, group, CS_PLACE_BEST, cs_group_get_owner (group), &place) && group->part != CS_PART_INSTANCE))
     {
       drain->n_left += group->resources->len > 0 ? 1 : 0;
       return;
     }
   if (drain->change == NULL)
     drain->change = cs_engine_new_change (self, NULL);
-  send_one (self, drain->change, placement, group, &place, why);
+  if (place.node == NULL)
+    cs_ownership_send (self, drain->change, group, NULL, why);
+  else
+    send_one (self, drain->change, placement, group, &place, why);
   drain->n_moving++;
 }
 
@@ -151,7 +158,7 @@ cs_drain_look (CsEngine *self)
     return;
   self->due->drain = FALSE;
   placement = cs_placement_new (self, NULL);
-  groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   g_ptr_array_sort (groups, cs_engine_compare_priorities);
   for (guint i = 0; i < groups->len; i++)
     if (cs_ownership_is_mine (self, groups->pdata[i]))
@@ -171,7 +178,7 @@ cs_drain_forget (CsEngine      *self,
                  CsTransaction *change,
                  CsNode        *node)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
   cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "Drain");
   for (guint i = 0; i < groups->len; i++)

@@ -220,7 +220,7 @@ cs_failback_look (CsEngine *self)
   if (!self->due->failback || cs_presence_is_alone (self) || !self->is_settled || self->shutdown->is_begun)
     return;
   self->due->failback = FALSE;
-  groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   placement = cs_placement_new (self, NULL);
   for (guint i = 0; i < groups->len; i++)
     {

@@ -6,6 +6,7 @@
 #include "cs-engine-state.h"
 #include "cs-gossip.h"
 #include "cs-hearing.h"
+#include "cs-instance-gossip.h"
 #include "cs-ownership.h"
 #include "cs-probe-gossip.h"
 #include "cs-retry.h"
@@ -161,6 +162,7 @@ cs_hearing_receive (CsEngine      *self,
   Heard *heard;
 
   cs_probes_hear (self, node, status);
+  cs_instance_gossip_hear (self, node, status);
   if (!g_variant_is_of_type (status, G_VARIANT_TYPE_VARDICT) || !g_variant_lookup (status, "incarnation", "t", &incarnation) ||
       !g_variant_lookup (status, "number", "t", &number) || !g_variant_lookup (status, "complete", "b", &is_complete))
     return;

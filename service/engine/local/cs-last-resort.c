@@ -35,7 +35,7 @@ end (CsEngine     *self,
 static gboolean
 is_any_stopping (CsEngine *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   for (guint i = 0; i < resources->len; i++)
     if (cs_engine_resource_run (resources->pdata[i])->here == CS_RESOURCE_OFFLINE_PENDING)

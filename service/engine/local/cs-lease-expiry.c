@@ -90,7 +90,7 @@ cs_lease_ended (CsEngine *self)
   self->lease->runs_on = cs_lease_may_run_on (self) && !cs_self_fencing_is_counted_on (self);
   self->lease->is_over = TRUE;
   self->lease->terminated_us = self->is_settled ? self->now.steady_us : 0;
-  groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   for (guint i = 0; i < groups->len && !cs_lease_runs_on (self); i++)
     {
       CsGroup *group = groups->pdata[i];

@@ -29,7 +29,7 @@ update_group (CsEngine *self, CsGroup *group)
 static void
 update_cluster (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     update_group (self, groups->pdata[i]);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cs-action.h"
+#include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
@@ -57,11 +58,11 @@ cs_monitoring_load_durations (CsEngine   *self,
                               CsResource *resource)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autofree char *key = g_strconcat ("/durations/", resource->id, NULL);
+  g_autofree char *key = g_strconcat ("/durations/", cs_resource_get_definition (resource)->id, NULL);
   GVariant *value = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
   g_autoptr(GVariant) online = NULL, offline = NULL;
 
-  if (value == NULL || !g_variant_is_of_type (value, G_VARIANT_TYPE ("(auau)")))
+  if (value == NULL || resource->is_role || !g_variant_is_of_type (value, G_VARIANT_TYPE ("(auau)")))
     return;
   g_variant_get (value, "(@au@au)", &online, &offline);
   unpack_durations (&run->starts, online);
@@ -76,7 +77,7 @@ note_duration (CsEngine   *self,
   CsResourceRun *run = cs_engine_resource_run (resource);
   CsDurations *durations = online ? &run->starts : &run->stops;
   guint expected_ms = cs_monitoring_expected_ms (resource, online);
-  g_autofree char *key = g_strconcat ("/durations/", resource->id, NULL);
+  g_autofree char *key = g_strconcat ("/durations/", cs_resource_get_definition (resource)->id, NULL);
   guint ms;
 
   if (run->order_us == 0)
@@ -234,8 +235,8 @@ static void
 separate_culprit (CsEngine   *self,
                   CsResource *resource)
 {
-  g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, "SeparateMonitor");
-  g_autofree char *name_key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, "Name");
+  g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE, cs_resource_get_definition (resource)->id, "SeparateMonitor");
+  g_autofree char *name_key = cs_engine_key (CS_OBJECT_RESOURCE, cs_resource_get_definition (resource)->id, "Name");
   CsTransaction *change;
 
   if (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_SEPARATE_MONITOR))
@@ -358,7 +359,7 @@ cs_monitoring_report (CsEngine *self,
 
   if (report->resource_id != NULL && report->kind == CS_REPORT_STATE && is_nothing (report->state))
     g_hash_table_remove (self->watch->strangers, report->resource_id);
-  if (resource == NULL)
+  if (resource == NULL || cs_resource_is_cloned (resource))
     {
       handle_stranger (self, report);
       return;

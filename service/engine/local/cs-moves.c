@@ -98,6 +98,28 @@ hand_over (CsEngine *self,
   cs_moves_commit (self, group, change);
 }
 
+/* A part of a clone has stopped, and the coordinator decides where it runs next. */
+static void
+let_go (CsEngine *self,
+        CsGroup  *group)
+{
+  CsTransaction *change = cs_engine_new_change (self, NULL);
+  const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (group));
+  const char *why = cs_properties_get_string (&group->properties, CS_GROUP_MOVE_REASON);
+  gboolean is_instance = group->part == CS_PART_INSTANCE;
+  g_autofree char *message = g_strdup_printf (is_instance ? _("Group “%s” no longer has an instance on node “%s”: %s")
+                                                          : _("Group “%s” no longer has its primary on node “%s”: %s"),
+                                              cs_group_get_name (group), node, why);
+
+  cs_engine_send_record (self);
+  cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
+  cs_ownership_give (self, change, group, NULL);
+  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_INFO, is_instance ? "instance-removed" : "primary-released",
+                                                  group->path, cs_group_get_name (group), NULL,
+                                                  g_variant_new_parsed (is_instance ? "{'instance': <%s>}" : "{'instance': <%s>, 'node': <''>}", node), message));
+  cs_moves_commit (self, group, change);
+}
+
 /* The way is barred. */
 static void
 turn_back (CsEngine   *self,
@@ -135,7 +157,7 @@ cs_moves_check_target (CsEngine *self,
   g_autoptr(CsPlacement) placement = NULL;
   g_autofree char *why_not = NULL;
 
-  if (!cs_ownership_is_moving (group) || cs_engine_group_run (group)->is_change_asked)
+  if (!cs_ownership_is_moving (group) || cs_ownership_is_released (group) || cs_engine_group_run (group)->is_change_asked)
     return;
   placement = cs_placement_new (self, NULL);
   why_not = target == NULL ? g_strdup (_("the node no longer exists")) : cs_placement_why_not (placement, group, target);
@@ -154,6 +176,10 @@ cs_moves_look (CsEngine *self,
 {
   if (!cs_ownership_is_moving (group) || cs_engine_group_run (group)->is_change_asked)
     return;
-  if (self->is_settled && is_all_down (group)) /* before, what has not been found yet only looks down */
+  if (!self->is_settled || !is_all_down (group)) /* before, what has not been found yet only looks down */
+    return;
+  if (cs_ownership_is_released (group))
+    let_go (self, group);
+  else
     hand_over (self, group, get_target (self, group));
 }

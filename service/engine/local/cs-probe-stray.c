@@ -3,6 +3,8 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone-placement.h"
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-lease.h"
@@ -70,6 +72,8 @@ must_stop (CsEngine *self, CsResource *resource)
 
   if (!cs_probe_is_desired (resource) || cs_probe_get_entry (self, resource)->is_rejected)
     return TRUE;
+  if (owner == NULL && cs_resource_is_instance (resource))
+    return cs_clone_placement_is_refused (self, resource->group);
   if (owner == NULL || cs_ownership_is_mine (self, resource->group) || cs_ownership_is_free (self, resource->group))
     return FALSE;
   if (!owner->is_up) /* it may still be running the resource */

@@ -141,6 +141,8 @@ note_event (CsEngine *self, GVariant *event)
   /* A stray copy can be the reason why every start fails. The retry does not wait for the answers. */
   if (resource != NULL)
     probe_everywhere (self, resource, g_str_equal (kind, CS_PROBE_REQUESTED));
+  for (guint i = 0; resource != NULL && i < resource->parts->len; i++)
+    probe_everywhere (self, resource->parts->pdata[i], g_str_equal (kind, CS_PROBE_REQUESTED));
 }
 
 /* A log entry was applied. */
@@ -184,7 +186,7 @@ cs_probes_start (CsEngine *self)
 void
 cs_probes_note_types (CsEngine *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   for (guint i = 0; i < resources->len; i++)
     {
@@ -204,7 +206,7 @@ cs_probes_note_types (CsEngine *self)
 static void
 probe_all_here (CsEngine *self, gboolean is_awaited)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   for (guint round = 0; round < 2; round++)
     for (guint i = 0; i < resources->len; i++)

@@ -8,6 +8,7 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-failure.h"
+#include "cs-instance.h"
 #include "cs-local-state.h"
 #include "cs-monitoring.h"
 #include "cs-moves.h"
@@ -17,6 +18,7 @@
 #include "cs-reconcile.h"
 #include "cs-remains.h"
 #include "cs-retry-state.h"
+#include "cs-roles.h"
 #include "cs-run.h"
 
 /* Brings the resources of a group that this node owns to their desired state. */
@@ -54,6 +56,8 @@ look_at_stopped (CsEngine *self, CsResource *resource)
         cs_engine_set_reason (self, resource, why_not);
       return;
     }
+  if (!cs_instance_may_start (self, resource))
+    return;
   cs_engine_set_state (self, resource, CS_RESOURCE_ONLINE_PENDING, NULL);
   cs_engine_give_order (self, resource, CS_ORDER_ONLINE);
 }
@@ -64,6 +68,8 @@ look_at_running (CsEngine *self, CsResource *resource)
   gboolean is_starting = resource->state == CS_RESOURCE_ONLINE_PENDING;
 
   if (!self->is_settled || cs_decide_stays (self, resource) || !cs_decide_may_stop (self, resource) || !cs_providers_may_stop (self, resource->group))
+    return;
+  if (!is_starting && !cs_instance_may_stop (self, resource))
     return;
   cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, NULL);
   cs_engine_give_order (self, resource, is_starting ? CS_ORDER_TERMINATE : CS_ORDER_OFFLINE);
@@ -113,6 +119,8 @@ cs_reconcile_group (CsEngine *self, CsGroup *group)
   run->touched = g_ptr_array_new ();
   run->is_dirty_whole = FALSE;
   assign_owner (self, group);
+  if (group->part == CS_PART_PRIMARY && self->is_settled)
+    cs_roles_adopt (self, group);
   self->runs->mark++;
   for (guint i = 0; i < these->len; i++)
     look_at (self, these->pdata[i]);

@@ -134,6 +134,11 @@ gboolean
 cs_remains_are_none (CsEngine   *self,
                      CsResource *resource)
 {
+  for (guint i = 0; i < resource->parts->len; i++)
+    if (!cs_remains_are_none (self, resource->parts->pdata[i]))
+      return FALSE;
+  if (resource->parts->len > 0)
+    return TRUE;
   if (resource->state != CS_RESOURCE_FAILED)
     return resource->state == CS_RESOURCE_OFFLINE;
   return cs_local_state_is_shown (self, resource) ? !cs_engine_resource_run (resource)->is_left : resource->monitor_process != 0 || !cs_decide_wants (self, resource);

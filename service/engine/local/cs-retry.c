@@ -243,7 +243,7 @@ cs_retry_note_remote_give_up (CsEngine *self, CsGroup *group)
 void
 cs_retry_note_remote_change (CsEngine *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   for (guint i = 0; i < resources->len; i++)
     bring_forward (self, resources->pdata[i], FALSE);
@@ -266,7 +266,7 @@ is_any_pending (GPtrArray *resources)
 void
 cs_retry_note_machine_change (CsEngine *self, gboolean may_be_own)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   if (may_be_own && is_any_pending (resources))
     return;

@@ -56,7 +56,7 @@ gboolean
 cs_self_fencing_has_group (CsEngine *self,
                            guint    *terminate_ms)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   guint longest_ms = 0;
 
   for (guint i = 0; i < groups->len; i++)

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-admission.h"
+#include "cs-clone-decide.h"
 #include "cs-commit.h"
 #include "cs-coordinator.h"
 #include "cs-decision.h"
@@ -34,12 +35,26 @@ decided (CsEngine     *self,
     cs_due_coordinate_at (self, self->now.steady_us + TRY_AGAIN_US);
 }
 
+static void
+decide (CsDecision *decision)
+{
+  cs_admission_decide (decision);
+  cs_self_fencing_decide (decision);
+  cs_fencing_decide_stopped (decision);
+  cs_node_loss_decide (decision);
+  cs_clone_decide (decision);
+  cs_fencing_decide (decision);
+  cs_drain_decide (decision);
+  if (decision->change == NULL)
+    cs_relocation_decide (decision);
+}
+
 void
 cs_coordinator_look (CsEngine *self)
 {
   CsDecision decision = { self };
 
-  if (!self->due->coordinator || self->coordinator->is_deciding || !self->is_started || !cs_presence_leads (self) || !cs_shutdown_still_decides (self))
+  if (!self->due->coordinator || self->coordinator->is_deciding || !self->is_started || !(cs_presence_leads (self) || cs_presence_is_alone (self)) || !cs_shutdown_still_decides (self))
     return;
   self->due->coordinator = FALSE;
   self->due->coordinator_us = G_MAXINT64;
@@ -48,14 +63,10 @@ cs_coordinator_look (CsEngine *self)
   decision.lost = g_hash_table_new (g_str_hash, g_str_equal);
   decision.stopped = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
   decision.required = g_hash_table_new (g_str_hash, g_str_equal);
-  cs_admission_decide (&decision);
-  cs_self_fencing_decide (&decision);
-  cs_fencing_decide_stopped (&decision);
-  cs_node_loss_decide (&decision);
-  cs_fencing_decide (&decision);
-  cs_drain_decide (&decision);
-  if (decision.change == NULL)
-    cs_relocation_decide (&decision);
+  if (cs_presence_is_alone (self))
+    cs_clone_decide (&decision);
+  else
+    decide (&decision);
   if (decision.change != NULL)
     {
       self->coordinator->is_deciding = TRUE;

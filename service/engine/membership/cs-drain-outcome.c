@@ -13,7 +13,7 @@
 static guint
 count_left (CsEngine *self, CsNode *node)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   guint count = 0;
 
   for (guint i = 0; i < groups->len; i++)

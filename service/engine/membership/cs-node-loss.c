@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-clone.h"
 #include "cs-decision.h"
 #include "cs-dictionary.h"
 #include "cs-due.h"
@@ -82,6 +83,16 @@ why_free (CsDecision  *self,
     return g_str_equal (cs_properties_get_string (&owner->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_DOWN) ? "left-in-order"
                                                                                                           : cs_properties_get_string (&owner->properties, CS_NODE_STOPPED_BY);
   return may_take (self, group, owner) ? "policy" : NULL;
+}
+
+/* Returns the evidence that nobody runs @group, or NULL if its owner may. */
+const char *
+cs_node_loss_why_free (CsDecision *self,
+                       CsGroup    *group)
+{
+  CsPlaceCase which;
+
+  return why_free (self, group, cs_model_get_node (self->engine->model, cs_group_get_owner (group)), &which);
 }
 
 static void
@@ -192,6 +203,7 @@ cs_node_loss_decide (CsDecision *self)
     {
       if (self->is_cold)
         hold_cold (self, groups->pdata[i]);
-      place_group (self, placement, groups->pdata[i]);
+      if (!cs_group_is_clone (groups->pdata[i]))
+        place_group (self, placement, groups->pdata[i]);
     }
 }

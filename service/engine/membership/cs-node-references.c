@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-names.h"
 #include "cs-node-references.h"
@@ -81,6 +82,16 @@ rewrite_group (CsEngine *self, CsTransaction *change, CsGroup *group, const char
         cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, cs_group_specs[single[i]].name);
     }
   forget_failovers (self, change, group, node);
+  for (guint i = 0; cs_group_is_clone (group) && i < group->primaries->len; i++)
+    for (gsize j = 0; j < G_N_ELEMENTS (single); j++)
+      if (g_str_equal (cs_properties_get_string (&((CsGroup *) group->primaries->pdata[i])->properties, single[j]), node))
+        cs_ownership_drop (self, change, CS_OBJECT_GROUP, ((CsGroup *) group->primaries->pdata[i])->id, cs_group_specs[single[j]].name);
+  if (cs_group_is_clone (group))
+    {
+      g_autofree char *key = cs_engine_key (CS_OBJECT_GROUP, cs_clone_get_instance (group, node)->id, NULL);
+
+      cs_transaction_delete_tree (change, key);
+    }
 }
 
 static void

@@ -76,8 +76,10 @@ greet_newcomers (CsEngine *self, const CsMembership *before)
       CsMember *member = self->presence->membership->members->pdata[i];
       CsMember *known = before != NULL ? cs_membership_find (before, member->node) : NULL;
 
-      if (known == NULL || known->incarnation != member->incarnation)
-        self->gossip->sends_all = TRUE;
+      if (known != NULL && known->incarnation == member->incarnation)
+        continue;
+      self->gossip->sends_all = TRUE;
+      self->presence->joined_us = self->now.steady_us;
     }
 }
 

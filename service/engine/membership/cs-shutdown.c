@@ -64,7 +64,7 @@ cs_shutdown_still_decides (CsEngine *self)
 static gboolean
 is_group_leaving (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
   if (self->drain->is_sending || (self->due->drain && !self->shutdown->is_cluster_wide))
     return TRUE;

@@ -39,7 +39,7 @@ sum_priorities (CsEngine   *self,
                 const char *node,
                 guint      *failed)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   guint sum = 0, failed_sum = 0;
 
   for (guint i = 0; i < groups->len; i++)

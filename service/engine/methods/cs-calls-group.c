@@ -12,6 +12,7 @@
 #include "cs-calls-values.h"
 #include "cs-calls.h"
 #include "cs-checkpoint.h"
+#include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-jobs.h"
@@ -21,6 +22,7 @@
 #include "cs-ownership-change.h"
 #include "cs-phrase.h"
 #include "cs-remains.h"
+#include "cs-runtime.h"
 
 static CsGroup *
 group_of (CsEngine  *self,
@@ -65,9 +67,13 @@ ask_afresh (CsEngine      *self,
             CsTransaction *change,
             CsRequest     *request)
 {
+  CsGroup *group = group_of (self, request);
+
   cs_asked_add (self, change, CS_OBJECT_GROUP, request->object_id, CS_ASKED_AFRESH);
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, request->object_id, "ColdHeld");
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, request->object_id, "Failovers");
+  for (guint i = 0; cs_group_is_clone (group) && i < group->primaries->len; i++)
+    cs_ownership_drop (self, change, CS_OBJECT_GROUP, ((CsGroup *) group->primaries->pdata[i])->id, "Failovers");
 }
 
 void
@@ -153,6 +159,7 @@ cs_method_group_delete (CsEngine  *self,
   change->summary = g_strdup_printf (_("Group “%s” deleted"), cs_group_get_name (group));
   cs_names_release (self, change, CS_OBJECT_GROUP, group->id);
   cs_transaction_delete_tree (change, group_key);
+  cs_runtime_clear_parts (change, cs_model_get_tree (self->model), group->id);
   cs_transaction_add_condition (change, CS_CONDITION_UNCHANGED_SINCE, group_key, NULL, cs_model_get_revision (self->model));
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }

@@ -189,7 +189,7 @@ release_groups (CsEngine      *self,
                 CsNode        *node,
                 const char    *successor)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     {
@@ -214,7 +214,7 @@ check_evict (CsEngine  *self,
              CsNode    *node,
              gboolean   is_replaced)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE), groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE), groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   const char *name = cs_node_get_name (node);
   CsResource *bound = is_replaced ? NULL : find_bound (self, node);
   guint owned = 0;

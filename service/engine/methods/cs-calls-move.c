@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-calls-move.h"
 #include "cs-calls-submit.h"
+#include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
@@ -25,7 +26,8 @@ refuse (CsRequest  *request,
         CsGroup    *group,
         const char *why)
 {
-  cs_request_return_new_error (request, CLUSTER_ERROR_NOT_POSSIBLE_OWNER, _("Group “%s” cannot move: %s"), cs_group_get_name (group), why);
+  cs_request_return_new_error (request, CLUSTER_ERROR_NOT_POSSIBLE_OWNER,
+                               group->clone != NULL ? _("Group “%s” cannot switch over: %s") : _("Group “%s” cannot move: %s"), cs_group_get_name (group), why);
 }
 
 /* The node that is named, when it can own the group. */
@@ -50,7 +52,8 @@ take_named (CsEngine    *self,
     why_not = cs_colocation_why_not (placement, group, place->node);
   if (why_not == NULL)
     return TRUE;
-  text = g_strdup_printf (_("node “%s” cannot run it: %s"), cs_node_get_name (place->node), why_not);
+  text = g_strdup_printf (group->clone != NULL ? _("node “%s” cannot be promoted: %s") : _("node “%s” cannot run it: %s"),
+                          cs_node_get_name (place->node), why_not);
   refuse (request, group, text);
   return FALSE;
 }
@@ -93,7 +96,8 @@ add_event (CsEngine      *self,
            CsPlace       *place,
            const char    *kind)
 {
-  g_autofree char *message = g_strdup_printf (_("Move to node “%s” requested"), cs_node_get_name (place->node));
+  g_autofree char *message = g_strdup_printf (group->clone != NULL ? _("Promotion of node “%s” requested") : _("Move to node “%s” requested"),
+                                              cs_node_get_name (place->node));
   GVariantDict inputs;
 
   if (request->plan)
@@ -106,6 +110,40 @@ add_event (CsEngine      *self,
   g_variant_dict_insert (&inputs, "reason", "s", request->reason != NULL ? request->reason : "");
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, kind, group->path, cs_group_get_name (group), place->rule,
                                                   g_variant_dict_end (&inputs), message));
+}
+
+/* Returns the primary role that @request moves to @path, or NULL after refusing the request. */
+static CsGroup *
+choose_primary (CsEngine   *self,
+                CsRequest  *request,
+                CsGroup    *clone,
+                const char *path)
+{
+  const char *from = NULL;
+  CsGroup *primary = NULL;
+  CsNode *node;
+
+  if (!cs_group_is_promotable (clone))
+    {
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Group “%s” is not a clone with primaries"), cs_group_get_name (clone));
+      return NULL;
+    }
+  if (g_variant_lookup (request->options, "from", "&o", &from) || !g_str_equal (path, "/"))
+    {
+      node = cs_calls_find_node (self, request, from != NULL ? from : path);
+      if (node == NULL)
+        return NULL;
+      primary = cs_clone_get_primary (clone, node->id);
+      if (primary == NULL && from != NULL)
+        {
+          cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is not a primary of “%s”"),
+                                       cs_node_get_name (node), cs_group_get_name (clone));
+          return NULL;
+        }
+    }
+  if (primary == NULL)
+    primary = cs_clone_get_primary (clone, "");
+  return primary != NULL ? primary : clone->primaries->pdata[0];
 }
 
 static void
@@ -121,6 +159,10 @@ send (CsEngine    *self,
   const char *path;
 
   g_variant_get (request->parameters, "(&o)", &path);
+  if (cs_group_is_clone (group) || g_str_equal (request->method, "Promote"))
+    group = choose_primary (self, request, group, path);
+  if (group == NULL)
+    return;
   if (!g_str_equal (path, "/") && !take_named (self, request, placement, group, path, &place))
     return;
   if (place.node == NULL && !cs_placement_choose (placement, group, which, cs_group_get_owner (group), &place))
@@ -178,7 +220,7 @@ cs_calls_find_host (CsEngine      *self,
   g_autofree char *why_not = NULL;
   g_auto(CsPlace) place = { NULL };
 
-  if (cs_presence_is_alone (self) || group->state == CS_GROUP_ONLINE) /* what runs on a paused node stays */
+  if (cs_presence_is_alone (self) || cs_group_is_clone (group) || group->state == CS_GROUP_ONLINE) /* what runs on a paused node stays */
     return;
   placement = cs_placement_new (self, NULL);
   if (owner != NULL && !cs_ownership_is_free (self, group) && (why_not = cs_placement_why_not (placement, group, owner)) == NULL)

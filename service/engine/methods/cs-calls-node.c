@@ -20,7 +20,7 @@ static gboolean
 is_without_way_out (CsEngine *self,
                     CsNode   *node)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
   gboolean any = FALSE;
 
@@ -30,6 +30,8 @@ is_without_way_out (CsEngine *self,
       g_auto(CsPlace) place = { NULL };
 
       if (!g_str_equal (cs_group_get_owner (group), node->id) || group->state == CS_GROUP_OFFLINE)
+        continue;
+      if (group->part == CS_PART_INSTANCE) /* it just stops */
         continue;
       if (cs_placement_choose (placement, group, CS_PLACE_BEST, node->id, &place))
         return FALSE;
@@ -82,7 +84,7 @@ bring_back (CsEngine      *self,
             CsNode        *node,
             const char    *failback)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   gboolean is_required = FALSE;
 
   if (g_str_equal (failback, "none"))

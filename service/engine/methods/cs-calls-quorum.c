@@ -143,7 +143,7 @@ place_all (CsEngine   *self,
            GHashTable *down,
            GString    *text)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
   GVariantBuilder places;
 

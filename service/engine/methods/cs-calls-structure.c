@@ -7,6 +7,7 @@
 #include "cs-calls-submit.h"
 #include "cs-calls-values.h"
 #include "cs-checkpoint.h"
+#include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
@@ -110,7 +111,8 @@ cs_method_resource_move_to_group (CsEngine  *self,
 
   g_variant_get (request->parameters, "(&o)", &path);
   group = cs_path_parse (path, &kind, &id) && kind == CS_OBJECT_GROUP ? cs_model_get_group (self->model, id) : NULL;
-  if (group == NULL || resource->group == NULL || !g_str_equal (cs_group_get_owner (group), cs_group_get_owner (resource->group)))
+  if (group == NULL || resource->group == NULL || group->clone != NULL ||
+      (!g_str_equal (cs_group_get_owner (group), cs_group_get_owner (resource->group)) && !cs_group_is_clone (group) && !cs_resource_is_cloned (resource)))
     {
       cs_request_return_new_error (request, group == NULL ? CLUSTER_ERROR_NOT_FOUND : CLUSTER_ERROR_INVALID_STATE,
                                    group == NULL ? _("Group %s does not exist") : _("Group %s is owned by another node. Move "

@@ -10,6 +10,13 @@
 
 /* A group's recent failovers, which bar nodes and count against FailoverThreshold. */
 
+/* The instances of a clone share one record. Returns the id of the group that stores it. */
+static const char *
+get_keeper (CsGroup *group)
+{
+  return group->part == CS_PART_INSTANCE ? group->clone->id : group->id;
+}
+
 static gint64
 period_begin_us (CsEngine *self, CsGroup *group)
 {
@@ -91,7 +98,7 @@ cs_failover_note (CsEngine *self, CsTransaction *change, CsGroup *group, gboolea
     if (when > begin_us)
       g_variant_builder_add (&builder, "(xsb)", when, from, failed);
   g_variant_builder_add (&builder, "(xsb)", cs_agreed_time_get (self), cs_group_get_owner (group), has_failed);
-  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Failovers", g_variant_builder_end (&builder));
+  cs_engine_set (change, CS_OBJECT_GROUP, get_keeper (group), "Failovers", g_variant_builder_end (&builder));
 }
 
 static gboolean
@@ -123,5 +130,5 @@ cs_failover_take_back (CsEngine *self, CsTransaction *change, CsGroup *group)
 
       g_variant_builder_add_value (&builder, one);
     }
-  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Failovers", g_variant_builder_end (&builder));
+  cs_engine_set (change, CS_OBJECT_GROUP, get_keeper (group), "Failovers", g_variant_builder_end (&builder));
 }

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-clone-placement.h"
 #include "cs-colocation.h"
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
@@ -66,6 +67,8 @@ collect (CsPlacement     *self,
         why = g_strdup (_("it is the current owner"));
       else
         why = cs_placement_why_not (self, group, candidate.node);
+      if (why == NULL)
+        why = cs_clone_placement_why_not_yet (self->engine, group, candidate.node);
       if (why == NULL && which == CS_PLACE_FAILURE)
         why = cs_failover_why_not_again (self->engine, group, candidate.node);
       if (why != NULL)
@@ -257,6 +260,26 @@ candidate_with (GArray     *candidates,
   return NULL;
 }
 
+/* The list of the group breaks ties. */
+static CsNode *
+best_ranked (CsPlacement *self,
+             CsGroup     *primary,
+             GArray      *candidates)
+{
+  CsNode *best = NULL;
+  gint64 best_rank = G_MININT64;
+
+  for (guint i = 0; i < candidates->len; i++)
+    {
+      CsNode *node = g_array_index (candidates, Candidate, i).node;
+      gint64 rank = cs_clone_placement_rank (self->engine, primary, node);
+
+      best = rank > best_rank ? node : best;
+      best_rank = MAX (rank, best_rank);
+    }
+  return best;
+}
+
 static void
 pick (CsPlacement *self,
       CsGroup     *group,
@@ -269,6 +292,12 @@ pick (CsPlacement *self,
 {
   gboolean goes_down_the_list = which == CS_PLACE_FAILURE || (which == CS_PLACE_NODE_LOSS && n_preferred > 0);
 
+  if (group->part == CS_PART_PRIMARY)
+    {
+      place->node = best_ranked (self, group, candidates);
+      place->rule = "PromotionScore";
+      return;
+    }
   if (goes_down_the_list)
     {
       place->node = next_below (list, candidates, from);
@@ -291,7 +320,8 @@ pick (CsPlacement *self,
 }
 
 static char *
-say_why_not (GVariant *excluded)
+say_why_not (CsGroup  *group,
+             GVariant *excluded)
 {
   g_autoptr(GString) text = g_string_new (NULL);
   GVariantIter iter;
@@ -300,6 +330,8 @@ say_why_not (GVariant *excluded)
   g_variant_iter_init (&iter, excluded);
   while (g_variant_iter_next (&iter, "{&s&s}", &name, &why))
     g_string_append_printf (text, "%s“%s”: %s", text->len > 0 ? "; " : "", name, why);
+  if (group->part == CS_PART_PRIMARY)
+    return g_strdup_printf (_("no node can be promoted (%s)"), text->str);
   return g_strdup_printf (_("no node can run the group (%s)"), text->str);
 }
 
@@ -350,6 +382,6 @@ cs_placement_choose (CsPlacement *self,
   cs_dictionary_add (&inputs, "excluded", excluded);
   place->inputs = g_variant_ref_sink (g_variant_builder_end (&inputs));
   if (place->node == NULL)
-    place->why_not = say_why_not (excluded);
+    place->why_not = say_why_not (group, excluded);
   return place->node != NULL;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cs-anti-affinity.h"
+#include "cs-clone-placement.h"
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
 #include "cs-placement-rules.h"
@@ -114,7 +115,7 @@ count (CsPlacement *self)
   if (self->is_counted)
     return;
   self->is_counted = TRUE;
-  groups = cs_model_list (self->engine->model, CS_OBJECT_GROUP);
+  groups = cs_model_list_runnable (self->engine->model, CS_OBJECT_GROUP);
   for (guint i = 0; i < groups->len; i++)
     count_group (self, groups->pdata[i], cs_placement_get_place (self, groups->pdata[i]), 1);
 }
@@ -314,6 +315,8 @@ cs_placement_why_not (CsPlacement *self,
     why = cs_placement_rules_why_not (self->engine->model, group, node);
   if (why == NULL)
     why = why_rival_forbids (self, group, node);
+  if (why == NULL && group->part != CS_PART_NONE)
+    why = cs_clone_placement_why_not (self, group, node);
   return why;
 }
 

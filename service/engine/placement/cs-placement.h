@@ -36,6 +36,7 @@ typedef enum
  * @assigned: (nullable): CsGroup → id of the node that cs_placement_assign() has counted it on
  * @tagged: (nullable) (element-type CsGroup): the groups with AntiAffinity, listed when first needed
  * @is_recovery: the groups have lost their node, so each gets one even if its same-node providers cannot follow
+ * @n_released: so many instances of the clone that is being placed lose their nodes in the same transaction
  * @asked: (nullable): the group that was asked about last
  * @choosy: (element-type CsResource): those of its resources that may be particular about the node: the first of each type, and those with
  *   possible owners
@@ -55,6 +56,7 @@ typedef struct
   GHashTable *assigned;
   GPtrArray *tagged;
   gboolean is_recovery;
+  guint n_released;
   CsGroup *asked;
   GPtrArray *choosy;
 } CsPlacement;

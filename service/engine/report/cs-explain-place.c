@@ -205,7 +205,7 @@ lead_left_groups (CsEngine      *self,
                   CsNode        *node,
                   CsExplanation *explanation)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
 
   for (guint i = 0; i < groups->len; i++)

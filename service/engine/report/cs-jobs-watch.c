@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-clone-jobs.h"
 #include "cs-decide.h"
 #include "cs-engine-state.h"
 #include "cs-fencing-intent.h"
@@ -94,7 +95,7 @@ is_overtaken (CsEngine  *self,
   for (guint i = 0; i < scope->len; i++)
     if (cs_decide_wants (self, scope->pdata[i]))
       return FALSE;
-  return scope->len > 0 || run->kind == CS_OBJECT_RESOURCE;
+  return scope->len > 0 || (run->kind == CS_OBJECT_RESOURCE && cs_model_get_resource (self->model, run->target_id) == NULL);
 }
 
 static void
@@ -107,6 +108,22 @@ fail (CsEngine   *self,
                                               of_group != NULL ? of_group : stuck->detail != NULL ? stuck->detail : stuck->reason != NULL ? stuck->reason : _("no reason was given"));
 
   cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, message);
+}
+
+/* A clone may still lack instances or a primary. */
+static void
+finish_if_complete (CsEngine *self,
+                    CsJobRun *run)
+{
+  gboolean is_hopeless;
+  g_autofree char *why = cs_clone_jobs_why_wait (self, run, &is_hopeless);
+
+  if (why == NULL)
+    cs_jobs_finish (self, run, CS_JOB_DONE, 0, NULL);
+  else if (is_hopeless)
+    cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, why);
+  else
+    cs_jobs_progress (self, run, 1, why);
 }
 
 static void
@@ -148,7 +165,7 @@ watch_resources (CsEngine   *self,
         stuck = resource;
     }
   if (arrived == scope->len)
-    cs_jobs_finish (self, run, CS_JOB_DONE, 0, NULL);
+    finish_if_complete (self, run);
   else if (waiting == NULL)
     fail (self, run, stuck);
   else
@@ -160,7 +177,7 @@ watch_move (CsEngine   *self,
             CsJobRun   *run,
             GHashTable *known)
 {
-  CsGroup *group = cs_model_get_group (self->model, run->target_id);
+  CsGroup *group = cs_jobs_get_moved (self, run);
   g_autofree char *message = NULL;
 
   if (group == NULL)
@@ -176,7 +193,7 @@ watch_move (CsEngine   *self,
       g_autofree char *why_not = target != NULL ? cs_placement_why_not (placement, group, target) : g_strdup (_("the node no longer exists"));
 
       message = g_strdup_printf (_("“%s” did not move to node “%s”: %s"), cs_group_get_name (group), target != NULL ? cs_node_get_name (target) : run->node_id,
-                                 why_not != NULL ? why_not : _("a newer request or a failure moved it elsewhere"));
+                                 why_not != NULL ? why_not : cs_clone_jobs_why_not_moved (self, run));
       cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, message);
     }
 }
@@ -186,7 +203,7 @@ guint
 cs_jobs_count_groups (CsEngine *self,
                       CsJobRun *run)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   guint count = 0;
 
   for (guint i = 0; i < groups->len; i++)
@@ -261,6 +278,8 @@ cs_jobs_is_there (CsEngine *self,
 {
   g_autoptr(GPtrArray) scope = cs_jobs_scope (self, run);
   CsNode *node = run->kind == CS_OBJECT_NODE ? cs_model_get_node (self->model, run->target_id) : NULL;
+  g_autofree char *why = NULL;
+  gboolean is_hopeless;
 
   if (run->waits == CS_WAITS_PROBED)
     return FALSE;
@@ -273,9 +292,10 @@ cs_jobs_is_there (CsEngine *self,
   if (run->waits == CS_WAITS_EMPTY)
     return node == NULL || !g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_DRAIN), "draining");
   if (run->waits == CS_WAITS_MOVE && scope->len == 0)
-    return !cs_ownership_is_moving (cs_model_get_group (self->model, run->target_id));
+    return !cs_ownership_is_moving (cs_jobs_get_moved (self, run));
   for (guint i = 0; i < scope->len; i++)
     if (!cs_jobs_has_arrived (self, run, scope->pdata[i]))
       return FALSE;
-  return TRUE;
+  why = cs_clone_jobs_why_wait (self, run, &is_hopeless);
+  return why == NULL;
 }

@@ -6,6 +6,8 @@
 
 #include "cluster-error.h"
 #include "cs-asked.h"
+#include "cs-clone-jobs.h"
+#include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-fencing-decide.h"
@@ -81,12 +83,12 @@ cs_jobs_scope (CsEngine *self,
   g_autoptr(GPtrArray) all = NULL;
 
   for (guint i = 0; group != NULL && i < group->resources->len; i++)
-    g_ptr_array_add (scope, group->resources->pdata[i]);
+    cs_clone_jobs_add_parts (run, scope, group->resources->pdata[i]);
   if (resource != NULL)
-    g_ptr_array_add (scope, resource);
+    cs_clone_jobs_add_parts (run, scope, resource);
   if (node == NULL && run->kind != CS_OBJECT_CLUSTER)
     return scope;
-  all = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  all = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
   for (guint i = 0; i < all->len; i++)
     {
       CsResource *one = all->pdata[i];
@@ -95,6 +97,14 @@ cs_jobs_scope (CsEngine *self,
         g_ptr_array_add (scope, one);
     }
   return scope;
+}
+
+/* Returns the group that a move job is about, or NULL. Of a clone, it is a primary role. */
+CsGroup *
+cs_jobs_get_moved (CsEngine *self,
+                   CsJobRun *run)
+{
+  return cs_model_get_group (self->model, *run->part_id != '\0' ? run->part_id : run->target_id);
 }
 
 /* @phase: what it waits for now */
@@ -170,6 +180,14 @@ cs_jobs_note_counts (CsEngine   *self,
   count->times_online = resource != NULL ? cs_engine_resource_run (resource)->times_online : 0;
   count->since_us = resource != NULL ? resource->state_since_us : 0;
   g_hash_table_insert (counts, g_strdup (resource_id), count);
+  for (guint i = 0; resource != NULL && i < resource->parts->len; i++)
+    {
+      CsResource *part = resource->parts->pdata[i];
+      CsJobCount own = { cs_engine_resource_run (part)->times_online, part->state_since_us };
+
+      if (!part->is_role)
+        g_hash_table_insert (counts, g_strdup (part->id), g_memdup2 (&own, sizeof own));
+    }
   return counts;
 }
 
@@ -179,7 +197,14 @@ note_destination (CsEngine *self,
                   CsJobRun *run)
 {
   CsGroup *group = cs_model_get_group (self->model, run->target_id);
-  const char *moving_to = group != NULL ? cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO) : "";
+  const char *moving_to;
+
+  if (cs_group_is_promotable (group))
+    {
+      group = cs_clone_jobs_find_destination (self, group);
+      g_strlcpy (run->part_id, group->id, sizeof run->part_id);
+    }
+  moving_to = group != NULL ? cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO) : "";
 
   g_strlcpy (run->node_id, *moving_to != '\0' || group == NULL ? moving_to : cs_group_get_owner (group), sizeof run->node_id);
 }
@@ -215,6 +240,7 @@ cs_jobs_begin (CsEngine     *self,
     cs_jobs_cancel (self, target_kind, target_id, _("superseded by a newer request for the same object"));
   g_strlcpy (run->target_id, target_id, sizeof run->target_id);
   run->kind = target_kind;
+  run->revision = cs_model_get_revision (self->model);
   run->waits = waits_of (kind);
   run->n_at_first = run->waits == CS_WAITS_EMPTY ? cs_jobs_count_groups (self, run) : 0;
   if (run->waits == CS_WAITS_MOVE)
@@ -227,7 +253,7 @@ cs_jobs_begin (CsEngine     *self,
     }
   job = cs_job_new (++self->jobs->last_id, kind, path, self->now.wall_us);
   g_strlcpy (run->id, job->id, sizeof run->id);
-  limit_us = deadline_of (self, run);
+  limit_us = deadline_of (self, run) * MAX (counts != NULL ? g_hash_table_size (counts) - 1 : 0, 1);
   job->deadline_us = self->now.wall_us + limit_us;
   cs_timers_set (self->timers, CS_TIMER_JOB, job->id, self->now.steady_us + limit_us);
   g_ptr_array_add (self->jobs->running, run);
@@ -305,7 +331,7 @@ cs_jobs_stop (CsEngine   *self,
 
   if (run == NULL)
     return FALSE;
-  group = run->waits == CS_WAITS_MOVE ? cs_model_get_group (self->model, run->target_id) : NULL;
+  group = run->waits == CS_WAITS_MOVE ? cs_jobs_get_moved (self, run) : NULL;
   if (group != NULL && cs_ownership_is_moving (group))
     cancel_move (self, group);
   if (run->waits == CS_WAITS_FENCED)
@@ -320,7 +346,7 @@ cs_jobs_stop (CsEngine   *self,
       if (cs_ownership_is_mine (self, resource->group))
         cs_asked_cancel (self, resource, why);
       else
-        g_hash_table_add (elsewhere, run->kind == CS_OBJECT_RESOURCE ? resource->id : resource->group->id);
+        g_hash_table_add (elsewhere, run->kind == CS_OBJECT_RESOURCE ? cs_resource_get_definition (resource)->id : resource->group->id);
     }
   cancel_elsewhere (self, run->kind == CS_OBJECT_RESOURCE ? CS_OBJECT_RESOURCE : CS_OBJECT_GROUP, elsewhere);
   cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, why);

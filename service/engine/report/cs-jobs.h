@@ -32,6 +32,9 @@ typedef struct
   CsJobWaits waits;
   GHashTable *counts;      /* restart: resource id -> CsJobCount */
   char node_id[24];        /* move: where to */
+  char part_id[96];    /* move of a clone: the primary role that moves */
+  guint64 revision;    /* when it began */
+  gint64 primary_us;   /* steady time until which it waits for a promotion score; 0: it has not waited */
   guint n_at_first;        /* empty: groups that were there */
   guint64 incarnation;     /* fenced: of the service that is to be cut off */
   gint64 look_us;          /* steady time before which it is not looked at again */
@@ -46,6 +49,7 @@ typedef struct _CsJobs
 /* cs-jobs.c */
 void     cs_jobs_finish   (CsEngine *engine, CsJobRun *run, CsJobState state, int code, const char *message);
 void     cs_jobs_progress (CsEngine *engine, CsJobRun *run, double progress, const char *phase);
+CsGroup   *cs_jobs_get_moved (CsEngine *engine, CsJobRun *run);
 GPtrArray *cs_jobs_scope  (CsEngine *engine, CsJobRun *run);
 
 /* cs-jobs-watch.c: whether it has come to its end */

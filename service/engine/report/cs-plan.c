@@ -78,7 +78,7 @@ set_scope (CsPlan  *plan,
            CsGroup *only)
 {
   g_clear_pointer (&plan->scope, g_ptr_array_unref);
-  plan->scope = only != NULL ? g_ptr_array_new () : cs_model_list (plan->engine->model, CS_OBJECT_GROUP);
+  plan->scope = only != NULL ? g_ptr_array_new () : cs_model_list_runnable (plan->engine->model, CS_OBJECT_GROUP);
   if (only != NULL)
     g_ptr_array_add (plan->scope, only);
 }

@@ -112,7 +112,7 @@ add_all (CsEngine        *self,
          GVariantBuilder *groups,
          GVariantBuilder *resources)
 {
-  g_autoptr(GPtrArray) all = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) all = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < all->len; i++)
     {

@@ -4,6 +4,7 @@
 #include "cs-action.h"
 #include "cs-engine-state.h"
 #include "cs-gossip.h"
+#include "cs-instances.h"
 #include "cs-local-state.h"
 #include "cs-ownership.h"
 #include "cs-probe-state.h"
@@ -19,11 +20,11 @@ void
 cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  CsAction *action = g_new0 (CsAction, 1);
+  CsAction *action;
   /* A new monitor that cleans up after a dead one does not know the resource yet. */
   gboolean needs_config = kind == CS_ORDER_ONLINE || kind == CS_ORDER_UPDATE
                           || (kind == CS_ORDER_TERMINATE && (run->is_left || run->is_confirmed))
-                          || (kind == CS_ORDER_OFFLINE && cs_probes_has_copy (self, resource));
+                          || (kind == CS_ORDER_OFFLINE && (cs_probes_has_copy (self, resource) || cs_resource_is_instance (resource)));
 
   if (kind != CS_ORDER_UPDATE)
     {
@@ -31,6 +32,12 @@ cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
       run->order_us = self->now.steady_us;
     }
   self->watch->runs |= kind == CS_ORDER_ONLINE;
+  if (resource->is_role) /* it has no monitor, see cs-roles.c */
+    {
+      cs_engine_touch_resource (self, cs_instances_get_local (self, resource));
+      return;
+    }
+  action = g_new0 (CsAction, 1);
   action->kind = CS_ACTION_ORDER;
   action->order = cs_order_new (kind, resource->id, run->run,
                                 needs_config ? cs_resource_config_new (self, resource, kind == CS_ORDER_ONLINE) : NULL);

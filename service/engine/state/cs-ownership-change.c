@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-object-keys.h"
@@ -61,6 +62,20 @@ cs_ownership_drop (CsEngine      *self,
     cs_transaction_delete (change, key);
 }
 
+/* No node may get two primary roles of one clone. While a role has an owner, LastOwner is the node that handed it over. */
+static void
+give_primary (CsEngine      *self,
+              CsTransaction *change,
+              CsGroup       *primary)
+{
+  for (guint i = 0; i < primary->clone->primaries->len; i++)
+    cs_ownership_require_same (self, change, CS_OBJECT_GROUP, ((CsGroup *) primary->clone->primaries->pdata[i])->id, "Owner");
+  if (cs_ownership_is_mine (self, primary))
+    cs_engine_set (change, CS_OBJECT_GROUP, primary->id, "LastOwner", g_variant_new_string (cs_group_get_owner (primary)));
+  else
+    cs_ownership_drop (self, change, CS_OBJECT_GROUP, primary->id, "LastOwner");
+}
+
 /* @node owns the group from then on; NULL: nobody. What runs it now must have stopped. */
 void
 cs_ownership_give (CsEngine      *self,
@@ -69,6 +84,14 @@ cs_ownership_give (CsEngine      *self,
                    CsNode        *node)
 {
   const char *owner = cs_group_get_owner (group);
+
+  if (group->part == CS_PART_INSTANCE && node != NULL && !g_str_equal (node->id, group->node))
+    {
+      cs_ownership_give (self, change, cs_clone_get_instance (group->clone, node->id), node);
+      node = NULL;
+    }
+  if (group->part == CS_PART_PRIMARY && node != NULL)
+    give_primary (self, change, group);
 
   cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "Owner");
   cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Owner", g_variant_new_string (node != NULL ? node->id : ""));
@@ -80,7 +103,7 @@ cs_ownership_give (CsEngine      *self,
   cs_ownership_keep (self, change, group);
 }
 
-/* The owner is to take it offline and hand it over to @node. Where an operator sent it before does not count any more. */
+/* The owner is to take it offline and hand it over to @node, or to nobody. Where an operator sent it before does not count any more. */
 void
 cs_ownership_send (CsEngine      *self,
                    CsTransaction *change,
@@ -90,7 +113,7 @@ cs_ownership_send (CsEngine      *self,
 {
   cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "Owner");
   cs_ownership_require_same (self, change, CS_OBJECT_GROUP, group->id, "MovingTo");
-  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "MovingTo", g_variant_new_string (node->id));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "MovingTo", g_variant_new_string (node != NULL ? node->id : CS_OWNER_NOBODY));
   cs_engine_set (change, CS_OBJECT_GROUP, group->id, "MoveReason", g_variant_new_string (reason));
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "ChosenOwner");
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
@@ -16,7 +17,9 @@ gboolean
 cs_ownership_is_mine (CsEngine *self,
                       CsGroup  *group)
 {
-  return cs_presence_is_alone (self) || g_str_equal (cs_group_get_owner (group), cs_model_get_local_node_id (self->model));
+  if (cs_presence_is_alone (self) && group->part == CS_PART_NONE)
+    return !cs_group_is_clone (group);
+  return g_str_equal (cs_group_get_owner (group), cs_model_get_local_node_id (self->model));
 }
 
 /* Index of the log entry that gave the group to its owner. */
@@ -62,6 +65,13 @@ cs_ownership_is_moving (CsGroup *group)
   return *cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO) != '\0';
 }
 
+/* Whether its owner takes it offline to leave it without an owner. */
+gboolean
+cs_ownership_is_released (CsGroup *group)
+{
+  return g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO), CS_OWNER_NOBODY);
+}
+
 /* Whether nothing of any group runs there, as the cluster has agreed. */
 gboolean
 cs_ownership_is_stopped (CsNode *node)
@@ -78,5 +88,7 @@ cs_ownership_is_free (CsEngine *self,
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
 
-  return !cs_presence_is_alone (self) && (owner == NULL || cs_ownership_is_stopped (owner));
+  if (cs_presence_is_alone (self))
+    return owner == NULL && group->part != CS_PART_NONE;
+  return owner == NULL || cs_ownership_is_stopped (owner);
 }

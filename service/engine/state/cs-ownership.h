@@ -12,6 +12,7 @@ gboolean cs_ownership_is_cold_held (CsEngine *engine, CsGroup *group);
 void     cs_ownership_arm_cold     (CsEngine *engine, CsGroup *group);
 gboolean cs_ownership_is_free      (CsEngine *engine, CsGroup *group);
 gboolean cs_ownership_is_moving    (CsGroup *group);
+gboolean cs_ownership_is_released (CsGroup *group);
 gboolean cs_ownership_is_stopped   (CsNode *node);
 
 G_END_DECLS

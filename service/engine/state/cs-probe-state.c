@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone.h"
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
@@ -120,6 +121,14 @@ cs_probe_watch_group (CsEngine *self, CsGroup *group)
   return gate;
 }
 
+/* A clone is probed through its parts: each instance on its own node, and the PrimaryOnly resources everywhere. */
+static gboolean
+has_place_on (CsResource *resource, const char *node)
+{
+  return !resource->is_role && !cs_resource_is_cloned (resource)
+         && (!cs_resource_is_instance (resource) || g_str_equal (resource->group->node, node));
+}
+
 /* Has this node probe the resource. */
 void
 cs_probe_enqueue (CsEngine *self, CsResource *resource)
@@ -128,6 +137,8 @@ cs_probe_enqueue (CsEngine *self, CsResource *resource)
 
   entry->serial = 0;
   entry->asked_us = self->now.steady_us;
+  if (!has_place_on (resource, cs_model_get_local_node_id (self->model)))
+    return;
   if (!entry->is_queued)
     g_queue_push_tail (&self->probes->queue, g_strdup (resource->id));
   entry->is_queued = TRUE;
@@ -220,7 +231,7 @@ cs_probe_applies (CsEngine *self, CsResource *resource, CsNode *node)
   CsMember *member;
 
   if (g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_ON_STRAY_COPY), "ignore")
-      || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
+      || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST) || !has_place_on (resource, node->id))
     return FALSE;
   possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
   if (possible[0] != NULL && !g_strv_contains (possible, node->id))
@@ -263,7 +274,7 @@ belongs_here (CsEngine *self, CsResource *resource)
 gboolean
 cs_probe_find_twin (CsEngine *self, CsResource *resource)
 {
-  g_autoptr(GPtrArray) all = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) all = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
   gboolean is_at_home = belongs_here (self, resource);
 
   for (guint i = 0; i < all->len && resource->type != NULL; i++)

@@ -2,8 +2,10 @@
 #include "config.h"
 
 #include "cs-checkpoint.h"
+#include "cs-clone-config.h"
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
+#include "cs-instances.h"
 #include "cs-maintenance.h"
 #include "cs-probe-state.h"
 #include "cs-resource-config.h"
@@ -79,6 +81,8 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
     cs_dictionary_add (&config, "Checkpoints", cs_resource_config_list_checkpoints (self, resource, is_start));
   if (cs_engine_resource_run (resource)->is_confirmed)
     cs_dictionary_add (&config, "Confirmed", g_variant_new_boolean (TRUE));
+  if (cs_instances_is_local (self, resource))
+    cs_dictionary_add (&config, "Clone", cs_clone_config_new (self, resource, NULL));
   cs_probes_add_config (self, resource, &config);
   if (secrets->len > 0)
     cs_dictionary_add (&config, "Secrets", g_variant_new_strv ((const char *const *) secrets->pdata, secrets->len));

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-run.h"
 
@@ -68,9 +69,10 @@ cs_engine_group_run (CsGroup *group)
   return group->engine;
 }
 
-static void
-mark_dirty (CsEngine *self,
-            CsGroup  *group)
+/* The group is to be looked at, but none of its resources. */
+void
+cs_engine_touch_group (CsEngine *self,
+                       CsGroup  *group)
 {
   CsGroupRun *run = cs_engine_group_run (group);
 
@@ -87,15 +89,23 @@ cs_engine_mark_group (CsEngine *self,
 {
   if (group == NULL)
     return;
+  for (guint i = 0; cs_group_is_clone (group) && i < group->instances->len; i++)
+    cs_engine_mark_group (self, group->instances->pdata[i]);
+  for (guint i = 0; cs_group_is_clone (group) && i < group->primaries->len; i++)
+    cs_engine_mark_group (self, group->primaries->pdata[i]);
   cs_engine_group_run (group)->is_dirty_whole = TRUE;
-  mark_dirty (self, group);
+  cs_engine_touch_group (self, group);
 }
 
+/* In a clone, a resource may depend on one in another part. */
 static void
-touch_resource (CsResource *resource)
+touch_resource (CsEngine   *self,
+                CsResource *resource)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
 
+  if (resource->definition != NULL)
+    cs_engine_touch_group (self, resource->group);
   if (run->is_touched || resource->group == NULL)
     return;
   run->is_touched = TRUE;
@@ -109,23 +119,24 @@ cs_engine_touch_resource (CsEngine   *self,
 {
   if (resource->group == NULL)
     return;
-  mark_dirty (self, resource->group);
+  cs_engine_touch_group (self, resource->group);
   if (!cs_engine_group_run (resource->group)->is_dirty_whole)
-    touch_resource (resource);
+    touch_resource (self, resource);
 }
 
 /* Whom it keeps running, however far up, and who waits for it. */
 static void
-touch_dependents (CsResource *resource)
+touch_dependents (CsEngine   *self,
+                  CsResource *resource)
 {
   for (guint i = 0; i < resource->dependents->len; i++)
     {
       CsResource *dependent = resource->dependents->pdata[i];
       gboolean is_new = !cs_engine_resource_run (dependent)->is_touched;
 
-      touch_resource (dependent);
+      touch_resource (self, dependent);
       if (is_new && dependent->state != CS_RESOURCE_OFFLINE && dependent->state != CS_RESOURCE_FAILED)
-        touch_dependents (dependent);
+        touch_dependents (self, dependent);
     }
 }
 
@@ -138,18 +149,18 @@ cs_engine_mark_resource (CsEngine   *self,
 
   if (resource->group == NULL)
     return;
-  mark_dirty (self, resource->group);
-  if (cs_engine_group_run (resource->group)->is_dirty_whole)
+  cs_engine_touch_group (self, resource->group);
+  if (cs_engine_group_run (resource->group)->is_dirty_whole && resource->definition == NULL)
     return;
-  touch_resource (resource);
-  touch_dependents (resource);
+  touch_resource (self, resource);
+  touch_dependents (self, resource);
   ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : g_ptr_array_new ();
   for (guint i = 0; i < ids->len; i++)
     {
       CsResource *provider = cs_model_get_resource (self->model, ids->pdata[i]);
 
-      if (provider != NULL && provider->group == resource->group)
-        touch_resource (provider);
+      if (provider != NULL && (provider->group == resource->group || resource->definition != NULL))
+        touch_resource (self, provider);
     }
 }
 

@@ -125,6 +125,9 @@ typedef struct
   gboolean has_given_up;    /* one of its resources may be waiting for a retry */
   guint64 candidates;       /* with has_given_up: the last result of cs_retry_get_candidates() */
   gint64 round_us;          /* agreed time of the last retry; earlier failures bar no node */
+  gint64 asked_us;              /* steady time of the last request to bring it online */
+  guint64 failed_token;         /* of a primary role: the token under which a promotion failed */
+  guint64 scored_token;         /* of a primary role: the token under which this node had a score */
   gboolean is_mine;         /* this node owned it at the last pass */
   GVariant *decision;       /* (nullable): the event of the last decision about it */
   GVariant *said;           /* (nullable): the last gossip about it */
@@ -146,6 +149,7 @@ void cs_runs_free (CsRuns *self);
 CsResourceRun *cs_engine_resource_run (CsResource *resource);
 CsGroupRun *cs_engine_group_run (CsGroup *group);
 void cs_engine_mark_group (CsEngine *self, CsGroup *group);
+void cs_engine_touch_group (CsEngine *self, CsGroup *group);
 void cs_engine_touch_resource (CsEngine *self, CsResource *resource);
 void cs_engine_mark_resource (CsEngine *self, CsResource *resource);
 int cs_engine_compare_priorities (gconstpointer a, gconstpointer b);

@@ -79,7 +79,7 @@ cs_shutdown_is_unattended (CsEngine *self, CsNode *node)
 gboolean
 cs_shutdown_is_all_down (CsEngine *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   for (guint i = 0; i < resources->len; i++)
     {

@@ -26,6 +26,8 @@ G_BEGIN_DECLS
  * @CS_TIMER_PROBE: a group has waited long enough for the probe of a node
  * @CS_TIMER_GATHERED: what waited for more of its kind is to be said
  * @CS_TIMER_LISTENING: the others have had the time to be heard since this node started
+ * @CS_TIMER_NOTICE: an instance has waited long enough for the answers to its notification
+ * @CS_TIMER_INSTANCE: the stop of an instance has waited long enough for a promotion or demotion
  *
  * Purposes. There is one timer for each purpose and object.
  */
@@ -50,6 +52,8 @@ typedef enum
   CS_TIMER_PROBE,
   CS_TIMER_GATHERED,
   CS_TIMER_LISTENING,
+  CS_TIMER_NOTICE,
+  CS_TIMER_INSTANCE,
 } CsTimerKind;
 
 typedef struct _CsTimers CsTimers;

@@ -1,0 +1,309 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-clone-placement.h"
+#include "cs-engine-state.h"
+#include "cs-event.h"
+#include "cs-instances.h"
+#include "cs-lease-expiry.h"
+#include "cs-local-state.h"
+#include "cs-maintenance.h"
+#include "cs-monitoring.h"
+#include "cs-notifications.h"
+#include "cs-ownership.h"
+#include "cs-phrase.h"
+#include "cs-probe-state.h"
+#include "cs-record.h"
+#include "cs-roles.h"
+#include "cs-run.h"
+
+/*
+ * Stands in for the monitor of a role resource. While the role resource is starting, this node's instance is promoted.
+ * While it is stopping, the instance is demoted. It is offline only when the instance is a replica or has stopped, so
+ * the role is never handed over while a primary may run here.
+ */
+
+static void G_GNUC_PRINTF (5, 6)
+  record (CsEngine *self, CsResource *resource, const char *severity, const char *kind, const char *format, ...)
+{
+  CsGroup *clone = resource->group->clone;
+  g_autofree char *message = NULL;
+  va_list arguments;
+
+  va_start (arguments, format);
+  message = g_strdup_vprintf (format, arguments);
+  va_end (arguments);
+  cs_engine_record (
+    self, cs_event_new (self->now.wall_us, severity, kind, clone->path, cs_group_get_name (clone), "PrimaryRole",
+                        g_variant_new_parsed ("{'resource': <%s>, 'instance': <%s>}", cs_resource_get_name (resource),
+                                              cs_probe_get_local_name (self)),
+                        message));
+}
+
+static gboolean
+is_up (CsResource *resource)
+{
+  const CsResourceRun *run = cs_engine_resource_run (resource);
+
+  return run->here == CS_RESOURCE_ONLINE && !run->is_failing;
+}
+
+static gboolean
+is_gone (CsResource *resource)
+{
+  const CsResourceRun *run = cs_engine_resource_run (resource);
+
+  return cs_probe_is_down (run->here) && !run->is_left;
+}
+
+/* Returns the role resource of @resource that is starting, online or stopping on this node, or NULL. */
+static CsResource *
+find_engaged (CsResource *resource)
+{
+  const GPtrArray *parts = resource->definition->parts;
+
+  for (guint i = 0; i < parts->len; i++)
+    if (((CsResource *) parts->pdata[i])->is_role && !cs_probe_is_down (cs_engine_resource_run (parts->pdata[i])->here))
+      return parts->pdata[i];
+  return NULL;
+}
+
+static void
+settle (CsEngine *self, CsResource *role, CsResourceState state)
+{
+  CsResourceRun *run = cs_engine_resource_run (role);
+
+  run->is_left = FALSE;
+  run->times_online += state == CS_RESOURCE_ONLINE ? 1 : 0;
+  if (cs_ownership_is_mine (self, role->group))
+    cs_engine_set_state (self, role, state, NULL);
+  else
+    run->here = state;
+}
+
+static void
+note_failed_promotion (CsEngine *self, CsResource *resource, const char *why)
+{
+  CsResource *role = find_engaged (resource);
+
+  record (self, resource, CS_EVENT_ERROR, "promote-failed",
+          _("The promotion of “%s” on node “%s” failed: %s"), cs_resource_get_name (resource),
+             cs_probe_get_local_name (self), why);
+  if (role == NULL || !cs_ownership_is_mine (self, role->group))
+    return;
+  cs_engine_group_run (role->group)->failed_token = cs_ownership_get_token (self, role->group);
+  cs_engine_set_state (self, role, CS_RESOURCE_OFFLINE_PENDING, why);
+}
+
+static void
+take_answer (CsEngine *self, CsResource *resource, const CsReport *report)
+{
+  CsInstanceRun *run = cs_instances_get_run (self, resource);
+  const char *name = cs_resource_get_name (resource), *node = cs_probe_get_local_name (self);
+  const char *why = report->message != NULL ? report->message : _("no reason was given");
+  gboolean is_promotion = run->order_kind == CS_ORDER_PROMOTE;
+
+  run->order = 0;
+  cs_notifications_end (self, resource, report->succeeded);
+  if (!report->succeeded && is_promotion)
+    note_failed_promotion (self, resource, why);
+  else if (!report->succeeded)
+    record (self, resource, CS_EVENT_ERROR, "demote-failed",
+            _("The demotion of “%s” on node “%s” failed, so it is terminated: %s"), name, node, why);
+  else if (is_promotion)
+    record (self, resource, CS_EVENT_NOTICE, "promoted", _("“%s” was promoted to primary on node “%s”"), name, node);
+  else
+    record (self, resource, CS_EVENT_NOTICE, "demoted", _("“%s” was demoted to replica on node “%s”"), name, node);
+  if (report->succeeded)
+    run->role = is_promotion ? CS_ROLE_PRIMARY : CS_ROLE_REPLICA;
+  else if (is_promotion && report->role == CS_ROLE_REPLICA)
+    run->role = CS_ROLE_REPLICA;
+  else
+    run->is_doomed = cs_engine_resource_run (resource)->here == CS_RESOURCE_ONLINE;
+}
+
+/* Notes what a report says about roles. Call this before cs_monitoring_report(). */
+void
+cs_roles_report (CsEngine *self, const CsReport *report)
+{
+  CsResource *resource = report->resource_id != NULL ? cs_model_get_resource (self->model, report->resource_id) : NULL;
+  CsInstanceRun *run =
+    resource != NULL && cs_instances_is_local (self, resource) ? cs_instances_get_run (self, resource) : NULL;
+  gboolean is_attached = report->kind == CS_REPORT_ATTACHED;
+
+  if (run == NULL)
+    return;
+  if (report->kind == CS_REPORT_ANSWERED && run->order != 0 && report->run == run->order)
+    take_answer (self, resource, report);
+  else if (report->kind == CS_REPORT_ANSWERED)
+    cs_notifications_answered (self, resource, report);
+  else if (report->state == CS_RESOURCE_ONLINE
+           && (is_attached
+               || (report->kind == CS_REPORT_STATE && report->run == cs_engine_resource_run (resource)->run
+                   && cs_engine_resource_run (resource)->here == CS_RESOURCE_ONLINE_PENDING)))
+    {
+      run->role = report->role;
+      run->wants_notify = report->wants_notify;
+      run->is_unsure = run->is_doomed = FALSE;
+    }
+  else if (report->kind == CS_REPORT_LEFT || (is_attached && !cs_probe_is_down (report->state)))
+    run->is_unsure = TRUE;
+  cs_engine_touch_resource (self, resource);
+}
+
+static gboolean
+has_online_dependent (const CsResource *role)
+{
+  for (guint i = 0; i < role->dependents->len; i++)
+    if (((CsResource *) role->dependents->pdata[i])->state == CS_RESOURCE_ONLINE)
+      return TRUE;
+  return FALSE;
+}
+
+/* This node owns @primary. A primary that the previous service or a probe has left here takes the role without a
+ * promotion. */
+void
+cs_roles_adopt (CsEngine *self, CsGroup *primary)
+{
+  for (guint i = 0; i < primary->resources->len; i++)
+    {
+      CsResource *role = primary->resources->pdata[i];
+      CsResource *resource = role->is_role && is_gone (role) ? cs_instances_get_local (self, role) : NULL;
+      const CsInstanceRun *run = resource != NULL ? cs_instances_get_run (self, resource) : NULL;
+
+      if (run == NULL || is_gone (resource) || find_engaged (resource) != NULL)
+        continue;
+      if (is_up (resource)
+          && (run->role == CS_ROLE_PRIMARY || (run->role == CS_ROLE_NONE && has_online_dependent (role))))
+        settle (self, role, CS_RESOURCE_ONLINE);
+      else if (run->is_unsure || cs_instance_may_be_primary (run->role))
+        cs_engine_resource_run (role)->is_left = TRUE;
+    }
+}
+
+static void
+give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
+{
+  CsInstanceRun *run = cs_instances_get_run (self, resource);
+
+  run->order = cs_notifications_give_order (self, resource, kind, NULL);
+  run->order_kind = kind;
+  run->role = CS_ROLE_UNKNOWN;
+}
+
+static void
+promote (CsEngine *self, CsResource *resource, CsResource *role)
+{
+  const CsInstanceRun *run = cs_instances_get_run (self, resource);
+  g_autofree char *why_not = NULL;
+
+  if (!is_up (resource))
+    return;
+  if (run->role == CS_ROLE_PRIMARY || run->role == CS_ROLE_NONE)
+    {
+      settle (self, role, CS_RESOURCE_ONLINE);
+      return;
+    }
+  why_not = cs_lease_why_no_start (self);
+  if (why_not == NULL)
+    why_not = cs_clone_placement_why_no_promotion (self, role);
+  if (why_not != NULL || !cs_ownership_is_mine (self, role->group) || cs_ownership_is_moving (role->group))
+    cs_notifications_withdraw (self, resource);
+  else if (cs_notifications_begin (self, resource, "promote"))
+    give_order (self, resource, CS_ORDER_PROMOTE);
+}
+
+/* What a dead monitor has left may be a primary. */
+static void
+end_left (CsEngine *self, CsResource *resource)
+{
+  const CsResourceRun *run = cs_engine_resource_run (resource);
+
+  if (cs_probe_is_down (run->here) && run->is_left && cs_ownership_is_mine (self, resource->group))
+    cs_monitoring_end_left (self, resource);
+}
+
+static void
+demote (CsEngine *self, CsResource *resource, CsResource *role)
+{
+  const CsInstanceRun *run = cs_instances_get_run (self, resource);
+  gboolean is_mine = cs_ownership_is_mine (self, role->group);
+
+  if (is_up (resource) && cs_instance_may_be_primary (run->role))
+    {
+      if (!is_mine)
+        cs_notifications_skip (self, resource, "demote");
+      if (!is_mine || cs_notifications_begin (self, resource, "demote"))
+        give_order (self, resource, CS_ORDER_DEMOTE);
+      return;
+    }
+  cs_notifications_withdraw (self, resource);
+  if (is_gone (resource) || (is_up (resource) && cs_notifications_are_done (self, resource)))
+    settle (self, role, CS_RESOURCE_OFFLINE);
+  else
+    end_left (self, resource);
+}
+
+/* Whether a primary that runs here without the role has it already, or can still get it. */
+static gboolean
+may_get_role (CsEngine *self, CsResource *resource)
+{
+  CsGroup *clone = resource->group->clone, *vacant = cs_clone_get_primary (clone, "");
+  CsNode *here = cs_model_get_node (self->model, resource->group->node);
+  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autofree char *why_not = cs_lease_why_no_start (self);
+
+  /* Without a lease, the database may be outdated. */
+  if (why_not != NULL || cs_clone_get_primary (clone, here->id) != NULL || cs_group_is_held (clone)
+      || cs_resource_is_maintained (resource))
+    return TRUE;
+  if (vacant == NULL)
+    return FALSE;
+  /* The other resources of the instance may still be starting. */
+  why_not = cs_placement_why_not (placement, vacant, here);
+  return why_not == NULL || resource->group->state == CS_GROUP_PENDING
+         || cs_instances_get_status (self, resource->id)->role != CS_ROLE_PRIMARY;
+}
+
+static void
+demote_unexpected (CsEngine *self, CsResource *resource)
+{
+  end_left (self, resource);
+  if (!is_up (resource)
+      || (cs_instances_get_run (self, resource)->role == CS_ROLE_PRIMARY
+            ? may_get_role (self, resource)
+            : cs_clone_get_primary (resource->group->clone, resource->group->node) != NULL))
+    return;
+  record (
+    self, resource, CS_EVENT_CRITICAL, "unexpected-role",
+    _("“%s” runs as a primary on node “%s”, which does not have that role, and is being demoted. Check its data"),
+       cs_resource_get_name (resource), cs_probe_get_local_name (self));
+  cs_notifications_skip (self, resource, "demote");
+  give_order (self, resource, CS_ORDER_DEMOTE);
+}
+
+/* Brings a resource of this node's instance into the role that it should have. */
+void
+cs_roles_look (CsEngine *self, CsResource *resource)
+{
+  CsInstanceRun *run = cs_instances_get_run (self, resource);
+  CsResource *role = find_engaged (resource);
+
+  if (cs_engine_resource_run (resource)->here != CS_RESOURCE_ONLINE)
+    run->is_doomed = FALSE;
+  if (is_gone (resource))
+    {
+      run->role = CS_ROLE_NONE;
+      run->is_unsure = FALSE;
+    }
+  if (run->order != 0 || run->is_doomed)
+    return;
+  if (role == NULL && cs_instance_may_be_primary (run->role))
+    demote_unexpected (self, resource);
+  else if (role != NULL && cs_engine_resource_run (role)->here == CS_RESOURCE_ONLINE_PENDING)
+    promote (self, resource, role);
+  else if (role != NULL && cs_engine_resource_run (role)->here == CS_RESOURCE_OFFLINE_PENDING)
+    demote (self, resource, role);
+}

@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-agreed-time.h"
+#include "cs-attributes.h"
+#include "cs-clone-placement.h"
+#include "cs-engine-state.h"
+#include "cs-instances.h"
+#include "cs-ownership.h"
+#include "cs-phrase.h"
+#include "cs-presence.h"
+#include "cs-probe-state.h"
+#include "cs-run.h"
+
+/* Which nodes can own the parts of a clone, and which of them is promoted. */
+
+#define FIRST_BACK_OFF_US G_TIME_SPAN_SECOND
+#define LONGEST_BACK_OFF_US G_TIME_SPAN_MINUTE
+/* Older failures do not lengthen the back-off. */
+#define FAILURE_PERIOD_US (10 * G_TIME_SPAN_MINUTE)
+
+/* Whether @node owns a part other than @except, or is about to. */
+static gboolean
+has_other_part (const GPtrArray *parts, const CsGroup *except, const char *node)
+{
+  for (guint i = 0; i < parts->len; i++)
+    {
+      CsGroup *part = parts->pdata[i];
+
+      if (part != except
+          && (g_str_equal (cs_group_get_owner (part), node)
+              || g_str_equal (cs_properties_get_string (&part->properties, CS_GROUP_MOVING_TO), node)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static char *
+why_no_instance (const CsPlacement *self, CsGroup *instance, const CsNode *node)
+{
+  guint count = cs_properties_get_uint (&instance->properties, CS_GROUP_INSTANCE_COUNT);
+  const CsGroup *clone = instance->clone;
+
+  if (g_str_equal (instance->node, node->id))
+    return count != 0 && *cs_group_get_owner (instance) == '\0'
+           && cs_clone_count_instances (clone) >= count + self->n_released
+      ? g_strdup (_("the clone has all its instances (InstanceCount)"))
+      : NULL;
+  if (count == 0 || has_other_part (clone->instances, instance, node->id))
+    return g_strdup (_("it has its own instance"));
+  return NULL;
+}
+
+/* Whether an instance on a member node is, or may be, a primary. */
+static gboolean
+acts_as_primary (CsEngine *engine, const CsGroup *instance)
+{
+  for (guint i = 0; instance != NULL && i < instance->resources->len; i++)
+    {
+      const CsInstanceStatus *status = cs_instances_get_current (engine, instance->resources->pdata[i]);
+
+      if (status != NULL && cs_instance_may_be_primary (status->role))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Returns why the scores on @node forbid a promotion, or NULL. A primary that already runs there needs no score. */
+char *
+cs_clone_placement_why_no_score (CsEngine *engine, CsGroup *clone, const char *node)
+{
+  int score;
+
+  if (cs_clone_get_score (engine->model, clone, node, &score))
+    return score < 0 ? g_strdup (_("its promotion score is negative")) : NULL;
+  return acts_as_primary (engine, cs_clone_get_instance (clone, node)) ? NULL
+                                                                       : g_strdup (_("it has no promotion score"));
+}
+
+static gboolean
+is_ready (CsEngine *engine, const CsGroup *primary, CsGroup *instance)
+{
+  guint count = 0;
+
+  if (cs_ownership_is_free (engine, instance) || cs_ownership_is_moving (instance))
+    return FALSE;
+  for (guint i = 0; i < primary->resources->len; i++)
+    {
+      CsResource *role = primary->resources->pdata[i];
+      const CsInstanceStatus *status;
+
+      if (!role->is_role || !cs_probe_is_desired (role))
+        continue;
+      status = cs_instances_get_current (engine, cs_resource_get_part (role->definition, instance));
+      if (status == NULL || status->phase != CS_INSTANCE_RUNNING)
+        return FALSE;
+      count++;
+    }
+  return count > 0;
+}
+
+static char *
+why_no_primary (CsEngine *engine, CsGroup *primary, const CsNode *node)
+{
+  if (has_other_part (primary->clone->primaries, primary, node->id))
+    return g_strdup (_("it is already a primary"));
+  if (!is_ready (engine, primary, cs_clone_get_instance (primary->clone, node->id)))
+    return g_strdup (_("its instance is not online"));
+  return cs_clone_placement_why_no_score (engine, primary->clone, node->id);
+}
+
+/* What cs_placement_why_not() adds for a part of a clone. An instance that moves to @node becomes that node's instance.
+ */
+char *
+cs_clone_placement_why_not (CsPlacement *self, CsGroup *part, CsNode *node)
+{
+  return part->part == CS_PART_INSTANCE ? why_no_instance (self, part, node)
+                                        : why_no_primary (self->engine, part, node);
+}
+
+/* Whether the node of @instance has joined the cluster and still cannot own it. */
+gboolean
+cs_clone_placement_is_refused (CsEngine *engine, CsGroup *instance)
+{
+  CsNode *node = cs_model_get_node (engine->model, instance->node);
+  g_autoptr(CsPlacement) placement = cs_placement_new (engine, NULL);
+  g_autofree char *why_not = cs_placement_why_not (placement, instance, node);
+
+  return why_not != NULL && cs_node_is_admitted (node);
+}
+
+/* Returns the microseconds for which @node is passed over because the role has failed there. */
+gint64
+cs_clone_placement_get_back_off (CsEngine *engine, CsGroup *primary, const char *node)
+{
+  gint64 now_us = cs_agreed_time_get (engine), last_us = 0, wait_us = 0, when_us;
+  GVariantIter iter;
+  const char *from;
+  gboolean has_failed;
+
+  g_variant_iter_init (&iter, cs_properties_get (&primary->properties, CS_GROUP_FAILOVERS));
+  while (g_variant_iter_next (&iter, "(x&sb)", &when_us, &from, &has_failed))
+    if (has_failed && g_str_equal (from, node) && when_us > now_us - FAILURE_PERIOD_US
+        && when_us < now_us + LONGEST_BACK_OFF_US)
+      {
+        last_us = MAX (last_us, when_us);
+        wait_us = CLAMP (2 * wait_us, FIRST_BACK_OFF_US, LONGEST_BACK_OFF_US);
+      }
+  return MAX (last_us + wait_us - now_us, 0);
+}
+
+/* Returns why the cluster does not choose @node by itself at the moment, or NULL. An operator may still name it. */
+char *
+cs_clone_placement_why_not_yet (CsEngine *engine, CsGroup *part, CsNode *node)
+{
+  if (part->part != CS_PART_PRIMARY || cs_clone_placement_get_back_off (engine, part, node->id) == 0)
+    return NULL;
+  return g_strdup (_("it failed as primary and is tried again shortly"));
+}
+
+/* The candidate with the highest rank gets the role: one that is a primary already, then by score, then the last
+ * primary. */
+gint64
+cs_clone_placement_rank (CsEngine *engine, CsGroup *primary, CsNode *node)
+{
+  gboolean was_primary = g_str_equal (cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER), node->id)
+                         && *cs_group_get_owner (primary) == '\0';
+  gboolean is_primary = acts_as_primary (engine, cs_clone_get_instance (primary->clone, node->id));
+  int score;
+
+  cs_clone_get_score (engine->model, primary->clone, node->id, &score);
+  return ((is_primary ? (gint64) CS_SCORE_INFINITY + 1 : 0) + score) * 2 + (was_primary ? 1 : 0);
+}
+
+/* Steady time until which a promotion waits for @resource to start. The last primary may be waiting for its successor.
+ */
+static gint64
+get_patience (CsEngine *engine, CsGroup *primary, CsResource *resource, gboolean is_better)
+{
+  const CsNode *node = cs_model_get_node (engine->model, resource->group->node);
+  const CsInstanceStatus *status = cs_instances_get_current (engine, resource);
+  gint64 since_us = MAX (status != NULL ? status->since_us : 0, cs_engine_group_run (primary)->asked_us);
+  const char *last = *cs_group_get_owner (primary) != '\0'
+                       ? cs_group_get_owner (primary)
+                       : cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER);
+
+  if (!node->is_up)
+    return is_better ? cs_presence_get_awaited (engine, node->id) : 0;
+  if (status == NULL)
+    since_us = MAX (since_us, engine->presence->joined_us);
+  else if (status->phase != CS_INSTANCE_STARTING && status->phase != CS_INSTANCE_STOPPED)
+    return 0;
+  if (is_better)
+    return since_us + cs_resource_get_effective (resource, CS_RESOURCE_PENDING_TIMEOUT) * G_TIME_SPAN_MILLISECOND;
+  return g_str_equal (last, node->id) ? 0 : since_us + CS_CLONE_GRACE_US;
+}
+
+/* Returns what the promotion of @best waits for, or NULL. @until_us gets the steady time at which the wait ends. */
+char *
+cs_clone_placement_why_wait (CsEngine *engine, CsGroup *primary, CsNode *best, gint64 *until_us)
+{
+  const CsGroup *clone = primary->clone;
+  gboolean is_adoption = acts_as_primary (engine, cs_clone_get_instance (clone, best->id));
+  int best_score, score;
+
+  cs_clone_get_score (engine->model, clone, best->id, &best_score);
+  for (guint i = 0; i < clone->instances->len; i++)
+    {
+      CsGroup *instance = clone->instances->pdata[i];
+      gboolean is_better =
+        !is_adoption && cs_clone_get_score (engine->model, clone, instance->node, &score) && score > best_score;
+
+      for (guint j = 0; j < instance->resources->len && *cs_group_get_owner (instance) != '\0'; j++)
+        {
+          CsResource *resource = instance->resources->pdata[j];
+
+          if (!cs_resource_is_promotable (resource->definition) || !cs_probe_is_desired (resource))
+            continue;
+          *until_us = get_patience (engine, primary, resource, is_better);
+          if (*until_us > engine->now.steady_us)
+            return g_strdup_printf (_("waiting for the instance on node “%s” to start before choosing a primary"),
+                                       cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node));
+        }
+    }
+  return NULL;
+}
+
+/* Whether a promotion has failed since this node was given the role. */
+gboolean
+cs_clone_placement_has_failed (CsEngine *engine, CsGroup *primary)
+{
+  const CsGroupRun *run = cs_engine_group_run (primary);
+
+  return run->failed_token != 0 && run->failed_token == cs_ownership_get_token (engine, primary);
+}
+
+/* Returns why the owner of a role resource may not promote now, or NULL. */
+char *
+cs_clone_placement_why_no_promotion (CsEngine *engine, CsResource *role)
+{
+  CsGroup *clone = role->group->clone;
+  const char *owner = cs_group_get_owner (role->group);
+  g_autofree char *no_score = cs_clone_placement_why_no_score (engine, clone, owner);
+
+  if (cs_clone_placement_has_failed (engine, role->group))
+    return g_strdup (_("the promotion failed"));
+  if (no_score != NULL)
+    return g_strdup_printf (_("node “%s” cannot be promoted: %s"),
+                               cs_model_get_name (engine->model, CS_OBJECT_NODE, owner), no_score);
+  for (guint i = 0; i < clone->instances->len; i++)
+    {
+      const CsGroup *instance = clone->instances->pdata[i];
+
+      if (cs_clone_get_primary (clone, instance->node) == NULL && acts_as_primary (engine, instance))
+        return g_strdup_printf (_("waiting for node “%s” to be demoted"),
+                                   cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node));
+    }
+  return NULL;
+}

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-placement.h"
+
+G_BEGIN_DECLS
+
+/* How long a promotion waits for an instance that is starting and has no better score. */
+#define CS_CLONE_GRACE_US (10 * G_TIME_SPAN_SECOND)
+
+char *cs_clone_placement_why_not (CsPlacement *self, CsGroup *part, CsNode *node);
+char *cs_clone_placement_why_not_yet (CsEngine *engine, CsGroup *part, CsNode *node);
+gint64 cs_clone_placement_get_back_off (CsEngine *engine, CsGroup *primary, const char *node);
+gint64 cs_clone_placement_rank (CsEngine *engine, CsGroup *primary, CsNode *node);
+char *cs_clone_placement_why_wait (CsEngine *engine, CsGroup *primary, CsNode *best, gint64 *until_us);
+char *cs_clone_placement_why_no_score (CsEngine *engine, CsGroup *clone, const char *node);
+char *cs_clone_placement_why_no_promotion (CsEngine *engine, CsResource *role);
+gboolean cs_clone_placement_is_refused (CsEngine *engine, CsGroup *instance);
+gboolean cs_clone_placement_has_failed (CsEngine *engine, CsGroup *primary);
+
+G_END_DECLS

@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-clone-config.h"
+#include "cs-dictionary.h"
+#include "cs-engine-state.h"
+#include "cs-instances.h"
+#include "cs-ownership.h"
+#include "cs-presence.h"
+
+/* Describes a clone to the monitor of one of its instances. See `Clone` in cs-order.h. */
+
+/* The instance of a node whose service is restarting keeps running. Returns NULL unless the resource runs. */
+static const CsInstanceStatus *
+get_running (CsEngine *self, CsResource *resource)
+{
+  const CsNode *node = cs_model_get_node (self->model, resource->group->node);
+  const CsInstanceStatus *status = cs_instances_get_status (self, resource->id);
+
+  if (!cs_instance_status_is_running (status) || cs_ownership_is_free (self, resource->group))
+    return NULL;
+  return node->is_up
+             || (!cs_presence_is_alone (self) && cs_membership_has_machine (self->presence->membership, node->id))
+           ? status
+           : NULL;
+}
+
+static const char *
+get_node_name (CsEngine *self, const char *node)
+{
+  return cs_model_get_name (self->model, CS_OBJECT_NODE, node);
+}
+
+/* Adds a list with one node, unless @node is not the id of one. */
+static void
+add_one (CsEngine *self, GVariantBuilder *lists, const char *key, const char *node)
+{
+  const char *name = get_node_name (self, node);
+
+  if (name != NULL)
+    cs_dictionary_add (lists, key, g_variant_new_strv (&name, 1));
+}
+
+/* Returns the id of the node that has handed the primary role to @node and still runs its instance, or "". */
+static const char *
+find_predecessor (CsEngine *self, CsResource *resource, const char *node)
+{
+  const CsGroup *clone = resource->group->clone, *primary = cs_clone_get_primary (clone, node);
+  const char *last = primary != NULL ? cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER) : "";
+  CsResource *part = cs_resource_get_part (resource->definition, cs_clone_get_instance (clone, last));
+
+  return part != NULL && get_running (self, part) != NULL ? last : "";
+}
+
+/* Agents recognize a switchover by finding both of its halves in the lists. */
+static void
+add_transition (CsEngine *self, GVariantBuilder *lists, CsResource *resource, const char *action, const char *node)
+{
+  const CsGroup *primary = cs_clone_get_primary (resource->group->clone, node);
+
+  if (g_str_equal (action, "start") || g_str_equal (action, "stop"))
+    add_one (self, lists, g_str_equal (action, "start") ? "Starting" : "Stopping", node);
+  else if (g_str_equal (action, "promote"))
+    {
+      add_one (self, lists, "Promoting", node);
+      add_one (self, lists, "Demoting", find_predecessor (self, resource, node));
+    }
+  else
+    {
+      add_one (self, lists, "Demoting", node);
+      add_one (self, lists, "Promoting",
+               primary != NULL ? cs_properties_get_string (&primary->properties, CS_GROUP_MOVING_TO) : "");
+    }
+}
+
+/* Returns the lists of node names for @resource, a floating a{sv}. With an @action, they describe the state before the
+ * node with the id @node takes it. */
+GVariant *
+cs_clone_config_list (CsEngine *self, CsResource *resource, const char *action, const char *node)
+{
+  const GPtrArray *instances = resource->group->clone->instances;
+  gboolean is_promotion = g_strcmp0 (action, "promote") == 0, is_demotion = g_strcmp0 (action, "demote") == 0;
+  const char *demoted = is_promotion ? find_predecessor (self, resource, node) : is_demotion ? node : "";
+  GVariantBuilder lists, nodes, active, primaries;
+
+  g_variant_builder_init (&nodes, G_VARIANT_TYPE_STRING_ARRAY);
+  g_variant_builder_init (&active, G_VARIANT_TYPE_STRING_ARRAY);
+  g_variant_builder_init (&primaries, G_VARIANT_TYPE_STRING_ARRAY);
+  for (guint i = 0; i < instances->len; i++)
+    {
+      CsGroup *instance = instances->pdata[i];
+      const CsInstanceStatus *status = get_running (self, cs_resource_get_part (resource->definition, instance));
+      const char *name = get_node_name (self, instance->node);
+      gboolean acts = g_strcmp0 (instance->node, node) == 0;
+
+      if (*cs_group_get_owner (instance) != '\0')
+        g_variant_builder_add (&nodes, "s", name);
+      if (acts ? !g_str_equal (action, "start") : status != NULL)
+        g_variant_builder_add (&active, "s", name);
+      if (g_str_equal (instance->node, demoted) || (!acts && status != NULL && status->role == CS_ROLE_PRIMARY))
+        g_variant_builder_add (&primaries, "s", name);
+    }
+  g_variant_builder_init (&lists, G_VARIANT_TYPE_VARDICT);
+  cs_dictionary_add (&lists, "Nodes", g_variant_builder_end (&nodes));
+  cs_dictionary_add (&lists, "Active", g_variant_builder_end (&active));
+  cs_dictionary_add (&lists, "Primaries", g_variant_builder_end (&primaries));
+  if (action != NULL)
+    add_transition (self, &lists, resource, action, node);
+  return g_variant_builder_end (&lists);
+}
+
+static GVariant *
+list_addresses (CsEngine *self, const CsGroup *clone)
+{
+  GVariantBuilder addresses;
+
+  g_variant_builder_init (&addresses, G_VARIANT_TYPE ("a{ss}"));
+  for (guint i = 0; i < clone->instances->len; i++)
+    {
+      CsNode *node = cs_model_get_node (self->model, ((CsGroup *) clone->instances->pdata[i])->node);
+      g_autofree const char **own = cs_properties_get_strv (&node->properties, CS_NODE_ADDRESSES);
+
+      if (own[0] != NULL)
+        g_variant_builder_add (&addresses, "{ss}", cs_node_get_name (node), own[0]);
+    }
+  return g_variant_builder_end (&addresses);
+}
+
+/* Returns `Clone` for an order, a floating a{sv}. Without @lists, it has those of the resource's own transition or of
+ * the present state. */
+GVariant *
+cs_clone_config_new (CsEngine *self, CsResource *resource, GVariant *lists)
+{
+  const CsGroup *clone = resource->group->clone;
+  guint count = cs_properties_get_uint (&clone->properties, CS_GROUP_INSTANCE_COUNT);
+  g_autoptr(GVariant) present = NULL;
+  GVariantBuilder config;
+
+  if (lists == NULL)
+    lists = cs_instances_get_run (self, resource)->transition;
+  if (lists == NULL)
+    lists = present = g_variant_ref_sink (cs_clone_config_list (self, resource, NULL, NULL));
+  g_variant_builder_init (&config, G_VARIANT_TYPE_VARDICT);
+  cs_dictionary_add (&config, "MaxInstances", g_variant_new_uint32 (count != 0 ? count : clone->instances->len));
+  cs_dictionary_add (
+    &config, "MaxPrimaries",
+    g_variant_new_uint32 (cs_resource_is_promotable (resource->definition) ? clone->primaries->len : 0));
+  cs_dictionary_add (&config, "Addresses", list_addresses (self, clone));
+  cs_dictionary_add_all (&config, lists);
+  return g_variant_builder_end (&config);
+}
+
+/* Returns a number that changes with the present lists of @resource, and is never 0. */
+guint64
+cs_clone_config_get_fingerprint (CsEngine *self, CsResource *resource)
+{
+  const CsGroup *clone = resource->group->clone;
+  guint64 print = clone->primaries->len * 1000 + cs_properties_get_uint (&clone->properties, CS_GROUP_INSTANCE_COUNT);
+
+  for (guint i = 0; i < clone->instances->len; i++)
+    {
+      CsGroup *instance = clone->instances->pdata[i];
+      const CsInstanceStatus *status = get_running (self, cs_resource_get_part (resource->definition, instance));
+
+      print = print * 11
+              + (status == NULL                    ? 1
+                 : status->role == CS_ROLE_PRIMARY ? 2
+                                                   : 3)
+              + (*cs_group_get_owner (instance) != '\0' ? 4 : 0);
+    }
+  return print * 2 + 1;
+}
