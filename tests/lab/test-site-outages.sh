@@ -30,10 +30,12 @@ if [ -e "$tree/opt/alert_file.sh.sample" ]; then
   install -m 666 /dev/null "$shared/traps"
   # shellcheck disable=SC2016
   install -m 755 <(printf '#!/bin/sh\necho "$*" >>/shared/traps\n') "$shared/snmptrap"
+  # The agent for mail calls "sendmail -t -r SENDER", and msmtp has no -r.
+  install -m 755 <(printf '#!/bin/sh\nexec /usr/sbin/sendmail -t\n') "$shared/sendmail"
   on "$first" sh -ec "
     create () { name=\$1; shift; cluster alert create \$name --program=/opt/alert_\$name.sh.sample --severity=info --kind=node,fencing,resource \"\$@\"; }
     create file Recipient=/shared/file
-    create smtp Recipient=ops@example.org
+    create smtp Recipient=ops@example.org Environment=PATH=/shared:/usr/bin
     create snmp Recipient=$sink Environment=trap_binary=/shared/snmptrap,SNMP_PERSISTENT_DIR=/tmp
     cluster resource restart app"
   within 60 has file "^[0-9:]*\.[0-9]\{6\}: Resource operation 'start' for 'app' on '$first': ok$"
