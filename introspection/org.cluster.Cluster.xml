@@ -215,6 +215,11 @@
 
       Creates a group with up to 1000 resources and their dependencies atomically, in one revision. The
       resources are offline. `object` in the result is the path of the group.
+
+      Since 0.2, @properties may have the entry `Dependents`, an `a(ssa{sv}a(sssa{sv}a{sv}))` of up to 16 further
+      groups that are created in the same revision and depend on this one. Each has its name, the kind of
+      dependency in the words of DependsOn, its common properties and its resources. Unless its dependency is
+      optional, such a group starts as soon as this one is online.
     -->
     <method name="CreateApplication">
       <arg name="name" type="s" direction="in"/>

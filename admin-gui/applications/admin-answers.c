@@ -387,6 +387,21 @@ admin_answers_get_command (AdminAnswers *self)
   return cluster_answers_make_command (answers, self->template);
 }
 
+/* Answers outlive a change of the template, so every template is asked. */
+static gboolean
+is_secret (AdminAnswers *self,
+           const char   *id)
+{
+  for (guint i = 0; i < self->templates->len; i++)
+    {
+      const ClusterTemplateQuestion *question = cluster_template_find_question (self->templates->pdata[i], id);
+
+      if (question != NULL && question->is_secret)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /**
  * admin_answers_save:
  * @self: answers
@@ -401,7 +416,8 @@ admin_answers_save (AdminAnswers *self)
 
   g_variant_builder_init (&texts, G_VARIANT_TYPE ("a{ss}"));
   for (GList *l = ids; l != NULL; l = l->next)
-    g_variant_builder_add (&texts, "{ss}", l->data, g_hash_table_lookup (self->texts, l->data));
+    if (!is_secret (self, l->data))
+      g_variant_builder_add (&texts, "{ss}", l->data, g_hash_table_lookup (self->texts, l->data));
   return g_variant_new ("(sa{ss})", self->template != NULL ? self->template->id : "", &texts);
 }
 

@@ -147,6 +147,7 @@ new_control (AdminQuestionRow *self)
     }
   control = gtk_entry_new ();
   gtk_entry_set_activates_default (GTK_ENTRY (control), TRUE);
+  gtk_entry_set_visibility (GTK_ENTRY (control), question == NULL || !question->is_secret);
   gtk_entry_set_input_purpose (GTK_ENTRY (control), form == CLUSTER_TEMPLATE_NUMBER ? GTK_INPUT_PURPOSE_DIGITS : GTK_INPUT_PURPOSE_FREE_FORM);
   g_signal_connect_object (control, "changed", G_CALLBACK (editable_changed_cb), self, G_CONNECT_SWAPPED);
   return control;

@@ -9,6 +9,7 @@
 #include "cli-settings.h"
 #include "cli-table.h"
 #include "cli-template.h"
+#include "cli-value.h"
 #include "cluster-answers.h"
 #include "cluster-blueprint.h"
 #include "cluster-spelling.h"
@@ -201,6 +202,9 @@ read_answers (CliCommand             *command,
   for (guint i = 0; given != NULL && given[i] != NULL; i++)
     {
       const char *equals = strchr (given[i], '=');
+      const ClusterTemplateQuestion *question;
+      g_autofree char *id = NULL;
+      char *answer;
 
       if (equals == NULL || equals == given[i] || strncmp (given[i], CLUSTER_TEMPLATE_NAME "=", strlen (CLUSTER_TEMPLATE_NAME "=")) == 0)
         {
@@ -209,7 +213,15 @@ read_answers (CliCommand             *command,
                        command->context->options->template);
           return NULL;
         }
-      g_hash_table_insert (answers, find_question (template, given[i], equals - given[i]), g_strdup (equals + 1));
+      id = find_question (template, given[i], equals - given[i]);
+      question = cluster_template_find_question (template, id);
+      if (question != NULL && question->is_secret && equals[1] != '\0')
+        answer = cli_value_read_secret (command->context, id, equals + 1, error);
+      else
+        answer = g_strdup (equals + 1);
+      if (answer == NULL)
+        return NULL;
+      g_hash_table_insert (answers, g_steal_pointer (&id), answer);
     }
   return g_steal_pointer (&answers);
 }

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
+#include <sys/random.h>
 
 #include "cluster-answers.h"
 #include "cluster-blueprint.h"
@@ -10,6 +11,7 @@
 #include "cluster-expression.h"
 #include "cluster-plain-value.h"
 #include "cluster-spelling.h"
+#include "cluster-template-group.h"
 #include "cluster-text-value.h"
 
 typedef struct
@@ -19,6 +21,7 @@ typedef struct
   GHashTable *types;
   ClusterBlueprint *blueprint;
   GHashTable *places;  /* id in the template -> place in the list, plus 1 */
+  gboolean takes_parts; /* what cannot be made yet is left out */
 } Making;
 
 static void
@@ -33,6 +36,16 @@ free_resource (gpointer data)
   g_free (resource);
 }
 
+static void
+free_group (gpointer data)
+{
+  ClusterBlueprintGroup *group = data;
+
+  g_free (group->name);
+  g_clear_pointer (&group->properties, g_variant_unref);
+  g_free (group);
+}
+
 /**
  * cluster_blueprint_free:
  * @self: (transfer full): a blueprint
@@ -42,6 +55,8 @@ cluster_blueprint_free (ClusterBlueprint *self)
 {
   g_free (self->name);
   g_ptr_array_unref (self->resources);
+  g_clear_pointer (&self->properties, g_variant_unref);
+  g_ptr_array_unref (self->dependents);
   g_free (self);
 }
 
@@ -61,6 +76,7 @@ find_property (GVariant   *table,
     { "Description", "s" }, { "RestartAction", "s" }, { "SeparateMonitor", "b" }, { "RestartThreshold", "u" }, { "RestartPeriodMs", "u" },
     { "RestartDelayMs", "u" }, { "RetryPeriodOnFailureMs", "u" }, { "PendingTimeoutMs", "u" }, { "DeadlockTimeoutMs", "u" },
     { "LooksAlivePollIntervalMs", "u" }, { "IsAlivePollIntervalMs", "u" }, { "OnStrayCopy", "s" }, { "OnStopFailure", "s" },
+    { "PrimaryOnly", "b" }, { "Promotable", "b" },
   };
 
   for (guint i = 0; table == NULL && i < G_N_ELEMENTS (common); i++)
@@ -130,7 +146,27 @@ add_setting (Making                        *making,
   return TRUE;
 }
 
-/* What has no value is left out: then it has its default. */
+/* An unfinished blueprint gets a constant, so that it changes only when an answer does. */
+static gboolean
+generate_password (Making      *making,
+                   const char  *name,
+                   GHashTable  *values,
+                   GError     **error)
+{
+  guchar bytes[24] = { 0 };
+
+  if (g_hash_table_contains (values, name))
+    return TRUE;
+  if (!making->takes_parts && getentropy (bytes, sizeof bytes) != 0)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Cannot generate a random value for %s"), name);
+      return FALSE;
+    }
+  g_hash_table_insert (values, g_strdup (name), g_variant_ref_sink (g_variant_new_take_string (g_base64_encode (bytes, sizeof bytes))));
+  return TRUE;
+}
+
+/* What has no value is left out: then it has its default. @from is NULL for a group. */
 static GVariant *
 build_properties (Making                         *making,
                   const ClusterTemplateResource  *from,
@@ -151,12 +187,15 @@ build_properties (Making                         *making,
       if (property.type == NULL)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Template “%s” sets property %s, which resource type “%s” does not have in this cluster"),
-                       making->template->label, setting->name, from->type);
+                       making->template->label, setting->name, from != NULL ? from->type : "group");
           return NULL;
         }
       if (!add_setting (making, setting, &property, values, error))
         return NULL;
     }
+  for (guint i = 0; from != NULL && table != NULL && from->generated[i] != NULL; i++)
+    if (!generate_password (making, find_property (table, from->generated[i]).name, values, error))
+      return NULL;
   if (find_property (table, "PrefixLength").type != NULL && !cluster_plain_value_split_address (values, error))
     return NULL;
   g_hash_table_iter_init (&iter, values);
@@ -216,6 +255,34 @@ add_resource (Making                         *making,
 }
 
 static gboolean
+add_groups (Making  *making,
+            GError **error)
+{
+  g_autoptr(GVariant) table = cluster_template_group_list_properties ();
+  const ClusterTemplate *template = making->template;
+
+  making->blueprint->properties = build_properties (making, NULL, template->group_properties, table, error);
+  if (making->blueprint->properties == NULL)
+    return FALSE;
+  for (guint i = 0; i < template->dependents->len; i++)
+    {
+      const ClusterTemplateGroup *from = template->dependents->pdata[i];
+      ClusterBlueprintGroup *group;
+      GVariant *properties;
+
+      if (!cluster_answers_hold (making->answers, template, from->when))
+        continue;
+      properties = build_properties (making, NULL, from->properties, table, error);
+      if (properties == NULL)
+        return FALSE;
+      group = g_new (ClusterBlueprintGroup, 1);
+      *group = (ClusterBlueprintGroup) { from, cluster_answers_expand (making->answers, template, from->name), properties };
+      g_ptr_array_add (making->blueprint->dependents, group);
+    }
+  return TRUE;
+}
+
+static gboolean
 check_answers (const ClusterTemplate  *template,
                GHashTable             *answers,
                GError                **error)
@@ -253,16 +320,21 @@ make (const ClusterTemplate  *template,
 {
   g_autoptr(ClusterBlueprint) self = g_new0 (ClusterBlueprint, 1);
   g_autoptr(GHashTable) places = g_hash_table_new (g_str_hash, g_str_equal);
-  Making making = { template, answers, types, self, places };
+  Making making = { template, answers, types, self, places, takes_parts };
 
   self->name = cluster_answers_get (answers, template, CLUSTER_TEMPLATE_NAME);
   self->resources = g_ptr_array_new_with_free_func (free_resource);
+  self->dependents = g_ptr_array_new_with_free_func (free_group);
+  if (!add_groups (&making, error) && !takes_parts)
+    return NULL;
   for (guint i = 0; i < template->resources->len; i++)
     {
       const ClusterTemplateResource *resource = template->resources->pdata[i];
       g_autoptr(GError) cause = NULL;
       guint length = self->resources->len;
 
+      if (resource->group != NULL && !cluster_answers_hold (answers, template, resource->group->when))
+        continue;
       if (!cluster_answers_hold (answers, template, resource->when) || add_resource (&making, resource, &cause))
         continue;
       if (!takes_parts)
@@ -332,16 +404,10 @@ build_expression (const ClusterBlueprint         *self,
   return cluster_expression_format (clauses);
 }
 
-/**
- * cluster_blueprint_to_arguments:
- * @self: a blueprint
- * @properties: (nullable): a{sv}: common properties of the group
- *
- * Returns: (transfer none): floating: what Cluster.CreateApplication takes, without the options
- */
-GVariant *
-cluster_blueprint_to_arguments (const ClusterBlueprint *self,
-                                GVariant               *properties)
+/* @group: (nullable): NULL for the application's own group */
+static GVariant *
+list_resources (const ClusterBlueprint     *self,
+                const ClusterTemplateGroup *group)
 {
   GVariantBuilder resources;
 
@@ -351,7 +417,50 @@ cluster_blueprint_to_arguments (const ClusterBlueprint *self,
       const ClusterBlueprintResource *resource = self->resources->pdata[i];
       g_autofree char *expression = build_expression (self, resource);
 
-      g_variant_builder_add (&resources, "(sss@a{sv}@a{sv})", resource->name, resource->from->type, expression, resource->properties, resource->private_properties);
+      if (resource->from->group == group)
+        g_variant_builder_add (&resources, "(sss@a{sv}@a{sv})", resource->name, resource->from->type, expression, resource->properties, resource->private_properties);
     }
-  return g_variant_new ("(s@a{sv}a(sssa{sv}a{sv}))", self->name, properties != NULL ? properties : g_variant_new ("a{sv}", NULL), &resources);
+  return g_variant_builder_end (&resources);
+}
+
+static GVariant *
+list_dependents (const ClusterBlueprint *self)
+{
+  GVariantBuilder groups;
+
+  g_variant_builder_init (&groups, G_VARIANT_TYPE ("a(ssa{sv}a(sssa{sv}a{sv}))"));
+  for (guint i = 0; i < self->dependents->len; i++)
+    {
+      const ClusterBlueprintGroup *group = self->dependents->pdata[i];
+
+      g_variant_builder_add (&groups, "(ss@a{sv}@a(sssa{sv}a{sv}))", group->name, group->from->dependency, group->properties, list_resources (self, group->from));
+    }
+  return g_variant_builder_end (&groups);
+}
+
+/**
+ * cluster_blueprint_to_arguments:
+ * @self: a blueprint
+ * @properties: (nullable): a{sv}: common properties of the group, which override the template's
+ *
+ * Returns: (transfer none): floating: what Cluster.CreateApplication takes, without the options
+ */
+GVariant *
+cluster_blueprint_to_arguments (const ClusterBlueprint *self,
+                                GVariant               *properties)
+{
+  g_autoptr(GVariant) given = properties != NULL ? g_variant_ref_sink (properties) : NULL;
+  g_auto(GVariantDict) all = G_VARIANT_DICT_INIT (self->properties);
+
+  for (gsize i = 0; given != NULL && i < g_variant_n_children (given); i++)
+    {
+      g_autoptr(GVariant) value = NULL;
+      const char *name;
+
+      g_variant_get_child (given, i, "{&sv}", &name, &value);
+      g_variant_dict_insert_value (&all, name, value);
+    }
+  if (self->dependents->len > 0)
+    g_variant_dict_insert_value (&all, "Dependents", list_dependents (self));
+  return g_variant_new ("(s@a{sv}@a(sssa{sv}a{sv}))", self->name, g_variant_dict_end (&all), list_resources (self, NULL));
 }

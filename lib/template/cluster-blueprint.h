@@ -25,9 +25,26 @@ typedef struct
 } ClusterBlueprintResource;
 
 /**
+ * ClusterBlueprintGroup:
+ * @from: the template's description of it
+ * @name: its name
+ * @properties: a{sv}: common properties
+ *
+ * A dependent group that is to be created.
+ */
+typedef struct
+{
+  const ClusterTemplateGroup *from;
+  char *name;
+  GVariant *properties;
+} ClusterBlueprintGroup;
+
+/**
  * ClusterBlueprint:
  * @name: name of the application, and of its group
- * @resources: (element-type ClusterBlueprintResource): each after those it needs
+ * @resources: (element-type ClusterBlueprintResource): each after those it needs, of all groups
+ * @properties: (nullable): a{sv}: common properties of the application's group
+ * @dependents: (element-type ClusterBlueprintGroup): further groups
  *
  * What a template makes of answers. The template must stay as long as it.
  */
@@ -35,6 +52,8 @@ typedef struct
 {
   char *name;
   GPtrArray *resources;
+  GVariant *properties;
+  GPtrArray *dependents;
 } ClusterBlueprint;
 
 ClusterBlueprint *cluster_blueprint_new             (const ClusterTemplate  *template,

@@ -10,5 +10,7 @@ ClusterTemplateQuestion *cluster_template_add_question (ClusterTemplate *self,
                                                         const char      *id);
 ClusterTemplateResource *cluster_template_add_resource (ClusterTemplate *self,
                                                         const char      *id);
+ClusterTemplateGroup    *cluster_template_add_dependent (ClusterTemplate *self,
+                                                         const char      *id);
 
 G_END_DECLS

@@ -50,9 +50,23 @@ free_resource (gpointer data)
   g_free (resource->name);
   g_strfreev (resource->when);
   g_strfreev (resource->dependencies);
+  g_strfreev (resource->generated);
   g_ptr_array_unref (resource->properties);
   g_ptr_array_unref (resource->private_properties);
   g_free (resource);
+}
+
+static void
+free_group (gpointer data)
+{
+  ClusterTemplateGroup *group = data;
+
+  g_free (group->id);
+  g_free (group->name);
+  g_strfreev (group->when);
+  g_free (group->dependency);
+  g_ptr_array_unref (group->properties);
+  g_free (group);
 }
 
 /**
@@ -67,6 +81,8 @@ cluster_template_new (void)
 
   self->questions = g_ptr_array_new_with_free_func (free_question);
   self->resources = g_ptr_array_new_with_free_func (free_resource);
+  self->group_properties = g_ptr_array_new_with_free_func (free_setting);
+  self->dependents = g_ptr_array_new_with_free_func (free_group);
   return self;
 }
 
@@ -86,6 +102,8 @@ cluster_template_free (ClusterTemplate *self)
   g_free (self->category);
   g_ptr_array_unref (self->questions);
   g_ptr_array_unref (self->resources);
+  g_ptr_array_unref (self->group_properties);
+  g_ptr_array_unref (self->dependents);
   g_free (self);
 }
 
@@ -148,6 +166,18 @@ cluster_template_add_resource (ClusterTemplate *self,
   return resource;
 }
 
+ClusterTemplateGroup *
+cluster_template_add_dependent (ClusterTemplate *self,
+                                const char      *id)
+{
+  ClusterTemplateGroup *group = g_new0 (ClusterTemplateGroup, 1);
+
+  group->id = g_strdup (id);
+  group->properties = g_ptr_array_new_with_free_func (free_setting);
+  g_ptr_array_add (self->dependents, group);
+  return group;
+}
+
 /**
  * cluster_template_find_missing:
  * @self: a template
@@ -165,7 +195,7 @@ cluster_template_find_missing (const ClusterTemplate *self,
     {
       const ClusterTemplateResource *resource = self->resources->pdata[i];
 
-      if (resource->when[0] == NULL && !g_hash_table_contains (types, resource->type))
+      if (resource->when[0] == NULL && (resource->group == NULL || resource->group->when[0] == NULL) && !g_hash_table_contains (types, resource->type))
         return resource->type;
     }
   return NULL;

@@ -62,6 +62,7 @@ typedef struct
  * @needs: questions that must be answered, too, when this one is: `a|b` is one of two
  * @is_required: whether there must be an answer
  * @is_advanced: whether few people need it
+ * @is_secret: whether the answer is a password, which is neither shown nor saved
  * @choices: (element-type ClusterTemplateChoice)
  */
 typedef struct
@@ -77,6 +78,7 @@ typedef struct
   ClusterTemplateForm form;
   gboolean is_required;
   gboolean is_advanced;
+  gboolean is_secret;
   GPtrArray *choices;
 } ClusterTemplateQuestion;
 
@@ -94,12 +96,33 @@ typedef struct
 } ClusterTemplateSetting;
 
 /**
+ * ClusterTemplateGroup:
+ * @id: its name in the template
+ * @name: its name in the cluster, with questions in braces
+ * @when: conditions under which it is created
+ * @dependency: how it depends on the application's group, such as `same-node primary`
+ * @properties: (element-type ClusterTemplateSetting): its common properties
+ *
+ * A further group, which depends on the application's own.
+ */
+typedef struct
+{
+  char *id;
+  char *name;
+  char **when;
+  char *dependency;
+  GPtrArray *properties;
+} ClusterTemplateGroup;
+
+/**
  * ClusterTemplateResource:
  * @id: its name in the template
  * @type: name of its resource type
  * @name: its name in the cluster, with questions in braces
  * @when: conditions under which it is made
  * @dependencies: ids of resources before it that it needs: `a|b` is one of two; those that are not made do not count
+ * @generated: private properties that get a random password unless they are set
+ * @group: (nullable): its group, if that is not the application's own
  * @is_checked: whether the nodes can tell beforehand if it would work there
  * @properties: (element-type ClusterTemplateSetting): common ones
  * @private_properties: (element-type ClusterTemplateSetting): those of its type
@@ -111,6 +134,8 @@ typedef struct
   char *name;
   char **when;
   char **dependencies;
+  char **generated;
+  const ClusterTemplateGroup *group;
   gboolean is_checked;
   GPtrArray *properties;
   GPtrArray *private_properties;
@@ -127,6 +152,8 @@ typedef struct
  * @category: what it is about, as `database`
  * @questions: (element-type ClusterTemplateQuestion): in order
  * @resources: (element-type ClusterTemplateResource): each after those it needs
+ * @group_properties: (element-type ClusterTemplateSetting): common properties of the application's group
+ * @dependents: (element-type ClusterTemplateGroup): further groups
  *
  * How an application of a certain sort is made: what has to be asked, and which resources come of the answers.
  */
@@ -141,6 +168,8 @@ typedef struct
   char *category;
   GPtrArray *questions;
   GPtrArray *resources;
+  GPtrArray *group_properties;
+  GPtrArray *dependents;
 } ClusterTemplate;
 
 ClusterTemplate         *cluster_template_new           (void);

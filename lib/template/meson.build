@@ -4,6 +4,8 @@ cluster_template_dep = declare_dependency(
   link_with: static_library('cluster-template',
     'cluster-answers.c',
     'cluster-blueprint.c',
+    'cluster-reader.c',
+    'cluster-template-group.c',
     'cluster-template-list.c',
     'cluster-template-read.c',
     'cluster-template.c',

@@ -93,12 +93,38 @@ START_TEST (a_group_alone_is_an_application_too)
 }
 END_TEST
 
+static int
+create_with_dependents (const char *dependents)
+{
+  return fixture_do (fixture, "cluster", "CreateApplication",
+                     g_variant_new_parsed ("('db', {'Dependents': <%*>}, [('a', 'app', '', @a{sv} {}, @a{sv} {})])", g_variant_new_parsed (dependents)), NULL);
+}
+
+#define DEPENDENT(name, words, resource) "[('" name "', '" words "', @a{sv} {}, [('" resource "', 'app', '', @a{sv} {}, @a{sv} {})])]"
+
+START_TEST (dependent_groups_follow_the_application)
+{
+  ck_assert_refused (create_with_dependents ("'readers'"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (create_with_dependents (DEPENDENT ("readers", "sideways", "b")), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (create_with_dependents (DEPENDENT ("db", "same-node", "b")), CLUSTER_ERROR_EXISTS);
+  ck_assert_refused (create_with_dependents (DEPENDENT ("readers", "same-node", "a")), CLUSTER_ERROR_EXISTS);
+  assert_nothing_was_made ();
+  ck_assert_fine (create_with_dependents (DEPENDENT ("readers", "same-node", "b")));
+  ck_assert_ptr_eq (fixture_resource (fixture, "b")->group, fixture_group (fixture, "readers"));
+  fixture_run (fixture, 1000);
+  ck_assert_state ("b", "offline");
+  ck_assert_fine (fixture_do (fixture, "group:db", "Online", NULL, NULL));
+  fixture_run (fixture, 1000);
+  ck_assert_state ("b", "online");
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
     all_is_made_in_one_revision, nothing_is_made_when_one_thing_is_wrong, private_properties_are_those_of_the_type, a_plan_makes_nothing,
-    a_group_alone_is_an_application_too,
+    a_group_alone_is_an_application_too, dependent_groups_follow_the_application,
   };
 
   return engine_check_run ("engine-application", tests, G_N_ELEMENTS (tests));

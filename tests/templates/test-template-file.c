@@ -176,6 +176,12 @@ START_TEST (bad_files_are_refused_by_name)
     { "[Template]\nName=x\n[Resource a]\nType=x\nNamePattern=x\n[Properties a]\nP={b}\n", "[Properties a] P", "{b}" },
     { "[Template]\nName=x\n[Properties a]\nP=b\n", "[Properties a]", "“a”" },
     { "[Template]\nName=x\n[Rseource a]\nP=b\n", "[Rseource a]", "section" },
+    { "[Template]\nName=x\n[Group]\nOwner=n1\n", "[Group] Owner", "cannot" },
+    { "[Template]\nName=x\n[Group g]\nDependsOn=same-node\n", "[Group g] NamePattern", "missing" },
+    { "[Template]\nName=x\n[Group g]\nNamePattern={b}\n", "[Group g] NamePattern", "{b}" },
+    { "[Template]\nName=x\n[Resource a]\nType=x\nNamePattern=x\nGroup=g\n", "[Resource a] Group", "“g”" },
+    { "[Template]\nName=x\n[Group g]\nNamePattern=g\n[Resource a]\nType=x\nNamePattern=a\n[Resource b]\nType=x\nNamePattern=b\nGroup=g\nDepends=a\n",
+      "[Resource b] Depends", "another group" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (bad); i++)
@@ -188,6 +194,38 @@ START_TEST (bad_files_are_refused_by_name)
       ck_assert_msg (strstr (error->message, "bad.template") != NULL && strstr (error->message, bad[i].section) != NULL && strstr (error->message, bad[i].what) != NULL,
                      "%s\n%s", bad[i].text, error->message);
     }
+}
+END_TEST
+
+static GVariant *
+make_clone (const char *reader,
+            const char *command)
+{
+  g_autofree char *path = write_file ("clone.txt",
+                                      "[Template]\nName=x\n[Question reader]\nName=x\n[Question command]\nName=x\nSecret=true\n"
+                                      "[Group]\nClone=yes\nPrimaryCount=1\n"
+                                      "[Group readers]\nNamePattern={name}-readers\nWhen=reader\nDependsOn=same-node\nPlacementRules=require a = {reader}\n"
+                                      "[Resource r]\nType=ip\nNamePattern=r\nGroup=readers\n"
+                                      "[Resource s]\nType=app\nNamePattern=s\nGenerate=Command\n[Common s]\nPrimaryOnly=yes\n[Properties s]\nCommand={command}\n");
+  g_autoptr(ClusterTemplate) template = cluster_template_read (path, NULL, NULL);
+  g_autoptr(GHashTable) answers = make_answers ("name", "db", "reader", reader, "command", command, NULL), types = make_types ();
+  g_autoptr(ClusterBlueprint) blueprint = cluster_blueprint_new (template, answers, types, NULL);
+
+  ck_assert (cluster_template_find_question (template, "command")->is_secret);
+  return g_variant_ref_sink (cluster_blueprint_to_arguments (blueprint, g_variant_new_parsed ("{'PrimaryCount': <uint32 2>}")));
+}
+
+START_TEST (describes_a_clone_and_its_dependents)
+{
+  g_autoptr(GVariant) full = make_clone ("b", "given"), plain = make_clone ("", ""), again = make_clone ("", "");
+  g_autofree char *full_text = g_variant_print (full, FALSE), *plain_text = g_variant_print (plain, FALSE);
+
+  ck_assert_msg (strstr (full_text, "'Clone': <true>") != NULL && strstr (full_text, "'PrimaryCount': <uint32 2>") != NULL, "%s", full_text);
+  ck_assert_msg (strstr (full_text, "[('db-readers', 'same-node', {'PlacementRules': <['require a = b']>}, [('r', 'ip',") != NULL, "%s", full_text);
+  ck_assert_msg (g_str_has_suffix (full_text, "[('s', 'app', '', {'PrimaryOnly': <true>}, {'Command': <'given'>})])"), "%s", full_text);
+  ck_assert_msg (strstr (plain_text, "Dependents") == NULL && strstr (plain_text, "'ip'") == NULL, "%s", plain_text);
+  ck_assert_msg (g_regex_match_simple ("'Command': <'.{32}'>", plain_text, 0, 0), "%s", plain_text);
+  ck_assert (!g_variant_equal (plain, again));
 }
 END_TEST
 
@@ -249,6 +287,7 @@ main (void)
   tcase_add_test (all, wrong_answers_are_refused);
   tcase_add_test (all, the_command_says_the_same);
   tcase_add_test (all, bad_files_are_refused_by_name);
+  tcase_add_test (all, describes_a_clone_and_its_dependents);
   tcase_add_test (all, parts_have_parts);
   tcase_add_test (all, a_bad_file_does_not_hide_the_others);
   suite_add_tcase (suite, all);

@@ -10,6 +10,8 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-first-owner.h"
+#include "cs-group-links.h"
+#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
@@ -17,6 +19,8 @@
 /* A whole application in one change: a group, its resources, and what these depend on. */
 
 #define RESOURCES_MAX 1000
+#define DEPENDENTS_MAX 16
+#define DEPENDENTS_TYPE "a(ssa{sv}a(sssa{sv}a{sv}))"
 
 /* What is being made. */
 typedef struct
@@ -24,7 +28,10 @@ typedef struct
   CsEngine *engine;
   CsRequest *request;
   CsTransaction *change;
-  GHashTable *ids;   /* name -> id of the resources so far */
+  GHashTable *ids;   /* name -> id of the current group's resources so far */
+  const char *group_id;
+  GHashTable *names; /* of the resources of all groups */
+  guint64 n_ids;
 } Making;
 
 /* All come from the one random number there is, spread by an odd factor: no two are equal. */
@@ -33,7 +40,7 @@ make_id (Making *making)
 {
   guint64 first = g_ascii_strtoull (making->request->new_id, NULL, 16);
 
-  return g_strdup_printf ("%016" PRIx64, first + (g_hash_table_size (making->ids) + 1) * G_GUINT64_CONSTANT (0xbf58476d1ce4e5b9));
+  return g_strdup_printf ("%016" PRIx64, first + ++making->n_ids * G_GUINT64_CONSTANT (0xbf58476d1ce4e5b9));
 }
 
 /* Only what stands before may be named: so there can be no ring, and nothing of another group. */
@@ -97,7 +104,7 @@ check_resource_name (Making      *making,
                      const char  *name,
                      GError     **error)
 {
-  if (!g_hash_table_contains (making->ids, name))
+  if (g_hash_table_add (making->names, g_strdup (name)))
     return cs_calls_check_name (making->engine, CS_OBJECT_RESOURCE, name, error);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("The application has two resources named “%s”. Rename one "
                                                              "of them"), name);
@@ -124,7 +131,7 @@ add_resource (Making      *making,
     }
   cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "Name", g_variant_new_string (name));
   cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "Type", g_variant_new_string (type_name));
-  cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "Group", g_variant_new_string (making->request->new_id));
+  cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "Group", g_variant_new_string (making->group_id));
   cs_names_take (making->engine, making->change, CS_OBJECT_RESOURCE, name, id);
   g_hash_table_insert (making->ids, g_strdup (name), g_steal_pointer (&id));
   return TRUE;
@@ -135,7 +142,7 @@ add_resources (Making    *making,
                GVariant  *resources,
                GError   **error)
 {
-  if (g_variant_n_children (resources) > RESOURCES_MAX)
+  if (g_hash_table_size (making->names) + g_variant_n_children (resources) > RESOURCES_MAX)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("An application can be created with at most "
                                                                            "%d resources. Add the others to its group "
@@ -152,26 +159,103 @@ add_resources (Making    *making,
   return TRUE;
 }
 
+/* It runs whenever the application does: its desired state is online, and it waits for its provider. */
+static gboolean
+add_dependent (Making      *making,
+               GVariant    *dependent,
+               GHashTable  *group_names,
+               GError     **error)
+{
+  g_autoptr(GVariant) values = NULL, resources = NULL;
+  g_autofree char *id = make_id (making);
+  CsEngine *engine = making->engine;
+  const char *name, *words;
+  CsLinkFlags flags;
+
+  g_variant_get (dependent, "(&s&s@a{sv}@a(sssa{sv}a{sv}))", &name, &words, &values, &resources);
+  if (!g_hash_table_add (group_names, g_strdup (name)))
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, _("The application has two groups named “%s”. Rename one of them"), name);
+      return FALSE;
+    }
+  making->group_id = id;
+  g_hash_table_remove_all (making->ids);
+  if (!cs_level_require (engine->model, CS_LEVEL_3, _("Group dependencies"), error) || !cs_link_flags_parse (words, &flags, error)
+      || !cs_calls_check_name (engine, CS_OBJECT_GROUP, name, error)
+      || !cs_calls_add_properties (engine, making->change, CS_OBJECT_GROUP, id, values, error) || !add_resources (making, resources, error))
+    return FALSE;
+  cs_engine_set (making->change, CS_OBJECT_GROUP, id, "Name", g_variant_new_string (name));
+  cs_engine_set (making->change, CS_OBJECT_GROUP, id, "DependsOn", g_variant_new_parsed ("{%s: %s}", making->request->new_id, cs_link_flags_to_string (flags)));
+  cs_engine_set (making->change, CS_OBJECT_GROUP, id, "PersistentState", g_variant_new_boolean ((flags & CS_LINK_OPTIONAL) == 0));
+  cs_ownership_give_new (engine, making->change, id);
+  cs_names_take (engine, making->change, CS_OBJECT_GROUP, name, id);
+  return TRUE;
+}
+
+/* @dependents: (nullable) */
+static gboolean
+add_dependents (Making      *making,
+                const char  *name,
+                GVariant    *dependents,
+                GError     **error)
+{
+  g_autoptr(GHashTable) group_names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  if (dependents != NULL && (!g_variant_is_of_type (dependents, G_VARIANT_TYPE (DEPENDENTS_TYPE)) || g_variant_n_children (dependents) > DEPENDENTS_MAX))
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Dependents must have the type %s and at most %d groups"), DEPENDENTS_TYPE, DEPENDENTS_MAX);
+      return FALSE;
+    }
+  g_hash_table_add (group_names, g_strdup (name));
+  for (gsize i = 0; dependents != NULL && i < g_variant_n_children (dependents); i++)
+    {
+      g_autoptr(GVariant) dependent = g_variant_get_child_value (dependents, i);
+
+      if (!add_dependent (making, dependent, group_names, error))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* Removes the entry Dependents from @values and returns it. */
+static GVariant *
+take_dependents (GVariant **values)
+{
+  GVariant *dependents = g_variant_lookup_value (*values, "Dependents", NULL);
+  GVariantDict rest;
+
+  if (dependents == NULL)
+    return NULL;
+  g_variant_dict_init (&rest, *values);
+  g_variant_dict_remove (&rest, "Dependents");
+  g_variant_unref (*values);
+  *values = g_variant_ref_sink (g_variant_dict_end (&rest));
+  return dependents;
+}
+
 void
 cs_method_cluster_create_application (CsEngine  *self,
                                       CsRequest *request)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
   g_autoptr(GHashTable) ids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  Making making = { self, request, change, ids };
-  g_autoptr(GVariant) values = NULL, resources = NULL;
+  g_autoptr(GHashTable) names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  Making making = { self, request, change, ids, request->new_id, names };
+  g_autoptr(GVariant) values = NULL, resources = NULL, dependents = NULL;
   g_autoptr(GError) error = NULL;
   const char *name;
 
   g_variant_get (request->parameters, "(&s@a{sv}@a(sssa{sv}a{sv}))", &name, &values, &resources);
+  dependents = take_dependents (&values);
   if (!cs_calls_check_name (self, CS_OBJECT_GROUP, name, &error) ||
-      !cs_calls_add_properties (self, change, CS_OBJECT_GROUP, request->new_id, values, &error) || !add_resources (&making, resources, &error))
+      !cs_calls_add_properties (self, change, CS_OBJECT_GROUP, request->new_id, values, &error) || !add_resources (&making, resources, &error) ||
+      !add_dependents (&making, name, dependents, &error))
     {
       cs_request_return_error (request, error);
       return;
     }
   change->summary = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Application “%s” created, with %u resource", "Application “%s” created, with %u resources",
-                                                  g_hash_table_size (ids)), name, g_hash_table_size (ids));
+                                                  g_hash_table_size (names)), name, g_hash_table_size (names));
   cs_engine_set (change, CS_OBJECT_GROUP, request->new_id, "Name", g_variant_new_string (name));
   cs_ownership_give_new (self, change, request->new_id);
   cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_GROUP, name);
