@@ -20,7 +20,8 @@ endif
 if not has_service
   subdir_done()
 endif
-foreach name : ['file-share', 'file-system', 'generic-application', 'generic-script', 'generic-service', 'ip-address', 'network-name', 'ocf-agent', 'physical-disk']
+foreach name : ['file-share', 'file-system', 'generic-application', 'generic-script', 'generic-service', 'ip-address', 'network-name', 'ocf-agent', 'physical-disk',
+                'replicated-database']
   if fs.exists(name / 'meson.build')
     module_sources = []
     module_dependencies = []

@@ -17,6 +17,10 @@ foreach name : ['container', 'virtual-machine', 'nfs-share']
 endforeach
 test('office-servers', bash, args: [files('test-office-servers.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('cluster', bash, args: [files('test-cluster.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('postgresql-replicated', bash, args: [files('test-postgresql-replicated.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+foreach name : ['postgresql-recovery', 'redis-replicated']
+  test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
+endforeach
 test('probes', bash, args: [files('test-probes.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('site', bash, args: [files('test-site.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('site-outages', bash, args: [files('test-site-outages.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)

@@ -20,7 +20,8 @@ static GHashTable *types;
 static GVariant *
 ask_module (const char *type)
 {
-  g_autofree char *file = g_strdup_printf ("lib%s.so", type), *path = g_build_filename (g_getenv ("CLUSTER_BUILD_DIR"), "plugins", file, NULL);
+  g_autofree char *file = g_strdup_printf ("lib%s.so", g_str_has_suffix (type, "-replicated") ? "replicated-database" : type);
+  g_autofree char *path = g_build_filename (g_getenv ("CLUSTER_BUILD_DIR"), "plugins", file, NULL);
   GModule *module = g_module_open (path, G_MODULE_BIND_LOCAL);
   const ClusterResourceTable *table;
   gpointer startup = NULL;
@@ -45,7 +46,8 @@ ask_module (const char *type)
 static void
 load_types (void)
 {
-  static const char *const names[] = { "file-system", "generic-application", "generic-script", "generic-service", "ip-address", "network-name", "ocf-agent", "physical-disk" };
+  static const char *const names[] = { "file-system", "generic-application", "generic-script", "generic-service", "ip-address", "network-name", "ocf-agent", "physical-disk",
+                                       "postgresql-replicated", "redis-replicated" };
 
   types = g_hash_table_new (g_str_hash, g_str_equal);
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)

@@ -1,0 +1,224 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "cluster-error.h"
+#include "redis-driver.h"
+#include "redis-server.h"
+
+#define POLL_MS 10
+
+static gboolean
+field_is (const char *info, const char *name, const char *value)
+{
+  g_autofree char *field = redis_link_get_field (info, name);
+
+  return g_str_equal (field, value);
+}
+
+static void
+redis_clear (ReplicaServer *server)
+{
+  RedisServer *self = (RedisServer *) server;
+
+  g_free (self->password);
+  g_free (self->copies);
+  g_clear_pointer (&self->links, g_hash_table_unref);
+}
+
+static gboolean
+redis_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
+{
+  RedisServer *self = (RedisServer *) server;
+  g_autofree char *password = cluster_resource_dup_string (server->resource, "ReplicationPassword");
+  g_autofree char *rule = g_strconcat (">", password, NULL);
+
+  if (password == NULL || g_str_equal (password, self->password))
+    return TRUE;
+  if (!redis_server_send (self, REPLICA_ARGV ("CONFIG", "SET", "masterauth", password), error)
+      || !redis_server_send (self, REPLICA_ARGV ("ACL", "SETUSER", REPLICA_USER, "resetpass", rule), error))
+    return FALSE;
+  g_free (self->password);
+  self->password = g_steal_pointer (&password);
+  return TRUE;
+}
+
+/* A server that restarts gets a new replication ID, so it takes no part in elections until it has copied again. */
+static gboolean
+redis_read (ReplicaServer *server, const char *node, ReplicaReading *reading, GError **error)
+{
+  g_autofree char *info = redis_server_call ((RedisServer *) server, node, REPLICA_ARGV ("INFO"), error);
+  g_autofree char *history = info != NULL ? redis_link_get_field (info, "master_replid") : NULL;
+  g_autofree char *offset = info != NULL ? redis_link_get_field (info, "master_repl_offset") : NULL;
+
+  if (info == NULL)
+    return FALSE;
+  *reading = (ReplicaReading){
+    .is_primary = field_is (info, "role", "master"),
+    .is_streaming = field_is (info, "master_link_status", "up"),
+    .has_position = field_is (info, "loading", "0"),
+    .is_applied = TRUE,
+    .position = g_ascii_strtoull (offset, NULL, 10),
+  };
+  g_strlcpy (reading->history, history, sizeof reading->history);
+  return TRUE;
+}
+
+static gboolean
+redis_follow (ReplicaServer *server, const char *node, GError **error)
+{
+  RedisServer *self = (RedisServer *) server;
+  g_autofree char *address = node != NULL ? replica_server_dup_address (server, node, error) : g_strdup (REDIS_NOBODY);
+  g_autofree char *port = node != NULL ? g_strdup_printf ("%u", self->port) : g_strdup (REDIS_NOBODY_PORT);
+  g_autofree char *info = address != NULL ? redis_server_call (self, NULL, REPLICA_ARGV ("INFO"), error) : NULL;
+
+  if (info == NULL)
+    return FALSE;
+  if (field_is (info, "loading", "1")
+      || (field_is (info, "master_host", address) && field_is (info, "master_port", port)))
+    return TRUE;
+  return redis_server_send (self, REPLICA_ARGV ("REPLICAOF", address, port), error);
+}
+
+static gboolean
+redis_enforce (ReplicaServer *server, const ReplicaRule *rule, GError **error)
+{
+  RedisServer *self = (RedisServer *) server;
+  g_autofree char *lag =
+    g_strdup_printf ("%u", (guint) MAX (replica_server_get_deadline (server, 0) / G_TIME_SPAN_SECOND, 2));
+
+  g_free (self->copies);
+  self->copies = g_strdup_printf ("%u", MAX (rule->copies, replica_server_has_mode (server, "strict") ? 1U : 0U));
+  return redis_server_send (
+    self, REPLICA_ARGV ("CONFIG", "SET", "min-replicas-to-write", self->copies, "min-replicas-max-lag", lag), error);
+}
+
+/* A primary that restarts can be promoted again only because its append-only file has every write. */
+static gboolean
+enable_log (RedisServer *self, GError **error)
+{
+  g_autofree char *info = redis_server_call (self, NULL, REPLICA_ARGV ("INFO"), error);
+
+  if (info == NULL || field_is (info, "aof_enabled", "1"))
+    return info != NULL;
+  return redis_server_send (self, REPLICA_ARGV ("CONFIG", "SET", "appendonly", "yes"), error)
+         && redis_server_await (self, "aof_rewrite_scheduled", "0", error)
+         && redis_server_await (self, "aof_rewrite_in_progress", "0", error)
+         && redis_server_await (self, "aof_last_bgrewrite_status", "ok", error);
+}
+
+static gboolean
+redis_promote (ReplicaServer *server, const ReplicaRule *rule, guint64 *start, GError **error)
+{
+  RedisServer *self = (RedisServer *) server;
+
+  return enable_log (self, error) && redis_enforce (server, rule, error)
+         && redis_server_send (self, REPLICA_ARGV ("REPLICAOF", "NO", "ONE"), error);
+}
+
+/* Each replica has a line such as slave0:ip=192.0.2.2,port=6379,state=online,offset=1234,lag=0. */
+static void
+add_replicas (ReplicaServer *server, const char *info, GHashTable *positions)
+{
+  g_auto (GStrv) nodes = cluster_resource_dup_nodes (server->resource, CLUSTER_NODES_ALL);
+  gint64 lag_max = MAX (replica_server_get_deadline (server, 0) / G_TIME_SPAN_SECOND / 2, 2);
+
+  for (guint i = 0; nodes[i] != NULL; i++)
+    {
+      g_autofree char *address = replica_server_dup_address (server, nodes[i], NULL);
+      g_autofree char *label = g_strdup_printf (":ip=%s,port=%u,state=online,offset=", address != NULL ? address : "",
+                                                ((RedisServer *) server)->port);
+      const char *line = strstr (info, label);
+      char *rest = NULL;
+      guint64 offset = line != NULL ? g_ascii_strtoull (line + strlen (label), &rest, 10) : 0;
+
+      if (rest != NULL && g_str_has_prefix (rest, ",lag=")
+          && g_ascii_strtoll (rest + strlen (",lag="), NULL, 10) <= lag_max)
+        replica_positions_set (positions, nodes[i], offset);
+    }
+}
+
+static gboolean
+redis_list_replicas (ReplicaServer *server, GHashTable *positions, gboolean *is_enforced, GError **error)
+{
+  RedisServer *self = (RedisServer *) server;
+  g_autofree char *copies =
+    redis_server_call (self, NULL, REPLICA_ARGV ("CONFIG", "GET", "min-replicas-to-write"), error);
+  g_autofree char *info =
+    copies != NULL ? redis_server_call (self, NULL, REPLICA_ARGV ("INFO", "replication"), error) : NULL;
+
+  if (info == NULL)
+    return FALSE;
+  *is_enforced = g_strcmp0 (copies, self->copies) == 0;
+  add_replicas (server, info, positions);
+  return TRUE;
+}
+
+static gboolean
+has_reached (ReplicaServer *server, const char *node, const ReplicaReading *own)
+{
+  ReplicaReading reading;
+
+  g_cancellable_reset (server->hurry);
+  return redis_read (server, node, &reading, NULL) && g_str_equal (reading.history, own->history)
+         && reading.position >= own->position;
+}
+
+/* A demoted Redis supplies no replica any more, so the successor must get everything before the demotion. */
+static gboolean
+await_successor (ReplicaServer *server, const ReplicaReading *own, GError **error)
+{
+  g_auto (GStrv) promoting = cluster_resource_dup_nodes (server->resource, CLUSTER_NODES_PROMOTING);
+  g_auto (GStrv) active = cluster_resource_dup_nodes (server->resource, CLUSTER_NODES_ACTIVE);
+  gint64 deadline = replica_server_get_deadline (server, g_get_monotonic_time ());
+  g_autofree char *info = redis_server_call ((RedisServer *) server, NULL, REPLICA_ARGV ("INFO", "replication"), error);
+  g_autoptr (GHashTable) connected = replica_positions_new ();
+  char **nodes = promoting[0] != NULL ? promoting : active;
+
+  if (info == NULL)
+    return FALSE;
+  add_replicas (server, info, connected);
+  for (guint i = 0; nodes[i] != NULL; i++)
+    while ((nodes == promoting || g_hash_table_contains (connected, nodes[i])) && !has_reached (server, nodes[i], own)
+           && g_get_monotonic_time () < deadline)
+      if (!replica_server_pause (server, POLL_MS, error))
+        return FALSE;
+  return TRUE;
+}
+
+static gboolean
+redis_demote (ReplicaServer *server, guint64 *end, GError **error)
+{
+  RedisServer *self = (RedisServer *) server;
+  ReplicaReading own;
+
+  /* The pause must outlast the demotion, which lifts it. */
+  if (!redis_server_send (self, REPLICA_ARGV ("CLIENT", "PAUSE", "86400000", "WRITE"), error)
+      || !redis_read (server, NULL, &own, error) || !await_successor (server, &own, error)
+      || !redis_server_send (self, REPLICA_ARGV ("REPLICAOF", REDIS_NOBODY, REDIS_NOBODY_PORT), error)
+      || !redis_server_send (self, REPLICA_ARGV ("CLIENT", "KILL", "TYPE", "normal"), error)
+      || !redis_server_send (self, REPLICA_ARGV ("CLIENT", "UNPAUSE"), error))
+    return FALSE;
+  *end = own.position;
+  return TRUE;
+}
+
+const ReplicaDriver redis_driver = {
+  .size = sizeof (RedisServer),
+  .user = "redis",
+  .prepare = redis_server_prepare,
+  .clear = redis_clear,
+  .inspect = redis_server_inspect,
+  .start = redis_server_start,
+  .stop = redis_server_stop,
+  .maintain = redis_maintain,
+  .read = redis_read,
+  .follow = redis_follow,
+  .copy = redis_server_copy,
+  .promote = redis_promote,
+  .demote = redis_demote,
+  .enforce = redis_enforce,
+  .list_replicas = redis_list_replicas,
+};

@@ -1,0 +1,226 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "cluster-error.h"
+#include "cluster-resource-attributes.h"
+#include "replica-instance.h"
+
+static char *
+name_state (ReplicaInstance *self)
+{
+  return g_strconcat ("replication-", cluster_resource_get_name (self->server->resource), NULL);
+}
+
+static char *
+quote (const char *word)
+{
+  gboolean is_plain = word[strspn (word, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-_.")] == '\0';
+
+  return is_plain ? g_strdup (word) : g_shell_quote (word);
+}
+
+/* A server that refuses connections is starting or recovering, which may take any time. */
+static void
+note_silence (ReplicaInstance *self, gint64 asked_at, const GError *problem)
+{
+  gint64 limit = cluster_resource_get_integer (self->server->resource, "CheckTimeoutMs") * G_TIME_SPAN_MILLISECOND;
+
+  if (!g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
+    self->silent_since = 0;
+  else if (self->silent_since == 0)
+    self->silent_since = asked_at;
+  if (self->silent_since != 0 && g_get_monotonic_time () - self->silent_since >= limit)
+    self->has_failed = TRUE;
+}
+
+ReplicaInstance *
+replica_instance_new (const ReplicaDriver *driver, ClusterResource *resource)
+{
+  ReplicaInstance *self = g_new0 (ReplicaInstance, 1);
+
+  self->server = replica_server_new (driver, resource);
+  self->node = cluster_resource_get_node_name (resource);
+  self->seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->advanced_at = g_get_monotonic_time ();
+  return self;
+}
+
+void
+replica_instance_free (ReplicaInstance *self)
+{
+  replica_server_free (self->server);
+  g_clear_pointer (&self->record, replica_record_free);
+  replica_rule_clear (&self->applied);
+  g_hash_table_unref (self->seen);
+  g_free (self->state);
+  g_free (self->status);
+  g_free (self);
+}
+
+ReplicaData
+replica_instance_classify (ReplicaInstance *self)
+{
+  return replica_election_classify (self->record, &self->server->marker, self->node);
+}
+
+gboolean
+replica_instance_read (ReplicaInstance *self, ReplicaReading *reading, GError **error)
+{
+  ReplicaServer *server = self->server;
+  gint64 asked_at = g_get_monotonic_time ();
+  g_autoptr (GError) problem = NULL;
+
+  if (!replica_server_check_running (server, error))
+    {
+      self->has_failed = TRUE;
+      return FALSE;
+    }
+  server->driver->read (server, NULL, reading, &problem);
+  note_silence (self, asked_at, problem);
+  if (problem != NULL)
+    {
+      g_propagate_error (error, g_steal_pointer (&problem));
+      return FALSE;
+    }
+  if (reading->is_primary == self->is_primary)
+    return TRUE;
+  /* Generation 0 marks data that has left the common history. */
+  if (reading->is_primary && !replica_server_write_marker (server, server->marker.database, 0, &problem))
+    cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, "%s", problem->message);
+  g_set_error_literal (
+    error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+    _("The role of the database server was changed outside the cluster. To change the primary, use: cluster promote"));
+  self->has_failed = TRUE;
+  return FALSE;
+}
+
+gboolean
+replica_instance_start (ReplicaInstance *self, GError **error)
+{
+  ReplicaServer *server = self->server;
+
+  if (server->process != NULL)
+    return TRUE;
+  /* A replica that somebody made writable while the cluster was not watching. */
+  if (server->was_writable && replica_instance_classify (self) == REPLICA_DATA_CURRENT
+      && !g_str_equal (self->record->primary, self->node)
+      && !replica_server_write_marker (server, server->marker.database, 0, error))
+    return FALSE;
+  if (server->driver->start (server, error))
+    return TRUE;
+  self->has_failed = TRUE;
+  return FALSE;
+}
+
+/* With a ReplicationId, the record survives a rename and a new resource never inherits one. */
+char *
+replica_instance_name_attribute (ReplicaInstance *self, const char *suffix)
+{
+  g_autofree char *id = replica_server_dup_id (self->server);
+
+  return g_strconcat ("replication-", id, "-", suffix, NULL);
+}
+
+gboolean
+replica_instance_fetch_record (ReplicaInstance *self, ReplicaRecord **record, GError **error)
+{
+  g_autofree char *name = replica_instance_name_attribute (self, "record");
+  g_autofree char *text = NULL;
+
+  if (!cluster_resource_get_attribute (self->server->resource, CLUSTER_ATTRIBUTE_CLUSTER, name, &text, error))
+    return FALSE;
+  *record = text != NULL ? replica_record_parse (text) : NULL;
+  if (text == NULL || *record != NULL)
+    return TRUE;
+  g_set_error (
+    error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+    _("The replication record is invalid, so no replica is promoted. Remove it with: cluster attribute delete %s"),
+       name);
+  return FALSE;
+}
+
+gboolean
+replica_instance_load_record (ReplicaInstance *self, GError **error)
+{
+  ReplicaRecord *record = NULL;
+
+  if (!replica_instance_fetch_record (self, &record, error))
+    return FALSE;
+  g_clear_pointer (&self->record, replica_record_free);
+  self->record = record;
+  return TRUE;
+}
+
+gboolean
+replica_instance_store_record (ReplicaInstance *self, GError **error)
+{
+  g_autofree char *name = replica_instance_name_attribute (self, "record");
+  g_autofree char *text = replica_record_format (self->record);
+
+  return cluster_resource_set_attribute (self->server->resource, CLUSTER_ATTRIBUTE_CLUSTER, name, text,
+                                         CLUSTER_ATTRIBUTE_PERMANENT, error);
+}
+
+void
+replica_instance_set_score (ReplicaInstance *self, int score)
+{
+  ClusterResource *resource = self->server->resource;
+  gboolean is_written;
+
+  if (score == self->score)
+    return;
+  is_written = score == REPLICA_SCORE_NONE
+                 ? cluster_resource_clear_promotion_score (resource, NULL, NULL)
+                 : cluster_resource_set_promotion_score (resource, NULL, score, CLUSTER_ATTRIBUTE_REBOOT, NULL);
+  self->score = is_written ? score : 0;
+}
+
+void
+replica_instance_set_state (ReplicaInstance *self, const char *state)
+{
+  g_autofree char *name = name_state (self);
+
+  if (g_strcmp0 (state, self->state) == 0)
+    return;
+  g_clear_pointer (&self->state, g_free);
+  if (cluster_resource_set_attribute (self->server->resource, NULL, name, state, CLUSTER_ATTRIBUTE_REBOOT, NULL))
+    self->state = g_strdup (state);
+}
+
+GHashTable *
+replica_instance_list_states (ReplicaInstance *self, GError **error)
+{
+  g_autofree char *name = name_state (self);
+
+  return cluster_resource_list_attribute (self->server->resource, name, error);
+}
+
+void
+replica_instance_set_status (ReplicaInstance *self, const char *format, ...)
+{
+  g_autofree char *text = NULL;
+  g_autofree char *status = NULL;
+  va_list arguments;
+
+  va_start (arguments, format);
+  text = g_strdup_vprintf (format, arguments);
+  va_end (arguments);
+  status = g_utf8_make_valid (text, MIN ((gssize) strlen (text), 1000));
+  cluster_resource_set_status (self->server->resource, "replication", g_variant_new_string (status));
+  if (g_strcmp0 (status, self->status) != 0)
+    cluster_resource_log (self->server->resource, G_LOG_LEVEL_MESSAGE, "%s", status);
+  g_free (self->status);
+  self->status = g_steal_pointer (&status);
+}
+
+char *
+replica_instance_format_command (ReplicaInstance *self, const char *verb)
+{
+  g_autofree char *resource = quote (cluster_resource_get_name (self->server->resource));
+  g_autofree char *node = quote (self->node);
+
+  return g_strdup_printf ("cluster resource control %s %s node=%s", resource, verb, node);
+}

@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cluster-error.h"
+#include "replica-leader.h"
+
+static void
+choose_target (ReplicaInstance *self, GHashTable *positions, ReplicaRule *target)
+{
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto (GStrv) nodes = NULL;
+  gint64 now = g_get_monotonic_time ();
+  GHashTableIter iter;
+  gpointer node, seen_at;
+
+  g_hash_table_iter_init (&iter, positions);
+  while (g_hash_table_iter_next (&iter, &node, NULL))
+    replica_leader_expect (self, node);
+  g_hash_table_iter_init (&iter, self->seen);
+  while (g_hash_table_iter_next (&iter, &node, &seen_at))
+    if (now <= replica_server_get_deadline (self->server, *(gint64 *) seen_at))
+      g_strv_builder_add (builder, node);
+  nodes = g_strv_builder_end (builder);
+  if (nodes[0] == NULL && replica_server_has_mode (self->server, "strict"))
+    replica_leader_make_rule (self, (const char *const *) self->record->rule.nodes, target);
+  else
+    replica_leader_make_rule (self, (const char *const *) nodes, target);
+}
+
+/* Takes the stored record as the truth, since a write that failed may still have been committed. */
+static gboolean
+reload_record (ReplicaInstance *self, GError **error)
+{
+  g_autoptr (ReplicaRecord) stored = NULL;
+
+  if (!replica_instance_fetch_record (self, &stored, error))
+    return FALSE;
+  if (stored != NULL && stored->generation > self->record->generation)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                   _("%s was promoted while this primary was still running"), stored->primary);
+      self->has_failed = TRUE;
+      return FALSE;
+    }
+  if (stored == NULL || stored->generation < self->record->generation)
+    {
+      self->record->rule.copies = 0;
+      self->barrier = 0;
+      return replica_instance_store_record (self, error);
+    }
+  replica_record_free (self->record);
+  self->record = g_steal_pointer (&stored);
+  return TRUE;
+}
+
+static gboolean
+take_step (ReplicaInstance *self, ReplicaStep step, const ReplicaRule *target, const ReplicaRule *next, GError **error)
+{
+  ReplicaReading own;
+
+  switch (step)
+    {
+    case REPLICA_STEP_RECORD:
+      replica_rule_set (&self->record->rule, (const char *const *) next->nodes, next->copies);
+      return replica_instance_store_record (self, error);
+    case REPLICA_STEP_APPLY:
+      replica_rule_clear (&self->applied);
+      self->barrier = 0;
+      if (!self->server->driver->enforce (self->server, target, error))
+        return FALSE;
+      replica_rule_set (&self->applied, (const char *const *) target->nodes, target->copies);
+      return TRUE;
+    case REPLICA_STEP_MEASURE:
+      if (!replica_instance_read (self, &own, error))
+        return FALSE;
+      self->barrier = MAX (own.position, 1);
+      return TRUE;
+    case REPLICA_STEP_DONE:
+    case REPLICA_STEP_WAIT:
+      break;
+    }
+  return TRUE;
+}
+
+static gboolean
+move_rule (ReplicaInstance *self, GHashTable *positions, GError **error)
+{
+  g_auto (ReplicaRule) target = { 0 };
+  g_auto (ReplicaRule) next = { 0 };
+  ReplicaStep step;
+
+  choose_target (self, positions, &target);
+  do
+    {
+      step = replica_election_plan_step (&self->record->rule, &self->applied, &target, self->barrier, positions, &next);
+      if (!take_step (self, step, &target, &next, error))
+        return FALSE;
+    }
+  while (step != REPLICA_STEP_DONE && step != REPLICA_STEP_WAIT);
+  self->is_settled =
+    step == REPLICA_STEP_DONE
+    && g_hash_table_size (positions) + 1 >= cluster_resource_get_max_instances (self->server->resource);
+  return TRUE;
+}
+
+static void
+report (ReplicaInstance *self, GHashTable *positions)
+{
+  const ReplicaRule *rule = &self->record->rule;
+  g_autofree char *nodes = g_strjoinv (", ", rule->nodes);
+
+  if (g_hash_table_size (positions) == 0
+      && (self->applied.copies > 0 || replica_server_has_mode (self->server, "strict")))
+    replica_instance_set_status (self, "%s", _("No replica is connected, so commits wait"));
+  else if (rule->copies > 0)
+    replica_instance_set_status (self, _("Commits are confirmed by %u of: %s"), rule->copies, nodes);
+  else if (replica_server_has_mode (self->server, "asynchronous"))
+    replica_instance_set_status (self, "%s", _("Replication is asynchronous, so a failover needs confirmation"));
+  else
+    replica_instance_set_status (self, "%s", _("No replica is synchronous, so a failover needs confirmation"));
+}
+
+void
+replica_leader_make_rule (ReplicaInstance *self, const char *const *nodes, ReplicaRule *rule)
+{
+  replica_rule_set (rule, nodes, 0);
+  if (!replica_server_has_mode (self->server, "asynchronous"))
+    rule->copies = replica_election_count_copies (g_strv_length (rule->nodes));
+}
+
+void
+replica_leader_expect (ReplicaInstance *self, const char *node)
+{
+  gint64 now = g_get_monotonic_time ();
+
+  g_hash_table_insert (self->seen, g_strdup (node), g_memdup2 (&now, sizeof now));
+}
+
+gboolean
+replica_leader_step (ReplicaInstance *self, GError **error)
+{
+  ReplicaServer *server = self->server;
+  g_autoptr (GHashTable) positions = replica_positions_new ();
+  gboolean is_enforced = TRUE, is_changed;
+  ReplicaReading own;
+
+  if (!replica_instance_read (self, &own, error) || !server->driver->maintain (server, TRUE, error)
+      || !reload_record (self, error) || !server->driver->list_replicas (server, positions, &is_enforced, error))
+    return FALSE;
+  /* Redis changes its replication ID when the first replica connects. */
+  is_changed = !is_enforced || !g_str_equal (own.history, self->record->history);
+  if (!is_enforced)
+    {
+      replica_rule_clear (&self->applied);
+      self->record->rule.copies = 0;
+    }
+  g_free (self->record->history);
+  self->record->history = g_strdup (own.history);
+  if ((is_changed && !replica_instance_store_record (self, error)) || !move_rule (self, positions, error))
+    return FALSE;
+  replica_instance_set_score (self, REPLICA_SCORE_PRIMARY);
+  replica_instance_set_state (self, REPLICA_STATE_PRIMARY);
+  report (self, positions);
+  return TRUE;
+}

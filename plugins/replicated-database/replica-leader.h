@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+/* What an instance does while it is the primary. */
+
+#include "replica-instance.h"
+
+/* Sets @rule to what the property Replication asks of @nodes. */
+void replica_leader_make_rule (ReplicaInstance *self, const char *const *nodes, ReplicaRule *rule);
+/* Counts @node as streaming for the next ReplicaTimeoutMs. */
+void replica_leader_expect (ReplicaInstance *self, const char *node);
+/* One round: checks the server, and moves the commit rule towards the replicas that stream. */
+gboolean replica_leader_step (ReplicaInstance *self, GError **error);

@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include "replica-record.h"
+
+static int
+compare_names (gconstpointer a, gconstpointer b)
+{
+  return strcmp (*(const char *const *) a, *(const char *const *) b);
+}
+
+void
+replica_rule_set (ReplicaRule *rule, const char *const *nodes, guint copies)
+{
+  GPtrArray *sorted = g_ptr_array_new ();
+
+  for (guint i = 0; nodes != NULL && nodes[i] != NULL; i++)
+    if (!g_ptr_array_find_with_equal_func (sorted, nodes[i], g_str_equal, NULL))
+      g_ptr_array_add (sorted, g_strdup (nodes[i]));
+  g_ptr_array_sort (sorted, compare_names);
+  g_ptr_array_add (sorted, NULL);
+  g_strfreev (rule->nodes);
+  rule->nodes = (char **) g_ptr_array_free (sorted, FALSE);
+  rule->copies = copies;
+}
+
+void
+replica_rule_clear (ReplicaRule *rule)
+{
+  g_clear_pointer (&rule->nodes, g_strfreev);
+  rule->copies = 0;
+}
+
+gboolean
+replica_rule_equal (const ReplicaRule *a, const ReplicaRule *b)
+{
+  return a->nodes != NULL && b->nodes != NULL && a->copies == b->copies
+         && g_strv_equal ((const char *const *) a->nodes, (const char *const *) b->nodes);
+}
+
+gboolean
+replica_rule_contains (const ReplicaRule *rule, const char *node)
+{
+  return rule->nodes != NULL && g_strv_contains ((const char *const *) rule->nodes, node);
+}
+
+ReplicaRecord *
+replica_record_new_next (const ReplicaRecord *previous, const char *database, const char *node, gboolean is_forced)
+{
+  ReplicaRecord *record = g_new0 (ReplicaRecord, 1);
+
+  record->database = g_strdup (database);
+  record->generation = previous != NULL ? previous->generation + 1 : 1;
+  record->base = previous != NULL && !is_forced ? previous->base : record->generation;
+  record->primary = g_strdup (node);
+  record->history = g_strdup ("");
+  replica_rule_set (&record->rule, NULL, 0);
+  return record;
+}
+
+static gboolean
+parse_number (GHashTable *fields, const char *name, guint64 max, guint64 *number)
+{
+  const char *text = g_hash_table_lookup (fields, name);
+
+  return text != NULL && g_ascii_string_to_unsigned (text, 10, 0, max, number, NULL);
+}
+
+ReplicaRecord *
+replica_record_parse (const char *text)
+{
+  g_autoptr (GHashTable) fields = g_uri_parse_params (text, -1, " ", G_URI_PARAMS_NONE, NULL);
+  g_autoptr (ReplicaRecord) record = g_new0 (ReplicaRecord, 1);
+  g_auto (GStrv) nodes = NULL;
+  guint64 copies;
+
+  if (fields == NULL || !g_hash_table_contains (fields, "replicas"))
+    return NULL;
+  record->database = g_strdup (g_hash_table_lookup (fields, "database"));
+  record->primary = g_strdup (g_hash_table_lookup (fields, "primary"));
+  record->history = g_strdup (g_hash_table_lookup (fields, "history"));
+  nodes = g_strsplit (g_hash_table_lookup (fields, "replicas"), "/", -1);
+  if (record->database == NULL || record->primary == NULL || record->history == NULL
+      || !parse_number (fields, "generation", G_MAXINT64, &record->generation)
+      || !parse_number (fields, "base", record->generation, &record->base)
+      || !parse_number (fields, "start", G_MAXUINT64, &record->start)
+      || !parse_number (fields, "end", G_MAXUINT64, &record->end)
+      || !parse_number (fields, "copies", g_strv_length (nodes), &copies))
+    return NULL;
+  replica_rule_set (&record->rule, (const char *const *) nodes, (guint) copies);
+  return g_steal_pointer (&record);
+}
+
+char *
+replica_record_format (const ReplicaRecord *record)
+{
+  g_autofree char *nodes = g_strjoinv ("/", record->rule.nodes);
+  GString *text = g_string_new ("primary=");
+
+  g_string_append_uri_escaped (text, record->primary, NULL, TRUE);
+  g_string_append (text, " replicas=");
+  g_string_append_uri_escaped (text, nodes, "/", TRUE);
+  g_string_append_printf (text,
+                          " copies=%u generation=%" G_GUINT64_FORMAT " base=%" G_GUINT64_FORMAT
+                          " start=%" G_GUINT64_FORMAT " end=%" G_GUINT64_FORMAT " database=%s history=",
+                          record->rule.copies, record->generation, record->base, record->start, record->end,
+                          record->database);
+  g_string_append_uri_escaped (text, record->history, NULL, TRUE);
+  return g_string_free (text, FALSE);
+}
+
+gboolean
+replica_record_is_open (const ReplicaRecord *record)
+{
+  return *record->history != '\0';
+}
+
+void
+replica_record_free (ReplicaRecord *record)
+{
+  g_free (record->database);
+  g_free (record->primary);
+  g_free (record->history);
+  replica_rule_clear (&record->rule);
+  g_free (record);
+}

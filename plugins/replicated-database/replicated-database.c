@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "cluster-error.h"
+#include "postgresql-config.h"
+#include "postgresql-driver.h"
+#include "redis-driver.h"
+#include "replica-keeper.h"
+
+#define POSTGRESQL_TYPE "postgresql-replicated"
+#define REDIS_TYPE "redis-replicated"
+
+static void
+add_problem (GVariantBuilder *problems, const char *property, const char *message)
+{
+  g_variant_builder_add_parsed (problems, "{'property': <%s>, 'message': <%s>}", property, message);
+}
+
+static const char *
+get_text (GVariant *properties, const char *name, const char *fallback)
+{
+  g_variant_lookup (properties, name, "&s", &fallback);
+  return fallback;
+}
+
+static void
+check_postgresql (GVariantBuilder *problems, GVariant *properties, gboolean is_local)
+{
+  const char *instance = get_text (properties, "Instance", "main");
+  g_autofree const char **clients = NULL;
+  guint version = 0;
+
+  if (!g_regex_match_simple ("^[A-Za-z0-9_][A-Za-z0-9_.-]*\\z", instance, 0, 0))
+    add_problem (problems, "Instance", _("use the name that pg_lsclusters shows, such as main"));
+  if (g_variant_lookup (properties, "Version", "u", &version) && version != 0 && version < POSTGRESQL_VERSION_MIN)
+    add_problem (problems, "Version", _("PostgreSQL 15 or later is required"));
+  g_variant_lookup (properties, "Clients", "^a&s", &clients);
+  for (guint i = 0; clients != NULL && clients[i] != NULL; i++)
+    if (!postgresql_config_is_client (clients[i]))
+      add_problem (problems, "Clients", _("use a network such as 192.0.2.0/24, or samenet, samehost, all or none"));
+  if (is_local && !g_file_test ("/usr/bin/pg_ctlcluster", G_FILE_TEST_IS_EXECUTABLE))
+    add_problem (problems, "Instance", _("PostgreSQL is not installed on this node"));
+}
+
+static void
+check_redis (GVariantBuilder *problems, GVariant *properties, gboolean is_local)
+{
+  static const char *const paths[] = { "ConfigFile", "DataDirectory" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (paths); i++)
+    {
+      const char *path = get_text (properties, paths[i], "/");
+
+      if (!g_path_is_absolute (path))
+        add_problem (problems, paths[i], _("the path must be absolute"));
+      else if (is_local && !g_file_test (path, G_FILE_TEST_EXISTS))
+        add_problem (problems, paths[i], _("the path does not exist on this node; install Redis"));
+    }
+}
+
+static ClusterResourceResult
+control_type (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  g_auto (GVariantBuilder) problems = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  const char *password = get_text (input, "ReplicationPassword", "unset");
+  gboolean is_local = g_str_equal (verb, "check");
+
+  if (!is_local && !g_str_equal (verb, "validate"))
+    return CLUSTER_RESOURCE_UNKNOWN_VERB;
+  if (*password == '\0' || strpbrk (password, "\r\n") != NULL)
+    add_problem (&problems, "ReplicationPassword", _("the password must be one line of text"));
+  if (g_str_equal (type_name, POSTGRESQL_TYPE))
+    check_postgresql (&problems, input, is_local);
+  else
+    check_redis (&problems, input, is_local);
+  *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", g_variant_builder_end (&problems)));
+  return CLUSTER_RESOURCE_DONE;
+}
+
+static gpointer
+open_resource (ClusterResource *resource, GError **error)
+{
+  gboolean is_postgresql = g_str_equal (cluster_resource_get_type_name (resource), POSTGRESQL_TYPE);
+
+  return replica_keeper_open (resource, is_postgresql ? &postgresql_driver : &redis_driver);
+}
+
+#define RESTART CLUSTER_PROPERTY_RESTART
+#define SECRET CLUSTER_PROPERTY_SECRET
+
+/* clang-format off */
+#define COMMON_PROPERTIES \
+  { "Replication", "s", "'synchronous'", 0, 0, "synchronous|strict|asynchronous", NULL, 0, \
+    N_("Whether writes need a replica: while one is available (synchronous), always (strict) or never (asynchronous)") }, \
+  { "ReplicationPassword", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | SECRET, \
+    N_("Password of the replication user") }, \
+  { "ReplicationId", "s", "''", 0, 0, NULL, NULL, RESTART, \
+    N_("Unique text under which the cluster stores the replication state; the resource name if empty") }, \
+  { "ReplicaTimeoutMs", "u", "10000", 1000, 3600000, NULL, "ms", 0, \
+    N_("How long writes wait for a replica that has disconnected") }, \
+  { "CheckTimeoutMs", "u", "30000", 5000, 3600000, NULL, "ms", 0, \
+    N_("How long the server may be unresponsive before it counts as failed") }
+
+#define COMMON_MEMBERS \
+  .abi = CLUSTER_RESOURCE_ABI, \
+  .size = sizeof (ClusterResourceTable), \
+  .version = PACKAGE_VERSION, \
+  .pending_timeout_ms = 900000, \
+  .deadlock_timeout_ms = 1200000, \
+  .open = open_resource, \
+  .close = replica_keeper_close, \
+  .online = replica_keeper_online, \
+  .offline = replica_keeper_offline, \
+  .terminate = replica_keeper_terminate, \
+  .is_alive = replica_keeper_is_alive, \
+  .resource_control = replica_keeper_control, \
+  .resource_type_control = control_type, \
+  .promote = replica_keeper_promote, \
+  .demote = replica_keeper_demote, \
+  .notify = replica_keeper_notify, \
+  .role = replica_keeper_role
+/* clang-format on */
+
+static const ClusterPropertySpec postgresql_properties[] = {
+  { "Instance", "s", "'main'", 0, 0, NULL, NULL, RESTART,
+    N_("Name of the PostgreSQL instance, as pg_lsclusters shows it") },
+    { "Version", "u", "0", 0, 99, NULL, NULL, RESTART,
+      N_("Major version; 0 uses the only version that has this instance") },
+      { "Clients", "as", "['samenet']", 0, 0, NULL, NULL, 0,
+        N_("Networks from which clients may log in with a password") },
+        COMMON_PROPERTIES, { NULL },
+    };
+
+static const ClusterPropertySpec redis_properties[] = {
+  { "Password", "s", NULL, 0, 0, NULL, NULL, SECRET | RESTART,
+    N_("Password for clients; if unset, requirepass in the configuration file") },
+    { "AllowAnonymous", "b", "false", 0, 0, NULL, NULL, RESTART,
+      N_("Accept clients from the network although no password is set") },
+      { "Port", "u", "6379", 1, 65535, NULL, NULL, RESTART, N_("TCP port of the server") },
+        { "ConfigFile", "s", "'/etc/redis/redis.conf'", 0, 0, NULL, NULL, RESTART,
+          N_("Configuration file of the server") },
+          { "DataDirectory", "s", "'/var/lib/redis'", 0, 0, NULL, NULL, RESTART,
+            N_("Directory of the data on each node") },
+            { "Service", "s", "'redis-server.service'", 0, 0, NULL, NULL, RESTART,
+              N_("The distribution's service, which is stopped and disabled; empty if there is none") },
+              COMMON_PROPERTIES, { NULL },
+          };
+
+static const ClusterResourceTable tables[] = {
+  {
+    COMMON_MEMBERS,
+    .type_name = POSTGRESQL_TYPE,
+    .display_name = N_("Replicated PostgreSQL"),
+                        .description = N_("A PostgreSQL primary with streaming replicas, without shared storage"),
+                                           .properties = postgresql_properties,
+                        },
+    {
+      COMMON_MEMBERS,
+      .type_name = REDIS_TYPE,
+      .display_name = N_("Replicated Redis"),
+                          .description = N_("A Redis primary with replicas, without shared storage"),
+                                             .properties = redis_properties,
+                          },
+      };
+
+const ClusterResourceTable *
+cluster_resource_startup (const char *type_name, guint abi_min, guint abi_max, GError **error)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (tables); i++)
+    if (g_str_equal (type_name, tables[i].type_name) && abi_min <= CLUSTER_RESOURCE_ABI
+        && CLUSTER_RESOURCE_ABI <= abi_max)
+      return &tables[i];
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
+               _("this module provides type '%s' only for Resource API version %d"), type_name, CLUSTER_RESOURCE_ABI);
+  return NULL;
+}

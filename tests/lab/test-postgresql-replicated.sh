@@ -1,0 +1,50 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Tests the template postgresql-replicated under a client that commits numbered rows: creation on fresh nodes, a
+# switchover, a power cut and the return of the old primary.
+#
+#   test-postgresql-replicated.sh BUILD_DIRECTORY
+set -euo pipefail
+
+here=$(dirname "$(readlink -f "$0")")
+# shellcheck source=tests/lab/machines.sh
+. "$here/machines.sh"
+command -v pg_ctlcluster >/dev/null || { echo "needs PostgreSQL: apt-get install postgresql"; exit 77; }
+open_lab postgresql 3 "$1"
+# shellcheck source=tests/lab/replicated.sh
+. "$here/replicated.sh"
+
+step "three fresh nodes, each running its own empty PostgreSQL"
+boot_cluster postgresql
+for node in n1 n2 n3; do
+  within 60 sql "$node" SELECT
+done
+
+step "the template makes a primary and two synchronous replicas"
+on n1 cluster group create db --template=postgresql-replicated --set=address="$address"
+on n1 cluster online db
+within 60 has_new_primary n1 none
+first=$(primary_seen_by n1)
+within 120 is_protected "$first"
+streams_to "$first" 2 || wrong "the primary does not stream to two replicas"
+has_address "$first" "$address" || wrong "the primary does not have the address"
+start_writer "$first"
+
+second=$(others_of "$first" | head -n 1)
+step "switchover from $first to $second"
+within 60 on n1 cluster attribute get master-db-server --node="$second"
+on n1 cluster promote db "$second"
+has_address "$second" "$address" || wrong "the address has not followed the primary"
+verify_rows
+within 120 is_protected "$second"
+
+step "$second loses power, and rejoins as a replica"
+"$lab" kill "$second"
+within 120 has_new_primary "$first" "$second"
+third=$(primary_seen_by "$first")
+verify_rows
+within 180 is_protected "$third"
+[ "$(sql "$second" 'SELECT pg_is_in_recovery()')" = t ] || wrong "the old primary is not a replica"
+! on "$second" systemctl is-active --quiet 'postgresql@*' || wrong "the distribution's service has started at boot"
+verify_rows
