@@ -4,7 +4,7 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [one-node|three-nodes|decision|verbs|administrator]... [pacemaker|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [one-node|three-nodes|postgresql|decision|verbs|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. --record keeps the tables in docs/measured.md; --quick measures less often, and nothing with
@@ -20,11 +20,11 @@ arguments=()
 for argument; do
   case $argument in
     --record) record=(--record "$here/../../docs/measured.md") ;;
-    one-node | three-nodes | decision | verbs | administrator) whole+=("$argument") ;;
+    one-node | three-nodes | postgresql | decision | verbs | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(one-node three-nodes decision verbs administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(one-node three-nodes postgresql decision verbs administrator)
 
 figures=$build/bench
 tree=$build/tree
@@ -57,6 +57,15 @@ measure_three-nodes ()
   "$lab" up 3 --tree "$tree" --setup "$here/install-pacemaker.sh" --setup "$here/../lab/fence-setup.sh" --disk "$disk"
   "$here/three-nodes-setup.sh"
   /usr/bin/python3 "$here/three_nodes.py" "$figures/three-nodes.json" "${arguments[@]}"
+  "$lab" down
+}
+
+measure_postgresql ()
+{
+  CLUSTER_BENCH_PACKAGES="resource-agents-paf patroni python3-etcd etcd-server" \
+    "$lab" up 3 --tree "$tree" --setup "$here/install-pacemaker.sh" --setup "$here/../lab/fence-setup.sh" --disk "$disk"
+  "$here/three-nodes-setup.sh"
+  /usr/bin/python3 "$here/database.py" "$figures/postgresql.json" "${arguments[@]}"
   "$lab" down
 }
 

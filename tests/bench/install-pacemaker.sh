@@ -11,6 +11,8 @@ here=$(dirname "$(readlink -f "$0")")
 # The first machine of a lab compiles, the others need no compiler.
 compiled=/tmp/cluster-${CLUSTER_LAB:-lab}/pacemaker-changes
 packages=(corosync pacemaker pacemaker-cli-utils resource-agents)
+read -r -a more <<<"${CLUSTER_BENCH_PACKAGES:-}"
+packages+=("${more[@]}")
 [ -e "$compiled" ] || packages+=(pacemaker-dev gcc libc6-dev pkgconf)
 
 install -d "$root/opt/bench"
@@ -29,6 +31,7 @@ chroot "$root" env DEBIAN_FRONTEND=noninteractive sh -c \
   || { tail -n 20 "$root/opt/bench/install.log" >&2; exit 1; }
 rm -f "$root/usr/sbin/policy-rc.d"
 systemctl --root="$root" --quiet disable pacemaker corosync pcsd 2>/dev/null || true
+systemctl --root="$root" --quiet disable etcd patroni 2>/dev/null || true
 
 if [ ! -e "$compiled" ]; then
   # shellcheck disable=SC2016

@@ -15,6 +15,7 @@ import re
 import sys
 import time
 
+from database_report import TITLE, make_database_section
 from report_rows import SECTIONS
 
 
@@ -85,6 +86,12 @@ def main():
             sections[section.title], these = make_section(section, path, with_targets=True)
             recorded[section.title], _ = make_section(section, path, with_targets=False)
             missed += these
+    path = folder / "postgresql.json"
+    if path.exists():
+        machine = f"{os.cpu_count()} processors ({processor()}), Linux {platform.release()}"
+        sections[TITLE], these = make_database_section(path, machine)
+        recorded[TITLE] = sections[TITLE]
+        missed += these
     verbs = folder / "verbs.md"
     if verbs.exists() and verbs.stat().st_size > 0:
         sections["Commands"] = recorded["Commands"] = verbs.read_text(encoding="utf-8")

@@ -1,0 +1,249 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Three ways to run PostgreSQL with a primary and two replicas on the lab's nodes. One runs at a time."""
+import json
+
+from lab_machine import Machine, run_on_all, wait_for
+from three_pacemaker import FENCING, ThreePacemaker
+
+ADDRESS = "10.77.1.100"
+NETWORK = "10.77.1.0/24"
+SETTLE_S = 300
+
+
+def get_address(machine: Machine) -> str:
+    return f"10.77.1.{machine.number}"
+
+
+def as_postgres(machine: Machine, *command: str, check: bool = True) -> str:
+    return str(machine.run("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "env", "-C", "/",
+                           "HOME=/var/lib/postgresql", *command, check=check))
+
+
+class Side:
+    """What the three have in common."""
+
+    name = ""
+    has_address = True
+
+    def __init__(self, machines: list[Machine]) -> None:
+        self.machines = machines
+        self.programs = str(max(machines[0].path("/usr/lib/postgresql").iterdir())).split("/root", 1)[1] + "/bin"
+
+    def up(self) -> list[Machine]:
+        return [machine for machine in self.machines if machine.init is not None]
+
+    def sql(self, machine: Machine, statement: str, check: bool = True) -> str:
+        return as_postgres(machine, f"{self.programs}/psql", "-XAtc", statement, check=check).strip()
+
+    def find_primary(self, replicas: int) -> Machine | None:
+        """The node that streams to so many replicas."""
+        statement = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' HAVING NOT pg_is_in_recovery()"
+        return next((machine for machine in self.up() if self.sql(machine, statement, False) == str(replicas)), None)
+
+    def is_ready(self, primary: Machine) -> bool:
+        """Whether the cluster manager would fail over now."""
+        raise NotImplementedError
+
+    def settle(self) -> Machine:
+        def find() -> Machine | None:
+            primary = self.find_primary(len(self.machines) - 1)
+            return primary if primary is not None and self.is_ready(primary) else None
+        found: Machine = wait_for(find, SETTLE_S, f"{self.name} to have a primary and two replicas", 0.5)
+        return found
+
+    def start(self) -> None:
+        raise NotImplementedError
+
+    def stop(self) -> None:
+        raise NotImplementedError
+
+    def switch_over(self, primary: Machine, successor: Machine) -> None:
+        raise NotImplementedError
+
+    def bring_back(self, victim: Machine) -> None:
+        victim.power_on()
+
+    def stop_others(self) -> None:
+        for machine in self.machines:
+            machine.run("systemctl", "mask", "--now", "clusterd.service")
+            machine.run("systemctl", "stop", "postgresql@*")
+
+
+class ClusterServer(Side):
+    name = "Cluster Server"
+
+    def start(self) -> None:
+        first = self.machines[0]
+        first.run("cluster", "cluster", "set", "FencingPolicy=required", "--confirm=lab", "--yes", "--reason", "a lab")
+        for machine in self.machines:
+            first.run("cluster", "node", "fence-levels", machine.name, "switch")
+        # Fifty failovers in a row are far more than a cluster accepts by default.
+        first.run("cluster", "group", "create", "db", "--template=postgresql-replicated", f"--set=address={ADDRESS}",
+                  "FailoverThreshold=1000")
+        first.run("cluster", "online", "db")
+
+    def is_ready(self, primary: Machine) -> bool:
+        replicas = "/".join(machine.name for machine in self.machines if machine is not primary)
+        return f"replicas={replicas} copies=1" in primary.run("cluster", "attribute", "list", "--json", check=False)
+
+    def switch_over(self, primary: Machine, successor: Machine) -> None:
+        primary.run("cluster", "promote", "db", successor.name)
+
+    def stop(self) -> None:
+        self.machines[0].run("cluster", "offline", "db")
+
+
+class Paf(Side):
+    """Configured as in PAF's quick start for Debian, on the same Corosync as Cluster Server."""
+
+    name = "Pacemaker with PAF"
+    DATA = "/var/lib/postgresql/paf"
+    TIMEOUTS = {"start": 60, "stop": 60, "promote": 30, "demote": 120, "notify": 60}
+
+    def __init__(self, machines: list[Machine]) -> None:
+        super().__init__(machines)
+        self.pacemaker = ThreePacemaker(machines)
+
+    def configure(self, machine: Machine) -> None:
+        machine.path(f"{self.DATA}/postgresql.auto.conf").write_text(
+            f"listen_addresses = '*'\nwal_keep_size = 1GB\n"
+            f"primary_conninfo = 'host={ADDRESS} application_name={machine.name}'\n")
+        machine.path(f"{self.DATA}/pg_hba.conf").write_text(
+            f"local all all peer\nhost replication postgres {ADDRESS}/32 reject\n"
+            f"host replication postgres {get_address(machine)}/32 reject\nhost replication postgres {NETWORK} trust\n"
+            f"host all app {NETWORK} scram-sha-256\n")
+
+    def copy(self, machine: Machine, source: str) -> None:
+        machine.run("rm", "-rf", self.DATA)
+        as_postgres(machine, f"{self.programs}/pg_basebackup", "-h", source, "-D", self.DATA, "--checkpoint=fast")
+        as_postgres(machine, "touch", f"{self.DATA}/standby.signal")
+        self.configure(machine)
+
+    def format_resources(self) -> str:
+        operations = "".join(f'<op id="pg-{name}" name="{name}" interval="0" timeout="{seconds}s"/>'
+                             for name, seconds in self.TIMEOUTS.items())
+        return f"""{FENCING}
+          <clone id="pg-clone">
+            <meta_attributes id="pg-meta">
+              <nvpair id="pg-promotable" name="promotable" value="true"/>
+              <nvpair id="pg-told" name="notify" value="true"/>
+            </meta_attributes>
+            <primitive id="pg" class="ocf" provider="heartbeat" type="pgsqlms">
+              <instance_attributes id="pg-params">
+                <nvpair id="pg-bindir" name="bindir" value="{self.programs}"/>
+                <nvpair id="pg-pgdata" name="pgdata" value="{self.DATA}"/>
+                <nvpair id="pg-pghost" name="pghost" value="/var/run/postgresql"/>
+              </instance_attributes>
+              <operations>{operations}
+                <op id="pg-primary" name="monitor" interval="15s" timeout="10s" role="Promoted"/>
+                <op id="pg-replica" name="monitor" interval="16s" timeout="10s" role="Unpromoted"/>
+              </operations>
+            </primitive>
+          </clone>
+          <primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2">
+            <instance_attributes id="address-params">
+              <nvpair id="address-ip" name="ip" value="{ADDRESS}"/>
+              <nvpair id="address-mask" name="cidr_netmask" value="24"/>
+            </instance_attributes>
+            <operations><op id="address-monitor" name="monitor" interval="10s"/></operations>
+          </primitive>"""
+
+    def start(self) -> None:
+        first, *others = self.machines
+        self.stop_others()
+        as_postgres(first, f"{self.programs}/initdb", "-D", self.DATA)
+        self.configure(first)
+        as_postgres(first, f"{self.programs}/pg_ctl", "-D", self.DATA, "-l", f"{self.DATA}/start.log", "start")
+        for machine in others:
+            self.copy(machine, get_address(first))
+        as_postgres(first, f"{self.programs}/pg_ctl", "-D", self.DATA, "stop")
+        self.pacemaker.start()
+        self.pacemaker.set_property("enable-startup-probes", "true")
+        self.pacemaker.ask("crm_attribute", "--type", "rsc_defaults", "--name", "resource-stickiness", "--update", "10")
+        self.pacemaker.replace("resources", self.format_resources())
+        self.pacemaker.replace("constraints", """
+          <rsc_colocation id="beside" rsc="address" with-rsc="pg-clone" with-rsc-role="Promoted" score="INFINITY"/>
+          <rsc_order id="up" first="pg-clone" first-action="promote" then="address"
+                     then-action="start" symmetrical="false"/>
+          <rsc_order id="down" first="pg-clone" first-action="demote" then="address"
+                     then-action="stop" symmetrical="false"/>""")
+        self.pacemaker.set_fencing(True)
+        self.pacemaker.want("Started")
+
+    def is_ready(self, primary: Machine) -> bool:
+        scores = [primary.run("crm_attribute", "-N", machine.name, "-n", "master-pg", "-l", "forever", "-Gq",
+                              check=False) for machine in self.machines]
+        return all(score.strip().isdigit() and int(score) > 1 for score in scores) and bool(
+            primary.succeeds("crm_resource", "--wait"))
+
+    def switch_over(self, primary: Machine, successor: Machine) -> None:
+        primary.run("crm_resource", "--move", "--promoted", "--resource", "pg-clone", "--node", successor.name)
+        wait_for(lambda: self.find_primary(2) is successor, SETTLE_S, "the switchover", 2)
+        primary.run("crm_resource", "--clear", "--resource", "pg-clone")
+
+    def bring_back(self, victim: Machine) -> None:
+        """PAF leaves the rebuilding of a failed primary to the administrator."""
+        victim.power_on()
+        victim.run("systemctl", "stop", "postgresql@*")
+        self.copy(victim, ADDRESS)
+        self.pacemaker.start_on(victim)
+
+    def stop(self) -> None:
+        self.pacemaker.want("Stopped")
+        self.pacemaker.settle()
+        self.pacemaker.stop()
+
+
+class Patroni(Side):
+    """Patroni and etcd with their default timing. Patroni has no virtual IP address."""
+
+    name = "Patroni"
+    has_address = False
+    CONFIG = "/etc/patroni/config.yml"
+
+    def configure(self, machine: Machine) -> None:
+        address = get_address(machine)
+        members = ",".join(f"{other.name}=http://{get_address(other)}:2380" for other in self.machines)
+        machine.path("/etc/default/etcd").write_text(
+            f"ETCD_NAME={machine.name}\nETCD_INITIAL_CLUSTER={members}\nETCD_DATA_DIR=/var/lib/etcd/bench\n"
+            f"ETCD_LISTEN_PEER_URLS=http://{address}:2380\nETCD_INITIAL_ADVERTISE_PEER_URLS=http://{address}:2380\n"
+            f"ETCD_LISTEN_CLIENT_URLS=http://{address}:2379\nETCD_ADVERTISE_CLIENT_URLS=http://{address}:2379\n")
+        machine.path(self.CONFIG).write_text(json.dumps({
+            "scope": "bench", "name": machine.name,
+            "restapi": {"listen": f"{address}:8008", "connect_address": f"{address}:8008"},
+            "etcd3": {"hosts": [f"{get_address(other)}:2379" for other in self.machines]},
+            # The nodes are containers, and must not use the host's watchdog.
+            "watchdog": {"mode": "off"},
+            "bootstrap": {"dcs": {"postgresql": {"use_pg_rewind": True}}},
+            "postgresql": {
+                "listen": "0.0.0.0:5432", "connect_address": f"{address}:5432", "use_unix_socket": True,
+                "data_dir": "/var/lib/postgresql/patroni", "bin_dir": self.programs,
+                "parameters": {"unix_socket_directories": "/var/run/postgresql"},
+                "pg_hba": ["local all all peer", f"host all,replication all {NETWORK} scram-sha-256",
+                           "host replication all 127.0.0.1/32 scram-sha-256"],
+                "authentication": {"superuser": {"username": "postgres", "password": "lab"},
+                                   "replication": {"username": "replicator", "password": "lab"}}}}))
+
+    def start(self) -> None:
+        self.stop_others()
+        for machine in self.machines:
+            self.configure(machine)
+        run_on_all(self.machines, "systemctl", "start", "etcd")
+        run_on_all(self.machines, "systemctl", "start", "patroni")
+
+    def is_ready(self, primary: Machine) -> bool:
+        members = json.loads(primary.run("patronictl", "-c", self.CONFIG, "list", "--format=json", check=False) or "[]")
+        return [member["State"] in ("running", "streaming") for member in members] == [True] * 3 and len(
+            {member.get("TL") for member in members}) == 1
+
+    def switch_over(self, primary: Machine, successor: Machine) -> None:
+        primary.run("patronictl", "-c", self.CONFIG, "switchover", "--force", "--candidate", successor.name)
+
+    def bring_back(self, victim: Machine) -> None:
+        victim.power_on()
+        victim.run("systemctl", "stop", "postgresql@*")
+        victim.run("systemctl", "start", "etcd", "patroni")
+
+    def stop(self) -> None:
+        run_on_all(self.up(), "systemctl", "stop", "patroni")
+        run_on_all(self.up(), "systemctl", "stop", "etcd")
