@@ -50,6 +50,9 @@ foreach name : ['depend', 'ties']
     suite: 'engine')
 endforeach
 
+test('engine-clone-rules', executable('test-engine-clone-rules', 'test-engine-clone-rules.c', include_directories: root_inc, dependencies: team_dep),
+  suite: 'engine')
+
 test('engine-attributes', executable('test-engine-attributes', 'test-engine-attributes.c', include_directories: root_inc, dependencies: team_dep),
   suite: 'engine')
 

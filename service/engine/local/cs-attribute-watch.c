@@ -122,7 +122,7 @@ static void
 mark_readers (CsEngine *self)
 {
   CsAttributeWatch *watch = self->attributes;
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   gboolean matters = watch->have_all_changed || g_hash_table_find (watch->changed, is_score_cb, NULL) != NULL;
 
   for (guint i = 0; i < groups->len; i++)

@@ -15,6 +15,7 @@
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-placement-rules.h"
 #include "cs-probe-state.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
@@ -136,6 +137,8 @@ look_at_primary (CsEngine *self, CsGroup *primary)
   else if (cs_ownership_is_moving (instance)
            && cs_clone_release_switch_over (self, primary, _("its instance is being removed")))
     return;
+  else if (cs_placement_rules_evict (self->model, primary)) /* cs_rule_moves_look() has found no other node */
+    release (self, primary, _("a placement rule excludes its node"), FALSE);
   else if (!is_supported (self, primary))
     release (self, primary, _("its instance is not online"), FALSE);
   else

@@ -15,6 +15,7 @@
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-placement-rules.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 
@@ -93,30 +94,53 @@ release_instances (CsDecision *self, CsGroup *clone)
   return count;
 }
 
-/* The node with the highest rank gets an instance first and loses it last. */
+static gboolean
+is_in_use (CsPlacement *placement, CsGroup *instance)
+{
+  CsNode *node = cs_model_get_node (placement->engine->model, instance->node);
+  gboolean is_used = cs_clone_get_primary (instance->clone, node->id) != NULL;
+
+  for (guint i = 0; i < instance->resources->len; i++)
+    is_used |= cs_probe_get_copy (placement->engine, instance->resources->pdata[i], node) != NULL;
+  return is_used;
+}
+
+static gint64
+score_instance (CsPlacement *placement, CsGroup *instance)
+{
+  CsModel *model = placement->engine->model;
+
+  return is_in_use (placement, instance)
+           ? G_MAXINT64
+           : cs_placement_rules_get_score (model, instance, cs_model_get_node (model, instance->node));
+}
+
 static gint64
 rank_instance (CsPlacement *placement, CsGroup *instance)
 {
   CsNode *node = cs_model_get_node (placement->engine->model, instance->node);
   g_autofree const char **preferred = cs_properties_get_strv (&instance->properties, CS_GROUP_PREFERRED_OWNERS);
-  gboolean is_in_use = cs_clone_get_primary (instance->clone, node->id) != NULL;
   gint64 place = 0, rank;
 
-  for (guint i = 0; i < instance->resources->len; i++)
-    is_in_use |= cs_probe_get_copy (placement->engine, instance->resources->pdata[i], node) != NULL;
   while (preferred[place] != NULL && !g_str_equal (preferred[place], node->id))
     place++;
-  rank = (is_in_use ? G_MAXUINT16 : 0) - place;
-  rank = rank * 2 + (*cs_properties_get_string (&instance->properties, CS_GROUP_LAST_OWNER) != '\0' ? 1 : 0);
+  rank = -place * 2 + (*cs_properties_get_string (&instance->properties, CS_GROUP_LAST_OWNER) != '\0' ? 1 : 0);
   return rank * G_MAXINT - cs_placement_get_load (placement, node);
 }
 
+/* The first in this order gets an instance first and loses it last: one that is in use, then by the placement rules,
+ * then by rank. */
 static int
 compare_ranks (gconstpointer a, gconstpointer b, gpointer placement)
 {
-  gint64 first = rank_instance (placement, *(CsGroup *const *) a),
-         second = rank_instance (placement, *(CsGroup *const *) b);
+  gint64 first = score_instance (placement, *(CsGroup *const *) a),
+         second = score_instance (placement, *(CsGroup *const *) b);
 
+  if (first == second)
+    {
+      first = rank_instance (placement, *(CsGroup *const *) a);
+      second = rank_instance (placement, *(CsGroup *const *) b);
+    }
   return first > second ? -1 : first < second;
 }
 

@@ -10,6 +10,7 @@
 #include "cs-instances.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
+#include "cs-placement-rules.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-run.h"
@@ -160,18 +161,21 @@ cs_clone_placement_why_not_yet (CsEngine *engine, CsGroup *part, CsNode *node)
   return g_strdup (_("it failed as primary and is tried again shortly"));
 }
 
-/* The candidate with the highest rank gets the role: one that is a primary already, then by score, then the last
- * primary. */
+/* The candidate with the highest rank gets the role: one that is a primary already, then by score, then by
+ * PrimaryRules, then the last primary. */
 gint64
 cs_clone_placement_rank (CsEngine *engine, CsGroup *primary, CsNode *node)
 {
   gboolean was_primary = g_str_equal (cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER), node->id)
                          && *cs_group_get_owner (primary) == '\0';
   gboolean is_primary = acts_as_primary (engine, cs_clone_get_instance (primary->clone, node->id));
+  gint64 preference = cs_placement_rules_get_score (engine->model, primary, node), rank;
   int score;
 
   cs_clone_get_score (engine->model, primary->clone, node->id, &score);
-  return ((is_primary ? (gint64) CS_SCORE_INFINITY + 1 : 0) + score) * 2 + (was_primary ? 1 : 0);
+  rank = (is_primary ? (gint64) CS_SCORE_INFINITY + 1 : 0) + score;
+  rank = rank * G_MAXUINT32 + CLAMP (preference, -G_MAXINT32, G_MAXINT32);
+  return rank * 2 + (was_primary ? 1 : 0);
 }
 
 /* Steady time until which a promotion waits for @resource to start. The last primary may be waiting for its successor.

@@ -368,7 +368,7 @@ cs_placement_choose (CsPlacement *self,
   if (place->node == NULL)
     keep_apart (candidates, &builder);
   excluded = g_variant_ref_sink (g_variant_builder_end (&builder));
-  is_narrowed = place->node == NULL && keep_favorites (self, cs_ties_get_leader (self->engine->model, group), candidates);
+  is_narrowed = place->node == NULL && group->part != CS_PART_PRIMARY && keep_favorites (self, cs_ties_get_leader (self->engine->model, group), candidates);
   if (place->node == NULL)
     pick (self, group, which, from, list, n_preferred, candidates, place);
   if (is_narrowed && candidates->len == 1)

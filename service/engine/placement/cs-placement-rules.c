@@ -12,7 +12,11 @@
 char *
 cs_placement_rules_why_not (CsModel *model, CsGroup *group, CsNode *node)
 {
-  return cs_rules_why_not (model, group, CS_GROUP_PLACEMENT_RULES, node);
+  char *why = cs_rules_why_not (model, group, CS_GROUP_PLACEMENT_RULES, node);
+
+  if (why == NULL && group->part == CS_PART_PRIMARY)
+    why = cs_rules_why_not (model, group, CS_GROUP_PRIMARY_RULES, node);
+  return why;
 }
 
 /* Returns: (transfer full) (nullable): the same for its owner, which the text names */
@@ -29,17 +33,21 @@ cs_placement_rules_why_not_owner (CsModel *model, CsGroup *group)
 gboolean
 cs_placement_rules_evict (CsModel *model, CsGroup *group)
 {
+  gboolean has_primary_rules = group->part == CS_PART_PRIMARY && cs_rules_are_set (group, CS_GROUP_PRIMARY_RULES);
   CsNode *owner;
 
-  if (!cs_rules_are_set (group, CS_GROUP_PLACEMENT_RULES) || cs_group_is_held (group))
+  if ((!has_primary_rules && !cs_rules_are_set (group, CS_GROUP_PLACEMENT_RULES)) || cs_group_is_held (group))
     return FALSE;
   owner = cs_model_get_node (model, cs_group_get_owner (group));
-  return owner != NULL && !cs_rules_allow (model, group, CS_GROUP_PLACEMENT_RULES, owner);
+  return owner != NULL
+         && (!cs_rules_allow (model, group, CS_GROUP_PLACEMENT_RULES, owner)
+             || (has_primary_rules && !cs_rules_allow (model, group, CS_GROUP_PRIMARY_RULES, owner)));
 }
 
 /* Returns: how much the rules of @group prefer @node */
 gint64
 cs_placement_rules_get_score (CsModel *model, CsGroup *group, CsNode *node)
 {
-  return cs_rules_get_score (model, group, CS_GROUP_PLACEMENT_RULES, node);
+  return cs_rules_get_score (model, group,
+                             group->part == CS_PART_PRIMARY ? CS_GROUP_PRIMARY_RULES : CS_GROUP_PLACEMENT_RULES, node);
 }

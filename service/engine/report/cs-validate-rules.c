@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-attributes.h"
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-findings.h"
 #include "cs-phrase.h"
@@ -53,7 +54,13 @@ cs_validate_rules (CsEngine *self, CsGroup *group, GVariantBuilder *findings)
   nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   names = cs_rules_list_attributes (group);
   validate_list (self, group, CS_GROUP_PLACEMENT_RULES, nodes, findings);
-  validate_list (self, group, CS_GROUP_PRIMARY_RULES, nodes, findings);
+  if (cs_group_is_promotable (group))
+    validate_list (self, group, CS_GROUP_PRIMARY_RULES, nodes, findings);
+  else if (cs_rules_are_set (group, CS_GROUP_PRIMARY_RULES))
+    cs_validate_find (findings, group->path, "warning",
+                      _("Use PlacementRules instead."),
+                         _("The PrimaryRules of group “%s” have no effect, because it is not a promotable clone"),
+                            cs_group_get_name (group));
   for (guint i = 0; i < names->len; i++)
     if (!is_set_anywhere (self, nodes, names->pdata[i]))
       cs_validate_find (findings, group->path, "warning",
