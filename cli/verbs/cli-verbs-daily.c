@@ -68,7 +68,7 @@ const CliVerb cli_verbs_daily[] = {
     "check" },
   { NULL, "metrics", NULL, cli_metrics_run, { MAYBE_FILE_NAME ("FILE") }, 0, NULL,
     N_("Print metrics in the text format of Prometheus, or replace FILE with them atomically."),
-    "metrics\nmetrics /var/lib/prometheus/node-exporter/cluster.prom" },
+    "metrics\nmetrics --json" },
   { NULL, "validate", NULL, cli_query_run_validate, { MAYBE_SELF ("group,resource,node,type,network,fence,alert", "OBJECT") },
     CLI_OPTION_STRICT, NULL,
     N_("Check the configuration for problems that could prevent recovery from a failure."), "validate\nvalidate SQL\nvalidate --strict" },

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-clone.h"
+#include "cs-limits.h"
 #include "cs-statistics.h"
 
 /* Durations are taken from the times in the events, so all nodes report the same values. */
@@ -32,6 +34,8 @@ typedef struct
   guint64 failed_us; /* the last failure of the resource, or in the group */
   guint64 online_us; /* the last start in the group since its failover began; 0: none */
   guint64 timed_us;  /* the end of the group's last failover, while later starts may still belong to it; else 0 */
+  guint64 vacated_us; /* when the clone lost a primary that has no successor yet; else 0 */
+  char vacated_on[CS_LIMIT_NAME_BYTES + 1]; /* the node of that primary, if it may be promoted again */
 } Record;
 
 struct CsStatistics
@@ -72,6 +76,18 @@ complete (Counter *counter, guint64 time_us)
   counter->since_us = 0;
 }
 
+/* A clone has failed over when it has its primaries, even if a replica is missing. */
+static gboolean
+is_serving (CsGroup *group)
+{
+  if (!cs_group_is_promotable (group))
+    return group->state == CS_GROUP_ONLINE;
+  for (guint i = 0; i < group->primaries->len; i++)
+    if (((CsGroup *) group->primaries->pdata[i])->state != CS_GROUP_ONLINE)
+      return FALSE;
+  return TRUE;
+}
+
 /* The state of a remote group and the events of its resources arrive separately, in either order. */
 static void
 look_at_group (CsStatistics *self, CsGroup *group)
@@ -80,7 +96,7 @@ look_at_group (CsStatistics *self, CsGroup *group)
 
   if (record == NULL)
     return;
-  if (group->state != CS_GROUP_ONLINE)
+  if (!is_serving (group))
     record->timed_us = 0;
   else if (record->online_us != 0 && record->counters[FAILOVER].since_us != 0)
     {
@@ -92,6 +108,21 @@ look_at_group (CsStatistics *self, CsGroup *group)
       record->counters[FAILOVER].duration_us += record->online_us - record->timed_us;
       record->timed_us = record->online_us;
     }
+}
+
+static void
+note_failure_in_clone (CsStatistics *self, CsGroup *clone, GVariant *event, guint64 time_us)
+{
+  const char *name = "";
+  g_autofree char *node = NULL;
+  Record *record = get_record (self, clone->path);
+
+  g_variant_lookup (event, "node", "&s", &name);
+  node = cs_model_find (self->model, CS_OBJECT_NODE, name);
+  if (node == NULL || cs_clone_get_primary (clone, node) == NULL)
+    return;
+  record->vacated_us = time_us;
+  g_strlcpy (record->vacated_on, name, sizeof record->vacated_on);
 }
 
 static void
@@ -126,18 +157,44 @@ note_resource (CsStatistics *self, CsResource *resource, const char *kind, guint
     of_group->timed_us = 0;
 }
 
-/* A failover is timed from its cause: the failure of a resource, or the loss of a node. */
 static void
-note_failover (CsStatistics *self, CsGroup *group, GVariant *event, guint64 time_us)
+count_failover (Record *record, CsGroup *group, guint64 cause_us)
 {
-  g_autoptr(GVariant) inputs = g_variant_lookup_value (event, "inputs", G_VARIANT_TYPE_VARDICT);
-  Record *record = get_record (self, group->path);
-  guint64 cause_us = inputs != NULL && g_variant_lookup (inputs, "basis", "&s", NULL) ? self->lost_us : record->failed_us;
-
   record->counters[FAILOVER].count++;
   record->online_us = 0;
   if (cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
-    begin (&record->counters[FAILOVER], cause_us != 0 ? cause_us : time_us);
+    begin (&record->counters[FAILOVER], cause_us);
+}
+
+/*
+ * A failover is timed from its cause: the failure of a resource, or the loss of a node. A primary role that was vacant
+ * for a moment is recorded as placed anew, which is a failover too if it goes to another node.
+ */
+static void
+note_group (CsStatistics *self, CsGroup *group, GVariant *event, const char *kind, guint64 time_us)
+{
+  g_autoptr(GVariant) inputs = g_variant_lookup_value (event, "inputs", G_VARIANT_TYPE_VARDICT);
+  Record *record = get_record (self, group->path);
+  gboolean is_node_loss = inputs != NULL && g_variant_lookup (inputs, "basis", "&s", NULL);
+  guint64 cause_us = is_node_loss ? self->lost_us : record->failed_us, vacated_us = record->vacated_us;
+  const char *node = "";
+
+  if (inputs != NULL)
+    g_variant_lookup (inputs, "node", "&s", &node);
+  record->timed_us = record->vacated_us = 0;
+  if (g_str_equal (kind, "failover"))
+    count_failover (record, group, cause_us != 0 ? cause_us : time_us);
+  else if (g_str_equal (kind, "group-placed") && vacated_us != 0 && !g_str_equal (node, record->vacated_on))
+    count_failover (record, group, vacated_us);
+  else if (g_str_equal (kind, "group-blocked") && cs_group_is_promotable (group))
+    {
+      record->vacated_us = cause_us != 0 ? cause_us : time_us;
+      record->vacated_on[0] = '\0';
+    }
+  else if (g_str_equal (kind, "offline-requested"))
+    record->counters[FAILOVER].since_us = 0;
+  else if (!g_str_equal (kind, "group-placed") && !g_str_has_prefix (kind, "move"))
+    record->vacated_us = vacated_us;
 }
 
 static void
@@ -169,7 +226,7 @@ changed_cb (CsModel *model, guint kind, const char *id, CsStatistics *self)
   CsGroup *group = kind == CS_OBJECT_GROUP ? cs_model_get_group (model, id) : NULL;
 
   if (group != NULL)
-    look_at_group (self, group);
+    look_at_group (self, group->clone != NULL ? group->clone : group);
 }
 
 static void
@@ -207,6 +264,7 @@ cs_statistics_add_event (CsStatistics *self, GVariant *event)
   const char *kind = "", *path = "/";
   g_autofree char *id = NULL;
   CsObjectKind object_kind;
+  CsResource *resource;
   guint64 time_us = 0;
 
   g_variant_lookup (event, "kind", "&s", &kind);
@@ -214,17 +272,16 @@ cs_statistics_add_event (CsStatistics *self, GVariant *event)
   g_variant_lookup (event, "time", "t", &time_us);
   if (!cs_path_parse (path, &object_kind, &id) || cs_model_get_name (self->model, object_kind, id) == NULL)
     return;
-  if (object_kind == CS_OBJECT_RESOURCE)
-    note_resource (self, cs_model_get_resource (self->model, id), kind, time_us);
+  resource = object_kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, id) : NULL;
+  if (resource != NULL && resource->group != NULL && cs_group_is_promotable (resource->group)
+      && g_str_equal (kind, "resource-failed"))
+    note_failure_in_clone (self, resource->group, event, time_us);
+  if (resource != NULL)
+    note_resource (self, resource, kind, time_us);
   else if (object_kind == CS_OBJECT_NODE)
     note_node (self, cs_model_get_node (self->model, id), kind, time_us);
-  if (object_kind != CS_OBJECT_GROUP)
-    return;
-  get_record (self, path)->timed_us = 0;
-  if (g_str_equal (kind, "failover"))
-    note_failover (self, cs_model_get_group (self->model, id), event, time_us);
-  else if (g_str_equal (kind, "offline-requested"))
-    get_record (self, path)->counters[FAILOVER].since_us = 0;
+  else if (object_kind == CS_OBJECT_GROUP)
+    note_group (self, cs_model_get_group (self->model, id), event, kind, time_us);
 }
 
 /* Returns: (transfer floating): `aa{sv}`, as Cluster.GetStatistics answers */

@@ -129,6 +129,7 @@ class Service:
         self.add(adapter, "NetworkInterface", Id="1", Name="A:0", State="up", Node=node["A"], Network=network)
         self.add(path_of("network_interface", "2"), "NetworkInterface", Id="2", Name="a0", State="up", Node=node["A"], Address="192.0.2.1")
         self.add(path_of("fence_device", "1"), "FenceDevice", Id="1", Name="ipmi-b", Agent="fence_ipmilan", State="ok")
+        self.add(path_of("alert", "1"), "Alert", Id="1", Name="ops", Mail="ops@example.org", Method="mail", State="ready")
         self.add(path_of("job", "12"), "Job", Kind="online", State="done", Started=NOW, Progress=1.0, Phase="done")
 
     def managed(self):

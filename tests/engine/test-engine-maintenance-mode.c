@@ -2,7 +2,7 @@
 #include "config.h"
 
 #include "cs-level.h"
-#include "team-check.h"
+#include "team-clones.h"
 
 /* Maintenance mode of a group and of the whole cluster. */
 
@@ -187,6 +187,31 @@ START_TEST (a_shutdown_leaves_the_resources_running)
 }
 END_TEST
 
+START_TEST (roles_change_only_after_the_mode)
+{
+  for (guint i = 0; i < 2; i++)
+    {
+      const char *scope = i == 0 ? "group:db" : "cluster";
+
+      team_database ();
+      set_mode (scope, TRUE);
+      set_mode (scope, FALSE);
+      set_mode (scope, TRUE);
+      ck_assert_refused (team_do (team, 1, "group:db", "Promote", team_path (team, "n1"), NULL),
+                         CLUSTER_ERROR_INVALID_STATE);
+      team_score ("n2", "db-0", "-INFINITY");
+      team_fail (team, 1, "db-0");
+      team_run (team, 60000);
+      ck_assert_str_eq (team->steps->str, "");
+      ck_assert_primaries ("db-0", "n2");
+      set_mode (scope, FALSE);
+      team_run (team, 15000);
+      ck_assert_primaries ("db-0", "n3");
+      ck_assert_instances ("db-0", "n1 n2 n3");
+    }
+}
+END_TEST
+
 START_TEST (older_clusters_refuse_the_mode)
 {
   begin (0);
@@ -208,6 +233,7 @@ main (void)
     an_isolated_node_keeps_running_until_the_mode_ends,
     an_isolated_node_stops_if_others_need_no_proof,
     a_shutdown_leaves_the_resources_running,
+    roles_change_only_after_the_mode,
     older_clusters_refuse_the_mode,
   };
 

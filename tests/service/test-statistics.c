@@ -2,7 +2,7 @@
 #include "config.h"
 
 #include "cs-statistics.h"
-#include "team-check.h"
+#include "team-clones.h"
 
 /* The counters that n1 derives from the events of real engines. */
 
@@ -42,7 +42,7 @@ static void
 assert_counted (const char *activity, guint count, guint seconds)
 {
   g_autoptr(GVariant) list = g_variant_ref_sink (cs_statistics_list (statistics));
-  guint64 found = 0, duration_us = 0;
+  guint64 found = 0, completed = 0, duration_us = 0;
 
   for (gsize i = 0; i < g_variant_n_children (list); i++)
     {
@@ -53,8 +53,10 @@ assert_counted (const char *activity, guint count, guint seconds)
         continue;
       g_variant_lookup (counter, "count", "t", &found);
       g_variant_lookup (counter, "duration", "t", &duration_us);
+      g_variant_lookup (counter, "completed", "t", &completed);
     }
   ck_assert_uint_eq (found, count);
+  ck_assert_uint_eq (completed, g_str_equal (activity, "failure") ? 0 : count);
   ck_assert_uint_eq (duration_us / G_USEC_PER_SEC, seconds);
 }
 
@@ -86,12 +88,31 @@ START_TEST (a_restart_and_a_failover_are_timed_from_the_failure)
 }
 END_TEST
 
+START_TEST (a_new_primary_is_a_failover_unless_it_was_requested)
+{
+  team_database ();
+  statistics = cs_statistics_new (team->nodes[0].model);
+  replayed = team->log->len;
+  team_fail (team, 1, "db-0");
+  run (10);
+  ck_assert_fine (team_do (team, 1, "group:db", "Promote", team_path (team, "n3"), NULL));
+  run (10);
+  assert_counted ("failover", 0, 0);
+  team_fail (team, 3, "db-0");
+  run (30);
+  ck_assert_primaries ("db-0", "n2");
+  assert_counted ("failover", 1, 0);
+  cs_statistics_free (statistics);
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
     a_failover_is_timed_from_the_loss_of_the_node,
     a_restart_and_a_failover_are_timed_from_the_failure,
+    a_new_primary_is_a_failover_unless_it_was_requested,
   };
 
   return team_check_run ("statistics", tests, G_N_ELEMENTS (tests));

@@ -23,6 +23,8 @@ update_group (CsEngine *self, CsGroup *group)
         cs_probes_end_maintenance (self, group->resources->pdata[i]);
     }
   cs_model_touch (self->model, CS_OBJECT_GROUP, group->id);
+  if (group->clone != NULL)
+    cs_model_touch (self->model, CS_OBJECT_GROUP, group->clone->id);
   cs_engine_mark_group (self, group);
 }
 

@@ -26,7 +26,7 @@ find_maintained_group (CsEngine *self, CsRequest *request)
 static gboolean
 must_stop_resources (CsRequest *request)
 {
-  static const char *const methods[] = { "Fail", "Move", "Restart", "TestFailover", NULL };
+  static const char *const methods[] = { "Fail", "Move", "Promote", "Restart", "TestFailover", NULL };
   gboolean destroys = FALSE;
 
   g_variant_lookup (request->options, "destroy", "b", &destroys);
