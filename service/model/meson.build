@@ -6,6 +6,7 @@ model_dep = declare_dependency(
     'cs-applied.c',
     'cs-attributes.c',
     'cs-checkpoint.c',
+    'cs-cluster-specs.c',
     'cs-dictionary.c', 'cs-event.c',
     'cs-clone.c',
     'cs-entries.c',

@@ -203,7 +203,7 @@ begin_with_references (void)
   ck_assert_fine (team_do (team, 1, resource, "RemovePossibleOwner", g_variant_new ("(o)", "/org/cluster/node/2"), NULL));
   ck_assert_fine (team_do (team, 1, "cluster", "CreateFenceDevice", g_variant_new_parsed ("('switch', 'fence_apc', {'Plugs': <{'n1': '1', 'n3': '3'}>})"), NULL));
   ck_assert_fine (team_do (team, 1, "node:n3", "SetFenceLevels", g_variant_new_parsed ("([['switch']],)"), NULL));
-  team_set ("node:n3", "{'Description': <'rack 4'>}");
+  team_set ("node:n3", "{'Description': <'rack 4'>, 'Attributes': <{'site': 'east'}>}");
   team_power_off (team, 3);
   team_run (team, 500);
 }
@@ -258,6 +258,7 @@ START_TEST (a_replaced_node_keeps_its_settings)
   node = cs_model_get_node (team->nodes[0].model, id);
   assert_value (&node->properties, CS_NODE_ADDRESSES, "['10.0.0.9']");
   assert_value (&node->properties, CS_NODE_DESCRIPTION, "'rack 4'");
+  assert_value (&node->properties, CS_NODE_ATTRIBUTES, "{'site': 'east'}");
   assert_value (&node->properties, CS_NODE_INCARNATION, "0");
   ck_assert_uint_eq (g_variant_n_children (cs_properties_get (&node->properties, CS_NODE_FENCE_LEVELS)), 1);
   assert_value (&((CsGroup *) find_first (CS_OBJECT_GROUP))->properties, CS_GROUP_PREFERRED_OWNERS, "['4', '1']");
