@@ -395,7 +395,8 @@
 
     <!--
       Validate:
-      @options: `object` (o): only this object
+      @options: `object` (o): only this object; `passed` (b, since 0.2): without `object`, also list each check
+        that found no warning or error, with the severity `passed`
       @findings: for each finding: `object` (o), `severity` (s: info, warning, error), `what` (s), `advice`
         (s)
 

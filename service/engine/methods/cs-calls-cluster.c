@@ -141,9 +141,11 @@ cs_method_cluster_validate (CsEngine  *self,
                             CsRequest *request)
 {
   const char *object = NULL;
+  gboolean lists_passed = FALSE;
 
+  g_variant_lookup (request->options, "passed", "b", &lists_passed);
   g_variant_lookup (request->options, "object", "&o", &object);
-  cs_request_return (request, g_variant_new ("(@aa{sv})", cs_validate (self, object)));
+  cs_request_return (request, g_variant_new ("(@aa{sv})", cs_validate (self, object, lists_passed)));
 }
 
 void

@@ -11,6 +11,8 @@ void cs_validate_find (GVariantBuilder *findings,
                        const char *advice,
                        const char *format,
                        ...);
+void cs_validate_begin (GVariantBuilder *findings, const char *passed);
+GVariant *cs_validate_end (GVariantBuilder *findings, gboolean lists_passed);
 GPtrArray *cs_validate_list (CsEngine *self, CsObjectKind kind, const char *only_object);
 
 G_END_DECLS

@@ -195,15 +195,21 @@ cs_validate_cluster (CsEngine        *self,
 
   if (nodes->len > 1 && (only_object == NULL || g_str_equal (only_object, CLUSTER)))
     {
+      cs_validate_begin (findings, cs_quorum_survives_next (self) ? _("The cluster keeps quorum if a node fails") : NULL);
       validate_votes (self, nodes->len, findings);
+      cs_validate_begin (findings, _("All nodes run the same version"));
       validate_versions (nodes, findings);
     }
+  cs_validate_begin (findings, NULL);
   validate_alerts (self, only_object, findings);
+  cs_validate_begin (findings, nodes->len > 1 ? _("The nodes are connected by more than one network") : NULL);
   if (nodes->len > 1 && only_object == NULL)
     validate_ways (self, findings);
+  cs_validate_begin (findings, _("No node reports a full disk, a wrong clock or a problem with its vote"));
   for (guint i = 0; i < nodes->len; i++)
     if (only_object == NULL || g_str_equal (only_object, ((CsNode *) nodes->pdata[i])->path))
       validate_member (self, nodes->pdata[i], findings);
+  cs_validate_begin (findings, devices->len > 0 ? _("No fence device has failed its test or has a wrong plug") : NULL);
   for (guint i = 0; i < devices->len; i++)
     if (only_object == NULL || g_str_equal (only_object, ((CsFenceDevice *) devices->pdata[i])->path))
       {

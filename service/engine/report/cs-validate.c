@@ -122,7 +122,8 @@ validate_protection (CsEngine        *self,
 /* aa{sv} as Cluster.Validate answers; @only_object: (nullable): look at that one alone. */
 GVariant *
 cs_validate (CsEngine   *self,
-             const char *only_object)
+             const char *only_object,
+             gboolean    lists_passed)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   g_autoptr(GPtrArray) groups = cs_validate_list (self, CS_OBJECT_GROUP, only_object);
@@ -140,17 +141,24 @@ cs_validate (CsEngine   *self,
     cs_validate_find (&findings, CS_PATH_ROOT "/Cluster", "warning", CS_FORMAT (_("To end maintenance mode, run: %s"), "cluster maintenance off"),
                       _("The cluster is in maintenance mode, so nothing is restarted or failed over"));
   cs_validate_cluster (self, nodes, only_object, &findings);
+  cs_validate_begin (&findings, _("No node is paused"));
   for (guint i = 0; i < nodes->len; i++)
     if (only_object == NULL || g_str_equal (only_object, ((CsNode *) nodes->pdata[i])->path))
       validate_node (nodes->pdata[i], &findings);
+  cs_validate_begin (&findings, groups->len > 0 ? _("No group is on hold indefinitely") : NULL);
   for (guint i = 0; i < groups->len; i++)
     validate_group (self, groups->pdata[i], &findings);
+  cs_validate_begin (&findings, resources->len > 0 ? _("All resources are installed, complete and set to restart, and none has failed") : NULL);
   for (guint i = 0; i < resources->len; i++)
     validate_resource (self, resources->pdata[i], &findings);
+  cs_validate_begin (&findings, nodes->len > 1 ? _("Every node can be fenced") : NULL);
   if (nodes->len > 1)
     validate_protection (self, only_object, &findings);
+  cs_validate_begin (&findings, _("The stored configuration is consistent"));
   cs_validate_stored (self, only_object, &findings);
+  cs_validate_begin (&findings, resources->len > 0 ? _("No file system is mounted below one of another group") : NULL);
   cs_validate_mounts (mounts, only_object, &findings);
+  cs_validate_begin (&findings, _("No network interface is down, and virtual IP addresses are on client networks"));
   cs_validate_networks (self, only_object, &findings);
-  return g_variant_builder_end (&findings);
+  return cs_validate_end (&findings, lists_passed && only_object == NULL);
 }
