@@ -16,7 +16,7 @@
   PARAMETER ("name='power_timeout'", "type='second' default='20'", "Test X seconds for status change after ON/OFF") \
   "</parameters><actions><action name='on'/><action name='off'/><action name='status'/><action name='monitor'/></actions></resource-agent>"
 
-static const char *const names[] = { "fence_apc", "fence_ipmilan", "fence_rcd_serial" };
+static const char *const names[] = { "fence_apc", "fence_ipmilan", "fence_rcd_serial", "fence_redfish" };
 static const char *const texts[] = {
   AGENT ("fence_apc", "Fence agent for APC over telnet/ssh",
          PARAMETER ("name='plug' required='1' obsoletes='port'", "type='string'", "Physical plug number on device")
@@ -27,6 +27,13 @@ static const char *const texts[] = {
   "<resource-agent name='fence_rcd_serial' shortdesc='rcd_serial fence agent'><parameters>"
   PARAMETER ("name='serial_port'", "type='string' default='/dev/ttyS0'", "Port of the serial device")
   "</parameters><actions><action name='reboot'/><action name='monitor'/></actions></resource-agent>",
+  "<resource-agent name='fence_redfish' shortdesc='Fence agent for Redfish management controllers'><parameters>"
+  PARAMETER ("name='ip'", "type='string'", "Address of the controller")
+  PARAMETER ("name='username'", "type='string'", "Login name")
+  PARAMETER ("name='password'", "type='string'", "Login password")
+  PARAMETER ("name='plug'", "type='string'", "Address of the controller, with port_as_ip")
+  PARAMETER ("name='port_as_ip'", "type='boolean'", "Use the plug as the address")
+  "</parameters><actions><action name='on'/><action name='off'/><action name='status'/><action name='monitor'/></actions></resource-agent>",
 };
 
 /**

@@ -16,7 +16,7 @@ refused ()
 start_demo --quiet
 
 step "what there is"
-[ "$(cluster fence agents | xargs)" = "fence_apc fence_ipmilan fence_rcd_serial" ] || die "other agents: $(cluster fence agents)"
+[ "$(cluster fence agents | xargs)" = "fence_apc fence_ipmilan fence_rcd_serial fence_redfish" ] || die "other agents: $(cluster fence agents)"
 [[ $(cluster fence agent fence_apc) == *"ip=TEXT  (required; former name: ipaddr)"* ]] || die "ip is not described"
 [[ $(cluster --json fence agent fence_apc) == *'"supplied"'* ]] || die "the plug is not the cluster's"
 refused fence_none fence agent fence_none
