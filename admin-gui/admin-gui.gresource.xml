@@ -7,6 +7,7 @@
     <file>fencing/admin-fence-agent-page.ui</file>
     <file>fencing/admin-fence-nodes-page.ui</file>
     <file>fencing/admin-fence-test-page.ui</file>
+    <file>properties/admin-dependency-picker.ui</file>
     <file>properties/admin-plug-table.ui</file>
   </gresource>
   <gresource prefix="/org/cluster/Administrator/icons/scalable/actions">
@@ -23,7 +24,6 @@
     <file alias="admin-history-symbolic.svg">icons/admin-history-symbolic.svg</file>
     <file alias="admin-inspector-symbolic.svg">icons/admin-inspector-symbolic.svg</file>
     <file alias="admin-interface-symbolic.svg">icons/admin-interface-symbolic.svg</file>
-    <file alias="admin-link-symbolic.svg">icons/admin-link-symbolic.svg</file>
     <file alias="admin-log-symbolic.svg">icons/admin-log-symbolic.svg</file>
     <file alias="admin-menu-symbolic.svg">icons/admin-menu-symbolic.svg</file>
     <file alias="admin-network-symbolic.svg">icons/admin-network-symbolic.svg</file>
@@ -43,7 +43,6 @@
     <file alias="admin-state-waits-symbolic.svg">icons/admin-state-waits-symbolic.svg</file>
     <file alias="admin-state-warns-symbolic.svg">icons/admin-state-warns-symbolic.svg</file>
     <file alias="admin-type-symbolic.svg">icons/admin-type-symbolic.svg</file>
-    <file alias="admin-unlink-symbolic.svg">icons/admin-unlink-symbolic.svg</file>
     <file alias="admin-zoom-fit-symbolic.svg">icons/admin-zoom-fit-symbolic.svg</file>
     <file alias="admin-zoom-in-symbolic.svg">icons/admin-zoom-in-symbolic.svg</file>
     <file alias="admin-zoom-out-symbolic.svg">icons/admin-zoom-out-symbolic.svg</file>

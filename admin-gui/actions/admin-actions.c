@@ -257,7 +257,7 @@ static const AdminAction actions[] = {
   },
   {
     .name = "new-resource", .label = N_("Ne_w Resource…"), .verb = N_("Create Resource"),
-    .description = N_("Create a resource in the group. It stays offline until you bring it online."),
+    .description = N_("Create a resource in the group."),
     .done = N_("Created resource %s"),
     .icon = "list-add-symbolic", .accelerator = "<Control><Shift>r",
     .scope = GROUP | BELOW,

@@ -23,6 +23,7 @@ static const AdminState states[] = {
   { "online", N_("Online"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "up", N_("Up"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "ready", N_("Ready"), RUNS, "success", ADMIN_SEVERITY_NONE },
+  { "passed", N_("Passed"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "quorate", N_("Has Quorum"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "offline", N_("Offline"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
   { "stopped", N_("Stopped"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },

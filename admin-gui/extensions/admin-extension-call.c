@@ -31,15 +31,29 @@ admin_extension_create_properties (AdminExtension    *self,
                                    ClusterAdminForm  *form,
                                    GError           **error)
 {
+  gboolean is_resource = cluster_admin_form_get_resource_type (form) != NULL;
+  GtkWidget *(*create) (ClusterAdminForm *, GError **) = is_resource ? self->table->create_properties : self->table->create_object_properties;
   AdminExtensionRecord *before;
   GtkWidget *widget;
 
-  if (self->table->create_properties == NULL)
+  if (create == NULL)
     return NULL;
-  before = admin_extension_record_enter (self->record, "create_properties");
-  widget = watch_widget (self, self->table->create_properties (form, error));
+  before = admin_extension_record_enter (self->record, is_resource ? "create_properties" : "create_object_properties");
+  widget = watch_widget (self, create (form, error));
   admin_extension_record_leave (self->record, before);
   return widget;
+}
+
+/* Returns: whether the extension has a page for @object, which is not a resource. It is loaded to find that out. */
+gboolean
+admin_extension_extends (AdminExtension *self,
+                         ClusterObject  *object)
+{
+  guint kind = CLUSTER_IS_GROUP (object) ? CLUSTER_ADMIN_OBJECT_GROUP
+               : CLUSTER_IS_NODE (object) ? CLUSTER_ADMIN_OBJECT_NODE
+               : CLUSTER_IS_NETWORK (object) ? CLUSTER_ADMIN_OBJECT_NETWORK : 0;
+
+  return kind != 0 && admin_extension_load (self) && (self->table->object_kinds & kind) != 0;
 }
 
 /* What it shows of a resource does for a new one. */

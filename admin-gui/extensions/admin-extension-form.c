@@ -70,7 +70,8 @@ property_written_cb (AdminExtensionForm *self,
   const AdminField *field = admin_property_get_field (property);
   g_autofree char *problem = NULL;
 
-  if (field->form == ADMIN_FIELD_SECRET)
+  /* Several extensions share the form of a group, node or network. Each validates only what is declared. */
+  if (field->form == ADMIN_FIELD_SECRET || (cluster_admin_form_get_resource_type (self->shown) == NULL && !(field->flags & ADMIN_FIELD_COVERED)))
     return;
   problem = admin_extension_validate (self->extension, self->shown, field->name, admin_property_get_value (property));
   if (problem != NULL)
@@ -101,27 +102,47 @@ written_cb (AdminExtensionForm *self,
 }
 
 static void
+follow_property (AdminExtensionForm *self,
+                 AdminProperty      *property)
+{
+  g_signal_handlers_disconnect_by_data (property, self);
+  property_changed_cb (self, property);
+  g_signal_connect_object (property, "changed", G_CALLBACK (property_changed_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (property, "written", G_CALLBACK (property_written_cb), self, G_CONNECT_SWAPPED);
+}
+
+static gboolean
+covered_cb (AdminExtensionForm *self,
+            const char         *name,
+            GVariant           *fallback)
+{
+  AdminProperty *property = fallback != NULL ? admin_form_declare (self->form, name, fallback) : admin_form_find (self->form, name);
+
+  if (!is_private (property))
+    return FALSE;
+  admin_property_cover (property);
+  follow_property (self, property);
+  return TRUE;
+}
+
+static void
 follow_form (AdminExtensionForm *self)
 {
   GPtrArray *properties = admin_form_get_properties (self->form);
 
   for (guint i = 0; i < properties->len; i++)
-    {
-      if (!is_private (properties->pdata[i]))
-        continue;
-      property_changed_cb (self, properties->pdata[i]);
-      g_signal_connect_object (properties->pdata[i], "changed", G_CALLBACK (property_changed_cb), self, G_CONNECT_SWAPPED);
-      g_signal_connect_object (properties->pdata[i], "written", G_CALLBACK (property_written_cb), self, G_CONNECT_SWAPPED);
-    }
+    if (is_private (properties->pdata[i]))
+      follow_property (self, properties->pdata[i]);
+  g_signal_connect_object (self->shown, "covered", G_CALLBACK (covered_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->shown, "written", G_CALLBACK (written_cb), self, G_CONNECT_SWAPPED);
 }
 
 /**
  * admin_extension_form_new:
- * @form: the form of one resource, or of one that is to be made
+ * @form: the form of one object, or of a resource that is to be made
  * @extension: a loaded extension for its type
- * @type: its type
- * @resource: (nullable): the resource; %NULL: it is to be made
+ * @type: (nullable): the type of a resource
+ * @object: (nullable): the object; %NULL: it is to be made
  *
  * Returns: (transfer full): the tie; it holds as long as somebody keeps it
  */
@@ -129,13 +150,13 @@ AdminExtensionForm *
 admin_extension_form_new (AdminForm             *form,
                           AdminExtension        *extension,
                           ClusterResourceType   *type,
-                          ClusterResourceObject *resource)
+                          ClusterObject         *object)
 {
   AdminExtensionForm *self = g_object_new (ADMIN_TYPE_EXTENSION_FORM, NULL);
 
   self->extension = g_object_ref (extension);
   self->form = g_object_ref (form);
-  self->shown = cluster_admin_form_new (type, resource);
+  self->shown = cluster_admin_form_new (type, object);
   follow_form (self);
   return self;
 }

@@ -12,7 +12,7 @@ G_DECLARE_FINAL_TYPE (AdminExtensionForm, admin_extension_form, ADMIN, EXTENSION
 AdminExtensionForm *admin_extension_form_new       (AdminForm             *form,
                                                     AdminExtension        *extension,
                                                     ClusterResourceType   *type,
-                                                    ClusterResourceObject *resource);
+                                                    ClusterObject         *object);
 ClusterAdminForm   *admin_extension_form_get_shown (AdminExtensionForm *self);
 
 G_END_DECLS

@@ -21,6 +21,8 @@ gboolean        admin_extension_take_news         (AdminExtension *self);
 GtkWidget      *admin_extension_create_properties (AdminExtension    *self,
                                                    ClusterAdminForm  *form,
                                                    GError           **error);
+gboolean        admin_extension_extends           (AdminExtension    *self,
+                                                   ClusterObject     *object);
 GListModel     *admin_extension_create_pages      (AdminExtension    *self,
                                                    ClusterAdminForm  *form,
                                                    GError           **error);

@@ -10,8 +10,9 @@
 /**
  * AdminFenceAgentPage:
  *
- * The installed fence agents, with their descriptions. The service has to run an agent to describe it, so the descriptions arrive one at a time while the
- * page is shown: first that of the chosen agent, then those of the search results.
+ * The installed fence agents, with their descriptions. The service has to run an agent to describe it, so the
+ * descriptions arrive one at a time while the page is shown: first that of the chosen agent, then those of the search
+ * results.
  */
 struct _AdminFenceAgentPage
 {
@@ -43,7 +44,9 @@ get_cluster (AdminFenceAgentPage *self)
 {
   ClusterClient *client = admin_connection_get_live_client (self->connection);
 
-  return client != NULL && admin_connection_get_state (self->connection) == ADMIN_CONNECTION_CONNECTED ? CLUSTER_OBJECT (cluster_client_get_cluster (client)) : NULL;
+  return client != NULL && admin_connection_get_state (self->connection) == ADMIN_CONNECTION_CONNECTED
+           ? CLUSTER_OBJECT (cluster_client_get_cluster (client))
+           : NULL;
 }
 
 static void
@@ -58,7 +61,8 @@ matches_cb (GtkListBoxRow *row, gpointer user_data)
 {
   AdminFenceAgentPage *self = user_data;
   g_autofree char *text = g_strjoin (" ", get_agent (row), adw_action_row_get_subtitle (ADW_ACTION_ROW (row)), NULL);
-  g_autofree char *folded = g_utf8_casefold (text, -1), *wanted = g_utf8_casefold (gtk_editable_get_text (self->search), -1);
+  g_autofree char *folded = g_utf8_casefold (text, -1),
+                  *wanted = g_utf8_casefold (gtk_editable_get_text (self->search), -1);
   g_auto(GStrv) words = g_strsplit (wanted, " ", -1);
 
   for (guint i = 0; words[i] != NULL; i++)
@@ -87,7 +91,8 @@ described_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 
   if (g_cancellable_is_cancelled (self->cancellable) || (reply == NULL && get_cluster (self) == NULL))
     return;
-  description = reply != NULL ? g_variant_get_child_value (reply, 0) : g_variant_ref_sink (g_variant_new_parsed ("{'unusable': <%s>}", error->message));
+  description = reply != NULL ? g_variant_get_child_value (reply, 0)
+                              : g_variant_ref_sink (g_variant_new_parsed ("{'unusable': <%s>}", error->message));
   g_hash_table_insert (self->descriptions, g_strdup (get_agent (row)), description);
   if (!g_variant_lookup (description, "unusable", "&s", &text))
     g_variant_lookup (description, "description", "&s", &text);
@@ -123,7 +128,8 @@ describe_next (AdminFenceAgentPage *self)
   if (best == NULL)
     return;
   self->asked = ADW_ACTION_ROW (best);
-  cluster_object_query_async (get_cluster (self), "DescribeFenceAgent", g_variant_new ("(s)", get_agent (best)), NULL, self->cancellable, described_cb, g_object_ref (self));
+  cluster_object_query_async (get_cluster (self), "DescribeFenceAgent", g_variant_new ("(s)", get_agent (best)), NULL,
+                              self->cancellable, described_cb, g_object_ref (self));
 }
 
 static void
@@ -157,7 +163,8 @@ listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
     set_status (self, _("No fence agents are installed on this node. Install the fence-agents package on all nodes."));
   for (guint i = 0; agents[i] != NULL; i++)
     {
-      GtkWidget *row = g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, "title", agents[i], "activatable", TRUE, NULL);
+      GtkWidget *row =
+        g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, "title", agents[i], "activatable", TRUE, NULL);
 
       admin_accessible_set_name (row, agents[i]);
       gtk_list_box_append (self->list, row);
@@ -169,7 +176,8 @@ static void
 connection_changed_cb (AdminFenceAgentPage *self)
 {
   if (get_cluster (self) != NULL && gtk_list_box_get_row_at_index (self->list, 0) == NULL)
-    cluster_object_query_async (get_cluster (self), "ListFenceAgents", NULL, NULL, self->cancellable, listed_cb, g_object_ref (self));
+    cluster_object_query_async (get_cluster (self), "ListFenceAgents", NULL, NULL, self->cancellable, listed_cb,
+                                g_object_ref (self));
   describe_next (self);
 }
 
@@ -248,7 +256,8 @@ admin_fence_agent_page_class_init (AdminFenceAgentPageClass *klass)
   G_OBJECT_CLASS (klass)->dispose = admin_fence_agent_page_dispose;
   G_OBJECT_CLASS (klass)->finalize = admin_fence_agent_page_finalize;
   widget_class->map = admin_fence_agent_page_map;
-  gtk_widget_class_set_template_from_resource (widget_class, "/org/cluster/Administrator/fencing/admin-fence-agent-page.ui");
+  gtk_widget_class_set_template_from_resource (widget_class,
+                                               "/org/cluster/Administrator/fencing/admin-fence-agent-page.ui");
   gtk_widget_class_bind_template_child (widget_class, AdminFenceAgentPage, search);
   gtk_widget_class_bind_template_child (widget_class, AdminFenceAgentPage, status);
   gtk_widget_class_bind_template_child (widget_class, AdminFenceAgentPage, list);
@@ -295,7 +304,8 @@ admin_fence_agent_page_get_agent (AdminFenceAgentPage *self)
   return self->chosen;
 }
 
-/* Returns: (transfer full) (nullable): the parameters of the chosen agent; %NULL while they are unknown, or if the agent cannot fence */
+/* Returns: (transfer full) (nullable): the parameters of the chosen agent; %NULL while they are unknown, or if the
+ * agent cannot fence */
 GVariant *
 admin_fence_agent_page_dup_parameters (AdminFenceAgentPage *self)
 {

@@ -29,11 +29,13 @@ static void
 update (AdminFenceNodesPage *self)
 {
   const char *refusal = admin_property_get_problem (admin_form_find (self->form, "Plugs"));
-  g_autofree char *problem = refusal != NULL ? g_strdup (refusal) : admin_plug_table_find_problem (admin_fence_nodes_page_get_table (self));
+  g_autofree char *problem =
+    refusal != NULL ? g_strdup (refusal) : admin_plug_table_find_problem (admin_fence_nodes_page_get_table (self));
 
   gtk_label_set_text (self->problem, problem != NULL ? problem : "");
   gtk_widget_set_visible (GTK_WIDGET (self->problem), problem != NULL);
-  admin_wizard_page_changed (ADMIN_WIZARD_PAGE (self), problem == NULL && admin_form_find_problem (self->form) == NULL && admin_form_find_gap (self->form) == NULL);
+  admin_wizard_page_changed (ADMIN_WIZARD_PAGE (self), problem == NULL && admin_form_find_problem (self->form) == NULL
+                                                         && admin_form_find_gap (self->form) == NULL);
 }
 
 static void
@@ -49,7 +51,8 @@ admin_fence_nodes_page_class_init (AdminFenceNodesPageClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->finalize = admin_fence_nodes_page_finalize;
-  gtk_widget_class_set_template_from_resource (widget_class, "/org/cluster/Administrator/fencing/admin-fence-nodes-page.ui");
+  gtk_widget_class_set_template_from_resource (widget_class,
+                                               "/org/cluster/Administrator/fencing/admin-fence-nodes-page.ui");
   gtk_widget_class_bind_template_child (widget_class, AdminFenceNodesPage, group);
   gtk_widget_class_bind_template_child (widget_class, AdminFenceNodesPage, holder);
   gtk_widget_class_bind_template_child (widget_class, AdminFenceNodesPage, problem);
@@ -79,12 +82,14 @@ admin_fence_nodes_page_set_editor (AdminFenceNodesPage *self, AdminEditor *edito
       adw_preferences_page_remove (ADW_PREFERENCES_PAGE (self), self->general);
     }
   g_set_object (&self->form, admin_editor_get_form (editor));
-  adw_preferences_group_set_description (self->group, mode == ADMIN_PLUG_TABLE_ADDRESSES
+  adw_preferences_group_set_description (
+    self->group, mode == ADMIN_PLUG_TABLE_ADDRESSES
     ? _("If a controller has a different user or password, deselect its node and set up a separate device for it.")
     : _("A plug is the outlet, port or virtual machine name by which the device knows a node. If it is empty, the node name is used."));
   adw_bin_set_child (self->holder, table);
   admin_property_cover (plugs);
-  self->general = ADW_PREFERENCES_GROUP (admin_property_section_new (editor, admin_property_get_field (plugs)->section));
+  self->general =
+    ADW_PREFERENCES_GROUP (admin_property_section_new (editor, admin_property_get_field (plugs)->section));
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), self->general);
   g_signal_connect_object (table, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->form, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);

@@ -11,7 +11,8 @@
 /**
  * AdminFenceSetup:
  *
- * Creates a fence device, tests it for each selected node, and adds it to each node as its last fence level. A device that fails a test is removed again.
+ * Creates a fence device, tests it for each selected node, and adds it to each node as its last fence level. A device
+ * that fails a test is removed again.
  *
  * The signal `tested` has the name of a node and the error message, which is %NULL if the test passed.
  */
@@ -83,14 +84,16 @@ reverted_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   g_autoptr(GPtrArray) outcomes = admin_request_send_finish (ADMIN_REQUEST (source), result, NULL);
 
   if (outcomes == NULL)
-    g_prefix_error (&self->error, _("“%s” was created but is incomplete. Delete it or edit its properties. "), get_name (self));
+    g_prefix_error (&self->error, _("“%s” was created but is incomplete. Delete it or edit its properties. "),
+                                     get_name (self));
   finish (self);
 }
 
 static void
 revert (AdminFenceSetup *self)
 {
-  g_autoptr(AdminRequest) inverse = self->revisions->len > 0 ? admin_request_new_undo (self->client, self->revisions) : NULL;
+  g_autoptr(AdminRequest) inverse =
+               self->revisions->len > 0 ? admin_request_new_undo (self->client, self->revisions) : NULL;
 
   if (inverse != NULL)
     admin_request_send_async (inverse, reverted_cb, self);
@@ -132,7 +135,8 @@ tested_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 
   g_signal_emit (self, tested_signal, 0, node, error != NULL ? error->message : NULL);
   if (error != NULL)
-    g_set_error (&self->error, error->domain, error->code, _("The test for %s failed. Go back to correct the parameters or the plug."), node);
+    g_set_error (&self->error, error->domain, error->code,
+                 _("The test for %s failed. Go back to correct the parameters or the plug."), node);
   advance (self);
 }
 
@@ -142,23 +146,29 @@ advance (AdminFenceSetup *self)
   ClusterObject *cluster = CLUSTER_OBJECT (cluster_client_get_cluster (self->client));
 
   if (cluster == NULL && self->error == NULL)
-    g_set_error_literal (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("Not connected to the cluster. Your input has been kept."));
+    g_set_error_literal (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
+                         _("Not connected to the cluster. Your input has been kept."));
   if (self->error != NULL)
     revert (self);
   else if (self->device == NULL)
-    cluster_object_call_async (cluster, "CreateFenceDevice", admin_editor_get_arguments (self->editor), NULL, NULL, changed_cb, self);
+    cluster_object_call_async (cluster, "CreateFenceDevice", admin_editor_get_arguments (self->editor), NULL, NULL,
+                               changed_cb, self);
   else if (self->n_tested < self->nodes->len)
-    cluster_object_call_async (self->device, "Test", g_variant_new ("(o)", cluster_object_get_path (self->nodes->pdata[self->n_tested])), NULL, NULL, tested_cb, self);
+    cluster_object_call_async (self->device, "Test",
+                               g_variant_new ("(o)", cluster_object_get_path (self->nodes->pdata[self->n_tested])),
+                               NULL, NULL, tested_cb, self);
   else if (self->n_assigned < self->nodes->len)
     {
       ClusterObject *node = self->nodes->pdata[self->n_assigned++];
 
-      cluster_object_call_async (node, "SetFenceLevels", g_variant_new ("(@aas)", build_levels (self, node)), NULL, NULL, changed_cb, self);
+      cluster_object_call_async (node, "SetFenceLevels", g_variant_new ("(@aas)", build_levels (self, node)), NULL,
+                                 NULL, changed_cb, self);
     }
   else if (self->requires_fencing && !self->has_set_policy)
     {
       self->has_set_policy = TRUE;
-      cluster_object_call_async (cluster, "SetProperties", g_variant_new_parsed ("({'FencingPolicy': <'required'>},)"), NULL, NULL, changed_cb, self);
+      cluster_object_call_async (cluster, "SetProperties", g_variant_new_parsed ("({'FencingPolicy': <'required'>},)"),
+                                 NULL, NULL, changed_cb, self);
     }
   else
     finish (self);
@@ -181,7 +191,8 @@ static void
 admin_fence_setup_class_init (AdminFenceSetupClass *klass)
 {
   G_OBJECT_CLASS (klass)->finalize = admin_fence_setup_finalize;
-  tested_signal = g_signal_new ("tested", ADMIN_TYPE_FENCE_SETUP, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 2, G_TYPE_STRING, G_TYPE_STRING);
+  tested_signal = g_signal_new ("tested", ADMIN_TYPE_FENCE_SETUP, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE,
+                                2, G_TYPE_STRING, G_TYPE_STRING);
 }
 
 static void
@@ -272,7 +283,8 @@ admin_fence_setup_run_async (AdminFenceSetup *self, gboolean tests, GAsyncReadyC
   advance (self);
 }
 
-/* Returns: (transfer full) (nullable): the new device. After an error the cluster is unchanged, unless the message says otherwise. */
+/* Returns: (transfer full) (nullable): the new device. After an error the cluster is unchanged, unless the message says
+ * otherwise. */
 ClusterObject *
 admin_fence_setup_run_finish (AdminFenceSetup *self, GAsyncResult *result, GError **error)
 {

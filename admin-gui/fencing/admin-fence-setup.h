@@ -10,7 +10,8 @@ G_DECLARE_FINAL_TYPE (AdminFenceSetup, admin_fence_setup, ADMIN, FENCE_SETUP, GO
 
 AdminFenceSetup *admin_fence_setup_new (AdminEditor *editor, const char *const *nodes, gboolean requires_fencing);
 char *admin_fence_setup_dup_commands (AdminFenceSetup *self);
-void admin_fence_setup_run_async (AdminFenceSetup *self, gboolean tests, GAsyncReadyCallback callback, gpointer user_data);
+void
+admin_fence_setup_run_async (AdminFenceSetup *self, gboolean tests, GAsyncReadyCallback callback, gpointer user_data);
 ClusterObject *admin_fence_setup_run_finish (AdminFenceSetup *self, GAsyncResult *result, GError **error);
 GArray *admin_fence_setup_get_revisions (AdminFenceSetup *self);
 

@@ -31,7 +31,8 @@ G_DEFINE_FINAL_TYPE (AdminFenceTestPage, admin_fence_test_page, ADMIN_TYPE_WIZAR
 static AdminFenceSetup *
 new_setup (AdminFenceTestPage *self)
 {
-  return admin_fence_setup_new (self->editor, (const char *const *) self->nodes, gtk_widget_get_visible (self->policy) && gtk_switch_get_active (self->requires));
+  return admin_fence_setup_new (self->editor, (const char *const *) self->nodes,
+                                gtk_widget_get_visible (self->policy) && gtk_switch_get_active (self->requires));
 }
 
 static void
@@ -51,7 +52,7 @@ set_result (AdwActionRow *row, const char *state_name, const char *text)
   g_autofree char *spoken = g_strjoin (", ", adw_preferences_row_get_title (ADW_PREFERENCES_ROW (row)), text, NULL);
 
   gtk_image_set_from_icon_name (GTK_IMAGE (image), state->icon_name);
-  gtk_widget_set_css_classes (image, (const char *[]) { state->style, NULL });
+  gtk_widget_set_css_classes (image, (const char *[]){ state->style, NULL });
   admin_accessible_set_name (image, admin_state_get_word (state));
   adw_action_row_set_subtitle (row, text);
   admin_accessible_set_name (GTK_WIDGET (row), spoken);
@@ -81,17 +82,21 @@ tested_cb (AdminFenceTestPage *self, const char *node, const char *problem)
 {
   for (int i = 0; self->nodes[i] != NULL; i++)
     if (g_str_equal (self->nodes[i], node))
-      set_result (ADW_ACTION_ROW (gtk_list_box_get_row_at_index (self->list, i)), problem != NULL ? "failed" : "ready", problem != NULL ? problem : _("Test passed"));
+      set_result (ADW_ACTION_ROW (gtk_list_box_get_row_at_index (self->list, i)), problem != NULL ? "failed" : "ready",
+                  problem != NULL ? problem : _("Test passed"));
 }
 
 static gboolean
 is_fencing_optional (AdminEditor *editor)
 {
-  ClusterCluster *cluster = cluster_client_get_cluster (admin_connection_get_live_client (admin_editor_get_connection (editor)));
-  g_autoptr(GVariant) settings = cluster != NULL ? cluster_object_get_value (CLUSTER_OBJECT (cluster), "Settings") : NULL;
+  ClusterCluster *cluster =
+    cluster_client_get_cluster (admin_connection_get_live_client (admin_editor_get_connection (editor)));
+  g_autoptr(GVariant) settings =
+               cluster != NULL ? cluster_object_get_value (CLUSTER_OBJECT (cluster), "Settings") : NULL;
   const char *policy = "";
 
-  return settings != NULL && g_variant_lookup (settings, "FencingPolicy", "&s", &policy) && g_str_equal (policy, "none");
+  return settings != NULL && g_variant_lookup (settings, "FencingPolicy", "&s", &policy)
+         && g_str_equal (policy, "none");
 }
 
 static void
@@ -111,7 +116,8 @@ admin_fence_test_page_class_init (AdminFenceTestPageClass *klass)
 
   G_OBJECT_CLASS (klass)->finalize = admin_fence_test_page_finalize;
   g_type_ensure (ADMIN_TYPE_COMMAND_GROUP);
-  gtk_widget_class_set_template_from_resource (widget_class, "/org/cluster/Administrator/fencing/admin-fence-test-page.ui");
+  gtk_widget_class_set_template_from_resource (widget_class,
+                                               "/org/cluster/Administrator/fencing/admin-fence-test-page.ui");
   gtk_widget_class_bind_template_child (widget_class, AdminFenceTestPage, list);
   gtk_widget_class_bind_template_child (widget_class, AdminFenceTestPage, policy);
   gtk_widget_class_bind_template_child (widget_class, AdminFenceTestPage, requires);

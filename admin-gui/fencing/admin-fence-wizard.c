@@ -62,8 +62,9 @@ cover (AdminForm *form, const char *name)
 }
 
 /*
- * The table supplies the plug. An agent with `port_as_ip` talks to the management controller of a single machine, and then takes the plug as its
- * address. So one device serves all nodes. Two agents declare that parameter although their plugs name machines; see cs_fence_usage_ignores_plug().
+ * The table supplies the plug. An agent with `port_as_ip` talks to the management controller of a single machine, and
+ * then takes the plug as its address. So one device serves all nodes. Two agents declare that parameter although their
+ * plugs name machines; see cs_fence_usage_ignores_plug().
  */
 static AdminPlugTableMode
 prepare_form (AdminFenceWizard *self)
@@ -76,7 +77,8 @@ prepare_form (AdminFenceWizard *self)
   admin_property_set_text (admin_form_find (form, "Name"), name);
   cover (form, "plug");
   cover (form, "port");
-  if (as_address == NULL || address == NULL || (admin_property_get_field (address)->flags & ADMIN_FIELD_REQUIRED) || g_strv_contains (exceptions, self->agent))
+  if (as_address == NULL || address == NULL || (admin_property_get_field (address)->flags & ADMIN_FIELD_REQUIRED)
+      || g_strv_contains (exceptions, self->agent))
     return ADMIN_PLUG_TABLE_NODES;
   admin_property_set_text (as_address, "yes");
   admin_property_cover (as_address);
@@ -139,7 +141,8 @@ done_cb (GObject *source, GAsyncResult *result, gpointer user_data)
       admin_wizard_show_problem (ADMIN_WIZARD (self), error->message);
       return;
     }
-  admin_request_settle (self->request, device, admin_fence_setup_get_revisions (ADMIN_FENCE_SETUP (source)), self->commands);
+  admin_request_settle (self->request, device, admin_fence_setup_get_revisions (ADMIN_FENCE_SETUP (source)),
+                        self->commands);
   g_signal_emit (self, made_signal, 0, self->request, device, "");
   admin_wizard_done (ADMIN_WIZARD (self));
 }
@@ -179,7 +182,8 @@ static void
 admin_fence_wizard_restore (AdminWizard *wizard, GVariant *saved)
 {
   AdminFenceWizard *self = ADMIN_FENCE_WIZARD (wizard);
-  g_autoptr(GVariant) draft = g_variant_is_of_type (saved, G_VARIANT_TYPE_VARIANT) ? g_variant_get_variant (saved) : NULL;
+  g_autoptr(GVariant) draft =
+               g_variant_is_of_type (saved, G_VARIANT_TYPE_VARIANT) ? g_variant_get_variant (saved) : NULL;
   const char *agent;
 
   if (draft == NULL || !g_variant_is_of_type (draft, G_VARIANT_TYPE ("(sa{ss}as)")))
@@ -210,7 +214,8 @@ admin_fence_wizard_class_init (AdminFenceWizardClass *klass)
   ADMIN_WIZARD_CLASS (klass)->save = admin_fence_wizard_save;
   ADMIN_WIZARD_CLASS (klass)->restore = admin_fence_wizard_restore;
   ADMIN_WIZARD_CLASS (klass)->finish = admin_fence_wizard_finish;
-  made_signal = g_signal_new ("made", ADMIN_TYPE_FENCE_WIZARD, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 3, ADMIN_TYPE_REQUEST, CLUSTER_TYPE_OBJECT, G_TYPE_STRING);
+  made_signal = g_signal_new ("made", ADMIN_TYPE_FENCE_WIZARD, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 3,
+                              ADMIN_TYPE_REQUEST, CLUSTER_TYPE_OBJECT, G_TYPE_STRING);
 }
 
 static void

@@ -88,7 +88,7 @@ static const Row resource_rows[] = {
   NAME (N_("Must be unique among resources")),
   DESCRIPTION,
   SECRETS,
-  { "DependencyExpression", "s", "''", 0, 0, NULL, NULL, NULL, SINGLE, ADMIN_ROAD_DEPENDENCIES, DEPENDENCIES, N_("Depends on"), N_("Resources in the same group that must be online first, one per line. Separate alternatives with |"), N_("no dependencies") },
+  { "DependencyExpression", "s", "''", 0, 0, NULL, NULL, NULL, SINGLE, ADMIN_ROAD_DEPENDENCIES, DEPENDENCIES, N_("Depends on"), N_("Resources in the same group that must be online first"), N_("no dependencies") },
   { "PossibleOwners", "as", "@as []", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_POSSIBLE, OWNERS, N_("Possible owners"), N_("The group runs only on nodes that are possible owners of all its resources"), N_("all nodes") },
   { "RestartAction", "s", "'failover'", 0, 0, "none|restart|failover", N_("Do not restart|Restart without failover|Restart, then fail over"), NULL, 0, ADMIN_ROAD_COMMON, FAILURE, N_("On failure"), "", NULL },
   { "RestartThreshold", "u", "3", 0, G_MAXUINT32, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, FAILURE, N_("Maximum restarts"), N_("Restarts allowed in the restart period before the group fails over"), NULL },

@@ -373,6 +373,37 @@ admin_form_find (AdminForm  *self,
 }
 
 /**
+ * admin_form_declare:
+ * @self: a form about one object, without rows yet
+ * @name: a private property
+ * @fallback: its default
+ *
+ * Returns: (transfer none) (nullable): the property; %NULL if the name is taken by a common property or one of another type
+ */
+AdminProperty *
+admin_form_declare (AdminForm  *self,
+                    const char *name,
+                    GVariant   *fallback)
+{
+  AdminProperty *property = admin_form_find (self, name);
+  const AdminField *known = property != NULL ? admin_property_get_field (property) : NULL;
+  g_autoptr(GVariant) value = NULL;
+  AdminField *field;
+
+  if (known != NULL && (known->road != ADMIN_ROAD_PRIVATE || !g_str_equal (known->type, g_variant_get_type_string (fallback))))
+    return NULL;
+  if (known != NULL && known->fallback != NULL)
+    return property;
+  g_ptr_array_remove (self->properties, property);
+  field = admin_field_new_undeclared (name, fallback, ADMIN_ROAD_PRIVATE, _("Other Properties"));
+  field->fallback = g_variant_ref (fallback);
+  value = look_up (((Subject *) self->subjects->pdata[0])->values, field);
+  property = add_field (self, field);
+  admin_property_update (property, 0, value);
+  return property;
+}
+
+/**
  * admin_form_count_edited:
  * @self: a form
  *

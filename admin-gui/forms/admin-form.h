@@ -33,6 +33,9 @@ guint64        admin_form_get_revision   (AdminForm *self,
 GPtrArray     *admin_form_get_properties (AdminForm *self);
 AdminProperty *admin_form_find           (AdminForm  *self,
                                           const char *name);
+AdminProperty *admin_form_declare        (AdminForm  *self,
+                                          const char *name,
+                                          GVariant   *fallback);
 guint          admin_form_count_edited   (AdminForm *self);
 AdminProperty *admin_form_find_problem   (AdminForm *self);
 AdminProperty *admin_form_find_dispute   (AdminForm *self);

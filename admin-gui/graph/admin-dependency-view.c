@@ -10,6 +10,7 @@
 #include "admin-graph.h"
 #include "admin-link-bar.h"
 #include "admin-outline-row.h"
+#include "admin-wrap-layout.h"
 
 /**
  * AdminDependencyView:
@@ -67,12 +68,29 @@ static const Tool picture_tools[] = {
   { NULL },
 };
 
-/* Behind the picture: there is something to do for them when one has come by a resource. */
-static const Tool link_tools[] = {
-  { "admin-link-symbolic", N_("Add Dependency (L)"), "graph.link" },
-  { "admin-unlink-symbolic", N_("Remove Dependency (U)"), "graph.unlink" },
-  { NULL },
-};
+/* They follow the picture in the tab order, because they act on the selected resource. */
+static GtkWidget *
+build_link_buttons (void)
+{
+  static const struct { const char *label, *tooltip, *action_name; } buttons[] = {
+    { N_("Add Dependency…"), N_("Add Dependency (L)"), "graph.link" },
+    { N_("Remove Dependency…"), N_("Remove Dependency (U)"), "graph.unlink" },
+  };
+  GtkWidget *box = g_object_new (ADW_TYPE_BIN, "halign", GTK_ALIGN_CENTER, "margin-start", 12, "margin-end", 12, "margin-top", 6, "margin-bottom", 6, NULL);
+  GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
+
+  gtk_widget_set_layout_manager (line, admin_wrap_layout_new (6));
+  adw_bin_set_child (ADW_BIN (box), line);
+  for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
+    {
+      GtkWidget *button = admin_text_button_new (_(buttons[i].label));
+
+      gtk_widget_set_tooltip_text (button, _(buttons[i].tooltip));
+      gtk_actionable_set_action_name (GTK_ACTIONABLE (button), buttons[i].action_name);
+      gtk_box_append (GTK_BOX (line), button);
+    }
+  return box;
+}
 
 static GtkWidget *
 build_tools (const Tool *tools)
@@ -141,7 +159,7 @@ build_drawing (AdminDependencyView *self)
   gtk_widget_set_layout_manager (frame, gtk_custom_layout_new (request_mode_cb, measure_cb, allocate_cb));
   gtk_box_append (GTK_BOX (box), build_tools (picture_tools));
   gtk_box_append (GTK_BOX (box), frame);
-  gtk_box_append (GTK_BOX (box), build_tools (link_tools));
+  gtk_box_append (GTK_BOX (box), build_link_buttons ());
   return box;
 }
 

@@ -7,8 +7,8 @@
 #include "admin-resource-card.h"
 
 /*
- * In the picture, a dependency is chosen: what can be needed by going to its card, or by dragging a line to it from the handle of the card that needs it.
- * The handle is where the lines arrive. Whether and how it is done knows what the picture is in, by its actions graph.link, graph.accept and graph.cancel.
+ * In the picture, a dependency is chosen by going to the card of the provider, or by dragging a line in the direction of the arrows: from the handle of the
+ * provider to the card that needs it. Whether and how it is done knows what the picture is in, by its actions graph.link, graph.accept and graph.cancel.
  */
 
 #define HANDLE_RADIUS 6
@@ -152,7 +152,7 @@ find_handle (AdminGraph *self,
   graphene_point_t handle;
 
   for (guint i = 0; i < self->cards->len; i++)
-    if (has_handle (self, self->cards->pdata[i]) && get_end (self, self->cards->pdata[i], TRUE, &handle)
+    if (has_handle (self, self->cards->pdata[i]) && get_end (self, self->cards->pdata[i], FALSE, &handle)
         && graphene_point_distance (&handle, &GRAPHENE_POINT_INIT (x, y), NULL, NULL) <= HANDLE_REACH)
       return self->cards->pdata[i];
   return NULL;
@@ -203,39 +203,47 @@ drag_begin_cb (AdminGraph *self,
       return;
     }
   gtk_gesture_set_state (gesture, GTK_EVENT_SEQUENCE_CLAIMED);
-  gtk_widget_grab_focus (card);
-  gtk_widget_activate_action (GTK_WIDGET (self), "graph.link", NULL);
+  g_set_weak_pointer (&self->source, card);
   self->pointer = GRAPHENE_POINT_INIT (x, y);
 }
 
+/* The card under the pointer is the one that gets the dependency, so each card has a draft of its own. */
 static void
 drag_update_cb (AdminGraph     *self,
                 double          x_offset,
                 double          y_offset,
                 GtkGestureDrag *gesture)
 {
-  GtkWidget *card;
+  GtkWidget *card, *before = self->draft != NULL ? find_card_of (self, admin_dependency_draft_get_resource (self->draft)) : NULL;
   double x, y;
 
-  if (self->draft == NULL || !gtk_gesture_drag_get_start_point (gesture, &x, &y))
+  if (self->source == NULL || !gtk_gesture_drag_get_start_point (gesture, &x, &y))
     return;
-  self->is_dragged = TRUE;
   self->pointer = GRAPHENE_POINT_INIT (x + x_offset, y + y_offset);
-  card = find_card_at (self, self->pointer.x, self->pointer.y);
-  admin_dependency_draft_set_other (self->draft, card != NULL ? admin_resource_card_get_resource (ADMIN_RESOURCE_CARD (card)) : NULL);
   gtk_widget_queue_draw (GTK_WIDGET (self));
+  card = find_card_at (self, self->pointer.x, self->pointer.y);
+  if (card == before)
+    return;
+  if (before != NULL)
+    gtk_widget_activate_action (GTK_WIDGET (self), "graph.cancel", NULL);
+  if (card == NULL || card == self->source)
+    return;
+  gtk_widget_grab_focus (card);
+  admin_graph_select (self, admin_resource_card_get_resource (ADMIN_RESOURCE_CARD (card)));
+  gtk_widget_activate_action (GTK_WIDGET (self), "graph.link", NULL);
+  if (self->draft != NULL)
+    admin_dependency_draft_set_other (self->draft, admin_resource_card_get_resource (ADMIN_RESOURCE_CARD (self->source)));
 }
 
-/* A click on a handle without a way is as the key: what is needed can still be chosen. */
 static void
 drag_end_cb (AdminGraph *self)
 {
   ClusterObject *other = self->draft != NULL ? admin_dependency_draft_get_other (self->draft) : NULL;
   gboolean is_possible = other != NULL && admin_dependency_draft_get_obstacle (self->draft, other) == NULL;
 
-  if (self->is_dragged && self->draft != NULL)
+  if (self->source != NULL && self->draft != NULL)
     gtk_widget_activate_action (GTK_WIDGET (self), is_possible ? "graph.accept" : "graph.cancel", NULL);
-  self->is_dragged = FALSE;
+  g_clear_weak_pointer (&self->source);
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
@@ -296,17 +304,15 @@ draw_draft (AdminGraph *self,
   ClusterObject *chosen = admin_dependency_draft_get_other (self->draft);
   gboolean is_possible = chosen != NULL && admin_dependency_draft_get_obstacle (self->draft, chosen) == NULL;
   GtkWidget *card = find_card_of (self, admin_dependency_draft_get_resource (self->draft)), *other = is_possible ? find_card_of (self, chosen) : NULL;
-  graphene_point_t from = self->pointer, to, start;
-  gboolean is_beside = FALSE;
+  graphene_point_t from, to, start;
+  gboolean is_beside;
 
-  if (card == NULL || admin_dependency_draft_is_removal (self->draft) || !get_end (self, card, TRUE, &to) || (other == NULL && !self->is_dragged))
+  if (card == NULL || admin_dependency_draft_is_removal (self->draft) || !get_end (self, card, TRUE, &to) || other == NULL)
     return;
-  if (other != NULL && get_end (self, other, TRUE, &start) && get_end (self, other, FALSE, &from))
-    {
-      is_beside = self->is_upward ? from.y < to.y : is_mirrored (self) ? from.x < to.x : from.x > to.x;
-      from = is_beside ? start : from;
-    }
-  draw_line (self, cairo, from, to, is_beside);
+  if (!get_end (self, other, TRUE, &start) || !get_end (self, other, FALSE, &from))
+    return;
+  is_beside = self->is_upward ? from.y < to.y : is_mirrored (self) ? from.x < to.x : from.x > to.x;
+  draw_line (self, cairo, is_beside ? start : from, to, is_beside);
 }
 
 /**
@@ -330,8 +336,10 @@ admin_graph_snapshot_handles (AdminGraph  *self,
   gdk_cairo_set_source_rgba (cairo, &color);
   if (self->draft != NULL)
     draw_draft (self, cairo);
+  else if (self->source != NULL && get_end (self, self->source, FALSE, &handle))
+    draw_line (self, cairo, handle, self->pointer, FALSE);
   for (guint i = 0; i < self->cards->len; i++)
-    if (has_handle (self, self->cards->pdata[i]) && get_end (self, self->cards->pdata[i], TRUE, &handle))
+    if (has_handle (self, self->cards->pdata[i]) && get_end (self, self->cards->pdata[i], FALSE, &handle))
       {
         cairo_arc (cairo, handle.x, handle.y, HANDLE_RADIUS, 0, 2 * G_PI);
         cairo_fill (cairo);

@@ -19,7 +19,7 @@ struct _AdminGraph
   double zoom;                   /* 0: as the width asks */
   AdminDependencyDraft *draft;   /* (owned) (nullable): while a dependency is chosen */
   GtkWidget *hovered;            /* (nullable): the card under the pointer; only compared */
-  gboolean is_dragged;
+  GtkWidget *source;             /* (nullable) (weak): the card from whose handle a line is dragged */
   graphene_point_t pointer;      /* while a line is dragged */
 };
 

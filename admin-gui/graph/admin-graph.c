@@ -342,6 +342,7 @@ admin_graph_dispose (GObject *object)
   g_ptr_array_set_size (self->cards, 0);
   drop_layouts (self);
   g_clear_object (&self->picture);
+  g_clear_weak_pointer (&self->source);
   g_clear_object (&self->draft);
   G_OBJECT_CLASS (admin_graph_parent_class)->dispose (object);
 }

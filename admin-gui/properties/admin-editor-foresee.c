@@ -54,7 +54,7 @@ add_start (AdminEditor *self,
   else
     g_ptr_array_add (plan->steps, g_strdup_printf (_("Bring %s online on %s"), name, node));
   g_ptr_array_add (plan->times, g_strdup (""));
-  g_ptr_array_add (plan->effects, g_strdup (_("The resource is created offline, with no downtime. The steps below run when you bring it online.")));
+  g_ptr_array_add (plan->effects, g_strdup (_("The resource is created and brought online, with no downtime.")));
   if (node != NULL && !may_run_on (self, node))
     g_ptr_array_add (plan->warnings, g_strdup_printf (_("The group is on %s, which is not a possible owner of this "
                                                         "resource. Move the group before bringing the resource online."), node));

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-covered-problems.h"
 #include "admin-extension-form.h"
 #include "admin-extension-group.h"
 #include "admin-extension-notice.h"
@@ -8,7 +9,7 @@
 /**
  * AdminExtensionGroup:
  *
- * What an extension shows among the properties of a resource. It writes into the same form as the rows of this program: checked, reviewed, applied and
+ * What an extension shows among the properties of an object. It writes into the same form as the rows of this program: checked, reviewed, applied and
  * undone with them.
  */
 struct _AdminExtensionGroup
@@ -42,24 +43,25 @@ admin_extension_group_init (AdminExtensionGroup *self)
 
 /**
  * admin_extension_group_new:
- * @editor: the editor of one resource
- * @extension: the extension for its type
- * @resource: the resource
+ * @editor: the editor of one object
+ * @extension: an extension for it
+ * @object: the object
  *
  * Returns: (transfer floating): what the extension shows, or a notice about why it does not
  */
 GtkWidget *
 admin_extension_group_new (AdminEditor           *editor,
                            AdminExtension        *extension,
-                           ClusterResourceObject *resource)
+                           ClusterObject         *object)
 {
   AdminExtensionGroup *self = g_object_new (ADMIN_TYPE_EXTENSION_GROUP, NULL);
+  ClusterResourceType *type = CLUSTER_IS_RESOURCE_OBJECT (object) ? cluster_resource_object_get_resource_type (CLUSTER_RESOURCE_OBJECT (object)) : NULL;
   g_autoptr(GError) error = NULL;
   GtkWidget *widget = NULL;
 
   if (admin_extension_load (extension))
     {
-      self->form = admin_extension_form_new (admin_editor_get_form (editor), extension, cluster_resource_object_get_resource_type (resource), resource);
+      self->form = admin_extension_form_new (admin_editor_get_form (editor), extension, type, object);
       widget = admin_extension_create_properties (extension, admin_extension_form_get_shown (self->form), &error);
     }
   if (widget == NULL)
@@ -67,6 +69,7 @@ admin_extension_group_new (AdminEditor           *editor,
   adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), admin_extension_get_title (extension));
   if (widget != NULL)
     adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), widget);
+  adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), admin_covered_problems_new (admin_editor_get_form (editor)));
   gtk_widget_set_visible (GTK_WIDGET (self), widget != NULL);
   return GTK_WIDGET (self);
 }

@@ -13,6 +13,6 @@ G_DECLARE_FINAL_TYPE (AdminExtensionGroup, admin_extension_group, ADMIN, EXTENSI
 
 GtkWidget *admin_extension_group_new (AdminEditor           *editor,
                                       AdminExtension        *extension,
-                                      ClusterResourceObject *resource);
+                                      ClusterObject         *object);
 
 G_END_DECLS

@@ -9,7 +9,8 @@
 /**
  * AdminPlugTable:
  *
- * Edits the property Plugs of a fence device, with a row for each node. The signal `changed` is emitted when a plug or the selection of nodes changes.
+ * Edits the property Plugs of a fence device, with a row for each node. The signal `changed` is emitted when a plug or
+ * the selection of nodes changes.
  */
 struct _AdminPlugTable
 {
@@ -83,10 +84,12 @@ add_row (AdminPlugTable *self, const char *node)
 {
   gboolean has_addresses = self->mode == ADMIN_PLUG_TABLE_ADDRESSES;
   g_autofree char *name = g_strdup_printf (has_addresses ? _("Controller address of %s") : _("Plug of %s"), node);
-  GtkWidget *title = g_object_new (GTK_TYPE_LABEL, "label", node, "xalign", 0.0, "ellipsize", PANGO_ELLIPSIZE_MIDDLE, NULL);
+  GtkWidget *title =
+    g_object_new (GTK_TYPE_LABEL, "label", node, "xalign", 0.0, "ellipsize", PANGO_ELLIPSIZE_MIDDLE, NULL);
   Row row = { .node = g_strdup (node) };
 
-  row.entry = g_object_new (GTK_TYPE_ENTRY, "placeholder-text", has_addresses ? _("required") : node, "activates-default", TRUE, "width-chars", 8, NULL);
+  row.entry = g_object_new (GTK_TYPE_ENTRY, "placeholder-text",
+                            has_addresses ? _("required") : node, "activates-default", TRUE, "width-chars", 8, NULL);
   if (self->mode != ADMIN_PLUG_TABLE_PLUGS)
     {
       row.check = g_object_new (GTK_TYPE_CHECK_BUTTON, "active", TRUE, "child", title, NULL);
@@ -114,7 +117,8 @@ has_row (AdminPlugTable *self, const char *node)
 static void
 show_property (AdminPlugTable *self)
 {
-  g_autoptr(GVariant) plugs = g_variant_parse (G_VARIANT_TYPE ("a{ss}"), admin_property_get_text (self->property), NULL, NULL, NULL);
+  g_autoptr(GVariant) plugs =
+               g_variant_parse (G_VARIANT_TYPE ("a{ss}"), admin_property_get_text (self->property), NULL, NULL, NULL);
 
   if (self->is_updating)
     return;
@@ -159,8 +163,10 @@ admin_plug_table_class_init (AdminPlugTableClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->finalize = admin_plug_table_finalize;
-  changed_signal = g_signal_new ("changed", ADMIN_TYPE_PLUG_TABLE, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
-  gtk_widget_class_set_template_from_resource (widget_class, "/org/cluster/Administrator/properties/admin-plug-table.ui");
+  changed_signal =
+    g_signal_new ("changed", ADMIN_TYPE_PLUG_TABLE, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  gtk_widget_class_set_template_from_resource (widget_class,
+                                               "/org/cluster/Administrator/properties/admin-plug-table.ui");
   gtk_widget_class_bind_template_child (widget_class, AdminPlugTable, heading);
 }
 
@@ -224,7 +230,8 @@ admin_plug_table_find_problem (AdminPlugTable *self)
       if (*plug == '\0' && self->mode == ADMIN_PLUG_TABLE_ADDRESSES)
         return g_strdup_printf (_("Enter the controller address of %s, or deselect that node."), row->node);
       if (other != NULL)
-        return g_strdup_printf (_("%s and %s both use “%s”. Fencing one would power off the other."), other, row->node, used);
+        return g_strdup_printf (_("%s and %s both use “%s”. Fencing one would power off the other."), other, row->node,
+                                   used);
       g_hash_table_insert (users, g_strdup (used), row->node);
     }
   return g_hash_table_size (users) == 0 ? g_strdup (_("Select at least one node.")) : NULL;

@@ -219,17 +219,24 @@ update (AdminPropertiesWindow *self)
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "properties.reset", admin_form_count_edited (admin_editor_get_form (self->editor)) > 0);
 }
 
-/* What a vendor wrote for one resource comes before the plain rows of the same properties. */
-static void
-add_extension (AdminPropertiesWindow *self,
-               AdwPreferencesPage    *page,
-               GListModel            *objects)
+/* Returns: (transfer container) (element-type GtkWidget): the groups of the extensions for a single object */
+static GPtrArray *
+create_extension_groups (AdminPropertiesWindow *self,
+                         GListModel            *objects)
 {
   g_autoptr(ClusterObject) object = g_list_model_get_item (objects, 0);
-  AdminExtension *extension = g_list_model_get_n_items (objects) == 1 ? admin_extension_list_find (object) : NULL;
+  AdminExtension *own = admin_extension_list_find (object);
+  GListModel *all = admin_extension_list_get ();
+  GPtrArray *groups = g_ptr_array_new ();
 
-  if (extension != NULL)
-    adw_preferences_page_add (page, ADW_PREFERENCES_GROUP (admin_extension_group_new (self->editor, extension, CLUSTER_RESOURCE_OBJECT (object))));
+  for (guint i = 0; g_list_model_get_n_items (objects) == 1 && i < g_list_model_get_n_items (all); i++)
+    {
+      g_autoptr(AdminExtension) extension = g_list_model_get_item (all, i);
+
+      if (extension == own || admin_extension_extends (extension, object))
+        g_ptr_array_add (groups, admin_extension_group_new (self->editor, extension, object));
+    }
+  return groups;
 }
 
 static void
@@ -237,6 +244,8 @@ build (AdminPropertiesWindow *self,
        GListModel            *objects)
 {
   GtkWidget *header = adw_header_bar_new (), *page = adw_preferences_page_new ();
+  /* The extensions come first: the properties that they cover get no rows. */
+  g_autoptr(GPtrArray) extensions = create_extension_groups (self, objects);
   g_autoptr(GPtrArray) sections = admin_property_section_list (admin_editor_get_form (self->editor));
   g_autofree char *subtitle = g_strdup_printf ("%s · %s", _("Properties"), admin_connection_get_title (admin_editor_get_connection (self->editor)));
 
@@ -245,8 +254,8 @@ build (AdminPropertiesWindow *self,
   for (guint i = 0; i < sections->len; i++)
     {
       adw_preferences_page_add (ADW_PREFERENCES_PAGE (page), ADW_PREFERENCES_GROUP (admin_property_section_new (self->editor, sections->pdata[i])));
-      if (i == 0)
-        add_extension (self, ADW_PREFERENCES_PAGE (page), objects);
+      for (guint j = 0; i == 0 && j < extensions->len; j++)
+        adw_preferences_page_add (ADW_PREFERENCES_PAGE (page), extensions->pdata[j]);
     }
   /* What scrolls takes the focus: who opens the window and types does not write into the name. */
   admin_accessible_set_name (gtk_widget_get_first_child (page), _("Properties"));

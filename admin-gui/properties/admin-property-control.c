@@ -4,7 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
-#include "admin-dependency-list.h"
+#include "admin-dependency-picker.h"
 #include "admin-node-choice.h"
 #include "admin-plug-table.h"
 #include "admin-property-control.h"
@@ -306,7 +306,7 @@ admin_property_control_new (AdminEditor   *editor,
   const AdminField *field = admin_property_get_field (property);
 
   if (field->road == ADMIN_ROAD_DEPENDENCIES)
-    return admin_dependency_list_new (editor, property);
+    return admin_dependency_picker_new (editor, property);
   if (field->road == ADMIN_ROAD_COMMON && g_str_equal (field->name, "Plugs"))
     return admin_plug_table_new (editor, property, ADMIN_PLUG_TABLE_PLUGS);
   switch (field->form)

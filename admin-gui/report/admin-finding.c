@@ -49,7 +49,7 @@ admin_finding_init (AdminFinding *self)
 
 /**
  * admin_finding_new:
- * @severity: `info`, `warning` or `error`
+ * @severity: `passed`, `info`, `warning` or `error`
  * @path: of the object it is about
  * @what: what was found
  * @why: where, or by what it was seen; may be empty
@@ -135,6 +135,13 @@ admin_finding_get_state (AdminFinding *self)
   return self->state;
 }
 
+/* Whether it reports a check that found nothing. These are neither stored nor compared with the last report. */
+gboolean
+admin_finding_is_passed (AdminFinding *self)
+{
+  return g_str_equal (self->state->name, "passed");
+}
+
 /**
  * admin_finding_get_topic:
  * @self: a finding
@@ -158,6 +165,8 @@ admin_finding_get_topic (AdminFinding *self)
     { "/org/cluster/resource_type/", ADMIN_TOPIC_RESOURCES },
   };
 
+  if (admin_finding_is_passed (self))
+    return ADMIN_TOPIC_PASSED;
   for (guint i = 0; i < G_N_ELEMENTS (folders); i++)
     if (g_str_has_prefix (self->path, folders[i].folder))
       return folders[i].topic;
@@ -283,6 +292,7 @@ admin_topic_get_title (AdminTopic topic)
   static const char *const titles[ADMIN_N_TOPICS] = {
     [ADMIN_TOPIC_CLUSTER] = N_("Cluster and Quorum"), [ADMIN_TOPIC_NODES] = N_("Nodes"), [ADMIN_TOPIC_FENCING] = N_("Fencing"),
     [ADMIN_TOPIC_NETWORKS] = N_("Networks"), [ADMIN_TOPIC_GROUPS] = N_("Groups"), [ADMIN_TOPIC_RESOURCES] = N_("Resources"),
+    [ADMIN_TOPIC_PASSED] = N_("Passed Checks"),
   };
 
   return _(titles[topic]);

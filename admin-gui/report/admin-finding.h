@@ -13,6 +13,7 @@ G_BEGIN_DECLS
  * @ADMIN_TOPIC_NETWORKS: networks
  * @ADMIN_TOPIC_GROUPS: groups
  * @ADMIN_TOPIC_RESOURCES: resources and their types
+ * @ADMIN_TOPIC_PASSED: checks that found nothing, whatever they are about
  * @ADMIN_N_TOPICS: how many there are
  *
  * What a finding is about; reports follow this order.
@@ -25,6 +26,7 @@ typedef enum
   ADMIN_TOPIC_NETWORKS,
   ADMIN_TOPIC_GROUPS,
   ADMIN_TOPIC_RESOURCES,
+  ADMIN_TOPIC_PASSED,
   ADMIN_N_TOPICS,
 } AdminTopic;
 
@@ -57,6 +59,7 @@ AdminFinding     *admin_finding_copy        (AdminFinding     *self,
                                              AdminNews         news);
 
 const AdminState *admin_finding_get_state   (AdminFinding     *self);
+gboolean          admin_finding_is_passed   (AdminFinding     *self);
 AdminTopic        admin_finding_get_topic   (AdminFinding     *self);
 const char       *admin_finding_get_path    (AdminFinding     *self);
 const char       *admin_finding_get_what    (AdminFinding     *self);

@@ -212,15 +212,17 @@ add_problem (const AdminNodeCheck *self,
  * @self: a check
  * @output: `a{sv}`, what the type answered
  * @into: gets what is wrong
+ *
+ * Returns: whether nothing is wrong
  */
-void
+gboolean
 admin_node_check_take_answer (const AdminNodeCheck *self,
                               GVariant             *output,
                               AdminReport          *into)
 {
   g_autoptr(GVariant) problems = g_variant_lookup_value (output, "problems", G_VARIANT_TYPE ("aa{sv}"));
   const char *message = NULL;
-  gboolean is_free = TRUE;
+  gboolean is_free = TRUE, has_passed = TRUE;
 
   for (gsize i = 0; problems != NULL && i < g_variant_n_children (problems); i++)
     {
@@ -229,12 +231,18 @@ admin_node_check_take_answer (const AdminNodeCheck *self,
 
       g_variant_lookup (problem, "property", "&s", &property);
       g_variant_lookup (problem, "message", "&s", &text);
-      if (!is_secret (self->type, property))
-        add_problem (self, text, into);
+      if (is_secret (self->type, property))
+        continue;
+      add_problem (self, text, into);
+      has_passed = FALSE;
     }
   /* Of an address that is online it is the resource itself that answers. */
   if (is_in_state (self->resource, "offline") && g_variant_lookup (output, "free", "b", &is_free) && !is_free && g_variant_lookup (output, "message", "&s", &message))
-    add_problem (self, message, into);
+    {
+      add_problem (self, message, into);
+      has_passed = FALSE;
+    }
+  return has_passed;
 }
 
 /**

@@ -23,7 +23,7 @@ typedef struct
 GPtrArray *admin_node_check_list        (ClusterClient        *client,
                                          AdminReport          *report);
 GVariant  *admin_node_check_get_input   (const AdminNodeCheck *self);
-void       admin_node_check_take_answer (const AdminNodeCheck *self,
+gboolean   admin_node_check_take_answer (const AdminNodeCheck *self,
                                          GVariant             *output,
                                          AdminReport          *report);
 void       admin_node_check_take_error  (const AdminNodeCheck *self,

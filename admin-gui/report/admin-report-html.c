@@ -13,7 +13,7 @@ static const char style[] =
   "body{font:16px/1.5 system-ui,sans-serif;max-width:50em;margin:2em auto;padding:0 1em}"
   "h1{font-size:1.6em;margin-bottom:0}h2{font-size:1.2em;margin:1.6em 0 .4em;border-bottom:1px solid #8888}"
   "ul{list-style:none;padding:0}li{margin:.8em 0;padding-inline-start:.8em;border-inline-start:4px solid #888;break-inside:avoid}"
-  "li.error{border-color:#c01c28}li.warning{border-color:#e5a50a}li.gone p{text-decoration:line-through}"
+  "li.error{border-color:#c01c28}li.warning{border-color:#e5a50a}li.passed{border-color:#26a269}li.gone p{text-decoration:line-through}"
   "p{margin:.1em 0;white-space:pre-line;overflow-wrap:anywhere}.what{font-weight:bold}.tag{font-size:.8em;border:1px solid;border-radius:.4em;padding:0 .4em;margin-inline-end:.5em}"
   "@page{margin:18mm}@media print{body{font-size:10pt;max-width:none;margin:0;padding:0}h2{break-after:avoid}}";
 

@@ -71,7 +71,8 @@ has_page (AdminReportWindow *self,
 {
   ClusterClient *client = admin_connection_get_live_client (self->connection);
 
-  return admin_finding_get_news (finding) != ADMIN_NEWS_GONE && client != NULL && cluster_client_get_object (client, admin_finding_get_path (finding)) != NULL;
+  return !admin_finding_is_passed (finding) && admin_finding_get_news (finding) != ADMIN_NEWS_GONE
+         && client != NULL && cluster_client_get_object (client, admin_finding_get_path (finding)) != NULL;
 }
 
 static void

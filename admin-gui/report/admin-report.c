@@ -136,7 +136,7 @@ admin_report_to_variant (AdminReport *self)
     {
       g_autoptr(AdminFinding) finding = g_list_model_get_item (G_LIST_MODEL (self->findings), i);
 
-      if (admin_finding_get_news (finding) != ADMIN_NEWS_GONE)
+      if (admin_finding_get_news (finding) != ADMIN_NEWS_GONE && !admin_finding_is_passed (finding))
         g_variant_builder_add_value (&findings, admin_finding_to_variant (finding));
     }
   return g_variant_new_parsed ("{'cluster': <%s>, 'id': <%s>, 'time': <%x>, 'findings': <%*>}", self->cluster, self->id, self->time_us, g_variant_builder_end (&findings));
@@ -198,7 +198,8 @@ admin_report_add (AdminReport  *self,
                   AdminFinding *finding)
 {
   AdminFinding *same = g_hash_table_lookup (self->known, finding);
-  AdminNews news = self->last == NULL ? ADMIN_NEWS_NONE : g_hash_table_contains (self->last->known, finding) ? ADMIN_NEWS_SAME : ADMIN_NEWS_NEW;
+  AdminNews news = self->last == NULL || admin_finding_is_passed (finding) ? ADMIN_NEWS_NONE
+                   : g_hash_table_contains (self->last->known, finding) ? ADMIN_NEWS_SAME : ADMIN_NEWS_NEW;
   g_autoptr(AdminFinding) joined = same != NULL ? join (same, finding) : g_object_ref (finding);
   guint position;
 

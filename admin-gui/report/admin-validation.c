@@ -25,10 +25,12 @@ struct _AdminValidation
   AdminReport *report;         /* (owned) */
   GCancellable *cancellable;   /* (owned) */
   GPtrArray *checks;           /* (owned) (nullable) (element-type AdminNodeCheck): NULL until the service has answered */
+  GHashTable *passed;          /* (owned): node → how many resources passed their check on it */
   guint next;                  /* of them */
   guint n_running;
   guint n_done;
   gboolean is_over;
+  gboolean is_old_service;
   char *problem;               /* (owned) (nullable) */
 };
 
@@ -51,6 +53,7 @@ admin_validation_finalize (GObject *object)
   g_object_unref (self->report);
   g_object_unref (self->cancellable);
   g_clear_pointer (&self->checks, g_ptr_array_unref);
+  g_hash_table_unref (self->passed);
   g_free (self->problem);
   G_OBJECT_CLASS (admin_validation_parent_class)->finalize (object);
 }
@@ -73,6 +76,22 @@ static void
 admin_validation_init (AdminValidation *self)
 {
   self->cancellable = g_cancellable_new ();
+  self->passed = g_hash_table_new (NULL, NULL);
+}
+
+/* One line for each node, however many resources there are. */
+static void
+report_passed (gpointer node,
+               gpointer count,
+               gpointer report)
+{
+  guint n = GPOINTER_TO_UINT (count);
+  g_autofree char *what = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Node “%s” meets the requirements of %u resource that may start on it",
+                                                        "Node “%s” meets the requirements of %u resources that may start on it", n),
+                                           cluster_object_get_name (node), n);
+  g_autoptr(AdminFinding) finding = admin_finding_new ("passed", cluster_object_get_path (node), what, "", "");
+
+  admin_report_add (report, finding);
 }
 
 static void
@@ -87,6 +106,7 @@ end (AdminValidation *self,
   self->problem = g_strdup (problem);
   if (problem == NULL)
     {
+      g_hash_table_foreach (self->passed, report_passed, self->report);
       admin_report_finish (self->report);
       if (!admin_report_store_save (self->report, &error))
         self->problem = g_strdup_printf (_("The report is complete, but could not be stored for comparison with the next one: %s"), error->message);
@@ -121,8 +141,11 @@ checked_cb (GObject      *source,
     return;
   if (reply != NULL)
     {
+      guint n_passed = GPOINTER_TO_UINT (g_hash_table_lookup (self->passed, question->check->node));
+
       output = g_variant_get_child_value (reply, 0);
-      admin_node_check_take_answer (question->check, output, self->report);
+      if (admin_node_check_take_answer (question->check, output, self->report))
+        g_hash_table_insert (self->passed, question->check->node, GUINT_TO_POINTER (n_passed + 1));
     }
   else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED))
     {
@@ -178,6 +201,13 @@ validated_cb (GObject      *source,
 
   if (self->is_over)
     return;
+  /* Release 0.1 does not know the option `passed`. */
+  if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT) && !self->is_old_service)
+    {
+      self->is_old_service = TRUE;
+      cluster_object_query_async (CLUSTER_OBJECT (source), "Validate", NULL, NULL, self->cancellable, validated_cb, g_object_ref (self));
+      return;
+    }
   if (findings == NULL)
     {
       end (self, error->message);
@@ -211,7 +241,7 @@ admin_validation_new (ClusterClient *client)
 
   self->client = g_object_ref (client);
   self->report = admin_report_new (cluster_object_get_name (cluster), cluster_object_get_id (cluster), g_get_real_time (), last);
-  cluster_object_query_async (cluster, "Validate", NULL, NULL, self->cancellable, validated_cb, g_object_ref (self));
+  cluster_object_query_async (cluster, "Validate", NULL, g_variant_new_parsed ("{'passed': <true>}"), self->cancellable, validated_cb, g_object_ref (self));
   return self;
 }
 

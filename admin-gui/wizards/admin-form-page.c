@@ -340,12 +340,13 @@ admin_form_page_set_editor (AdminFormPage *self,
  * @self: a page with an editor
  * @page: (nullable): what an extension shows for its type
  *
- * Puts it above the plain rows of the same properties, as in the window with the properties.
+ * Puts it above the rows of the properties that it does not cover, as in the window with the properties.
  */
 void
 admin_form_page_set_vendor (AdminFormPage    *self,
                             ClusterAdminPage *page)
 {
+  admin_vendor_group_set_form (ADMIN_VENDOR_GROUP (self->vendor), admin_editor_get_form (self->editor));
   admin_vendor_group_set (ADMIN_VENDOR_GROUP (self->vendor), page);
 }
 

@@ -68,10 +68,9 @@ set_editor (AdminObjectWizard *self,
 
 /* What an extension has to choose from writes into the settings, and stands above them; only who has several pages gets steps of his own. */
 static void
-set_vendor_pages (AdminObjectWizard   *self,
-                  ClusterResourceType *type)
+set_vendor_pages (AdminObjectWizard *self,
+                  GListModel        *pages)
 {
-  g_autoptr(GListModel) pages = admin_extension_pages_new (admin_editor_get_form (self->editor), type);
   guint n = g_list_model_get_n_items (pages);
   g_autoptr(ClusterAdminPage) only = n == 1 ? g_list_model_get_item (pages, 0) : NULL;
 
@@ -83,7 +82,7 @@ set_vendor_pages (AdminObjectWizard   *self,
     {
       g_autoptr(ClusterAdminPage) page = g_list_model_get_item (pages, i);
 
-      g_ptr_array_add (self->vendor, admin_vendor_page_new (page));
+      g_ptr_array_add (self->vendor, admin_vendor_page_new (page, admin_editor_get_form (self->editor)));
       admin_wizard_insert_page (ADMIN_WIZARD (self), self->vendor->pdata[i], ADMIN_WIZARD_PAGE (self->behaviour));
     }
 }
@@ -95,14 +94,17 @@ type_changed_cb (AdminObjectWizard *self)
   const char *name = admin_type_page_get (self->types);
   ClusterResourceType *type = client != NULL && name != NULL ? cluster_client_find_resource_type (client, name) : NULL;
   g_autoptr(AdminEditor) editor = NULL;
+  g_autoptr(GListModel) pages = NULL;
 
   if (type == NULL || g_strcmp0 (name, self->type) == 0)
     return;
   g_free (self->type);
   self->type = g_strdup (name);
   editor = admin_editor_new_draft (self->connection, "resource", find_parent (self), type);
+  /* The extension comes first: the properties that it covers get no rows. */
+  pages = admin_extension_pages_new (admin_editor_get_form (editor), type);
   set_editor (self, editor);
-  set_vendor_pages (self, type);
+  set_vendor_pages (self, pages);
 }
 
 static void
@@ -263,8 +265,8 @@ build_for_resource (AdminObjectWizard *self)
   self->behaviour = admin_form_page_new (_("Settings"), ADMIN_FORM_BEHAVIOUR);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self->identity), ADW_PREFERENCES_GROUP (self->group));
   admin_wizard_insert_page (wizard, ADMIN_WIZARD_PAGE (self->types), NULL);
-  admin_wizard_add_verb (wizard, "", _("C_reate"));
-  admin_wizard_add_verb (wizard, "bring-online", _("Create and Bring _Online"));
+  admin_wizard_add_verb (wizard, "bring-online", _("C_reate"));
+  admin_wizard_add_verb (wizard, "", _("Create and _Leave Offline"));
   g_signal_connect_object (self->types, "changed", G_CALLBACK (type_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->group, "changed", G_CALLBACK (group_changed_cb), self, G_CONNECT_SWAPPED);
 }

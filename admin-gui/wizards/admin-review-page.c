@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-aim.h"
 #include "admin-command-group.h"
 #include "admin-finding-group.h"
 #include "admin-plan-view.h"
@@ -93,8 +94,17 @@ foreseen_cb (GObject      *source,
 static void
 refresh (AdminReviewPage *self)
 {
+  AdminForm *form = admin_editor_get_form (self->editor);
   g_autofree char *commands = admin_editor_get_creation (self->editor);
 
+  if (g_str_equal (admin_form_get_kind (form), "resource"))
+    {
+      const char *name = admin_form_get_name (form, 0);
+      g_autofree char *creation = g_steal_pointer (&commands), *quoted = g_shell_quote (name);
+
+      commands = admin_aim_commands (admin_connection_get_live_client (admin_editor_get_connection (self->editor)),
+                                     g_strdup_printf ("%s\ncluster resource online %s%s", creation, *name == '-' ? "-- " : "", quoted));
+    }
   stop_asking (self);
   admin_command_group_set (ADMIN_COMMAND_GROUP (self->commands), commands);
   if (admin_editor_get_obstacle (self->editor) != NULL || !gtk_widget_get_mapped (GTK_WIDGET (self)))

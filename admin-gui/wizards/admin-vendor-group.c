@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-covered-problems.h"
 #include "admin-vendor-group.h"
 
 /**
@@ -17,6 +18,7 @@ struct _AdminVendorGroup
   ClusterAdminPage *page; /* (owned) (nullable) */
   GtkWidget *place;       /* of what the extension made */
   GtkWidget *problem;
+  GtkWidget *covered;     /* holds the problems of the properties that it covers */
 };
 
 G_DEFINE_FINAL_TYPE (AdminVendorGroup, admin_vendor_group, ADW_TYPE_PREFERENCES_GROUP)
@@ -50,6 +52,8 @@ admin_vendor_group_init (AdminVendorGroup *self)
   gtk_widget_add_css_class (self->problem, "admin-link");
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), self->place);
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), self->problem);
+  self->covered = adw_bin_new ();
+  adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), self->covered);
   gtk_widget_set_visible (GTK_WIDGET (self), FALSE);
 }
 
@@ -92,6 +96,14 @@ admin_vendor_group_set (AdminVendorGroup *self,
   if (page != NULL)
     g_signal_connect_object (page, "notify::problem", G_CALLBACK (problem_changed_cb), self, G_CONNECT_SWAPPED);
   problem_changed_cb (self);
+}
+
+/* @form is what the page of the extension writes into. */
+void
+admin_vendor_group_set_form (AdminVendorGroup *self,
+                             AdminForm        *form)
+{
+  adw_bin_set_child (ADW_BIN (self->covered), admin_covered_problems_new (form));
 }
 
 /**

@@ -3,6 +3,7 @@
 
 #include <adwaita.h>
 
+#include "admin-form.h"
 #include "cluster-admin-page.h"
 
 G_BEGIN_DECLS
@@ -13,6 +14,8 @@ G_DECLARE_FINAL_TYPE (AdminVendorGroup, admin_vendor_group, ADMIN, VENDOR_GROUP,
 GtkWidget *admin_vendor_group_new          (void);
 void       admin_vendor_group_set          (AdminVendorGroup *self,
                                             ClusterAdminPage *page);
+void       admin_vendor_group_set_form     (AdminVendorGroup *self,
+                                            AdminForm        *form);
 gboolean   admin_vendor_group_is_complete  (AdminVendorGroup *self);
 gboolean   admin_vendor_group_has_choices  (AdminVendorGroup *self,
                                             const char       *property);

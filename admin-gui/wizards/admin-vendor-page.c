@@ -16,17 +16,20 @@ changed_cb (AdminWizardPage  *self,
 /**
  * admin_vendor_page_new:
  * @page: what the extension made
+ * @form: the form of the new resource
  *
  * Returns: (transfer floating): a page of a wizard with it, from which people go on when it has no problem
  */
 AdminWizardPage *
-admin_vendor_page_new (ClusterAdminPage *page)
+admin_vendor_page_new (ClusterAdminPage *page,
+                       AdminForm        *form)
 {
   AdminWizardPage *self = admin_wizard_page_new (cluster_admin_page_get_title (page));
   GtkWidget *group = admin_vendor_group_new ();
 
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), ADW_PREFERENCES_GROUP (group));
   g_signal_connect_object (group, "changed", G_CALLBACK (changed_cb), self, G_CONNECT_SWAPPED);
+  admin_vendor_group_set_form (ADMIN_VENDOR_GROUP (group), form);
   admin_vendor_group_set (ADMIN_VENDOR_GROUP (group), page);
   return self;
 }

@@ -8,7 +8,7 @@
  *
  * An extension is a shared object (GModule) on the workstation, named after its resource type. It exports one
  * symbol, `cluster_admin_extension_startup`, which returns a table of entry points. The Administrator loads the
- * extension when the first resource of the type is opened, and never unloads it. All entry points run in the main
+ * extension when it is first needed, and never unloads it. All entry points run in the main
  * thread and must not block.
  */
 
@@ -33,6 +33,21 @@ G_BEGIN_DECLS
 #define CLUSTER_ADMIN_EXTENSION_ABI 1
 
 /**
+ * ClusterAdminObjectKinds:
+ * @CLUSTER_ADMIN_OBJECT_GROUP: groups
+ * @CLUSTER_ADMIN_OBJECT_NODE: nodes
+ * @CLUSTER_ADMIN_OBJECT_NETWORK: networks
+ *
+ * The objects other than resources whose properties window an extension can add a page to. Since 0.2.
+ */
+typedef enum
+{
+  CLUSTER_ADMIN_OBJECT_GROUP = 1 << 0,
+  CLUSTER_ADMIN_OBJECT_NODE = 1 << 1,
+  CLUSTER_ADMIN_OBJECT_NETWORK = 1 << 2,
+} ClusterAdminObjectKinds;
+
+/**
  * ClusterAdminExtensionTable:
  * @abi: the %CLUSTER_ADMIN_EXTENSION_ABI that the extension was built with; always the first member, in every
  *   version
@@ -53,6 +68,10 @@ G_BEGIN_DECLS
  *   signal
  * @actions: (nullable) (array): the menu items in order, terminated by an entry without a name
  * @action_size: the size of one entry of @actions, or 0 for sizeof (ClusterAdminAction). Since 0.2
+ * @object_kinds: the #ClusterAdminObjectKinds for which @create_object_properties is called. Since 0.2
+ * @create_object_properties: (nullable): like @create_properties, for a group, node or network; see
+ *   cluster_admin_form_get_object() and cluster_admin_form_declare(). Returns %NULL without @error if the extension has
+ *   no page for this object. Since 0.2
  *
  * The entry points and metadata of an extension. New members are optional and are only added at the end. The
  * Administrator accepts the table of any version: it treats members beyond @size as unset and ignores members that
@@ -75,6 +94,8 @@ typedef struct
 
   /* Since 0.2 */
   gsize action_size;
+  guint object_kinds;
+  GtkWidget *(*create_object_properties) (ClusterAdminForm *form, GError **error);
 } ClusterAdminExtensionTable;
 
 /**

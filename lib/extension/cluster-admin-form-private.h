@@ -9,8 +9,8 @@ G_BEGIN_DECLS
 
 #pragma GCC visibility push(default)
 
-ClusterAdminForm *cluster_admin_form_new (ClusterResourceType   *type,
-                                          ClusterResourceObject *resource);
+ClusterAdminForm *cluster_admin_form_new (ClusterResourceType *type,
+                                          ClusterObject       *object);
 void              cluster_admin_form_put (ClusterAdminForm *self,
                                           const char       *name,
                                           GVariant         *value);

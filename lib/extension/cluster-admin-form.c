@@ -11,20 +11,20 @@
  * other changes, and can be undone.
  *
  * The signal `changed`, with the property name, is emitted for every change, whether it comes from the extension,
- * the Administrator's rows, Undo or another client. The signal `written` is reserved for the Administrator.
+ * the Administrator's rows, Undo or another client. The signals `written` and `covered` are reserved for the Administrator.
  */
 struct _ClusterAdminForm
 {
   GObject parent_instance;
 
-  ClusterResourceType *type;       /* (owned) */
-  ClusterResourceObject *resource; /* (owned) (nullable): NULL: it is to be made */
+  ClusterResourceType *type;       /* (owned) (nullable): NULL for a group, node or network */
+  ClusterObject *object;           /* (owned) (nullable): NULL: it is to be made */
   GHashTable *values;              /* (owned) (element-type utf8 GVariant) */
 };
 
 G_DEFINE_FINAL_TYPE (ClusterAdminForm, cluster_admin_form, G_TYPE_OBJECT)
 
-static guint changed_signal, written_signal;
+static guint changed_signal, written_signal, covered_signal;
 
 static void
 cluster_admin_form_finalize (GObject *object)
@@ -32,7 +32,7 @@ cluster_admin_form_finalize (GObject *object)
   ClusterAdminForm *self = CLUSTER_ADMIN_FORM (object);
 
   g_clear_object (&self->type);
-  g_clear_object (&self->resource);
+  g_clear_object (&self->object);
   g_hash_table_unref (self->values);
   G_OBJECT_CLASS (cluster_admin_form_parent_class)->finalize (object);
 }
@@ -45,6 +45,7 @@ cluster_admin_form_class_init (ClusterAdminFormClass *klass)
   G_OBJECT_CLASS (klass)->finalize = cluster_admin_form_finalize;
   changed_signal = g_signal_new ("changed", type, G_SIGNAL_RUN_LAST | G_SIGNAL_DETAILED, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_STRING);
   written_signal = g_signal_new ("written", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 2, G_TYPE_STRING, G_TYPE_VARIANT);
+  covered_signal = g_signal_new ("covered", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_BOOLEAN, 2, G_TYPE_STRING, G_TYPE_VARIANT);
 }
 
 static void
@@ -55,19 +56,19 @@ cluster_admin_form_init (ClusterAdminForm *self)
 
 /*
  * cluster_admin_form_new:
- * @type: its type
- * @resource: (nullable): the resource; %NULL: it is to be made
+ * @type: (nullable): the type of a resource
+ * @object: (nullable): the object; %NULL: it is to be made
  *
  * Returns: (transfer full): a form without values
  */
 ClusterAdminForm *
-cluster_admin_form_new (ClusterResourceType   *type,
-                        ClusterResourceObject *resource)
+cluster_admin_form_new (ClusterResourceType *type,
+                        ClusterObject       *object)
 {
   ClusterAdminForm *self = g_object_new (CLUSTER_TYPE_ADMIN_FORM, NULL);
 
-  self->type = g_object_ref (type);
-  g_set_object (&self->resource, resource);
+  g_set_object (&self->type, type);
+  g_set_object (&self->object, object);
   return self;
 }
 
@@ -105,7 +106,7 @@ cluster_admin_form_put (ClusterAdminForm *self,
 ClusterResourceObject *
 cluster_admin_form_get_resource (ClusterAdminForm *self)
 {
-  return self->resource;
+  return CLUSTER_IS_RESOURCE_OBJECT (self->object) ? CLUSTER_RESOURCE_OBJECT (self->object) : NULL;
 }
 
 /**
@@ -115,7 +116,7 @@ cluster_admin_form_get_resource (ClusterAdminForm *self)
  * Gets the resource type. Its client gives access to all other cluster objects, and its method `Control` queries
  * the module on any node.
  *
- * Returns: (transfer none): the type
+ * Returns: (transfer none) (nullable): the type, or %NULL in the form of a group, node or network
  */
 ClusterResourceType *
 cluster_admin_form_get_resource_type (ClusterAdminForm *self)
@@ -179,4 +180,63 @@ cluster_admin_form_write (ClusterAdminForm *self,
   g_autoptr(GVariant) owned = value != NULL ? g_variant_ref_sink (value) : NULL;
 
   g_signal_emit (self, written_signal, 0, name, owned);
+}
+
+/**
+ * cluster_admin_form_get_object:
+ * @self: a form
+ *
+ * Returns: (transfer none) (nullable): the resource, group, node or network that is edited, or %NULL in the wizard
+ *
+ * Since: 0.2
+ */
+ClusterObject *
+cluster_admin_form_get_object (ClusterAdminForm *self)
+{
+  return self->object;
+}
+
+/**
+ * cluster_admin_form_cover:
+ * @self: a form
+ * @name: a private property that the type declares
+ *
+ * States that the extension's widget edits a property completely. The Administrator then omits its own row for the
+ * property, and shows problems with the value below the widget. Call this while you create the widget.
+ *
+ * Since: 0.2
+ */
+void
+cluster_admin_form_cover (ClusterAdminForm *self,
+                          const char       *name)
+{
+  gboolean is_covered;
+
+  g_signal_emit (self, covered_signal, 0, name, NULL, &is_covered);
+}
+
+/**
+ * cluster_admin_form_declare:
+ * @self: the form of a group, node or network
+ * @name: a private property; start it with the name of your product
+ * @fallback: its default, which also gives its type; consumed if it is floating
+ *
+ * Adds a private property to the form, and covers it. These objects have no type that declares their properties. Call
+ * this while you create the widget.
+ *
+ * Returns: %FALSE if the name is that of a common property, or the object has a value of another type. The extension
+ *   must not edit the property then
+ *
+ * Since: 0.2
+ */
+gboolean
+cluster_admin_form_declare (ClusterAdminForm *self,
+                            const char       *name,
+                            GVariant         *fallback)
+{
+  g_autoptr(GVariant) owned = g_variant_ref_sink (fallback);
+  gboolean is_covered = FALSE;
+
+  g_signal_emit (self, covered_signal, 0, name, owned, &is_covered);
+  return is_covered;
 }

@@ -18,6 +18,12 @@ GVariant              *cluster_admin_form_get_values        (ClusterAdminForm *s
 void                   cluster_admin_form_write             (ClusterAdminForm *self,
                                                              const char       *name,
                                                              GVariant         *value);
+ClusterObject         *cluster_admin_form_get_object        (ClusterAdminForm *self);
+void                   cluster_admin_form_cover             (ClusterAdminForm *self,
+                                                             const char       *name);
+gboolean               cluster_admin_form_declare           (ClusterAdminForm *self,
+                                                             const char       *name,
+                                                             GVariant         *fallback);
 
 #pragma GCC visibility pop
 

@@ -18,7 +18,7 @@ build_example ()
   cp -r "$source_dir/docs/examples" "$place/examples"
   # pkg-config puts the sysroot before every path; the system's own headers are not in it.
   local flags
-  flags="-O2 -Wall -Werror $(pkg-config --cflags gtk4 gio-unix-2.0) -Wl,-rpath-link,$place/root$LIBRARIES"
+  flags="-O2 -Wall -Werror $(pkg-config --cflags libadwaita-1 gio-unix-2.0) -Wl,-rpath-link,$place/root$LIBRARIES"
   export PKG_CONFIG_PATH="$place/root$LIBRARIES/pkgconfig" PKG_CONFIG_SYSROOT_DIR="$place/root"
   make -C "$place/examples/resource-type" --no-print-directory PACKAGES=cluster-resource-1.0 CFLAGS="$flags"
   make -C "$place/examples/administrator-extension" --no-print-directory CFLAGS="$flags"
@@ -53,6 +53,8 @@ cluster resource create app --group=web --type=generic-application CommandLine='
 cluster resource create here --group=web --type=presence-file Path=/run/here
 export CLUSTER_BUS_ADDRESS=$DBUS_SYSTEM_BUS_ADDRESS CLUSTER_ADMIN_EXTENSION_DIR XDG_STATE_HOME=$place/home
 user write here Path presence-file-path /run/there 'run/there' 'it begins with “/”'
+user rows here Path 0
+user write "node/$(cluster node list -g Name)" PresenceFileContact presence-file-contact 'Storage team'
 user page here 'There will be /run/here'
 user pages presence-file Path presence-file-path /run/new 'run/new' 'it begins with “/”'
 user menu resource here '_Look for the File' 'There is no file yet'
@@ -67,6 +69,9 @@ mkdir "$place/released"
 cc -shared -fPIC -I "$source_dir/tests/compat/0.1/include" -o "$place/released/presence-file.so" \
   "$source_dir/tests/compat/0.1/examples/presence-file-page.c" $(pkg-config --cflags --libs gtk4 gio-unix-2.0)
 CLUSTER_ADMIN_EXTENSION_DIR=$place/released
+user rows here Path 1
+user write here Path presence-file-path /run/there
+user properties group/web 'Failover threshold'
 user page here 'There will be /run/here'
 user menu group web 'Where the _Files Are' 'here: /run/here'
 

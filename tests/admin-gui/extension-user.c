@@ -8,6 +8,7 @@
 #include "admin-extension-menu.h"
 #include "admin-extension-pages.h"
 #include "admin-properties-window.h"
+#include "admin-property-row.h"
 #include "admin-window.h"
 
 /*
@@ -18,6 +19,7 @@
  *   extension-user properties RESOURCE TEXT         so does its window of properties
  *   extension-user write RESOURCE PROPERTY WIDGET VALUE [BAD TEXT]
  *                                                   BAD written into WIDGET is refused with TEXT; VALUE reaches the cluster, and Undo comes back to WIDGET
+ *   extension-user rows RESOURCE PROPERTY COUNT     the window has so many generated rows for the property
  *   extension-user type RESOURCE PROPERTY VALUE     writes into the row of the program
  *   extension-user pages TYPE PROPERTY WIDGET VALUE [BAD TEXT]
  *                                                   the same with the page for a new resource, which reaches no cluster
@@ -83,9 +85,12 @@ get_object (GType       type,
   return object;
 }
 
+/* node/NAME and group/NAME stand for those objects. */
 static ClusterObject *
 get_resource (const char *name)
 {
+  if (strchr (name, '/') != NULL)
+    return get_object (g_str_has_prefix (name, "node/") ? CLUSTER_TYPE_NODE : CLUSTER_TYPE_GROUP, strchr (name, '/') + 1);
   return get_object (CLUSTER_TYPE_RESOURCE_OBJECT, name);
 }
 
@@ -245,6 +250,17 @@ move_switch (void)
   gtk_switch_set_active (GTK_SWITCH (button), !gtk_switch_get_active (GTK_SWITCH (button)));
 }
 
+static int
+count_rows (GtkWidget  *widget,
+            const char *name)
+{
+  int count = ADMIN_IS_PROPERTY_ROW (widget) && g_str_equal (admin_property_get_field (admin_property_row_get_property (ADMIN_PROPERTY_ROW (widget)))->name, name);
+
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL; child = gtk_widget_get_next_sibling (child))
+    count += count_rows (child, name);
+  return count;
+}
+
 static void
 run (const char  *command,
      char       **arguments)
@@ -259,6 +275,8 @@ run (const char  *command,
 
       wait_for (find (properties, NULL, arguments[1]) != NULL, arguments[1]);
     }
+  else if (g_str_equal (command, "rows") && count_rows (open_properties (arguments[0]), arguments[1]) != atoi (arguments[2]))
+    g_error ("the window does not have %s rows for %s", arguments[2], arguments[1]);
   else if (g_str_equal (command, "write"))
     write_properties (arguments);
   else if (g_str_equal (command, "type"))

@@ -79,6 +79,17 @@ foreach name : ['administrator-inspector', 'administrator-linking', 'administrat
   )
 endforeach
 
+test('administrator-guides', bash,
+  args: [files('with-display.sh'),
+    executable('test-administrator-guides', 'test-administrator-guides.c', 'acting-fixture.c', include_directories: root_inc, dependencies: window_test_dep),
+    cluster_demo],
+  env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator',
+    'CLUSTER_TEMPLATE_PATH=' + meson.project_build_root() / 'data' / 'templates'],
+  suite: 'administrator',
+  depends: [admin_schemas, cluster_templates],
+  timeout: 240,
+)
+
 # Each row of the table of actions, carried out: needs no display.
 test('administrator-trials',
   executable('test-administrator-trials', 'test-administrator-trials.c', include_directories: root_inc, dependencies: [admin_model_dep, check_dep]),

@@ -180,7 +180,8 @@ START_TEST (a_group_and_its_first_resource)
   press ("make-settings", "_Next");
   wait_for (seek (get_wizard (), says, "cluster resource create share --group=files --type=generic-application 'CommandLine=sleep 1000'") != NULL);
   wait_for (seek (get_wizard (), says, "Bring share online on") != NULL);
-  press ("make-review", "Create and Bring _Online");
+  ck_assert_ptr_nonnull (seek (get_wizard (), says, "cluster resource online 'share'"));
+  press ("make-review", "C_reate");
   wait_for (get_wizard () == NULL && find (CLUSTER_TYPE_RESOURCE_OBJECT, "share") != NULL);
   wait_for (is_in_state (find (CLUSTER_TYPE_RESOURCE_OBJECT, "share"), "online"));
   wait_for (is_selected ("share"));
@@ -384,8 +385,9 @@ START_TEST (a_lost_connection_loses_nothing_typed)
   ck_assert (g_spawn_sync (NULL, (char **) start, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, NULL, NULL, NULL, NULL));
   wait_for (admin_connection_get_state (connection) == ADMIN_CONNECTION_CONNECTED);
   press (NULL, "_Next");
-  press (NULL, "C_reate");
+  press (NULL, "Create and _Leave Offline");
   wait_for (get_wizard () == NULL && find (CLUSTER_TYPE_RESOURCE_OBJECT, "filter") != NULL);
+  ck_assert (is_in_state (find (CLUSTER_TYPE_RESOURCE_OBJECT, "filter"), "offline"));
 }
 END_TEST
 

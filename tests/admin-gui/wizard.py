@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A wizard of Cluster Administrator, used over AT-SPI."""
-from screen import Atspi, Role, State, has, walk
+from screen import LIMIT_S, Atspi, Role, State, has, walk
 
 
 def find_entry(screen, name, where):
@@ -21,27 +21,46 @@ def fill(screen, name, text, where):
 
 
 def respond(screen, dialog, name):
-    """Presses a button of an AdwMessageDialog. The dialog has each button twice, in a row and in a column, and only the one that is laid out reacts."""
+    """Presses a button of an AdwMessageDialog. It has each button twice; only the one that is laid out reacts."""
     def look():
-        return next((part for part in walk(dialog) if part.get_role() == Role.PUSH_BUTTON and part.get_name().endswith(name)
-                     and part.get_extents(Atspi.CoordType.WINDOW).width > 0), None)
+        return next((part for part in walk(dialog) if part.get_role() == Role.PUSH_BUTTON
+                     and part.get_name().endswith(name) and part.get_extents(Atspi.CoordType.WINDOW).width > 0), None)
 
     assert screen.wait(f"the button “{name}”", look).do_action(0)
 
 
-class Wizard:
-    """The wizard with this title, once it is open."""
+def walk_frame(widget):
+    """Like walk(), but not into the pages of a wizard, which can be long."""
+    if widget is not None and has(widget, State.VISIBLE):
+        yield widget
+        for i in range(widget.get_child_count() if widget.get_role() != Role.SCROLL_PANE else 0):
+            yield from walk_frame(widget.get_child_at_index(i))
 
-    def __init__(self, screen, title):
+
+class Wizard:
+    """The wizard with this title, once it is open at its first step."""
+
+    def __init__(self, screen, title, step):
         self.screen = screen
         self.title = title
         self.window = screen.window(title)
+        self.wait_for_step(step)
 
-    def find(self, name, role=None, state=None):
-        return self.screen.find(name, role, state, self.window)
+    def find_in_frame(self, what, matches):
+        return self.screen.wait(what, lambda: next(filter(matches, walk_frame(self.window)), None))
+
+    def wait_for_step(self, title):
+        self.find_in_frame(f"the step “{title}”", lambda widget: widget.get_name().endswith(f": {title}")
+                           and (has(widget, State.PRESSED) or has(widget, State.CHECKED)))
+        self.page = self.find_in_frame(f"the page “{title}”", lambda widget: widget.get_role() == Role.SCROLL_PANE
+                                       and widget.get_name() == title)
+
+    def find(self, name, role=None):
+        """Finds a widget on the current page."""
+        return self.screen.find(name, role, None, self.page)
 
     def fill(self, name, text):
-        fill(self.screen, name, text, self.window)
+        fill(self.screen, name, text, self.page)
 
     def press(self, key, name):
         """Moves the keyboard focus to the widget NAME, and presses a key there."""
@@ -53,15 +72,11 @@ class Wizard:
         row = self.find(name, Role.LIST_ITEM)
         assert row.get_parent().select_child(row.get_index_in_parent()), f"cannot select “{name}”"
 
-    def wait_for_step(self, title):
-        def is_current():
-            return any(widget.get_name().startswith("Step ") and widget.get_name().endswith(f": {title}")
-                       and (has(widget, State.PRESSED) or has(widget, State.CHECKED)) for widget in walk(self.window))
-
-        self.screen.wait(f"the step “{title}”", is_current)
-
     def click(self, name):
-        self.screen.click(name, self.window)
+        """Presses a button outside the pages."""
+        button = self.find_in_frame(f"the button “{name}”", lambda widget: widget.get_role() == Role.PUSH_BUTTON
+                                    and widget.get_name() == name and has(widget, State.SENSITIVE))
+        assert button.do_action(0), f"{name} cannot be pressed"
 
     def next(self, title):
         self.click("Next")
@@ -69,4 +84,4 @@ class Wizard:
 
     def finish(self, verb):
         self.click(verb)
-        self.screen.wait(f"“{self.title}” to close", lambda: not self.screen.look(self.title, Role.FRAME), 180)
+        self.screen.wait(f"“{self.title}” to close", lambda: not self.screen.look(self.title, Role.FRAME), 3 * LIMIT_S)

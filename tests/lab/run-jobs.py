@@ -3,7 +3,8 @@
 
 usage: run-jobs.py PROGRAM JOB...
 
-Each JOB is a Python file with a function run(screen, lab). It starts with the cluster and the window as the previous job left them.
+Each JOB is a Python file with a function run(screen, lab).
+It starts with the cluster and the window as the previous job left them.
 """
 import os
 import pathlib
@@ -22,7 +23,7 @@ class Lab:
     shared = pathlib.Path(f"/tmp/cluster-{os.environ['CLUSTER_LAB']}/shared")
 
     def do(self, *words):
-        return subprocess.run([self.script, *words], stdout=subprocess.PIPE, check=True, encoding="utf-8").stdout.strip()
+        return subprocess.check_output([self.script, *words], encoding="utf-8").strip()
 
     def on(self, node, *command):
         return self.do("exec", node, *command)
@@ -35,7 +36,8 @@ class Lab:
 
 def main():
     # The workstation has no cluster service, whatever runs on the machine of the test.
-    screen = Administrator([sys.argv[1]], "This Computer", DBUS_SYSTEM_BUS_ADDRESS=os.environ["DBUS_SESSION_BUS_ADDRESS"])
+    bus = os.environ["DBUS_SESSION_BUS_ADDRESS"]
+    screen = Administrator([sys.argv[1]], "This Computer", DBUS_SYSTEM_BUS_ADDRESS=bus)
     start = time.monotonic()
     try:
         for job in sys.argv[2:]:

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 CFLAGS ?= -O2 -g -Wall
-PACKAGES = cluster-admin-extension-1.0
+PACKAGES = cluster-admin-extension-1.0 libadwaita-1
 EXTENSION_DIR = $(shell pkg-config --variable=extensiondir cluster-admin-extension-1.0)
 
 # The file is named after the resource type, without a lib prefix.

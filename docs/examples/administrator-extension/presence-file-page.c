@@ -2,54 +2,75 @@
 
 /*
  * A complete Cluster Administrator extension for the resource type in ../resource-type. It adds a path entry to the properties window and the
- * new resource wizard, validates the path, shows a status line on the resource's page, and adds two menu actions.
+ * new resource wizard, validates the path, shows a status line on the resource's page, adds two menu actions, and adds a page to the properties of nodes.
  * Build it with `make` and install it with `make install`. See ../../administrator-extensions.md.
  */
 
+#include <adwaita.h>
 #include <cluster-admin-extension.h>
 
 /* ---- properties ---- */
 
 static void
-entry_changed_cb (GtkEditable      *entry,
-                  ClusterAdminForm *form)
+row_changed_cb (GtkEditable      *row,
+                ClusterAdminForm *form)
 {
-  cluster_admin_form_write (form, "Path", g_variant_new_string (gtk_editable_get_text (entry)));
+  cluster_admin_form_write (form, g_object_get_data (G_OBJECT (row), "property"), g_variant_new_string (gtk_editable_get_text (row)));
 }
 
-/* Called for every change, whether from this entry, the Administrator's row, Undo or another client. */
+/* Called for every change, whether from this row, Undo or another client. */
 static void
-path_changed_cb (ClusterAdminForm *form,
-                 const char       *name,
-                 GtkWidget        *entry)
+value_changed_cb (ClusterAdminForm *form,
+                  const char       *name,
+                  GtkEditable      *row)
 {
-  GVariant *path = cluster_admin_form_get_value (form, "Path");
-  const char *text = path != NULL ? g_variant_get_string (path, NULL) : "";
+  GVariant *value = cluster_admin_form_get_value (form, name);
+  const char *text = value != NULL ? g_variant_get_string (value, NULL) : "";
 
-  if (!g_str_equal (gtk_editable_get_text (GTK_EDITABLE (entry)), text))
-    gtk_editable_set_text (GTK_EDITABLE (entry), text);
+  /* Setting a text first empties the row, which the user did not do. */
+  g_signal_handlers_block_by_func (row, row_changed_cb, form);
+  if (!g_str_equal (gtk_editable_get_text (row), text))
+    gtk_editable_set_text (row, text);
+  g_signal_handlers_unblock_by_func (row, row_changed_cb, form);
+}
+
+/* A list with one row that edits a string property. */
+static GtkWidget *
+create_list (ClusterAdminForm *form,
+             const char       *property,
+             const char       *title,
+             const char       *widget_name)
+{
+  GtkWidget *group = adw_preferences_group_new ();
+  GtkWidget *row = g_object_new (ADW_TYPE_ENTRY_ROW, "title", title, "name", widget_name, NULL);
+  g_autofree char *signal = g_strconcat ("changed::", property, NULL);
+
+  adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), row);
+  g_object_set_data (G_OBJECT (row), "property", (gpointer) property);
+  /* Both handlers are disconnected when the row is destroyed. */
+  g_signal_connect_object (form, signal, G_CALLBACK (value_changed_cb), row, 0);
+  g_signal_connect_object (row, "changed", G_CALLBACK (row_changed_cb), form, 0);
+  value_changed_cb (form, property, GTK_EDITABLE (row));
+  return group;
 }
 
 static GtkWidget *
 create_properties (ClusterAdminForm  *form,
                    GError           **error)
 {
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6);
-  GtkWidget *label = gtk_label_new_with_mnemonic ("_File that marks the group as online on this node");
-  GtkWidget *entry = gtk_entry_new ();
+  /* This row replaces the one that the Administrator would generate. */
+  cluster_admin_form_cover (form, "Path");
+  return create_list (form, "Path", "File that marks the group as online", "presence-file-path");
+}
 
-  gtk_label_set_wrap (GTK_LABEL (label), TRUE);
-  gtk_label_set_xalign (GTK_LABEL (label), 0);
-  gtk_label_set_mnemonic_widget (GTK_LABEL (label), entry);
-  gtk_widget_set_name (entry, "presence-file-path");
-  gtk_box_append (GTK_BOX (box), label);
-  gtk_box_append (GTK_BOX (box), entry);
-
-  path_changed_cb (form, "Path", entry);
-  /* Both handlers are disconnected when the entry is destroyed. */
-  g_signal_connect_object (form, "changed::Path", G_CALLBACK (path_changed_cb), entry, 0);
-  g_signal_connect_object (entry, "changed", G_CALLBACK (entry_changed_cb), form, 0);
-  return box;
+/* The page of a node. Its property is stored among the node's private properties. */
+static GtkWidget *
+create_object_properties (ClusterAdminForm  *form,
+                          GError           **error)
+{
+  if (!cluster_admin_form_declare (form, "PresenceFileContact", g_variant_new_string ("")))
+    return NULL;
+  return create_list (form, "PresenceFileContact", "Contact for the files on this node", "presence-file-contact");
 }
 
 static char *
@@ -201,6 +222,8 @@ static const ClusterAdminExtensionTable table = {
   .validate = validate,
   .create_status = create_status,
   .actions = actions,
+  .object_kinds = CLUSTER_ADMIN_OBJECT_NODE,
+  .create_object_properties = create_object_properties,
 };
 
 const ClusterAdminExtensionTable *

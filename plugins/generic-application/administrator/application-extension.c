@@ -59,6 +59,7 @@ create_properties (ClusterAdminForm  *form,
 {
   GtkWidget *group = adw_preferences_group_new ();
 
+  cluster_admin_form_cover (form, "Environment");
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), build_program_row (form));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), application_environment_row_new (form));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), cluster_admin_check_new (form, "CommandLine"));

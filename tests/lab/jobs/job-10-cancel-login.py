@@ -7,7 +7,7 @@ from wizard import fill, respond
 def find_password_dialog():
     desktop = Atspi.get_desktop(0)
     programs = (desktop.get_child_at_index(i) for i in range(desktop.get_child_count()))
-    return next((program for program in programs if program is not None and program.get_name() == "cluster-askpass"), None)
+    return next((one for one in programs if one is not None and one.get_name() == "cluster-askpass"), None)
 
 
 def run(screen, lab):

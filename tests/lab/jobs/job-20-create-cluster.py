@@ -6,7 +6,7 @@ from wizard import Wizard, respond
 
 def add_machine(wizard, host):
     wizard.fill("Add a machine", host)
-    wizard.click("Check Machine")
+    wizard.screen.click("Check Machine", wizard.page)
     wizard.find(f"“{host}”, version")
 
 
@@ -18,7 +18,7 @@ def finish(wizard, verb):
 
 def run(screen, lab):
     screen.click("Create a Cluster")
-    wizard = Wizard(screen, "Create a Cluster")
+    wizard = Wizard(screen, "Create a Cluster", "Machines")
     wizard.fill("Cluster name", "lab")
     add_machine(wizard, "n1")
     add_machine(wizard, "n2")
@@ -27,7 +27,7 @@ def run(screen, lab):
     screen.wait_for_row("n2", "Up")
 
     screen.act("win.add-node")
-    wizard = Wizard(screen, "Add Node")
+    wizard = Wizard(screen, "Add Node", "Machines")
     add_machine(wizard, "n3")
     finish(wizard, "Add")
     screen.wait_for_row("n3", "Up")

@@ -7,7 +7,7 @@ ADDRESS = "10.77.1.100"
 
 def run(screen, lab):
     screen.act("win.new-application")
-    wizard = Wizard(screen, "New Application")
+    wizard = Wizard(screen, "New Application", "Template")
     wizard.press("space", "Program")
     wizard.next("Address")
     wizard.fill("Application Name", "web")
@@ -17,7 +17,7 @@ def run(screen, lab):
     wizard.next("Program")
     wizard.fill("Command Line", "/bin/sleep infinity")
     wizard.next("Review")
-    assert not screen.look("Warnings", where=wizard.window)
+    assert not screen.look("Warnings", where=wizard.page)
     wizard.finish("Create")
     screen.wait_for_row("web", "Online")
     assert ADDRESS in lab.on(lab.on("n1", "cluster", "group", "show", "web", "-g", "OwnerNode"), "ip", "address")

@@ -16,7 +16,7 @@ def run(screen, lab):
     screen.select("lab, ")
     screen.find("Fencing is not configured")
     screen.act("win.new-fence-device")
-    wizard = Wizard(screen, "Set Up Fencing")
+    wizard = Wizard(screen, "Set Up Fencing", "Agent")
     wizard.fill("Search", "fence_lab")
     wizard.find("Fence agent for machines of the lab")
     wizard.select("fence_lab")
@@ -28,7 +28,8 @@ def run(screen, lab):
     wizard.fill("Name", "switch")
     wizard.next("Test")
     wizard.click("Create")
-    wizard.find("The test for n1 failed")
+    wizard.find("n1, Fence device “switch” failed")
+    wizard.find_in_frame("the end of the test", lambda widget: widget.get_name().startswith("The test for n1 failed"))
     assert lab.on("n1", "cluster", "fence", "list", "-g", "Name") == ""
 
     for step in ("Nodes", "Parameters"):
