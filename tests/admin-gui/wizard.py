@@ -69,8 +69,11 @@ class Wizard:
         self.screen.keys(key)
 
     def select(self, name):
-        row = self.find(name, Role.LIST_ITEM)
-        assert row.get_parent().select_child(row.get_index_in_parent()), f"cannot select “{name}”"
+        """Selects a row in the list of the current page, and returns it."""
+        rows = self.find(None, Role.LIST)
+        row = self.screen.wait(name, lambda: next((one for one in walk(rows, 1) if one.get_name() == name), None))
+        assert rows.select_child(row.get_index_in_parent()), f"cannot select “{name}”"
+        return row
 
     def click(self, name):
         """Presses a button outside the pages."""
