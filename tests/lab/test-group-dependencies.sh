@@ -16,8 +16,8 @@ for name in disk db app; do
   cat >"$tree/opt/$name" <<END
 #!/bin/sh
 case \$1 in
-  online) touch /run/$name.state; echo "+$name" >>$shared/order ;;
-  offline | terminate) if rm /run/$name.state 2>/dev/null; then echo "-$name" >>$shared/order; fi ;;
+  online) touch /run/$name.state; echo "+$name" >>/shared/order ;;
+  offline | terminate) if rm /run/$name.state 2>/dev/null; then echo "-$name" >>/shared/order; fi ;;
   is-alive) test -e /run/$name.state ;;
   *) exit 3 ;;
 esac
@@ -25,12 +25,12 @@ END
   chmod 755 "$tree/opt/$name"
 done
 
-order_is () { [ "$(on n1 cat "$shared/order" | xargs)" = "$1" ]; }
-order_ends_with_app () { [ "$(on n1 tail -n 1 "$shared/order")" = +app ]; }
+order_is () { [ "$(on n1 cat /shared/order | xargs)" = "$1" ]; }
+order_ends_with_app () { [ "$(on n1 tail -n 1 /shared/order)" = +app ]; }
 expect_order ()
 {
   within 60 order_is "$1"
-  on n1 truncate --size=0 "$shared/order"
+  on n1 truncate --size=0 /shared/order
 }
 
 step "db needs disk on its node, and app needs db anywhere"
@@ -79,5 +79,5 @@ within 60 node_is n1 n3 unclean
 on n1 cluster node confirm-down n3 --confirm=lab --yes
 within 60 group_is n1 db online n2
 within 60 order_ends_with_app
-[ "$(on n1 grep -v -x -e -app "$shared/order" | xargs)" = "+disk +db +app" ] || wrong "the groups did not start in order"
-on n1 grep -x -e -app "$shared/order" || wrong "app was not restarted"
+[ "$(on n1 grep -v -x -e -app /shared/order | xargs)" = "+disk +db +app" ] || wrong "the groups did not start in order"
+on n1 grep -x -e -app /shared/order || wrong "app was not restarted"
