@@ -85,7 +85,7 @@
     <property name="EnforceAntiAffinity" type="b" access="read"/>
 
     <!-- DependsOn: The groups that this group depends on. Each value has the word `anywhere` or `same-node`,
-         followed by `primary` and `optional` if they apply. -->
+         followed by those of `primary`, `optional`, `start-only` and `for-primary` that apply. -->
     <property name="DependsOn" type="a{os}" access="read"/>
 
     <!-- Dependents: The groups that depend on this group. -->
@@ -336,7 +336,8 @@
       @provider: the group to depend on
       @options: the common options (see org.cluster.Cluster), and `same-node` (b): the provider must run on
         the same node; `primary` (b): depend on the primary of a clone; `optional` (b): only order starts and
-        stops
+        stops; `start-only` (b): require the provider only to start; `for-primary` (b): apply the dependency
+        to the primary of this clone instead of its instances
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 

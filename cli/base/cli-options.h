@@ -116,6 +116,8 @@ typedef struct
   gboolean same_node;
   gboolean primary;
   gboolean optional;
+  gboolean start_only;
+  gboolean for_primary;
   gboolean skip_invalid;
   char *node;
   char *group;

@@ -399,6 +399,8 @@ cli_call_make_options (CliCommand  *command,
   add_switch (&dict, "same-node", options->same_node);
   add_switch (&dict, "primary", options->primary);
   add_switch (&dict, "optional", options->optional);
+  add_switch (&dict, "start-only", options->start_only);
+  add_switch (&dict, "for-primary", options->for_primary);
   add_switch (&dict, "merge", options->merge);
   add_switch (&dict, "skip-invalid", options->skip_invalid);
   add_switch (&dict, "recursive", options->recursive);

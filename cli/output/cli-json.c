@@ -137,8 +137,10 @@ node_from_dependencies (CliModel *model,
 
       json_object_set_object_member (item, "provider", cli_json_reference (model, path));
       json_object_set_boolean_member (item, "same_node", strstr (words, "same-node") != NULL);
-      json_object_set_boolean_member (item, "primary", strstr (words, "primary") != NULL);
+      json_object_set_boolean_member (item, "primary", strstr (words, " primary") != NULL);
       json_object_set_boolean_member (item, "optional", strstr (words, "optional") != NULL);
+      json_object_set_boolean_member (item, "start_only", strstr (words, "start-only") != NULL);
+      json_object_set_boolean_member (item, "for_primary", strstr (words, "for-primary") != NULL);
       json_array_add_object_element (array, item);
     }
   json_node_take_array (node, array);

@@ -25,6 +25,8 @@ add_flags (GVariant *options, ClusterDependencyFlags flags)
   g_variant_dict_insert (&all, "same-node", "b", (flags & CLUSTER_DEPENDENCY_SAME_NODE) != 0);
   g_variant_dict_insert (&all, "primary", "b", (flags & CLUSTER_DEPENDENCY_PRIMARY) != 0);
   g_variant_dict_insert (&all, "optional", "b", (flags & CLUSTER_DEPENDENCY_OPTIONAL) != 0);
+  g_variant_dict_insert (&all, "start-only", "b", (flags & CLUSTER_DEPENDENCY_START_ONLY) != 0);
+  g_variant_dict_insert (&all, "for-primary", "b", (flags & CLUSTER_DEPENDENCY_FOR_PRIMARY) != 0);
   return g_variant_dict_end (&all);
 }
 
@@ -53,8 +55,10 @@ cluster_group_get_dependency_flags (ClusterGroup *self, ClusterGroup *provider, 
              && g_variant_lookup (providers, cluster_object_get_path (CLUSTER_OBJECT (provider)), "&s", &words);
   if (flags != NULL)
     *flags = (strstr (words, "same-node") != NULL ? CLUSTER_DEPENDENCY_SAME_NODE : 0)
-             | (strstr (words, "primary") != NULL ? CLUSTER_DEPENDENCY_PRIMARY : 0)
-             | (strstr (words, "optional") != NULL ? CLUSTER_DEPENDENCY_OPTIONAL : 0);
+             | (strstr (words, " primary") != NULL ? CLUSTER_DEPENDENCY_PRIMARY : 0)
+             | (strstr (words, "optional") != NULL ? CLUSTER_DEPENDENCY_OPTIONAL : 0)
+             | (strstr (words, "start-only") != NULL ? CLUSTER_DEPENDENCY_START_ONLY : 0)
+             | (strstr (words, "for-primary") != NULL ? CLUSTER_DEPENDENCY_FOR_PRIMARY : 0);
   return is_found;
 }
 

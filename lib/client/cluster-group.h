@@ -78,6 +78,8 @@ ClusterResourceObject *cluster_group_create_resource_sync   (ClusterGroup  *self
  * @CLUSTER_DEPENDENCY_SAME_NODE: the provider must run on the same node
  * @CLUSTER_DEPENDENCY_PRIMARY: the provider is the primary of a clone
  * @CLUSTER_DEPENDENCY_OPTIONAL: the dependency only orders starts and stops
+ * @CLUSTER_DEPENDENCY_START_ONLY: the provider is needed to start, but not to keep running
+ * @CLUSTER_DEPENDENCY_FOR_PRIMARY: the dependency applies to the primary of the dependent clone
  *
  * The kind of a dependency between groups.
  *
@@ -89,6 +91,8 @@ typedef enum /*< flags >*/
   CLUSTER_DEPENDENCY_SAME_NODE = 1 << 0,
   CLUSTER_DEPENDENCY_PRIMARY = 1 << 1,
   CLUSTER_DEPENDENCY_OPTIONAL = 1 << 2,
+  CLUSTER_DEPENDENCY_START_ONLY = 1 << 3,
+  CLUSTER_DEPENDENCY_FOR_PRIMARY = 1 << 4,
 } ClusterDependencyFlags;
 
 gboolean        cluster_group_get_dependency_flags (ClusterGroup *self, ClusterGroup *provider, ClusterDependencyFlags *flags);

@@ -56,6 +56,7 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
       break;
     case CS_TIMER_PENDING:
     case CS_TIMER_PROBE:
+    case CS_TIMER_PROVIDER:
     case CS_TIMER_NOTICE:
     case CS_TIMER_INSTANCE:
       break;

@@ -379,6 +379,8 @@ look_at_group (CsEngine *self,
   cs_moves_check_target (self, group);
   cs_rule_moves_look (self, group);
   cs_retry_look (self, group);
+  if (group->part == CS_PART_PRIMARY && self->is_settled)
+    cs_roles_adopt (self, group);
   cs_rivals_look (self, group);
   cs_phase_keeper_look (self, group);
   cs_reconcile_group (self, group);

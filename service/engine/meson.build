@@ -87,6 +87,7 @@ engine_dep = declare_dependency(
     'methods/cs-calls-submit.c',
     'methods/cs-calls-values.c',
     'methods/cs-calls.c',
+    'placement/cs-anchors.c',
     'placement/cs-anti-affinity.c',
     'placement/cs-clone-placement.c',
     'placement/cs-colocation.c',

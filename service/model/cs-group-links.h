@@ -8,8 +8,10 @@ G_BEGIN_DECLS
 typedef enum
 {
   CS_LINK_SAME_NODE = 1 << 0,
-  CS_LINK_PRIMARY = 1 << 1,
+  CS_LINK_PRIMARY = 1 << 1, /* the provider is a primary of the clone, not any instance */
   CS_LINK_OPTIONAL = 1 << 2,
+  CS_LINK_START_ONLY = 1 << 3,  /* the provider is needed to start, not to keep running */
+  CS_LINK_FOR_PRIMARY = 1 << 4, /* the dependent is a primary of the clone, not each instance */
 } CsLinkFlags;
 
 /* One entry of a group's DependsOn. */
@@ -19,6 +21,7 @@ typedef struct
   CsLinkFlags flags;
 } CsLink;
 
+gboolean cs_link_is_binding (const CsLink *link);
 gboolean cs_link_flags_parse (const char *words, CsLinkFlags *flags, GError **error);
 const char *cs_link_flags_to_string (CsLinkFlags flags);
 
@@ -32,6 +35,7 @@ void cs_group_links_update (CsGroupLinks *self, const char *id, CsGroup *group, 
 const GArray *cs_group_links_get (CsModel *model, CsGroup *group);
 const GPtrArray *cs_group_links_get_dependent_ids (CsModel *model, CsGroup *group);
 const CsLink *cs_group_links_find (CsModel *model, CsGroup *dependent, CsGroup *provider);
+gboolean cs_group_links_is_provider (CsModel *model, CsGroup *group);
 gboolean cs_group_links_has_any (CsModel *model, CsGroup *group);
 gboolean cs_group_links_is_in_use (CsModel *model);
 gboolean cs_group_links_is_any_enforcing (CsModel *model);
@@ -39,5 +43,6 @@ gboolean cs_group_links_is_any_enforcing (CsModel *model);
 GPtrArray *cs_group_links_resolve (CsModel *model, const CsLink *link);
 GPtrArray *cs_group_links_list_dependents (CsModel *model, CsGroup *provider);
 gboolean cs_group_links_is_tie (CsModel *model, CsGroup *dependent, const CsLink *link);
+gboolean cs_group_links_is_anchor (CsModel *model, CsGroup *dependent, const CsLink *link);
 
 G_END_DECLS

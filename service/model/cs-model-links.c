@@ -148,7 +148,7 @@ cs_model_link_groups (CsModel *self, CsTouched *touched)
   changed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_hash_table_iter_init (&iter, touched->ids[CS_OBJECT_GROUP]);
   while (g_hash_table_iter_next (&iter, &id, NULL))
-    cs_group_links_update (self->group_links, id, cs_model_get_group (self, id), changed);
+    cs_group_links_update (self->group_links, id, g_hash_table_lookup (self->groups, id), changed);
   g_hash_table_iter_init (&iter, changed);
   while (g_hash_table_iter_next (&iter, &id, NULL))
     if (cs_model_get_group (self, id) != NULL)

@@ -49,6 +49,18 @@ class Dependencies(ServiceCase):
         subprocess.run(["sh", "-ec", commands], env=ENVIRONMENT, stdout=subprocess.DEVNULL, timeout=LIMIT_S, check=True)
         self.assertEqual(self.export(), text)
 
+    def test_every_word_survives_config_commands(self):
+        clone = "[group {}]\nClone = yes\nPrimaryCount = 1\n"
+        self.apply("format = 2\n" + clone.format("a") + clone.format("b") + "DependsOn.a = for-primary start-only\n")
+        link, = json.loads(self.check("group show b --json"))["group"]["depends_on"]
+        self.assertEqual((link["primary"], link["start_only"], link["for_primary"]), (False, True, True))
+        self.check("group depend b a --for-primary --start-only --optional --primary --same-node")
+        text, commands = self.export(), self.check("config commands")
+        self.assertIn("DependsOn.a = same-node primary optional start-only for-primary\n", text)
+        self.apply(self.empty)
+        subprocess.run(["sh", "-ec", commands], env=ENVIRONMENT, stdout=subprocess.DEVNULL, timeout=LIMIT_S, check=True)
+        self.assertEqual(self.export(), text)
+
     def test_merge_changes_single_entries(self):
         self.apply(GROUPS)
         self.apply("format = 2\n[group app]\nDependsOn.dns =\n", "--merge")
@@ -62,7 +74,7 @@ class Dependencies(ServiceCase):
                                   ("DependsOn.nothing = anywhere", 2, "nothing"),
                                   ("DependsOn.dns = nearby", 2, "“nearby” is not a kind of dependency"),
                                   ("DependsOn.dns = anywhere same-node", 2, "both"),
-                                  ("DependsOn.dns = primary", 2, "not a promotable clone")]:
+                                  ("DependsOn.dns = primary", 2, "not a clone with primaries")]:
             with self.subTest(line):
                 self.assertIn(words, self.apply(GROUPS + line + "\n", code=code))
         self.assertEqual(self.export(), before)

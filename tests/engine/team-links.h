@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "team-check.h"
+#include "team-clones.h"
 
 /* Helpers for the tests of dependencies between groups. */
 
@@ -22,4 +22,3 @@ char *team_describe_steps (void);
 
 #define ck_assert_group(name, expected)                                                                                \
   ck_assert_str_eq (cs_group_state_to_string (team_group (team, team->leader, name)->state), expected)
-#define ck_assert_contains(text, part) ck_assert_msg ((text) != NULL && strstr (text, part) != NULL, "got: %s", text)

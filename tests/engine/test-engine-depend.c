@@ -250,6 +250,21 @@ START_TEST (an_optional_dependency_only_orders)
 }
 END_TEST
 
+START_TEST (a_start_only_provider_is_needed_only_to_start)
+{
+  begin_online ("{'start-only': <true>}");
+  ck_assert_done (team_finish (1, "group:db", "Offline", NULL));
+  team_fail (team, 3, "app-0");
+  team_run (team, 2000);
+  ck_assert_runs_on ("app-0", "n3");
+  ck_assert_int_eq (team_finish (1, "group:app", "Move", team_path (team, "n1"))->state, CS_JOB_FAILED);
+  ck_assert_runs_on ("app-0", "");
+  ck_assert_fine (team_ask ("db", "Online"));
+  team_run_ordered (3000, "app-0", "db-1");
+  ck_assert_runs_on ("app-0", "n1");
+}
+END_TEST
+
 START_TEST (a_broken_optional_provider_is_not_awaited)
 {
   begin (OPTIONAL);
@@ -337,6 +352,7 @@ main (void)
     maintenance_mode_of_the_provider_leaves_the_dependent_running,
     a_dependent_in_maintenance_mode_is_not_awaited,
     an_optional_dependency_only_orders,
+    a_start_only_provider_is_needed_only_to_start,
     a_broken_optional_provider_is_not_awaited,
     a_cluster_shutdown_keeps_the_order,
     bad_requests_are_refused,

@@ -12,9 +12,12 @@ here=$(dirname "$(readlink -f "$0")")
 open_lab depend 3 "$1"
 
 mkdir -p "$tree/opt"
-for name in disk db app; do
+for name in disk db app follower; do
   cat >"$tree/opt/$name" <<END
 #!/bin/sh
+if [ $name = follower ] && { [ \$1 = online ] || [ \$1 = offline ]; }; then
+  grep -qs master /run/stateful.state || touch /shared/unpromoted
+fi
 case \$1 in
   online) touch /run/$name.state; echo "+$name" >>/shared/order ;;
   offline | terminate) if rm /run/$name.state 2>/dev/null; then echo "-$name" >>/shared/order; fi ;;
@@ -70,6 +73,27 @@ expect_order "-app -db -disk"
 within 30 group_is n2 app blocked
 on n2 cluster group online disk
 expect_order "+disk +db +app"
+
+step "a group follows the primary of a clone, and stops before the demotion"
+on n1 sh -ec '
+  cluster group create stateful --clone --primaries=1
+  cluster resource create stateful-1 --group stateful --type ocf-agent Agent=ocf:heartbeat:Stateful \
+    Parameters=state=/run/stateful.state
+  cluster group create follower
+  cluster resource create follower-1 --group follower --type generic-script ScriptPath=/opt/follower
+  cluster group depend follower stateful --same-node --primary
+  cluster group online follower'
+expect_order "+follower"
+primary=$(on n1 cluster group show stateful -g OwnerNode)
+within 30 group_is n1 follower online "$primary"
+[ "$primary" = n1 ] && next=n2 || next=n1
+within 30 group_is n1 stateful online
+on n1 cluster promote stateful $next
+expect_order "-follower +follower"
+within 30 group_is n1 follower online $next
+on n1 cluster group offline stateful
+expect_order "-follower"
+on n1 test ! -e /shared/unpromoted || wrong "the follower started or stopped beside a replica"
 
 step "the providers' node loses power"
 within 30 group_is n1 app online n1

@@ -81,7 +81,15 @@ check_acyclic (Check *check, const char *id)
 }
 
 static gboolean
-check_link (CsGate *gate, const char *provider, const char *words)
+is_promotable (CsGate *gate, const char *id)
+{
+  GVariant *count = get_value (gate, id, "PrimaryCount", "u");
+
+  return count != NULL && g_variant_get_uint32 (count) > 0;
+}
+
+static gboolean
+check_link (CsGate *gate, const char *id, const char *provider, const char *words)
 {
   const char *name = get_name (gate, provider);
   CsLinkFlags flags;
@@ -94,24 +102,32 @@ check_link (CsGate *gate, const char *provider, const char *words)
     }
   if (!cs_link_flags_parse (words, &flags, &gate->error))
     return FALSE;
-  if (flags & CS_LINK_PRIMARY)
+  if ((flags & CS_LINK_PRIMARY) && !is_promotable (gate, provider))
     g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Group “%s” has no primary to depend on, because it is not a promotable clone"), name);
+                 _("Group “%s” cannot depend on the primary of group “%s”, which is not a clone with primaries"),
+                    get_name (gate, id), name);
+  else if ((flags & CS_LINK_FOR_PRIMARY) && !is_promotable (gate, id))
+    g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                 _("Group “%s” cannot have a dependency for its primary, because it is not a clone with primaries"),
+                    get_name (gate, id));
   return gate->error == NULL;
 }
 
 static gboolean
-check_links (CsGate *gate, GVariant *links)
+check_links (CsGate *gate, const char *id)
 {
+  GVariant *links = get_value (gate, id, "DependsOn", "a{ss}");
   g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   const char *provider, *words;
   GVariantIter iter;
 
+  if (links == NULL || get_name (gate, id) == NULL)
+    return TRUE;
   if (g_variant_iter_init (&iter, links) > CS_LIMIT_PROVIDERS)
     g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                  _("A group can depend on at most %d groups"), CS_LIMIT_PROVIDERS);
   while (gate->error == NULL && g_variant_iter_next (&iter, "{&s&s}", &provider, &words))
-    if (check_link (gate, provider, words) && !g_hash_table_add (seen, g_strdup (provider)))
+    if (check_link (gate, id, provider, words) && !g_hash_table_add (seen, g_strdup (provider)))
       g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                    _("Group “%s” is listed twice"), get_name (gate, provider));
   return gate->error == NULL;
@@ -124,7 +140,7 @@ check_written_cb (const char *key, GVariant *value, guint64 revision, gpointer u
   CsKey parts;
 
   if (!cs_key_parse (key, &parts) || !cs_key_is (&parts, CS_OBJECT_GROUP, "DependsOn")
-      || (check_links (check->gate, value) && check_acyclic (check, parts.id)))
+      || (check_links (check->gate, parts.id) && check_acyclic (check, parts.id)))
     return TRUE;
   check->gate->key = g_strdup (key);
   return FALSE;
@@ -160,6 +176,25 @@ check_deleted_cb (const char *key, GVariant *value, guint64 revision, gpointer u
   return TRUE;
 }
 
+/* A clone that loses its primaries must have no dependency that needs them. */
+static gboolean
+check_primaries_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
+{
+  CsGate *gate = user_data;
+  const GPtrArray *dependents;
+  CsGroup *group;
+  CsKey parts;
+
+  if (!cs_key_parse (key, &parts) || !cs_key_is (&parts, CS_OBJECT_GROUP, "PrimaryCount")
+      || (group = cs_model_get_group (gate->engine->model, parts.id)) == NULL)
+    return TRUE;
+  dependents = cs_group_links_get_dependent_ids (gate->engine->model, group);
+  for (guint i = 0; i <= dependents->len && gate->error == NULL; i++)
+    if (!check_links (gate, i < dependents->len ? dependents->pdata[i] : group->id))
+      gate->key = g_strdup (key);
+  return gate->error == NULL;
+}
+
 /* Checks the dependencies that the change writes, and those on the groups that it deletes. */
 gboolean
 cs_gate_check_links (CsGate *gate)
@@ -172,5 +207,9 @@ cs_gate_check_links (CsGate *gate)
   cs_tree_visit (gate->after->written, "/groups/", check_written_cb, &check);
   if (gate->error == NULL)
     cs_tree_visit (gate->after->deleted, "/groups/", check_deleted_cb, gate);
+  if (gate->error == NULL)
+    cs_tree_visit (gate->after->written, "/groups/", check_primaries_cb, gate);
+  if (gate->error == NULL)
+    cs_tree_visit (gate->after->deleted, "/groups/", check_primaries_cb, gate);
   return gate->error == NULL;
 }

@@ -124,7 +124,7 @@ record_loss (CsEngine *self, CsGroup *group)
       const char *name = cs_model_get_name (self->model, CS_OBJECT_GROUP, link->provider);
       g_autofree char *message = NULL;
 
-      if (name == NULL || (link->flags & CS_LINK_OPTIONAL) || cs_phase_is_satisfied (self, group, link))
+      if (name == NULL || !cs_link_is_binding (link) || cs_phase_is_satisfied (self, group, link))
         continue;
       message = g_strdup_printf (_("Group “%s” is stopping because it depends on group “%s”"),
                                     cs_group_get_name (group), name);
@@ -146,6 +146,7 @@ look_as_dependent (CsEngine *self, CsGroup *group, const Survey *survey)
   if (!survey->is_wanted || !has_lease || run->token != cs_ownership_get_token (self, group)
       || run->terminated_us != self->lease->terminated_us)
     run->is_cleared = run->has_asked = run->is_asking = run->is_claiming = FALSE;
+  run->is_serving &= run->token == cs_ownership_get_token (self, group);
   run->token = cs_ownership_get_token (self, group);
   run->terminated_us = self->lease->terminated_us;
   if (is_unsupported)
@@ -158,6 +159,8 @@ look_as_dependent (CsEngine *self, CsGroup *group, const Survey *survey)
     record_loss (self, group);
   cs_engine_group_run (group)->is_dirty_whole |=
     is_unsupported != run->is_unsupported || was_cleared != run->is_cleared;
+  if (is_unsupported != run->is_unsupported)
+    cs_engine_mark_group (self, group->clone); /* a primary is demoted before its instance stops */
   run->is_unsupported = is_unsupported;
 }
 
@@ -265,7 +268,8 @@ forget (CsEngine *self, CsGroup *group)
 {
   CsGroupRun *run = cs_engine_group_run (group);
 
-  run->is_dirty_whole |= run->phase.is_unsupported;
+  if (run->phase.is_unsupported)
+    cs_engine_mark_group (self, group->clone != NULL ? group->clone : group);
   run->phase.is_unsupported = run->phase.is_cleared = run->phase.is_serving = run->phase.must_withdraw = FALSE;
   run->phase.has_asked = run->phase.is_asking = run->phase.is_claiming = FALSE;
   if (group->properties.values[CS_GROUP_PHASE] != NULL && cs_phase_read (self, group).kind != CS_PHASE_UNKNOWN
@@ -335,7 +339,10 @@ cs_phase_keeper_note_change (CsEngine *self, CsGroup *group, const char *propert
   if (group == NULL || !cs_group_links_has_any (self->model, group))
     return;
   links = cs_group_links_get (self->model, group);
-  self->due->coordinator |= !g_str_equal (property, "Phase");
+  self->due->coordinator |= !g_str_equal (property, "Phase") || group->part == CS_PART_INSTANCE;
+  /* A part that stops may be waiting for dependents that another part can now serve. */
+  if (cs_group_links_is_provider (self->model, group))
+    cs_engine_mark_group (self, group->clone);
   mark_each (self, cs_group_links_list_dependents (self->model, group));
   for (guint i = 0; i < links->len; i++)
     mark_each (self, cs_group_links_resolve (self->model, &g_array_index (links, CsLink, i)));

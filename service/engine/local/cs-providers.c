@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-engine-state.h"
 #include "cs-lease.h"
@@ -12,19 +13,27 @@
 #include "cs-presence.h"
 #include "cs-providers.h"
 #include "cs-run.h"
+#include "cs-timers.h"
 
 /* What other groups mean for starting and stopping the resources of a group, and why it waits. */
 
+/* Agents that elect a primary in their checks need a few rounds after the start. */
+#define ELECTION_US (45 * G_TIME_SPAN_SECOND)
+#define LOOK_AGAIN_US (5 * G_TIME_SPAN_SECOND)
+
 static char *
-describe_absence (CsEngine *self, CsGroup *provider)
+describe_absence (CsGroup *provider, const CsLink *link)
 {
   const char *name = cs_group_get_name (provider);
 
   if (!cs_properties_get_boolean (&provider->properties, CS_GROUP_PERSISTENT_STATE))
     return cs_phrase_with_hint (CS_FORMAT (_("depends on group “%s”, which is offline"), name),
                                            CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
-  return cs_phrase_with_hint (CS_FORMAT (_("depends on group “%s”, which is not available"), name),
-                                         CS_FORMAT (_("for details, run: cluster group explain %s"), CS_WORD (name)));
+  return cs_phrase_with_hint (
+    link->flags & CS_LINK_PRIMARY
+    ? CS_FORMAT (_("depends on the primary of group “%s”, which is not available"), name)
+    : CS_FORMAT (_("depends on group “%s”, which is not available"), name),
+                 CS_FORMAT (_("for details, run: cluster group explain %s"), CS_WORD (name)));
 }
 
 /* Whether @group and @provider are on one node, or are being brought together. */
@@ -38,6 +47,22 @@ will_meet (CsEngine *self, CsGroup *group, CsGroup *provider)
     return TRUE;
   placement = cs_placement_new (self, NULL);
   return cs_colocation_find_meeting (placement, group) != NULL;
+}
+
+/* Whether @clone may be about to give a part an owner. Its state rests on gossip, which is good enough to tell
+ * "pending" from "blocked". Nothing announces the end of the wait, so @group looks again. */
+static gboolean
+is_forming (CsEngine *self, CsGroup *group, CsGroup *clone, const CsLink *link)
+{
+  gboolean is_electing = (link->flags & CS_LINK_PRIMARY) && clone->state == CS_GROUP_PARTIAL
+                         && self->now.wall_us < cs_engine_group_run (clone)->since_us + ELECTION_US;
+
+  if (!cs_group_is_clone (clone) || !cs_properties_get_boolean (&clone->properties, CS_GROUP_PERSISTENT_STATE)
+      || cs_group_is_held (clone) || cs_ownership_is_cold_held (self, clone)
+      || (clone->state != CS_GROUP_PENDING && clone->state != CS_GROUP_OFFLINE && !is_electing))
+    return FALSE;
+  cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + LOOK_AGAIN_US);
+  return TRUE;
 }
 
 /* Why @link will not be satisfied without an operator or a retry. NULL: it is, or waiting helps. */
@@ -58,8 +83,15 @@ why_out_of_reach (CsEngine *self, CsGroup *group, const CsLink *link)
         return NULL;
       is_elsewhere = TRUE;
     }
+  if (is_forming (self, group, named, link))
+    return NULL;
   if (!is_elsewhere)
-    return describe_absence (self, named);
+    return describe_absence (named, link);
+  if (!cs_group_links_is_tie (self->model, group, link))
+    return g_strdup_printf (link->flags & CS_LINK_PRIMARY
+                            ? _("must run on the same node as the primary of group “%s”, and cannot move there")
+                            : _("must run on the same node as group “%s”, and cannot move there"),
+                                 cs_group_get_name (named));
   return g_strdup_printf (_("must run on the same node as group “%s”, and no node can take both"),
                              cs_group_get_name (named));
 }
@@ -70,18 +102,21 @@ char *
 cs_providers_why_blocked (CsEngine *self, CsGroup *group)
 {
   const GArray *links = cs_group_links_get (self->model, group);
+  CsLinkFlags ignored = CS_LINK_OPTIONAL;
   char *why = NULL;
 
+  if (links->len > 0 && cs_phase_read (self, group).kind >= CS_PHASE_ACTIVE)
+    ignored |= CS_LINK_START_ONLY;
   for (guint i = 0; i < links->len && why == NULL; i++)
-    if (!(g_array_index (links, CsLink, i).flags & CS_LINK_OPTIONAL))
+    if (!(g_array_index (links, CsLink, i).flags & ignored))
       why = why_out_of_reach (self, group, &g_array_index (links, CsLink, i));
   return why;
 }
 
-/* Returns: (nullable): the first provider that has not been online since revision @since. With @with_optional, an
- * optional provider counts while it is coming online. */
+/* Returns: (nullable): the first provider that has not been online since revision @since. If the group @is_starting as
+ * a whole, start-only providers count too, and optional ones while they are coming online. */
 CsGroup *
-cs_providers_find_awaited (CsEngine *self, CsGroup *group, guint64 since, gboolean with_optional)
+cs_providers_find_awaited (CsEngine *self, CsGroup *group, guint64 since, gboolean is_starting)
 {
   const GArray *links = cs_group_links_get (self->model, group);
 
@@ -91,7 +126,7 @@ cs_providers_find_awaited (CsEngine *self, CsGroup *group, guint64 since, gboole
       gboolean is_optional = (link->flags & CS_LINK_OPTIONAL) != 0;
       g_autofree char *why = NULL;
 
-      if ((is_optional && !with_optional) || cs_phase_find_ready (self, group, link, since) != NULL)
+      if ((!is_starting && !cs_link_is_binding (link)) || cs_phase_find_ready (self, group, link, since) != NULL)
         continue;
       why = is_optional ? why_out_of_reach (self, group, link) : NULL;
       if (why == NULL)
@@ -116,7 +151,9 @@ cs_providers_why_no_start (CsEngine *self, CsGroup *group)
     return NULL;
   why = cs_providers_why_blocked (self, group);
   if (why == NULL && awaited != NULL)
-    why = g_strdup_printf (_("waiting for group “%s” to come online"), cs_group_get_name (awaited));
+    why = g_strdup_printf (cs_group_links_find (self->model, group, awaited)->flags & CS_LINK_PRIMARY
+                           ? _("waiting for the primary of group “%s”")
+                           : _("waiting for group “%s” to come online"), cs_group_get_name (awaited));
   return why != NULL ? why : g_strdup (_("waiting for the cluster to record its start"));
 }
 
@@ -127,7 +164,7 @@ cs_providers_may_stop (CsEngine *self, CsGroup *group)
 {
   CsPhaseRun *run = &cs_engine_group_run (group)->phase;
 
-  if (run->is_serving || run->is_unrecorded || cs_group_links_get_dependent_ids (self->model, group)->len == 0
+  if (run->is_serving || run->is_unrecorded || !cs_group_links_is_provider (self->model, group)
       || (!cs_presence_is_alone (self) && !cs_lease_is_held (self)))
     return TRUE;
   return !run->must_withdraw && cs_phase_find_user (self, group, TRUE) == NULL;

@@ -18,7 +18,6 @@
 #include "cs-reconcile.h"
 #include "cs-remains.h"
 #include "cs-retry-state.h"
-#include "cs-roles.h"
 #include "cs-run.h"
 
 /* Brings the resources of a group that this node owns to their desired state. */
@@ -67,7 +66,8 @@ look_at_running (CsEngine *self, CsResource *resource)
 {
   gboolean is_starting = resource->state == CS_RESOURCE_ONLINE_PENDING;
 
-  if (!self->is_settled || cs_decide_stays (self, resource) || !cs_decide_may_stop (self, resource) || !cs_providers_may_stop (self, resource->group))
+  if (!self->is_settled || cs_decide_stays (self, resource) || !cs_decide_may_stop (self, resource)
+      || !cs_providers_may_stop (self, resource->group))
     return;
   if (!is_starting && !cs_instance_may_stop (self, resource))
     return;
@@ -119,8 +119,6 @@ cs_reconcile_group (CsEngine *self, CsGroup *group)
   run->touched = g_ptr_array_new ();
   run->is_dirty_whole = FALSE;
   assign_owner (self, group);
-  if (group->part == CS_PART_PRIMARY && self->is_settled)
-    cs_roles_adopt (self, group);
   self->runs->mark++;
   for (guint i = 0; i < these->len; i++)
     look_at (self, these->pdata[i]);

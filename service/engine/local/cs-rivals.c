@@ -20,15 +20,9 @@
  */
 
 static gboolean
-is_tagged (CsGroup *group)
-{
-  return g_variant_n_children (cs_properties_get (&group->properties, CS_GROUP_ANTI_AFFINITY)) > 0;
-}
-
-static gboolean
 is_contested (CsEngine *self, CsGroup *group)
 {
-  return cs_group_links_is_any_enforcing (self->model) && is_tagged (group);
+  return cs_group_links_is_any_enforcing (self->model) && cs_anti_affinity_is_tagged (group);
 }
 
 static gboolean
@@ -109,7 +103,8 @@ cs_rivals_look (CsEngine *self, CsGroup *group)
   for (guint i = 0; rivals != NULL && i < rivals->len; i++)
     if (seat.is_taken != run->seat.is_taken || seat.is_busy != run->seat.is_busy)
       cs_engine_mark_group (self, rivals->pdata[i]);
-  run->is_dirty_whole |= seat.is_denied != run->seat.is_denied;
+  if (seat.is_denied != run->seat.is_denied)
+    cs_engine_mark_group (self, group->clone != NULL ? group->clone : group);
   run->seat = seat;
 }
 
@@ -164,7 +159,7 @@ cs_rivals_note_change (CsEngine *self, CsGroup *group, const char *property)
   };
 
   if (!g_strv_contains (settings, property)
-      && (group == NULL || !is_tagged (group) || !g_strv_contains (states, property)))
+      && (group == NULL || !cs_anti_affinity_is_tagged (group) || !g_strv_contains (states, property)))
     return;
   self->due->coordinator = TRUE;
   if (cs_group_links_is_any_enforcing (self->model) || g_str_equal (property, "EnforceAntiAffinity"))

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-anchors.h"
 #include "cs-clone.h"
 #include "cs-decision.h"
 #include "cs-dictionary.h"
@@ -154,6 +155,9 @@ place_group (CsDecision  *self,
   g_auto(CsPlace) place = { NULL };
 
   if (basis == NULL || (cs_group_is_held (group) && *from != '\0'))
+    return;
+  /* This decision chooses the new primary, and the next one follows it. */
+  if (owner != NULL && g_hash_table_contains (self->stopped, owner->id) && cs_anchors_have_owner_in (self->engine->model, group, self->stopped))
     return;
   if (!choose (self, placement, group, which, from, &place) && owner == NULL)
     return; /* as before */

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-anti-affinity.h"
+#include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
@@ -58,7 +59,7 @@ send (CsDecision *self, CsPlacement *placement, CsGroup *group, CsNode *node, co
 static void
 reunite (CsDecision *self, CsPlacement *placement)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->engine->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->engine->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     {

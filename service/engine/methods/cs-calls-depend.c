@@ -85,9 +85,10 @@ void
 cs_method_group_add_dependency (CsEngine *self, CsRequest *request)
 {
   CsGroup *group = cs_model_get_group (self->model, request->object_id), *provider = find_provider (self, request);
-  CsLinkFlags flags = get_flag (request, "same-node", CS_LINK_SAME_NODE)
-                      | get_flag (request, "primary", CS_LINK_PRIMARY)
-                      | get_flag (request, "optional", CS_LINK_OPTIONAL);
+  CsLinkFlags flags =
+    get_flag (request, "same-node", CS_LINK_SAME_NODE) | get_flag (request, "primary", CS_LINK_PRIMARY)
+    | get_flag (request, "optional", CS_LINK_OPTIONAL) | get_flag (request, "start-only", CS_LINK_START_ONLY)
+    | get_flag (request, "for-primary", CS_LINK_FOR_PRIMARY);
   const CsLink *link = provider != NULL ? cs_group_links_find (self->model, group, provider) : NULL;
   g_autoptr(GError) error = NULL;
 
@@ -99,7 +100,8 @@ cs_method_group_add_dependency (CsEngine *self, CsRequest *request)
     cs_request_return_new_error (request, CLUSTER_ERROR_EXISTS,
                                  _("Group “%s” already depends on group “%s”"), cs_group_get_name (group),
                                     cs_group_get_name (provider));
-  else if (!(flags & CS_LINK_OPTIONAL) && group->state == CS_GROUP_ONLINE && group->resources->len > 0
+  else if (!(flags & (CS_LINK_OPTIONAL | CS_LINK_START_ONLY))
+           && (group->state == CS_GROUP_ONLINE || group->state == CS_GROUP_PARTIAL) && group->resources->len > 0
            && !is_desired (provider))
     cs_request_return_new_error (
       request, CLUSTER_ERROR_INVALID_STATE,

@@ -18,6 +18,7 @@
 #include "cs-presence.h"
 #include "cs-protection.h"
 #include "cs-quorum.h"
+#include "cs-report-links.h"
 #include "cs-run.h"
 #include "cs-survivor.h"
 
@@ -138,6 +139,16 @@ place (CsEngine        *self,
     }
 }
 
+/* Primaries are chosen first, because other groups follow them. */
+static int
+compare_turns (gconstpointer a,
+               gconstpointer b)
+{
+  gboolean first = (*(CsGroup *const *) a)->part == CS_PART_PRIMARY, second = (*(CsGroup *const *) b)->part == CS_PART_PRIMARY;
+
+  return first != second ? second - first : cs_engine_compare_priorities (a, b);
+}
+
 static GVariant *
 place_all (CsEngine   *self,
            GHashTable *down,
@@ -150,7 +161,7 @@ place_all (CsEngine   *self,
   placement->missing = down;
   placement->is_recovery = TRUE;
   g_variant_builder_init (&places, G_VARIANT_TYPE ("a{oo}"));
-  g_ptr_array_sort (groups, cs_engine_compare_priorities);
+  g_ptr_array_sort (groups, compare_turns);
   for (guint i = 0; i < groups->len; i++)
     {
       CsGroup *group = groups->pdata[i];
@@ -163,6 +174,7 @@ place_all (CsEngine   *self,
       else
         g_variant_builder_add (&places, "{oo}", group->path, owner->path);
     }
+  cs_links_describe_outage (self, down, text);
   return g_variant_builder_end (&places);
 }
 

@@ -2,20 +2,36 @@
 #include "config.h"
 
 #include "cs-anti-affinity.h"
+#include "cs-clone.h"
 #include "cs-ties.h"
 
 /* Which groups anti-affinity keeps apart. */
+
+/* The tags of a clone apply to its primaries if it has any, and otherwise to its instances. */
+gboolean
+cs_anti_affinity_is_tagged (CsGroup *group)
+{
+  return g_variant_n_children (cs_properties_get (&group->properties, CS_GROUP_ANTI_AFFINITY)) > 0
+         && !cs_group_is_clone (group) && !(group->part == CS_PART_INSTANCE && cs_group_is_promotable (group->clone));
+}
+
+/* Returns: (transfer container): the tags that apply to @group */
+const char **
+cs_anti_affinity_get_tags (CsGroup *group)
+{
+  return cs_anti_affinity_is_tagged (group) ? cs_properties_get_strv (&group->properties, CS_GROUP_ANTI_AFFINITY)
+                                            : g_new0 (const char *, 1);
+}
 
 /* Returns: (transfer container) (element-type CsGroup): the groups that have an AntiAffinity tag */
 GPtrArray *
 cs_anti_affinity_list_tagged (CsModel *model)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP);
   GPtrArray *tagged = g_ptr_array_new ();
 
   for (guint i = 0; i < groups->len; i++)
-    if (g_variant_n_children (cs_properties_get (&((CsGroup *) groups->pdata[i])->properties, CS_GROUP_ANTI_AFFINITY))
-        > 0)
+    if (cs_anti_affinity_is_tagged (groups->pdata[i]))
       g_ptr_array_add (tagged, groups->pdata[i]);
   return tagged;
 }
@@ -23,8 +39,8 @@ cs_anti_affinity_list_tagged (CsModel *model)
 static gboolean
 share_tag (CsGroup *group, CsGroup *other)
 {
-  g_autofree const char **tags = cs_properties_get_strv (&group->properties, CS_GROUP_ANTI_AFFINITY);
-  g_autofree const char **others = cs_properties_get_strv (&other->properties, CS_GROUP_ANTI_AFFINITY);
+  g_autofree const char **tags = cs_anti_affinity_get_tags (group);
+  g_autofree const char **others = cs_anti_affinity_get_tags (other);
 
   for (guint i = 0; tags[i] != NULL; i++)
     if (g_strv_contains (others, tags[i]))
@@ -45,7 +61,8 @@ cs_anti_affinity_are_rivals (CsModel *model, CsGroup *group, CsGroup *other, gbo
 {
   g_autoptr(GPtrArray) tie = NULL;
 
-  if (group == other || (only_enforced && !enforces (group) && !enforces (other)) || !share_tag (group, other))
+  if (group == other || (group->clone != NULL && group->clone == other->clone)
+      || (only_enforced && !enforces (group) && !enforces (other)) || !share_tag (group, other))
     return FALSE;
   tie = cs_ties_collect (model, group);
   return !g_ptr_array_find (tie, other, NULL);

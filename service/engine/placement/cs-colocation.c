@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-anchors.h"
 #include "cs-colocation.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
@@ -47,6 +48,8 @@ cs_colocation_why_not_alone (CsPlacement *placement, CsGroup *group, CsNode *nod
   g_autoptr(GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, group);
   char *why = NULL;
 
+  for (guint i = 0; i < needed->len && why == NULL; i++)
+    why = cs_anchors_why_not (placement, needed->pdata[i], node);
   for (guint i = 1; i < needed->len && why == NULL; i++)
     why = why_not_taken (placement, needed->pdata[i], node);
   return why;
@@ -63,7 +66,8 @@ cs_colocation_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
     {
       CsGroup *member = members->pdata[i];
 
-      if (cs_properties_get_boolean (&member->properties, CS_GROUP_PERSISTENT_STATE))
+      why = cs_anchors_why_not (placement, member, node);
+      if (why == NULL && cs_properties_get_boolean (&member->properties, CS_GROUP_PERSISTENT_STATE))
         why = why_not_taken (placement, member, node);
     }
   return why;
@@ -74,11 +78,12 @@ static gboolean
 has_providers_at (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
   g_autoptr(GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, group);
+  g_autofree char *why = cs_anchors_why_not (placement, group, node);
 
   for (guint i = 1; i < needed->len; i++)
     if (!is_at (placement, needed->pdata[i], node))
       return FALSE;
-  return TRUE;
+  return why == NULL;
 }
 
 static gboolean
@@ -107,9 +112,14 @@ cs_colocation_find_meeting (CsPlacement *placement, CsGroup *group)
   CsModel *model = placement->engine->model;
   g_autoptr(GPtrArray) needed = cs_ties_collect_providers (model, group);
   CsNode *here = cs_model_get_node (model, cs_placement_get_place (placement, group));
+  g_auto(CsPlace) place = { NULL };
 
-  if (here == NULL || has_providers_at (placement, group, here))
+  if (here == NULL || group->part == CS_PART_INSTANCE || has_providers_at (placement, group, here))
     return NULL;
+  /* Only an anchor is missing. Several nodes may have an instance, and the usual rules choose among them. */
+  if (needed->len == 1 && !cs_group_is_held (group)
+      && cs_placement_choose (placement, group, CS_PLACE_BEST, here->id, &place))
+    return place.node;
   for (guint i = 0; i < placement->nodes->len; i++)
     if (has_providers_at (placement, group, placement->nodes->pdata[i])
         && can_take (placement, group, placement->nodes->pdata[i]))

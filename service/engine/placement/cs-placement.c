@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-anchors.h"
 #include "cs-anti-affinity.h"
 #include "cs-clone-placement.h"
 #include "cs-engine-state.h"
@@ -81,7 +82,7 @@ count_words (CsPlacement *self,
              const char  *node,
              int          by)
 {
-  g_autofree const char **words = cs_properties_get_strv (&group->properties, CS_GROUP_ANTI_AFFINITY);
+  g_autofree const char **words = cs_anti_affinity_get_tags (group);
 
   for (guint i = 0; words[i] != NULL; i++)
     {
@@ -317,6 +318,8 @@ cs_placement_why_not (CsPlacement *self,
     why = why_rival_forbids (self, group, node);
   if (why == NULL && group->part != CS_PART_NONE)
     why = cs_clone_placement_why_not (self, group, node);
+  if (why == NULL && group->part != CS_PART_NONE)
+    why = cs_anchors_why_not (self, group, node);
   return why;
 }
 
@@ -334,7 +337,7 @@ cs_placement_is_crossed (CsPlacement *self,
                          CsGroup     *group,
                          CsNode      *node)
 {
-  g_autofree const char **words = cs_properties_get_strv (&group->properties, CS_GROUP_ANTI_AFFINITY);
+  g_autofree const char **words = cs_anti_affinity_get_tags (group);
   int own = g_str_equal (cs_placement_get_place (self, group), node->id) ? 1 : 0;
 
   if (words[0] != NULL)

@@ -18,6 +18,9 @@ visit (CsModel *model, CsGroup *group, GHashTable *seen, GPtrArray *order)
 
   if (!g_hash_table_add (seen, group))
     return;
+  /* A primary role follows the instances of its clone. */
+  for (guint i = 0; group->part == CS_PART_PRIMARY && i < group->clone->instances->len; i++)
+    visit (model, group->clone->instances->pdata[i], seen, order);
   for (guint i = 0; i < links->len; i++)
     {
       g_autoptr(GPtrArray) providers = cs_group_links_resolve (model, &g_array_index (links, CsLink, i));
@@ -44,12 +47,22 @@ cs_plan_order_groups (CsPlan *plan)
   return order;
 }
 
+static gboolean
+is_running (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    if (((CsResource *) group->resources->pdata[i])->state == CS_RESOURCE_ONLINE)
+      return TRUE;
+  return FALSE;
+}
+
 /* Notes what the providers of @group do to it. Their outlooks must be complete. */
 void
 cs_plan_follow_providers (CsPlan *plan, CsGroup *group)
 {
   const GArray *links = cs_group_links_get (plan->engine->model, group);
   CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
+  gboolean cannot_start = FALSE;
 
   for (guint i = 0; i < links->len; i++)
     {
@@ -70,10 +83,11 @@ cs_plan_follow_providers (CsPlan *plan, CsGroup *group)
           is_kept |= its->keeps_serving;
           is_served |= its->will_serve;
         }
-      outlook->is_interrupted |= !is_kept;
-      outlook->lacks_provider |= !is_served;
+      outlook->is_interrupted |= !is_kept && cs_link_is_binding (link);
       outlook->is_touched |= is_affected && !is_kept;
+      cannot_start |= !is_served;
     }
+  outlook->lacks_provider = cannot_start && (outlook->is_interrupted || outlook->has_moved || !is_running (group));
 }
 
 static gboolean
@@ -93,7 +107,7 @@ cs_plan_follow_rivals (CsPlan *plan, CsGroup *group)
 
   if (owner == NULL || !cs_group_links_is_any_enforcing (plan->engine->model)
       || !cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE)
-      || g_variant_n_children (cs_properties_get (&group->properties, CS_GROUP_ANTI_AFFINITY)) == 0)
+      || !cs_anti_affinity_is_tagged (group))
     return;
   placement = cs_placement_new (plan->engine, NULL);
   rival = cs_placement_find_rival (placement, group, owner, TRUE);

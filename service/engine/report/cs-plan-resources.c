@@ -123,7 +123,8 @@ will_be_online (CsPlan *plan, CsResource *provider)
 gboolean
 cs_plan_is_supported (CsPlan *plan, CsResource *resource)
 {
-  return clauses_hold (plan, resource, will_be_online) && (resource->group == NULL || !cs_plan_get_group_outlook (plan, resource->group)->lacks_provider);
+  return clauses_hold (plan, resource, will_be_online)
+         && (resource->group == NULL || !cs_plan_get_group_outlook (plan, resource->group)->lacks_provider);
 }
 
 /* Whether a hold or maintenance keeps the resource down after a failure. */
@@ -186,7 +187,9 @@ foresee (CsPlan *plan, CsGroup *group)
       gboolean wanted = is_wanted (plan, resource);
 
       outlook->goes_down = is_running (resource)
-                           && (!wanted || has_moved || cannot_run || outlook->begins_afresh || cs_plan_get_group_outlook (plan, group)->is_interrupted || !clauses_hold (plan, resource, keeps_dependents_running));
+                           && (!wanted || has_moved || cannot_run || outlook->begins_afresh
+                               || cs_plan_get_group_outlook (plan, group)->is_interrupted
+                               || !clauses_hold (plan, resource, keeps_dependents_running));
       outlook->is_missed = wanted && (outlook->goes_down || !is_running (resource));
       outlook->is_due = outlook->is_missed && !cannot_run && (has_moved || !is_held_back (plan, resource))
                         && cs_plan_is_supported (plan, resource);
@@ -217,7 +220,8 @@ add_group (CsPlan *plan, CsGroup *group)
 {
   g_autoptr(GPtrArray) order = foresee (plan, group);
   gboolean has_moved = cs_plan_get_group_outlook (plan, group)->has_moved;
-  guint at = cs_group_links_get (plan->engine->model, group)->len > 0 ? 0 : plan->stops->len; /* dependents stop first */
+  guint at =
+    cs_group_links_get (plan->engine->model, group)->len > 0 ? 0 : plan->stops->len; /* dependents stop first */
 
   for (guint i = 0; i < order->len; i++)
     {
@@ -251,7 +255,8 @@ foresee_service (CsPlan *plan, CsGroup *group)
       is_stopped |= its->goes_down && !(its->fails && is_maintained (resource));
       is_complete &= will_be_online (plan, resource);
     }
-  is_up = is_up && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE) && !outlook->lacks_provider;
+  is_up =
+    is_up && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE) && !outlook->lacks_provider;
   outlook->keeps_serving = ((is_up && !is_stopped && !outlook->is_interrupted) || cs_group_is_maintained (group))
                            && cs_phase_kind_keeps_dependents (cs_phase_read (plan->engine, group).kind);
   outlook->will_serve = outlook->keeps_serving || (is_up && is_complete);
@@ -266,7 +271,7 @@ cs_plan_resources (CsPlan *plan)
   for (guint i = 0; i < groups->len; i++)
     {
       CsGroup *group = groups->pdata[i];
-      gboolean is_provider = cs_group_links_get_dependent_ids (plan->engine->model, group)->len > 0;
+      gboolean is_provider = cs_group_links_is_provider (plan->engine->model, group);
 
       cs_plan_follow_providers (plan, group);
       cs_plan_follow_rivals (plan, group);

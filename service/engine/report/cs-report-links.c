@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-anti-affinity.h"
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-findings.h"
 #include "cs-phase.h"
@@ -21,8 +22,7 @@ find_rival_on_owner (CsEngine *self, CsGroup *group)
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
   g_autoptr(CsPlacement) placement = NULL;
 
-  if (owner == NULL || group->state != CS_GROUP_ONLINE
-      || g_variant_n_children (cs_properties_get (&group->properties, CS_GROUP_ANTI_AFFINITY)) == 0)
+  if (owner == NULL || group->state != CS_GROUP_ONLINE || !cs_anti_affinity_is_tagged (group))
     return NULL;
   placement = cs_placement_new (self, NULL);
   return cs_placement_find_rival (placement, group, owner, FALSE);
@@ -33,7 +33,8 @@ cs_explain_links (CsEngine *self, CsGroup *group, CsExplanation *explanation)
 {
   const GArray *links = cs_group_links_get (self->model, group);
   const GPtrArray *dependents = cs_group_links_get_dependent_ids (self->model, group);
-  CsGroup *user = cs_phase_find_user (self, group, TRUE), *rival = find_rival_on_owner (self, group);
+  CsGroup *user = cs_group_is_clone (group) ? NULL : cs_phase_find_user (self, group, TRUE),
+          *rival = find_rival_on_owner (self, group);
   CsGroup *leader = cs_ties_get_leader (self->model, group);
   const char *name = cs_group_get_name (group);
 
@@ -139,7 +140,7 @@ cs_validate_links (CsEngine *self, CsGroup *group, GVariantBuilder *findings)
       const CsLink *link = &g_array_index (links, CsLink, i);
       CsGroup *provider = cs_model_get_group (self->model, link->provider);
 
-      if (provider != NULL && !(link->flags & CS_LINK_OPTIONAL)
+      if (provider != NULL && cs_link_is_binding (link)
           && !cs_properties_get_boolean (&provider->properties, CS_GROUP_PERSISTENT_STATE))
         cs_validate_find (
           findings, group->path, "warning",
@@ -170,8 +171,8 @@ cs_links_get_wait_ms (CsEngine *self, CsGroup *group)
   g_autoptr(GPtrArray) groups = g_ptr_array_new ();
   guint64 total_ms = 0;
 
-  g_ptr_array_add (groups, group);
-  g_hash_table_add (seen, group);
+  g_ptr_array_add (groups, group->clone != NULL ? group->clone : group);
+  g_hash_table_add (seen, groups->pdata[0]);
   for (guint i = 0; i < groups->len; i++)
     {
       CsGroup *one = groups->pdata[i];
@@ -193,4 +194,62 @@ cs_links_get_wait_ms (CsEngine *self, CsGroup *group)
       total_ms += longest_ms;
     }
   return total_ms;
+}
+
+static gboolean
+is_desired (CsGroup *group)
+{
+  return cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE);
+}
+
+/* Whether @link keeps no provider that is outside the set @stopped. */
+static gboolean
+loses_all (CsModel *model, CsGroup *dependent, const CsLink *link, GHashTable *stopped)
+{
+  g_autoptr(GPtrArray) providers = cs_group_links_resolve (model, link);
+
+  for (guint i = 0; i < providers->len; i++)
+    {
+      const char *owner = cs_group_get_owner (providers->pdata[i]);
+
+      if (*owner != '\0' && !g_hash_table_contains (stopped, providers->pdata[i])
+          && (!(link->flags & CS_LINK_SAME_NODE) || g_str_equal (owner, cs_group_get_owner (dependent))))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* Adds a sentence to @text for each group on a surviving node that stops if the nodes in the set @down are lost. */
+void
+cs_links_describe_outage (CsEngine *self, GHashTable *down, GString *text)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP), queue = g_ptr_array_new ();
+  g_autoptr(GHashTable) stopped = g_hash_table_new (NULL, NULL), told = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < groups->len; i++)
+    if (is_desired (groups->pdata[i]) && g_hash_table_contains (down, cs_group_get_owner (groups->pdata[i])))
+      {
+        g_ptr_array_add (queue, groups->pdata[i]);
+        g_hash_table_add (stopped, groups->pdata[i]);
+      }
+  for (guint i = 0; i < queue->len; i++)
+    {
+      g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (self->model, queue->pdata[i]);
+
+      for (guint j = 0; j < dependents->len; j++)
+        {
+          CsGroup *dependent = dependents->pdata[j];
+          const CsLink *link = cs_group_links_find (self->model, dependent, queue->pdata[i]);
+
+          if (!is_desired (dependent) || *cs_group_get_owner (dependent) == '\0' || !cs_link_is_binding (link)
+              || !loses_all (self->model, dependent, link, stopped) || !g_hash_table_add (stopped, dependent))
+            continue;
+          g_ptr_array_add (queue, dependent);
+          if (!g_hash_table_add (told, dependent->path))
+            continue;
+          g_string_append_c (text, ' ');
+          g_string_append_printf (text, _("“%s” stops until “%s” is available again."), cs_group_get_name (dependent),
+                                           cs_group_get_name (queue->pdata[i]));
+        }
+    }
 }

@@ -58,7 +58,9 @@ cs_phase_read (CsEngine *self, CsGroup *group)
       phase.kind = i;
   phase.seen = seen;
   /* An operator's request begins a new attempt. */
-  phase.is_stalled = is_stalled && seen >= get_revision (self, CS_OBJECT_GROUP, group->id, "Asked");
+  phase.is_stalled =
+    is_stalled
+    && seen >= get_revision (self, CS_OBJECT_GROUP, group->clone != NULL ? group->clone->id : group->id, "Asked");
   phase.is_current =
     *name != '\0' && seen >= get_revision (self, CS_OBJECT_NODE, cs_group_get_owner (group), "Membership");
   return phase;
@@ -117,7 +119,7 @@ cs_phase_is_satisfied (CsEngine *self, CsGroup *dependent, const CsLink *link)
   return FALSE;
 }
 
-/* Whether all mandatory dependencies let @dependent keep running. */
+/* Whether all binding dependencies let @dependent keep running. */
 gboolean
 cs_phase_is_supported (CsEngine *self, CsGroup *dependent)
 {
@@ -127,7 +129,7 @@ cs_phase_is_supported (CsEngine *self, CsGroup *dependent)
     {
       const CsLink *link = &g_array_index (links, CsLink, i);
 
-      if (!(link->flags & CS_LINK_OPTIONAL) && !cs_phase_is_satisfied (self, dependent, link))
+      if (cs_link_is_binding (link) && !cs_phase_is_satisfied (self, dependent, link))
         return FALSE;
     }
   return TRUE;
@@ -138,7 +140,8 @@ has_live_owner (CsEngine *self, CsGroup *group)
 {
   CsNode *owner = get_owner (self, group);
 
-  return cs_presence_is_alone (self) || (owner != NULL && cs_node_is_admitted (owner));
+  return cs_presence_is_alone (self) ? !cs_ownership_is_free (self, group)
+                                     : owner != NULL && cs_node_is_admitted (owner);
 }
 
 /* Returns: (nullable): a provider for @link that was online after revision @since, and that is not about to stop */
@@ -168,7 +171,7 @@ cs_phase_is_coming (CsEngine *self, CsGroup *provider)
   CsPhase phase = cs_phase_read (self, provider);
 
   return is_desired (provider) && has_live_owner (self, provider) && !phase.is_stalled
-         && phase.kind != CS_PHASE_MAINTENANCE;
+         && phase.kind != CS_PHASE_MAINTENANCE && !cs_ownership_is_released (provider);
 }
 
 /* Whether @group may be running, on a node that can be expected to stop it. A lost node terminates it unasked. */
@@ -216,8 +219,8 @@ cs_phase_find_user (CsEngine *self, CsGroup *provider, gboolean with_optional)
       CsGroup *dependent = dependents->pdata[i];
       const CsLink *link = cs_group_links_find (self->model, dependent, provider);
 
-      if (is_in_reach (dependent, link, provider) && can_be_awaited (self, dependent)
-          && !cs_phase_is_satisfied (self, dependent, link)
+      if (!(link->flags & CS_LINK_START_ONLY) && is_in_reach (dependent, link, provider)
+          && can_be_awaited (self, dependent) && !cs_phase_is_satisfied (self, dependent, link)
           && (!(link->flags & CS_LINK_OPTIONAL) || (with_optional && is_stopping_anyway (self, dependent))))
         return dependent;
     }

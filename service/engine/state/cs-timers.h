@@ -24,6 +24,7 @@ G_BEGIN_DECLS
  * @CS_TIMER_COORDINATE: something that the coordinator waits for may have come to its time
  * @CS_TIMER_PENDING: a group has been pending long enough to need a reason
  * @CS_TIMER_PROBE: a group has waited long enough for the probe of a node
+ * @CS_TIMER_PROVIDER: a group looks again whether a clone that it depends on is still starting
  * @CS_TIMER_GATHERED: what waited for more of its kind is to be said
  * @CS_TIMER_LISTENING: the others have had the time to be heard since this node started
  * @CS_TIMER_NOTICE: an instance has waited long enough for the answers to its notification
@@ -50,6 +51,7 @@ typedef enum
   CS_TIMER_FENCING,
   CS_TIMER_PENDING,
   CS_TIMER_PROBE,
+  CS_TIMER_PROVIDER,
   CS_TIMER_GATHERED,
   CS_TIMER_LISTENING,
   CS_TIMER_NOTICE,

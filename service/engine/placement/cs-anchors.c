@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-anchors.h"
+#include "cs-engine-state.h"
+#include "cs-phase.h"
+
+/* A same-node dependency that involves a clone is an anchor: the dependent goes to its provider, never the reverse. */
+
+/* A plain group leaves an instance that has failed. An instance has nowhere to go, and waits. */
+static gboolean
+can_serve (CsPlacement *placement, CsGroup *group, CsGroup *provider)
+{
+  const char *place = cs_placement_get_place (placement, provider);
+
+  if (cs_placement_index_of (placement, place) < 0
+      || (placement->missing != NULL && g_hash_table_contains (placement->missing, place)))
+    return FALSE;
+  return provider->part != CS_PART_INSTANCE || group->part == CS_PART_INSTANCE
+         || !cs_phase_read (placement->engine, provider).is_stalled;
+}
+
+/* While no node can serve the dependency, every node is as good as any other. */
+static gboolean
+allows (CsPlacement *placement, CsGroup *group, const CsLink *link, CsNode *node)
+{
+  g_autoptr(GPtrArray) providers = cs_group_links_resolve (placement->engine->model, link);
+  gboolean is_served_elsewhere = FALSE;
+
+  for (guint i = 0; i < providers->len; i++)
+    {
+      if (!can_serve (placement, group, providers->pdata[i]))
+        continue;
+      if (g_str_equal (cs_placement_get_place (placement, providers->pdata[i]), node->id))
+        return TRUE;
+      is_served_elsewhere = TRUE;
+    }
+  return !is_served_elsewhere;
+}
+
+/* Returns: (transfer full) (nullable): which anchor keeps @group from @node. A plain group that is to be offline can be
+ * anywhere. */
+char *
+cs_anchors_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  CsModel *model = placement->engine->model;
+  const GArray *links = cs_group_links_get (model, group);
+
+  if (group->part == CS_PART_NONE && !cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
+    return NULL;
+  for (guint i = 0; i < links->len; i++)
+    {
+      const CsLink *link = &g_array_index (links, CsLink, i);
+
+      if (cs_group_links_is_anchor (model, group, link) && !allows (placement, group, link, node))
+        return g_strdup_printf (link->flags & CS_LINK_PRIMARY
+                                ? _("“%s” needs the primary of “%s” on the same node")
+                                : _("“%s” needs “%s” on the same node"), cs_group_get_name (group),
+                                     cs_model_get_name (model, CS_OBJECT_GROUP, link->provider));
+    }
+  return NULL;
+}
+
+/* Whether @group follows a primary role whose owner's id is a key of @nodes. */
+gboolean
+cs_anchors_have_owner_in (CsModel *model, CsGroup *group, GHashTable *nodes)
+{
+  const GArray *links = cs_group_links_get (model, group);
+
+  for (guint i = 0; i < links->len; i++)
+    {
+      const CsLink *link = &g_array_index (links, CsLink, i);
+      g_autoptr(GPtrArray) providers = cs_group_links_resolve (model, link);
+
+      for (guint j = 0;
+           j < providers->len && (link->flags & CS_LINK_PRIMARY) && cs_group_links_is_anchor (model, group, link); j++)
+        if (g_hash_table_contains (nodes, cs_group_get_owner (providers->pdata[j])))
+          return TRUE;
+    }
+  return FALSE;
+}

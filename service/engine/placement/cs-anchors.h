@@ -1,0 +1,7 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-placement.h"
+
+char *cs_anchors_why_not (CsPlacement *placement, CsGroup *group, CsNode *node);
+gboolean cs_anchors_have_owner_in (CsModel *model, CsGroup *group, GHashTable *nodes);
