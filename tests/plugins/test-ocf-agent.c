@@ -330,8 +330,8 @@ START_TEST (pacemakers_tools_are_ours)
   agent_fixture_make ("tools", "[ $1 = start ] || exit 0\n"
                        "[ \"$(crm_node -n)\" = node1 ] || exit 1\n"
                        "${HA_SBIN_DIR}/attrd_updater -n score -v 5 || exit 1\n"
-                       "[ \"$(${HA_SBIN_DIR}/crm_attribute -n score -G -q)\" = 5 ] || exit 1\n"
-                       "if ${HA_SBIN_DIR}/cibadmin -Q 2>/dev/null; then exit 1; fi\n"
+                       "[ \"$(${HA_SBIN_DIR}/crm_attribute -l reboot -n score -G -q)\" = 5 ] || exit 1\n"
+                       "if ${HA_SBIN_DIR}/cibadmin --modify 2>/dev/null; then exit 1; fi\n"
                        "attrd_updater -n score -D");
   host = agent_fixture_open ("tools", "{'Agent': <'ocf:test:tools'>}");
   agent_fixture_bring_online (host);
