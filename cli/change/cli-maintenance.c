@@ -29,9 +29,9 @@ warn_if_still_on (CliCommand *command)
         continue;
       name = g_shell_quote (cli_object_get_name (objects->pdata[i]));
       warning = is_for_cluster
-                  ? g_strdup_printf (_("Group “%s” has its own maintenance mode. To end it, run: cluster maintenance off %s"),
-                                     cli_object_get_name (objects->pdata[i]), name)
-                  : g_strdup (_("The whole cluster is in maintenance mode. To end it, run: cluster maintenance off"));
+        ? g_strdup_printf (_("Group “%s” has its own maintenance mode. To end it, run: cluster maintenance off %s"),
+                              cli_object_get_name (objects->pdata[i]), name)
+        : g_strdup (_("The whole cluster is in maintenance mode. To end it, run: cluster maintenance off"));
       cli_context_warn (context, warning);
     }
 }
@@ -54,8 +54,8 @@ cli_maintenance_run (CliCommand *command, GError **error)
       g_ptr_array_add (calls, cli_call_new_for_object (group, "SetMaintenance", g_variant_new ("(@b)", on)));
     }
   if (calls->len == 0)
-    g_ptr_array_add (calls,
-                     cli_call_new (cluster, cluster->path, cluster->noun, "SetMaintenance", g_variant_new ("(@b)", on)));
+    g_ptr_array_add (
+      calls, cli_call_new (cluster, cluster->path, cluster->noun, "SetMaintenance", g_variant_new ("(@b)", on)));
   if (!g_variant_get_boolean (on))
     warn_if_still_on (command);
   return cli_change_run (command, calls, FALSE, error);

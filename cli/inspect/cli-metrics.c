@@ -73,7 +73,8 @@ add_state (Metrics *self, const Metric *metric, const CliObject *object)
   const char *state = cli_object_get_string (object, metric->source), *name = cli_object_get_name (object);
 
   for (guint i = 0; states[i] != NULL; i++)
-    cli_exposition_add (&self->out, "", g_str_equal (states[i], state), "state", states[i], label_of (object), name, NULL);
+    cli_exposition_add (&self->out, "", g_str_equal (states[i], state), "state", states[i], label_of (object), name,
+                        NULL);
   if (!g_strv_contains ((const char *const *) states, state))
     cli_exposition_add (&self->out, "", 1, "state", state, label_of (object), name, NULL);
 }
@@ -102,8 +103,8 @@ add_resource_info (Metrics *self, const Metric *metric, const CliObject *resourc
 {
   const char *group = name_at (self, cli_object_get_string (resource, "Group"));
 
-  cli_exposition_add (&self->out, "", 1, "resource", cli_object_get_name (resource), "group", group != NULL ? group : "",
-                      "type", cli_object_get_string (resource, "Type"), NULL);
+  cli_exposition_add (&self->out, "", 1, "resource", cli_object_get_name (resource), "group",
+                      group != NULL ? group : "", "type", cli_object_get_string (resource, "Type"), NULL);
 }
 
 static void
@@ -207,7 +208,7 @@ static GHashTable *
 fetch_counters (CliContext *context)
 {
   g_autoptr(GVariant) reply =
-    cli_context_call (context, "/org/cluster/Cluster", "Cluster", "GetStatistics", NULL, "(aa{sv})", NULL);
+               cli_context_call (context, "/org/cluster/Cluster", "Cluster", "GetStatistics", NULL, "(aa{sv})", NULL);
   g_autoptr(GVariantIter) iter = NULL;
   GHashTable *counters;
   GVariant *counter;

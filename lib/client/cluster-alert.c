@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config.h"
 
-#include "cluster-interface-info.h"
 #include "cluster-alert.h"
+#include "cluster-interface-info.h"
 #include "cluster-object-private.h"
 
 /**

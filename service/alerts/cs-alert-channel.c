@@ -152,7 +152,7 @@ give_up (CsAlertChannel *self, CsAlert *alert, CsTransaction *change, const char
   if (!g_str_equal (kind, "alert-dropped"))
     add_event (change, alert, CS_EVENT_ERROR, "alert-dropped",
                g_strdup_printf (_("Alert “%s” skipped an event of kind %s because it was rejected repeatedly: %s"),
-                                  cs_alert_get_name (alert), kind, message));
+                                   cs_alert_get_name (alert), kind, message));
   remove_sent (self, alert, change);
 }
 
@@ -173,7 +173,8 @@ handle_result (CsAlertChannel *self, CsAlert *alert, CsAlertResult result, const
   if (cs_transaction_is_empty (change) || !cs_database_has_contact (self->host->database))
     return;
   self->is_committing = TRUE;
-  cs_database_submit (self->host->database, g_steal_pointer (&change), COMMIT_MS, committed_cb, g_rc_box_acquire (self));
+  cs_database_submit (self->host->database, g_steal_pointer (&change), COMMIT_MS, committed_cb,
+                      g_rc_box_acquire (self));
 }
 
 static void
@@ -194,8 +195,8 @@ static void page_cb (GObject *source, GAsyncResult *result, gpointer user_data);
 static void
 read_page (CsAlertChannel *self)
 {
-  g_autoptr(GVariant) filter =
-    g_variant_ref_sink (g_variant_new_parsed ("{'after': <%t>, 'limit': <%u>}", self->queue.seen, PAGE_SIZE));
+  g_autoptr(GVariant) filter = g_variant_ref_sink (
+    g_variant_new_parsed ("{'after': <%t>, 'limit': <%u>}", self->queue.seen, PAGE_SIZE));
 
   self->is_loading = TRUE;
   self->asked_at = self->host->last_event;

@@ -37,7 +37,7 @@ fail (Call *call, const GError *error)
 {
   g_autofree char *message =
     g_strdup_printf (_("cluster-alert did not respond (%s); run: systemctl status cluster-alert.socket"),
-                       error != NULL ? error->message : _("no reply"));
+                        error != NULL ? error->message : _("no reply"));
 
   finish (call, CS_ALERT_FAILED, message);
 }
@@ -138,7 +138,8 @@ cs_alert_client_send (const CsAlertClient *self,
 {
   guint timeout_ms = MIN (cs_properties_get_uint (&alert->properties, CS_ALERT_TIMEOUT), limit_ms);
   g_autoptr(GSocketAddress) address = g_unix_socket_address_new (self->socket_path);
-  g_autoptr(GSocket) socket = g_socket_new (G_SOCKET_FAMILY_UNIX, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_DEFAULT, NULL);
+  g_autoptr(GSocket) socket =
+               g_socket_new (G_SOCKET_FAMILY_UNIX, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_DEFAULT, NULL);
   Call *call = g_new0 (Call, 1);
 
   call->request = new_request (self->model, alert, event, timeout_ms);

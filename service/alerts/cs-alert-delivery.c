@@ -124,8 +124,8 @@ run (Delivery *self, const char *const *argv, const char *input, GError **error)
     return CS_ALERT_DELIVERED;
   output = read_output (self, output_fd);
   status = g_subprocess_get_if_exited (process)
-             ? g_strdup_printf (_("%s exited with status %d"), argv[0], g_subprocess_get_exit_status (process))
-             : g_strdup_printf (_("%s was killed by signal %d"), argv[0], g_subprocess_get_term_sig (process));
+    ? g_strdup_printf (_("%s exited with status %d"), argv[0], g_subprocess_get_exit_status (process))
+    : g_strdup_printf (_("%s was killed by signal %d"), argv[0], g_subprocess_get_term_sig (process));
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s%s%s", status, *output != '\0' ? ": " : "", output);
   return CS_ALERT_REJECTED;
 }
@@ -211,7 +211,8 @@ post (Delivery *self, const char *url, GError **error)
 
   if (message == NULL)
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("the URL of the webhook is not set"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                           _("the URL of the webhook is not set"));
       return CS_ALERT_FAILED;
     }
   soup_session_send_async (session, message, G_PRIORITY_DEFAULT, NULL, done_cb, self);

@@ -43,7 +43,8 @@ serve (const char *sendmail)
   start = g_strndup (error != NULL ? error->message : "", MESSAGE_MAX);
   if (error != NULL)
     g_printerr ("cluster-alert: %s\n", error->message);
-  reply = g_variant_ref_sink (g_variant_new ("(u@s)", result, g_variant_new_take_string (g_utf8_make_valid (start, -1))));
+  reply =
+    g_variant_ref_sink (g_variant_new ("(u@s)", result, g_variant_new_take_string (g_utf8_make_valid (start, -1))));
   return fwrite (g_variant_get_data (reply), g_variant_get_size (reply), 1, stdout) == 1 && fflush (stdout) == 0;
 }
 
@@ -57,9 +58,9 @@ main (int argc, char **argv)
   const GOptionEntry entries[] = {
     { "version", 0, 0, G_OPTION_ARG_NONE, &show_version, N_("Show the version"), NULL },
 #if CLUSTER_TEST_BUILD
-    { "sendmail", 0, 0, G_OPTION_ARG_FILENAME, &sendmail, "Program that sends mail", "PATH" },
+      { "sendmail", 0, 0, G_OPTION_ARG_FILENAME, &sendmail, "Program that sends mail", "PATH" },
 #endif
-    { NULL },
+      { NULL },
   };
 
   /* The URL of a webhook is in its memory, and programs of other alerts run as the same user. */
@@ -67,8 +68,8 @@ main (int argc, char **argv)
   setlocale (LC_ALL, "");
   bindtextdomain (GETTEXT_PACKAGE, CLUSTER_LOCALE_DIR);
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
-  g_option_context_set_summary (context,
-                                _("Delivers an alert for the cluster service. systemd starts this program on demand."));
+  g_option_context_set_summary (
+    context, _("Delivers an alert for the cluster service. systemd starts this program on demand."));
   g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
   if (!g_option_context_parse (context, &argc, &argv, &error))
     {

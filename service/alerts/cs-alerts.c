@@ -27,7 +27,7 @@ struct CsAlerts
   GHashTable *channels; /* alert id -> CsAlertChannel; NULL once closed */
   gboolean is_loaded;   /* host.last_event is known */
   gboolean is_cleanup_due;
-  gboolean had_quorum;  /* since the last report */
+  gboolean had_quorum; /* since the last report */
   gboolean is_loss_reported;
   guint loss_delay_ms;
   guint run_id;
@@ -171,7 +171,7 @@ last_event_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   CsAlerts *self = user_data;
   g_autoptr(GVariant) events = cs_database_events_finish (CS_DATABASE (source), result, NULL);
   g_autoptr(GVariant) last =
-    events != NULL && g_variant_n_children (events) > 0 ? g_variant_get_child_value (events, 0) : NULL;
+               events != NULL && g_variant_n_children (events) > 0 ? g_variant_get_child_value (events, 0) : NULL;
 
   if (self->channels != NULL)
     {
@@ -212,8 +212,8 @@ static gboolean
 report_loss_cb (gpointer user_data)
 {
   CsAlerts *self = user_data;
-  g_autoptr(GVariant) event =
-    new_own_event (self, CS_EVENT_CRITICAL, "quorum-lost", _("The node has lost quorum and cannot start resources"));
+  g_autoptr(GVariant) event = new_own_event (self, CS_EVENT_CRITICAL, "quorum-lost",
+                                              _("The node has lost quorum and cannot start resources"));
 
   self->loss_id = 0;
   self->had_quorum = FALSE;

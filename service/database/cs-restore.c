@@ -37,13 +37,13 @@ map_value (CsNodeMap *map, const char *key, GVariant *value, GVariant **mapped, 
   return FALSE;
 }
 
-/* A restore never changes which machines form the cluster. */
+/* A restore never changes which machines form the cluster, or whether the whole cluster is in maintenance mode. */
 static gboolean
 is_machine_key (const char *key)
 {
   CsKey parts;
 
-  return g_str_has_prefix (key, "/witness/")
+  return g_str_has_prefix (key, "/witness/") || g_str_has_prefix (key, "/cluster/Maintenance")
          || (cs_key_parse (key, &parts)
              && (cs_key_is (&parts, CS_OBJECT_NODE, "Name") || cs_key_is (&parts, CS_OBJECT_NODE, "Addresses")));
 }
@@ -200,7 +200,7 @@ keep_present_cb (const char *key, GVariant *value, guint64 revision, gpointer us
 CsTree *
 cs_restore_adapt_backup (CsTree *present, CsTree *backup, GError **error)
 {
-  static const char *const kept[] = { "/nodes/", "/interfaces/", "/witness/" };
+  static const char *const kept[] = { "/nodes/", "/interfaces/", "/witness/", "/cluster/Maintenance" };
   g_autoptr(CsNodeMap) map = cs_node_map_new (present);
   g_autoptr(CsTree) wanted = cs_tree_new ();
   Restore self = { present, wanted, map, NULL };

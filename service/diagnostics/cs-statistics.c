@@ -31,9 +31,9 @@ typedef struct
 typedef struct
 {
   Counter counters[N_ACTIVITIES];
-  guint64 failed_us; /* the last failure of the resource, or in the group */
-  guint64 online_us; /* the last start in the group since its failover began; 0: none */
-  guint64 timed_us;  /* the end of the group's last failover, while later starts may still belong to it; else 0 */
+  guint64 failed_us;  /* the last failure of the resource, or in the group */
+  guint64 online_us;  /* the last start in the group since its failover began; 0: none */
+  guint64 timed_us;   /* the end of the group's last failover, while later starts may still belong to it; else 0 */
   guint64 vacated_us; /* when the clone lost a primary that has no successor yet; else 0 */
   char vacated_on[CS_LIMIT_NAME_BYTES + 1]; /* the node of that primary, if it may be promoted again */
 } Record;

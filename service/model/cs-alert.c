@@ -220,9 +220,12 @@ cs_alert_check (CsAlert *self, guint *property, GError **error)
     guint property;
     const char *(*find_fault) (CsAlert *self);
   } checks[] = {
-    { CS_ALERT_NAME, find_size_fault },       { CS_ALERT_NAME, find_method_fault },
-    { CS_ALERT_PROGRAM, find_program_fault }, { CS_ALERT_WEBHOOK, find_webhook_fault },
-    { CS_ALERT_MAIL, find_mail_fault },       { CS_ALERT_KINDS, find_kinds_fault },
+    { CS_ALERT_NAME, find_size_fault },
+    { CS_ALERT_NAME, find_method_fault },
+    { CS_ALERT_PROGRAM, find_program_fault },
+    { CS_ALERT_WEBHOOK, find_webhook_fault },
+    { CS_ALERT_MAIL, find_mail_fault },
+    { CS_ALERT_KINDS, find_kinds_fault },
     { CS_ALERT_ENVIRONMENT, find_environment_fault },
   };
 

@@ -56,8 +56,10 @@ def write_script(name, text):
 class Alerts(ServiceCase):
     @classmethod
     def setUpClass(cls):
-        sendmail = write_script("sendmail", f'echo "$*" >{PLACE}/arguments; cat >{PLACE}/new; mv {PLACE}/new {PLACE}/mail')
-        socket = subprocess.Popen(["systemd-socket-activate", "--accept", "--inetd", f"--listen={PLACE}/run-alert.socket",
+        sendmail = write_script("sendmail",
+                                f'echo "$*" >{PLACE}/arguments; cat >{PLACE}/new; mv {PLACE}/new {PLACE}/mail')
+        socket = subprocess.Popen(["systemd-socket-activate", "--accept", "--inetd",
+                                   f"--listen={PLACE}/run-alert.socket",
                                    "--setenv=ASAN_OPTIONS", "--setenv=LSAN_OPTIONS",
                                    BUILD / "service/alerts/cluster-alert", f"--sendmail={sendmail}"],
                                   env={**os.environ, "SYSTEMD_LOG_LEVEL": "warning"})
@@ -115,8 +117,9 @@ class Alerts(ServiceCase):
         self.create_hook()
         self.check("alert set chat Environment=api_token=t0ken,site=east")
         self.check("alert test chat")
-        for line in ("alert show chat", "alert list -o wide --json", "status --json", "config export", "config log --json",
-                     "config export --format=2", "config commands", "database list / -r --values", "events", "undo --plan"):
+        for line in ("alert show chat", "alert list -o wide --json", "status --json", "config export",
+                     "config log --json", "config export --format=2", "config commands",
+                     "database list / -r --values", "events", "undo --plan"):
             self.assertNotIn("t0ken", self.check(line), line)
         self.assertEqual(self.get("alert/chat", "Target"), self.origin)
         self.assertEqual(self.receive()["kind"], "alert-test")
@@ -135,7 +138,8 @@ class Alerts(ServiceCase):
 
     def test_text_stays_text(self):
         name = ODD.replace("\n", " ").strip()
-        program = write_script("program", f"env -0 >{PLACE}/variables; cat >{PLACE}/new.json; mv {PLACE}/new.json {PLACE}/json")
+        program = write_script("program",
+                               f"env -0 >{PLACE}/variables; cat >{PLACE}/new.json; mv {PLACE}/new.json {PLACE}/json")
         (PLACE / "mail").unlink(missing_ok=True)
         self.check(f"group rename web {shlex.quote(name)}")
         self.check(f"alert create run --program={program} --severity=info --kind=hold Recipient={shlex.quote(ODD)} "
@@ -144,7 +148,8 @@ class Alerts(ServiceCase):
         self.check(f"group hold {shlex.quote(name)}")
         wait_until(lambda: (PLACE / "json").exists() and (PLACE / "mail").exists())
         variables = dict(item.split("=", 1) for item in (PLACE / "variables").read_text().split("\0") if item)
-        self.assertEqual([variables[key] for key in ("CLUSTER_EVENT_NAME", "CRM_alert_kind", "site")], [name, "cluster", "east"])
+        self.assertEqual([variables[key] for key in ("CLUSTER_EVENT_NAME", "CRM_alert_kind", "site")],
+                         [name, "cluster", "east"])
         self.assertEqual(variables["CRM_alert_recipient"].strip(), name)
         self.assertRegex(variables["CRM_alert_timestamp"], rf"^%N-{variables['CRM_alert_timestamp_usec'][:3]}-\d{{4}}$")
         document = json.loads((PLACE / "json").read_text())
@@ -170,7 +175,8 @@ class Alerts(ServiceCase):
         wait_until(lambda: subprocess.run(["pgrep", "-r", "R,S", "-x", "sleep"], capture_output=True).returncode == 1)
 
     def test_bad_settings_are_refused(self):
-        for options, words in [("", "Exactly one"), ("--mail=a --program=/b", "Exactly one"), ("--program=b", "absolute"),
+        for options, words in [("", "Exactly one"), ("--mail=a --program=/b", "Exactly one"),
+                               ("--program=b", "absolute"),
                                ("--webhook=file:///etc/passwd", "http://"), ("--mail=-oQ/tmp", "one plain address"),
                                ("--mail='a, b'", "one plain address"), ("--mail='|/bin/sh'", "one plain address"),
                                ("--mail=a --severity=loud", "Severity"), ("--mail=a --kind=failovr", "failover"),
@@ -185,19 +191,32 @@ class Alerts(ServiceCase):
         self.check("alert set ops Mail= Program=/bin/true")
         self.assertIn("[alert ops]\nProgram = /bin/true\nKinds = node, failover\nTimeout = 5s\n", self.export())
 
+    def test_maintenance_mode_outlasts_apply_and_restore(self):
+        backup = self.check("database backup").strip()
+        text = self.export()
+        self.check("maintenance on --reason=repair")
+        self.assertEqual(self.export(), text)
+        self.apply(text)
+        self.check(f"database restore {backup} --yes --confirm=Finance")
+        self.assertIn("MAINTENANCE MODE “repair”", self.check("status"))
+        self.check("maintenance off")
+        self.assertNotIn("MAINTENANCE", self.check("status"))
+
     def test_metrics(self):
         self.check("""group rename web 'w"e\\b'""")
         self.check("""resource create app --group='w"e\\b' --type=generic-application 'CommandLine=/bin/sleep 601'""")
         self.check("online app")
         self.check("resource fail app --yes")
-        wait_until(lambda: 'cluster_restart_duration_seconds_count{cluster="Finance",resource="app"} 1\n' in self.check("metrics"))
+        wait_until(lambda: 'cluster_restart_duration_seconds_count{cluster="Finance",resource="app"} 1\n'
+                   in self.check("metrics"))
         self.check(f"metrics {PLACE}/cluster.prom")
         text = (PLACE / "cluster.prom").read_text()
         for line in ("cluster_up 1", 'cluster_restarts_total{cluster="Finance",resource="app"} 1',
                      'cluster_failovers_total{cluster="Finance",group="w\\"e\\\\b"} 0'):
             self.assertIn(f"\n{line}\n", text)
         subprocess.run(["promtool", "check", "metrics"], input=text.encode(), check=True)
-        self.assertEqual(json.loads(self.check("metrics --json"))["items"][0], {"name": "cluster_up", "labels": {}, "value": 1})
+        self.assertEqual(json.loads(self.check("metrics --json"))["items"][0],
+                         {"name": "cluster_up", "labels": {}, "value": 1})
         self.check("offline app")
         stop_service(self.service)
         self.check(f"metrics {PLACE}/cluster.prom", 9)

@@ -74,7 +74,8 @@ START_TEST (nothing_is_started_stopped_or_moved)
       begin_on_n2 (0);
       set_mode (scopes[i], TRUE);
       before = count_starts_and_stops ();
-      ck_assert_refused (team_do (team, 1, "group:web", "Move", team_path (team, "n3"), NULL), CLUSTER_ERROR_INVALID_STATE);
+      ck_assert_refused (team_do (team, 1, "group:web", "Move", team_path (team, "n3"), NULL),
+                         CLUSTER_ERROR_INVALID_STATE);
       ck_assert_refused (team_do (team, 1, "resource:web-0", "Restart", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
       ck_assert (!plan_says ("group:web", "Offline", NULL, "web-1"));
       ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, "{'drain': <true>}"));
@@ -98,7 +99,8 @@ START_TEST (a_failure_is_handled_when_the_mode_expires)
 
       g_clear_pointer (&team, team_free);
       begin_on_n2 (0);
-      options = g_strdup_printf ("{'until': <uint64 %" G_GINT64_FORMAT ">}", team->now.wall_us + 100 * G_TIME_SPAN_SECOND);
+      options =
+        g_strdup_printf ("{'until': <uint64 %" G_GINT64_FORMAT ">}", team->now.wall_us + 100 * G_TIME_SPAN_SECOND);
       ck_assert_fine (team_do (team, 1, scopes[i], "SetMaintenance", g_variant_new ("(b)", TRUE), options));
       team_run (team, 1000);
       team_fail (team, 2, "web-0");

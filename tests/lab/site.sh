@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 # What the tests of alerts, metrics and maintenance mode share. Sourced after open_lab.
-# shellcheck disable=SC2154
+# shellcheck disable=SC2154,SC2034
 
 if ! command -v prometheus >/dev/null || ! command -v prometheus-node-exporter >/dev/null || ! command -v msmtp >/dev/null \
   || ! /usr/bin/python3 -c 'import aiosmtpd'; then

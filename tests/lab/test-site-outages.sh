@@ -15,6 +15,7 @@ open_lab site-outages 3 "$1"
 . "$here/site.sh"
 
 service_has_ended () { ! on "$1" systemctl --quiet is-active clusterd && [ "$(process_of_service "$1" clusterd)" = 0 ]; }
+# shellcheck disable=SC2016
 lease_is_over () { on "$1" awk '{ getline uptime <"/proc/uptime"; exit !(uptime * 1e6 > $1 + 3e6) }' /run/cluster/lease; }
 samples=${CLUSTER_PACEMAKER_ALERTS:-/usr/share/pacemaker/alerts}
 [ ! -e "$samples/alert_file.sh.sample" ] || install -m 755 "$samples"/alert_*.sh.sample "$tree/opt"
@@ -87,4 +88,4 @@ process=$(app_of "$third")
 on "$first" cluster online web
 on "$first" cluster maintenance off web
 within 60 group_is "$sink" web online "$third"
-[ "$(app_of "$third")" = "$process" ] && [ "$(app_of "$first")" = 0 ] || wrong "the service was not adopted"
+[ "$(app_of "$third") $(app_of "$first")" = "$process 0" ] || wrong "the service was not adopted"

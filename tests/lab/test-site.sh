@@ -50,7 +50,7 @@ has agent "^cluster-alert node $first member" || wrong "the program did not run 
 
 step "in maintenance mode, a stopped service stays stopped; then it is restarted"
 on "$first" cluster maintenance on --reason=patching
-[[ $(on "$first" cluster status) == *"MAINTENANCE MODE “patching”"* ]] || wrong "the status does not show maintenance mode"
+[[ $(on "$first" cluster status) == *'MAINTENANCE MODE “patching”'* ]] || wrong "the status does not show maintenance mode"
 on "$first" systemctl stop app
 ignored () { on "$first" journalctl --quiet --unit='cluster-resource-monitor@*' --grep='ignoring a failure during maintenance'; }
 within 60 ignored

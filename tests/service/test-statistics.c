@@ -13,7 +13,8 @@ static void
 begin (void)
 {
   team_begin (3);
-  ck_assert_fine (team_do (team, 1, "cluster", "CreateFenceDevice", g_variant_new_parsed ("('switch', 'fence_apc', @a{sv} {})"), NULL));
+  ck_assert_fine (team_do (team, 1, "cluster", "CreateFenceDevice",
+                           g_variant_new_parsed ("('switch', 'fence_apc', @a{sv} {})"), NULL));
   ck_assert_fine (team_do (team, 1, "node:n2", "SetFenceLevels", g_variant_new_parsed ("([['switch']],)"), NULL));
   team_online ("web", 2);
   ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, "n2"), NULL));

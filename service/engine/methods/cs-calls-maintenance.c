@@ -43,9 +43,11 @@ cs_calls_pass_maintenance (CsEngine *self, CsRequest *request)
   if (group == NULL || !must_stop_resources (request))
     return TRUE;
   command = cs_maintenance_get_end_command (group);
-  cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
-                               _("Group “%s” is in maintenance mode, so its resources are not stopped or moved. To end "
-                                 "maintenance mode, run: %s"), cs_group_get_name (group), command);
+  cs_request_return_new_error (
+    request, CLUSTER_ERROR_INVALID_STATE,
+    _("Group “%s” is in maintenance mode, so its resources are not stopped or moved. To end "
+                                 "maintenance mode, run: %s"),
+       cs_group_get_name (group), command);
   return FALSE;
 }
 
@@ -61,8 +63,10 @@ cs_calls_is_deferred (CsEngine *self, CsRequest *request)
   if (group == NULL || (!g_str_equal (request->method, "Online") && !g_str_equal (request->method, "Offline")))
     return FALSE;
   command = cs_maintenance_get_end_command (group);
-  warning = g_strdup_printf (_("Group “%s” is in maintenance mode, so only the desired state was changed. To apply it, "
-                               "run: %s"), cs_group_get_name (group), command);
+  warning =
+    g_strdup_printf (_("Group “%s” is in maintenance mode, so only the desired state was changed. To apply it, "
+                               "run: %s"),
+                        cs_group_get_name (group), command);
   cs_request_add_result (request, "warnings", g_variant_new_strv ((const char *const *) &warning, 1));
   return TRUE;
 }

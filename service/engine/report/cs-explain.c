@@ -149,6 +149,8 @@ explain_state (CsEngine      *self,
     }
   else if (resource->state == CS_RESOURCE_ONLINE && cs_decide_wants (self, resource))
     cs_explain_lead (explanation, _("“%s” is online on node “%s”."), name, get_owner_name (self, resource));
+  else if (resource->state == CS_RESOURCE_ONLINE && cs_group_is_maintained (resource->group))
+    cs_explain_lead (explanation, _("“%s” will stop when maintenance mode ends."), name);
   else if (resource->state == CS_RESOURCE_ONLINE)
     cs_explain_lead (explanation, _("“%s” will stop after its dependents have stopped."), name);
   else if (resource->state == CS_RESOURCE_ONLINE_PENDING || resource->state == CS_RESOURCE_OFFLINE_PENDING)
