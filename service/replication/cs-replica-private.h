@@ -113,6 +113,7 @@ typedef struct
   guint32 origin;
   gint64 since;
   gint64 sent_at;
+  guint64 asked_epoch; /* of the leader that it was sent to; 0: none yet */
   guint64 heartbeat; /* at the leader: the first round that may decide; 0: none yet */
   guint64 epoch;     /* of that leader */
   guint64 index;     /* known: to be applied */

@@ -59,6 +59,7 @@ ask_leader (CsReplica *self,
             CsReading *reading)
 {
   reading->sent_at = self->now.monotonic_us;
+  reading->asked_epoch = self->leader_epoch;
   cs_replica_send (self, CS_MESSAGE_READ, self->leader, self->leader_epoch, g_variant_new ("(t)", reading->token));
 }
 
@@ -74,7 +75,7 @@ go_on (CsReplica *self,
         begin_round (self, reading);
     }
   else if (self->role == CS_ROLE_FOLLOWER && self->leader != 0 && reading->origin == self->node
-           && (reading->sent_at == 0 || self->now.monotonic_us >= reading->sent_at + RETRY_US))
+           && (reading->asked_epoch != self->leader_epoch || self->now.monotonic_us >= reading->sent_at + RETRY_US))
     ask_leader (self, reading);
 }
 
@@ -156,6 +157,9 @@ cs_replica_read_applied (CsReplica *self,
       CsReading *reading = l->data;
 
       next = l->next;
+      /* A new leader begins its reads when it has applied its first entry. */
+      if (self->role == CS_ROLE_LEADER)
+        go_on (self, reading);
       if (!reading->has_index || (reading->origin == self->node && self->applied < reading->index))
         continue;
       if (reading->origin == self->node)
@@ -194,7 +198,7 @@ cs_replica_hear_read (CsReplica       *self,
   guint64 token;
 
   g_variant_get (message->payload, "(t)", &token);
-  if (self->role == CS_ROLE_LEADER && self->is_open && self->readings.length < CS_REPLICA_PENDING_MAX)
+  if (self->role == CS_ROLE_LEADER && self->readings.length < CS_REPLICA_PENDING_MAX)
     go_on (self, add_reading (self, message->from, token));
 }
 

@@ -329,6 +329,24 @@ START_TEST (a_read_sees_what_was_done_elsewhere)
 }
 END_TEST
 
+/* The clock is simulated. The reads went to the old leader, and would otherwise be repeated only after a second. */
+START_TEST (a_read_follows_a_new_leader_at_once)
+{
+  FakeTeam *cluster = start_all (3, 3);
+  guint64 second, third;
+
+  ck_assert_uint_eq (fake_team_leader (cluster), 1);
+  second = fake_team_read (cluster, 2);
+  third = fake_team_read (cluster, 3);
+  fake_team_stop (cluster, 1);
+  fake_team_divide (cluster, "23");
+  fake_team_run (cluster, 400000);
+  check_answer (cluster, second, CS_ANSWER_DONE);
+  check_answer (cluster, third, CS_ANSWER_DONE);
+  fake_team_free (cluster);
+}
+END_TEST
+
 START_TEST (a_full_leader_resigns_and_comes_back)
 {
   FakeTeam *cluster = start_all (3, 3);
@@ -468,6 +486,7 @@ main (void)
   tcase_add_test (tcase, a_lease_counts_from_the_answer_two_rounds_ago);
   tcase_add_test (tcase, a_lease_ends_before_a_later_leader_may_take_over);
   tcase_add_test (tcase, a_read_sees_what_was_done_elsewhere);
+  tcase_add_test (tcase, a_read_follows_a_new_leader_at_once);
   tcase_add_test (tcase, a_full_leader_resigns_and_comes_back);
   tcase_add_test (tcase, many_requests_wait_for_each_other_and_keep_their_order);
   tcase_add_test (tcase, a_crowd_is_waited_for_until_it_stays_away);
