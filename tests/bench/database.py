@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Measures replicated PostgreSQL on three lab nodes that are up, under a client that commits numbered rows.
 
-usage: database.py FIGURES.json [--quick] [cluster-server|pacemaker|patroni]... [outage|faults]...
+usage: database.py FIGURES.json [--quick] [cluster-server|pacemaker-tuned|pacemaker|patroni]... [outage|faults]...
 
 Everything is measured unless some of it is named. --quick takes each outage once, and injects 4 faults instead of 50.
 """
@@ -15,12 +15,12 @@ import sys
 import time
 from typing import Any
 
-from database_sides import ADDRESS, ClusterServer, Paf, Patroni, Side, get_address
+from database_sides import ADDRESS, ClusterServer, Paf, Patroni, Side, TunedPaf, get_address
 from lab_machine import BASE, CONTROL, LAB, Machine, now, wait_for
 from power_switch import PowerSwitch
 from three_nodes import say
 
-SIDES = {"cluster-server": ClusterServer, "pacemaker": Paf, "patroni": Patroni}
+SIDES = {"cluster-server": ClusterServer, "pacemaker-tuned": TunedPaf, "pacemaker": Paf, "patroni": Patroni}
 SWITCHES = f"cl-{LAB}-switches"
 CLIENT = ["ip", "netns", "exec", SWITCHES, str(CONTROL.parent / "row_client.py")]
 SCHEMA = "CREATE ROLE app LOGIN PASSWORD 'app'; CREATE TABLE numbers (n bigint); GRANT ALL ON numbers TO app"

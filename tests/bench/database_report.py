@@ -15,8 +15,8 @@ METHOD = """\
 * The outage is the time from the last commit on the old primary to the first commit on the new one, through the virtual
   IP address. Patroni has no such address, so its commits count on any node, without the delay of a proxy.
 * Cluster Server uses the template's defaults, so its replication is synchronous. Only `FailoverThreshold` is raised.
-* PAF has the operations and constraints of its quick start, with the same Corosync timing and fence agent as Cluster
-  Server. Patroni and etcd have their default timing, with `use_pg_rewind`. Both peers replicate asynchronously.
+* PAF has the operations and constraints of its quick start, Corosync's default timeouts and the same fence agent as
+  Cluster Server. Patroni and etcd have their default timing, with `use_pg_rewind`. Both peers replicate asynchronously.
 * The fence agent takes milliseconds. Add the time of a real fence device to the power cuts of PAF and Cluster Server.
 * A power cut unplugs the node and kills its processes. The host keeps the node's unsynced writes, so this does not
   test the durability of a disk.
@@ -60,6 +60,10 @@ def make_database_section(path: pathlib.Path, machine: str) -> tuple[str, list[s
     loads = [figures.get(side, {}).get("load") for side in SIDES]
     cells = [f"{statistics.mean(load):.1f}" if load else "–" for load in loads]
     lines.append(f"| Load average of the host | {' | '.join(cells)} | |")
+    tuned = figures.get("pacemaker-tuned", {})
+    if tuned.get("power_cut"):
+        lines += ["", "With Cluster Server's shorter Corosync timeouts, PAF's outage on a power cut was "
+                  f"{format_outage(tuned['power_cut'])}."]
     if ours.get("faults"):
         lines += ["", f"Cluster Server's rows include {len(ours['faults'])} further faults of the primary, alternately "
                   f"power cuts and partitions. Their outage was {format_outage(ours['faults'])}."]

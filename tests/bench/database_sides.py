@@ -93,10 +93,10 @@ class ClusterServer(Side):
         self.machines[0].run("cluster", "offline", "db")
 
 
-class Paf(Side):
-    """Configured as in PAF's quick start for Debian, on the same Corosync as Cluster Server."""
+class TunedPaf(Side):
+    """Configured as in PAF's quick start for Debian, with Cluster Server's shorter Corosync timeouts."""
 
-    name = "Pacemaker with PAF"
+    name = "Pacemaker with PAF, tuned"
     DATA = "/var/lib/postgresql/paf"
     TIMEOUTS = {"start": 60, "stop": 60, "promote": 30, "demote": 120, "notify": 60}
 
@@ -151,6 +151,7 @@ class Paf(Side):
     def start(self) -> None:
         first, *others = self.machines
         self.stop_others()
+        run_on_all(self.machines, "sh", "-c", f"rm -rf {self.DATA} /var/lib/pacemaker/cib/*")
         as_postgres(first, f"{self.programs}/initdb", "-D", self.DATA)
         self.configure(first)
         as_postgres(first, f"{self.programs}/pg_ctl", "-D", self.DATA, "-l", f"{self.DATA}/start.log", "start")
@@ -192,6 +193,18 @@ class Paf(Side):
         self.pacemaker.want("Stopped")
         self.pacemaker.settle()
         self.pacemaker.stop()
+
+
+class Paf(TunedPaf):
+    """With Corosync's default timeouts."""
+
+    name = "Pacemaker with PAF"
+
+    def stop_others(self) -> None:
+        super().stop_others()
+        run_on_all(self.machines, "systemctl", "stop", "corosync")
+        run_on_all(self.machines, "sed", "-i", r"/^ *\(token\|token_coefficient\|seqno_unchanged_const\):/d",
+                   "/etc/corosync/corosync.conf")
 
 
 class Patroni(Side):

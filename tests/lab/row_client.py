@@ -30,6 +30,7 @@ PQ.PQconnectStart.restype = PQ.PQgetResult.restype = ctypes.c_void_p
 PQ.PQgetvalue.restype = ctypes.c_char_p
 POLL_FAILED, POLL_READING, POLL_WRITING, POLL_OK = range(4)
 TUPLES_OK = 2
+IGNORE_NOTICE = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_char_p)(lambda _data, _message: None)
 
 
 class Connection:
@@ -38,6 +39,7 @@ class Connection:
     def __init__(self, address):
         conninfo = f"host={address} user=app password=app dbname=postgres sslmode=disable gssencmode=disable"
         self.handle = ctypes.c_void_p(PQ.PQconnectStart(conninfo.encode()))
+        PQ.PQsetNoticeProcessor(self.handle, IGNORE_NOTICE, None)
         status, seconds = POLL_WRITING, CONNECT_S
         while status != POLL_OK:
             if status == POLL_FAILED:
