@@ -3,6 +3,8 @@
 <gresources>
   <gresource prefix="/org/cluster/Administrator">
     <file>style.css</file>
+    <file>window/admin-menu.ui</file>
+    <file>overview/admin-problem-row.ui</file>
     <file>actions/admin-plan-window.ui</file>
     <file>fencing/admin-fence-agent-page.ui</file>
     <file>fencing/admin-fence-nodes-page.ui</file>

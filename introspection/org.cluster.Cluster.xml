@@ -361,7 +361,8 @@
       describes the change and the node name is empty. Independent steps overlap.
 
       `duration-ms` (u) is the expected total. `interruption-ms` (a{su}) is the downtime of each group;
-      4294967295 means until the group is brought online again.
+      4294967295 means until the group is brought online again. `unmeasured` (as) names the groups with a step
+      that has never been timed. Their downtime and the total are then only lower bounds. Since 0.2.
 
       `moves` (aa{sv}) lists the groups that change owner, with `object` (o), `name` (s) and the node names
       `from` (s) and `to` (s), which are empty for no owner. The plan also has `warnings` (as) and `revision`
@@ -493,7 +494,8 @@
     <!--
       Events:
       @filter: `since` (t), `until` (t), `after` and `before` (t: event IDs), `limit` (u), `object` (o),
-        `severity` (s: the minimum), `kind` (s)
+        `objects` (ao: up to 100 objects in addition to `object`; since 0.2), `severity` (s: the minimum),
+        `kind` (s)
       @events: for each event: `id` (t, increasing), `time` (t), `severity` (s: info, notice, warning, error,
         critical), `kind` (s), `object` (o), `name` (s: the object's name at that time) and `message` (s).
         Decisions also have `rule` (s) and `inputs` (a{sv}). If a group changes owner, `inputs` has the new

@@ -5,19 +5,32 @@
 
 #include "admin-accessible.h"
 #include "admin-action-buttons.h"
-#include "admin-action.h"
+#include "admin-state.h"
 #include "admin-wrap-layout.h"
 
 /**
  * AdminActionButtons:
  *
- * Buttons for what is done most to the object that a page is about, whatever is selected on the page. Each keeps its place, possible or not.
+ * Buttons that act on one object, whatever is selected. The everyday actions keep their places, possible or not. A remedy appears when it is needed.
  */
 struct _AdminActionButtons
 {
   GtkBox parent_instance;
 
   ClusterObject *object;   /* (owned) */
+  gboolean is_remedy;      /* it has one button, which is always shown */
+};
+
+/* Labels that differ from the menu's. A group's page lists resources, so its buttons say that they act on the whole group. */
+static const struct
+{
+  const char *name;
+  GType (*get_type) (void);
+  const char *label;
+} labels[] = {
+  { "bring-online", cluster_group_get_type, N_("Bring Group _Online") },
+  { "take-offline", cluster_group_get_type, N_("_Take Group Offline…") },
+  { "new-fence-device", cluster_cluster_get_type, N_("Set Up _Fencing…") },
 };
 
 G_DEFINE_FINAL_TYPE (AdminActionButtons, admin_action_buttons, GTK_TYPE_BOX)
@@ -39,7 +52,13 @@ static void
 admin_action_buttons_init (AdminActionButtons *self)
 {
   gtk_widget_set_layout_manager (GTK_WIDGET (self), admin_wrap_layout_new (6));
-  gtk_widget_set_margin_top (GTK_WIDGET (self), 12);
+}
+
+static gboolean
+is_possible (const AdminAction *action,
+             ClusterObject     *object)
+{
+  return action->is_possible == NULL || action->is_possible (object);
 }
 
 static void
@@ -48,13 +67,16 @@ update (AdminActionButtons *self)
   g_autoptr(GListStore) objects = g_list_store_new (CLUSTER_TYPE_OBJECT);
   ClusterClient *client = cluster_object_get_client (self->object);
   gboolean is_past = client != NULL && cluster_client_get_record_time (client) != 0;
+  gboolean is_lost = CLUSTER_IS_NODE (self->object) && admin_state_of (self->object)->severity == ADMIN_SEVERITY_ERROR;
 
   g_list_store_append (objects, self->object);
   for (GtkWidget *button = gtk_widget_get_first_child (GTK_WIDGET (self)); button != NULL; button = gtk_widget_get_next_sibling (button))
     {
       const AdminAction *action = admin_action_find (gtk_widget_get_name (button));
-      g_autoptr(GPtrArray) targets = admin_action_find_targets (action, G_LIST_MODEL (objects), cluster_object_get_client (self->object));
+      g_autoptr(GPtrArray) targets = admin_action_find_targets (action, G_LIST_MODEL (objects), client);
+      gboolean is_needed = action->is_needed != NULL && action->is_needed (self->object) && is_possible (action, self->object);
 
+      gtk_widget_set_visible (button, self->is_remedy || is_needed || (action->icon != NULL && !is_lost));
       gtk_widget_set_sensitive (button, targets != NULL);
       gtk_widget_set_tooltip_text (button, is_past ? _("Actions are unavailable while viewing the past. Go back to now first.") : _(action->description));
     }
@@ -67,50 +89,75 @@ clicked_cb (AdminActionButtons *self,
   gtk_widget_activate_action (button, "win.act-on", "(ss)", gtk_widget_get_name (button), cluster_object_get_path (self->object));
 }
 
-static GtkWidget *
-new_button (const AdminAction *action)
+static void
+add_button (AdminActionButtons *self,
+            const AdminAction  *action)
 {
-  GtkWidget *button = gtk_button_new (), *content = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
-  GtkWidget *label = gtk_label_new_with_mnemonic (_(action->label));
+  const char *label = action->label;
+  GtkWidget *button;
 
-  gtk_label_set_ellipsize (GTK_LABEL (label), PANGO_ELLIPSIZE_END);
-  gtk_label_set_mnemonic_widget (GTK_LABEL (label), button);
-  gtk_box_append (GTK_BOX (content), gtk_image_new_from_icon_name (action->icon));
-  gtk_box_append (GTK_BOX (content), label);
-  gtk_button_set_child (GTK_BUTTON (button), content);
+  for (guint i = 0; i < G_N_ELEMENTS (labels); i++)
+    if (g_str_equal (labels[i].name, action->name) && G_OBJECT_TYPE (self->object) == labels[i].get_type ())
+      label = labels[i].label;
+  button = admin_page_button_new (self->is_remedy ? NULL : action->icon, _(label), !self->is_remedy);
   gtk_widget_set_name (button, action->name);
-  gtk_widget_set_tooltip_text (button, _(action->description));
-  admin_accessible_set_name (button, _(action->verb));
-  return button;
+  g_signal_connect_object (button, "clicked", G_CALLBACK (clicked_cb), self, G_CONNECT_SWAPPED);
+  gtk_box_append (GTK_BOX (self), button);
+}
+
+static AdminActionButtons *
+new_empty (ClusterObject *object)
+{
+  static const char *const signals[] = { "object-added", "object-removed", "notify::connected", "notify::silent" };
+  AdminActionButtons *self = g_object_new (ADMIN_TYPE_ACTION_BUTTONS, NULL);
+  ClusterClient *client = cluster_object_get_client (object);
+
+  self->object = g_object_ref (object);
+  g_signal_connect_object (object, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  for (guint i = 0; client != NULL && i < G_N_ELEMENTS (signals); i++)
+    g_signal_connect_object (client, signals[i], G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  return self;
 }
 
 /**
  * admin_action_buttons_new:
- * @object: what a page is about
+ * @object: the object of a page
  *
  * Returns: (transfer floating): its buttons
  */
 GtkWidget *
 admin_action_buttons_new (ClusterObject *object)
 {
-  static const char *const signals[] = { "object-added", "object-removed", "notify::connected", "notify::silent" };
-  AdminActionButtons *self = g_object_new (ADMIN_TYPE_ACTION_BUTTONS, NULL);
-  ClusterClient *client = cluster_object_get_client (object);
+  AdminActionButtons *self = new_empty (object);
   guint n_actions;
   const AdminAction *actions = admin_action_get_all (&n_actions);
 
-  self->object = g_object_ref (object);
   for (guint i = 0; i < n_actions; i++)
     if (actions[i].icon != NULL && admin_action_is_for (&actions[i], object))
-      {
-        GtkWidget *button = new_button (&actions[i]);
+      add_button (self, &actions[i]);
+  for (guint i = 0; i < n_actions; i++)
+    if (actions[i].icon == NULL && actions[i].is_needed != NULL && admin_action_is_for (&actions[i], object))
+      add_button (self, &actions[i]);
+  gtk_widget_set_margin_top (GTK_WIDGET (self), 12);
+  update (self);
+  return GTK_WIDGET (self);
+}
 
-        g_signal_connect_object (button, "clicked", G_CALLBACK (clicked_cb), self, G_CONNECT_SWAPPED);
-        gtk_box_append (GTK_BOX (self), button);
-      }
-  g_signal_connect_object (object, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
-  for (guint i = 0; client != NULL && i < G_N_ELEMENTS (signals); i++)
-    g_signal_connect_object (client, signals[i], G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+/**
+ * admin_action_buttons_new_remedy:
+ * @object: an object
+ * @action: the action that solves its problem
+ *
+ * Returns: (transfer floating): one button, without an access key
+ */
+GtkWidget *
+admin_action_buttons_new_remedy (ClusterObject     *object,
+                                 const AdminAction *action)
+{
+  AdminActionButtons *self = new_empty (object);
+
+  self->is_remedy = TRUE;
+  add_button (self, action);
   update (self);
   return GTK_WIDGET (self);
 }

@@ -24,29 +24,83 @@ append (GMenu      *section,
   g_menu_append_item (section, item);
 }
 
-/* What needs nothing to be selected. */
-static void
-add_others (GMenu *others,
-            GMenu *configuration,
-            GMenu *quorum)
+static GMenu *
+append_submenu (GMenu      *menu,
+                const char *label)
 {
-  g_autoptr(GMenu) section = g_menu_new (), display = g_menu_new ();
+  g_autoptr(GMenu) submenu = g_menu_new ();
 
-  append (display, _("_Inspector"), "inspector", NULL);
-  append (display, _("_Operations"), "operations", NULL);
-  append (display, _("_Problems Only"), "problems-only", NULL);
+  g_menu_append_submenu (menu, label, G_MENU_MODEL (submenu));
+  return submenu;
+}
+
+static void
+append_actions (GMenu     *menu,
+                AdminMenu  which)
+{
+  g_autoptr(GMenu) section = NULL;
+  guint n_actions;
+  const AdminAction *actions = admin_action_get_all (&n_actions);
+
+  for (guint i = 0; i < n_actions; i++)
+    {
+      if (actions[i].menu != which)
+        continue;
+      if (actions[i].begins)
+        {
+          g_clear_object (&section);
+          section = g_menu_new ();
+          g_menu_append_section (menu, NULL, G_MENU_MODEL (section));
+        }
+      append (section != NULL ? section : menu, _(actions[i].label), actions[i].name, actions[i].accelerator);
+    }
+}
+
+/* The actions that do not depend on the selection. tests/house/check-access-keys.py reads the names of these variables. */
+static void
+fill_cluster_menu (GMenu *cluster)
+{
+  GMenu *configuration, *quorum;
+
+  append (cluster, _("New _Application…"), "new-application", "<Control>n");
+  append (cluster, _("Add _Node…"), "add-node", NULL);
+  append_actions (cluster, ADMIN_MENU_CLUSTER);
+  append (cluster, _("_Validate…"), "validate", NULL);
+  append (cluster, _("Cop_y Last Command"), "copy-command", NULL);
+
+  configuration = append_submenu (cluster, _("_Backup and History"));
+  append (configuration, _("_History"), "history", NULL);
+  append_actions (configuration, ADMIN_MENU_CONFIGURATION);
   append (configuration, _("_Export Configuration…"), "export-config", NULL);
-  g_menu_append_submenu (section, _("_Configuration"), G_MENU_MODEL (configuration));
-  g_menu_append_submenu (section, _("_Quorum and Fencing"), G_MENU_MODEL (quorum));
-  g_menu_append_submenu (section, _("Customi_ze View"), G_MENU_MODEL (display));
-  append (section, _("_Validate…"), "validate", NULL);
-  append (section, _("Cop_y Last Command"), "copy-command", NULL);
-  g_menu_append_section (others, NULL, G_MENU_MODEL (section));
+  append (configuration, _("_Save Diagnostic Snapshot…"), "save-snapshot", NULL);
+  append (configuration, _("_Open Diagnostic Snapshot…"), "open-snapshot", NULL);
+  append (configuration, _("Co_mpare States…"), "compare", NULL);
+
+  quorum = append_submenu (cluster, _("_Quorum and Fencing"));
+  append (quorum, _("Quorum and _Votes"), "quorum", NULL);
+  append (quorum, _("Fen_ce Devices"), "fence-devices", NULL);
+  append_actions (quorum, ADMIN_MENU_QUORUM);
+
+  append_actions (append_submenu (cluster, _("A_dvanced Actions")), ADMIN_MENU_ADVANCED);
+}
+
+/* `win.more` makes the submenu insensitive while it is empty. GTK 4.8 crashes if an action hides a submenu. */
+static void
+append_more (GMenu      *menu,
+             const char *label)
+{
+  g_autoptr(GMenu) more = g_menu_new ();
+  g_autoptr(GMenuItem) item = g_menu_item_new_submenu (label, G_MENU_MODEL (more));
+
+  append_actions (more, ADMIN_MENU_MORE);
+  append (more, _("E_xplain"), "explain", NULL);
+  g_menu_item_set_detailed_action (item, "win.more");
+  g_menu_append_item (menu, item);
 }
 
 /**
  * admin_action_menu_new:
- * @is_for_objects: whether it pops up at an object: without what is done to the cluster whatever is selected
+ * @is_for_objects: whether it is a context menu, which has no submenu for the whole cluster
  *
  * Returns: (transfer full): all that can be done to what is selected
  */
@@ -54,35 +108,14 @@ GMenuModel *
 admin_action_menu_new (gboolean is_for_objects)
 {
   GMenu *menu = g_menu_new ();
-  g_autoptr(GMenu) section = g_menu_new (), others = g_menu_new (), configuration = g_menu_new (), quorum = g_menu_new ();
-  const guint everywhere = ADMIN_SCOPE_CLUSTER | ADMIN_SCOPE_BELOW;
-  guint n_actions;
-  const AdminAction *actions = admin_action_get_all (&n_actions);
+  g_autoptr(GMenu) last = g_menu_new ();
 
-  append (configuration, _("_History"), "history", NULL);
-  append (quorum, _("Quorum and _Votes"), "quorum", NULL);
-  append (quorum, _("Fen_ce Devices"), "fence-devices", NULL);
-  for (guint i = 0; i < n_actions; i++)
-    {
-      GMenu *below = actions[i].menu == ADMIN_MENU_CONFIGURATION ? configuration : actions[i].menu == ADMIN_MENU_QUORUM ? quorum : NULL;
-
-      if (actions[i].begins)
-        {
-          g_menu_append_section (menu, NULL, G_MENU_MODEL (section));
-          g_object_unref (section);
-          section = g_menu_new ();
-        }
-      if (!is_for_objects && g_str_equal (actions[i].name, "new-group"))
-        append (section, _("New _Application…"), "new-application", "<Control>n");
-      if (!is_for_objects || (actions[i].scope & everywhere) != everywhere)
-        append (below != NULL ? below : section, _(actions[i].label), actions[i].name, actions[i].accelerator);
-    }
-  g_menu_append_section (menu, NULL, G_MENU_MODEL (section));
-  append (others, _("E_xplain"), "explain", NULL);
-  append (others, _("Propert_ies"), "properties", NULL);
+  append_actions (menu, ADMIN_MENU_MAIN);
+  append_more (last, _("Mor_e Actions"));
+  append (last, _("Propert_ies"), "properties", NULL);
   if (!is_for_objects)
-    add_others (others, configuration, quorum);
-  g_menu_append_section (menu, NULL, G_MENU_MODEL (others));
+    fill_cluster_menu (append_submenu (last, _("Whole _Cluster")));
+  g_menu_append_section (menu, NULL, G_MENU_MODEL (last));
   return G_MENU_MODEL (menu);
 }
 

@@ -89,6 +89,18 @@ find_target (const AdminAction *self,
   return NULL;
 }
 
+/* Without a selection, an action on the cluster has the cluster, and the wizard for a resource starts with the first group. */
+static ClusterObject *
+find_default_target (const AdminAction *self,
+                     ClusterClient     *client)
+{
+  ClusterObject *cluster = CLUSTER_OBJECT (cluster_client_get_cluster (client));
+  g_autoptr(ClusterObject) group = g_list_model_get_item (cluster_client_get_groups (client), 0);
+  ClusterObject *start = self->scope & ADMIN_SCOPE_CLUSTER ? cluster : group;
+
+  return start != NULL && (self->scope & ADMIN_SCOPE_BELOW) ? find_target (self, start) : NULL;
+}
+
 /* What is typed is for one object; several are planned together, where options have no place. */
 static gboolean
 is_for_one (const AdminAction *self)
@@ -112,12 +124,10 @@ admin_action_find_targets (const AdminAction *self,
                            ClusterClient     *client)
 {
   g_autoptr(GPtrArray) targets = g_ptr_array_new_with_free_func (g_object_unref);
-  ClusterObject *cluster = client != NULL ? CLUSTER_OBJECT (cluster_client_get_cluster (client)) : NULL;
+  ClusterObject *fallback = client != NULL && g_list_model_get_n_items (selection) == 0 ? find_default_target (self, client) : NULL;
 
-  if (g_list_model_get_n_items (selection) == 0 && cluster != NULL && (self->scope & ADMIN_SCOPE_BELOW) && find_target (self, cluster) != NULL
-      && (self->is_possible == NULL || self->is_possible (cluster)))
-    g_ptr_array_add (targets, g_object_ref (cluster));
-
+  if (fallback != NULL && (self->is_possible == NULL || self->is_possible (fallback)))
+    g_ptr_array_add (targets, g_object_ref (fallback));
   for (guint i = 0; i < g_list_model_get_n_items (selection); i++)
     {
       g_autoptr(ClusterObject) selected = g_list_model_get_item (selection, i);

@@ -35,16 +35,23 @@ typedef enum
 /**
  * AdminMenu:
  * @ADMIN_MENU_MAIN: the menu of what is selected
- * @ADMIN_MENU_CONFIGURATION: below it, about the configuration as a whole
- * @ADMIN_MENU_QUORUM: below it, about votes, and about what cuts nodes off
+ * @ADMIN_MENU_MORE: its submenu of rare actions
+ * @ADMIN_MENU_CLUSTER: the submenu for the whole cluster, whatever is selected
+ * @ADMIN_MENU_CONFIGURATION: in that, backups and history
+ * @ADMIN_MENU_QUORUM: in that, quorum and fencing
+ * @ADMIN_MENU_ADVANCED: in that, rare actions
  *
  * Where an action stands: what is done every day is not to be searched for among the rest.
  */
 typedef enum
 {
   ADMIN_MENU_MAIN,
+  ADMIN_MENU_MORE,
+  ADMIN_MENU_CLUSTER,
   ADMIN_MENU_CONFIGURATION,
   ADMIN_MENU_QUORUM,
+  ADMIN_MENU_ADVANCED,
+  ADMIN_N_MENUS
 } AdminMenu;
 
 /**
@@ -136,6 +143,7 @@ typedef enum
  * @accelerator: (nullable): its key
  * @scope: what it can be done to
  * @is_possible: (nullable): whether the state of the object allows it; %NULL: every state
+ * @is_needed: (nullable): whether the object is in a state that calls for it; then its page has a button for it
  * @method: the changing method it calls; one of the votes as `Quorum.NAME`, one of the machine that answers as `Setup.NAME`
  * @argument: what the method is given
  * @option: (nullable): an option of the method that is switched on
@@ -161,6 +169,7 @@ typedef struct
   const char *accelerator;
   guint scope;
   gboolean (*is_possible) (ClusterObject *object);
+  gboolean (*is_needed) (ClusterObject *object);
   const char *method;
   AdminArgument argument;
   const char *option;

@@ -8,6 +8,7 @@
 #include "admin-choice-group.h"
 #include "admin-file-row.h"
 #include "admin-level-row.h"
+#include "admin-nodes.h"
 #include "admin-votes.h"
 
 /**
@@ -138,7 +139,7 @@ static void
 add_nodes (AdminChoiceGroup *self)
 {
   ClusterObject *object = admin_request_get_object (self->request);
-  GListModel *nodes = cluster_client_get_nodes (cluster_object_get_client (object));
+  GListModel *nodes = admin_nodes_by_name (cluster_object_get_client (object));
   g_autoptr(GtkStringList) texts = gtk_string_list_new (NULL);
   guint chosen = 0;
 
@@ -371,7 +372,7 @@ add_survivors (AdminChoiceGroup *self)
   ClusterClient *client = cluster_object_get_client (admin_request_get_object (self->request));
   g_autoptr(GVariant) members = cluster_object_get_value (CLUSTER_OBJECT (cluster_client_get_quorum (client)), "Members");
   g_autofree const char **paths = members != NULL ? g_variant_get_objv (members, NULL) : g_new0 (const char *, 1);
-  GListModel *nodes = cluster_client_get_nodes (client);
+  GListModel *nodes = admin_nodes_by_name (client);
 
   for (guint i = 0; i < g_list_model_get_n_items (nodes); i++)
     {
@@ -479,7 +480,7 @@ admin_choice_group_new (AdminRequest *request)
   else if (action->argument == ADMIN_ARGUMENT_CHECKPOINT)
     add_checkpoints (self);
   else if (action->argument == ADMIN_ARGUMENT_ASKED_NODE)
-    add_objects (self, _("Node"), cluster_client_get_nodes (cluster_object_get_client (admin_request_get_object (request))), NULL);
+    add_objects (self, _("Node"), admin_nodes_by_name (cluster_object_get_client (admin_request_get_object (request))), NULL);
   else if (action->argument == ADMIN_ARGUMENT_FENCE_LEVELS)
     add_levels (self);
   for (guint i = 0; i < G_N_ELEMENTS (entries); i++)

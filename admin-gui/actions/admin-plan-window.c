@@ -12,6 +12,8 @@
 
 #define WIDTH 520
 #define MAX_HEIGHT 680
+/* In a narrow window, a longer verb takes two lines. */
+#define NARROW_VERB_CHARS 11
 
 /* The service's answer to the present choices. */
 typedef enum
@@ -356,7 +358,8 @@ admin_plan_window_new (AdminRequest    *request,
   g_object_set (self->title, "title", title, "subtitle", admin_connection_get_title (connection), NULL);
   admin_accessible_set_name (self->scrolled, title);
   gtk_button_set_label (GTK_BUTTON (self->act), _(action->verb));
-  gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (self->act))), PANGO_ELLIPSIZE_END);
+  g_object_set (gtk_button_get_child (GTK_BUTTON (self->act)), "wrap", TRUE, "justify", GTK_JUSTIFY_CENTER,
+                "width-chars", (int) MIN (g_utf8_strlen (_(action->verb), -1), room > 0 && room < WIDTH ? NARROW_VERB_CHARS : G_MAXINT), NULL);
   gtk_widget_add_css_class (self->act, is_destructive ? "destructive-action" : "suggested-action");
   gtk_label_set_text (GTK_LABEL (self->description), _(action->description));
   gtk_box_insert_child_after (GTK_BOX (self->body), choices, self->error);

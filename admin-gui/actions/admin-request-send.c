@@ -172,7 +172,7 @@ admin_request_plan_finish (AdminRequest  *self,
   g_return_val_if_fail (g_task_is_valid (result, self), NULL);
   plan = g_task_propagate_pointer (G_TASK (result), error);
   if (plan != NULL)
-    self->expected_ms = MAX (plan->duration_ms, 1); /* no time at all is a prediction, too */
+    self->expected_ms = plan->is_measured ? MAX (plan->duration_ms, 1) : 0; /* no time at all is a prediction, too */
   return plan;
 }
 

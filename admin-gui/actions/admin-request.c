@@ -6,6 +6,7 @@
 
 #include "admin-aim.h"
 #include "admin-request-private.h"
+#include "admin-value.h"
 
 /* More names than this are counted. */
 #define MAX_NAMES 3
@@ -216,7 +217,12 @@ admin_request_get_subject (AdminRequest *self)
   guint n_names = MIN (n_objects, MAX_NAMES), n_more = n_objects - n_names;
 
   if (self->answer != NULL)
-    return g_string_free (g_string_append (text, self->answer), FALSE);
+    {
+      g_autofree char *node = admin_value_of (admin_request_get_object (self), "LocalNode");
+
+      g_string_printf (text, _("%s on %s"), self->answer, node);
+      return g_string_free (text, FALSE);
+    }
   if (self->action->argument == ADMIN_ARGUMENT_CHANGE && self->choices.values[ADMIN_CHOICE_TEXT] != NULL)
     {
       g_string_append_printf (text, _("Revision %s"), self->choices.values[ADMIN_CHOICE_TEXT]);

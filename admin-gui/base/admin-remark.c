@@ -17,6 +17,8 @@ struct _AdminRemark
   const AdminState *state;
   char *title;               /* (owned) */
   char *text;                /* (owned) */
+  const char *remedy;        /* (nullable) */
+  ClusterObject *target;     /* (owned) (nullable): of the remedy */
 };
 
 G_DEFINE_FINAL_TYPE (AdminRemark, admin_remark, G_TYPE_OBJECT)
@@ -27,6 +29,7 @@ admin_remark_finalize (GObject *object)
   AdminRemark *self = ADMIN_REMARK (object);
 
   g_object_unref (self->object);
+  g_clear_object (&self->target);
   g_free (self->title);
   g_free (self->text);
   G_OBJECT_CLASS (admin_remark_parent_class)->finalize (object);
@@ -115,6 +118,36 @@ admin_remark_get_text (AdminRemark *self)
   return self->text;
 }
 
+/**
+ * admin_remark_set_remedy:
+ * @self: a remark that is not in a list yet
+ * @remedy: (nullable): static name of the action that solves the problem, without `win.`
+ * @target: the object to act on
+ */
+void
+admin_remark_set_remedy (AdminRemark   *self,
+                         const char    *remedy,
+                         ClusterObject *target)
+{
+  self->remedy = remedy;
+  g_set_object (&self->target, target);
+}
+
+/**
+ * admin_remark_get_remedy:
+ * @self: a remark
+ * @target: (out) (transfer none): the object to act on
+ *
+ * Returns: (nullable): name of the action that solves the problem
+ */
+const char *
+admin_remark_get_remedy (AdminRemark    *self,
+                         ClusterObject **target)
+{
+  *target = self->target;
+  return self->remedy;
+}
+
 static gboolean
 is_same (GListStore  *store,
          guint        position,
@@ -122,7 +155,8 @@ is_same (GListStore  *store,
 {
   g_autoptr(AdminRemark) self = g_list_model_get_item (G_LIST_MODEL (store), position);
 
-  return self->object == other->object && self->state == other->state && g_str_equal (self->title, other->title) && g_str_equal (self->text, other->text);
+  return self->object == other->object && self->state == other->state && g_str_equal (self->title, other->title) && g_str_equal (self->text, other->text)
+         && g_strcmp0 (self->remedy, other->remedy) == 0 && self->target == other->target;
 }
 
 /**

@@ -16,6 +16,11 @@ ClusterObject    *admin_remark_get_object (AdminRemark      *self);
 const AdminState *admin_remark_get_state  (AdminRemark      *self);
 const char       *admin_remark_get_title  (AdminRemark      *self);
 const char       *admin_remark_get_text   (AdminRemark      *self);
+void              admin_remark_set_remedy (AdminRemark      *self,
+                                           const char       *remedy,
+                                           ClusterObject    *target);
+const char       *admin_remark_get_remedy (AdminRemark      *self,
+                                           ClusterObject   **target);
 void              admin_remark_fill       (GListStore       *store,
                                            GPtrArray        *remarks);
 

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "admin-state.h"
 #include "admin-value.h"
@@ -24,6 +25,7 @@ static const AdminState states[] = {
   { "up", N_("Up"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "ready", N_("Ready"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "passed", N_("Passed"), RUNS, "success", ADMIN_SEVERITY_NONE },
+  { "healthy", N_("Healthy"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "quorate", N_("Has Quorum"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "offline", N_("Offline"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
   { "stopped", N_("Stopped"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
@@ -43,6 +45,7 @@ static const AdminState states[] = {
   { "joining", N_("Joining…"), CHANGES, "accent", ADMIN_SEVERITY_NONE },
   { "paused", N_("Paused"), PAUSED, "warning", ADMIN_SEVERITY_WARNING },
   { "draining", N_("Draining…"), PAUSED, "warning", ADMIN_SEVERITY_WARNING },
+  { "drained", N_("Drained"), PAUSED, "warning", ADMIN_SEVERITY_WARNING },
   { "unavailable", N_("Unavailable"), UNKNOWN, "dim-label", ADMIN_SEVERITY_NONE },
   { "untested", N_("Untested"), UNKNOWN, "dim-label", ADMIN_SEVERITY_NONE },
   { "info", N_("Information"), TELLS, "dim-label", ADMIN_SEVERITY_NONE },
@@ -77,25 +80,12 @@ has_text (ClusterObject *object,
   return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) && *g_variant_get_string (value, NULL) != '\0';
 }
 
-/**
- * admin_state_source:
- * @object: an object of any kind
- *
- * Returns: (transfer none): the object whose properties say its state: the quorum of a cluster, @object itself else
- */
-ClusterObject *
-admin_state_source (ClusterObject *object)
-{
-  ClusterClient *client = CLUSTER_IS_CLUSTER (object) ? cluster_object_get_client (object) : NULL;
-  ClusterQuorum *quorum = client != NULL ? cluster_client_get_quorum (client) : NULL;
-
-  return quorum != NULL ? CLUSTER_OBJECT (quorum) : object;
-}
-
 static const AdminState *
 state_of_cluster (ClusterObject *object)
 {
-  g_autoptr(GVariant) quorate = cluster_object_get_value (admin_state_source (object), "Quorate");
+  ClusterClient *client = cluster_object_get_client (object);
+  ClusterQuorum *quorum = client != NULL ? cluster_client_get_quorum (client) : NULL;
+  g_autoptr(GVariant) quorate = quorum != NULL ? cluster_object_get_value (CLUSTER_OBJECT (quorum), "Quorate") : NULL;
 
   if (quorate == NULL)
     return admin_state_find ("unknown");
@@ -117,16 +107,14 @@ admin_state_of (ClusterObject *object)
     return state_of_cluster (object);
   if (CLUSTER_IS_RESOURCE_TYPE (object))
     return admin_state_find (has_text (object, "Problem") ? "unusable" : has_text (object, "Class") ? "ready" : "absent");
-  if (CLUSTER_IS_NODE (object))
-    {
-      g_autoptr(GVariant) drain = cluster_object_get_value (object, "Drain");
-
-      if (drain != NULL && g_str_equal (g_variant_get_string (drain, NULL), "draining"))
-        return admin_state_find ("draining");
-    }
+  /* The drain of a node that has since been lost or shut down no longer matters. */
+  if (CLUSTER_IS_NODE (object) && admin_value_is (object, "State", "paused") && admin_value_is (object, "Drain", "draining"))
+    return admin_state_find ("draining");
+  if (CLUSTER_IS_NODE (object) && admin_value_is (object, "State", "paused") && admin_value_is (object, "Drain", "drained"))
+    return admin_state_find ("drained");
   state = cluster_object_get_value (object, "State");
-  /* A fence device is tested by and by. */
-  if (CLUSTER_IS_FENCE_DEVICE (object) && state != NULL && g_str_equal (g_variant_get_string (state, NULL), "unknown"))
+  /* Tests of fence devices run periodically, and their past results are not recorded. */
+  if (CLUSTER_IS_FENCE_DEVICE (object) && (state == NULL || admin_value_is (object, "State", "unknown")))
     return admin_state_find ("untested");
   return admin_state_find (state != NULL ? g_variant_get_string (state, NULL) : NULL);
 }
@@ -156,8 +144,11 @@ admin_state_describe (ClusterObject *object)
   g_autoptr(GVariant) owner = cluster_object_get_value (object, "OwnerNode");
   g_autofree char *name = owner != NULL ? admin_value_of (object, "OwnerNode") : NULL;
 
+  const char *word = admin_state_get_word (state);
+  g_autofree char *bare = g_strndup (word, strlen (word) - (g_str_has_suffix (word, "…") ? strlen ("…") : 0));
+
   if (name == NULL || admin_value_is_nothing (name))
-    return g_strdup (admin_state_get_word (state));
+    return g_strdup (word);
   /* Translators: a state and the node, as in “Online on alpha”. */
-  return g_strdup_printf (_("%s on %s"), admin_state_get_word (state), name);
+  return g_strdup_printf (_("%s on %s"), bare, name);
 }

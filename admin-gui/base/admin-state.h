@@ -39,7 +39,6 @@ typedef struct
 
 const AdminState *admin_state_find     (const char       *name);
 const AdminState *admin_state_of       (ClusterObject    *object);
-ClusterObject    *admin_state_source   (ClusterObject    *object);
 const char       *admin_state_get_word (const AdminState *self);
 char             *admin_state_describe (ClusterObject    *object);
 

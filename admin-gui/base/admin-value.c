@@ -264,3 +264,21 @@ admin_value_is_nothing (const char *text)
 {
   return g_str_equal (text, NOTHING);
 }
+
+/**
+ * admin_value_is:
+ * @object: an object
+ * @name: name of a property on the bus
+ * @text: a value as on the bus
+ *
+ * Returns: whether the property is that string
+ */
+gboolean
+admin_value_is (ClusterObject *object,
+                const char    *name,
+                const char    *text)
+{
+  g_autoptr(GVariant) value = cluster_object_get_value (object, name);
+
+  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) && g_str_equal (g_variant_get_string (value, NULL), text);
+}

@@ -21,6 +21,16 @@ static const struct
   { "offline", N_("Take %s offline on %s") },
 };
 
+static gboolean
+is_measured (GVariant   *plan,
+             const char *group)
+{
+  g_autoptr(GVariant) value = g_variant_lookup_value (plan, "unmeasured", G_VARIANT_TYPE_STRING_ARRAY);
+  g_autofree const char **names = value != NULL ? g_variant_get_strv (value, NULL) : NULL;
+
+  return names == NULL || (group != NULL ? !g_strv_contains (names, group) : names[0] == NULL);
+}
+
 static char *
 format_step (const char *action,
              const char *name,
@@ -88,6 +98,22 @@ find_places (GVariant      *plan,
   return places;
 }
 
+/**
+ * admin_plan_dup_time:
+ * @plan: an `a{sv}` as org.cluster.Cluster.Plan answers
+ * @group: (nullable): name of a group; %NULL for the whole plan
+ * @duration_ms: the plan's estimate for it
+ *
+ * Returns: (transfer full): the estimate in words, or that it is unknown because a step has never been timed
+ */
+char *
+admin_plan_dup_time (GVariant   *plan,
+                     const char *group,
+                     guint       duration_ms)
+{
+  return is_measured (plan, group) ? admin_duration_format (duration_ms) : g_strdup (_("unknown (not measured yet)"));
+}
+
 /* What becomes of each group: first of those that are interrupted, then of those that only start. */
 static void
 add_effects (AdminPlan  *self,
@@ -104,7 +130,7 @@ add_effects (AdminPlan  *self,
       g_autofree char *time = NULL, *place = NULL;
 
       g_variant_get_child (groups, i, "{&su}", &name, &duration_ms);
-      time = admin_duration_format (duration_ms);
+      time = admin_plan_dup_time (plan, name, duration_ms);
       place = g_strdup (g_hash_table_lookup (places, name));
       g_hash_table_remove (places, name);
       g_ptr_array_add (self->effects, duration_ms == G_MAXUINT32
@@ -115,6 +141,23 @@ add_effects (AdminPlan  *self,
   g_hash_table_iter_init (&iter, places);
   while (g_hash_table_iter_next (&iter, (gpointer *) &name, (gpointer *) &node))
     g_ptr_array_add (self->effects, g_strdup_printf (_("“%s” will run on %s."), name, node));
+}
+
+/* A group that no node can take has no steps. */
+static void
+add_stranded (AdminPlan *self,
+              GVariant  *plan)
+{
+  g_autoptr(GVariant) moves = g_variant_lookup_value (plan, "moves", G_VARIANT_TYPE ("aa{sv}"));
+
+  for (gsize i = 0; moves != NULL && i < g_variant_n_children (moves); i++)
+    {
+      g_autoptr(GVariant) move = g_variant_get_child_value (moves, i);
+      const char *name, *to;
+
+      if (g_variant_lookup (move, "name", "&s", &name) && g_variant_lookup (move, "to", "&s", &to) && *to == '\0')
+        g_ptr_array_add (self->warnings, g_strdup_printf (_("“%s” will have no node to run on."), name));
+    }
 }
 
 static void
@@ -150,8 +193,10 @@ admin_plan_new (GVariant      *plan,
   self->effects = g_ptr_array_new_with_free_func (g_free);
   self->warnings = g_ptr_array_new_with_free_func (g_free);
   g_variant_lookup (plan, "duration-ms", "u", &self->duration_ms);
+  self->is_measured = is_measured (plan, NULL);
   add_steps (self, plan);
   add_effects (self, plan, places);
+  add_stranded (self, plan);
   add_changes (self, plan, client);
   for (gsize i = 0; warnings != NULL && i < g_variant_n_children (warnings); i++)
     {

@@ -12,6 +12,7 @@ G_BEGIN_DECLS
  * @effects: (element-type utf8): what clients notice, and where things run afterwards: sentences
  * @warnings: (element-type utf8): what speaks against it
  * @changes: (element-type AdminDifference): what will be different in the configuration, when only that is changed
+ * @is_measured: whether every step has been timed before; else @duration_ms is only a lower bound
  * @duration_ms: how long all of it takes; 0: not told
  *
  * What a change would do, in words.
@@ -24,11 +25,16 @@ typedef struct
   GPtrArray *warnings;
   GPtrArray *changes;
   guint duration_ms;
+  gboolean is_measured;
 } AdminPlan;
 
 AdminPlan *admin_plan_new  (GVariant      *plan,
                             ClusterClient *client);
 void       admin_plan_free (AdminPlan     *self);
+char      *admin_plan_dup_time (GVariant   *plan,
+                                const char *group,
+                                guint       duration_ms);
+
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (AdminPlan, admin_plan_free)
 
 G_END_DECLS

@@ -76,6 +76,7 @@ admin_connection_take_client (AdminConnection *self,
   g_set_object (&self->client, client);
   g_signal_connect_swapped (client, "object-changed", G_CALLBACK (object_changed_cb), self);
   g_signal_connect_swapped (client, "object-added", G_CALLBACK (object_changed_cb), self);
+  g_signal_connect_swapped (client, "object-removed", G_CALLBACK (object_changed_cb), self);
   if (self->past == NULL)
     show_client (self);
   g_object_notify_by_pspec (G_OBJECT (self), specs[PROP_LIVE_CLIENT]);

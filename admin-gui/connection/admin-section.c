@@ -28,7 +28,7 @@ static const SectionKind kinds[] = {
   { "resource-types", N_("Resource Types"), "admin-type-symbolic", cluster_client_get_resource_types, TRUE, FALSE },
   { "networks", N_("Networks"), "admin-network-symbolic", cluster_client_get_networks, TRUE, FALSE },
   { "network-interfaces", N_("Network Interfaces"), "admin-interface-symbolic", cluster_client_get_network_interfaces, FALSE, FALSE },
-  { "fence-devices", N_("Fence Devices"), "admin-fence-symbolic", cluster_client_get_fence_devices, FALSE, FALSE },
+  { "fence-devices", N_("Fence Devices"), "admin-fence-symbolic", cluster_client_get_fence_devices, TRUE, FALSE },
   { "events", N_("Events"), "admin-event-symbolic", NULL, FALSE, FALSE },
   { "history", N_("Configuration History"), "admin-history-symbolic", NULL, FALSE, FALSE },
   { "quorum", N_("Quorum"), "admin-quorum-symbolic", NULL, FALSE, FALSE },
@@ -170,4 +170,16 @@ gboolean
 admin_section_is_open (AdminSection *self)
 {
   return self->kind->is_open;
+}
+
+/**
+ * admin_section_get_nth_title:
+ * @position: a position in the tree, from 0
+ *
+ * Returns: (transfer none) (nullable): the title of that section; %NULL after the last
+ */
+const char *
+admin_section_get_nth_title (guint position)
+{
+  return position < G_N_ELEMENTS (kinds) ? _(kinds[position].title) : NULL;
 }

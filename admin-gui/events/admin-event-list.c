@@ -22,6 +22,7 @@ struct _AdminEventList
   GPtrArray *events;         /* (owned) (element-type ClusterEvent): oldest first, so that a new one is cheap */
   GCancellable *asking;      /* (owned) (nullable): while the service is asked for older ones */
   gboolean is_complete;
+  gboolean omits_resources;  /* the service cannot list the earlier events of a group's resources */
   gboolean is_old;           /* whether the next answer takes the place of all that is there */
   char *problem;             /* (owned) (nullable): why they could not be read */
 };
@@ -81,12 +82,23 @@ rank (const char *severity)
   return 0;
 }
 
+/* The events of a group include those of its resources. */
+static gboolean
+concerns (AdminEventList *self,
+          const char     *path)
+{
+  ClusterObject *object = path != NULL ? cluster_client_get_object (self->client, path) : NULL;
+  ClusterGroup *group = CLUSTER_IS_RESOURCE_OBJECT (object) ? cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (object)) : NULL;
+
+  return g_strcmp0 (self->path, path) == 0 || (group != NULL && g_str_equal (self->path, cluster_object_get_path (CLUSTER_OBJECT (group))));
+}
+
 static gboolean
 is_wanted (AdminEventList *self,
            ClusterEvent   *event)
 {
   return rank (cluster_event_get_severity (event)) >= rank (self->severity)
-         && (self->path == NULL || g_strcmp0 (self->path, cluster_event_get_object_path (event)) == 0);
+         && (self->path == NULL || concerns (self, cluster_event_get_object_path (event)));
 }
 
 static void
@@ -163,6 +175,13 @@ got_events_cb (GObject      *source,
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
     return;
   g_clear_object (&self->asking);
+  /* Version 0.1 refuses the filter `objects`, and later versions refuse a long list. */
+  if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT) && !self->omits_resources && self->client != NULL)
+    {
+      self->omits_resources = TRUE;
+      admin_event_list_load_older (self);
+      return;
+    }
   g_free (self->problem);
   self->problem = error != NULL ? g_strdup (error->message) : NULL;
   if (self->is_old)
@@ -306,6 +325,8 @@ admin_event_list_set_severity (AdminEventList *self,
 void
 admin_event_list_load_older (AdminEventList *self)
 {
+  ClusterObject *object = self->path != NULL ? cluster_client_get_object (self->client, self->path) : NULL;
+  g_autoptr(GVariant) resources = CLUSTER_IS_GROUP (object) ? cluster_object_get_value (object, "Resources") : NULL;
   GVariantDict filter;
 
   if (self->is_complete || self->asking != NULL)
@@ -315,6 +336,8 @@ admin_event_list_load_older (AdminEventList *self)
   g_variant_dict_insert (&filter, "severity", "s", self->severity);
   if (self->path != NULL)
     g_variant_dict_insert (&filter, "object", "o", self->path);
+  if (resources != NULL && !self->omits_resources)
+    g_variant_dict_insert_value (&filter, "objects", resources);
   if (self->events->len > 0 && !self->is_old)
     g_variant_dict_insert (&filter, "before", "t", cluster_event_get_id (self->events->pdata[0]));
   self->asking = g_cancellable_new ();

@@ -103,7 +103,8 @@ show_advice (AdminExplanation *self)
   add_text (self->advice, _("Suggested Actions"), "heading");
   for (guint i = 0; advice != NULL && advice[i] != NULL; i++)
     add_text (self->advice, advice[i], NULL);
-  gtk_widget_set_visible (self->advice, advice != NULL && advice[0] != NULL);
+  /* The overview has a button for each of the cluster's commands. */
+  gtk_widget_set_visible (self->advice, advice != NULL && advice[0] != NULL && !CLUSTER_IS_CLUSTER (self->object));
 }
 
 static void

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-explanation.h"
 #include "admin-inspector-pane.h"
 #include "admin-inspector.h"
 #include "admin-settings.h"
@@ -13,7 +14,7 @@
  * AdminInspectorPane:
  *
  * A page, and the inspector of what is selected on it: beside the page where there is room for both, and then as people left it last; else over it, and
- * only when asked for. An inspector that is not seen does not exist, and so asks nothing.
+ * only when asked for. It is hidden when it has nothing to say. An inspector that is not seen does not exist, and so asks nothing.
  */
 struct _AdminInspectorPane
 {
@@ -37,20 +38,9 @@ struct _AdminInspectorPane
 /* Rows that an arrow key runs through are not inspected. */
 #define DELAY_MS 80
 
+static guint subject_signal;
+
 G_DEFINE_FINAL_TYPE (AdminInspectorPane, admin_inspector_pane, ADW_TYPE_BIN)
-
-static GtkWidget *
-new_status (guint n_selected)
-{
-  g_autofree char *title = n_selected > 1 ? g_strdup_printf (_("Selected: %u"), n_selected) : g_strdup (_("Nothing Selected"));
-  GtkWidget *status = g_object_new (ADW_TYPE_STATUS_PAGE, "icon-name", "admin-details-symbolic", "title", title,
-                                    "description", _("Select an item to see its details."), NULL);
-
-  gtk_widget_add_css_class (status, "compact");
-  gtk_widget_add_css_class (status, "dim-label");
-  admin_accessible_set_name (gtk_widget_get_first_child (status), _("Inspector"));
-  return status;
-}
 
 static gboolean
 page_has_details (AdminInspectorPane *self,
@@ -71,24 +61,37 @@ take_focus (AdminInspectorPane *self)
     self->wants_focus = FALSE;
 }
 
+/* Returns: (transfer full) (nullable): the selected object, if the inspector can say something about it that the page does not */
+static ClusterObject *
+dup_subject (AdminInspectorPane *self)
+{
+  g_autoptr(ClusterObject) object = g_list_model_get_n_items (self->selection) == 1 ? g_list_model_get_item (self->selection, 0) : NULL;
+  ClusterClient *client = object != NULL ? cluster_object_get_client (object) : NULL;
+
+  if (client == NULL || (page_has_details (self, object) && (!admin_explanation_is_for (object) || cluster_client_get_record_time (client) != 0)))
+    return NULL;
+  return g_steal_pointer (&object);
+}
+
 static void
 update (AdminInspectorPane *self)
 {
-  guint n_selected = g_list_model_get_n_items (self->selection);
-  gboolean is_seen = adw_flap_get_reveal_flap (self->flap) || gtk_widget_get_mapped (self->holder);
-  g_autoptr(ClusterObject) object = is_seen && n_selected == 1 ? g_list_model_get_item (self->selection, 0) : NULL;
+  g_autoptr(ClusterObject) object = dup_subject (self);
   gboolean has_details = object != NULL && !page_has_details (self, object);
 
   g_clear_handle_id (&self->update_id, g_source_remove);
   self->is_new_page = FALSE;
-  if (object != NULL && cluster_object_get_client (object) == NULL)
+  g_signal_emit (self, subject_signal, 0, object != NULL);
+  if (object == NULL || !adw_flap_get_folded (self->flap))
+    adw_flap_set_reveal_flap (self->flap, object != NULL && self->is_wanted);
+  if (!adw_flap_get_reveal_flap (self->flap) && !gtk_widget_get_mapped (self->holder))
     g_clear_object (&object);
   if (object != NULL && object == self->shown && has_details == self->has_details)
     return;
   g_set_object (&self->shown, object);
   self->has_details = has_details;
-  self->wants_focus = is_seen && (self->wants_focus || gtk_widget_get_focus_child (self->holder) != NULL);
-  adw_bin_set_child (ADW_BIN (self->holder), object != NULL ? admin_inspector_new (object, has_details) : is_seen ? new_status (n_selected) : NULL);
+  self->wants_focus = object != NULL && (self->wants_focus || gtk_widget_get_focus_child (self->holder) != NULL);
+  adw_bin_set_child (ADW_BIN (self->holder), object != NULL ? admin_inspector_new (object, has_details) : NULL);
   take_focus (self);
 }
 
@@ -109,11 +112,13 @@ update_soon (AdminInspectorPane *self)
     self->update_id = g_timeout_add (DELAY_MS, update_cb, self);
 }
 
-/* While there is no cluster there is nothing to inspect; and who goes to another page wants to see it. */
+/* Over the page, the inspector stays only until the user goes to another page. */
 static void
 rest (AdminInspectorPane *self)
 {
-  adw_flap_set_reveal_flap (self->flap, self->is_wanted && !adw_flap_get_folded (self->flap) && ADMIN_IS_PAGE (adw_bin_get_child (self->page)));
+  if (adw_flap_get_folded (self->flap))
+    adw_flap_set_reveal_flap (self->flap, FALSE);
+  update_soon (self);
 }
 
 static void
@@ -198,6 +203,12 @@ static void
 admin_inspector_pane_class_init (AdminInspectorPaneClass *klass)
 {
   G_OBJECT_CLASS (klass)->dispose = admin_inspector_pane_dispose;
+
+  /**
+   * AdminInspectorPane::subject-changed:
+   * @has_subject: whether the inspector has anything to say about the selection
+   */
+  subject_signal = g_signal_new ("subject-changed", ADMIN_TYPE_INSPECTOR_PANE, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_BOOLEAN);
 }
 
 static void
@@ -268,6 +279,6 @@ admin_inspector_pane_set_open (AdminInspectorPane *self,
     g_settings_set_boolean (admin_settings_get (), "show-inspector", is_open);
   adw_flap_set_reveal_flap (self->flap, is_open);
   update (self);
-  self->wants_focus = is_open && (takes_focus || is_over);
+  self->wants_focus = adw_flap_get_reveal_flap (self->flap) && (takes_focus || is_over);
   take_focus (self);
 }

@@ -8,10 +8,10 @@
 #include "admin-command-group.h"
 #include "admin-details.h"
 #include "admin-explanation.h"
+#include "admin-health.h"
 #include "admin-inspector.h"
 #include "admin-prospects.h"
 #include "admin-settings.h"
-#include "admin-state.h"
 
 /**
  * AdminInspector:
@@ -109,9 +109,9 @@ news_cb (AdminInspector *self,
 static void
 update (AdminInspector *self)
 {
-  const AdminState *state = admin_state_of (self->object);
-  const AdminAction look = { .command = CLUSTER_IS_GROUP (self->object) || CLUSTER_IS_RESOURCE_OBJECT (self->object) ? "%k explain %o" : "%k show %o" };
-  g_autofree char *described = admin_state_describe (self->object);
+  const AdminState *state = admin_health_get_state (self->object);
+  const AdminAction look = { .command = "%k explain %o" };
+  g_autofree char *described = CLUSTER_IS_CLUSTER (self->object) ? g_strdup (admin_state_get_word (state)) : admin_state_describe (self->object);
   g_autofree char *command = admin_choices_get_command (&(AdminChoices) { 0 }, &look, self->object);
 
   gtk_label_set_text (GTK_LABEL (self->name), cluster_object_get_name (self->object));
@@ -211,15 +211,13 @@ admin_inspector_new (ClusterObject *object,
     add_reasons (self, client);
   if (has_details)
     admin_details_add (ADW_PREFERENCES_PAGE (self), object);
-  if (is_now && admin_settings_get_on ("show-commands", TRUE))
+  if (is_now && (CLUSTER_IS_GROUP (object) || CLUSTER_IS_RESOURCE_OBJECT (object)) && admin_settings_get_on ("show-commands", TRUE))
     {
       self->command = add (self, admin_command_group_new ());
       /* The access keys of the window are those of its page. */
       gtk_button_set_label (GTK_BUTTON (adw_preferences_group_get_header_suffix (ADW_PREFERENCES_GROUP (self->command))), _("Copy"));
     }
-  g_signal_connect_object (object, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
-  if (admin_state_source (object) != object)
-    g_signal_connect_object (admin_state_source (object), "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (admin_health_get_source (object), "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   update (self);
   return GTK_WIDGET (self);
 }

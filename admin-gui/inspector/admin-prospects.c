@@ -4,7 +4,8 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
-#include "admin-duration.h"
+#include "admin-nodes.h"
+#include "admin-plan.h"
 #include "admin-prospects.h"
 
 /**
@@ -39,7 +40,7 @@ describe (GVariant *reply)
 
   g_variant_lookup (plan, "duration-ms", "u", &duration_ms);
   g_variant_lookup (plan, "warnings", "^a&s", &warnings);
-  time = admin_duration_format (duration_ms);
+  time = admin_plan_dup_time (plan, NULL, duration_ms);
   g_string_printf (text, _("Estimated move time: %s"), time);
   for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
     g_string_append_printf (text, "\n%s", warnings[i]);
@@ -150,12 +151,10 @@ GtkWidget *
 admin_prospects_new (ClusterGroup *group)
 {
   AdminProspects *self = g_object_new (ADMIN_TYPE_PROSPECTS, NULL);
-  GListModel *nodes = cluster_client_get_nodes (cluster_object_get_client (CLUSTER_OBJECT (group)));
-  GtkStringSorter *by_name = gtk_string_sorter_new (gtk_property_expression_new (CLUSTER_TYPE_OBJECT, NULL, "name"));
-  g_autoptr(GtkSortListModel) sorted = gtk_sort_list_model_new (g_object_ref (nodes), GTK_SORTER (by_name));
+  GListModel *nodes = admin_nodes_by_name (cluster_object_get_client (CLUSTER_OBJECT (group)));
 
   self->group = g_object_ref (group);
-  gtk_list_box_bind_model (GTK_LIST_BOX (self->list), G_LIST_MODEL (sorted), create_row_cb, NULL, NULL);
+  gtk_list_box_bind_model (GTK_LIST_BOX (self->list), nodes, create_row_cb, NULL, NULL);
   hide_owner (self);
   return GTK_WIDGET (self);
 }

@@ -5,8 +5,9 @@
 
 #include "admin-accessible.h"
 #include "admin-board.h"
+#include "admin-health.h"
 #include "admin-overview.h"
-#include "admin-problems.h"
+#include "admin-problem-row.h"
 #include "admin-remark-list.h"
 #include "admin-summary.h"
 
@@ -25,7 +26,6 @@ struct _AdminOverview
 
   ClusterClient *client;   /* (owned) */
   GtkWidget *box;
-  GtkWidget *well;
   GtkWidget *board;
   GtkWidget *list;
   GListStore *problems;    /* (owned) (element-type AdminRemark) */
@@ -49,10 +49,9 @@ fill (GListStore *store,
 static void
 update (AdminOverview *self)
 {
-  fill (self->problems, admin_problems_list (self->client));
+  admin_remark_fill (self->problems, admin_health_get_problems (admin_health_of (self->client)));
   fill (self->quorum, admin_summary_of_quorum (self->client));
   fill (self->networks, admin_summary_of_networks (self->client));
-  gtk_widget_set_visible (self->well, g_list_model_get_n_items (G_LIST_MODEL (self->problems)) == 0);
   admin_board_update (ADMIN_BOARD (self->board), self->is_all_touched ? NULL : self->touched);
   admin_board_update (ADMIN_BOARD (self->list), self->is_all_touched ? NULL : self->touched);
   self->is_all_touched = FALSE;
@@ -83,13 +82,15 @@ object_changed_cb (AdminOverview      *self,
                    ClusterObject      *object,
                    const char * const *properties)
 {
+  static const char *const of_columns[] = { "Name", "CanHost", "State", "Drain", "PossibleOwners" };
   ClusterGroup *group = CLUSTER_IS_GROUP (object) ? CLUSTER_GROUP (object) : NULL;
 
   if (CLUSTER_IS_RESOURCE_OBJECT (object) && g_strv_contains (properties, "PossibleOwners"))
     group = cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (object));
   if (group != NULL)
     g_hash_table_add (self->touched, g_object_ref (group));
-  self->is_all_touched |= CLUSTER_IS_NODE (object) && (g_strv_contains (properties, "Name") || g_strv_contains (properties, "CanHost"));
+  for (guint i = 0; i < G_N_ELEMENTS (of_columns); i++)
+    self->is_all_touched |= (CLUSTER_IS_NODE (object) || CLUSTER_IS_RESOURCE_TYPE (object)) && g_strv_contains (properties, of_columns[i]);
   queue_update (self);
 }
 
@@ -154,27 +155,15 @@ add_part (AdminOverview *self,
 
 static GListStore *
 add_remarks (AdminOverview *self,
-             const char    *title)
+             const char    *title,
+             gboolean       are_problems)
 {
   GListStore *remarks = g_list_store_new (ADMIN_TYPE_REMARK);
-  GtkWidget *part = add_part (self, title, admin_remark_list_new (remarks, title));
+  GtkWidget *part = add_part (self, title, are_problems ? admin_problem_list_new (remarks) : admin_remark_list_new (remarks, title));
 
   g_signal_connect_object (remarks, "items-changed", G_CALLBACK (show_when_filled_cb), part, 0);
   gtk_widget_set_visible (part, FALSE);
   return remarks;
-}
-
-static void
-add_well (AdminOverview *self)
-{
-  GtkWidget *image = gtk_image_new_from_icon_name ("admin-state-runs-symbolic"), *label = gtk_label_new (_("The cluster is healthy"));
-
-  self->well = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
-  gtk_widget_add_css_class (image, "success");
-  gtk_widget_add_css_class (label, "heading");
-  gtk_box_append (GTK_BOX (self->well), image);
-  gtk_box_append (GTK_BOX (self->well), label);
-  gtk_box_append (GTK_BOX (self->box), self->well);
 }
 
 /* The first that there is room for is shown. */
@@ -223,11 +212,10 @@ admin_overview_new (AdminPage *page)
   static const char *const signals[] = { "object-added", "object-removed", "ready" };
 
   self->client = g_object_ref (admin_page_get_client (page));
-  add_well (self);
-  self->problems = add_remarks (self, _("Problems"));
+  self->problems = add_remarks (self, _("Problems"), TRUE);
   add_boards (self);
-  self->quorum = add_remarks (self, _("Quorum"));
-  self->networks = add_remarks (self, _("Networks"));
+  self->quorum = add_remarks (self, _("Quorum"), FALSE);
+  self->networks = add_remarks (self, _("Networks"), FALSE);
   for (guint i = 0; i < G_N_ELEMENTS (signals); i++)
     g_signal_connect_object (self->client, signals[i], G_CALLBACK (objects_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->client, "object-changed", G_CALLBACK (object_changed_cb), self, G_CONNECT_SWAPPED);

@@ -5,6 +5,7 @@
 
 #include "admin-accessible.h"
 #include "admin-action-state.h"
+#include "admin-nodes.h"
 #include "admin-quorum-page.h"
 #include "admin-remark-list.h"
 #include "admin-summary.h"
@@ -63,7 +64,7 @@ create_voter_cb (gpointer item,
 static void
 update_voters (AdminQuorumPage *self)
 {
-  gboolean are_several = g_list_model_get_n_items (cluster_client_get_nodes (self->client)) > 1;
+  gboolean are_several = g_list_model_get_n_items (admin_nodes_by_name (self->client)) > 1;
 
   for (GtkWidget *row = gtk_widget_get_first_child (self->voters); row != NULL; row = gtk_widget_get_next_sibling (row))
     {
@@ -242,7 +243,7 @@ admin_quorum_page_constructed (GObject *object)
   self->what_if = admin_what_if_new (self->client);
   add_part (self, _("Simulate Node Failures"), self->what_if);
   self->voters = new_list (_("Votes"));
-  gtk_list_box_bind_model (GTK_LIST_BOX (self->voters), cluster_client_get_nodes (self->client), create_voter_cb, NULL, NULL);
+  gtk_list_box_bind_model (GTK_LIST_BOX (self->voters), admin_nodes_by_name (self->client), create_voter_cb, NULL, NULL);
   add_part (self, _("Votes"), self->voters);
   add_witness (self);
   for (guint i = 0; i < G_N_ELEMENTS (signals); i++)

@@ -149,7 +149,7 @@ show_seat (AdminSeatButton *self)
   g_autofree char *spoken = g_strdup_printf (_("%s on %s: %s"), cluster_object_get_name (CLUSTER_OBJECT (self->group)),
                                              cluster_object_get_name (CLUSTER_OBJECT (self->node)), text);
 
-  show_state (self, seat.state);
+  show_state (self, seat.kind == ADMIN_SEAT_TAKEN ? seat.state : NULL);
   gtk_label_set_text (GTK_LABEL (self->label), text);
   admin_accessible_set_name (GTK_WIDGET (self), spoken);
   if (seat.kind == ADMIN_SEAT_TAKEN)

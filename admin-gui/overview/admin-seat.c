@@ -27,19 +27,34 @@ find_path (ClusterObject *object,
   return 0;
 }
 
-/* Where its type is installed is known of the node that answers only, and says nothing of the others. */
 static gboolean
-may_run_resource (ClusterObject *resource,
-                  ClusterNode   *node)
+is_possible_owner (ClusterObject *object,
+                   ClusterNode   *node)
 {
   gboolean is_empty;
 
-  return find_path (resource, "PossibleOwners", cluster_object_get_path (CLUSTER_OBJECT (node)), &is_empty) > 0 || is_empty;
+  return find_path (object, "PossibleOwners", cluster_object_get_path (CLUSTER_OBJECT (node)), &is_empty) > 0 || is_empty;
+}
+
+/* Where modules were installed in the past is not recorded. */
+static gboolean
+lacks_module (ClusterObject *resource,
+              ClusterNode   *node)
+{
+  ClusterClient *client = cluster_object_get_client (resource);
+  g_autoptr(GVariant) name = cluster_object_get_value (resource, "Type");
+  ClusterResourceType *type = name != NULL ? cluster_client_find_resource_type (client, g_variant_get_string (name, NULL)) : NULL;
+  g_autoptr(GVariant) owners = type != NULL ? cluster_object_get_value (CLUSTER_OBJECT (type), "PossibleOwners") : NULL;
+  gboolean is_empty;
+
+  return owners != NULL && cluster_client_get_record_time (client) == 0
+         && find_path (CLUSTER_OBJECT (type), "PossibleOwners", cluster_object_get_path (CLUSTER_OBJECT (node)), &is_empty) == 0;
 }
 
 static gboolean
 may_run (ClusterGroup *group,
-         ClusterNode  *node)
+         ClusterNode  *node,
+         gboolean     *is_module_missing)
 {
   ClusterClient *client = cluster_object_get_client (CLUSTER_OBJECT (group));
   g_autoptr(GVariant) can_host = cluster_object_get_value (CLUSTER_OBJECT (node), "CanHost");
@@ -54,8 +69,9 @@ may_run (ClusterGroup *group,
 
       g_variant_get_child (resources, i, "&o", &path);
       resource = cluster_client_get_object (client, path);
-      if (resource != NULL && !may_run_resource (resource, node))
+      if (resource != NULL && !is_possible_owner (resource, node))
         return FALSE;
+      *is_module_missing = *is_module_missing || (resource != NULL && lacks_module (resource, node));
     }
   return TRUE;
 }
@@ -72,7 +88,8 @@ admin_seat_of (ClusterGroup *group,
                ClusterNode  *node)
 {
   AdminSeat seat = { ADMIN_SEAT_NEVER, 0, NULL };
-  gboolean is_empty;
+  const AdminState *node_state = admin_state_of (CLUSTER_OBJECT (node));
+  gboolean is_empty, is_module_missing = FALSE;
 
   seat.choice = find_path (CLUSTER_OBJECT (group), "PreferredOwners", cluster_object_get_path (CLUSTER_OBJECT (node)), &is_empty);
   if (cluster_group_get_owner (group) == node)
@@ -80,7 +97,14 @@ admin_seat_of (ClusterGroup *group,
       seat.kind = ADMIN_SEAT_TAKEN;
       seat.state = admin_state_of (CLUSTER_OBJECT (group));
     }
-  else if (may_run (group, node))
+  else if (!may_run (group, node, &is_module_missing))
+    seat.kind = ADMIN_SEAT_NEVER;
+  else if (!g_str_equal (node_state->name, "up") || is_module_missing)
+    {
+      seat.kind = ADMIN_SEAT_UNAVAILABLE;
+      seat.state = g_str_equal (node_state->name, "up") ? admin_state_find ("absent") : node_state;
+    }
+  else
     seat.kind = seat.choice > 0 ? ADMIN_SEAT_PREFERRED : ADMIN_SEAT_POSSIBLE;
   return seat;
 }
@@ -98,6 +122,9 @@ admin_seat_dup_text (const AdminSeat *self)
     {
     case ADMIN_SEAT_TAKEN:
       return g_strdup (admin_state_get_word (self->state));
+    case ADMIN_SEAT_UNAVAILABLE:
+      /* Translators: %s is the state of a node, as in “Node Paused” */
+      return g_str_equal (self->state->name, "absent") ? g_strdup (_("Module Missing")) : g_strdup_printf (_("Node %s"), admin_state_get_word (self->state));
     case ADMIN_SEAT_PREFERRED:
       /* Translators: of the nodes where a group should rather run, this is the first, second, … */
       return g_strdup_printf (_("Preferred (#%u)"), self->choice);

@@ -8,6 +8,7 @@ G_BEGIN_DECLS
 /**
  * AdminSeatKind:
  * @ADMIN_SEAT_NEVER: the group cannot run there
+ * @ADMIN_SEAT_UNAVAILABLE: it is allowed there, but the node is down, paused or lacks a module
  * @ADMIN_SEAT_POSSIBLE: it may run there
  * @ADMIN_SEAT_PREFERRED: it would rather run there
  * @ADMIN_SEAT_TAKEN: the node owns it
@@ -15,6 +16,7 @@ G_BEGIN_DECLS
 typedef enum
 {
   ADMIN_SEAT_NEVER,
+  ADMIN_SEAT_UNAVAILABLE,
   ADMIN_SEAT_POSSIBLE,
   ADMIN_SEAT_PREFERRED,
   ADMIN_SEAT_TAKEN,
@@ -24,7 +26,7 @@ typedef enum
  * AdminSeat:
  * @kind: what the node is to the group
  * @choice: its place among the preferred nodes, from 1; 0 when it has none
- * @state: (nullable): that of the group, on the node that owns it
+ * @state: (nullable): that of the group on its owner, or the state that makes the node unavailable
  *
  * What a node is to a group: a cell of the board that shows who runs what.
  */

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-nodes.h"
 #include "admin-state.h"
 #include "admin-votes.h"
 #include "admin-what-if.h"
@@ -231,7 +232,7 @@ has_same_nodes (AdminWhatIf *self,
 void
 admin_what_if_update (AdminWhatIf *self)
 {
-  GListModel *nodes = cluster_client_get_nodes (self->client);
+  GListModel *nodes = admin_nodes_by_name (self->client);
   GtkWidget *child;
 
   if (!has_same_nodes (self, nodes))

@@ -75,9 +75,20 @@ admin_fact_row_class_init (AdminFactRowClass *klass)
   G_OBJECT_CLASS (klass)->finalize = admin_fact_row_finalize;
 }
 
+/* The value gives way: a word of the title is never broken. */
+static void
+keep_words_whole (GtkWidget *widget)
+{
+  if (GTK_IS_LABEL (widget))
+    gtk_label_set_wrap_mode (GTK_LABEL (widget), PANGO_WRAP_WORD);
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL; child = gtk_widget_get_next_sibling (child))
+    keep_words_whole (child);
+}
+
 static void
 admin_fact_row_init (AdminFactRow *self)
 {
+  keep_words_whole (GTK_WIDGET (self));
   self->value = gtk_label_new (NULL);
   gtk_label_set_wrap (GTK_LABEL (self->value), TRUE);
   gtk_label_set_wrap_mode (GTK_LABEL (self->value), PANGO_WRAP_WORD_CHAR);

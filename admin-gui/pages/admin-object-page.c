@@ -4,14 +4,14 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-action-buttons.h"
+#include "admin-add-buttons.h"
 #include "admin-dependency-view.h"
 #include "admin-event-view.h"
 #include "admin-extension-status.h"
+#include "admin-health.h"
 #include "admin-history-view.h"
 #include "admin-object-page.h"
-#include "admin-state.h"
 #include "admin-table.h"
-#include "admin-value.h"
 #include "admin-views.h"
 
 /**
@@ -31,29 +31,14 @@ struct _AdminObjectPage
 
 G_DEFINE_FINAL_TYPE (AdminObjectPage, admin_object_page, ADMIN_TYPE_PAGE)
 
-static char *
-dup_reason (ClusterObject *object)
-{
-  static const char *const properties[] = { "Reason", "Problem", "StatusInformation" };
-
-  for (guint i = 0; i < G_N_ELEMENTS (properties); i++)
-    {
-      g_autofree char *text = admin_value_of (object, properties[i]);
-
-      if (!admin_value_is_nothing (text))
-        return g_steal_pointer (&text);
-    }
-  return NULL;
-}
-
 static void
 update (AdminObjectPage *self)
 {
   ClusterObject *object = admin_page_get_object (ADMIN_PAGE (self));
-  const AdminState *state = admin_state_of (object);
+  const AdminState *state = admin_health_get_state (object);
   const char *classes[] = { state->style, NULL };
-  g_autofree char *reason = dup_reason (object);
-  g_autofree char *described = admin_state_describe (object);
+  g_autofree char *reason = admin_health_dup_details (object);
+  g_autofree char *described = admin_health_dup_headline (object);
 
   gtk_image_set_from_icon_name (GTK_IMAGE (self->image), state->icon_name);
   gtk_widget_set_css_classes (self->image, classes);
@@ -65,6 +50,7 @@ update (AdminObjectPage *self)
 static GtkWidget *
 build_head (AdminObjectPage *self)
 {
+  ClusterObject *object = admin_page_get_object (ADMIN_PAGE (self));
   GtkWidget *head = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6);
   GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
 
@@ -87,7 +73,7 @@ build_head (AdminObjectPage *self)
   gtk_box_append (GTK_BOX (head), line);
   gtk_box_append (GTK_BOX (head), self->reason);
   admin_extension_status_add (GTK_BOX (head), admin_page_get_object (ADMIN_PAGE (self)));
-  gtk_box_append (GTK_BOX (head), admin_action_buttons_new (admin_page_get_object (ADMIN_PAGE (self))));
+  gtk_box_append (GTK_BOX (head), CLUSTER_IS_CLUSTER (object) ? admin_add_buttons_new ("groups") : admin_action_buttons_new (object));
   gtk_widget_add_css_class (head, "admin-head");
   return head;
 }
@@ -167,13 +153,12 @@ admin_object_page_constructed (GObject *object)
 {
   AdminObjectPage *self = ADMIN_OBJECT_PAGE (object);
   ClusterObject *shown = admin_page_get_object (ADMIN_PAGE (self));
-  ClusterObject *source = admin_state_source (shown);
 
   G_OBJECT_CLASS (admin_object_page_parent_class)->constructed (object);
   build (self);
+  /* A cause may also come from other objects: the resources of a group, or the quorum. */
   g_signal_connect_object (shown, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
-  if (source != shown)
-    g_signal_connect_object (source, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (admin_health_of (admin_page_get_client (ADMIN_PAGE (self))), "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   update (self);
 }
 

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-nodes.h"
 #include "admin-problems.h"
 #include "admin-summary.h"
 #include "admin-wall-column.h"
@@ -99,7 +100,7 @@ add_nodes (AdminWallWindow *self,
            gboolean         need_attention,
            guint            n_shown)
 {
-  GListModel *nodes = cluster_client_get_nodes (self->client);
+  GListModel *nodes = admin_nodes_by_name (self->client);
 
   for (guint i = 0; i < g_list_model_get_n_items (nodes) && n_shown < MAX_NODES; i++)
     {
@@ -117,7 +118,7 @@ add_nodes (AdminWallWindow *self,
 static void
 show_nodes (AdminWallWindow *self)
 {
-  GListModel *nodes = cluster_client_get_nodes (self->client);
+  GListModel *nodes = admin_nodes_by_name (self->client);
   guint n_nodes = g_list_model_get_n_items (nodes), n_more;
   g_autofree char *more = NULL;
 

@@ -35,6 +35,8 @@ static const struct
   { N_("General"), "win.copy-link", "<Control><Shift>L", N_("Copy Link to Current Page") },
   { N_("General"), "win.print", "<Control>P", N_("Print Current Page") },
   { N_("General"), "win.new-application", "<Control>N", N_("New Application") },
+  { N_("General"), "win.add-node", NULL, N_("Add Node") },
+  { N_("General"), "win.compare", NULL, N_("Compare States") },
   { N_("General"), "app.connect", "<Control>O", N_("Connect to a Cluster") },
   { N_("General"), "app.disconnect", NULL, N_("Disconnect from Cluster") },
   { N_("General"), "app.create-cluster", NULL, N_("Create a Cluster") },

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-cause.h"
 #include "admin-column.h"
 #include "admin-state.h"
 #include "admin-value.h"
@@ -124,6 +125,13 @@ admin_column_dup_text (const AdminColumn *self,
 {
   if (g_str_equal (self->property, "State"))
     return g_strdup (admin_state_get_word (admin_state_of (object)));
+  if (g_str_equal (self->property, "Reason"))
+    {
+      char *cause = admin_cause_dup (object);
+
+      if (cause != NULL)
+        return cause;
+    }
   /* There may be thousands. */
   if (g_str_equal (self->property, "Resources"))
     {

@@ -59,8 +59,8 @@ update (AdminComparisonWindow *self)
   remarks = admin_comparison_make (self->clients->pdata[before], self->clients->pdata[after]);
   g_list_store_splice (self->remarks, 0, g_list_model_get_n_items (G_LIST_MODEL (self->remarks)), remarks->pdata, remarks->len);
   gtk_label_set_text (GTK_LABEL (self->nothing), before == after
-                                                   ? _("Choose two states to compare. Open a snapshot from the main "
-                                                       "menu, or select a past time in the event timeline.")
+                                                   ? _("Choose two states to compare. Open a snapshot, "
+                                                       "or select a past time in the event timeline.")
                                                    : _("No differences."));
   show_command (self, before, after);
 }
@@ -162,6 +162,24 @@ build_list (AdminComparisonWindow *self)
   return list;
 }
 
+static const char *
+get_cluster_name (ClusterClient *client)
+{
+  ClusterCluster *cluster = cluster_client_get_cluster (client);
+
+  return cluster != NULL ? cluster_object_get_name (CLUSTER_OBJECT (cluster)) : NULL;
+}
+
+/* Returns: the position of another state of the first cluster, or 0 */
+static guint
+find_same_cluster (AdminComparisonWindow *self)
+{
+  for (guint i = 1; i < self->clients->len; i++)
+    if (g_strcmp0 (get_cluster_name (self->clients->pdata[i]), get_cluster_name (self->clients->pdata[0])) == 0)
+      return i;
+  return 0;
+}
+
 static void
 build (AdminComparisonWindow *self)
 {
@@ -169,7 +187,7 @@ build (AdminComparisonWindow *self)
   GtkWidget *clamp = adw_clamp_new (), *scrolled = gtk_scrolled_window_new (), *choices = adw_preferences_group_new ();
 
   self->before = add_choice (self, choices, _("Before"), 0);
-  self->after = add_choice (self, choices, _("After"), MIN (1, self->clients->len - 1));
+  self->after = add_choice (self, choices, _("After"), find_same_cluster (self));
   gtk_box_append (GTK_BOX (parts), choices);
   gtk_box_append (GTK_BOX (parts), build_list (self));
   self->command = admin_command_group_new ();

@@ -111,6 +111,9 @@ state_then (Past       *self,
 
   if (last != NONE)
     return admin_story_get (self->story, last)->what->after;
+  /* A new resource is offline until its first event, also if that is a failure to start. */
+  if (g_str_has_prefix (path, "/org/cluster/resource/") && next != NONE && admin_story_get_creation (self->story, path) != G_MININT64)
+    return "offline";
   return next != NONE ? admin_story_get (self->story, next)->what->before : state_now (self, path);
 }
 

@@ -253,9 +253,10 @@ admin_replay_bar_init (AdminReplayBar *self)
   self->box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
   gtk_widget_set_layout_manager (self->box, admin_wrap_layout_new (6));
   gtk_widget_add_css_class (self->box, "admin-replay");
-  gtk_box_append (GTK_BOX (self->box), build_words (self));
+  /* The buttons come first, so that they stay in place while the text changes. */
   self->buttons = build_buttons (self);
   gtk_box_append (GTK_BOX (self->box), self->buttons);
+  gtk_box_append (GTK_BOX (self->box), build_words (self));
   gtk_revealer_set_child (GTK_REVEALER (self->revealer), self->box);
   adw_bin_set_child (ADW_BIN (self), self->revealer);
 }

@@ -10,6 +10,7 @@ struct _AdminStory
   GObject parent_instance;
 
   ClusterClient *client;     /* (owned) */
+  GHashTable *creations;       /* (owned): path of an object → gint64, when it was created */
   GArray *moments;           /* (owned) (element-type AdminMoment): in the order of time */
   GPtrArray *texts;          /* (owned) (element-type utf8): paths and names, each once; the first is none */
   GHashTable *numbers;       /* (owned): text, which @texts owns → its number */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <string.h>
+
 #include "admin-story-private.h"
 
 /* Where a story has its moments from: the events, and the revisions of the configuration. */
@@ -160,6 +162,34 @@ admin_story_ask_for_older (AdminStory *self)
 
 /* ---- the configuration ---- */
 
+/* An object is created by the revision that first gives it a name. */
+static void
+take_creations (AdminStory *self,
+                GVariant   *revision,
+                gint64      time_us)
+{
+  g_autoptr(GVariant) changes = g_variant_lookup_value (revision, "changes", G_VARIANT_TYPE ("aa{sv}"));
+
+  for (gsize i = 0; changes != NULL && i < g_variant_n_children (changes); i++)
+    {
+      g_autoptr(GVariant) change = g_variant_get_child_value (changes, i), before = g_variant_lookup_value (change, "before", NULL);
+      g_autofree char *path = NULL;
+      g_auto(GStrv) parts = NULL;
+      const char *key = "";
+
+      g_variant_lookup (change, "key", "&s", &key);
+      if (before != NULL || !g_str_has_suffix (key, "/Name"))
+        continue;
+      /* "/groups/ID/Name" is a key of the object "/org/cluster/group/ID". */
+      parts = g_strsplit (key, "/", -1);
+      if (g_strv_length (parts) != 4 || !g_str_has_suffix (parts[1], "s"))
+        continue;
+      path = g_strdup_printf ("/org/cluster/%.*s/%s", (int) strlen (parts[1]) - 1, parts[1], parts[2]);
+      if (!g_hash_table_contains (self->creations, path))
+        g_hash_table_insert (self->creations, g_steal_pointer (&path), g_memdup2 (&time_us, sizeof time_us));
+    }
+}
+
 static void
 take_revisions (AdminStory *self,
                 GVariant   *revisions)
@@ -174,6 +204,7 @@ take_revisions (AdminStory *self,
       if (number <= self->last_revision)
         continue;
       self->last_revision = number;
+      take_creations (self, revision, (gint64) time_us);
       add_last (self, (AdminMoment) { number, (gint64) time_us, admin_happening_of_change (), admin_story_take_text (self, "/org/cluster/Cluster"), 0, 0 });
     }
 }

@@ -60,6 +60,7 @@ admin_story_finalize (GObject *object)
   g_hash_table_unref (self->numbers);
   g_ptr_array_unref (self->texts);
   g_array_unref (self->moments);
+  g_hash_table_unref (self->creations);
   g_free (self->problem);
   G_OBJECT_CLASS (admin_story_parent_class)->finalize (object);
 }
@@ -87,6 +88,7 @@ admin_story_class_init (AdminStoryClass *klass)
 static void
 admin_story_init (AdminStory *self)
 {
+  self->creations = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->moments = g_array_new (FALSE, FALSE, sizeof (AdminMoment));
   self->texts = g_ptr_array_new_with_free_func (g_free);
   self->numbers = g_hash_table_new (g_str_hash, g_str_equal);
@@ -259,4 +261,20 @@ const char *
 admin_story_get_problem (AdminStory *self)
 {
   return self->problem;
+}
+
+/**
+ * admin_story_get_creation:
+ * @self: a story
+ * @path: of a node, a group or a resource
+ *
+ * Returns: when it was created, in microseconds UTC; %G_MININT64 if that was before the events and revisions that are loaded
+ */
+gint64
+admin_story_get_creation (AdminStory *self,
+                          const char *path)
+{
+  const gint64 *time_us = g_hash_table_lookup (self->creations, path);
+
+  return time_us != NULL && (self->is_complete || *time_us >= self->first_us) ? *time_us : G_MININT64;
 }

@@ -45,6 +45,8 @@ guint              admin_story_take_text   (AdminStory    *self,
 guint              admin_story_get_n_texts (AdminStory    *self);
 const char        *admin_story_get_text    (AdminStory    *self,
                                             guint          number);
+gint64             admin_story_get_creation (AdminStory   *self,
+                                            const char    *path);
 gboolean           admin_story_is_complete (AdminStory    *self);
 const char        *admin_story_get_problem (AdminStory    *self);
 

@@ -353,3 +353,22 @@ admin_timeline_drawing_playhead (const AdminTimelineDrawing *self,
   cairo_close_path (self->cairo);
   cairo_fill (self->cairo);
 }
+
+/**
+ * admin_timeline_drawing_sample:
+ * @self: a drawing, of which only the widget, the cairo context and the width are used
+ * @mark: the mark to draw; %ADMIN_MARK_NONE for the bar of a problem
+ * @height: of the drawing
+ *
+ * Draws a symbol of the legend.
+ */
+void
+admin_timeline_drawing_sample (const AdminTimelineDrawing *self,
+                               AdminMark                   mark,
+                               double                      height)
+{
+  if (mark == ADMIN_MARK_NONE)
+    draw_state (self, admin_state_find ("error"), 0, self->width, height / 2);
+  else
+    draw_mark (self, mark, self->width / 2, height / 2);
+}

@@ -45,6 +45,9 @@ void   admin_timeline_drawing_axis     (const AdminTimelineDrawing *self,
 void   admin_timeline_drawing_track    (const AdminTimelineDrawing *self,
                                         AdminTrack                 *track,
                                         double                      y);
+void   admin_timeline_drawing_sample   (const AdminTimelineDrawing *self,
+                                        AdminMark                   mark,
+                                        double                      height);
 void   admin_timeline_drawing_playhead (const AdminTimelineDrawing *self,
                                         double                      y,
                                         double                      height);

@@ -6,7 +6,9 @@
 #include "admin-accessible.h"
 #include "admin-moment.h"
 #include "admin-timeline-chart.h"
+#include "admin-timeline-drawing.h"
 #include "admin-timeline.h"
+#include "admin-wrap-layout.h"
 
 /* The list below is what most people came for. */
 #define HEIGHT_MAX 300
@@ -113,6 +115,40 @@ build_bar (AdminTimeline *self)
   return bar;
 }
 
+static void
+draw_sample_cb (GtkDrawingArea *area,
+                cairo_t        *cairo,
+                int             width,
+                int             height,
+                gpointer        mark)
+{
+  AdminTimelineDrawing drawing = { .widget = GTK_WIDGET (area), .cairo = cairo, .width = width,
+                                   .is_reversed = gtk_widget_get_direction (GTK_WIDGET (area)) == GTK_TEXT_DIR_RTL };
+
+  admin_timeline_drawing_sample (&drawing, GPOINTER_TO_INT (mark), height);
+}
+
+static GtkWidget *
+build_legend (void)
+{
+  GtkWidget *legend = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
+
+  gtk_widget_set_layout_manager (legend, admin_wrap_layout_new (12));
+  gtk_widget_add_css_class (legend, "admin-event-bar");
+  gtk_widget_add_css_class (legend, "caption");
+  for (int mark = ADMIN_MARK_FAILURE; mark >= ADMIN_MARK_NONE; mark--)
+    {
+      GtkWidget *entry = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4);
+      GtkWidget *sample = g_object_new (GTK_TYPE_DRAWING_AREA, "content-width", 16, "content-height", 16, NULL);
+
+      gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (sample), draw_sample_cb, GINT_TO_POINTER (mark), NULL);
+      gtk_box_append (GTK_BOX (entry), sample);
+      gtk_box_append (GTK_BOX (entry), gtk_label_new (mark == ADMIN_MARK_NONE ? _("Problem") : admin_mark_get_word (mark)));
+      gtk_box_append (GTK_BOX (legend), entry);
+    }
+  return legend;
+}
+
 /* Wherever the focus is while it can be seen. */
 static void
 add_keys (AdminTimeline *self)
@@ -151,6 +187,7 @@ admin_timeline_new (AdminConnection *connection)
   admin_accessible_set_name (scrolled, _("Timeline"));
   gtk_box_append (GTK_BOX (box), build_bar (self));
   gtk_box_append (GTK_BOX (box), scrolled);
+  gtk_box_append (GTK_BOX (box), build_legend ());
   adw_bin_set_child (ADW_BIN (self), box);
   add_keys (self);
   g_signal_connect_object (self->chart, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);

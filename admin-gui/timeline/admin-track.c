@@ -144,6 +144,8 @@ admin_track_cut (AdminTrack *self,
   const AdminStretch *stretches = (const AdminStretch *) (gpointer) self->stretches->data;
   guint n = self->stretches->len;
 
+  if (n > 0)
+    from_us = MAX (from_us, stretches[0].from_us);
   while (n > 0 && from_us < to_us)
     {
       guint found = admin_track_find (self, from_us), i = found != G_MAXUINT ? found : 0;

@@ -14,7 +14,7 @@
 /* A failure says more of what is worth a look than a change that somebody made. */
 #define WEIGHT_FAILURE 3
 
-typedef enum { ONLINE, OFFLINE, FAILED, UNKNOWN, CHANGING, N_WORDS } Word;
+typedef enum { ONLINE, OFFLINE, FAILED, UNKNOWN, CHANGING, ABSENT, N_WORDS } Word;
 
 typedef struct
 {
@@ -28,7 +28,14 @@ typedef struct
 {
   guint group;
   Word word;
+  gboolean is_new;         /* it was created during the story */
 } Resource;
+
+typedef struct
+{
+  gint64 time_us;
+  guint resource;
+} Creation;
 
 typedef enum { ELSEWHERE, NODE, GROUP, RESOURCE } Kind;
 
@@ -45,6 +52,7 @@ typedef struct
   GPtrArray *nodes;      /* (owned) (element-type AdminTrack) */
   GArray *groups;        /* (owned) (element-type Group) */
   GArray *resources;     /* (owned) (element-type Resource) */
+  GArray *creations;       /* (owned) (element-type Creation): those that are still to come, the next one last */
   Place *places;         /* (owned): by the number of an object's path */
 } Tracks;
 
@@ -140,8 +148,13 @@ add_resources (Tracks     *self,
       Resource resource = { GPOINTER_TO_UINT (g_hash_table_lookup (indexes, group)), read_word (admin_state_of (object)->name) };
       guint index = self->resources->len;
 
+      Creation creation = { admin_story_get_creation (self->story, cluster_object_get_path (object)), index };
+
       if (group == NULL)
         continue;
+      resource.is_new = creation.time_us != G_MININT64;
+      if (resource.is_new)
+        g_array_append_val (self->creations, creation);
       put (self, object, RESOURCE, index);
       g_array_append_val (self->resources, resource);
       g_array_append_val (get_group (self, resource.group)->resources, index);
@@ -175,16 +188,32 @@ derive (Group *group)
 
   if (group->resources->len == 0)
     return last->state;
-  return admin_state_find (admin_past_states_derive (group->resources->len, group->counts[ONLINE], group->counts[OFFLINE], group->counts[FAILED],
+  return admin_state_find (admin_past_states_derive (group->resources->len - group->counts[ABSENT], group->counts[ONLINE], group->counts[OFFLINE], group->counts[FAILED],
                                                     group->counts[UNKNOWN]));
+}
+
+static int
+compare_creations (gconstpointer a,
+                   gconstpointer b)
+{
+  const Creation *one = a, *other = b;
+
+  return one->time_us > other->time_us ? -1 : one->time_us < other->time_us;
 }
 
 static void
 begin (Tracks *self)
 {
   go_back (self);
+  g_array_sort (self->creations, compare_creations);
   for (guint i = 0; i < self->resources->len; i++)
-    get_group (self, get_resource (self, i)->group)->counts[get_resource (self, i)->word]++;
+    {
+      Resource *resource = get_resource (self, i);
+
+      if (resource->is_new)
+        resource->word = ABSENT;
+      get_group (self, resource->group)->counts[resource->word]++;
+    }
   for (guint i = 0; i < self->groups->len; i++)
     {
       Group *group = get_group (self, i);
@@ -295,19 +324,40 @@ take (Tracks            *self,
   return group->track;
 }
 
+/* A new resource is offline. */
+static void
+create_until (Tracks *self,
+              gint64  time_us)
+{
+  while (self->creations->len > 0 && g_array_index (self->creations, Creation, self->creations->len - 1).time_us <= time_us)
+    {
+      Creation creation = g_array_index (self->creations, Creation, self->creations->len - 1);
+      Resource *resource = get_resource (self, creation.resource);
+      Group *group = get_group (self, resource->group);
+
+      g_array_set_size (self->creations, self->creations->len - 1);
+      if (resource->word == ABSENT)
+        set_word (self, creation.resource, OFFLINE);
+      note (group->track, creation.time_us, derive (group), group->owner);
+    }
+}
+
 static void
 go_on (Tracks *self)
 {
   for (guint i = 0; i < admin_story_get_length (self->story); i++)
     {
       const AdminMoment *moment = admin_story_get (self->story, i);
-      AdminTrack *track = take (self, moment);
+      AdminTrack *track;
 
+      create_until (self, moment->time_us);
+      track = take (self, moment);
       if (track == NULL || moment->what->mark == ADMIN_MARK_NONE)
         continue;
       g_array_append_val (track->moments, i);
       track->weight += moment->what->mark == ADMIN_MARK_FAILURE ? WEIGHT_FAILURE : 1;
     }
+  create_until (self, G_MAXINT64);
 }
 
 /* ---- the end ---- */
@@ -335,6 +385,27 @@ compare (gconstpointer a,
   return g_utf8_collate (one->title, other->title);
 }
 
+static int
+compare_titles (gconstpointer a,
+                gconstpointer b)
+{
+  return g_utf8_collate ((*(AdminTrack *const *) a)->title, (*(AdminTrack *const *) b)->title);
+}
+
+/* A track begins when its object was created. */
+static void
+trim (gpointer data,
+      gpointer story)
+{
+  AdminTrack *track = data;
+  gint64 created_us = admin_story_get_creation (story, track->path);
+
+  if (created_us == G_MININT64 || track->stretches->len == 0)
+    return;
+  g_array_remove_range (track->stretches, 0, admin_track_find (track, created_us));
+  g_array_index (track->stretches, AdminStretch, 0).from_us = created_us;
+}
+
 static GPtrArray *
 finish (Tracks *self)
 {
@@ -348,10 +419,13 @@ finish (Tracks *self)
       g_array_unref (get_group (self, i)->resources);
     }
   g_ptr_array_sort (groups, compare);
+  g_ptr_array_sort (self->nodes, compare_titles);
   if (self->cluster != NULL)
     g_ptr_array_add (tracks, self->cluster);
   g_ptr_array_extend (tracks, self->nodes, NULL, NULL);
   g_ptr_array_extend (tracks, groups, NULL, NULL);
+  g_ptr_array_foreach (tracks, trim, self->story);
+  g_array_unref (self->creations);
   g_ptr_array_unref (self->nodes);
   g_array_unref (self->groups);
   g_array_unref (self->resources);
@@ -395,6 +469,7 @@ admin_tracks_make (AdminStory *story)
   self.nodes = g_ptr_array_new ();
   self.groups = g_array_new (FALSE, FALSE, sizeof (Group));
   self.resources = g_array_new (FALSE, FALSE, sizeof (Resource));
+  self.creations = g_array_new (FALSE, FALSE, sizeof (Creation));
   self.places = new_places (story, client);
   add_nodes (&self, cluster_client_get_nodes (client));
   add_groups (&self, cluster_client_get_groups (client));

@@ -169,3 +169,34 @@ admin_text_button_new (const char *label)
   forget_name (button);
   return button;
 }
+
+/**
+ * admin_page_button_new:
+ * @icon_name: (nullable): a symbolic icon
+ * @label: its text, with an access key
+ * @has_access_key: %FALSE where a page may have several such buttons
+ *
+ * Returns: (transfer floating): a button whose text is shortened in a narrow window
+ */
+GtkWidget *
+admin_page_button_new (const char *icon_name,
+                       const char *label,
+                       gboolean    has_access_key)
+{
+  GtkWidget *button = gtk_button_new (), *content = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
+  GtkLabel *text = GTK_LABEL (gtk_label_new_with_mnemonic (label));
+  g_autofree char *plain = g_strdup (gtk_label_get_text (text));
+
+  if (has_access_key)
+    gtk_label_set_mnemonic_widget (text, button);
+  else
+    gtk_label_set_text (text, plain);
+  gtk_label_set_ellipsize (text, PANGO_ELLIPSIZE_END);
+  if (icon_name != NULL)
+    gtk_box_append (GTK_BOX (content), gtk_image_new_from_icon_name (icon_name));
+  gtk_box_append (GTK_BOX (content), GTK_WIDGET (text));
+  gtk_button_set_child (GTK_BUTTON (button), content);
+  gtk_accessible_reset_relation (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_RELATION_LABELLED_BY);
+  admin_accessible_set_name (button, plain);
+  return button;
+}

@@ -23,5 +23,8 @@ GtkWidget *admin_icon_toggle_new         (const char *icon_name,
                                           const char *label,
                                           const char *action_name);
 GtkWidget *admin_text_button_new         (const char *label);
+GtkWidget *admin_page_button_new         (const char *icon_name,
+                                          const char *label,
+                                          gboolean    has_access_key);
 
 G_END_DECLS

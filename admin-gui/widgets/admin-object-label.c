@@ -4,9 +4,9 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-health.h"
 #include "admin-object-label.h"
 #include "admin-place.h"
-#include "admin-state.h"
 
 /**
  * AdminObjectLabel:
@@ -20,7 +20,7 @@ struct _AdminObjectLabel
   GtkWidget *image;
   GtkWidget *label;
   ClusterObject *object;   /* (owned) (nullable) */
-  ClusterObject *source;   /* (owned) (nullable): what says its state */
+  GObject *source;         /* (owned) (nullable): signals changes of its state */
   gboolean is_old;
 };
 
@@ -30,7 +30,7 @@ G_DEFINE_FINAL_TYPE (AdminObjectLabel, admin_object_label, GTK_TYPE_BOX)
 static const AdminState *
 get_state (AdminObjectLabel *self)
 {
-  return self->is_old && CLUSTER_IS_CLUSTER (self->object) ? admin_state_find ("unreachable") : admin_state_of (self->object);
+  return self->is_old && CLUSTER_IS_CLUSTER (self->object) ? admin_state_find ("unreachable") : admin_health_get_state (self->object);
 }
 
 static void
@@ -65,10 +65,7 @@ static void
 forget (AdminObjectLabel *self)
 {
   if (self->object != NULL)
-    {
-      g_signal_handlers_disconnect_by_data (self->object, self);
-      g_signal_handlers_disconnect_by_data (self->source, self);
-    }
+    g_signal_handlers_disconnect_by_data (self->source, self);
   g_clear_object (&self->object);
   g_clear_object (&self->source);
 }
@@ -125,10 +122,8 @@ admin_object_label_set_object (AdminObjectLabel *self,
   if (object == NULL)
     return;
   self->object = g_object_ref (object);
-  self->source = g_object_ref (admin_state_source (object));
-  g_signal_connect_swapped (object, "changed", G_CALLBACK (update), self);
-  if (self->source != object)
-    g_signal_connect_swapped (self->source, "changed", G_CALLBACK (update), self);
+  self->source = g_object_ref (admin_health_get_source (object));
+  g_signal_connect_swapped (self->source, "changed", G_CALLBACK (update), self);
   update (self);
 }
 

@@ -115,6 +115,8 @@ update (AdminActor *self)
   const AdminAction *actions = admin_action_get_all (&n_actions);
   g_autoptr(ClusterObject) first = g_list_model_get_item (self->selection, 0);
   gboolean is_past = self->client != NULL && cluster_client_get_record_time (self->client) != 0;
+  gboolean can_explain = !is_past && g_list_model_get_n_items (self->selection) == 1 && admin_explanation_is_for (first);
+  gboolean has_more = can_explain;
 
   g_clear_handle_id (&self->update_id, g_source_remove);
   if (self->window == NULL)
@@ -124,9 +126,11 @@ update (AdminActor *self)
       g_autoptr(GPtrArray) targets = admin_action_find_targets (&actions[i], self->selection, self->client);
 
       enable (self, actions[i].name, targets != NULL && (actions[i].argument != ADMIN_ARGUMENT_REVISION || get_next (self, &actions[i]) != NULL));
+      has_more = has_more || (targets != NULL && actions[i].menu == ADMIN_MENU_MORE);
     }
+  enable (self, "more", has_more);
   enable (self, "move-to", !is_past);
-  enable (self, "explain", !is_past && g_list_model_get_n_items (self->selection) == 1 && admin_explanation_is_for (first));
+  enable (self, "explain", can_explain);
   enable (self, "copy-command", self->last_command != NULL);
 }
 
@@ -384,6 +388,7 @@ add_actions (AdminActor *self)
   static const GActionEntry others[] = {
     { "act-on", act_on_cb, "(ss)", NULL, NULL },
     { "ask-again", ask_cb, ADMIN_REQUEST_DRAFT, NULL, NULL },
+    { "more", NULL, NULL, NULL, NULL },
     { "move-to", ask_cb, "(ss)", NULL, NULL },
     { "copy-command", copy_command_cb, NULL, NULL, NULL },
     { "undo-revision", ask_cb, "t", NULL, NULL },

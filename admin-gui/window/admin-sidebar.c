@@ -4,11 +4,13 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
-#include "admin-connection.h"
 #include "admin-action-menu.h"
+#include "admin-connection.h"
 #include "admin-object-label.h"
+#include "admin-place.h"
 #include "admin-section.h"
 #include "admin-sidebar.h"
+#include "admin-tree-drag.h"
 #include "admin-tree.h"
 
 /**
@@ -23,7 +25,18 @@ struct _AdminSidebar
   GtkWidget *view;
   GtkTreeListModel *tree;          /* (owned) */
   GtkSingleSelection *selection;   /* (owned) */
+  AdminConnection *shown;          /* (weak) (nullable): the cluster of the page */
+  GObject *first_section;          /* (weak) (nullable): of that cluster, when it was opened */
+  GtkTreeListRow *anchor;          /* (owned) (nullable): the row to scroll to */
+  guint n_frames;                  /* in which it still has to be scrolled to */
+  gboolean is_following;           /* the selection follows the page */
+  gboolean is_leading;             /* the page follows the selection */
 };
+
+#define MIN_WIDTH 240
+#define MAX_WIDTH 320
+/* Of a section's row, all but its title. */
+#define INDENT 90
 
 enum
 {
@@ -56,6 +69,7 @@ setup_cb (GtkListItemFactory *factory,
   g_object_set_data_full (G_OBJECT (item), "contact", contact, g_object_unref);
   gtk_tree_expander_set_indent_for_icon (GTK_TREE_EXPANDER (expander), TRUE);
   gtk_tree_expander_set_child (GTK_TREE_EXPANDER (expander), label);
+  admin_tree_drag_attach (GTK_TREE_EXPANDER (expander));
   gtk_list_item_set_child (item, expander);
 }
 
@@ -134,8 +148,50 @@ selected_cb (AdminSidebar *self)
   GtkTreeListRow *row = gtk_single_selection_get_selected_item (self->selection);
   g_autoptr(GObject) item = row != NULL ? gtk_tree_list_row_get_item (row) : NULL;
 
-  if (item != NULL)
-    g_signal_emit (self, signals[SIGNAL_SELECTED], 0, item);
+  if (item == NULL || self->is_following)
+    return;
+  self->is_leading = TRUE;
+  g_signal_emit (self, signals[SIGNAL_SELECTED], 0, item);
+  self->is_leading = FALSE;
+}
+
+/* The list knows the places of new rows only after it has been laid out. */
+static gboolean
+scroll_cb (GtkWidget     *widget,
+           GdkFrameClock *clock,
+           gpointer       user_data)
+{
+  AdminSidebar *self = ADMIN_SIDEBAR (widget);
+  g_autoptr(GObject) item = self->anchor != NULL ? gtk_tree_list_row_get_item (self->anchor) : NULL;
+
+  if (item != NULL && gtk_widget_get_height (self->view) > 0)
+    gtk_widget_activate_action (self->view, "list.scroll-to-item", "u", gtk_tree_list_row_get_position (self->anchor));
+  return --self->n_frames > 0;
+}
+
+static void
+scroll_soon (AdminSidebar *self)
+{
+  if (self->n_frames == 0)
+    gtk_widget_add_tick_callback (GTK_WIDGET (self), scroll_cb, NULL, NULL);
+  self->n_frames = 3;
+}
+
+/* Wide enough for the titles of the sections in the user's language. */
+static void
+fit_width (GtkWidget *widget)
+{
+  int width = MIN_WIDTH;
+
+  for (guint i = 0; admin_section_get_nth_title (i) != NULL; i++)
+    {
+      g_autoptr(PangoLayout) layout = gtk_widget_create_pango_layout (widget, admin_section_get_nth_title (i));
+      int text_width;
+
+      pango_layout_get_pixel_size (layout, &text_width, NULL);
+      width = MAX (width, text_width + INDENT);
+    }
+  gtk_widget_set_size_request (widget, MIN (width, MAX_WIDTH), -1);
 }
 
 static void
@@ -152,7 +208,10 @@ admin_sidebar_dispose (GObject *object)
   if (self->selection != NULL)
     g_signal_handlers_disconnect_by_data (self->selection, self);
   g_clear_object (&self->selection);
+  g_clear_object (&self->anchor);
   g_clear_object (&self->tree);
+  g_clear_weak_pointer (&self->shown);
+  g_clear_weak_pointer (&self->first_section);
   G_OBJECT_CLASS (admin_sidebar_parent_class)->dispose (object);
 }
 
@@ -205,6 +264,8 @@ admin_sidebar_init (AdminSidebar *self)
   gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), self->view);
   gtk_widget_set_vexpand (scrolled, TRUE);
   adw_bin_set_child (ADW_BIN (self), scrolled);
+  fit_width (GTK_WIDGET (self));
+  g_signal_connect (self, "map", G_CALLBACK (scroll_soon), NULL);
 }
 
 /**
@@ -227,35 +288,46 @@ admin_sidebar_new (GListModel *connections)
   return GTK_WIDGET (self);
 }
 
-/**
- * admin_sidebar_open:
- * @self: the side pane
- *
- * Shows what is to be shown of clusters from the beginning.
- */
-void
-admin_sidebar_open (AdminSidebar *self)
+/* A cluster is opened when it becomes the cluster of the page, and again when it gets new sections. */
+static void
+open_cluster (AdminSidebar    *self,
+              AdminConnection *connection)
 {
-  admin_tree_open (self->tree);
+  g_autoptr(GObject) cluster = admin_place_find (connection, ADMIN_PLACE_CLUSTER);
+  g_autoptr(GObject) section = cluster != NULL ? g_list_model_get_item (admin_connection_get_sections (connection), 0) : NULL;
+  g_autoptr(GtkTreeListRow) top = admin_tree_find (self->tree, connection, G_OBJECT (connection));
+
+  /* After a click in the tree, no row may move under the pointer. */
+  if (connection != self->shown && !self->is_leading)
+    admin_tree_close_others (self->tree, connection);
+  if (top != NULL && section != self->first_section && !(self->is_leading && gtk_tree_list_row_get_expanded (top)))
+    admin_tree_open (self->tree, connection);
+  g_set_weak_pointer (&self->shown, connection);
+  g_set_weak_pointer (&self->first_section, top != NULL ? section : NULL);
 }
 
 /**
  * admin_sidebar_select:
- * @self: the side pane
- * @item: a connection, a section or an object
+ * @self: the sidebar
+ * @connection: the cluster of the page
+ * @item: (nullable): what the page shows: that connection, or one of its sections or objects
  *
- * Selects the row of what is shown; none when it has none.
+ * Selects the row of @item and scrolls to it. If it has no row, scrolls to its cluster.
  */
 void
-admin_sidebar_select (AdminSidebar *self,
-                      GObject      *item)
+admin_sidebar_select (AdminSidebar    *self,
+                      AdminConnection *connection,
+                      GObject         *item)
 {
-  g_autoptr(GtkTreeListRow) row = admin_tree_find (self->tree, item);
-  guint position = row != NULL ? gtk_tree_list_row_get_position (row) : GTK_INVALID_LIST_POSITION;
+  g_autoptr(GtkTreeListRow) row = NULL;
 
-  if (position == gtk_single_selection_get_selected (self->selection))
-    return;
-  gtk_single_selection_set_selected (self->selection, position);
-  if (position != GTK_INVALID_LIST_POSITION)
-    gtk_widget_activate_action (self->view, "list.scroll-to-item", "u", position);
+  self->is_following = TRUE;
+  open_cluster (self, connection);
+  row = item != NULL ? admin_tree_find (self->tree, connection, item) : NULL;
+  gtk_single_selection_set_selected (self->selection, row != NULL ? gtk_tree_list_row_get_position (row) : GTK_INVALID_LIST_POSITION);
+  self->is_following = FALSE;
+  g_clear_object (&self->anchor);
+  self->anchor = row != NULL ? g_steal_pointer (&row) : admin_tree_find (self->tree, connection, G_OBJECT (connection));
+  if (!self->is_leading)
+    scroll_soon (self);
 }

@@ -3,14 +3,14 @@
 
 #include <adwaita.h>
 
+#include "admin-connection.h"
+
 G_BEGIN_DECLS
 
 #define ADMIN_TYPE_SIDEBAR (admin_sidebar_get_type ())
 G_DECLARE_FINAL_TYPE (AdminSidebar, admin_sidebar, ADMIN, SIDEBAR, AdwBin)
 
-GtkWidget *admin_sidebar_new    (GListModel   *connections);
-void       admin_sidebar_open   (AdminSidebar *self);
-void       admin_sidebar_select (AdminSidebar *self,
-                                 GObject      *item);
+GtkWidget *admin_sidebar_new (GListModel *connections);
+void admin_sidebar_select (AdminSidebar *self, AdminConnection *connection, GObject *item);
 
 G_END_DECLS

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "admin-connection.h"
+#include "admin-place.h"
 #include "admin-related.h"
 #include "admin-section.h"
 #include "admin-tree.h"
@@ -14,12 +15,37 @@ sort_by_name (GListModel *objects)
   return G_LIST_MODEL (gtk_sort_list_model_new (objects, GTK_SORTER (gtk_string_sorter_new (name))));
 }
 
+static gboolean
+has_cluster_cb (gpointer section,
+                gpointer connection)
+{
+  g_autoptr(GObject) cluster = admin_place_find (connection, ADMIN_PLACE_CLUSTER);
+
+  return cluster != NULL;
+}
+
+static void
+title_changed_cb (GtkFilter *filter)
+{
+  gtk_filter_changed (filter, GTK_FILTER_CHANGE_DIFFERENT);
+}
+
+/* A computer that is not in a cluster has no sections. */
+static GListModel *
+filter_sections (AdminConnection *connection)
+{
+  GtkCustomFilter *filter = gtk_custom_filter_new (has_cluster_cb, g_object_ref (connection), g_object_unref);
+
+  g_signal_connect_object (connection, "notify::title", G_CALLBACK (title_changed_cb), filter, G_CONNECT_SWAPPED);
+  return G_LIST_MODEL (gtk_filter_list_model_new (g_object_ref (admin_connection_get_sections (connection)), GTK_FILTER (filter)));
+}
+
 static GListModel *
 create_children_cb (gpointer item,
                     gpointer user_data)
 {
   if (ADMIN_IS_CONNECTION (item))
-    return g_object_ref (admin_connection_get_sections (item));
+    return filter_sections (item);
   if (ADMIN_IS_SECTION (item) && admin_section_is_in_tree (item))
     return sort_by_name (g_object_ref (admin_section_get_objects (item)));
   if (CLUSTER_IS_GROUP (item))
@@ -39,32 +65,66 @@ admin_tree_new (GListModel *connections)
   return gtk_tree_list_model_new (g_object_ref (connections), FALSE, FALSE, create_children_cb, NULL, NULL);
 }
 
-/**
- * admin_tree_open:
- * @self: the tree
- *
- * Shows what is below the connections, and below those sections that are open from the beginning.
- */
-void
-admin_tree_open (GtkTreeListModel *self)
+static GtkTreeListRow *
+find_connection (GtkTreeListModel *self,
+                 AdminConnection  *connection)
 {
   for (guint i = 0;; i++)
     {
-      g_autoptr(GtkTreeListRow) connection = gtk_tree_list_model_get_child_row (self, i);
+      g_autoptr(GtkTreeListRow) row = gtk_tree_list_model_get_child_row (self, i);
+      g_autoptr(AdminConnection) item = row != NULL ? gtk_tree_list_row_get_item (row) : NULL;
 
-      if (connection == NULL)
+      if (item == NULL || item == connection)
+        return g_steal_pointer (&row);
+    }
+}
+
+/**
+ * admin_tree_open:
+ * @self: the tree
+ * @connection: a cluster
+ *
+ * Expands the cluster, and those of its sections that are open by default.
+ */
+void
+admin_tree_open (GtkTreeListModel *self,
+                 AdminConnection  *connection)
+{
+  g_autoptr(GtkTreeListRow) top = find_connection (self, connection);
+
+  if (top == NULL)
+    return;
+  gtk_tree_list_row_set_expanded (top, TRUE);
+  for (guint i = 0;; i++)
+    {
+      g_autoptr(GtkTreeListRow) row = gtk_tree_list_row_get_child_row (top, i);
+      g_autoptr(AdminSection) section = row != NULL ? gtk_tree_list_row_get_item (row) : NULL;
+
+      if (section == NULL)
         return;
-      gtk_tree_list_row_set_expanded (connection, TRUE);
-      for (guint j = 0;; j++)
-        {
-          g_autoptr(GtkTreeListRow) row = gtk_tree_list_row_get_child_row (connection, j);
-          g_autoptr(AdminSection) section = row != NULL ? gtk_tree_list_row_get_item (row) : NULL;
+      if (admin_section_is_open (section))
+        gtk_tree_list_row_set_expanded (row, TRUE);
+    }
+}
 
-          if (section == NULL)
-            break;
-          if (admin_section_is_open (section))
-            gtk_tree_list_row_set_expanded (row, TRUE);
-        }
+/**
+ * admin_tree_close_others:
+ * @self: the tree
+ * @connection: the cluster that stays as it is
+ */
+void
+admin_tree_close_others (GtkTreeListModel *self,
+                         AdminConnection  *connection)
+{
+  for (guint i = 0;; i++)
+    {
+      g_autoptr(GtkTreeListRow) row = gtk_tree_list_model_get_child_row (self, i);
+      g_autoptr(AdminConnection) item = row != NULL ? gtk_tree_list_row_get_item (row) : NULL;
+
+      if (item == NULL)
+        return;
+      if (item != connection)
+        gtk_tree_list_row_set_expanded (row, FALSE);
     }
 }
 
@@ -127,33 +187,21 @@ find_object (GtkTreeListRow *connection,
 /**
  * admin_tree_find:
  * @self: the tree
- * @item: a connection, a section or an object
+ * @connection: a cluster
+ * @item: that connection, or one of its sections or objects
  *
- * Opens what is above @item.
+ * Expands the rows above @item, and no others.
  *
  * Returns: (transfer full) (nullable): its row; %NULL when it has no place in the tree
  */
 GtkTreeListRow *
 admin_tree_find (GtkTreeListModel *self,
+                 AdminConnection  *connection,
                  GObject          *item)
 {
-  for (guint i = 0;; i++)
-    {
-      g_autoptr(GtkTreeListRow) connection = gtk_tree_list_model_get_child_row (self, i);
-      g_autoptr(AdminConnection) top = connection != NULL ? gtk_tree_list_row_get_item (connection) : NULL;
+  g_autoptr(GtkTreeListRow) top = find_connection (self, connection);
 
-      if (top == NULL)
-        return NULL;
-      if ((gpointer) top == (gpointer) item)
-        return g_steal_pointer (&connection);
-      if (ADMIN_IS_SECTION (item))
-        {
-          g_autoptr(GtkTreeListRow) row = find_below (connection, item);
-
-          if (row != NULL)
-            return g_steal_pointer (&row);
-        }
-      else if (CLUSTER_IS_OBJECT (item) && cluster_object_get_client (CLUSTER_OBJECT (item)) == admin_connection_get_client (top))
-        return find_object (connection, CLUSTER_OBJECT (item));
-    }
+  if (top == NULL || ADMIN_IS_CONNECTION (item))
+    return g_steal_pointer (&top);
+  return ADMIN_IS_SECTION (item) ? find_below (top, item) : find_object (top, CLUSTER_OBJECT (item));
 }

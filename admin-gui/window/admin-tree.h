@@ -3,15 +3,13 @@
 
 #include <gtk/gtk.h>
 
-#include "cluster.h"
+#include "admin-connection.h"
 
 G_BEGIN_DECLS
 
-/* The tree of the side pane: connections; below each its sections; below those their objects; below a group its resources. */
-
-GtkTreeListModel *admin_tree_new         (GListModel       *connections);
-void              admin_tree_open        (GtkTreeListModel *self);
-GtkTreeListRow   *admin_tree_find        (GtkTreeListModel *self,
-                                          GObject          *item);
+GtkTreeListModel *admin_tree_new (GListModel *connections);
+void admin_tree_open (GtkTreeListModel *self, AdminConnection *connection);
+void admin_tree_close_others (GtkTreeListModel *self, AdminConnection *connection);
+GtkTreeListRow *admin_tree_find (GtkTreeListModel *self, AdminConnection *connection, GObject *item);
 
 G_END_DECLS

@@ -16,8 +16,6 @@ show_cb (GtkWidget  *widget,
   AdminWindow *self = ADMIN_WINDOW (widget);
 
   admin_window_show (self, admin_window_get_connection (self), g_variant_get_string (parameter, NULL));
-  /* In a narrow window, the side pane may be all that is seen. */
-  adw_leaflet_set_visible_child (ADW_LEAFLET (self->leaflet), self->content);
 }
 
 static void
@@ -35,7 +33,8 @@ sidebar_cb (GtkWidget  *widget,
 {
   AdminWindow *self = ADMIN_WINDOW (widget);
 
-  adw_leaflet_navigate (ADW_LEAFLET (self->leaflet), ADW_NAVIGATION_DIRECTION_BACK);
+  if (adw_leaflet_get_folded (ADW_LEAFLET (self->leaflet)))
+    adw_leaflet_navigate (ADW_LEAFLET (self->leaflet), ADW_NAVIGATION_DIRECTION_BACK);
   gtk_widget_child_focus (self->sidebar, GTK_DIR_TAB_FORWARD);
 }
 
@@ -114,4 +113,6 @@ admin_window_add_switches (AdminWindow *self)
   g_action_map_add_action_entries (G_ACTION_MAP (self), entries, G_N_ELEMENTS (entries), self);
   g_signal_connect_object (admin_inspector_pane_get_flap (ADMIN_INSPECTOR_PANE (self->pane)), "notify::reveal-flap", G_CALLBACK (revealed_cb),
                            g_action_map_lookup_action (G_ACTION_MAP (self), "inspector"), 0);
+  g_signal_connect_object (self->pane, "subject-changed", G_CALLBACK (g_simple_action_set_enabled),
+                           g_action_map_lookup_action (G_ACTION_MAP (self), "inspector"), G_CONNECT_SWAPPED);
 }

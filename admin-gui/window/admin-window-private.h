@@ -22,6 +22,7 @@ struct _AdminWindow
   GtkWidget *sidebar;
   GtkWidget *content;
   GtkWidget *title;
+  GtkWidget *side_title;
   GtkWidget *menu;
   GtkWidget *banner;
   GtkWidget *pane;                /* the holder of the page, and the inspector */

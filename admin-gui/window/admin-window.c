@@ -54,6 +54,7 @@ update_title (AdminWindow *self)
 
   adw_window_title_set_title (ADW_WINDOW_TITLE (self->title), title);
   adw_window_title_set_subtitle (ADW_WINDOW_TITLE (self->title), above);
+  adw_window_title_set_subtitle (ADW_WINDOW_TITLE (self->side_title), admin_connection_get_title (current));
   gtk_window_set_title (GTK_WINDOW (self), title);
 }
 
@@ -73,7 +74,8 @@ refresh (AdminWindow *self)
 {
   AdminConnection *current = admin_window_get_connection (self);
   AdminPage *page = admin_window_get_page (self);
-  g_autoptr(GObject) item = admin_place_find (current, self->place);
+  g_autoptr(GObject) cluster = admin_place_find (current, ADMIN_PLACE_CLUSTER);
+  g_autoptr(GObject) item = cluster != NULL ? admin_place_find (current, self->place) : NULL;
 
   if (item != NULL && page != NULL && admin_page_get_item (page) == item)
     return;
@@ -84,13 +86,13 @@ refresh (AdminWindow *self)
     {
       g_signal_connect_object (page, "notify::rows", G_CALLBACK (rows_changed_cb), self, G_CONNECT_SWAPPED);
       rows_changed_cb (self);
-      admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), item);
+      admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), current, item);
     }
   else
     {
       admin_selection_set (self->selection, NULL, NULL);
       admin_actor_set_client (self->actor, NULL);
-      admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), g_str_equal (self->place, ADMIN_PLACE_CLUSTER) ? G_OBJECT (current) : NULL);
+      admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), current, cluster == NULL ? G_OBJECT (current) : NULL);
       update_find (self);
     }
   update_title (self);
@@ -122,6 +124,8 @@ object_removed_cb (AdminWindow   *self,
   AdminPage *page = admin_window_get_page (self);
   g_autofree char *text = NULL;
 
+  if (CLUSTER_IS_CLUSTER (object))
+    return; /* the title of the connection changes, too */
   if (page == NULL || admin_page_get_object (page) != object || cluster_client_get_record_time (cluster_object_get_client (object)) != 0)
     return; /* of the past, an object may come again */
   text = g_markup_printf_escaped (_("“%s” was deleted"), cluster_object_get_name (object));
@@ -142,12 +146,11 @@ client_changed_cb (AdminWindow     *self,
       g_signal_connect_object (client, "object-removed", G_CALLBACK (object_removed_cb), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (client, "ready", G_CALLBACK (refresh), self, G_CONNECT_SWAPPED);
     }
-  admin_sidebar_open (ADMIN_SIDEBAR (self->sidebar));
   if (connection != admin_window_get_connection (self))
     return;
   refresh (self);
   if (admin_window_get_page (self) != NULL)
-    admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), admin_page_get_item (admin_window_get_page (self)));
+    admin_sidebar_select (ADMIN_SIDEBAR (self->sidebar), connection, admin_page_get_item (admin_window_get_page (self)));
 }
 
 static void
@@ -179,18 +182,41 @@ set_connection (AdminWindow     *self,
 }
 
 static void
+go (AdminWindow     *self,
+    AdminConnection *connection,
+    const char      *place)
+{
+  g_autofree char *visit = admin_place_dup_visit (connection, place);
+  char *copy = g_strdup (place);
+
+  set_connection (self, connection);
+  g_free (self->place);
+  self->place = copy;
+  admin_history_visit (self->history, visit);
+  refresh (self);
+  admin_travel_update (self);
+}
+
+/* A narrow window shows the sidebar only when the user asks for it. */
+static void
+reveal_page (AdminWindow *self)
+{
+  adw_leaflet_set_visible_child (ADW_LEAFLET (self->leaflet), self->content);
+}
+
+static void
 selected_cb (AdminWindow *self,
              GObject     *item)
 {
   AdminConnection *connection = admin_place_find_connection (admin_context_get_connections (self->context), item);
 
-  admin_window_show (self, connection != NULL ? connection : admin_window_get_connection (self), admin_place_of (item));
+  go (self, connection != NULL ? connection : admin_window_get_connection (self), admin_place_of (item));
 }
 
 static void
 entered_cb (AdminWindow *self)
 {
-  adw_leaflet_set_visible_child (ADW_LEAFLET (self->leaflet), self->content);
+  reveal_page (self);
   if (!adw_leaflet_get_folded (ADW_LEAFLET (self->leaflet)))
     return;
   gtk_widget_child_focus (self->content, GTK_DIR_TAB_FORWARD);
@@ -236,13 +262,13 @@ build_side (AdminWindow *self,
 
   self->menu = admin_menu_button_new ();
   adw_header_bar_pack_end (ADW_HEADER_BAR (header), self->menu);
-  adw_header_bar_set_title_widget (ADW_HEADER_BAR (header), adw_window_title_new (_("Clusters"), NULL));
+  self->side_title = adw_window_title_new (_("Clusters"), NULL);
+  adw_header_bar_set_title_widget (ADW_HEADER_BAR (header), self->side_title);
   self->sidebar = admin_sidebar_new (admin_context_get_connections (self->context));
   g_signal_connect_object (self->sidebar, "selected", G_CALLBACK (selected_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->sidebar, "entered", G_CALLBACK (entered_cb), self, G_CONNECT_SWAPPED);
   gtk_box_append (GTK_BOX (box), header);
   gtk_box_append (GTK_BOX (box), self->sidebar);
-  gtk_widget_set_size_request (box, 240, -1);
   return box;
 }
 
@@ -282,6 +308,8 @@ build (AdminWindow *self)
   adw_leaflet_set_transition_type (ADW_LEAFLET (self->leaflet), ADW_LEAFLET_TRANSITION_TYPE_SLIDE);
   adw_leaflet_set_can_navigate_back (ADW_LEAFLET (self->leaflet), TRUE);
   g_object_bind_property (self->leaflet, "folded", side_header, "show-end-title-buttons", G_BINDING_SYNC_CREATE);
+  g_signal_connect_object (self->leaflet, "notify::folded", G_CALLBACK (reveal_page), self, G_CONNECT_SWAPPED);
+
   self->toasts = adw_toast_overlay_new ();
   adw_toast_overlay_set_child (ADW_TOAST_OVERLAY (self->toasts), self->leaflet);
   self->drawer = admin_operations_drawer_new ();
@@ -440,15 +468,8 @@ admin_window_show (AdminWindow     *self,
                    AdminConnection *connection,
                    const char      *place)
 {
-  g_autofree char *visit = admin_place_dup_visit (connection, place);
-  char *copy = g_strdup (place);
-
-  set_connection (self, connection);
-  g_free (self->place);
-  self->place = copy;
-  admin_history_visit (self->history, visit);
-  refresh (self);
-  admin_travel_update (self);
+  go (self, connection, place);
+  reveal_page (self);
 }
 
 /**

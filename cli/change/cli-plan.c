@@ -117,6 +117,18 @@ print_moves (CliContext *context,
     }
 }
 
+/* Whether every step of @group has been timed before. @group: (nullable): NULL for all groups */
+static gboolean
+is_measured (GVariant   *plan,
+             const char *group)
+{
+  g_autofree const char **names = NULL;
+
+  if (!g_variant_lookup (plan, "unmeasured", "^a&s", &names))
+    return TRUE;
+  return group != NULL ? !g_strv_contains (names, group) : names[0] == NULL;
+}
+
 static void
 print_interruptions (CliContext *context,
                      GVariant   *plan)
@@ -137,6 +149,8 @@ print_interruptions (CliContext *context,
       if (duration_ms == G_MAXUINT32)
         cli_terminal_print (&context->out, CLI_COLOUR_WARNING,
                             _("Clients of %s lose service until it is brought online again.\n"), clean);
+      else if (!is_measured (plan, name))
+        cli_terminal_print (&context->out, CLI_COLOUR_WARNING, _("Clients of %s lose service for an unknown time (not measured yet).\n"), clean);
       else
         cli_terminal_print (&context->out, CLI_COLOUR_WARNING, _("Clients of %s lose service for about %s.\n"),
                             clean, time);
@@ -178,7 +192,7 @@ print_text (CliContext *context,
   print_moves (context, plan);
   g_variant_lookup (plan, "duration-ms", "u", &duration_ms);
   time = cli_time_format_duration ((gint64) duration_ms * 1000);
-  if (duration_ms > 0)
+  if (duration_ms > 0 && is_measured (plan, NULL))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("Estimated total time: %s.\n"), time);
   print_interruptions (context, plan);
   cli_plan_print_warnings (&context->out, plan);

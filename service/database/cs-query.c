@@ -12,6 +12,7 @@
 #include "cs-query.h"
 #include "cs-severity.h"
 
+#define MAX_OBJECTS 100u
 #define DIFFERENCE_TYPE "a(smvmv)"
 
 /* The options of Events and History. */
@@ -57,6 +58,26 @@ read_filter (GVariant  *options,
   return FALSE;
 }
 
+/* Returns: (nullable): the paths of `object` and `objects`, each between spaces; empty for all objects */
+static char *
+list_objects (GVariant      *options,
+              const Filter  *filter,
+              GError       **error)
+{
+  g_autofree const char **paths = NULL;
+  g_autofree char *joined = NULL;
+
+  if (options == NULL || !g_variant_lookup (options, "objects", "^a&o", &paths) || paths[0] == NULL)
+    return *filter->object != '\0' ? g_strconcat (" ", filter->object, " ", NULL) : g_strdup ("");
+  if (g_strv_length ((char **) paths) > MAX_OBJECTS)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The filter “objects” takes at most %u objects"), MAX_OBJECTS);
+      return NULL;
+    }
+  joined = g_strjoinv (" ", (char **) paths);
+  return g_strconcat (*filter->object != '\0' ? " " : "", filter->object, " ", joined, " ", NULL);
+}
+
 /**
  * cs_query_events:
  * @file: the database
@@ -75,13 +96,14 @@ cs_query_events (CsDatabaseFile  *file,
   g_autoptr(CsRows) rows = NULL;
   GVariantBuilder builder;
   Filter filter;
+  g_autofree char *objects = NULL;
   gsize size = 0;
 
-  if (!read_filter (options, &filter, error))
+  if (!read_filter (options, &filter, error) || (objects = list_objects (options, &filter, error)) == NULL)
     return NULL;
   rows = cs_sql_query (file->sql, filter.has_after ? CS_SQL_EVENT_FIRST : CS_SQL_EVENT_LAST, error, (gint64) filter.after,
                        (gint64) filter.since, (gint64) filter.until, (gint64) cs_severity_from_string (filter.severity),
-                       filter.kind, filter.object, (gint64) filter.limit, (gint64) filter.before);
+                       filter.kind, objects, (gint64) filter.limit, (gint64) filter.before);
   if (rows == NULL)
     return NULL;
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("aa{sv}"));

@@ -23,7 +23,7 @@ const char *const cs_sql_schema[] = {
 #define EVENT_FILTER \
   "SELECT id, event FROM event WHERE id > ##p0::gint64 AND time >= ##p1::gint64 AND time <= ##p2::gint64" \
   " AND severity >= ##p3::gint64 AND (##p4::string = '' OR kind = ##p4::string)" \
-  " AND (##p5::string = '' OR object = ##p5::string) AND id < ##p7::gint64"
+  " AND (##p5::string = '' OR instr(##p5::string, ' ' || object || ' ') > 0) AND id < ##p7::gint64"
 
 /* The names of the transactions keep libgda from keeping a list of every statement in them. */
 const CsSqlText cs_sql_table[CS_N_SQL] = {

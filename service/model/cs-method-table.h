@@ -82,7 +82,7 @@ DATABASE_METHOD ("org.cluster.Cluster", "ListBackups", "(s)", ADMINISTER, OPTION
 DATABASE_METHOD ("org.cluster.Cluster", "Restore", "(s)", ADMINISTER, CHANGES, "skip-invalid:b", NULL, cs_database_calls_restore)
 DATABASE_METHOD ("org.cluster.Cluster", "Export", "()", VIEW, OPTIONS, "object:o format:u proposed:s merge:b", NULL, cs_database_calls_export)
 DATABASE_METHOD ("org.cluster.Cluster", "Import", "(s)", CONFIGURE, CHANGES, "merge:b", NULL, cs_database_calls_import)
-DATABASE_METHOD ("org.cluster.Cluster", "Events", "()", VIEW, OPTIONS, "since:t until:t after:t before:t limit:u object:o severity:s kind:s", NULL, cs_database_calls_events)
+DATABASE_METHOD ("org.cluster.Cluster", "Events", "()", VIEW, OPTIONS, "since:t until:t after:t before:t limit:u object:o objects:ao severity:s kind:s", NULL, cs_database_calls_events)
 SERVICE_METHOD ("org.cluster.Cluster", "GetStatistics", "()", VIEW, 0, NULL, NULL, get_statistics)
 DATABASE_METHOD ("org.cluster.Cluster", "History", "()", VIEW, OPTIONS, "since:t until:t after:t before:t limit:u object:o", NULL, cs_database_calls_history)
 DATABASE_METHOD ("org.cluster.Cluster", "StateAt", "(t)", VIEW, OPTIONS, "object:o", NULL, cs_database_calls_state_at)

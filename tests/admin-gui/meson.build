@@ -34,7 +34,7 @@ window_test_dep = declare_dependency(
 )
 
 # The real windows, in the test's own process, on a display that nobody sees.
-foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 'events', 'mishaps', 'overview', 'program', 'questions', 'session', 'table', 'window']
+foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 'events', 'glance', 'mishaps', 'overview', 'program', 'questions', 'session', 'table', 'window']
   test('administrator-' + name, bash,
     args: [files('with-display.sh'),
       executable('test-administrator-' + name, 'test-administrator-' + name + '.c', 'window-fixture.c', '../client/client-fixture.c',

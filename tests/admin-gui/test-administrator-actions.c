@@ -112,6 +112,18 @@ START_TEST (plans_are_told_in_words)
 }
 END_TEST
 
+START_TEST (estimates_need_a_measurement)
+{
+  g_autoptr(AdminPlan) plan = new_plan ("{'interruption-ms': <{'SQL': uint32 300, 'web': 2000}>, 'unmeasured': <['SQL']>,"
+                                        " 'moves': <[{'name': <'mail'>, 'from': <'A'>, 'to': <''>}]>}");
+
+  ck_assert (!plan->is_measured);
+  ck_assert_str_eq (plan->effects->pdata[0], "Expected downtime of “SQL”: unknown (not measured yet).");
+  ck_assert_str_eq (plan->effects->pdata[1], "Expected downtime of “web”: 2 seconds.");
+  ck_assert_str_eq (plan->warnings->pdata[0], "“mail” will have no node to run on.");
+}
+END_TEST
+
 START_TEST (plans_that_only_configure_say_so)
 {
   g_autoptr(AdminPlan) plan = new_plan ("{'steps': <[('configure', objectpath '/a', '“a” renamed to “b”', '', uint32 0)]>,"
@@ -137,6 +149,7 @@ main (void)
   tcase_add_test (table, the_table_fits_the_contract);
   tcase_add_test (plans, plans_are_told_in_words);
   tcase_add_test (plans, plans_that_only_configure_say_so);
+  tcase_add_test (plans, estimates_need_a_measurement);
   suite_add_tcase (suite, table);
   suite_add_tcase (suite, plans);
   srunner_run_all (runner, CK_ENV);

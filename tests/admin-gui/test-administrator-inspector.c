@@ -43,7 +43,7 @@ START_TEST (it_follows_the_selection)
   gtk_selection_model_select_item (rows, 0, TRUE);
   wait_for (find_text ("cluster resource explain database-address") && find_text ("Required By"));
   gtk_selection_model_select_item (rows, 1, FALSE);
-  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Selected: 2"));
+  wait_for (get_inspector () == NULL);
 
   /* What the page has is not there twice. */
   select_object (find (CLUSTER_TYPE_RESOURCE_OBJECT, "database-address"));

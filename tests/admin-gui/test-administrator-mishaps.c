@@ -187,7 +187,7 @@ START_TEST (test_no_answer)
   g_signal_emit_by_name (button, "clicked");
   fixture_wait (cannot_press, button);
   window_fixture_set (GROUP, "org.cluster.Group", "{'Reason': <'goes on'>}");
-  window_fixture_wait_for (window, "goes on");
+  window_fixture_wait_for (window, "Goes on");
   fixture_stop_service ();
   window_fixture_wait_for (window, "has been unreachable since");
   ck_assert_str_eq (gtk_editable_get_text (GTK_EDITABLE (find_entry (question))), "shop");
@@ -209,7 +209,7 @@ START_TEST (test_newer_service)
   window_fixture_set (RESOURCE, "org.cluster.Resource", "{'State': <'teleporting'>, 'RestartAction': <'pray'>}");
   look_everywhere (window);
   window_fixture_show (window, GROUP);
-  window_fixture_wait_for (window, "because it can");
+  window_fixture_wait_for (window, "Because it can");
 }
 END_TEST
 
@@ -280,7 +280,7 @@ START_TEST (test_endless_tabs)
     { CLUSTER, "org.cluster.Cluster" }, { NODE, "org.cluster.Node" }, { GROUP, "org.cluster.Group" }, { RESOURCE, "org.cluster.Resource" },
   };
   AdminWindow *window = window_fixture_open ();
-  g_autofree char *tabs = g_strnfill (NAME_LENGTH, '\t'), *text = g_strconcat ("ledger", tabs, "of the shop", NULL);
+  g_autofree char *tabs = g_strnfill (NAME_LENGTH, '\t'), *text = g_strconcat ("Ledger", tabs, "of the shop", NULL);
   g_autofree char *values = g_strdup_printf ("{'State': <'partial'>, 'Description': <'%s'>, 'Reason': <'%s'>, 'StatusInformation': <['%s']>,"
                                              " 'PrivateProperties': <{'CommandLine': <'%s'>}>, 'Hold': <{'by': <'anna'>, 'reason': <'%s'>}>}", text, text, text, text, text);
 
@@ -288,7 +288,7 @@ START_TEST (test_endless_tabs)
   for (guint i = 0; i < G_N_ELEMENTS (objects); i++)
     window_fixture_set (objects[i].path, objects[i].interface, values);
   window_fixture_show (window, RESOURCE);
-  window_fixture_wait_for (window, "ledger");
+  window_fixture_wait_for (window, "Ledger");
   look_everywhere (window);
 }
 END_TEST

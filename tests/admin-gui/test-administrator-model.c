@@ -72,7 +72,7 @@ START_TEST (test_values)
   assert_text ("LatencyUs", "uint32 300", "300 µs");
   assert_text ("LatencyUs", "uint32 12600", "13 ms");
   assert_text ("LatencyUs", "uint32 0", "—");
-  assert_text ("Priority", "uint32 2000", "Medium");
+  assert_text ("Priority", "uint32 2000", "Medium (2000)");
   assert_text ("Priority", "uint32 2001", "2001");
   assert_text ("RestartAction", "'restart'", "Restart without failover");
   assert_text ("RestartAction", "'of a later version'", "of a later version");

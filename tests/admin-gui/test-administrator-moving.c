@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "acting-fixture.h"
+#include "admin-plan.h"
 
 /* What takes several nodes is done on the demo, in a cluster of three. */
 
@@ -34,6 +35,7 @@ START_TEST (groups_move_and_come_back)
   wait_for (get_question () != NULL);
   choose (get_question (), 1);
   wait_for (find_widget (get_question (), "GtkLabel", "“wiki” will run on") != NULL);
+  ck_assert_ptr_nonnull (strstr (gtk_label_get_text (GTK_LABEL (find_widget (get_question (), "GtkLabel", "“wiki” will run on"))), "not measured yet"));
   agree ("move", "Move");
   hold_toast ();
   wait_for (!g_str_equal (get_owner (group), origin) && is_in_state (group, "online"));
@@ -61,6 +63,28 @@ START_TEST (groups_go_where_it_is_best)
   wait_for ((result = find_widget (GTK_WIDGET (window), "GtkLabel", "In progress: 0")) != NULL && gtk_widget_get_mapped (result));
   wait_for ((result = find_widget (GTK_WIDGET (window), "GtkLabel", "Done · ")) != NULL);
   ck_assert (g_regex_match_simple ("· [0-9.]+ s \\(predicted: [0-9.]+ s\\)$", gtk_label_get_text (GTK_LABEL (result)), 0, 0));
+}
+END_TEST
+
+/* A setting can move a group. Its plan, which the Review dialog shows, must say so. */
+START_TEST (failback_is_in_the_plan)
+{
+  ClusterObject *group = find (CLUSTER_TYPE_GROUP, "file-share");
+  g_autoptr(ClusterOutcome) preferred = NULL, outcome = NULL;
+  g_autoptr(GVariant) value = NULL;
+  g_autoptr(AdminPlan) plan = NULL;
+
+  ck_assert_str_eq (get_owner (group), "ash");
+  preferred = cluster_object_call_sync (group, "SetPreferredOwners", g_variant_new_parsed ("([%o],)", cluster_object_get_path (find (CLUSTER_TYPE_NODE, "oak"))),
+                                        NULL, NULL, NULL);
+  ck_assert_ptr_nonnull (preferred);
+  outcome = cluster_object_call_sync (group, "SetProperties", g_variant_new_parsed ("({'AutoFailback': <true>},)"), g_variant_new_parsed ("{'plan': <true>}"),
+                                      NULL, NULL);
+  ck_assert_ptr_nonnull (outcome);
+  value = cluster_outcome_get_plan (outcome);
+  plan = admin_plan_new (value, get_client ());
+  ck_assert_uint_eq (plan->effects->len, 1);
+  ck_assert (g_str_has_prefix (plan->effects->pdata[0], "“file-share” will run on oak. Expected downtime"));
 }
 END_TEST
 
@@ -164,6 +188,7 @@ moving_suite (void)
   TCase *tcase = tcase_create ("demo");
 
   tcase_add_checked_fixture (tcase, acting_set_up, NULL);
+  tcase_add_test (tcase, failback_is_in_the_plan);
   tcase_add_test (tcase, groups_move_and_come_back);
   tcase_add_test (tcase, groups_go_where_it_is_best);
   tcase_add_test (tcase, drains_are_undone);

@@ -131,7 +131,7 @@ START_TEST (test_early_click_is_canceled)
   fixture_wait (has_plan, question);
   wait_for_service (window);
   window_fixture_set (GROUP, "org.cluster.Group", "{'Reason': <'seen afterwards'>}");
-  window_fixture_wait_for (window, "een afterwards");
+  window_fixture_wait_for (window, "Seen afterwards");
   ck_assert_ptr_nonnull (window_fixture_find (GTK_WIDGET (window), "Offline on a"));
 }
 END_TEST

@@ -5,8 +5,11 @@
 #include <stdlib.h>
 
 #include "acting-fixture.h"
+#include "admin-event-list.h"
+#include "admin-problems.h"
 #include "admin-replay.h"
 #include "admin-snapshot-actions.h"
+#include "admin-tracks.h"
 
 /* What the window shows of the past is what was then: on the demo, in a cluster of three, to which something happens. */
 
@@ -123,6 +126,61 @@ START_TEST (the_past_is_what_was)
 }
 END_TEST
 
+/* Returns: (transfer none): the stretches of an object's track */
+static GArray *
+find_stretches (GPtrArray  *tracks,
+                const char *title)
+{
+  for (guint i = 0; i < tracks->len; i++)
+    if (g_str_equal (((AdminTrack *) tracks->pdata[i])->title, title))
+      return ((AdminTrack *) tracks->pdata[i])->stretches;
+  ck_abort_msg ("%s has no track", title);
+}
+
+/* The demo creates its groups after the cluster, and "builds" has never been online. */
+START_TEST (the_timeline_invents_nothing)
+{
+  const char *path = cluster_object_get_path (find (CLUSTER_TYPE_GROUP, "builds"));
+  g_autoptr(GPtrArray) tracks = NULL, problems = NULL;
+  AdminStory *story;
+  GArray *stretches;
+
+  show (g_get_real_time ());
+  story = admin_replay_get_story (get_replay ());
+  wait_for (admin_story_get_creation (story, path) != G_MININT64);
+  tracks = admin_tracks_make (story);
+  stretches = find_stretches (tracks, "builds");
+  ck_assert_int_eq (g_array_index (stretches, AdminStretch, 0).from_us, admin_story_get_creation (story, path));
+  ck_assert_str_eq (g_array_index (stretches, AdminStretch, 0).state->name, "offline");
+  for (guint i = 0; i < stretches->len; i++)
+    ck_assert_str_ne (g_array_index (stretches, AdminStretch, i).state->name, "online");
+  ck_assert_str_eq (((AdminTrack *) tracks->pdata[1])->title, "ash");
+  ck_assert_str_eq (((AdminTrack *) tracks->pdata[3])->title, "oak");
+
+  problems = admin_problems_list (get_client ());
+  ck_assert_uint_eq (problems->len, 1);
+  ck_assert_str_eq (admin_remark_get_title (problems->pdata[0]), "Group “builds”: Failed");
+  admin_replay_end (get_replay ());
+}
+END_TEST
+
+START_TEST (a_group_lists_the_events_of_its_resources)
+{
+  g_autoptr(AdminEventList) events = admin_event_list_new (get_client (), find (CLUSTER_TYPE_GROUP, "builds"));
+  gboolean has_failure = FALSE;
+
+  wait_for (admin_event_list_is_complete (events));
+  for (guint i = 0; i < g_list_model_get_n_items (G_LIST_MODEL (events)); i++)
+    {
+      g_autoptr(ClusterEvent) event = g_list_model_get_item (G_LIST_MODEL (events), i);
+
+      ck_assert (g_str_has_prefix (cluster_object_get_name (cluster_client_get_object (get_client (), cluster_event_get_object_path (event))), "builds"));
+      has_failure |= g_str_equal (cluster_event_get_kind (event), "resource-failed");
+    }
+  ck_assert (has_failure);
+}
+END_TEST
+
 /* Nothing is done to the past; the window says what time it shows; and one key leads back. */
 START_TEST (the_past_is_looked_at_only)
 {
@@ -224,6 +282,8 @@ replay_suite (void)
   TCase *tcase = tcase_create ("demo");
 
   tcase_add_test (tcase, the_past_is_what_was);
+  tcase_add_test (tcase, the_timeline_invents_nothing);
+  tcase_add_test (tcase, a_group_lists_the_events_of_its_resources);
   tcase_add_test (tcase, the_past_is_looked_at_only);
   tcase_add_test (tcase, every_page_shows_the_past);
   tcase_add_test (tcase, steps_lead_from_event_to_event);

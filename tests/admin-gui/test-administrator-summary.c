@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "admin-cause.h"
+#include "admin-health.h"
 #include "admin-problems.h"
 #include "admin-seat.h"
 #include "admin-summary.h"
@@ -12,6 +14,7 @@
 
 #define CLUSTER "/org/cluster/Cluster"
 #define NODE "/org/cluster/node/2"
+#define TYPE "/org/cluster/resource_type/generic_2dapplication"
 #define GROUP "/org/cluster/group/00000000000000a1"
 #define RESOURCE "/org/cluster/resource/00000000000000b1"
 
@@ -118,13 +121,78 @@ START_TEST (test_problem_says_why_and_what_to_do)
 {
   g_autoptr(ClusterClient) client = fixture_connect ();
   g_autoptr(GPtrArray) problems = NULL;
+  ClusterObject *target;
 
   set (client, GROUP, "org.cluster.Group", "Reason", "'nobody may run it'");
   set (client, GROUP, "org.cluster.Group", "State", "'failed'");
   problems = admin_problems_list (client);
   ck_assert_uint_eq (problems->len, 1);
-  ck_assert_str_eq (admin_remark_get_text (problems->pdata[0]), "nobody may run it\nFix the errors of the failed resources, then bring the group online.");
+  ck_assert_str_eq (admin_remark_get_text (problems->pdata[0]), "Nobody may run it");
   ck_assert_str_eq (cluster_object_get_name (admin_remark_get_object (problems->pdata[0])), "web");
+  ck_assert_str_eq (admin_remark_get_remedy (problems->pdata[0], &target), "bring-online");
+  ck_assert_ptr_eq (target, admin_remark_get_object (problems->pdata[0]));
+}
+END_TEST
+
+static void
+assert_cause (ClusterClient *client,
+              const char    *path,
+              const char    *expected)
+{
+  g_autofree char *cause = admin_cause_dup (cluster_client_get_object (client, path));
+
+  ck_assert_pstr_eq (cause, expected);
+}
+
+START_TEST (test_cause_comes_before_policy)
+{
+  g_autoptr(ClusterClient) client = fixture_connect ();
+
+  set (client, RESOURCE, "org.cluster.Resource", "State", "'failed'");
+  set (client, RESOURCE, "org.cluster.Resource", "StateDetail", "'Program not found: /opt/runner'");
+  set (client, RESOURCE, "org.cluster.Resource", "Reason", "'automatic restart is off; fix the cause, then run: cluster resource online site'");
+  set (client, GROUP, "org.cluster.Group", "State", "'failed'");
+  assert_cause (client, RESOURCE, "Program not found: /opt/runner. Automatic restart is off");
+  assert_cause (client, GROUP, "“site”: Program not found: /opt/runner. Automatic restart is off");
+}
+END_TEST
+
+START_TEST (test_drained_node_says_whether_it_may_reboot)
+{
+  g_autoptr(ClusterClient) client = fixture_connect ();
+
+  set (client, NODE, "org.cluster.Node", "State", "'paused'");
+  set (client, NODE, "org.cluster.Node", "Drain", "'drained'");
+  assert_problems (client, "Warning: Node “b”: Drained");
+  assert_cause (client, NODE, "No groups run on the node, but the cluster may lose quorum without it.");
+  set (client, "quorum", "org.cluster.Quorum", "SurvivesNext", "true");
+  assert_cause (client, NODE, "No groups run on the node. It is safe to reboot.");
+  set (client, NODE, "org.cluster.Node", "State", "'down'");
+  assert_problems (client, "Error: Node “b”: Down");
+}
+END_TEST
+
+static void
+assert_headline (ClusterClient *client,
+                 const char    *state,
+                 const char    *expected)
+{
+  ClusterObject *cluster = CLUSTER_OBJECT (cluster_client_get_cluster (client));
+  g_autofree char *headline = admin_health_dup_headline (cluster);
+
+  ck_assert_str_eq (admin_health_get_state (cluster)->name, state);
+  ck_assert_str_eq (headline, expected);
+}
+
+START_TEST (test_headline_is_the_worst_problem)
+{
+  g_autoptr(ClusterClient) client = fixture_connect ();
+
+  assert_headline (client, "healthy", "The cluster is healthy");
+  set (client, NODE, "org.cluster.Node", "State", "'paused'");
+  assert_headline (client, "warning", "Node “b”: Paused");
+  set (client, GROUP, "org.cluster.Group", "State", "'failed'");
+  assert_headline (client, "error", "Group “web”: Failed");
 }
 END_TEST
 
@@ -140,6 +208,8 @@ START_TEST (test_unprotected_nodes)
   set (client, CLUSTER, "org.cluster.Cluster", "Settings", "{'FencingPolicy': <'none'>}");
   careless = admin_problems_list (client);
   ck_assert (strstr (admin_remark_get_text (careless->pdata[0]), "fail over and risk split brain") != NULL);
+  set (client, NODE, "org.cluster.Node", "FenceLevels", "[['power']]");
+  assert_problems (client, "Warning: Fencing is turned off");
   set (client, CLUSTER, "org.cluster.Cluster", "FencingState", "'protected-weak'");
   assert_problems (client, "");
 }
@@ -164,6 +234,14 @@ START_TEST (test_seats)
   assert_seat (client, "a", "Offline");
   assert_seat (client, "b", "Not Allowed");
   set (client, NODE, "org.cluster.Node", "CanHost", "true");
+  set (client, TYPE, "org.cluster.ResourceType", "PossibleOwners", "[objectpath '/org/cluster/node/1']");
+  assert_seat (client, "b", "Module Missing");
+  set (client, TYPE, "org.cluster.ResourceType", "PossibleOwners", "[objectpath '/org/cluster/node/1', '" NODE "']");
+  set (client, NODE, "org.cluster.Node", "State", "'down'");
+  assert_seat (client, "b", "Node Down");
+  set (client, NODE, "org.cluster.Node", "State", "'paused'");
+  assert_seat (client, "b", "Node Paused");
+  set (client, NODE, "org.cluster.Node", "State", "'up'");
   assert_seat (client, "b", "Standby");
   set (client, GROUP, "org.cluster.Group", "PreferredOwners", "[objectpath '/org/cluster/node/1', '" NODE "']");
   assert_seat (client, "b", "Preferred (#2)");
@@ -237,6 +315,9 @@ main (void)
   tcase_add_test (live, test_resource_of_failed_group);
   tcase_add_test (live, test_problem_says_why_and_what_to_do);
   tcase_add_test (live, test_unprotected_nodes);
+  tcase_add_test (live, test_cause_comes_before_policy);
+  tcase_add_test (live, test_drained_node_says_whether_it_may_reboot);
+  tcase_add_test (live, test_headline_is_the_worst_problem);
   tcase_add_test (live, test_seats);
   tcase_add_test (live, test_quorum_in_a_sentence);
   tcase_add_test (live, test_fill_touches_what_differs);

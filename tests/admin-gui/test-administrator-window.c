@@ -41,7 +41,7 @@ START_TEST (test_page_is_live)
   window_fixture_wait_for (window, "Offline");
   window_fixture_set (GROUP, "org.cluster.Group", "{'State': <'failed'>, 'Reason': <'nobody may run it'>}");
   window_fixture_wait_for (window, "Failed");
-  window_fixture_wait_for (window, "nobody may run it");
+  window_fixture_wait_for (window, "Nobody may run it");
 }
 END_TEST
 
@@ -102,7 +102,7 @@ START_TEST (test_another_bus)
   window_fixture_wait_until_gone (window, "has been unreachable since");
   ck_assert_str_eq (get_selected_name (window), "web");
   window_fixture_set (GROUP, "org.cluster.Group", "{'Reason': <'seen over the new bus'>}");
-  window_fixture_wait_for (window, "seen over the new bus");
+  window_fixture_wait_for (window, "Seen over the new bus");
 }
 END_TEST
 

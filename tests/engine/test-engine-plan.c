@@ -137,6 +137,33 @@ START_TEST (times_are_those_seen)
 }
 END_TEST
 
+static void
+assert_unmeasured (const char *method,
+                   const char *expected)
+{
+  g_autoptr(GVariant) plan = NULL, names = NULL;
+  g_autofree char *text = NULL;
+
+  ck_assert_fine (fixture_do (fixture, "group:web", method, NULL, "{'plan': <true>}"));
+  plan = last_plan ();
+  names = g_variant_lookup_value (plan, "unmeasured", G_VARIANT_TYPE_STRING_ARRAY);
+  text = g_variant_print (names, FALSE);
+  ck_assert_str_eq (text, expected);
+}
+
+START_TEST (steps_without_a_time_are_named)
+{
+  make_stack ();
+  assert_unmeasured ("Online", "['web']");
+  bring ("group:web", "Online");
+  assert_unmeasured ("Offline", "['web']");
+  bring ("group:web", "Offline");
+  assert_unmeasured ("Online", "[]");
+  bring ("group:web", "Online");
+  assert_unmeasured ("Offline", "[]");
+}
+END_TEST
+
 START_TEST (times_outlive_the_service)
 {
   g_autoptr(GVariant) plan = NULL;
@@ -396,7 +423,7 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    going_online, times_are_those_seen, times_outlive_the_service, the_fastest_of_several_is_waited_for, going_offline_and_failing,
+    going_online, times_are_those_seen, steps_without_a_time_are_named, times_outlive_the_service, the_fastest_of_several_is_waited_for, going_offline_and_failing,
     plain_configuration_starts_nothing, moving_to_a_group_that_is_offline_stops, what_failed_elsewhere_is_not_part_of_it, what_failed_is_tried_again,
     what_keeps_it_from_coming_is_told, what_was_not_started_with_the_cluster_stays_offline, calls_are_planned_together,
     moving_to_where_it_is_does_nothing, values_of_a_wrong_type_do_no_harm, a_change_of_the_database_is_planned_and_leaves_no_trace,

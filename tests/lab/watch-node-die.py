@@ -23,7 +23,7 @@ def do(what):
 
 def work(screen, cluster, group):
     """What is there, and that it can be changed."""
-    screen.wait_for_row(cluster, "Has Quorum")
+    screen.wait_for_row(cluster, "Warning")  # it has no fencing
     for node in ("n1", "n2"):
         screen.wait_for_row(node, "Up")
     screen.wait_for_row(group, "Online")
@@ -43,7 +43,7 @@ def lose_node(screen, cluster, group):
     screen.wait("it to say that what it shows is old", lambda: screen.look("The cluster has been unreachable since"), SILENCE_S)
     screen.wait_for_row(cluster, "Unreachable")
     do("open n2")
-    screen.wait_for_row(cluster, "Has Quorum", LOSS_S)
+    screen.wait_for_row(cluster, "Error", LOSS_S)
     screen.wait_for_row("n1", "Unclean", LOSS_S)  # nothing fences it, and n2 cannot know
     screen.wait_for_row("n2", "Up")
     screen.wait(f"{group} to be online on n2", lambda: screen.look("Online on n2", Role.LABEL), LOSS_S)

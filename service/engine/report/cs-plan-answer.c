@@ -162,6 +162,35 @@ interruptions (CsPlan *plan,
   return g_variant_builder_end (&builder);
 }
 
+static void
+add_unmeasured (GPtrArray       *resources,
+                gboolean         online,
+                GHashTable      *seen,
+                GVariantBuilder *names)
+{
+  for (guint i = 0; i < resources->len; i++)
+    {
+      CsResource *resource = resources->pdata[i];
+      CsResourceRun *run = cs_engine_resource_run (resource);
+
+      if ((online ? run->starts.count : run->stops.count) == 0 && resource->group != NULL && g_hash_table_add (seen, resource->group))
+        g_variant_builder_add (names, "s", cs_group_get_name (resource->group));
+    }
+}
+
+/* The groups with a step that has never been timed. The sums count such a step as 0. */
+static GVariant *
+unmeasured (CsPlan *plan)
+{
+  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
+  GVariantBuilder names;
+
+  g_variant_builder_init (&names, G_VARIANT_TYPE_STRING_ARRAY);
+  add_unmeasured (plan->stops, FALSE, seen, &names);
+  add_unmeasured (plan->starts, TRUE, seen, &names);
+  return g_variant_builder_end (&names);
+}
+
 /* Also of groups that are offline, and so have no steps. */
 static GVariant *
 moves (CsPlan *plan)
@@ -306,6 +335,7 @@ cs_plan_answer (CsPlan        *plan,
   g_variant_dict_insert_value (&result, "steps", g_variant_new_array (G_VARIANT_TYPE ("(sossu)"), (GVariant **) steps->pdata, steps->len));
   g_variant_dict_insert (&result, "duration-ms", "u", stop_ms + start_ms);
   g_variant_dict_insert_value (&result, "interruption-ms", interruptions (plan, stop_ms, start_ms));
+  g_variant_dict_insert_value (&result, "unmeasured", unmeasured (plan));
   g_variant_dict_insert_value (&result, "warnings", warnings (plan));
   g_variant_dict_insert_value (&result, "moves", moves (plan));
   return g_variant_dict_end (&result);

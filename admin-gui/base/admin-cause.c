@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "admin-cause.h"
+#include "admin-state.h"
+#include "admin-value.h"
+
+/* Why an object is in its state: the cause first, then the cluster's reaction. */
+
+/* Returns: (nullable): the property as text, with a capital first letter */
+static char *
+dup_sentence (ClusterObject *object, const char *property)
+{
+  g_autofree char *text = admin_value_of (object, property);
+  GString *sentence;
+
+  if (admin_value_is_nothing (text) || *text == '\0')
+    return NULL;
+  sentence = g_string_new (NULL);
+  g_string_append_unichar (sentence, g_unichar_totitle (g_utf8_get_char (text)));
+  g_string_append (sentence, g_utf8_next_char (text));
+  return g_string_free (sentence, FALSE);
+}
+
+/* A Reason may end in "; …: cluster COMMAND", in any language. The Administrator has a button for that command. */
+static char *
+dup_reason (ClusterObject *object)
+{
+  char *reason = dup_sentence (object, "Reason");
+  const char *command = reason != NULL ? g_strrstr (reason, ": cluster ") : NULL;
+  char *hint = command != NULL ? g_strrstr_len (reason, command - reason, "; ") : NULL;
+
+  if (hint != NULL)
+    *hint = '\0';
+  return reason;
+}
+
+static char *
+dup_of_resource (ClusterObject *resource)
+{
+  g_autofree char *error = admin_value_is (resource, "State", "failed") ? dup_sentence (resource, "StateDetail") : NULL;
+  g_autofree char *reason = dup_reason (resource);
+
+  if (error == NULL)
+    return g_steal_pointer (&reason);
+  if (reason == NULL || strstr (reason, error + 1) != NULL)
+    return g_strdup (reason != NULL ? reason : error);
+  return g_strconcat (error, g_str_has_suffix (error, ".") ? " " : ". ", reason, NULL);
+}
+
+static char *
+dup_of_group (ClusterObject *group)
+{
+  ClusterObject *failed =
+    admin_value_is (group, "State", "failed") ? admin_cause_find_resource (CLUSTER_GROUP (group), "failed") : NULL;
+  g_autofree char *cause = failed != NULL ? dup_of_resource (failed) : NULL;
+
+  if (cause == NULL)
+    return dup_reason (group);
+  return admin_value_flatten (g_strdup_printf (_("“%s”: %s"), cluster_object_get_name (failed), cause));
+}
+
+static gboolean
+survives_next_failure (ClusterObject *node)
+{
+  ClusterClient *client = cluster_object_get_client (node);
+  ClusterQuorum *quorum = client != NULL ? cluster_client_get_quorum (client) : NULL;
+  g_autoptr(GVariant) value = quorum != NULL ? cluster_object_get_value (CLUSTER_OBJECT (quorum), "SurvivesNext") : NULL;
+
+  return value != NULL && g_variant_get_boolean (value);
+}
+
+static char *
+dup_of_node (ClusterObject *node)
+{
+  const char *state = admin_state_of (node)->name;
+
+  if (g_str_equal (state, "unclean"))
+    return g_strdup (_("The node is unreachable, and its resources may still be running."));
+  if (g_str_equal (state, "drained") && survives_next_failure (node))
+    return g_strdup (_("No groups run on the node. It is safe to reboot."));
+  if (g_str_equal (state, "drained"))
+    return g_strdup (_("No groups run on the node, but the cluster may lose quorum without it."));
+  if (g_str_equal (state, "paused") && admin_value_is (node, "Drain", "failed"))
+    return g_strdup (_("The drain is incomplete: some groups are on hold or cannot run on another node."));
+  return dup_sentence (node, "StatusInformation");
+}
+
+static char *
+dup_of_fence_device (ClusterObject *device)
+{
+  g_autoptr(GVariant) test = cluster_object_get_value (device, "LastTest");
+  char *message = NULL;
+
+  if (test != NULL && admin_value_is (device, "State", "failed") && g_variant_lookup (test, "message", "s", &message))
+    admin_value_flatten (message);
+  if (message != NULL && *message == '\0')
+    g_clear_pointer (&message, g_free);
+  return message;
+}
+
+/**
+ * admin_cause_dup:
+ * @object: an object of any kind
+ *
+ * Returns: (transfer full) (nullable): why it is in its state; %NULL if there is nothing to say
+ */
+char *
+admin_cause_dup (ClusterObject *object)
+{
+  if (CLUSTER_IS_RESOURCE_OBJECT (object))
+    return dup_of_resource (object);
+  if (CLUSTER_IS_GROUP (object))
+    return dup_of_group (object);
+  if (CLUSTER_IS_NODE (object))
+    return dup_of_node (object);
+  if (CLUSTER_IS_FENCE_DEVICE (object))
+    return dup_of_fence_device (object);
+  return dup_sentence (object, "Problem");
+}
+
+/**
+ * admin_cause_find_resource:
+ * @group: a group
+ * @state: a state as on the bus
+ *
+ * Returns: (transfer none) (nullable): a resource of the group in that state, preferably one that has a reason
+ */
+ClusterObject *
+admin_cause_find_resource (ClusterGroup *group, const char *state)
+{
+  ClusterClient *client = cluster_object_get_client (CLUSTER_OBJECT (group));
+  g_autoptr(GVariant) paths = cluster_object_get_value (CLUSTER_OBJECT (group), "Resources");
+  ClusterObject *found = NULL;
+
+  for (gsize i = 0; client != NULL && paths != NULL && i < g_variant_n_children (paths); i++)
+    {
+      ClusterObject *resource;
+      const char *path;
+
+      g_variant_get_child (paths, i, "&o", &path);
+      resource = cluster_client_get_object (client, path);
+      if (resource == NULL || !admin_value_is (resource, "State", state))
+        continue;
+      if (!admin_value_is (resource, "Reason", ""))
+        return resource;
+      if (found == NULL)
+        found = resource;
+    }
+  return found;
+}

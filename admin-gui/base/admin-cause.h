@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cluster.h"
+
+G_BEGIN_DECLS
+
+char *admin_cause_dup (ClusterObject *object);
+ClusterObject *admin_cause_find_resource (ClusterGroup *group, const char *state);
+
+G_END_DECLS

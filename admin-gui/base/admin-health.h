@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "admin-remark.h"
+
+G_BEGIN_DECLS
+
+#define ADMIN_TYPE_HEALTH (admin_health_get_type ())
+G_DECLARE_FINAL_TYPE (AdminHealth, admin_health, ADMIN, HEALTH, GObject)
+
+AdminHealth *admin_health_of (ClusterClient *client);
+GPtrArray *admin_health_get_problems (AdminHealth *self);
+
+GObject *admin_health_get_source (ClusterObject *object);
+const AdminState *admin_health_get_state (ClusterObject *object);
+char *admin_health_dup_headline (ClusterObject *object);
+char *admin_health_dup_details (ClusterObject *object);
+
+G_END_DECLS
