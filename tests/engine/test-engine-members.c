@@ -105,10 +105,10 @@ START_TEST (groups_that_share_a_word_are_kept_apart)
   team_begin (3);
   team_online ("one", 1);
   team_online ("two", 1);
-  team_set ("group:one", "{'AntiAffinity': <['db']>}");
-  team_set ("group:two", "{'AntiAffinity': <['db']>}");
   ck_assert_fine (team_do (team, 1, "group:two", "Move", team_path (team, "n2"), NULL));
   team_run (team, 1000);
+  team_set ("group:one", "{'AntiAffinity': <['db']>}");
+  team_set ("group:two", "{'AntiAffinity': <['db']>}");
   ck_assert_fine (team_do (team, 1, "group:one", "Move", team_path (team, ""), NULL));
   team_run (team, 1000);
   ck_assert_runs_on ("one-0", "n3");
