@@ -127,5 +127,24 @@ ClusterOutcome *cluster_group_remove_dependency_sync (ClusterGroup *self,
                                                       GCancellable *cancellable,
                                                       GError **error);
 
+gboolean cluster_group_is_clone (ClusterGroup *self);
+guint cluster_group_get_primary_count (ClusterGroup *self);
+GPtrArray *cluster_group_dup_instances (ClusterGroup *self);
+GPtrArray *cluster_group_dup_primaries (ClusterGroup *self);
+void cluster_group_promote_async (ClusterGroup *self,
+                                  ClusterNode *node,
+                                  GVariant *options,
+                                  GCancellable *cancellable,
+                                  GAsyncReadyCallback callback,
+                                  gpointer user_data);
+ClusterOutcome *cluster_group_promote_finish (ClusterGroup *self,
+                                              GAsyncResult *result,
+                                              GError **error);
+ClusterOutcome *cluster_group_promote_sync (ClusterGroup *self,
+                                            ClusterNode *node,
+                                            GVariant *options,
+                                            GCancellable *cancellable,
+                                            GError **error);
+
 #pragma GCC visibility pop
 G_END_DECLS

@@ -40,6 +40,7 @@ cluster_sources = files(
   'cluster-event.c',
   'cluster-fault.c',
   'cluster-fence-device.c',
+  'cluster-group-clone.c',
   'cluster-group-dependency.c',
   'cluster-group.c',
   'cluster-heard-stream.c',
