@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <locale.h>
 
+#include "cs-attributes.h"
 #include "cs-demo-content.h"
 #include "cs-event.h"
 #include "cs-path.h"
@@ -282,6 +283,32 @@ add_example (CsTransaction *change,
   return n;
 }
 
+/* A promotable clone. The simulated agent sets no scores, so they are permanent. */
+static guint
+add_clone (CsTransaction *change,
+           guint          number,
+           guint          n_nodes)
+{
+  g_autofree char *id = make_id (number, 0), *server = make_id (number, 1), *address = make_id (number, 2);
+
+  set_name (change, "groups", CS_OBJECT_GROUP, id, "sessions");
+  set (change, "groups", id, "Description", new_description (N_("Replicated to every node, with one primary")));
+  set_all (change, "groups", id, "", "{'Clone': <true>, 'PrimaryCount': <uint32 1>, 'PersistentState': <true>}");
+  add_resource (change, server, "sessions-server", "ocf-agent", id);
+  set (change, "resources", server, "private/Agent", g_variant_new_string ("ocf:heartbeat:redis"));
+  add_resource (change, address, "sessions-address", "ip-address", id);
+  set (change, "resources", address, "PrimaryOnly", g_variant_new_boolean (TRUE));
+  set_all (change, "resources", address, "private/", "{'Address': <'192.0.2.79'>, 'PrefixLength': <uint32 24>}");
+  for (guint node = 1; node <= n_nodes; node++)
+    {
+      g_autofree char *node_id = g_strdup_printf ("%u", node);
+
+      cs_attributes_put (change, node_id, CS_ATTRIBUTE_SCORE_PREFIX "sessions-server", node == 1 ? "1000" : "1",
+                         CS_ATTRIBUTE_PERMANENT);
+    }
+  return 2;
+}
+
 /* What such a resource needs to come online: private properties, text of an a{sv}. */
 static char *
 describe_another (const char *name,
@@ -353,6 +380,7 @@ cs_demo_content_add (CsTransaction *first,
   add_surroundings (first);
   for (; number < G_N_ELEMENTS (groups); number++)
     n_resources += add_example (first, number, self->n_nodes);
+  n_resources += add_clone (first, number++, self->n_nodes);
   for (; n_resources < self->n_resources; number++)
     n_resources += add_another (first, number, self->n_nodes, MIN (RESOURCES_PER_GROUP, self->n_resources - n_resources));
   add_past (first, self->n_nodes);

@@ -35,6 +35,7 @@ typedef struct
   gboolean is_broken;      /* it cannot start: what it runs is below /missing/ */
   gboolean is_stuck;       /* it cannot be stopped without somebody's word: below /stuck/ */
   gboolean remains;
+  CsRole           role;
   guint source_id;         /* what it does takes time */
 } Resource;
 
@@ -89,6 +90,7 @@ report (Resource        *resource,
   said->state = state;
   if (resource->remains && state == CS_RESOURCE_OFFLINE_PENDING)
     said->verdict = CS_VERDICT_REMAINS;
+  said->role = resource->role;
   said->message = g_strdup (message);
   g_signal_emit_by_name (self, "report", said);
 }
@@ -197,6 +199,33 @@ give_probe (CsDemoMonitors *self,
   g_idle_add_full (G_PRIORITY_DEFAULT, probed_cb, probe, probe_free);
 }
 
+/* Roles change at once. */
+static void
+give_role_order (Resource      *resource,
+                 const CsOrder *order)
+{
+  Probe *answer = g_new0 (Probe, 1);
+
+  answer->monitors = g_object_ref (resource->monitors);
+  answer->report = cs_report_new (CS_REPORT_ANSWERED, order->resource_id, order->run);
+  answer->report->succeeded = resource->state == CS_RESOURCE_ONLINE;
+  if (answer->report->succeeded && order->kind != CS_ORDER_NOTIFY)
+    resource->role = order->kind == CS_ORDER_PROMOTE ? CS_ROLE_PRIMARY : CS_ROLE_REPLICA;
+  answer->report->role = resource->role;
+  g_idle_add_full (G_PRIORITY_DEFAULT, probed_cb, answer, probe_free);
+}
+
+static CsRole
+get_first_role (GVariant *config)
+{
+  g_autoptr(GVariant) clone = config != NULL ? g_variant_lookup_value (config, "Clone", G_VARIANT_TYPE_VARDICT) : NULL;
+  guint primaries = 0;
+
+  if (clone != NULL)
+    g_variant_lookup (clone, "MaxPrimaries", "u", &primaries);
+  return primaries > 0 ? CS_ROLE_REPLICA : CS_ROLE_NONE;
+}
+
 static void
 cs_demo_monitors_give (CsMonitors *monitors,
                        CsOrder    *owned)
@@ -216,6 +245,13 @@ cs_demo_monitors_give (CsMonitors *monitors,
       return;
     }
   resource = find_or_add (self, order->resource_id);
+  if (cs_order_kind_is_role (order->kind))
+    {
+      give_role_order (resource, order);
+      return;
+    }
+  if (order->kind == CS_ORDER_ONLINE)
+    resource->role = get_first_role (order->config);
   if (order->config != NULL)
     configure (resource, order->config);
   if (order->kind == CS_ORDER_UPDATE || order->kind == CS_ORDER_CANCEL)
