@@ -131,6 +131,13 @@ cs_clone_get_role (const CsGroup *instance)
 
       if (resource->state != CS_RESOURCE_ONLINE || !cs_resource_is_promotable (resource->definition))
         continue;
+      if (resource->is_replica && (part == NULL || part->state != CS_RESOURCE_ONLINE_PENDING))
+        part = NULL;
+      if (resource->is_primary && (part == NULL || part->state != CS_RESOURCE_OFFLINE_PENDING))
+        {
+          role = "primary";
+          continue;
+        }
       if (part != NULL && part->state == CS_RESOURCE_ONLINE_PENDING)
         return "promoting";
       if (part != NULL && part->state == CS_RESOURCE_OFFLINE_PENDING)

@@ -89,6 +89,8 @@ struct _CsResource
   CsResource *definition;
   GPtrArray *parts;
   gboolean is_role;
+  gboolean is_primary; /* the resource of an instance, as its monitor last reported */
+  gboolean is_replica;
   gboolean is_provisional;
 
   gpointer engine;

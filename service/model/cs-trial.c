@@ -196,6 +196,13 @@ cs_trial_apply (CsTrial *self, CsTransaction *change)
 gboolean
 cs_trial_is_deleted (CsTrial *self, const char *id)
 {
+  const CsGroup *group = g_hash_table_size (self->deleted) > 0 ? cs_model_get_group (self->model, id) : NULL;
+  const CsResource *resource = g_hash_table_size (self->deleted) > 0 ? cs_model_get_resource (self->model, id) : NULL;
+
+  if (group != NULL && group->clone != NULL)
+    id = group->clone->id;
+  else if (resource != NULL && resource->definition != NULL)
+    id = resource->definition->id;
   return g_hash_table_contains (self->deleted, id);
 }
 

@@ -64,7 +64,7 @@ foreach name : ['maintenance-mode', 'retry', 'stop-failure']
     suite: 'engine')
 endforeach
 
-foreach name : ['clones', 'primaries']
+foreach name : ['clones', 'clone-reports', 'primaries']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach

@@ -44,12 +44,24 @@ note_change (CsEngine *self, const CsGroup *clone)
     }
 }
 
+/* Agents ask for the primary while they are notified, which is before the gossip for display arrives. */
+static void
+show_role (CsEngine *self, CsResource *resource, const CsInstanceStatus *status)
+{
+  gboolean is_running = cs_instance_status_is_running (status);
+
+  resource->is_primary = is_running && status->role == CS_ROLE_PRIMARY;
+  resource->is_replica = is_running && status->role == CS_ROLE_REPLICA;
+  cs_model_touch (self->model, CS_OBJECT_GROUP, resource->group->clone->id);
+  cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->definition->id);
+}
+
 /* Takes the variants of @news. Returns whether anything has changed. */
 static gboolean
 update (CsEngine *self, const char *id, CsInstanceStatus news)
 {
   CsInstanceStatus *status = cs_instances_get_status (self, id);
-  const CsResource *resource = cs_model_get_resource (self->model, id);
+  CsResource *resource = cs_model_get_resource (self->model, id);
   gboolean is_new_phase = status->phase != news.phase || status->incarnation != news.incarnation;
   gboolean is_changed = is_new_phase || status->role != news.role || status->wants_notify != news.wants_notify
                         || status->is_restarting != news.is_restarting || status->restarted != news.restarted
@@ -59,9 +71,11 @@ update (CsEngine *self, const char *id, CsInstanceStatus news)
   g_clear_pointer (&status->notice, g_variant_unref);
   g_clear_pointer (&status->answers, g_variant_unref);
   *status = news;
-  if (is_changed && resource != NULL && cs_resource_is_instance (resource))
-    note_change (self, resource->group->clone);
-  return is_changed;
+  if (!is_changed || resource == NULL || !cs_resource_is_instance (resource))
+    return is_changed;
+  show_role (self, resource, status);
+  note_change (self, resource->group->clone);
+  return TRUE;
 }
 
 static CsInstancePhase

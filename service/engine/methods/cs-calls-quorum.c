@@ -149,6 +149,26 @@ compare_turns (gconstpointer a,
   return first != second ? second - first : cs_engine_compare_priorities (a, b);
 }
 
+/* A clone has one entry: its first primary role, or else an instance, if possible one that remains. */
+static gboolean
+stands_for_clone (const CsGroup *part,
+                  GHashTable    *down)
+{
+  const GPtrArray *parts = part->clone->primaries->len > 0 ? part->clone->primaries : part->clone->instances;
+  const CsGroup *first = NULL;
+
+  for (guint i = 0; i < parts->len; i++)
+    {
+      const char *owner = cs_group_get_owner (parts->pdata[i]);
+
+      if (*owner != '\0' && !g_hash_table_contains (down, owner))
+        return parts->pdata[i] == part;
+      if (*owner != '\0' && first == NULL)
+        first = parts->pdata[i];
+    }
+  return first == part;
+}
+
 static GVariant *
 place_all (CsEngine   *self,
            GHashTable *down,
@@ -167,9 +187,11 @@ place_all (CsEngine   *self,
       CsGroup *group = groups->pdata[i];
       CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
 
-      if (owner == NULL || group->resources->len == 0 || !cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
+      if (owner == NULL || group->resources->len == 0 || (group->clone != NULL && !stands_for_clone (group, down)) || !cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
         continue;
-      if (g_hash_table_contains (down, owner->id))
+      if (group->part == CS_PART_INSTANCE && g_hash_table_contains (down, owner->id))
+        g_string_append_printf (g_string_append_c (text, ' '), _("“%s” loses all its running instances."), cs_group_get_name (group));
+      else if (g_hash_table_contains (down, owner->id))
         place (self, placement, group, owner, &places, text);
       else
         g_variant_builder_add (&places, "{oo}", group->path, owner->path);

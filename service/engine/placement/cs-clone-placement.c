@@ -240,6 +240,20 @@ cs_clone_placement_has_failed (CsEngine *engine, CsGroup *primary)
   return run->failed_token != 0 && run->failed_token == cs_ownership_get_token (engine, primary);
 }
 
+/* Whether a promotion or a demotion is running on the node of @instance. */
+static gboolean
+is_changing_role (CsEngine *engine, const CsGroup *instance)
+{
+  for (guint i = 0; instance != NULL && i < instance->resources->len; i++)
+    {
+      const CsInstanceStatus *status = cs_instances_get_current (engine, instance->resources->pdata[i]);
+
+      if (cs_instance_status_is_running (status) && status->role == CS_ROLE_UNKNOWN)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Returns why the owner of a role resource may not promote now, or NULL. */
 char *
 cs_clone_placement_why_no_promotion (CsEngine *engine, CsResource *role)
@@ -257,6 +271,11 @@ cs_clone_placement_why_no_promotion (CsEngine *engine, CsResource *role)
     {
       const CsGroup *instance = clone->instances->pdata[i];
 
+      /* An agent may set the scores of the other nodes while it promotes the first one. */
+      if (cs_clone_get_primary (clone, instance->node) != NULL && is_changing_role (engine, instance)
+          && !is_changing_role (engine, cs_clone_get_instance (clone, owner)))
+        return g_strdup_printf (_("waiting for node “%s” to change its role"),
+                                   cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node));
       if (cs_clone_get_primary (clone, instance->node) == NULL && acts_as_primary (engine, instance))
         return g_strdup_printf (_("waiting for node “%s” to be demoted"),
                                    cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node));

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone.h"
 #include "cs-decide.h"
 #include "cs-engine-state.h"
 #include "cs-explain.h"
@@ -15,6 +16,7 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-probe-explain.h"
+#include "cs-probe-state.h"
 #include "cs-reason.h"
 #include "cs-report-links.h"
 #include "cs-run.h"
@@ -59,7 +61,7 @@ lead_not_running (CsExplanation *explanation,
 {
   g_autofree char *cause = cs_explain_take_cause (explanation, reason);
 
-  cs_explain_lead (explanation, _("“%s” is not running: %s."), cs_resource_get_name (resource), cause);
+  cs_explain_lead (explanation, resource->is_role ? _("“%s” is not promoted: %s.") : _("“%s” is not running: %s."), cs_resource_get_name (resource), cause);
 }
 
 static void
@@ -120,6 +122,12 @@ explain_pending (CsEngine      *self,
   guint expected_ms = cs_monitoring_expected_ms (resource, is_starting);
   const char *name = cs_resource_get_name (resource);
 
+  if (resource->is_role)
+    {
+      cs_explain_lead (explanation, is_starting ? _("“%s” is being promoted on node “%s”.") : _("“%s” is being demoted on node “%s”."), name,
+                       get_owner_name (self, resource));
+      return;
+    }
   cs_explain_lead (explanation, is_starting ? _("“%s” is starting on node “%s”.") : _("“%s” is stopping on node “%s”."), name,
                    get_owner_name (self, resource));
   if (expected_ms > 0)
@@ -260,16 +268,63 @@ lead_group_state (CsEngine      *self,
     cs_explain_lead (explanation, _("The state of group “%s” is %s."), name, state);
 }
 
-static void
-explain_group (CsEngine      *self,
-               CsGroup       *group,
-               CsExplanation *explanation)
+static gboolean
+explain_trouble (CsEngine      *self,
+                 CsGroup       *group,
+                 CsExplanation *explanation)
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
   gboolean is_reported = owner != NULL && owner->is_up && group->state != CS_GROUP_UNKNOWN;
 
   cs_explain_move (self, group, explanation);
-  if (!cs_explain_unclean_owner (self, group, explanation) && !(is_reported && explain_resources (self, group, explanation)))
+  return cs_explain_unclean_owner (self, group, explanation) || (is_reported && explain_resources (self, group, explanation));
+}
+
+static void
+explain_clone (CsEngine      *self,
+               CsGroup       *clone,
+               CsExplanation *explanation)
+{
+  gboolean is_told = FALSE;
+
+  for (guint i = 0; i < clone->primaries->len; i++)
+    is_told |= cs_explain_unclean_owner (self, clone->primaries->pdata[i], explanation);
+  for (guint i = 0; i < clone->instances->len; i++)
+    is_told |= explain_trouble (self, clone->instances->pdata[i], explanation);
+  for (guint i = 0; i < clone->primaries->len; i++)
+    is_told |= explain_trouble (self, clone->primaries->pdata[i], explanation);
+  if (!cs_explain_clone_state (self, clone, explanation) && !is_told)
+    lead_group_state (self, clone, explanation);
+}
+
+/* The parts in trouble come first. */
+static void
+explain_cloned (CsEngine      *self,
+                CsResource    *resource,
+                CsExplanation *explanation)
+{
+  for (Trouble trouble = TROUBLE_FAILED; trouble <= TROUBLE_NONE; trouble++)
+    for (guint i = 0; i < resource->parts->len; i++)
+      {
+        CsResource *part = resource->parts->pdata[i];
+
+        if (*cs_group_get_owner (part->group) != '\0' && rate (self, part) == trouble && !(part->is_role && trouble == TROUBLE_NONE))
+          explain_resource (self, part, explanation);
+      }
+  if (explanation->summary->len == 0 && !cs_probe_is_desired (resource))
+    explain_unwanted (self, resource, explanation);
+  else if (explanation->summary->len == 0 || cs_resource_is_promotable (resource))
+    explain_clone (self, resource->group, explanation);
+}
+
+static void
+explain_group (CsEngine      *self,
+               CsGroup       *group,
+               CsExplanation *explanation)
+{
+  if (cs_group_is_clone (group))
+    explain_clone (self, group, explanation);
+  else if (!explain_trouble (self, group, explanation))
     lead_group_state (self, group, explanation);
   if (cs_group_is_maintained (group))
     {
@@ -288,7 +343,10 @@ explain_group (CsEngine      *self,
   cs_explain_links (self, group, explanation);
   if (group->state != CS_GROUP_ONLINE || cs_group_is_held (group))
     explanation->room = 0;
-  cs_explain_place (self, group, explanation);
+  if (cs_group_is_clone (group))
+    cs_explain_clone_places (self, group, explanation);
+  else
+    cs_explain_place (self, group, explanation);
 }
 
 static void
@@ -335,7 +393,10 @@ cs_explain_object (CsEngine      *self,
   cs_explanation_init (&explanation);
   if (kind == CS_OBJECT_RESOURCE && resource != NULL)
     {
-      explain_resource (self, resource, &explanation);
+      if (cs_resource_is_cloned (resource))
+        explain_cloned (self, resource, &explanation);
+      else
+        explain_resource (self, resource, &explanation);
       return cs_explanation_end (&explanation, cs_resource_state_to_string (resource->state), resource->state_since_us,
                                  cs_engine_resource_run (resource)->decision);
     }

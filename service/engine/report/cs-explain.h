@@ -11,6 +11,10 @@ void cs_explain_move (CsEngine *self, CsGroup *group, CsExplanation *explanation
 void cs_explain_place     (CsEngine *engine, CsGroup *group, CsExplanation *explanation);
 void cs_explain_node      (CsEngine *engine, CsNode *node, CsExplanation *explanation);
 
+/* cs-explain-clone.c */
+gboolean cs_explain_clone_state (CsEngine *self, CsGroup *clone, CsExplanation *explanation);
+void cs_explain_clone_places (CsEngine *self, CsGroup *clone, CsExplanation *explanation);
+
 GVariant *cs_explain_object (CsEngine *self, CsObjectKind kind, const char *id);
 
 G_END_DECLS

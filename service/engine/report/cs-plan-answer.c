@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
 #include "cs-monitoring.h"
@@ -113,7 +114,7 @@ add_steps (CsPlan    *plan,
           g_variant_unref (expected);
           expected = g_variant_ref_sink (g_variant_new_uint32 (expected_ms));
         }
-      g_ptr_array_add (steps, new_step (action, resource->path_value, cs_properties_get (&resource->properties, CS_RESOURCE_NAME),
+      g_ptr_array_add (steps, new_step (resource->is_role ? g_variant_new_string (online ? "promote" : "demote") : action, resource->path_value, cs_properties_get (&resource->properties, CS_RESOURCE_NAME),
                                         node != NULL ? cs_properties_get (&node->properties, CS_NODE_NAME) : nowhere, expected));
     }
   return total_ms;
@@ -141,6 +142,20 @@ add_configuration_step (CsRequest     *request,
                                       g_variant_new_uint32 (0)));
 }
 
+/* Whether another instance keeps the resource online. */
+static gboolean
+is_covered (CsPlan *plan, CsResource *resource)
+{
+  for (guint i = 0; cs_resource_is_instance (resource) && i < resource->definition->parts->len; i++)
+    {
+      CsResource *other = resource->definition->parts->pdata[i];
+
+      if (!other->is_role && other->state == CS_RESOURCE_ONLINE && !cs_plan_get_outlook (plan, other)->goes_down)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 static GVariant *
 interruptions (CsPlan *plan,
                guint   stop_ms,
@@ -155,7 +170,7 @@ interruptions (CsPlan *plan,
       CsResource *resource = plan->stops->pdata[i];
 
       /* 4294967295: until somebody brings it online again */
-      if (resource->group != NULL && g_hash_table_add (seen, resource->group))
+      if (resource->group != NULL && !is_covered (plan, resource) && g_hash_table_add (seen, resource->group->clone != NULL ? resource->group->clone : resource->group))
         g_variant_builder_add (&builder, "{su}", cs_group_get_name (resource->group),
                                cs_plan_get_outlook (plan, resource)->comes_up ? stop_ms + start_ms : G_MAXUINT32);
     }
@@ -204,7 +219,7 @@ moves (CsPlan *plan)
       CsGroup *group = groups->pdata[i];
       CsNode *from = owner_of (plan, group, FALSE), *to = owner_of (plan, group, TRUE);
 
-      if (from != to && cs_plan_get_group_outlook (plan, group)->existed && cs_plan_concerns (plan, group))
+      if (from != to && group->part != CS_PART_INSTANCE && cs_plan_get_group_outlook (plan, group)->existed && cs_plan_concerns (plan, group))
         g_variant_builder_add_parsed (&builder, "{'object': <%o>, 'name': <%s>, 'from': <%s>, 'to': <%s>}", group->path, cs_group_get_name (group),
                                       from != NULL ? cs_node_get_name (from) : "", to != NULL ? cs_node_get_name (to) : "");
     }
@@ -217,7 +232,7 @@ static gboolean
 was_never_online (CsPlan     *plan,
                   CsResource *resource)
 {
-  return cs_engine_resource_run (resource)->starts.count == 0;
+  return !resource->is_role && cs_engine_resource_run (resource)->starts.count == 0;
 }
 
 static gboolean

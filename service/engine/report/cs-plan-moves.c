@@ -3,6 +3,8 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone-decide.h"
+#include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-decide.h"
 #include "cs-decision.h"
@@ -84,7 +86,9 @@ hand_over (CsPlan        *plan,
   CsNode *target = cs_model_get_node (plan->engine->model, cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO));
   g_autofree char *why_not = target != NULL ? cs_placement_why_not (placement, group, target) : NULL;
 
-  if (target == NULL || why_not != NULL)
+  if (g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO), CS_OWNER_NOBODY) && !cannot_be_stopped (plan, group))
+    cs_ownership_give (plan->engine, change, group, NULL);
+  else if (target == NULL || why_not != NULL)
     cs_ownership_keep (plan->engine, change, group);
   else if (!cannot_be_stopped (plan, group))
     cs_ownership_give (plan->engine, change, group, target);
@@ -144,6 +148,16 @@ answer_failure (CsPlan        *plan,
     fail_over (plan, placement, barred, TRUE, change);
 }
 
+/* An instance stays for as long as its node has a primary role. */
+static void
+remove_instance (CsPlan *plan, CsGroup *instance, CsTransaction *change)
+{
+  if (cs_clone_get_primary (instance->clone, instance->node) != NULL)
+    return;
+  cs_ownership_send (plan->engine, change, instance, NULL, "");
+  cs_plan_get_group_outlook (plan, instance)->is_touched = TRUE;
+}
+
 /* As cs_drain_look(). */
 static void
 drain (CsPlan        *plan,
@@ -158,6 +172,8 @@ drain (CsPlan        *plan,
     return;
   if (!cs_group_is_held (group) && cs_placement_choose (placement, group, CS_PLACE_BEST, owner->id, &place))
     send (plan, placement, group, place.node, change);
+  else if (group->part == CS_PART_INSTANCE && !cs_group_is_held (group))
+    remove_instance (plan, group, change);
   else if (group->resources->len == 0 || !cs_plan_concerns (plan, group))
     return;
   else if (cs_group_is_maintained (group))
@@ -284,8 +300,11 @@ ask_coordinator (CsPlan    *plan,
   g_autoptr(CsTransaction) change = cs_transaction_new ();
   CsDecision decision = { .engine = plan->engine, .change = change, .admitted = none, .rebooted = none, .lost = none, .stopped = none, .required = required };
 
-  cs_node_loss_decide (&decision);
+  if (!cs_presence_is_alone (plan->engine))
+    cs_node_loss_decide (&decision);
   if (change->changes->len == 0)
+    cs_clone_decide (&decision);
+  if (change->changes->len == 0 && !cs_presence_is_alone (plan->engine))
     cs_relocation_decide (&decision);
   return change->changes->len > 0 && apply (plan, groups, change);
 }
@@ -311,7 +330,7 @@ add_certainties (CsPlan        *plan,
         cs_plan_get_group_outlook (plan, groups->pdata[j])->is_touched |= g_str_equal (cs_group_get_owner (groups->pdata[j]), node);
     }
   for (guint i = 0; i < groups->len && cs_presence_is_alone (plan->engine); i++)
-    if (get_owner (plan, groups->pdata[i]) == NULL)
+    if (get_owner (plan, groups->pdata[i]) == NULL && ((CsGroup *) groups->pdata[i])->clone == NULL)
       cs_engine_set (follows, CS_OBJECT_GROUP, ((CsGroup *) groups->pdata[i])->id, "Owner", g_variant_new_string (cs_model_get_local_node_id (plan->engine->model)));
   apply (plan, groups, follows);
 }
@@ -328,7 +347,10 @@ cs_plan_moves (CsPlan        *plan,
   g_ptr_array_sort (by_priority, cs_engine_compare_priorities);
   add_certainties (plan, groups, change);
   if (cs_presence_is_alone (plan->engine))
-    ask_owners (plan, groups, retry);
+    {
+      ask_coordinator (plan, groups);
+      ask_owners (plan, groups, retry);
+    }
   for (guint round = 0; round < MOST_ROUNDS && is_changed; round++)
     is_changed = ask_coordinator (plan, groups) || ask_owners (plan, groups, adopt) || ask_owners (plan, groups, obey_rules) ||
                  ask_owners (plan, by_priority, answer_failure) || ask_owners (plan, by_priority, drain) ||

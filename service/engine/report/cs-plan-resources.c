@@ -220,8 +220,9 @@ add_group (CsPlan *plan, CsGroup *group)
 {
   g_autoptr(GPtrArray) order = foresee (plan, group);
   gboolean has_moved = cs_plan_get_group_outlook (plan, group)->has_moved;
-  guint at =
-    cs_group_links_get (plan->engine->model, group)->len > 0 ? 0 : plan->stops->len; /* dependents stop first */
+  /* Dependents stop first, and a primary is demoted before its instance stops. */
+  gboolean is_first = group->part == CS_PART_PRIMARY || cs_group_links_get (plan->engine->model, group)->len > 0;
+  guint at = is_first ? 0 : plan->stops->len;
 
   for (guint i = 0; i < order->len; i++)
     {
@@ -229,7 +230,7 @@ add_group (CsPlan *plan, CsGroup *group)
 
       if (outlook->comes_up)
         g_ptr_array_add (plan->starts, order->pdata[i]);
-      else if (outlook->is_missed && (outlook->goes_down || outlook->is_retried || has_moved))
+      else if (outlook->is_missed && (group->clone == NULL || *cs_group_get_owner (group) != '\0') && (outlook->goes_down || outlook->is_retried || has_moved))
         g_ptr_array_add (plan->blocked, order->pdata[i]);
     }
   for (guint i = order->len; i-- > 0;)

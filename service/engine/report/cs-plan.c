@@ -3,6 +3,7 @@
 
 #include "cs-asked.h"
 #include "cs-attributes.h"
+#include "cs-clone.h"
 #include "cs-decide.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
@@ -65,7 +66,7 @@ find_only_group (CsEngine      *self,
     {
       CsResource *resource = find_configured (self->model, ((CsChange *) change->changes->pdata[i])->key);
 
-      if (resource == NULL || resource->group == NULL || (group != NULL && resource->group != group))
+      if (resource == NULL || resource->group == NULL || cs_resource_is_cloned (resource) || (group != NULL && resource->group != group))
         return NULL;
       group = resource->group;
     }
@@ -178,6 +179,35 @@ touch_groups_with_rules (CsPlan *plan)
       cs_plan_get_group_outlook (plan, plan->scope->pdata[i])->is_touched = TRUE;
 }
 
+/* @resource and @asked may be NULL. */
+static void
+note_object (CsPlan *plan, CsGroup *group, CsResource *resource, const char *property, const char *asked)
+{
+  cs_plan_get_group_outlook (plan, group)->is_touched = TRUE;
+  if (asked != NULL)
+    note_asked (plan, group, resource, asked);
+  else if (resource != NULL && cs_retry_is_triggered_by (property) && cs_retry_is_allowed (resource)
+           && cs_resource_get_definition (resource)->revision == cs_model_get_revision (plan->engine->model))
+    cs_plan_get_outlook (plan, resource)->is_retried |= cs_engine_resource_run (resource)->is_given_up;
+}
+
+static void
+note_parts (CsPlan *plan, const CsGroup *clone, const char *property, const char *asked)
+{
+  for (guint i = 0; i < clone->instances->len; i++)
+    note_object (plan, clone->instances->pdata[i], NULL, property, asked);
+  for (guint i = 0; i < clone->primaries->len; i++)
+    note_object (plan, clone->primaries->pdata[i], NULL, property, asked);
+}
+
+static void
+note_afresh (CsPlan *plan, CsResource *resource)
+{
+  cs_plan_get_outlook (plan, resource)->begins_afresh = TRUE;
+  for (guint i = 0; i < resource->parts->len; i++)
+    cs_plan_get_outlook (plan, resource->parts->pdata[i])->begins_afresh = TRUE;
+}
+
 /* @change has been applied on trial. */
 static void
 note_change (CsPlan         *plan,
@@ -205,11 +235,12 @@ note_change (CsPlan         *plan,
   group = resource != NULL ? resource->group : kind == CS_OBJECT_GROUP ? cs_model_get_group (model, id) : NULL;
   if (group == NULL)
     return;
-  cs_plan_get_group_outlook (plan, group)->is_touched = TRUE;
-  if (asked != NULL)
-    note_asked (plan, group, resource, asked);
-  else if (resource != NULL && cs_retry_is_triggered_by (property) && cs_retry_is_allowed (resource) && resource->revision == cs_model_get_revision (model))
-    cs_plan_get_outlook (plan, resource)->is_retried |= cs_engine_resource_run (resource)->is_given_up;
+  if (!cs_group_is_clone (group))
+    note_object (plan, group, resource, property, asked);
+  else if (resource == NULL)
+    note_parts (plan, group, property, asked);
+  for (guint i = 0; resource != NULL && i < resource->parts->len; i++)
+    note_object (plan, ((CsResource *) resource->parts->pdata[i])->group, resource->parts->pdata[i], property, asked);
 }
 
 /*
@@ -232,7 +263,7 @@ cs_plan_make (CsEngine      *self,
 
   self->runs->last_plan++;
   for (guint i = 0; afresh != NULL && i < afresh->len; i++)
-    cs_plan_get_outlook (&plan, afresh->pdata[i])->begins_afresh = TRUE;
+    note_afresh (&plan, afresh->pdata[i]);
   if (request != NULL)
     cs_plan_votes (&plan, request);
   set_scope (&plan, only);
@@ -246,6 +277,7 @@ cs_plan_make (CsEngine      *self,
     cs_plan_moves (&plan, change);
   cs_plan_resources (&plan);
   cs_plan_copies (&plan);
+  cs_plan_note_clones (&plan);
   effects = g_variant_ref_sink (cs_plan_answer (&plan, request, change));
   restore_groups (&plan);
   g_ptr_array_unref (plan.scope);

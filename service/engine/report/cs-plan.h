@@ -61,6 +61,9 @@ void cs_plan_follow_providers (CsPlan *plan, CsGroup *group);
 void cs_plan_follow_rivals (CsPlan *plan, CsGroup *group);
 guint cs_plan_when_group_begins (CsPlan *plan, CsGroup *group, gboolean online);
 
+/* cs-plan-clones.c */
+void cs_plan_note_clones (CsPlan *plan);
+
 /* cs-plan-copies.c */
 CsNode *cs_plan_find_adopter (CsPlan *plan, CsGroup *group);
 void cs_plan_copies (CsPlan *plan);

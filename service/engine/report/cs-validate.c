@@ -40,6 +40,12 @@ validate_resource (CsEngine        *self,
                       CS_FORMAT (_("To end maintenance, run: cluster resource maintenance %s off"), CS_WORD (name)),
                       _("“%s” is in maintenance with no end time, so its failures are ignored"), name);
   cs_probes_validate (self, resource, findings);
+  for (guint i = 0; i < resource->parts->len && resource->state != CS_RESOURCE_FAILED; i++)
+    if (((CsResource *) resource->parts->pdata[i])->state == CS_RESOURCE_FAILED)
+      {
+        resource = resource->parts->pdata[i];
+        break;
+      }
   if (resource->state == CS_RESOURCE_FAILED)
     cs_validate_find (findings, resource->path, "error",
                       CS_FORMAT (_("For details, run: cluster resource explain %s"), CS_WORD (name)),
@@ -68,6 +74,7 @@ validate_group (CsEngine        *self,
                       _("Group “%s” is in maintenance mode with no end time, so it is not restarted or failed over"), cs_group_get_name (group));
   cs_validate_links (self, group, findings);
   cs_validate_rules (self, group, findings);
+  cs_validate_clone (self, group, findings);
   g_variant_lookup (hold, "until", "t", &until);
   if (g_variant_n_children (hold) > 0 && until == 0)
     cs_validate_find (findings, group->path, "warning",

@@ -10,6 +10,7 @@ void cs_validate_mounts (GPtrArray *resources, const char *only_object, GVariant
 void cs_validate_networks (CsEngine *self, const char *only_object, GVariantBuilder *findings);
 void cs_validate_stored (CsEngine *self, const char *only_object, GVariantBuilder *findings);
 GVariant *cs_validate (CsEngine *self, const char *only_object, gboolean lists_passed);
+void cs_validate_clone (CsEngine *self, CsGroup *group, GVariantBuilder *findings);
 void cs_validate_rules (CsEngine *self, CsGroup *group, GVariantBuilder *findings);
 
 G_END_DECLS

@@ -145,6 +145,7 @@ cs_clone_config_new (CsEngine *self, CsResource *resource, GVariant *lists)
   cs_dictionary_add (
     &config, "MaxPrimaries",
     g_variant_new_uint32 (cs_resource_is_promotable (resource->definition) ? clone->primaries->len : 0));
+  cs_dictionary_add (&config, "Notify", cs_properties_get (&clone->properties, CS_GROUP_NOTIFY));
   cs_dictionary_add (&config, "Addresses", list_addresses (self, clone));
   cs_dictionary_add_all (&config, lists);
   return g_variant_builder_end (&config);
