@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cli-instances.h"
 #include "cli-json.h"
 #include "cli-outcome.h"
 #include "cli-state.h"
@@ -23,6 +24,7 @@ static const struct
   { "Start", "up" },
   { "Restart", NULL },
   { "Move", NULL },
+  { "Promote", NULL },
   { "Fail", NULL },
   { "TestFailover", NULL },
   { "ConfirmOffline", NULL },
@@ -171,10 +173,15 @@ print_state (const CliOutcome *self,
   const CliState *look = cli_state_find (state);
   g_autofree char *clean = cli_terminal_clean (&context->out, self->call->reference);
 
+    g_autofree char *instances = object != NULL ? cli_instances_describe (model, object) : NULL;
+  g_autofree char *places = instances != NULL ? cli_terminal_clean (&context->out, instances) : NULL;
+
   if (was_already (self))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s is already %s\n"), clean, state);
   else if (object == NULL)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s: %s\n", clean, summarize (self->call));
+  else if (places != NULL && *places != '\0' && g_str_equal (state, "online"))
+    cli_terminal_print (&context->out, look->colour, _("%s %s is %s on %s\n"), cli_state_mark (look, &context->out), clean, state, places);
   else if (node == NULL || !g_str_equal (state, "online"))
     cli_terminal_print (&context->out, look->colour, _("%s %s is %s\n"), cli_state_mark (look, &context->out), clean,
                         state);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli-failover-advice.h"
+#include "cli-instances.h"
 #include "cli-overview.h"
 #include "cli-problems.h"
 #include "cli-state.h"
@@ -71,8 +72,11 @@ describe_group (const CliOverview *self,
   GString *text = g_string_new (NULL);
   const char *owner = cli_object_get_string (group, "OwnerNode");
   g_autoptr(GVariant) hold = cli_object_get (group, "Hold");
+  g_autofree char *instances = cli_instances_describe (self->model, group);
 
-  if (*owner != '\0' && !g_str_equal (owner, "/"))
+  if (*instances != '\0')
+    g_string_append_printf (text, _("clone on %s"), instances);
+  else if (*owner != '\0' && !g_str_equal (owner, "/"))
     {
       const CliObject *node = cli_model_get (self->model, owner);
 
@@ -97,6 +101,8 @@ describe_resource (const CliOverview *self,
 {
   GString *text = g_string_new (cli_object_get_string (resource, "Type"));
 
+    if (cli_object_get_boolean (resource, "PrimaryOnly"))
+    g_string_append (text, _("  primary only"));
   if (cli_object_get_boolean (resource, "Maintenance"))
     {
       g_string_append (text, _("  maintenance"));
@@ -196,6 +202,16 @@ print_group (const CliOverview *self,
     }
 }
 
+/* A clone is on each node that has an instance. */
+static gboolean
+is_on_node (const CliObject *group,
+            const char      *node)
+{
+  if (cli_instances_have_node (group, NULL))
+    return cli_instances_have_node (group, node);
+  return g_str_equal (cli_object_get_string (group, "OwnerNode"), node);
+}
+
 static void
 print_groups (const CliOverview *self,
               const char        *owner,
@@ -204,7 +220,7 @@ print_groups (const CliOverview *self,
   g_autoptr(GPtrArray) groups = cli_model_list (self->model, cluster_kind_find ("group"));
 
   for (guint i = 0; i < groups->len; i++)
-    if (owner == NULL || g_str_equal (cli_object_get_string (groups->pdata[i], "OwnerNode"), owner))
+    if (owner == NULL || is_on_node (groups->pdata[i], owner))
       print_group (self, groups->pdata[i], indent);
 }
 

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cli-model.h"
+
+G_BEGIN_DECLS
+
+char *cli_instances_describe (CliModel *model, const CliObject *object);
+gboolean cli_instances_have_node (const CliObject *object, const char *node);
+
+G_END_DECLS
