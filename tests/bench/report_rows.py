@@ -77,6 +77,7 @@ THREE_NODES = [
 
 DECISION = [
     ("Compute a failover, 16 nodes and 3000 resources", "decide_ms", "decide_ms", "ms", "< 50 ms", at_most(50)),
+    ("… with 50 promotable clones as well (Cluster Server only)", "decide_ms", "decide_clones_ms", "ms", "< 50 ms", at_most(50)),
     ("Peak memory for the computation", "decide_mb", "decide_mb", "MB", "< 30 MB", at_most(30)),
 ]
 

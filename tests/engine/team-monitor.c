@@ -219,7 +219,7 @@ team_fail (Team       *self,
            const char *name)
 {
   TeamNode *node = &self->nodes[number - 1];
-  
+
   team_monitor_fail (node, monitor_of (node, cs_resource_get_part_on (team_resource (self, number, name), node->id)->id));
 }
 

@@ -138,8 +138,9 @@ may_be_primary (const TeamMonitor *monitor)
          && (monitor->role == CS_ROLE_PRIMARY || monitor->role == CS_ROLE_UNKNOWN);
 }
 
-static const TeamMonitor *
-find_monitor (TeamNode *node, const char *name)
+/* Returns the monitor of the instance of the resource on @node, or NULL if it is down. */
+TeamMonitor *
+team_find_instance (TeamNode *node, const char *name)
 {
   GHashTableIter iter;
   gpointer monitor;
@@ -155,7 +156,7 @@ find_monitor (TeamNode *node, const char *name)
 guint
 team_roles_count (TeamNode *node, const char *name)
 {
-  const TeamMonitor *monitor = find_monitor (node, name);
+  const TeamMonitor *monitor = team_find_instance (node, name);
 
   return monitor != NULL && may_be_primary (monitor) ? 1 : 0;
 }
@@ -190,7 +191,7 @@ list_nodes (Team *self, const char *name, gboolean only_primaries)
 
   for (guint i = 0; i < self->n_nodes; i++)
     {
-      const TeamMonitor *monitor = find_monitor (&self->nodes[i], name);
+      const TeamMonitor *monitor = team_find_instance (&self->nodes[i], name);
 
       if (monitor != NULL && monitor->state == MONITOR_UP && (!only_primaries || monitor->role == CS_ROLE_PRIMARY))
         g_string_append_printf (names, "%s%s", names->len > 0 ? " " : "", self->nodes[i].name);

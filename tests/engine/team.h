@@ -225,6 +225,7 @@ void      team_check        (Team *self);
 const char *team_runs_on    (Team *self, const char *name);
 
 /* team-roles.c */
+TeamMonitor *team_find_instance (TeamNode *node, const char *name);
 void        team_roles_order    (TeamNode *node, TeamMonitor *monitor, const CsOrder *order);
 guint       team_roles_count    (TeamNode *node, const char *name);
 void        team_roles_check    (Team *self);

@@ -7,13 +7,18 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "cs-attributes.h"
+#include "cs-clone-placement.h"
+#include "cs-clone.h"
 #include "cs-engine.h"
+#include "cs-instances.h"
 
 /* How long the node that leads thinks, and how much memory it takes, for 16 nodes with 3000 resources in 200 groups, all on one that dies. */
 
 #define N_NODES 16
 #define N_GROUPS 200
 #define N_RESOURCES 3000
+#define N_CLONES 50
 #define DECISION_MS_MAX 50
 #define GOSSIP_MS_MAX 200
 #define MEMORY_MAX (30 * 1024 * 1024)
@@ -26,7 +31,8 @@ typedef struct
   guint64 index;
 } Node;
 
-static const CsClock now = { G_USEC_PER_SEC, G_GINT64_CONSTANT (1700000000000000) };
+static guint n_clones;
+static CsClock now = { G_USEC_PER_SEC, G_GINT64_CONSTANT (1700000000000000) };
 
 static gint64
 cpu_us (void)
@@ -94,13 +100,46 @@ put_groups (CsTree *tree)
     }
 }
 
+static char *
+get_clone_id (guint number)
+{
+  return g_strdup_printf ("%016x", N_RESOURCES + number);
+}
+
+/* Each clone has one resource, an instance on each node, and its primary on the node that dies. */
+static void
+put_clones (CsTree *tree)
+{
+  for (guint i = 0; i < n_clones; i++)
+    {
+      guint id = N_RESOURCES + i;
+
+      put (tree, "/groups/%016x/Name", id, g_variant_new_take_string (g_strdup_printf ("clone-%u", i)));
+      put (tree, "/groups/%016x/Clone", id, g_variant_new_boolean (TRUE));
+      put (tree, "/groups/%016x/PrimaryCount", id, g_variant_new_uint32 (1));
+      put (tree, "/groups/%016x/PersistentState", id, g_variant_new_boolean (TRUE));
+      put (tree, "/groups/%016x@p1/Owner", id, g_variant_new_string ("16"));
+      put (tree, "/resources/%016x/Name", id, g_variant_new_take_string (g_strdup_printf ("db-%u", i)));
+      put (tree, "/resources/%016x/Type", id, g_variant_new_string ("app"));
+      put (tree, "/resources/%016x/Group", id, g_variant_new_take_string (get_clone_id (i)));
+      for (guint node = 1; node <= N_NODES; node++)
+        {
+          g_autofree char *owner = g_strdup_printf ("/groups/%016x@%u/Owner", id, node);
+          g_autofree char *score = g_strdup_printf (CS_ATTRIBUTES_FOLDER "%u/permanent/master-db-%u", node, i);
+
+          cs_tree_set (tree, owner, g_variant_new_take_string (g_strdup_printf ("%u", node)), 1);
+          cs_tree_set (tree, score, g_variant_new_take_string (g_strdup_printf ("%u", node)), 1);
+        }
+    }
+}
+
 static void
 begin (Node       *self,
        const char *local,
        gboolean    leads)
 {
   g_autoptr(CsReport) settled = cs_report_new (CS_REPORT_SETTLED, NULL, 0);
-  g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed ("{'Name': <'app'>, 'DisplayName': <'App'>, 'Module': <'/app.so'>}"));
+  g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed ("{'Name': <'app'>, 'DisplayName': <'App'>, 'Module': <'/app.so'>, 'CanPromote': <true>}"));
 
   self->model = cs_model_new (local);
   self->engine = cs_engine_new (self->model);
@@ -111,6 +150,7 @@ begin (Node       *self,
   cs_tree_set (cs_model_get_tree (self->model), "/cluster/Name", g_variant_new_string ("test"), 1);
   put_nodes (cs_model_get_tree (self->model), self->membership);
   put_groups (cs_model_get_tree (self->model));
+  put_clones (cs_model_get_tree (self->model));
   cs_model_load (self->model, 1);
   cs_model_describe_type (self->model, type);
   cs_engine_set_membership (self->engine, self->membership, &now);
@@ -209,7 +249,7 @@ lose (Node *leader)
   apply (leader, action);
   g_ptr_array_unref (cs_engine_take_actions (leader->engine, &now));
   applied_us = cpu_us () - begin_us;
-  printf ("%d groups of a lost node: %.1f ms to decide, %.1f ms to apply and begin\n", N_GROUPS, decided_us / 1e3, applied_us / 1e3);
+    printf ("%d groups and %u primaries of a lost node: %.1f ms to decide, %.1f ms to apply and begin\n", N_GROUPS, n_clones, decided_us / 1e3, applied_us / 1e3);
   cs_action_free (action);
   ck_assert_int_lt (decided_us, DECISION_MS_MAX * 1000);
 }
@@ -234,6 +274,47 @@ START_TEST (a_node_with_everything_dies)
 }
 END_TEST
 
+/* Every instance of the other nodes is a running replica. */
+static void
+hear_of_replicas (Node *self)
+{
+  for (guint i = 0; i < n_clones; i++)
+    {
+      g_autofree char *id = get_clone_id (i);
+      const GPtrArray *parts = cs_model_get_resource (self->model, id)->parts;
+
+      for (guint j = 0; j < parts->len; j++)
+        {
+          CsResource *part = parts->pdata[j];
+          g_autoptr(GVariant) status = g_variant_ref_sink (g_variant_new_parsed (
+            "{'incarnation': <uint64 1>, 'instance-number': <uint64 1>, 'instances': <[(%s, %y, %y, false, false, "
+            "uint64 0, (uint64 0, '', '', @a{sv} {}), @a{st} {})]>}", part->id, CS_INSTANCE_RUNNING, CS_ROLE_REPLICA));
+
+          if (!part->is_role)
+            cs_engine_hear (self->engine, part->group->node, status, &now);
+        }
+    }
+  g_ptr_array_unref (cs_engine_take_actions (self->engine, &now));
+}
+
+START_TEST (a_node_with_primaries_dies)
+{
+  Node leader = { NULL };
+  const GPtrArray *clones;
+
+  n_clones = N_CLONES;
+  begin (&leader, "1", TRUE);
+  hear_of_replicas (&leader);
+  now.steady_us += CS_CLONE_GRACE_US + 1; /* no monitor answers, so the leader's own instances are still starting */
+    lose (&leader);
+  clones = cs_model_get_clones (leader.model);
+  ck_assert_uint_eq (clones->len, N_CLONES);
+  for (guint i = 0; i < clones->len; i++)
+    ck_assert_str_eq (cs_group_get_shown_owner (clones->pdata[i]), "15");
+  end (&leader);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -243,6 +324,7 @@ main (void)
   int failed;
 
   tcase_add_test (cases, a_node_with_everything_dies);
+  tcase_add_test (cases, a_node_with_primaries_dies);
   suite_add_tcase (suite, cases);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_ENV);

@@ -26,6 +26,7 @@ test('site', bash, args: [files('test-site.sh'), meson.project_build_root()], su
 test('site-outages', bash, args: [files('test-site-outages.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('group-dependencies', bash, args: [files('test-group-dependencies.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('connectivity', bash, args: [files('test-connectivity.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('clones', bash, args: [files('test-clones.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('fencing', bash, args: [files('test-fencing.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('wedged-corosync', bash, args: [files('test-wedged-corosync.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('watchdogs', bash, args: [files('test-watchdog.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)

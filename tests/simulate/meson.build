@@ -3,6 +3,7 @@
 simulate_inc = include_directories('../replication', '../../service/replication')
 simulate_sources = files(
   'sim-calls.c',
+  'sim-clones.c',
   'sim-disk.c',
   'sim-driver.c',
   'sim-faults.c',
@@ -52,7 +53,8 @@ foreach name : ['apply', 'elect', 'follow', 'forward', 'heartbeat', 'log', 'prom
   mutated += 'mutated-cs-replica-' + name + '.c'
   originals += files('../../service/replication/cs-replica-' + name + '.c')
 endforeach
-foreach name : ['state/cs-phase.c', 'local/cs-phase-keeper.c', 'local/cs-providers.c']
+foreach name : ['state/cs-phase.c', 'local/cs-phase-keeper.c', 'local/cs-providers.c',
+                'local/cs-roles.c', 'membership/cs-clone-decide.c', 'placement/cs-clone-placement.c']
   mutated += 'mutated-' + name.split('/')[1]
   originals += files('../../service/engine' / name)
 endforeach

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "sim-clones.h"
 #include "sim-links.h"
 #include "sim-machine.h"
 
@@ -55,6 +56,7 @@ sim_groups_add (const SimStory *story,
   set (transaction, "groups", SPARE, "Name", g_variant_new_string (SPARE));
   add_resource (transaction, SPARE, SPARE);
   sim_links_add (story, transaction);
+  sim_clones_add (story, transaction);
 }
 
 /* An operator calls on @node; @number decides what for. */
@@ -69,7 +71,7 @@ sim_groups_ask (SimNode *node,
   g_autofree char *target = g_strdup_printf ("n%u", 1 + (guint) sim_random_draw (&random, node->sim->n_nodes));
   g_autofree char *object = g_str_equal (method, "Delete") ? g_strdup ("resource:" SPARE) : g_strconcat ("group:", group, NULL);
 
-  if (sim_operator_reaches (node))
+    if (!sim_clones_ask (node, number) && sim_operator_reaches (node))
     sim_operator_call (node, object, method, g_str_equal (method, "Move") ? team_path (node->machine->team, target) : NULL, NULL);
 }
 
@@ -122,6 +124,7 @@ sim_groups_check (SimNode *node)
       sim->ran_on[i] = node->number;
     }
   sim_links_check (sim);
+  sim_clones_check (sim);
 }
 
 /* With all that it has; a service that does not run finds out when it starts. */
@@ -152,7 +155,7 @@ sim_groups_fail (Sim            *sim,
   guint i = sim_random_draw (&random, SIM_RESOURCES);
   SimNode *node = &sim->nodes[sim->ran_on[i]];
 
-  if (node->machine == NULL || (node->replica != NULL && !sim_operator_reaches (node)))
+  if (sim_clones_fail (sim, fault) || node->machine == NULL || (node->replica != NULL && !sim_operator_reaches (node)))
     return;
   sim_machine_enter (node->machine);
   sim_links_excuse (sim, i % SIM_GROUPS);
@@ -196,6 +199,8 @@ sim_groups_find_unrest (SimNode *node)
     return g_strdup_printf ("%u still has a resource that was deleted", node->number);
   for (guint i = 0; i < SIM_RESOURCES && unrest == NULL; i++)
     unrest = check_resource (node, resources[i]);
+  if (unrest == NULL)
+    unrest = sim_clones_find_unrest (node);
   return unrest != NULL ? unrest : sim_links_find_unrest (node->sim, node->machine->host->model);
 }
 

@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-attributes.h"
+#include "cs-clone.h"
+#include "cs-object-keys.h"
+#include "sim-clones.h"
+#include "sim-machine.h"
+/*
+ * A promotable clone in an eighth of the stories, and the rules about it. The rules look only at the monitors. An
+ * instance counts as a primary from the order to promote it until it has been demoted or has stopped.
+ */
+
+#define CLONE "d"
+#define DATABASE "d1"
+#define ADDRESS "d2" /* PrimaryOnly */
+
+static gboolean
+is_used (const SimStory *story)
+{
+  return story->seed % 8 == 7;
+}
+
+static guint
+count_roles (const SimStory *story)
+{
+  return story->seed % 32 == 31 && story->n_nodes > 2 ? 2 : 1;
+}
+
+static void
+add_resource (CsTransaction *transaction, const char *id)
+{
+  cs_engine_set (transaction, CS_OBJECT_RESOURCE, id, "Name", g_variant_new_string (id));
+  cs_engine_set (transaction, CS_OBJECT_RESOURCE, id, "Type", g_variant_new_string ("app"));
+  cs_engine_set (transaction, CS_OBJECT_RESOURCE, id, "Group", g_variant_new_string (CLONE));
+  cs_engine_set (transaction, CS_OBJECT_RESOURCE, id, "RetryPeriodOnFailureMs", g_variant_new_uint32 (15000));
+}
+
+void
+sim_clones_add (const SimStory *story, CsTransaction *transaction)
+{
+  SimRandom random = { story->seed };
+
+  if (!is_used (story))
+    return;
+  cs_engine_set (transaction, CS_OBJECT_GROUP, CLONE, "Name", g_variant_new_string (CLONE));
+  cs_engine_set (transaction, CS_OBJECT_GROUP, CLONE, "Clone", g_variant_new_boolean (TRUE));
+  cs_engine_set (transaction, CS_OBJECT_GROUP, CLONE, "PrimaryCount", g_variant_new_uint32 (count_roles (story)));
+  cs_engine_set (transaction, CS_OBJECT_GROUP, CLONE, "PersistentState", g_variant_new_boolean (TRUE));
+  add_resource (transaction, DATABASE);
+  add_resource (transaction, ADDRESS);
+  cs_engine_set (transaction, CS_OBJECT_RESOURCE, ADDRESS, "PrimaryOnly", g_variant_new_boolean (TRUE));
+  for (guint i = 1; i <= story->n_nodes; i++)
+    {
+      g_autofree char *node = g_strdup_printf ("%u", i);
+
+      cs_attributes_put (transaction, node, CS_ATTRIBUTE_SCORE_PREFIX DATABASE,
+                         sim_random_hits (&random, 500) ? "10" : "100", CS_ATTRIBUTE_PERMANENT);
+    }
+}
+
+/* Returns whether the operator's call was about the clone. */
+gboolean
+sim_clones_ask (SimNode *node, guint64 number)
+{
+  static const char *const methods[] = { "Promote", "Promote", "Promote", "Offline", "Online", "Restart" };
+  SimRandom random = { number + 1 };
+  const char *method = methods[sim_random_draw (&random, G_N_ELEMENTS (methods))];
+  g_autofree char *target = g_strdup_printf ("n%u", 1 + (guint) sim_random_draw (&random, node->sim->n_nodes));
+
+  if (!is_used (node->sim->story) || sim_random_hits (&random, 300))
+    return FALSE;
+  if (sim_operator_reaches (node))
+    sim_operator_call (node, g_str_equal (method, "Restart") ? "resource:" DATABASE : "group:" CLONE, method,
+                       g_str_equal (method, "Promote") ? team_path (node->machine->team, target) : NULL, NULL);
+  return TRUE;
+}
+
+static guint
+count_on (SimNode *node, const char *name)
+{
+  return node->machine != NULL ? team_roles_count (node->machine->host, name) : 0;
+}
+
+/* Returns whether the fault was spent on the clone: its primary fails. */
+gboolean
+sim_clones_fail (Sim *sim, const SimFault *fault)
+{
+  if (!is_used (sim->story) || fault->number % 2 == 0)
+    return FALSE;
+  for (guint32 i = 1; i <= sim->n_nodes; i++)
+    {
+      SimNode *node = &sim->nodes[i];
+      TeamMonitor *monitor = count_on (node, DATABASE) > 0 ? team_find_instance (node->machine->host, DATABASE) : NULL;
+
+      if (monitor == NULL || monitor->state != MONITOR_UP || !sim_operator_reaches (node))
+        continue;
+      sim_machine_enter (node->machine);
+      team_monitor_fail (node->machine->host, monitor);
+      break;
+    }
+  return TRUE;
+}
+
+/* After every step that can have started or stopped something. */
+void
+sim_clones_check (Sim *sim)
+{
+  guint primaries = 0, changing = 0;
+
+  for (guint32 i = 1; i <= sim->n_nodes && is_used (sim->story); i++)
+    if (count_on (&sim->nodes[i], DATABASE) > 0)
+      {
+        const TeamMonitor *monitor = team_find_instance (sim->nodes[i].machine->host, DATABASE);
+
+        primaries += monitor->role == CS_ROLE_PRIMARY && monitor->state == MONITOR_UP ? 1 : 0;
+        changing += monitor->role == CS_ROLE_PRIMARY && monitor->state == MONITOR_UP ? 0 : 1;
+      }
+  if (primaries > count_roles (sim->story))
+    sim_violate (sim, "the clone has %u primaries", primaries);
+  else if (primaries + changing > count_roles (sim->story))
+    sim_violate (sim, "a promotion begins before the old primary is demoted or gone");
+}
+
+/* In the end, a clone that is wanted runs on every node and has all its primaries. Returns what is not so, or NULL. */
+char *
+sim_clones_find_unrest (SimNode *node)
+{
+  TeamNode *host = node->machine->host;
+  const CsGroup *clone = cs_model_get_group (host->model, CLONE);
+  const TeamMonitor *monitor = team_find_instance (host, DATABASE);
+  gboolean is_wanted = clone != NULL && cs_properties_get_boolean (&clone->properties, CS_GROUP_PERSISTENT_STATE);
+  guint primaries = 0;
+
+  if (!is_wanted)
+    return monitor != NULL ? g_strdup_printf ("the clone runs on %u in the end, but is not wanted", node->number)
+                           : NULL;
+  if (monitor == NULL || monitor->state != MONITOR_UP || clone->state != CS_GROUP_ONLINE)
+    return g_strdup_printf ("the clone is not online on %u in the end: %s", node->number,
+                            clone->reason != NULL ? clone->reason : "nobody says why");
+  for (guint32 i = 1; i <= node->sim->n_nodes; i++)
+    primaries += count_on (&node->sim->nodes[i], DATABASE);
+  if (primaries != count_roles (node->sim->story))
+    return g_strdup_printf ("the clone has %u primaries in the end", primaries);
+  return NULL;
+}
