@@ -68,9 +68,9 @@ class Wizard:
         self.screen.press_until("Tab", name)
         self.screen.keys(key)
 
-    def select(self, name):
-        """Selects a row in the list of the current page, and returns it."""
-        rows = self.find(None, Role.LIST)
+    def select(self, list_name, name):
+        """Selects a row in a list of the current page, and returns it."""
+        rows = self.find(list_name, Role.LIST)
         row = self.screen.wait(name, lambda: next((one for one in walk(rows, 1) if one.get_name() == name), None))
         assert rows.select_child(row.get_index_in_parent()), f"cannot select “{name}”"
         return row

@@ -18,7 +18,7 @@ def run(screen, lab):
     screen.act("win.new-fence-device")
     wizard = Wizard(screen, "Set Up Fencing", "Agent")
     wizard.fill("Search", "fence_lab")
-    screen.find("Fence agent for machines of the lab", where=wizard.select("fence_lab"))
+    screen.find("Fence agent for machines of the lab", where=wizard.select("Fence Agents", "fence_lab"))
     wizard.next("Parameters")
     wizard.fill("Password", "wrong")
     wizard.next("Nodes")
