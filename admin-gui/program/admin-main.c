@@ -17,6 +17,7 @@ main (int    argc,
   setlocale (LC_ALL, "");
   bindtextdomain (GETTEXT_PACKAGE, CLUSTER_LOCALE_DIR);
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
+  textdomain (GETTEXT_PACKAGE); /* for ngettext() */
   application = admin_application_new ();
   return g_application_run (G_APPLICATION (application), argc, argv);
 }

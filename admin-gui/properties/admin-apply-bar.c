@@ -6,6 +6,7 @@
 #include "admin-accessible.h"
 #include "admin-apply-bar.h"
 #include "admin-settings.h"
+#include "admin-wrap-layout.h"
 
 /* Pixels: about five lines */
 #define COMMAND_HEIGHT 80
@@ -94,11 +95,13 @@ build_buttons (AdminApplyBar *self)
   GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6), *apply = new_button (_("_Apply"), "properties.apply");
 
   self->count = gtk_label_new (NULL);
+  /* In some languages the buttons need two lines in a narrow window. */
+  gtk_widget_set_layout_manager (line, admin_wrap_layout_new (6));
+  gtk_widget_set_halign (line, GTK_ALIGN_END);
   gtk_label_set_ellipsize (GTK_LABEL (self->count), PANGO_ELLIPSIZE_END);
   gtk_label_set_xalign (GTK_LABEL (self->count), 0);
   gtk_widget_set_hexpand (self->count, TRUE);
   gtk_widget_add_css_class (apply, "suggested-action");
-  gtk_box_append (GTK_BOX (line), self->count);
   gtk_box_append (GTK_BOX (line), new_button (_("_Reset"), "properties.reset"));
   gtk_box_append (GTK_BOX (line), new_button (_("Re_view…"), "properties.review"));
   gtk_box_append (GTK_BOX (line), apply);
@@ -115,6 +118,7 @@ admin_apply_bar_init (AdminApplyBar *self)
   self->command_line = build_command (self);
   gtk_box_append (GTK_BOX (box), self->command_line);
   gtk_box_append (GTK_BOX (box), build_buttons (self));
+  gtk_box_prepend (GTK_BOX (box), self->count);
   gtk_widget_add_css_class (box, "admin-apply-bar");
   gtk_widget_set_hexpand (self->revealer, TRUE);
   gtk_revealer_set_child (GTK_REVEALER (self->revealer), box);

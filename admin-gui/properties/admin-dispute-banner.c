@@ -6,6 +6,7 @@
 #include "admin-accessible.h"
 #include "admin-dispute-banner.h"
 #include "admin-property-hint.h"
+#include "admin-wrap-layout.h"
 
 /**
  * AdminDisputeBanner:
@@ -75,6 +76,7 @@ admin_dispute_banner_init (AdminDisputeBanner *self)
   /* Read aloud when it appears. */
   self->label = g_object_new (GTK_TYPE_LABEL, "accessible-role", GTK_ACCESSIBLE_ROLE_ALERT, "wrap", TRUE, NULL);
   self->buttons = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
+  gtk_widget_set_layout_manager (self->buttons, admin_wrap_layout_new (6));
   gtk_widget_set_halign (self->buttons, GTK_ALIGN_CENTER);
   add_button (self, _("_Keep Mine"), G_CALLBACK (keep_cb));
   add_button (self, _("_Use Theirs"), G_CALLBACK (take_cb));

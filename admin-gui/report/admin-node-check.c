@@ -5,6 +5,7 @@
 
 #include "admin-needs.h"
 #include "admin-node-check.h"
+#include "cluster-translate.h"
 
 static void
 check_free (gpointer data)
@@ -200,9 +201,10 @@ add_problem (const AdminNodeCheck *self,
              AdminReport          *into)
 {
   gboolean is_unsure = lacks_provider (self);
+  g_autofree char *text = cluster_translate_text (message);
 
   /* Translators: a resource, then what is wrong with it on some nodes */
-  report (into, is_unsure ? "info" : "warning", self->resource, g_strdup_printf (_("“%s”: %s"), cluster_object_get_name (self->resource), message), self->node,
+  report (into, is_unsure ? "info" : "warning", self->resource, g_strdup_printf (_("“%s”: %s"), cluster_object_get_name (self->resource), text), self->node,
           is_unsure ? _("This may be because its dependencies are not online on that node. If not, fix the problem before the group fails over to that node.")
                     : _("Fix the problem before the group fails over to that node, or remove the node from the possible owners."));
 }

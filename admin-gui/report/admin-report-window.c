@@ -49,10 +49,9 @@ update (AdminReportWindow *self)
   g_autofree char *summary = admin_report_dup_summary (report);
   g_autofree char *comparison = is_running || !admin_report_get_is_finished (report) ? NULL : admin_report_dup_comparison (report);
 
-  /* Short, for narrow windows. */
-  gtk_button_set_label (GTK_BUTTON (self->go), is_running ? _("_Cancel") : _("_Rerun"));
+  gtk_button_set_icon_name (GTK_BUTTON (self->go), is_running ? "process-stop-symbolic" : "view-refresh-symbolic");
   admin_accessible_set_name (self->go, is_running ? _("Cancel") : _("Validate Again"));
-  gtk_widget_set_tooltip_text (self->go, is_running ? NULL : _("Validate Again"));
+  gtk_widget_set_tooltip_text (self->go, is_running ? _("Cancel") : _("Validate Again"));
   gtk_widget_set_visible (self->progress, is_running);
   gtk_progress_bar_set_fraction (GTK_PROGRESS_BAR (self->progress), admin_validation_get_progress (self->validation));
   show_text (self->summary, summary);
@@ -243,7 +242,7 @@ build_header (AdminReportWindow *self)
   GtkWidget *header = adw_header_bar_new (), *button = gtk_menu_button_new ();
   g_autoptr(GMenu) menu = g_menu_new ();
 
-  self->go = admin_text_button_new ("");
+  self->go = gtk_button_new ();
   g_signal_connect_swapped (self->go, "clicked", G_CALLBACK (go_cb), self);
   g_menu_append (menu, _("Save as _Web Page…"), "report.save-html");
   g_menu_append (menu, _("Save as P_DF…"), "report.save-pdf");

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-inquiry.h"
+#include "cluster-translate.h"
 
 /* What the nodes know of a resource that is still to be made: its module is asked on each of them. All of that changes nothing. */
 
@@ -51,7 +52,7 @@ add_finding (Inquiry    *inquiry,
 
   finding->node = g_strdup (node);
   finding->property = g_strdup (property);
-  finding->message = g_strdup (message);
+  finding->message = cluster_translate_text (message); /* libcluster leaves the replies of modules as they are */
   finding->is_missing = is_missing;
   g_ptr_array_add (inquiry->findings, finding);
 }

@@ -163,7 +163,7 @@ build_header (AdminWizardPrivate *priv)
 
   priv->title = adw_window_title_new ("", "");
   priv->head = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
-  priv->back = new_button (_("_Back"), "wizard.back");
+  priv->back = admin_icon_button_new ("admin-back-symbolic", _("Back"), "wizard.back"); /* three labels do not fit a narrow window in every language */
   priv->next = new_button (_("_Next"), "wizard.next");
   gtk_widget_add_css_class (priv->next, "suggested-action");
   gtk_box_append (GTK_BOX (priv->head), priv->back);

@@ -6,6 +6,7 @@
 
 #include "cluster-admin-check.h"
 #include "cluster-admin-inquiry.h"
+#include "cluster-translate.h"
 
 /* So long nobody writes before the nodes are asked. */
 #define PAUSE_MS 500
@@ -85,9 +86,11 @@ read_answer (ClusterAdminCheck  *self,
     {
       g_autoptr(GVariant) problem = g_variant_get_child_value (problems, i);
       const char *sentence = "";
+      g_autofree char *translated = NULL;
 
       g_variant_lookup (problem, "message", "&s", &sentence);
-      g_string_append_printf (text, "%s%s", i > 0 ? "\n" : "", sentence);
+      translated = cluster_translate_text (sentence);
+      g_string_append_printf (text, "%s%s", i > 0 ? "\n" : "", translated);
     }
   *icon = "dialog-warning-symbolic";
   if (text->len > 0)
@@ -98,7 +101,7 @@ read_answer (ClusterAdminCheck  *self,
     *icon = "object-select-symbolic";
   else if (is_online (self))
     *icon = "dialog-information-symbolic";
-  return g_strdup (message);
+  return cluster_translate_text (message);
 }
 
 /* Nodes that say the same stand together. */

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-admin-choice-private.h"
+#include "cluster-translate.h"
 
 /* What each node offers for a property, put together by value. */
 
@@ -158,7 +159,7 @@ add_choice (GHashTable *findings,
       finding->description = g_strdup (description);
     }
   g_free (finding->texts->pdata[node]);
-  finding->texts->pdata[node] = g_strdup (problem != NULL ? problem : state);
+  finding->texts->pdata[node] = cluster_translate_text (problem != NULL ? problem : state);
   finding->is_usable |= problem == NULL;
 }
 

@@ -22,7 +22,7 @@ cluster_admin_extension_lib = shared_library('cluster-admin-extension',
   link_depends: 'libcluster-admin-extension.map',
   gnu_symbol_visibility: 'hidden',
   include_directories: root_inc,
-  dependencies: [cluster_dep, extension_gtk_dep, extension_adw_dep],
+  dependencies: [cluster_dep, cluster_protocol_dep, extension_gtk_dep, extension_adw_dep],
   install: true,
 )
 cluster_admin_extension_dep = declare_dependency(

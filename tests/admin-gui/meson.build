@@ -79,10 +79,17 @@ foreach name : ['administrator-inspector', 'administrator-linking', 'administrat
   )
 endforeach
 
+guides_test = executable('test-administrator-guides', 'test-administrator-guides.c', 'acting-fixture.c',
+  include_directories: root_inc, dependencies: window_test_dep)
+test('administrator-german', bash,
+  args: [files('with-display.sh'), guides_test, cluster_demo, meson.project_build_root() / 'po'],
+  env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
+  suite: 'administrator',
+  depends: admin_schemas,
+  timeout: 120,
+)
 test('administrator-guides', bash,
-  args: [files('with-display.sh'),
-    executable('test-administrator-guides', 'test-administrator-guides.c', 'acting-fixture.c', include_directories: root_inc, dependencies: window_test_dep),
-    cluster_demo],
+  args: [files('with-display.sh'), guides_test, cluster_demo],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator',
     'CLUSTER_TEMPLATE_PATH=' + meson.project_build_root() / 'data' / 'templates'],
   suite: 'administrator',

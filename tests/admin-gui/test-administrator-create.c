@@ -201,7 +201,7 @@ START_TEST (test_who_may_not_is_told)
   wait_for (wizard, "the test refuses it");
   ck_assert (gtk_widget_get_visible (GTK_WIDGET (wizard)));
   take_picture (GTK_WIDGET (wizard), "create-denied");
-  press (wizard, "_Back");
+  gtk_widget_activate_action (GTK_WIDGET (wizard), "wizard.back", NULL);
   ck_assert_str_eq (gtk_editable_get_text (GTK_EDITABLE (entry)), "secret");
   admin_wizard_done (wizard);
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <libintl.h>
+#include <locale.h>
 #include <string.h>
 
 #include "acting-fixture.h"
@@ -361,13 +363,58 @@ START_TEST (adding_a_node_needs_a_machine)
 }
 END_TEST
 
+/* The service speaks English, and German needs more room. */
+START_TEST (german_is_complete_and_fits)
+{
+  GtkWidget *properties = open_properties (find (CLUSTER_TYPE_GROUP, "database")), *report;
+
+  gtk_editable_set_text (GTK_EDITABLE (seek (properties, GTK_TYPE_ENTRY, NULL)), "Datenbank");
+  ck_assert (says (properties, "Allgemein"));
+  inspect (properties, "german-properties");
+  gtk_window_destroy (GTK_WINDOW (properties));
+
+  act ("new-group");
+  wait_for (wizard != NULL);
+  gtk_editable_set_text (get_entry ("Name"), "neu");
+  press ("Weiter");
+  press ("Weiter");
+  inspect (wizard, "german-wizard");
+  gtk_window_destroy (GTK_WINDOW (wizard));
+
+  act ("validate");
+  wait_for ((report = get_window (ADMIN_TYPE_REPORT_WINDOW)) != NULL && says (report, "/missing/runner"));
+  ck_assert (!says (report, "has failed") && !says (report, "was not found"));
+  inspect (report, "german-report");
+  gtk_window_destroy (GTK_WINDOW (report));
+}
+END_TEST
+
+/* @catalogs is a locale directory. */
+static int
+run_in_german (Suite *suite, const char *demo, const char *catalogs)
+{
+  TCase *tcase = tcase_create ("german");
+
+  g_setenv ("LANGUAGE", "de", TRUE);
+  setlocale (LC_ALL, "");
+  g_type_class_unref (g_type_class_ref (CLUSTER_TYPE_CLIENT)); /* binds the domain to the installed catalogs, once */
+  bindtextdomain (GETTEXT_PACKAGE, catalogs);
+  tcase_set_timeout (tcase, 120);
+  tcase_add_test (tcase, german_is_complete_and_fits);
+  suite_add_tcase (suite, tcase);
+  return acting_run_demo (suite, demo);
+}
+
 int
 main (int argc, char **argv)
 {
   Suite *suite = suite_create ("administrator-guides");
-  TCase *tcase = tcase_create ("guides");
   g_autofree char *xdotool = g_find_program_in_path ("xdotool");
+  TCase *tcase;
 
+  if (argc > 2)
+    return run_in_german (suite, argv[1], argv[2]);
+  tcase = tcase_create ("guides");
   tcase_set_timeout (tcase, 120);
   tcase_add_test (tcase, the_report_lists_what_passed);
   tcase_add_test (tcase, the_owner_of_an_address_is_named);

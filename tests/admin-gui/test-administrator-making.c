@@ -225,8 +225,8 @@ START_TEST (a_refusal_leaves_everything)
   press (NULL, "C_reate");
   wait_for (seek (get_wizard (), says, "There is a") != NULL || seek (get_wizard (), says, "race”") != NULL);
   take_picture (get_wizard (), "make-race");
-  press (NULL, "_Back");
-  press (NULL, "_Back");
+  gtk_widget_activate_action (get_wizard (), "wizard.back", NULL);
+  gtk_widget_activate_action (get_wizard (), "wizard.back", NULL);
   ck_assert_str_eq (gtk_editable_get_text (GTK_EDITABLE (get_entry ("Name"))), "race");
   write_text ("Name", "");
   close_wizard ();

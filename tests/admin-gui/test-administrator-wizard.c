@@ -203,7 +203,7 @@ START_TEST (test_leads_to_the_end)
   ck_assert_ptr_eq (admin_wizard_get_page (base), wizard->first);
   answer (wizard, NULL);
   ck_assert_ptr_eq (admin_wizard_get_page (base), wizard->second);
-  press (wizard, "_Back");
+  gtk_widget_activate_action (GTK_WIDGET (wizard), "wizard.back", NULL);
   ck_assert_ptr_eq (admin_wizard_get_page (base), wizard->first);
   press (wizard, "_Next");
   answer (wizard, "n2 does not know it");
