@@ -343,7 +343,7 @@
 
       Makes the group depend on another group, or changes the kind of an existing dependency. Fails with
       Exists if it has exactly this dependency, with DependencyCycle, and with InvalidState if the dependency
-      would stop the group because the provider is offline. Needs protocol level 3.
+      would stop the group because the provider is not online. Needs protocol level 3.
     -->
     <method name="AddDependency">
       <arg name="provider" type="o" direction="in"/>

@@ -221,6 +221,20 @@ change_group (Simulation *self)
 }
 
 static void
+link_groups (Simulation *self)
+{
+  static const char *const options[] = { "", "", ", 'same-node': <true>", ", 'same-node': <true>", ", 'optional': <true>" };
+  guint dependent = 1 + draw (self, N_GROUPS - 1);
+  g_autofree char *object = g_strdup_printf ("group:g%u", dependent), *name = g_strdup_printf ("g%u", draw (self, dependent));
+  GVariant *provider = g_variant_new ("(o)", team_group (self->team, self->team->leader, name)->path);
+
+  if (draw (self, 5) == 0)
+    change (self, object, "RemoveDependency", provider, "");
+  else
+    change (self, object, "AddDependency", provider, PICK (self, options));
+}
+
+static void
 call_node (Simulation *self)
 {
   static const char *const calls[][2] = {
@@ -300,7 +314,10 @@ run (const Story *story, guint64 *hash, char **trace)
       if (story->skips != NULL && g_hash_table_contains (story->skips, GUINT_TO_POINTER (i)))
         continue;
       g_rand_set_seed (rand, (guint32) (story->seed * 1000003 + i));
-      PICK (&self, steps) (&self);
+      if (story->seed % 5 % 2 == 1 && i % 10 == 0)
+        link_groups (&self);
+      else
+        PICK (&self, steps) (&self);
       plan_check_reasons (team);
     }
   if (hash != NULL)
@@ -313,7 +330,7 @@ run (const Story *story, guint64 *hash, char **trace)
 int
 main (int argc, char **argv)
 {
-  static const guint64 known_seeds[] = { 1022, 1032, 1050, 2034 }; /* each once showed a fault */
+  static const guint64 known_seeds[] = { 1016, 1022, 1032, 1033, 1050, 1136, 2034 }; /* each once showed a fault */
   const StoryKind kind = { run, N_STEPS, N_MUTATIONS, 5, known_seeds, G_N_ELEMENTS (known_seeds) };
 
   return story_main (&kind, argc, argv);

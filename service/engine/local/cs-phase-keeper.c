@@ -100,8 +100,8 @@ check_health (CsEngine *self, CsGroup *group, gboolean is_serving)
       gboolean is_online = resource->state == CS_RESOURCE_ONLINE && !run->is_failing;
       gboolean is_wanted = cs_decide_wants (self, resource);
 
-      run->has_served = is_wanted && (is_online || run->has_served);
-      if (!is_wanted || (is_serving && !run->has_served))
+      run->served = is_wanted && (is_online || run->served == group) ? group : NULL;
+      if (!is_wanted || (is_serving && run->served == NULL))
         continue;
       if (!cs_decide_stays (self, resource))
         health = HEALTH_BROKEN;

@@ -102,10 +102,10 @@ cs_method_group_add_dependency (CsEngine *self, CsRequest *request)
                                     cs_group_get_name (provider));
   else if (!(flags & (CS_LINK_OPTIONAL | CS_LINK_START_ONLY))
            && (group->state == CS_GROUP_ONLINE || group->state == CS_GROUP_PARTIAL) && group->resources->len > 0
-           && !is_desired (provider))
+           && (!is_desired (provider) || provider->state == CS_GROUP_FAILED || provider->state == CS_GROUP_BLOCKED))
     cs_request_return_new_error (
       request, CLUSTER_ERROR_INVALID_STATE,
-      _("Group “%s” is offline, so the dependency would stop group “%s”. Bring it online first: cluster group online %s"),
+      _("Group “%s” is not online, so the dependency would stop group “%s”. Bring it online first: cluster group online %s"),
         cs_group_get_name (provider), cs_group_get_name (group), CS_WORD (cs_group_get_name (provider)));
   else
     submit (self, request, group, provider, cs_link_flags_to_string (flags));

@@ -64,6 +64,7 @@ cs_plan_follow_providers (CsPlan *plan, CsGroup *group)
   CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
   gboolean cannot_start = FALSE;
 
+  outlook->is_interrupted = outlook->is_displaced;
   for (guint i = 0; i < links->len; i++)
     {
       const CsLink *link = &g_array_index (links, CsLink, i);

@@ -279,6 +279,8 @@ ask_owners (CsPlan    *plan,
   g_autoptr(CsPlacement) placement = cs_placement_new (plan->engine, NULL);
   g_autoptr(CsTransaction) change = cs_transaction_new ();
 
+  if (rule == answer_failure) /* a dependent that restarts may have to leave a paused node */
+    cs_plan_links (plan);
   for (guint i = 0; i < groups->len; i++)
     {
       CsGroup *group = groups->pdata[i];

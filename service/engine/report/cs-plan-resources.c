@@ -243,6 +243,7 @@ static void
 foresee_service (CsPlan *plan, CsGroup *group)
 {
   CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
+  CsPhaseKind phase = cs_phase_read (plan->engine, group).kind;
   gboolean is_up = group->resources->len == 0 && !plan->is_shutdown, is_stopped = FALSE, is_complete = TRUE;
 
   for (guint i = 0; i < group->resources->len; i++)
@@ -254,13 +255,30 @@ foresee_service (CsPlan *plan, CsGroup *group)
         continue;
       is_up = TRUE;
       is_stopped |= its->goes_down && !(its->fails && is_maintained (resource));
+      is_stopped |= phase == CS_PHASE_UNKNOWN && !is_running (resource); /* it has not begun to serve */
       is_complete &= will_be_online (plan, resource);
     }
   is_up =
     is_up && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE) && !outlook->lacks_provider;
   outlook->keeps_serving = ((is_up && !is_stopped && !outlook->is_interrupted) || cs_group_is_maintained (group))
-                           && cs_phase_kind_keeps_dependents (cs_phase_read (plan->engine, group).kind);
+                           && cs_phase_kind_keeps_dependents (phase);
   outlook->will_serve = outlook->keeps_serving || (is_up && is_complete);
+}
+
+/* Works out what providers do to their dependents, with the owners that the groups have at this point of the plan. */
+void
+cs_plan_links (CsPlan *plan)
+{
+  g_autoptr(GPtrArray) groups = cs_plan_order_groups (plan);
+
+  for (guint i = 0; i < groups->len && cs_group_links_is_in_use (plan->engine->model); i++)
+    {
+      cs_plan_follow_providers (plan, groups->pdata[i]);
+      if (!cs_group_links_is_provider (plan->engine->model, groups->pdata[i]))
+        continue;
+      g_ptr_array_unref (foresee (plan, groups->pdata[i]));
+      foresee_service (plan, groups->pdata[i]);
+    }
 }
 
 /* Fills the lists of the plan. The groups must be on their final owners. */
@@ -270,17 +288,9 @@ cs_plan_resources (CsPlan *plan)
   g_autoptr(GPtrArray) groups = cs_plan_order_groups (plan);
 
   for (guint i = 0; i < groups->len; i++)
-    {
-      CsGroup *group = groups->pdata[i];
-      gboolean is_provider = cs_group_links_is_provider (plan->engine->model, group);
-
-      cs_plan_follow_providers (plan, group);
-      cs_plan_follow_rivals (plan, group);
-      if (cs_plan_concerns (plan, group))
-        add_group (plan, group);
-      else if (is_provider)
-        g_ptr_array_unref (foresee (plan, group));
-      if (is_provider)
-        foresee_service (plan, group);
-    }
+    cs_plan_follow_rivals (plan, groups->pdata[i]);
+  cs_plan_links (plan);
+  for (guint i = 0; i < groups->len; i++)
+    if (cs_plan_concerns (plan, groups->pdata[i]))
+      add_group (plan, groups->pdata[i]);
 }

@@ -53,6 +53,7 @@ gboolean        cs_plan_is_supported      (CsPlan *plan, CsResource *resource);
 gboolean        cs_plan_is_left_alone     (CsPlan *plan, CsResource *resource);
 gboolean        cs_plan_concerns          (CsPlan *plan, CsGroup *group);
 CsResource     *cs_plan_find_barred       (CsPlan *plan, CsGroup *group);
+void            cs_plan_links             (CsPlan *plan);
 void            cs_plan_resources         (CsPlan *plan);
 
 /* cs-plan-links.c */

@@ -80,7 +80,7 @@ typedef struct
   gboolean is_touched; /* it is in its group's `touched` */
   guint mark;          /* the pass that computed `stays` */
   gboolean stays;
-  gboolean has_served;  /* it has been online since it was last not wanted */
+  const CsGroup *served; /* the group in which it has been online since it was last not wanted; only compared */
   CsResourceState here; /* its state on this node, whichever node owns it */
 } CsResourceRun;
 
