@@ -223,9 +223,11 @@ change_group (Simulation *self)
 static void
 link_groups (Simulation *self)
 {
-  static const char *const options[] = { "", "", ", 'same-node': <true>", ", 'same-node': <true>", ", 'optional': <true>" };
+  static const char *const options[] = { "", "", ", 'same-node': <true>", ", 'same-node': <true>",
+                                         ", 'optional': <true>" };
   guint dependent = 1 + draw (self, N_GROUPS - 1);
-  g_autofree char *object = g_strdup_printf ("group:g%u", dependent), *name = g_strdup_printf ("g%u", draw (self, dependent));
+  g_autofree char *object = g_strdup_printf ("group:g%u", dependent),
+                  *name = g_strdup_printf ("g%u", draw (self, dependent));
   GVariant *provider = g_variant_new ("(o)", team_group (self->team, self->team->leader, name)->path);
 
   if (draw (self, 5) == 0)

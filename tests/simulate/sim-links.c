@@ -3,13 +3,18 @@
 
 #include "sim-links.h"
 
-/* Dependencies between the groups a, b and c in a quarter of the stories, and the rules about them. The rules look only
- * at the monitors and the configuration, never at what the engines record for each other. */
+/* Dependencies between the groups a, b and c in a quarter of the stories, dependencies of a on the clone d in half of
+ * the stories that have it, and the rules about them. The rules look only at the monitors and the configuration, never
+ * at what the engines record for each other. */
 
 static const char *const groups[SIM_GROUPS] = { "a", "b", "c" };
 
-gboolean
-sim_links_are_used (const SimStory *story)
+/* The clone of sim-clones.c, and its promotable resource. */
+#define CLONE "d"
+#define DATABASE "d1"
+
+static gboolean
+is_used (const SimStory *story)
 {
   return story->seed % 8 == 0 || story->seed % 8 == 5;
 }
@@ -22,9 +27,19 @@ get_link (const SimStory *story, guint dependent, guint provider)
                                        "same-node optional", NULL,        NULL };
   SimRandom random = { story->seed * 41 + dependent * 7 + provider };
 
-  if (!sim_links_are_used (story) || provider >= dependent)
+  if (!is_used (story) || provider >= dependent)
     return NULL;
   return kinds[sim_random_draw (&random, dependent == 1 ? 4 : G_N_ELEMENTS (kinds))];
+}
+
+/* Returns: (nullable): the words of the dependency of a on the clone */
+static const char *
+get_clone_link (const SimStory *story)
+{
+  static const char *const kinds[] = { "same-node primary", "anywhere primary", "same-node", "same-node primary",
+                                       "anywhere" };
+
+  return story->seed % 32 == 15 ? kinds[story->seed / 16 % G_N_ELEMENTS (kinds)] : NULL;
 }
 
 static gboolean
@@ -58,7 +73,7 @@ set (CsTransaction *transaction, guint group, const char *property, GVariant *va
 void
 sim_links_add (const SimStory *story, CsTransaction *transaction)
 {
-  for (guint i = 1; i < SIM_GROUPS && sim_links_are_used (story); i++)
+  for (guint i = 1; i < SIM_GROUPS && is_used (story); i++)
     {
       GVariantBuilder links;
 
@@ -68,6 +83,8 @@ sim_links_add (const SimStory *story, CsTransaction *transaction)
           g_variant_builder_add (&links, "{ss}", groups[j], get_link (story, i, j));
       set (transaction, i, "DependsOn", g_variant_builder_end (&links));
     }
+  if (get_clone_link (story) != NULL)
+    set (transaction, 0, "DependsOn", g_variant_new_parsed ("{%s: %s}", CLONE, get_clone_link (story)));
   if (!has_rivals (story))
     return;
   set (transaction, 0, "AntiAffinity", g_variant_new_parsed ("['x']"));
@@ -106,8 +123,14 @@ static void
 check_start (Sim *sim, guint group, guint32 node)
 {
   SimLinkState *state = &sim->links[group];
+  const char *on_clone = group == 0 ? get_clone_link (sim->story) : NULL;
 
-  for (guint i = 0; i < group && !(state->is_excused && state->node == node); i++)
+  if (state->is_excused && state->node == node)
+    return;
+  if (on_clone != NULL
+      && sim->links[SIM_GROUPS].up_at[has_word (on_clone, "same-node") ? node : 0] <= state->stopped_at)
+    sim_violate (sim, "group a starts on %u before its provider %s (%s)", node, CLONE, on_clone);
+  for (guint i = 0; i < group; i++)
     {
       const char *link = get_link (sim->story, group, i);
 
@@ -117,11 +140,30 @@ check_start (Sim *sim, guint group, guint32 node)
     }
 }
 
+/* Notes where the clone is what a needs it to be. */
+static void
+look_at_clone (Sim *sim, const char *link)
+{
+  for (guint32 node = 1; node <= sim->n_nodes; node++)
+    {
+      SimMachine *machine = sim->nodes[node].machine;
+      const TeamMonitor *monitor = machine != NULL ? team_find_instance (machine->host, DATABASE) : NULL;
+
+      if (monitor != NULL && monitor->state == MONITOR_UP
+          && (!has_word (link, "primary") || monitor->role == CS_ROLE_PRIMARY))
+        sim->links[SIM_GROUPS].up_at[0] = sim->links[SIM_GROUPS].up_at[node] = sim->now + 1;
+    }
+}
+
 /* After every step that can have started or stopped something. */
 void
 sim_links_check (Sim *sim)
 {
-  for (guint i = 0; i < SIM_GROUPS && sim_links_are_used (sim->story); i++)
+  const char *on_clone = get_clone_link (sim->story);
+
+  if (on_clone != NULL)
+    look_at_clone (sim, on_clone);
+  for (guint i = 0; i < SIM_GROUPS && (on_clone != NULL || is_used (sim->story)); i++)
     {
       SimLinkState *state = &sim->links[i];
       guint32 live_on = 0;
@@ -157,6 +199,9 @@ sim_links_excuse (Sim *sim, guint group)
 gboolean
 sim_links_allow (Sim *sim, CsModel *model, guint group)
 {
+  if (group == 0 && get_clone_link (sim->story) != NULL
+      && !cs_properties_get_boolean (&cs_model_get_group (model, CLONE)->properties, CS_GROUP_PERSISTENT_STATE))
+    return FALSE;
   for (guint i = 0; i < group; i++)
     if (is_mandatory (get_link (sim->story, group, i)) && !sim_links_allow (sim, model, i))
       return FALSE;

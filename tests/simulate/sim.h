@@ -225,7 +225,7 @@ struct _Sim
   guint64 settled;  /* so much must be applied everywhere in the end */
   guint64 told;     /* highest index that anybody was told was done */
   guint32 ran_on[SIM_RESOURCES]; /* the node where each did last */
-  SimLinkState links[SIM_GROUPS];
+  SimLinkState links[SIM_GROUPS + 1]; /* the last is for the clone */
 
   guint64 hash;
   FILE *trace;
