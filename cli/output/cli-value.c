@@ -71,7 +71,7 @@ format_list (CliModel *model,
       g_autoptr(GVariant) child = g_variant_get_child_value (value, i);
       g_autofree char *shown = cli_value_format (model, "", child);
 
-      g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", shown);
+      g_string_append_printf (text, "%s%s", i == 0 ? "" : g_variant_is_of_type (child, G_VARIANT_TYPE_VARDICT) ? "; " : ", ", shown);
     }
   return g_string_free (text, FALSE);
 }

@@ -27,6 +27,14 @@ owner_is web-shop oak || die "web-shop is not where it prefers to be"
 cluster move web-shop elm >/dev/null
 owner_is web-shop elm || die "it did not move"
 
+step "a clone switches over"
+cluster promote sessions elm >/dev/null
+[ "$(cluster -g Primaries group show sessions)" = elm ] || die "elm is not the primary: $(cluster explain sessions)"
+[[ $(cluster status) == *"elm (primary)"* ]] || die "the status shows no primary: $(cluster status)"
+cluster config export --format=1 >"$place/first.conf"
+grep -q PrimaryOnly "$place/first.conf" || die "format 1 lacks the clone's settings"
+[[ $(cluster config apply "$place/first.conf" --yes) == *"nothing to change"* ]] || die "the export was a change"
+
 step "a problem is solved"
 cluster resource set builds-runner --private 'CommandLine=/usr/bin/runner --all' >/dev/null
 cluster resource online builds-runner --no-wait >/dev/null

@@ -82,6 +82,16 @@ START_TEST (a_healthy_clone_is_explained)
 }
 END_TEST
 
+START_TEST (a_probe_reports_each_instance)
+{
+  CsJob *job;
+
+  team_database ();
+  job = team_finish (1, "resource:db-0", "Probe", NULL);
+  ck_assert_contains (job->message, "n3: controlled by the cluster");
+}
+END_TEST
+
 START_TEST (a_missing_score_is_explained)
 {
   team_clones_begin (2);
@@ -99,8 +109,9 @@ int
 main (void)
 {
   const TTest *tests[] = {
-    a_switchover_is_planned,      a_drain_is_planned,           stopping_and_starting_are_planned,
-    a_healthy_clone_is_explained, a_missing_score_is_explained,
+    a_switchover_is_planned,           a_drain_is_planned,
+    stopping_and_starting_are_planned, a_healthy_clone_is_explained,
+    a_probe_reports_each_instance,     a_missing_score_is_explained,
   };
 
   return team_check_run ("clone-reports", tests, G_N_ELEMENTS (tests));

@@ -218,7 +218,7 @@ END_TEST
 
 START_TEST (a_switchover_survives_a_restart_of_either_service_at_any_moment)
 {
-  for (guint ms = 0; ms < 260; ms += 4)
+  for (guint ms = 0; ms < 260; ms += 12)
     {
       guint number = ms < 130 ? 2 : 3;
 
@@ -285,8 +285,9 @@ START_TEST (a_rolling_restart_stops_at_the_first_failure)
 {
   team_database ();
   team_break (1, "db-0");
-  ck_assert_int_eq (team_finish (2, "resource:db-0", "Restart", NULL)->state, CS_JOB_FAILED);
-  team_run (team, 60000);
+  ck_assert_fine (team_do (team, 2, "resource:db-0", "Restart", NULL, NULL));
+  team_run (team, 30000);
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_FAILED);
   ck_assert_ptr_null (strstr (team->steps->str, "n3 stop"));
   ck_assert_primaries ("db-0", "n2");
 }

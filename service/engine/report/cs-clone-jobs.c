@@ -88,6 +88,17 @@ find_unrestarted (CsEngine *self, const CsJobRun *run, const CsResource *resourc
   return NULL;
 }
 
+/* Whether @resource has failed in its turn of a rolling restart. The other instances are then not restarted. */
+gboolean
+cs_clone_jobs_halts_restart (CsEngine *self, CsResource *resource)
+{
+  const CsInstanceStatus *status =
+    cs_resource_is_instance (resource) ? cs_instances_get_current (self, resource) : NULL;
+
+  return status != NULL && status->is_restarting && status->phase == CS_INSTANCE_BLOCKED
+         && resource->state == CS_RESOURCE_FAILED;
+}
+
 static char *
 wait_for_primary (CsEngine *self, CsJobRun *run, CsGroup *clone, gboolean *is_hopeless)
 {

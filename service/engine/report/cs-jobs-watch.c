@@ -164,6 +164,12 @@ watch_resources (CsEngine   *self,
       else if (stuck == NULL || resource->state == CS_RESOURCE_FAILED)
         stuck = resource;
     }
+  for (guint i = 0; i < scope->len && run->counts != NULL; i++)
+    if (cs_clone_jobs_halts_restart (self, scope->pdata[i]))
+      {
+        stuck = scope->pdata[i];
+        waiting = NULL;
+      }
   if (arrived == scope->len)
     finish_if_complete (self, run);
   else if (waiting == NULL)

@@ -18,9 +18,24 @@ count_in (const GPtrArray *resources, const CsGroup *clone, gboolean is_role)
     {
       const CsResource *resource = resources->pdata[i];
 
-      count += resource->group->clone == clone && resource->is_role == is_role ? 1 : 0;
+      count +=
+        resource->group->clone == clone && (is_role ? resource->is_role : cs_resource_is_instance (resource)) ? 1 : 0;
     }
   return count;
+}
+
+static gboolean
+is_restarted (CsPlan *plan, const CsGroup *clone)
+{
+  for (guint i = 0; i < clone->resources->len; i++)
+    {
+      CsResource *resource = clone->resources->pdata[i];
+
+      if (cs_plan_get_outlook (plan, resource)->begins_afresh
+          && !cs_properties_get_boolean (&resource->properties, CS_RESOURCE_PRIMARY_ONLY))
+        return TRUE;
+    }
+  return FALSE;
 }
 
 void
@@ -32,8 +47,12 @@ cs_plan_note_clones (CsPlan *plan)
     {
       CsGroup *clone = clones->pdata[i];
 
-      if (!cs_group_is_promotable (clone) || count_in (plan->starts, clone, FALSE) == 0)
+      if (count_in (plan->starts, clone, FALSE) == 0)
         continue;
+      if (is_restarted (plan, clone) && cs_clone_count_instances (clone) > 1)
+        g_ptr_array_add (plan->notes,
+                         g_strdup_printf (_("the instances of “%s” restart one at a time, so the others stay online"),
+                                             cs_group_get_name (clone)));
       if (count_in (plan->starts, clone, TRUE) == 0 && cs_clone_get_primary (clone, "") != NULL)
         g_ptr_array_add (
           plan->notes,

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-clone.h"
 #include "cs-decide.h"
 #include "cs-engine-state.h"
 #include "cs-explanation.h"
@@ -45,6 +46,15 @@ describe_answer (const CsProbeAnswer *answer)
   return "";
 }
 
+/* A resource of a clone is probed through its part for @node. Any primary role stands for a PrimaryOnly resource. */
+static CsResource *
+get_probed (CsResource *resource, const CsNode *node)
+{
+  CsResource *part = cs_resource_get_part_on (resource, node->id);
+
+  return part == resource && resource->parts->len > 0 ? resource->parts->pdata[0] : part;
+}
+
 /* Returns: "n1: controlled by the cluster; n2: not running" */
 static char *
 describe_nodes (CsEngine *self, CsResource *resource, GPtrArray *nodes)
@@ -54,9 +64,9 @@ describe_nodes (CsEngine *self, CsResource *resource, GPtrArray *nodes)
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
-      const CsProbeAnswer *answer = cs_probe_get_answer (self, resource, node);
+      const CsProbeAnswer *answer = cs_probe_get_answer (self, get_probed (resource, node), node);
       const char *what = !node->is_up ? _("node is down")
-                                      : answer == NULL && !cs_probe_applies (self, resource, node)
+                                      : answer == NULL && !cs_probe_applies (self, get_probed (resource, node), node)
         ? _("not probed")
         : describe_answer (answer);
 
@@ -95,14 +105,14 @@ cs_probes_watch_job (CsEngine *self, CsJobRun *run)
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
-      const CsProbeAnswer *answer = cs_probe_get_answer (self, resource, node),
-                          *copy = cs_probe_get_copy (self, resource, node);
-      gboolean is_missing = answer == NULL && cs_probe_applies (self, resource, node);
-      gint64 until_us = is_missing ? cs_probe_get_deadline (self, resource, node) : 0;
+      const CsProbeAnswer *answer = cs_probe_get_answer (self, get_probed (resource, node), node),
+                          *copy = cs_probe_get_copy (self, get_probed (resource, node), node);
+      gboolean is_missing = answer == NULL && cs_probe_applies (self, get_probed (resource, node), node);
+      gint64 until_us = is_missing ? cs_probe_get_deadline (self, get_probed (resource, node), node) : 0;
 
       if (until_us > self->now.steady_us)
         cs_timers_set (self->timers, CS_TIMER_JOB_LOOK, run->id, until_us);
-      if (until_us > self->now.steady_us || (answer != NULL && copy != NULL && is_in_progress (self, resource, copy)))
+      if (until_us > self->now.steady_us || (answer != NULL && copy != NULL && is_in_progress (self, get_probed (resource, node), copy)))
         {
           cs_jobs_progress (self, run, (double) i / nodes->len, cs_node_get_name (node));
           return;
@@ -128,9 +138,9 @@ cs_probes_explain (CsEngine *self, CsResource *resource, CsExplanation *explanat
 
   for (guint i = 0; i < nodes->len; i++)
     {
-      const CsProbeAnswer *answer = cs_probe_get_answer (self, resource, nodes->pdata[i]);
+      const CsProbeAnswer *answer = cs_probe_get_answer (self, get_probed (resource, nodes->pdata[i]), nodes->pdata[i]);
 
-      is_notable |= cs_probe_get_copy (self, resource, nodes->pdata[i]) != NULL
+      is_notable |= cs_probe_get_copy (self, get_probed (resource, nodes->pdata[i]), nodes->pdata[i]) != NULL
                     || (answer != NULL && answer->result == CS_PROBE_UNKNOWN);
     }
   if (!is_notable)
@@ -149,7 +159,7 @@ cs_probes_validate (CsEngine *self, CsResource *resource, GVariantBuilder *findi
 
   for (guint i = 0; i < nodes->len; i++)
     {
-      const CsProbeAnswer *copy = cs_probe_get_copy (self, resource, nodes->pdata[i]);
+      const CsProbeAnswer *copy = cs_probe_get_copy (self, get_probed (resource, nodes->pdata[i]), nodes->pdata[i]);
       g_autofree char *advice =
         copy != NULL ? g_strdup_printf (_("For details, run: cluster resource explain %s"), CS_WORD (name)) : NULL;
 

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-action.h"
 #include "cs-attributes.h"
+#include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-presence.h"
@@ -97,7 +98,8 @@ keep_revisions (CsEngine      *self,
       g_autofree char *object = change->kind == CS_CHANGE_DELETE ? object_of (change->key) : NULL;
       g_autofree char *key = NULL;
 
-      if (object == NULL || g_hash_table_contains (seen, object))
+      /* The parts of a clone are not objects to clients, and have only runtime keys. */
+      if (object == NULL || strchr (object, CS_PART_SEPARATOR) != NULL || g_hash_table_contains (seen, object))
         continue;
       key = g_strconcat (object, "/Revised", NULL);
       cs_transaction_set (transaction, key, g_variant_new_int64 (self->now.wall_us));
