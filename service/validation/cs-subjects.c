@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-clone.h"
 #include "cs-path.h"
 #include "cs-secret.h"
 #include "cs-subjects.h"
@@ -182,6 +183,22 @@ cs_subjects_of_change (CsModel *model, CsOverlay *after, CsRequest *request)
   return choice.subjects;
 }
 
+/* Only the module knows whether an OCF agent needs a clone with primaries, and only the model whether it has one. */
+static void
+add_promotable (gpointer data, gpointer user_data)
+{
+  CsSubject *subject = data;
+  CsResource *resource = cs_model_get_resource (user_data, subject->id);
+  GVariantDict values;
+
+  if (resource == NULL || !g_str_equal (subject->examiner, "ocf-agent"))
+    return;
+  g_variant_dict_init (&values, subject->values);
+  g_variant_dict_insert (&values, "promotable", "b", cs_resource_is_promotable (resource));
+  g_variant_unref (subject->values);
+  subject->values = g_variant_ref_sink (g_variant_dict_end (&values));
+}
+
 /* Returns: (transfer full) (element-type CsSubject): all resources, or the one at the path @only_object (nullable) */
 GPtrArray *
 cs_subjects_of_model (CsModel *model, const char *only_object)
@@ -197,5 +214,6 @@ cs_subjects_of_model (CsModel *model, const char *only_object)
     return choice.subjects;
   prefix = id != NULL ? g_strconcat ("/resources/", id, "/", NULL) : g_strdup ("/resources/");
   cs_tree_visit (present->base, prefix, choose_cb, &choice);
+  g_ptr_array_foreach (choice.subjects, add_promotable, model);
   return choice.subjects;
 }
