@@ -106,6 +106,7 @@ fail_change (CsHosted *self, const CsCall *call, const char *cause)
   g_autofree char *message = call->run == cs_entry_promote ? g_strdup_printf (_("the promotion failed: %s"), cause)
                                                            : g_strdup_printf (_("the demotion failed: %s"), cause);
 
+  answer_running (self, cause); /* first, so that the engine blames the promotion and not the instance */
   cs_hosted_fail_now (self, message);
 }
 

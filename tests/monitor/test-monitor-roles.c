@@ -186,12 +186,12 @@ static const struct
   CsOrderKind kind;
   const char *problem;
 } faults[] = {
-  { "promote-fails", CLONE, CS_ORDER_PROMOTE, "the promotion failed: mock promote says no" },
-  { "promote-fails", CLONE ", 'Maintenance': <true>", CS_ORDER_PROMOTE, "the promotion failed" },
-  { "promote-hangs", CLONE IMPATIENT, CS_ORDER_PROMOTE, "the promotion failed: no progress" },
-  { "demote-fails", CLONE, CS_ORDER_DEMOTE, "the demotion failed: mock demote says no" },
-  { "demote-refuses", CLONE, CS_ORDER_DEMOTE, "the demotion failed" },
-  { "demote-hangs", CLONE IMPATIENT, CS_ORDER_DEMOTE, "the demotion failed: no progress" },
+  { "promote-fails", CLONE, CS_ORDER_PROMOTE, "mock promote says no" },
+  { "promote-fails", CLONE ", 'Maintenance': <true>", CS_ORDER_PROMOTE, "says no" },
+  { "promote-hangs", CLONE IMPATIENT, CS_ORDER_PROMOTE, "no progress" },
+  { "demote-fails", CLONE, CS_ORDER_DEMOTE, "mock demote says no" },
+  { "demote-refuses", CLONE, CS_ORDER_DEMOTE, "says no" },
+  { "demote-hangs", CLONE IMPATIENT, CS_ORDER_DEMOTE, "no progress" },
 };
 
 START_TEST (a_failed_change_terminates)

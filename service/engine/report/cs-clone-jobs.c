@@ -60,15 +60,15 @@ cs_clone_jobs_find_destination (CsEngine *self, CsGroup *clone)
   return latest;
 }
 
-/* Returns why a group is not on the node that it was sent to, although it could run there. */
+/* Returns why a group is not on the node that it was sent to. @why_not (nullable) is why it cannot run there now. */
 const char *
-cs_clone_jobs_why_not_moved (CsEngine *self, const CsJobRun *run)
+cs_clone_jobs_why_not_moved (CsEngine *self, const CsJobRun *run, const char *why_not)
 {
   CsGroup *primary = cs_model_get_group (self->model, run->part_id);
 
   if (primary != NULL && cs_clone_placement_get_back_off (self, primary, run->node_id) > 0)
     return _("the promotion failed; for details, run: cluster events --kind promote-failed");
-  return _("a newer request or a failure moved it elsewhere");
+  return why_not != NULL ? why_not : _("a newer request or a failure moved it elsewhere");
 }
 
 static char *

@@ -199,7 +199,7 @@ watch_move (CsEngine   *self,
       g_autofree char *why_not = target != NULL ? cs_placement_why_not (placement, group, target) : g_strdup (_("the node no longer exists"));
 
       message = g_strdup_printf (_("“%s” did not move to node “%s”: %s"), cs_group_get_name (group), target != NULL ? cs_node_get_name (target) : run->node_id,
-                                 why_not != NULL ? why_not : cs_clone_jobs_why_not_moved (self, run));
+                                 cs_clone_jobs_why_not_moved (self, run, why_not));
       cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, message);
     }
 }
