@@ -118,7 +118,11 @@ ocf_instance_run (ClusterResource *resource,
                   const char *const *notification,
                   char **reason)
 {
-  g_auto (GStrv) meta = ocf_meta_build (resource, setup, TRUE, notification);
+  OcfInstance *self = cluster_resource_get_instance (resource);
+  gboolean is_recovery = g_atomic_int_get (&self->is_recovering) && notification != NULL
+                         && g_str_equal (notification[0], "pre") && g_str_equal (notification[1], "promote");
+  g_auto (GStrv) meta = is_recovery ? ocf_meta_build_recovery (resource, setup, "promote")
+                                    : ocf_meta_build (resource, setup, TRUE, notification);
   const OcfCall call = describe_call (resource, setup, action, timeout_property, meta);
   g_auto (GStrv) environment = ocf_environment_build (&call);
 
@@ -169,7 +173,7 @@ ocf_instance_run_finally (ClusterResource *resource,
 void
 ocf_instance_notify_recovery (ClusterResource *resource, OcfSetup *setup, gboolean is_primary)
 {
-  g_auto (GStrv) meta = ocf_meta_build_recovery (resource, setup, is_primary);
+  g_auto (GStrv) meta = ocf_meta_build_recovery (resource, setup, is_primary ? "demote" : "stop");
   g_autofree char *reason = NULL;
 
   run_finally (resource, setup, "notify", "NotifyTimeoutMs", meta, &reason);

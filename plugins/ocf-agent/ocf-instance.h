@@ -17,6 +17,7 @@ typedef struct
   int is_degraded;     /* (atomic) */
   int role;            /* (atomic): the ClusterRole that the last action showed */
   int needs_demote;    /* (atomic): it may be a primary, and demote has not been tried since */
+  int is_recovering;   /* (atomic): it has failed as the primary, and no promotion has been tried since */
   guint refused_depth; /* a MonitorDepth that the agent does not implement; only checks use it */
 } OcfInstance;
 

@@ -133,20 +133,20 @@ ocf_meta_build (ClusterResource *resource, const OcfSetup *setup, gboolean with_
   return g_strv_builder_end (meta);
 }
 
-/* Returns: (transfer full): entries for the notification that the local instance is about to be restarted in place:
- * pre-demote for a primary, pre-stop for a replica */
+/* Returns: (transfer full): entries for a `pre` notification that describes a restart of the local instance in place.
+ * @operation: `demote` or `promote` for a primary, `stop` for a replica */
 char **
-ocf_meta_build_recovery (ClusterResource *resource, const OcfSetup *setup, gboolean is_primary)
+ocf_meta_build_recovery (ClusterResource *resource, const OcfSetup *setup, const char *operation)
 {
   static const char *const of_primary[] = { "stop", "start", "demote", "promote", "master", "promoted", NULL };
   static const char *const of_replica[] = { "stop", "start", "slave", "unpromoted", NULL };
-  const char *const notification[] = { "pre", is_primary ? "demote" : "stop" };
+  const char *const notification[] = { "pre", operation };
   const char *node = cluster_resource_get_node_name (resource);
   g_auto (GStrv) all = cluster_resource_dup_nodes (resource, CLUSTER_NODES_ALL);
   g_autofree char *instance = g_strdup_printf ("%s:%u", setup->instance, find_index (all, node));
   char **meta = ocf_meta_build (resource, setup, TRUE, notification);
 
-  for (const char *const *list = is_primary ? of_primary : of_replica; *list != NULL; list++)
+  for (const char *const *list = g_str_equal (operation, "stop") ? of_replica : of_primary; *list != NULL; list++)
     {
       g_autofree char *nodes = g_strconcat (PREFIX "notify_", *list, "_uname", NULL);
       g_autofree char *instances = g_strconcat (PREFIX "notify_", *list, "_resource", NULL);

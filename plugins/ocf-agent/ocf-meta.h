@@ -17,6 +17,6 @@ typedef struct
 char **ocf_meta_build_settings (const OcfClone *clone, const OcfMetadata *metadata);
 char **
 ocf_meta_build (ClusterResource *resource, const OcfSetup *setup, gboolean with_lists, const char *const *notification);
-char **ocf_meta_build_recovery (ClusterResource *resource, const OcfSetup *setup, gboolean is_primary);
+char **ocf_meta_build_recovery (ClusterResource *resource, const OcfSetup *setup, const char *operation);
 
 G_END_DECLS

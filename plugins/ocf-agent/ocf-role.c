@@ -31,6 +31,27 @@ set_role (ClusterResource *resource, ClusterRole role)
   cluster_resource_set_check_interval (resource, (guint) interval_ms);
 }
 
+/*
+ * A failed primary that is restarted and promoted again is announced as a recovery in place. Otherwise pgsqlms holds an
+ * election, which the old primary loses although it has the newest data. The recovery is over once another node is a
+ * primary or is being promoted.
+ */
+static void
+watch_for_successor (ClusterResource *resource)
+{
+  static const ClusterNodeSet sets[] = { CLUSTER_NODES_PRIMARY, CLUSTER_NODES_PROMOTING };
+  OcfInstance *self = cluster_resource_get_instance (resource);
+
+  for (gsize i = 0; i < G_N_ELEMENTS (sets); i++)
+    {
+      g_auto (GStrv) nodes = cluster_resource_dup_nodes (resource, sets[i]);
+
+      for (gsize j = 0; nodes[j] != NULL; j++)
+        if (!g_str_equal (nodes[j], cluster_resource_get_node_name (resource)))
+          g_atomic_int_set (&self->is_recovering, FALSE);
+    }
+}
+
 /* The cluster cannot tell how far a failed action got, so no failure counts as a clean refusal. */
 static ClusterResourceResult
 run (ClusterResource *resource,
@@ -58,6 +79,7 @@ ocf_role_promote (ClusterResource *resource, GError **error)
   OcfInstance *self = cluster_resource_get_instance (resource);
   ClusterResourceResult result;
 
+  g_atomic_int_set (&self->is_recovering, FALSE);
   g_atomic_int_set (&self->needs_demote, TRUE);
   result = run (resource, "promote", "PromoteTimeoutMs", NULL, error);
   set_role (resource, result == CLUSTER_RESOURCE_DONE ? CLUSTER_ROLE_PRIMARY : CLUSTER_ROLE_UNKNOWN);
@@ -87,6 +109,7 @@ ocf_role_notify (ClusterResource *resource, ClusterNotifyPhase phase, ClusterNot
   };
   const char *const notification[] = { phase == CLUSTER_NOTIFY_PRE ? "pre" : "post", operations[action] };
 
+  watch_for_successor (resource);
   return run (resource, "notify", "NotifyTimeoutMs", notification, error);
 }
 
@@ -107,6 +130,7 @@ ocf_role_prepare (ClusterResource *resource, const OcfSetup *setup, GError **err
 {
   gboolean has_primaries = cluster_resource_get_max_primaries (resource) > 0;
 
+  watch_for_successor (resource);
   if (setup->metadata == NULL && has_primaries)
     {
       g_set_error (
@@ -212,8 +236,11 @@ recover (ClusterResource *resource, OcfSetup *setup)
 OcfExit
 ocf_role_stop_finally (ClusterResource *resource, OcfSetup *setup, char **reason)
 {
+  OcfInstance *self = cluster_resource_get_instance (resource);
   OcfExit code;
 
+  if (cluster_resource_get_role (resource) == CLUSTER_ROLE_PRIMARY)
+    g_atomic_int_set (&self->is_recovering, !is_urgent (resource));
   demote_finally (resource, setup);
   code = ocf_instance_run_finally (resource, setup, "stop", "StopTimeoutMs", reason);
   if (code != OCF_ERR_GENERIC || !recover (resource, setup))

@@ -237,6 +237,23 @@ START_TEST (a_crashed_server_is_recovered_before_it_is_stopped)
 }
 END_TEST
 
+START_TEST (a_restarted_primary_is_announced_as_such_until_it_has_a_successor)
+{
+  g_autoptr (ModuleHost) host = start_promotable ();
+  ClusterResource *resource = module_host_get_resource (host);
+  const char *alone = "{'MaxInstances': <uint32 3>, 'MaxPrimaries': <uint32 1>, 'Promoting': <['node1']>}";
+
+  resource->role = CLUSTER_ROLE_PRIMARY;
+  ck_assert (module_host_terminate (host));
+  resource->role = CLUSTER_ROLE_NONE;
+  cluster_resource_set_clone (resource, g_variant_new_parsed (_i == 0 ? alone : CLONE ("1")));
+  agent_fixture_bring_online (host);
+  cluster_resource_set_clone (resource, g_variant_new_parsed (alone));
+  module_host_get_table (host)->notify (resource, CLUSTER_NOTIFY_PRE, CLUSTER_NOTIFY_PROMOTE, NULL);
+  ck_assert (has_meta ("notify.env", _i == 0 ? "notify_master_uname=node1\n" : "notify_master_uname= \n"));
+}
+END_TEST
+
 START_TEST (an_init_script_is_an_agent)
 {
   g_autofree char *script =
@@ -285,6 +302,7 @@ main (void)
   tcase_add_test (tests, a_failed_promotion_is_undone);
   tcase_add_test (tests, a_failed_demotion_is_repeated_only_if_stop_fails);
   tcase_add_loop_test (tests, a_crashed_server_is_recovered_before_it_is_stopped, 0, G_N_ELEMENTS (crashes));
+  tcase_add_loop_test (tests, a_restarted_primary_is_announced_as_such_until_it_has_a_successor, 0, 2);
   tcase_add_test (tests, an_init_script_is_an_agent);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_NORMAL);
