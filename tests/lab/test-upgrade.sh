@@ -95,6 +95,7 @@ on n1 cluster resource create app-sleep --group app --type generic-application \
   "CommandLine=sh -c 'hostname >>/shared/starts; exec sleep 471104'"
 on n1 cluster resource create app-vendor --group app --type presence-file Path=/run/present
 on n1 cluster resource create app-address --group app --type ip-address Address=10.77.1.100 PrefixLength=24
+on n1 cluster resource create app-agent --group app --type ocf-agent Agent=ocf:heartbeat:Dummy
 on n1 cluster group online app --wait
 on n1 cluster group create mover
 on n1 cluster resource create mover-vendor --group mover --type presence-file Path=/run/mover
@@ -146,6 +147,17 @@ step "the cluster raises itself"
 on n2 cluster cluster raise-level --yes
 for node in n1 n2 n3; do within 20 level_is "$node" 9; done
 on n1 cluster attribute set site east --node=n1
+uninterrupted
+
+step "a clone gets a new monitor on the node where a monitor of release 0.1 still runs an agent"
+owner=$(owner_of n1 app)
+on "$owner" cluster group create roles --clone --primaries=1
+on "$owner" cluster resource create state --group roles --type ocf-agent Agent=ocf:heartbeat:Stateful
+on "$owner" cluster online roles
+is_promoted () { on "$owner" grep -qx master /run/resource-agents/Stateful-state.state; }
+is_promoted || on "$owner" cluster promote roles "$owner"
+is_promoted || wrong "the instance on $owner was not promoted"
+on "$owner" cluster offline roles
 uninterrupted
 
 step "an old service does not start any more, says why, and leaves its database as it is"
