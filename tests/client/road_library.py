@@ -114,6 +114,16 @@ def restart_service(client, group, clusterd):
     wait_until("the group is online", lambda: group.get_state() == "online")
 
 
+def depend(group, provider):
+    step("a dependency between groups")
+    flags = Cluster.DependencyFlags.SAME_NODE | Cluster.DependencyFlags.START_ONLY
+    group.add_dependency_sync(provider, flags, GLib.Variant("a{sv}", {"reason": GLib.Variant("s", "to try it")}), None)
+    wait_until("the dependency is there", lambda: tuple(group.get_dependency_flags(provider)) == (True, flags))
+    expect_error(Cluster.Error.DEPENDENCY_CYCLE, provider.add_dependency_sync, group, Cluster.DependencyFlags.NONE, None, None)
+    group.remove_dependency_sync(provider, None, None)
+    wait_until("the dependency is gone", lambda: not group.get_dependency_flags(provider)[0])
+
+
 def main():
     client = Cluster.Client.new_sync(None, None)
     group, resource = make(client)
@@ -127,6 +137,7 @@ def main():
     assert group.offline_sync(None, None).wait_sync(None)
     wait_until("the group is offline", lambda: group.get_state() == "offline")
     second = client.create_group_sync("second", None, None, None)
+    depend(group, second)
     second.call_sync("Delete", None, None, None).wait_sync(None)
     wait_until("the second group is gone", lambda: client.find_group("second") is None)
     expect_error(Cluster.Error.NOT_FOUND, second.online_sync, None, None)

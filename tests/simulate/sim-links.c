@@ -3,9 +3,9 @@
 
 #include "sim-links.h"
 
-/* Dependencies between the groups a, b and c in a quarter of the stories, dependencies of a on the clone d in half of
- * the stories that have it, and the rules about them. The rules look only at the monitors and the configuration, never
- * at what the engines record for each other. */
+/* Dependencies between the groups a, b and c in a quarter of the stories, dependencies of a on the clone d in a quarter
+ * of the stories that have it, and the rules about them. The rules look only at the monitors and the configuration,
+ * never at what the engines record for each other. */
 
 static const char *const groups[SIM_GROUPS] = { "a", "b", "c" };
 
