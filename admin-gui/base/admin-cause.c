@@ -68,7 +68,8 @@ survives_next_failure (ClusterObject *node)
 {
   ClusterClient *client = cluster_object_get_client (node);
   ClusterQuorum *quorum = client != NULL ? cluster_client_get_quorum (client) : NULL;
-  g_autoptr(GVariant) value = quorum != NULL ? cluster_object_get_value (CLUSTER_OBJECT (quorum), "SurvivesNext") : NULL;
+  g_autoptr(GVariant) value =
+               quorum != NULL ? cluster_object_get_value (CLUSTER_OBJECT (quorum), "SurvivesNext") : NULL;
 
   return value != NULL && g_variant_get_boolean (value);
 }

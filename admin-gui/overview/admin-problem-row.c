@@ -41,8 +41,8 @@ arrange (GtkWidget *body, int width, GtkAllocation *text, GtkAllocation *remedy)
   gtk_widget_get_preferred_size (gtk_widget_get_last_child (body), NULL, &size);
   is_beside = width - size.width - SPACING >= MIN_TEXT_WIDTH;
   *text = (GtkAllocation){ 0, 0, is_beside ? width - size.width - SPACING : width, 0 };
-  gtk_widget_measure (gtk_widget_get_first_child (body), GTK_ORIENTATION_VERTICAL, text->width, &text->height, NULL, NULL,
-                      NULL);
+  gtk_widget_measure (gtk_widget_get_first_child (body), GTK_ORIENTATION_VERTICAL, text->width, &text->height, NULL,
+                      NULL, NULL);
   if (!is_beside)
     {
       *remedy = (GtkAllocation){ 0, text->height + SPACING, MIN (size.width, width), size.height };
@@ -71,9 +71,10 @@ measure_cb (GtkWidget *body,
   GtkAllocation text, remedy;
   int text_least, text_most, remedy_least, remedy_most;
 
-  gtk_widget_measure (gtk_widget_get_first_child (body), GTK_ORIENTATION_HORIZONTAL, -1, &text_least, &text_most, NULL, NULL);
-  gtk_widget_measure (gtk_widget_get_last_child (body), GTK_ORIENTATION_HORIZONTAL, -1, &remedy_least, &remedy_most, NULL,
+  gtk_widget_measure (gtk_widget_get_first_child (body), GTK_ORIENTATION_HORIZONTAL, -1, &text_least, &text_most, NULL,
                       NULL);
+  gtk_widget_measure (gtk_widget_get_last_child (body), GTK_ORIENTATION_HORIZONTAL, -1, &remedy_least, &remedy_most,
+                      NULL, NULL);
   *minimum = MAX (text_least, remedy_least);
   *natural = MAX (text_most, MIN_TEXT_WIDTH) + SPACING + remedy_most;
   if (orientation == GTK_ORIENTATION_VERTICAL)
@@ -157,7 +158,8 @@ admin_problem_row_class_init (AdminProblemRowClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->finalize = admin_problem_row_finalize;
-  gtk_widget_class_set_template_from_resource (widget_class, "/org/cluster/Administrator/overview/admin-problem-row.ui");
+  gtk_widget_class_set_template_from_resource (widget_class,
+                                               "/org/cluster/Administrator/overview/admin-problem-row.ui");
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, icon);
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, body);
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, title);

@@ -16,12 +16,12 @@ static const struct
   const char *label;
 } buttons[] = {
   { "nodes", "win.add-node", "list-add-symbolic", N_("Add _Node…") },
-  { "groups", "win.new-application", "list-add-symbolic", N_("New _Application…") },
-  { "groups", "win.new-group", "folder-new-symbolic", N_("New _Group…") },
-  { "resources", "win.new-resource", "list-add-symbolic", N_("Ne_w Resource…") },
-  { "resource-types", "win.new-resource-type", "list-add-symbolic", N_("New Resource _Type…") },
-  { "fence-devices", "win.new-fence-device", "list-add-symbolic", N_("Set Up _Fencing…") },
-};
+    { "groups", "win.new-application", "list-add-symbolic", N_("New _Application…") },
+      { "groups", "win.new-group", "folder-new-symbolic", N_("New _Group…") },
+        { "resources", "win.new-resource", "list-add-symbolic", N_("Ne_w Resource…") },
+          { "resource-types", "win.new-resource-type", "list-add-symbolic", N_("New Resource _Type…") },
+            { "fence-devices", "win.new-fence-device", "list-add-symbolic", N_("Set Up _Fencing…") },
+          };
 
 /**
  * admin_add_buttons_new:

@@ -123,7 +123,8 @@ START_TEST (test_menus_are_short)
 
   /* The states that allow the most actions. */
   window_fixture_set (NODE, "org.cluster.Node", "{'FenceLevels': <[['power']]>}");
-  window_fixture_set (RESOURCE, "org.cluster.Resource", "{'State': <'online'>, 'Checkpoints': <['/etc/a']>, 'Failures': <{'count': <uint32 1>}>}");
+  window_fixture_set (RESOURCE, "org.cluster.Resource",
+                      "{'State': <'online'>, 'Checkpoints': <['/etc/a']>, 'Failures': <{'count': <uint32 1>}>}");
   window_fixture_set (GROUP, "org.cluster.Group", "{'State': <'partial'>}");
   window_fixture_show (window, GROUP);
   fixture_wait (is_enabled_offline, window);
@@ -132,7 +133,8 @@ START_TEST (test_menus_are_short)
       window_fixture_show (window, places[i]);
       ck_assert_uint_le (count_entries (actions, window), MAX_ENTRIES);
     }
-  ck_assert_uint_le (count_entries (gtk_menu_button_get_menu_model (find_type (window, GTK_TYPE_MENU_BUTTON)), window), MAX_ENTRIES);
+  ck_assert_uint_le (count_entries (gtk_menu_button_get_menu_model (find_type (window, GTK_TYPE_MENU_BUTTON)), window),
+                     MAX_ENTRIES);
 }
 END_TEST
 
@@ -174,7 +176,8 @@ END_TEST
 static GtkSingleSelection *
 get_tree (AdminWindow *window)
 {
-  return GTK_SINGLE_SELECTION (gtk_list_view_get_model (find_type (find_type (window, ADMIN_TYPE_SIDEBAR), GTK_TYPE_LIST_VIEW)));
+  return GTK_SINGLE_SELECTION (
+    gtk_list_view_get_model (find_type (find_type (window, ADMIN_TYPE_SIDEBAR), GTK_TYPE_LIST_VIEW)));
 }
 
 static gboolean

@@ -7,7 +7,9 @@
 /* What a cluster should not say, or says once in a year: the window lives, shows what there is to show, and stays as narrow as it can be. */
 
 #define MIN_WIDTH 360
-#define NAME_LENGTH 1000
+/* Longer than the longest name, and wider than any window. The time to wrap a text grows with the square of its length. */
+#define NAME_LENGTH 256
+#define N_TABS 1000
 
 #define CLUSTER "/org/cluster/Cluster"
 #define NODE "/org/cluster/node/1"
@@ -280,7 +282,7 @@ START_TEST (test_endless_tabs)
     { CLUSTER, "org.cluster.Cluster" }, { NODE, "org.cluster.Node" }, { GROUP, "org.cluster.Group" }, { RESOURCE, "org.cluster.Resource" },
   };
   AdminWindow *window = window_fixture_open ();
-  g_autofree char *tabs = g_strnfill (NAME_LENGTH, '\t'), *text = g_strconcat ("Ledger", tabs, "of the shop", NULL);
+  g_autofree char *tabs = g_strnfill (N_TABS, '\t'), *text = g_strconcat ("Ledger", tabs, "of the shop", NULL);
   g_autofree char *values = g_strdup_printf ("{'State': <'partial'>, 'Description': <'%s'>, 'Reason': <'%s'>, 'StatusInformation': <['%s']>,"
                                              " 'PrivateProperties': <{'CommandLine': <'%s'>}>, 'Hold': <{'by': <'anna'>, 'reason': <'%s'>}>}", text, text, text, text, text);
 

@@ -4,7 +4,8 @@
 #include "admin-plan-window.h"
 #include "window-fixture.h"
 
-/* A click is never lost, and never acts twice. A plan arrives only while the main loop runs, which makes these tests deterministic. */
+/* A click is never lost, and never acts twice. A plan arrives only while the main loop runs, which makes these tests
+ * deterministic. */
 
 #define GROUP "/org/cluster/group/00000000000000a1"
 
@@ -178,7 +179,8 @@ END_TEST
 
 START_TEST (test_toast_can_be_dismissed_at_once)
 {
-  g_autoptr(AdwToast) first = adw_toast_new ("First"), second = adw_toast_new ("Second"), third = adw_toast_new ("Third");
+  g_autoptr(AdwToast) first = adw_toast_new ("First"), second = adw_toast_new ("Second"),
+                       third = adw_toast_new ("Third");
   AdminWindow *window = open_group ();
   gboolean is_animated;
 

@@ -14,8 +14,8 @@ def run(screen, lab):
         (power / f"outlet-{node}.is").write_text("on\n")
 
     screen.select("lab, ")
-    screen.find("Fencing is not configured")
-    screen.act("win.new-fence-device")
+    row = screen.find("Warning, Fencing is not configured", Role.LIST_ITEM)
+    screen.click("Set Up Fencing", row)
     wizard = Wizard(screen, "Set Up Fencing", "Agent")
     wizard.fill("Search", "fence_lab")
     screen.find("Fence agent for machines of the lab", where=wizard.select("Fence Agents", "fence_lab"))
