@@ -145,8 +145,8 @@ START_TEST (test_silent_node_gives_way)
   window_fixture_wait_until_gone (window, "has been unreachable since");
   ck_assert_str_eq (cluster_remote_get_host (admin_route_get_remote (admin_connection_get_route (admin_window_get_connection (window)))), "fin-b");
   fixture_wait (can_act, window);
-  window_fixture_show (window, "/org/cluster/node/1");
-  window_fixture_wait_for (window, "cluster -H fin-b node ");
+  window_fixture_show (window, "/org/cluster/group/00000000000000a1");
+  window_fixture_wait_for (window, "cluster -H fin-b group ");
 }
 END_TEST
 
