@@ -44,6 +44,7 @@ struct _AdminPlanWindow
   Verdict verdict;
   gboolean is_confirmed;          /* the button was pressed before there was a verdict */
   gboolean is_sending;
+  int first_height;               /* before it grew */
 
   GtkWidget *header;
   GtkWidget *title;
@@ -96,8 +97,31 @@ fit_height (AdminPlanWindow *self)
   gtk_widget_measure (self->clamp, GTK_ORIENTATION_HORIZONTAL, -1, &least_width, NULL, NULL, NULL);
   gtk_widget_measure (self->clamp, GTK_ORIENTATION_VERTICAL, MAX (width, least_width), NULL, &body_height, NULL, NULL);
   gtk_widget_measure (self->header, GTK_ORIENTATION_VERTICAL, -1, NULL, &header_height, NULL, NULL);
-  if (MIN (header_height + body_height, MAX_HEIGHT) > height)
-    gtk_window_set_default_size (GTK_WINDOW (self), width, MIN (header_height + body_height, MAX_HEIGHT));
+  if (MIN (header_height + body_height, MAX_HEIGHT) <= height)
+    return;
+  if (self->first_height <= 0)
+    self->first_height = height;
+  gtk_window_set_default_size (GTK_WINDOW (self), width, MIN (header_height + body_height, MAX_HEIGHT));
+}
+
+static gboolean
+fit_again_cb (GtkWidget     *widget,
+              GdkFrameClock *clock,
+              gpointer       user_data)
+{
+  fit_height (ADMIN_PLAN_WINDOW (widget));
+  return G_SOURCE_REMOVE;
+}
+
+/* If the plan arrives while the window opens, the display's late report of the first size overwrites the new one. */
+static void
+height_changed_cb (AdminPlanWindow *self)
+{
+  int width, height;
+
+  gtk_window_get_default_size (GTK_WINDOW (self), &width, &height);
+  if (height > 0 && height == self->first_height)
+    gtk_widget_add_tick_callback (GTK_WIDGET (self), fit_again_cb, NULL, NULL);
 }
 
 static void
@@ -326,6 +350,7 @@ admin_plan_window_init (AdminPlanWindow *self)
   gtk_actionable_set_action_name (GTK_ACTIONABLE (cancel), "window.close");
   adw_header_bar_pack_start (ADW_HEADER_BAR (self->header), cancel);
   gtk_widget_set_visible (self->command, admin_settings_get_on ("show-commands", TRUE));
+  g_signal_connect (self, "notify::default-height", G_CALLBACK (height_changed_cb), NULL);
   self->client_signals = g_signal_group_new (CLUSTER_TYPE_CLIENT);
   g_signal_group_connect_swapped (self->client_signals, "object-changed", G_CALLBACK (object_changed_cb), self);
 }

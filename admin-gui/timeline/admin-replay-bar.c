@@ -197,6 +197,7 @@ build_buttons (AdminReplayBar *self)
 
   self->play = admin_icon_button_new ("media-playback-start-symbolic", _("Play"), NULL);
   g_signal_connect_swapped (self->play, "clicked", G_CALLBACK (play_cb), self);
+  gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (now))), PANGO_ELLIPSIZE_END);
   gtk_actionable_set_action_name (GTK_ACTIONABLE (now), "win.timeline-now");
   gtk_box_append (GTK_BOX (buttons), admin_icon_button_new ("media-skip-backward-symbolic", _("Previous Event"), "win.timeline-earlier"));
   gtk_box_append (GTK_BOX (buttons), self->play);
