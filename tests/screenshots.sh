@@ -35,7 +35,7 @@ picture ()
       xdotool search --onlyvisible --name "^Move: " windowmove 360 40 # as a window manager would
     done
     xdotool mousemove 0 0
-    sleep 1
+    sleep 3
     import -window root "$picture"
     status=$?
     kill $administrator
