@@ -26,14 +26,14 @@ def describe(widget):
     return f"{widget.get_role_name()} “{widget.get_name()}”"
 
 
-def walk(widget, depth=sys.maxsize):
+def walk(widget, depth=sys.maxsize, skip=None):
     """The widget and all below it that is not hidden. GTK 4.8 does not tell which page of a stack is in front."""
-    if widget is None or not (has(widget, State.VISIBLE) or widget.get_role() == Role.APPLICATION):
+    if widget is None or widget is skip or not (has(widget, State.VISIBLE) or widget.get_role() == Role.APPLICATION):
         return
     yield widget
     for i in range(widget.get_child_count() if depth > 0 else 0):
         try:
-            yield from walk(widget.get_child_at_index(i), depth - 1)
+            yield from walk(widget.get_child_at_index(i), depth - 1, skip)
         except GLib.Error:
             pass  # it went while it was looked at
 
@@ -43,6 +43,8 @@ class Screen:
 
     def __init__(self, command, **environment):
         Atspi.init()
+        # By default a call fails after 0.8 s, which a busy machine can need to build a page.
+        Atspi.set_timeout(LIMIT_S * 1000, LIMIT_S * 1000)
         self.focused = None
         self.n_focused = 0
         self.listener = Atspi.EventListener.new(self._heard)

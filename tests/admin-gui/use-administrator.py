@@ -28,10 +28,10 @@ def is_named(widget):
     return widget.get_name().strip() != "" and not widget.get_name().startswith(("Gtk", "Adw", "Admin"))
 
 
-def check_names(screen, place):
+def check_names(screen, place, skip=None):
     """Whatever takes the focus says what it is."""
     nameless, raw = [], []
-    for widget in walk(screen.program):
+    for widget in walk(screen.program, skip=skip):
         if has(widget, State.FOCUSABLE) and not is_named(widget):
             nameless.append(describe(widget))
         if widget.get_role() == Role.PUSH_BUTTON and "_" in widget.get_name():
@@ -44,7 +44,7 @@ def look_around(screen):
     check_names(screen, "the overview")
     for section in SECTIONS:
         screen.select(section)
-        check_names(screen, section)
+        check_names(screen, section, screen.tree)  # the tree is the same on every page
     screen.select(GROUP)
     check_names(screen, GROUP)
 
