@@ -71,7 +71,8 @@ class Wizard:
     def select(self, list_name, name):
         """Selects a row in a list of the current page, and returns it."""
         rows = self.find(list_name, Role.LIST)
-        row = self.screen.wait(name, lambda: next((one for one in walk(rows, 1) if one.get_name() == name), None))
+        row = self.screen.wait(name, lambda: next((one for one in walk(rows, 1) if name in one.get_name().split()),
+                                                  None))
         assert rows.select_child(row.get_index_in_parent()), f"cannot select “{name}”"
         return row
 
