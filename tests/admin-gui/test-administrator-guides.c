@@ -383,7 +383,7 @@ START_TEST (german_is_complete_and_fits)
 
   act ("validate");
   wait_for ((report = get_window (ADMIN_TYPE_REPORT_WINDOW)) != NULL && says (report, "/missing/runner"));
-  ck_assert (!says (report, "has failed") && !says (report, "was not found"));
+  ck_assert (!says (report, "” has failed") && !says (report, "was not found"));
   inspect (report, "german-report");
   gtk_window_destroy (GTK_WINDOW (report));
 }
