@@ -37,8 +37,12 @@ boot_cluster ()
 
 primary_seen_by () { on "$1" cluster group show db -g Primaries; }
 primary_is () { [ "$(primary_seen_by "$1")" = "$2" ]; }
-has_new_primary () { [[ "$(primary_seen_by "$1")" =~ ^n[0-9]$ ]] && ! primary_is "$1" "$2"; }
 has_address () { [[ "$(on "$1" ip -o address)" == *" $2/"* ]]; }
+# has_new_primary VIEWER OLD: sets successor to the primary, once it has the address.
+has_new_primary ()
+{
+  successor=$(primary_seen_by "$1") && [[ $successor =~ ^n[0-9]$ ]] && [ "$successor" != "$2" ] && has_address "$successor" "$address"
+}
 record_has () { [[ "$(on "$1" cluster attribute list --json)" == *"$2"* ]]; }
 explains () { [[ "$(on "$1" cluster explain db)" == *"$2"* ]]; }
 has_logged () { on "$1" journalctl --quiet --grep "$2" CLUSTER_RESOURCE=db-server; }

@@ -88,7 +88,7 @@ await_commits
 "$lab" kill "$primary"
 signal "$one" KILL walreceiver
 within 120 has_new_primary "$two" "$primary"
-primary_is "$two" "$two" || wrong "the lagging replica was promoted"
+[ "$successor" = "$two" ] || wrong "the lagging replica was promoted"
 start_fenced "$primary"
 settle
 

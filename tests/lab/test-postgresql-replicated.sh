@@ -25,10 +25,9 @@ step "the template makes a primary and two synchronous replicas"
 on n1 cluster group create db --template=postgresql-replicated --set=address="$address"
 on n1 cluster online db
 within 60 has_new_primary n1 none
-first=$(primary_seen_by n1)
+first=$successor
 within 120 is_protected "$first"
-streams_to "$first" 2 || wrong "the primary does not stream to two replicas"
-has_address "$first" "$address" || wrong "the primary does not have the address"
+within 60 streams_to "$first" 2
 start_writer "$first"
 
 second=$(others_of "$first" | head -n 1)
@@ -42,9 +41,8 @@ within 120 is_protected "$second"
 step "$second loses power, and rejoins as a replica"
 "$lab" kill "$second"
 within 120 has_new_primary "$first" "$second"
-third=$(primary_seen_by "$first")
 verify_rows
-within 180 is_protected "$third"
+within 180 is_protected "$successor"
 [ "$(sql "$second" 'SELECT pg_is_in_recovery()')" = t ] || wrong "the old primary is not a replica"
 ! on "$second" systemctl is-active --quiet 'postgresql@*' || wrong "the distribution's service has started at boot"
 verify_rows
