@@ -304,6 +304,12 @@ check_answers (const ClusterTemplate  *template,
 
       if (problem == NULL)
         continue;
+      if (question->is_secret)
+        {
+          g_autofree char *cause = g_steal_pointer (&problem);
+
+          problem = g_strjoin (" ", cause, question->help, NULL);
+        }
       /* Translators: the label of a question, its name on the command line, and what is wrong with the answer. */
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s (%s): %s"), question->label, question->id, problem);
       return FALSE;

@@ -5,6 +5,7 @@
 #include <glib/gi18n-lib.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 
 #include "cluster-error.h"
@@ -12,8 +13,11 @@
 #include "postgresql-data.h"
 #include "replica-file.h"
 
-/* Objects that initdb creates have lower IDs. */
-#define FIRST_USER_OID 16384
+/* An instance is empty if it has only the objects of initdb, whose IDs are below 16384. */
+#define EMPTY_SQL \
+  "SELECT max(id) < 16384 AS is_empty FROM (SELECT oid FROM pg_database UNION ALL SELECT oid FROM pg_authid " \
+  "UNION ALL SELECT oid FROM pg_tablespace UNION ALL SELECT oid FROM pg_namespace UNION ALL SELECT objid FROM pg_depend " \
+  "UNION ALL SELECT 16384 FROM pg_largeobject_metadata) objects (id)\n"
 #define POLL_MS 50
 /* How long a rewound server may replay before it accepts connections. */
 #define REWIND_RECOVERY_LIMIT (15 * G_TIME_SPAN_MINUTE)
@@ -84,16 +88,16 @@ resolve_directory (ReplicaServer *server, GError **error)
   return FALSE;
 }
 
+/* Single-user mode needs no connection, and recovers from a crash first. */
 static gboolean
-read_next_oid (PostgresqlServer *self, guint64 *oid, gboolean *is_clean, GError **error)
+inspect_database (PostgresqlServer *self, const char *database, gboolean *has_data, GError **error)
 {
-  g_autofree char *control = postgresql_server_read_control (self, error);
-  g_autofree char *state = postgresql_server_find_control_value (control, "Database cluster state:");
-  g_autofree char *text = postgresql_server_find_control_value (control, "Latest checkpoint's NextOID:");
+  g_autofree char *program = postgresql_server_get_program (self, "postgres");
+  g_autofree char *option = g_strconcat ("--config-file=", self->own_config, NULL);
+  g_autofree char *output = replica_server_run (&self->base, self->base.user, REPLICA_ARGV (program, "--single", option, database), EMPTY_SQL, error);
 
-  *oid = text != NULL ? g_ascii_strtoull (text, NULL, 10) : G_MAXUINT64;
-  *is_clean = g_strcmp0 (state, "shut down") == 0;
-  return control != NULL;
+  *has_data = output == NULL || strstr (output, "is_empty = \"t\"") == NULL;
+  return output != NULL;
 }
 
 /* The rewound data is consistent only when the server has replayed the primary's log up to the rewind. */
@@ -139,32 +143,20 @@ postgresql_data_prepare (ReplicaServer *server, GError **error)
   return postgresql_config_write (self, error);
 }
 
-/* An instance is empty if no table, role, database or other object was ever created in it. */
 gboolean
 postgresql_data_inspect (ReplicaServer *server, gboolean *has_data, GError **error)
 {
   PostgresqlServer *self = (PostgresqlServer *) server;
-  g_autofree char *program = postgresql_server_get_program (self, "postgres");
-  g_autofree char *option = g_strconcat ("--config-file=", self->own_config, NULL);
-  gboolean is_clean;
-  guint64 oid;
 
-  if (!server->is_usable)
+  /* Neither a standby nor a damaged directory can be opened in single-user mode. */
+  if (!server->is_usable || !server->was_writable)
     {
       g_autoptr (GDir) directory = g_dir_open (server->directory, 0, NULL);
 
       *has_data = directory != NULL && g_dir_read_name (directory) != NULL;
       return TRUE;
     }
-  if (!read_next_oid (self, &oid, &is_clean, error))
-    return FALSE;
-  /* After a crash, only the log knows what was created since the last checkpoint. */
-  if (oid < FIRST_USER_OID && !is_clean && server->was_writable
-      && (!replica_server_call (server, server->user, REPLICA_ARGV (program, "--single", option, "template1"), error)
-          || !read_next_oid (self, &oid, &is_clean, error)))
-    return FALSE;
-  *has_data = oid >= FIRST_USER_OID || !is_clean;
-  return TRUE;
+  return inspect_database (self, "template1", has_data, error) && (*has_data || inspect_database (self, "postgres", has_data, error));
 }
 
 /* A fast shutdown: it ends the sessions, and waits until the connected replicas have the whole log. */

@@ -160,9 +160,9 @@ replica_server_report (ReplicaServer *server, const char *progress)
 }
 
 char *
-replica_server_run (ReplicaServer *server, const char *user, const char *const *argv, GError **error)
+replica_server_run (ReplicaServer *server, const char *user, const char *const *argv, const char *input, GError **error)
 {
-  ClusterProcessOptions options = { .argv = argv, .user = user, .capture = TRUE };
+  ClusterProcessOptions options = { .argv = argv, .user = user, .input = input, .capture = TRUE };
   g_autoptr (ClusterProcess) process = NULL;
   g_autofree char *errors = NULL;
 
@@ -182,7 +182,7 @@ replica_server_run (ReplicaServer *server, const char *user, const char *const *
 gboolean
 replica_server_call (ReplicaServer *server, const char *user, const char *const *argv, GError **error)
 {
-  g_autofree char *output = replica_server_run (server, user, argv, error);
+  g_autofree char *output = replica_server_run (server, user, argv, NULL, error);
 
   return output != NULL;
 }

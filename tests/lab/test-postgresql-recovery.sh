@@ -74,6 +74,16 @@ on n1 cluster promote db "$(owner_of n1 db-readers)"
 settle
 within 120 reads_from_replica
 
+step "the group goes offline and online, and the primary's node shuts down cleanly"
+on n1 cluster offline db
+on n1 cluster online db
+settle
+"$lab" stop "$primary"
+within 120 has_new_primary "$one" "$primary"
+verify_rows
+"$lab" start "$primary"
+settle
+
 step "the replication password changes, and ALTER SYSTEM cannot turn synchronous replication off"
 echo "new: \\ 'secret\"" | on n1 cluster resource set db-server ReplicationPassword=-
 sql "$primary" "ALTER SYSTEM SET synchronous_standby_names = ''"

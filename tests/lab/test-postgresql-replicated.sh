@@ -18,7 +18,8 @@ open_lab postgresql 3 "$1"
 step "three fresh nodes, each running its own empty PostgreSQL"
 boot_cluster postgresql
 for node in n1 n2 n3; do
-  within 60 sql "$node" SELECT
+  # As autovacuum does after a minute. It uses up object IDs, and the instance still counts as empty.
+  within 60 sql "$node" ANALYZE
 done
 
 step "the template makes a primary and two synchronous replicas"

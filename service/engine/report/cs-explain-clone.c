@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "cs-clone-state.h"
 #include "cs-clone.h"
@@ -43,6 +44,9 @@ tell_status (CsEngine *self, CsGroup *instance, gboolean is_cause, CsExplanation
       detail = cs_explain_take_cause (explanation, resource->detail);
       sentence = g_strdup_printf (_("“%s” on node “%s”: %s."), cs_resource_get_name (resource),
                                      get_node_name (self, instance->node), detail);
+      /* A command at the end must be ready to paste. */
+      if (strstr (detail, ": cluster ") != NULL && g_str_has_suffix (sentence, "."))
+        sentence[strlen (sentence) - 1] = '\0';
       explanation->room += is_cause ? 1 : 0;
       (is_cause ? cs_explain_lead : cs_explain_say) (explanation, "%s", sentence);
     }
