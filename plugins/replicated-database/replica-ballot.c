@@ -99,7 +99,9 @@ hold_first_election (ReplicaBallot *ballot, ReplicaInstance *self, const char *c
     }
   ballot->verdict = replica_election_decide_first (cluster_resource_get_max_instances (resource), n_reported,
                                                    n_with_data, self->has_data);
-  if (ballot->verdict == REPLICA_VERDICT_CONFLICT)
+  if (ballot->verdict == REPLICA_VERDICT_CONFLICT && !self->has_data)
+    ballot->reason = g_strdup_printf (_("Waiting until one of the nodes with data (%s) is chosen"), with_data->str);
+  else if (ballot->verdict == REPLICA_VERDICT_CONFLICT)
     ballot->reason =
       g_strdup_printf (_("Several nodes have data (%s), so none is promoted. To use the data of %s, run: %s"),
                           with_data->str, self->node, command);
