@@ -14,8 +14,8 @@
 #include "replica-file.h"
 
 /* An instance is empty if it has only the objects of initdb, whose IDs are below 16384. */
-#define EMPTY_SQL \
-  "SELECT max(id) < 16384 AS is_empty FROM (SELECT oid FROM pg_database UNION ALL SELECT oid FROM pg_authid " \
+#define EMPTY_SQL                                                                                                         \
+  "SELECT max(id) < 16384 AS is_empty FROM (SELECT oid FROM pg_database UNION ALL SELECT oid FROM pg_authid "             \
   "UNION ALL SELECT oid FROM pg_tablespace UNION ALL SELECT oid FROM pg_namespace UNION ALL SELECT objid FROM pg_depend " \
   "UNION ALL SELECT 16384 FROM pg_largeobject_metadata) objects (id)\n"
 #define POLL_MS 50
@@ -94,7 +94,8 @@ inspect_database (PostgresqlServer *self, const char *database, gboolean *has_da
 {
   g_autofree char *program = postgresql_server_get_program (self, "postgres");
   g_autofree char *option = g_strconcat ("--config-file=", self->own_config, NULL);
-  g_autofree char *output = replica_server_run (&self->base, self->base.user, REPLICA_ARGV (program, "--single", option, database), EMPTY_SQL, error);
+  g_autofree char *output = replica_server_run (&self->base, self->base.user,
+                                                REPLICA_ARGV (program, "--single", option, database), EMPTY_SQL, error);
 
   *has_data = output == NULL || strstr (output, "is_empty = \"t\"") == NULL;
   return output != NULL;
@@ -156,7 +157,8 @@ postgresql_data_inspect (ReplicaServer *server, gboolean *has_data, GError **err
       *has_data = directory != NULL && g_dir_read_name (directory) != NULL;
       return TRUE;
     }
-  return inspect_database (self, "template1", has_data, error) && (*has_data || inspect_database (self, "postgres", has_data, error));
+  return inspect_database (self, "template1", has_data, error)
+         && (*has_data || inspect_database (self, "postgres", has_data, error));
 }
 
 /* A fast shutdown: it ends the sessions, and waits until the connected replicas have the whole log. */

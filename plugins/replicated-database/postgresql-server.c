@@ -23,7 +23,8 @@ read_setting (PostgresqlServer *self, const char *name, GError **error)
 {
   g_autofree char *program = postgresql_server_get_program (self, "postgres");
   g_autofree char *option = g_strconcat ("--config-file=", self->own_config, NULL);
-  char *value = replica_server_run (&self->base, self->base.user, REPLICA_ARGV (program, "-C", name, option), NULL, error);
+  char *value =
+    replica_server_run (&self->base, self->base.user, REPLICA_ARGV (program, "-C", name, option), NULL, error);
 
   return value != NULL ? g_strstrip (value) : NULL;
 }
@@ -224,5 +225,6 @@ postgresql_server_read_control (PostgresqlServer *self, GError **error)
 {
   g_autofree char *program = postgresql_server_get_program (self, "pg_controldata");
 
-  return replica_server_run (&self->base, self->base.user, REPLICA_ARGV (program, "-D", self->base.directory), NULL, error);
+  return replica_server_run (&self->base, self->base.user, REPLICA_ARGV (program, "-D", self->base.directory), NULL,
+                             error);
 }

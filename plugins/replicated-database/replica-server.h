@@ -100,7 +100,11 @@ gboolean replica_server_pause (ReplicaServer *server, guint ms, GError **error);
 void replica_server_report (ReplicaServer *server, const char *progress);
 
 /* Runs a program as @user (NULL for root) until it exits with 0. @input may be NULL. Returns its output. */
-char *replica_server_run (ReplicaServer *server, const char *user, const char *const *argv, const char *input, GError **error);
+char *replica_server_run (ReplicaServer *server,
+                          const char *user,
+                          const char *const *argv,
+                          const char *input,
+                          GError **error);
 gboolean replica_server_call (ReplicaServer *server, const char *user, const char *const *argv, GError **error);
 gboolean replica_server_spawn (ReplicaServer *server, const char *const *argv, GError **error);
 /* Signals the server, if it runs, and waits until it has exited. */

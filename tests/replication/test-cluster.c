@@ -333,11 +333,9 @@ END_TEST
 START_TEST (a_read_follows_a_new_leader_at_once)
 {
   FakeTeam *cluster = start_all (3, 3);
-  guint64 second, third;
+  guint64 second = fake_team_read (cluster, 2), third = fake_team_read (cluster, 3);
 
   ck_assert_uint_eq (fake_team_leader (cluster), 1);
-  second = fake_team_read (cluster, 2);
-  third = fake_team_read (cluster, 3);
   fake_team_stop (cluster, 1);
   fake_team_divide (cluster, "23");
   fake_team_run (cluster, 400000);
