@@ -88,9 +88,9 @@ primary=$(on n1 cluster group show stateful -g OwnerNode)
 within 30 group_is n1 follower online "$primary"
 [ "$primary" = n1 ] && next=n2 || next=n1
 within 30 group_is n1 stateful online
-on n1 cluster promote stateful $next
+on n1 cluster promote stateful "$next"
 expect_order "-follower +follower"
-within 30 group_is n1 follower online $next
+within 30 group_is n1 follower online "$next"
 on n1 cluster group offline stateful
 expect_order "-follower"
 on n1 test ! -e /shared/unpromoted || wrong "the follower started or stopped beside a replica"
