@@ -14,7 +14,8 @@ FILES = ["cs-replica-apply.c", "cs-replica-elect.c", "cs-replica-follow.c", "cs-
          "cs-replica-log.c", "cs-replica-promise.c", "cs-replica-read.c", "cs-replica-store.c", "cs-replica-witness.c"]
 # The faults of these files have names that start with "engine: ".
 FILES += ["../engine/state/cs-phase.c", "../engine/local/cs-phase-keeper.c", "../engine/local/cs-providers.c"]
-FILES += ["../engine/local/cs-roles.c", "../engine/membership/cs-clone-decide.c", "../engine/placement/cs-clone-placement.c"]
+# And those of these with "clones: ".
+FILES += ["../engine/local/cs-roles.c", "../engine/membership/cs-clone-decide.c"]
 
 # name, [(file, what is there, what is there with the fault)]; %s is the condition that the fault is switched on.
 MUTANTS = [
@@ -78,15 +79,15 @@ MUTANTS = [
     ("engine: a dependent keeps running without its provider",
      [("../engine/state/cs-phase.c", "&& cs_phase_kind_keeps_dependents (cs_phase_read (self, providers->pdata[i]).kind))",
        "&& (%s || cs_phase_kind_keeps_dependents (cs_phase_read (self, providers->pdata[i]).kind)))")]),
-    ("engine: a primary hands over its role without being demoted",
-     [("../engine/local/cs-roles.c", "if (is_up (resource) && cs_instance_may_be_primary (run->role))",
-       "if (!%s && is_up (resource) && cs_instance_may_be_primary (run->role))"),
-      ("../engine/placement/cs-clone-placement.c", "== NULL && acts_as_primary (engine, instance))",
-       "== NULL && !%s && acts_as_primary (engine, instance))")]),
-    ("engine: a replica is promoted before the lost primary is proven gone",
+    ("clones: a primary hands over its role without being demoted",
+     [("../engine/local/cs-roles.c", "  run->order = cs_notifications_give_order",
+       "  if (%s && kind == CS_ORDER_DEMOTE)\n    {\n      run->role = CS_ROLE_REPLICA;\n"
+       "      cs_notifications_end (self, resource, TRUE);\n      return;\n    }\n"
+       "  run->order = cs_notifications_give_order")]),
+    ("clones: a replica is promoted before the lost primary is proven gone",
      [("../engine/membership/cs-clone-decide.c", "  return cs_node_loss_why_free (self, part);",
        '  return %s && owner != NULL && !owner->is_up ? "lost" : cs_node_loss_why_free (self, part);')]),
-    ("engine: a primary role that was given up is never assigned again",
+    ("clones: a primary role that was given up is never assigned again",
      [("../engine/membership/cs-clone-decide.c", "if (basis == NULL || (cs_group_is_held (primary)",
        "if (basis == NULL || (%s && *owner == 0 && *from != 0) || (cs_group_is_held (primary)")]),
 ]

@@ -15,8 +15,8 @@
 #define DATABASE "d1"
 #define ADDRESS "d2" /* PrimaryOnly */
 
-static gboolean
-is_used (const SimStory *story)
+gboolean
+sim_clones_are_used (const SimStory *story)
 {
   return story->seed % 8 == 7;
 }
@@ -41,7 +41,7 @@ sim_clones_add (const SimStory *story, CsTransaction *transaction)
 {
   SimRandom random = { story->seed };
 
-  if (!is_used (story))
+  if (!sim_clones_are_used (story))
     return;
   cs_engine_set (transaction, CS_OBJECT_GROUP, CLONE, "Name", g_variant_new_string (CLONE));
   cs_engine_set (transaction, CS_OBJECT_GROUP, CLONE, "Clone", g_variant_new_boolean (TRUE));
@@ -68,7 +68,7 @@ sim_clones_ask (SimNode *node, guint64 number)
   const char *method = methods[sim_random_draw (&random, G_N_ELEMENTS (methods))];
   g_autofree char *target = g_strdup_printf ("n%u", 1 + (guint) sim_random_draw (&random, node->sim->n_nodes));
 
-  if (!is_used (node->sim->story) || sim_random_hits (&random, 300))
+  if (!sim_clones_are_used (node->sim->story) || sim_random_hits (&random, 300))
     return FALSE;
   if (sim_operator_reaches (node))
     sim_operator_call (node, g_str_equal (method, "Restart") ? "resource:" DATABASE : "group:" CLONE, method,
@@ -82,11 +82,11 @@ count_on (SimNode *node, const char *name)
   return node->machine != NULL ? team_roles_count (node->machine->host, name) : 0;
 }
 
-/* Returns whether the fault was spent on the clone: its primary fails. */
+/* Returns whether the fault was spent on the clone: its primary fails or is switched over. */
 gboolean
 sim_clones_fail (Sim *sim, const SimFault *fault)
 {
-  if (!is_used (sim->story) || fault->number % 2 == 0)
+  if (!sim_clones_are_used (sim->story) || fault->number % 2 == 0)
     return FALSE;
   for (guint32 i = 1; i <= sim->n_nodes; i++)
     {
@@ -96,7 +96,10 @@ sim_clones_fail (Sim *sim, const SimFault *fault)
       if (monitor == NULL || monitor->state != MONITOR_UP || !sim_operator_reaches (node))
         continue;
       sim_machine_enter (node->machine);
-      team_monitor_fail (node->machine->host, monitor);
+      if (fault->number % 4 == 1)
+        team_monitor_fail (node->machine->host, monitor);
+      else
+        sim_operator_call (node, "group:" CLONE, "Promote", g_variant_new ("(o)", "/"), NULL);
       break;
     }
   return TRUE;
@@ -106,20 +109,13 @@ sim_clones_fail (Sim *sim, const SimFault *fault)
 void
 sim_clones_check (Sim *sim)
 {
-  guint primaries = 0, changing = 0;
+  guint primaries = 0;
 
-  for (guint32 i = 1; i <= sim->n_nodes && is_used (sim->story); i++)
-    if (count_on (&sim->nodes[i], DATABASE) > 0)
-      {
-        const TeamMonitor *monitor = team_find_instance (sim->nodes[i].machine->host, DATABASE);
-
-        primaries += monitor->role == CS_ROLE_PRIMARY && monitor->state == MONITOR_UP ? 1 : 0;
-        changing += monitor->role == CS_ROLE_PRIMARY && monitor->state == MONITOR_UP ? 0 : 1;
-      }
+  for (guint32 i = 1; i <= sim->n_nodes && sim_clones_are_used (sim->story); i++)
+    primaries += count_on (&sim->nodes[i], DATABASE);
   if (primaries > count_roles (sim->story))
-    sim_violate (sim, "the clone has %u primaries", primaries);
-  else if (primaries + changing > count_roles (sim->story))
-    sim_violate (sim, "a promotion begins before the old primary is demoted or gone");
+    sim_violate (sim, "the clone has %u primaries: a promotion began before the old one was demoted or gone",
+                 primaries);
 }
 
 /* In the end, a clone that is wanted runs on every node and has all its primaries. Returns what is not so, or NULL. */
@@ -135,7 +131,8 @@ sim_clones_find_unrest (SimNode *node)
   if (!is_wanted)
     return monitor != NULL ? g_strdup_printf ("the clone runs on %u in the end, but is not wanted", node->number)
                            : NULL;
-  if (monitor == NULL || monitor->state != MONITOR_UP || clone->state != CS_GROUP_ONLINE)
+  if (monitor == NULL || monitor->state != MONITOR_UP
+      || cs_clone_get_instance (clone, host->id)->state != CS_GROUP_ONLINE)
     return g_strdup_printf ("the clone is not online on %u in the end: %s", node->number,
                             clone->reason != NULL ? clone->reason : "nobody says why");
   for (guint32 i = 1; i <= node->sim->n_nodes; i++)

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
+gboolean sim_clones_are_used (const SimStory *story);
 void sim_clones_add (const SimStory *story, CsTransaction *transaction);
 gboolean sim_clones_ask (SimNode *node, guint64 number);
 gboolean sim_clones_fail (Sim *sim, const SimFault *fault);

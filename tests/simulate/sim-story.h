@@ -125,6 +125,7 @@ enum
   SIM_WIDE_TEARS = 1 << 24,     /* a torn write spoils both sectors that a node has on the witness */
   SIM_ONLY_PAIRS = 1 << 25,     /* only stories of two nodes without a witness are told */
   SIM_ONLY_WATCHDOGS = 1 << 26, /* only stories in which watchdogs alone protect three or more nodes */
+  SIM_ONLY_CLONES = 1 << 27,    /* only stories with a clone */
 };
 
 /**

@@ -33,7 +33,8 @@ static const struct
 };
 
 /* In the order of mutants.py. */
-static const guint mutant_seeds[] = { 33, 3, 229, 77, 16, 1, 16, 50, 1, 11, 24, 330, 6, 229, 2, 197, 513, 5, 29, 37, 120 };
+static const guint mutant_seeds[] = { 33, 3, 229, 77, 16, 1, 16, 50, 1, 11, 24, 330, 6, 229, 2, 197, 513, 5, 29, 37, 120,
+                                      23, 159, 7 };
 
 static gboolean always_searches;
 
@@ -55,6 +56,8 @@ is_found (guint mutant)
   guint way = g_str_has_prefix (sim_mutants[mutant - 1].name, "engine: ") ? SIM_ENGINES : 0;
   SimTotal total;
 
+  if (g_str_has_prefix (sim_mutants[mutant - 1].name, "clones: "))
+    way = SIM_ENGINES | SIM_ONLY_CLONES;
   if (!sim_mutants[mutant - 1].is_made)
     {
       printf ("%u “%s” cannot be made: mutants.py does not find its place\n", mutant, sim_mutants[mutant - 1].name);
