@@ -134,7 +134,7 @@
         resource wants notifications
 
       Replaces Reported for the answers to promote, demote and notify, and when an instance of a clone comes
-      online. The two signals together are in order. Since version 3.
+      online or fails. The two signals together are in order. Since version 3.
     -->
     <signal name="RolesReported">
       <arg name="reports" type="a((ustuuus)ubb)"/>

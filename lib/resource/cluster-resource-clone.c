@@ -162,7 +162,7 @@ cluster_resource_dup_node_address (ClusterResource *resource, const char *node)
  * @resource: a resource
  *
  * Returns: the role that the cluster expects the resource to have. It is %CLUSTER_ROLE_UNKNOWN during `promote` and
- *   `demote`, and after they have failed. During `terminate`, it is the role that the resource had before
+ *   `demote`, after they have failed, and after a check has found another role. `terminate` sees the last value
  *
  * Since: 0.2
  */

@@ -58,7 +58,7 @@ typedef enum
  * @state: for state and attached
  * @verdict: with state failed or offline-pending
  * @probe: for probed
- * @role: for state online, attached, probed and answered. A check that finds another role is a failure of the resource
+ * @role: for state online, failed, attached, probed and answered. A check that finds another role reports a failure with %CS_ROLE_UNKNOWN
  * @succeeded: for answered
  * @wants_notify: for state online and attached: the resource uses notifications. Otherwise a notify order succeeds and does nothing
  * @checkpoint: for checkpoint

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-resource-private.h"
 #include "cs-entry-role.h"
 
 static const char *const phases[] = { [CLUSTER_NOTIFY_PRE] = "pre", [CLUSTER_NOTIFY_POST] = "post", NULL };
@@ -135,7 +136,8 @@ cs_entry_ask_role (CsCall *call, ClusterResource *resource, GError **error)
   return CLUSTER_ROLE_UNKNOWN;
 }
 
-/* Returns: whether a healthy resource has the role that the cluster assigned. If not, the call's error is set */
+/* Returns: whether a healthy resource has the role that the cluster assigned. If not, the call's error is set,
+ * and the role is unknown until the resource has stopped */
 gboolean
 cs_entry_check_role (CsCall *call)
 {
@@ -147,6 +149,7 @@ cs_entry_check_role (CsCall *call)
   role = cs_entry_ask_role (call, call->instance->resource, &call->error);
   if (role == assigned)
     return TRUE;
+  g_atomic_int_set (&call->instance->resource->role, CLUSTER_ROLE_UNKNOWN);
   if (call->error == NULL)
     g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                          role == CLUSTER_ROLE_PRIMARY

@@ -65,7 +65,7 @@ cs_hosted_report (CsHosted     *self,
   report->state = self->state;
   report->verdict = kind == CS_REPORT_STATE && self->state == CS_RESOURCE_FAILED ? self->verdict : CS_VERDICT_NONE;
   report->checkpoint = self->checkpoint;
-  if (kind == CS_REPORT_STATE && self->state == CS_RESOURCE_ONLINE)
+  if (kind != CS_REPORT_CHECKPOINT && self->state == CS_RESOURCE_ONLINE)
     {
       report->role = cs_hosted_get_role (self);
       report->wants_notify = cs_hosted_wants_notify (self);

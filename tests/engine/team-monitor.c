@@ -46,7 +46,7 @@ report (TeamNode        *node,
   resource = cs_model_get_resource (node->model, monitor->id);
   one->state = state;
   one->process = 4711;
-  one->role = state == CS_RESOURCE_ONLINE ? monitor->role : CS_ROLE_NONE;
+  one->role = state == CS_RESOURCE_ONLINE || kind == CS_REPORT_FAILED ? monitor->role : CS_ROLE_NONE;
   one->wants_notify = *monitor->name != '\0';
   one->message = g_strdup (message);
   if (state == CS_RESOURCE_FAILED && resource != NULL && g_hash_table_contains (node->refused, cs_resource_get_name (resource)))

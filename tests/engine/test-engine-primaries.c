@@ -170,6 +170,30 @@ START_TEST (a_failed_primary_restarts_and_then_fails_over)
 }
 END_TEST
 
+static void
+change_role_by_hand (guint number, CsRole role)
+{
+  TeamNode *node = &team->nodes[number - 1];
+  CsResource *part = cs_resource_get_part_on (team_resource (team, number, "db-0"), node->id);
+
+  ((TeamMonitor *) g_hash_table_lookup (node->monitors, part->id))->role = role;
+  team_fail (team, number, "db-0");
+}
+
+START_TEST (a_replica_that_was_promoted_by_hand_is_ended_before_a_promotion)
+{
+  team_database ();
+  g_hash_table_add (team->nodes[2].stuck, g_strdup ("db-0"));
+  change_role_by_hand (2, CS_ROLE_REPLICA);
+  change_role_by_hand (3, CS_ROLE_UNKNOWN);
+  team_run (team, 30000);
+  ck_assert_runs_on ("db-ip", "");
+  g_hash_table_remove_all (team->nodes[2].stuck);
+  team_run (team, 30000);
+  ck_assert_primaries ("db-0", "n2");
+}
+END_TEST
+
 START_TEST (what_a_dead_monitor_left_is_ended_before_a_promotion)
 {
   team_database ();
@@ -362,6 +386,7 @@ main (void)
     a_broken_promotion_or_demotion_ends_the_instance_first,
     a_slow_notification_is_waited_for_and_its_failure_ignored,
     a_failed_primary_restarts_and_then_fails_over,
+    a_replica_that_was_promoted_by_hand_is_ended_before_a_promotion,
     what_a_dead_monitor_left_is_ended_before_a_promotion,
     a_negative_or_removed_score_moves_the_primary,
     restarts_of_the_service_change_nothing,

@@ -268,11 +268,15 @@ END_TEST
 
 START_TEST (a_check_finds_a_wrong_role)
 {
+  g_autoptr (CsReport) failed = NULL;
+
   start ("promote-hurries", _i == 0 ? CLONE ", 'IsAlivePollIntervalMs': <uint32 50>" : CLONE);
   if (_i == 1)
     order (CS_ORDER_PROMOTE, CS_ROLE_PRIMARY, NULL);
   monitor_fixture_wait_trace (fixture, "is_alive", 2);
   write_file (".role", _i == 0 ? "primary" : "replica");
+  failed = monitor_fixture_expect (fixture, CS_REPORT_FAILED, ID_A);
+  ck_assert_int_eq (failed->role, CS_ROLE_UNKNOWN);
   expect_down (CS_RESOURCE_FAILED, _i == 0 ? "has not promoted it" : "has lost the role");
 }
 END_TEST

@@ -148,6 +148,9 @@ cs_roles_report (CsEngine *self, const CsReport *report)
       run->wants_notify = report->wants_notify;
       run->is_unsure = run->is_doomed = FALSE;
     }
+  else if (report->kind == CS_REPORT_FAILED && report->role == CS_ROLE_UNKNOWN
+           && report->run == cs_engine_resource_run (resource)->run)
+    run->role = CS_ROLE_UNKNOWN; /* it may have been promoted by hand, which holds up any other promotion */
   else if (report->kind == CS_REPORT_LEFT || (is_attached && !cs_probe_is_down (report->state)))
     run->is_unsure = TRUE;
   cs_engine_touch_resource (self, resource);
