@@ -28,6 +28,7 @@ static const struct
   { 1090, SIM_ENGINES }, /* what was deleted is gone after a snapshot */
   { 1702, SIM_ENGINES }, /* one of two that is cut off after it came back is admitted again */
   { 1876, SIM_ENGINES }, /* a force that a full disk refuses changes nothing */
+  { 2087, SIM_ENGINES }, /* a lost notification of a clone is sent again */
   { 8150, SIM_ENGINES }, /* the time of the log does not fall behind a configuration that is found at a start */
 };
 

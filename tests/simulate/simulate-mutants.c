@@ -25,7 +25,7 @@ static const struct
   { SIM_ENDLESS_LEASES, "leases never end", "runs twice", 83 },
   { SIM_LATE_WATCHDOGS | SIM_ONLY_WATCHDOGS, "watchdogs bite late", "runs twice", 1540 },
   { SIM_HASTY_DEVICES, "groups are taken over before the fence device has answered", "runs twice", 11 },
-  { SIM_HASTY_DEVICES | SIM_ONLY_PAIRS, "one of two goes on before the fence device has answered", "runs twice", 71 },
+  { SIM_HASTY_DEVICES | SIM_ONLY_PAIRS, "one of two goes on before the fence device has answered", "runs twice", 89 },
   { SIM_HALF_LEVELS, "one of two power supplies is switched off", "runs twice", 81 },
   { SIM_LYING_OPERATOR, "the quorum is forced while the others run", "", 19 },
   { SIM_MUTE_MONITORS, "nobody notices that a monitor died", "in the end", 4 },

@@ -102,7 +102,12 @@ cs_notifications_are_done (CsEngine *self, CsResource *resource)
       cs_timers_clear (self->timers, CS_TIMER_NOTICE, resource->id);
       return TRUE;
     }
-  cs_timers_set (self->timers, CS_TIMER_NOTICE, resource->id, run->notice_until_us);
+  /* A notice that is still unanswered after SLACK_US may have been lost, and is sent again. */
+  if (run->notice_until_us - self->now.steady_us
+      <= cs_resource_get_effective (resource, CS_RESOURCE_PENDING_TIMEOUT) * G_TIME_SPAN_MILLISECOND)
+    g_hash_table_add (self->instances->changed, g_strdup (resource->id));
+  cs_timers_set (self->timers, CS_TIMER_NOTICE, resource->id,
+                 MIN (run->notice_until_us, self->now.steady_us + SLACK_US));
   return FALSE;
 }
 
