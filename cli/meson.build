@@ -6,8 +6,9 @@ cli_interfaces = gnome.compile_resources('cli-interfaces', 'cli-interfaces.greso
   c_name: 'cli_interfaces',
 )
 
+subdir('pacemaker')
 # From the bottom up; see README.md.
-cli_inc = include_directories('base', 'model', 'output', 'parser', 'change', 'inspect', 'configure', 'setup', 'help', 'verbs')
+cli_inc = include_directories('pacemaker', 'base', 'model', 'output', 'parser', 'change', 'inspect', 'configure', 'setup', 'help', 'verbs')
 
 # All but main(), for the command and for its tests.
 cli_lib = static_library('cluster-cli',
@@ -59,6 +60,7 @@ cli_lib = static_library('cluster-cli',
   'configure/cli-create.c',
   'configure/cli-database.c',
   'configure/cli-hints.c',
+  'configure/cli-pacemaker.c',
   'configure/cli-script.c',
   'configure/cli-settings.c',
   'configure/cli-snapshot.c',

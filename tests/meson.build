@@ -9,6 +9,7 @@ bash = find_program('bash')
 test_env = environment({
   'CK_TIMEOUT_MULTIPLIER': '3',
   'CLUSTER_BUILD_DIR': meson.project_build_root(),
+  'CLUSTER_PACEMAKER_PROGRAM': cluster_from_pacemaker.full_path(),
   'CLUSTER_SOURCE_DIR': meson.project_source_root(),
   'CLUSTER_TEMPLATE_PATH': meson.project_build_root() / 'data' / 'templates',
   'GIO_USE_VFS': 'local',

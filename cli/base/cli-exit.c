@@ -68,7 +68,7 @@ static const struct
                            N_("To see which votes are missing, run: cluster quorum show") },
   [CLI_EXIT_CONFLICT] = { "Conflict", N_("The configuration was changed by another request"),
                           N_("Review the current configuration, then repeat the command.") },
-  [CLI_EXIT_PARTLY] = { "Partly", N_("The command succeeded for only some of the objects"), NULL },
+  [CLI_EXIT_PARTLY] = { "Partly", N_("The command succeeded for only some of the objects, or converted a configuration with losses"), NULL },
 };
 
 static CliExit

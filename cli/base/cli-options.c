@@ -90,6 +90,7 @@ static const Option options[] = {
   { "skip-invalid", 0, AT (skip_invalid), CLI_OPTION_SKIP_INVALID, NULL, N_("Skip invalid values instead of refusing "
                                                                             "the backup") },
   { "merge", 0, AT (merge), CLI_OPTION_MERGE, NULL, N_("Keep objects and settings that are not in the file") },
+  { "native", 0, AT (native), CLI_OPTION_NATIVE, NULL, N_("Use the built-in types instead of IPaddr2 and Filesystem where they do the same") },
   { "recursive", 'r', AT (recursive), CLI_OPTION_RECURSIVE, NULL, N_("Include all subkeys") },
   { "values", 0, AT (values), CLI_OPTION_VALUES, NULL, N_("Show values as well as keys") },
   { "linearizable", 0, AT (linearizable), CLI_OPTION_LINEARIZABLE, NULL,

@@ -47,6 +47,7 @@ G_BEGIN_DECLS
 #define CLI_OPTION_CLOCK (G_GUINT64_CONSTANT (1) << 37)
 #define CLI_OPTION_TEMPLATE (G_GUINT64_CONSTANT (1) << 38)
 #define CLI_OPTION_LIFETIME (G_GUINT64_CONSTANT (1) << 44)
+#define CLI_OPTION_NATIVE (G_GUINT64_CONSTANT (1) << 61)
 #define CLI_OPTION_VERBOSE (G_GUINT64_CONSTANT (1) << 45)
 #define CLI_OPTION_CLONE           (G_GUINT64_CONSTANT (1) << 48)
 #define CLI_OPTION_IF_EXISTS (G_GUINT64_CONSTANT (1) << 50)
@@ -132,6 +133,7 @@ typedef struct
   gboolean problems;
   gboolean verbose;
   gboolean merge;
+  gboolean native;
   gboolean if_exists;
   gboolean if_not_exists;
   char *format;

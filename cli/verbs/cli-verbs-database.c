@@ -4,6 +4,7 @@
 #include "cli-backups.h"
 #include "cli-config.h"
 #include "cli-database.h"
+#include "cli-pacemaker.h"
 #include "cli-events.h"
 #include "cli-explain.h"
 #include "cli-operation.h"
@@ -74,6 +75,9 @@ const CliVerb cli_verbs_config[] = {
   { "config", "apply", "Cluster.Import", cli_config_run_apply, { FILE_NAME ("FILE") }, CHANGE | CLI_OPTION_MERGE,
     N_("Change the configuration to match the file?"),
     N_("Change the configuration to match a file, in one transaction."), "config apply cluster.conf --plan\nconfig apply cluster.conf --merge --yes" },
+  { "config", "from-pacemaker", NULL, cli_pacemaker_run_convert, { FILE_NAME ("CIB") }, CLI_OPTION_NATIVE, NULL,
+    N_("Convert a Pacemaker configuration for “config apply”, and report what changes. Exit with 12 if something is lost."),
+    "config from-pacemaker cib.xml > cluster.conf\nconfig from-pacemaker --native --json cib.xml" },
   { "config", "commands", NULL, cli_config_run_commands, { { 0 } }, 0, NULL,
     N_("Print the commands that recreate this configuration."), "config commands" },
   { "config", "log", NULL, cli_config_run_log, { MAYBE_SELF ("group,resource,node,type,network,fence,alert", "OBJECT") },

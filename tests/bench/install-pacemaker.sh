@@ -4,12 +4,15 @@
 # Puts Debian's Pacemaker and the measuring programs into a lab node before it boots; nothing of it starts by itself.
 #
 #   install-pacemaker.sh ROOT
+#
+# With CLUSTER_PACEMAKER_ONLY=1, nothing is compiled.
 set -euo pipefail
 
 root=$1
 here=$(dirname "$(readlink -f "$0")")
 # The first machine of a lab compiles, the others need no compiler.
 compiled=/tmp/cluster-${CLUSTER_LAB:-lab}/pacemaker-changes
+[ -z "${CLUSTER_PACEMAKER_ONLY:-}" ] || touch "$compiled"
 packages=(corosync pacemaker pacemaker-cli-utils resource-agents)
 read -r -a more <<<"${CLUSTER_BENCH_PACKAGES:-}"
 packages+=("${more[@]}")

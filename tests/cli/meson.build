@@ -8,6 +8,7 @@ endforeach
 foreach name : ['command', 'snapshots', 'terminal'] + (polkit_agent_dep.found() ? ['remote'] : [])
   test('cli-' + name, python3, args: files('test-' + name + '.py'), depends: [cluster_command, cluster_bridge, cluster_templates], suite: 'cli', timeout: 180)
 endforeach
+test('cli-from-pacemaker', python3, args: files('test-from-pacemaker.py'), depends: [cluster_command, cluster_from_pacemaker], suite: 'cli', timeout: 180)
 
 # The service as it is built.
 test('cli-road', bash, args: files('road-cli.sh'), suite: 'cli', timeout: 180)

@@ -3,6 +3,7 @@
 # and, beside it, NAME.corpus/ with inputs to begin from. One line here makes it a test.
 fuzzers = {
   'fuzz-bus-options': [bus_dep],
+  'fuzz-cib': [pacemaker_dep],
   'fuzz-config-format': [database_dep],
   'fuzz-corosync-conf': [network_dep],
   'fuzz-expression': [model_dep],

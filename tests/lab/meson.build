@@ -15,6 +15,7 @@ test('applications', bash, args: [files('test-applications.sh'), meson.project_b
 foreach name : ['container', 'virtual-machine', 'nfs-share']
   test('application-' + name, bash, args: [files('test-one-application.sh'), meson.project_build_root(), name], suite: 'lab', timeout: 600, priority: 10)
 endforeach
+test('from-pacemaker', bash, args: [files('test-from-pacemaker.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('office-servers', bash, args: [files('test-office-servers.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('cluster', bash, args: [files('test-cluster.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('postgresql-replicated', bash, args: [files('test-postgresql-replicated.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)

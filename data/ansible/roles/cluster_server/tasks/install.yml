@@ -13,17 +13,19 @@
   loop: "{{ cluster_server_package_files }}"
   register: cluster_server_copies
 
+# The module "apt" cannot install files that depend on each other.
 - name: Install the package files
-  ansible.builtin.apt:
-    deb: "{{ cluster_server_package_files | map('basename') | map('regex_replace', '^', '/var/cache/cluster-server-packages/') | join(',') }}"
-  # An upgrade restarts clusterd, and the other nodes must keep quorum meanwhile.
+  ansible.builtin.command:
+    argv: >-
+      {{ ['apt-get', 'install', '--simulate' if ansible_check_mode else '--yes', '--option=Dpkg::Options::=--force-confold']
+         + cluster_server_package_files | map('basename') | map('regex_replace', '^', '/var/cache/cluster-server-packages/') | list }}
+  environment:
+    DEBIAN_FRONTEND: noninteractive
+    LC_ALL: C.UTF-8
   throttle: 1
   when:
     - cluster_server_package_files | length > 0
     - not (ansible_check_mode and cluster_server_copies is changed)
-  register: cluster_server_installation
-
-- name: Note whether package files were installed
-  ansible.builtin.set_fact:
-    cluster_server_from_files:
-      changed: "{{ cluster_server_copies is changed or cluster_server_installation is changed }}"
+  check_mode: false
+  register: cluster_server_from_files
+  changed_when: cluster_server_from_files.stdout is search('^(Setting up|Inst) ', multiline=true)

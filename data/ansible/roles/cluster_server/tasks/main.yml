@@ -10,7 +10,7 @@
 - ansible.builtin.import_tasks: install.yml
 
 # Before the packages are installed, there is no cluster to compare with.
-- when: not (ansible_check_mode and (cluster_server_from_apt is changed or cluster_server_from_files is changed))
+- when: not (ansible_check_mode and [cluster_server_from_apt, cluster_server_copies, cluster_server_from_files] | select("changed") | list)
   block:
     - ansible.builtin.import_tasks: form.yml
 

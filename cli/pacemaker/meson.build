@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+pacemaker_deps = [gio_dep, dependency('libxml-2.0'), cluster_text_dep]
+pacemaker_dep = declare_dependency(
+  link_with: static_library('cluster-pacemaker',
+    'pcmk-alerts.c',
+    'pcmk-cib.c',
+    'pcmk-cluster.c',
+    'pcmk-conversion.c',
+    'pcmk-convert.c',
+    'pcmk-dependencies.c',
+    'pcmk-fencing.c',
+    'pcmk-leftovers.c',
+    'pcmk-links.c',
+    'pcmk-locations.c',
+    'pcmk-operations.c',
+    'pcmk-options.c',
+    'pcmk-primitive.c',
+    'pcmk-relations.c',
+    'pcmk-resources.c',
+    'pcmk-rules.c',
+    'pcmk-section.c',
+    include_directories: root_inc,
+    dependencies: pacemaker_deps),
+  include_directories: include_directories('.'),
+  dependencies: pacemaker_deps,
+)
+cluster_from_pacemaker = executable('cluster-from-pacemaker', 'pcmk-main.c',
+  include_directories: root_inc,
+  dependencies: [pacemaker_dep, gio_unix_dep],
+  install: true,
+  install_dir: libexecdir,
+)

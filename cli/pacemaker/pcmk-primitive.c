@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <gio/gio.h>
+#include <glib/gi18n.h>
+
+#include "pcmk-operations.h"
+#include "pcmk-primitive.h"
+
+/* Returns: the element that has the class, provider and type: the primitive's template, or the primitive */
+xmlNode *
+pcmk_primitive_get_agent (PcmkConversion *self, xmlNode *primitive)
+{
+  const char *id = pcmk_xml_get (primitive, "template");
+  xmlNode *template = id != NULL ? g_hash_table_lookup (self->cib->elements, id) : NULL;
+
+  if (!pcmk_xml_is (template, "template"))
+    return primitive;
+  pcmk_xml_mark (template);
+  return template;
+}
+
+/* Returns: the options of a resource, with those that it inherits from its template, its parents and the defaults */
+PcmkOptions *
+pcmk_primitive_get_options (PcmkConversion *self, xmlNode *element, const char *set_name)
+{
+  xmlNode *agent = pcmk_primitive_get_agent (self, element);
+  PcmkOptions *options = pcmk_options_new (self, agent);
+
+  pcmk_options_add (options, element, set_name);
+  if (agent != element)
+    pcmk_options_add (options, agent, set_name);
+  for (xmlNode *parent = element->parent; !pcmk_xml_is (parent, "resources"); parent = parent->parent)
+    pcmk_options_add (options, parent, set_name);
+  if (g_str_equal (set_name, "meta_attributes"))
+    pcmk_options_add (options, pcmk_conversion_get_part (self, "rsc_defaults"), set_name);
+  return options;
+}
+
+static gboolean
+is_agent (xmlNode *agent, const char *provider, const char *types)
+{
+  return pcmk_text_is (pcmk_xml_get (agent, "class"), "ocf") && pcmk_text_is (pcmk_xml_get (agent, "provider"), provider)
+         && pcmk_text_is (pcmk_xml_get (agent, "type"), types);
+}
+
+/* Without these parameters, ClusterMon only writes a page to a temporary file. */
+static gboolean
+has_audience (PcmkConversion *self, xmlNode *primitive)
+{
+  g_autoptr(PcmkOptions) parameters = pcmk_primitive_get_options (self, primitive, "instance_attributes");
+
+  return pcmk_options_find (parameters, "htmlfile") != NULL || pcmk_options_find (parameters, "extra_options") != NULL;
+}
+
+/* Reports a primitive that cannot be converted at all. */
+gboolean
+pcmk_primitive_is_supported (PcmkConversion *self, xmlNode *primitive)
+{
+  xmlNode *agent = pcmk_primitive_get_agent (self, primitive);
+  const char *class = pcmk_xml_get (agent, "class");
+
+  if (pcmk_xml_get (agent, "type") == NULL || !pcmk_text_is (class, "ocf lsb systemd service") || (pcmk_text_is (class, "ocf") && pcmk_xml_get (agent, "provider") == NULL))
+    pcmk_loss (self, primitive, _("The resource is left out, because its class is not supported. Use an OCF agent, an LSB script or a systemd unit."));
+  else if (is_agent (agent, "pacemaker", "remote"))
+    pcmk_loss (self, primitive, _("Remote and guest nodes are not supported. Make “%s” a full cluster node."), pcmk_xml_get_id (primitive));
+  else if (is_agent (agent, "pacemaker heartbeat", "ClusterMon"))
+    (has_audience (self, primitive) ? pcmk_loss : pcmk_note) (self, primitive, _("The resource monitors Pacemaker, and is left out. Use “cluster alert create” or “cluster metrics”."));
+  else
+    return TRUE;
+  pcmk_xml_mark_tree (primitive);
+  return FALSE;
+}
+
+/* Sets the entry @name of the dictionary @property to the value of @pair. */
+void
+pcmk_primitive_copy_parameter (PcmkConversion *self, xmlNode *pair, PcmkSection *section, const char *property, const char *name)
+{
+  const char *value = pcmk_pair_get_value (pair);
+
+  if (g_str_equal (value, "lrm://") || g_str_equal (value, "(secret)") || g_str_has_prefix (value, "secret:"))
+    pcmk_loss (self, pair, _("The value is a secret that is not in the CIB, or would be read as one. Store it in a file under /etc/cluster/secrets, and set secret:NAME."));
+  else
+    pcmk_section_set_entry (section, property, name, value);
+}
+
+static gboolean
+has_only (GPtrArray *pairs, const char *names)
+{
+  for (guint i = 0; i < pairs->len; i++)
+    if (!pcmk_text_is (pcmk_pair_get_name (pairs->pdata[i]), names))
+      return FALSE;
+  return TRUE;
+}
+
+static gboolean
+convert_address (PcmkOptions *parameters, GPtrArray *pairs, PcmkSection *section)
+{
+  const char *address = pcmk_options_get (parameters, "ip"), *prefix = pcmk_options_get (parameters, "cidr_netmask");
+  const char *interface = pcmk_options_get (parameters, "nic");
+
+  if (!has_only (pairs, "ip cidr_netmask nic") || address == NULL || !g_hostname_is_ip_address (address)
+      || (prefix != NULL && !g_ascii_string_to_unsigned (prefix, 10, 1, 128, NULL, NULL)) || (interface != NULL && strchr (interface, ':') != NULL))
+    return FALSE;
+  pcmk_section_set (section, "Type", "ip-address");
+  pcmk_section_set (section, "Address", address);
+  pcmk_section_set (section, "PrefixLength", prefix);
+  pcmk_section_set (section, "Interface", interface);
+  return TRUE;
+}
+
+static gboolean
+convert_file_system (PcmkOptions *parameters, GPtrArray *pairs, PcmkSection *section)
+{
+  const char *device = pcmk_options_get (parameters, "device"), *directory = pcmk_options_get (parameters, "directory");
+  const char *type = pcmk_options_get (parameters, "fstype"), *options = pcmk_options_get (parameters, "options");
+  g_autofree char *source = NULL, *mount_point = NULL;
+
+  if (!has_only (pairs, "device directory fstype options") || device == NULL || directory == NULL || !g_path_is_absolute (directory)
+      || pcmk_text_is (type, "gfs2 ocfs2") || (options != NULL && g_regex_match_simple ("(^|,)(rbind|loop|offset|sizelimit)\\b", options, 0, 0)))
+    return FALSE;
+  if (g_str_has_prefix (device, "-U") || g_str_has_prefix (device, "-L"))
+    device = source = g_strconcat (device[1] == 'U' ? "UUID=" : "LABEL=", device + 2 + strspn (device + 2, " "), NULL);
+  mount_point = g_canonicalize_filename (directory, NULL);
+  pcmk_section_set (section, "Type", "file-system");
+  pcmk_section_set (section, "Device", device);
+  pcmk_section_set (section, "MountPoint", mount_point);
+  pcmk_section_set (section, "FileSystemType", pcmk_text_is (type, "none") ? NULL : type);
+  pcmk_section_set (section, "Options", options);
+  return TRUE;
+}
+
+static gboolean
+convert_natively (PcmkConversion *self, PcmkResource *resource, PcmkOptions *parameters, GPtrArray *pairs)
+{
+  gboolean is_address = is_agent (parameters->agent, "heartbeat", "IPaddr2");
+
+  if (!self->is_native || !(is_address || is_agent (parameters->agent, "heartbeat", "Filesystem")))
+    return FALSE;
+  if (is_address ? !resource->group->is_clone && convert_address (parameters, pairs, resource->section) : convert_file_system (parameters, pairs, resource->section))
+    return TRUE;
+  pcmk_note (self, resource->element, _("The resource keeps its OCF agent, because the built-in type would not do the same."));
+  return FALSE;
+}
+
+static void
+convert_type (PcmkConversion *self, PcmkResource *resource)
+{
+  g_autoptr(PcmkOptions) parameters = pcmk_primitive_get_options (self, resource->element, "instance_attributes");
+  const char *class = pcmk_xml_get (parameters->agent, "class"), *type = pcmk_xml_get (parameters->agent, "type");
+  gboolean is_ocf = pcmk_text_is (class, "ocf");
+  /* Only OCF agents get parameters. */
+  g_autoptr(GPtrArray) pairs = is_ocf ? pcmk_options_list (parameters) : g_ptr_array_new ();
+  g_autofree char *name = NULL;
+
+  if (pcmk_text_is (class, "systemd service"))
+    {
+      name = g_regex_match_simple ("\\.(service|socket|mount|timer|path|target)$", type, 0, 0) ? g_strdup (type) : g_strconcat (type, ".service", NULL);
+      pcmk_section_set (resource->section, "Type", "generic-service");
+      pcmk_section_set (resource->section, "ServiceName", name);
+      return;
+    }
+  if (convert_natively (self, resource, parameters, pairs))
+    return;
+  name = is_ocf ? g_strjoin (":", "ocf", pcmk_xml_get (parameters->agent, "provider"), type, NULL) : g_strconcat ("lsb:", type, NULL);
+  pcmk_section_set (resource->section, "Type", "ocf-agent");
+  pcmk_section_set (resource->section, "Agent", name);
+  for (guint i = 0; i < pairs->len; i++)
+    pcmk_primitive_copy_parameter (self, pairs->pdata[i], resource->section, "Parameters", pcmk_pair_get_name (pairs->pdata[i]));
+  if (is_agent (parameters->agent, "pacemaker", "controld o2cb"))
+    pcmk_note (self, resource->element, _("DLM asks Pacemaker to fence nodes. Configure a fence agent in dlm.conf instead, and test it."));
+}
+
+static void
+convert_recovery (PcmkConversion *self, PcmkResource *resource, PcmkOptions *meta)
+{
+  xmlNode *pair = pcmk_options_find (meta, "migration-threshold");
+  int threshold = pcmk_text_to_score (pcmk_pair_get_value (pair), 0);
+
+  if (threshold > 0 && threshold < PCMK_INFINITY)
+    pcmk_section_set_number (resource->section, "RestartThreshold", threshold - 1);
+  else
+    pcmk_note (self, pair != NULL ? pair : pcmk_xml_first (self->cib->configuration, "resources"),
+               _("Without a migration threshold, a resource fails over after three restarts in 15 minutes. To keep it on its node, set RestartAction=restart."));
+  pcmk_section_set_duration (resource->section, "RestartPeriodMs", pcmk_text_to_milliseconds (pcmk_options_get (meta, "failure-timeout")));
+  pair = pcmk_options_find (meta, "multiple-active");
+  if (pcmk_text_is (pcmk_pair_get_value (pair), "block stop_only"))
+    pcmk_loss (self, pair, _("If the resource runs on several nodes, the extra copies are stopped. To leave them alone, set OnStrayCopy=ignore."));
+}
+
+static void
+convert_meta (PcmkConversion *self, PcmkResource *resource)
+{
+  g_autoptr(PcmkOptions) meta = pcmk_primitive_get_options (self, resource->element, "meta_attributes");
+  xmlNode *pair, *managed = pcmk_options_find (meta, "is-managed"), *maintenance = pcmk_options_find (meta, "maintenance");
+  const char *name = resource->section->name;
+
+  convert_recovery (self, resource, meta);
+  resource->group->stickiness += pcmk_text_to_score (pcmk_options_get (meta, "resource-stickiness"), 0);
+  resource->group->stickiness = CLAMP (resource->group->stickiness, -PCMK_INFINITY, PCMK_INFINITY);
+  pair = pcmk_options_find (meta, "target-role");
+  if (pcmk_text_is (pcmk_pair_get_value (pair), "Stopped") && !resource->group->is_stopped)
+    pcmk_note (self, pair, _("The resource is stopped. After you bring its group online, run: cluster resource offline %s"), name);
+  if (pcmk_text_is (pcmk_pair_get_value (pair), "Unpromoted Slave") && resource->group->is_promotable)
+    pcmk_loss (self, pair, _("The clone gets a primary when it is brought online. To prevent that, add a rule to PrimaryRules."));
+  if (!pcmk_text_to_boolean (pcmk_pair_get_value (managed), TRUE) || pcmk_text_to_boolean (pcmk_pair_get_value (maintenance), FALSE))
+    pcmk_note (self, maintenance != NULL ? maintenance : managed, _("The resource is unmanaged. Before you bring it online, run: cluster maintenance on %s"),
+               resource->group->section->name);
+  pair = pcmk_options_find (meta, "allow-migrate");
+  if (pcmk_text_to_boolean (pcmk_pair_get_value (pair), FALSE))
+    pcmk_loss (self, pair, _("Live migration is not supported, so a move restarts “%s”. Plan for the outage."), name);
+  pair = pcmk_options_find (meta, "remote-node");
+  if (pair != NULL)
+    pcmk_loss (self, pair, _("Remote and guest nodes are not supported. Make “%s” a full cluster node."), pcmk_pair_get_value (pair));
+  pair = pcmk_options_find (meta, "requires");
+  if (pcmk_text_is (pcmk_pair_get_value (pair), "unfencing"))
+    pcmk_loss (self, pair, _("Fabric fencing is not supported. Use a fence device that cuts the power, or a watchdog."));
+  else if (pcmk_text_is (pcmk_pair_get_value (pair), "nothing quorum"))
+    pcmk_note (self, pair, _("Every resource waits for quorum, and for the fencing of its previous node."));
+  pair = pcmk_options_find (meta, "critical");
+  if (!pcmk_text_to_boolean (pcmk_pair_get_value (pair), TRUE))
+    pcmk_section_set (resource->section, "RestartAction", "restart");
+}
+
+void
+pcmk_primitive_convert (PcmkConversion *self, PcmkResource *resource)
+{
+  resource->section = pcmk_conversion_add_section (self, "resource", pcmk_xml_get_id (resource->element));
+  pcmk_section_set (resource->section, "Group", resource->group->section->name);
+  pcmk_section_set (resource->section, "Description", pcmk_xml_get (resource->element, "description"));
+  convert_type (self, resource);
+  convert_meta (self, resource);
+  pcmk_operations_convert (self, resource, pcmk_primitive_get_agent (self, resource->element));
+}

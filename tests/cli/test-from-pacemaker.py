@@ -1,0 +1,189 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Tests `cluster config from-pacemaker`, and applies its result to the demo cluster."""
+import configparser
+import json
+import os
+import pathlib
+import subprocess
+import time
+import unittest
+
+BUILD = pathlib.Path(os.environ["CLUSTER_BUILD_DIR"]).resolve()
+CIBS = pathlib.Path(__file__).resolve().parent / "cibs"
+DATABASE = (CIBS / "database.xml").read_text()
+
+
+def cluster(*words, given=b""):
+    done = subprocess.run([BUILD / "cli/cluster", *words], input=given, capture_output=True, check=False, timeout=300)
+    return done.returncode, done.stdout.decode(), done.stderr.decode()
+
+
+def convert(cib, *options):
+    return cluster("config", "from-pacemaker", "-", *options, given=cib if isinstance(cib, bytes) else cib.encode())
+
+
+def parse(text):
+    parser = configparser.ConfigParser(delimiters=[" = "], interpolation=None)
+    parser.optionxform = str
+    parser.read_string("[top]\n" + text)
+    return {name: dict(parser[name]) for name in parser.sections()}
+
+
+def small_cib(constraints, names="abcd", extra="", options=""):
+    primitives = "".join(f'<primitive id="{name}" class="lsb" type="{name}"/>' for name in names)
+    return f"""<configuration>
+      <crm_config><cluster_property_set id="options">{options}</cluster_property_set></crm_config>
+      <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
+      <resources>{primitives}{extra}</resources><constraints>{constraints}</constraints></configuration>"""
+
+
+def resource_set(names, attributes=""):
+    members = "".join(f'<resource_ref id="{name}"/>' for name in names)
+    return f'<resource_set id="set-{names}" {attributes}>{members}</resource_set>'
+
+
+class Conversion(unittest.TestCase):
+    maxDiff = None
+
+    def sections(self, cib, *options, code=0):
+        result, output, errors = convert(cib, *options)
+        self.assertEqual(result, code, errors)
+        return parse(output)
+
+    def dependencies(self, constraints, code=0, **more):
+        return {f"{name[6:]}>{key[10:]}".replace("-group", ""): value
+                for name, section in self.sections(small_cib(constraints, **more), code=code).items()
+                for key, value in section.items() if key.startswith("DependsOn.")}
+
+    def test_a_database(self):
+        self.assertEqual(self.sections(DATABASE), {
+            "top": {"format": "2"},
+            "cluster": {"OnStopFailure": "fence"},
+            "node ash": {"Attributes.site": "Zürich", "FenceLevels": "ipmi-ash; pdu"},
+            "node elm": {"FenceLevels": "pdu"},
+            "node oak": {"FenceLevels": "pdu"},
+            "fence pdu": {"Agent": "fence_apc", "Action": "off", "DelayMs": "5s", "Plugs.ash": "1", "Plugs.elm": "2",
+                          "Plugs.oak": "3", "private.ip": "192.0.2.9", "private.password": r'"s3cr3t # \"one\""'},
+            "fence ipmi-ash": {"Agent": "fence_ipmilan", "Action": "off", "private.ip": "192.0.2.11",
+                               "private.password": "s3cr3t"},
+            "group ms-data": {"Clone": "yes", "InstanceCount": "2", "PrimaryCount": "1",
+                              "PlacementRules": "forbid #uname = oak",
+                              "PrimaryRules": "prefer #uname = elm weight 500"},
+            "resource data": {"Group": "ms-data", "Type": "ocf-agent", "Agent": "ocf:heartbeat:Stateful",
+                              "RestartThreshold": "1", "IsAlivePollIntervalMs": "11s", "PrimaryMonitorIntervalMs": "9s",
+                              "MonitorTimeoutMs": "25s", "PromoteTimeoutMs": "5min", "PendingTimeoutMs": "5min"},
+            "group db": {"DependsOn.ms-data": "same-node primary", "AntiAffinity": "web-apart",
+                         "EnforceAntiAffinity": "yes", "PreferredOwners": "elm", "AutoFailback": "yes"},
+            "resource files": {"Group": "db", "Type": "ocf-agent", "Agent": "ocf:heartbeat:Filesystem",
+                               "Parameters.device": "-U 1234", "Parameters.directory": "/srv/db/",
+                               "RestartThreshold": "1", "IsAlivePollIntervalMs": "20s", "StopTimeoutMs": "1min 30s"},
+            "resource address": {"Group": "db", "Type": "ocf-agent", "Agent": "ocf:heartbeat:IPaddr2",
+                                 "Parameters.ip": "192.0.2.50", "Parameters.cidr_netmask": "24",
+                                 "RestartThreshold": "1", "IsAlivePollIntervalMs": "10s",
+                                 "DependencyExpression": "files"},
+            "group web-group": {"DependsOn.db": "anywhere", "AntiAffinity": "web-apart", "EnforceAntiAffinity": "yes",
+                                "PlacementRules": "forbid not defined site or site != 'Zürich'"},
+            "resource web": {"Group": "web-group", "Type": "generic-service", "ServiceName": "nginx.service",
+                             "RestartThreshold": "1", "IsAlivePollIntervalMs": "1min"},
+            "alert log": {"Program": "/usr/share/pacemaker/alerts/alert_file.sh", "Recipient": "/var/log/alerts",
+                          "Severity": "info", "Kinds": "fencing"},
+        })
+
+    def test_native_types_only_where_they_do_the_same(self):
+        sections = self.sections(DATABASE, "--native")
+        self.assertLessEqual({"Type": "ip-address", "Address": "192.0.2.50", "PrefixLength": "24"}.items(),
+                             sections["resource address"].items())
+        self.assertLessEqual({"Type": "file-system", "Device": "UUID=1234", "MountPoint": "/srv/db"}.items(),
+                             sections["resource files"].items())
+        sections = self.sections(DATABASE.replace("cidr_netmask", "iflabel"), "--native")
+        self.assertEqual(sections["resource address"]["Type"], "ocf-agent")
+
+    def test_every_loss_is_named_without_passwords(self):
+        code, output, errors = cluster("config", "from-pacemaker", CIBS / "losses.xml")
+        json_code, report, _ = cluster("config", "from-pacemaker", CIBS / "losses.xml", "--json")
+        items = json.loads(report)["items"]
+        self.assertEqual((code, json_code, json.loads(report)["same_meaning"]), (12, 12, False))
+        self.assertCountEqual([item["id"] for item in items if item["severity"] == "loss"],
+                              ["far", "scsi", "vm-migrates", "vm-at-night", "nowhere", "vm-size", "vm-monitor", "check",
+                               "containers", "vm-after-check", "vm-ticket", "vm-weekends", "from-the-future"])
+        self.assertCountEqual(["{severity}: {id} ({element}): {message}".format(**item) for item in items],
+                              [line for line in errors.splitlines() if line.startswith(("loss: ", "note: "))])
+        self.assertIn("resource vm", parse(output))
+        self.assertNotIn("s3cr3t", errors + report + convert(DATABASE)[2] + convert(DATABASE, "--json")[1])
+
+    def test_sets(self):
+        sets = resource_set("ab", 'sequential="false"') + resource_set("cd")
+        self.assertEqual(self.dependencies(f'<rsc_order id="o">{sets}</rsc_order>'),
+                         {"c>a": "anywhere", "c>b": "anywhere", "d>c": "anywhere"})
+        self.assertEqual(self.dependencies(f'<rsc_colocation id="o" score="INFINITY">{sets}</rsc_colocation>'),
+                         {"a>d": "same-node", "b>d": "same-node", "d>c": "same-node"})
+        either = sets.replace('sequential="false"', 'sequential="false" require-all="false"')
+        self.assertEqual(self.dependencies(f'<rsc_order id="o">{either}</rsc_order>', code=12)["c>a"],
+                         "anywhere optional")
+
+    def test_kinds_of_order(self):
+        for attributes, expected in [('kind="Optional"', {"b>a": "anywhere optional"}),
+                                     ('score="0"', {"b>a": "anywhere optional"}),
+                                     ('symmetrical="false"', {"b>a": "anywhere start-only"}),
+                                     ('first-action="stop"', {"a>b": "anywhere"})]:
+            self.assertEqual(self.dependencies(f'<rsc_order id="o" first="a" then="b" {attributes}/>'), expected)
+        self.assertEqual(self.dependencies('<rsc_order id="o" first="a" then="b" kind="Serialize"/>', code=12), {})
+
+    def test_cycles(self):
+        order = '<rsc_order id="o" first="a" then="b"/>'
+        self.assertEqual(self.dependencies(order + '<rsc_colocation id="p" rsc="a" with-rsc="b" score="INFINITY"/>'),
+                         {"b>a": "same-node"})
+        self.assertEqual(self.dependencies(order + '<rsc_order id="p" first="b" then="a"/>', code=12),
+                         {"b>a": "anywhere"})
+
+    def test_a_primary_follows_a_group(self):
+        clone = '<master id="m"><primitive id="p" class="ocf" provider="heartbeat" type="Stateful"/></master>'
+        colocation = '<rsc_colocation id="o" rsc="m" rsc-role="Promoted" with-rsc="a" score="INFINITY"/>'
+        self.assertEqual(self.dependencies(colocation, extra=clone), {"m>a": "same-node for-primary"})
+
+    def test_an_opt_in_cluster(self):
+        sections = self.sections(small_cib('<rsc_location id="l" rsc-pattern="^[ab]" node="n2" score="0"/>',
+                                           options='<nvpair id="s" name="symmetric-cluster" value="false"/>'))
+        self.assertEqual([sections[f"group {name}-group"]["PlacementRules"] for name in "abc"],
+                         ["require (#uname = n2)"] * 2 + ["forbid defined #uname"])
+
+    def test_files_as_people_save_them(self):
+        expected = convert(DATABASE)
+        for cib in [DATABASE.encode("utf-16"), DATABASE.encode("utf-8-sig"), "\n" + DATABASE.replace("\n", "\r\n"),
+                    DATABASE.replace("UTF-8", "ISO-8859-1").encode("latin-1")]:
+            self.assertEqual(convert(cib), expected)
+
+    def test_what_is_not_a_cib(self):
+        entity = f'<!DOCTYPE cib [<!ENTITY e SYSTEM "{CIBS / "losses.xml"}">]>' + small_cib("&e;")
+        many = [f"r{number}" for number in range(200)]
+        everything = "".join(resource_set(many, 'sequential="false"') for _ in range(2))
+        for cib in ["", "primitive a Dummy", "<html/>", DATABASE[:900], b"\xff\x00\x01", entity,
+                    small_cib(f'<rsc_order id="o">{everything}</rsc_order>', names=many)]:
+            code, output, errors = convert(cib)
+            self.assertEqual((code, output), (2, ""))
+            self.assertIn("is not a readable CIB", errors)
+        self.assertEqual(cluster("config", "from-pacemaker", CIBS / "missing.xml")[0], 2)
+        self.assertEqual(cluster("config", "from-pacemaker", "/dev/zero")[0], 2)
+
+    def test_the_result_applies_and_is_placed(self):
+        with subprocess.Popen([BUILD / "service/demo/cluster-demo", "--quiet"], stdin=subprocess.PIPE,
+                              stdout=subprocess.PIPE, text=True) as demo:
+            address = f"--bus-address={demo.stdout.readline().strip()}"
+
+            def check(*words, given=b""):
+                code, output, errors = cluster(address, *words, given=given)
+                self.assertEqual(code, 0, errors)
+                return output.strip()
+
+            check("config", "apply", "-", "--merge", "--yes", given=convert(DATABASE)[1].encode())
+            check("group", "online", *json.loads(convert(DATABASE, "--json")[1])["running_groups"])
+            end = time.monotonic() + 120
+            while check("group", "show", "web-group", "-g", "State") != "online" and time.monotonic() < end:
+                time.sleep(0.1)
+            self.assertEqual([check("group", "show", name, "-g", "State,OwnerNode")
+                              for name in ("ms-data", "db", "web-group")], ["online\telm", "online\telm", "online\tash"])
+
+
+if __name__ == "__main__":
+    unittest.main()
