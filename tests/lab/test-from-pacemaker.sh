@@ -42,7 +42,7 @@ migrate ()
   done
   within 60 are_up "${nodes[@]}"
   on n1 cluster maintenance on
-  on n1 cluster config apply /root/cluster.conf --yes
+  on n1 cluster config apply /root/cluster.conf --yes --confirm=lab
   on n1 cluster group online web
   on n1 cluster maintenance off
   within 60 group_is n2 web online n1
@@ -108,13 +108,15 @@ migrate
 step "Pacemaker takes them back"
 on n1 cluster maintenance on
 on n1 cluster cluster shutdown --confirm=lab
-on_all sh -ec 'cluster setup remove --confirm=lab; cp -a /root/corosync/. /etc/corosync; systemctl enable --now corosync pacemaker'
+on_all sh -ec 'systemctl disable --now clusterd corosync; mv /var/lib/cluster /root/cluster-database'
+on_all sh -ec 'cp -a /root/corosync/. /etc/corosync; systemctl enable --now corosync pacemaker'
 within 120 runs_in_pacemaker n1
 on n1 crm_attribute --name maintenance-mode --delete
 on n1 crm_resource --wait
 check_undisturbed
 
 step "Cluster Server adopts them with its own types, and moves them"
+on_all sh -ec 'systemd-tmpfiles --create; systemctl enable --now clusterd'
 migrate --native
 [ "$(on n1 cluster resource list -g Type | sort | xargs)" = "file-system generic-service ip-address" ] || wrong "the types are not the built-in ones"
 on n1 cluster move web n2

@@ -8,4 +8,5 @@ cluster_server_package_files: []
 cluster_server_packages: "{{ [] if cluster_server_package_files else ['cluster-server', 'cluster-client'] }}"
 cluster_server_configuration: ""
 cluster_server_merge: true
+cluster_server_confirm: false
 cluster_server_online_groups: []

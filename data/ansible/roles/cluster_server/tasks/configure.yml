@@ -8,14 +8,15 @@
       ansible.builtin.command:
         argv: >-
           {{ ['cluster', 'config'] + (['diff'] if ansible_check_mode else ['apply', '--yes', '--json'])
+             + (['--confirm=' ~ cluster_server_name] if cluster_server_confirm | bool and not ansible_check_mode else [])
              + (['--merge'] if cluster_server_merge | bool else []) + ['-'] }}
         stdin: "{{ lookup('ansible.builtin.template', cluster_server_configuration) }}"
       when: cluster_server_configuration | length > 0
       register: cluster_server_applied
       check_mode: false
       changed_when: >-
-        (cluster_server_applied.rc == 1) if ansible_check_mode
-        else (cluster_server_applied.rc == 0 and (cluster_server_applied.stdout | from_json)['items'][0].changed)
+        ((cluster_server_applied.rc == 1) if ansible_check_mode
+        else (cluster_server_applied.rc == 0 and (cluster_server_applied.stdout | from_json)['items'][0].changed))
       failed_when: false
       # The configuration may contain passwords.
       no_log: true
