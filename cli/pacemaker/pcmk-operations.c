@@ -5,8 +5,6 @@
 
 #include "pcmk-operations.h"
 
-/* The default of PendingTimeoutMs, which also limits the actions of an agent. */
-#define PENDING_TIMEOUT_MS 180000
 #define MAX_TIMEOUT_MS 86400000
 
 typedef struct
@@ -164,7 +162,7 @@ pcmk_operations_convert (PcmkConversion *conversion, PcmkResource *resource, xml
     }
   if (self.is_agent)
     pcmk_section_set_duration (section, "MonitorTimeoutMs", self.monitor_timeout_ms);
-  if (!self.is_agent || self.longest_ms > PENDING_TIMEOUT_MS)
+  else
     pcmk_section_set_duration (section, "PendingTimeoutMs", self.longest_ms);
   if (self.ignores_failures)
     pcmk_section_set (section, "IsAlivePollIntervalMs", "never");

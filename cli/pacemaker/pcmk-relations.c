@@ -78,7 +78,7 @@ convert_one_way_stop (PcmkConversion *self, const PcmkLink *link)
   if (forward != NULL)
     forward->needs &= ~PCMK_NEEDS_TO_START;
   else if (backward != NULL && (backward->needs & PCMK_NEEDS_SAME_NODE) != 0)
-    pcmk_note (self, link->constraint, _("“%1$s” depends on “%2$s”, so it now stops first."), then->section->name, first->section->name);
+    pcmk_note (self, link->constraint, _("“%1$s” depends on “%2$s”, so it now stops first. Replicas must not reach the primary through it."), then->section->name, first->section->name);
   else
     pcmk_loss (self, link->constraint, _("An order that only applies to stopping is left out. Use “cluster group depend” if a full dependency is acceptable."));
 }

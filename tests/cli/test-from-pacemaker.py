@@ -72,7 +72,7 @@ class Conversion(unittest.TestCase):
                               "PrimaryRules": "prefer #uname = elm weight 500"},
             "resource data": {"Group": "ms-data", "Type": "ocf-agent", "Agent": "ocf:heartbeat:Stateful",
                               "RestartThreshold": "1", "IsAlivePollIntervalMs": "11s", "PrimaryMonitorIntervalMs": "9s",
-                              "MonitorTimeoutMs": "25s", "PromoteTimeoutMs": "5min", "PendingTimeoutMs": "5min"},
+                              "MonitorTimeoutMs": "25s", "PromoteTimeoutMs": "5min"},
             "group db": {"DependsOn.ms-data": "same-node primary", "AntiAffinity": "web-apart",
                          "EnforceAntiAffinity": "yes", "PreferredOwners": "elm", "AutoFailback": "yes"},
             "resource files": {"Group": "db", "Type": "ocf-agent", "Agent": "ocf:heartbeat:Filesystem",

@@ -106,6 +106,7 @@ step "Cluster Server adopts them"
 migrate
 
 step "Pacemaker takes them back"
+on n1 cluster cluster set FencingPolicy=required
 on n1 cluster maintenance on
 on n1 cluster cluster shutdown --confirm=lab
 on_all sh -ec 'systemctl disable --now clusterd corosync; mv /var/lib/cluster /root/cluster-database'
