@@ -8,6 +8,7 @@ pacemaker_dep = declare_dependency(
     'pcmk-conversion.c',
     'pcmk-convert.c',
     'pcmk-dependencies.c',
+    'pcmk-fence-agent.c',
     'pcmk-fencing.c',
     'pcmk-leftovers.c',
     'pcmk-links.c',

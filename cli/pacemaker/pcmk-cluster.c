@@ -24,7 +24,7 @@ convert_node_attribute (PcmkConversion *self, PcmkSection *node, xmlNode *pair)
     }
   else if (is_agent_state (name))
     pcmk_note (self, pair, _("This is the state of a resource agent. Copy its current value with: cluster attribute set %1$s VALUE --node=%2$s"), name, node->name);
-  else if (name[strspn (name, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "-_.:#")] != '\0' || g_str_equal (name, "#uname"))
+  else if (name[strspn (name, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "-_.:#")] != '\0' || (*name == '#' && !g_str_has_prefix (name, "#health")))
     pcmk_loss (self, pair, _("The attribute is left out, because its name is not allowed. Rename it."));
   else if (*value != '\0')
     pcmk_section_set_entry (node, "Attributes", name, value);

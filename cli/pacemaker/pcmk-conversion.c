@@ -41,12 +41,12 @@ free_resource (gpointer data)
 }
 
 PcmkConversion *
-pcmk_conversion_new (PcmkCib *cib, gboolean is_native)
+pcmk_conversion_new (PcmkCib *cib, PcmkConvertFlags flags)
 {
   PcmkConversion *self = g_new0 (PcmkConversion, 1);
 
   self->cib = cib;
-  self->is_native = is_native;
+  self->flags = flags;
   self->sections = g_ptr_array_new_with_free_func ((GDestroyNotify) pcmk_section_free);
   self->nodes = g_ptr_array_new ();
   self->devices = g_ptr_array_new ();
@@ -54,6 +54,7 @@ pcmk_conversion_new (PcmkCib *cib, gboolean is_native)
   self->resources = g_ptr_array_new_with_free_func (free_resource);
   self->by_id = g_hash_table_new (g_str_hash, g_str_equal);
   self->reported = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->fence_parameters = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->findings = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   return self;
 }
@@ -68,6 +69,7 @@ pcmk_conversion_free (PcmkConversion *self)
   g_ptr_array_unref (self->resources);
   g_hash_table_unref (self->by_id);
   g_hash_table_unref (self->reported);
+  g_hash_table_unref (self->fence_parameters);
   g_ptr_array_unref (self->findings);
   g_free (self);
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "pcmk-cib.h"
+#include "pcmk-convert.h"
 #include "pcmk-section.h"
 
 G_BEGIN_DECLS
@@ -24,6 +25,7 @@ typedef struct
   gboolean is_promotable;
   gboolean is_interleaved;
   gboolean is_stopped;
+  gboolean has_stopped_member;
   int stickiness; /* of all its resources */
   PcmkPlacement placement;
   PcmkPlacement primary_placement;
@@ -46,7 +48,7 @@ typedef struct
 typedef struct
 {
   PcmkCib *cib;
-  gboolean is_native;
+  PcmkConvertFlags flags;
   gboolean has_fencing;
   gboolean is_opt_in;
   gboolean has_utilization;
@@ -58,11 +60,12 @@ typedef struct
   GPtrArray *resources;  /* PcmkResource, in the CIB's order */
   GHashTable *by_id;     /* id -> PcmkResource */
   GHashTable *reported;  /* so that a default is reported once, not for each resource */
+  GHashTable *fence_parameters; /* agent -> names, separated by blanks */
   GPtrArray *findings;   /* GVariant (bsss): is a loss, id, element, message */
   guint visit;
 } PcmkConversion;
 
-PcmkConversion *pcmk_conversion_new (PcmkCib *cib, gboolean is_native);
+PcmkConversion *pcmk_conversion_new (PcmkCib *cib, PcmkConvertFlags flags);
 void pcmk_conversion_free (PcmkConversion *self);
 xmlNode *pcmk_conversion_get_part (PcmkConversion *self, const char *name);
 PcmkSection *pcmk_conversion_add_section (PcmkConversion *self, const char *kind, const char *name);

@@ -13,16 +13,16 @@
 /**
  * pcmk_convert:
  * @bytes: a CIB
- * @is_native: whether to use the built-in types for addresses and file systems
+ * @flags: how to convert it
  * @error: return location for the reason why it cannot be read
  *
  * Returns: (transfer full) (nullable): a value of %PCMK_RESULT_TYPE
  */
 GVariant *
-pcmk_convert (GBytes *bytes, gboolean is_native, GError **error)
+pcmk_convert (GBytes *bytes, PcmkConvertFlags flags, GError **error)
 {
   g_autoptr(PcmkCib) cib = pcmk_cib_new (bytes, error);
-  g_autoptr(PcmkConversion) self = pcmk_conversion_new (cib, is_native);
+  g_autoptr(PcmkConversion) self = pcmk_conversion_new (cib, flags);
   g_autoptr(GString) text = g_string_new ("format = 2\n");
   g_autoptr(GPtrArray) running = g_ptr_array_new ();
 

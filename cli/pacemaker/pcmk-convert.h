@@ -8,6 +8,12 @@ G_BEGIN_DECLS
 /* The configuration, the groups that Pacemaker would run, and the findings: whether it is a loss, id, element and message. */
 #define PCMK_RESULT_TYPE "(sasa(bsss))"
 
-GVariant *pcmk_convert (GBytes *cib, gboolean is_native, GError **error);
+typedef enum
+{
+  PCMK_CONVERT_NATIVE = 1 << 0,     /* use the built-in types for addresses and file systems */
+  PCMK_CONVERT_ASK_AGENTS = 1 << 1, /* read the metadata of the fence agents on this machine */
+} PcmkConvertFlags;
+
+GVariant *pcmk_convert (GBytes *bytes, PcmkConvertFlags flags, GError **error);
 
 G_END_DECLS

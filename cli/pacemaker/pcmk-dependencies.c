@@ -109,9 +109,32 @@ write_group (PcmkGroup *group)
   pcmk_section_set_list (group->section, "AntiAffinity", group->tags);
 }
 
+/* Bringing a group online also starts its providers, so a group that waits for a stopped one must stay offline too. */
+static gboolean
+is_stopped (PcmkConversion *self, PcmkGroup *group)
+{
+  if (group->visit == self->visit)
+    return group->is_stopped;
+  group->visit = self->visit;
+  for (guint i = 0; !group->is_stopped && i < group->dependencies->len; i++)
+    {
+      PcmkDependency *dependency = group->dependencies->pdata[i];
+
+      if ((dependency->needs & PCMK_NEEDS_OPTIONALLY) != 0 || !(is_stopped (self, dependency->provider) || dependency->provider->has_stopped_member))
+        continue;
+      group->is_stopped = TRUE;
+      pcmk_note (self, group->element, _("The resource waits for “%1$s”, which is stopped. Leave the group “%2$s” offline."), dependency->provider->section->name,
+                 group->section->name);
+    }
+  return group->is_stopped;
+}
+
 void
 pcmk_dependencies_write (PcmkConversion *self)
 {
+  self->visit++;
+  for (guint i = 0; i < self->groups->len; i++)
+    is_stopped (self, self->groups->pdata[i]);
   for (guint i = 0; i < self->groups->len; i++)
     write_group (self->groups->pdata[i]);
   for (guint i = 0; i < self->resources->len; i++)

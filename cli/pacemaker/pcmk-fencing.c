@@ -3,6 +3,7 @@
 
 #include <glib/gi18n.h>
 
+#include "pcmk-fence-agent.h"
 #include "pcmk-parts.h"
 #include "pcmk-primitive.h"
 
@@ -120,7 +121,11 @@ copy_parameters (PcmkConversion *self, Device *device, PcmkOptions *parameters)
     {
       const char *name = pcmk_pair_get_name (parameters->pairs->pdata[i]);
 
-      if (!g_str_has_prefix (name, "pcmk_") && !pcmk_text_is (name, "action delay priority provides stonith-timeout nodename"))
+      if (g_str_has_prefix (name, "pcmk_") || pcmk_text_is (name, "action delay priority provides stonith-timeout nodename"))
+        continue;
+      if (pcmk_fence_agent_lacks (self, pcmk_section_get (device->section, "Agent"), name))
+        pcmk_note (self, pcmk_options_find (parameters, name), _("The fence agent has no parameter “%s”, so it is left out."), name);
+      else
         pcmk_primitive_copy_parameter (self, pcmk_options_find (parameters, name), device->section, "private", name);
     }
 }

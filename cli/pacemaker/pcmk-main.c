@@ -26,7 +26,7 @@ main (int argc, char **argv)
   if (g_output_stream_splice (memory, input, G_OUTPUT_STREAM_SPLICE_CLOSE_TARGET, NULL, &error) >= 0)
     {
       cib = g_memory_output_stream_steal_as_bytes (G_MEMORY_OUTPUT_STREAM (memory));
-      result = pcmk_convert (cib, argc > 1 && g_str_equal (argv[1], "--native"), &error);
+      result = pcmk_convert (cib, PCMK_CONVERT_ASK_AGENTS | (argc > 1 && g_str_equal (argv[1], "--native") ? PCMK_CONVERT_NATIVE : 0), &error);
     }
   if (result == NULL)
     {

@@ -79,7 +79,7 @@ pcmk_primitive_copy_parameter (PcmkConversion *self, xmlNode *pair, PcmkSection 
   const char *value = pcmk_pair_get_value (pair);
 
   if (g_str_equal (value, "lrm://") || g_str_equal (value, "(secret)") || g_str_has_prefix (value, "secret:"))
-    pcmk_loss (self, pair, _("The value is a secret that is not in the CIB, or would be read as one. Store it in a file under /etc/cluster/secrets, and set secret:NAME."));
+    pcmk_loss (self, pair, _("The value is a secret that is not in the CIB, or would be read as one. Store it in a file under /etc/cluster/secrets.d, and set secret:NAME."));
   else
     pcmk_section_set_entry (section, property, name, value);
 }
@@ -135,7 +135,7 @@ convert_natively (PcmkConversion *self, PcmkResource *resource, PcmkOptions *par
 {
   gboolean is_address = is_agent (parameters->agent, "heartbeat", "IPaddr2");
 
-  if (!self->is_native || !(is_address || is_agent (parameters->agent, "heartbeat", "Filesystem")))
+  if ((self->flags & PCMK_CONVERT_NATIVE) == 0 || !(is_address || is_agent (parameters->agent, "heartbeat", "Filesystem")))
     return FALSE;
   if (is_address ? !resource->group->is_clone && convert_address (parameters, pairs, resource->section) : convert_file_system (parameters, pairs, resource->section))
     return TRUE;
@@ -200,7 +200,10 @@ convert_meta (PcmkConversion *self, PcmkResource *resource)
   resource->group->stickiness = CLAMP (resource->group->stickiness, -PCMK_INFINITY, PCMK_INFINITY);
   pair = pcmk_options_find (meta, "target-role");
   if (pcmk_text_is (pcmk_pair_get_value (pair), "Stopped") && !resource->group->is_stopped)
-    pcmk_note (self, pair, _("The resource is stopped. After you bring its group online, run: cluster resource offline %s"), name);
+    {
+      resource->group->has_stopped_member = TRUE;
+      pcmk_note (self, pair, _("The resource is stopped. After you bring its group online, run: cluster resource offline %s"), name);
+    }
   if (pcmk_text_is (pcmk_pair_get_value (pair), "Unpromoted Slave") && resource->group->is_promotable)
     pcmk_loss (self, pair, _("The clone gets a primary when it is brought online. To prevent that, add a rule to PrimaryRules."));
   if (!pcmk_text_to_boolean (pcmk_pair_get_value (managed), TRUE) || pcmk_text_to_boolean (pcmk_pair_get_value (maintenance), FALSE))

@@ -20,7 +20,7 @@ is_resource (PcmkConversion *self, xmlNode *element)
 {
   const char *id = pcmk_xml_get (element, "id");
 
-  return (is_clone (element) || pcmk_text_is ((const char *) element->name, "primitive group bundle")) && id != NULL && *id != '\0'
+  return (is_clone (element) || pcmk_xml_is (element, "primitive") || pcmk_xml_is (element, "group") || pcmk_xml_is (element, "bundle")) && id != NULL && *id != '\0'
          && !g_hash_table_contains (self->by_id, id);
 }
 

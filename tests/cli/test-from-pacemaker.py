@@ -142,6 +142,22 @@ class Conversion(unittest.TestCase):
         colocation = '<rsc_colocation id="o" rsc="m" rsc-role="Promoted" with-rsc="a" score="INFINITY"/>'
         self.assertEqual(self.dependencies(colocation, extra=clone), {"m>a": "same-node for-primary"})
 
+    def test_what_waits_for_a_stopped_resource_stays_offline(self):
+        stopped = """<primitive id="s" class="lsb" type="s">
+          <meta_attributes id="m"><nvpair id="role" name="target-role" value="Stopped"/></meta_attributes></primitive>"""
+        cib = small_cib(f'<rsc_order id="o">{resource_set("sab")}</rsc_order>'
+                        '<rsc_order id="p" first="s" then="c" kind="Optional"/>', extra=stopped)
+        self.assertEqual(json.loads(convert(cib, "--json")[1])["running_groups"], ["c-group", "d-group"])
+
+    @unittest.skipUnless(os.path.exists("/usr/sbin/fence_apc"), "needs fence-agents")
+    def test_a_parameter_that_the_fence_agent_lacks(self):
+        _, output, errors = convert(DATABASE.replace('name="ip" value="192.0.2.9"', 'name="rechecks" value="3"'))
+        self.assertNotIn("private.rechecks", parse(output)["fence pdu"])
+        self.assertIn("note: pdu-ip (nvpair)", errors)
+
+    def test_letter_case_of_elements(self):
+        self.sections(small_cib("", extra='<Group id="g"><primitive id="p" class="lsb" type="x"/></Group>'), code=12)
+
     def test_an_opt_in_cluster(self):
         sections = self.sections(small_cib('<rsc_location id="l" rsc-pattern="^[ab]" node="n2" score="0"/>',
                                            options='<nvpair id="s" name="symmetric-cluster" value="false"/>'))
@@ -177,6 +193,8 @@ class Conversion(unittest.TestCase):
                 return output.strip()
 
             check("config", "apply", "-", "--merge", "--yes", given=convert(DATABASE)[1].encode())
+            for node in ("ash", "elm"):
+                check("attribute", "set", "master-data", "5", f"--node={node}")
             check("group", "online", *json.loads(convert(DATABASE, "--json")[1])["running_groups"])
             end = time.monotonic() + 120
             while check("group", "show", "web-group", "-g", "State") != "online" and time.monotonic() < end:
