@@ -28,7 +28,10 @@ read_cib (const char *name, GError **error)
   if (code != 0)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Cannot read “%1$s”: %2$s"), name, g_strerror (code));
   else if (data->len > CIB_MAX_MIB << 20)
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%1$s” is larger than %2$d MiB. Save only the configuration: cibadmin --query --scope configuration"), name, CIB_MAX_MIB);
+    g_set_error (
+      error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
+      _("“%1$s” is larger than %2$d MiB. Save only the configuration: cibadmin --query --scope configuration"), name,
+         CIB_MAX_MIB);
   else
     return g_byte_array_free_to_bytes (g_steal_pointer (&data));
   return NULL;
@@ -38,8 +41,9 @@ static GVariant *
 run_converter (const char *name, GBytes *cib, gboolean is_native, GError **error)
 {
   const char *named = g_getenv ("CLUSTER_PACEMAKER_PROGRAM");
-  g_autoptr(GSubprocess) converter = g_subprocess_new (G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE, error,
-                                                       named != NULL ? named : CLUSTER_LIBEXEC_DIR "/cluster-from-pacemaker", is_native ? "--native" : NULL, NULL);
+  g_autoptr(GSubprocess) converter = g_subprocess_new (
+    G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE, error,
+    named != NULL ? named : CLUSTER_LIBEXEC_DIR "/cluster-from-pacemaker", is_native ? "--native" : NULL, NULL);
   g_autoptr(GBytes) output = NULL, complaint = NULL;
   g_autofree char *reason = NULL;
 
@@ -53,7 +57,8 @@ run_converter (const char *name, GBytes *cib, gboolean is_native, GError **error
       return NULL;
     }
   reason = g_utf8_make_valid (g_bytes_get_data (complaint, NULL), g_bytes_get_size (complaint));
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%1$s” is not a readable CIB: %2$s. Save one with: cibadmin --query"), name, reason);
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
+               _("“%1$s” is not a readable CIB: %2$s. Save one with: cibadmin --query"), name, reason);
   return NULL;
 }
 
@@ -109,9 +114,11 @@ print_findings (CliContext *context, GVariant *findings, gboolean losses)
   while (g_variant_iter_next (&iter, "(b&s&s&s)", &is_loss, &id, &element, &message))
     if (is_loss == losses)
       {
-        g_autofree char *line = g_strdup_printf ("%s (%s): %s", id, element, message), *clean = cli_terminal_clean (&context->err, line);
+        g_autofree char *line = g_strdup_printf ("%s (%s): %s", id, element, message),
+                        *clean = cli_terminal_clean (&context->err, line);
 
-        cli_terminal_print (&context->err, is_loss ? CLI_COLOUR_ERROR : CLI_COLOUR_DIM, "%s", is_loss ? _("loss") : _("note"));
+        cli_terminal_print (&context->err, is_loss ? CLI_COLOUR_ERROR : CLI_COLOUR_DIM, "%s",
+                            is_loss ? _("loss") : _("note"));
         fprintf (context->err.file, ": %s\n", clean);
       }
 }
@@ -128,13 +135,17 @@ print_report (CliContext *context, GVariant *findings, const char *const *groups
   if (n_losses == 0)
     fputs (_("The configuration was converted with the same meaning."), context->err.file);
   else
-    fprintf (context->err.file, ngettext ("The configuration was converted with %u loss.", "The configuration was converted with %u losses.", n_losses), n_losses);
+    fprintf (context->err.file,
+             ngettext ("The configuration was converted with %u loss.",
+                       "The configuration was converted with %u losses.", n_losses),
+             n_losses);
   fputc ('\n', context->err.file);
   for (guint i = 0; groups[i] != NULL; i++)
     {
       g_autofree char *quoted = g_shell_quote (groups[i]);
 
-      g_string_append_printf (command, " %s", g_regex_match_simple ("^[\\w.][\\w.-]*$", groups[i], 0, 0) ? groups[i] : quoted);
+      g_string_append_printf (command, " %s",
+                              g_regex_match_simple ("^[\\w.][\\w.-]*$", groups[i], 0, 0) ? groups[i] : quoted);
     }
   clean = cli_terminal_clean (&context->err, command->str);
   if (groups[0] != NULL)
@@ -155,7 +166,9 @@ cli_pacemaker_run_convert (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
   g_autoptr(GBytes) cib = read_cib (command->words[0], error);
-  g_autoptr(GVariant) result = cib != NULL ? run_converter (command->words[0], cib, context->options->native, error) : NULL, findings = NULL;
+  g_autoptr(GVariant) result =
+               cib != NULL ? run_converter (command->words[0], cib, context->options->native, error) : NULL,
+                       findings = NULL;
   g_autofree const char **groups = NULL;
   const char *configuration;
 

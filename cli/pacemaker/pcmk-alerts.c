@@ -8,20 +8,23 @@
 static void
 convert_selection (PcmkConversion *self, xmlNode *alert, PcmkSection *section)
 {
-  static const char *const kinds[][2] = {
-    { "select_nodes", "node" }, { "select_fencing", "fencing" }, { "select_resources", "resource" }, { "select_attributes", "attribute" }
-  };
+  static const char *const kinds[][2] = { { "select_nodes", "node" },
+                                          { "select_fencing", "fencing" },
+                                          { "select_resources", "resource" },
+                                          { "select_attributes", "attribute" } };
   g_autoptr(GPtrArray) selected = g_ptr_array_new ();
   xmlNode *selection = pcmk_xml_first (alert, "select");
 
   pcmk_xml_mark_tree (selection);
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
-    if (pcmk_xml_first (selection, NULL) != NULL ? pcmk_xml_first (selection, kinds[i][0]) != NULL : !g_str_equal (kinds[i][1], "attribute"))
+    if (pcmk_xml_first (selection, NULL) != NULL ? pcmk_xml_first (selection, kinds[i][0]) != NULL
+                                                 : !g_str_equal (kinds[i][1], "attribute"))
       g_ptr_array_add (selected, (gpointer) kinds[i][1]);
   pcmk_section_set (section, "Severity", "info");
   pcmk_section_set_list (section, "Kinds", selected);
   if (pcmk_xml_first (pcmk_xml_first (selection, "select_attributes"), NULL) != NULL)
-    pcmk_note (self, alert, _("The alert is sent for every attribute. Filter by CRM_alert_attribute_name in the program."));
+    pcmk_note (self, alert,
+               _("The alert is sent for every attribute. Filter by CRM_alert_attribute_name in the program."));
 }
 
 static void
@@ -49,7 +52,8 @@ add_alert (PcmkConversion *self, xmlNode *alert, xmlNode *recipient, const char 
   convert_selection (self, alert, section);
   pairs = pcmk_options_list (environment);
   for (guint i = 0; i < pairs->len; i++)
-    pcmk_section_set_entry (section, "Environment", pcmk_pair_get_name (pairs->pdata[i]), pcmk_pair_get_value (pairs->pdata[i]));
+    pcmk_section_set_entry (section, "Environment", pcmk_pair_get_name (pairs->pdata[i]),
+                            pcmk_pair_get_value (pairs->pdata[i]));
 }
 
 /* An alert of ours has one recipient. */
@@ -62,7 +66,9 @@ pcmk_convert_alerts (PcmkConversion *self)
 
     if (pcmk_xml_get (alert, "path") == NULL || !g_path_is_absolute (pcmk_xml_get (alert, "path")))
       continue;
-    pcmk_note (self, alert, _("The program no longer runs as hacluster, and runs on one node for each event. Check it with “cluster alert test”."));
+    pcmk_note (
+      self, alert,
+      _("The program no longer runs as hacluster, and runs on one node for each event. Check it with “cluster alert test”."));
     if (first == NULL || pcmk_xml_next (first, "recipient") == NULL)
       add_alert (self, alert, first, pcmk_xml_get_id (alert));
     else

@@ -17,7 +17,8 @@ index_elements (PcmkCib *self, xmlNode *parent)
     const char *id = pcmk_xml_get (child, "id");
 
     /* The id of a reference is that of its target, and nodes have their own ids. */
-    if (id != NULL && !pcmk_text_is ((const char *) child->name, "resource_ref obj_ref node role") && !g_hash_table_contains (self->elements, id))
+    if (id != NULL && !pcmk_text_is ((const char *) child->name, "resource_ref obj_ref node role")
+        && !g_hash_table_contains (self->elements, id))
       g_hash_table_insert (self->elements, (gpointer) id, child);
     index_elements (self, child);
   }
@@ -59,7 +60,8 @@ parse (GBytes *bytes, GError **error)
     }
   else if (document == NULL)
     /* libxml2's message may quote the text, which may be a password. */
-    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("it is not well-formed XML (line %d)"), problem != NULL ? MAX (problem->line, 1) : 1);
+    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
+                 _("it is not well-formed XML (line %d)"), problem != NULL ? MAX (problem->line, 1) : 1);
   xmlFreeParserCtxt (parser);
   return document;
 }
@@ -87,7 +89,8 @@ pcmk_cib_new (GBytes *bytes, GError **error)
   self->configuration = pcmk_xml_is (root, "cib") ? pcmk_xml_first (root, "configuration") : root;
   if (!pcmk_xml_is (self->configuration, "configuration") || pcmk_xml_first (self->configuration, "resources") == NULL)
     {
-      g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("it has no “configuration” element with “resources”"));
+      g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
+                           _("it has no “configuration” element with “resources”"));
       return NULL;
     }
   index_elements (self, self->configuration);
@@ -243,7 +246,12 @@ parse_iso_duration (const char *text)
     {
       char *end;
       double number = g_ascii_strtod (text, &end);
-      int seconds = *end == 'W' ? 604800 : *end == 'D' ? 86400 : !is_time ? 0 : *end == 'H' ? 3600 : *end == 'M' ? 60 : *end == 'S';
+      int seconds = *end == 'W'   ? 604800
+                    : *end == 'D' ? 86400
+                    : !is_time    ? 0
+                    : *end == 'H' ? 3600
+                    : *end == 'M' ? 60
+                                  : *end == 'S';
 
       if (*text == 'T')
         is_time = TRUE;

@@ -5,11 +5,13 @@
 
 #include "pcmk-parts.h"
 
-/* Resource agents keep their own state in permanent attributes. Applying a file again must not bring an old value back. */
+/* Resource agents keep their own state in permanent attributes. Applying a file again must not bring an old value back.
+ */
 static gboolean
 is_agent_state (const char *name)
 {
-  return g_str_has_prefix (name, "master-") || g_str_has_suffix (name, "-data-status") || g_str_has_suffix (name, "_REPL_INFO");
+  return g_str_has_prefix (name, "master-") || g_str_has_suffix (name, "-data-status")
+         || g_str_has_suffix (name, "_REPL_INFO");
 }
 
 static void
@@ -20,11 +22,17 @@ convert_node_attribute (PcmkConversion *self, PcmkSection *node, xmlNode *pair)
   if (pcmk_text_is (name, "standby maintenance"))
     {
       if (pcmk_text_to_boolean (value, FALSE))
-        pcmk_note (self, pair, _("A configuration does not pause nodes. After you apply it, run: cluster node pause %s"), node->name);
+        pcmk_note (self, pair,
+                   _("A configuration does not pause nodes. After you apply it, run: cluster node pause %s"),
+                      node->name);
     }
   else if (is_agent_state (name))
-    pcmk_note (self, pair, _("This is the state of a resource agent. Copy its current value with: cluster attribute set %1$s VALUE --node=%2$s"), name, node->name);
-  else if (name[strspn (name, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "-_.:#")] != '\0' || (*name == '#' && !g_str_has_prefix (name, "#health")))
+    pcmk_note (
+      self, pair,
+      _("This is the state of a resource agent. Copy its current value with: cluster attribute set %1$s VALUE --node=%2$s"),
+        name, node->name);
+  else if (name[strspn (name, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "-_.:#")] != '\0'
+           || (*name == '#' && !g_str_has_prefix (name, "#health")))
     pcmk_loss (self, pair, _("The attribute is left out, because its name is not allowed. Rename it."));
   else if (*value != '\0')
     pcmk_section_set_entry (node, "Attributes", name, value);
@@ -83,7 +91,9 @@ convert_fencing_options (PcmkConversion *self, PcmkOptions *options, PcmkSection
   else
     {
       pcmk_section_set (cluster, "FencingPolicy", "none");
-      pcmk_note (self, pair, _("Fencing stays disabled, so a split brain is possible. Groups fail over 30 s after a node is lost. Set up fencing, and remove FencingPolicy."));
+      pcmk_note (
+        self, pair,
+        _("Fencing stays disabled, so a split brain is possible. Groups fail over 30 s after a node is lost. Set up fencing, and remove FencingPolicy."));
     }
   pair = find_fencing_option (options, "watchdog-timeout");
   if (pair != NULL && pcmk_text_to_milliseconds (pcmk_pair_get_value (pair)) != 0)
@@ -99,13 +109,19 @@ convert_quorum_policy (PcmkConversion *self, PcmkOptions *options, PcmkSection *
   if (pcmk_text_is (policy, "freeze ignore") && self->has_fencing)
     pcmk_section_set (cluster, "OnLeaseLost", "keep");
   if (pcmk_text_is (policy, "ignore") && self->nodes->len > 2)
-    pcmk_note (self, pair, _("Quorum cannot be ignored: a minority starts nothing. In an emergency, run “cluster quorum force”."));
+    pcmk_note (self, pair,
+               _("Quorum cannot be ignored: a minority starts nothing. In an emergency, run “cluster quorum force”."));
   else if (pcmk_text_is (policy, "ignore") && !self->has_fencing)
-    pcmk_note (self, pair, _("One of two nodes continues alone only with fencing or a witness. Add a fence device, or run “cluster quorum witness”."));
+    pcmk_note (
+      self, pair,
+      _("One of two nodes continues alone only with fencing or a witness. Add a fence device, or run “cluster quorum witness”."));
   else if (pcmk_text_is (policy, "freeze") && !self->has_fencing)
-    pcmk_note (self, pair, _("Without fencing, a node that loses quorum stops its resources. Set up fencing, and then set OnLeaseLost=keep."));
+    pcmk_note (
+      self, pair,
+      _("Without fencing, a node that loses quorum stops its resources. Set up fencing, and then set OnLeaseLost=keep."));
   else if (pcmk_text_is (policy, "demote suicide fence"))
-    pcmk_note (self, pair, _("A node that loses quorum terminates all its resources. Its watchdog resets it if that fails."));
+    pcmk_note (self, pair,
+               _("A node that loses quorum terminates all its resources. Its watchdog resets it if that fails."));
 }
 
 static gboolean
@@ -121,11 +137,15 @@ convert_modes (PcmkConversion *self, PcmkOptions *options)
   xmlNode *pair, *acls = pcmk_conversion_get_part (self, "acls");
 
   if (is_set (options, "maintenance-mode", &pair))
-    pcmk_note (self, pair, _("A configuration does not turn on maintenance mode. Before you apply it, run: cluster maintenance on"));
+    pcmk_note (
+      self, pair,
+      _("A configuration does not turn on maintenance mode. Before you apply it, run: cluster maintenance on"));
   if (is_set (options, "stop-all-resources", &pair))
     pcmk_note (self, pair, _("All resources are stopped. Leave the new groups offline to keep it that way."));
   if (is_set (options, "shutdown-lock", &pair))
-    pcmk_loss (self, pair, _("Groups fail over when their node shuts down. To keep one on its node, run “cluster group hold” first."));
+    pcmk_loss (
+      self, pair,
+      _("Groups fail over when their node shuts down. To keep one on its node, run “cluster group hold” first."));
   pcmk_xml_mark_tree (acls);
   if (is_set (options, "enable-acl", &pair))
     pcmk_loss (self, pair, _("ACLs are left out. Grant access with polkit rules or the group cluster-admin."));
@@ -146,7 +166,8 @@ pcmk_convert_cluster (PcmkConversion *self)
   g_autoptr(PcmkOptions) options = pcmk_options_new (self, NULL);
   PcmkSection *cluster = pcmk_section_new ("cluster", NULL);
   /* Pacemaker maintains these itself. */
-  static const char *const records[] = { "dc-version", "cluster-infrastructure", "cluster-name", "have-watchdog", "last-lrm-refresh", "expected-quorum-votes" };
+  static const char *const records[] = { "dc-version",    "cluster-infrastructure", "cluster-name",
+                                         "have-watchdog", "last-lrm-refresh",       "expected-quorum-votes" };
 
   g_ptr_array_insert (self->sections, 0, cluster);
   pcmk_options_add (options, pcmk_conversion_get_part (self, "crm_config"), "cluster_property_set");
@@ -154,8 +175,10 @@ pcmk_convert_cluster (PcmkConversion *self)
     pcmk_options_find (options, records[i]);
   for (guint i = 0; i < options->pairs->len; i++)
     if (is_agent_state (pcmk_pair_get_name (options->pairs->pdata[i])))
-      pcmk_note (self, options->pairs->pdata[i], _("This is the state of a resource agent. Copy its current value with: cluster attribute set %s VALUE"),
-                 pcmk_pair_get_name (options->pairs->pdata[i]));
+      pcmk_note (
+        self, options->pairs->pdata[i],
+        _("This is the state of a resource agent. Copy its current value with: cluster attribute set %s VALUE"),
+           pcmk_pair_get_name (options->pairs->pdata[i]));
   self->is_opt_in = !pcmk_text_to_boolean (pcmk_options_get (options, "symmetric-cluster"), TRUE);
   convert_fencing_options (self, options, cluster);
   convert_quorum_policy (self, options, cluster);

@@ -166,7 +166,8 @@ report (PcmkConversion *self, gboolean is_loss, xmlNode *element, const char *fo
 
   pcmk_xml_mark (element);
   if (g_hash_table_add (self->reported, g_strdup_printf ("%p %s", (void *) element, message)))
-    g_ptr_array_add (self->findings, g_variant_ref_sink (g_variant_new ("(bsss)", is_loss, pcmk_xml_get_id (element), element->name, message)));
+    g_ptr_array_add (self->findings, g_variant_ref_sink (g_variant_new ("(bsss)", is_loss, pcmk_xml_get_id (element),
+                                                                        element->name, message)));
 }
 
 void

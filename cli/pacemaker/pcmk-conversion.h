@@ -54,14 +54,14 @@ typedef struct
   gboolean has_utilization;
   const char *fence_action;
   GPtrArray *sections;
-  GPtrArray *nodes;      /* PcmkSection */
-  GPtrArray *devices;    /* PcmkResource */
-  GPtrArray *groups;     /* PcmkGroup */
-  GPtrArray *resources;  /* PcmkResource, in the CIB's order */
-  GHashTable *by_id;     /* id -> PcmkResource */
-  GHashTable *reported;  /* so that a default is reported once, not for each resource */
+  GPtrArray *nodes;             /* PcmkSection */
+  GPtrArray *devices;           /* PcmkResource */
+  GPtrArray *groups;            /* PcmkGroup */
+  GPtrArray *resources;         /* PcmkResource, in the CIB's order */
+  GHashTable *by_id;            /* id -> PcmkResource */
+  GHashTable *reported;         /* so that a default is reported once, not for each resource */
   GHashTable *fence_parameters; /* agent -> names, separated by blanks */
-  GPtrArray *findings;   /* GVariant (bsss): is a loss, id, element, message */
+  GPtrArray *findings;          /* GVariant (bsss): is a loss, id, element, message */
   guint visit;
 } PcmkConversion;
 
@@ -74,7 +74,8 @@ PcmkResource *pcmk_conversion_add_resource (PcmkConversion *self, xmlNode *eleme
 PcmkSection *pcmk_conversion_find_node (PcmkConversion *self, const char *name);
 GPtrArray *pcmk_conversion_find_resources (PcmkConversion *self, const char *id);
 
-/* A loss drops a resource, a constraint or a protection. A note asks for a step, or says where the cluster is stricter or recovers differently. */
+/* A loss drops a resource, a constraint or a protection. A note asks for a step, or says where the cluster is stricter
+ * or recovers differently. */
 void pcmk_loss (PcmkConversion *self, xmlNode *element, const char *format, ...) G_GNUC_PRINTF (3, 4);
 void pcmk_note (PcmkConversion *self, xmlNode *element, const char *format, ...) G_GNUC_PRINTF (3, 4);
 

@@ -47,6 +47,7 @@ pcmk_convert (GBytes *bytes, PcmkConvertFlags flags, GError **error)
   for (guint i = 0; i < self->groups->len; i++)
     if (!((PcmkGroup *) self->groups->pdata[i])->is_stopped)
       g_ptr_array_add (running, ((PcmkGroup *) self->groups->pdata[i])->section->name);
-  return g_variant_ref_sink (g_variant_new ("(s@as@a(bsss))", text->str, g_variant_new_strv ((const char *const *) running->pdata, running->len),
-                                            g_variant_new_array (G_VARIANT_TYPE ("(bsss)"), (GVariant **) self->findings->pdata, self->findings->len)));
+  return g_variant_ref_sink (g_variant_new (
+    "(s@as@a(bsss))", text->str, g_variant_new_strv ((const char *const *) running->pdata, running->len),
+    g_variant_new_array (G_VARIANT_TYPE ("(bsss)"), (GVariant **) self->findings->pdata, self->findings->len)));
 }

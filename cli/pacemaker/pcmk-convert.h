@@ -5,7 +5,8 @@
 
 G_BEGIN_DECLS
 
-/* The configuration, the groups that Pacemaker would run, and the findings: whether it is a loss, id, element and message. */
+/* The configuration, the groups that Pacemaker would run, and the findings: whether it is a loss, id, element and
+ * message. */
 #define PCMK_RESULT_TYPE "(sasa(bsss))"
 
 typedef enum

@@ -61,25 +61,35 @@ merge (PcmkConversion *self, xmlNode *constraint, PcmkDependency *dependency, Pc
   else if (((old ^ needs) & PCMK_NEEDS_SAME_NODE) != 0)
     placing = (old & PCMK_NEEDS_SAME_NODE) != 0 ? old : needs;
   if (placing != 0 && ((placing ^ merged) & (PCMK_NEEDS_PRIMARY | PCMK_NEEDS_FOR_PRIMARY)) != 0)
-    pcmk_note (self, constraint, _("The order and the colocation name different roles, and are combined into one stricter dependency. Check DependsOn."));
+    pcmk_note (
+      self, constraint,
+      _("The order and the colocation name different roles, and are combined into one stricter dependency. Check DependsOn."));
   dependency->needs = merged;
 }
 
 void
-pcmk_dependencies_add (PcmkConversion *self, xmlNode *constraint, PcmkGroup *dependent, PcmkGroup *provider, PcmkNeeds needs)
+pcmk_dependencies_add (PcmkConversion *self,
+                       xmlNode *constraint,
+                       PcmkGroup *dependent,
+                       PcmkGroup *provider,
+                       PcmkNeeds needs)
 {
   PcmkDependency *dependency = pcmk_dependencies_find (dependent, provider);
 
   if (dependency != NULL)
     merge (self, constraint, dependency, needs);
   else if (!pcmk_dependencies_would_loop (self, dependent, provider))
-    g_ptr_array_add (dependent->dependencies, g_memdup2 (&(PcmkDependency){ provider, needs }, sizeof (PcmkDependency)));
+    g_ptr_array_add (dependent->dependencies,
+                     g_memdup2 (&(PcmkDependency){ provider, needs }, sizeof (PcmkDependency)));
   else if ((needs & (PCMK_NEEDS_OPTIONALLY | PCMK_NEEDS_SAME_NODE)) == PCMK_NEEDS_OPTIONALLY)
-    pcmk_note (self, constraint, _("This optional order is left out, because a mandatory constraint makes “%1$s” start before “%2$s”."), dependent->section->name,
-               provider->section->name);
+    pcmk_note (self, constraint,
+               _("This optional order is left out, because a mandatory constraint makes “%1$s” start before “%2$s”."),
+                  dependent->section->name, provider->section->name);
   else
-    pcmk_loss (self, constraint, _("The constraint is left out, because “%1$s” and “%2$s” would depend on each other. Put their resources into one group."),
-               dependent->section->name, provider->section->name);
+    pcmk_loss (
+      self, constraint,
+      _("The constraint is left out, because “%1$s” and “%2$s” would depend on each other. Put their resources into one group."),
+        dependent->section->name, provider->section->name);
 }
 
 /* For two primitives of one group. Returns: FALSE if they would depend on each other */
@@ -100,8 +110,11 @@ write_group (PcmkGroup *group)
     {
       PcmkDependency *dependency = group->dependencies->pdata[i];
       PcmkNeeds needs = dependency->needs;
-      g_autofree char *words = g_strconcat ((needs & PCMK_NEEDS_SAME_NODE) != 0 ? "same-node" : "anywhere", (needs & PCMK_NEEDS_PRIMARY) != 0 ? " primary" : "",
-                                            (needs & PCMK_NEEDS_OPTIONALLY) != 0 ? " optional" : (needs & PCMK_NEEDS_TO_START) != 0 ? " start-only" : "",
+      g_autofree char *words = g_strconcat ((needs & PCMK_NEEDS_SAME_NODE) != 0 ? "same-node" : "anywhere",
+                                            (needs & PCMK_NEEDS_PRIMARY) != 0 ? " primary" : "",
+                                            (needs & PCMK_NEEDS_OPTIONALLY) != 0 ? " optional"
+                                            : (needs & PCMK_NEEDS_TO_START) != 0 ? " start-only"
+                                                                                 : "",
                                             (needs & PCMK_NEEDS_FOR_PRIMARY) != 0 ? " for-primary" : "", NULL);
 
       pcmk_section_set_entry (group->section, "DependsOn", dependency->provider->section->name, words);
@@ -120,11 +133,13 @@ is_stopped (PcmkConversion *self, PcmkGroup *group)
     {
       PcmkDependency *dependency = group->dependencies->pdata[i];
 
-      if ((dependency->needs & PCMK_NEEDS_OPTIONALLY) != 0 || !(is_stopped (self, dependency->provider) || dependency->provider->has_stopped_member))
+      if ((dependency->needs & PCMK_NEEDS_OPTIONALLY) != 0
+          || !(is_stopped (self, dependency->provider) || dependency->provider->has_stopped_member))
         continue;
       group->is_stopped = TRUE;
-      pcmk_note (self, group->element, _("The resource waits for “%1$s”, which is stopped. Leave the group “%2$s” offline."), dependency->provider->section->name,
-                 group->section->name);
+      pcmk_note (self, group->element,
+                 _("The resource waits for “%1$s”, which is stopped. Leave the group “%2$s” offline."),
+                    dependency->provider->section->name, group->section->name);
     }
   return group->is_stopped;
 }
@@ -144,7 +159,8 @@ pcmk_dependencies_write (PcmkConversion *self)
 
       for (guint j = 0; j < resource->providers->len; j++)
         {
-          g_autofree char *name = cluster_expression_quote (((PcmkResource *) resource->providers->pdata[j])->section->name);
+          g_autofree char *name =
+            cluster_expression_quote (((PcmkResource *) resource->providers->pdata[j])->section->name);
 
           g_string_append_printf (expression, "%s%s", j > 0 ? " and " : "", name);
         }

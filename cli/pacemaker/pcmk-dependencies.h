@@ -22,7 +22,11 @@ typedef struct
 
 PcmkDependency *pcmk_dependencies_find (PcmkGroup *dependent, PcmkGroup *provider);
 gboolean pcmk_dependencies_would_loop (PcmkConversion *self, PcmkGroup *dependent, PcmkGroup *provider);
-void pcmk_dependencies_add (PcmkConversion *self, xmlNode *constraint, PcmkGroup *dependent, PcmkGroup *provider, PcmkNeeds needs);
+void pcmk_dependencies_add (PcmkConversion *self,
+                            xmlNode *constraint,
+                            PcmkGroup *dependent,
+                            PcmkGroup *provider,
+                            PcmkNeeds needs);
 gboolean pcmk_dependencies_add_inside (PcmkConversion *self, PcmkResource *dependent, PcmkResource *provider);
 void pcmk_dependencies_write (PcmkConversion *self);
 

@@ -16,8 +16,10 @@ read_parameters (const char *agent)
   xmlDoc *metadata = NULL;
 
   if (g_regex_match_simple ("^fence_\\w+\\z", agent, G_REGEX_RAW, 0) && g_file_test (path, G_FILE_TEST_IS_EXECUTABLE)
-      && g_spawn_sync (NULL, (char **) argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &output, NULL, NULL, NULL))
-    metadata = xmlReadMemory (output, strlen (output), NULL, NULL, XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
+      && g_spawn_sync (NULL, (char **) argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL,
+                       &output, NULL, NULL, NULL))
+    metadata =
+      xmlReadMemory (output, strlen (output), NULL, NULL, XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
   PCMK_FOREACH (parameter, pcmk_xml_first (xmlDocGetRootElement (metadata), "parameters"), "parameter")
   {
     if (pcmk_xml_get (parameter, "name") != NULL)

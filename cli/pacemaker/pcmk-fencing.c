@@ -20,10 +20,14 @@ static const struct
   const char *parameters[8];
 } successors[] = {
   { "external/ipmi", "fence_ipmilan", { "ipaddr=ip", "userid=username", "passwd=password", "priv=privlvl" } },
-  { "ipmilan", "fence_ipmilan", { "ipaddr=ip", "port=ipport", "login=username", "password=password", "priv=privlvl", "auth=auth" } },
+  { "ipmilan",
+    "fence_ipmilan",
+    { "ipaddr=ip", "port=ipport", "login=username", "password=password", "priv=privlvl", "auth=auth" } },
   { "external/sbd", "fence_sbd", { "sbd_device=devices" } },
   { "external/riloe", "fence_ilo", { "ilo_hostname=ip", "ilo_user=username", "ilo_password=password" } },
-  { "external/ibmrsa external/ibmrsa-telnet", "fence_rsa", { "ipaddr=ip", "ip_address=ip", "userid=username", "username=username", "passwd=password", "password=password" } },
+  { "external/ibmrsa external/ibmrsa-telnet",
+    "fence_rsa",
+    { "ipaddr=ip", "ip_address=ip", "userid=username", "username=username", "passwd=password", "password=password" } },
   { "apcmastersnmp", "fence_apc_snmp", { "ipaddr=ip", "port=ipport", "community=community" } },
   { "external/rackpdu", "fence_apc_snmp", { "pduip=ip", "community=community" } },
   { "apcmaster", "fence_apc", { "ipaddr=ip", "login=username", "password=password" } },
@@ -50,7 +54,8 @@ free_device (gpointer data)
 static void
 add_targets (PcmkConversion *self, Device *device, xmlNode *pair, gboolean is_map)
 {
-  g_auto(GStrv) entries = g_regex_split_simple (is_map ? "(?<!\\\\)[; \\t]+" : "[,; \\t]+", pcmk_pair_get_value (pair), 0, 0);
+  g_auto(GStrv) entries =
+            g_regex_split_simple (is_map ? "(?<!\\\\)[; \\t]+" : "[,; \\t]+", pcmk_pair_get_value (pair), 0, 0);
 
   for (guint i = 0; entries[i] != NULL; i++)
     {
@@ -92,26 +97,34 @@ convert_targets (PcmkConversion *self, Device *device, PcmkOptions *parameters, 
   if (is_listed)
     return;
   g_ptr_array_extend (device->targets, self->nodes, NULL, NULL);
-  pcmk_note (self, element, _("The device lists no hosts, so it is used for every node. Check that with “cluster fence test”."));
+  pcmk_note (self, element,
+             _("The device lists no hosts, so it is used for every node. Check that with “cluster fence test”."));
 }
 
 static void
 convert_behavior (PcmkConversion *self, Device *device, PcmkOptions *parameters)
 {
-  const char *action = pcmk_options_get (parameters, "pcmk_reboot_action"), *own_action = pcmk_options_get (parameters, "action");
+  const char *action = pcmk_options_get (parameters, "pcmk_reboot_action"),
+             *own_action = pcmk_options_get (parameters, "action");
   gint64 delay_ms = MAX (pcmk_text_to_milliseconds (pcmk_options_get (parameters, "delay")), 0);
   xmlNode *pair = pcmk_options_find (parameters, "pcmk_delay_base");
 
-  action = action != NULL ? action : own_action != NULL && !pcmk_text_is (own_action, "reboot") ? own_action : self->fence_action;
+  action = action != NULL                                               ? action
+           : own_action != NULL && !pcmk_text_is (own_action, "reboot") ? own_action
+                                                                        : self->fence_action;
   pcmk_section_set (device->section, "Action", pcmk_text_is (action, "off poweroff") ? "off" : "reboot");
   if (pair != NULL && pcmk_text_to_milliseconds (pcmk_pair_get_value (pair)) < 0)
-    pcmk_note (self, pair, _("Random and per-node delays are left out. Two nodes take turns by FenceDelayMs instead."));
-  pcmk_section_set_duration (device->section, "DelayMs", delay_ms + MAX (pcmk_text_to_milliseconds (pcmk_pair_get_value (pair)), 0));
+    pcmk_note (self, pair,
+               _("Random and per-node delays are left out. Two nodes take turns by FenceDelayMs instead."));
+  pcmk_section_set_duration (device->section, "DelayMs",
+                             delay_ms + MAX (pcmk_text_to_milliseconds (pcmk_pair_get_value (pair)), 0));
   if ((pair = pcmk_options_find (parameters, "pcmk_delay_max")) != NULL)
-    pcmk_note (self, pair, _("Random and per-node delays are left out. Two nodes take turns by FenceDelayMs instead."));
+    pcmk_note (self, pair,
+               _("Random and per-node delays are left out. Two nodes take turns by FenceDelayMs instead."));
   pair = pcmk_options_find (parameters, "pcmk_host_argument");
   if (pair != NULL && !pcmk_text_is (pcmk_pair_get_value (pair), "port plug none"))
-    pcmk_note (self, pair, _("The agent gets the node as “plug” and “nodename”. Check that with “cluster fence test”."));
+    pcmk_note (self, pair,
+               _("The agent gets the node as “plug” and “nodename”. Check that with “cluster fence test”."));
 }
 
 static void
@@ -121,10 +134,12 @@ copy_parameters (PcmkConversion *self, Device *device, PcmkOptions *parameters)
     {
       const char *name = pcmk_pair_get_name (parameters->pairs->pdata[i]);
 
-      if (g_str_has_prefix (name, "pcmk_") || pcmk_text_is (name, "action delay priority provides stonith-timeout nodename"))
+      if (g_str_has_prefix (name, "pcmk_")
+          || pcmk_text_is (name, "action delay priority provides stonith-timeout nodename"))
         continue;
       if (pcmk_fence_agent_lacks (self, pcmk_section_get (device->section, "Agent"), name))
-        pcmk_note (self, pcmk_options_find (parameters, name), _("The fence agent has no parameter “%s”, so it is left out."), name);
+        pcmk_note (self, pcmk_options_find (parameters, name),
+                   _("The fence agent has no parameter “%s”, so it is left out."), name);
       else
         pcmk_primitive_copy_parameter (self, pcmk_options_find (parameters, name), device->section, "private", name);
     }
@@ -145,7 +160,8 @@ translate_parameters (PcmkConversion *self, Device *device, PcmkOptions *paramet
     pcmk_section_set_entry (device->section, "private", "lanplus", "1");
   if (pcmk_section_get (device->section, "private.devices") != NULL)
     {
-      g_autofree char *disks = g_strdelimit (g_strdup (pcmk_section_get (device->section, "private.devices")), ";", ',');
+      g_autofree char *disks =
+        g_strdelimit (g_strdup (pcmk_section_get (device->section, "private.devices")), ";", ',');
 
       pcmk_section_set (device->section, "private.devices", disks);
     }
@@ -168,17 +184,22 @@ convert_device (PcmkConversion *self, xmlNode *element)
   if (pcmk_text_is (agent, "fence_watchdog"))
     pcmk_note (self, element, _("The cluster uses the watchdog by itself. Disable sbd, which keeps the device busy."));
   else if (pcmk_text_is (agent, "meatware"))
-    pcmk_note (self, element, _("Manual fencing needs no device. Confirm that a node is off with “cluster node confirm-down”."));
+    pcmk_note (self, element,
+               _("Manual fencing needs no device. Confirm that a node is off with “cluster node confirm-down”."));
   else if (pcmk_text_is (agent, FABRIC_AGENTS) || pcmk_text_is (pcmk_options_get (meta, "provides"), "unfencing"))
-    (self->has_fencing ? pcmk_loss : pcmk_note) (self, element, _("Fabric fencing is not supported. Use a fence device that cuts the power, or a watchdog."));
+    (self->has_fencing ? pcmk_loss : pcmk_note) (
+      self, element, _("Fabric fencing is not supported. Use a fence device that cuts the power, or a watchdog."));
   else if (successor == G_N_ELEMENTS (successors) && (agent == NULL || !g_str_has_prefix (agent, "fence_")))
-    (self->has_fencing ? pcmk_loss : pcmk_note) (self, element, _("This Linux-HA plug-in has no known successor, and is left out. Choose an agent from “cluster fence agents”."));
+    (self->has_fencing ? pcmk_loss : pcmk_note) (
+      self, element,
+      _("This Linux-HA plug-in has no known successor, and is left out. Choose an agent from “cluster fence agents”."));
   else
     {
       device = g_new0 (Device, 1);
       device->section = pcmk_conversion_add_section (self, "fence", pcmk_xml_get_id (element));
       device->targets = g_ptr_array_new ();
-      pcmk_section_set (device->section, "Agent", successor < G_N_ELEMENTS (successors) ? successors[successor].agent : agent);
+      pcmk_section_set (device->section, "Agent",
+                        successor < G_N_ELEMENTS (successors) ? successors[successor].agent : agent);
       convert_behavior (self, device, parameters);
       convert_targets (self, device, parameters, element, successor < G_N_ELEMENTS (successors));
       if (successor == G_N_ELEMENTS (successors))
@@ -186,12 +207,15 @@ convert_device (PcmkConversion *self, xmlNode *element)
       else
         {
           translate_parameters (self, device, parameters, successor);
-          pcmk_note (self, element, _("The Linux-HA plug-in is replaced by %s. Check its parameters with “cluster fence test”."), successors[successor].agent);
+          pcmk_note (self, element,
+                     _("The Linux-HA plug-in is replaced by %s. Check its parameters with “cluster fence test”."),
+                        successors[successor].agent);
         }
       if (pcmk_text_is (pcmk_options_get (meta, "target-role"), "Stopped"))
         {
           g_ptr_array_set_size (device->targets, 0);
-          pcmk_note (self, element, _("The device is disabled, so no node uses it. Assign it with “cluster node fence-levels”."));
+          pcmk_note (self, element,
+                     _("The device is disabled, so no node uses it. Assign it with “cluster node fence-levels”."));
         }
       return device;
     }
@@ -202,13 +226,16 @@ convert_device (PcmkConversion *self, xmlNode *element)
 static gboolean
 is_target (xmlNode *level, PcmkSection *node)
 {
-  const char *name = pcmk_xml_get (level, "target"), *pattern = pcmk_xml_get (level, "target-pattern"), *attribute = pcmk_xml_get (level, "target-attribute");
+  const char *name = pcmk_xml_get (level, "target"), *pattern = pcmk_xml_get (level, "target-pattern"),
+             *attribute = pcmk_xml_get (level, "target-attribute");
   g_autofree char *key = attribute != NULL ? g_strconcat ("Attributes.", attribute, NULL) : NULL;
   g_autoptr(GRegex) regex = pattern != NULL ? g_regex_new (pattern, 0, 0, NULL) : NULL;
 
   if (key != NULL)
-    return pcmk_section_get (node, key) != NULL && g_strcmp0 (pcmk_section_get (node, key), pcmk_xml_get (level, "target-value")) == 0;
-  return regex != NULL ? g_regex_match (regex, node->name, 0, NULL) : name != NULL && g_ascii_strcasecmp (name, node->name) == 0;
+    return pcmk_section_get (node, key) != NULL
+           && g_strcmp0 (pcmk_section_get (node, key), pcmk_xml_get (level, "target-value")) == 0;
+  return regex != NULL ? g_regex_match (regex, node->name, 0, NULL)
+                       : name != NULL && g_ascii_strcasecmp (name, node->name) == 0;
 }
 
 /* All devices of a level must succeed, so a level without one of them would prove less. */
@@ -226,7 +253,10 @@ append_level (PcmkConversion *self, GString *levels, xmlNode *level, GHashTable 
 
       if (device == NULL)
         {
-          (self->has_fencing ? pcmk_loss : pcmk_note) (self, level, _("The level is left out, because its device “%s” is. Set the levels with “cluster node fence-levels”."), names[i]);
+          (self->has_fencing ? pcmk_loss : pcmk_note) (
+            self, level,
+            _("The level is left out, because its device “%s” is. Set the levels with “cluster node fence-levels”."),
+               names[i]);
           return;
         }
     }
@@ -238,7 +268,8 @@ append_level (PcmkConversion *self, GString *levels, xmlNode *level, GHashTable 
 static int
 compare_levels (gconstpointer one, gconstpointer other)
 {
-  return pcmk_text_to_score (pcmk_xml_get (*(xmlNode **) one, "index"), 0) - pcmk_text_to_score (pcmk_xml_get (*(xmlNode **) other, "index"), 0);
+  return pcmk_text_to_score (pcmk_xml_get (*(xmlNode **) one, "index"), 0)
+         - pcmk_text_to_score (pcmk_xml_get (*(xmlNode **) other, "index"), 0);
 }
 
 /* Without a topology, Pacemaker tries every device that can fence the node. */
@@ -258,7 +289,8 @@ convert_levels (PcmkConversion *self, PcmkSection *node, GHashTable *devices)
     append_level (self, levels, topology->pdata[i], devices);
   for (guint i = 0; topology->len == 0 && i < self->devices->len; i++)
     {
-      Device *device = g_hash_table_lookup (devices, pcmk_xml_get_id (((PcmkResource *) self->devices->pdata[i])->element));
+      Device *device =
+        g_hash_table_lookup (devices, pcmk_xml_get_id (((PcmkResource *) self->devices->pdata[i])->element));
 
       if (device != NULL && g_ptr_array_find (device->targets, node, NULL))
         g_string_append_printf (levels, "%s%s", levels->len > 0 ? "; " : "", device->section->name);

@@ -26,7 +26,14 @@ add_ends (PcmkConversion *self, GArray *ends, xmlNode *constraint, const char *i
 
 /* Links the ends in [first_from, first_to) of @firsts to those in [then_from, then_to) of @thens. */
 static void
-link_ranges (GArray *links, PcmkLink link, GArray *firsts, guint first_from, guint first_to, GArray *thens, guint then_from, guint then_to)
+link_ranges (GArray *links,
+             PcmkLink link,
+             GArray *firsts,
+             guint first_from,
+             guint first_to,
+             GArray *thens,
+             guint then_from,
+             guint then_to)
 {
   for (guint i = first_from; i < MIN (first_to, firsts->len); i++)
     for (guint j = then_from; j < MIN (then_to, thens->len) && links->len <= MAX_LINKS; j++)
@@ -47,7 +54,8 @@ is_sequential (xmlNode *set)
 static void
 add_sets (PcmkConversion *self, GArray *links, xmlNode *constraint)
 {
-  gboolean is_order = pcmk_xml_is (constraint, "rsc_order"), is_apart = !is_order && pcmk_text_to_score (pcmk_xml_get (constraint, "score"), 0) < 0;
+  gboolean is_order = pcmk_xml_is (constraint, "rsc_order"),
+           is_apart = !is_order && pcmk_text_to_score (pcmk_xml_get (constraint, "score"), 0) < 0;
   g_autoptr(GArray) previous = NULL;
   xmlNode *previous_set = NULL;
 
@@ -59,17 +67,24 @@ add_sets (PcmkConversion *self, GArray *links, xmlNode *constraint)
 
     PCMK_FOREACH (member, set, "resource_ref")
     {
-      add_ends (self, ends, constraint, pcmk_xml_get (member, "id"), pcmk_xml_get (set, "action"), pcmk_xml_get (set, "role"));
+      add_ends (self, ends, constraint, pcmk_xml_get (member, "id"), pcmk_xml_get (set, "action"),
+                pcmk_xml_get (set, "role"));
     }
     for (guint i = 1; is_sequential (set) && i < ends->len; i++)
       link_ranges (links, link, ends, is_apart ? 0 : i - 1, i, ends, i, i + 1);
     if (previous != NULL && is_order)
       {
-        link.is_one_of_several = previous->len > 1 && !pcmk_text_to_boolean (pcmk_xml_get (previous_set, "require-all"), pcmk_text_to_boolean (pcmk_xml_get (constraint, "require-all"), TRUE));
-        link_ranges (links, link, previous, is_sequential (previous_set) && !link.is_one_of_several ? previous->len - 1 : 0, G_MAXUINT, ends, 0, is_sequential (set) ? 1 : G_MAXUINT);
+        link.is_one_of_several =
+          previous->len > 1
+          && !pcmk_text_to_boolean (pcmk_xml_get (previous_set, "require-all"),
+                                    pcmk_text_to_boolean (pcmk_xml_get (constraint, "require-all"), TRUE));
+        link_ranges (links, link, previous,
+                     is_sequential (previous_set) && !link.is_one_of_several ? previous->len - 1 : 0, G_MAXUINT, ends,
+                     0, is_sequential (set) ? 1 : G_MAXUINT);
       }
     else if (previous != NULL)
-      link_ranges (links, link, ends, is_sequential (set) && !is_apart ? ends->len - 1 : 0, G_MAXUINT, previous, 0, is_sequential (previous_set) && !is_apart ? 1 : G_MAXUINT);
+      link_ranges (links, link, ends, is_sequential (set) && !is_apart ? ends->len - 1 : 0, G_MAXUINT, previous, 0,
+                   is_sequential (previous_set) && !is_apart ? 1 : G_MAXUINT);
     g_clear_pointer (&previous, g_array_unref);
     previous = g_steal_pointer (&ends);
     previous_set = set;
@@ -79,12 +94,16 @@ add_sets (PcmkConversion *self, GArray *links, xmlNode *constraint)
 static void
 add_pair (PcmkConversion *self, GArray *links, xmlNode *constraint)
 {
-  g_autoptr(GArray) firsts = g_array_new (FALSE, FALSE, sizeof (PcmkEnd)), thens = g_array_new (FALSE, FALSE, sizeof (PcmkEnd));
-  const char *first_action = pcmk_xml_get (constraint, "first-action"), *then_action = pcmk_xml_get (constraint, "then-action");
+  g_autoptr(GArray) firsts = g_array_new (FALSE, FALSE, sizeof (PcmkEnd)),
+                     thens = g_array_new (FALSE, FALSE, sizeof (PcmkEnd));
+  const char *first_action = pcmk_xml_get (constraint, "first-action"),
+             *then_action = pcmk_xml_get (constraint, "then-action");
   gboolean is_order = pcmk_xml_is (constraint, "rsc_order");
 
-  add_ends (self, firsts, constraint, pcmk_xml_get (constraint, is_order ? "first" : "with-rsc"), first_action, pcmk_xml_get (constraint, "with-rsc-role"));
-  add_ends (self, thens, constraint, pcmk_xml_get (constraint, is_order ? "then" : "rsc"), then_action != NULL ? then_action : first_action, pcmk_xml_get (constraint, "rsc-role"));
+  add_ends (self, firsts, constraint, pcmk_xml_get (constraint, is_order ? "first" : "with-rsc"), first_action,
+            pcmk_xml_get (constraint, "with-rsc-role"));
+  add_ends (self, thens, constraint, pcmk_xml_get (constraint, is_order ? "then" : "rsc"),
+            then_action != NULL ? then_action : first_action, pcmk_xml_get (constraint, "rsc-role"));
   link_ranges (links, (PcmkLink){ constraint }, firsts, 0, G_MAXUINT, thens, 0, G_MAXUINT);
 }
 
@@ -117,6 +136,7 @@ pcmk_links_list (PcmkConversion *self, const char *constraint_name, GError **err
   }
   if (links->len <= MAX_LINKS)
     return g_steal_pointer (&links);
-  g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("its constraints relate more than %d pairs of resources"), MAX_LINKS);
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
+               _("its constraints relate more than %d pairs of resources"), MAX_LINKS);
   return NULL;
 }

@@ -47,7 +47,9 @@ get_node_score (PcmkPlacement *placement, const char *node)
 static void
 add_node_score (PcmkPlacement *placement, const char *node, int score)
 {
-  g_hash_table_insert (placement->node_scores, (gpointer) node, GINT_TO_POINTER (CLAMP (get_node_score (placement, node) + score, 1 - PCMK_INFINITY, PCMK_INFINITY)));
+  g_hash_table_insert (
+    placement->node_scores, (gpointer) node,
+    GINT_TO_POINTER (CLAMP (get_node_score (placement, node) + score, 1 - PCMK_INFINITY, PCMK_INFINITY)));
 }
 
 static void
@@ -83,16 +85,21 @@ static void
 convert_rule (PcmkConversion *self, xmlNode *constraint, xmlNode *rule, PcmkPlacement *placement)
 {
   const char *attribute = pcmk_xml_get (rule, "score-attribute"), *node = pcmk_rules_get_only_node (rule);
-  g_autofree char *condition = pcmk_rules_format_condition (self, rule), *word = attribute != NULL ? pcmk_rules_quote (attribute) : NULL;
+  g_autofree char *condition = pcmk_rules_format_condition (self, rule),
+                  *word = attribute != NULL ? pcmk_rules_quote (attribute) : NULL;
   g_autofree char *whenever_defined = word != NULL ? g_strconcat ("defined ", word, NULL) : NULL;
   int score = pcmk_text_to_score (pcmk_xml_get (rule, "score"), 0);
 
   if (condition == NULL || (attribute != NULL && (word == NULL || strchr (word, '%') != NULL)))
-    pcmk_loss (self, constraint, _("The rule is left out, because it tests a date, a version or a value other than a node attribute. Set an attribute from a timer, and test that."));
+    pcmk_loss (
+      self, constraint,
+      _("The rule is left out, because it tests a date, a version or a value other than a node attribute. Set an attribute from a timer, and test that."));
   else if (attribute != NULL)
     {
       if (!g_str_equal (condition, whenever_defined))
-        pcmk_loss (self, constraint, _("The highest value of the attribute is preferred whether or not the rule's condition holds. Check the placement rules."));
+        pcmk_loss (
+          self, constraint,
+          _("The highest value of the attribute is preferred whether or not the rule's condition holds. Check the placement rules."));
       add_rule (placement, g_strconcat ("prefer highest ", word, NULL));
       g_ptr_array_add (placement->allowed, g_steal_pointer (&condition));
       placement->highest_weight = MAX (placement->highest_weight, 1000);
@@ -111,18 +118,22 @@ convert_for_resource (PcmkConversion *self, xmlNode *constraint, PcmkResource *r
   if (resource->is_fence_device)
     pcmk_note (self, constraint, _("Fence devices are not placed or started, so this constraint is left out."));
   else if (resource->group == NULL)
-    pcmk_loss (self, constraint, _("The constraint is left out, because its resource “%s” is."), pcmk_xml_get_id (resource->element));
+    pcmk_loss (self, constraint,
+               _("The constraint is left out, because its resource “%s” is."), pcmk_xml_get_id (resource->element));
   else if (pcmk_xml_get (constraint, "node") != NULL)
     {
       if ((placement = get_placement (self, constraint, resource->group, role)) != NULL)
-        add_node (self, constraint, placement, pcmk_xml_get (constraint, "node"), pcmk_text_to_score (pcmk_xml_get (constraint, "score"), 0));
+        add_node (self, constraint, placement, pcmk_xml_get (constraint, "node"),
+                  pcmk_text_to_score (pcmk_xml_get (constraint, "score"), 0));
     }
   else
     PCMK_FOREACH (reference, constraint, "rule")
     {
       xmlNode *rule = pcmk_cib_follow (self->cib, reference);
 
-      if ((placement = get_placement (self, constraint, resource->group, pcmk_xml_get (rule, "role") != NULL ? pcmk_xml_get (rule, "role") : role)) != NULL)
+      if ((placement = get_placement (self, constraint, resource->group,
+                                      pcmk_xml_get (rule, "role") != NULL ? pcmk_xml_get (rule, "role") : role))
+          != NULL)
         convert_rule (self, constraint, rule, placement);
     }
 }
@@ -143,12 +154,14 @@ convert_for_pattern (PcmkConversion *self, xmlNode *constraint, const char *patt
 {
   g_autoptr(GRegex) regex = g_regex_new (pattern + (*pattern == '!'), 0, 0, NULL);
 
-  pcmk_note (self, constraint, _("The pattern is applied to the present resources only. Add the rule to groups that you create later."));
+  pcmk_note (self, constraint,
+             _("The pattern is applied to the present resources only. Add the rule to groups that you create later."));
   for (guint i = 0; regex != NULL && i < self->resources->len; i++)
     {
       PcmkResource *resource = self->resources->pdata[i];
 
-      if (pcmk_xml_is (resource->element->parent, "resources") && g_regex_match (regex, pcmk_xml_get_id (resource->element), 0, NULL) != (*pattern == '!'))
+      if (pcmk_xml_is (resource->element->parent, "resources")
+          && g_regex_match (regex, pcmk_xml_get_id (resource->element), 0, NULL) != (*pattern == '!'))
         convert_for_resource (self, constraint, resource, pcmk_xml_get (constraint, "role"));
     }
 }
@@ -158,9 +171,12 @@ convert_constraint (PcmkConversion *self, xmlNode *constraint)
 {
   pcmk_xml_mark_tree (constraint);
   if (pcmk_xml_first (constraint, "lifetime") != NULL)
-    pcmk_loss (self, pcmk_xml_first (constraint, "lifetime"), _("The constraint “%s” no longer expires. Remove the rule when it should end."), pcmk_xml_get_id (constraint));
+    pcmk_loss (self, pcmk_xml_first (constraint, "lifetime"),
+               _("The constraint “%s” no longer expires. Remove the rule when it should end."),
+                  pcmk_xml_get_id (constraint));
   if (g_str_has_prefix (pcmk_xml_get_id (constraint), "cli-"))
-    pcmk_note (self, constraint, _("A manual move or ban left this constraint behind. Remove its rule if it was not meant to stay."));
+    pcmk_note (self, constraint,
+               _("A manual move or ban left this constraint behind. Remove its rule if it was not meant to stay."));
   if (pcmk_xml_get (constraint, "rsc-pattern") != NULL)
     convert_for_pattern (self, constraint, pcmk_xml_get (constraint, "rsc-pattern"));
   else if (pcmk_xml_first (constraint, "resource_set") == NULL)
@@ -191,12 +207,15 @@ pass_to_primaries (PcmkConversion *self, PcmkGroup *source, PcmkGroup *group)
       if ((dependency->needs & PCMK_NEEDS_PRIMARY) == 0)
         continue;
       for (guint j = 0; j < self->nodes->len; j++)
-        add_node_score (primary, ((PcmkSection *) self->nodes->pdata[j])->name, get_node_score (&source->placement, ((PcmkSection *) self->nodes->pdata[j])->name));
+        add_node_score (primary, ((PcmkSection *) self->nodes->pdata[j])->name,
+                        get_node_score (&source->placement, ((PcmkSection *) self->nodes->pdata[j])->name));
       for (guint j = 0; j < source->placement.rules->len; j++)
         {
           const char *rule = source->placement.rules->pdata[j];
 
-          add_rule (primary, g_str_has_prefix (rule, "forbid ") ? g_strdup_printf ("avoid %s weight %d", rule + strlen ("forbid "), PCMK_INFINITY) : g_strdup (rule));
+          add_rule (primary, g_str_has_prefix (rule, "forbid ")
+                               ? g_strdup_printf ("avoid %s weight %d", rule + strlen ("forbid "), PCMK_INFINITY)
+                               : g_strdup (rule));
         }
     }
 }
@@ -207,7 +226,8 @@ compare_nodes (gconstpointer one, gconstpointer other, gpointer placement)
   return get_node_score (placement, *(char **) other) - get_node_score (placement, *(char **) one);
 }
 
-/* Preferences for nodes alone are preferred owners. Beside other preferences they are rules, so that the weights add up. */
+/* Preferences for nodes alone are preferred owners. Beside other preferences they are rules, so that the weights add
+ * up. */
 static void
 write_node_scores (PcmkConversion *self, PcmkGroup *group, PcmkPlacement *placement)
 {
@@ -230,7 +250,8 @@ write_node_scores (PcmkConversion *self, PcmkGroup *group, PcmkPlacement *placem
   g_ptr_array_sort_with_data (owners, compare_nodes, placement);
   pcmk_section_set_list (group->section, "PreferredOwners", owners);
   if (owners->len > 0)
-    placement->highest_weight = get_node_score (placement, owners->pdata[0]) - (owners->len > 1 ? get_node_score (placement, owners->pdata[1]) : 0);
+    placement->highest_weight = get_node_score (placement, owners->pdata[0])
+                                - (owners->len > 1 ? get_node_score (placement, owners->pdata[1]) : 0);
 }
 
 static void

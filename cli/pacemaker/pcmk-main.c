@@ -9,7 +9,8 @@
 
 #include "pcmk-convert.h"
 
-/* Reads a CIB from standard input, and writes a serialized PCMK_RESULT_TYPE. If that fails, standard error has the reason. */
+/* Reads a CIB from standard input, and writes a serialized PCMK_RESULT_TYPE. If that fails, standard error has the
+ * reason. */
 int
 main (int argc, char **argv)
 {
@@ -26,12 +27,16 @@ main (int argc, char **argv)
   if (g_output_stream_splice (memory, input, G_OUTPUT_STREAM_SPLICE_CLOSE_TARGET, NULL, &error) >= 0)
     {
       cib = g_memory_output_stream_steal_as_bytes (G_MEMORY_OUTPUT_STREAM (memory));
-      result = pcmk_convert (cib, PCMK_CONVERT_ASK_AGENTS | (argc > 1 && g_str_equal (argv[1], "--native") ? PCMK_CONVERT_NATIVE : 0), &error);
+      result = pcmk_convert (
+        cib, PCMK_CONVERT_ASK_AGENTS | (argc > 1 && g_str_equal (argv[1], "--native") ? PCMK_CONVERT_NATIVE : 0),
+        &error);
     }
   if (result == NULL)
     {
       fputs (error->message, stderr);
       return EXIT_FAILURE;
     }
-  return fwrite (g_variant_get_data (result), g_variant_get_size (result), 1, stdout) == 1 && fflush (stdout) == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+  return fwrite (g_variant_get_data (result), g_variant_get_size (result), 1, stdout) == 1 && fflush (stdout) == 0
+           ? EXIT_SUCCESS
+           : EXIT_FAILURE;
 }

@@ -13,8 +13,8 @@ typedef struct
   PcmkResource *resource;
   xmlNode *agent;
   gboolean is_agent;
-  GHashTable *seen;  /* "name interval role", so that the primitive overrides its template */
-  xmlNode *monitor;  /* the most frequent one */
+  GHashTable *seen; /* "name interval role", so that the primitive overrides its template */
+  xmlNode *monitor; /* the most frequent one */
   gint64 interval_ms;
   gint64 monitor_timeout_ms;
   gint64 longest_ms; /* of the actions that change the state */
@@ -56,17 +56,22 @@ convert_on_fail (Operations *self, xmlNode *op, PcmkOptions *options)
   else if (g_str_equal (options->action, "monitor") && pcmk_text_is (response, "ignore") && self->is_agent)
     {
       self->ignores_failures = TRUE;
-      pcmk_note (self->conversion, source, _("Failures are ignored by not monitoring the resource, so they are no longer recorded either."));
+      pcmk_note (self->conversion, source,
+                 _("Failures are ignored by not monitoring the resource, so they are no longer recorded either."));
     }
   else if (g_str_equal (options->action, "monitor") && pcmk_text_is (response, "stop block"))
     {
       pcmk_section_set (section, "RestartAction", "none");
-      pcmk_note (self->conversion, source, _("After any failure, the resource is stopped and stays failed until you bring it online."));
+      pcmk_note (self->conversion, source,
+                 _("After any failure, the resource is stopped and stays failed until you bring it online."));
     }
   else if (pcmk_text_is (options->action, "promote") && pcmk_text_is (response, "stop block demote"))
-    pcmk_note (self->conversion, source, _("After a failed promotion, the instance is demoted, and the best instance is tried again later."));
+    pcmk_note (self->conversion, source,
+               _("After a failed promotion, the instance is demoted, and the best instance is tried again later."));
   else
-    pcmk_loss (self->conversion, source, _("This response to a failure is not supported. The resource is restarted, and then fails over. Check RestartAction and OnStopFailure."));
+    pcmk_loss (
+      self->conversion, source,
+      _("This response to a failure is not supported. The resource is restarted, and then fails over. Check RestartAction and OnStopFailure."));
 }
 
 static void
@@ -80,7 +85,8 @@ convert_monitor (Operations *self, xmlNode *op, PcmkOptions *options, gint64 tim
     return;
   if (pcmk_text_is (pcmk_xml_get (op, "role"), "Stopped"))
     {
-      pcmk_note (self->conversion, op, _("A stopped resource is probed when a node joins and before a start, not at intervals."));
+      pcmk_note (self->conversion, op,
+                 _("A stopped resource is probed when a node joins and before a start, not at intervals."));
       return;
     }
   pcmk_options_add (parameters, op, "instance_attributes");
@@ -88,8 +94,10 @@ convert_monitor (Operations *self, xmlNode *op, PcmkOptions *options, gint64 tim
   if (depth > pcmk_text_to_score (pcmk_section_get (self->resource->section, "MonitorDepth"), 0) && self->is_agent)
     pcmk_section_set_number (self->resource->section, "MonitorDepth", depth);
   if (self->monitor != NULL && g_strcmp0 (pcmk_xml_get (op, "role"), pcmk_xml_get (self->monitor, "role")) == 0)
-    pcmk_note (self->conversion, op, _("The monitors of a resource are combined: the deepest check runs at the shortest interval."));
-  if (pcmk_text_is (pcmk_xml_get (op, "role"), "Promoted Master") && self->resource->group->is_promotable && self->is_agent)
+    pcmk_note (self->conversion, op,
+               _("The monitors of a resource are combined: the deepest check runs at the shortest interval."));
+  if (pcmk_text_is (pcmk_xml_get (op, "role"), "Promoted Master") && self->resource->group->is_promotable
+      && self->is_agent)
     pcmk_section_set_duration (self->resource->section, "PrimaryMonitorIntervalMs", options->interval_ms);
   else if (self->monitor == NULL || options->interval_ms < self->interval_ms)
     {
@@ -107,13 +115,19 @@ convert_action (Operations *self, xmlNode *op, const char *action)
   gint64 timeout_ms = MIN (pcmk_text_to_milliseconds (timeout), MAX_TIMEOUT_MS);
 
   pcmk_xml_mark (op);
-  if (!g_hash_table_add (self->seen, g_strdup_printf ("%s %" G_GINT64_FORMAT " %s", action, options->interval_ms, role != NULL ? role : ""))
+  if (!g_hash_table_add (self->seen, g_strdup_printf ("%s %" G_GINT64_FORMAT " %s", action, options->interval_ms,
+                                                      role != NULL ? role : ""))
       || !pcmk_text_to_boolean (get_setting (options, op, "enabled"), TRUE))
     return;
-  if (op != NULL && ((timeout != NULL && timeout_ms < 0) || (pcmk_xml_get (op, "interval") != NULL && pcmk_text_to_milliseconds (pcmk_xml_get (op, "interval")) < 0)))
-    pcmk_note (self->conversion, op, _("A duration could not be read, so the default applies. Check the resource's timeouts."));
+  if (op != NULL
+      && ((timeout != NULL && timeout_ms < 0)
+          || (pcmk_xml_get (op, "interval") != NULL && pcmk_text_to_milliseconds (pcmk_xml_get (op, "interval")) < 0)))
+    pcmk_note (self->conversion, op,
+               _("A duration could not be read, so the default applies. Check the resource's timeouts."));
   if (pcmk_text_to_milliseconds (pcmk_xml_get (op, "start-delay")) > 0 || pcmk_xml_get (op, "interval-origin") != NULL)
-    pcmk_note (self->conversion, op, _("The operation is not delayed. Make sure that the agent's start returns only when the service is ready."));
+    pcmk_note (
+      self->conversion, op,
+      _("The operation is not delayed. Make sure that the agent's start returns only when the service is ready."));
   if (g_str_equal (action, "monitor"))
     convert_monitor (self, op, options, timeout_ms);
   else if (pcmk_text_is (action, "start stop promote demote notify"))
@@ -148,7 +162,8 @@ pcmk_operations_convert (PcmkConversion *conversion, PcmkResource *resource, xml
 {
   g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   PcmkSection *section = resource->section;
-  Operations self = { conversion, resource, agent, g_str_equal (pcmk_section_get (section, "Type"), "ocf-agent"), seen };
+  Operations self = { conversion, resource, agent, g_str_equal (pcmk_section_get (section, "Type"), "ocf-agent"),
+                      seen };
 
   convert_list (&self, resource->element);
   if (agent != resource->element)
@@ -169,5 +184,6 @@ pcmk_operations_convert (PcmkConversion *conversion, PcmkResource *resource, xml
   else if (self.monitor != NULL)
     pcmk_section_set_duration (section, "IsAlivePollIntervalMs", self.interval_ms);
   else
-    pcmk_note (conversion, resource->element, _("The resource had no monitor. It is monitored now, and restarted if it fails."));
+    pcmk_note (conversion, resource->element,
+               _("The resource had no monitor. It is monitored now, and restarted if it fails."));
 }

@@ -29,10 +29,12 @@ evaluate (PcmkOptions *self, xmlNode *condition)
 
   if (pcmk_xml_is (condition, "rsc_expression"))
     return self->agent != NULL && agrees (condition, "class", pcmk_xml_get (self->agent, "class"))
-           && agrees (condition, "provider", pcmk_xml_get (self->agent, "provider")) && agrees (condition, "type", pcmk_xml_get (self->agent, "type"));
+           && agrees (condition, "provider", pcmk_xml_get (self->agent, "provider"))
+           && agrees (condition, "type", pcmk_xml_get (self->agent, "type"));
   if (pcmk_xml_is (condition, "op_expression"))
     return self->action != NULL && agrees (condition, "name", self->action)
-           && (pcmk_xml_get (condition, "interval") == NULL || pcmk_text_to_milliseconds (pcmk_xml_get (condition, "interval")) == self->interval_ms);
+           && (pcmk_xml_get (condition, "interval") == NULL
+               || pcmk_text_to_milliseconds (pcmk_xml_get (condition, "interval")) == self->interval_ms);
   if (!pcmk_xml_is (condition, "rule") || pcmk_xml_get (condition, "id-ref") != NULL)
     return MATCH_VARIES;
   PCMK_FOREACH (child, condition, NULL)
@@ -61,7 +63,9 @@ add_set (PcmkOptions *self, xmlNode *set)
   if (match == MATCH_VARIES)
     {
       pcmk_xml_mark_tree (set);
-      pcmk_loss (self->conversion, set, _("Settings that depend on the node or the date are left out. Use the same value everywhere, or a separate resource for each node."));
+      pcmk_loss (
+        self->conversion, set,
+        _("Settings that depend on the node or the date are left out. Use the same value everywhere, or a separate resource for each node."));
     }
   if (match == MATCH_YES)
     PCMK_FOREACH (child, wrapper != NULL ? wrapper : set, "nvpair")
@@ -72,14 +76,17 @@ add_set (PcmkOptions *self, xmlNode *set)
         pcmk_xml_mark (pair);
       else if (pcmk_xml_get (pair, "value") != NULL && *pcmk_pair_get_name (pair) != '\0')
         /* A reference may give the value another name, so the reference itself is kept. */
-        g_ptr_array_add (self->pairs, pair == child || pcmk_xml_get (child, "name") == NULL ? pair : (child->psvi = pair, child));
+        g_ptr_array_add (self->pairs,
+                         pair == child || pcmk_xml_get (child, "name") == NULL ? pair : (child->psvi = pair, child));
     }
 }
 
 static int
 get_rank (xmlNode *set)
 {
-  return g_str_equal (pcmk_xml_get_id (set), "cib-bootstrap-options") ? PCMK_INFINITY + 1 : pcmk_text_to_score (pcmk_xml_get (set, "score"), 0);
+  return g_str_equal (pcmk_xml_get_id (set), "cib-bootstrap-options")
+           ? PCMK_INFINITY + 1
+           : pcmk_text_to_score (pcmk_xml_get (set, "score"), 0);
 }
 
 static int

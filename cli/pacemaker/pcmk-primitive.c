@@ -40,7 +40,8 @@ pcmk_primitive_get_options (PcmkConversion *self, xmlNode *element, const char *
 static gboolean
 is_agent (xmlNode *agent, const char *provider, const char *types)
 {
-  return pcmk_text_is (pcmk_xml_get (agent, "class"), "ocf") && pcmk_text_is (pcmk_xml_get (agent, "provider"), provider)
+  return pcmk_text_is (pcmk_xml_get (agent, "class"), "ocf")
+         && pcmk_text_is (pcmk_xml_get (agent, "provider"), provider)
          && pcmk_text_is (pcmk_xml_get (agent, "type"), types);
 }
 
@@ -60,12 +61,19 @@ pcmk_primitive_is_supported (PcmkConversion *self, xmlNode *primitive)
   xmlNode *agent = pcmk_primitive_get_agent (self, primitive);
   const char *class = pcmk_xml_get (agent, "class");
 
-  if (pcmk_xml_get (agent, "type") == NULL || !pcmk_text_is (class, "ocf lsb systemd service") || (pcmk_text_is (class, "ocf") && pcmk_xml_get (agent, "provider") == NULL))
-    pcmk_loss (self, primitive, _("The resource is left out, because its class is not supported. Use an OCF agent, an LSB script or a systemd unit."));
+  if (pcmk_xml_get (agent, "type") == NULL || !pcmk_text_is (class, "ocf lsb systemd service")
+      || (pcmk_text_is (class, "ocf") && pcmk_xml_get (agent, "provider") == NULL))
+    pcmk_loss (
+      self, primitive,
+      _("The resource is left out, because its class is not supported. Use an OCF agent, an LSB script or a systemd unit."));
   else if (is_agent (agent, "pacemaker", "remote"))
-    pcmk_loss (self, primitive, _("Remote and guest nodes are not supported. Make “%s” a full cluster node."), pcmk_xml_get_id (primitive));
+    pcmk_loss (self, primitive,
+               _("Remote and guest nodes are not supported. Make “%s” a full cluster node."),
+                  pcmk_xml_get_id (primitive));
   else if (is_agent (agent, "pacemaker heartbeat", "ClusterMon"))
-    (has_audience (self, primitive) ? pcmk_loss : pcmk_note) (self, primitive, _("The resource monitors Pacemaker, and is left out. Use “cluster alert create” or “cluster metrics”."));
+    (has_audience (self, primitive) ? pcmk_loss : pcmk_note) (
+      self, primitive,
+      _("The resource monitors Pacemaker, and is left out. Use “cluster alert create” or “cluster metrics”."));
   else
     return TRUE;
   pcmk_xml_mark_tree (primitive);
@@ -74,12 +82,18 @@ pcmk_primitive_is_supported (PcmkConversion *self, xmlNode *primitive)
 
 /* Sets the entry @name of the dictionary @property to the value of @pair. */
 void
-pcmk_primitive_copy_parameter (PcmkConversion *self, xmlNode *pair, PcmkSection *section, const char *property, const char *name)
+pcmk_primitive_copy_parameter (PcmkConversion *self,
+                               xmlNode *pair,
+                               PcmkSection *section,
+                               const char *property,
+                               const char *name)
 {
   const char *value = pcmk_pair_get_value (pair);
 
   if (g_str_equal (value, "lrm://") || g_str_equal (value, "(secret)") || g_str_has_prefix (value, "secret:"))
-    pcmk_loss (self, pair, _("The value is a secret that is not in the CIB, or would be read as one. Store it in a file under /etc/cluster/secrets.d, and set secret:NAME."));
+    pcmk_loss (
+      self, pair,
+      _("The value is a secret that is not in the CIB, or would be read as one. Store it in a file under /etc/cluster/secrets.d, and set secret:NAME."));
   else
     pcmk_section_set_entry (section, property, name, value);
 }
@@ -100,7 +114,8 @@ convert_address (PcmkOptions *parameters, GPtrArray *pairs, PcmkSection *section
   const char *interface = pcmk_options_get (parameters, "nic");
 
   if (!has_only (pairs, "ip cidr_netmask nic") || address == NULL || !g_hostname_is_ip_address (address)
-      || (prefix != NULL && !g_ascii_string_to_unsigned (prefix, 10, 1, 128, NULL, NULL)) || (interface != NULL && strchr (interface, ':') != NULL))
+      || (prefix != NULL && !g_ascii_string_to_unsigned (prefix, 10, 1, 128, NULL, NULL))
+      || (interface != NULL && strchr (interface, ':') != NULL))
     return FALSE;
   pcmk_section_set (section, "Type", "ip-address");
   pcmk_section_set (section, "Address", address);
@@ -116,8 +131,9 @@ convert_file_system (PcmkOptions *parameters, GPtrArray *pairs, PcmkSection *sec
   const char *type = pcmk_options_get (parameters, "fstype"), *options = pcmk_options_get (parameters, "options");
   g_autofree char *source = NULL, *mount_point = NULL;
 
-  if (!has_only (pairs, "device directory fstype options") || device == NULL || directory == NULL || !g_path_is_absolute (directory)
-      || pcmk_text_is (type, "gfs2 ocfs2") || (options != NULL && g_regex_match_simple ("(^|,)(rbind|loop|offset|sizelimit)\\b", options, 0, 0)))
+  if (!has_only (pairs, "device directory fstype options") || device == NULL || directory == NULL
+      || !g_path_is_absolute (directory) || pcmk_text_is (type, "gfs2 ocfs2")
+      || (options != NULL && g_regex_match_simple ("(^|,)(rbind|loop|offset|sizelimit)\\b", options, 0, 0)))
     return FALSE;
   if (g_str_has_prefix (device, "-U") || g_str_has_prefix (device, "-L"))
     device = source = g_strconcat (device[1] == 'U' ? "UUID=" : "LABEL=", device + 2 + strspn (device + 2, " "), NULL);
@@ -135,11 +151,14 @@ convert_natively (PcmkConversion *self, PcmkResource *resource, PcmkOptions *par
 {
   gboolean is_address = is_agent (parameters->agent, "heartbeat", "IPaddr2");
 
-  if ((self->flags & PCMK_CONVERT_NATIVE) == 0 || !(is_address || is_agent (parameters->agent, "heartbeat", "Filesystem")))
+  if ((self->flags & PCMK_CONVERT_NATIVE) == 0
+      || !(is_address || is_agent (parameters->agent, "heartbeat", "Filesystem")))
     return FALSE;
-  if (is_address ? !resource->group->is_clone && convert_address (parameters, pairs, resource->section) : convert_file_system (parameters, pairs, resource->section))
+  if (is_address ? !resource->group->is_clone && convert_address (parameters, pairs, resource->section)
+                 : convert_file_system (parameters, pairs, resource->section))
     return TRUE;
-  pcmk_note (self, resource->element, _("The resource keeps its OCF agent, because the built-in type would not do the same."));
+  pcmk_note (self, resource->element,
+             _("The resource keeps its OCF agent, because the built-in type would not do the same."));
   return FALSE;
 }
 
@@ -155,20 +174,25 @@ convert_type (PcmkConversion *self, PcmkResource *resource)
 
   if (pcmk_text_is (class, "systemd service"))
     {
-      name = g_regex_match_simple ("\\.(service|socket|mount|timer|path|target)$", type, 0, 0) ? g_strdup (type) : g_strconcat (type, ".service", NULL);
+      name = g_regex_match_simple ("\\.(service|socket|mount|timer|path|target)$", type, 0, 0)
+               ? g_strdup (type)
+               : g_strconcat (type, ".service", NULL);
       pcmk_section_set (resource->section, "Type", "generic-service");
       pcmk_section_set (resource->section, "ServiceName", name);
       return;
     }
   if (convert_natively (self, resource, parameters, pairs))
     return;
-  name = is_ocf ? g_strjoin (":", "ocf", pcmk_xml_get (parameters->agent, "provider"), type, NULL) : g_strconcat ("lsb:", type, NULL);
+  name = is_ocf ? g_strjoin (":", "ocf", pcmk_xml_get (parameters->agent, "provider"), type, NULL)
+                : g_strconcat ("lsb:", type, NULL);
   pcmk_section_set (resource->section, "Type", "ocf-agent");
   pcmk_section_set (resource->section, "Agent", name);
   for (guint i = 0; i < pairs->len; i++)
-    pcmk_primitive_copy_parameter (self, pairs->pdata[i], resource->section, "Parameters", pcmk_pair_get_name (pairs->pdata[i]));
+    pcmk_primitive_copy_parameter (self, pairs->pdata[i], resource->section, "Parameters",
+                                   pcmk_pair_get_name (pairs->pdata[i]));
   if (is_agent (parameters->agent, "pacemaker", "controld o2cb"))
-    pcmk_note (self, resource->element, _("DLM asks Pacemaker to fence nodes. Configure a fence agent in dlm.conf instead, and test it."));
+    pcmk_note (self, resource->element,
+               _("DLM asks Pacemaker to fence nodes. Configure a fence agent in dlm.conf instead, and test it."));
 }
 
 static void
@@ -180,19 +204,24 @@ convert_recovery (PcmkConversion *self, PcmkResource *resource, PcmkOptions *met
   if (threshold > 0 && threshold < PCMK_INFINITY)
     pcmk_section_set_number (resource->section, "RestartThreshold", threshold - 1);
   else
-    pcmk_note (self, pair != NULL ? pair : pcmk_xml_first (self->cib->configuration, "resources"),
-               _("Without a migration threshold, a resource fails over after three restarts in 15 minutes. To keep it on its node, set RestartAction=restart."));
-  pcmk_section_set_duration (resource->section, "RestartPeriodMs", pcmk_text_to_milliseconds (pcmk_options_get (meta, "failure-timeout")));
+    pcmk_note (
+      self, pair != NULL ? pair : pcmk_xml_first (self->cib->configuration, "resources"),
+      _("Without a migration threshold, a resource fails over after three restarts in 15 minutes. To keep it on its node, set RestartAction=restart."));
+  pcmk_section_set_duration (resource->section, "RestartPeriodMs",
+                             pcmk_text_to_milliseconds (pcmk_options_get (meta, "failure-timeout")));
   pair = pcmk_options_find (meta, "multiple-active");
   if (pcmk_text_is (pcmk_pair_get_value (pair), "block stop_only"))
-    pcmk_loss (self, pair, _("If the resource runs on several nodes, the extra copies are stopped. To leave them alone, set OnStrayCopy=ignore."));
+    pcmk_loss (
+      self, pair,
+      _("If the resource runs on several nodes, the extra copies are stopped. To leave them alone, set OnStrayCopy=ignore."));
 }
 
 static void
 convert_meta (PcmkConversion *self, PcmkResource *resource)
 {
   g_autoptr(PcmkOptions) meta = pcmk_primitive_get_options (self, resource->element, "meta_attributes");
-  xmlNode *pair, *managed = pcmk_options_find (meta, "is-managed"), *maintenance = pcmk_options_find (meta, "maintenance");
+  xmlNode *pair, *managed = pcmk_options_find (meta, "is-managed"),
+                 *maintenance = pcmk_options_find (meta, "maintenance");
   const char *name = resource->section->name;
 
   convert_recovery (self, resource, meta);
@@ -202,22 +231,30 @@ convert_meta (PcmkConversion *self, PcmkResource *resource)
   if (pcmk_text_is (pcmk_pair_get_value (pair), "Stopped") && !resource->group->is_stopped)
     {
       resource->group->has_stopped_member = TRUE;
-      pcmk_note (self, pair, _("The resource is stopped. After you bring its group online, run: cluster resource offline %s"), name);
+      pcmk_note (self, pair,
+                 _("The resource is stopped. After you bring its group online, run: cluster resource offline %s"),
+                    name);
     }
   if (pcmk_text_is (pcmk_pair_get_value (pair), "Unpromoted Slave") && resource->group->is_promotable)
-    pcmk_loss (self, pair, _("The clone gets a primary when it is brought online. To prevent that, add a rule to PrimaryRules."));
-  if (!pcmk_text_to_boolean (pcmk_pair_get_value (managed), TRUE) || pcmk_text_to_boolean (pcmk_pair_get_value (maintenance), FALSE))
-    pcmk_note (self, maintenance != NULL ? maintenance : managed, _("The resource is unmanaged. Before you bring it online, run: cluster maintenance on %s"),
-               resource->group->section->name);
+    pcmk_loss (self, pair,
+               _("The clone gets a primary when it is brought online. To prevent that, add a rule to PrimaryRules."));
+  if (!pcmk_text_to_boolean (pcmk_pair_get_value (managed), TRUE)
+      || pcmk_text_to_boolean (pcmk_pair_get_value (maintenance), FALSE))
+    pcmk_note (self, maintenance != NULL ? maintenance : managed,
+               _("The resource is unmanaged. Before you bring it online, run: cluster maintenance on %s"),
+                  resource->group->section->name);
   pair = pcmk_options_find (meta, "allow-migrate");
   if (pcmk_text_to_boolean (pcmk_pair_get_value (pair), FALSE))
     pcmk_loss (self, pair, _("Live migration is not supported, so a move restarts “%s”. Plan for the outage."), name);
   pair = pcmk_options_find (meta, "remote-node");
   if (pair != NULL)
-    pcmk_loss (self, pair, _("Remote and guest nodes are not supported. Make “%s” a full cluster node."), pcmk_pair_get_value (pair));
+    pcmk_loss (self, pair,
+               _("Remote and guest nodes are not supported. Make “%s” a full cluster node."),
+                  pcmk_pair_get_value (pair));
   pair = pcmk_options_find (meta, "requires");
   if (pcmk_text_is (pcmk_pair_get_value (pair), "unfencing"))
-    pcmk_loss (self, pair, _("Fabric fencing is not supported. Use a fence device that cuts the power, or a watchdog."));
+    pcmk_loss (self, pair,
+               _("Fabric fencing is not supported. Use a fence device that cuts the power, or a watchdog."));
   else if (pcmk_text_is (pcmk_pair_get_value (pair), "nothing quorum"))
     pcmk_note (self, pair, _("Every resource waits for quorum, and for the fencing of its previous node."));
   pair = pcmk_options_find (meta, "critical");

@@ -16,7 +16,9 @@ has_groups (PcmkConversion *self, const PcmkLink *link)
   if (first->is_fence_device || then->is_fence_device)
     pcmk_note (self, link->constraint, _("Fence devices are not placed or started, so this constraint is left out."));
   else if (first->group == NULL || then->group == NULL)
-    pcmk_loss (self, link->constraint, _("The constraint is left out, because its resource “%s” is."), pcmk_xml_get_id ((first->group == NULL ? first : then)->element));
+    pcmk_loss (self, link->constraint,
+               _("The constraint is left out, because its resource “%s” is."),
+                  pcmk_xml_get_id ((first->group == NULL ? first : then)->element));
   else
     return TRUE;
   return FALSE;
@@ -25,21 +27,25 @@ has_groups (PcmkConversion *self, const PcmkLink *link)
 static gboolean
 is_member (PcmkResource *resource)
 {
-  return pcmk_xml_is (resource->element->parent, "group") && (pcmk_xml_first (resource->element->parent, "primitive") != resource->element || pcmk_xml_next (resource->element, "primitive") != NULL);
+  return pcmk_xml_is (resource->element->parent, "group")
+         && (pcmk_xml_first (resource->element->parent, "primitive") != resource->element
+             || pcmk_xml_next (resource->element, "primitive") != NULL);
 }
 
 static void
 depend (PcmkConversion *self, const PcmkLink *link, const PcmkEnd *dependent, const PcmkEnd *provider, PcmkNeeds needs)
 {
   if (is_member (dependent->resource) || is_member (provider->resource))
-    pcmk_note (self, link->constraint, _("The constraint names a member of a group, and now applies to the whole group."));
+    pcmk_note (self, link->constraint,
+               _("The constraint names a member of a group, and now applies to the whole group."));
   pcmk_dependencies_add (self, link->constraint, dependent->resource->group, provider->resource->group, needs);
 }
 
 static gboolean
 is_primary (const PcmkEnd *end)
 {
-  return end->resource->group->is_promotable && (pcmk_text_is (end->role, "Promoted Master") || pcmk_text_is (end->action, "promote demote"));
+  return end->resource->group->is_promotable
+         && (pcmk_text_is (end->role, "Promoted Master") || pcmk_text_is (end->action, "promote demote"));
 }
 
 static PcmkNeeds
@@ -59,7 +65,8 @@ is_optional (xmlNode *order)
 {
   const char *kind = pcmk_xml_get (order, "kind");
 
-  return kind != NULL ? pcmk_text_is (kind, "Optional") : pcmk_text_to_score (pcmk_xml_get (order, "score"), PCMK_INFINITY) == 0;
+  return kind != NULL ? pcmk_text_is (kind, "Optional")
+                      : pcmk_text_to_score (pcmk_xml_get (order, "score"), PCMK_INFINITY) == 0;
 }
 
 /* An order of two stops that says nothing about starting. */
@@ -78,33 +85,45 @@ convert_one_way_stop (PcmkConversion *self, const PcmkLink *link)
   if (forward != NULL)
     forward->needs &= ~PCMK_NEEDS_TO_START;
   else if (backward != NULL && (backward->needs & PCMK_NEEDS_SAME_NODE) != 0)
-    pcmk_note (self, link->constraint, _("“%1$s” depends on “%2$s”, so it now stops first. Replicas must not reach the primary through it."), then->section->name, first->section->name);
+    pcmk_note (self, link->constraint,
+               _("“%1$s” depends on “%2$s”, so it now stops first. Replicas must not reach the primary through it."),
+                  then->section->name, first->section->name);
   else
-    pcmk_loss (self, link->constraint, _("An order that only applies to stopping is left out. Use “cluster group depend” if a full dependency is acceptable."));
+    pcmk_loss (
+      self, link->constraint,
+      _("An order that only applies to stopping is left out. Use “cluster group depend” if a full dependency is acceptable."));
 }
 
 static void
 convert_order (PcmkConversion *self, const PcmkLink *link)
 {
-  const PcmkEnd *dependent = is_stopping (&link->first) ? &link->first : &link->then, *provider = dependent == &link->first ? &link->then : &link->first;
+  const PcmkEnd *dependent = is_stopping (&link->first) ? &link->first : &link->then,
+                *provider = dependent == &link->first ? &link->then : &link->first;
   PcmkGroup *group = dependent->resource->group;
   PcmkNeeds needs = get_role_needs (dependent, provider);
 
   if (pcmk_text_is (pcmk_xml_get (link->constraint, "kind"), "Serialize"))
-    pcmk_loss (self, link->constraint, _("Serialization is not supported, so the resources may start at the same time. Use an optional dependency if one order is acceptable."));
+    pcmk_loss (
+      self, link->constraint,
+      _("Serialization is not supported, so the resources may start at the same time. Use an optional dependency if one order is acceptable."));
   else if (is_stopping (&link->first) != is_stopping (&link->then))
-    pcmk_loss (self, link->constraint, _("An order between a start and a stop is left out. Check whether anti-affinity is enough."));
+    pcmk_loss (self, link->constraint,
+               _("An order between a start and a stop is left out. Check whether anti-affinity is enough."));
   else if (group == provider->resource->group)
     {
-      if (dependent->resource->section == NULL || provider->resource->section == NULL || !pcmk_dependencies_add_inside (self, dependent->resource, provider->resource))
-        pcmk_loss (self, link->constraint, _("The order conflicts with the order in the group, and is left out. Check DependencyExpression."));
+      if (dependent->resource->section == NULL || provider->resource->section == NULL
+          || !pcmk_dependencies_add_inside (self, dependent->resource, provider->resource))
+        pcmk_loss (self, link->constraint,
+                   _("The order conflicts with the order in the group, and is left out. Check DependencyExpression."));
     }
   else if (is_one_way_stop (link))
     convert_one_way_stop (self, link);
   else
     {
       if (link->is_one_of_several)
-        pcmk_loss (self, link->constraint, _("A group cannot depend on one of several others, so the dependencies are optional. Make one of them mandatory."));
+        pcmk_loss (
+          self, link->constraint,
+          _("A group cannot depend on one of several others, so the dependencies are optional. Make one of them mandatory."));
       if (is_optional (link->constraint) || link->is_one_of_several)
         needs |= PCMK_NEEDS_OPTIONALLY;
       else if (!pcmk_text_to_boolean (pcmk_xml_get (link->constraint, "symmetrical"), TRUE))
@@ -123,20 +142,24 @@ keep_apart (PcmkConversion *self, const PcmkLink *link, gboolean is_mandatory)
   const char *tag = pcmk_xml_get_id (link->constraint);
 
   /* The anti-affinity of a promotable clone is that of its primaries. */
-  if (link->first.resource->group == link->then.resource->group || link->first.resource->group->is_promotable != is_primary (&link->first)
+  if (link->first.resource->group == link->then.resource->group
+      || link->first.resource->group->is_promotable != is_primary (&link->first)
       || link->then.resource->group->is_promotable != is_primary (&link->then))
     {
-      pcmk_loss (self, link->constraint, _("This colocation is not supported, and is left out. Use placement rules instead."));
+      pcmk_loss (self, link->constraint,
+                 _("This colocation is not supported, and is left out. Use placement rules instead."));
       return;
     }
   if (has_sets && pcmk_xml_next (pcmk_xml_first (link->constraint, "resource_set"), "resource_set") != NULL)
-    pcmk_loss (self, link->constraint, _("All resources of these sets are now kept apart from each other. Check AntiAffinity."));
+    pcmk_loss (self, link->constraint,
+               _("All resources of these sets are now kept apart from each other. Check AntiAffinity."));
   for (guint i = 0; i < G_N_ELEMENTS (ends); i++)
     {
       PcmkGroup *group = ends[i]->resource->group;
 
       if (group->tags->len > 0 && is_mandatory != (pcmk_section_get (group->section, "EnforceAntiAffinity") != NULL))
-        pcmk_loss (self, link->constraint, _("All anti-affinity of “%s” is now mandatory. Check EnforceAntiAffinity."), group->section->name);
+        pcmk_loss (self, link->constraint,
+                   _("All anti-affinity of “%s” is now mandatory. Check EnforceAntiAffinity."), group->section->name);
       if (!g_ptr_array_find (group->tags, tag, NULL))
         g_ptr_array_add (group->tags, (gpointer) tag);
       if (is_mandatory)
@@ -153,16 +176,22 @@ keep_together (PcmkConversion *self, const PcmkLink *link, PcmkNeeds needs)
   PcmkDependency *reverse = pcmk_dependencies_find (other, group);
   gboolean is_ordered = pcmk_dependencies_would_loop (self, other, group);
   /* Beside a primary is also beside an instance. */
-  gboolean follows_as_primary = is_primary (provider) || (reverse != NULL && (reverse->needs & PCMK_NEEDS_FOR_PRIMARY) != 0);
+  gboolean follows_as_primary =
+    is_primary (provider) || (reverse != NULL && (reverse->needs & PCMK_NEEDS_FOR_PRIMARY) != 0);
 
-  if (pcmk_dependencies_would_loop (self, group, other) && (group->is_clone && !is_primary (dependent)) == (other->is_clone && !follows_as_primary))
+  if (pcmk_dependencies_would_loop (self, group, other)
+      && (group->is_clone && !is_primary (dependent)) == (other->is_clone && !follows_as_primary))
     {
-      pcmk_note (self, link->constraint, _("“%1$s” starts first, so “%2$s” now follows it, and “%1$s” can run alone."), group->section->name, other->section->name);
-      depend (self, link, provider, dependent, needs | get_role_needs (provider, dependent) | (follows_as_primary ? PCMK_NEEDS_FOR_PRIMARY : 0));
+      pcmk_note (self, link->constraint,
+                 _("“%1$s” starts first, so “%2$s” now follows it, and “%1$s” can run alone."), group->section->name,
+                    other->section->name);
+      depend (self, link, provider, dependent,
+              needs | get_role_needs (provider, dependent) | (follows_as_primary ? PCMK_NEEDS_FOR_PRIMARY : 0));
       return;
     }
   if (!is_ordered && !pcmk_dependencies_would_loop (self, group, other))
-    pcmk_note (self, link->constraint, _("“%1$s” now also waits until “%2$s” is online."), group->section->name, other->section->name);
+    pcmk_note (self, link->constraint,
+               _("“%1$s” now also waits until “%2$s” is online."), group->section->name, other->section->name);
   depend (self, link, dependent, provider, needs | get_role_needs (dependent, provider));
 }
 
@@ -170,19 +199,26 @@ static void
 convert_colocation (PcmkConversion *self, const PcmkLink *link)
 {
   const char *attribute = pcmk_xml_get (link->constraint, "node-attribute");
-  int score = pcmk_text_to_score (pcmk_xml_get (link->constraint, "score"), pcmk_text_to_score (pcmk_xml_get (pcmk_xml_first (link->constraint, "resource_set"), "score"), 0));
+  int score = pcmk_text_to_score (
+    pcmk_xml_get (link->constraint, "score"),
+    pcmk_text_to_score (pcmk_xml_get (pcmk_xml_first (link->constraint, "resource_set"), "score"), 0));
   PcmkGroup *group = link->then.resource->group, *other = link->first.resource->group;
 
   if (score == 0)
     pcmk_note (self, link->constraint, _("This has no effect in Pacemaker, and is left out."));
-  else if ((attribute != NULL && !g_str_equal (attribute, "#uname")) || pcmk_text_is (link->first.role, "Unpromoted Slave Stopped")
-           || pcmk_text_is (link->then.role, "Unpromoted Slave Stopped") || (score > 0 && score < PCMK_INFINITY && (group->is_clone || other->is_clone)))
-    pcmk_loss (self, link->constraint, _("This colocation is not supported, and is left out. Use placement rules instead."));
+  else if ((attribute != NULL && !g_str_equal (attribute, "#uname"))
+           || pcmk_text_is (link->first.role, "Unpromoted Slave Stopped")
+           || pcmk_text_is (link->then.role, "Unpromoted Slave Stopped")
+           || (score > 0 && score < PCMK_INFINITY && (group->is_clone || other->is_clone)))
+    pcmk_loss (self, link->constraint,
+               _("This colocation is not supported, and is left out. Use placement rules instead."));
   else if (score < 0)
     keep_apart (self, link, score == -PCMK_INFINITY);
   else if (group != other && score < PCMK_INFINITY)
     {
-      pcmk_loss (self, link->constraint, _("The preference for the same node now outweighs all others. Remove it from DependsOn if that is too strict."));
+      pcmk_loss (
+        self, link->constraint,
+        _("The preference for the same node now outweighs all others. Remove it from DependsOn if that is too strict."));
       keep_together (self, link, PCMK_NEEDS_SAME_NODE | PCMK_NEEDS_OPTIONALLY);
     }
   else if (group != other)
@@ -201,7 +237,8 @@ convert_orders (PcmkConversion *self, GArray *orders, gboolean are_weak)
     }
 }
 
-/* Where constraints cannot all become dependencies, mandatory orders win over colocations, and those over weak orders. */
+/* Where constraints cannot all become dependencies, mandatory orders win over colocations, and those over weak orders.
+ */
 gboolean
 pcmk_convert_relations (PcmkConversion *self, GError **error)
 {

@@ -20,8 +20,9 @@ is_resource (PcmkConversion *self, xmlNode *element)
 {
   const char *id = pcmk_xml_get (element, "id");
 
-  return (is_clone (element) || pcmk_xml_is (element, "primitive") || pcmk_xml_is (element, "group") || pcmk_xml_is (element, "bundle")) && id != NULL && *id != '\0'
-         && !g_hash_table_contains (self->by_id, id);
+  return (is_clone (element) || pcmk_xml_is (element, "primitive") || pcmk_xml_is (element, "group")
+          || pcmk_xml_is (element, "bundle"))
+         && id != NULL && *id != '\0' && !g_hash_table_contains (self->by_id, id);
 }
 
 static const char *
@@ -37,17 +38,21 @@ report_clone_options (PcmkConversion *self, PcmkOptions *meta)
 {
   xmlNode *unique = pcmk_options_find (meta, "globally-unique"), *pair = pcmk_options_find (meta, "clone-node-max");
 
-  if (pcmk_text_to_score (pcmk_pair_get_value (pair), 1) > 1 && pcmk_text_to_boolean (pcmk_pair_get_value (unique), TRUE))
+  if (pcmk_text_to_score (pcmk_pair_get_value (pair), 1) > 1
+      && pcmk_text_to_boolean (pcmk_pair_get_value (unique), TRUE))
     pcmk_loss (self, pair, _("A node runs at most one instance. Create a separate group for each instance."));
   else if (pcmk_text_to_boolean (pcmk_pair_get_value (unique), FALSE))
-    pcmk_note (self, unique, _("Instances have no identity of their own. If the agent uses the instance number, create a separate group for each instance."));
+    pcmk_note (
+      self, unique,
+      _("Instances have no identity of their own. If the agent uses the instance number, create a separate group for each instance."));
   get_either (meta, "promoted-node-max", "master-node-max");
   pair = pcmk_options_find (meta, "clone-min");
   if (pcmk_text_to_score (pcmk_pair_get_value (pair), 0) > 1)
     pcmk_loss (self, pair, _("Dependents start as soon as one instance is online. Check that they can."));
   pair = pcmk_options_find (meta, "ordered");
   if (pcmk_text_to_boolean (pcmk_pair_get_value (pair), FALSE))
-    pcmk_note (self, pair, _("Instances start at the same time, not one after another. Check that the agent allows this."));
+    pcmk_note (self, pair,
+               _("Instances start at the same time, not one after another. Check that the agent allows this."));
 }
 
 static void
@@ -57,7 +62,9 @@ convert_clone (PcmkConversion *self, PcmkGroup *group, PcmkOptions *meta)
   int primaries = pcmk_text_to_score (get_either (meta, "promoted-max", "master-max"), 1);
 
   group->is_clone = TRUE;
-  group->is_promotable = pcmk_text_to_boolean (pcmk_options_get (meta, "promotable"), pcmk_xml_is (group->element, "master")) && primaries > 0;
+  group->is_promotable =
+    pcmk_text_to_boolean (pcmk_options_get (meta, "promotable"), pcmk_xml_is (group->element, "master"))
+    && primaries > 0;
   group->is_interleaved = pcmk_text_to_boolean (pcmk_options_get (meta, "interleave"), FALSE);
   group->is_stopped |= count == 0;
   pcmk_section_set (group->section, "Clone", "yes");
@@ -101,7 +108,8 @@ add_group (PcmkConversion *self, xmlNode *element)
 static gboolean
 is_fence_device (PcmkConversion *self, xmlNode *element)
 {
-  return pcmk_xml_is (element, "primitive") && pcmk_text_is (pcmk_xml_get (pcmk_primitive_get_agent (self, element), "class"), "stonith");
+  return pcmk_xml_is (element, "primitive")
+         && pcmk_text_is (pcmk_xml_get (pcmk_primitive_get_agent (self, element), "class"), "stonith");
 }
 
 /* Returns: whether anything in @element becomes a resource */
@@ -157,7 +165,8 @@ convert_resource (PcmkConversion *self, xmlNode *element, PcmkGroup *group)
   else if (!pcmk_xml_is (element, "primitive"))
     PCMK_FOREACH (child, element, NULL)
     {
-      PcmkResource *member = is_resource (self, child) && !is_clone (child) ? convert_resource (self, child, group) : NULL;
+      PcmkResource *member =
+        is_resource (self, child) && !is_clone (child) ? convert_resource (self, child, group) : NULL;
 
       if (member == NULL || member->section == NULL)
         continue;

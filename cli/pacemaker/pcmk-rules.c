@@ -22,8 +22,10 @@ pcmk_rules_quote (const char *word)
 static gboolean
 append_expression (PcmkConversion *self, GString *text, xmlNode *expression)
 {
-  static const char *const operators[][2] = { { "eq", "=" }, { "ne", "!=" }, { "lt", "<" }, { "lte", "<=" }, { "gt", ">" }, { "gte", ">=" } };
-  const char *attribute = pcmk_xml_get (expression, "attribute"), *operation = pcmk_xml_get (expression, "operation"), *value = pcmk_xml_get (expression, "value");
+  static const char *const operators[][2] = { { "eq", "=" },   { "ne", "!=" }, { "lt", "<" },
+                                              { "lte", "<=" }, { "gt", ">" },  { "gte", ">=" } };
+  const char *attribute = pcmk_xml_get (expression, "attribute"), *operation = pcmk_xml_get (expression, "operation"),
+             *value = pcmk_xml_get (expression, "value");
   const char *source = pcmk_xml_get (expression, "value-source");
   PcmkSection *node = g_strcmp0 (attribute, "#uname") == 0 ? pcmk_conversion_find_node (self, value) : NULL;
   g_autofree char *name = NULL, *word = value != NULL ? pcmk_rules_quote (node != NULL ? node->name : value) : NULL;
@@ -31,11 +33,14 @@ append_expression (PcmkConversion *self, GString *text, xmlNode *expression)
   /* Every node is a cluster node. */
   if (pcmk_text_is (attribute, "#kind") && pcmk_text_is (operation, "eq ne"))
     {
-      g_string_append (text, pcmk_text_is (operation, "eq") == pcmk_text_is (value, "cluster") ? "defined #uname" : "not defined #uname");
+      g_string_append (text, pcmk_text_is (operation, "eq") == pcmk_text_is (value, "cluster") ? "defined #uname"
+                                                                                               : "not defined #uname");
       return TRUE;
     }
-  if (attribute == NULL || (*attribute == '#' && !g_str_equal (attribute, "#uname") && !g_str_has_prefix (attribute, "#health")) || strchr (attribute, '%') != NULL
-      || (source != NULL && !g_str_equal (source, "literal")) || pcmk_text_is (pcmk_xml_get (expression, "type"), "version") || (name = pcmk_rules_quote (attribute)) == NULL)
+  if (attribute == NULL
+      || (*attribute == '#' && !g_str_equal (attribute, "#uname") && !g_str_has_prefix (attribute, "#health"))
+      || strchr (attribute, '%') != NULL || (source != NULL && !g_str_equal (source, "literal"))
+      || pcmk_text_is (pcmk_xml_get (expression, "type"), "version") || (name = pcmk_rules_quote (attribute)) == NULL)
     return FALSE;
   if (pcmk_text_is (operation, "defined not_defined"))
     {
@@ -66,14 +71,16 @@ append_rule (PcmkConversion *self, GString *text, xmlNode *rule, guint depth)
     gboolean is_nested = pcmk_xml_is (child, "rule");
 
     g_string_append_printf (text, "%s%s", child != first ? separator : "", is_nested ? "(" : "");
-    if (is_nested ? !append_rule (self, text, pcmk_cib_follow (self->cib, child), depth + 1) : !pcmk_xml_is (child, "expression") || !append_expression (self, text, child))
+    if (is_nested ? !append_rule (self, text, pcmk_cib_follow (self->cib, child), depth + 1)
+                  : !pcmk_xml_is (child, "expression") || !append_expression (self, text, child))
       return FALSE;
     g_string_append (text, is_nested ? ")" : "");
   }
   return TRUE;
 }
 
-/* Returns: (nullable): the condition of a location rule in the syntax of placement rules, or NULL if they cannot express it */
+/* Returns: (nullable): the condition of a location rule in the syntax of placement rules, or NULL if they cannot
+ * express it */
 char *
 pcmk_rules_format_condition (PcmkConversion *self, xmlNode *rule)
 {
@@ -88,8 +95,10 @@ pcmk_rules_get_only_node (xmlNode *rule)
 {
   xmlNode *expression = pcmk_xml_first (rule, NULL);
 
-  if (!pcmk_xml_is (expression, "expression") || pcmk_xml_next (expression, NULL) != NULL || pcmk_xml_get (expression, "value-source") != NULL
-      || !pcmk_text_is (pcmk_xml_get (expression, "attribute"), "#uname") || !pcmk_text_is (pcmk_xml_get (expression, "operation"), "eq"))
+  if (!pcmk_xml_is (expression, "expression") || pcmk_xml_next (expression, NULL) != NULL
+      || pcmk_xml_get (expression, "value-source") != NULL
+      || !pcmk_text_is (pcmk_xml_get (expression, "attribute"), "#uname")
+      || !pcmk_text_is (pcmk_xml_get (expression, "operation"), "eq"))
     return NULL;
   return pcmk_xml_get (expression, "value");
 }

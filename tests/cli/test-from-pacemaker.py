@@ -144,7 +144,8 @@ class Conversion(unittest.TestCase):
 
     def test_what_waits_for_a_stopped_resource_stays_offline(self):
         stopped = """<primitive id="s" class="lsb" type="s">
-          <meta_attributes id="m"><nvpair id="role" name="target-role" value="Stopped"/></meta_attributes></primitive>"""
+          <meta_attributes id="m"><nvpair id="role" name="target-role" value="Stopped"/></meta_attributes>
+        </primitive>"""
         cib = small_cib(f'<rsc_order id="o">{resource_set("sab")}</rsc_order>'
                         '<rsc_order id="p" first="s" then="c" kind="Optional"/>', extra=stopped)
         self.assertEqual(json.loads(convert(cib, "--json")[1])["running_groups"], ["c-group", "d-group"])
@@ -200,7 +201,8 @@ class Conversion(unittest.TestCase):
             while check("group", "show", "web-group", "-g", "State") != "online" and time.monotonic() < end:
                 time.sleep(0.1)
             self.assertEqual([check("group", "show", name, "-g", "State,OwnerNode")
-                              for name in ("ms-data", "db", "web-group")], ["online\telm", "online\telm", "online\tash"])
+                              for name in ("ms-data", "db", "web-group")],
+                             ["online\telm", "online\telm", "online\tash"])
 
 
 if __name__ == "__main__":

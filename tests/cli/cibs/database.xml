@@ -1,4 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
+<!-- SPDX-License-Identifier: GPL-2.0-or-later -->
 <cib validate-with="pacemaker-3.9" epoch="7" num_updates="0" admin_epoch="0">
   <configuration>
     <crm_config>

@@ -1,3 +1,4 @@
+<!-- SPDX-License-Identifier: GPL-2.0-or-later -->
 <configuration>
   <crm_config>
     <cluster_property_set id="options"><nvpair id="strategy" name="placement-strategy" value="balanced"/></cluster_property_set>
