@@ -39,7 +39,7 @@ refused "requires a value" fence set pdu ipaddr=
 cluster fence set pdu ssh=
 
 step "a device is filled in before it is used"
-cluster fence create board --agent=fence_ipmilan
+cluster fence create board --agent=fence_apc
 refused "these parameters: ip" fence test board oak
 refused "these parameters: ip" node fence-levels oak pdu power-strip,board
 cluster fence set board ip=a
@@ -59,7 +59,7 @@ merge '[fence pdu]' 'ip = b' 'ipaddr =' 'ssh = yes'
 cluster "${apply[@]}"
 merge '[fence pdu]' 'Agent = fence_ipmilan'
 refused "no configurable parameter “ssh”" "${apply[@]}"
-merge '[fence empty]' 'Agent = fence_ipmilan' '[node oak]' 'FenceLevels = pdu; empty'
+merge '[fence empty]' 'Agent = fence_apc' '[node oak]' 'FenceLevels = pdu; empty'
 refused "Line 5" "${apply[@]}"
 refused "these parameters: ip" "${apply[@]}"
 merge '[fence reset]' 'Agent = fence_rcd_serial' '[node oak]' 'FenceLevels = pdu, reset'
@@ -67,6 +67,14 @@ refused "cannot share a fence level" "${apply[@]}"
 merge '[fence reset]' 'Agent = fence_rcd_serial' '[node oak]' 'FenceLevels = pdu; reset'
 cluster "${apply[@]}"
 refused "cannot share a fence level" node fence-levels oak pdu,reset
+
+step "the parameters of the real agents are accepted, also by their former names"
+merge '[fence bmc]' 'Agent = fence_ipmilan' 'ipaddr = a' 'login = admin' 'passwd_script = /bin/true' 'ipport = 623' \
+  'lanplus = 1' 'method = onoff' 'auth = md5' 'privlvl = OPERATOR' 'power_wait = 4' 'ipmitool_timeout = 5' \
+  '[fence rack]' 'Agent = fence_apc' 'ipaddr = b' 'login = admin' 'port = 3' 'secure = 1' 'ipport = 22' 'switch = 2'
+cluster "${apply[@]}"
+[[ $(cluster fence show bmc) == *privlvl*OPERATOR* ]] || die "privlvl was not stored"
+refused "md5" fence set bmc auth=rot13
 
 end_demo
 [ "$ended" = 0 ] || die "the demo ended with $ended: $(cat "$place/demo.log")"
