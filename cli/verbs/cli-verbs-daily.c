@@ -36,7 +36,7 @@ const CliVerb cli_verbs_daily[] = {
     "move SQL C\nmove SQL --best --plan\nmove 'SQL Server' B --no-wait" },
   { NULL, "promote", "Promote", NULL, { SELF ("group", "GROUP"), MAYBE_OBJECT ("node", "NODE") }, CHANGE, NULL,
     N_("Switch the primary of a clone over to a node. Without a node, the cluster chooses one."),
-    "promote db B\npromote db --plan" },
+    "promote SQL B\npromote SQL --plan" },
   { NULL, "pause", "Pause", NULL, { SELVES ("node", "NODE") }, CHANGE | CLI_OPTION_UNTIL | CLI_OPTION_DRAIN, NULL,
     N_("Pause nodes, so that no groups move to them. Running groups stay unless you add --drain."),
     "pause B --drain --reason 'new memory' --until 2h\npause B --plan\npause B" },

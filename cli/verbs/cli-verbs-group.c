@@ -37,7 +37,7 @@ const CliVerb cli_verbs_group[] = {
     N_("Move a group to a node. Without a node, the cluster chooses one."), "group move SQL C\ngroup move SQL" },
   { "group", "promote", "Group.Promote", NULL, { SELF ("group", "GROUP"), MAYBE_OBJECT ("node", "NODE") }, CHANGE, NULL,
     N_("Switch the primary of a clone over to a node. Without a node, the cluster chooses one."),
-    "group promote db B\ngroup promote db" },
+    "group promote SQL B\ngroup promote SQL" },
   { "group", "hold", "Group.Hold", NULL, { SELVES ("group", "GROUP") }, CHANGE | CLI_OPTION_UNTIL, NULL,
     N_("Put groups on hold, which suspends automatic restarts and moves."), "group hold SQL --reason 'end of month' --until 8h" },
   { "group", "release", "Group.Release", NULL, { SELVES ("group", "GROUP") }, CHANGE, NULL, N_("Release groups from hold."),
