@@ -13,16 +13,15 @@
 /* Polls before the module suspects that ALTER SYSTEM overrides its settings. */
 #define POLLS_BEFORE_RESET 100
 
+/* Empty if there is no upstream, or its node was evicted. */
 static char *
-dup_primary_conninfo (PostgresqlServer *self, GError **error)
+dup_primary_conninfo (PostgresqlServer *self)
 {
   g_autofree char *name = postgresql_server_name_standby (self, cluster_resource_get_node_name (self->base.resource));
-  g_autofree char *conninfo = NULL;
+  g_autofree char *conninfo =
+    self->upstream != NULL ? postgresql_server_dup_conninfo (self, self->upstream, NULL) : NULL;
 
-  if (self->upstream == NULL)
-    return g_strdup ("");
-  conninfo = postgresql_server_dup_conninfo (self, self->upstream, error);
-  return conninfo != NULL ? g_strconcat (conninfo, " application_name=", name, NULL) : NULL;
+  return conninfo != NULL ? g_strconcat (conninfo, " application_name=", name, NULL) : g_strdup ("");
 }
 
 static char *
@@ -140,11 +139,11 @@ postgresql_config_is_client (const char *client)
 gboolean
 postgresql_config_write (PostgresqlServer *self, GError **error)
 {
-  g_autofree char *conninfo = dup_primary_conninfo (self, error);
-  g_autofree char *text = conninfo != NULL ? format_config (self, conninfo) : NULL;
+  g_autofree char *conninfo = dup_primary_conninfo (self);
+  g_autofree char *text = format_config (self, conninfo);
   gboolean is_changed = g_strcmp0 (text, self->written_config) != 0;
 
-  if (text == NULL || !write_password (self, error))
+  if (!write_password (self, error))
     return FALSE;
   if (is_changed)
     {
@@ -165,10 +164,10 @@ postgresql_config_apply (PostgresqlServer *self, GError **error)
 {
   gint64 deadline = g_get_monotonic_time () + REPLICA_LOCAL_TIMEOUT_MS * G_TIME_SPAN_MILLISECOND;
   g_autofree char *history = dup_history (self);
-  g_autofree char *conninfo = dup_primary_conninfo (self, error);
+  g_autofree char *conninfo = dup_primary_conninfo (self);
   g_autofree char *sql = NULL;
 
-  if (conninfo == NULL || !postgresql_config_write (self, error))
+  if (!postgresql_config_write (self, error))
     return FALSE;
   sql = g_strdup_printf (
     "SELECT current_setting('primary_conninfo') = '%s' AND current_setting('cluster_server.history') = '%s' "

@@ -39,9 +39,10 @@ static int
 open_owned (int parent, const char *name, int flags, uid_t uid)
 {
   int fd = openat (parent, name, flags | O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+  gboolean is_file = (flags & O_DIRECTORY) == 0;
   struct stat status;
 
-  if (fd < 0 || (fstat (fd, &status) == 0 && (status.st_uid == uid || status.st_uid == geteuid ())))
+  if (fd < 0 || (fstat (fd, &status) == 0 && (status.st_uid == uid || (is_file && status.st_uid == 0))))
     return fd;
   close (fd);
   errno = EPERM;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-/* Small files in directories that the database's user controls. The module runs as root, so these functions follow
- * no link to a file, and use only directories of root or that user. */
+/* Small files at paths that the database's user can choose. The module runs as root, so these functions follow no link
+ * to a file, and use only directories that belong to that user. */
 
 #include <glib.h>
 #include <sys/types.h>

@@ -59,6 +59,9 @@ copy (ReplicaInstance *self, gboolean keep, GError **error)
 
   withdraw (self);
   replica_instance_set_status (self, _("Copying the database from %s"), self->record->primary);
+  /* The copy must contain every commit that the old data has confirmed, so that data confirms nothing more. */
+  if (server->process != NULL && !server->driver->follow (server, NULL, error))
+    return FALSE;
   if (!server->driver->copy (server, self->record->primary, keep, error))
     {
       /* Each attempt loads the primary. */
@@ -109,6 +112,16 @@ report_streaming (ReplicaInstance *self, const ReplicaReading *own)
   replica_instance_set_score (self, REPLICA_SCORE_READY);
   replica_instance_set_state (self, REPLICA_STATE_REPLICA);
   replica_instance_set_status (self, _("Streaming from %s"), self->record->primary);
+}
+
+/* The node that the record names may have been evicted. */
+static gboolean
+can_follow (ReplicaInstance *self)
+{
+  const ReplicaRecord *record = self->record;
+  g_autofree char *address = record != NULL ? replica_server_dup_address (self->server, record->primary, NULL) : NULL;
+
+  return address != NULL && replica_record_is_open (record) && !g_str_equal (record->primary, self->node);
 }
 
 static gboolean
@@ -203,8 +216,7 @@ replica_follower_step (ReplicaInstance *self, GError **error)
 
   if (!replica_instance_load_record (self, error))
     return FALSE;
-  has_source =
-    self->record != NULL && replica_record_is_open (self->record) && !g_str_equal (self->record->primary, self->node);
+  has_source = can_follow (self);
   /* The operator may have confirmed a rebuild because the server cannot start. */
   if (has_source && server->process == NULL && replica_control_is_confirmed (self, REPLICA_VERB_REBUILD)
       && read_primary (self, &primary))

@@ -203,8 +203,8 @@ check_clone (ClusterResource *resource, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-    _("Type %s needs a clone with one primary. Take the group offline and run: cluster group set %s Clone=yes PrimaryCount=1"),
-      cluster_resource_get_type_name (resource), cluster_resource_get_group_name (resource));
+    _("Type %s needs a clone with one primary. To make it one, run: cluster group set %s Clone=yes PrimaryCount=1"),
+       cluster_resource_get_type_name (resource), cluster_resource_get_group_name (resource));
   return FALSE;
 }
 
@@ -323,7 +323,9 @@ replica_keeper_promote (ClusterResource *resource, GError **error)
   Keeper *keeper = cluster_resource_get_instance (resource);
   ClusterResourceResult result;
 
-  if (!take_turn (keeper, replica_server_get_deadline (keeper->instance->server, g_get_monotonic_time ()), error))
+  /* Elections are safe only while the primary role is exclusive, and PrimaryCount can change at any time. */
+  if (!check_clone (resource, error)
+      || !take_turn (keeper, replica_server_get_deadline (keeper->instance->server, g_get_monotonic_time ()), error))
     return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
   result = replica_promotion_promote (keeper->instance, error);
   if (result == CLUSTER_RESOURCE_FAILED)

@@ -41,7 +41,7 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
   gint64 moved_at = g_get_monotonic_time ();
   guint64 position = 0;
 
-  while (!self->has_failed)
+  do
     {
       ReplicaReading own = { 0 };
       gboolean is_running = FALSE;
@@ -71,6 +71,7 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
       if (!replica_server_pause (server, POLL_MS, error))
         return FALSE;
     }
+  while (!self->has_failed);
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, ballot->reason);
   return FALSE;
 }

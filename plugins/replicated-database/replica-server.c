@@ -8,6 +8,7 @@
 #include <signal.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "cluster-error.h"
 #include "replica-file.h"
@@ -38,7 +39,7 @@ make_run_directory (ReplicaServer *server, GError **error)
 {
   server->run_directory = g_build_filename (RUN_DIRECTORY, cluster_resource_get_id (server->resource), NULL);
   if (g_mkdir_with_parents (server->run_directory, 0755) == 0 && chmod (RUN_DIRECTORY, 0755) == 0
-      && chmod (server->run_directory, 0755) == 0)
+      && chown (server->run_directory, server->uid, server->gid) == 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                _("Cannot create %s: %s"), server->run_directory, g_strerror (errno));

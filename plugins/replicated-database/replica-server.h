@@ -26,7 +26,7 @@ typedef struct
   uid_t uid;
   gid_t gid;
   char *directory;     /* the data directory */
-  char *run_directory; /* owned by root, for generated configuration */
+  char *run_directory; /* for generated configuration */
   ReplicaMarker marker;
   gboolean is_usable;    /* the directory holds data that the server can start with */
   gboolean was_writable; /* the server last ran as a primary */

@@ -108,7 +108,8 @@ def measure(side: Side, parts: list[str], is_quick: bool, figures: dict[str, Any
     measurement = Measurement(side)
     try:
         if "outage" in parts:
-            measurement.repeat(figures, "switchover", ["switch_over"] * (1 if is_quick else 5))
+            if type(side) is not TunedPaf:
+                measurement.repeat(figures, "switchover", ["switch_over"] * (1 if is_quick else 5))
             measurement.repeat(figures, "power_cut", ["cut_power"] * (1 if is_quick else 5))
         if "faults" in parts and isinstance(side, ClusterServer):
             measurement.repeat(figures, "faults", ["cut_power", "partition"] * (2 if is_quick else 25))

@@ -19,7 +19,7 @@ at_end ()
 # Clients are attached to the switch, so they survive every node and reach both sides of a partition.
 as_client () { ip netns exec "cl-$CLUSTER_LAB-switches" "$@"; }
 
-# boot_cluster SERVICE: the nodes run the distribution's service, and the first three become a cluster with fencing.
+# boot_cluster SERVICE [ANSWER...]: the nodes run the distribution's service, and the first three become a cluster with fencing.
 boot_cluster ()
 {
   local node
@@ -33,6 +33,8 @@ boot_cluster ()
   for node in n1 n2 n3; do
     on n1 cluster node fence-levels "$node" switch
   done
+  # The modules describe their types in the background.
+  within 60 on n1 cluster group create db --template="${1%-server}-replicated" --set=address="$address" --plan "${@:2}"
 }
 
 primary_seen_by () { on "$1" cluster group show db -g Primaries; }

@@ -84,6 +84,15 @@ verify_rows
 "$lab" start "$primary"
 settle
 
+step "a second primary is refused"
+on n1 cluster group set db PrimaryCount=2
+within 120 sh -c "'$lab' exec n1 cluster events -n 50 | grep -q 'needs a clone with one primary'"
+verify_rows
+on n1 cluster offline db
+on n1 cluster group set db PrimaryCount=1
+on n1 cluster online db
+settle
+
 step "the replication password changes, and ALTER SYSTEM cannot turn synchronous replication off"
 echo "new: \\ 'secret\"" | on n1 cluster resource set db-server ReplicationPassword=-
 sql "$primary" "ALTER SYSTEM SET synchronous_standby_names = ''"
@@ -207,3 +216,13 @@ on n1 cluster node fence-levels n4 switch
 within 240 record_has n1 "/n4 copies=2"
 on n1 cluster promote db n4
 verify_rows
+
+step "a primary that was lost for good is evicted: a replica can still be forced"
+on n1 cluster resource set db-server Replication=asynchronous
+within 120 record_has n1 "primary=n4 replicas=n1/n2/n3 copies=0"
+"$lab" kill n4
+within 120 explains n1 "force-promote node=n1"
+on n1 cluster node evict n4 --confirm=lab --yes
+on n1 cluster resource control db-server force-promote node=n1
+within 180 has_new_primary n1 n4
+await_commits

@@ -57,7 +57,7 @@ settle ()
 }
 
 step "n2 already has data, which the others copy"
-boot_cluster redis-server
+boot_cluster redis-server --set=anonymous=yes
 within 60 on n2 redis-cli -e SET existing yes
 ! on n1 cluster group create db --template=redis-replicated --set=address="$address" || wrong "no password was required"
 echo "$password" | on n1 cluster group create db --template=redis-replicated --set=address="$address" --set=password=-
@@ -108,3 +108,14 @@ done
 within 240 primary_is "$node" "$old"
 settle
 [ "$(redis GET existing)" = yes ] || wrong "the original data is gone"
+
+step "a new database does not wait for a node that may not run it"
+kill "$writer"
+on n1 cluster offline db
+on n1 cluster group delete db --destroy --yes
+for node in n1 n2 n3; do
+  on "$node" sh -c 'rm -rf /var/lib/redis/*'
+done
+on n1 cluster group create db --template=redis-replicated --set=address="$address" --set=anonymous=yes 'PlacementRules=forbid #uname = n3'
+on n1 cluster online db
+within 120 as_client redis-cli -e -h "$address" SET open yes

@@ -7,6 +7,7 @@
 #include "cs-instances.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
+#include "cs-rules.h"
 
 /* Describes a clone to the monitor of one of its instances. See `Clone` in cs-order.h. */
 
@@ -126,13 +127,42 @@ list_addresses (CsEngine *self, const CsGroup *clone)
   return g_variant_builder_end (&addresses);
 }
 
+/* Whether the configuration allows the instance. The state of its node does not matter. */
+static gboolean
+is_allowed (CsEngine *self, CsGroup *instance)
+{
+  CsNode *node = cs_model_get_node (self->model, instance->node);
+
+  for (guint i = 0; i < instance->resources->len; i++)
+    {
+      const CsResource *resource = instance->resources->pdata[i];
+      g_autofree const char **possible = cs_properties_get_strv (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS);
+
+      if (possible[0] != NULL && !g_strv_contains (possible, node->id))
+        return FALSE;
+    }
+  return cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST)
+         && cs_rules_allow (self->model, instance, CS_GROUP_PLACEMENT_RULES, node);
+}
+
+static guint
+count_wanted_instances (CsEngine *self, const CsGroup *clone)
+{
+  guint count = cs_properties_get_uint (&clone->properties, CS_GROUP_INSTANCE_COUNT);
+
+  if (count != 0)
+    return count;
+  for (guint i = 0; i < clone->instances->len; i++)
+    count += *cs_group_get_owner (clone->instances->pdata[i]) != '\0' || is_allowed (self, clone->instances->pdata[i]);
+  return MAX (count, 1);
+}
+
 /* Returns `Clone` for an order, a floating a{sv}. Without @lists, it has those of the resource's own transition or of
  * the present state. */
 GVariant *
 cs_clone_config_new (CsEngine *self, CsResource *resource, GVariant *lists)
 {
   const CsGroup *clone = resource->group->clone;
-  guint count = cs_properties_get_uint (&clone->properties, CS_GROUP_INSTANCE_COUNT);
   g_autoptr(GVariant) present = NULL;
   GVariantBuilder config;
 
@@ -141,7 +171,7 @@ cs_clone_config_new (CsEngine *self, CsResource *resource, GVariant *lists)
   if (lists == NULL)
     lists = present = g_variant_ref_sink (cs_clone_config_list (self, resource, NULL, NULL));
   g_variant_builder_init (&config, G_VARIANT_TYPE_VARDICT);
-  cs_dictionary_add (&config, "MaxInstances", g_variant_new_uint32 (count != 0 ? count : clone->instances->len));
+  cs_dictionary_add (&config, "MaxInstances", g_variant_new_uint32 (count_wanted_instances (self, clone)));
   cs_dictionary_add (
     &config, "MaxPrimaries",
     g_variant_new_uint32 (cs_resource_is_promotable (resource->definition) ? clone->primaries->len : 0));
@@ -156,7 +186,7 @@ guint64
 cs_clone_config_get_fingerprint (CsEngine *self, CsResource *resource)
 {
   const CsGroup *clone = resource->group->clone;
-  guint64 print = clone->primaries->len * 1000 + cs_properties_get_uint (&clone->properties, CS_GROUP_INSTANCE_COUNT);
+  guint64 print = clone->primaries->len * 1000 + count_wanted_instances (self, clone);
 
   for (guint i = 0; i < clone->instances->len; i++)
     {
