@@ -182,7 +182,7 @@ static void send_next (GTask *task);
 
 /*
  * The service refuses a change if the cluster changed between its decision and its commit, as when a group is handed over during a drain.
- * Nothing was changed then, and the next attempt is decided from the new state. A conflict of Undo is final.
+ * It does not repeat a call that has a request ID, so the call is sent again with a new ID. A conflict of Undo is final.
  */
 static gboolean
 lost_race (AdminRequest *self,

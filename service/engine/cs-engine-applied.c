@@ -33,7 +33,7 @@
 
 /* What the engine does when a log entry is applied or one of its transactions is answered. */
 
-#define REPEATS_MAX 5
+#define REPEATS_MAX 20
 
 static void
 answer_committed (CsEngine *self, CsPending *pending, guint64 index)
@@ -69,13 +69,14 @@ wait_behind (CsEngine *self, CsPending *doubtful)
   cs_engine_commit (self, cs_engine_new_change (self, NULL), pending);
 }
 
-/* A call that raced with another node for a name or a structural change is dispatched again, and then succeeds or fails
- * with a real reason. */
+/* A call that lost a race, for example with a handover or for a name, has changed nothing. It is dispatched again, and
+ * then succeeds or fails with a real reason, such as an outdated expect-revision. A request ID has only one outcome in
+ * the log, so only the caller can repeat a call that has one. */
 static gboolean
 is_to_be_repeated (CsPending *pending, const GError *error)
 {
   return pending->request != NULL && pending->request->request_id == NULL && pending->request->repeats < REPEATS_MAX
-         && cs_engine_may_repeat (error) && (pending->is_exclusive || pending->name_key != NULL);
+         && cs_engine_may_repeat (error);
 }
 
 /* A transaction is durable and applied, after cs_engine_applied(), or has failed. @ticket is from its commit action,

@@ -45,7 +45,7 @@ foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening
     suite: name == 'failover' ? ['engine', 'slow'] : ['engine']) # it simulates days
 endforeach
 
-foreach name : ['depend', 'depend-clones', 'ties']
+foreach name : ['conflicts', 'depend', 'depend-clones', 'ties']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach

@@ -207,6 +207,28 @@ refuse (Fixture *self,
   commit->code = CLUSTER_ERROR_STORAGE_FULL;
 }
 
+static guint n_conflicts;
+
+static void
+conflict (Fixture *self,
+          Commit  *commit)
+{
+  commit->fate = COMMIT_REFUSED;
+  commit->code = CLUSTER_ERROR_CONFLICT;
+  n_conflicts++;
+}
+
+START_TEST (endless_conflicts_end_the_call)
+{
+  fixture_make (fixture, "g", "r", NULL);
+  fixture_run (fixture, 1000);
+  fixture->on_commit = conflict;
+  ck_assert_refused (fixture_do (fixture, "group:g", "Online", NULL, NULL), CLUSTER_ERROR_CONFLICT);
+  ck_assert_uint_eq (n_conflicts, 21);
+  fixture->on_commit = NULL;
+}
+END_TEST
+
 START_TEST (a_full_disk_is_told_and_changes_nothing)
 {
   fixture_make (fixture, "g", "r", NULL);
@@ -227,6 +249,7 @@ main (void)
     a_name_is_taken_once, a_name_is_free_again_when_its_taking_failed, no_circle_is_built_at_once, no_circle_is_built_while_a_commit_is_in_doubt,
     a_name_in_doubt_is_not_free, a_group_is_not_deleted_under_a_new_resource, a_resource_is_not_made_in_a_group_that_goes,
     deleting_and_starting_at_once_leaves_nothing_running, expect_revision, a_full_disk_is_told_and_changes_nothing,
+    endless_conflicts_end_the_call,
   };
 
   return engine_check_run ("engine-pipeline", tests, G_N_ELEMENTS (tests));

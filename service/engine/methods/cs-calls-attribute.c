@@ -241,7 +241,8 @@ submit (CsEngine *self, CsRequest *request, const Write *write)
   pending = g_new0 (CsPending, 1);
   pending->request = cs_request_ref (request);
   pending->is_exclusive = is_configuration;
-  request->repeats = 0; /* a conflict means that another write got through, so every writer has its turn */
+  if (is_configuration)
+    request->repeats = 0; /* a conflict means that another write got through, so every writer has its turn */
   cs_engine_commit (self, g_steal_pointer (&change), pending);
 }
 
