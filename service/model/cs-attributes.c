@@ -285,15 +285,22 @@ has_control_character (const char *text)
   return *text != '\0';
 }
 
+/* Names with “#” belong to the cluster, like #uname. The exception is the attributes that health agents write. */
+static gboolean
+is_reserved (const char *name)
+{
+  return *name == '#' && !g_str_has_prefix (name, "#health");
+}
+
 /* Checks the name and the value of an attribute. */
 gboolean
 cs_attribute_check (const char *name, const char *value, GError **error)
 {
-  if (*name == '\0' || *name == '#' || strlen (name) > CS_ATTRIBUTE_NAME_MAX || strchr (name, '/') != NULL
+  if (*name == '\0' || is_reserved (name) || strlen (name) > CS_ATTRIBUTE_NAME_MAX || strchr (name, '/') != NULL
       || has_control_character (name))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME,
-                 _("An attribute name must be 1 to %d bytes long, must not begin with “#”, and must not contain “/” "
-                   "or control characters"),
+                 _("An attribute name must be 1 to %d bytes long, and must not contain “/” or control characters. "
+                   "Only “#health” attributes may begin with “#”"),
                     CS_ATTRIBUTE_NAME_MAX);
   else if (strlen (value) > CS_ATTRIBUTE_VALUE_MAX || has_control_character (value))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,

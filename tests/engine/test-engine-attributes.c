@@ -231,6 +231,17 @@ START_TEST (a_group_follows_a_mandatory_rule)
 }
 END_TEST
 
+START_TEST (a_group_leaves_an_unhealthy_node)
+{
+  begin_with_rules ("['forbid #health-cpu = red']");
+  ck_assert_refused (try_set ("n1", "#uname", "n2", REBOOT), CLUSTER_ERROR_INVALID_NAME);
+  set_all ("#health-cpu", "green", "red", "green");
+  set ("n1", "#health-cpu", "red", REBOOT);
+  ck_assert_runs_on ("web-0", "n3");
+  ck_assert (says (team_do (team, 1, "group:web", "Explain", NULL, NULL), "attribute “#health-cpu” is “red”"));
+}
+END_TEST
+
 START_TEST (a_group_on_hold_stays)
 {
   begin_with_rules ("['forbid pingd = 0']");
@@ -311,6 +322,7 @@ main (void)
     an_old_cluster_refuses_attributes_and_rules,
     a_flapping_attribute_is_recorded_again_after_a_rest,
     a_group_follows_a_mandatory_rule,
+    a_group_leaves_an_unhealthy_node,
     a_group_on_hold_stays,
     damped_changes_take_effect_together,
     a_preference_chooses_but_does_not_move,

@@ -68,6 +68,18 @@ cluster config undo --yes
 expect site 'east, "1"'
 expect link 2
 
+step "a health attribute is not taken for a comment"
+cluster attribute set '#health-disk' green --node="$node"
+cluster group set web 'PlacementRules=require #health-disk = green'
+for format in 1 2; do
+  cluster config export --format=$format >"$place/export"
+  cluster attribute delete '#health-disk' --node="$node"
+  cluster group set web PlacementRules=
+  cluster config apply "$place/export" --yes
+  expect '#health-disk' green
+  [[ $(cluster group show web -g PlacementRules) == *'require #health-disk = green'* ]] || die "the rule was cut short"
+done
+
 step "a flood of writes fills neither the history nor the event log"
 for i in $(seq 60); do cluster attribute set load "$i" --node="$node" >/dev/null; done
 value_is load 60 || die "the last value was lost"

@@ -64,6 +64,8 @@ expect 0 "name=\"lsn\" host=\"$node\" value=\"1#42\"" attrd_updater -p -N "$node
 expect 0 "name=\"lsn\" host=\"$node\" value=\"1#42\"" attrd_updater -n lsn -Q -A
 expect 0 '' attrd_updater -n lsn -D
 expect 105 "name=\"lsn\" host=\"$node\" value=\"\"" attrd_updater --name lsn --query
+expect 0 '' attrd_updater -n '#health-cpu' -U red
+listed '#health-cpu' "$node .* red"
 expect 0 '' attrd_updater -n pingd -B 100 -d 1h
 listed pingd "$node .* 100 +reboot +damped"
 expect 64 '' attrd_updater -n pingd -v 1 -d soon
