@@ -242,6 +242,32 @@ START_TEST (a_group_leaves_an_unhealthy_node)
 }
 END_TEST
 
+static gboolean
+without_n1 (const char *part)
+{
+  GVariant *nodes = g_variant_new_parsed ("([objectpath '/org/cluster/node/1'],)");
+
+  return says (team_do (team, 1, "quorum", "WhatIfDown", nodes, NULL), part);
+}
+
+START_TEST (what_if_respects_the_rules)
+{
+  begin_with_rules ("['require pingd > 0', 'prefer highest pingd']");
+  ck_assert_fine (team_do (team, 1, "cluster", "CreateFenceDevice",
+                           g_variant_new_parsed ("('switch', 'fence_apc', @a{sv} {})"), NULL));
+  ck_assert_fine (team_do (team, 1, "node:n1", "SetFenceLevels", g_variant_new_parsed ("([['switch']],)"), NULL));
+  ck_assert (without_n1 ("“web” fails over to “n2”"));
+  set ("n3", "pingd", "2", REBOOT);
+  ck_assert (without_n1 ("“web” fails over to “n3”"));
+  team_prefer ("web", "/org/cluster/node/1", "/org/cluster/node/3");
+  set ("n3", "pingd", "0", REBOOT);
+  ck_assert (without_n1 ("“web” fails over to “n2”"));
+  set ("n2", "pingd", "0", REBOOT);
+  ck_assert (without_n1 ("“web” cannot fail over"));
+  ck_assert (without_n1 ("require pingd > 0"));
+}
+END_TEST
+
 START_TEST (a_group_on_hold_stays)
 {
   begin_with_rules ("['forbid pingd = 0']");
@@ -323,6 +349,7 @@ main (void)
     a_flapping_attribute_is_recorded_again_after_a_rest,
     a_group_follows_a_mandatory_rule,
     a_group_leaves_an_unhealthy_node,
+    what_if_respects_the_rules,
     a_group_on_hold_stays,
     damped_changes_take_effect_together,
     a_preference_chooses_but_does_not_move,

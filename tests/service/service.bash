@@ -5,11 +5,11 @@
 
 cluster () { CLUSTER_BUS_ADDRESS=$DBUS_SYSTEM_BUS_ADDRESS "$build/cli/cluster" "$@"; }
 
-# Starts clusterd with the directories of the test; its log goes on.
+# start_service [STATE [OPTION...]]: starts clusterd with the directories of the test; its log goes on.
 start_service ()
 {
   "$clusterd" --standalone --bus-address "$DBUS_SYSTEM_BUS_ADDRESS" --state-dir "${1:-$place/state}" --run-dir "$place/run" \
-    --resource-type-dir "$place/types" --resource-monitor "$build/service/monitor/cluster-resource-monitor" \
+    --resource-type-dir "$place/types" --resource-monitor "$build/service/monitor/cluster-resource-monitor" "${@:2}" \
     >>"$place/clusterd.log" 2>&1 &
   service=$!
   gdbus wait --address "$DBUS_SYSTEM_BUS_ADDRESS" --timeout $limit_seconds org.cluster.Service || die "clusterd does not start"
