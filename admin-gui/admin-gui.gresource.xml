@@ -6,6 +6,11 @@
     <file>window/admin-menu.ui</file>
     <file>overview/admin-problem-row.ui</file>
     <file>actions/admin-plan-window.ui</file>
+    <file>actions/admin-provider-rows.ui</file>
+    <file>graph/admin-group-links.ui</file>
+    <file>pages/admin-attribute-group.ui</file>
+    <file>pages/admin-instance-group.ui</file>
+    <file>window/admin-maintenance-banner.ui</file>
     <file>fencing/admin-fence-agent-page.ui</file>
     <file>fencing/admin-fence-nodes-page.ui</file>
     <file>fencing/admin-fence-test-page.ui</file>
@@ -13,6 +18,7 @@
     <file>properties/admin-plug-table.ui</file>
   </gresource>
   <gresource prefix="/org/cluster/Administrator/icons/scalable/actions">
+    <file alias="admin-alert-symbolic.svg">icons/admin-alert-symbolic.svg</file>
     <file alias="admin-back-symbolic.svg">icons/admin-back-symbolic.svg</file>
     <file alias="admin-cluster-symbolic.svg">icons/admin-cluster-symbolic.svg</file>
     <file alias="admin-columns-symbolic.svg">icons/admin-columns-symbolic.svg</file>

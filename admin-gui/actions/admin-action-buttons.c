@@ -68,6 +68,7 @@ update (AdminActionButtons *self)
   ClusterClient *client = cluster_object_get_client (self->object);
   gboolean is_past = client != NULL && cluster_client_get_record_time (client) != 0;
   gboolean is_lost = CLUSTER_IS_NODE (self->object) && admin_state_of (self->object)->severity == ADMIN_SEVERITY_ERROR;
+  gboolean is_clone = CLUSTER_IS_GROUP (self->object) && cluster_group_is_clone (CLUSTER_GROUP (self->object));
 
   g_list_store_append (objects, self->object);
   for (GtkWidget *button = gtk_widget_get_first_child (GTK_WIDGET (self)); button != NULL; button = gtk_widget_get_next_sibling (button))
@@ -75,8 +76,9 @@ update (AdminActionButtons *self)
       const AdminAction *action = admin_action_find (gtk_widget_get_name (button));
       g_autoptr(GPtrArray) targets = admin_action_find_targets (action, G_LIST_MODEL (objects), client);
       gboolean is_needed = action->is_needed != NULL && action->is_needed (self->object) && is_possible (action, self->object);
+      gboolean is_everyday = action->icon != NULL && !is_lost && !(is_clone && g_str_equal (action->name, "move"));
 
-      gtk_widget_set_visible (button, self->is_remedy || is_needed || (action->icon != NULL && !is_lost));
+      gtk_widget_set_visible (button, self->is_remedy || is_needed || is_everyday);
       gtk_widget_set_sensitive (button, targets != NULL);
       gtk_widget_set_tooltip_text (button, is_past ? _("Actions are unavailable while viewing the past. Go back to now first.") : _(action->description));
     }

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "admin-action-state.h"
+#include "admin-clone.h"
 
 /* What the state of an object allows. The service has the last word: these only keep from menus what it would surely refuse. */
 
@@ -72,7 +73,19 @@ admin_action_can_fail (ClusterObject *object)
 gboolean
 admin_action_can_move (ClusterObject *object)
 {
-  return has_others (object);
+  return has_others (object) && !is_true (object, "Clone");
+}
+
+gboolean
+admin_action_can_promote (ClusterObject *group)
+{
+  return has_others (group) && admin_clone_is_promotable (group);
+}
+
+gboolean
+admin_action_can_fail_over (ClusterObject *group)
+{
+  return admin_action_can_move (group) || admin_action_can_promote (group);
 }
 
 gboolean
@@ -247,6 +260,12 @@ admin_action_has_checkpoints (ClusterObject *resource)
 }
 
 gboolean
+admin_action_has_providers (ClusterObject *group)
+{
+  return has_some (group, "DependsOn");
+}
+
+gboolean
 admin_action_can_choose_fence (ClusterObject *node)
 {
   ClusterClient *client = cluster_object_get_client (node);
@@ -257,6 +276,8 @@ admin_action_can_choose_fence (ClusterObject *node)
 gboolean
 admin_action_can_delete (ClusterObject *object)
 {
+  if (CLUSTER_IS_ALERT (object))
+    return TRUE;
   if (CLUSTER_IS_FENCE_DEVICE (object))
     return !has_some (object, "Nodes");
   if (CLUSTER_IS_GROUP (object) || CLUSTER_IS_RESOURCE_TYPE (object))

@@ -36,5 +36,8 @@ gboolean admin_action_can_delete          (ClusterObject *object);
 gboolean admin_action_can_destroy         (ClusterObject *object);
 gboolean admin_action_can_raise_level     (ClusterObject *cluster);
 gboolean admin_action_can_leave           (ClusterObject *cluster);
+gboolean admin_action_can_promote         (ClusterObject *group);
+gboolean admin_action_can_fail_over       (ClusterObject *group);
+gboolean admin_action_has_providers       (ClusterObject *group);
 
 G_END_DECLS

@@ -7,6 +7,30 @@
 #include "admin-action.h"
 
 /**
+ * admin_action_get_all:
+ * @n_actions: (out): how many there are
+ *
+ * Returns: (array length=n_actions): the table
+ */
+const AdminAction *
+admin_action_get_all (guint *n_actions)
+{
+  static GArray *all;
+
+  if (all == NULL)
+    {
+      guint n_first, n_second;
+      const AdminAction *first = admin_action_get_for_objects (&n_first), *second = admin_action_get_for_cluster (&n_second);
+
+      all = g_array_new (FALSE, FALSE, sizeof (AdminAction));
+      g_array_append_vals (all, first, n_first);
+      g_array_append_vals (all, second, n_second);
+    }
+  *n_actions = all->len;
+  return &g_array_index (all, AdminAction, 0);
+}
+
+/**
  * admin_action_find:
  * @name: name of an action
  *
@@ -52,6 +76,7 @@ get_scope (ClusterObject *object)
          : CLUSTER_IS_RESOURCE_TYPE (object) ? ADMIN_SCOPE_RESOURCE_TYPE
          : CLUSTER_IS_NETWORK (object) ? ADMIN_SCOPE_NETWORK
          : CLUSTER_IS_NETWORK_INTERFACE (object) ? ADMIN_SCOPE_INTERFACE
+         : CLUSTER_IS_ALERT (object) ? ADMIN_SCOPE_ALERT
          : CLUSTER_IS_CLUSTER (object) ? ADMIN_SCOPE_CLUSTER : 0;
 }
 

@@ -16,6 +16,7 @@ G_BEGIN_DECLS
  * @ADMIN_SCOPE_NETWORK: a network
  * @ADMIN_SCOPE_INTERFACE: the interface of a node in a network
  * @ADMIN_SCOPE_BELOW: also when something below is selected: a resource for its group, anything for the cluster
+ * @ADMIN_SCOPE_ALERT: an alert
  *
  * What an action is done to.
  */
@@ -30,6 +31,7 @@ typedef enum
   ADMIN_SCOPE_NETWORK = 1 << 6,
   ADMIN_SCOPE_INTERFACE = 1 << 7,
   ADMIN_SCOPE_BELOW = 1 << 8,
+  ADMIN_SCOPE_ALERT = 1 << 9,
 } AdminScope;
 
 /**
@@ -97,6 +99,9 @@ typedef enum
  * @ADMIN_ARGUMENT_ASKED_NODE: the node that a fence device is asked about
  * @ADMIN_ARGUMENT_FENCE_LEVELS: the fence devices of the node, in steps
  * @ADMIN_ARGUMENT_RESOURCE_TYPE: name and module of a new resource type
+ * @ADMIN_ARGUMENT_NEW_PROVIDER: a group to depend on, and the kind of the dependency
+ * @ADMIN_ARGUMENT_PROVIDER: one of the groups that it depends on
+ * @ADMIN_ARGUMENT_ALERT: name and mail address of a new alert
  *
  * What the method is given besides its options.
  */
@@ -128,6 +133,9 @@ typedef enum
   ADMIN_ARGUMENT_ASKED_NODE,
   ADMIN_ARGUMENT_FENCE_LEVELS,
   ADMIN_ARGUMENT_RESOURCE_TYPE,
+  ADMIN_ARGUMENT_NEW_PROVIDER,
+  ADMIN_ARGUMENT_PROVIDER,
+  ADMIN_ARGUMENT_ALERT,
 } AdminArgument;
 
 /**
@@ -193,5 +201,9 @@ char              *admin_action_dup_title    (const AdminAction *self);
 ClusterObject     *admin_action_get_callee   (const AdminAction  *self,
                                               ClusterObject      *object,
                                               const char        **method);
+
+/* The two parts of the table, each in a file of its own. Use admin_action_get_all(). */
+const AdminAction *admin_action_get_for_objects (guint *n_actions);
+const AdminAction *admin_action_get_for_cluster (guint *n_actions);
 
 G_END_DECLS

@@ -14,9 +14,11 @@
 #define RESOURCE_TYPE ADMIN_SCOPE_RESOURCE_TYPE
 #define NETWORK ADMIN_SCOPE_NETWORK
 #define INTERFACE ADMIN_SCOPE_INTERFACE
+#define ALERT ADMIN_SCOPE_ALERT
 #define BELOW ADMIN_SCOPE_BELOW
 
-/* The one table of what can be done: menus, keys, the shortcuts window, plans, the command to copy and Undo come from it. */
+/* The one table of what can be done: menus, keys, the shortcuts window, plans, the command to copy and Undo come from it.
+ * It continues in admin-actions-cluster.c. */
 static const AdminAction actions[] = {
   {
     .begins = TRUE, .name = "bring-online", .label = N_("Bring _Online"), .verb = N_("Bring Online"),
@@ -52,6 +54,14 @@ static const AdminAction actions[] = {
     .scope = GROUP, .is_possible = admin_action_can_move,
     .method = "Move", .argument = ADMIN_ARGUMENT_NODE, .job = "move",
     .command = "%k move %o %n", .fuss = ADMIN_FUSS_ASK, .inverse = "move",
+  },
+  {
+    .name = "promote", .label = N_("_Promote…"), .verb = N_("Promote"),
+    .description = N_("Switch over: demote the primary of the clone, and promote the replica on another node."),
+    .done = N_("Switching over %s"),
+    .scope = GROUP, .is_possible = admin_action_can_promote, .is_needed = admin_action_can_promote,
+    .method = "Promote", .argument = ADMIN_ARGUMENT_NODE,
+    .command = "%k promote %o %n", .fuss = ADMIN_FUSS_ASK, .inverse = "promote",
   },
   {
     .name = "move-best", .label = N_("Move to _Best Node…"), .verb = N_("Move"),
@@ -132,11 +142,43 @@ static const AdminAction actions[] = {
     .name = "test-failover", .label = N_("Test _Failover…"), .verb = N_("Test Failover"),
     .description = N_("Simulate a failure of the owner node to test that another node takes over the group."),
     .done = N_("Failing over %s"),
-    .menu = ADMIN_MENU_MORE, .scope = GROUP, .is_possible = admin_action_can_move,
+    .menu = ADMIN_MENU_MORE, .scope = GROUP, .is_possible = admin_action_can_fail_over,
     .method = "TestFailover", .argument = ADMIN_ARGUMENT_NODE,
     .command = "%k test %o %n", .fuss = ADMIN_FUSS_ASK, .inverse = "move",
   },
 
+  {
+    .name = "depend", .label = N_("Depend on a _Group…"), .verb = N_("Add Dependency"),
+    .description = N_("Start the group after another group, and stop it first. Choose an existing dependency to change its kind."),
+    .done = N_("Added a dependency to %s"),
+    .menu = ADMIN_MENU_MORE, .scope = GROUP, .is_possible = admin_action_can_change_group,
+    .method = "AddDependency", .argument = ADMIN_ARGUMENT_NEW_PROVIDER,
+    .command = "%k depend %o %n", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
+  },
+  {
+    .name = "undepend", .label = N_("_Remove Group Dependency…"), .verb = N_("Remove Dependency"),
+    .description = N_("Let the group start, stop and move independently of another group."),
+    .done = N_("Removed a dependency from %s"),
+    .menu = ADMIN_MENU_MORE, .scope = GROUP, .is_possible = admin_action_has_providers,
+    .method = "RemoveDependency", .argument = ADMIN_ARGUMENT_PROVIDER,
+    .command = "%k undepend %o %n", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
+  },
+  {
+    .name = "maintenance-mode", .label = N_("Start _Maintenance Mode…"), .verb = N_("Start Maintenance Mode"),
+    .description = N_("The cluster leaves the resources as they are. It does not start, stop, move or recover them until the mode ends."),
+    .done = N_("%s is in maintenance mode"),
+    .menu = ADMIN_MENU_MORE, .scope = CLUSTER | GROUP, .is_possible = admin_action_can_maintain,
+    .method = "SetMaintenance", .argument = ADMIN_ARGUMENT_ON,
+    .command = "maintenance on %o", .fuss = ADMIN_FUSS_ASK, .inverse = "end-maintenance-mode",
+  },
+  {
+    .name = "end-maintenance-mode", .label = N_("End _Maintenance Mode…"), .verb = N_("End Maintenance Mode"),
+    .description = N_("The cluster probes the resources, then starts or stops them to match their desired state."),
+    .done = N_("Ended maintenance mode of %s"),
+    .menu = ADMIN_MENU_MORE, .scope = CLUSTER | GROUP, .is_possible = admin_action_can_end_maintenance, .is_needed = admin_action_can_end_maintenance,
+    .method = "SetMaintenance", .argument = ADMIN_ARGUMENT_OFF,
+    .command = "maintenance off %o", .fuss = ADMIN_FUSS_ASK, .inverse = "maintenance-mode",
+  },
   {
     .begins = TRUE, .name = "pause", .label = N_("_Pause…"), .verb = N_("Pause"),
     .description = N_("Prevent groups from moving to the node. Groups that are running there stay."),
@@ -214,6 +256,15 @@ static const AdminAction actions[] = {
     .command = "%k test %o %n", .fuss = ADMIN_FUSS_ASK,
   },
   {
+    .name = "test-alert", .label = N_("_Test…"), .verb = N_("Send Test Event"),
+    .description = N_("Deliver a test event from the connected node, regardless of the alert’s filters."),
+    .done = N_("%s delivered the test event"),
+    .icon = "media-playback-start-symbolic",
+    .scope = ALERT,
+    .method = "Test",
+    .command = "%k test %o", .fuss = ADMIN_FUSS_ASK,
+  },
+  {
     .name = "give-vote", .label = N_("Add V_ote…"), .verb = N_("Add Vote"),
     .description = N_("Give the node a vote that counts toward quorum."),
     .done = N_("%s now has a vote"),
@@ -269,7 +320,7 @@ static const AdminAction actions[] = {
     .description = N_("Change the name of the selected item."),
     .done = N_("Renamed %s"),
     .accelerator = "F2",
-    .scope = CLUSTER | NODE | GROUP | RESOURCE | FENCE_DEVICE | NETWORK | INTERFACE,
+    .scope = CLUSTER | NODE | GROUP | RESOURCE | FENCE_DEVICE | NETWORK | INTERFACE | ALERT,
     .method = "Rename", .argument = ADMIN_ARGUMENT_NEW_NAME,
     .command = "%k rename %o %t", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
   },
@@ -303,7 +354,7 @@ static const AdminAction actions[] = {
     .description = N_("Delete the selected item from the cluster configuration."),
     .done = N_("Deleted %s"),
     .accelerator = "Delete",
-    .scope = GROUP | RESOURCE | FENCE_DEVICE | RESOURCE_TYPE, .is_possible = admin_action_can_delete,
+    .scope = GROUP | RESOURCE | FENCE_DEVICE | RESOURCE_TYPE | ALERT, .is_possible = admin_action_can_delete,
     .method = "Delete",
     .command = "%k delete %o", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
   },
@@ -317,142 +368,10 @@ static const AdminAction actions[] = {
     .command = "%k delete %o --destroy", .fuss = ADMIN_FUSS_ASK,
   },
 
-  {
-    .name = "undo", .label = N_("_Undo"), .verb = N_("Undo"),
-    .description = N_("Undo your last configuration change."),
-    .done = N_("Change undone"),
-    .accelerator = "<Control>z",
-    .menu = ADMIN_MENU_CLUSTER, .scope = CLUSTER | BELOW,
-    .method = "Undo", .argument = ADMIN_ARGUMENT_REVISION,
-    .command = "undo %t", .fuss = ADMIN_FUSS_QUIET, .inverse = "redo",
-  },
-  {
-    .name = "redo", .label = N_("R_edo"), .verb = N_("Redo"),
-    .description = N_("Redo the last change that you undid."),
-    .done = N_("Change redone"),
-    .accelerator = "<Control><Shift>z",
-    .menu = ADMIN_MENU_CLUSTER, .scope = CLUSTER | BELOW,
-    .method = "Undo", .argument = ADMIN_ARGUMENT_REVISION,
-    .command = "undo %t", .fuss = ADMIN_FUSS_QUIET, .inverse = "undo",
-  },
-  {
-    .name = "undo-change", .label = N_("Undo a _Change…"), .verb = N_("Undo"),
-    .description = N_("Undo any configuration change that no later change depends on. The undo is recorded as a new change and can also be undone."),
-    .done = N_("Undone: %s"),
-    .menu = ADMIN_MENU_CONFIGURATION, .scope = CLUSTER | BELOW,
-    .method = "Undo", .argument = ADMIN_ARGUMENT_CHANGE,
-    .command = "undo %t", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
-  },
-  {
-    .name = "backup", .label = N_("_Back Up…"), .verb = N_("Back Up"),
-    .description = N_("Save a backup of the cluster database to a folder on the connected node."),
-    .done = N_("Backed up %s"),
-    .menu = ADMIN_MENU_CONFIGURATION, .scope = CLUSTER | BELOW,
-    .method = "Backup", .argument = ADMIN_ARGUMENT_FOLDER,
-    .command = "database backup %f", .fuss = ADMIN_FUSS_ASK,
-  },
-  {
-    .name = "restore", .label = N_("_Restore a Backup…"), .verb = N_("Restore"),
-    .description = N_("Restore the configuration of the whole cluster from a backup. Later changes are reverted. Groups stay on their current nodes."),
-    .done = N_("Restored %s"),
-    .menu = ADMIN_MENU_CONFIGURATION, .scope = CLUSTER | BELOW,
-    .method = "Restore", .argument = ADMIN_ARGUMENT_BACKUP,
-    .command = "database restore %t", .fuss = ADMIN_FUSS_GUARD, .inverse = "undo",
-  },
-  {
-    .name = "import", .label = N_("_Import Configuration…"), .verb = N_("Import"),
-    .description = N_("Apply the configuration in a file. If any change fails, none is applied."),
-    .done = N_("Imported %s"),
-    .menu = ADMIN_MENU_CONFIGURATION, .scope = CLUSTER | BELOW,
-    .method = "Import", .argument = ADMIN_ARGUMENT_CONFIGURATION,
-    .command = "config apply %t", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
-  },
-  {
-    .name = "new-resource-type", .label = N_("New Resource _Type…"), .verb = N_("Create Resource Type"),
-    .description = N_("Register a resource type before its module is installed on the nodes. Types of installed modules are detected automatically."),
-    .done = N_("Created resource type %s"),
-    .menu = ADMIN_MENU_ADVANCED, .scope = CLUSTER | BELOW,
-    .method = "CreateResourceType", .argument = ADMIN_ARGUMENT_RESOURCE_TYPE,
-    .command = "type create %t --module=%y", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
-  },
-  {
-    .name = "rotate-key", .label = N_("Rotate Cluster _Key…"), .verb = N_("Rotate Key"),
-    .description = N_("Replace the key that protects traffic between the nodes. All nodes must be up. Groups keep running. Existing join tokens become invalid."),
-    .done = N_("Rotated the key of %s"),
-    .menu = ADMIN_MENU_ADVANCED, .scope = CLUSTER | BELOW,
-    .method = "RotateKey",
-    .command = "cluster rotate-key", .fuss = ADMIN_FUSS_ASK, .has_no_plan = TRUE,
-  },
-  {
-    .name = "raise-level", .label = N_("Raise _Protocol Level…"), .verb = N_("Raise Level"),
-    .description = N_("Complete a rolling upgrade by enabling the features of the new version. This cannot be undone: older versions will no longer start."),
-    .done = N_("Raised the protocol level of %s"),
-    .menu = ADMIN_MENU_ADVANCED, .scope = CLUSTER | BELOW, .is_possible = admin_action_can_raise_level,
-    .method = "RaiseProtocolLevel",
-    .command = "cluster raise-level", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
-  },
-  {
-    .name = "set-witness", .label = N_("Set _Witness…"), .verb = N_("Set Witness"),
-    .description = N_("Give a vote to a shared disk or file, so that half of the nodes can keep quorum without the "
-                      "other half. The witness stores no application data."),
-    .done = N_("Set the witness to %s"),
-    .menu = ADMIN_MENU_QUORUM, .scope = CLUSTER | BELOW, .is_possible = admin_action_can_have_witness,
-    .method = "Quorum.SetWitness", .argument = ADMIN_ARGUMENT_WITNESS,
-    .command = "quorum witness disk Path=%t", .fuss = ADMIN_FUSS_ASK, .inverse = "remove-witness",
-  },
-  {
-    .name = "remove-witness", .label = N_("_Remove Witness…"), .verb = N_("Remove Witness"),
-    .description = N_("Remove the witness, so that only nodes have votes."),
-    .done = N_("Removed the witness of %s"),
-    .menu = ADMIN_MENU_QUORUM, .scope = CLUSTER | BELOW, .is_possible = admin_action_can_lose_witness,
-    .method = "Quorum.SetWitness", .argument = ADMIN_ARGUMENT_NO_WITNESS,
-    .command = "quorum witness none", .fuss = ADMIN_FUSS_ASK, .inverse = "set-witness",
-  },
-  {
-    .name = "new-fence-device", .label = N_("New Fence _Device…"), .verb = N_("Create Fence Device"),
-    .description = N_("Set up fencing: add a fence device, test it, and assign it to the nodes."),
-    .done = N_("Created fence device %s"),
-    .menu = ADMIN_MENU_QUORUM, .scope = CLUSTER | BELOW,
-    .method = "CreateFenceDevice", .argument = ADMIN_ARGUMENT_FENCE_DEVICE,
-    .command = "fence create %t --agent=%y", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
-  },
-  {
-    .name = "force-quorum", .label = N_("_Force Quorum…"), .verb = N_("Force Quorum"),
-    .description = N_("Run the cluster without a majority of the votes. Changes stored only on the other nodes are "
-                      "lost. Only continue if all other nodes are powered off. If one is still running, split brain "
-                      "will corrupt the data of its groups."),
-    .done = N_("Forced quorum on %s"),
-    .menu = ADMIN_MENU_QUORUM, .scope = CLUSTER | BELOW, .is_possible = admin_action_can_force_quorum,
-    .method = "Quorum.ForceQuorum", .argument = ADMIN_ARGUMENT_SURVIVORS,
-    .command = "quorum force %m", .fuss = ADMIN_FUSS_GUARD,
-  },
-  {
-    .begins = TRUE, .name = "shut-down", .label = N_("Shut _Down Cluster…"), .verb = N_("Shut Down"),
-    .description = N_("Take all groups offline and stop the cluster service on every node."),
-    .done = N_("Shutting down %s"),
-    .scope = CLUSTER,
-    .method = "Shutdown", .job = "shutdown",
-    .command = "cluster shutdown", .fuss = ADMIN_FUSS_GUARD,
-  },
-  {
-    .name = "leave", .label = N_("_Leave Cluster…"), .verb = N_("Leave"),
-    .description = N_("Remove the cluster configuration from the connected node. If it is the last node, the cluster is "
-                      "destroyed. Take its groups offline first. This cannot be undone."),
-    .done = N_("The node left %s"),
-    .scope = CLUSTER, .is_possible = admin_action_can_leave,
-    .method = "Setup.Remove",
-    .command = "setup remove", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
-  },
 };
 
-/**
- * admin_action_get_all:
- * @n_actions: (out): how many there are
- *
- * Returns: (array length=n_actions): the table
- */
 const AdminAction *
-admin_action_get_all (guint *n_actions)
+admin_action_get_for_objects (guint *n_actions)
 {
   *n_actions = G_N_ELEMENTS (actions);
   return actions;

@@ -6,9 +6,11 @@
 #include "admin-accessible.h"
 #include "admin-answer-row.h"
 #include "admin-choice-group.h"
+#include "admin-clone.h"
 #include "admin-file-row.h"
 #include "admin-level-row.h"
 #include "admin-nodes.h"
+#include "admin-provider-rows.h"
 #include "admin-votes.h"
 
 /**
@@ -149,14 +151,14 @@ add_nodes (AdminChoiceGroup *self)
     {
       g_autoptr(ClusterNode) node = g_list_model_get_item (nodes, i);
 
-      if (node == cluster_group_get_owner (CLUSTER_GROUP (object)))
+      if (!admin_clone_is_destination (CLUSTER_GROUP (object), node))
         continue;
       if (g_strcmp0 (cluster_object_get_path (CLUSTER_OBJECT (node)), admin_request_get (self->request, ADMIN_CHOICE_NODE)) == 0)
         chosen = self->values->len;
       gtk_string_list_append (texts, cluster_object_get_name (CLUSTER_OBJECT (node)));
       g_ptr_array_add (self->values, g_steal_pointer (&node));
     }
-  adw_combo_row_set_selected (ADW_COMBO_ROW (add_list (self, _("Destination"), texts, G_CALLBACK (node_chosen_cb))), chosen);
+  adw_combo_row_set_selected (ADW_COMBO_ROW (add_list (self, admin_clone_is_promotable (object) ? _("New Primary") : _("Destination"), texts, G_CALLBACK (node_chosen_cb))), chosen);
 }
 
 /* One of several, of which there is always one. */
@@ -434,7 +436,6 @@ static const struct { AdminArgument argument; AdminChoice choice; const char *ti
   { ADMIN_ARGUMENT_FOLDER, ADMIN_CHOICE_TEXT, N_("Backup Folder on the Node (Optional)") },
   { ADMIN_ARGUMENT_FILE, ADMIN_CHOICE_TEXT, N_("File or Folder on the Nodes") },
   { ADMIN_ARGUMENT_VOTES, ADMIN_CHOICE_TEXT, N_("Number of Votes") },
-  { ADMIN_ARGUMENT_FENCE_DEVICE, ADMIN_CHOICE_TEXT, N_("Name") },
   { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TEXT, N_("Name") },
   { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TYPE, N_("Module (for Example, acme-sql.so)") },
 };
@@ -483,14 +484,14 @@ admin_choice_group_new (AdminRequest *request)
     add_objects (self, _("Node"), admin_nodes_by_name (cluster_object_get_client (admin_request_get_object (request))), NULL);
   else if (action->argument == ADMIN_ARGUMENT_FENCE_LEVELS)
     add_levels (self);
+  else if (action->argument == ADMIN_ARGUMENT_NEW_PROVIDER || action->argument == ADMIN_ARGUMENT_PROVIDER)
+    admin_provider_rows_add (ADW_PREFERENCES_GROUP (self), request);
   for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
     if (entries[i].argument == action->argument)
       add_entry (self, _(entries[i].title), "", entries[i].choice);
-  if (action->argument == ADMIN_ARGUMENT_FENCE_DEVICE)
-    add_entry (self, _("Fence Agent"), "", ADMIN_CHOICE_TYPE);
   if (admin_action_takes_until (action))
     add_until (self);
-  if (action->argument != ADMIN_ARGUMENT_ASKED_NODE && action->argument != ADMIN_ARGUMENT_FOLDER)
+  if (action->argument != ADMIN_ARGUMENT_ASKED_NODE && action->argument != ADMIN_ARGUMENT_FOLDER && action->scope != ADMIN_SCOPE_ALERT)
     add_entry (self, _("Reason (Optional)"), "", ADMIN_CHOICE_REASON);
   if (action->fuss == ADMIN_FUSS_GUARD)
     add_confirmation (self);

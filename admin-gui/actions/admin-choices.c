@@ -61,6 +61,8 @@ admin_choices_are_enough (const AdminChoices *self,
       return self->values[ADMIN_CHOICE_TEXT] != NULL && g_ascii_string_to_unsigned (self->values[ADMIN_CHOICE_TEXT], 10, 0, G_MAXUINT32, NULL, NULL);
     case ADMIN_ARGUMENT_OTHER_GROUP:
     case ADMIN_ARGUMENT_ASKED_NODE:
+    case ADMIN_ARGUMENT_NEW_PROVIDER:
+    case ADMIN_ARGUMENT_PROVIDER:
       return self->values[ADMIN_CHOICE_NODE] != NULL;
     case ADMIN_ARGUMENT_CONFIGURATION:
       return self->values[ADMIN_CHOICE_CONTENT] != NULL;
@@ -69,6 +71,7 @@ admin_choices_are_enough (const AdminChoices *self,
     case ADMIN_ARGUMENT_RESOURCE:
     case ADMIN_ARGUMENT_RESOURCE_TYPE:
     case ADMIN_ARGUMENT_FENCE_DEVICE:
+    case ADMIN_ARGUMENT_ALERT:
       return self->values[ADMIN_CHOICE_TEXT] != NULL && self->values[ADMIN_CHOICE_TYPE] != NULL;
     default:
       return TRUE;
@@ -134,6 +137,8 @@ admin_choices_get_arguments (const AdminChoices *self,
     case ADMIN_ARGUMENT_BEST:
     case ADMIN_ARGUMENT_OTHER_GROUP:
     case ADMIN_ARGUMENT_ASKED_NODE:
+    case ADMIN_ARGUMENT_NEW_PROVIDER:
+    case ADMIN_ARGUMENT_PROVIDER:
       return g_variant_new ("(o)", node != NULL ? node : "/");
     case ADMIN_ARGUMENT_ON:
     case ADMIN_ARGUMENT_OFF:
@@ -154,6 +159,8 @@ admin_choices_get_arguments (const AdminChoices *self,
       return g_variant_new ("(ssa{sv})", text, self->values[ADMIN_CHOICE_TYPE], NULL);
     case ADMIN_ARGUMENT_RESOURCE_TYPE:
       return g_variant_new ("(sssa{sv})", text, text, self->values[ADMIN_CHOICE_TYPE], NULL);
+    case ADMIN_ARGUMENT_ALERT:
+      return g_variant_new_parsed ("(%s, {'Mail': <%s>})", text, self->values[ADMIN_CHOICE_TYPE]);
     case ADMIN_ARGUMENT_FENCE_LEVELS:
       return build_levels (self->values[ADMIN_CHOICE_LEVELS]);
     case ADMIN_ARGUMENT_FOLDER:
@@ -191,7 +198,10 @@ admin_choices_get_options (const AdminChoices *self,
                            const char         *request_id)
 {
   g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
+  g_auto(GStrv) flags = g_strsplit (self->values[ADMIN_CHOICE_FLAGS] != NULL ? self->values[ADMIN_CHOICE_FLAGS] : "", " ", -1);
 
+  for (guint i = 0; flags[i] != NULL; i++)
+    g_variant_dict_insert (&options, flags[i], "b", TRUE);
   if (action->option != NULL)
     g_variant_dict_insert (&options, action->option, "b", TRUE);
   if (self->values[ADMIN_CHOICE_REASON] != NULL)

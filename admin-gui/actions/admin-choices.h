@@ -17,6 +17,7 @@ G_BEGIN_DECLS
  * @ADMIN_CHOICE_CONTENT: what is in the chosen file
  * @ADMIN_CHOICE_MERGE: `yes`: what the file does not mention stays
  * @ADMIN_CHOICE_LEVELS: names of fence devices, an `aas` as text; none: no device
+ * @ADMIN_CHOICE_FLAGS: options of the method that are switched on, separated by blanks
  * @ADMIN_N_CHOICES: how many there are
  *
  * What can be chosen or typed for an action.
@@ -33,6 +34,7 @@ typedef enum
   ADMIN_CHOICE_CONTENT,
   ADMIN_CHOICE_MERGE,
   ADMIN_CHOICE_LEVELS,
+  ADMIN_CHOICE_FLAGS,
   ADMIN_N_CHOICES,
 } AdminChoice;
 

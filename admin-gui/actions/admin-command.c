@@ -77,6 +77,14 @@ static void
 append_choices (GString            *line,
                 const AdminChoices *choices)
 {
+  g_auto(GStrv) flags = g_strsplit (choices->values[ADMIN_CHOICE_FLAGS] != NULL ? choices->values[ADMIN_CHOICE_FLAGS] : "", " ", -1);
+
+  for (guint i = 0; flags[i] != NULL; i++)
+    {
+      g_autofree char *word = g_strconcat ("--", flags[i], NULL);
+
+      append_word (line, word);
+    }
   if (choices->values[ADMIN_CHOICE_REASON] != NULL)
     append_option (line, "reason", choices->values[ADMIN_CHOICE_REASON]);
   if (choices->until_us != 0)

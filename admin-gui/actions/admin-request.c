@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "admin-aim.h"
+#include "admin-clone.h"
 #include "admin-request-private.h"
 #include "admin-value.h"
 
@@ -91,7 +92,7 @@ admin_request_new (const AdminAction *action,
  * @group: path of a group
  * @node: path of a node
  *
- * Returns: (transfer full) (nullable): a request to move the group there; %NULL when it is gone
+ * Returns: (transfer full) (nullable): a request to move the group, or the primary role of a clone, there; %NULL when it is gone
  */
 AdminRequest *
 admin_request_new_move (ClusterClient *client,
@@ -105,7 +106,7 @@ admin_request_new_move (ClusterClient *client,
   if (object == NULL)
     return NULL;
   g_ptr_array_add (objects, object);
-  self = admin_request_new (admin_action_find ("move"), objects);
+  self = admin_request_new (admin_action_find (admin_clone_is_promotable (object) ? "promote" : "move"), objects);
   admin_request_set (self, ADMIN_CHOICE_NODE, node);
   return self;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "admin-cause.h"
+#include "admin-maintenance.h"
 #include "admin-state.h"
 #include "admin-value.h"
 
@@ -52,6 +53,15 @@ dup_of_resource (ClusterObject *resource)
 }
 
 static char *
+dup_group_reason (ClusterObject *group)
+{
+  g_autofree char *maintenance = admin_maintenance_describe (group);
+  char *reason = dup_reason (group);
+
+  return reason != NULL || maintenance == NULL ? reason : g_strdup_printf (_("In maintenance mode. %s"), maintenance);
+}
+
+static char *
 dup_of_group (ClusterObject *group)
 {
   ClusterObject *failed =
@@ -59,7 +69,7 @@ dup_of_group (ClusterObject *group)
   g_autofree char *cause = failed != NULL ? dup_of_resource (failed) : NULL;
 
   if (cause == NULL)
-    return dup_reason (group);
+    return dup_group_reason (group);
   return admin_value_flatten (g_strdup_printf (_("“%s”: %s"), cluster_object_get_name (failed), cause));
 }
 
@@ -91,12 +101,12 @@ dup_of_node (ClusterObject *node)
 }
 
 static char *
-dup_of_fence_device (ClusterObject *device)
+dup_last_failure (ClusterObject *object, const char *property)
 {
-  g_autoptr(GVariant) test = cluster_object_get_value (device, "LastTest");
+  g_autoptr(GVariant) test = cluster_object_get_value (object, property);
   char *message = NULL;
 
-  if (test != NULL && admin_value_is (device, "State", "failed") && g_variant_lookup (test, "message", "s", &message))
+  if (test != NULL && admin_value_is (object, "State", "failed") && g_variant_lookup (test, "message", "s", &message))
     admin_value_flatten (message);
   if (message != NULL && *message == '\0')
     g_clear_pointer (&message, g_free);
@@ -119,7 +129,9 @@ admin_cause_dup (ClusterObject *object)
   if (CLUSTER_IS_NODE (object))
     return dup_of_node (object);
   if (CLUSTER_IS_FENCE_DEVICE (object))
-    return dup_of_fence_device (object);
+    return dup_last_failure (object, "LastTest");
+  if (CLUSTER_IS_ALERT (object))
+    return dup_last_failure (object, "LastDelivery");
   return dup_sentence (object, "Problem");
 }
 

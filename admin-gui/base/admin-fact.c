@@ -28,6 +28,8 @@ static const AdminFact facts[] = {
   { "Group", N_("Group"), "PersistentState", N_("Desired State") },
   { "Group", N_("Group"), "Hold", N_("Hold") },
   { "Group", N_("Group"), "Priority", N_("Priority") },
+  { "Group", N_("Group"), "PlacementRules", N_("Placement Rules") },
+  { "Group", N_("Group"), "PrimaryRules", N_("Rules for the Primary") },
   { "Group", N_("Group"), "Description", N_("Description") },
   { "Group", N_("Failover"), "Failures", N_("Failovers") },
   { "Group", N_("Failover"), "FailoverThreshold", N_("Failover Threshold") },
@@ -84,6 +86,12 @@ static const AdminFact facts[] = {
   { "FenceDevice", N_("Fence Device"), "DelayMs", N_("Delay") },
   { "FenceDevice", N_("Fence Device"), "Plugs", N_("Plugs") },
   { "FenceDevice", N_("Fence Device"), "Description", N_("Description") },
+  { "Alert", N_("Alert"), "Method", N_("Method") },
+  { "Alert", N_("Alert"), "Target", N_("Destination") },
+  { "Alert", N_("Alert"), "LastDelivery", N_("Last Delivery") },
+  { "Alert", N_("Alert"), "Severity", N_("Lowest Severity") },
+  { "Alert", N_("Alert"), "Kinds", N_("Kinds of Events") },
+  { "Alert", N_("Alert"), "Description", N_("Description") },
 };
 
 /**

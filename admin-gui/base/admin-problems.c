@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-cause.h"
+#include "admin-maintenance.h"
 #include "admin-problems.h"
 #include "admin-value.h"
 
@@ -28,58 +29,38 @@ typedef struct
 } Kind;
 
 /* What many depend on comes first. */
+/* clang-format off */
 static const Kind kinds[] = {
-  { cluster_client_get_nodes,
-    "org.cluster.Node",
-    N_("Node “%s”: %s"),
-      {
-        { "down", NULL,
-          N_("Power on the node. If it is running, check the cluster service on it: systemctl status clusterd") },
-          { "unclean", "confirm-down", NULL },
-          { "paused", "resume",
-            N_("No groups start on a paused node. Resume the node when maintenance is complete.") },
-            { "draining", NULL, N_("The node’s groups are moving to other nodes.") }, { "drained", "resume", NULL },
-          } },
-      { cluster_client_get_networks,
-        "org.cluster.Network",
-        N_("Network “%s”: %s"),
-          {
-            { "partitioned", NULL,
-              N_("Some nodes cannot reach each other on this network. Check the cables, the switches and the nodes’ firewalls.") },
-              { "down", NULL,
-                N_("No nodes can reach each other on this network. Check the cables, the switches and the nodes’ firewalls.") },
-            } },
-          { cluster_client_get_resource_types,
-            "org.cluster.ResourceType",
-            N_("Resource type “%s”: %s"),
-                {
-                  { "unusable", NULL, N_("Reinstall the module in a version that matches the cluster service.") },
-                } },
-            { cluster_client_get_fence_devices,
-              "org.cluster.FenceDevice",
-              N_("Fence device “%s”: %s"),
-                {
-                  { "failed", "test-fence-device",
-                    N_("The device cannot fence nodes. Check its address, password and network connection, then test it.") },
-                } },
-              { cluster_client_get_groups,
-                "org.cluster.Group",
-                N_("Group “%s”: %s"),
-                  {
-                    { "failed", "bring-online",
-                      N_("Fix the errors of the failed resources, then bring the group online.") },
-                      { "partial", "bring-online", N_("Bring the group online to start its remaining resources.") },
-                        { "offline", "bring-online",
-                          N_("The desired state is online. Bring the group online, or take it offline to keep it stopped.") },
-                      } },
-                  { cluster_client_get_resources,
-                    "org.cluster.Resource",
-                    N_("Resource “%s”: %s"),
-                      {
-                        { "failed", "bring-online",
-                          N_("Find the cause in the events and the node’s journal, fix it, then bring the resource online.") },
-                      } },
-                  };
+  { cluster_client_get_nodes, "org.cluster.Node", N_("Node “%s”: %s"), {
+    { "down", NULL, N_("Power on the node. If it is running, check the cluster service on it: systemctl status clusterd") },
+    { "unclean", "confirm-down", NULL },
+    { "paused", "resume", N_("No groups start on a paused node. Resume the node when maintenance is complete.") },
+    { "draining", NULL, N_("The node’s groups are moving to other nodes.") },
+    { "drained", "resume", NULL },
+  } },
+  { cluster_client_get_networks, "org.cluster.Network", N_("Network “%s”: %s"), {
+    { "partitioned", NULL, N_("Some nodes cannot reach each other on this network. Check the cables, the switches and the nodes’ firewalls.") },
+    { "down", NULL, N_("No nodes can reach each other on this network. Check the cables, the switches and the nodes’ firewalls.") },
+  } },
+  { cluster_client_get_resource_types, "org.cluster.ResourceType", N_("Resource type “%s”: %s"), {
+    { "unusable", NULL, N_("Reinstall the module in a version that matches the cluster service.") },
+  } },
+  { cluster_client_get_fence_devices, "org.cluster.FenceDevice", N_("Fence device “%s”: %s"), {
+    { "failed", "test-fence-device", N_("The device cannot fence nodes. Check its address, password and network connection, then test it.") },
+  } },
+  { cluster_client_get_alerts, "org.cluster.Alert", N_("Alert “%s”: %s"), {
+    { "failed", "test-alert", N_("The last event could not be delivered. Check the alert’s destination, then test it.") },
+  } },
+  { cluster_client_get_groups, "org.cluster.Group", N_("Group “%s”: %s"), {
+    { "failed", "bring-online", N_("Fix the errors of the failed resources, then bring the group online.") },
+    { "partial", "bring-online", N_("Bring the group online to start its remaining resources.") },
+    { "offline", "bring-online", N_("The desired state is online. Bring the group online, or take it offline to keep it stopped.") },
+  } },
+  { cluster_client_get_resources, "org.cluster.Resource", N_("Resource “%s”: %s"), {
+    { "failed", "bring-online", N_("Find the cause in the events and the node’s journal, fix it, then bring the resource online.") },
+  } },
+};
+/* clang-format on */
 
 static gboolean
 is_true (ClusterObject *object, const char *property)
@@ -291,6 +272,20 @@ make_of_quorum (ClusterObject *cluster)
   return problem;
 }
 
+/* @object: the cluster or a group */
+static void
+add_maintenance (GPtrArray *problems, ClusterObject *object)
+{
+  g_autofree char *text = admin_maintenance_describe (object), *title = NULL;
+
+  if (text == NULL)
+    return;
+  title = CLUSTER_IS_CLUSTER (object)
+    ? g_strdup (_("The cluster is in maintenance mode"))
+    : g_strdup_printf (_("Group “%s” is in maintenance mode"), cluster_object_get_name (object));
+  admin_remark_set_remedy (add_warning (problems, object, title, text, ""), "end-maintenance-mode", object);
+}
+
 static void
 add_of_cluster (GPtrArray *problems, ClusterClient *client)
 {
@@ -311,6 +306,7 @@ add_of_cluster (GPtrArray *problems, ClusterClient *client)
                                           _("The witness is unreachable"), problem,
                                              _("Every node must be able to access the witness at the same path.")),
                                           "quorum", cluster);
+  add_maintenance (problems, cluster);
   add_fencing (problems, client, cluster);
 }
 
@@ -337,10 +333,17 @@ GPtrArray *
 admin_problems_list (ClusterClient *client)
 {
   g_autoptr(GPtrArray) problems = g_ptr_array_new_with_free_func (g_object_unref);
+  GListModel *groups = cluster_client_get_groups (client);
 
   add_of_cluster (problems, client);
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     add_of_kind (problems, &kinds[i], client);
+  for (guint i = 0; i < g_list_model_get_n_items (groups); i++)
+    {
+      g_autoptr(ClusterObject) group = g_list_model_get_item (groups, i);
+
+      add_maintenance (problems, group);
+    }
   return put_worst_first (problems);
 }
 

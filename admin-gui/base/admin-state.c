@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "admin-clone.h"
 #include "admin-state.h"
 #include "admin-value.h"
 
@@ -29,6 +30,7 @@ static const AdminState states[] = {
   { "quorate", N_("Has Quorum"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "offline", N_("Offline"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
   { "stopped", N_("Stopped"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
+  { "disabled", N_("Disabled"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
   { "absent", N_("Not Installed"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
   { "failed", N_("Failed"), FAILED, "error", ADMIN_SEVERITY_ERROR },
   { "unusable", N_("Unusable"), FAILED, "error", ADMIN_SEVERITY_ERROR },
@@ -114,7 +116,7 @@ admin_state_of (ClusterObject *object)
     return admin_state_find ("drained");
   state = cluster_object_get_value (object, "State");
   /* Tests of fence devices run periodically, and their past results are not recorded. */
-  if (CLUSTER_IS_FENCE_DEVICE (object) && (state == NULL || admin_value_is (object, "State", "unknown")))
+  if ((CLUSTER_IS_FENCE_DEVICE (object) || CLUSTER_IS_ALERT (object)) && (state == NULL || admin_value_is (object, "State", "unknown")))
     return admin_state_find ("untested");
   return admin_state_find (state != NULL ? g_variant_get_string (state, NULL) : NULL);
 }
@@ -146,9 +148,13 @@ admin_state_describe (ClusterObject *object)
 
   const char *word = admin_state_get_word (state);
   g_autofree char *bare = g_strndup (word, strlen (word) - (g_str_has_suffix (word, "…") ? strlen ("…") : 0));
+  g_autofree char *instances = admin_clone_dup_nodes (object);
 
   if (name == NULL || admin_value_is_nothing (name))
     return g_strdup (word);
+  if (instances != NULL && !g_str_equal (state->name, "online"))
+    /* Translators: the state of a clone, and the nodes where it still runs */
+    return g_strdup_printf (_("%s · running on %s"), bare, name);
   /* Translators: a state and the node, as in “Online on alpha”. */
   return g_strdup_printf (_("%s on %s"), bare, name);
 }

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-clone.h"
 #include "admin-moment.h"
 #include "admin-value.h"
 #include "admin-word.h"
@@ -100,9 +101,10 @@ format_failures (GVariant *value)
   return g_strdup_printf (_("%u recent, most recently %s"), count, moment);
 }
 
-/* `time`, `ok` and `message` of the last test of a fence device. */
+/* `time`, `ok` and `message` of the last test of a fence device, or the last delivery of an alert. */
 static char *
-format_test (GVariant *value)
+format_test (GVariant   *value,
+             const char *success)
 {
   g_autofree char *moment = NULL;
   const char *message = "";
@@ -114,7 +116,7 @@ format_test (GVariant *value)
   g_variant_lookup (value, "ok", "b", &is_ok);
   g_variant_lookup (value, "message", "&s", &message);
   moment = admin_moment_format (time);
-  return g_strdup_printf ("%s · %s", moment, is_ok ? _("Responding") : message);
+  return g_strdup_printf ("%s · %s", moment, is_ok ? success : message);
 }
 
 /* `by`, `reason` and `until` of a hold. */
@@ -188,7 +190,9 @@ format (ClusterClient *client,
       if (g_str_equal (name, "Failures"))
         return format_failures (value);
       if (g_str_equal (name, "LastTest"))
-        return format_test (value);
+        return format_test (value, _("Responding"));
+      if (g_str_equal (name, "LastDelivery"))
+        return format_test (value, _("Delivered"));
       if (g_str_equal (name, "Hold"))
         return format_hold (value);
       return format_list (client, name, value);
@@ -242,7 +246,11 @@ admin_value_of (ClusterObject *object,
 {
   g_autoptr(GVariant) value = cluster_object_get_value (object, name);
   ClusterClient *client = cluster_object_get_client (object);
+  g_autofree char *nodes = g_str_equal (name, "OwnerNode") ? admin_clone_dup_nodes (object) : NULL;
 
+  /* A clone has no single owner. */
+  if (nodes != NULL)
+    return g_strdup (*nodes != '\0' ? nodes : NOTHING);
   if (CLUSTER_IS_RESOURCE_OBJECT (object) && g_str_equal (name, "Type") && value != NULL && client != NULL)
     {
       ClusterResourceType *type = cluster_client_find_resource_type (client, g_variant_get_string (value, NULL));

@@ -43,6 +43,7 @@ static const struct
   { "network", N_("Network “%s”") },
   { "interface", N_("Network interface “%s”") },
   { "fence", N_("Fence device “%s”") },
+  { "alert", N_("Alert “%s”") },
 };
 
 /* What the properties window does not have, since it is changed otherwise. @names: the kind of object whose ids are its value; @fallback: what it is

@@ -19,6 +19,10 @@ static const struct
   { "online", N_("Bring %s online on %s") },
   /* Translators: the first %s is a resource, the second a node */
   { "offline", N_("Take %s offline on %s") },
+  /* Translators: the first %s is a resource, the second a node */
+  { "promote", N_("Promote %s on %s") },
+  /* Translators: the first %s is a resource, the second a node */
+  { "demote", N_("Demote %s on %s") },
 };
 
 static gboolean
@@ -92,7 +96,7 @@ find_places (GVariant      *plan,
       g_variant_get_child (steps, i, "(&s&o&s&su)", &action, &path, NULL, &node, NULL);
       object = g_str_equal (action, "online") && client != NULL ? cluster_client_get_object (client, path) : NULL;
       group = CLUSTER_IS_RESOURCE_OBJECT (object) ? cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (object)) : NULL;
-      if (group != NULL)
+      if (group != NULL && !cluster_group_is_clone (group))
         g_hash_table_replace (places, g_strdup (cluster_object_get_name (CLUSTER_OBJECT (group))), g_strdup (node));
     }
   return places;
@@ -141,6 +145,22 @@ add_effects (AdminPlan  *self,
   g_hash_table_iter_init (&iter, places);
   while (g_hash_table_iter_next (&iter, (gpointer *) &name, (gpointer *) &node))
     g_ptr_array_add (self->effects, g_strdup_printf (_("“%s” will run on %s."), name, node));
+}
+
+static void
+add_promotions (AdminPlan *self,
+                GVariant  *plan)
+{
+  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", STEPS_TYPE);
+
+  for (gsize i = 0; steps != NULL && i < g_variant_n_children (steps); i++)
+    {
+      const char *action, *name, *node;
+
+      g_variant_get_child (steps, i, "(&s&o&s&su)", &action, NULL, &name, &node, NULL);
+      if (g_str_equal (action, "promote"))
+        g_ptr_array_add (self->effects, g_strdup_printf (_("“%s” will be primary on %s."), name, node));
+    }
 }
 
 /* A group that no node can take has no steps. */
@@ -195,6 +215,7 @@ admin_plan_new (GVariant      *plan,
   g_variant_lookup (plan, "duration-ms", "u", &self->duration_ms);
   self->is_measured = is_measured (plan, NULL);
   add_steps (self, plan);
+  add_promotions (self, plan);
   add_effects (self, plan, places);
   add_stranded (self, plan);
   add_changes (self, plan, client);

@@ -81,6 +81,8 @@ section_of (gpointer object)
     return "resource-types";
   if (CLUSTER_IS_FENCE_DEVICE (object))
     return "fence-devices";
+  if (CLUSTER_IS_ALERT (object))
+    return "alerts";
   return CLUSTER_IS_NETWORK (object) ? "networks" : ADMIN_PLACE_CLUSTER;
 }
 

@@ -29,6 +29,7 @@ static const SectionKind kinds[] = {
   { "networks", N_("Networks"), "admin-network-symbolic", cluster_client_get_networks, TRUE, FALSE },
   { "network-interfaces", N_("Network Interfaces"), "admin-interface-symbolic", cluster_client_get_network_interfaces, FALSE, FALSE },
   { "fence-devices", N_("Fence Devices"), "admin-fence-symbolic", cluster_client_get_fence_devices, TRUE, FALSE },
+  { "alerts", N_("Alerts"), "admin-alert-symbolic", cluster_client_get_alerts, TRUE, FALSE },
   { "events", N_("Events"), "admin-event-symbolic", NULL, FALSE, FALSE },
   { "history", N_("Configuration History"), "admin-history-symbolic", NULL, FALSE, FALSE },
   { "quorum", N_("Quorum"), "admin-quorum-symbolic", NULL, FALSE, FALSE },

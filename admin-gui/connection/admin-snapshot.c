@@ -61,6 +61,7 @@ admin_snapshot_collect (ClusterClient *client)
   GListModel *lists[] = {
     cluster_client_get_nodes (client), cluster_client_get_groups (client), cluster_client_get_resources (client), cluster_client_get_resource_types (client),
     cluster_client_get_networks (client), cluster_client_get_network_interfaces (client), cluster_client_get_fence_devices (client),
+    cluster_client_get_alerts (client),
   };
   GVariantBuilder builder;
 

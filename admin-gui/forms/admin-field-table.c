@@ -14,10 +14,14 @@
 #define KEPT N_("Events and Backups")
 #define DEPENDENCIES N_("Dependencies")
 #define AGENT N_("Fence Agent")
+#define CLONE N_("Clone")
+#define FILTER N_("Events")
+#define DELIVERY N_("Delivery")
 
 #define SINGLE ADMIN_FIELD_SINGLE
 #define ADVANCED ADMIN_FIELD_ADVANCED
 #define UNDECLARED ADMIN_FIELD_UNDECLARED
+#define JOINT ADMIN_FIELD_JOINT
 #define AS_TYPE N_("resource type default")
 #define AS_MODULE N_("module default")
 
@@ -68,13 +72,18 @@ static const Row group_rows[] = {
   NAME (N_("Must be unique among groups")),
   DESCRIPTION,
   SECRETS,
+  { "Clone", "b", "false", 0, 0, NULL, NULL, NULL, JOINT, ADMIN_ROAD_COMMON, CLONE, N_("Run on several nodes"), N_("Each node runs an instance of the group. Can be changed only while the group is offline"), NULL },
+  { "PrimaryCount", "u", "0", 0, 64, NULL, NULL, NULL, JOINT, ADMIN_ROAD_COMMON, CLONE, N_("Primaries"), N_("Number of instances that are promoted; the others are replicas. With 0, instances have no roles"), NULL },
+  { "InstanceCount", "u", "0", 0, 64, NULL, NULL, NULL, ADVANCED | JOINT, ADMIN_ROAD_COMMON, CLONE, N_("Instances"), N_("With 0, every eligible node runs an instance"), NULL },
+  { "Notify", "b", "true", 0, 0, NULL, NULL, NULL, ADVANCED | JOINT, ADMIN_ROAD_COMMON, CLONE, N_("Notify instances"), N_("Tell each instance when another one starts, stops or changes its role"), NULL },
   { "Priority", "u", "2000", 0, 4999, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, START, N_("Priority"), N_("Higher priorities start first: 1000 is low, 2000 medium, 3000 high; 0 disables automatic start"), NULL },
   { "ColdStart", "s", "'always'", 0, 0, "always|never", N_("Start the group|Leave it offline"), NULL, 0, ADMIN_ROAD_COMMON, START, N_("When the cluster starts"), "", NULL },
   { "StartDelayMs", "u", "0", 0, 1800000, NULL, NULL, "ms", ADVANCED, ADMIN_ROAD_COMMON, START, N_("Start delay"), N_("Time to wait when the group starts with the cluster"), NULL },
   { "PreferredOwners", "as", "@as []", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_PREFERRED, OWNERS, N_("Preferred owners"), N_("The group uses the first node that can run it"), N_("no preference") },
   { "AntiAffinity", "as", "@as []", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, OWNERS, N_("Anti-affinity"), N_("Groups that share a word run on different nodes when possible. Enter one word per line"), NULL },
+  { "EnforceAntiAffinity", "b", "false", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, OWNERS, N_("Enforce anti-affinity"), N_("Stay offline rather than share a node with such a group"), NULL },
   { "PlacementRules", "as", "@as []", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, OWNERS, N_("Placement rules"), N_("Rules on node attributes. Enter one per line, for example: prefer site = east"), NULL },
-  { "PrimaryRules", "as", "@as []", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, OWNERS, N_("Rules for the primary"), N_("Placement rules for the primary of a promotable clone"), NULL },
+  { "PrimaryRules", "as", "@as []", 0, 0, NULL, NULL, NULL, ADVANCED | JOINT, ADMIN_ROAD_COMMON, OWNERS, N_("Rules for the primary"), N_("Placement rules for the primary of a promotable clone"), NULL },
   { "AutoFailback", "b", "false", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, START, N_("Automatic failback"), N_("Move the group back when a preferred owner is up again"), NULL },
   { "FailbackWindow", "(ii)", "(-1, -1)", -1, 23, NULL, NULL, "h", 0, ADMIN_ROAD_COMMON, START, N_("Failback window"), N_("First and last hour, for example 22-6"), N_("any time") },
   { "FailoverThreshold", "u", "4294967295", 0, G_MAXUINT32, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, FAILURE, N_("Failover threshold"), N_("After this many failovers in the failover period, the group waits before returning to a node where it failed"), N_("automatic") },
@@ -90,6 +99,8 @@ static const Row resource_rows[] = {
   SECRETS,
   { "DependencyExpression", "s", "''", 0, 0, NULL, NULL, NULL, SINGLE, ADMIN_ROAD_DEPENDENCIES, DEPENDENCIES, N_("Depends on"), N_("Resources in the same group that must be online first"), N_("no dependencies") },
   { "PossibleOwners", "as", "@as []", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_POSSIBLE, OWNERS, N_("Possible owners"), N_("The group runs only on nodes that are possible owners of all its resources"), N_("all nodes") },
+  { "PrimaryOnly", "b", "false", 0, 0, NULL, NULL, NULL, JOINT, ADMIN_ROAD_COMMON, OWNERS, N_("Only with the primary"), N_("In a clone with primaries: start after the promotion and stop before the demotion"), NULL },
+  { "Promotable", "b", "true", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, OWNERS, N_("Promotable"), N_("If off, the resource keeps running as it is when its instance of a clone is promoted"), NULL },
   { "RestartAction", "s", "'failover'", 0, 0, "none|restart|failover", N_("Do not restart|Restart without failover|Restart, then fail over"), NULL, 0, ADMIN_ROAD_COMMON, FAILURE, N_("On failure"), "", NULL },
   { "RestartThreshold", "u", "3", 0, G_MAXUINT32, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, FAILURE, N_("Maximum restarts"), N_("Restarts allowed in the restart period before the group fails over"), NULL },
   { "RestartPeriodMs", "u", "900000", 0, G_MAXUINT32, NULL, NULL, "ms", 0, ADMIN_ROAD_COMMON, FAILURE, N_("Restart period"), N_("Time span in which failures are counted"), NULL },
@@ -147,9 +158,27 @@ static const Row fence_rows[] = {
   { NULL },
 };
 
+static const Row alert_rows[] = {
+  NAME (N_("Must be unique among alerts")),
+  { "Mail", "s", "''", 0, 0, NULL, NULL, NULL, JOINT, ADMIN_ROAD_COMMON, GENERAL, N_("Mail address"), N_("Enter exactly one of mail address, webhook and program"), NULL },
+  { "Webhook", "s", "''", 0, 0, NULL, NULL, NULL, JOINT | ADMIN_FIELD_HIDDEN, ADMIN_ROAD_COMMON, GENERAL, N_("Webhook"), N_("An http or https URL that receives each event as JSON. It is never shown again"), NULL },
+  { "Program", "s", "''", 0, 0, NULL, NULL, NULL, JOINT, ADMIN_ROAD_COMMON, GENERAL, N_("Program"), N_("Absolute path on every node. Pacemaker's alert agents work unchanged"), NULL },
+  DESCRIPTION,
+  { "Enabled", "b", "true", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, FILTER, N_("Deliver events"), "", NULL },
+  { "Severity", "s", "'warning'", 0, 0, "info|notice|warning|error|critical", N_("Information|Notice|Warning|Error|Critical"), NULL, 0, ADMIN_ROAD_COMMON, FILTER, N_("Lowest severity"), "", NULL },
+  { "Kinds", "as", "@as []", 0, 0, NULL, NULL, NULL, 0, ADMIN_ROAD_COMMON, FILTER, N_("Kinds of events"), N_("One per line: a kind such as failover, or one of the classes node, fencing, resource and attribute"), N_("all kinds") },
+  { "TimeoutMs", "u", "30000", 1000, 600000, NULL, NULL, "ms", 0, ADMIN_ROAD_COMMON, DELIVERY, N_("Timeout"), N_("Time limit for one delivery"), NULL },
+  { "Recipient", "s", "''", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, DELIVERY, N_("Recipient"), N_("Passed to the program as CRM_alert_recipient"), NULL },
+  { "TimestampFormat", "s", "'%H:%M:%S.%06N'", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, DELIVERY, N_("Timestamp format"), N_("Format of CRM_alert_timestamp"), NULL },
+  { "Environment", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, DELIVERY, N_("Environment"), N_("Variables for the delivery. Enter one NAME=VALUE per line"), NULL },
+  { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, NULL, ADVANCED, ADMIN_ROAD_COMMON, DELIVERY, N_("Secret variables"), N_("Variables whose values are never shown, one name per line"), NULL },
+  { NULL },
+};
+
 static const struct { const char *kind; const Row *rows; } tables[] = {
   { "cluster", cluster_rows }, { "node", node_rows }, { "group", group_rows }, { "resource", resource_rows },
   { "type", type_rows }, { "network", network_rows }, { "interface", interface_rows }, { "fence", fence_rows },
+  { "alert", alert_rows },
 };
 
 static char *

@@ -59,6 +59,51 @@ format_hours (GVariant *value)
   return first < 0 && last < 0 ? g_strdup ("") : g_strdup_printf ("%d-%d", first, last);
 }
 
+static gboolean
+is_table (GVariant *value)
+{
+  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE ("a{ss}"));
+}
+
+static char *
+join_pairs (GVariant   *table,
+            const char *sign,
+            const char *separator)
+{
+  GString *text = g_string_new (NULL);
+
+  for (gsize i = 0; i < g_variant_n_children (table); i++)
+    {
+      const char *key, *value;
+
+      g_variant_get_child (table, i, "{&s&s}", &key, &value);
+      g_string_append_printf (text, "%s%s%s%s", i > 0 ? separator : "", key, sign, value);
+    }
+  return g_string_free (text, FALSE);
+}
+
+/* A common table is written as one NAME=VALUE per line. */
+static gboolean
+has_pairs (const AdminField *field)
+{
+  return field->road == ADMIN_ROAD_COMMON && g_str_equal (field->type, "a{ss}");
+}
+
+/* A table that such lines cannot express is GVariant text. */
+static char *
+format_pairs (GVariant *table)
+{
+  for (gsize i = 0; i < g_variant_n_children (table); i++)
+    {
+      const char *key, *value;
+
+      g_variant_get_child (table, i, "{&s&s}", &key, &value);
+      if (strchr ("{@ \t", *key) != NULL || strpbrk (key, "=\n") != NULL || strchr (value, '\n') != NULL)
+        return g_variant_print (table, FALSE);
+    }
+  return join_pairs (table, "=", "\n");
+}
+
 /**
  * admin_field_format:
  * @field: a property
@@ -97,30 +142,7 @@ admin_field_format (const AdminField *field,
     case ADMIN_FIELD_OTHER:
       break;
     }
-  return g_variant_print (value, FALSE);
-}
-
-static gboolean
-is_table (GVariant *value)
-{
-  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE ("a{ss}"));
-}
-
-static char *
-join_pairs (GVariant   *table,
-            const char *sign,
-            const char *separator)
-{
-  GString *text = g_string_new (NULL);
-
-  for (gsize i = 0; i < g_variant_n_children (table); i++)
-    {
-      const char *key, *value;
-
-      g_variant_get_child (table, i, "{&s&s}", &key, &value);
-      g_string_append_printf (text, "%s%s%s%s", i > 0 ? separator : "", key, sign, value);
-    }
-  return g_string_free (text, FALSE);
+  return has_pairs (field) ? format_pairs (value) : g_variant_print (value, FALSE);
 }
 
 /**
@@ -319,6 +341,30 @@ parse_other (const AdminField  *field,
 }
 
 static GVariant *
+parse_pairs (const char  *text,
+             char       **problem)
+{
+  g_auto(GStrv) lines = g_strsplit (text, "\n", -1);
+  g_auto(GVariantBuilder) table = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      char *sign = strchr (g_strchug (lines[i]), '=');
+
+      if (*lines[i] == '\0')
+        continue;
+      if (sign == NULL || sign == lines[i])
+        {
+          *problem = g_strdup_printf (_("“%s” is not of the form NAME=VALUE."), lines[i]);
+          return NULL;
+        }
+      *sign = '\0';
+      g_variant_builder_add (&table, "{ss}", lines[i], sign + 1);
+    }
+  return g_variant_builder_end (&table);
+}
+
+static GVariant *
 parse (const AdminField  *field,
        const char        *text,
        char             **problem)
@@ -343,7 +389,7 @@ parse (const AdminField  *field,
     case ADMIN_FIELD_OTHER:
       break;
     }
-  return parse_other (field, text, problem);
+  return has_pairs (field) && strchr ("{@", *text) == NULL ? parse_pairs (text, problem) : parse_other (field, text, problem);
 }
 
 /* Whether an empty text is a value of its own, other than the default. */

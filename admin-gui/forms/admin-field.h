@@ -65,6 +65,7 @@ typedef enum
  * @ADMIN_FIELD_UNDECLARED: private, and no resource type declares it
  * @ADMIN_FIELD_NEW: of an object that is still to be made: there was nothing before
  * @ADMIN_FIELD_COVERED: another widget edits it, so its section has no row for it
+ * @ADMIN_FIELD_JOINT: valid only in combination with others, so it is checked and sent with them
  */
 typedef enum
 {
@@ -76,6 +77,7 @@ typedef enum
   ADMIN_FIELD_UNDECLARED = 1 << 5,
   ADMIN_FIELD_NEW = 1 << 6,
   ADMIN_FIELD_COVERED = 1 << 7,
+  ADMIN_FIELD_JOINT = 1 << 8,
 } AdminFieldFlags;
 
 /**

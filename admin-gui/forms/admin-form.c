@@ -162,6 +162,9 @@ look_up (GVariant         *values,
   g_autoptr(GVariant) inner = g_variant_lookup_value (values, folder, G_VARIANT_TYPE_VARDICT);
   GVariant *value = field->road != ADMIN_ROAD_PRIVATE ? g_variant_lookup_value (values, field->name, NULL) : NULL;
 
+  /* A common secret that is not set reads as an empty string. */
+  if (value != NULL && field->form == ADMIN_FIELD_SECRET && field->fallback != NULL && g_variant_equal (value, field->fallback))
+    g_clear_pointer (&value, g_variant_unref);
   return value != NULL || inner == NULL ? value : g_variant_lookup_value (inner, field->name, NULL);
 }
 

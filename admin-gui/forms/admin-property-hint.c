@@ -90,7 +90,7 @@ admin_property_get_placeholder (AdminProperty *self)
   if (admin_property_is_mixed (self) && !admin_property_is_edited (self))
     return g_strdup (_("multiple values"));
   if (field->form == ADMIN_FIELD_SECRET)
-    return g_strdup (admin_property_get_before (self, 0) != NULL ? _("stored secret (unchanged)") : _("not set"));
+    return g_strdup (admin_property_get_before (self, 0) != NULL && !admin_property_is_edited (self) ? _("stored secret (unchanged)") : _("not set"));
   if (*field->placeholder != '\0')
     return g_strdup (field->placeholder);
   /* Translators: in the place of a text that has to be written */

@@ -8,6 +8,7 @@
 #include "admin-dependency-view.h"
 #include "admin-drawing-save.h"
 #include "admin-graph.h"
+#include "admin-group-links.h"
 #include "admin-link-bar.h"
 #include "admin-outline-row.h"
 #include "admin-wrap-layout.h"
@@ -230,6 +231,8 @@ ensure_built (AdminDependencyView *self)
   self->outline = build_outline (self);
   gtk_box_append (GTK_BOX (words), self->unclear);
   gtk_box_append (GTK_BOX (words), self->outline);
+  if (CLUSTER_IS_GROUP (self->object))
+    gtk_box_append (GTK_BOX (words), admin_group_links_new (self->object));
   gtk_widget_add_css_class (words, "admin-words");
   adw_clamp_set_child (ADW_CLAMP (clamp), words);
   gtk_box_append (GTK_BOX (box), self->drawing);

@@ -14,7 +14,7 @@
 /**
  * AdminSketch:
  *
- * The picture of dependencies of an application that is not there yet: it has neither states nor anything to select. What is needed is where reading begins; at
+ * A picture of dependencies with nothing to select: of an application that is not there yet, or between groups. What is needed is where reading begins; at
  * the bottom where there is little width.
  */
 struct _AdminSketch
@@ -305,19 +305,43 @@ admin_sketch_set (AdminSketch            *self,
                   char                  **types)
 {
   g_autofree char *spoken = speak (blueprint);
+  g_autoptr(GPtrArray) names = g_ptr_array_new (), details = g_ptr_array_new ();
+  g_autoptr(GPtrArray) needs = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
 
-  drop_cards (self);
-  g_clear_pointer (&self->needs, g_ptr_array_unref);
-  self->needs = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
   for (guint i = 0; i < blueprint->resources->len; i++)
     {
       const ClusterBlueprintResource *resource = blueprint->resources->pdata[i];
-      GtkWidget *card = new_card (resource->name, types[i]);
+
+      g_ptr_array_add (names, resource->name);
+      g_ptr_array_add (details, types[i]);
+      g_ptr_array_add (needs, g_ptr_array_ref (resource->needs));
+    }
+  admin_sketch_set_cards (self, names, details, needs);
+  admin_accessible_set_name (GTK_WIDGET (self), spoken);
+}
+
+/**
+ * admin_sketch_set_cards:
+ * @self: a picture
+ * @names: (element-type utf8): the first line of each card
+ * @details: (element-type utf8): the second line
+ * @needs: (element-type GPtrArray): the clauses of each card; a clause is a #GArray of positions of other cards
+ */
+void
+admin_sketch_set_cards (AdminSketch *self,
+                        GPtrArray   *names,
+                        GPtrArray   *details,
+                        GPtrArray   *needs)
+{
+  drop_cards (self);
+  g_clear_pointer (&self->needs, g_ptr_array_unref);
+  self->needs = g_ptr_array_ref (needs);
+  for (guint i = 0; i < names->len; i++)
+    {
+      GtkWidget *card = new_card (names->pdata[i], details->pdata[i]);
 
       gtk_widget_set_parent (card, GTK_WIDGET (self));
       g_ptr_array_add (self->cards, card);
-      g_ptr_array_add (self->needs, g_ptr_array_ref (resource->needs));
     }
-  admin_accessible_set_name (GTK_WIDGET (self), spoken);
   gtk_widget_queue_resize (GTK_WIDGET (self));
 }

@@ -14,5 +14,9 @@ GtkWidget *admin_sketch_new      (void);
 void       admin_sketch_set      (AdminSketch            *self,
                                   const ClusterBlueprint *blueprint,
                                   char                  **types);
+void       admin_sketch_set_cards (AdminSketch *self,
+                                   GPtrArray   *names,
+                                   GPtrArray   *details,
+                                   GPtrArray   *needs);
 
 G_END_DECLS

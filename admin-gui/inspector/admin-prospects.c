@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-clone.h"
 #include "admin-nodes.h"
 #include "admin-plan.h"
 #include "admin-prospects.h"
@@ -86,12 +87,14 @@ ask_from (AdminProspects *self,
 static void
 hide_owner (AdminProspects *self)
 {
-  ClusterNode *owner = cluster_group_get_owner (self->group);
+  ClusterClient *client = cluster_object_get_client (CLUSTER_OBJECT (self->group));
   gboolean has_others = FALSE;
 
   for (GtkWidget *row = gtk_widget_get_first_child (self->list); row != NULL; row = gtk_widget_get_next_sibling (row))
     {
-      gtk_widget_set_visible (row, owner == NULL || !g_str_equal (gtk_widget_get_name (row), cluster_object_get_path (CLUSTER_OBJECT (owner))));
+      ClusterObject *node = client != NULL ? cluster_client_get_object (client, gtk_widget_get_name (row)) : NULL;
+
+      gtk_widget_set_visible (row, node != NULL && admin_clone_is_destination (self->group, CLUSTER_NODE (node)));
       has_others |= gtk_widget_get_visible (row);
     }
   gtk_widget_set_visible (GTK_WIDGET (self), has_others);

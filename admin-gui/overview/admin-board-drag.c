@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-board-drag.h"
+#include "admin-clone.h"
 #include "admin-request.h"
 #include "admin-seat-button.h"
 #include "admin-seat.h"
@@ -112,7 +113,8 @@ ask (Drag          *self,
      ClusterObject *node)
 {
   g_autoptr(AdminRequest) request = admin_request_new_move (cluster_object_get_client (group), cluster_object_get_path (group), cluster_object_get_path (node));
-  g_autofree char *text = g_strdup_printf (_("Move %s to %s"), cluster_object_get_name (group), cluster_object_get_name (node));
+  g_autofree char *text = g_strdup_printf (admin_clone_is_promotable (group) ? _("Promote %s on %s") : _("Move %s to %s"),
+                                           cluster_object_get_name (group), cluster_object_get_name (node));
 
   forget (self);
   if (request == NULL)
@@ -142,7 +144,7 @@ motion_cb (Drag          *self,
   ClusterNode *node = cell != NULL ? admin_seat_button_get_node (cell) : NULL;
   ClusterGroup *group = get_group (target);
 
-  if (node == NULL || group == NULL || cluster_group_get_owner (group) == node)
+  if (node == NULL || group == NULL || !admin_clone_is_destination (group, node))
     {
       forget (self);
       gtk_widget_hide (self->hint);
@@ -172,7 +174,7 @@ drop_cb (Drag          *self,
   ClusterObject *group = g_value_get_object (value);
 
   leave_cb (self);
-  if (node == NULL || cluster_group_get_owner (CLUSTER_GROUP (group)) == node)
+  if (node == NULL || !admin_clone_is_destination (CLUSTER_GROUP (group), node))
     return FALSE;
   return gtk_widget_activate_action (self->view, "win.move-to", "(ss)", cluster_object_get_path (group), cluster_object_get_path (CLUSTER_OBJECT (node)));
 }

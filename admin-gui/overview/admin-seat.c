@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-clone.h"
 #include "admin-seat.h"
 
 /* The place of @path in the list, from 1; 0: it is not there. */
@@ -87,12 +88,20 @@ AdminSeat
 admin_seat_of (ClusterGroup *group,
                ClusterNode  *node)
 {
-  AdminSeat seat = { ADMIN_SEAT_NEVER, 0, NULL };
+  AdminSeat seat = { ADMIN_SEAT_NEVER, 0, NULL, NULL };
+  g_autoptr(GPtrArray) instances = admin_clone_list_instances (CLUSTER_OBJECT (group));
+  const AdminInstance *instance = admin_clone_find_instance (instances, node);
   const AdminState *node_state = admin_state_of (CLUSTER_OBJECT (node));
   gboolean is_empty, is_module_missing = FALSE;
 
   seat.choice = find_path (CLUSTER_OBJECT (group), "PreferredOwners", cluster_object_get_path (CLUSTER_OBJECT (node)), &is_empty);
-  if (cluster_group_get_owner (group) == node)
+  if (instance != NULL)
+    {
+      seat.kind = ADMIN_SEAT_TAKEN;
+      seat.state = admin_state_find (instance->state);
+      seat.role = admin_clone_get_role_word (instance->role);
+    }
+  else if (cluster_group_get_owner (group) == node)
     {
       seat.kind = ADMIN_SEAT_TAKEN;
       seat.state = admin_state_of (CLUSTER_OBJECT (group));
@@ -121,7 +130,11 @@ admin_seat_dup_text (const AdminSeat *self)
   switch (self->kind)
     {
     case ADMIN_SEAT_TAKEN:
-      return g_strdup (admin_state_get_word (self->state));
+      if (self->role == NULL)
+        return g_strdup (admin_state_get_word (self->state));
+      if (g_str_equal (self->state->name, "online") || g_str_equal (self->state->name, "pending"))
+        return g_strdup (self->role);
+      return g_strdup_printf (_("%s, %s"), self->role, admin_state_get_word (self->state));
     case ADMIN_SEAT_UNAVAILABLE:
       /* Translators: %s is the state of a node, as in “Node Paused” */
       return g_str_equal (self->state->name, "absent") ? g_strdup (_("Module Missing")) : g_strdup_printf (_("Node %s"), admin_state_get_word (self->state));
@@ -167,6 +180,11 @@ admin_seat_dup_words (ClusterGroup *group)
   /* Translators: a state and the node, as in “Online on alpha”. */
   g_autofree char *here = owner != NULL ? g_strdup_printf (_("%s on %s"), state, cluster_object_get_name (CLUSTER_OBJECT (owner))) : g_strdup (state);
 
+  if (cluster_group_is_clone (group))
+    {
+      g_free (here);
+      here = admin_state_describe (CLUSTER_OBJECT (group));
+    }
   /* Translators: where a group runs, then names of nodes. */
   return *others != '\0' ? g_strdup_printf (_("%s · can also run on %s"), here, others) : g_steal_pointer (&here);
 }

@@ -11,7 +11,7 @@ G_BEGIN_DECLS
  * @ADMIN_SEAT_UNAVAILABLE: it is allowed there, but the node is down, paused or lacks a module
  * @ADMIN_SEAT_POSSIBLE: it may run there
  * @ADMIN_SEAT_PREFERRED: it would rather run there
- * @ADMIN_SEAT_TAKEN: the node owns it
+ * @ADMIN_SEAT_TAKEN: the node owns it, or has an instance of it
  */
 typedef enum
 {
@@ -27,6 +27,7 @@ typedef enum
  * @kind: what the node is to the group
  * @choice: its place among the preferred nodes, from 1; 0 when it has none
  * @state: (nullable): that of the group on its owner, or the state that makes the node unavailable
+ * @role: (nullable): the role of its instance of a clone, translated
  *
  * What a node is to a group: a cell of the board that shows who runs what.
  */
@@ -35,6 +36,7 @@ typedef struct
   AdminSeatKind kind;
   guint choice;
   const AdminState *state;
+  const char *role;
 } AdminSeat;
 
 AdminSeat admin_seat_of        (ClusterGroup    *group,

@@ -8,6 +8,7 @@
 #include "admin-wrap-layout.h"
 
 /* Networks and their interfaces have no button, because the nodes discover them. */
+/* clang-format off */
 static const struct
 {
   const char *section;
@@ -16,12 +17,14 @@ static const struct
   const char *label;
 } buttons[] = {
   { "nodes", "win.add-node", "list-add-symbolic", N_("Add _Node…") },
-    { "groups", "win.new-application", "list-add-symbolic", N_("New _Application…") },
-      { "groups", "win.new-group", "folder-new-symbolic", N_("New _Group…") },
-        { "resources", "win.new-resource", "list-add-symbolic", N_("Ne_w Resource…") },
-          { "resource-types", "win.new-resource-type", "list-add-symbolic", N_("New Resource _Type…") },
-            { "fence-devices", "win.new-fence-device", "list-add-symbolic", N_("Set Up _Fencing…") },
-          };
+  { "groups", "win.new-application", "list-add-symbolic", N_("New _Application…") },
+  { "groups", "win.new-group", "folder-new-symbolic", N_("New _Group…") },
+  { "resources", "win.new-resource", "list-add-symbolic", N_("Ne_w Resource…") },
+  { "resource-types", "win.new-resource-type", "list-add-symbolic", N_("New Resource _Type…") },
+  { "fence-devices", "win.new-fence-device", "list-add-symbolic", N_("Set Up _Fencing…") },
+  { "alerts", "win.new-alert", "list-add-symbolic", N_("New _Alert…") },
+};
+/* clang-format on */
 
 /**
  * admin_add_buttons_new:

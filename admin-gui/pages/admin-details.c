@@ -4,8 +4,10 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-attribute-group.h"
 #include "admin-details.h"
 #include "admin-fact-row.h"
+#include "admin-instance-group.h"
 #include "admin-link-group.h"
 #include "admin-parameter-group.h"
 #include "admin-related.h"
@@ -85,8 +87,12 @@ void
 admin_details_add (AdwPreferencesPage *sheet,
                    ClusterObject      *object)
 {
+  if (CLUSTER_IS_GROUP (object) || CLUSTER_IS_RESOURCE_OBJECT (object))
+    adw_preferences_page_add (sheet, ADW_PREFERENCES_GROUP (admin_instance_group_new (object)));
   add_links (sheet, object);
   add_facts (sheet, object);
+  if (CLUSTER_IS_NODE (object))
+    adw_preferences_page_add (sheet, ADW_PREFERENCES_GROUP (admin_attribute_group_new (object)));
   adw_preferences_page_add (sheet, ADW_PREFERENCES_GROUP (admin_parameter_group_new (object)));
 }
 

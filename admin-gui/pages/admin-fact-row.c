@@ -119,6 +119,8 @@ admin_fact_row_new (ClusterObject   *object,
   self->object = g_object_ref (object);
   self->fact = fact;
   g_signal_connect_object (object, signal, G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  if (g_str_equal (fact->property, "OwnerNode"))
+    g_signal_connect_object (object, "changed::InstanceStates", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   update (self);
   return GTK_WIDGET (self);
 }

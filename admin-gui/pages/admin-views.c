@@ -7,6 +7,7 @@
 #include "admin-details.h"
 #include "admin-event-view.h"
 #include "admin-history-view.h"
+#include "admin-hosted-groups.h"
 #include "admin-log-view.h"
 #include "admin-overview.h"
 #include "admin-related.h"
@@ -31,7 +32,7 @@ make_resources (AdminPage *page)
 static GtkWidget *
 make_groups (AdminPage *page)
 {
-  return new_related_table (page, "Groups", CLUSTER_TYPE_GROUP, _("Groups"));
+  return admin_table_new (admin_page_get_client (page), admin_hosted_groups_new (CLUSTER_NODE (admin_page_get_object (page))), CLUSTER_TYPE_GROUP, _("Groups"));
 }
 
 static GtkWidget *
@@ -75,6 +76,8 @@ static const struct
   { "org.cluster.FenceDevice", "details", N_("Details"), "admin-details-symbolic", admin_details_new },
   { "org.cluster.FenceDevice", "events", N_("Events"), "admin-event-symbolic", admin_event_view_new },
   { "org.cluster.FenceDevice", "history", N_("History"), "admin-history-symbolic", admin_history_view_new },
+  { "org.cluster.Alert", "details", N_("Details"), "admin-details-symbolic", admin_details_new },
+  { "org.cluster.Alert", "history", N_("History"), "admin-history-symbolic", admin_history_view_new },
 };
 
 /**

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-clone.h"
 #include "admin-object-label.h"
 #include "admin-state.h"
 #include "admin-wall-column.h"
@@ -43,7 +44,8 @@ list_groups (ClusterNode *node)
     {
       g_autoptr(ClusterGroup) group = g_list_model_get_item (groups, i);
 
-      if (cluster_group_get_owner (group) == node && !g_str_equal (admin_state_of (CLUSTER_OBJECT (group))->name, "offline"))
+      if ((cluster_group_get_owner (group) == node && !g_str_equal (admin_state_of (CLUSTER_OBJECT (group))->name, "offline"))
+          || admin_clone_is_active_on (group, node))
         g_ptr_array_add (found, g_steal_pointer (&group));
     }
   g_ptr_array_sort (found, compare);

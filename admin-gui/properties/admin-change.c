@@ -53,6 +53,8 @@ add_values (GPtrArray     *changes,
       if ((only != NULL && only != properties->pdata[i]) || !admin_property_changes (properties->pdata[i], index)
           || (!is_private && field->road != ADMIN_ROAD_COMMON))
         continue;
+      if (value == NULL && (field->flags & ADMIN_FIELD_JOINT))
+        value = field->fallback;
       if (value == NULL)
         g_ptr_array_add (defaults, field->name);
       else

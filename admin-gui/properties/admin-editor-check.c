@@ -87,6 +87,16 @@ admin_editor_try_async (ClusterObject       *object,
     cluster_client_set_interactive (client, TRUE);
 }
 
+/* The parameters of a new fence device, all settings of a new alert, and joint properties can only be checked together. */
+static gboolean
+can_check_alone (AdminEditor      *self,
+                 const AdminField *field)
+{
+  if (self->parent != NULL && g_str_equal (admin_form_get_kind (self->form), "alert"))
+    return FALSE;
+  return !(field->flags & ADMIN_FIELD_JOINT) && !(self->agent != NULL && field->road == ADMIN_ROAD_PRIVATE);
+}
+
 static void
 check_property (AdminEditor   *self,
                 AdminProperty *property)
@@ -98,8 +108,7 @@ check_property (AdminEditor   *self,
   g_autoptr(GVariant) arguments = change != NULL ? g_variant_ref (change->arguments) : NULL;
   Check *check;
 
-  /* The parameters of a new fence device can only be checked together. */
-  if (object == NULL || (self->agent != NULL && admin_property_get_field (property)->road == ADMIN_ROAD_PRIVATE))
+  if (object == NULL || !can_check_alone (self, admin_property_get_field (property)))
     return;
   if (self->parent != NULL)
     {

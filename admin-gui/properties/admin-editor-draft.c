@@ -10,7 +10,7 @@
 /**
  * admin_editor_new_draft:
  * @connection: the connection to its cluster
- * @kind: `resource` or `group`
+ * @kind: `resource`, `group` or `alert`
  * @parent: its group; of a group the cluster
  * @type: (nullable): of a resource its type
  *
@@ -107,7 +107,7 @@ admin_editor_build_creation (AdminEditor  *self,
         g_variant_dict_insert_value (&all, "PrivateProperties", private);
       return g_variant_new ("(ss@a{sv})", name, self->agent, g_variant_dict_end (&all));
     }
-  *method = self->type != NULL ? "CreateResource" : "CreateGroup";
+  *method = self->type != NULL ? "CreateResource" : g_str_equal (admin_form_get_kind (self->form), "alert") ? "CreateAlert" : "CreateGroup";
   return self->type != NULL ? g_variant_new ("(ss@a{sv}@a{sv})", name, self->type, common, private) : g_variant_new ("(s@a{sv})", name, common);
 }
 

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-field-text.h"
 #include "admin-plug-table.h"
 
 /**
@@ -117,11 +118,13 @@ has_row (AdminPlugTable *self, const char *node)
 static void
 show_property (AdminPlugTable *self)
 {
-  g_autoptr(GVariant) plugs =
-               g_variant_parse (G_VARIANT_TYPE ("a{ss}"), admin_property_get_text (self->property), NULL, NULL, NULL);
+  g_autoptr(GVariant) plugs = NULL;
+  g_autofree char *problem = NULL;
 
   if (self->is_updating)
     return;
+  admin_field_parse (admin_property_get_field (self->property), admin_property_get_text (self->property), &plugs,
+                     &problem);
   self->is_updating = TRUE;
   for (gsize i = 0; plugs != NULL && i < g_variant_n_children (plugs); i++)
     {

@@ -53,6 +53,11 @@ static const AdminColumn columns[] = {
   { "FenceDevice", "Agent", N_("Agent") },
   { "FenceDevice", "Nodes", N_("Can Fence") },
   { "FenceDevice", "LastTest", N_("Last Test") },
+  { "Alert", "Name", N_("Name") },
+  { "Alert", "State", N_("State") },
+  { "Alert", "Target", N_("Destination") },
+  { "Alert", "Severity", N_("Lowest Severity") },
+  { "Alert", "LastDelivery", N_("Last Delivery") },
 };
 
 /* What else says the state that is shown: admin_state_of(). */
@@ -73,6 +78,7 @@ get_interface (GType item_type)
     { CLUSTER_TYPE_NETWORK, "Network" },
     { CLUSTER_TYPE_NETWORK_INTERFACE, "NetworkInterface" },
     { CLUSTER_TYPE_FENCE_DEVICE, "FenceDevice" },
+    { CLUSTER_TYPE_ALERT, "Alert" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
@@ -176,6 +182,8 @@ gboolean
 admin_column_is_touched (const AdminColumn  *self,
                          const char * const *properties)
 {
+  if (g_str_equal (self->property, "OwnerNode") && g_strv_contains (properties, "InstanceStates"))
+    return TRUE;
   if (!g_str_equal (self->property, "State"))
     return g_strv_contains (properties, self->property);
   for (guint i = 0; state_properties[i] != NULL; i++)

@@ -23,6 +23,7 @@ static const struct
   { "org.cluster.Network", N_("Network “%s”") },
   { "org.cluster.NetworkInterface", N_("Network interface “%s”") },
   { "org.cluster.FenceDevice", N_("Fence device “%s”") },
+  { "org.cluster.Alert", N_("Alert “%s”") },
 };
 
 static void

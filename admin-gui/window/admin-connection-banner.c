@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-connection-banner.h"
+#include "admin-maintenance-banner.h"
 #include "admin-replay-bar.h"
 
 /**
@@ -18,6 +19,7 @@ struct _AdminConnectionBanner
   GtkWidget *revealer;
   GtkWidget *label;
   GtkWidget *replay;             /* says that it shows the past */
+  GtkWidget *maintenance;
   AdminConnection *connection;   /* (owned) (nullable) */
 };
 
@@ -43,6 +45,8 @@ update (AdminConnectionBanner *self)
   if (text != NULL)
     gtk_label_set_text (GTK_LABEL (self->label), text);
   gtk_revealer_set_reveal_child (GTK_REVEALER (self->revealer), text != NULL);
+  admin_maintenance_banner_set_client (ADMIN_MAINTENANCE_BANNER (self->maintenance),
+                                       self->connection != NULL ? admin_connection_get_client (self->connection) : NULL);
 }
 
 static void
@@ -69,8 +73,10 @@ admin_connection_banner_init (AdminConnectionBanner *self)
   gtk_widget_add_css_class (self->label, "admin-banner");
   gtk_revealer_set_child (GTK_REVEALER (self->revealer), self->label);
   self->replay = admin_replay_bar_new ();
+  self->maintenance = g_object_new (ADMIN_TYPE_MAINTENANCE_BANNER, NULL);
   gtk_box_append (GTK_BOX (box), self->revealer);
   gtk_box_append (GTK_BOX (box), self->replay);
+  gtk_box_append (GTK_BOX (box), self->maintenance);
   adw_bin_set_child (ADW_BIN (self), box);
 }
 
@@ -100,9 +106,11 @@ admin_connection_banner_set_connection (AdminConnectionBanner *self,
     g_signal_handlers_disconnect_by_data (self->connection, self);
   g_set_object (&self->connection, connection);
   admin_replay_bar_set_connection (ADMIN_REPLAY_BAR (self->replay), connection);
+  admin_maintenance_banner_set_client (ADMIN_MAINTENANCE_BANNER (self->maintenance), NULL);
   if (connection == NULL)
     return;
   g_signal_connect_swapped (connection, "notify::state", G_CALLBACK (update), self);
   g_signal_connect_swapped (connection, "notify::problem", G_CALLBACK (update), self);
+  g_signal_connect_swapped (connection, "notify::client", G_CALLBACK (update), self);
   update (self);
 }

@@ -258,7 +258,7 @@ admin_form_page_new (const char    *title,
   return self;
 }
 
-/* A section with the name, nodes or dependencies in it tells what the object is. */
+/* A section with the name, nodes, dependencies or joint properties in it tells what the object is. */
 static AdminFormPart
 get_part (GPtrArray  *properties,
           const char *section)
@@ -267,7 +267,8 @@ get_part (GPtrArray  *properties,
     {
       const AdminField *field = admin_property_get_field (properties->pdata[i]);
 
-      if (g_str_equal (field->section, section) && field->road != ADMIN_ROAD_COMMON && field->road != ADMIN_ROAD_PRIVATE)
+      if (g_str_equal (field->section, section)
+          && ((field->road != ADMIN_ROAD_COMMON && field->road != ADMIN_ROAD_PRIVATE) || (field->flags & ADMIN_FIELD_JOINT)))
         return ADMIN_FORM_IDENTITY;
     }
   return ADMIN_FORM_BEHAVIOUR;

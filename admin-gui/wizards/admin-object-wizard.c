@@ -15,7 +15,7 @@
 /**
  * AdminObjectWizard:
  *
- * Makes a resource or a group. When it is there, `made` has the request that it was done by, as if it had been asked for in one go, the new object, and the
+ * Makes a resource, a group or an alert. When it is there, `made` has the request that it was done by, as if it had been asked for in one go, the new object, and the
  * name of the action that goes on with it; the last may be empty.
  */
 struct _AdminObjectWizard
@@ -229,7 +229,7 @@ admin_object_wizard_init (AdminObjectWizard *self)
 gboolean
 admin_object_wizard_is_for (const AdminAction *action)
 {
-  return action->argument == ADMIN_ARGUMENT_GROUP || action->argument == ADMIN_ARGUMENT_RESOURCE;
+  return action->argument == ADMIN_ARGUMENT_GROUP || action->argument == ADMIN_ARGUMENT_RESOURCE || action->argument == ADMIN_ARGUMENT_ALERT;
 }
 
 static char *
@@ -238,6 +238,8 @@ describe (AdminObjectWizard *self)
   ClusterClient *client = admin_connection_get_live_client (self->connection);
   ClusterResourceType *type = client != NULL && self->type != NULL ? cluster_client_find_resource_type (client, self->type) : NULL;
 
+  if (admin_request_get_action (self->request)->argument == ADMIN_ARGUMENT_ALERT)
+    return g_strdup (_("The cluster delivers every matching event from now on."));
   if (self->types == NULL)
     return admin_policy_describe (admin_editor_get_form (self->editor));
   /* Translators: the first %s is a resource type, the second a group: “IP Address in group “web”” */
@@ -293,19 +295,31 @@ build_for_group (AdminObjectWizard *self)
   admin_wizard_add_verb (ADMIN_WIZARD (self), "new-resource", _("Create and Add _Resource"));
 }
 
+static void
+build_for_alert (AdminObjectWizard *self)
+{
+  self->identity = admin_form_page_new (_("Name and Destination"), ADMIN_FORM_IDENTITY);
+  self->behaviour = admin_form_page_new (_("Events"), ADMIN_FORM_BEHAVIOUR);
+  admin_wizard_add_verb (ADMIN_WIZARD (self), "", _("C_reate"));
+  admin_wizard_add_verb (ADMIN_WIZARD (self), "test-alert", _("Create and _Test"));
+}
+
 static AdminWizard *
 new_wizard (AdminRequest    *request,
             AdminConnection *connection,
             const char      *key)
 {
   gboolean is_resource = admin_request_get_action (request)->argument == ADMIN_ARGUMENT_RESOURCE;
-  AdminObjectWizard *self = g_object_new (ADMIN_TYPE_OBJECT_WIZARD, "title", is_resource ? _("New Resource") : _("New Group"), NULL);
+  gboolean is_alert = admin_request_get_action (request)->argument == ADMIN_ARGUMENT_ALERT;
+  AdminObjectWizard *self = g_object_new (ADMIN_TYPE_OBJECT_WIZARD, "title", is_resource ? _("New Resource") : is_alert ? _("New Alert") : _("New Group"), NULL);
   AdminWizard *wizard = ADMIN_WIZARD (self);
 
   self->request = g_object_ref (request);
   self->connection = g_object_ref (connection);
   if (is_resource)
     build_for_resource (self);
+  else if (is_alert)
+    build_for_alert (self);
   else
     build_for_group (self);
   self->review = admin_review_page_new ();
@@ -315,10 +329,13 @@ new_wizard (AdminRequest    *request,
   g_signal_connect_object (self->review, "map", G_CALLBACK (review_entered_cb), self, G_CONNECT_SWAPPED);
   if (!is_resource)
     {
-      g_autoptr(AdminEditor) editor = admin_editor_new_draft (connection, "group", admin_request_get_object (request), NULL);
+      g_autoptr(AdminEditor) editor = admin_editor_new_draft (connection, is_alert ? "alert" : "group", admin_request_get_object (request), NULL);
 
       set_editor (self, editor);
-      g_signal_connect_object (admin_editor_get_form (editor), "changed", G_CALLBACK (form_changed_cb), self, G_CONNECT_SWAPPED);
+    }
+  if (self->policy != NULL)
+    {
+      g_signal_connect_object (admin_editor_get_form (self->editor), "changed", G_CALLBACK (form_changed_cb), self, G_CONNECT_SWAPPED);
       form_changed_cb (self);
     }
   admin_wizard_set_connection (wizard, connection);

@@ -60,6 +60,18 @@ describe_failback (AdminForm *form)
   return g_strdup_printf (_("The group fails back between %d:00 and %d:59 when a preferred owner is up again."), from, to);
 }
 
+static char *
+describe_clone (AdminForm *form)
+{
+  guint n_instances = g_variant_get_uint32 (get_value (form, "InstanceCount")), n_primaries = g_variant_get_uint32 (get_value (form, "PrimaryCount"));
+  g_autofree char *instances = n_instances == 0 ? g_strdup (_("The group runs on every eligible node."))
+    : g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The group runs on %u node.", "The group runs on %u nodes.", n_instances), n_instances);
+  g_autofree char *roles = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u instance is the primary. If it fails, a replica is promoted.",
+                                                         "%u instances are primaries. If one fails, a replica is promoted.", n_primaries), n_primaries);
+
+  return g_strjoin (" ", instances, n_primaries > 0 ? roles : NULL, NULL);
+}
+
 static const char *
 describe_start (AdminForm *form)
 {
@@ -81,5 +93,11 @@ admin_policy_describe (AdminForm *form)
 {
   g_autofree char *place = describe_place (form), *failover = describe_failover (form), *failback = describe_failback (form);
 
+  if (g_variant_get_boolean (get_value (form, "Clone")))
+    {
+      g_autofree char *clone = describe_clone (form);
+
+      return g_strjoin (" ", clone, describe_start (form), NULL);
+    }
   return g_strjoin (" ", place, failover, failback, describe_start (form), NULL);
 }

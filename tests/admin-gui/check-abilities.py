@@ -11,7 +11,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 SCOPES = {"CLUSTER": "Cluster", "NODE": "Node", "GROUP": "Group", "RESOURCE": "Resource", "FENCE_DEVICE": "FenceDevice",
-          "RESOURCE_TYPE": "ResourceType", "NETWORK": "Network", "INTERFACE": "NetworkInterface"}
+          "RESOURCE_TYPE": "ResourceType", "NETWORK": "Network", "INTERFACE": "NetworkInterface", "ALERT": "Alert"}
 
 # The file that calls them, for a page, a window or a wizard.
 CALLED = {
@@ -33,6 +33,7 @@ CALLED = {
     "admin-gui/history/admin-revision-list.c": ["Cluster.History"],
     "admin-gui/report/admin-validation.c": ["Cluster.Validate"],
     "admin-gui/pages/admin-log-view.c": ["Node.ReadLog"],
+    "admin-gui/pages/admin-attribute-group.c": ["Cluster.ListAttributes"],
     "admin-gui/overview/admin-what-if.c": ["Quorum.WhatIfDown"],
     "admin-gui/applications/admin-application-wizard.c": ["Cluster.CreateApplication"],
     "lib/client/cluster-client-daily.c": ["Cluster.Events"],
@@ -45,7 +46,6 @@ INSTEAD = {
     "Cluster.Find": "Cluster.GetObjects",
     "Cluster.SetAttribute": "Node.SetProperties",  # the configured attributes
     "Cluster.DeleteAttribute": "Node.SetProperties",
-    "Cluster.ListAttributes": "Cluster.GetObjects",
     "Group.CancelOperation": "Job.Cancel",
     "Resource.AddDependency": "Resource.SetDependencyExpression",
     "Resource.RemoveDependency": "Resource.SetDependencyExpression",
@@ -68,7 +68,7 @@ def list_contract(root):
 
 
 def list_actions(root):
-    table = (root / "admin-gui/actions/admin-actions.c").read_text(encoding="utf-8")
+    table = "".join(path.read_text(encoding="utf-8") for path in root.glob("admin-gui/actions/admin-actions*.c"))
     for scopes, method in re.findall(r'\.scope = ([A-Z_| ]+),.*?\.method = "([\w.]+)"', table, re.DOTALL):
         for scope in set(scopes.split(" | ")) - {"BELOW"}:
             yield method if "." in method else f"{SCOPES[scope]}.{method}"

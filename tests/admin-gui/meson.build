@@ -79,7 +79,7 @@ foreach name : ['administrator-inspector', 'administrator-linking', 'administrat
   )
 endforeach
 
-guides_test = executable('test-administrator-guides', 'test-administrator-guides.c', 'acting-fixture.c',
+guides_test = executable('test-administrator-guides', 'test-administrator-guides.c', 'acting-fixture.c', 'seeking-fixture.c',
   include_directories: root_inc, dependencies: window_test_dep)
 test('administrator-german', bash,
   args: [files('with-display.sh'), guides_test, cluster_demo, meson.project_build_root() / 'po'],
@@ -94,6 +94,17 @@ test('administrator-guides', bash,
     'CLUSTER_TEMPLATE_PATH=' + meson.project_build_root() / 'data' / 'templates'],
   suite: 'administrator',
   depends: [admin_schemas, cluster_templates],
+  timeout: 240,
+)
+
+test('administrator-clones', bash,
+  args: [files('with-display.sh'),
+    executable('test-administrator-clones', 'test-administrator-clones.c', 'acting-fixture.c', 'seeking-fixture.c',
+      include_directories: root_inc, dependencies: window_test_dep),
+    cluster_demo],
+  env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
+  suite: 'administrator',
+  depends: admin_schemas,
   timeout: 240,
 )
 

@@ -385,6 +385,15 @@ get_text (AdminArgument argument)
     }
 }
 
+static ClusterObject *
+get_chosen (AdminArgument  argument,
+            ClusterObject *node)
+{
+  if (argument == ADMIN_ARGUMENT_NEW_PROVIDER || argument == ADMIN_ARGUMENT_PROVIDER)
+    return find (CLUSTER_TYPE_GROUP, "mail");
+  return argument == ADMIN_ARGUMENT_OTHER_GROUP ? find (CLUSTER_TYPE_GROUP, "web") : node;
+}
+
 /* Each command that is shown is one that the command line takes. */
 START_TEST (commands_are_those_of_the_command_line)
 {
@@ -410,9 +419,10 @@ START_TEST (commands_are_those_of_the_command_line)
         request = admin_request_new (&actions[i], targets);
         admin_request_set (request, ADMIN_CHOICE_TEXT, get_text (actions[i].argument));
         admin_request_set (request, ADMIN_CHOICE_NODES, cluster_object_get_path (node));
-        admin_request_set (request, ADMIN_CHOICE_TYPE, actions[i].argument == ADMIN_ARGUMENT_FENCE_DEVICE ? "fence_apc" : "generic-application");
+        admin_request_set (request, ADMIN_CHOICE_TYPE, actions[i].argument == ADMIN_ARGUMENT_FENCE_DEVICE ? "fence_apc"
+                                                       : actions[i].argument == ADMIN_ARGUMENT_ALERT ? "ops@example.org" : "generic-application");
         admin_request_set (request, ADMIN_CHOICE_LEVELS, "[['power']]");
-        admin_request_set (request, ADMIN_CHOICE_NODE, cluster_object_get_path (actions[i].argument == ADMIN_ARGUMENT_OTHER_GROUP ? objects[2] : node));
+        admin_request_set (request, ADMIN_CHOICE_NODE, cluster_object_get_path (get_chosen (actions[i].argument, node)));
         admin_request_set (request, ADMIN_CHOICE_REASON, "to see");
         if (admin_action_takes_until (&actions[i]))
           admin_request_set_until (request, g_get_real_time () + G_TIME_SPAN_HOUR);

@@ -18,6 +18,7 @@ static const struct { guint scope; const GDBusInterfaceInfo *interface; } scopes
   { ADMIN_SCOPE_RESOURCE_TYPE, &org_cluster_resource_type_interface },
   { ADMIN_SCOPE_NETWORK, &org_cluster_network_interface },
   { ADMIN_SCOPE_INTERFACE, &org_cluster_network_interface_interface },
+  { ADMIN_SCOPE_ALERT, &org_cluster_alert_interface },
 };
 
 START_TEST (each_action_says_what_it_is)

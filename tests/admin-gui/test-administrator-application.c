@@ -151,6 +151,38 @@ START_TEST (it_can_be_left_offline)
 }
 END_TEST
 
+/* The template makes a clone, and a second group for the read-only address. */
+START_TEST (a_replicated_database_is_made)
+{
+  static const char *const templates[][2] = { { "Replicated PostgreSQL", "sql" }, { "Replicated Redis", "cache" } };
+  g_autofree char *address = g_strdup_printf ("192.0.2.%d", 80 + _i), *read_address = g_strdup_printf ("192.0.2.%d", 90 + _i);
+  g_autofree char *readers = g_strconcat (templates[_i][1], "-readers", NULL);
+  g_autoptr(GVariant) dependencies = NULL;
+  ClusterObject *clone;
+
+  open_wizard (templates[_i][0]);
+  go_on ("replicated-what");
+  answer ("Application Name", templates[_i][1]);
+  answer ("Virtual IP Address", address);
+  answer ("Read-Only Address", read_address);
+  go_on ("replicated-address");
+  if (_i == 1)
+    {
+      answer ("Password", "hush-hush");
+      ck_assert (!gtk_entry_get_visibility (GTK_ENTRY (find_entry (find_row (get_question (), "Password")))));
+    }
+  go_on ("replicated-program");
+  wait_for (find_widget (get_question (), "GtkLabel", "cluster group create --template=") != NULL);
+  ck_assert_ptr_null (strstr (gtk_label_get_text (GTK_LABEL (find_widget (get_question (), "GtkLabel", "cluster group create"))), "hush"));
+  take_picture (get_question (), "replicated-review");
+  press ("Create and _Leave Offline");
+  wait_for ((clone = find (CLUSTER_TYPE_GROUP, templates[_i][1])) != NULL && find (CLUSTER_TYPE_GROUP, readers) != NULL);
+  ck_assert_uint_eq (cluster_group_get_primary_count (CLUSTER_GROUP (clone)), 1);
+  dependencies = cluster_object_get_value (find (CLUSTER_TYPE_GROUP, readers), "DependsOn");
+  ck_assert (g_variant_lookup (dependencies, cluster_object_get_path (clone), "&s", NULL));
+}
+END_TEST
+
 /* What was typed is there again. */
 START_TEST (a_draft_is_continued)
 {
@@ -181,6 +213,7 @@ main (void)
   tcase_set_timeout (all, 120);
   tcase_add_test (all, an_application_is_made_and_taken_back);
   tcase_add_test (all, it_can_be_left_offline);
+  tcase_add_loop_test (all, a_replicated_database_is_made, 0, 2);
   tcase_add_test (all, a_draft_is_continued);
   tcase_add_test (all, a_web_server_is_reviewed);
   suite_add_tcase (suite, all);

@@ -4,6 +4,7 @@
 #include <check.h>
 #include <stdlib.h>
 
+#include "admin-field-text.h"
 #include "admin-field.h"
 #include "cs-model.h"
 
@@ -12,6 +13,7 @@
 static const struct { const char *kind; const ClusterPropertySpec *specs; } kinds[] = {
   { "cluster", cs_cluster_specs }, { "node", cs_node_specs }, { "group", cs_group_specs }, { "resource", cs_resource_specs },
   { "type", cs_resource_type_specs }, { "network", cs_network_specs }, { "interface", cs_network_interface_specs }, { "fence", cs_fence_device_specs },
+  { "alert", cs_alert_specs },
 };
 
 static const AdminField *
@@ -67,6 +69,22 @@ START_TEST (what_the_service_has)
 }
 END_TEST
 
+/* An attribute that a NAME=VALUE line cannot express must survive an edit of the others. */
+START_TEST (tables_are_lines)
+{
+  static const char *const tables[] = { "{'site': 'a=b', 'rack': ''}", "{'note': 'two\\nlines'}", "{'{odd': 'x'}", "{'a=b': 'x'}" };
+  g_autoptr(GPtrArray) fields = admin_field_list_common ("node");
+  const AdminField *field = find_field (fields, "Attributes");
+  g_autoptr(GVariant) table = g_variant_parse (NULL, tables[_i], NULL, NULL, NULL), parsed = NULL, wrong = NULL;
+  g_autofree char *text = admin_field_format (field, table), *problem = NULL;
+
+  ck_assert (_i > 0 || g_str_equal (text, "site=a=b\nrack="));
+  ck_assert (admin_field_parse (field, text, &parsed, &problem) && g_variant_equal (parsed, table));
+  ck_assert (!admin_field_parse (field, "site=east\nwest", &wrong, &problem));
+  ck_assert_str_eq (problem, "“west” is not of the form NAME=VALUE.");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -76,6 +94,7 @@ main (void)
   int n_failed;
 
   tcase_add_loop_test (tcase, what_the_service_has, 0, G_N_ELEMENTS (kinds));
+  tcase_add_loop_test (tcase, tables_are_lines, 0, 4);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_NORMAL);

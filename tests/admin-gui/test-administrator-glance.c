@@ -158,6 +158,7 @@ START_TEST (test_lists_have_add_buttons_and_no_inspector)
     { "resources", "New Resource" },
     { "resource-types", "New Resource Type" },
     { "fence-devices", "Set Up Fencing" },
+    { "alerts", "New Alert" },
   };
   AdminWindow *window = open_window ();
 

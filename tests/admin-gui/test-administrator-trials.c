@@ -48,6 +48,7 @@ static const Trial trials[] = {
   { "take-offline", "resource wiki-server", "cluster group online wiki", NULL, NULL, BECOMES, "State", "'offline'" },
   { "restart", "resource wiki-server", "cluster group online wiki", NULL, NULL, CHANGES, "State", NULL },
   { "move", "group wiki", "cluster group online wiki; cluster group move wiki elm --yes", NULL, "ash", BECOMES, "OwnerNode", "/org/cluster/node/3" },
+  { "promote", "group sessions", NULL, NULL, "elm", BECOMES, "Primaries", "/org/cluster/node/2" },
   { "move-best", "group wiki", NULL, NULL, NULL, CHANGES, "OwnerNode", NULL },
   { "hold", "group printing", NULL, NULL, NULL, CHANGES, "Hold", NULL },
   { "release", "group mail", "cluster group hold mail", NULL, NULL, BECOMES, "Hold", "@a{sv} {}" },
@@ -59,6 +60,12 @@ static const Trial trials[] = {
     "cluster group online burrs; cluster group offline burrs --yes --no-wait", NULL, NULL, BECOMES, "State", "'offline'" },
   { "test-failure", "resource dns-2-server", NULL, NULL, NULL, BECOMES, "Failures", "'count': <uint32 1>" },
   { "test-failover", "group wiki", "cluster group online wiki", NULL, NULL, CHANGES, "OwnerNode", NULL },
+  { "depend", "group wiki", NULL, NULL, "dns-1", BECOMES, "DependsOn", "'anywhere optional'" },
+  { "undepend", "group wiki", NULL, NULL, "dns-1", BECOMES, "DependsOn", "@a{os} {}" },
+  { "maintenance-mode", "cluster", NULL, NULL, NULL, BECOMES, "Maintenance", "true" },
+  { "maintenance-mode", "group wiki", NULL, NULL, NULL, BECOMES, "Maintenance", "true" },
+  { "end-maintenance-mode", "cluster", NULL, NULL, NULL, BECOMES, "Maintenance", "false" },
+  { "end-maintenance-mode", "group wiki", NULL, NULL, NULL, BECOMES, "Maintenance", "false" },
 
   { "pause", "node fir", NULL, NULL, NULL, BECOMES, "State", "'paused'" },
   { "drain", "node ash", NULL, NULL, NULL, BECOMES, "Drain", "'drained'" },
@@ -69,10 +76,11 @@ static const Trial trials[] = {
   { "confirm-down", "node elm", "cluster node fence-levels elm --yes", "elm", NULL, BECOMES, "State", "'down'" },
   { "fence-levels", "node ash", "cluster node fence-levels ash --yes", NULL, "\"[['power-strip']]\"", BECOMES, "FenceLevels", "power-strip" },
   { "test-fence-device", "fence power-strip", NULL, NULL, "oak", CHANGES, "LastTest", NULL },
+  { "test-alert", "alert ops", "cluster alert create ops --mail=ops@example.org", NULL, NULL, BECOMES, "LastDelivery", "'ok': <true>" },
   { "give-vote", "node ash", "cluster quorum votes ash 0 --yes", NULL, NULL, BECOMES, "Votes", "uint32 1" },
   { "take-vote", "node fir", NULL, NULL, NULL, BECOMES, "Votes", "uint32 0" },
   { "set-votes", "node oak", NULL, NULL, "2", BECOMES, "Votes", "uint32 2" },
-  { "evict", "node fir", "cluster node stop fir --yes", NULL, NULL, VANISHES, "node fir", NULL },
+  { "evict", "node fir", "cluster group offline sessions --yes; cluster group delete sessions --destroy --yes; cluster node stop fir --yes", NULL, NULL, VANISHES, "node fir", NULL },
 
   { "new-group", "cluster", NULL, NULL, "\"it's new\"", APPEARS, "group it's new", NULL },
   { "new-resource", "group wiki", NULL, NULL, "\"it's new\"", APPEARS, "resource it's new", NULL },
@@ -83,6 +91,7 @@ static const Trial trials[] = {
   { "rename", "fence spare", "cluster fence create spare --agent=fence_apc", NULL, "sockets", BECOMES, "Name", "'sockets'" },
   { "rename", "network office", NULL, NULL, "front", BECOMES, "Name", "'front'" },
   { "rename", "interface oak:0", NULL, NULL, "left", BECOMES, "Name", "'left'" },
+  { "rename", "alert ops", NULL, NULL, "pager", BECOMES, "Name", "'pager'" },
   { "change-group", "resource book", "cluster group create shelf; cluster group create table; "
     "cluster resource create book --group=shelf --type=generic-application CommandLine=true", NULL, "table", CHANGES, "Group", NULL },
   { "add-checkpoint", "resource book", NULL, NULL, "/etc/motd", BECOMES, "Checkpoints", "/etc/motd" },
@@ -92,6 +101,7 @@ static const Trial trials[] = {
     "resource passing", NULL },
   { "delete", "fence passing", "cluster fence create passing --agent=fence_apc", NULL, NULL, VANISHES, "fence passing", NULL },
   { "delete", "type passing", "cluster type create passing --module=passing.so", NULL, NULL, VANISHES, "type passing", NULL },
+  { "delete", "alert pager", NULL, NULL, NULL, VANISHES, "alert pager", NULL },
   { "destroy", "group dns-2", "cluster group online dns-2", NULL, NULL, VANISHES, "resource dns-2-server", NULL },
   { "destroy", "group printing", "cluster group offline printing --yes", NULL, NULL, VANISHES, "resource printing-server", NULL },
 
@@ -103,6 +113,7 @@ static const Trial trials[] = {
     "group younger", NULL },
   { "import", "cluster", "cluster config export | sed \"s/'reports'/'accounts'/\" >$place/all.conf", NULL, "$place/all.conf", APPEARS, "group accounts", NULL },
   { "new-resource-type", "cluster", NULL, NULL, "acme-sql", PROVES, "cluster type show acme-sql -g Module | grep -x acme-sql.so", NULL },
+  { "new-alert", "cluster", NULL, NULL, "\"it's new\"", APPEARS, "alert it's new", NULL },
   { "rotate-key", "cluster", NULL, NULL, NULL, PROVES, "cluster events | grep key-rotated", NULL },
   { "raise-level", "cluster", NULL, NULL, NULL, CHANGES, "ProtocolLevel", NULL },
   { "set-witness", "cluster", NULL, NULL, "/mnt/witness", BECOMES, "Witness", "/mnt/witness" },
@@ -122,6 +133,7 @@ static const struct { guint scope; const char *name; GType (*get_type) (void); }
   { ADMIN_SCOPE_RESOURCE_TYPE, "type", cluster_resource_type_get_type },
   { ADMIN_SCOPE_NETWORK, "network", cluster_network_get_type },
   { ADMIN_SCOPE_INTERFACE, "interface", cluster_network_interface_get_type },
+  { ADMIN_SCOPE_ALERT, "alert", cluster_alert_get_type },
 };
 
 static const char *const machines[] = { "oak", "elm", "ash" };
@@ -272,7 +284,8 @@ choose (AdminRequest      *request,
 {
   g_autofree char *words = trial->choice != NULL ? g_strdup_printf ("printf %%s %s", trial->choice) : NULL;
   g_autofree char *text = words != NULL ? run (action->name, words) : NULL, *content = NULL, *place = NULL;
-  gboolean is_group = action->argument == ADMIN_ARGUMENT_OTHER_GROUP;
+  gboolean is_group = action->argument == ADMIN_ARGUMENT_OTHER_GROUP || action->argument == ADMIN_ARGUMENT_NEW_PROVIDER
+                      || action->argument == ADMIN_ARGUMENT_PROVIDER;
 
   if (text != NULL && (is_group || action->argument == ADMIN_ARGUMENT_NODE || action->argument == ADMIN_ARGUMENT_ASKED_NODE))
     {
@@ -291,6 +304,10 @@ choose (AdminRequest      *request,
     admin_request_set (request, ADMIN_CHOICE_TYPE, "fence_apc");
   if (action->argument == ADMIN_ARGUMENT_RESOURCE_TYPE)
     admin_request_set (request, ADMIN_CHOICE_TYPE, "acme-sql.so");
+  if (action->argument == ADMIN_ARGUMENT_ALERT)
+    admin_request_set (request, ADMIN_CHOICE_TYPE, "ops@example.org");
+  if (action->argument == ADMIN_ARGUMENT_NEW_PROVIDER)
+    admin_request_set (request, ADMIN_CHOICE_FLAGS, "optional");
   if (action->argument == ADMIN_ARGUMENT_SURVIVORS)
     {
       g_autoptr(GVariant) local = cluster_object_get_value (find ("cluster"), "LocalNode");

@@ -9,7 +9,7 @@ import re
 import sys
 import typing
 
-SCOPES = ["CLUSTER", "NODE", "GROUP", "RESOURCE", "FENCE_DEVICE", "RESOURCE_TYPE", "NETWORK", "INTERFACE"]
+SCOPES = ["CLUSTER", "NODE", "GROUP", "RESOURCE", "FENCE_DEVICE", "RESOURCE_TYPE", "NETWORK", "INTERFACE", "ALERT"]
 TEXT = r'"((?:[^"\\]|\\.)*)"'
 
 
@@ -27,7 +27,8 @@ def look_up(pattern, text, otherwise=""):
 
 def read_actions(root):
     """(menu, entry) of each row of the table of actions."""
-    for row in re.findall(r"^  \{\n(.*?)^  \},$", (root / "admin-gui/actions/admin-actions.c").read_text(), re.MULTILINE | re.DOTALL):
+    table = "".join(path.read_text() for path in sorted(root.glob("admin-gui/actions/admin-actions*.c")))
+    for row in re.findall(r"^  \{\n(.*?)^  \},$", table, re.MULTILINE | re.DOTALL):
         scope = set(look_up(r"\.scope = ([A-Z_| ]+)", row).replace(" ", "").split("|"))
         yield look_up(r"\.menu = ADMIN_MENU_(\w+)", row, "MAIN"), Entry(look_up(rf"\.label = N_\({TEXT}\)", row), look_up(rf"\.name = {TEXT}", row),
                                                                         look_up(rf"\.inverse = {TEXT}", row), scope)

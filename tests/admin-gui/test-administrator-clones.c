@@ -1,0 +1,332 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include "admin-attribute-group.h"
+#include "admin-board.h"
+#include "admin-group-links.h"
+#include "admin-hosted-groups.h"
+#include "admin-instance-group.h"
+#include "admin-maintenance-banner.h"
+#include "admin-plan-window.h"
+#include "admin-properties-window.h"
+#include "admin-property-row.h"
+#include "admin-seat-button.h"
+#include "admin-sketch.h"
+#include "admin-table.h"
+#include "seeking-fixture.h"
+
+/* Clones, dependencies between groups, attributes, alerts and maintenance mode, on the demo. */
+
+#define main_window GTK_WIDGET (window)
+
+static ClusterObject *
+get_cluster (void)
+{
+  return CLUSTER_OBJECT (cluster_client_get_cluster (get_client ()));
+}
+
+static gboolean
+shows (GType type, const char *text)
+{
+  return seek (main_window, type, text) != NULL;
+}
+
+static void
+click (GtkWidget *root, const char *label)
+{
+  wait_for (seek (root, GTK_TYPE_BUTTON, label) != NULL
+            && gtk_widget_is_sensitive (seek (root, GTK_TYPE_BUTTON, label)));
+  g_signal_emit_by_name (seek (root, GTK_TYPE_BUTTON, label), "clicked");
+}
+
+static void
+inspect_page (const char *name)
+{
+  AdwLeaflet *leaflet = ADW_LEAFLET (seek (main_window, ADW_TYPE_LEAFLET, NULL));
+
+  dismiss_toasts ();
+  adw_leaflet_navigate (leaflet, ADW_NAVIGATION_DIRECTION_FORWARD);
+  inspect (main_window, name);
+  wait_for (!adw_leaflet_get_folded (leaflet));
+}
+
+static void
+await_plan (const char *text, const char *name)
+{
+  wait_for (get_question () != NULL && says (get_question (), text)
+            && !admin_plan_window_is_planning (ADMIN_PLAN_WINDOW (get_question ())));
+  gtk_test_widget_wait_for_draw (get_question ());
+  inspect (get_question (), name);
+}
+
+static GtkWidget *
+find_cell (GtkWidget *widget, const char *node)
+{
+  GtkWidget *found = NULL;
+
+  if (widget == NULL)
+    return NULL;
+  if (ADMIN_IS_SEAT_BUTTON (widget))
+    {
+      gboolean is_row = CLUSTER_OBJECT (admin_seat_button_get_group (ADMIN_SEAT_BUTTON (widget)))
+                        == find (CLUSTER_TYPE_GROUP, "sessions");
+
+      return is_row
+                 && CLUSTER_OBJECT (admin_seat_button_get_node (ADMIN_SEAT_BUTTON (widget)))
+                      == find (CLUSTER_TYPE_NODE, node)
+               ? widget
+               : NULL;
+    }
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found = find_cell (child, node);
+  return found;
+}
+
+static gboolean
+has_role (const char *node, const char *role)
+{
+  return says (find_cell (seek (main_window, ADMIN_TYPE_BOARD, NULL), node), role);
+}
+
+/* Returns: whether the board accepts the clone on that node */
+static gboolean
+drop_on (const char *node)
+{
+  GtkWidget *view = seek (seek (main_window, ADMIN_TYPE_BOARD, NULL), GTK_TYPE_COLUMN_VIEW, NULL);
+  g_autoptr(GListModel) controllers = gtk_widget_observe_controllers (view);
+  g_autoptr(GObject) target = NULL;
+  g_auto(GValue) clone = G_VALUE_INIT;
+  gboolean is_accepted = FALSE;
+  double x, y;
+
+  for (guint i = 0; !GTK_IS_DROP_TARGET (target); i++)
+    {
+      g_clear_object (&target);
+      target = g_list_model_get_item (controllers, i);
+      ck_assert_ptr_nonnull (target);
+    }
+  wait_for (gtk_widget_translate_coordinates (find_cell (view, node), view, 5, 5, &x, &y)
+            && gtk_widget_get_width (find_cell (view, node)) > 0);
+  g_value_set_object (g_value_init (&clone, CLUSTER_TYPE_GROUP), find (CLUSTER_TYPE_GROUP, "sessions"));
+  g_signal_emit_by_name (target, "drop", &clone, x, y, &is_accepted);
+  return is_accepted;
+}
+
+START_TEST (the_primary_is_dragged_to_a_replica)
+{
+  select_object (get_cluster ());
+  wait_for (has_role ("oak", "Primary") && has_role ("elm", "Replica") && has_role ("ash", "Replica"));
+  gtk_test_widget_wait_for_draw (main_window);
+  ck_assert (!drop_on ("oak"));
+  ck_assert (drop_on ("elm"));
+  await_plan ("Promote sessions-server on elm", "promote");
+  ck_assert (says (get_question (), "Demote sessions-server on oak"));
+  ck_assert (says (get_question (), "group promote sessions elm"));
+  agree ("promote", "Promote");
+  wait_for (has_role ("elm", "Primary") && has_role ("oak", "Replica"));
+  scroll_to (seek (main_window, ADMIN_TYPE_BOARD, NULL));
+  inspect_page ("board");
+}
+END_TEST
+
+START_TEST (the_page_of_a_clone_has_its_instances)
+{
+  ClusterObject *clone = find (CLUSTER_TYPE_GROUP, "sessions");
+  g_autoptr(GListModel) hosted = admin_hosted_groups_new (CLUSTER_NODE (find (CLUSTER_TYPE_NODE, "ash")));
+  gboolean is_hosted = FALSE;
+
+  select_object (clone);
+  wait_for (says (main_window, "Online on elm (primary), ash, oak")
+            && shows (ADMIN_TYPE_TABLE, "elm (primary), ash, oak"));
+  wait_for (shows (ADMIN_TYPE_INSTANCE_GROUP, "Online · Replica\nPromotion score 1000") && is_enabled ("promote"));
+  ck_assert (!is_enabled ("move"));
+  for (guint i = 0; i < g_list_model_get_n_items (hosted); i++)
+    {
+      g_autoptr(ClusterObject) group = g_list_model_get_item (hosted, i);
+
+      is_hosted |= group == clone;
+    }
+  ck_assert (is_hosted);
+  inspect_page ("clone");
+  click (main_window, "Promote…");
+  agree ("promote-best", "Promote");
+  wait_for (shows (ADMIN_TYPE_TABLE, "oak (primary), ash, elm"));
+}
+END_TEST
+
+START_TEST (the_wizard_makes_a_clone)
+{
+  act ("new-group");
+  wait_for (says (wizard, "Run on several nodes"));
+  gtk_editable_set_text (get_entry ("Name"), "cache");
+  gtk_editable_set_text (get_entry ("Primaries"), "1");
+  gtk_switch_set_active (
+    GTK_SWITCH (seek (seek (wizard, ADMIN_TYPE_PROPERTY_ROW, "Run on several nodes"), GTK_TYPE_SWITCH, NULL)), TRUE);
+  inspect (wizard, "new-clone");
+  press ("Next");
+  wait_for (says (wizard, "1 instance is the primary"));
+  press ("Next");
+  wait_for (says (wizard, "Clone=yes PrimaryCount=1"));
+  press ("Create");
+  wait_for (has_value (find (CLUSTER_TYPE_GROUP, "cache"), "PrimaryCount", "1") && wizard == NULL);
+  ck_assert (cluster_group_is_clone (CLUSTER_GROUP (find (CLUSTER_TYPE_GROUP, "cache"))));
+}
+END_TEST
+
+static void
+choose_provider (const char *name)
+{
+  AdwComboRow *row;
+
+  wait_for (get_question () != NULL
+            && (row = ADW_COMBO_ROW (seek (get_question (), ADW_TYPE_COMBO_ROW, NULL))) != NULL);
+  for (guint i = 0; i < g_list_model_get_n_items (adw_combo_row_get_model (row)); i++)
+    if (g_str_equal (gtk_string_list_get_string (GTK_STRING_LIST (adw_combo_row_get_model (row)), i), name))
+      adw_combo_row_set_selected (row, i);
+}
+
+START_TEST (a_group_dependency_is_added_and_removed)
+{
+  ClusterObject *wiki = find (CLUSTER_TYPE_GROUP, "wiki");
+
+  select_object (wiki);
+  wait_for (shows (ADW_TYPE_VIEW_STACK, NULL));
+  adw_view_stack_set_visible_child_name (ADW_VIEW_STACK (seek (main_window, ADW_TYPE_VIEW_STACK, NULL)),
+                                         "dependencies");
+  click (main_window, "Depend on a Group…");
+  choose_provider ("mail");
+  ck_assert (!says (get_question (), "Needs the Primary"));
+  choose_provider ("sessions");
+  wait_for (says (get_question (), "Needs the Primary"));
+  gtk_switch_set_active (
+    GTK_SWITCH (seek (seek (get_question (), ADW_TYPE_ACTION_ROW, "Needs the Primary"), GTK_TYPE_SWITCH, NULL)), TRUE);
+  await_plan ("group depend wiki sessions --primary", "depend");
+  agree ("depend", "Add Dependency");
+  wait_for (shows (ADMIN_TYPE_GROUP_LINKS, "On any node · Needs the primary") && shows (ADMIN_TYPE_SKETCH, "sessions"));
+  gtk_test_widget_wait_for_draw (main_window);
+  scroll_to (seek (main_window, ADMIN_TYPE_GROUP_LINKS, NULL));
+  inspect_page ("group-dependencies");
+  click (seek (main_window, ADMIN_TYPE_GROUP_LINKS, NULL), "Remove…");
+  agree ("undepend", "Remove Dependency");
+  wait_for (has_value (wiki, "DependsOn", "{}") && !shows (ADMIN_TYPE_SKETCH, NULL));
+}
+END_TEST
+
+static void
+set_property (ClusterObject *object, const char *name, const char *text, const char *cleared)
+{
+  GtkWidget *properties = open_properties (object);
+  AdminEditor *editor = admin_properties_window_get_editor (ADMIN_PROPERTIES_WINDOW (properties));
+  AdminForm *form = admin_editor_get_form (editor);
+
+  admin_property_set_text (admin_form_find (form, name), text);
+  if (cleared != NULL)
+    admin_property_set_default (admin_form_find (form, cleared));
+  inspect (properties, admin_form_get_kind (form));
+  wait_for (admin_editor_can_apply (editor));
+  gtk_widget_activate_action (properties, "properties.apply", NULL);
+  wait_for (admin_form_count_edited (form) == 0);
+  gtk_window_destroy (GTK_WINDOW (properties));
+}
+
+START_TEST (a_node_shows_its_attributes)
+{
+  set_property (find (CLUSTER_TYPE_NODE, "oak"), "Attributes", "site=<east>", NULL);
+  wait_for (shows (ADMIN_TYPE_ATTRIBUTE_GROUP, "site = <east>")
+            && shows (ADMIN_TYPE_ATTRIBUTE_GROUP, "master-sessions-server = 1000"));
+  gtk_test_widget_wait_for_draw (main_window);
+  scroll_to (seek (main_window, ADMIN_TYPE_ATTRIBUTE_GROUP, NULL));
+  inspect_page ("attributes");
+}
+END_TEST
+
+START_TEST (an_alert_is_made_tested_changed_and_deleted)
+{
+  ClusterObject *alert;
+
+  admin_window_show (window, admin_window_get_connection (window), "alerts");
+  click (main_window, "New Alert…");
+  wait_for (says (wizard, "Webhook"));
+  gtk_editable_set_text (get_entry ("Name"), "chat");
+  gtk_editable_set_text (get_entry ("Webhook"), "https://hooks.example.org/hush");
+  inspect (wizard, "new-alert");
+  press ("Next");
+  wait_for (says (wizard, "Lowest severity"));
+  press ("Next");
+  wait_for (says (wizard, "alert create chat"));
+  ck_assert (!says (wizard, "hush"));
+  inspect (wizard, "new-alert-review");
+  press ("Create and Test");
+  wait_for (wizard == NULL);
+  agree ("test-alert", "Send Test Event");
+  alert = find (CLUSTER_TYPE_ALERT, "chat");
+  wait_for (says (main_window, "Delivered") && says (main_window, "https://hooks.example.org"));
+  inspect_page ("alert-page");
+
+  /* The service refuses an alert with two methods or none, so both changes must be sent together. */
+  set_property (alert, "Mail", "ops@example.org", "Webhook");
+  admin_window_show (window, admin_window_get_connection (window), "alerts");
+  wait_for (shows (ADMIN_TYPE_TABLE, "ops@example.org"));
+  inspect_page ("alerts");
+  select_object (alert);
+  act ("delete");
+  agree ("delete-alert", "Delete");
+  wait_for (find (CLUSTER_TYPE_ALERT, "chat") == NULL);
+}
+END_TEST
+
+START_TEST (maintenance_mode_of_the_cluster_is_on_every_page)
+{
+  select_object (get_cluster ());
+  act ("maintenance-mode");
+  type ("Reason", "new disks");
+  agree ("maintenance-mode", "Start Maintenance Mode");
+  wait_for (shows (ADMIN_TYPE_MAINTENANCE_BANNER, NULL) && says (main_window, "Reason: new disks"));
+  inspect_page ("maintenance");
+  select_object (find (CLUSTER_TYPE_NODE, "elm"));
+  click (seek (main_window, ADMIN_TYPE_MAINTENANCE_BANNER, NULL), "End…");
+  agree ("end-maintenance-mode", "End Maintenance Mode");
+  wait_for (!shows (ADMIN_TYPE_MAINTENANCE_BANNER, NULL) && has_value (get_cluster (), "Maintenance", "false"));
+}
+END_TEST
+
+START_TEST (maintenance_mode_of_a_group_is_a_warning)
+{
+  ClusterObject *mail = find (CLUSTER_TYPE_GROUP, "mail");
+
+  select_object (mail);
+  act ("maintenance-mode");
+  agree ("group-maintenance-mode", "Start Maintenance Mode");
+  wait_for (says (main_window, "In maintenance mode. The group’s resources"));
+  inspect_page ("group-maintenance");
+  select_object (get_cluster ());
+  wait_for (says (main_window, "Group “mail” is in maintenance mode"));
+  ck_assert (!shows (ADMIN_TYPE_MAINTENANCE_BANNER, NULL));
+  click (main_window, "End Maintenance Mode…");
+  agree ("end-group-maintenance-mode", "End Maintenance Mode");
+  wait_for (has_value (mail, "Maintenance", "false"));
+}
+END_TEST
+
+int
+main (int argc, char **argv)
+{
+  Suite *suite = suite_create ("administrator-clones");
+  TCase *tcase = tcase_create ("demo");
+
+  tcase_set_timeout (tcase, 120);
+  tcase_add_checked_fixture (tcase, acting_set_up, NULL);
+  tcase_add_test (tcase, the_primary_is_dragged_to_a_replica);
+  tcase_add_test (tcase, the_page_of_a_clone_has_its_instances);
+  tcase_add_test (tcase, the_wizard_makes_a_clone);
+  tcase_add_test (tcase, a_group_dependency_is_added_and_removed);
+  tcase_add_test (tcase, a_node_shows_its_attributes);
+  tcase_add_test (tcase, an_alert_is_made_tested_changed_and_deleted);
+  tcase_add_test (tcase, maintenance_mode_of_the_cluster_is_on_every_page);
+  tcase_add_test (tcase, maintenance_mode_of_a_group_is_a_warning);
+  suite_add_tcase (suite, tcase);
+  return acting_run_demo (suite, argv[1]);
+}
