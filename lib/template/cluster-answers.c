@@ -348,7 +348,7 @@ append_word (GString    *line,
  * @answers: (element-type utf8 utf8): answers
  * @template: what they are for
  *
- * Returns: (transfer full): the command that makes the same, ready for a shell
+ * Returns: (transfer full): the command that makes the same, ready for a shell; it prompts for passwords
  */
 char *
 cluster_answers_make_command (GHashTable            *answers,
@@ -362,7 +362,8 @@ cluster_answers_make_command (GHashTable            *answers,
     {
       const ClusterTemplateQuestion *question = template->questions->pdata[i];
       const char *answer = g_hash_table_lookup (answers, question->id);
-      g_autofree char *word = answer != NULL ? g_strdup_printf ("--set=%s=%s", question->id, answer) : NULL;
+      gboolean is_hidden = answer != NULL && question->is_secret && !g_str_has_prefix (answer, "secret:");
+      g_autofree char *word = answer != NULL ? g_strdup_printf ("--set=%s=%s", question->id, is_hidden ? "?" : answer) : NULL;
 
       if (answer != NULL && *answer != '\0' && cluster_answers_hold (answers, template, question->when))
         append_word (line, word);
