@@ -50,13 +50,17 @@ list_types (AdminAnswers           *answers,
 
 /* A new group belongs to the node that was asked for it. */
 static char *
-describe_place (AdminAnswers *answers)
+describe_place (AdminAnswers           *answers,
+                const ClusterBlueprint *blueprint)
 {
   ClusterClient *client = admin_answers_get_client (answers);
   ClusterCluster *cluster = client != NULL ? cluster_client_get_cluster (client) : NULL;
   g_autoptr(GVariant) path = cluster != NULL ? cluster_object_get_value (CLUSTER_OBJECT (cluster), "LocalNode") : NULL;
   ClusterObject *node = path != NULL ? cluster_client_get_object (client, g_variant_get_string (path, NULL)) : NULL;
+  gboolean is_clone = FALSE;
 
+  if (blueprint->properties != NULL && g_variant_lookup (blueprint->properties, "Clone", "b", &is_clone) && is_clone)
+    return g_strdup (_("The application will run on several nodes at once. Nothing changes until you create it. If any part cannot be created, nothing is."));
   return node != NULL ? g_strdup_printf (_("The application will start on %s. Nothing changes until you create it. If any part cannot be created, nothing is."), cluster_object_get_name (node))
                       : g_strdup (_("Nothing changes until you create the application. If any part cannot be created, nothing is."));
 }
@@ -96,7 +100,7 @@ update (AdminWizardPage *page)
   name = g_shell_quote (blueprint->name);
   commands = g_strdup_printf ("%s\ncluster group online %s%s", create, *blueprint->name == '-' ? "-- " : "", name);
   commands = admin_aim_commands (admin_answers_get_client (review->answers), commands);
-  place = describe_place (review->answers);
+  place = describe_place (review->answers, blueprint);
   admin_sketch_set (ADMIN_SKETCH (review->sketch), blueprint, types);
   adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (review->picture), place);
   admin_command_group_set (ADMIN_COMMAND_GROUP (review->commands), commands);

@@ -174,6 +174,7 @@ START_TEST (a_replicated_database_is_made)
   go_on ("replicated-program");
   wait_for (find_widget (get_question (), "GtkLabel", "cluster group create --template=") != NULL);
   ck_assert_ptr_null (strstr (gtk_label_get_text (GTK_LABEL (find_widget (get_question (), "GtkLabel", "cluster group create"))), "hush"));
+  ck_assert_ptr_nonnull (find_widget (get_question (), "GtkLabel", "The application will run on several nodes"));
   take_picture (get_question (), "replicated-review");
   press ("Create and _Leave Offline");
   wait_for ((clone = find (CLUSTER_TYPE_GROUP, templates[_i][1])) != NULL && find (CLUSTER_TYPE_GROUP, readers) != NULL);

@@ -245,6 +245,7 @@ END_TEST
 
 START_TEST (an_alert_is_made_tested_changed_and_deleted)
 {
+  g_autoptr(GError) error = NULL;
   ClusterObject *alert;
 
   admin_window_show (window, admin_window_get_connection (window), "alerts");
@@ -267,6 +268,9 @@ START_TEST (an_alert_is_made_tested_changed_and_deleted)
   inspect_page ("alert-page");
 
   /* The service refuses an alert with two methods or none, so both changes must be sent together. */
+  ck_assert_ptr_null (cluster_object_call_sync (alert, "SetProperties", g_variant_new_parsed ("({'Webhook': <''>},)"),
+                                                NULL, NULL, &error));
+  ck_assert_ptr_nonnull (strstr (error->message, "Exactly one"));
   set_property (alert, "Mail", "ops@example.org", "Webhook");
   admin_window_show (window, admin_window_get_connection (window), "alerts");
   wait_for (shows (ADMIN_TYPE_TABLE, "ops@example.org"));

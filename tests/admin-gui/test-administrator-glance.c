@@ -85,6 +85,20 @@ START_TEST (test_dead_node_has_its_remedy)
 }
 END_TEST
 
+START_TEST (test_failed_alert_is_a_problem)
+{
+  AdminWindow *window = open_window ();
+
+  window_fixture_add ("/org/cluster/alert/00000000000000a1", "org.cluster.Alert",
+                      "{'Id': <'00000000000000a1'>, 'Name': <'pager'>, 'State': <'failed'>,"
+                      " 'LastDelivery': <{'time': <uint64 1>, 'ok': <false>, 'message': <'Connection refused'>}>}");
+  window_fixture_wait_for (window, "Alert “pager”: Failed");
+  window_fixture_wait_for (window, "Connection refused");
+  g_signal_emit_by_name (find_button (window, "Test…"), "clicked");
+  assert_question ("Send Test Event: pager");
+}
+END_TEST
+
 /* Counts the entries that are shown, and checks every submenu. */
 static guint
 count_entries (GMenuModel *menu, AdminWindow *window)
@@ -288,6 +302,7 @@ main (void)
   TCase *tcase = fixture_add_case (suite, "glance");
 
   tcase_add_test (tcase, test_dead_node_has_its_remedy);
+  tcase_add_test (tcase, test_failed_alert_is_a_problem);
   tcase_add_test (tcase, test_menus_are_short);
   tcase_add_test (tcase, test_lists_have_add_buttons_and_no_inspector);
   tcase_add_test (tcase, test_sidebar_shows_the_cluster_of_the_page);

@@ -12,7 +12,7 @@ find_info (const char *interface)
   const GDBusInterfaceInfo *infos[] = {
     &org_cluster_cluster_interface, &org_cluster_quorum_interface, &org_cluster_database_interface, &org_cluster_node_interface,
     &org_cluster_group_interface, &org_cluster_resource_interface, &org_cluster_resource_type_interface, &org_cluster_job_interface,
-    &org_cluster_network_interface, &org_cluster_network_interface_interface, &org_cluster_fence_device_interface, &org_cluster_setup_interface,
+    &org_cluster_network_interface, &org_cluster_network_interface_interface, &org_cluster_fence_device_interface, &org_cluster_alert_interface, &org_cluster_setup_interface,
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (infos); i++)
