@@ -356,8 +356,9 @@ admin_lib = static_library('cluster-administrator',
 )
 admin_dep = declare_dependency(
   link_with: admin_lib,
-  # In each program itself: what registers them is named by nobody, and a linker leaves it out of a library.
-  sources: [admin_resources, get_option('b_sanitize').contains('address') ? files('../tests/quark-leaks.c') : []],
+  # Nothing refers to the function that registers the resources, so a linker would leave it out.
+  link_whole: static_library('cluster-administrator-resources', admin_resources, dependencies: gio_dep),
+  sources: get_option('b_sanitize').contains('address') ? files('../tests/quark-leaks.c') : [],
   include_directories: admin_inc,
   compile_args: admin_args,
   dependencies: [admin_model_dep, cluster_admin_extension_dep, gtk_dep, adw_dep],

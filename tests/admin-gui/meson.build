@@ -6,7 +6,7 @@ endif
 # What needs no display.
 foreach name : ['event-list', 'founding', 'jump', 'model', 'news', 'picture', 'report', 'summary']
   test('administrator-' + name,
-    executable('test-administrator-' + name, 'test-administrator-' + name + '.c', '../client/client-fixture.c',
+    executable('test-administrator-' + name, 'test-administrator-' + name + '.c', link_with: client_fixture,
       include_directories: [root_inc, include_directories('../client')],
       dependencies: [admin_model_dep, check_dep],
     ),
@@ -32,12 +32,18 @@ window_test_dep = declare_dependency(
     dependencies: [admin_dep.partial_dependency(compile_args: true, includes: true), check_dep]),
   dependencies: [admin_dep, check_dep],
 )
+fixture_arguments = {
+  'include_directories': [root_inc, include_directories('../client')],
+  'dependencies': [admin_dep.partial_dependency(compile_args: true, includes: true), check_dep],
+}
+window_fixture = static_library('window-fixture', 'window-fixture.c', kwargs: fixture_arguments)
+acting_fixture = static_library('acting-fixture', 'acting-fixture.c', kwargs: fixture_arguments)
 
 # The real windows, in the test's own process, on a display that nobody sees.
 foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 'events', 'glance', 'mishaps', 'overview', 'program', 'questions', 'session', 'table', 'window']
   test('administrator-' + name, bash,
     args: [files('with-display.sh'),
-      executable('test-administrator-' + name, 'test-administrator-' + name + '.c', 'window-fixture.c', '../client/client-fixture.c',
+      executable('test-administrator-' + name, 'test-administrator-' + name + '.c', link_with: [window_fixture, client_fixture],
         include_directories: [root_inc, include_directories('../client')],
         dependencies: window_test_dep,
       )],
@@ -51,15 +57,15 @@ foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 
 endforeach
 
 # Everything that can be done is done: to the real service, and to the demo where that takes several nodes.
-foreach name, fixture : {'administrator-acting': ['acting-fixture.c'], 'administrator-application': ['acting-fixture.c'],
-                         'administrator-history': ['acting-fixture.c'], 'administrator-making': ['acting-fixture.c'],
-                         'administrator-properties': [], 'administrator-validation': ['acting-fixture.c']}
+foreach name, fixture : {'administrator-acting': [acting_fixture], 'administrator-application': [acting_fixture],
+                         'administrator-history': [acting_fixture], 'administrator-making': [acting_fixture],
+                         'administrator-properties': [], 'administrator-validation': [acting_fixture]}
   test(name, bash,
     args: files('with-service.sh'),
     env: [
       'GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator',
       'CLUSTER_TEMPLATE_PATH=' + meson.project_build_root() / 'data' / 'templates',
-      'TEST_PROGRAM=' + executable('test-' + name, 'test-' + name + '.c', fixture,
+      'TEST_PROGRAM=' + executable('test-' + name, 'test-' + name + '.c', link_with: fixture,
         include_directories: root_inc, dependencies: [window_test_dep, json_glib_dep]).full_path(),
     ],
     suite: 'administrator',
@@ -70,7 +76,7 @@ endforeach
 foreach name : ['administrator-inspector', 'administrator-linking', 'administrator-moving', 'administrator-paper', 'administrator-quorum', 'administrator-replay']
   test(name, bash,
     args: [files('with-display.sh'),
-      executable('test-' + name, 'test-' + name + '.c', 'acting-fixture.c', include_directories: root_inc, dependencies: window_test_dep),
+      executable('test-' + name, 'test-' + name + '.c', link_with: acting_fixture, include_directories: root_inc, dependencies: window_test_dep),
       cluster_demo],
     env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
     suite: 'administrator',
@@ -79,7 +85,7 @@ foreach name : ['administrator-inspector', 'administrator-linking', 'administrat
   )
 endforeach
 
-guides_test = executable('test-administrator-guides', 'test-administrator-guides.c', 'acting-fixture.c', 'seeking-fixture.c',
+guides_test = executable('test-administrator-guides', 'test-administrator-guides.c', link_with: acting_fixture, 'seeking-fixture.c',
   include_directories: root_inc, dependencies: window_test_dep)
 test('administrator-german', bash,
   args: [files('with-display.sh'), guides_test, cluster_demo, meson.project_build_root() / 'po'],
@@ -99,7 +105,7 @@ test('administrator-guides', bash,
 
 test('administrator-clones', bash,
   args: [files('with-display.sh'),
-    executable('test-administrator-clones', 'test-administrator-clones.c', 'acting-fixture.c', 'seeking-fixture.c',
+    executable('test-administrator-clones', 'test-administrator-clones.c', link_with: acting_fixture, 'seeking-fixture.c',
       include_directories: root_inc, dependencies: window_test_dep),
     cluster_demo],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
@@ -127,7 +133,7 @@ test('administrator-wizard', bash,
 test('administrator-help', bash, args: files('check-help.sh'), suite: 'administrator')
 test('administrator-extensions', bash,
   args: [files('with-display.sh'),
-    executable('test-administrator-extensions', 'test-administrator-extensions.c', 'acting-fixture.c',
+    executable('test-administrator-extensions', 'test-administrator-extensions.c', link_with: acting_fixture,
       include_directories: root_inc, dependencies: window_test_dep),
     cluster_demo, extensions],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
@@ -200,7 +206,7 @@ endif
 # Every page, drawn in each way people may have it.
 test('administrator-pictures', bash,
   args: [files('pictures.sh'),
-    executable('test-administrator-pictures', 'test-administrator-pictures.c', 'acting-fixture.c',
+    executable('test-administrator-pictures', 'test-administrator-pictures.c', link_with: acting_fixture,
       include_directories: root_inc, dependencies: window_test_dep),
     meson.current_build_dir() / 'pictures'],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],

@@ -13,9 +13,12 @@ client_env = ['FAKE_CLUSTER=' + fake_cluster.full_path(), 'G_SLICE=always-malloc
 # What stands for ssh, and where the far side finds cluster-bridge.
 client_env += ['FAKE_SSH=' + meson.current_source_dir() / 'fake-ssh.sh', 'FAKE_SSH_PATH=' + meson.project_build_root() / 'cli']
 
+client_fixture = static_library('client-fixture', 'client-fixture.c', include_directories: root_inc, dependencies: [gio_dep, check_dep, cluster_dep])
+
 foreach name : ['client-connect', 'client-objects', 'client-calls', 'client-database', 'client-memory', 'client-record'] + (polkit_agent_dep.found() ? ['client-remote'] : [])
   test(name,
-    executable('test-' + name, 'test-' + name + '.c', 'client-fixture.c',
+    executable('test-' + name, 'test-' + name + '.c',
+      link_with: client_fixture,
       include_directories: root_inc,
       dependencies: [gio_dep, check_dep, cluster_dep],
     ),
@@ -27,7 +30,8 @@ foreach name : ['client-connect', 'client-objects', 'client-calls', 'client-data
 endforeach
 
 test('client-translate',
-  executable('test-client-translate', 'test-client-translate.c', 'client-fixture.c',
+  executable('test-client-translate', 'test-client-translate.c',
+    link_with: client_fixture,
     include_directories: root_inc,
     dependencies: [gio_dep, check_dep, cluster_dep, cluster_protocol_dep],
   ),
