@@ -150,6 +150,7 @@ class Examples(ClusterCase):
                     continue
                 line = example.split(" > ")[0].replace("cluster.conf", str(files)).replace("/root/secret", str(secret))
                 line = re.sub(r"(\w+\.cluster-snapshot)", rf"{self.log.parent}/\1", line)
+                line = line.replace("cib.xml", str(SOURCE / "tests/cli/cibs/database.xml"))
                 with self.subTest(line):
                     code, output, talk = self.run_line(line + " --yes" if "delete" in line else line)
                     self.assertNotIn(code, (1, 3, 9) if "diff" not in line else (3, 9), f"{line}: {talk}")
