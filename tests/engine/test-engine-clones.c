@@ -134,6 +134,24 @@ START_TEST (settings_that_contradict_each_other_are_refused)
 }
 END_TEST
 
+START_TEST (names_stay_while_scores_are_written_under_them)
+{
+  team_database ();
+  ck_assert_refused (team_do (team, 1, "resource:db-0", "Rename", g_variant_new ("(s)", "server"), NULL),
+                     CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_refused (team_do (team, 1, "node:n3", "Rename", g_variant_new ("(s)", "third"), NULL),
+                     CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_fine (team_do (team, 1, "resource:db-ip", "Rename", g_variant_new ("(s)", "address"), NULL));
+
+  ck_assert_fine (team_do (team, 1, "node:n3", "Pause", NULL, "{'drain': <true>}"));
+  team_run (team, 3000);
+  ck_assert_fine (team_do (team, 1, "node:n3", "Rename", g_variant_new ("(s)", "third"), NULL));
+  ck_assert_done (team_finish (1, "group:db", "Offline", NULL));
+  team_run (team, 1000);
+  ck_assert_fine (team_do (team, 1, "resource:db-0", "Rename", g_variant_new ("(s)", "server"), NULL));
+}
+END_TEST
+
 START_TEST (an_offline_group_becomes_a_clone_and_back)
 {
   team_clones_begin (3);
@@ -159,6 +177,7 @@ main (void)
     an_evicted_node_leaves_nothing_behind,
     a_resource_joins_a_running_clone_without_a_demotion,
     settings_that_contradict_each_other_are_refused,
+    names_stay_while_scores_are_written_under_them,
     an_offline_group_becomes_a_clone_and_back,
   };
 

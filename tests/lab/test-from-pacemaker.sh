@@ -117,6 +117,9 @@ on n1 crm_resource --wait
 check_undisturbed
 
 step "Cluster Server adopts them with its own types, and moves them"
+# In place of a reboot. These monitors have started no process.
+on_all sh -ec 'systemctl stop "cluster-resource-monitor@*"; rm -rf /run/cluster/*/ /run/cluster/*.*'
+check_undisturbed
 on_all sh -ec 'systemd-tmpfiles --create; systemctl enable --now clusterd'
 migrate --native
 [ "$(on n1 cluster resource list -g Type | sort | xargs)" = "file-system generic-service ip-address" ] || wrong "the types are not the built-in ones"

@@ -169,6 +169,55 @@ check_resource (CsGate *gate, const char *id)
   return is_primary_only (gate, id) || check_providers (gate, id, name);
 }
 
+/* A running instance keeps writing its promotion score under the names that it was started with. */
+static gboolean
+check_resource_rename (CsGate *gate, CsResource *resource)
+{
+  const char *name = cs_resource_get_name (resource),
+             *after = get_text (gate, CS_OBJECT_RESOURCE, resource->id, CS_RESOURCE_NAME);
+
+  if (*after == '\0' || g_str_equal (after, name) || !cs_resource_is_promotable (resource)
+      || is_at_rest (gate, resource))
+    return TRUE;
+  return refuse (
+    gate, CLUSTER_ERROR_INVALID_STATE, CS_OBJECT_RESOURCE, resource->id, "Name",
+    _("“%s” is promotable, so it cannot be renamed while it is online. Take it offline first: cluster group offline %s"),
+      name, CS_WORD (cs_group_get_name (resource->group)));
+}
+
+static gboolean
+check_node_rename (CsGate *gate, CsNode *node)
+{
+  const GPtrArray *clones = cs_model_get_clones (gate->engine->model);
+  const char *name = cs_node_get_name (node), *after = get_text (gate, CS_OBJECT_NODE, node->id, CS_NODE_NAME);
+
+  for (guint i = 0; *after != '\0' && !g_str_equal (after, name) && i < clones->len; i++)
+    {
+      CsGroup *clone = clones->pdata[i], *instance = cs_clone_get_instance (clone, node->id);
+
+      if (!cs_group_is_promotable (clone) || instance == NULL
+          || !g_str_equal (cs_properties_get_string (&instance->properties, CS_GROUP_OWNER), node->id))
+        continue;
+      for (guint j = 0; j < clone->resources->len; j++)
+        if (!is_at_rest (gate, clone->resources->pdata[j]))
+          return refuse (
+            gate, CLUSTER_ERROR_INVALID_STATE, CS_OBJECT_NODE, node->id, "Name",
+            _("Node “%s” runs an instance of “%s”, so it cannot be renamed. Drain it first: cluster node drain %s"),
+               name, cs_group_get_name (clone), CS_WORD (name));
+    }
+  return TRUE;
+}
+
+static gboolean
+check_rename (CsGate *gate, const CsKey *key)
+{
+  CsResource *resource = key->kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (gate->engine->model, key->id) : NULL;
+  CsNode *node = key->kind == CS_OBJECT_NODE ? cs_model_get_node (gate->engine->model, key->id) : NULL;
+
+  return (resource == NULL || check_resource_rename (gate, resource))
+         && (node == NULL || check_node_rename (gate, node));
+}
+
 typedef struct
 {
   CsGate *gate;
@@ -196,6 +245,8 @@ note_key_cb (const char *key, GVariant *value, guint64 revision, gpointer user_d
 
   if (!cs_key_parse (key, &parts) || parts.is_private)
     return TRUE;
+  if (g_str_equal (parts.property, "Name") && changed->gate->error == NULL)
+    check_rename (changed->gate, &parts);
   if (parts.kind == CS_OBJECT_GROUP && g_strv_contains (of_groups, parts.property))
     {
       g_tree_insert (changed->groups, g_strdup (parts.id), NULL);
@@ -244,6 +295,8 @@ cs_gate_check_clones (CsGate *gate, CsTransaction *change)
 
   cs_tree_visit (gate->after->written, "", note_key_cb, &changed);
   cs_tree_visit (gate->after->deleted, "", note_key_cb, &changed);
+  if (gate->error != NULL)
+    return FALSE;
   for (GTreeNode *at = g_tree_node_first (groups); at != NULL; at = g_tree_node_next (at))
     if (!check_group (gate, change, g_tree_node_key (at)))
       return FALSE;
