@@ -28,10 +28,11 @@ trap close_lab EXIT
 at_end () { [ -z "$firmware" ] || kill "$firmware"; }
 
 # play PLAYBOOK ARGUMENT...
+# A shared connection's proxy would keep ssh's standard error open, and each task would wait for it to expire.
 play ()
 {
   ANSIBLE_HOME=$tree/home ANSIBLE_ROLES_PATH=$tree/usr/share/ansible/roles ANSIBLE_SSH_EXECUTABLE=$tree/ssh ANSIBLE_PIPELINING=1 \
-    ANSIBLE_SSH_ARGS='-o ControlMaster=auto -o ControlPersist=20s' ANSIBLE_SSH_CONTROL_PATH_DIR=$tree \
+    ANSIBLE_SSH_ARGS='-o ControlMaster=no' \
     /usr/bin/ansible-playbook --inventory "$tree/inventory.yml" "$tree/usr/share/cluster-server/ansible/$1" "${@:2}" </dev/null 2>&1 | tee "$tree/output"
 }
 changed_nothing () { ! grep -q ' changed=[1-9]' "$tree/output"; }
