@@ -85,7 +85,7 @@ foreach name : ['administrator-inspector', 'administrator-linking', 'administrat
   )
 endforeach
 
-guides_test = executable('test-administrator-guides', 'test-administrator-guides.c', link_with: acting_fixture, 'seeking-fixture.c',
+guides_test = executable('test-administrator-guides', 'test-administrator-guides.c', 'seeking-fixture.c', link_with: acting_fixture,
   include_directories: root_inc, dependencies: window_test_dep)
 test('administrator-german', bash,
   args: [files('with-display.sh'), guides_test, cluster_demo, meson.project_build_root() / 'po'],
@@ -105,7 +105,7 @@ test('administrator-guides', bash,
 
 test('administrator-clones', bash,
   args: [files('with-display.sh'),
-    executable('test-administrator-clones', 'test-administrator-clones.c', link_with: acting_fixture, 'seeking-fixture.c',
+    executable('test-administrator-clones', 'test-administrator-clones.c', 'seeking-fixture.c', link_with: acting_fixture,
       include_directories: root_inc, dependencies: window_test_dep),
     cluster_demo],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
