@@ -123,13 +123,6 @@ introduce (CsCluster *self,
   cs_peers_send_new (self->peers, CS_MESSAGE_MEMBER, 0, g_variant_dict_end (&told));
 }
 
-static gboolean
-introduce_cb (gpointer self)
-{
-  introduce (self, TRUE);
-  return G_SOURCE_CONTINUE;
-}
-
 static void
 view_cb (CsPeers   *peers,
          CsView    *view,
@@ -148,15 +141,23 @@ view_cb (CsPeers   *peers,
   tell_engine (self);
 }
 
+/* Repeats this node's introduction and its complete status. Nobody asks for either of them again. */
 static void
-unheard_cb (CsPeers   *peers,
-            CsCluster *self)
+repeat_news (CsCluster *self)
 {
   CsClock now = read_clock ();
 
   introduce (self, TRUE);
   cs_engine_greet (self->engine, &now);
   g_signal_emit (self, signals[DECIDE], 0);
+}
+
+/* A node notices a loss only if it misses its own message too, so it also repeats its news at an interval. */
+static gboolean
+introduce_cb (gpointer self)
+{
+  repeat_news (self);
+  return G_SOURCE_CONTINUE;
 }
 
 static void
@@ -359,7 +360,7 @@ cs_cluster_open (CsCluster  *self,
 {
   g_signal_connect_object (self->peers, "view", G_CALLBACK (view_cb), self, 0);
   g_signal_connect_object (self->peers, "message", G_CALLBACK (message_cb), self, 0);
-  g_signal_connect_object (self->peers, "unheard", G_CALLBACK (unheard_cb), self, 0);
+  g_signal_connect_object (self->peers, "unheard", G_CALLBACK (repeat_news), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->peers, "stranger", G_CALLBACK (stranger_cb), self, 0);
   g_signal_connect_object (self->database, "send", G_CALLBACK (send_cb), self, 0);
   g_signal_connect_object (self->database, "leader-changed", G_CALLBACK (tell_all), self, G_CONNECT_SWAPPED);

@@ -3,7 +3,7 @@
 
 #include "sim-links.h"
 
-/* Dependencies between the groups a, b and c in a quarter of the stories, dependencies of a on the clone d in a quarter
+/* Dependencies between the groups a, b and c in a quarter of the stories, dependencies of a on the clone d in half
  * of the stories that have it, and the rules about them. The rules look only at the monitors and the configuration,
  * never at what the engines record for each other. */
 
@@ -39,7 +39,7 @@ get_clone_link (const SimStory *story)
   static const char *const kinds[] = { "same-node primary", "anywhere primary", "same-node", "same-node primary",
                                        "anywhere" };
 
-  return story->seed % 32 == 15 ? kinds[story->seed / 16 % G_N_ELEMENTS (kinds)] : NULL;
+  return story->seed % 16 == 15 ? kinds[story->seed / 16 % G_N_ELEMENTS (kinds)] : NULL;
 }
 
 static gboolean

@@ -10,6 +10,34 @@
 /* From when nothing goes wrong any more. What a member said of itself and was lost is said again after a minute. */
 #define PATIENCE_US (66 * SIM_S)
 
+/* Returns: (transfer full) (nullable): which resource of the node another node shows in a different state */
+static char *
+find_stale_status (SimNode *node)
+{
+  const TeamNode *host = node->machine->host;
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (host->model, CS_OBJECT_RESOURCE);
+
+  for (guint i = 0; i < resources->len; i++)
+    {
+      const CsResource *own = resources->pdata[i];
+
+      if (own->group == NULL || !g_str_equal (cs_group_get_owner (own->group), host->id))
+        continue;
+      for (guint32 number = 1; number <= node->sim->n_nodes; number++)
+        {
+          const SimNode *peer = &node->sim->nodes[number];
+          const CsResource *seen =
+            peer->replica != NULL ? cs_model_get_resource (peer->machine->host->model, own->id) : NULL;
+
+          if (seen != NULL && seen->state != own->state)
+            return g_strdup_printf ("%u shows %s as %s in the end, but it is %s on %u", number, own->id,
+                                    cs_resource_state_to_string (seen->state), cs_resource_state_to_string (own->state),
+                                    node->number);
+        }
+    }
+  return NULL;
+}
+
 /* Returns: (transfer full) (nullable): what is not as it should be in the end */
 static char *
 find_unrest (SimNode *node)
@@ -21,7 +49,11 @@ find_unrest (SimNode *node)
   if (node->machine->host->fed_until_us <= node->sim->now + node->offset_us)
     return g_strdup_printf ("the watchdog of %u is not fed in the end", node->number);
   if (!cs_properties_get_boolean (&here->properties, CS_NODE_PAUSED))
-    return sim_groups_find_unrest (node);
+    {
+      char *unrest = sim_groups_find_unrest (node);
+
+      return unrest != NULL ? unrest : find_stale_status (node);
+    }
   if (g_str_equal (cs_properties_get_string (&here->properties, CS_NODE_DRAIN), "draining"))
     return g_strdup_printf ("the drain of %u does not end", node->number);
   sim_operator_resume (node);

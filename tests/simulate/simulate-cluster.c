@@ -26,6 +26,7 @@ static const struct
   { 1044, SIM_ENGINES }, /* one of two that does not lead asks for no time that is past */
   { 1075, SIM_ENGINES }, /* a node without a vote is admitted */
   { 1090, SIM_ENGINES }, /* what was deleted is gone after a snapshot */
+  { 1407, SIM_ENGINES }, /* a status that only one peer missed is repeated */
   { 1702, SIM_ENGINES }, /* one of two that is cut off after it came back is admitted again */
   { 1876, SIM_ENGINES }, /* a force that a full disk refuses changes nothing */
   { 2087, SIM_ENGINES }, /* a lost notification of a clone is sent again */
