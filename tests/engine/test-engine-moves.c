@@ -122,7 +122,7 @@ START_TEST (a_node_that_cannot_own_it_is_refused)
 }
 END_TEST
 
-START_TEST (of_two_moves_at_once_one_counts)
+START_TEST (of_two_moves_at_once_the_later_counts)
 {
   TeamCall *one, *other;
 
@@ -133,8 +133,8 @@ START_TEST (of_two_moves_at_once_one_counts)
   team_run (team, 3000);
   ck_assert_uint_eq (one->answers, 1);
   ck_assert_uint_eq (other->answers, 1);
-  ck_assert_int_eq ((one->error == NULL) + (other->error == NULL), 1);
-  ck_assert_runs_on ("web-1", one->error == NULL ? "n2" : "n3");
+  ck_assert (one->error == NULL && other->error == NULL);
+  ck_assert_runs_on ("web-1", "n3");
 }
 END_TEST
 
@@ -258,7 +258,7 @@ main (void)
 {
   const TTest *const tests[] = {
     a_group_moves_where_it_is_told_from_any_node, what_went_offline_is_told_before_the_group_is_handed_over, steps_of_a_move_are_recorded_together, a_group_that_is_offline_moves_without_starting, the_best_node_is_the_first_preferred_one,
-    a_node_that_cannot_own_it_is_refused, of_two_moves_at_once_one_counts, a_newer_move_takes_the_place_of_the_one_under_way, a_move_back_in_time_takes_it_back,
+    a_node_that_cannot_own_it_is_refused, of_two_moves_at_once_the_later_counts, a_newer_move_takes_the_place_of_the_one_under_way, a_move_back_in_time_takes_it_back,
     when_the_target_dies_the_group_stays, calls_on_another_nodes_resources_are_carried_out_there, online_finds_a_node_when_its_own_is_paused,
     a_group_goes_only_where_its_modules_are, a_group_is_spoken_of_only_when_there_is_news,
     a_resource_is_heard_of_in_an_older_group,
