@@ -228,7 +228,7 @@ acting_set_up (void)
 void
 press_toast (const char *label)
 {
-  GtkWidget *toast, *button;
+  GtkWidget *toast, *button = NULL;
 
   wait_for ((toast = find_toast (GTK_WIDGET (window))) != NULL && (button = find_widget (toast, "GtkButton", label)) != NULL
             && gtk_widget_get_mapped (button));
