@@ -19,6 +19,7 @@ typedef struct
   guint *given;          /* (owned): of a group: when it got its owner */
   GHashTable *numbers;   /* (owned): path, which the story owns → number */
   GHashTable *owners;    /* (owned): path of a group → (owned) path of the node */
+  GHashTable *clones;    /* (owned): paths of the groups that are clones */
   GHashTable *counts;    /* (owned): path of a group → (owned) Counts */
   guint n_votes;         /* of the nodes that were up */
   guint most_votes;      /* of one of them */
@@ -56,6 +57,7 @@ past_init (Past       *self,
   self->given = new_indexes (n);
   self->numbers = g_hash_table_new (g_str_hash, g_str_equal);
   self->owners = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->clones = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->counts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   for (guint i = 1; i < n; i++)
     g_hash_table_insert (self->numbers, (gpointer) admin_story_get_text (story, i), GUINT_TO_POINTER (i));
@@ -80,6 +82,7 @@ past_clear (Past *self)
   g_free (self->given);
   g_hash_table_unref (self->numbers);
   g_hash_table_unref (self->owners);
+  g_hash_table_unref (self->clones);
   g_hash_table_unref (self->counts);
 }
 
@@ -128,7 +131,8 @@ state_of_resource (Past       *self,
   guint ended = owner != NULL ? look_up (self, self->last, owner) : NONE;
   const char *end = ended != NONE ? admin_story_get (self->story, ended)->what->after : "up";
 
-  if (!g_str_equal (state, "online"))
+  /* The instances of a clone keep running when its primary changes or is lost. */
+  if (!g_str_equal (state, "online") || g_hash_table_contains (self->clones, group))
     return state;
   if (ended != NONE && (last == NONE || last < ended) && (g_str_equal (end, "down") || g_str_equal (end, "unclean")))
     return g_str_equal (end, "down") ? "offline" : "unknown";
@@ -253,13 +257,16 @@ look_at (Past     *self,
   GVariantIter iter, interfaces;
   const char *path, *interface, *other = NULL;
   GVariant *all, *properties;
+  gboolean is_clone;
 
   g_variant_iter_init (&iter, objects);
   while (g_variant_iter_loop (&iter, "{&o@a{sa{sv}}}", &path, &all))
     {
       g_variant_iter_init (&interfaces, all);
       while (g_variant_iter_loop (&interfaces, "{&s@a{sv}}", &interface, &properties))
-        if (!is_for_groups && g_str_equal (interface, "org.cluster.Group") && g_variant_lookup (properties, "OwnerNode", "&o", &other))
+        if (!is_for_groups && g_variant_lookup (properties, "Clone", "b", &is_clone) && is_clone)
+          g_hash_table_add (self->clones, g_strdup (path));
+        else if (!is_for_groups && g_str_equal (interface, "org.cluster.Group") && g_variant_lookup (properties, "OwnerNode", "&o", &other))
           g_hash_table_insert (self->owners, g_strdup (path), g_strdup (other));
         else if (!is_for_groups && g_str_equal (interface, "org.cluster.Node"))
           count_votes (self, path, properties);
