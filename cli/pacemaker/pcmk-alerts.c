@@ -4,6 +4,7 @@
 #include <glib/gi18n.h>
 
 #include "pcmk-parts.h"
+#include "pcmk-primitive.h"
 
 static void
 convert_selection (PcmkConversion *self, xmlNode *alert, PcmkSection *section)
@@ -56,10 +57,37 @@ add_alert (PcmkConversion *self, xmlNode *alert, xmlNode *recipient, const char 
                             pcmk_pair_get_value (pairs->pdata[i]));
 }
 
+/* Before Pacemaker had alerts, the agent ClusterMon sent mail, sent traps or ran a program. */
+static void
+convert_cluster_monitor (PcmkConversion *self, xmlNode *primitive)
+{
+  g_autoptr(PcmkOptions) parameters = pcmk_primitive_get_options (self, primitive, "instance_attributes");
+  g_autoptr(GRegex) only_mail = g_regex_new ("^\\s*(?:-T\\s*|--mail-to[=\\s]+)([\\w.+-]+@[\\w.-]+)\\s*$", 0, 0, NULL);
+  xmlNode *pair = pcmk_options_find (parameters, "extra_options");
+  g_autoptr(GMatchInfo) match = NULL;
+  g_autofree char *address = NULL;
+  PcmkSection *section;
+
+  if (pair == NULL)
+    return;
+  if (!g_regex_match (only_mail, pcmk_pair_get_value (pair), 0, &match))
+    {
+      pcmk_loss (self, pair, _("These notifications are left out. Create them with “cluster alert create”."));
+      return;
+    }
+  address = g_match_info_fetch (match, 1);
+  section = pcmk_conversion_add_section (self, "alert", pcmk_xml_get_id (primitive));
+  pcmk_section_set (section, "Mail", address);
+  convert_selection (self, primitive, section);
+}
+
 /* An alert of ours has one recipient. */
 void
 pcmk_convert_alerts (PcmkConversion *self)
 {
+  for (guint i = 0; i < self->resources->len; i++)
+    if (pcmk_primitive_is_cluster_monitor (self, ((PcmkResource *) self->resources->pdata[i])->element))
+      convert_cluster_monitor (self, ((PcmkResource *) self->resources->pdata[i])->element);
   PCMK_FOREACH (alert, pcmk_conversion_get_part (self, "alerts"), "alert")
   {
     xmlNode *first = pcmk_xml_first (alert, "recipient");

@@ -45,13 +45,10 @@ is_agent (xmlNode *agent, const char *provider, const char *types)
          && pcmk_text_is (pcmk_xml_get (agent, "type"), types);
 }
 
-/* Without these parameters, ClusterMon only writes a page to a temporary file. */
-static gboolean
-has_audience (PcmkConversion *self, xmlNode *primitive)
+gboolean
+pcmk_primitive_is_cluster_monitor (PcmkConversion *self, xmlNode *primitive)
 {
-  g_autoptr(PcmkOptions) parameters = pcmk_primitive_get_options (self, primitive, "instance_attributes");
-
-  return pcmk_options_find (parameters, "htmlfile") != NULL || pcmk_options_find (parameters, "extra_options") != NULL;
+  return is_agent (pcmk_primitive_get_agent (self, primitive), "pacemaker heartbeat", "ClusterMon");
 }
 
 /* Reports a primitive that cannot be converted at all. */
@@ -70,8 +67,8 @@ pcmk_primitive_is_supported (PcmkConversion *self, xmlNode *primitive)
     pcmk_loss (self, primitive,
                _("Remote and guest nodes are not supported. Make “%s” a full cluster node."),
                   pcmk_xml_get_id (primitive));
-  else if (is_agent (agent, "pacemaker heartbeat", "ClusterMon"))
-    (has_audience (self, primitive) ? pcmk_loss : pcmk_note) (
+  else if (pcmk_primitive_is_cluster_monitor (self, primitive))
+    pcmk_note (
       self, primitive,
       _("The resource monitors Pacemaker, and is left out. Use “cluster alert create” or “cluster metrics”."));
   else

@@ -204,7 +204,8 @@ convert_colocation (PcmkConversion *self, const PcmkLink *link)
     pcmk_text_to_score (pcmk_xml_get (pcmk_xml_first (link->constraint, "resource_set"), "score"), 0));
   PcmkGroup *group = link->then.resource->group, *other = link->first.resource->group;
 
-  if (score == 0)
+  /* Pacemaker also ignores a colocation with the primary of something that has none. */
+  if (score == 0 || (pcmk_text_is (link->first.role, "Promoted Master") && !other->is_promotable))
     pcmk_note (self, link->constraint, _("This has no effect in Pacemaker, and is left out."));
   else if ((attribute != NULL && !g_str_equal (attribute, "#uname"))
            || pcmk_text_is (link->first.role, "Unpromoted Slave Stopped")

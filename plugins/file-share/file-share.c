@@ -20,21 +20,23 @@
 
 #define RESTART CLUSTER_PROPERTY_RESTART
 
+/* clang-format off */
 static const ClusterPropertySpec properties[] = {
-  { "ShareName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_ ("Name of the share") },
-    { "Path", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_ ("Directory to share") },
-      { "Remark", "s", "''", 0, 0, NULL, NULL, RESTART, N_ ("Comment that clients see in the list of shares") },
-        { "ReadOnly", "b", "false", 0, 0, NULL, NULL, RESTART, N_ ("Refuse all changes by clients") },
-          { "GuestAccess", "b", "false", 0, 0, NULL, NULL, RESTART, N_ ("Allow access without a password") },
-            { "Browseable", "b", "true", 0, 0, NULL, NULL, RESTART, N_ ("Show the share in the list of shares") },
-              { "ValidUsers", "as", "@as []", 0, 0, NULL, NULL, RESTART,
-                N_ ("Users and @groups that may connect; all users if empty") },
-                { "MaxUsers", "u", "0", 0, G_MAXINT32, NULL, NULL, RESTART,
-                  N_ ("Maximum number of connections, or 0 for no limit") },
-                  { "Options", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, RESTART,
-                    N_ ("Other share parameters of smb.conf") },
-                    { NULL },
-                };
+  { "ShareName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Name of the share") },
+  { "Path", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Directory to share") },
+  { "Remark", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Comment that clients see in the list of shares") },
+  { "ReadOnly", "b", "false", 0, 0, NULL, NULL, RESTART, N_("Refuse all changes by clients") },
+  { "GuestAccess", "b", "false", 0, 0, NULL, NULL, RESTART, N_("Allow access without a password") },
+  { "Browseable", "b", "true", 0, 0, NULL, NULL, RESTART, N_("Show the share in the list of shares") },
+  { "ValidUsers", "as", "@as []", 0, 0, NULL, NULL, RESTART,
+    N_("Users and @groups that may connect; all users if empty") },
+  { "MaxUsers", "u", "0", 0, G_MAXINT32, NULL, NULL, RESTART,
+    N_("Maximum number of connections, or 0 for no limit") },
+  { "Options", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, RESTART,
+    N_("Other share parameters of smb.conf") },
+  { NULL },
+};
+/* clang-format on */
 
 static GVariant *
 read_properties (ClusterResource *resource)
@@ -253,23 +255,25 @@ share_type_control (const char *type_name, const char *verb, GVariant *input, GV
   return CLUSTER_RESOURCE_DONE;
 }
 
+/* clang-format off */
 static const ClusterResourceTable table = {
   .abi = CLUSTER_RESOURCE_ABI,
   .size = sizeof (ClusterResourceTable),
   .type_name = "file-share",
-  .display_name = N_ ("File Share"),
-                      .description = N_ ("One share of a running Samba server"),
-                                         .version = PACKAGE_VERSION,
-                                         .properties = properties,
-                                         .open = share_open,
-                                         .online = share_online,
-                                         .offline = share_offline,
-                                         .probe = share_probe,
-                                         .terminate = share_terminate,
-                                         .looks_alive = share_looks_alive,
-                                         .is_alive = share_is_alive,
-                                         .resource_type_control = share_type_control,
-                      };
+  .display_name = N_("File Share"),
+  .description = N_("One share of a running Samba server"),
+  .version = PACKAGE_VERSION,
+  .properties = properties,
+  .open = share_open,
+  .online = share_online,
+  .offline = share_offline,
+  .probe = share_probe,
+  .terminate = share_terminate,
+  .looks_alive = share_looks_alive,
+  .is_alive = share_is_alive,
+  .resource_type_control = share_type_control,
+};
+/* clang-format on */
 
 const ClusterResourceTable *
 cluster_resource_startup (const char *type_name, guint abi_min, guint abi_max, GError **error)

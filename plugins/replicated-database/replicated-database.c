@@ -122,49 +122,49 @@ open_resource (ClusterResource *resource, GError **error)
   .demote = replica_keeper_demote, \
   .notify = replica_keeper_notify, \
   .role = replica_keeper_role
-/* clang-format on */
 
 static const ClusterPropertySpec postgresql_properties[] = {
   { "Instance", "s", "'main'", 0, 0, NULL, NULL, RESTART,
     N_("Name of the PostgreSQL instance, as pg_lsclusters shows it") },
-    { "Version", "u", "0", 0, 99, NULL, NULL, RESTART,
-      N_("Major version; 0 uses the only version that has this instance") },
-      { "Clients", "as", "['samenet']", 0, 0, NULL, NULL, 0,
-        N_("Networks from which clients may log in with a password") },
-        COMMON_PROPERTIES, { NULL },
-    };
+  { "Version", "u", "0", 0, 99, NULL, NULL, RESTART,
+    N_("Major version; 0 uses the only version that has this instance") },
+  { "Clients", "as", "['samenet']", 0, 0, NULL, NULL, 0,
+    N_("Networks from which clients may log in with a password") },
+    COMMON_PROPERTIES, { NULL },
+};
 
 static const ClusterPropertySpec redis_properties[] = {
   { "Password", "s", NULL, 0, 0, NULL, NULL, SECRET | RESTART,
     N_("Password for clients; if unset, requirepass in the configuration file") },
-    { "AllowAnonymous", "b", "false", 0, 0, NULL, NULL, RESTART,
-      N_("Accept clients from the network although no password is set") },
-      { "Port", "u", "6379", 1, 65535, NULL, NULL, RESTART, N_("TCP port of the server") },
-        { "ConfigFile", "s", "'/etc/redis/redis.conf'", 0, 0, NULL, NULL, RESTART,
-          N_("Configuration file of the server") },
-          { "DataDirectory", "s", "'/var/lib/redis'", 0, 0, NULL, NULL, RESTART,
-            N_("Directory of the data on each node") },
-            { "Service", "s", "'redis-server.service'", 0, 0, NULL, NULL, RESTART,
-              N_("The distribution's service, which is stopped and disabled; empty if there is none") },
-              COMMON_PROPERTIES, { NULL },
-          };
+  { "AllowAnonymous", "b", "false", 0, 0, NULL, NULL, RESTART,
+    N_("Accept clients from the network although no password is set") },
+  { "Port", "u", "6379", 1, 65535, NULL, NULL, RESTART, N_("TCP port of the server") },
+  { "ConfigFile", "s", "'/etc/redis/redis.conf'", 0, 0, NULL, NULL, RESTART,
+    N_("Configuration file of the server") },
+  { "DataDirectory", "s", "'/var/lib/redis'", 0, 0, NULL, NULL, RESTART,
+    N_("Directory of the data on each node") },
+  { "Service", "s", "'redis-server.service'", 0, 0, NULL, NULL, RESTART,
+    N_("The distribution's service, which is stopped and disabled; empty if there is none") },
+    COMMON_PROPERTIES, { NULL },
+};
 
 static const ClusterResourceTable tables[] = {
   {
     COMMON_MEMBERS,
-    .type_name = POSTGRESQL_TYPE,
-    .display_name = N_("Replicated PostgreSQL"),
-                        .description = N_("A PostgreSQL primary with streaming replicas, without shared storage"),
-                                           .properties = postgresql_properties,
-                        },
-    {
-      COMMON_MEMBERS,
-      .type_name = REDIS_TYPE,
-      .display_name = N_("Replicated Redis"),
-                          .description = N_("A Redis primary with replicas, without shared storage"),
-                                             .properties = redis_properties,
-                          },
-      };
+  .type_name = POSTGRESQL_TYPE,
+  .display_name = N_("Replicated PostgreSQL"),
+  .description = N_("A PostgreSQL primary with streaming replicas, without shared storage"),
+  .properties = postgresql_properties,
+    },
+  {
+    COMMON_MEMBERS,
+  .type_name = REDIS_TYPE,
+  .display_name = N_("Replicated Redis"),
+  .description = N_("A Redis primary with replicas, without shared storage"),
+  .properties = redis_properties,
+    },
+};
+/* clang-format on */
 
 const ClusterResourceTable *
 cluster_resource_startup (const char *type_name, guint abi_min, guint abi_max, GError **error)

@@ -156,6 +156,13 @@ class Conversion(unittest.TestCase):
         self.assertNotIn("private.rechecks", parse(output)["fence pdu"])
         self.assertIn("note: pdu-ip (nvpair)", errors)
 
+    def test_cluster_monitor_becomes_an_alert(self):
+        monitor = """<primitive id="m" class="ocf" provider="pacemaker" type="ClusterMon"><instance_attributes id="i">
+          <nvpair id="e" name="extra_options" value="{}"/></instance_attributes></primitive>"""
+        sections = self.sections(small_cib("", extra=monitor.format("--mail-to ops@example.org")))
+        self.assertEqual((sections["alert m"]["Mail"], "resource m" in sections), ("ops@example.org", False))
+        self.assertNotIn("alert m", self.sections(small_cib("", extra=monitor.format("-E /bin/notify")), code=12))
+
     def test_letter_case_of_elements(self):
         self.sections(small_cib("", extra='<Group id="g"><primitive id="p" class="lsb" type="x"/></Group>'), code=12)
 
