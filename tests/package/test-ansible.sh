@@ -64,7 +64,7 @@ start_rebooted_machines ()
 
   while sleep 1; do
     for node in n1 n2 n3 n4; do
-      [ -d "/proc/$(cat "/tmp/cluster-$CLUSTER_LAB/$node/init")" ] || "$lab" start $node
+      [ -d "/proc/$(cat "/tmp/cluster-$CLUSTER_LAB/$node/init")" ] || { "$lab" kill $node; "$lab" start $node; }
     done
   done
 }
