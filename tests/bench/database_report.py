@@ -15,7 +15,7 @@ METHOD = """\
 * The outage is the time from the last commit on the old primary to the first commit on the new one, through the virtual
   IP address. Patroni has no such address, so its commits count on any node, without the delay of a proxy.
 * Cluster Server uses the template's defaults, so its replication is synchronous. Only `FailoverThreshold` is raised.
-* PAF has the operations and constraints of its quick start, Corosync's default timeouts and the same fence agent as
+* PAF monitors every 15 and 16 s. It has Corosync's default timeouts, and the same fence agent as
   Cluster Server. Patroni and etcd have their default timing, with `use_pg_rewind`. Both peers replicate asynchronously.
 * The fence agent takes milliseconds. Add the time of a real fence device to the power cuts of PAF and Cluster Server.
 * A power cut unplugs the node and kills its processes. The host keeps the node's unsynced writes, so this does not
@@ -45,7 +45,8 @@ def make_database_section(path: pathlib.Path, machine: str) -> tuple[str, list[s
     date = time.strftime("%Y-%m-%d", time.localtime(path.stat().st_mtime))
     lines = [f"## {TITLE}", "",
              f"{date}: three lab nodes on one host, {machine}. Medians and ranges of {len(ours.get('power_cut', []))} "
-             f"runs. The ratio is to the better peer. {figures.get('remark', '')}".strip(), "",
+             f"runs of `./dev bench postgresql`. The ratio is to the better peer. "
+             f"{figures.get('remark', '')}".strip(), "",
              "| Measurement | Pacemaker with PAF | Patroni | Cluster Server | Ratio |", "|---|---|---|---|---|"]
     missed = []
     for label, key, share in (("Client outage on a power cut", "power_cut", 0.5),

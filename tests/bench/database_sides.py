@@ -94,7 +94,7 @@ class ClusterServer(Side):
 
 
 class TunedPaf(Side):
-    """Configured as in PAF's quick start for Debian, with Cluster Server's shorter Corosync timeouts."""
+    """PAF's agent and a virtual IP address, with Cluster Server's shorter Corosync timeouts."""
 
     name = "Pacemaker with PAF, tuned"
     DATA = "/var/lib/postgresql/paf"
