@@ -196,7 +196,7 @@ take_member (AdminMachine *self)
     {
       g_autoptr(ClusterObject) interface = g_list_model_get_item (interfaces, i);
       g_autoptr(GVariant) address = cluster_object_get_value (interface, "Address");
-      guint network;
+      guint network = 0;
 
       if (address != NULL && find_network (self->client, interface, node, &network) && network < MAX_NETWORKS)
         admin_machine_set_address (self, network, g_variant_get_string (address, NULL));
