@@ -259,15 +259,16 @@ class Translations(Fixture):
 
 class AccessKeys(Fixture):
     ROW = '  {{\n    .name = "{0}", .label = N_("{1}"), .scope = {2},{3}\n  }},\n'
+    ADVANCED = ("probe", "_Probe", "RESOURCE", " .menu = ADMIN_MENU_ADVANCED")
 
     def setUp(self):
         super().setUp()
         self.write("admin-gui/actions/admin-action-menu.c",
-                   'append (display, _("_Inspector"), "i", NULL);\n'
+                   'append (cluster, _("_Settings"), "s", NULL);\nappend (more, _("_Inspector"), "i", NULL);\n'
                    'append (configuration, _("_History"), "h", NULL);\nappend (quorum, _("_Votes"), "v", NULL);\nappend (others, _("E_xplain"), "x", NULL);\n')
 
     def write_all(self, german, *rows):
-        self.write("admin-gui/actions/admin-actions.c", "".join(self.ROW.format(*row) for row in rows))
+        self.write("admin-gui/actions/admin-actions.c", "".join(self.ROW.format(*row) for row in [*rows, self.ADVANCED]))
         self.write("po/de.po", "".join(f'msgid "{original}"\nmsgstr "{text}"\n\n' for original, text in german.items()))
 
     def test_different_or_never_together(self):

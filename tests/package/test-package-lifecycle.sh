@@ -39,7 +39,9 @@ has_no_units () { [ -z "$(cluster_units "$1")" ]; }
 # Prints the processes of a node that an upgrade must not touch.
 lasting_processes ()
 {
-  on "$1" pgrep --list-full --full '^(busybox httpd|/usr/sbin/corosync|/usr/libexec/cluster/cluster-resource-monitor (generic-application|ip-address)-)'
+  on "$1" pgrep --list-full --full '^(busybox httpd|/usr/sbin/corosync)'
+  # The new service starts monitors of its own, but the resources must stay in those that they have.
+  on "$1" cluster resource list -g Name,MonitorProcess | grep -v $'\t0$'
   process_of_service "$1" cluster-watchdog
 }
 
@@ -49,7 +51,7 @@ install_without_restart ()
   local before after service
 
   before=$(lasting_processes "$1")
-  [ "$(wc -l <<<"$before")" -ge 4 ] || wrong "processes are missing on $1: $before"
+  [ "$(wc -l <<<"$before")" -ge 5 ] || wrong "processes are missing on $1: $before"
   service=$(process_of_service "$1" clusterd)
   install_on "$1" "$2"
   is_another_process "$1" clusterd "$service" || wrong "clusterd was not restarted"
