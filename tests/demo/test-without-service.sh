@@ -50,7 +50,8 @@ fi
 step "what is installed"
 programs=$(cd "$installed" && find . -type f -perm -u+x ! -name '*.so*' ! -name 'cluster-administrator' ! -name '*askpass' | sort)
 [ "$programs" = "./usr/bin/cluster
-./usr/libexec/cluster/cluster-demo" ] || die "other programs than expected: $programs"
+./usr/libexec/cluster/cluster-demo
+./usr/libexec/cluster/cluster-from-pacemaker" ] || die "other programs than expected: $programs"
 for folder in etc usr/lib/systemd usr/share/polkit-1 usr/share/dbus-1/system.d; do
   [ ! -e "$installed/$folder" ] || die "a workstation has $folder: $(find "$installed/$folder")"
 done
