@@ -10,7 +10,8 @@
  * cli_problems_list:
  * @model: the objects
  *
- * Returns: (transfer container) (element-type CliObject): nodes, groups, resources, networks and alerts that have a problem
+ * Returns: (transfer container) (element-type CliObject): nodes, groups, resources, networks and alerts that have a
+ * problem
  */
 GPtrArray *
 cli_problems_list (CliModel *model)

@@ -10,7 +10,7 @@ static const char *const internal_properties[] = { "Asked",       "BootId",     
                                                    "DrainedFrom", "Ended",       "Failback",    "Failovers", "Given",
                                                    "Id",          "Incarnation", "LastNodeId",  "LastOwner", "LastTest",
                                                    "LostAt",      "Membership",  "MoveReason",  "MovingTo",  "Owner",
-                                                   "Phase", "Revised",     "SelfFencing", "StoppedBy",   NULL };
+                                                   "Phase",       "Revised",     "SelfFencing", "StoppedBy", NULL };
 
 /**
  * cluster_database_key_parse:

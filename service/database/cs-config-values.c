@@ -153,7 +153,8 @@ add_link (CsConfigValues *self, CsConfigValue *value, const CsConfigEntry *entry
   if (provider == NULL || (entry->text != NULL && !cs_link_flags_parse (entry->text, &flags, error)))
     return FALSE;
   if (value->members != NULL && g_hash_table_contains (value->members, provider->id))
-    return cs_config_syntax_refuse (error, _("%s contains “%s” twice. Remove one of them"), entry->name, entry->member);
+    return cs_config_syntax_refuse (error, _("%s contains “%s” twice. Remove one of them"), entry->name,
+                                              entry->member);
   stored.member = (char *) provider->id;
   stored.text = entry->text != NULL ? (char *) cs_link_flags_to_string (flags) : NULL;
   return add_member (value, &stored, error);

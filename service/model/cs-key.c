@@ -77,7 +77,7 @@ gboolean
 cs_key_is_operational (const CsKey *parts)
 {
   static const char *const names[] = {
-    "Hold",       "Maintenance", "MaintenanceUntil", "OfflineUntil", "PauseReason",
+    "Hold",       "Maintenance", "MaintenanceUntil", "OfflineUntil",      "PauseReason",
     "PauseUntil", "Paused",      "PersistentState",  "MaintenanceReason", NULL,
   };
 

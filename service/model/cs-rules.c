@@ -26,8 +26,7 @@ look_up_cb (const char *name, gpointer user_data)
 static const char *
 collect_cb (const char *name, gpointer user_data)
 {
-  if (!g_str_equal (name, CS_RULE_NODE_NAME)
-      && !g_ptr_array_find_with_equal_func (user_data, name, g_str_equal, NULL))
+  if (!g_str_equal (name, CS_RULE_NODE_NAME) && !g_ptr_array_find_with_equal_func (user_data, name, g_str_equal, NULL))
     g_ptr_array_add (user_data, g_strdup (name));
   return NULL;
 }

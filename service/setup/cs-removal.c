@@ -27,7 +27,8 @@ gboolean
 cs_removal_check (CsModel *model, gboolean has_quorum, GError **error)
 {
   const char *own = cs_model_get_local_node_id (model);
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP), nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP),
+                        nodes = cs_model_list (model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < groups->len; i++)
     if (g_str_equal (cs_group_get_owner (groups->pdata[i]), own) && has_running (groups->pdata[i]))

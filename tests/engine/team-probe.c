@@ -50,7 +50,7 @@ team_has_stray (Team *self, guint number, const char *name)
 {
   TeamNode *node = &self->nodes[number - 1];
 
-return has_stray (node, cs_resource_get_part_on (team_resource (self, number, name), node->id)->id);
+  return has_stray (node, cs_resource_get_part_on (team_resource (self, number, name), node->id)->id);
 }
 
 static void

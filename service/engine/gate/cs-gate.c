@@ -196,8 +196,9 @@ examine (CsGate *gate, CsTransaction *change)
   if (!cs_gate_keep_secrets (gate, change))
     return FALSE;
   gate->after = cs_overlay_new (cs_model_get_tree (gate->engine->model), change);
-  if (!check_keys (gate) || !cs_gate_check_links (gate) || !cs_gate_check_alerts (gate) || !cs_gate_check_clones (gate, change)
-      || !cs_gate_authorize (gate) || !pass_inspection (gate) || !check_whole (gate))
+  if (!check_keys (gate) || !cs_gate_check_links (gate) || !cs_gate_check_alerts (gate)
+      || !cs_gate_check_clones (gate, change) || !cs_gate_authorize (gate) || !pass_inspection (gate)
+      || !check_whole (gate))
     return FALSE;
   cs_gate_remember_marks (gate, change);
   return TRUE;

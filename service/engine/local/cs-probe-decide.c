@@ -445,7 +445,8 @@ cs_probes_look_at_group (CsEngine *self, CsGroup *group)
   if ((gate == NULL && self->now.steady_us >= self->probes->joins_end_us) || !cs_probe_is_enabled (self)
       || self->probes->is_start_due)
     return;
-  if (group->part == CS_PART_INSTANCE && !g_str_equal (group->node, cs_model_get_local_node_id (self->model)) && gate == NULL)
+  if (group->part == CS_PART_INSTANCE && !g_str_equal (group->node, cs_model_get_local_node_id (self->model))
+      && gate == NULL)
     return;
   /* The new owner may adopt its copy, and stop reporting it, before this node has applied the handover. */
   if (gate != NULL && gate->why != NULL && cs_engine_group_run (group)->is_change_asked)

@@ -84,8 +84,10 @@ rewrite_group (CsEngine *self, CsTransaction *change, CsGroup *group, const char
   forget_failovers (self, change, group, node);
   for (guint i = 0; cs_group_is_clone (group) && i < group->primaries->len; i++)
     for (gsize j = 0; j < G_N_ELEMENTS (single); j++)
-      if (g_str_equal (cs_properties_get_string (&((CsGroup *) group->primaries->pdata[i])->properties, single[j]), node))
-        cs_ownership_drop (self, change, CS_OBJECT_GROUP, ((CsGroup *) group->primaries->pdata[i])->id, cs_group_specs[single[j]].name);
+      if (g_str_equal (cs_properties_get_string (&((CsGroup *) group->primaries->pdata[i])->properties, single[j]),
+                       node))
+        cs_ownership_drop (self, change, CS_OBJECT_GROUP, ((CsGroup *) group->primaries->pdata[i])->id,
+                           cs_group_specs[single[j]].name);
   if (cs_group_is_clone (group))
     {
       g_autofree char *key = cs_engine_key (CS_OBJECT_GROUP, cs_clone_get_instance (group, node)->id, NULL);
@@ -213,9 +215,8 @@ void
 cs_node_references_transfer (CsEngine *engine, CsTransaction *change, CsNode *node, const char *successor)
 {
   static const guint settings[] = {
-    CS_NODE_NAME,   CS_NODE_DESCRIPTION,  CS_NODE_VOTES,       CS_NODE_CAN_HOST, CS_NODE_FENCE_LEVELS,
-    CS_NODE_PAUSED, CS_NODE_PAUSE_REASON, CS_NODE_PAUSE_UNTIL, CS_NODE_DRAIN,    CS_NODE_STOPPED,
-    CS_NODE_ATTRIBUTES,
+    CS_NODE_NAME,         CS_NODE_DESCRIPTION, CS_NODE_VOTES, CS_NODE_CAN_HOST, CS_NODE_FENCE_LEVELS, CS_NODE_PAUSED,
+    CS_NODE_PAUSE_REASON, CS_NODE_PAUSE_UNTIL, CS_NODE_DRAIN, CS_NODE_STOPPED,  CS_NODE_ATTRIBUTES,
   };
 
   for (gsize i = 0; i < G_N_ELEMENTS (settings); i++)

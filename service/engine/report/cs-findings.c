@@ -49,8 +49,8 @@ cs_validate_list (CsEngine *self, CsObjectKind kind, const char *only_object)
 }
 
 /*
- * Begins a check: the findings up to the next one belong to it. @passed is the sentence to report if it finds no warning or error, or %NULL if there is
- * nothing to check.
+ * Begins a check: the findings up to the next one belong to it. @passed is the sentence to report if it finds no
+ * warning or error, or %NULL if there is nothing to check.
  */
 void
 cs_validate_begin (GVariantBuilder *findings, const char *passed)

@@ -230,7 +230,8 @@ add_group (CsPlan *plan, CsGroup *group)
 
       if (outlook->comes_up)
         g_ptr_array_add (plan->starts, order->pdata[i]);
-      else if (outlook->is_missed && (group->clone == NULL || *cs_group_get_owner (group) != '\0') && (outlook->goes_down || outlook->is_retried || has_moved))
+      else if (outlook->is_missed && (group->clone == NULL || *cs_group_get_owner (group) != '\0')
+               && (outlook->goes_down || outlook->is_retried || has_moved))
         g_ptr_array_add (plan->blocked, order->pdata[i]);
     }
   for (guint i = order->len; i-- > 0;)

@@ -112,7 +112,8 @@ cs_probes_watch_job (CsEngine *self, CsJobRun *run)
 
       if (until_us > self->now.steady_us)
         cs_timers_set (self->timers, CS_TIMER_JOB_LOOK, run->id, until_us);
-      if (until_us > self->now.steady_us || (answer != NULL && copy != NULL && is_in_progress (self, get_probed (resource, node), copy)))
+      if (until_us > self->now.steady_us
+          || (answer != NULL && copy != NULL && is_in_progress (self, get_probed (resource, node), copy)))
         {
           cs_jobs_progress (self, run, (double) i / nodes->len, cs_node_get_name (node));
           return;

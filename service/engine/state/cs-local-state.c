@@ -22,9 +22,10 @@ cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
   CsResourceRun *run = cs_engine_resource_run (resource);
   CsAction *action;
   /* A new monitor that cleans up after a dead one does not know the resource yet. */
-  gboolean needs_config = kind == CS_ORDER_ONLINE || kind == CS_ORDER_UPDATE
-                          || (kind == CS_ORDER_TERMINATE && (run->is_left || run->is_confirmed))
-                          || (kind == CS_ORDER_OFFLINE && (cs_probes_has_copy (self, resource) || cs_resource_is_instance (resource)));
+  gboolean needs_config =
+    kind == CS_ORDER_ONLINE || kind == CS_ORDER_UPDATE
+    || (kind == CS_ORDER_TERMINATE && (run->is_left || run->is_confirmed))
+    || (kind == CS_ORDER_OFFLINE && (cs_probes_has_copy (self, resource) || cs_resource_is_instance (resource)));
 
   if (kind != CS_ORDER_UPDATE)
     {

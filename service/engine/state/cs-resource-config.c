@@ -74,9 +74,7 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
                      g_variant_new_uint32 (cs_resource_get_effective (resource, CS_RESOURCE_LOOKS_ALIVE_POLL)));
   cs_dictionary_add (&config, "IsAlivePollIntervalMs",
                      g_variant_new_uint32 (cs_resource_get_effective (resource, CS_RESOURCE_IS_ALIVE_POLL)));
-  cs_dictionary_add (
-    &config, "Maintenance",
-    g_variant_new_boolean (cs_resource_is_maintained (resource)));
+  cs_dictionary_add (&config, "Maintenance", g_variant_new_boolean (cs_resource_is_maintained (resource)));
   if (g_variant_n_children (cs_properties_get (&resource->properties, CS_RESOURCE_CHECKPOINTS)) > 0)
     cs_dictionary_add (&config, "Checkpoints", cs_resource_config_list_checkpoints (self, resource, is_start));
   if (cs_engine_resource_run (resource)->is_confirmed)

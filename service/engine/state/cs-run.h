@@ -81,7 +81,7 @@ typedef struct
   guint mark;          /* the pass that computed `stays` */
   gboolean stays;
   const CsGroup *served; /* the group in which it has been online since it was last not wanted; only compared */
-  CsResourceState here; /* its state on this node, whichever node owns it */
+  CsResourceState here;  /* its state on this node, whichever node owns it */
 } CsResourceRun;
 
 /* What the owner knows about a group that has providers or dependents, beyond its Phase. */
@@ -125,9 +125,9 @@ typedef struct
   gboolean has_given_up;    /* one of its resources may be waiting for a retry */
   guint64 candidates;       /* with has_given_up: the last result of cs_retry_get_candidates() */
   gint64 round_us;          /* agreed time of the last retry; earlier failures bar no node */
-  gint64 asked_us;              /* steady time of the last request to bring it online */
-  guint64 failed_token;         /* of a primary role: the token under which a promotion failed */
-  guint64 scored_token;         /* of a primary role: the token under which this node had a score */
+  gint64 asked_us;          /* steady time of the last request to bring it online */
+  guint64 failed_token;     /* of a primary role: the token under which a promotion failed */
+  guint64 scored_token;     /* of a primary role: the token under which this node had a score */
   gboolean is_mine;         /* this node owned it at the last pass */
   GVariant *decision;       /* (nullable): the event of the last decision about it */
   GVariant *said;           /* (nullable): the last gossip about it */
