@@ -284,8 +284,9 @@ build (AdminQuestionRow *self,
        const char       *label)
 {
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6), *head = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
-  GtkWidget *texts = gtk_box_new (GTK_ORIENTATION_VERTICAL, 3), *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
+  GtkWidget *texts = gtk_box_new (GTK_ORIENTATION_VERTICAL, 3);
   gboolean is_narrow = GTK_IS_SWITCH (self->control);
+  GtkWidget *line = is_narrow ? head : gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
 
   gtk_widget_set_hexpand (texts, TRUE);
   gtk_widget_set_hexpand (self->control, !is_narrow);
@@ -298,7 +299,7 @@ build (AdminQuestionRow *self,
   gtk_box_append (GTK_BOX (texts), self->hint);
   gtk_box_append (GTK_BOX (head), texts);
   gtk_box_append (GTK_BOX (box), head);
-  gtk_box_append (GTK_BOX (is_narrow ? head : line), self->control);
+  gtk_box_append (GTK_BOX (line), self->control);
   if (!is_narrow)
     gtk_box_append (GTK_BOX (box), line);
   if (GTK_IS_ENTRY (self->control))
