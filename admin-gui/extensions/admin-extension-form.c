@@ -139,10 +139,10 @@ follow_form (AdminExtensionForm *self)
 
 /**
  * admin_extension_form_new:
- * @form: the form of one object, or of a resource that is to be made
+ * @form: the form of one object, or of a resource that does not exist yet
  * @extension: a loaded extension for its type
  * @type: (nullable): the type of a resource
- * @object: (nullable): the object; %NULL: it is to be made
+ * @object: (nullable): the object; %NULL if it does not exist yet
  *
  * Returns: (transfer full): the tie; it holds as long as somebody keeps it
  */

@@ -18,7 +18,7 @@ struct _ClusterAdminForm
   GObject parent_instance;
 
   ClusterResourceType *type;       /* (owned) (nullable): NULL for a group, node or network */
-  ClusterObject *object;           /* (owned) (nullable): NULL: it is to be made */
+  ClusterObject *object;           /* (owned) (nullable): NULL if it does not exist yet */
   GHashTable *values;              /* (owned) (element-type utf8 GVariant) */
 };
 
@@ -57,7 +57,7 @@ cluster_admin_form_init (ClusterAdminForm *self)
 /*
  * cluster_admin_form_new:
  * @type: (nullable): the type of a resource
- * @object: (nullable): the object; %NULL: it is to be made
+ * @object: (nullable): the object; %NULL if it does not exist yet
  *
  * Returns: (transfer full): a form without values
  */

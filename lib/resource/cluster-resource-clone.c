@@ -175,7 +175,7 @@ cluster_resource_get_role (ClusterResource *resource)
 /**
  * cluster_resource_set_wants_notify:
  * @resource: a resource whose `online` is running
- * @wants_notify: whether `notify` is to be called for this resource; the default is %TRUE
+ * @wants_notify: whether to call `notify` for this resource; the default is %TRUE
  *
  * Lets a type that has a `notify` entry point decline notifications for one resource, which speeds up its failover.
  *

@@ -168,7 +168,7 @@ count_failover (Record *record, CsGroup *group, guint64 cause_us)
 
 /*
  * A failover is timed from its cause: the failure of a resource, or the loss of a node. A primary role that was vacant
- * for a moment is recorded as placed anew, which is a failover too if it goes to another node.
+ * for a moment is recorded as placed again, which is a failover too if it goes to another node.
  */
 static void
 note_group (CsStatistics *self, CsGroup *group, GVariant *event, const char *kind, guint64 time_us)

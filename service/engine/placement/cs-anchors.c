@@ -40,8 +40,8 @@ allows (CsPlacement *placement, CsGroup *group, const CsLink *link, CsNode *node
   return !is_served_elsewhere;
 }
 
-/* Returns: (transfer full) (nullable): which anchor keeps @group from @node. A plain group that is to be offline can be
- * anywhere. */
+/* Returns: (transfer full) (nullable): which anchor keeps @group from @node. A plain group that should be offline can
+ * be anywhere. */
 char *
 cs_anchors_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
 {

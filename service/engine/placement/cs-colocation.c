@@ -55,7 +55,7 @@ cs_colocation_why_not_alone (CsPlacement *placement, CsGroup *group, CsNode *nod
   return why;
 }
 
-/* Why the rest of the tie of @group cannot be on @node. A dependent that is to be offline does not count. */
+/* Why the rest of the tie of @group cannot be on @node. A dependent that should be offline does not count. */
 char *
 cs_colocation_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
@@ -105,7 +105,7 @@ can_take_tie (CsPlacement *placement, CsGroup *group, CsNode *node)
 }
 
 /* Returns: (nullable): the node on which @group can rejoin its same-node providers. NULL if it is with them, or if no
- * node will do. Providers move only for a group that is to be online, and only if their whole tie can follow. */
+ * node will do. Providers move only for a group that should be online, and only if their whole tie can follow. */
 CsNode *
 cs_colocation_find_meeting (CsPlacement *placement, CsGroup *group)
 {

@@ -231,7 +231,7 @@ why_resource_cannot (CsPlacement *self,
   return NULL;
 }
 
-/* Returns: (nullable): a group that is to be online on @node, and that anti-affinity separates from @group */
+/* Returns: (nullable): a group that should be online on @node, and that anti-affinity separates from @group */
 CsGroup *
 cs_placement_find_rival (CsPlacement *self,
                          CsGroup     *group,
