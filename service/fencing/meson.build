@@ -33,7 +33,8 @@ cluster_fence = executable('cluster-fence', 'cs-fence-program.c',
 )
 
 # Root, one process, from the boot on.
-cluster_watchdog = executable('cluster-watchdog', 'cs-watchdog-device.c', 'cs-watchdog-program.c',
+watchdog_sources = files('cs-watchdog-device.c', 'cs-watchdog-program.c')
+cluster_watchdog = executable('cluster-watchdog', watchdog_sources,
   include_directories: root_inc,
   dependencies: [glib_dep, systemd_dep],
   install: true,

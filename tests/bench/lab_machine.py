@@ -42,8 +42,10 @@ def run_on_all(machines, *command):
 class Machine:
     """All times are in seconds."""
 
-    def __init__(self, number):
+    def __init__(self, number, lab=LAB):
         self.number = number
+        self.lab = lab
+        self.base = pathlib.Path("/tmp") / f"cluster-{lab}"
         self.name = f"n{number}"
 
     def __repr__(self):
@@ -53,7 +55,7 @@ class Machine:
     def init(self):
         """The process that is init there; None: the machine is off."""
         try:
-            process = int((BASE / self.name / "init").read_text())
+            process = int((self.base / self.name / "init").read_text())
         except (FileNotFoundError, ValueError):
             return None
         return process if os.path.isdir(f"/proc/{process}/root") else None  # a zombie has none
@@ -103,5 +105,5 @@ class Machine:
 
     def power_on(self):
         """Boots it; its disk is as it was."""
-        subprocess.run([CONTROL, "kill", self.name], check=True, capture_output=True)
-        subprocess.run([CONTROL, "start", self.name], check=True, capture_output=True)
+        for verb in "kill", "start":
+            subprocess.run([CONTROL, verb, self.name], check=True, capture_output=True, env={**os.environ, "CLUSTER_LAB": self.lab})

@@ -3,3 +3,4 @@ executable('bench-changes', 'bench-changes.c', dependencies: [glib_dep, systemd_
 if has_administrator
   executable('bench-administrator', 'bench-administrator.c', include_directories: root_inc, dependencies: admin_dep)
 endif
+subdir('watchdog')

@@ -5,8 +5,6 @@ import os
 import pathlib
 import threading
 
-from lab_machine import BASE
-
 LIBC = ctypes.CDLL(None, use_errno=True)
 IN_MOVED_TO = 0x80
 
@@ -16,7 +14,8 @@ class PowerSwitch:
 
     def __init__(self, machines):
         self.machines = {machine.name: machine for machine in machines}
-        self.folder = pathlib.Path((BASE / "disk").read_text().strip()) / "shared" / "power"
+        self.switched_off = []
+        self.folder = pathlib.Path((machines[0].base / "disk").read_text().strip()) / "shared" / "power"
         self.folder.mkdir(exist_ok=True)
         self.folder.chmod(0o777)
         self.set("mode", "well")
@@ -40,6 +39,7 @@ class PowerSwitch:
                 action = wanted.read_text().strip()
                 if action == "off":
                     self.machines[name].cut_power()
+                    self.switched_off.append(name)
                 wanted.unlink()
                 self.set(f"{name}.is", action)
             os.read(watch, 4096)
