@@ -472,3 +472,21 @@ cluster_resource_was_found (ClusterResource *resource)
 {
   return g_atomic_int_get (&resource->was_found);
 }
+
+/**
+ * cluster_resource_was_recently_online:
+ * @resource: a resource whose `online` is running
+ *
+ * Tells whether the cluster had the resource online within the last minute, on any node and with the same properties, and it has not failed since.
+ * That is the case after a move, the loss of the owner, or a requested restart. It is a hint, and can be wrong in either direction. Use it to finish a
+ * slow check in the background, never to skip the check.
+ *
+ * Returns: whether this start continues a recent run
+ *
+ * Since: 0.2
+ */
+gboolean
+cluster_resource_was_recently_online (ClusterResource *resource)
+{
+  return g_atomic_int_get (&resource->was_recently_online);
+}

@@ -19,6 +19,7 @@
 #include "cs-gossip.h"
 #include "cs-instances.h"
 #include "cs-jobs.h"
+#include "cs-last-online.h"
 #include "cs-maintenance-mode.h"
 #include "cs-monitoring.h"
 #include "cs-ownership.h"
@@ -266,7 +267,10 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
     expanded.changes = with_parts;
   applied = &expanded;
   for (guint i = 0; i < applied->events->len; i++)
-    note_decision (self, applied->events->pdata[i]);
+    {
+      note_decision (self, applied->events->pdata[i]);
+      cs_last_online_note_event (self, applied->events->pdata[i]);
+    }
   for (guint i = 0; i < applied->changes->len; i++)
     {
       CsAppliedChange *change = applied->changes->pdata[i];

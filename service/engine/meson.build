@@ -136,6 +136,7 @@ engine_dep = declare_dependency(
     'state/cs-gathering.c',
     'state/cs-gossip.c',
     'state/cs-instances.c',
+    'state/cs-last-online.c',
     'state/cs-lease.c',
     'state/cs-listening.c',
     'state/cs-local-state.c',

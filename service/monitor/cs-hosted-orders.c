@@ -106,6 +106,7 @@ begin_online (CsHosted *self,
 {
   g_autoptr(CsOrder) owned = order;
   g_autofree char *problem = NULL;
+  gboolean is_recent = FALSE;
 
   self->run = order->run;
   take_config (self, order->config);
@@ -127,6 +128,9 @@ begin_online (CsHosted *self,
   self->instance.refusal = g_steal_pointer (&problem);
   self->instance.refusal_result = self->verdict == CS_VERDICT_NOT_ON_ANY_NODE ? CLUSTER_RESOURCE_NOT_ON_ANY_NODE
                                   : self->verdict == CS_VERDICT_NOT_ON_THIS_NODE ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
+  if (order->config != NULL)
+    g_variant_lookup (order->config, "RecentlyOnline", "b", &is_recent);
+  g_atomic_int_set (&self->instance.resource->was_recently_online, is_recent);
   self->state = CS_RESOURCE_ONLINE_PENDING;
   cs_hosted_begin_pending (self);
   cs_hosted_start_call (self, cs_entry_online, cs_hosted_operated);

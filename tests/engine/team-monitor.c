@@ -164,6 +164,7 @@ team_order (TeamNode *node,
     case CS_ORDER_ONLINE:
       if (monitor->state != MONITOR_DOWN && monitor->state != MONITOR_LOST)
         team_violate (self, "%s starts %s a second time", node->name, order->resource_id);
+      monitor->was_recent = g_variant_lookup (order->config, "RecentlyOnline", "b", NULL);
       monitor->run = order->run;
       begin_turn (node, monitor, MONITOR_STARTING, team_draw (self, self->online_ms));
       break;

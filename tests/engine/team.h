@@ -49,6 +49,7 @@ typedef struct
   MonitorState state;
   gboolean is_failing;
   gboolean is_confirmed;
+  gboolean was_recent;    /* its last start had the hint RecentlyOnline */
   gboolean is_stray;      /* it is stopping a copy that the cluster did not start */
   guint64 run;
   guint generation;

@@ -7,6 +7,7 @@
 #include "cs-engine-state.h"
 #include "cs-fencing-decide.h"
 #include "cs-hearing.h"
+#include "cs-last-online.h"
 #include "cs-listening.h"
 #include "cs-maintenance-state.h"
 #include "cs-ownership.h"
@@ -117,6 +118,7 @@ set_state (CsEngine *self, CsResource *resource, CsResourceState state, gint64 s
   cs_retry_note_leaving_state (self, resource);
   resource->state = state;
   resource->state_since_us = since_us != 0 ? since_us : self->now.wall_us;
+  cs_last_online_note_state (self, resource);
   *is_changed = TRUE;
 }
 

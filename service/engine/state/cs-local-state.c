@@ -5,6 +5,7 @@
 #include "cs-engine-state.h"
 #include "cs-gossip.h"
 #include "cs-instances.h"
+#include "cs-last-online.h"
 #include "cs-local-state.h"
 #include "cs-ownership.h"
 #include "cs-probe-state.h"
@@ -65,6 +66,7 @@ cs_engine_set_state (CsEngine *self, CsResource *resource, CsResourceState state
       cs_retry_note_leaving_state (self, resource);
       resource->state = state;
       resource->state_since_us = self->now.wall_us;
+      cs_last_online_note_state (self, resource);
     }
   cs_engine_resource_run (resource)->here = state;
   self->watch->has_stopped |= state == CS_RESOURCE_OFFLINE || state == CS_RESOURCE_FAILED;

@@ -6,6 +6,7 @@
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
 #include "cs-instances.h"
+#include "cs-last-online.h"
 #include "cs-maintenance.h"
 #include "cs-probe-state.h"
 #include "cs-resource-config.h"
@@ -79,6 +80,8 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
     cs_dictionary_add (&config, "Checkpoints", cs_resource_config_list_checkpoints (self, resource, is_start));
   if (cs_engine_resource_run (resource)->is_confirmed)
     cs_dictionary_add (&config, "Confirmed", g_variant_new_boolean (TRUE));
+  if (is_start && cs_last_online_is_recent (self, resource))
+    cs_dictionary_add (&config, "RecentlyOnline", g_variant_new_boolean (TRUE));
   if (cs_instances_is_local (self, resource))
     cs_dictionary_add (&config, "Clone", cs_clone_config_new (self, resource, NULL));
   cs_probes_add_config (self, resource, &config);

@@ -51,6 +51,15 @@ typedef struct
   gboolean prefers_failover;
 } CsRetry;
 
+/* The last time that a resource was online on any node, see cs-last-online.c. */
+typedef struct
+{
+  gint64 since_us;    /* its owner's wall time at the start */
+  gint64 until_us;    /* steady time at which this node learned of the end; 0: unknown, or it failed */
+  guint64 properties; /* hash of its private properties at the start */
+  gint64 failed_us;   /* its owner's wall time at the last failure in the log */
+} CsLastOnline;
+
 /* The runtime state of a resource. */
 typedef struct
 {
@@ -72,6 +81,7 @@ typedef struct
   gboolean is_failing_over; /* its group must leave this node because of it */
   gboolean is_barred;       /* with is_failing_over: only because it may not start here */
   guint64 times_online;
+  CsLastOnline last_online;
   guint64 said_settled; /* the token under which gossip last carried a settled state; else 0 */
   CsDurations starts, stops;
   CsOutlook outlook;   /* see cs_plan_get_outlook() */

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+void cs_last_online_note_state (CsEngine *self, CsResource *resource);
+void cs_last_online_note_event (CsEngine *self, GVariant *event);
+gboolean cs_last_online_is_recent (CsEngine *self, CsResource *resource);
+
+G_END_DECLS
