@@ -6,7 +6,7 @@
 #include <netinet/in.h>
 #include <string.h>
 
-#include "address-arp.h"
+#include "address-check.h"
 #include "address-choices.h"
 #include "address-place.h"
 #include "cluster-error.h"
@@ -190,7 +190,8 @@ is_free (const AddressOptions *options,
          GError              **error)
 {
   AddressPlace place;
-  g_autofree char *owner = NULL;
+  g_autoptr(AddressCheck) check = NULL;
+  const char *owner = NULL;
 
   if (!address_place_find (options, &place, error))
     return FALSE;
@@ -200,9 +201,14 @@ is_free (const AddressOptions *options,
                                   options->text);
       return FALSE;
     }
-  if (options->family == AF_INET && place.link.is_ethernet
-      && !address_arp_probe (&place.link, &place.entry, ADDRESS_ARP_INQUIRE, options->check_ms, NULL, &owner, error))
-    return FALSE;
+  if (options->family == AF_INET && place.link.is_ethernet)
+    {
+      check = address_check_new (options, &place, ADDRESS_CHECK_INQUIRE, error);
+      if (check == NULL)
+        return FALSE;
+      if (!address_check_run (check, ADDRESS_CHECK_ALL, NULL, NULL))
+        owner = address_check_get_owner (check);
+    }
   if (owner != NULL)
     *message = g_strdup_printf (_("%s is in use on '%s' by the machine with MAC address %s"), options->text, place.link.name, owner);
   else

@@ -9,6 +9,9 @@
 #include "address-place.h"
 #include "cluster-error.h"
 
+/* The same address may have been put on several interfaces by hand. */
+#define REMOVALS_MAX 16
+
 /* Whether the address is in the subnet of @entry. */
 gboolean
 address_place_is_in_subnet (const AddressOptions *options,
@@ -188,5 +191,30 @@ address_place_fetch (const AddressOptions  *options,
     }
   if (entries != NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("address %s is not configured on this node"), options->text);
+  return FALSE;
+}
+
+/* Removes the address wherever this module has put it. */
+gboolean
+address_place_remove (const AddressOptions  *options,
+                      GError               **error)
+{
+  AddressEntry entry;
+
+  for (guint i = 0; i < REMOVALS_MAX; i++)
+    {
+      g_autoptr(GError) problem = NULL;
+
+      if (!address_place_fetch (options, &entry, &problem))
+        {
+          if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
+            return TRUE;
+          g_propagate_error (error, g_steal_pointer (&problem));
+          return FALSE;
+        }
+      if (!address_kernel_remove (&entry, error))
+        return FALSE;
+    }
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s reappears each time it is removed; find and stop the program that adds it"), options->text);
   return FALSE;
 }

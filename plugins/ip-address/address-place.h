@@ -27,6 +27,8 @@ gboolean address_place_find  (const AddressOptions *options,
 gboolean address_place_fetch (const AddressOptions *options,
                               AddressEntry         *entry,
                               GError              **error);
+gboolean address_place_remove (const AddressOptions *options,
+                               GError              **error);
 gboolean address_place_is_in_subnet (const AddressOptions *options,
                                      const AddressEntry   *entry);
 

@@ -10,7 +10,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "address-arp.h"
+#include "address-check.h"
 #include "address-choices.h"
 #include "address-options.h"
 #include "address-place.h"
@@ -21,13 +21,14 @@
 /* Duplicate address detection takes one to two seconds (RFC 4862: a random delay up to one, then one to wait); the kernel cannot be hurried. */
 #define DAD_LIMIT_MS 10000
 #define DAD_LOOK_MS 20
-/* The same address may have been put on several interfaces by hand. */
-#define REMOVALS_MAX 16
+/* The part of the conflict check that precedes a move or failover. A machine on the link normally answers within a millisecond. */
+#define SHORT_CHECK_MS 10
 
 typedef struct
 {
   GMutex lock;
   AddressWatch *watch; /* (nullable) (owned): guarded by @lock */
+  AddressCheck *check; /* (nullable) (owned): continues in the background; guarded by @lock */
   char interface[IFNAMSIZ];
 } Address;
 
@@ -46,6 +47,19 @@ set_watch (ClusterResource *resource,
     address_watch_free (old);
 }
 
+static void
+set_check (ClusterResource *resource,
+           AddressCheck    *check)
+{
+  Address *address = cluster_resource_get_instance (resource);
+  g_autoptr(AddressCheck) old = NULL;
+
+  g_mutex_lock (&address->lock);
+  old = g_steal_pointer (&address->check);
+  address->check = check;
+  g_mutex_unlock (&address->lock);
+}
+
 static gpointer
 address_open (ClusterResource  *resource,
               GError          **error)
@@ -61,6 +75,7 @@ address_close (ClusterResource *resource)
 {
   Address *address = cluster_resource_get_instance (resource);
 
+  set_check (resource, NULL);
   set_watch (resource, NULL);
   g_mutex_clear (&address->lock);
   g_free (address);
@@ -97,26 +112,31 @@ check_place (const AddressOptions  *options,
   return TRUE;
 }
 
-/* Fails when another machine of the link has an IPv4 address. */
+/*
+ * Runs the part of the conflict check that must precede the use of the address. That is all of it, unless the cluster had the address a moment ago.
+ * Sets @check unless the check is off or is left to the kernel's duplicate address detection.
+ */
 static gboolean
-check_conflict (ClusterResource       *resource,
-                const AddressOptions  *options,
-                const AddressPlace    *place,
-                GError               **error)
+begin_check (ClusterResource       *resource,
+             const AddressOptions  *options,
+             const AddressPlace    *place,
+             gboolean               is_there,
+             AddressCheck         **check,
+             GError               **error)
 {
-  g_autofree char *owner = NULL;
+  gboolean is_recent = cluster_resource_was_recently_online (resource);
 
-  if (!options->is_checked || options->family != AF_INET || !place->link.is_ethernet)
+  if (!options->is_checked || !place->link.is_ethernet)
     return TRUE;
-  cluster_resource_report (resource, 1, _("checking whether %s is already in use"), options->text);
-  if (!address_arp_probe (&place->link, &place->entry, ADDRESS_ARP_CLAIM, options->check_ms, cluster_resource_get_cancellable (resource), &owner, error))
-    return FALSE;
-  if (owner == NULL)
+  /* An adopted copy is not interrupted. A dead monitor may have left the address before its check was complete. */
+  if (is_there ? cluster_resource_was_found (resource) : options->family == AF_INET6 && !is_recent)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-               _("%s is in use on '%s' by the machine with MAC address %s; remove it from that machine or choose a different address"), options->text,
-               place->link.name, owner);
-  return FALSE;
+  *check = address_check_new (options, place, ADDRESS_CHECK_CLAIM, error);
+  if (*check == NULL || is_there)
+    return *check != NULL;
+  if (!is_recent)
+    cluster_resource_report (resource, 1, _("checking whether %s is already in use"), options->text);
+  return address_check_run (*check, is_recent ? SHORT_CHECK_MS : ADDRESS_CHECK_ALL, cluster_resource_get_cancellable (resource), error);
 }
 
 /* Without this the kernel removes every other address of a subnet together with the first one that was added. */
@@ -176,31 +196,6 @@ wait_for_detection (ClusterResource       *resource,
   return FALSE;
 }
 
-/* Removes the address wherever this module has put it. */
-static gboolean
-remove_address (const AddressOptions  *options,
-                GError               **error)
-{
-  AddressEntry entry;
-
-  for (guint i = 0; i < REMOVALS_MAX; i++)
-    {
-      g_autoptr(GError) problem = NULL;
-
-      if (!address_place_fetch (options, &entry, &problem))
-        {
-          if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
-            return TRUE;
-          g_propagate_error (error, g_steal_pointer (&problem));
-          return FALSE;
-        }
-      if (!address_kernel_remove (&entry, error))
-        return FALSE;
-    }
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s reappears each time it is removed; find and stop the program that adds it"), options->text);
-  return FALSE;
-}
-
 /* An old kernel takes the address and drops its mark: from then on it would pass for one of the node's own, and stay. */
 static gboolean
 check_mark (const AddressOptions  *options,
@@ -221,11 +216,12 @@ static gboolean
 add_address (ClusterResource       *resource,
              const AddressOptions  *options,
              const AddressPlace    *place,
+             gboolean               kernel_checks,
              GError               **error)
 {
   AddressEntry entry = place->entry;
 
-  if (options->family == AF_INET6 && !options->is_checked)
+  if (options->family == AF_INET6 && !kernel_checks)
     entry.flags |= IFA_F_NODAD;
   keep_secondaries (place);
   if (!address_kernel_add (&entry, error))
@@ -236,7 +232,7 @@ add_address (ClusterResource       *resource,
   if (!check_mark (options, &entry, error))
     return FALSE;
   cluster_resource_report (resource, 2, _("added %s to '%s'"), options->text, place->link.name);
-  if (options->family == AF_INET6 && options->is_checked && !wait_for_detection (resource, options, error))
+  if (options->family == AF_INET6 && kernel_checks && !wait_for_detection (resource, options, error))
     return FALSE;
   /* Terminate may have looked for the address just before it was there. */
   return !g_cancellable_set_error_if_cancelled (cluster_resource_get_cancellable (resource), error);
@@ -322,12 +318,27 @@ watch_address (ClusterResource       *resource,
   return TRUE;
 }
 
+/* The watch ends first, so that it neither announces the address again nor reports its removal. If the removal fails, terminate repeats it. */
+static void
+conflict_cb (const GError *conflict,
+             gpointer      user_data)
+{
+  ClusterResource *resource = user_data;
+  g_autoptr(AddressOptions) options = address_options_read (resource, NULL);
+
+  set_watch (resource, NULL);
+  if (options != NULL)
+    address_place_remove (options, NULL);
+  cluster_resource_signal_failure (resource, "%s", conflict->message);
+}
+
 static ClusterResourceResult
 address_online (ClusterResource  *resource,
                 GError          **error)
 {
   g_autoptr(AddressOptions) options = address_options_read (resource, error);
   g_autoptr(GError) problem = NULL;
+  g_autoptr(AddressCheck) check = NULL;
   AddressPlace place;
   gboolean is_there;
 
@@ -346,17 +357,22 @@ address_online (ClusterResource  *resource,
              && (place.found.flags & (IFA_F_TENTATIVE | IFA_F_DADFAILED)) == 0;
   if (is_there)
     address_kernel_deprecate (&place.found);
-  if (place.is_found && !is_there && !remove_address (options, error))
+  if (place.is_found && !is_there && !address_place_remove (options, error))
     return CLUSTER_RESOURCE_FAILED;
-  if (!is_there && (!check_conflict (resource, options, &place, &problem) || !add_address (resource, options, &place, &problem)))
+  if (!begin_check (resource, options, &place, is_there, &check, &problem)
+      || (!is_there && !add_address (resource, options, &place, options->is_checked && check == NULL, &problem)))
     {
       gboolean is_hopeless = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED);
 
       g_propagate_error (error, g_steal_pointer (&problem));
-      remove_address (options, NULL);
+      address_place_remove (options, NULL);
       return is_hopeless ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
     }
-  return watch_address (resource, options, &place, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
+  if (!watch_address (resource, options, &place, error)
+      || (check != NULL && !address_check_finish (check, conflict_cb, resource, cluster_resource_get_cancellable (resource), error)))
+    return CLUSTER_RESOURCE_FAILED;
+  set_check (resource, g_steal_pointer (&check));
+  return CLUSTER_RESOURCE_DONE;
 }
 
 static ClusterResourceResult
@@ -365,9 +381,10 @@ address_offline (ClusterResource  *resource,
 {
   g_autoptr(AddressOptions) options = address_options_read (resource, NULL);
 
+  set_check (resource, NULL);
   set_watch (resource, NULL);
   /* With properties that cannot be understood it was never online. */
-  if (options == NULL || (address_probe_claim (resource, options, error) && remove_address (options, error)))
+  if (options == NULL || (address_probe_claim (resource, options, error) && address_place_remove (options, error)))
     return CLUSTER_RESOURCE_DONE;
   return CLUSTER_RESOURCE_FAILED;
 }
@@ -422,7 +439,7 @@ static const ClusterPropertySpec properties[] = {
   { "Address", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Virtual IPv4 or IPv6 address") },
   { "PrefixLength", "u", "0", 0, 128, NULL, "bits", RESTART, N_("Subnet prefix length; 0 uses the prefix length of the interface") },
   { "Interface", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Network interface; if empty, the interface in the same subnet as the address") },
-  { "ConflictCheck", "b", "true", 0, 0, NULL, NULL, 0, N_("Check that no other machine uses the address before adding it") },
+  { "ConflictCheck", "b", "true", 0, 0, NULL, NULL, 0, N_("Check that no other machine uses the address; after a move or failover, the check finishes in the background") },
   { "ConflictTimeoutMs", "u", G_STRINGIFY (ADDRESS_CHECK_MS), 1, 60000, NULL, "ms", 0, N_("How long the IPv4 conflict check waits for a reply; for IPv6, the kernel sets the time") },
   { "Announce", "u", "3", 0, 100, NULL, NULL, 0, N_("Number of times to announce the address to neighbors, one second apart") },
   { NULL },

@@ -59,7 +59,7 @@ static const char types[] =
   "  ('Address', 's', <signature ''>, 0, 0, '', '', 5, 'Virtual IPv4 or IPv6 address'),"
   "  ('PrefixLength', 'u', <uint32 0>, 0, 128, '', 'bits', 4, 'Subnet prefix length; 0 uses the prefix length of the interface'),"
   "  ('Interface', 's', <''>, 0, 0, '', '', 4, 'Network interface; if empty, the interface in the same subnet as the address'),"
-  "  ('ConflictCheck', 'b', <true>, 0, 0, '', '', 0, 'Check that no other machine uses the address before adding it'),"
+  "  ('ConflictCheck', 'b', <true>, 0, 0, '', '', 0, 'Check that no other machine uses the address; after a move or failover, the check finishes in the background'),"
   "  ('ConflictTimeoutMs', 'u', <uint32 500>, 1, 60000, '', 'ms', 0, 'How long the IPv4 conflict check waits for a reply; for IPv6, the kernel sets the time'),"
   "  ('Announce', 'u', <uint32 3>, 0, 100, '', '', 0, 'Number of times to announce the address to neighbors, one second apart')"
   " ]>},"

@@ -26,14 +26,14 @@ test('share-definition', executable('test-share-definition', 'test-share-definit
 type_env = test_env
 type_env.set('CLUSTER_OCF_COMPAT_DIR', meson.project_build_root() / 'plugins' / 'ocf-agent' / 'ocf-compat')
 foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic-application', 'generic-script', 'generic-service', 'ip-address',
-              'network-name', 'network-name-kerberos', 'network-name-mdns', 'ocf-agent', 'ocf-control', 'ocf-roles', 'ocf-shells', 'physical-disk']
+              'ip-address-takeover', 'network-name', 'network-name-kerberos', 'network-name-mdns', 'ocf-agent', 'ocf-control', 'ocf-roles', 'ocf-shells', 'physical-disk']
   if fs.exists('test-' + name + '.c')
     extra = []
     if name == 'generic-service'
       extra += files('forged-signal.c', 'systemd-stand-in.c')
     elif name == 'network-name-mdns'
       extra += files('forged-signal.c')
-    elif name == 'ip-address'
+    elif name.startswith('ip-address')
       extra += files('cable-fixture.c')
     elif name.startswith('ocf-')
       extra += files('agent-fixture.c')
