@@ -45,6 +45,7 @@ static const Row cluster_rows[] = {
   NAME (N_("The name of the cluster on all nodes")),
   DESCRIPTION,
   SECRETS,
+  { "Detection", "s", "'normal'", 0, 0, "fast|normal|relaxed", N_("Fast|Normal|Relaxed"), NULL, 0, ADMIN_ROAD_COMMON, FENCING, N_("Failure detection"), N_("Faster detection shortens an outage, but a node that pauses briefly may be fenced"), NULL },
   { "FencingPolicy", "s", "'required'", 0, 0, "required|none", N_("Always|Unless a group opts out"), NULL, 0, ADMIN_ROAD_COMMON, FENCING, N_("Require fencing"), N_("Groups of a lost node fail over only after their resources are known to have stopped"), NULL },
   { "UnfencedTakeoverDelayMs", "u", "30000", 0, G_MAXUINT32, NULL, NULL, "ms", 0, ADMIN_ROAD_COMMON, FENCING, N_("Unfenced takeover delay"), N_("Time before groups that allow unfenced takeover fail over from a lost node"), NULL },
   { "FenceDelayMs", "u", "0", 0, 600000, NULL, NULL, "ms", ADVANCED, ADMIN_ROAD_COMMON, FENCING, N_("Fencing delay"), N_("Time before a lost node is fenced, so that two nodes do not fence each other at once"), NULL },

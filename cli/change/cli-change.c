@@ -62,16 +62,27 @@ confirm (CliCommand  *command,
   return g_variant_ref_sink (g_variant_dict_end (&dict));
 }
 
-/* What a change of the votes costs shows only when a node fails, and so is said unasked. Why there is no plan, the call itself will say. */
-static void
-warn_of_votes (CliContext *context,
-               GPtrArray  *calls,
-               GVariant   *options)
+/* Whether the cost of a change shows only when a node fails. */
+static gboolean
+has_hidden_cost (const CliCall *call)
 {
-  const char *method = ((CliCall *) calls->pdata[0])->method;
+  g_autoptr(GVariant) values = NULL;
+
+  if (!g_str_equal (call->method, "SetProperties"))
+    return g_str_has_suffix (call->method, "SetVotes") || g_str_has_suffix (call->method, "Evict");
+  values = g_variant_get_child_value (call->arguments, 0);
+  return g_variant_lookup (values, "Detection", "&s", NULL);
+}
+
+/* Prints the plan's warnings for such a change. If there is no plan, the call itself will say why. */
+static void
+warn_unasked (CliContext *context,
+              GPtrArray  *calls,
+              GVariant   *options)
+{
   g_autoptr(GVariant) plan = NULL;
 
-  if (context->options->strict || cli_context_is_json (context) || !(g_str_has_suffix (method, "SetVotes") || g_str_has_suffix (method, "Evict")))
+  if (context->options->strict || cli_context_is_json (context) || !has_hidden_cost (calls->pdata[0]))
     return;
   plan = cli_plan_fetch (context, calls, options, NULL);
   if (plan != NULL)
@@ -266,7 +277,7 @@ cli_change_run (CliCommand  *command,
       confirmed = confirm (command, needed, options, error);
       if (confirmed == NULL || !check_warnings (context, needed, confirmed, error))
         return CLI_EXIT_GENERAL;
-      warn_of_votes (context, needed, confirmed);
+      warn_unasked (context, needed, confirmed);
     }
   make_calls (context, calls, confirmed, stop_at_error, outcomes);
   cli_outcome_report (outcomes, context);

@@ -7,6 +7,8 @@
 
 /* clang-format off */
 const CliClusterSetting cli_cluster_settings[] = {
+  { "Detection",
+    N_("How quickly a lost node is detected: fast, normal (default) or relaxed. --dry-run shows the resulting times and the risk.") },
   { "FencingPolicy",
     N_("required (default) or none. With required, the groups of a lost node fail over only after it is known to have stopped.") },
   { "UnfencedTakeoverDelayMs",

@@ -12,9 +12,10 @@
 #include "cli-value.h"
 #include "cluster-spelling.h"
 
-/* The property that a field means, as on the bus; `Id` is a field of every kind. */
+/* The property that a field means, as on the bus. `Id` is a field of every kind, and each of the cluster's @settings (nullable) is one too. */
 static const char *
 find_field (const CliKind  *kind,
+            GVariant       *settings,
             const char     *written,
             GError        **error)
 {
@@ -25,6 +26,15 @@ find_field (const CliKind  *kind,
     return property->name;
   if (g_ascii_strcasecmp (written, "id") == 0)
     return "Id";
+  for (gsize i = 0; settings != NULL && i < g_variant_n_children (settings); i++)
+    {
+      const char *name;
+
+      g_variant_get_child (settings, i, "{&sv}", &name, NULL);
+      if (g_ascii_strcasecmp (written, name) == 0)
+        return g_intern_string (name);
+      cluster_suggestion_consider (&suggestion, g_intern_string (name));
+    }
   g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Unknown %s field “%s”. To list the fields, run “cluster %s "
                                                         "show%s”"),
                kind->noun, written, kind->noun, cluster_kind_is_single (kind) ? "" : " NAME");
@@ -36,6 +46,7 @@ find_field (const CliKind  *kind,
 
 static GPtrArray *
 find_fields (const CliKind  *kind,
+             GVariant       *settings,
              const char     *list,
              GError        **error)
 {
@@ -44,7 +55,7 @@ find_fields (const CliKind  *kind,
 
   for (guint i = 0; written[i] != NULL; i++)
     {
-      const char *field = find_field (kind, g_strstrip (written[i]), error);
+      const char *field = find_field (kind, settings, g_strstrip (written[i]), error);
 
       if (field == NULL)
         return NULL;
@@ -63,8 +74,8 @@ choose_columns (CliContext     *context,
   g_autofree char *wide = g_strconcat (cli_columns[kind->id].normal, *cli_columns[kind->id].wide != '\0' ? "," : "", cli_columns[kind->id].wide, NULL);
 
   if (output == NULL)
-    return find_fields (kind, cli_columns[kind->id].normal, error);
-  return find_fields (kind, g_str_equal (output, "wide") ? wide : output, error);
+    return find_fields (kind, NULL, cli_columns[kind->id].normal, error);
+  return find_fields (kind, NULL, g_str_equal (output, "wide") ? wide : output, error);
 }
 
 /**
@@ -167,7 +178,8 @@ cli_list_print_got (CliContext  *context,
   for (guint row = 0; row < objects->len; row++)
     {
       const CliObject *object = objects->pdata[row];
-      g_autoptr(GPtrArray) fields = find_fields (object->kind, context->options->get, error);
+      g_autoptr(GVariant) settings = cli_object_get (object, "Settings");
+      g_autoptr(GPtrArray) fields = find_fields (object->kind, settings, context->options->get, error);
 
       if (fields == NULL)
         return FALSE;
@@ -176,6 +188,8 @@ cli_list_print_got (CliContext  *context,
           g_autoptr(GVariant) value = cli_object_get (object, fields->pdata[i]);
           g_autofree char *text = NULL;
 
+          if (value == NULL && settings != NULL)
+            value = g_variant_lookup_value (settings, fields->pdata[i], NULL);
           if (value != NULL && g_variant_type_is_basic (g_variant_get_type (value))
               && !g_variant_is_of_type (value, G_VARIANT_TYPE_OBJECT_PATH)
               && !g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) && !g_variant_is_of_type (value,

@@ -109,6 +109,7 @@ engine_dep = declare_dependency(
     'report/cs-plan-answer.c',
     'report/cs-plan-clones.c',
     'report/cs-plan-copies.c',
+    'report/cs-plan-detection.c',
     'report/cs-plan-links.c',
     'report/cs-plan-moves.c',
     'report/cs-plan-resources.c',

@@ -36,9 +36,10 @@ write_lab (CsWatchdogDevice *self,
 }
 
 static void
-open_lab (CsWatchdogDevice *self)
+take_lab (CsWatchdogDevice *self,
+          int               fd)
 {
-  self->fd = open (self->lab, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
+  self->fd = fd;
   self->kind = self->fd >= 0 ? CS_WATCHDOG_HARDWARE : CS_WATCHDOG_NONE;
   self->timeout_ms = self->reset_ms = TIMEOUT_S * 1000;
   g_strlcpy (self->name, "lab", sizeof self->name);
@@ -164,13 +165,40 @@ cs_watchdog_device_find (CsWatchdogDevice *self,
 #if CLUSTER_TEST_BUILD
   if (self->lab != NULL)
     {
-      open_lab (self);
+      take_lab (self, open (self->lab, O_WRONLY | O_CREAT | O_CLOEXEC, 0644));
       return;
     }
 #endif
   /* Drivers that predate the kernel's watchdog core, such as ipmi_watchdog, have only the unnumbered device. Otherwise it is watchdog0 again. */
   if (!take_numbered (self, FALSE, is_virtual) && !take (self, "/dev/watchdog", is_virtual))
     take_numbered (self, TRUE, is_virtual);
+}
+
+/**
+ * cs_watchdog_device_adopt:
+ * @self: to fill; @lab is set already
+ * @fd: the device, which a previous process opened
+ * @is_virtual: this is a virtual machine
+ *
+ * Takes over a running device. If it does not answer, it is left to expire.
+ */
+void
+cs_watchdog_device_adopt (CsWatchdogDevice *self,
+                          int               fd,
+                          gboolean          is_virtual)
+{
+  self->fd = fd;
+#if CLUSTER_TEST_BUILD
+  if (self->lab != NULL)
+    {
+      take_lab (self, fd);
+      return;
+    }
+#endif
+  if (ask (self, is_virtual))
+    return;
+  close (fd);
+  self->fd = -1;
 }
 
 /**
@@ -246,6 +274,8 @@ cs_watchdog_device_reboot (CsWatchdogDevice *self)
 #if CLUSTER_TEST_BUILD
   if (self->lab != NULL)
     {
+      if (self->fd < 0)
+        take_lab (self, open (self->lab, O_WRONLY | O_CREAT | O_CLOEXEC, 0644));
       write_lab (self, 0);
       return;
     }

@@ -31,6 +31,7 @@ typedef struct
 } CsWatchdogDevice;
 
 void cs_watchdog_device_find   (CsWatchdogDevice *self, gboolean is_virtual);
+void cs_watchdog_device_adopt  (CsWatchdogDevice *self, int fd, gboolean is_virtual);
 void cs_watchdog_device_feed   (CsWatchdogDevice *self);
 void cs_watchdog_device_close  (CsWatchdogDevice *self);
 void cs_watchdog_device_reboot (CsWatchdogDevice *self);

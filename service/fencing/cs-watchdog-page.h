@@ -30,7 +30,8 @@ typedef enum
  * @kind: #CsWatchdogKind; of cluster-watchdog
  * @timeout_ms: so long after it was fed last the device starts the machine anew; of cluster-watchdog
  * @bell: raised, with a futex wake, when @deadline_us is not to wait
- * @deadline_us: CLOCK_BOOTTIME until which the device is fed; %G_MAXINT64: as long as cluster-watchdog runs. Of clusterd
+ * @deadline_us: CLOCK_BOOTTIME at which the machine is reset; %G_MAXINT64: never, as long as cluster-watchdog runs. Of clusterd
+ * @lead_ms: the device is not fed for this long before the deadline; of cluster-watchdog. The page of version 0.1 ends before it, and it reads as 0
  *
  * What clusterd and cluster-watchdog share: one page of a file in memory, which outlives both of them. clusterd writes the deadline, then reads
  * the kind; cluster-watchdog takes back the kind, then reads the deadline: so one of them notices when the device is given up just as it is
@@ -43,6 +44,7 @@ typedef struct
   guint32 timeout_ms;
   guint32 bell;
   gint64 deadline_us;
+  guint32 lead_ms;
 } CsWatchdogPage;
 
 G_END_DECLS

@@ -18,16 +18,19 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "cs-protection.h"
 #include "cs-watchdog-device.h"
 
 /*
- * cluster-watchdog: holds the machine's watchdog, and feeds it until the time that clusterd names. When that has passed it ends the machine at
- * once. It needs nothing that could hang: no allocation, no disk, no bus, no other process.
+ * cluster-watchdog holds the machine's watchdog, and resets the machine at the deadline that clusterd sets. It stops feeding the device shortly
+ * before, so that the device expires at the deadline too. It needs nothing that could hang: no allocation, no disk, no bus, no other process.
  */
 
 #define PRIORITY 90
 #define IDLE_MS 1000
+#define WATCH_MS 50        /* between looks for a new deadline while the device counts down */
 #define LOOK_AGAIN_MS 10000 /* for a device that another program had */
+#define FORGET_DEVICE "FDSTOREREMOVE=1\nFDNAME=device"
 
 typedef struct
 {
@@ -111,6 +114,15 @@ get_deadline (Program *program)
   return __atomic_load_n (&program->page->deadline_us, __ATOMIC_SEQ_CST);
 }
 
+/* Returns the time after which the device is not fed. */
+static gint64
+get_last_feed (Program *program)
+{
+  gint64 deadline_us = get_deadline (program);
+
+  return deadline_us != G_MAXINT64 ? deadline_us - (gint64) program->page->lead_ms * 1000 : G_MAXINT64;
+}
+
 /* The time is over, or what was counted on is gone. Nothing comes back from here. */
 static G_GNUC_NORETURN void
 end_machine (Program *program)
@@ -125,7 +137,25 @@ tell_kind (Program        *program,
            CsWatchdogKind  kind)
 {
   program->page->timeout_ms = program->device.reset_ms;
+  program->page->lead_ms = MIN (program->device.timeout_ms, CS_PROTECTION_LEAD_MS);
   __atomic_store_n (&program->page->kind, kind, __ATOMIC_SEQ_CST);
+}
+
+/*
+ * The kernel feeds a device once more when its last descriptor is closed, which could be after the last permitted feed. So systemd keeps a
+ * descriptor too, and passes it to the next process.
+ */
+static void
+open_device (Program *program)
+{
+  if (sd_listen_fds (TRUE) > 0)
+    cs_watchdog_device_adopt (&program->device, SD_LISTEN_FDS_START, program->is_virtual);
+  if (program->device.fd >= 0)
+    return;
+  sd_notify (0, FORGET_DEVICE);
+  cs_watchdog_device_find (&program->device, program->is_virtual);
+  if (program->device.fd >= 0)
+    sd_pid_notify_with_fds (0, 0, "FDSTORE=1\nFDNAME=device\nFDPOLL=0", &program->device.fd, 1);
 }
 
 /* Whether it is held; before, another process of this program may have held it, and clusterd may count on it. */
@@ -135,7 +165,9 @@ find_device (Program *program)
   CsWatchdogKind before = program->device.kind;
   gboolean had_alarm_only = *program->device.alarm_only != '\0';
 
-  cs_watchdog_device_find (&program->device, program->is_virtual);
+  if (read_clock () > get_last_feed (program)) /* taking the device feeds it */
+    end_machine (program);
+  open_device (program);
   if (program->device.fd >= 0)
     cs_watchdog_device_feed (&program->device);
   tell_kind (program, program->device.kind);
@@ -160,7 +192,11 @@ sleep_until_needed (Program *program,
   struct timespec timeout;
 
   if (deadline_us != G_MAXINT64)
-    rest_us = CLAMP (deadline_us - read_clock (), 0, rest_us);
+    {
+      gint64 now_us = read_clock (), feed_us = get_last_feed (program) - WATCH_MS * 1000;
+
+      rest_us = CLAMP (now_us < feed_us ? feed_us - now_us : MIN (deadline_us - now_us, WATCH_MS * 1000), 0, rest_us);
+    }
   timeout.tv_sec = rest_us / G_USEC_PER_SEC;
   timeout.tv_nsec = rest_us % G_USEC_PER_SEC * 1000;
   syscall (SYS_futex, &program->page->bell, FUTEX_WAIT, bell, &timeout, NULL, 0);
@@ -199,7 +235,8 @@ run (Program *program)
 
       if (read_clock () >= get_deadline (program))
         end_machine (program);
-      cs_watchdog_device_feed (&program->device);
+      if (read_clock () <= get_last_feed (program))
+        cs_watchdog_device_feed (&program->device);
       sleep_until_needed (program, bell);
       if (program->device.fd >= 0 || read_clock () < look_us)
         continue;
@@ -207,6 +244,7 @@ run (Program *program)
       look_us = read_clock () + LOOK_AGAIN_MS * 1000;
     }
   cs_watchdog_device_close (&program->device);
+  sd_notify (0, FORGET_DEVICE);
 }
 
 static void

@@ -74,7 +74,8 @@ find_page (CsWatchdog *self)
   fd = open (self->path, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
   if (fd < 0)
     return;
-  page = fstat (fd, &info) == 0 && info.st_size >= (off_t) sizeof *self->page ? mmap (NULL, sizeof *self->page, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0) : MAP_FAILED;
+  page = fstat (fd, &info) == 0 && info.st_size >= G_STRUCT_OFFSET (CsWatchdogPage, lead_ms)
+         ? mmap (NULL, sizeof *self->page, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0) : MAP_FAILED;
   close (fd);
   if (page == MAP_FAILED)
     return;
@@ -88,6 +89,13 @@ static CsWatchdogKind
 load_kind (CsWatchdog *self)
 {
   return __atomic_load_n (&self->page->kind, __ATOMIC_SEQ_CST);
+}
+
+/* The device has been counting since @lead_ms before the deadline. Its timer may run 5% slow. */
+static guint
+get_time_after_deadline (const CsWatchdogPage *page)
+{
+  return page->timeout_ms + page->timeout_ms / 20 - MIN (page->lead_ms, page->timeout_ms);
 }
 
 /**
@@ -106,7 +114,7 @@ cs_watchdog_get_kind (CsWatchdog *self,
 
   find_page (self);
   kind = self->page != NULL ? load_kind (self) : CS_WATCHDOG_NONE;
-  *timeout_ms = kind >= CS_WATCHDOG_WEAK ? self->page->timeout_ms : 0;
+  *timeout_ms = kind >= CS_WATCHDOG_WEAK ? get_time_after_deadline (self->page) : 0;
   return kind < G_N_ELEMENTS (names) ? names[kind] : "none";
 }
 

@@ -34,9 +34,10 @@ cluster_fence = executable('cluster-fence', 'cs-fence-program.c',
 
 # Root, one process, from the boot on.
 watchdog_sources = files('cs-watchdog-device.c', 'cs-watchdog-program.c')
+watchdog_deps = [glib_dep, systemd_dep, model_dep.partial_dependency(includes: true, compile_args: true)]
 cluster_watchdog = executable('cluster-watchdog', watchdog_sources,
   include_directories: root_inc,
-  dependencies: [glib_dep, systemd_dep],
+  dependencies: watchdog_deps,
   install: true,
   install_dir: libexecdir,
 )

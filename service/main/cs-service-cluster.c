@@ -66,11 +66,11 @@ show_votes (CsService *self)
 static void
 set_lease (CsService *self)
 {
-  const CsDriverTiming *network = cs_driver_get_timing (cs_peers_get_driver (cs_cluster_get_peers (self->cluster)));
+  CsDriverFacts *network = cs_driver_get_facts (cs_peers_get_driver (cs_cluster_get_peers (self->cluster)));
   CsReplicaTiming timing = CS_REPLICA_TIMING_DEFAULT;
-  guint lease_ms = cs_driver_timing_get_lease_ms (network);
+  guint lease_ms = cs_driver_facts_get_lease_ms (network, cs_detection_get_configured (self->model));
 
-  if (network->detection_ms != 0 && lease_ms != self->lease_ms)
+  if (network->timing.detection_ms != 0 && lease_ms != self->lease_ms)
     {
       self->lease_ms = lease_ms;
       timing.lease_us = (gint64) lease_ms * 1000;

@@ -84,7 +84,8 @@ cs_service_look_at_nodes (CsService *self,
     {
       const char *key = ((CsAppliedChange *) applied->changes->pdata[i])->key;
 
-      if (g_str_has_prefix (key, "/nodes/") || g_str_has_prefix (key, "/networks/") || g_str_has_prefix (key, "/fence-devices/"))
+      if (g_str_has_prefix (key, "/nodes/") || g_str_has_prefix (key, "/networks/") || g_str_has_prefix (key, "/fence-devices/")
+          || g_str_equal (key, "/cluster/Detection"))
         {
           cs_service_look_at_cluster (self);
           return;

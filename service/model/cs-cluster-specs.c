@@ -16,6 +16,7 @@ const ClusterPropertySpec cs_cluster_specs[] = {
   [CS_CLUSTER_EVENTS_KEPT] = { "EventsKept", "u", "100000", 100, 10000000, NULL, NULL, 0, N_("Number of events to keep") },
   [CS_CLUSTER_BACKUP_INTERVAL] = { "BackupIntervalMs", "u", "86400000", 60000, G_MAXUINT32, NULL, "ms", 0, N_("Interval between automatic database backups; skipped if nothing changed") },
   [CS_CLUSTER_BACKUPS_KEPT] = { "BackupsKept", "u", "10", 1, 1000, NULL, NULL, 0, N_("Number of automatic backups to keep") },
+  [CS_CLUSTER_DETECTION] = { "Detection", "s", "'normal'", 0, 0, "fast|normal|relaxed", NULL, CS_PROPERTY_LEVEL_3, N_("How quickly a lost node is detected") },
   [CS_CLUSTER_FENCING_POLICY] = { "FencingPolicy", "s", "'required'", 0, 0, "required|none", NULL, 0, N_("Whether a lost node must be fenced before its groups fail over") },
   [CS_CLUSTER_UNFENCED_TAKEOVER_DELAY] = { "UnfencedTakeoverDelayMs", "u", "30000", 0, G_MAXUINT32, NULL, "ms", 0, N_("With FencingPolicy=none, the delay before groups with AllowUnfencedTakeover fail over from a lost node") },
   [CS_CLUSTER_FENCE_DELAY] = { "FenceDelayMs", "u", "0", 0, 600000, NULL, "ms", 0, N_("Delay before a lost node is fenced, so that two nodes do not fence each other at once") },

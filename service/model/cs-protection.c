@@ -4,6 +4,8 @@
 #include "cs-fence-targets.h"
 #include "cs-protection.h"
 
+#define SLACK_MS 1000 /* for scheduling; a hundredth is added for clock drift */
+
 /* How well a node that fails is kept away from what it owned. */
 
 static gboolean
@@ -150,11 +152,39 @@ cs_protection_get_wait_ms (CsModel *model)
 
   for (guint i = 0; i < nodes->len; i++)
     {
+      CsNode *node = nodes->pdata[i];
       CsSelfFencing promise;
 
-      cs_protection_get_promise (nodes->pdata[i], &promise);
-      if (cs_protection_is_trusted (model, nodes->pdata[i]))
+      /* A stopped node runs nothing, and its promise may predate a change of Detection. */
+      cs_protection_get_promise (node, &promise);
+      if (cs_protection_is_trusted (model, node) && !g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_DOWN))
         wait_ms = MAX (wait_ms, promise.stops_ms);
     }
   return wait_ms;
+}
+
+/**
+ * cs_protection_make_promise:
+ * @lease_ms: the length of the node's lease
+ * @terminate_ms: how long terminating its resources may take
+ * @watchdog_ms: how long after the deadline the node is certain to be reset
+ *
+ * Returns: the @stops_ms of a #CsSelfFencing
+ */
+guint
+cs_protection_make_promise (guint lease_ms,
+                            guint terminate_ms,
+                            guint watchdog_ms)
+{
+  guint64 sum_ms = (guint64) lease_ms + MAX (terminate_ms, CS_PROTECTION_LEAD_MS) + watchdog_ms;
+
+  return MIN (sum_ms + SLACK_MS + sum_ms / 100, G_MAXUINT - 1);
+}
+
+/* Returns how long after the start of its lease a node that promised @stops_ms must be reset. */
+gint64
+cs_protection_get_deadline_ms (guint stops_ms,
+                               guint watchdog_ms)
+{
+  return ((gint64) stops_ms - SLACK_MS) * 100 / 101 - watchdog_ms;
 }

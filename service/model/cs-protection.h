@@ -27,4 +27,13 @@ gboolean    cs_protection_has_devices   (CsModel *model, CsNode *node);
 const char *cs_protection_get_state     (CsModel *model, GPtrArray *unprotected);
 guint       cs_protection_get_wait_ms   (CsModel *model);
 
+/*
+ * The watchdog may stop being fed this long before a node's deadline, so that the device counts down while resources terminate. A deadline is
+ * therefore at least this long after the end of the lease, and nothing is started this close to it.
+ */
+#define CS_PROTECTION_LEAD_MS 5000
+
+guint       cs_protection_make_promise  (guint lease_ms, guint terminate_ms, guint watchdog_ms);
+gint64      cs_protection_get_deadline_ms (guint stops_ms, guint watchdog_ms);
+
 G_END_DECLS

@@ -9,6 +9,7 @@ model_dep = declare_dependency(
     'cs-cluster-specs.c',
     'cs-dictionary.c', 'cs-event.c',
     'cs-clone.c',
+    'cs-detection.c',
     'cs-entries.c',
     'cs-expression.c',
     'cs-fence-device.c',

@@ -18,7 +18,7 @@
  */
 
 #define RECORD_FILE "lease"
-/* What was left running on purpose is not ended by the next service before it could get a lease of its own, which is longer than this. */
+/* The next service has this long to get a lease of its own before it terminates resources that were left running on purpose. */
 #define RETURN_US (8 * G_TIME_SPAN_SECOND)
 
 static void

@@ -27,6 +27,37 @@ add_node (GString            *text,
   g_string_append (text, "  }\n");
 }
 
+static void
+add_detection (GString        *text,
+               CsCorosyncConf *self)
+{
+  const CsDetectionTiming *timing = cs_detection_get_timing (self->detection);
+
+  if (self->detection != CS_DETECTION_NORMAL)
+    g_string_append_printf (text, "  " CS_COROSYNC_DETECTION_KEY ": %s\n", timing->name);
+  if (timing->retransmits != 0)
+    g_string_append_printf (text, "  token_retransmits_before_loss_const: %u\n", timing->retransmits);
+}
+
+static void
+add_link (GString        *text,
+          CsCorosyncConf *self,
+          guint           link)
+{
+  const CsDetectionTiming *timing = cs_detection_get_timing (self->detection);
+  gboolean has_pings = timing->ping_interval_ms != 0 && link < g_strv_length (((CsCorosyncConfNode *) self->nodes->pdata[0])->addresses);
+
+  if (self->priorities[link] == 0 && !has_pings)
+    return;
+  g_string_append_printf (text, "  interface {\n    linknumber: %u\n", link);
+  if (self->priorities[link] != 0)
+    g_string_append_printf (text, "    knet_link_priority: %u\n", self->priorities[link]);
+  if (has_pings)
+    g_string_append_printf (text, "    knet_ping_interval: %u\n    knet_ping_timeout: %u\n    knet_pong_count: 1\n", timing->ping_interval_ms,
+                            timing->ping_timeout_ms);
+  g_string_append (text, "  }\n");
+}
+
 /**
  * cs_corosync_conf_to_text:
  * @self: a configuration
@@ -47,9 +78,9 @@ cs_corosync_conf_to_text (CsCorosyncConf  *self,
                             "this file on every node.\n");
   g_string_append_printf (text, "totem {\n  version: 2\n  cluster_name: %s\n  transport: knet\n  crypto_cipher: aes256\n  crypto_hash: sha256\n  token: %u\n  token_coefficient: %u\n  seqno_unchanged_const: %u\n",
                           self->cluster_name, self->token_ms, self->token_coefficient_ms, IDLE_ROTATIONS);
-  for (guint i = 0; i < G_N_ELEMENTS (self->priorities); i++)
-    if (self->priorities[i] != 0)
-      g_string_append_printf (text, "  interface {\n    linknumber: %u\n    knet_link_priority: %u\n  }\n", i, self->priorities[i]);
+  add_detection (text, self);
+  for (guint i = 0; i < CS_COROSYNC_LINKS_MAX; i++)
+    add_link (text, self, i);
   g_string_append (text, "}\n\n");
   g_string_append (text, "nodelist {\n");
   for (guint i = 0; i < self->nodes->len; i++)
@@ -142,6 +173,8 @@ read_value (Reader     *reader,
       g_free (reader->conf->cluster_name);
       reader->conf->cluster_name = g_strdup (value);
     }
+  else if (is_in (reader, "totem", NULL) && g_str_equal (key, CS_COROSYNC_DETECTION_KEY))
+    reader->conf->detection = cs_detection_from_string (value);
   else if (is_in (reader, "totem", NULL) && g_str_equal (key, "token"))
     reader->conf->token_ms = number_of (value);
   else if (is_in (reader, "totem", NULL) && g_str_equal (key, "token_coefficient"))

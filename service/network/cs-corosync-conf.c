@@ -30,10 +30,25 @@ cs_corosync_conf_new (const char *cluster_name)
   CsCorosyncConf *self = g_new0 (CsCorosyncConf, 1);
 
   self->cluster_name = g_strdup (cluster_name);
-  self->token_ms = CS_COROSYNC_TOKEN_MS;
-  self->token_coefficient_ms = CS_COROSYNC_TOKEN_COEFFICIENT_MS;
+  cs_corosync_conf_set_detection (self, CS_DETECTION_NORMAL);
   self->nodes = g_ptr_array_new_with_free_func (node_free);
   return self;
+}
+
+/**
+ * cs_corosync_conf_set_detection:
+ * @self: a configuration
+ * @detection: the cluster's setting
+ *
+ * Replaces the token timeouts with those of @detection.
+ */
+void
+cs_corosync_conf_set_detection (CsCorosyncConf *self,
+                                CsDetection     detection)
+{
+  self->detection = detection;
+  self->token_ms = cs_detection_get_timing (detection)->token_ms;
+  self->token_coefficient_ms = cs_detection_get_timing (detection)->token_coefficient_ms;
 }
 
 /*

@@ -3,15 +3,17 @@
 
 #include <gio/gio.h>
 
+#include "cs-detection.h"
+
 G_BEGIN_DECLS
 
-/* Recommended for a network that is dedicated or redundant; larger ones are for virtual machines that are often paused. */
-#define CS_COROSYNC_TOKEN_MS 1000
-#define CS_COROSYNC_TOKEN_COEFFICIENT_MS 300
 #define CS_COROSYNC_NODE_ID_MAX 65535
 #define CS_COROSYNC_NODES_MAX 128
 #define CS_COROSYNC_LINKS_MAX 8
 #define CS_COROSYNC_NAME_MAX 64
+
+/* Our own key in the section `totem`: the value of Detection that was last applied. Corosync only passes it on. */
+#define CS_COROSYNC_DETECTION_KEY "cluster_detection"
 
 /* The kind of quorum device that our witness is for Corosync. */
 #define CS_COROSYNC_WITNESS "cluster-witness"
@@ -36,6 +38,7 @@ typedef struct
 /**
  * CsCorosyncConf:
  * @cluster_name: letters, digits, `.`, `_`, `-`; never changes, since Corosync cannot change it while it runs
+ * @detection: the cluster's setting. A change of it replaces the next two, which may otherwise be edited by hand
  * @token_ms: silence after which a node is looked for
  * @token_coefficient_ms: what each node above two adds to it
  * @is_two_node: one of two nodes is quorate, once both have been there
@@ -50,6 +53,7 @@ typedef struct
 typedef struct
 {
   char *cluster_name;
+  CsDetection detection;
   guint token_ms;
   guint token_coefficient_ms;
   gboolean is_two_node;
@@ -63,6 +67,7 @@ CsCorosyncConf     *cs_corosync_conf_new            (const char *cluster_name);
 void                cs_corosync_conf_free           (CsCorosyncConf *self);
 void                cs_corosync_conf_add_node       (CsCorosyncConf *self, guint32 id, const char *name, guint votes, const char *const *addresses);
 CsCorosyncConfNode *cs_corosync_conf_get_node       (CsCorosyncConf *self, guint32 id);
+void                cs_corosync_conf_set_detection  (CsCorosyncConf *self, CsDetection detection);
 gboolean            cs_corosync_conf_has_witness    (CsCorosyncConf *self);
 void                cs_corosync_conf_set_witness    (CsCorosyncConf *self, gboolean has_witness);
 gboolean            cs_corosync_conf_check          (CsCorosyncConf *self, GError **error);

@@ -183,6 +183,7 @@ cs_corosync_configuration_read (cmap_handle_t  handle,
 {
   char *cluster = get_text (handle, "totem.cluster_name");
   g_autofree char *device = get_text (handle, "quorum.device.model");
+  g_autofree char *detection = get_text (handle, "totem." CS_COROSYNC_DETECTION_KEY);
 
   if (cluster != NULL)
     {
@@ -192,6 +193,7 @@ cs_corosync_configuration_read (cmap_handle_t  handle,
   facts->is_encrypted = read_encryption (handle);
   facts->has_device = device != NULL;
   facts->has_witness = g_strcmp0 (device, CS_COROSYNC_WITNESS) == 0;
+  facts->timing.setting = cs_detection_from_string (detection);
   facts->timing.token_ms = cs_corosync_configuration_get_number (handle, "runtime.config.totem.token");
   facts->timing.consensus_ms = cs_corosync_configuration_get_number (handle, "runtime.config.totem.consensus");
   facts->timing.detection_ms = facts->timing.token_ms + facts->timing.consensus_ms;

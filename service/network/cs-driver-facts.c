@@ -222,7 +222,7 @@ cs_driver_facts_equal (CsDriverFacts *self,
   if (self->node != other->node || self->is_encrypted != other->is_encrypted || self->has_device != other->has_device || self->has_witness != other->has_witness || memcmp (self->priorities, other->priorities, sizeof self->priorities) != 0
       || !g_str_equal (self->cluster, other->cluster)
       || self->timing.token_ms != other->timing.token_ms || self->timing.consensus_ms != other->timing.consensus_ms
-      || self->timing.device_wait_ms != other->timing.device_wait_ms
+      || self->timing.device_wait_ms != other->timing.device_wait_ms || self->timing.setting != other->timing.setting
       || self->peers->len != other->peers->len || self->links->len != other->links->len || !equal_quorum (&self->quorum, &other->quorum))
     return FALSE;
   for (guint i = 0; i < self->peers->len; i++)
@@ -234,11 +234,22 @@ cs_driver_facts_equal (CsDriverFacts *self,
   return TRUE;
 }
 
-/* A lease outlasts two regroups in a row, the wait for a quorum device, and some heartbeats, so one node's failure stops no other node. */
+/**
+ * cs_driver_facts_get_lease_ms:
+ * @self: facts
+ * @wanted: the cluster's setting, which Corosync may not have yet
+ *
+ * Leases grow before Corosync becomes slower, and shrink only after it has become faster.
+ *
+ * Returns: the length of a lease
+ */
 guint
-cs_driver_timing_get_lease_ms (const CsDriverTiming *self)
+cs_driver_facts_get_lease_ms (CsDriverFacts *self,
+                              CsDetection    wanted)
 {
-  const guint shortest_ms = 10000;
+  guint lease_ms = cs_detection_get_lease_ms (self->timing.setting, self->timing.detection_ms, self->has_device);
 
-  return MAX (shortest_ms, 2 * (self->detection_ms + 200) + 4000) + self->device_wait_ms;
+  if (wanted != self->timing.setting)
+    lease_ms = MAX (lease_ms, cs_detection_get_lease_ms (wanted, cs_detection_get_time_ms (wanted, self->peers->len), self->has_device));
+  return lease_ms + self->timing.device_wait_ms;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include <glib.h>
+#include "cs-detection.h"
 
 G_BEGIN_DECLS
 
@@ -13,6 +13,7 @@ G_BEGIN_DECLS
  * @consensus_ms: how long the others then take to agree that it is gone
  * @detection_ms: the sum: from a node's death to the view without it; nothing moves meanwhile
  * @device_wait_ms: so much longer nothing may move, while Corosync waits for the vote of a quorum device that is not our witness; 0: there is none
+ * @setting: the value of Detection that is in force
  *
  * How soon the network notices.
  */
@@ -22,9 +23,8 @@ typedef struct
   guint consensus_ms;
   guint detection_ms;
   guint device_wait_ms;
+  CsDetection setting;
 } CsDriverTiming;
-
-guint cs_driver_timing_get_lease_ms (const CsDriverTiming *self);
 
 /**
  * CsDriverLink:
@@ -146,6 +146,8 @@ CsDriverLink  *cs_driver_facts_add_link  (CsDriverFacts *self, guint32 node, gui
 CsDriverPeer  *cs_driver_facts_get_peer  (CsDriverFacts *self, guint32 node);
 CsDriverLink  *cs_driver_facts_get_link  (CsDriverFacts *self, guint32 node, guint link);
 gboolean       cs_driver_facts_equal     (CsDriverFacts *self, CsDriverFacts *other);
+
+guint          cs_driver_facts_get_lease_ms (CsDriverFacts *self, CsDetection wanted);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsDriverFacts, cs_driver_facts_unref)
 

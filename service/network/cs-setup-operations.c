@@ -222,7 +222,7 @@ join (const CsSetupPlaces  *places,
   return become_node (places, token, FALSE, error) ? empty () : NULL;
 }
 
-/* corosync.conf follows the cluster's list of nodes; the times in it are the administrator's. */
+/* corosync.conf follows the cluster's list of nodes. Token timeouts that were edited by hand stay until Detection changes. */
 static GVariant *
 update (const CsSetupPlaces  *places,
         GVariant             *fields,
@@ -231,6 +231,7 @@ update (const CsSetupPlaces  *places,
   g_autoptr(CsCorosyncConf) conf = cs_setup_places_read_conf (places, error);
   g_autoptr(GVariant) nodes = g_variant_lookup_value (fields, "nodes", CS_COROSYNC_NODES_TYPE);
   g_autofree char *before = NULL, *after = NULL;
+  const char *detection;
 
   if (conf == NULL)
     return NULL;
@@ -241,6 +242,8 @@ update (const CsSetupPlaces  *places,
       return NULL;
     }
   before = cs_corosync_conf_to_text (conf, NULL);
+  if (g_variant_lookup (fields, "detection", "&s", &detection) && cs_detection_from_string (detection) != conf->detection)
+    cs_corosync_conf_set_detection (conf, cs_detection_from_string (detection));
   conf->is_two_node = look_up_flag (fields, "two-node");
   cs_corosync_conf_set_witness (conf, look_up_flag (fields, "witness"));
   cs_corosync_conf_priorities_from_variant (conf, fields);
@@ -280,6 +283,7 @@ read_key (const CsSetupPlaces  *places,
   g_variant_dict_init (&result, NULL);
   g_variant_dict_insert_value (&result, "key", g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, key, TRUE));
   g_variant_dict_insert (&result, "corosync-name", "s", conf->cluster_name);
+  g_variant_dict_insert (&result, "detection", "s", cs_detection_get_timing (conf->detection)->name);
   g_variant_dict_insert (&result, "token-ms", "u", conf->token_ms);
   g_variant_dict_insert (&result, "token-coefficient-ms", "u", conf->token_coefficient_ms);
   g_variant_dict_insert (&result, "two-node", "b", conf->is_two_node);
@@ -311,7 +315,7 @@ reload (const CsSetupPlaces  *places,
 {
   if (!cs_setup_corosync_reload (places, error))
     return NULL;
-  /* Up to 3.1.9, a reload derives knet's ping timers from the previous token timeout, which depends on the number of nodes. */
+  /* Up to 3.1.9, a reload derives knet's ping timers from the previous token timeout. */
   return !look_up_flag (fields, "changes-token") || cs_setup_corosync_reload (places, error) ? empty () : NULL;
 }
 

@@ -74,6 +74,7 @@ cs_setup_token_to_variant (CsSetupToken *self)
   g_variant_dict_insert (&fields, "level", "u", self->level);
   g_variant_dict_insert (&fields, "version", "s", self->version != NULL ? self->version : "");
   g_variant_dict_insert (&fields, "corosync-name", "s", self->conf->cluster_name);
+  g_variant_dict_insert (&fields, "detection", "s", cs_detection_get_timing (self->conf->detection)->name);
   g_variant_dict_insert (&fields, "token-ms", "u", self->conf->token_ms);
   g_variant_dict_insert (&fields, "token-coefficient-ms", "u", self->conf->token_coefficient_ms);
   g_variant_dict_insert (&fields, "two-node", "b", self->conf->is_two_node);
@@ -88,6 +89,7 @@ read_fields (CsSetupToken *self,
 {
   g_autoptr(GVariant) key = NULL, nodes = NULL;
   g_autofree char *name = NULL;
+  const char *detection = NULL;
 
   if (!g_variant_lookup (fields, "cluster-name", "s", &self->cluster_name) || !g_variant_lookup (fields, "cluster-id", "s", &self->cluster_id)
       || !g_variant_lookup (fields, "node", "u", &self->node) || !g_variant_lookup (fields, "node-name", "s", &self->node_name)
@@ -101,6 +103,8 @@ read_fields (CsSetupToken *self,
   if (key == NULL || nodes == NULL || !g_variant_lookup (fields, "token-ms", "u", &self->conf->token_ms)
       || !g_variant_lookup (fields, "token-coefficient-ms", "u", &self->conf->token_coefficient_ms) || !g_variant_lookup (fields, "two-node", "b", &self->conf->is_two_node))
     return FALSE;
+  g_variant_lookup (fields, "detection", "&s", &detection);
+  self->conf->detection = cs_detection_from_string (detection);
   cs_corosync_conf_priorities_from_variant (self->conf, fields);
   self->key = g_variant_get_data_as_bytes (key);
   return cs_corosync_conf_nodes_from_variant (self->conf, nodes, NULL) && cs_corosync_conf_get_node (self->conf, self->node) != NULL;

@@ -36,10 +36,7 @@ struct _CsNodeList
   char *problem;       /* (nullable): what was said last */
   gboolean was_listed; /* this node has been seen in the list: numbers are not given twice, so that whoever vanishes from it was evicted */
   gboolean has_left;   /* Corosync was ended here: this node was evicted */
-  GVariant *written;   /* (nullable): the nodes in corosync.conf, as this process wrote it */
-  gboolean is_two_node;
-  gboolean has_witness;
-  guint8 priorities[CS_COROSYNC_LINKS_MAX];
+  GVariant *written;   /* (nullable): the last request to update corosync.conf, unless it failed */
   gint64 written_us;   /* when it was written, or read last; monotonic */
 };
 
@@ -207,6 +204,7 @@ cs_node_list_make (CsNodeList *self)
   keep_voters (self, conf);
   cs_corosync_conf_set_witness (conf, has_witness (self));
   set_priorities (self, conf);
+  cs_corosync_conf_set_detection (conf, cs_detection_get_configured (self->model));
   conf->is_two_node = is_two_node (self, conf);
   return conf;
 }
@@ -220,7 +218,7 @@ is_known (CsNodeList     *self,
   if (facts == NULL || facts->node == 0)
     return TRUE; /* Corosync does not run, and reads its file when it does */
   if (facts->peers->len != conf->nodes->len || facts->has_witness != cs_corosync_conf_has_witness (conf) || facts->quorum.is_two_node != conf->is_two_node
-      || memcmp (facts->priorities, conf->priorities, sizeof conf->priorities) != 0)
+      || memcmp (facts->priorities, conf->priorities, sizeof conf->priorities) != 0 || facts->timing.setting != conf->detection)
     return FALSE;
   for (guint i = 0; i < conf->nodes->len; i++)
     {
@@ -281,24 +279,21 @@ ask (CsNodeList *self,
   cs_setup_client_call_async (self->setup_socket, operation, fields, done_cb, g_rc_box_acquire (self));
 }
 
-static void
-write_nodes (CsNodeList     *self,
-             CsCorosyncConf *conf,
-             GVariant       *nodes)
+static GVariant *
+make_update (CsCorosyncConf *conf)
 {
-  GVariantDict fields;
+  return g_variant_ref_sink (g_variant_new_parsed ("{'nodes': <%*>, 'two-node': <%b>, 'witness': <%b>, 'priorities': <%*>, 'detection': <%s>}",
+                                                   cs_corosync_conf_nodes_to_variant (conf), conf->is_two_node, cs_corosync_conf_has_witness (conf),
+                                                   cs_corosync_conf_priorities_to_variant (conf), cs_detection_get_timing (conf->detection)->name));
+}
 
-  g_variant_dict_init (&fields, NULL);
-  g_variant_dict_insert_value (&fields, "nodes", nodes);
-  g_variant_dict_insert (&fields, "two-node", "b", conf->is_two_node);
-  g_variant_dict_insert (&fields, "witness", "b", cs_corosync_conf_has_witness (conf));
-  g_variant_dict_insert_value (&fields, "priorities", cs_corosync_conf_priorities_to_variant (conf));
+static void
+write_update (CsNodeList *self,
+              GVariant   *update)
+{
   g_clear_pointer (&self->written, g_variant_unref);
-  self->written = g_variant_ref (nodes);
-  memcpy (self->priorities, conf->priorities, sizeof self->priorities);
-  self->is_two_node = conf->is_two_node;
-  self->has_witness = cs_corosync_conf_has_witness (conf);
-  ask (self, "update", g_variant_dict_end (&fields));
+  self->written = g_variant_ref (update);
+  ask (self, "update", update);
 }
 
 /* Corosync refuses to reload a changed address. Only a node without peers changes its own. */
@@ -318,12 +313,14 @@ reload_after (CsNodeList     *self,
               CsCorosyncConf *conf)
 {
   gint64 left = self->written_us + wait_us - g_get_monotonic_time ();
-  guint known = cs_driver_get_facts (self->driver)->peers->len;
+  CsDriverFacts *facts = cs_driver_get_facts (self->driver);
+  /* The token timeout grows with each node above two. */
+  gboolean changes_token = MAX (facts->peers->len, 2) != MAX (conf->nodes->len, 2) || facts->timing.setting != conf->detection;
 
   if (left <= 0 && needs_restart (self, conf))
     ask (self, "restart", g_variant_new_array (G_VARIANT_TYPE ("{sv}"), NULL, 0));
-  else if (left <= 0) /* The token timeout grows with each node above two. */
-    ask (self, "reload", g_variant_new_parsed ("{'changes-token': <%b>}", MAX (known, 2) != MAX (conf->nodes->len, 2)));
+  else if (left <= 0)
+    ask (self, "reload", g_variant_new_parsed ("{'changes-token': <%b>}", changes_token));
   else if (self->again_id == 0)
     self->again_id = g_timeout_add (left / 1000 + 1, again_cb, self);
 }
@@ -356,7 +353,7 @@ void
 cs_node_list_look (CsNodeList *self)
 {
   g_autoptr(CsCorosyncConf) conf = NULL;
-  g_autoptr(GVariant) nodes = NULL;
+  g_autoptr(GVariant) update = NULL;
 
   if (self->is_under_way || !cs_database_has_contact (self->database))
     return;
@@ -374,12 +371,11 @@ cs_node_list_look (CsNodeList *self)
   /* Who is still catching up sees lists of long ago go by. */
   if (!cs_database_is_synced (self->database) || is_known (self, conf))
     return;
-  nodes = g_variant_ref_sink (cs_corosync_conf_nodes_to_variant (conf));
+  update = make_update (conf);
   if (self->written == NULL && self->problem != NULL && g_get_monotonic_time () < self->written_us + OTHERS_WAIT_US)
     reload_after (self, OTHERS_WAIT_US, conf); /* it failed just now: not at once again */
-  else if (self->written == NULL || !g_variant_equal (nodes, self->written) || self->is_two_node != conf->is_two_node || self->has_witness != cs_corosync_conf_has_witness (conf)
-           || memcmp (self->priorities, conf->priorities, sizeof self->priorities) != 0)
-    write_nodes (self, conf, nodes);
+  else if (self->written == NULL || !g_variant_equal (update, self->written))
+    write_update (self, update);
   else
     reload_after (self, cs_database_leads (self->database) ? LEADER_WAITS_US : OTHERS_WAIT_US, conf);
 }
@@ -396,14 +392,15 @@ cs_node_list_has (CsNodeList *self,
                   guint32     node)
 {
   CsDriverFacts *facts = cs_driver_get_facts (self->driver);
+  g_autoptr(GVariant) nodes = self->written != NULL && !self->is_under_way ? g_variant_lookup_value (self->written, "nodes", NULL) : NULL;
 
   if (facts != NULL && cs_driver_facts_get_peer (facts, node) != NULL)
     return TRUE;
-  for (gsize i = 0; !self->is_under_way && self->written != NULL && i < g_variant_n_children (self->written); i++)
+  for (gsize i = 0; nodes != NULL && i < g_variant_n_children (nodes); i++)
     {
       guint32 id;
 
-      g_variant_get_child (self->written, i, "(usu@as)", &id, NULL, NULL, NULL);
+      g_variant_get_child (nodes, i, "(usu@as)", &id, NULL, NULL, NULL);
       if (id == node)
         return TRUE;
     }
@@ -430,8 +427,11 @@ cs_node_list_make_token (CsNodeList  *self,
   g_autoptr(CsSetupToken) token = cs_setup_token_new ();
   g_autoptr(GVariant) key = g_variant_lookup_value (told, "key", G_VARIANT_TYPE_BYTESTRING);
   g_autofree char *corosync_name = NULL;
+  const char *detection = NULL;
 
   token->conf = cs_node_list_make (self);
+  g_variant_lookup (told, "detection", "&s", &detection);
+  token->conf->detection = cs_detection_from_string (detection);
   if (key == NULL || !g_variant_lookup (told, "corosync-name", "s", &corosync_name) || !g_variant_lookup (told, "token-ms", "u", &token->conf->token_ms)
       || !g_variant_lookup (told, "token-coefficient-ms", "u", &token->conf->token_coefficient_ms))
     {

@@ -117,6 +117,8 @@ operate ()
   has fence
   run 0 resource set app OnStopFailure=
   run 0 cluster set OnStopFailure=block
+  run 0 cluster show -g Detection,onstopfailure
+  has $'normal\tblock'
   run 0 offline group/web
   run 0 offline web
   has "already offline"

@@ -59,13 +59,16 @@ feed_until (TeamNode *node,
 {
   Team *self = node->team;
   gint64 late_us = (gint64) (self->chaos % 2 == 0 ? self->watchdog_ms : 0) * 1000 + (gint64) self->late_ms * 1000;
+  gint64 before_us = node->fed_until_us;
 
   if (node->fed_until_us == until_us || node->fed_until_us <= self->now.steady_us)
     return;
   node->fed_until_us = until_us;
   if (until_us == G_MAXINT64)
     return;
-  node->bites_us = until_us + late_us;
+  /* A device that was fed until now needs its whole timeout, and the immediate reset may fail. */
+  node->bites_us = (late_us > 0 && until_us > self->now.steady_us && until_us < before_us
+                    ? MAX (until_us, MIN (self->now.steady_us + self->lead_ms * 1000, before_us)) : until_us) + late_us;
   team_later (self, MAX (0, node->bites_us - self->now.steady_us + 999) / 1000, NULL, time_is_over_cb, node, NULL);
 }
 
@@ -121,10 +124,11 @@ team_freeze (Team     *self,
   if (with_machine && self->watchdog_ms != 0)
     {
       Hunger *hunger = g_new0 (Hunger, 1);
+      gint64 rest_ms = CLAMP ((node->fed_until_us - self->now.steady_us) / 1000, 0, self->lead_ms);
 
       hunger->node = node;
       hunger->freezes = ++node->freezes;
-      team_later (self, self->watchdog_ms + self->late_ms, NULL, hungry_cb, hunger, g_free);
+      team_later (self, rest_ms + self->watchdog_ms + self->late_ms, NULL, hungry_cb, hunger, g_free);
     }
   team_view (self);
 }

@@ -158,6 +158,7 @@ struct _Team
   gboolean has_witness;   /* it votes, and everybody reaches it */
   guint level;            /* of the protocol */
   guint device_wait_ms;   /* of a quorum device */
+  guint lead_ms;          /* watchdogs are not fed for this long before the deadline */
   guint detection_ms;     /* as the engines are told */
   gboolean hears_machines; /* also those without a service, as Corosync does */
   gboolean is_taken_over; /* a takeover without fencing is meant to be possible: two may run */

@@ -57,6 +57,18 @@ is_ended (gint64 ignored)
   return until != 0 && until <= now_us () / 1000;
 }
 
+static gboolean
+is_reset_after (gint64 ms)
+{
+  return fed_until () >= ms && is_ended (0);
+}
+
+static gboolean
+is_past (gint64 us)
+{
+  return now_us () > us;
+}
+
 static void
 await (gboolean (*is_so) (gint64 value),
        gint64     value)
@@ -71,12 +83,18 @@ await (gboolean (*is_so) (gint64 value),
 }
 
 static void
-start (void)
+spawn (void)
 {
   fixture.process = fork ();
   if (fixture.process == 0)
     execl (fixture.program, "cluster-watchdog", "--page", fixture.page, "--lab-device", fixture.device, NULL);
   ck_assert_int_gt (fixture.process, 0);
+}
+
+static void
+start (void)
+{
+  spawn ();
   await (is_fed_beyond, now_us () / 1000);
 }
 
@@ -120,7 +138,7 @@ START_TEST (it_feeds_as_long_as_nobody_counts_on_it)
   guint timeout_ms;
 
   ck_assert_str_eq (cs_watchdog_get_kind (fixture.watchdog, &timeout_ms), "hardware");
-  ck_assert_uint_eq (timeout_ms, 5000);
+  ck_assert_uint_eq (timeout_ms, 250); /* the device expires at the deadline, but may be 5% slow */
   await (is_fed_beyond, fed_until ());
   ck_assert_int_eq (end (SIGTERM), 0);
   ck_assert_int_eq (fed_until (), FOR_EVER_MS); /* the device is closed */
@@ -131,13 +149,41 @@ END_TEST
 
 START_TEST (it_ends_the_machine_when_the_time_is_over_and_not_before)
 {
-  gint64 deadline_us = now_us () + 2 * G_USEC_PER_SEC;
+  gint64 deadline_us = now_us () + 6 * G_USEC_PER_SEC;
 
   ck_assert (cs_watchdog_feed_until (fixture.watchdog, deadline_us));
-  await (is_ended, 0);
-  ck_assert_int_ge (now_us (), deadline_us);
-  ck_assert_int_ge (fed_until (), deadline_us / 1000);
+  await (is_reset_after, deadline_us / 1000);
+  ck_assert (is_ended (0));
   ck_assert (!cs_watchdog_feed_until (fixture.watchdog, G_MAXINT64)); /* too late */
+}
+END_TEST
+
+/* If the kernel hung now, the device alone would reset the machine in time. A later deadline revives it. */
+START_TEST (the_device_is_not_fed_beyond_the_deadline)
+{
+  gint64 deadline_us = now_us () + 5100 * G_TIME_SPAN_MILLISECOND;
+
+  ck_assert (cs_watchdog_feed_until (fixture.watchdog, deadline_us));
+  await (is_past, deadline_us - 3500 * G_TIME_SPAN_MILLISECOND);
+  ck_assert_int_le (fed_until (), deadline_us / 1000 + 250);
+  ck_assert (cs_watchdog_feed_until (fixture.watchdog, deadline_us + LIMIT_US));
+  await (is_fed_beyond, deadline_us / 1000 + 250);
+}
+END_TEST
+
+START_TEST (the_page_of_version_0_1_is_understood)
+{
+  const struct
+  {
+    guint32 magic, kind, timeout_ms, bell;
+    gint64 deadline_us;
+  } page = { 0x31646f67, 4, 5000, 0, G_MAXINT64 };
+  guint timeout_ms;
+
+  end (SIGKILL);
+  ck_assert (g_file_set_contents (fixture.page, (const char *) &page, sizeof page, NULL));
+  ck_assert_str_eq (cs_watchdog_get_kind (fixture.watchdog, &timeout_ms), "hardware");
+  ck_assert_uint_eq (timeout_ms, 5250);
 }
 END_TEST
 
@@ -162,14 +208,22 @@ END_TEST
 
 START_TEST (its_successor_knows_the_time)
 {
-  gint64 deadline_us = now_us () + 4 * G_USEC_PER_SEC;
+  gint64 deadline_us = now_us () + LIMIT_US;
 
   ck_assert (cs_watchdog_feed_until (fixture.watchdog, deadline_us));
   end (SIGKILL);
   ck_assert_int_lt (fed_until (), FOR_EVER_MS); /* the device goes on */
   start ();
+  await (is_fed_beyond, fed_until ());
+  ck_assert (!is_ended (0));
+
+  /* Taking the device would feed it beyond this deadline, so the successor resets the machine instead. */
+  end (SIGKILL);
+  deadline_us = now_us () + 4 * G_USEC_PER_SEC;
+  ck_assert (cs_watchdog_feed_until (fixture.watchdog, deadline_us));
+  g_unlink (fixture.device);
+  spawn ();
   await (is_ended, 0);
-  ck_assert_int_ge (now_us (), deadline_us);
 }
 END_TEST
 
@@ -179,7 +233,8 @@ main (int    argc,
 {
   const TTest *const tests[] = {
     it_feeds_as_long_as_nobody_counts_on_it, it_ends_the_machine_when_the_time_is_over_and_not_before, it_ends_the_machine_at_once_when_told_to,
-    told_to_end_it_goes_on_as_long_as_somebody_counts_on_it, its_successor_knows_the_time,
+    told_to_end_it_goes_on_as_long_as_somebody_counts_on_it, its_successor_knows_the_time, the_device_is_not_fed_beyond_the_deadline,
+    the_page_of_version_0_1_is_understood,
   };
   Suite *suite = suite_create ("watchdog");
   TCase *cases = tcase_create ("watchdog");

@@ -31,6 +31,9 @@ test('clones', bash, args: [files('test-clones.sh'), meson.project_build_root()]
 test('fencing', bash, args: [files('test-fencing.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('wedged-corosync', bash, args: [files('test-wedged-corosync.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('watchdogs', bash, args: [files('test-watchdog.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('detection', bash, args: [files('test-detection.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600, is_parallel: false)
+test('detection-load', bash, args: [files('test-detection-load.sh'), meson.project_build_root(), '30'], suite: ['lab', 'long'], timeout: 2400,
+  is_parallel: false)
 test('upgrade', bash, args: [files('test-upgrade.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('witness', bash, args: [files('test-witness.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('remote', bash, args: [files('test-remote.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)

@@ -1,69 +1,130 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* owner.pml - discrete-time model of lease + watchdog self-fencing
- * Node A runs a group; the majority M forms a new epoch without A at time "est" and,
- * W ticks later, lets B start the group.  A's daemon and A's watchdog helper may be
- * stopped (SIGSTOP, scheduling, swap) and continued at any tick; a resource may refuse
- * to stop.  A lease confirmation may arrive late: its age counts from when A SENT its
- * heartbeat answer (t0); t0 is never after est (voters that promised the new epoch do
- * not answer the old leader).  Checked: A and B never run the group together.
- * Bug switches: RECEIPT  (lease counted from receipt, not from t0)
- *               SHORT    (W = L+T_TERM only)      NOWD (no watchdog)
- *               PETALIVE (helper pets as long as it lives, not until the deadline)
+/* A discrete-time model of leases and watchdog self-fencing.
+ *
+ * Node A runs a group. At some tick ("est") the majority elects a leader without A. That leader waits for as long as A has promised in
+ * the log, and then lets B start the group. The model checks that A and B never run the group together.
+ *
+ * A's service and its watchdog helper may stop and continue at any tick, and a resource may refuse to stop. A lease confirmation may
+ * arrive late. Its age counts from when A answered the heartbeat, which is never after "est". The length of new leases may change
+ * between L_FAST and L_NORMAL at any tick, and A's new promise may be committed, and learned by A, at any later tick or never.
+ *
+ * The helper stops feeding the device LEAD ticks before the deadline. LEAD=0 is the helper of version 0.1.
+ *
+ * Deliberate faults:
+ *   RECEIPT    a lease counts from the receipt of its confirmation
+ *   SHORT      the helper feeds until the deadline, but the others count on LEAD
+ *   NOWD       there is no watchdog device
+ *   PETALIVE   the helper feeds for as long as it lives
+ *   CLOSEFEEDS the death of the helper feeds the device once more
+ *   EAGER      the deadline follows a longer promise before that is committed
+ *   TARDY      the deadline follows a shorter promise only after that is committed
+ *   LATESTART  a resource may start within LEAD ticks of the deadline
  */
-#define L 3
+#define L_FAST 2
+#define L_NORMAL 4
 #define T_TERM 2
 #define T_WD 2
-#ifndef W
-#ifdef SHORT
-#define W (L+T_TERM)
-#else
-#define W (L+T_TERM+T_WD)
+#ifndef LEAD
+#define LEAD 2
 #endif
-#endif
+#define OLD (L_NORMAL+T_TERM+T_WD) /* counters stop here */
+
 bit running=1; bit brun; bit est; bit daemon=1; bit helper=1; bit off;
-byte d=L+T_TERM;          /* ticks until the deadline = lease end + T_TERM */
+byte age;                 /* ticks since the start of A's lease */
+byte length=L_NORMAL;     /* of that lease */
+byte wanted=L_NORMAL;     /* length of the next one */
+byte logged=L_NORMAL;     /* the length that A's promise in the log assumes */
+byte proposed;            /* the same for a promise that is under way; 0: none */
+byte kept=L_NORMAL;       /* the length that A's deadline assumes */
 byte wait; byte hw; byte a;
-#define LEASE (d>T_TERM)
+
+#define LEASE (age<length)
+#define DEADLINE (kept+T_TERM)
+#define IS_EARLY (age+LEAD<=DEADLINE)
+
+inline renew() {
+  select(a : 0 .. L_NORMAL);
+  if
+  :: (!est || a>=wait) && a<=age && wanted+age>length+a ->
+#ifdef RECEIPT
+     age=0;
+#else
+     age=a;
+#endif
+     length=wanted
+  :: else -> skip
+  fi;
+  a=0
+}
+
+inline promise() {
+  if
+  :: daemon && LEASE && !proposed && logged!=length ->
+     proposed=length;
+#if defined(EAGER)
+     kept=length
+#elif !defined(TARDY)
+     kept=(length<kept -> length : kept)
+#endif
+  :: proposed && !brun -> logged=proposed
+  :: daemon && proposed==logged -> kept=logged; proposed=0
+  :: true -> skip
+  fi
+}
+
+inline feed() {
+  if
+#if defined(PETALIVE)
+  :: helper -> hw=0
+#else
+#ifdef SHORT
+  :: helper && (!running || age<DEADLINE) -> hw=0
+#else
+  :: helper && (!running || IS_EARLY) -> hw=0
+#endif
+  :: helper && running && age>=DEADLINE -> if :: off=1; running=0 :: true -> skip fi /* the immediate reset may fail */
+#endif
+  :: else -> skip
+  fi
+}
+
 active proctype clock() {
 end:
   do
   :: atomic {
-     /* events inside this tick */
-     if :: !off && !daemon -> daemon=1 :: !off && daemon -> daemon=0 :: true -> skip fi;
-     if :: !off && !helper -> helper=1 :: !off && helper -> helper=0 :: true -> skip fi;
-     if :: !est -> est=1; wait=0 :: true -> skip fi;
-     /* a confirmation is processed (daemon must run); age a, t0 <= est */
-     if :: !off && daemon ->
-           select(a : 0 .. L);
-           if :: !est || a>=wait ->
-#ifdef RECEIPT
-                 if :: d<L+T_TERM -> d=L+T_TERM :: else -> skip fi
-#else
-                 if :: d<L-a+T_TERM -> d=L-a+T_TERM :: else -> skip fi
+     if :: !off -> daemon=!daemon :: true -> skip fi;
+     if
+     :: !off ->
+        helper=!helper;
+#ifdef CLOSEFEEDS
+        hw=(helper -> hw : 0)
 #endif
-              :: else -> skip fi
-        :: true -> skip fi;
-     a=0;
-     /* daemon: no lease -> terminate (the resource may hang) */
-     if :: !off && daemon && !LEASE && running -> running=0 :: true -> skip fi;
-     /* helper */
-#ifdef PETALIVE
-     if :: !off && helper -> hw=0 :: else -> skip fi;
+     :: true -> skip
+     fi;
+     if :: !est -> est=1 :: true -> skip fi;
+     if :: wanted=L_FAST :: wanted=L_NORMAL fi;
+     if :: daemon -> renew() :: true -> skip fi;
+     promise();
+     feed();
+     if
+     :: daemon && running -> running=0
+#ifdef LATESTART
+     :: daemon && !running && LEASE && age<DEADLINE -> running=1
 #else
-     if :: !off && helper && d>0 -> hw=0
-        :: !off && helper && d==0 && running -> if :: off=1; running=0 :: true -> skip fi   /* reboot at once, may fail */
-        :: else -> skip fi;
+     :: daemon && !running && LEASE && IS_EARLY -> running=1
 #endif
-     if :: est && wait>=W -> brun=1 :: else -> skip fi;
+     :: true -> skip
+     fi;
+     if :: est && wait>=logged+T_TERM+T_WD-LEAD -> brun=1 :: else -> skip fi;
      assert(!(running && brun));
      /* time passes */
-     if :: d>0 -> d-- :: else -> skip fi;
-     if :: est && wait<W -> wait++ :: else -> skip fi;
+     if :: age<OLD -> age++ :: else -> skip fi;
+     if :: est && wait<OLD -> wait++ :: else -> skip fi;
 #ifndef NOWD
      hw++;
      if :: hw>=T_WD -> off=1; running=0; hw=0 :: else -> skip fi;
 #endif
-     if :: off -> daemon=0; helper=0; d=0; hw=0 :: else -> skip fi
+     if :: off -> daemon=0; helper=0; hw=0 :: else -> skip fi
      }
   od
 }

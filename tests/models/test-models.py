@@ -18,7 +18,7 @@ FAULTS = {
     "commit": ["BUG_PROMISEVER", "BUG_LENONLY", "BUG_TRUNC", "BUG_NOPREV", "BUG_ACKEARLY", "BUG_VOLPROMISE", "BUG_NODEDUP",
                "BUG_STALEACK"],
     "twonode": ["NOFENCE", "NOSYNC", "NOREMOVED", "LEAVEORDER", "JOINORDER", "LONGEST"],
-    "owner": ["RECEIPT", "SHORT", "NOWD", "PETALIVE"],
+    "owner": ["RECEIPT", "SHORT", "NOWD", "PETALIVE", "CLOSEFEEDS", "EAGER", "TARDY", "LATESTART"],
     "witness": ["READFIRST", "NOTAG", "NOPROMISE", "FORGETS", "TAGFIRST"],
 }
 # This one takes five leaders one after the other.
@@ -48,6 +48,7 @@ def main():
     runs += [(model, SMALL[model] + [f"-D{fault}"], True) for model, faults in FAULTS.items() for fault in faults]
     runs += [("commit", SMALL["commit"] + [f"-DWEIGHT={weight}"], False) for weight in (2, 3)]
     runs.append(("commit", SMALL["commit"] + ["-DWEIGHT=3", "-DBUG_HEADS"], True))
+    runs.append(("owner", ["-DLEAD=0"], False))
     runs.append((*DEEP, True))
     failed = 0
     for model, options, wanted in runs:

@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cs-corosync-names.h"
+#include "cs-driver-facts.h"
 #include "cs-setup-token.h"
 
 /* corosync.conf as text and back, what it refuses, and join tokens. */
@@ -43,10 +44,61 @@ START_TEST (the_text_is_what_corosync_wants)
   g_autofree char *text = cs_corosync_conf_to_text (conf, NULL);
 
   ck_assert_ptr_nonnull (strstr (text, "\ntotem {\n  version: 2\n  cluster_name: Finance\n  transport: knet\n  crypto_cipher: aes256\n  crypto_hash: sha256\n  token: 1000\n"
-                                       "  token_coefficient: 300\n  seqno_unchanged_const: 5\n}\n"));
+                                       "  token_coefficient: 100\n  seqno_unchanged_const: 5\n}\n"));
   ck_assert_ptr_nonnull (strstr (text, "\nnodelist {\n  node {\n    nodeid: 1\n    name: fin-a\n    ring0_addr: 10.0.0.1\n    ring1_addr: fd00::1\n  }\n"));
   ck_assert_ptr_nonnull (strstr (text, "    nodeid: 7\n    name: fin-c\n    quorum_votes: 0\n"));
   ck_assert_ptr_nonnull (strstr (text, "\nquorum {\n  provider: corosync_votequorum\n}\n"));
+}
+END_TEST
+
+START_TEST (detection_sets_the_timers_of_every_link)
+{
+  g_autoptr(CsCorosyncConf) conf = make_conf (), read = NULL;
+  g_autofree char *normal = cs_corosync_conf_to_text (conf, NULL), *fast = NULL, *again = NULL, *back = NULL;
+
+  cs_corosync_conf_set_detection (conf, CS_DETECTION_FAST);
+  fast = cs_corosync_conf_to_text (conf, NULL);
+  ck_assert_ptr_nonnull (strstr (fast, "  token: 400\n  token_coefficient: 50\n"));
+  ck_assert_ptr_nonnull (strstr (fast, "    linknumber: 1\n    knet_ping_interval: 100\n    knet_ping_timeout: 500\n"));
+  ck_assert_ptr_null (strstr (fast, "linknumber: 2"));
+  read = cs_corosync_conf_parse (fast, NULL);
+  ck_assert_int_eq (read->detection, CS_DETECTION_FAST);
+  again = cs_corosync_conf_to_text (read, NULL);
+  ck_assert_str_eq (again, fast);
+  cs_corosync_conf_set_detection (read, CS_DETECTION_NORMAL);
+  back = cs_corosync_conf_to_text (read, NULL);
+  ck_assert_str_eq (back, normal);
+}
+END_TEST
+
+START_TEST (leases_grow_before_corosync_and_shrink_after_it)
+{
+  static const struct
+  {
+    CsDetection in_force, wanted;
+    guint detection_ms;
+    gboolean has_device;
+    guint lease_ms;
+  } cases[] = {
+    { CS_DETECTION_NORMAL, CS_DETECTION_NORMAL, 2420, FALSE, 10000 },
+    { CS_DETECTION_NORMAL, CS_DETECTION_NORMAL, 880, FALSE, 10000 }, /* edited by hand */
+    { CS_DETECTION_NORMAL, CS_DETECTION_FAST, 2420, FALSE, 10000 },
+    { CS_DETECTION_FAST, CS_DETECTION_FAST, 990, FALSE, 5000 },
+    { CS_DETECTION_FAST, CS_DETECTION_FAST, 990, TRUE, 10000 },
+    { CS_DETECTION_FAST, CS_DETECTION_RELAXED, 990, FALSE, 20460 },
+    { CS_DETECTION_RELAXED, CS_DETECTION_RELAXED, 8030, FALSE, 20460 },
+    { CS_DETECTION_RELAXED, CS_DETECTION_FAST, 8030, FALSE, 20460 },
+  };
+  g_autoptr(CsDriverFacts) facts = cs_driver_facts_new ();
+
+  for (guint32 node = 1; node <= 3; node++)
+    cs_driver_facts_add_peer (facts, node);
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      facts->timing = (CsDriverTiming) { .setting = cases[i].in_force, .detection_ms = cases[i].detection_ms };
+      facts->has_device = cases[i].has_device;
+      ck_assert_uint_eq (cs_driver_facts_get_lease_ms (facts, cases[i].wanted), cases[i].lease_ms);
+    }
 }
 END_TEST
 
@@ -85,7 +137,7 @@ START_TEST (what_is_written_is_read)
   g_autofree char *text = NULL, *again = NULL;
 
   conf->token_ms = 2000;
-  conf->token_coefficient_ms = 100;
+  conf->token_coefficient_ms = 300;
   conf->priorities[0] = 245;
   conf->priorities[1] = 255;
   text = cs_corosync_conf_to_text (conf, NULL);
@@ -306,6 +358,8 @@ main (void)
   int failed;
 
   tcase_add_test (tests, the_text_is_what_corosync_wants);
+  tcase_add_test (tests, detection_sets_the_timers_of_every_link);
+  tcase_add_test (tests, leases_grow_before_corosync_and_shrink_after_it);
   tcase_add_test (tests, no_other_node_has_the_local_host_name);
   tcase_add_test (tests, what_is_written_is_read);
   tcase_add_test (tests, a_quorum_device_is_kept_as_it_is);

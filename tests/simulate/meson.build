@@ -43,6 +43,8 @@ simulate_cluster = executable('simulate-cluster', 'simulate-cluster.c', simulate
   dependencies: simulate_dep)
 test('simulate-cluster', simulate_cluster, suite: 'simulation', timeout: 400)
 test('simulate-cluster-engines', simulate_cluster, args: '--engines', suite: 'simulation', timeout: 400)
+test('simulate-cluster-fast', simulate_cluster, args: '--fast', suite: 'simulation', timeout: 400)
+test('simulate-cluster-fast-long', simulate_cluster, args: ['--fast', '--count=2000', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-long', simulate_cluster, args: ['--count=500', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-engines-long', simulate_cluster, args: ['--engines', '--count=2000', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 

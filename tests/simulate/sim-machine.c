@@ -3,12 +3,16 @@
 
 #include <string.h>
 
+#include "cs-detection.h"
+#include "cs-protection.h"
 #include "sim-machine.h"
 
 /* A machine with monitors and a watchdog. What it runs goes on while its service is dead or stands still, until the watchdog bites. */
 
 #define WATCHDOG_MS 5000
 #define LATE_MS 3000
+#define AFTER_DEADLINE_MS 250 /* of a device that counts down before the deadline */
+#define SETTING_US (13 * SIM_S)
 
 SimMachine *
 sim_machine_new (SimNode *node)
@@ -23,6 +27,12 @@ sim_machine_new (SimNode *node)
   self->team->chaos = sim_random_next (&node->sim->random);
   self->team->watchdog_ms = node->sim->story->has_watchdogs ? WATCHDOG_MS : 0;
   self->team->late_ms = (node->sim->story->way & SIM_LATE_WATCHDOGS) != 0 ? LATE_MS : 0;
+  if ((node->sim->story->way & SIM_FAST) != 0 && node->sim->story->has_watchdogs)
+    {
+      self->team->watchdog_ms = AFTER_DEADLINE_MS;
+      self->team->lead_ms = CS_PROTECTION_LEAD_MS;
+      self->team->late_ms += (node->sim->story->way & SIM_LATE_FEEDS) != 0 ? CS_PROTECTION_LEAD_MS : 0;
+    }
   self->team->reboot_ms = 0;
   self->team->trace = node->sim->trace != NULL ? g_string_new (NULL) : NULL;
   self->host = &self->team->nodes[0];
@@ -107,6 +117,16 @@ go_on (SimMachine *self)
   sim_service_pump (self);
 }
 
+/* The setting is `fast` for two periods out of three, and reaches each node at a different time. */
+static void
+follow_detection (SimNode *node)
+{
+  gint64 period = (node->sim->now + node->number * SIM_S) / SETTING_US + (gint64) (node->sim->story->seed % 3);
+  CsDetection setting = period % 3 != 0 ? CS_DETECTION_FAST : CS_DETECTION_RELAXED;
+
+  node->replica->timing.lease_us = cs_detection_get_lease_ms (setting, cs_detection_get_time_ms (setting, 3), FALSE) * SIM_MS;
+}
+
 /* Engine, monitors and watchdog do what is due. The machine may be gone afterwards. */
 void
 sim_machine_turn (SimMachine *self)
@@ -115,6 +135,8 @@ sim_machine_turn (SimMachine *self)
   guint terminated = self->host->orders[CS_ORDER_TERMINATE];
 
   sim_machine_enter (self);
+  if ((node->sim->story->way & SIM_FAST) != 0 && node->replica != NULL)
+    follow_detection (node);
   if ((node->sim->story->way & SIM_ENDLESS_LEASES) != 0 && node->replica != NULL && !self->host->is_frozen)
     cs_engine_set_lease (self->host->engine, self->team->now.steady_us, self->team->now.steady_us + node->replica->timing.lease_us, TRUE, &self->team->now);
   team_run (self->team, 0);

@@ -171,7 +171,7 @@ static void
 check_lease (SimNode        *node,
              const SimReign *reign)
 {
-  if (reign->epoch > node->lease_epoch && node->lease_us > reign->at + node->replica->timing.lease_us)
+  if (reign->epoch > node->lease_epoch && node->lease_us > reign->at + node->lease_length_us)
     sim_violate (node->sim, "the lease of %u goes beyond what the leader of %u must wait for", node->number, reign->node);
 }
 
@@ -184,6 +184,7 @@ note_lease (SimNode *node)
   if (lease == 0 || lease == G_MAXINT64 || lease - node->offset_us <= node->lease_us)
     return;
   node->lease_us = lease - node->offset_us;
+  node->lease_length_us = replica->timing.lease_us;
   node->lease_epoch = replica->promised;
   for (guint i = node->sim->reigns->len; i > 0; i--)
     check_lease (node, &g_array_index (node->sim->reigns, SimReign, i - 1));

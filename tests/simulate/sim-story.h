@@ -126,6 +126,8 @@ enum
   SIM_ONLY_PAIRS = 1 << 25,     /* only stories of two nodes without a witness are told */
   SIM_ONLY_WATCHDOGS = 1 << 26, /* only stories in which watchdogs alone protect three or more nodes */
   SIM_ONLY_CLONES = 1 << 27,    /* only stories with a clone */
+  SIM_FAST = 1 << 28,           /* leases switch between those of Detection=fast and relaxed, and watchdogs count down before the deadline */
+  SIM_LATE_FEEDS = 1 << 29,     /* a deliberate fault of those watchdogs: they are fed until the deadline */
 };
 
 /**

@@ -119,6 +119,7 @@ typedef struct
   guint64 said_epoch; /* the highest epoch it promised or acknowledged something in, with this disk */
   CsReplicaRole last_role;
   gint64 lease_us;    /* in the time of the simulation */
+  gint64 lease_length_us;
   guint64 lease_epoch;
 } SimNode;
 

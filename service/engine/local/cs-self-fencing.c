@@ -23,7 +23,6 @@
  * after it is out of it, the watchdog is armed whenever something runs: so what stands in the log is true, and a node that is cut off keeps it.
  */
 
-#define SLACK_MS 1000        /* for scheduling; and a hundredth for clocks that run unevenly */
 #define TERMINATE_MS 5000    /* of a node without groups */
 
 static CsNode *
@@ -78,8 +77,7 @@ make_promise (CsEngine            *self,
 
   if (watch->is_withdrawn || watch->timeout_ms == 0 || lease_ms == 0 || self->lease->from_us == 0 || cs_lease_runs_on (self))
     return g_variant_new ("(sut)", watch->watchdog != NULL ? watch->watchdog : "none", 0, self->presence->membership->generation);
-  sum_ms = lease_ms + terminate_ms + watch->timeout_ms;
-  sum_ms += SLACK_MS + sum_ms / 100;
+  sum_ms = cs_protection_make_promise (lease_ms, terminate_ms, watch->timeout_ms);
   /* Without a group the last one's time is as good as any. */
   if (is_idle && before->stops_ms != 0 && before->stops_ms < sum_ms)
     sum_ms = before->stops_ms;
@@ -178,13 +176,29 @@ get_promised_ms (CsEngine *self)
   return MIN (promise.stops_ms != 0 ? promise.stops_ms : G_MAXUINT, self->watch->least_ms);
 }
 
+static gint64
+get_promised_deadline (CsEngine *self,
+                       guint     promised_ms)
+{
+  return self->lease->from_us + cs_protection_get_deadline_ms (promised_ms, self->watch->timeout_ms) * 1000;
+}
+
 /* Why nothing is started here, as far as the watchdog is concerned, or NULL. */
 char *
 cs_self_fencing_why_not (CsEngine *self)
 {
-  if (self->watch->timeout_ms != 0 || get_promised_ms (self) == G_MAXUINT)
+  guint promised_ms = get_promised_ms (self);
+
+  if (promised_ms == G_MAXUINT)
     return NULL;
-  return g_strdup (_("the cluster relies on this node's watchdog, which is no longer available"));
+  if (self->watch->timeout_ms == 0)
+    return g_strdup (_("the cluster relies on this node's watchdog, which is no longer available"));
+  /* The lease can be longer than the promise assumes, after a change of Detection. A device that was fed just now would then be late. */
+  if (self->lease->from_us == 0 || self->lease->until_us == G_MAXINT64
+      || self->now.steady_us + CS_PROTECTION_LEAD_MS * G_TIME_SPAN_MILLISECOND <= get_promised_deadline (self, promised_ms))
+    return NULL;
+  self->lease->is_start_awaited = TRUE;
+  return g_strdup (_("this node is waiting for its lease to be renewed"));
 }
 
 /* See cs_engine_set_watchdog(). */
@@ -208,7 +222,6 @@ gint64
 cs_self_fencing_get_deadline (CsEngine *self)
 {
   guint promised_ms = get_promised_ms (self);
-  gint64 rest_ms;
 
   if (cs_presence_is_alone (self) || self->watch->timeout_ms == 0 || (!self->watch->runs && g_hash_table_size (self->watch->strangers) == 0))
     return G_MAXINT64;
@@ -222,8 +235,7 @@ cs_self_fencing_get_deadline (CsEngine *self)
     return G_MAXINT64;
   if (self->lease->from_us == 0)
     return 0;
-  rest_ms = ((gint64) promised_ms - SLACK_MS) * 100 / 101 - self->watch->timeout_ms;
-  return self->lease->from_us + rest_ms * 1000;
+  return get_promised_deadline (self, promised_ms);
 }
 
 /* See cs_engine_is_counted_on(). */

@@ -258,6 +258,7 @@ cs_plan_make (CsEngine      *self,
   g_autoptr(GPtrArray) stops = g_ptr_array_new (), starts = g_ptr_array_new (), blocked = g_ptr_array_new ();
   CsPlan plan = { .engine = self, .groups = groups, .notes = notes, .stops = stops, .starts = starts, .blocked = blocked };
   CsGroup *only = afresh == NULL || afresh->len == 0 ? find_only_group (self, change) : NULL;
+  CsDetection detection = cs_detection_get_configured (self->model);
   GVariantDict answer;
   g_autoptr(GVariant) effects = NULL;
 
@@ -278,6 +279,7 @@ cs_plan_make (CsEngine      *self,
   cs_plan_resources (&plan);
   cs_plan_copies (&plan);
   cs_plan_note_clones (&plan);
+  cs_plan_detection (&plan, detection);
   effects = g_variant_ref_sink (cs_plan_answer (&plan, request, change));
   restore_groups (&plan);
   g_ptr_array_unref (plan.scope);

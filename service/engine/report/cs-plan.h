@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cs-detection.h"
 #include "cs-run.h"
 #include "cs-trial.h"
 
@@ -68,6 +69,9 @@ void cs_plan_note_clones (CsPlan *plan);
 /* cs-plan-copies.c */
 CsNode *cs_plan_find_adopter (CsPlan *plan, CsGroup *group);
 void cs_plan_copies (CsPlan *plan);
+
+/* cs-plan-detection.c */
+void cs_plan_detection (CsPlan *plan, CsDetection before);
 
 /* cs-plan-moves.c */
 void      cs_plan_moves        (CsPlan *plan, CsTransaction *change);

@@ -5,4 +5,4 @@ bench_watchdog_config.merge_from(config)
 bench_watchdog_config.set('CLUSTER_TEST_BUILD', 1)
 configure_file(output: 'config.h', configuration: bench_watchdog_config)
 
-executable('bench-watchdog', watchdog_sources, include_directories: root_inc, dependencies: [glib_dep, systemd_dep])
+executable('bench-watchdog', watchdog_sources, include_directories: root_inc, dependencies: watchdog_deps)
