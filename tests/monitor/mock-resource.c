@@ -209,6 +209,8 @@ mock_online (ClusterResource  *resource,
   g_autofree char *command = cluster_resource_dup_string (resource, "Command");
   g_autofree char *password = cluster_resource_dup_string (resource, "Password");
 
+  if (cluster_resource_was_recently_online (resource))
+    trace (resource, "recent");
   misbehave (resource, "online");
   if (behaves (resource, "online", "rubbish"))
     return 4711;

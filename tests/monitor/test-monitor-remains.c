@@ -263,6 +263,23 @@ START_TEST (a_copy_that_cannot_be_adopted_is_terminated)
 }
 END_TEST
 
+START_TEST (the_hint_of_a_recent_run_applies_to_one_start)
+{
+  static const char *const hints[] = { "'RecentlyOnline': <true>,", "" };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (hints); i++)
+    {
+      g_autofree char *config = g_strdup_printf ("{'Name': <'a'>, 'Type': <'mock'>, %s 'Private': <{'Trace': <'%s'>}>}", hints[i], fixture->trace);
+
+      monitor_fixture_give (fixture, CS_ORDER_ONLINE, ID_A, config);
+      expect (CS_RESOURCE_ONLINE);
+      ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "recent"), 1);
+      monitor_fixture_give (fixture, CS_ORDER_OFFLINE, ID_A, NULL);
+      expect (CS_RESOURCE_OFFLINE);
+    }
+}
+END_TEST
+
 int
 main (void)
 {
@@ -285,6 +302,7 @@ main (void)
   tcase_add_test (tcase, a_monitor_that_never_came_has_left_nothing);
   tcase_add_test (tcase, the_next_service_hears_of_an_order_that_waits);
   tcase_add_loop_test (tcase, a_copy_that_cannot_be_adopted_is_terminated, 0, 2);
+  tcase_add_test (tcase, the_hint_of_a_recent_run_applies_to_one_start);
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_NORMAL);
   n_failed = srunner_ntests_failed (runner);
