@@ -24,7 +24,7 @@ static const struct
 } breaches[] = {
   { SIM_ENDLESS_LEASES, "leases never end", "runs twice", 83 },
   { SIM_LATE_WATCHDOGS | SIM_ONLY_WATCHDOGS, "watchdogs bite late", "runs twice", 1540 },
-  { SIM_FAST | SIM_LATE_FEEDS | SIM_ONLY_WATCHDOGS, "watchdogs are fed until the deadline", "runs twice", 1540 },
+  { SIM_FAST | SIM_LATE_FEEDS | SIM_ONLY_WATCHDOGS, "watchdogs are fed until the deadline", "runs twice", 628 },
   { SIM_HASTY_DEVICES, "groups are taken over before the fence device has answered", "runs twice", 11 },
   { SIM_HASTY_DEVICES | SIM_ONLY_PAIRS, "one of two goes on before the fence device has answered", "runs twice", 89 },
   { SIM_HALF_LEVELS, "one of two power supplies is switched off", "runs twice", 81 },
