@@ -75,7 +75,8 @@ cs_corosync_conf_to_text (CsCorosyncConf  *self,
     return NULL;
   text = g_string_new (MARK "\n"
                             "# Manual changes are overwritten, except for the two token timeouts and the quorum device. “cluster node add” and “cluster node evict” update "
-                            "this file on every node.\n");
+                            "this file on every node.\n"
+                            "# A change of the cluster's setting Detection replaces the token timeouts.\n");
   g_string_append_printf (text, "totem {\n  version: 2\n  cluster_name: %s\n  transport: knet\n  crypto_cipher: aes256\n  crypto_hash: sha256\n  token: %u\n  token_coefficient: %u\n  seqno_unchanged_const: %u\n",
                           self->cluster_name, self->token_ms, self->token_coefficient_ms, IDLE_ROTATIONS);
   add_detection (text, self);
