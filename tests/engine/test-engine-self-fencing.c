@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-lease-expiry.h"
 #include "cs-protection.h"
 #include "team-check.h"
 
@@ -149,6 +150,37 @@ START_TEST (a_node_that_runs_nothing_is_left_alone)
   team_run (team, 60000);
   ck_assert_uint_eq (team->resets, 0);
   ck_assert (team->nodes[2].is_on);
+}
+END_TEST
+
+/* The lease has grown, but the log still has the shorter promise. The idle node's device would be fed too late for it. */
+START_TEST (nothing_starts_close_to_the_deadline)
+{
+  const gint64 last_start_us = (TEAM_LEASE_MS + TERMINATE_MS - CS_PROTECTION_LEAD_MS) * G_TIME_SPAN_MILLISECOND;
+  CsEngine *engine;
+  g_autofree char *early = NULL, *late = NULL;
+  CsClock now;
+
+  begin_with ("hardware");
+  engine = team->nodes[2].engine;
+  now = team->now;
+  now.steady_us += last_start_us - 1000;
+  cs_engine_set_lease (engine, team->now.steady_us, team->now.steady_us + 2 * last_start_us, TRUE, &now);
+  early = cs_lease_why_no_start (engine);
+  ck_assert_ptr_null (early);
+  now.steady_us += 2000;
+  cs_engine_set_lease (engine, team->now.steady_us, team->now.steady_us + 2 * last_start_us, TRUE, &now);
+  late = cs_lease_why_no_start (engine);
+  ck_assert_pstr_eq (late, "this node is waiting for its lease to be renewed");
+}
+END_TEST
+
+START_TEST (a_short_terminate_timeout_leaves_time_to_feed_the_device)
+{
+  guint stops_ms = cs_protection_make_promise (5000, 100, 250);
+
+  ck_assert_uint_eq (stops_ms, 11352);
+  ck_assert_int_eq (cs_protection_get_deadline_ms (stops_ms, 250), 9999);
 }
 END_TEST
 
@@ -331,7 +363,7 @@ main (void)
     who_keeps_its_groups_is_not_counted_on, what_runs_on_without_the_service_is_not_counted_on, the_next_leader_counts_from_when_it_was_made,
     a_node_whose_watchdog_is_gone_says_so_before_it_starts_anything, who_is_counted_as_stopped_and_still_runs_something_ends_at_once,
     who_is_counted_as_stopped_and_still_runs_something_may_end_in_order, who_has_stopped_in_time_comes_back_whatever_it_would_do_otherwise,
-    what_remains_keeps_the_watchdog_armed,
+    what_remains_keeps_the_watchdog_armed, nothing_starts_close_to_the_deadline, a_short_terminate_timeout_leaves_time_to_feed_the_device,
   };
 
   return team_check_run ("engine-self-fencing", tests, G_N_ELEMENTS (tests));

@@ -65,6 +65,12 @@ within 30 are_up n1 n2 n3
 within 60 is_fast n1 n2 n3
 expect_starts 3
 
+step "clusterd restarts"
+on n3 systemctl restart clusterd
+within 30 are_up n1 n2 n3
+within 30 is_protected n1
+expect_starts 3
+
 step "the coordinator loses power, and only its group restarts"
 victim=$(on n1 cluster cluster show -g Coordinator)
 mapfile -t others < <(printf '%s\n' n1 n2 n3 | grep -vx "$victim")
