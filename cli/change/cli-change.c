@@ -81,8 +81,11 @@ warn_unasked (CliContext *context,
               GVariant   *options)
 {
   g_autoptr(GVariant) plan = NULL;
+  gboolean is_costly = FALSE;
 
-  if (context->options->strict || cli_context_is_json (context) || !has_hidden_cost (calls->pdata[0]))
+  for (guint i = 0; i < calls->len; i++)
+    is_costly |= has_hidden_cost (calls->pdata[i]);
+  if (context->options->strict || cli_context_is_json (context) || !is_costly)
     return;
   plan = cli_plan_fetch (context, calls, options, NULL);
   if (plan != NULL)

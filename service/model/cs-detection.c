@@ -59,18 +59,20 @@ cs_detection_get_time_ms (CsDetection self, guint n_nodes)
  * cs_detection_get_lease_ms:
  * @self: the setting
  * @detection_ms: the detection time, which differs from the setting's if corosync.conf was edited
- * @has_device: a witness or quorum device votes. Its vote can take seconds, so leases are not shortened
+ * @n_voters: the number of nodes with a vote
+ * @has_device: a witness or quorum device votes
  *
  * A lease outlasts two membership changes in a row and some heartbeats, so one node's failure stops no other node.
+ * It is not shortened where a majority can take seconds to form: with a device's vote, or when one of two voters leaves.
  *
  * Returns: the length of a lease, without the wait for a qdevice
  */
 guint
-cs_detection_get_lease_ms (CsDetection self, guint detection_ms, gboolean has_device)
+cs_detection_get_lease_ms (CsDetection self, guint detection_ms, guint n_voters, gboolean has_device)
 {
   guint regroups_ms = 2 * (detection_ms + VIEW_MS);
 
-  if (self == CS_DETECTION_FAST && !has_device)
+  if (self == CS_DETECTION_FAST && n_voters > 2 && !has_device)
     return MAX (FAST_LEASE_MIN_MS, regroups_ms + FAST_LEASE_SPARE_MS);
   return MAX (LEASE_MIN_MS, regroups_ms + LEASE_SPARE_MS);
 }

@@ -247,9 +247,12 @@ guint
 cs_driver_facts_get_lease_ms (CsDriverFacts *self,
                               CsDetection    wanted)
 {
-  guint lease_ms = cs_detection_get_lease_ms (self->timing.setting, self->timing.detection_ms, self->has_device);
+  guint n_voters = 0, lease_ms;
 
+  for (guint i = 0; i < self->peers->len; i++)
+    n_voters += ((CsDriverPeer *) self->peers->pdata[i])->votes > 0;
+  lease_ms = cs_detection_get_lease_ms (self->timing.setting, self->timing.detection_ms, n_voters, self->has_device);
   if (wanted != self->timing.setting)
-    lease_ms = MAX (lease_ms, cs_detection_get_lease_ms (wanted, cs_detection_get_time_ms (wanted, self->peers->len), self->has_device));
+    lease_ms = MAX (lease_ms, cs_detection_get_lease_ms (wanted, cs_detection_get_time_ms (wanted, self->peers->len), n_voters, self->has_device));
   return lease_ms + self->timing.device_wait_ms;
 }

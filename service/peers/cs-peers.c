@@ -7,6 +7,7 @@
 #include "cs-boot-time.h"
 #include "cs-copies.h"
 #include "cs-peers.h"
+#include "cs-replica.h"
 
 /* Of frames that cannot be used one in so much time is spoken of. */
 #define COMPLAIN_US (60 * G_USEC_PER_SEC)
@@ -60,7 +61,8 @@ complain (CsPeers      *self,
 
 /*
  * A node that died was silent for the whole time that the network takes to notice it. One whose Corosync is stopped says so, and is gone from
- * the view at once: then its last heartbeat, or answer to one, is younger than half of that time.
+ * the view at once: then its last heartbeat, or answer to one, is younger than half of that time. With a short detection time, the limit must
+ * still exceed the interval between heartbeats.
  */
 static gboolean
 has_said_so (CsPeers *self,
@@ -68,8 +70,9 @@ has_said_so (CsPeers *self,
 {
   const gint64 *heard_us = g_hash_table_lookup (self->heard, GUINT_TO_POINTER (node));
   gint64 detection_us = cs_driver_get_timing (self->driver)->detection_ms * G_TIME_SPAN_MILLISECOND;
+  gint64 limit_us = MAX (detection_us / 2, MIN (detection_us * 4 / 5, CS_REPLICA_TIMING_DEFAULT.heartbeat_us * 3 / 2));
 
-  return heard_us != NULL && g_get_monotonic_time () - *heard_us < detection_us / 2;
+  return heard_us != NULL && g_get_monotonic_time () - *heard_us < limit_us;
 }
 
 static void

@@ -71,17 +71,28 @@ within 30 are_up n1 n2 n3
 within 30 is_protected n1
 expect_starts 3
 
+step "a Corosync that is stopped cleanly is not mistaken for a dead node"
+for _ in 1 2 3 4; do
+  on n2 systemctl restart corosync
+  within 30 are_up n1 n2 n3
+  within 30 group_is n1 on-n2 online
+done
+[ "$(losses n1)" = 0 ] || wrong "a node counted as lost"
+within 60 is_fast n1 n2 n3
+before=$(starts)
+echo "that restarted its application $((before - 3)) times"
+
 step "the coordinator loses power, and only its group restarts"
 victim=$(on n1 cluster cluster show -g Coordinator)
 mapfile -t others < <(printf '%s\n' n1 n2 n3 | grep -vx "$victim")
 cut=$(now)
 "$lab" kill "$victim"
 rm "$shared/watchdog/$victim"
-within 60 were_starts 4
+within 60 were_starts $((before + 1))
 waited=$(($(tail -n 1 "$shared/starts" | sed 's/.* //; s/\.//; s/$/0/') - cut))
 echo "started elsewhere after $waited ms"
 [ "$waited" -ge 11352 ] || wrong "it was started too early"
-expect_starts 4
+expect_starts $((before + 1))
 
 step "a node that boots with older timing follows, and disturbs nobody"
 on "${others[0]}" cluster cluster set Detection=relaxed

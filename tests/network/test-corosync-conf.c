@@ -92,13 +92,16 @@ START_TEST (leases_grow_before_corosync_and_shrink_after_it)
   g_autoptr(CsDriverFacts) facts = cs_driver_facts_new ();
 
   for (guint32 node = 1; node <= 3; node++)
-    cs_driver_facts_add_peer (facts, node);
+    cs_driver_facts_add_peer (facts, node)->votes = 1;
   for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
     {
       facts->timing = (CsDriverTiming) { .setting = cases[i].in_force, .detection_ms = cases[i].detection_ms };
       facts->has_device = cases[i].has_device;
       ck_assert_uint_eq (cs_driver_facts_get_lease_ms (facts, cases[i].wanted), cases[i].lease_ms);
     }
+  facts->timing = (CsDriverTiming) { .setting = CS_DETECTION_FAST, .detection_ms = 990 };
+  cs_driver_facts_get_peer (facts, 3)->votes = 0;
+  ck_assert_uint_eq (cs_driver_facts_get_lease_ms (facts, CS_DETECTION_FAST), 10000);
 }
 END_TEST
 

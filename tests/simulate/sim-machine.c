@@ -124,7 +124,7 @@ follow_detection (SimNode *node)
   gint64 period = (node->sim->now + node->number * SIM_S) / SETTING_US + (gint64) (node->sim->story->seed % 3);
   CsDetection setting = period % 3 != 0 ? CS_DETECTION_FAST : CS_DETECTION_RELAXED;
 
-  node->replica->timing.lease_us = cs_detection_get_lease_ms (setting, cs_detection_get_time_ms (setting, 3), FALSE) * SIM_MS;
+  node->replica->timing.lease_us = cs_detection_get_lease_ms (setting, cs_detection_get_time_ms (setting, 3), 3, FALSE) * SIM_MS;
 }
 
 /* Engine, monitors and watchdog do what is due. The machine may be gone afterwards. */

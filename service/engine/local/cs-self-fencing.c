@@ -79,7 +79,7 @@ make_promise (CsEngine            *self,
     return g_variant_new ("(sut)", watch->watchdog != NULL ? watch->watchdog : "none", 0, self->presence->membership->generation);
   sum_ms = cs_protection_make_promise (lease_ms, terminate_ms, watch->timeout_ms);
   /* Without a group the last one's time is as good as any. */
-  if (is_idle && before->stops_ms != 0 && before->stops_ms < sum_ms)
+  if (is_idle && before->stops_ms >= cs_protection_make_promise (lease_ms, 0, watch->timeout_ms) && before->stops_ms < sum_ms)
     sum_ms = before->stops_ms;
   return g_variant_new ("(sut)", watch->watchdog, sum_ms, self->presence->membership->generation);
 }
@@ -193,9 +193,12 @@ cs_self_fencing_why_not (CsEngine *self)
     return NULL;
   if (self->watch->timeout_ms == 0)
     return g_strdup (_("the cluster relies on this node's watchdog, which is no longer available"));
-  /* The lease can be longer than the promise assumes, after a change of Detection. A device that was fed just now would then be late. */
-  if (self->lease->from_us == 0 || self->lease->until_us == G_MAXINT64
-      || self->now.steady_us + CS_PROTECTION_LEAD_MS * G_TIME_SPAN_MILLISECOND <= get_promised_deadline (self, promised_ms))
+  /*
+   * After a change of Detection, the lease can be longer than the promise assumes, so a device that was fed just now would be late. A lease
+   * inherited from the previous service has no start, and gives no deadline.
+   */
+  if (self->lease->until_us == G_MAXINT64
+      || (self->lease->from_us != 0 && self->now.steady_us + CS_PROTECTION_LEAD_MS * G_TIME_SPAN_MILLISECOND <= get_promised_deadline (self, promised_ms)))
     return NULL;
   self->lease->is_start_awaited = TRUE;
   return g_strdup (_("this node is waiting for its lease to be renewed"));

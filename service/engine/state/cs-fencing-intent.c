@@ -16,7 +16,7 @@
 
 /*
  * So long a Corosync that was stopped in order may take to be back before its node is cut off: a restart takes two or three seconds, on a busy
- * machine more. The one that stays of two voters needs the rest of its own lease, ten seconds, for the fence device; and it is to be done before
+ * machine more. The one that stays of two voters needs the rest of its own lease, at least ten seconds, for the fence device; and it is to be done before
  * the other one may begin, should both live: see cs_survivor_get_delay_ms().
  */
 #define RETURN_US (10 * G_USEC_PER_SEC)

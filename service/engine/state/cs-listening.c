@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-due.h"
+#include "cs-detection.h"
 #include "cs-engine-state.h"
 #include "cs-listening.h"
 #include "cs-phrase.h"
@@ -40,10 +41,13 @@ find_overruling (CsEngine *self)
 
 /* On a machine that is there the groups may run on while its service is started anew. */
 static gint64
-get_patience (CsMembership *membership,
-              CsNode       *node)
+get_patience (CsEngine *self,
+              CsNode   *node)
 {
-  gint64 merge_us = ((gint64) DETECTIONS * membership->detection_ms + membership->device_wait_ms) * G_TIME_SPAN_MILLISECOND;
+  CsMembership *membership = self->presence->membership;
+  /* Detection=fast does not make links come up sooner. */
+  guint least_ms = cs_detection_get_configured (self->model) == CS_DETECTION_FAST ? cs_detection_get_time_ms (CS_DETECTION_NORMAL, 2) : 0;
+  gint64 merge_us = ((gint64) DETECTIONS * MAX (membership->detection_ms, least_ms) + membership->device_wait_ms) * G_TIME_SPAN_MILLISECOND;
 
   return cs_membership_has_machine (membership, node->id) ? MAX (merge_us, CS_PRESENCE_AWAY_US) : merge_us;
 }
@@ -61,7 +65,7 @@ find_unheard (CsEngine *self)
       CsNode *node = nodes->pdata[i];
 
       if (!node->is_local && cs_membership_find (membership, node->id) == NULL &&
-          (unheard == NULL || get_patience (membership, node) > get_patience (membership, unheard)))
+          (unheard == NULL || get_patience (self, node) > get_patience (self, unheard)))
         unheard = node;
     }
   return unheard;
@@ -85,7 +89,7 @@ wait_for_others (CsEngine *self)
     }
   if (listening->since_us == 0)
     listening->since_us = self->now.steady_us;
-  patience_us = get_patience (membership, unheard);
+  patience_us = get_patience (self, unheard);
   if (membership->detection_ms == 0 || self->now.steady_us >= listening->since_us + patience_us || !cs_presence_is_cold_start (self))
     return NULL;
   cs_timers_set (self->timers, CS_TIMER_LISTENING, "", listening->since_us + patience_us);
