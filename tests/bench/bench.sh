@@ -4,7 +4,7 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [one-node|three-nodes|postgresql|decision|verbs|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|one-node|three-nodes|postgresql|decision|verbs|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. --record keeps the tables in docs/measured.md; --quick measures less often, and nothing with
@@ -20,11 +20,11 @@ arguments=()
 for argument; do
   case $argument in
     --record) record=(--record "$here/../../docs/measured.md") ;;
-    one-node | three-nodes | postgresql | decision | verbs | administrator) whole+=("$argument") ;;
+    outage | one-node | three-nodes | postgresql | decision | verbs | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(one-node three-nodes postgresql decision verbs administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(outage one-node three-nodes postgresql decision verbs administrator)
 
 figures=$build/bench
 tree=$build/tree
@@ -37,10 +37,17 @@ disk=${CLUSTER_BENCH_DISK:-/var/tmp}
 # What the machines boot with
 install_tree ()
 {
-  trap '"$lab" down' EXIT
+  trap '"$lab" down; "$here/outage-labs.sh" down' EXIT
   rm -rf "$tree"
   DESTDIR=$tree meson install -C "$build" --no-rebuild --quiet
   install -D -m 755 "$build/tests/bench/bench-changes" "$tree/opt/bench/bench-changes"
+}
+
+measure_outage ()
+{
+  "$here/outage-labs.sh" up "$build" "$tree"
+  /usr/bin/python3 "$here/outage.py" "$figures/outage.json" "${arguments[@]}"
+  "$here/outage-labs.sh" down
 }
 
 measure_one-node ()

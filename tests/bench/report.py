@@ -4,7 +4,7 @@
 
 usage: report.py FIGURES_DIRECTORY [--record PAGE.md]
 
-FIGURES_DIRECTORY has one-node.json, three-nodes.json, decision.json and administrator.json, or some of them. With --record the tables replace
+FIGURES_DIRECTORY has outage.json, one-node.json, three-nodes.json, decision.json and administrator.json, or some of them. With --record the tables replace
 those in the page, without the targets; sections that were not measured are kept. `remark` in a file is a sentence about that run. Exits 1 when a figure misses its target.
 """
 import json
@@ -15,6 +15,7 @@ import re
 import sys
 import time
 
+import outage_report
 from database_report import TITLE, make_database_section
 from report_rows import SECTIONS
 
@@ -66,11 +67,13 @@ def make_section(section, path, with_targets):
 
 
 def record(page, sections):
-    """Puts each section where the page has the one of that title, or behind all others."""
+    """Puts each section where the page has the one of that title, or behind all others. The client outage comes first."""
     parts = re.split(r"(?m)^(?=## )", page.read_text(encoding="utf-8"))
     for title, text in sections.items():
         place = next((i for i, part in enumerate(parts) if part.startswith(f"## {title}\n")), None)
-        if place is None:
+        if place is None and title == outage_report.TITLE:
+            parts.insert(1, text)
+        elif place is None:
             parts.append(text)
         else:
             parts[place] = text
@@ -80,6 +83,11 @@ def record(page, sections):
 def main():
     folder = pathlib.Path(sys.argv[1])
     sections, recorded, missed = {}, {}, []
+    machine = f"{os.cpu_count()} processors ({processor()}), Linux {platform.release()}"
+    path = folder / "outage.json"
+    if path.exists():
+        sections[outage_report.TITLE], missed = outage_report.make_outage_section(path, machine)
+        recorded[outage_report.TITLE] = sections[outage_report.TITLE]
     for section in SECTIONS:
         path = folder / section.file
         if path.exists():
@@ -88,7 +96,6 @@ def main():
             missed += these
     path = folder / "postgresql.json"
     if path.exists():
-        machine = f"{os.cpu_count()} processors ({processor()}), Linux {platform.release()}"
         sections[TITLE], these = make_database_section(path, machine)
         recorded[TITLE] = sections[TITLE]
         missed += these

@@ -1,0 +1,101 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Boots or removes the five labs of the outage benchmark. In each, n1 to n3 form a cluster and n4 is the client.
+#
+#   outage-labs.sh up BUILD_DIRECTORY TREE     TREE is the installed product
+#   outage-labs.sh down
+#
+# The names of the labs begin with CLUSTER_LAB. Their disks are under CLUSTER_BENCH_DISK (default: /var/tmp).
+set -euo pipefail
+
+here=$(dirname "$(readlink -f "$0")")
+lab=$here/../lab/lab.sh
+prefix=${CLUSTER_LAB:-lab}
+disk=${CLUSTER_BENCH_DISK:-/var/tmp}
+common=/tmp/cluster-$prefix-common
+
+# The peers are installed once, into a layer that all nodes boot from.
+install_peers ()
+{
+  mkdir "$common"
+  mount -t tmpfs -o mode=755 "cluster-$prefix-common" "$common"
+  mkdir "$common"/{layer,work,root}
+  mount -t overlay overlay -o "lowerdir=${CLUSTER_LAB_ROOT:-/},upperdir=$common/layer,workdir=$common/work" "$common/root"
+  CLUSTER_LAB=$prefix-common CLUSTER_PACEMAKER_ONLY=1 CLUSTER_BENCH_PACKAGES="keepalived nginx iputils-arping psmisc" \
+    unshare --mount "$here/install-pacemaker.sh" "$common/root"
+  umount "$common/root"
+  export CLUSTER_LAB_ROOT=$common/layer:${CLUSTER_LAB_ROOT:-/}
+}
+
+# make_disk NAME: a block device that all nodes of that lab see. lab.sh down detaches it.
+make_disk ()
+{
+  local shared=$disk/cluster-$prefix-$1/shared
+
+  mkdir -p "$shared" "$common/content/pages"
+  echo "A page on the shared disk" >"$common/content/pages/index.html"
+  mkfs.ext4 -q -F -E lazy_itable_init=0,lazy_journal_init=0 -d "$common/content" "$shared/web-disk" 64M >/dev/null
+  losetup --find --show "$shared/web-disk" >"$shared/web-device"
+}
+
+# boot NAME [OPTION...]
+boot ()
+{
+  CLUSTER_LAB=$prefix-$1 "$lab" up 4 --disk "$disk" --setup "$here/outage-setup.sh" \
+    --setup "$here/../lab/fence-setup.sh" "${@:2}"
+}
+
+# boot_cluster NAME [OPTION...]
+boot_cluster ()
+{
+  boot "$@"
+  CLUSTER_LAB=$prefix-$1 "$here/three-nodes-setup.sh" >/dev/null
+}
+
+verb_up ()
+{
+  local build=$1 tree=$2 name process processes=() status=0
+
+  install_peers
+  install -D -m 755 "$build/tests/bench/watchdog/bench-watchdog" \
+    "$common/watchdog/$(find "$tree" -type f -name cluster-watchdog -printf %P)"
+  for name in cluster pacemaker keepalived; do
+    make_disk "$name"
+  done
+  # The first lab creates /run/netns, which is not safe to do twice at once.
+  boot keepalived
+  boot_cluster cluster --tree "$tree" &
+  processes+=($!)
+  boot_cluster watchdog --tree "$tree" --tree "$common/watchdog" --setup "$here/../lab/watchdog-setup.sh" &
+  processes+=($!)
+  for name in pacemaker fenced; do
+    boot "$name" &
+    processes+=($!)
+  done
+  for process in "${processes[@]}"; do
+    wait "$process" || status=1
+  done
+  return $status
+}
+
+verb_down ()
+{
+  local name shared
+
+  for name in cluster watchdog pacemaker fenced keepalived; do
+    CLUSTER_LAB=$prefix-$name "$lab" down || true
+    # The disk of a lab that never booted
+    shared=$disk/cluster-$prefix-$name/shared
+    if [ -f "$shared/web-disk" ]; then
+      losetup --noheadings --output NAME --associated "$shared/web-disk" | xargs -r losetup --detach
+      rm -r "${shared%/shared}"
+    fi
+  done
+  if [ -d "$common" ]; then
+    umount --recursive --lazy "$common"
+    rmdir "$common"
+  fi
+}
+
+"verb_${1:?up or down?}" "${@:2}"
