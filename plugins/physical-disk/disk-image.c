@@ -133,10 +133,14 @@ disk_image_detach (ClusterResource  *resource,
       if (device == NULL)
         return TRUE;
       argv[2] = device;
-      if (!is_asked && !disk_tool_run (resource, argv, TOOL_MS, cancellable, NULL, error))
-        return FALSE;
-      /* The kernel keeps in mind that it was asked. */
-      is_asked = TRUE;
+      if (!is_asked)
+        {
+          if (!disk_tool_run (resource, argv, TOOL_MS, cancellable, NULL, error))
+            return FALSE;
+          /* The kernel remembers the request. An unused device is already gone, so look again at once. */
+          is_asked = TRUE;
+          continue;
+        }
       if (g_get_monotonic_time () >= deadline || g_cancellable_is_cancelled (cancellable))
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s', the loop device for '%s', is still in use; unmount its file systems"),
