@@ -350,7 +350,7 @@ service_bus_call (const char  *path,
       if (reply != NULL)
         return reply;
     }
-  while (cluster_bounded_call_is_transient (problem) && service_limit_pause (&limit, method, NULL));
+  while (cluster_bounded_call_is_transient (problem) && service_limit_pause (&limit, 0, method, NULL));
   g_dbus_error_strip_remote_error (problem);
   if (cluster_bounded_call_is_transient (problem))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("systemd is not responding: %s"), problem->message);

@@ -117,6 +117,8 @@ start (ClusterResource *resource, const char *unit, const ServiceLimit *limit, g
 static GPtrArray *
 wait_for_members (ClusterResource *resource, const char *unit, const ServiceLimit *limit, GError **error)
 {
+  gint64 since = g_get_monotonic_time ();
+
   do
     {
       g_autoptr(GPtrArray) family = service_family_read (resource, unit, error);
@@ -131,7 +133,7 @@ wait_for_members (ClusterResource *resource, const char *unit, const ServiceLimi
       if (!is_starting)
         return g_steal_pointer (&family);
     }
-  while (service_limit_pause (limit, unit, error));
+  while (service_limit_pause (limit, since, unit, error));
   return NULL;
 }
 

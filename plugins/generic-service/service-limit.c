@@ -7,6 +7,8 @@
 #include "cluster-resource-private.h"
 #include "service-limit.h"
 
+#define SHORTEST_PAUSE_US (5 * G_TIME_SPAN_MILLISECOND)
+
 /**
  * service_limit_check:
  * @limit: a limit
@@ -40,18 +42,22 @@ service_limit_check (const ServiceLimit *limit, const char *unit, GError **error
 /**
  * service_limit_pause:
  * @limit: a limit
+ * @since: the monotonic time at which the wait began, or 0 to sleep for a whole step
  * @unit: the unit that the caller waits for
  * @error: as service_limit_check()
  *
- * Sleeps for one step, for a condition that systemd does not announce.
+ * Sleeps while the caller waits for a condition that systemd does not announce. Most such waits are short, so the
+ * pause grows with the time already spent, up to one step.
  *
  * Returns: whether the caller may keep waiting
  */
 gboolean
-service_limit_pause (const ServiceLimit *limit, const char *unit, GError **error)
+service_limit_pause (const ServiceLimit *limit, gint64 since, const char *unit, GError **error)
 {
+  gint64 pause_us = (g_get_monotonic_time () - since) / 4;
+
   if (!service_limit_check (limit, unit, error))
     return FALSE;
-  g_usleep (SERVICE_LIMIT_STEP_US);
+  g_usleep (CLAMP (pause_us, SHORTEST_PAUSE_US, SERVICE_LIMIT_STEP_US));
   return TRUE;
 }

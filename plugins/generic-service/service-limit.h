@@ -25,6 +25,6 @@ typedef struct
 #define SERVICE_LIMIT_STEP_US (100 * G_TIME_SPAN_MILLISECOND)
 
 gboolean service_limit_check (const ServiceLimit *limit, const char *unit, GError **error);
-gboolean service_limit_pause (const ServiceLimit *limit, const char *unit, GError **error);
+gboolean service_limit_pause (const ServiceLimit *limit, gint64 since, const char *unit, GError **error);
 
 G_END_DECLS

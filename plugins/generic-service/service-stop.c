@@ -119,6 +119,7 @@ end_processes (Stop *stop, const ServiceMember *member, GError **error)
 {
   g_autoptr(GError) problem = NULL;
   g_autoptr(GVariant) timeout = NULL;
+  gint64 since = g_get_monotonic_time ();
   gint64 began = 0;
 
   while (service_member_has_processes (member, &problem) && service_limit_check (stop->limit, member->name, &problem))
@@ -132,7 +133,8 @@ end_processes (Stop *stop, const ServiceMember *member, GError **error)
       else if (stop->is_forced
                || (timeout != NULL && (guint64) (g_get_monotonic_time () - began) >= g_variant_get_uint64 (timeout)))
         send_signal (member, SIGKILL);
-      g_usleep (SERVICE_LIMIT_STEP_US);
+      if (!service_limit_pause (stop->limit, since, member->name, &problem))
+        break;
     }
   if (problem == NULL)
     return TRUE;
@@ -166,6 +168,7 @@ stop_family (ClusterResource *resource, const char *unit, const ServiceLimit *li
   g_autoptr(GHashTable) n_stops = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr(GPtrArray) family = service_family_read (resource, unit, error);
   Stop stop = { limit, is_forced, n_stops };
+  gint64 since = g_get_monotonic_time ();
 
   if (family == NULL)
     return FALSE;
@@ -182,7 +185,7 @@ stop_family (ClusterResource *resource, const char *unit, const ServiceLimit *li
       if (next->len == 0 && running == NULL)
         break;
       /* A member with RefuseManualStop= takes no job of ours, and stops with the unit that it is part of. */
-      if (next->len > 0 ? !run_jobs (&stop, next, error) : !service_limit_pause (limit, running->name, error))
+      if (next->len > 0 ? !run_jobs (&stop, next, error) : !service_limit_pause (limit, since, running->name, error))
         return FALSE;
       g_ptr_array_unref (family);
       family = service_family_read (resource, unit, error);
