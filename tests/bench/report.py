@@ -23,6 +23,8 @@ from report_rows import SECTIONS
 def show(value, unit):
     if value is None:
         return "–"
+    if unit == "×":
+        return f"{value:.2f} ×"
     return f"{value:.0f} {unit}" if value >= 100 else f"{value:.2g} {unit}" if value < 10 else f"{value:.1f} {unit}"
 
 

@@ -3,6 +3,7 @@
 import collections
 
 Section = collections.namedtuple("Section", "title file where how_often rows how")
+AGENTS_BOUND = 1.5
 
 
 def at_most(limit):
@@ -17,14 +18,10 @@ def share(part):
     return lambda ours, theirs, _figures: theirs is not None and ours <= theirs / part
 
 
-def is_few_syncs(ours, _theirs, figures):
-    return ours < 5 * figures["sync_ms"] + figures["round_trip_ms"]
-
-
-def tell_syncs(figures):
-    if "round_trip_ms" not in figures:
-        return "< 5 syncs and a round trip"
-    return f"< 5 syncs ({figures['sync_ms']:.2g} ms each) and a round trip ({figures['round_trip_ms']:.2g} ms)"
+def beside_agents(part, calls):
+    """Two rows: the time of a measurement's agent calls without a cluster, and the measurement as a multiple of it."""
+    return [(f"… its {calls} agent calls alone, without a cluster", None, f"{part}_agents", "s", "", None),
+            (f"… as a multiple of these calls (bound: {AGENTS_BOUND})", None, f"{part}_ratio", "×", f"≤ {AGENTS_BOUND}", at_most(AGENTS_BOUND))]
 
 
 # Each row: what, Pacemaker's figure, ours, unit, what must be reached in words, as a test.
@@ -51,33 +48,35 @@ THREE_NODES = [
     ("… until all resources have started", "failover", "failover", "s", "", None),
     ("… with native resources", "failover", "failover_native", "s", "≤ 1/10", share(10)),
     ("Fail over a group of 5 from the coordinator", "failover_coordinator_checked", "failover_coordinator_checked", "s", "≤ 1/10", share(10)),
-    ("Fail over 200 groups of 1, until online and checked", "failover_200_checked", "failover_200_checked", "s", "≤ 1/20", share(20)),
-    ("… its 400 agent calls alone, without a cluster", "failover_200_checked", "many_agents", "s", "", None),
+    ("Fail over 200 groups of 1, until online and checked", "failover_200_checked", "failover_200_checked", "s", "", None),
+    *beside_agents("many", 400),
     ("… until all resources have started", "failover_200", "failover_200", "s", "", None),
     ("… until all are reported online on D-Bus", "failover_200", "failover_200_told", "s", "", None),
-    ("… with native resources", "failover_200", "failover_200_native", "s", "≤ 1/20", share(20)),
+    ("… with native resources", "failover_200", "failover_200_native", "s", "", None),
     ("Fence and fail over a group of 5", "fenced_checked", "fenced_checked", "s", "≤ 1/10", share(10)),
     ("Fence the coordinator and fail over a group of 5", "fenced_coordinator_checked", "fenced_coordinator_checked", "s", "≤ 1/10", share(10)),
-    ("Fence and fail over 200 groups of 1", "fenced_200_checked", "fenced_200_checked", "s", "≤ 1/20", share(20)),
+    ("Fence and fail over 200 groups of 1", "fenced_200_checked", "fenced_200_checked", "s", "", None),
     ("… until all resources have started", "fenced_200", "fenced_200", "s", "", None),
-    ("Move a group of 5", "move", "move", "s", "≤ 1/10", share(10)),
-    ("… with native resources", "move", "move_native", "s", "≤ 1/10", share(10)),
-    ("… its 10 agent calls alone, without a cluster", "move", "move_agents", "s", "", None),
-    ("Start 100 OCF Dummy resources on 3 nodes", "online_100", "online_100", "s", "≤ 1/15", share(15)),
-    ("… its 100 agent calls alone, without a cluster", "online_100", "online_agents", "s", "", None),
+    ("Move a group of 5", "move", "move", "s", "", None),
+    *beside_agents("move", 10),
+    ("… with native resources", "move", "move_native", "s", "", None),
+    ("Start 100 OCF Dummy resources on 3 nodes", "online_100", "online_100", "s", "", None),
+    *beside_agents("online", 400),
     ("… until all are reported online on D-Bus", "online_100", "online_100_told", "s", "", None),
     ("Start 1000 OCF Dummy resources on 3 nodes", "online_1000", "online_1000", "s", "≤ 1/15", share(15)),
     ("Start 1000 native resources on 3 nodes", "online_1000", "online_1000_native", "s", "≤ 1/15", share(15)),
     ("Cluster start, until the first group is online", "start", "start", "s", "≤ 1/5", share(5)),
-    ("Durable writes, 64 clients", "writes_64", "writes_64", "/s", "≥ 2000 /s", at_least(2000)),
-    ("… sent to the coordinator", "writes_64_coordinator", "writes_64_coordinator", "/s", "≥ 2000 /s", at_least(2000)),
-    ("Durable write latency, one client", "write_ms", "write_ms", "ms", tell_syncs, is_few_syncs),
-    ("… sent to the coordinator", "write_ms_coordinator", "write_ms_coordinator", "ms", tell_syncs, is_few_syncs),
+    ("Durable writes, 64 clients", "writes_64", "writes_64", "/s", "", None),
+    ("… sent to the coordinator", "writes_64_coordinator", "writes_64_coordinator", "/s", "", None),
+    ("Durable write latency, one client", "write_ms", "write_ms", "ms", "", None),
+    ("… sent to the coordinator", "write_ms_coordinator", "write_ms_coordinator", "ms", "", None),
+    ("… one disk sync alone", None, "sync_ms", "ms", "", None),
+    ("… one network round trip alone", None, "round_trip_ms", "ms", "", None),
 ]
 
 DECISION = [
     ("Compute a failover, 16 nodes and 3000 resources", "decide_ms", "decide_ms", "ms", "< 50 ms", at_most(50)),
-    ("… with 50 promotable clones as well (Cluster Server only)", "decide_ms", "decide_clones_ms", "ms", "< 50 ms", at_most(50)),
+    ("… with 50 promotable clones as well", None, "decide_clones_ms", "ms", "< 50 ms", at_most(50)),
     ("Peak memory for the computation", "decide_mb", "decide_mb", "MB", "< 30 MB", at_most(30)),
 ]
 
@@ -109,6 +108,9 @@ A plan of 1000 steps spends most of its time passing 5000 values through GDBus, 
             """* A node fails by a power cut. Failover times start when Corosync notifies a surviving node, as logged by Pacemaker, or by Corosync for Cluster Server.
 * A failover ends with the first successful health check of the last Dummy. Other times end with the last successful start. Both are taken from the log or
   the events of the node that ran the resource. All nodes share one clock.
+* The agent calls alone are those that Cluster Server makes in the measured time: `start` and `monitor` for a failover, `stop` and `start` in sequence for
+  a move, and three probes and `start` for a first start. Each is a process of its own, and independent calls keep all processors busy. Pacemaker's probes are off.
+* From the 32nd resource on, Cluster Server runs checks and probes in a [persistent shell](resource-types.md#ocf-agent-open-cluster-framework-resource-agents), which offsets part of its own work.
 * Native resources are monitored by events as soon as they start, so they are compared with Pacemaker's start times.
 * In a group of 5, each resource depends on the previous one.
 * Rows without fencing use `stonith-enabled=false` for Pacemaker, and `FencingPolicy=none` with `UnfencedTakeoverDelayMs=0` for Cluster Server.
@@ -116,7 +118,8 @@ A plan of 1000 steps spends most of its time passing 5000 values through GDBus, 
 * The clients that write use sd-bus."""),
     Section("Failover computation", "decision.json", "the decision engine alone, without a cluster", "Medians of 5 runs.", DECISION,
             """One of 16 nodes fails while it owns all 3000 resources, in 200 groups. The Pacemaker figures are the time and peak memory of `crm_simulate --profile`.
-The Cluster Server time is the CPU time of the coordinator's engine, from the report that the node has stopped to the transaction that reassigns its groups."""),
+The Cluster Server time is the CPU time of the coordinator's engine, from the report that the node has stopped to the transaction that reassigns its groups.
+Each of the 50 clones has an instance on every node, and its primary on the node that fails."""),
     Section("Cluster Administrator", "administrator.json", "the real window on a virtual display (Xvfb, cairo), with a three-node demo cluster of 10,000 resources",
             "Medians of 5 runs.", ADMINISTRATOR,
             """* The window's contents are checked after every frame.

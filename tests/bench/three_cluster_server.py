@@ -155,9 +155,14 @@ class ThreeClusterServer:
         for machine in self.up():
             self.buses[machine].look()
 
+    def settle(self):
+        """Lets the nodes finish recording the previous step, as the Pacemaker side does before each measurement."""
+        time.sleep(UNDISTURBED_S)
+        self.look()
+
     def bring_online(self):
         """From the request until the last one's start has succeeded."""
-        self.look()
+        self.settle()
         began = now()
         self.change_groups("Online")
         return self.await_online(began) - began
@@ -195,7 +200,7 @@ class ThreeClusterServer:
 
     def move(self, machine):
         """The one group, from the request until its last resource's start has succeeded there."""
-        self.look()
+        self.settle()
         began = now()
         self.change_groups("Move", GLib.Variant("(oa{sv})", (self.node_path(machine), {})))
         return self.await_online(began, [machine]) - began

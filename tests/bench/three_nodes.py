@@ -4,7 +4,7 @@
 
 usage: three_nodes.py FIGURES.json [--quick] [pacemaker|cluster-server]... [PART]...
 
-PART: failover, many, move, online, start, writes, fenced; all of them unless named. What was measured earlier stays in the file.
+PART: failover, many, move, online, thousand, start, writes, fenced; all of them unless named. What was measured earlier stays in the file.
 --quick measures each once, and nothing with 1000 resources.
 """
 import json
@@ -13,7 +13,7 @@ import statistics
 import sys
 import time
 
-from lab_machine import Machine
+from lab_machine import UNDISTURBED_S, Machine
 from power_switch import PowerSwitch
 from three_cluster_server import ThreeClusterServer
 from three_pacemaker import ThreePacemaker
@@ -49,16 +49,6 @@ def measure_round_trip_ms(here, there):
     return took
 
 
-def measure_agents(machine, actions, count, at_once):
-    """Seconds for those actions of so many Dummies without any cluster, with the PATH and the locale that Cluster Server gives them."""
-    lane = (f"for i in $(seq {count // at_once}); do for action in {actions}; do "
-            "OCF_RESKEY_state=/run/alone/$$-$i $OCF_ROOT/resource.d/heartbeat/Dummy $action; done; done")
-    program = ("export LC_ALL=C PATH=/usr/libexec/cluster/ocf-compat:/usr/bin OCF_ROOT=/usr/lib/ocf OCF_RESOURCE_INSTANCE=alone; mkdir /run/alone\n"
-               "echo $EPOCHREALTIME; " + f"sh -c '{lane}' & " * at_once + "wait; echo $EPOCHREALTIME; rm -r /run/alone")
-    began, ended = machine.run("bash", "-ec", program).split()
-    return float(ended) - float(began)
-
-
 class Measurement:
     """One side; all figures are seconds unless their name says otherwise."""
 
@@ -80,6 +70,16 @@ class Measurement:
         for key, values in taken.items():
             self.figures[key] = statistics.median(values)
             self.figures[key + "_all"] = values
+
+    def compare_with_agents(self, part, name):
+        """Times the agent calls that Cluster Server made for the figure of that name, while the cluster is empty and idle."""
+        if not isinstance(self.side, ThreeClusterServer):
+            return
+        time.sleep(UNDISTURBED_S)
+        # As a service of the node, the calls get the same share of the processors as the cluster's.
+        command = ["systemd-run", "--quiet", "--wait", "--pipe", "/usr/bin/python3", "/opt/bench/agents_alone.py", part]
+        self.keep(f"{part}_agents", lambda: float(self.side.machines[0].run(*command)))
+        self.figures[f"{part}_ratio"] = self.figures[name] / self.figures[f"{part}_agents"]
 
     def choose(self, leads):
         coordinator = self.side.coordinator()
@@ -110,14 +110,14 @@ class Measurement:
 
     def many(self):
         self.each_kind(200, 1, lambda suffix: self.keep("failover_200" + suffix, lambda: self.lose_one(False)))
-        self.keep("many_agents", lambda: measure_agents(self.side.machines[0], "start monitor", 200, 4))
+        self.compare_with_agents("many", "failover_200_checked")
 
     def move(self):
         def move_on():
             owner = self.side.owner()
             return self.side.move(next(machine for machine in self.side.machines if machine is not owner))
         self.each_kind(1, 5, lambda suffix: self.keep("move" + suffix, move_on))
-        self.keep("move_agents", lambda: measure_agents(self.side.machines[0], "start stop", 5, 1))
+        self.compare_with_agents("move", "move")
 
     def fenced(self):
         """As failover and many, but what was lost is cut off first."""
@@ -153,14 +153,19 @@ class Measurement:
         self.figures["round_trip_ms"] = measure_round_trip_ms(*self.side.machines[:2])
         self.side.delete_all()
 
-    def online(self):
+    def start_many(self, count, repeats=None):
         def bring_online():
             self.side.take_offline()
             return self.side.bring_online()
-        for count in [100] if self.is_quick else [100, 1000]:
-            self.each_kind(count // 10, 10, lambda suffix, count=count: self.keep(
-                f"online_{count}{suffix}", bring_online, 1 if count == 1000 else None), ordered=False)
-        self.keep("online_agents", lambda: measure_agents(self.side.machines[0], "start", 100, 4))
+        self.each_kind(count // 10, 10, lambda suffix: self.keep(f"online_{count}{suffix}", bring_online, repeats), ordered=False)
+
+    def online(self):
+        self.start_many(100)
+        self.compare_with_agents("online", "online_100")
+
+    def thousand(self):
+        if not self.is_quick:
+            self.start_many(1000, repeats=1)
 
 
 def note_quick(figures):
@@ -171,7 +176,7 @@ def note_quick(figures):
         figures["remark"] = f"{' and '.join(quick)}: each once, and nothing with 1000 resources."
 
 
-PARTS = ["failover", "many", "move", "online", "start", "writes", "fenced"]
+PARTS = ["failover", "many", "move", "online", "thousand", "start", "writes", "fenced"]
 
 
 def main():
