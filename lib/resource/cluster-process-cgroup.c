@@ -397,6 +397,22 @@ cluster_process_cgroup_kill (const char *resource_id)
 }
 
 /**
+ * cluster_process_cgroup_remove_empty: (skip)
+ * @resource_id: a resource
+ *
+ * The kernel removes a cgroup only if it has no process and no cgroup below it. That is cheaper than listing its processes.
+ *
+ * Returns: whether the resource's cgroup was removed
+ */
+gboolean
+cluster_process_cgroup_remove_empty (const char *resource_id)
+{
+  g_autofree char *folder = g_strconcat ("resource-", resource_id, NULL);
+
+  return unlinkat (get_own ()->fd, folder, AT_REMOVEDIR) == 0;
+}
+
+/**
  * cluster_process_cgroup_remove: (skip)
  * @resource_id: a resource
  *

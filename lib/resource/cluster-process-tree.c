@@ -270,7 +270,9 @@ cluster_process_tree_kill (ClusterResource *resource)
 {
   const Tree tree = get_tree (resource);
 
-  if (was_used (&tree) && !kill_tree (&tree))
+  if (tree.is_in_cgroup && cluster_process_cgroup_remove_empty (tree.resource_id))
+    cluster_process_reap_orphans ();
+  else if (was_used (&tree) && !kill_tree (&tree))
     cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL,
                           _("processes of '%s' have not exited %u ms after they were killed; they are blocked on an unresponsive device or file server"),
                           resource->name, (guint) KILL_LIMIT_MS);
