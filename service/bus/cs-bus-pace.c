@@ -63,10 +63,12 @@ gint64
 cs_bus_pace_get_due (const CsBusPace *self)
 {
   gint64 due_us = self->since_us + (self->urgency == CS_BUS_GATHERED ? CS_BUS_GATHER_US : 0);
+  /* The starts are followed by their first health checks, which take about a third as long and also come first. */
+  gint64 lull_us = MAX (CS_BUS_LULL_US, (self->resource_us - self->since_us) / 3);
 
   if (self->urgency == CS_BUS_NOTHING)
     return G_MAXINT64;
   if (self->urgency == CS_BUS_AWAITED || self->n_resources <= CS_BUS_RUSH_RESOURCES)
     return due_us;
-  return CLAMP (self->resource_us + CS_BUS_LULL_US, due_us, self->since_us + CS_BUS_RUSH_US);
+  return CLAMP (self->resource_us + lull_us, due_us, self->since_us + CS_BUS_RUSH_US);
 }

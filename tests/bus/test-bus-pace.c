@@ -44,6 +44,16 @@ START_TEST (a_rush_ends_with_a_lull)
 }
 END_TEST
 
+START_TEST (a_long_rush_leaves_time_for_its_health_checks)
+{
+  CsBusPace pace = { 0 };
+
+  for (gint64 ms = 0; ms <= 600; ms += 50)
+    change (&pace, MANY, BEGIN_US + ms * G_TIME_SPAN_MILLISECOND);
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), BEGIN_US + 800 * G_TIME_SPAN_MILLISECOND);
+}
+END_TEST
+
 START_TEST (an_endless_rush_is_told_all_the_same)
 {
   CsBusPace pace = { 0 };
@@ -89,6 +99,7 @@ main (void)
   const TTest *const tests[] = {
     few_steps_are_told_at_once,
     a_rush_ends_with_a_lull,
+    a_long_rush_leaves_time_for_its_health_checks,
     an_endless_rush_is_told_all_the_same,
     an_answer_waits_for_no_rush,
     a_lost_quorum_is_told_ahead_of_a_rush,
