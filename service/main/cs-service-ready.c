@@ -41,9 +41,7 @@ void
 cs_service_be_ready (CsService *self,
                      CsApplied *applied)
 {
-  g_autoptr(GHashTable) types = NULL;
-  g_autoptr(GPtrArray) resources = NULL;
-  g_autofree const char **names = NULL;
+  g_autoptr(GPtrArray) types = NULL, names = NULL;
 
   if (self->cluster == NULL || self->fences == NULL)
     return;
@@ -51,10 +49,11 @@ cs_service_be_ready (CsService *self,
     prepare_fences (self);
   if (!self->are_types_known || (applied != NULL && !is_about (applied, "/resources/", "/Type")))
     return;
-  types = g_hash_table_new (g_str_hash, g_str_equal);
-  resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
-  for (guint i = 0; i < resources->len; i++)
-    g_hash_table_add (types, (gpointer) cs_resource_get_type_name (resources->pdata[i]));
-  names = (const char **) g_hash_table_get_keys_as_array (types, NULL);
-  cs_monitors_keep (self->monitors, names);
+  types = cs_model_list (self->model, CS_OBJECT_RESOURCE_TYPE);
+  names = g_ptr_array_new ();
+  for (guint i = 0; i < types->len; i++)
+    if (((CsResourceType *) types->pdata[i])->resources->len > 0)
+      g_ptr_array_add (names, ((CsResourceType *) types->pdata[i])->name);
+  g_ptr_array_add (names, NULL);
+  cs_monitors_keep (self->monitors, (const char *const *) names->pdata);
 }

@@ -120,6 +120,7 @@ make_object (CsModel      *self,
     return cs_model_make_type (self, id);
   object = new_object (self, kind, id);
   g_hash_table_insert (cs_model_get_objects (self, kind), *(char **) object, object);
+  g_clear_pointer (&self->sorted[kind], g_ptr_array_unref);
   if (kind == CS_OBJECT_GROUP)
     ((CsGroup *) object)->cluster = &self->cluster;
   if (kind == CS_OBJECT_NODE)
@@ -217,6 +218,7 @@ remove_object (CsModel      *self,
     default:
       g_hash_table_remove (cs_model_get_objects (self, kind), copy);
     }
+  g_clear_pointer (&self->sorted[kind], g_ptr_array_unref);
   g_hash_table_remove (touched->notify[kind], copy);
   cs_model_emit_removed (self, kind, copy);
 }

@@ -28,6 +28,7 @@ struct _CsModel
   GHashTable *networks;        /* id -> CsNetwork */
   GHashTable *interfaces;      /* id -> CsNetworkInterface */
   GHashTable *jobs;            /* id -> CsJob */
+  GPtrArray *sorted[CS_N_OBJECT_KINDS]; /* (nullable): cs_model_list() of groups and resources, until one comes or goes */
   GHashTable *missing;         /* set of ids that do not exist: resources that an expression names, groups that a resource names */
   GHashTable *names;           /* "KIND/NAME" -> id */
   struct _CsGroupLinks *group_links;

@@ -27,6 +27,8 @@ cs_model_finalize (GObject *object)
   g_hash_table_unref (self->group_parts);
   g_ptr_array_unref (self->clones);
   g_ptr_array_unref (self->retired);
+  g_clear_pointer (&self->sorted[CS_OBJECT_RESOURCE], g_ptr_array_unref);
+  g_clear_pointer (&self->sorted[CS_OBJECT_GROUP], g_ptr_array_unref);
   g_hash_table_unref (self->resources);
   g_hash_table_unref (self->groups);
   g_hash_table_unref (self->nodes);
@@ -406,16 +408,21 @@ cs_model_list (CsModel      *self,
                CsObjectKind  kind)
 {
   GHashTable *table = cs_model_get_objects (self, kind);
-  GPtrArray *list = g_ptr_array_new ();
+  GPtrArray *list;
   GHashTableIter iter;
   gpointer object;
 
+  if (table != NULL && self->sorted[kind] != NULL)
+    return g_ptr_array_copy (self->sorted[kind], NULL, NULL);
+  list = g_ptr_array_new ();
   if (table == NULL)
     return list;
   g_hash_table_iter_init (&iter, table);
   while (g_hash_table_iter_next (&iter, NULL, &object))
     g_ptr_array_add (list, object);
   g_ptr_array_sort (list, kind == CS_OBJECT_JOB ? compare_numbers : compare_first_string);
+  if (kind == CS_OBJECT_GROUP || kind == CS_OBJECT_RESOURCE)
+    self->sorted[kind] = g_ptr_array_copy (list, NULL, NULL);
   return list;
 }
 

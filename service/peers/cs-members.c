@@ -192,13 +192,12 @@ cs_members_show_links (CsMembers *self,
     }
 }
 
-static gboolean
-has_type (GVariant   *facts,
-          const char *name)
+static const char **
+list_types (GVariant *facts)
 {
-  g_autofree const char **types = NULL;
+  const char **types;
 
-  return facts != NULL && g_variant_lookup (facts, "types", "^a&s", &types) && g_strv_contains (types, name);
+  return facts != NULL && g_variant_lookup (facts, "types", "^a&s", &types) ? types : g_new0 (const char *, 1);
 }
 
 /**
@@ -214,14 +213,17 @@ cs_members_show_types (CsMembers *self,
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   g_autoptr(GPtrArray) types = cs_model_list (model, CS_OBJECT_RESOURCE_TYPE);
+  g_autoptr(GPtrArray) offered = g_ptr_array_new_with_free_func (g_free);
 
+  for (guint i = 0; i < nodes->len; i++)
+    g_ptr_array_add (offered, list_types (find_facts (self, nodes->pdata[i])));
   for (guint i = 0; i < types->len; i++)
     {
       CsResourceType *type = types->pdata[i];
       g_autoptr(GPtrArray) owners = g_ptr_array_new ();
 
       for (guint j = 0; j < nodes->len; j++)
-        if (has_type (find_facts (self, nodes->pdata[j]), type->name))
+        if (g_strv_contains (offered->pdata[j], type->name))
           g_ptr_array_add (owners, ((CsNode *) nodes->pdata[j])->id);
       g_ptr_array_add (owners, NULL);
       cs_model_set_type_owners (model, type->name, (const char *const *) owners->pdata);
