@@ -66,6 +66,25 @@ heard_of (CsEngine   *self,
   return heard;
 }
 
+/* Returns the id. */
+static const char *
+unpack (CsGossipItem *word)
+{
+  g_autoptr(GVariant) failures = NULL;
+  const char *id;
+
+  g_variant_get_data (word->said); /* its children then point into its own data */
+  if (g_variant_is_of_type (word->said, G_VARIANT_TYPE (CS_GOSSIP_GROUP_TYPE)))
+    {
+      g_variant_get (word->said, "(&styx&sb)", &id, &word->token, &word->state, &word->since_us, &word->reason, &word->is_cold_held);
+      return id;
+    }
+  g_variant_get (word->said, "(&styx&s&su@axtxb)", &id, &word->token, &word->state, &word->since_us, &word->detail, &word->reason,
+                 &word->monitor_process, &failures, &word->times_online, &word->retry_us, &word->is_given_up);
+  word->failures = g_variant_get_fixed_array (failures, &word->n_failures, sizeof (gint64));
+  return id;
+}
+
 /* Returns the id when it is news. */
 static const char *
 take_word (GHashTable *words,
@@ -73,21 +92,14 @@ take_word (GHashTable *words,
            guint64     number,
            guint64     revision)
 {
-  CsGossipItem *word;
-  const char *id;
-  guint64 token;
+  CsGossipItem word = { .number = number, .revision = revision, .said = said };
+  const char *id = unpack (&word);
+  CsGossipItem *before = g_hash_table_lookup (words, id);
 
-  g_variant_get_child (said, 0, "&s", &id);
-  g_variant_get_child (said, 1, "t", &token);
-  word = g_hash_table_lookup (words, id);
-  if (word != NULL && word->number > number) /* tokens say nothing: a resource may go to a group with an older one */
+  if (before != NULL && before->number > number) /* tokens say nothing: a resource may go to a group with an older one */
     return NULL;
-  word = g_new0 (CsGossipItem, 1);
-  word->number = number;
-  word->token = token;
-  word->revision = revision;
-  word->said = g_variant_ref (said);
-  g_hash_table_replace (words, g_strdup (id), word);
+  g_variant_ref (said);
+  g_hash_table_replace (words, g_strdup (id), g_memdup2 (&word, sizeof word));
   return id;
 }
 

@@ -11,7 +11,18 @@ typedef struct
   guint64 number;
   guint64 token;
   guint64 revision; /* that the owner had applied; 0: its version does not send this */
-  GVariant *said;
+  GVariant *said;   /* owns the strings below, which are unpacked once because they are shown many times */
+  guchar state;
+  gint64 since_us;
+  const char *reason;
+  gboolean is_cold_held; /* of a group; the rest is of a resource */
+  const char *detail;
+  guint32 monitor_process;
+  gsize n_failures;
+  const gint64 *failures;
+  guint64 times_online;
+  gint64 retry_us;
+  gboolean is_given_up;
   gboolean is_asked_anew; /* a retry has been requested since, so it no longer counts as given up */
 } CsGossipItem;
 

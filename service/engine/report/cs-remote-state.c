@@ -123,11 +123,8 @@ set_state (CsEngine *self, CsResource *resource, CsResourceState state, gint64 s
 }
 
 static void
-set_failures (CsResource *resource, GVariant *failures, gboolean *is_changed)
+set_failures (CsResource *resource, const gint64 *times, gsize count, gboolean *is_changed)
 {
-  gsize count;
-  gconstpointer times = g_variant_get_fixed_array (failures, &count, sizeof (gint64));
-
   if (resource->failures->len == count
       && (count == 0 || memcmp (resource->failures->data, times, count * sizeof (gint64)) == 0))
     return;
@@ -140,25 +137,19 @@ static gboolean
 show_said (CsEngine *self, CsResource *resource, const CsGossipItem *word)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autoptr(GVariant) failures = NULL;
-  const char *detail, *reason;
-  gint64 since_us, retry_us;
   gboolean is_changed = FALSE, was_given_up = run->is_given_up;
-  guint process;
-  guchar state;
 
-  g_variant_get (word->said, "(&styx&s&su@axtxb)", NULL, NULL, &state, &since_us, &detail, &reason, &process, &failures,
-                 &run->times_online, &retry_us, &run->is_given_up);
-  run->is_given_up = run->is_given_up && !word->is_asked_anew;
+  run->times_online = word->times_online;
+  run->is_given_up = word->is_given_up && !word->is_asked_anew;
   if (run->is_given_up && !was_given_up)
     cs_retry_note_remote_give_up (self, resource->group);
-  set_state (self, resource, MIN (state, CS_RESOURCE_UNKNOWN), since_us, &is_changed);
-  set_text (&resource->detail, detail, &is_changed);
-  set_text (&resource->reason, reason, &is_changed);
-  set_failures (resource, failures, &is_changed);
-  is_changed |= resource->monitor_process != process;
-  resource->monitor_process = process;
-  run->retry_us = retry_us != 0 ? self->now.steady_us + retry_us - self->now.wall_us : 0;
+  set_state (self, resource, MIN (word->state, CS_RESOURCE_UNKNOWN), word->since_us, &is_changed);
+  set_text (&resource->detail, word->detail, &is_changed);
+  set_text (&resource->reason, word->reason, &is_changed);
+  set_failures (resource, word->failures, word->n_failures, &is_changed);
+  is_changed |= resource->monitor_process != word->monitor_process;
+  resource->monitor_process = word->monitor_process;
+  run->retry_us = word->retry_us != 0 ? self->now.steady_us + word->retry_us - self->now.wall_us : 0;
   return is_changed;
 }
 
@@ -207,9 +198,6 @@ cs_remote_state_show_group (CsEngine *self, CsGroup *group)
   CsGroupState state = CS_GROUP_UNKNOWN;
   g_autofree char *why = can_ask ? g_strdup (_("waiting for the owner to report its state"))
                                  : cs_remote_state_why_silent (self, group, &state, &is_down);
-  const char *reason = NULL;
-  gint64 since_us = 0;
-  guchar code;
 
   run->touched = g_ptr_array_new ();
   run->is_dirty_whole = FALSE;
@@ -222,10 +210,11 @@ cs_remote_state_show_group (CsEngine *self, CsGroup *group)
       if (word != NULL ? show_said (self, resource, word) : show_silence (self, resource, why, is_down))
         cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
     }
-  if (said != NULL)
+  if (said == NULL)
     {
-      g_variant_get (said->said, "(&styx&sb)", NULL, NULL, &code, &since_us, &reason, &run->is_cold_held);
-      state = MIN (code, CS_GROUP_UNKNOWN);
+      show_group (self, group, state, 0, why);
+      return;
     }
-  show_group (self, group, state, since_us, said != NULL ? reason : why);
+  run->is_cold_held = said->is_cold_held;
+  show_group (self, group, MIN (said->state, CS_GROUP_UNKNOWN), said->since_us, said->reason);
 }
