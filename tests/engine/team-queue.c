@@ -80,7 +80,7 @@ spread (TeamNode *from,
   Team *self = from->team;
 
   from->gossips++;
-  for (guint i = 0; i < self->n_nodes; i++)
+  for (guint i = 0; i < self->n_nodes && !from->loses_gossip; i++)
     if (&self->nodes[i] != from && self->nodes[i].engine != NULL && self->nodes[i].is_connected && from->is_connected)
       team_later (self, team_draw (self, self->gossip_ms), &self->nodes[i], gossip_comes, g_variant_ref_sink (g_variant_new ("(s@a{sv})", from->id, status)),
                   (GDestroyNotify) g_variant_unref);

@@ -105,6 +105,7 @@ typedef struct
   gboolean has_exited;
   guint orders[CS_ORDER_N_KINDS];
   guint gossips;
+  gboolean loses_gossip;  /* nobody receives it */
   gboolean is_unplugged;  /* it has no link */
   gboolean was_wedged;    /* its Corosync, a moment ago */
 } TeamNode;

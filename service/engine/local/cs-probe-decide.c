@@ -156,9 +156,11 @@ await_answers (Decision *decision)
 static guint
 count_copies (Decision *decision, CsResource *resource)
 {
+  gboolean is_notable = g_hash_table_contains (decision->engine->probes->notable, resource->id)
+                        || !cs_probe_answer_is_plain (&cs_probe_get_entry (decision->engine, resource)->own);
   guint count = 0;
 
-  for (guint i = 0; i < decision->nodes->len; i++)
+  for (guint i = 0; i < decision->nodes->len && is_notable; i++)
     count += cs_probe_get_copy (decision->engine, resource, decision->nodes->pdata[i]) != NULL ? 1 : 0;
   return count;
 }

@@ -75,6 +75,7 @@ forget (CsProbes *probes, const char *id)
   gpointer peer;
 
   g_hash_table_remove (probes->entries, id);
+  g_hash_table_remove (probes->notable, id);
   g_hash_table_iter_init (&iter, probes->peers);
   while (g_hash_table_iter_next (&iter, NULL, &peer))
     {

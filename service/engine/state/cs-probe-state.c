@@ -22,6 +22,14 @@ cs_probe_answer_free (gpointer data)
   g_free (data);
 }
 
+/* Whether the answer neither reports a copy nor decides about one. Almost all answers are plain. */
+gboolean
+cs_probe_answer_is_plain (const CsProbeAnswer *answer)
+{
+  return !cs_probe_result_is_found (answer->result) && answer->result != CS_PROBE_STOPPING
+         && answer->result != CS_PROBE_STUCK && answer->rejected_revision == 0;
+}
+
 static void
 entry_free (gpointer data)
 {
@@ -58,6 +66,7 @@ cs_probes_new (void)
   self->gates = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, gate_free);
   self->changed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->stopping = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->notable = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_queue_init (&self->queue);
   return self;
 }
@@ -70,6 +79,7 @@ cs_probes_free (CsProbes *self)
   g_hash_table_unref (self->gates);
   g_hash_table_unref (self->changed);
   g_hash_table_unref (self->stopping);
+  g_hash_table_unref (self->notable);
   g_queue_clear_full (&self->queue, g_free);
   g_free (self);
 }
@@ -82,6 +92,7 @@ cs_probe_get_entry (CsEngine *self, CsResource *resource)
   if (entry == NULL)
     {
       entry = g_new0 (CsProbeEntry, 1);
+      entry->first_revision = resource->revision;
       g_hash_table_insert (self->probes->entries, g_strdup (resource->id), entry);
     }
   return entry;
@@ -154,6 +165,8 @@ cs_probe_publish (CsEngine *self, CsResource *resource)
 {
   if (!cs_presence_is_alone (self))
     g_hash_table_add (self->probes->changed, g_strdup (resource->id));
+  if (!cs_probe_answer_is_plain (&cs_probe_get_entry (self, resource)->own))
+    self->probes->send_us = self->now.steady_us;
   if (resource->group == NULL)
     return;
   cs_probe_watch_group (self, resource->group)->has_copies |= cs_probes_has_copy (self, resource);
@@ -289,21 +302,28 @@ cs_probe_find_twin (CsEngine *self, CsResource *resource)
   return FALSE;
 }
 
+static const CsProbeAnswer *
+get_remote_answer (CsEngine *self, CsResource *resource, CsProbeEntry *entry, CsNode *node)
+{
+  CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, node->id);
+  const CsProbeAnswer *answer;
+
+  if (peer == NULL || !node->is_up || peer->incarnation < node->incarnation)
+    return NULL;
+  answer = g_hash_table_lookup (peer->answers, resource->id);
+  if (answer != NULL || peer->rest.result == CS_PROBE_NONE || peer->rest.revision < entry->first_revision)
+    return answer;
+  entry->was_stopped = TRUE;
+  return &peer->rest;
+}
+
 /* Returns: (nullable): the node's answer, unless it is outdated or the node is absent */
 const CsProbeAnswer *
 cs_probe_get_answer (CsEngine *self, CsResource *resource, CsNode *node)
 {
   CsProbeEntry *entry = cs_probe_get_entry (self, resource);
-  const CsProbeAnswer *answer = &entry->own;
+  const CsProbeAnswer *answer = node->is_local ? &entry->own : get_remote_answer (self, resource, entry, node);
 
-  if (!node->is_local)
-    {
-      CsProbePeer *peer = g_hash_table_lookup (self->probes->peers, node->id);
-
-      answer = peer != NULL && node->is_up && peer->incarnation >= node->incarnation
-                 ? g_hash_table_lookup (peer->answers, resource->id)
-                 : NULL;
-    }
   if (answer == NULL || answer->result == CS_PROBE_NONE)
     return NULL;
   return answer->revision >= entry->needed_revision || answer->result == CS_PROBE_STOPPING

@@ -37,6 +37,7 @@ typedef struct
   gint64 joined_us;    /* steady time when it joined or was admitted */
   gint64 heard_us;     /* steady time of its last new result */
   GHashTable *answers; /* resource id -> CsProbeAnswer */
+  CsProbeAnswer rest;  /* for the resources that its last summary did not list; %CS_PROBE_NONE: there was none */
   GHashTable *copies;  /* the same for its known copies, which outlast its service and a new trigger */
 } CsProbePeer;
 
@@ -44,6 +45,7 @@ typedef struct
 typedef struct
 {
   CsProbeAnswer own;
+  guint64 first_revision;  /* the resource existed then, so a summary from that revision on covers it */
   guint64 needed_revision; /* older answers do not count */
   gint64 asked_us;         /* steady time of the last trigger */
   gint64 doubted_until_us; /* steady time until which a failure may stem from maintenance mode */
@@ -80,6 +82,8 @@ typedef struct _CsProbes
   GHashTable *gates;    /* group id -> CsProbeGate */
   GHashTable *changed;  /* ids of resources whose answer the other nodes have not been sent yet */
   GHashTable *stopping; /* ids of resources whose stray copy is being stopped here */
+  GHashTable *notable;  /* ids of resources for which another node has ever sent an answer that is not plain */
+  gint64 send_us;       /* steady time until which @changed is collected; 0: not set */
   GQueue queue;         /* ids of resources to probe */
   guint in_flight;
   guint64 last_serial;
@@ -92,6 +96,7 @@ typedef struct _CsProbes
 } CsProbes;
 
 void cs_probe_answer_free (gpointer data);
+gboolean cs_probe_answer_is_plain (const CsProbeAnswer *answer);
 CsProbeEntry *cs_probe_get_entry (CsEngine *engine, CsResource *resource);
 CsProbePeer *cs_probe_get_peer (CsEngine *engine, const char *node, guint64 incarnation);
 CsProbeGate *cs_probe_watch_group (CsEngine *engine, CsGroup *group);
