@@ -10,6 +10,8 @@
 
 /* Objects told of in one turn of the loop, so that a thousand changes at once do not hold up everything else. */
 #define OBJECTS_A_TURN 128
+/* On an overloaded machine a turn ends earlier, because heartbeats wait behind it. */
+#define TURN_US (10 * G_TIME_SPAN_MILLISECOND)
 
 /**
  * CsBusObjects:
@@ -94,12 +96,16 @@ turn_cb (gpointer user_data)
 {
   /* What runs here may let go of the bus. */
   g_autoptr(CsBusObjects) self = g_object_ref (CS_BUS_OBJECTS (user_data));
-  gboolean is_due = cs_bus_pace_get_due (&self->pace) <= g_get_monotonic_time ();
+  gint64 began_us = g_get_monotonic_time ();
+  gboolean is_due = cs_bus_pace_get_due (&self->pace) <= began_us;
 
   while (self->ahead.length > 0)
     run_first (self);
   for (guint i = 0; is_due && i < OBJECTS_A_TURN && !is_all_told (self); i++)
-    run_first (self);
+    {
+      run_first (self);
+      is_due = g_get_monotonic_time () - began_us < TURN_US;
+    }
   if (is_all_told (self))
     cs_bus_pace_told (&self->pace);
   g_source_set_ready_time (self->source, -1);
