@@ -4,7 +4,7 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|one-node|three-nodes|postgresql|decision|verbs|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|one-node|three-nodes|postgresql|scale|decision|verbs|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. --record keeps the tables in docs/measured.md; --quick measures less often, and nothing with
@@ -20,11 +20,11 @@ arguments=()
 for argument; do
   case $argument in
     --record) record=(--record "$here/../../docs/measured.md") ;;
-    outage | one-node | three-nodes | postgresql | decision | verbs | administrator) whole+=("$argument") ;;
+    outage | one-node | three-nodes | postgresql | scale | decision | verbs | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(outage one-node three-nodes postgresql decision verbs administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(outage one-node three-nodes postgresql scale decision verbs administrator)
 
 figures=$build/bench
 tree=$build/tree
@@ -74,6 +74,24 @@ measure_postgresql ()
   "$here/three-nodes-setup.sh"
   /usr/bin/python3 "$here/database.py" "$figures/postgresql.json" "${arguments[@]}"
   "$lab" down
+}
+
+# measure_nodes NODES RESOURCES...
+measure_nodes ()
+{
+  "$lab" up "$1" --tree "$tree" --setup "$here/../lab/fence-setup.sh" --disk "$disk"
+  /usr/bin/python3 "$here/scale.py" "$figures/scale.json" "${@:2}"
+  "$lab" down
+}
+
+measure_scale ()
+{
+  if [[ " ${arguments[*]} " == *" --quick "* ]]; then
+    measure_nodes 4 100
+    return
+  fi
+  measure_nodes 4 1000 10000
+  measure_nodes 16 10000
 }
 
 measure_decision ()

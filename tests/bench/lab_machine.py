@@ -48,6 +48,10 @@ class Machine:
         self.base = pathlib.Path("/tmp") / f"cluster-{lab}"
         self.name = f"n{number}"
 
+    @classmethod
+    def list_all(cls):
+        return [cls(number + 1) for number in range(int((BASE / "count").read_text()))]
+
     def __repr__(self):
         return self.name
 

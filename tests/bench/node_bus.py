@@ -33,6 +33,9 @@ class NodeBus:
         flags = Gio.DBusConnectionFlags.AUTHENTICATION_CLIENT | Gio.DBusConnectionFlags.MESSAGE_BUS_CONNECTION
         self.bus = Gio.DBusConnection.new_for_address_sync(address, flags, None, None)
         self.bus.set_exit_on_close(False)
+        self.subscribe()
+
+    def subscribe(self):
         self.resources = {}
         self.bus.signal_subscribe(NAME, "org.freedesktop.DBus.Properties", "PropertiesChanged", None, "org.cluster.Resource",
                                   Gio.DBusSignalFlags.NONE, self.on_changed)

@@ -18,6 +18,7 @@ import time
 import outage_report
 from database_report import TITLE, make_database_section
 from report_rows import SECTIONS
+from scale_report import SCALE_TITLE, make_scale_section
 
 
 def show(value, unit):
@@ -100,6 +101,11 @@ def main():
     if path.exists():
         sections[TITLE], these = make_database_section(path, machine)
         recorded[TITLE] = sections[TITLE]
+        missed += these
+    path = folder / "scale.json"
+    if path.exists():
+        sections[SCALE_TITLE], these = make_scale_section(path, f"{os.cpu_count()} processors ({processor()}), Linux {platform.release()}")
+        recorded[SCALE_TITLE] = sections[SCALE_TITLE]
         missed += these
     verbs = folder / "verbs.md"
     if verbs.exists() and verbs.stat().st_size > 0:
