@@ -29,6 +29,7 @@ typedef enum
  * @moved_at: when it last got further
  * @snapshot, @chunks_sent: it gets a snapshot
  * @heartbeat: the last heartbeat it answered
+ * @slow_until: it has answered a heartbeat late, so its answers are waited for until then
  * @heard_at: when
  * @suspect_epoch, @suspect_at: it found the leader of that epoch silent
  * @check_index, @checks: it had that digest at that index: equal to this node's
@@ -65,6 +66,7 @@ typedef struct
   guint32 chunks_sent;
 
   guint64 heartbeat;
+  gint64 slow_until;
   gint64 heard_at;
   guint64 suspect_epoch;
   gint64 suspect_at;

@@ -12,9 +12,17 @@
  *
  * Since all count acknowledgements, an entry may be known to be committed somewhere before the leader knows it. So what must be applied
  * under a lease, and by a read, goes by the last entry of the leader's log.
+ *
+ * An answer counts only until the next heartbeat. If answers take longer than the interval, the leader therefore waits for them, or no
+ * lease would ever be renewed. The argument above does not depend on when heartbeats are sent.
  */
 
 #define LEASE_HEARTBEATS 3
+
+/* A round lasts at most this fraction of the lease: a lease is up to three rounds old, and a leader resigns when two take half a lease. */
+#define ROUND_DIVISOR 5
+/* A minority is waited for only this fraction longer than the majority, which needs enough of its lease to replace a leader that fails. */
+#define MINORITY_DIVISOR 8
 
 static guint64
 get_answered (const CsVoter *voter,
@@ -52,6 +60,18 @@ note_round (CsReplica *self,
   self->rounds[number % CS_ROUNDS] = (CsRound) { number, self->promised, self->now.monotonic_us, FALSE };
 }
 
+static void
+send_heartbeat (CsReplica *self,
+                gboolean   has_majority,
+                GVariant  *answered)
+{
+  self->heartbeat_at = self->now.monotonic_us + self->timing.heartbeat_us;
+  cs_replica_send (self, CS_MESSAGE_HEARTBEAT, 0, self->promised,
+                   g_variant_new ("(tttutb@a(ut)ts)", self->heartbeat, self->commit, cs_log_get_last_index (&self->log),
+                                  self->view != NULL ? self->view->ring_node : 0, self->view != NULL ? self->view->ring_sequence : 0, has_majority,
+                                  answered, self->generation, self->lineage));
+}
+
 /*
  * cs_replica_heartbeat:
  *
@@ -75,12 +95,9 @@ cs_replica_heartbeat (CsReplica *self)
   self->heartbeat++;
   note_round (self, self->heartbeat, TRUE, has_majority, last);
   self->heartbeat_sent_at = self->now.monotonic_us;
-  self->heartbeat_at = self->now.monotonic_us + self->timing.heartbeat_us;
+  self->round_decided_at = cs_replica_outweighs (self) ? self->heartbeat_sent_at : 0;
   self->witness.due_at = 0;
-  cs_replica_send (self, CS_MESSAGE_HEARTBEAT, 0, self->promised,
-                   g_variant_new ("(tttutb@a(ut)ts)", self->heartbeat, self->commit, last, self->view != NULL ? self->view->ring_node : 0,
-                                  self->view != NULL ? self->view->ring_sequence : 0, has_majority,
-                                  g_variant_builder_end (&answered), self->generation, self->lineage));
+  send_heartbeat (self, has_majority, g_variant_builder_end (&answered));
   /* Its own answer is a majority's, and no other one may ever come. */
   if (cs_replica_outweighs (self))
     {
@@ -188,6 +205,26 @@ is_lease_awaited (CsReplica *self)
   return self->role == CS_ROLE_LEADER && self->heartbeat < LEASE_HEARTBEATS && cs_replica_heartbeat_may_hurry (self);
 }
 
+/* When the next heartbeat is due. Only a node that has recently answered late is waited for, not one that is silent. */
+static gint64
+get_round_end (CsReplica *self)
+{
+  gint64 end = self->heartbeat_sent_at + self->timing.lease_us / ROUND_DIVISOR;
+
+  if (self->heartbeat == 0)
+    return self->heartbeat_at;
+  if (self->round_decided_at != 0)
+    end = MIN (end, self->round_decided_at + self->timing.lease_us / MINORITY_DIVISOR);
+  for (guint i = 0; i < self->peers->len; i++)
+    {
+      CsPeer *peer = self->peers->pdata[i];
+
+      if (peer->is_present && peer->heartbeat != self->heartbeat && self->heartbeat_sent_at < peer->slow_until)
+        return MAX (end, self->heartbeat_sent_at + self->timing.heartbeat_us);
+    }
+  return self->heartbeat_sent_at + self->timing.heartbeat_us;
+}
+
 /* The last heartbeat was answered. */
 static void
 note_answer (CsReplica *self,
@@ -196,6 +233,8 @@ note_answer (CsReplica *self,
   peer->heartbeat = self->heartbeat;
   if (cs_replica_get_decided (self, get_answered) < self->heartbeat)
     return;
+  if (self->round_decided_at == 0)
+    self->round_decided_at = self->now.monotonic_us;
   self->majority_at = MAX (self->majority_at, self->heartbeat_sent_at);
   cs_replica_read_answered (self);
   if (is_lease_awaited (self))
@@ -217,6 +256,8 @@ cs_replica_hear_heartbeat_ack (CsReplica       *self,
   cs_peer_set_database (peer, database);
   peer->heard_at = self->now.monotonic_us;
   note_digest (self, peer, applied, digest);
+  if (number < self->heartbeat || self->now.monotonic_us > self->heartbeat_sent_at + self->timing.heartbeat_us)
+    peer->slow_until = self->now.monotonic_us + self->timing.lease_us;
   if (number == self->heartbeat)
     note_answer (self, peer);
 }
@@ -338,8 +379,10 @@ cs_replica_heartbeat_tick (CsReplica *self)
     {
       if (!cs_replica_is_alone (self) && now > self->majority_at + self->timing.lease_us / 2)
         cs_replica_sync (self, CS_REASON_VIEW, FALSE);
-      else if (cs_replica_has_listener (self) && now >= self->heartbeat_at)
+      else if (cs_replica_has_listener (self) && now >= get_round_end (self))
         cs_replica_heartbeat (self);
+      else if (cs_replica_has_listener (self) && now >= self->heartbeat_at) /* repeated, so that nobody suspects the leader meanwhile */
+        send_heartbeat (self, FALSE, g_variant_new_array (G_VARIANT_TYPE ("(ut)"), NULL, 0));
     }
   else if (self->role == CS_ROLE_FOLLOWER && self->leader != 0 && now >= get_probe_at (self))
     {
@@ -352,7 +395,7 @@ gint64
 cs_replica_heartbeat_get_wake (CsReplica *self)
 {
   if (self->role == CS_ROLE_LEADER && cs_replica_has_listener (self))
-    return self->heartbeat_at;
+    return MIN (self->heartbeat_at, get_round_end (self));
   if (self->role == CS_ROLE_LEADER && !cs_replica_is_alone (self))
     return self->majority_at + self->timing.lease_us / 2 + 1;
   if (self->role == CS_ROLE_FOLLOWER && self->leader != 0 && cs_replica_has_company (self))

@@ -295,6 +295,7 @@ struct _CsReplica
   guint64 heartbeat_epoch; /* of that leader */
   gint64 heartbeat_at;     /* leader: when the next is due */
   gint64 heartbeat_sent_at;
+  gint64 round_decided_at; /* leader: when a majority had answered the last heartbeat; 0: not yet */
   gint64 majority_at;      /* leader: when the last heartbeat was sent that a majority answered */
   gint64 contact_at;       /* follower: when the leader was heard last */
   guint64 probe;

@@ -16,3 +16,5 @@ test('witness', executable('test-witness', 'test-witness.c', 'fake-team.c', 'fak
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
 test('weights', executable('test-weights', 'test-weights.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
+test('slow-answers', executable('test-slow-answers', 'test-slow-answers.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
+  dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
