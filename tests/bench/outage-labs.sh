@@ -79,19 +79,27 @@ verb_up ()
   return $status
 }
 
+# remove NAME
+remove ()
+{
+  local shared=$disk/cluster-$prefix-$1/shared
+
+  CLUSTER_LAB=$prefix-$1 "$lab" down || true
+  # The disk of a lab that never booted
+  if [ -f "$shared/web-disk" ]; then
+    losetup --noheadings --output NAME --associated "$shared/web-disk" | xargs -r losetup --detach
+    rm -r "${shared%/shared}"
+  fi
+}
+
 verb_down ()
 {
-  local name shared
+  local name
 
   for name in cluster watchdog pacemaker fenced keepalived; do
-    CLUSTER_LAB=$prefix-$name "$lab" down || true
-    # The disk of a lab that never booted
-    shared=$disk/cluster-$prefix-$name/shared
-    if [ -f "$shared/web-disk" ]; then
-      losetup --noheadings --output NAME --associated "$shared/web-disk" | xargs -r losetup --detach
-      rm -r "${shared%/shared}"
-    fi
+    remove "$name" &
   done
+  wait
   if [ -d "$common" ]; then
     umount --recursive --lazy "$common"
     rmdir "$common"
