@@ -20,6 +20,8 @@ test_env = environment({
 })
 
 add_test_setup('plain', is_default: true, env: test_env, timeout_multiplier: 3, exclude_suites: ['bench', 'long'])
+# For tests that are selected by name, which may be long ones.
+add_test_setup('any', env: test_env, timeout_multiplier: 3)
 
 # GLib's slices hide leaks of objects.
 sanitizer_env = test_env

@@ -9,4 +9,5 @@ test('ansible-syntax', bash, args: files('test-ansible-syntax.sh'), suite: 'hous
 # These download Debian or build with optimization.
 test('package-minimal', bash, args: [files('test-package-minimal.sh'), meson.project_build_root()], suite: 'long', timeout: 2400)
 test('package-clone', bash, args: files('test-package-clone.sh'), suite: 'long', timeout: 2400)
-test('debian-13', bash, args: files('test-debian-13.sh'), suite: 'long', timeout: 7200)
+# It runs the quick tests, which use every core.
+test('debian-13', bash, args: files('test-debian-13.sh'), suite: 'long', timeout: 7200, is_parallel: false)

@@ -34,7 +34,7 @@ run_failed_again ()
   mapfile -t names < <(/usr/bin/python3 tests/summary.py --failed "$1")
   { [ ${#names[@]} = 0 ] || [ ${#names[@]} -gt 5 ]; } && return
   begin_pass "second try: ${names[*]}"
-  run_tests "$1" again --num-processes 1 "${names[@]}"
+  run_tests "$1" again --setup any --num-processes 1 "${names[@]}"
 }
 
 forget_records ()
