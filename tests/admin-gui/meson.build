@@ -88,7 +88,7 @@ endforeach
 guides_test = executable('test-administrator-guides', 'test-administrator-guides.c', 'seeking-fixture.c', link_with: acting_fixture,
   include_directories: root_inc, dependencies: window_test_dep)
 test('administrator-german', bash,
-  args: [files('with-display.sh'), guides_test, cluster_demo, meson.project_build_root() / 'po'],
+  args: [with_named_locale, 'bash', files('with-display.sh'), guides_test, cluster_demo, meson.project_build_root() / 'po'],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
   suite: 'administrator',
   depends: admin_schemas,

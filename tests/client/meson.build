@@ -29,12 +29,14 @@ foreach name : ['client-connect', 'client-objects', 'client-calls', 'client-data
   )
 endforeach
 
-test('client-translate',
-  executable('test-client-translate', 'test-client-translate.c',
-    link_with: client_fixture,
-    include_directories: root_inc,
-    dependencies: [gio_dep, check_dep, cluster_dep, cluster_protocol_dep],
-  ),
+with_named_locale = files('with-named-locale.sh')
+test('client-translate', bash,
+  args: [with_named_locale,
+    executable('test-client-translate', 'test-client-translate.c',
+      link_with: client_fixture,
+      include_directories: root_inc,
+      dependencies: [gio_dep, check_dep, cluster_dep, cluster_protocol_dep],
+    )],
   suite: 'client',
   env: client_env + ['TINY_CATALOG=' + meson.current_source_dir() / 'tiny-catalog.txt'],
   depends: fake_cluster,

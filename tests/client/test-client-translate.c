@@ -117,7 +117,7 @@ main (void)
   g_mkdir_with_parents (folder, 0700);
   g_setenv ("LANGUAGE", "de", TRUE);
   if (g_spawn_sync (NULL, (char **) command, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, NULL, NULL, NULL, NULL)
-      && setlocale (LC_ALL, "C.UTF-8") != NULL)
+      && setlocale (LC_ALL, "") != NULL)
     {
       /* The class binds the installed catalog. */
       g_type_class_unref (g_type_class_ref (CLUSTER_TYPE_CLIENT));

@@ -9,7 +9,7 @@ if [ "${1:-}" != inside ]; then
     echo "skipped: cannot create a mount namespace"
     exit 77
   }
-  exec unshare --mount bash "$0" inside
+  exec unshare --mount "${CLUSTER_SOURCE_DIR:?the source directory}/tests/client/with-named-locale.sh" bash "$0" inside
 fi
 # shellcheck source=tests/demo/demo.bash
 . "${CLUSTER_SOURCE_DIR:?the source directory}/tests/demo/demo.bash"
@@ -22,7 +22,6 @@ locale_dir=$(sed -n 's/^#define CLUSTER_LOCALE_DIR "\(.*\)"/\1/p' "$build/config
 mkdir -p "$place/locale/de/LC_MESSAGES"
 msgfmt -o "$place/locale/de/LC_MESSAGES/cluster-server.mo" "$CLUSTER_SOURCE_DIR/tests/client/tiny-catalog.txt"
 mount --bind "$place/locale" "$locale_dir"
-export LC_ALL=C.UTF-8
 
 # says LANGUAGE TEXT ARGUMENT...
 says() {
