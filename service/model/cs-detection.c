@@ -63,7 +63,8 @@ cs_detection_get_time_ms (CsDetection self, guint n_nodes)
  * @has_device: a witness or quorum device votes
  *
  * A lease outlasts two membership changes in a row and some heartbeats, so one node's failure stops no other node.
- * It is not shortened where a majority can take seconds to form: with a device's vote, or when one of two voters leaves.
+ * It is not shortened where a majority can take seconds to form: with a device's vote, or when one of two voters
+ * leaves.
  *
  * Returns: the length of a lease, without the wait for a qdevice
  */

@@ -21,8 +21,8 @@ typedef struct
 
 static FakeTeam *team;
 static gint64 delays_us[N_NODES + 1];
-static GQueue delayed;           /* Delayed */
-static const CsMessage *passing; /* a delayed answer that is being delivered */
+static GQueue delayed;               /* Delayed */
+static const CsMessage *passing;     /* a delayed answer that is being delivered */
 static gint64 least_us[N_NODES + 1]; /* the shortest rest of each node's lease so far */
 
 static gboolean

@@ -33,22 +33,27 @@ note_times (CsPlan *plan, CsDetection detection)
   guint detection_ms = cs_detection_get_time_ms (detection, nodes->len);
   gboolean has_witness = membership != NULL && cs_membership_get_votes (membership, CS_MEMBERSHIP_WITNESS) > 0;
   guint n_voters = membership != NULL ? membership->voters->len : 1;
-  guint lease_ms = device_ms + cs_detection_get_lease_ms (detection, detection_ms, n_voters, device_ms != 0 || has_witness);
+  guint lease_ms =
+    device_ms + cs_detection_get_lease_ms (detection, detection_ms, n_voters, device_ms != 0 || has_witness);
   guint takeover_ms = cs_protection_make_promise (lease_ms, get_longest_terminate_ms (self), self->watch->timeout_ms);
 
-  g_ptr_array_add (plan->notes,
-                   g_strdup_printf (_("a lost node is detected after %.1f s, and a node without quorum terminates its resources after %.1f s"),
-                                    (detection_ms + device_ms) / 1000.0, lease_ms / 1000.0));
+  g_ptr_array_add (
+    plan->notes,
+    g_strdup_printf (
+      _("a lost node is detected after %.1f s, and a node without quorum terminates its resources after %.1f s"),
+         (detection_ms + device_ms) / 1000.0, lease_ms / 1000.0));
   if (self->watch->timeout_ms != 0 && cs_protection_get_wait_ms (self->model) != 0)
     g_ptr_array_add (plan->notes,
                      g_strdup_printf (_("with only a watchdog like this node's, groups fail over after %.1f s"),
-                                      takeover_ms / 1000.0));
+                                         takeover_ms / 1000.0));
   if (detection == CS_DETECTION_FAST)
-    g_ptr_array_add (plan->notes,
-                     g_strdup (_("a node that pauses for longer than the detection time, as a virtual machine can during a snapshot or migration, is fenced; if a restart of Corosync, a crash of clusterd or an election on slow disks outlasts the lease, resources are restarted")));
+    g_ptr_array_add (
+      plan->notes,
+      g_strdup (_("a node that pauses for longer than the detection time, as a virtual machine can during a snapshot or migration, is fenced; if a restart of Corosync, a crash of clusterd or an election on slow disks outlasts the lease, resources are restarted")));
   else if (detection == CS_DETECTION_RELAXED)
-    g_ptr_array_add (plan->notes,
-                     g_strdup (_("after a node fails, its groups are unavailable and the configuration cannot be changed for the whole detection time")));
+    g_ptr_array_add (
+      plan->notes,
+      g_strdup (_("after a node fails, its groups are unavailable and the configuration cannot be changed for the whole detection time")));
 }
 
 /* The change has been applied on trial. @before is the setting without it. */
