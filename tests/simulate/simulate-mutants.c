@@ -34,7 +34,7 @@ static const struct
 };
 
 /* In the order of mutants.py. */
-static const guint mutant_seeds[] = { 33, 3, 229, 77, 16, 1, 16, 50, 1, 11, 24, 330, 6, 229, 2, 197, 513, 5, 29, 37, 120,
+static const guint mutant_seeds[] = { 37, 1, 229, 132, 189, 1, 24, 50, 1, 38, 24, 1, 6, 229, 20, 282, 513, 5, 29, 37, 120,
                                       23, 159, 7 };
 
 static gboolean always_searches;
