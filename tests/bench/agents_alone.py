@@ -15,6 +15,8 @@ from typing import NamedTuple
 AGENT = "/usr/lib/ocf/resource.d/heartbeat/Dummy"
 NODES = 3
 NOT_RUNNING = 7
+# The cluster's measurements also begin on an idle host, where the first calls are slower.
+IDLE_S = 1
 # The variables that affect Dummy and its shell library, with the values that Cluster Server gives them.
 ENVIRONMENT = {
     "PATH": "/usr/libexec/cluster/ocf-compat:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
@@ -50,6 +52,7 @@ def run(chains: list[Chain], states: str) -> float:
     at_once = 2 * len(os.sched_getaffinity(0))
     waiting = list(chains)
     running: dict[int, Chain] = {}
+    time.sleep(IDLE_S)
     began = time.monotonic()
     while waiting or running:
         while waiting and len(running) < at_once:
@@ -77,8 +80,9 @@ def move(states: str) -> float:
 
 
 def online(states: str) -> float:
-    """Every node probes each of 100 resources, and then its owner starts it."""
-    return run([[Call(i, "monitor", 0, NOT_RUNNING)] * NODES + [Call(i, "start")] for i in range(100)], states)
+    """Every node probes each of 100 resources, and then its owner starts it and checks it."""
+    return run([[Call(i, "monitor", 0, NOT_RUNNING)] * NODES + [Call(i, "start"), Call(i, "monitor", 10000)]
+                for i in range(100)], states)
 
 
 def main() -> None:

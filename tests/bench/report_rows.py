@@ -61,8 +61,9 @@ THREE_NODES = [
     *beside_agents("move", 10),
     ("… with native resources", "move", "move_native", "s", "", None),
     ("Start 100 OCF Dummy resources on 3 nodes", "online_100", "online_100", "s", "", None),
-    *beside_agents("online", 400),
     ("… until all are reported online on D-Bus", "online_100", "online_100_told", "s", "", None),
+    ("… until online and checked", None, "online_100_checked", "s", "", None),
+    *beside_agents("online", 500),
     ("Start 1000 OCF Dummy resources on 3 nodes", "online_1000", "online_1000", "s", "≤ 1/15", share(15)),
     ("Start 1000 native resources on 3 nodes", "online_1000", "online_1000_native", "s", "≤ 1/15", share(15)),
     ("Cluster start, until the first group is online", "start", "start", "s", "≤ 1/5", share(5)),
@@ -109,7 +110,7 @@ A plan of 1000 steps spends most of its time passing 5000 values through GDBus, 
 * A failover ends with the first successful health check of the last Dummy. Other times end with the last successful start. Both are taken from the log or
   the events of the node that ran the resource. All nodes share one clock.
 * The agent calls alone are those that Cluster Server makes in the measured time: `start` and `monitor` for a failover, `stop` and `start` in sequence for
-  a move, and three probes and `start` for a first start. Each is a process of its own, and independent calls keep all processors busy. Pacemaker's probes are off.
+  a move, and three probes, `start` and `monitor` for a first start. Each is a process of its own, and independent calls keep all processors busy. Pacemaker's probes are off.
 * From the 32nd resource on, Cluster Server runs checks and probes in a [persistent shell](resource-types.md#ocf-agent-open-cluster-framework-resource-agents), which offsets part of its own work.
 * Native resources are monitored by events as soon as they start, so they are compared with Pacemaker's start times.
 * In a group of 5, each resource depends on the previous one.

@@ -161,7 +161,7 @@ class Measurement:
 
     def online(self):
         self.start_many(100)
-        self.compare_with_agents("online", "online_100")
+        self.compare_with_agents("online", "online_100_checked")
 
     def thousand(self):
         if not self.is_quick:
