@@ -79,7 +79,7 @@ measure_postgresql ()
 # measure_nodes NODES RESOURCES...
 measure_nodes ()
 {
-  "$lab" up "$1" --tree "$tree" --setup "$here/../lab/fence-setup.sh" --disk "$disk"
+  "$lab" up "$1" --tree "$tree" --setup "$here/../lab/fence-setup.sh" --setup "$here/scale-setup.sh" --disk "$disk"
   /usr/bin/python3 "$here/scale.py" "$figures/scale.json" "${@:2}"
   "$lab" down
 }

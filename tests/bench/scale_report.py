@@ -31,7 +31,10 @@ METHOD = """\
   start here is mostly the sum of all nodes' work. The CPU time per node shows what a separate machine would spend.
 * The resources are `generic-application` processes in groups of ten, spread evenly. Each may run on any node.
 * The nodes join one at a time, before there are resources. After that the cluster uses `Detection=relaxed`.
-* A cold start follows `cluster cluster shutdown`, and begins when Corosync and clusterd are started on all nodes.
+* clusterd's `WatchdogSec` is raised from 10 to 80 s. With 10 s and 16 nodes on two processors, systemd killed it on
+  two nodes during the shutdown.
+* A cold start follows `cluster cluster shutdown`, and begins when Corosync and clusterd are started on all nodes. The
+  groups go to the nodes that are ready first, so the node that fails next can own far more than an equal share.
 * Detection ends when Corosync reports the loss. Other times end when one node reports all groups online on D-Bus.
   The script then counts the processes, and checks that a failover restarted none on the other nodes.
 * The fence agent takes milliseconds. Add the time of a real fence device.
