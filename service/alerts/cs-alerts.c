@@ -54,13 +54,15 @@ release (CsAlerts *self)
   g_rc_box_release_full (self, clear);
 }
 
-/* Returns: (transfer full): the id of the alert that a key below CS_DELIVERIES_FOLDER belongs to */
+/* Returns: (transfer full) (nullable): the id of the alert that a key below CS_DELIVERIES_FOLDER belongs to */
 static char *
 get_owner (const char *key)
 {
-  const char *id = key + strlen (CS_DELIVERIES_FOLDER);
+  gsize length = strlen (CS_DELIVERIES_FOLDER);
 
-  return g_strndup (id, strcspn (id, "/"));
+  if (strncmp (key, CS_DELIVERIES_FOLDER, length) != 0)
+    return NULL;
+  return g_strndup (key + length, strcspn (key + length, "/"));
 }
 
 static gboolean
@@ -317,7 +319,7 @@ cs_alerts_applied (CsAlerts *self, CsApplied *applied)
   for (guint i = 0; i < applied->changes->len; i++)
     {
       const char *key = ((CsAppliedChange *) applied->changes->pdata[i])->key;
-      g_autofree char *id = g_str_has_prefix (key, CS_DELIVERIES_FOLDER) ? get_owner (key) : NULL;
+      g_autofree char *id = get_owner (key);
 
       has_changed |= id != NULL || g_str_has_prefix (key, "/alerts/");
       if (id != NULL && cs_model_get_alert (self->host.client.model, id) != NULL)
