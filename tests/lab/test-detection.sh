@@ -79,6 +79,9 @@ for _ in 1 2 3 4; do
 done
 [ "$(losses n1)" = 0 ] || wrong "a node counted as lost"
 within 60 is_fast n1 n2 n3
+# The lease from before these restarts can still expire after the last one, and restart the application.
+sleep 5
+within 30 group_is n2 on-n2 online n2
 before=$(starts)
 echo "that restarted its application $((before - 3)) times"
 
