@@ -22,8 +22,9 @@ static struct rlimit original_files;
 typedef struct
 {
   const ClusterProcessPlan *plan;
-  int error_number;
-  ClusterProcessStage stage;
+  /* The child writes these in a function that never returns, so the compiler assumes that the parent sees no change. */
+  volatile int error_number;
+  volatile ClusterProcessStage stage;
 } Launch;
 
 static gpointer
