@@ -15,9 +15,9 @@
 #define FOLDER "/fencings/"
 
 /*
- * So long a Corosync that was stopped in order may take to be back before its node is cut off: a restart takes two or three seconds, on a busy
- * machine more. The one that stays of two voters needs the rest of its own lease, at least ten seconds, for the fence device; and it is to be done before
- * the other one may begin, should both live: see cs_survivor_get_delay_ms().
+ * How long a cleanly stopped Corosync may take to return before its node is fenced. A restart takes two or three seconds, or more on a busy
+ * machine. With two voters, the remaining node needs the rest of its lease (at least ten seconds long) for the fence device. If both nodes are
+ * alive, it must also finish before the other may begin: see cs_survivor_get_delay_ms().
  */
 #define RETURN_US (10 * G_USEC_PER_SEC)
 #define RETURN_TO_ONE_US (4500 * G_TIME_SPAN_MILLISECOND)
