@@ -25,7 +25,11 @@ is_drained () { [ "$(on "$1" cluster node show "$2" -g Drain)" = drained ]; }
 has_left () { [[ "$(owner_of "$1" app)" =~ ^n[123]$ ]] && [ "$(owner_of "$1" app)" != "$2" ] && group_is "$1" app online; }
 value_is () { [ "$(on "$1" cluster database get /applications/lab/value)" = "$2" ]; }
 writes () { on "$1" cluster database set /applications/lab/value "$2" --timeout 5s; }
-alone () { [ "$(count_copies)" = 1 ] || wrong "there are $(count_copies) copies of the application"; }
+alone ()
+{
+  [ "$(count_copies)" = 1 ] || wrong "there are $(count_copies) copies of the application"
+  [ ! -e "$shared/clashes" ] || wrong "it was started in a second place: $(cat "$shared/clashes")"
+}
 interface_is () { [ "$(on "$1" cluster interface show "$2" -g State)" = "$3" ]; }
 has_event () { on "$1" cluster events --since 1min | grep --quiet --word-regexp "$2"; }
 cluster_has () { on "$1" cluster cluster set "${@:2}" --confirm=lab --yes --reason "a test"; }
@@ -135,6 +139,8 @@ alone
 within 60 are_up n1 n2 n3
 
 step "Corosync dies: it is back, and the group runs once"
+# From here on, a lost node is still running, so the takeover must wait for its lease (10 s) to expire.
+cluster_has n1 UnfencedTakeoverDelayMs=12s
 owner=$(owner_of n1 app)
 process=$(process_of_service "$owner" corosync)
 on "$owner" kill -KILL "$process"
@@ -143,11 +149,21 @@ within 60 are_up n1 n2 n3
 within 60 has_left n1 ""
 alone
 
+step "Corosync dies, and is back only after the others have noticed: the group runs once"
+owner=$(owner_of n1 app)
+viewer=n1; [ "$owner" != n1 ] || viewer=n2
+on "$owner" sh -c 'mkdir -p /run/systemd/system/corosync.service.d
+  printf "[Service]\nRestart=no\n" >/run/systemd/system/corosync.service.d/no-restart.conf; systemctl daemon-reload'
+on "$owner" kill -KILL "$(process_of_service "$owner" corosync)"
+within 60 node_is "$viewer" "$owner" unclean
+on "$owner" sh -c 'rm -r /run/systemd/system/corosync.service.d; systemctl daemon-reload; systemctl start corosync'
+within 60 are_up n1 n2 n3
+within 60 has_left n1 ""
+alone
+
 step "a minority refuses, and lets go of its group, which the majority starts once it must have"
 on n1 cluster move app n3
 within 30 runs_on n3
-# A lease is at most 11.7 s; the wait begins when the loss is noticed, which takes some of them.
-cluster_has n1 UnfencedTakeoverDelayMs=12s
 "$lab" partition n1,n2 n3
 within 60 has_left n1 n3
 within 30 writes n2 third
@@ -178,5 +194,4 @@ within 60 value_is n2 third
 within 60 has_left n1 ""
 alone
 
-[ ! -e "$shared/clashes" ] || wrong "it was started in a second place: $(cat "$shared/clashes")"
 step "done"
