@@ -9,6 +9,7 @@
 #include "admin-connections.h"
 #include "admin-extensions-action.h"
 #include "admin-help.h"
+#include "admin-icon-cache.h"
 #include "admin-jump-window.h"
 #include "admin-founding-wizard.h"
 #include "admin-memory.h"
@@ -253,6 +254,7 @@ admin_application_startup (GApplication *application)
   AdminApplication *self = ADMIN_APPLICATION (application);
 
   G_APPLICATION_CLASS (admin_application_parent_class)->startup (application);
+  admin_icon_cache_keep_icons ();
   g_action_map_add_action_entries (G_ACTION_MAP (self), actions, G_N_ELEMENTS (actions), self);
   admin_shortcuts_install (GTK_APPLICATION (self));
   admin_extensions_action_add (GTK_APPLICATION (self));

@@ -178,6 +178,22 @@ START_TEST (test_links)
 }
 END_TEST
 
+/* An icon that a worker thread of GTK finalizes can still be found in the cache. Large icons are not in GTK's list of recent ones. */
+START_TEST (test_icons_are_never_finalized)
+{
+  GtkIconTheme *theme = gtk_icon_theme_get_for_display (gtk_widget_get_display (GTK_WIDGET (window_fixture_open ())));
+  GtkIconPaintable *icon = gtk_icon_theme_lookup_icon (theme, "admin-cluster-symbolic", NULL, 512, 1, GTK_TEXT_DIR_LTR, 0), *alive = NULL;
+
+  g_set_weak_pointer (&alive, icon);
+  g_object_unref (icon);
+  ck_assert_ptr_nonnull (alive);
+  icon = gtk_icon_theme_lookup_icon (theme, "admin-cluster-symbolic", NULL, 512, 1, GTK_TEXT_DIR_LTR, 0);
+  ck_assert_ptr_eq (icon, alive);
+  g_object_unref (icon);
+  g_clear_weak_pointer (&alive);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -189,5 +205,6 @@ main (void)
   tcase_add_test (tcase, test_links);
   tcase_add_test (tcase, test_preferences);
   tcase_add_test (tcase, test_help_is_about_the_window);
+  tcase_add_test (tcase, test_icons_are_never_finalized);
   return window_fixture_run (suite);
 }
