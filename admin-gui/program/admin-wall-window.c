@@ -293,10 +293,10 @@ admin_wall_window_init (AdminWallWindow *self)
   self->problems = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
   self->nodes = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
   self->votes = new_line ("", "admin-wall-votes");
-  /* GTK 4.8 measures a label inconsistently if it is in a row and may break inside a word. */
+  /* GTK 4.8 measures a label inconsistently if it is in a row and wraps. */
   g_object_set (self->name, "wrap", FALSE, "ellipsize", PANGO_ELLIPSIZE_END, NULL);
   gtk_label_set_wrap (GTK_LABEL (self->time), FALSE);
-  gtk_label_set_wrap_mode (GTK_LABEL (self->status), PANGO_WRAP_WORD);
+  g_object_set (self->status, "wrap", FALSE, "ellipsize", PANGO_ELLIPSIZE_MIDDLE, NULL);
   gtk_widget_set_hexpand (self->name, TRUE);
   gtk_widget_set_hexpand (self->status, TRUE);
   gtk_widget_set_vexpand (self->nodes, TRUE);
