@@ -26,4 +26,5 @@ ADW_DEBUG_COLOR_SCHEME=prefer-dark draw dark 1240
 ADW_DEBUG_HIGH_CONTRAST=1 draw high-contrast 1240
 draw narrow 360
 draw right-to-left 1240 rtl
+end_demo
 [ -z "$failed" ] || die "not as it should be:$failed; see $folder"

@@ -10,7 +10,7 @@ import subprocess
 import sys
 
 from administrator import Administrator
-from screen import Role, State, describe, has, walk
+from screen import GLib, Role, State, describe, has, walk
 
 SECTIONS = ["Nodes", "Groups", "Resources", "Resource Types", "Networks", "Network Interfaces", "Fence Devices", "Events"]
 GROUP = "wiki"
@@ -32,10 +32,14 @@ def check_names(screen, place, skip=None):
     """Whatever takes the focus says what it is."""
     nameless, raw = [], []
     for widget in walk(screen.program, skip=skip):
-        if has(widget, State.FOCUSABLE) and not is_named(widget):
-            nameless.append(describe(widget))
-        if widget.get_role() == Role.PUSH_BUTTON and "_" in widget.get_name():
-            raw.append(describe(widget))
+        try:
+            if has(widget, State.FOCUSABLE) and not is_named(widget):
+                nameless.append(describe(widget))
+            if widget.get_role() == Role.PUSH_BUTTON and "_" in widget.get_name():
+                raw.append(describe(widget))
+        except GLib.Error:
+            pass  # the page is live, and has removed the widget since walk() found it
+    assert screen.process.poll() is None, f"{place}: the program has ended"
     assert not nameless, f"{place}: without a name: {', '.join(nameless)}"
     assert not raw, f"{place}: read with their access keys: {', '.join(raw)}"
 

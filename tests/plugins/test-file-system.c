@@ -378,8 +378,8 @@ START_TEST (no_mount_arrives_after_terminate)
   gboolean is_down, is_mounted;
   GThread *thread;
 
-  ck_assert (fixture_run ("cd %s && mkdir outer && mount %s outer && mkfs.ext4 -q outer/image 4m >/dev/null && ln -s $(losetup --find --show outer/image) slow && fsfreeze -f outer",
-                          fixture.directory, fixture.device));
+  ck_assert (fixture_run ("cd %s && mkdir outer && mkfs.ext4 -q outer.image 16m >/dev/null && mount -o loop outer.image outer && mkfs.ext4 -q outer/image 4m >/dev/null && ln -s $(losetup --find --show outer/image) slow && fsfreeze -f outer",
+                          fixture.directory));
   thread = g_thread_new ("online", online_in_thread, host);
   fixture_run ("cd %s; timeout 20 sh -c 'until pgrep --runstates D --full \"target $PWD\" >/dev/null; do :; done'; setsid sh -c 'sleep 2; fsfreeze -u outer' &", fixture.directory);
   is_down = module_host_terminate (host);
