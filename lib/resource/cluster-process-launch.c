@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glib/gi18n-lib.h>
+#include <linux/close_range.h>
 #include <linux/sched.h>
 #include <pthread.h>
 #include <sched.h>
@@ -16,12 +17,17 @@
 #include "cluster-error.h"
 #include "cluster-process-launch.h"
 
+/* Descriptors that stay open are moved to KEPT_FD_BASE or above, unless they are among the first few. */
+#define FEW_FDS 32
+#define KEPT_FD_BASE 256
+
 /* The soft limit of open files is raised for this process, which keeps two descriptors for each program; a program gets the limit it would have had. */
 static struct rlimit original_files;
 
 typedef struct
 {
   const ClusterProcessPlan *plan;
+  gboolean shares_files; /* whether the child begins with the parent's table of descriptors, and not with a copy */
   /* The child writes these in a function that never returns, so the compiler assumes that the parent sees no change. */
   volatile int error_number;
   volatile ClusterProcessStage stage;
@@ -86,6 +92,19 @@ reset_priorities (void)
     syscall (SYS_prlimit64, 0, RLIMIT_NOFILE, &original_files, NULL);
 }
 
+/* Copies only the part of the shared table that the child needs. Copying and closing all of it takes as long as the parent has descriptors. */
+static int
+unshare_files (const ClusterProcessPlan *plan)
+{
+  int highest = MAX (2, plan->cgroup_tasks_fd);
+
+  for (int fd = 0; fd < 3; fd++)
+    highest = MAX (highest, plan->streams[fd]);
+  if (syscall (SYS_close_range, highest + 1, ~0U, CLOSE_RANGE_UNSHARE) == 0)
+    return 0;
+  return (int) syscall (SYS_unshare, CLONE_FILES);
+}
+
 /* Closes all others at once and not at the exec: until then the pipe of a program that another thread waits for would have one end more. */
 static int
 take_streams (const ClusterProcessPlan *plan)
@@ -112,6 +131,8 @@ run_child (Launch *launch)
 {
   const ClusterProcessPlan *plan = launch->plan;
 
+  if (launch->shares_files && unshare_files (plan) != 0)
+    give_up (launch, CLUSTER_PROCESS_STAGE_STREAMS);
   setsid ();
   if (plan->cgroup_tasks_fd >= 0 && write (plan->cgroup_tasks_fd, "0", 1) != 1)
     give_up (launch, CLUSTER_PROCESS_STAGE_CGROUP);
@@ -166,13 +187,15 @@ clone_at_once (Launch *launch,
 {
   gboolean has_cgroup = launch->plan->cgroup_fd >= 0;
   struct clone_args arguments = {
-    .flags = CLONE_VM | CLONE_VFORK | CLONE_PIDFD | (has_cgroup ? CLONE_INTO_CGROUP : 0),
+    .flags = CLONE_VM | CLONE_FILES | CLONE_VFORK | CLONE_PIDFD | (has_cgroup ? CLONE_INTO_CGROUP : 0),
     .pidfd = (guint64) (gsize) pidfd,
     .exit_signal = SIGCHLD,
     .cgroup = has_cgroup ? (guint64) launch->plan->cgroup_fd : 0,
   };
-  long result = bare_clone3 (&arguments);
+  long result;
 
+  launch->shares_files = TRUE;
+  result = bare_clone3 (&arguments);
   if (result == 0)
     run_child (launch);
   if (result < 0)
@@ -188,8 +211,10 @@ static pid_t G_GNUC_NO_INLINE __attribute__ ((no_sanitize_address))
 clone_plainly (Launch *launch,
                int    *pidfd)
 {
-  pid_t pid = vfork ();
+  pid_t pid;
 
+  launch->shares_files = FALSE;
+  pid = vfork ();
   if (pid == 0)
     run_child (launch);
   if (pid > 0)
@@ -264,6 +289,25 @@ cluster_process_launch (const ClusterProcessPlan *plan,
     }
   errno = saved_errno;
   return pid;
+}
+
+/**
+ * cluster_process_launch_keep_fd: (skip)
+ * @fd: (transfer full): a close-on-exec descriptor that stays open for a long time
+ *
+ * Moves @fd out of the low numbers. They remain free for the streams of later launches, which copy every descriptor below their own.
+ *
+ * Returns: (transfer full): the descriptor to use instead
+ */
+int
+cluster_process_launch_keep_fd (int fd)
+{
+  int moved = fd >= FEW_FDS && fd < KEPT_FD_BASE ? fcntl (fd, F_DUPFD_CLOEXEC, KEPT_FD_BASE) : -1;
+
+  if (moved < 0)
+    return fd;
+  close (fd);
+  return moved;
 }
 
 /**

@@ -53,6 +53,7 @@ typedef enum
 pid_t cluster_process_launch           (const ClusterProcessPlan  *plan,
                                         int                       *pidfd,
                                         ClusterProcessStage       *stage);
+int   cluster_process_launch_keep_fd   (int                        fd);
 void  cluster_process_launch_set_error (GError                   **error,
                                         const ClusterProcessPlan  *plan,
                                         ClusterProcessStage        stage,

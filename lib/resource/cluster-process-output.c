@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-process-launch.h"
 #include "cluster-process-output.h"
 
 /* The end of each stream that is kept, and the longest line that is logged as one. */
@@ -28,6 +29,7 @@ typedef struct
 {
   GMutex lock;
   GHashTable *outputs; /* ClusterProcessOutput* as keys */
+  GHashTable *resources; /* ClusterResource* as keys: those that may have one of @outputs */
   int epoll_fd;
 } Reader;
 
@@ -138,6 +140,7 @@ start_reader (gpointer data)
 
   g_mutex_init (&reader->lock);
   reader->outputs = g_hash_table_new (NULL, NULL);
+  reader->resources = g_hash_table_new (NULL, NULL);
   reader->epoll_fd = epoll_create1 (EPOLL_CLOEXEC);
   g_thread_unref (g_thread_new ("output", run_reader, reader));
   return reader;
@@ -238,8 +241,10 @@ cluster_process_output_send_to_log (ClusterProcessOutput *output)
     }
   if (output->text != NULL)
     g_string_free (g_steal_pointer (&output->text), TRUE);
+  output->fd = cluster_process_launch_keep_fd (output->fd);
   reader = g_once (&reader_once, start_reader, NULL);
   g_mutex_lock (&reader->lock);
+  g_hash_table_add (reader->resources, output->resource);
   g_hash_table_add (reader->outputs, output);
   epoll_ctl (reader->epoll_fd, EPOLL_CTL_ADD, output->fd, &event);
   g_mutex_unlock (&reader->lock);
@@ -288,6 +293,7 @@ cluster_process_output_forget (ClusterResource *resource)
     return;
   reader = reader_once.retval;
   g_mutex_lock (&reader->lock);
-  g_hash_table_foreach_remove (reader->outputs, belongs_to, resource);
+  if (g_hash_table_remove (reader->resources, resource))
+    g_hash_table_foreach_remove (reader->outputs, belongs_to, resource);
   g_mutex_unlock (&reader->lock);
 }

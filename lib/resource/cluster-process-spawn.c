@@ -192,6 +192,9 @@ cluster_process_spawn (ClusterResource              *resource,
     return NULL;
 
   if (!options->capture)
-    cluster_process_output_send_to_log (g_steal_pointer (&process->captured[0]));
+    {
+      process->pidfd = cluster_process_launch_keep_fd (process->pidfd);
+      cluster_process_output_send_to_log (g_steal_pointer (&process->captured[0]));
+    }
   return g_steal_pointer (&process);
 }

@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <errno.h>
-#include <glib-unix.h>
 #include <glib/gi18n-lib.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -16,6 +15,7 @@
 #include "application-probe.h"
 #include "application-progress.h"
 #include "cluster-error.h"
+#include "cluster-process-source.h"
 #include "cluster-process.h"
 #include "cluster-resource-files.h"
 
@@ -101,9 +101,7 @@ run_command (ClusterResource           *resource,
 }
 
 static gboolean
-main_ended_cb (int          fd,
-               GIOCondition condition,
-               gpointer     user_data)
+main_ended_cb (gpointer user_data)
 {
   ClusterResource *resource = user_data;
   Application *application = cluster_resource_get_instance (resource);
@@ -137,10 +135,9 @@ static void
 watch_main (ClusterResource *resource,
             ClusterProcess  *process)
 {
-  g_autoptr(GSource) source = g_unix_fd_source_new (cluster_process_get_pidfd (process), G_IO_IN);
+  g_autoptr(GSource) source = cluster_process_source_new (process);
 
-  g_source_set_callback (source, G_SOURCE_FUNC (main_ended_cb), resource, NULL);
-  g_source_set_priority (source, G_PRIORITY_HIGH);
+  g_source_set_callback (source, main_ended_cb, resource, NULL);
   set_main (cluster_resource_get_instance (resource), process);
   cluster_resource_add_source (resource, source);
 }

@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "cluster-error.h"
+#include "cluster-process-source.h"
 #include "cs-hosted-private.h"
 #include "cs-lease-record.h"
 #include "cs-resource-log.h"
@@ -230,7 +231,7 @@ host_add_source (ClusterResource *resource,
   g_ptr_array_add (self->sources, g_source_ref (source));
   self->has_source = TRUE;
   g_mutex_unlock (&self->lock);
-  g_source_attach (source, NULL);
+  cluster_process_source_attach (source);
 }
 
 static void

@@ -20,6 +20,9 @@ foreach tree : ['cgroup', 'cgroup-v1', 'session']
   test('process-races-in-' + tree, races_test, suite: 'plugins', env: tree_env, timeout: 120)
 endforeach
 
+test('process-many', executable('test-process-many', 'test-process-many.c', include_directories: root_inc, dependencies: module_host_dep),
+  suite: 'plugins', env: test_env, timeout: 120)
+
 test('share-definition', executable('test-share-definition', 'test-share-definition.c', '../../plugins/file-share/share-definition.c',
   include_directories: [root_inc, include_directories('../../plugins/file-share')], dependencies: [glib_dep, check_dep]), suite: 'plugins')
 
