@@ -19,6 +19,7 @@
 #define MANY 100
 /* Microseconds for each of them, ten times what it takes to look at it */
 #define PAUSE_US 10
+#define MAX_PAUSE_US (500 * G_TIME_SPAN_MILLISECOND)
 
 /* Whether a job has come to its end, from what is known of the resources it is about, wherever they run. */
 
@@ -133,11 +134,12 @@ watch_resources (CsEngine   *self,
 {
   g_autoptr(GPtrArray) scope = cs_jobs_scope (self, run);
   CsResource *stuck = NULL, *waiting = NULL;
+  gsize work = (gsize) scope->len * self->jobs->running->len;
   guint arrived = 0;
 
-  /* Each of many resources reports several times, and all of them are looked at: not each time. */
-  if (scope->len > MANY)
-    run->look_us = self->now.steady_us + (gint64) scope->len * PAUSE_US;
+  /* Every report of any resource would examine all resources of all jobs. With many of them, pause in proportion to that work. */
+  if (work > MANY)
+    run->look_us = self->now.steady_us + MIN ((gint64) work * PAUSE_US, MAX_PAUSE_US);
   if (is_overtaken (self, run, scope))
     {
       cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, _("a newer request changed the desired state "

@@ -140,10 +140,13 @@ cs_jobs_look (CsEngine *self)
     {
       CsJobRun *run = self->jobs->running->pdata[i];
 
-      if (self->now.steady_us < run->look_us)
-        cs_timers_set (self->timers, CS_TIMER_JOB_LOOK, run->id, run->look_us);
-      else
+      if (self->now.steady_us >= run->look_us)
         cs_jobs_watch (self, run, known);
+      else if (run->timer_us != run->look_us)
+        {
+          run->timer_us = run->look_us;
+          cs_timers_set (self->timers, CS_TIMER_JOB_LOOK, run->id, run->look_us);
+        }
     }
 }
 

@@ -38,6 +38,7 @@ typedef struct
   guint n_at_first;        /* empty: groups that were there */
   guint64 incarnation;     /* fenced: of the service that is to be cut off */
   gint64 look_us;          /* steady time before which it is not looked at again */
+  gint64 timer_us;         /* the @look_us for which a timer was set */
 } CsJobRun;
 
 typedef struct _CsJobs
