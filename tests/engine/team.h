@@ -89,6 +89,7 @@ typedef struct
   guint freezes;          /* odd: nor does what feeds its watchdog */
   gboolean is_restart_asked; /* by its own engine: of the service */
   gboolean is_reboot_asked;  /* of the machine */
+  gboolean is_behind;     /* it reports that its database has not caught up */
   gint64 stall_until_us;  /* applies nothing before */
   GHashTable *monitors;   /* id -> TeamMonitor */
   GHashTable *broken;     /* set of names of resources that cannot start here */

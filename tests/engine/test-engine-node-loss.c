@@ -345,6 +345,42 @@ START_TEST (a_cold_start_holds_back_who_is_not_to_start)
 }
 END_TEST
 
+/* Shuts the cluster down and starts it again, while the database of n3 does not catch up. */
+static void
+restart_with_n3_behind (void)
+{
+  team_begin (3);
+  make_online ("web", 1, 2);
+  make_online ("db", 1, 3);
+  ck_assert_fine (team_do (team, 1, "cluster", "Shutdown", NULL, TEAM_CONFIRM));
+  team_run (team, 5000);
+  team->nodes[2].is_behind = TRUE;
+  for (guint number = 3; number >= 1; number--)
+    team_start_service (team, number);
+}
+
+START_TEST (a_cold_start_waits_for_a_node_that_is_catching_up)
+{
+  restart_with_n3_behind ();
+  team_run (team, 5000);
+  ck_assert_runs_on ("db-0", "");
+  team->nodes[2].is_behind = FALSE;
+  team_view (team);
+  team_run (team, 1000);
+  ck_assert_runs_on ("web-0", "n2");
+  ck_assert_runs_on ("db-0", "n3");
+}
+END_TEST
+
+START_TEST (a_cold_start_waits_ten_seconds_at_most)
+{
+  restart_with_n3_behind ();
+  team_run (team, 11000);
+  ck_assert_runs_on ("web-0", "n2");
+  ck_assert_runs_on ("db-0", "n1");
+}
+END_TEST
+
 START_TEST (a_service_that_ends_hands_its_groups_over)
 {
   team_begin (3);
@@ -450,7 +486,8 @@ main (void)
     a_node_that_is_cut_off_stops_when_its_lease_ends, what_is_to_be_kept_outlives_the_lease, a_node_that_is_cut_off_finds_its_groups_gone, when_the_node_that_leads_dies_the_next_one_decides,
     gossip_may_come_late_and_in_any_order, a_cold_start_holds_back_who_is_not_to_start, a_service_that_ends_hands_its_groups_over,
     the_whole_cluster_is_shut_down_from_one_node, monitors_hear_what_a_snapshot_has_changed, what_runs_stays_known_while_the_database_is_fetched_anew,
-    a_group_without_priority_is_taken_over_and_waits_to_be_asked_for,
+    a_group_without_priority_is_taken_over_and_waits_to_be_asked_for, a_cold_start_waits_for_a_node_that_is_catching_up,
+    a_cold_start_waits_ten_seconds_at_most,
   };
 
   return team_check_run ("engine-node-loss", tests, G_N_ELEMENTS (tests));

@@ -22,6 +22,7 @@
  */
 
 #define TRY_AGAIN_US (G_USEC_PER_SEC)
+#define GATHER_US (10 * G_USEC_PER_SEC)
 
 static void
 decided (CsEngine     *self,
@@ -49,6 +50,37 @@ decide (CsDecision *decision)
     cs_relocation_decide (decision);
 }
 
+static gboolean
+is_node_catching_up (CsEngine *self)
+{
+  GPtrArray *members = self->presence->membership->members;
+
+  for (guint i = 0; i < members->len; i++)
+    {
+      CsMember *member = members->pdata[i];
+
+      if (!member->is_synced && cs_model_get_node (self->model, member->node) != NULL)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Nodes that start together are admitted together. Otherwise the first one to catch up would get all groups. */
+static gboolean
+waits_for_starting_nodes (CsEngine *self)
+{
+  CsCoordinator *coordinator = self->coordinator;
+
+  if (!is_node_catching_up (self) || !cs_presence_is_cold_start (self))
+    return FALSE;
+  if (coordinator->gather_until_us == 0)
+    coordinator->gather_until_us = self->now.steady_us + GATHER_US;
+  if (coordinator->gather_until_us <= self->now.steady_us)
+    return FALSE;
+  cs_due_coordinate_at (self, coordinator->gather_until_us);
+  return TRUE;
+}
+
 void
 cs_coordinator_look (CsEngine *self)
 {
@@ -58,6 +90,8 @@ cs_coordinator_look (CsEngine *self)
     return;
   self->due->coordinator = FALSE;
   self->due->coordinator_us = G_MAXINT64;
+  if (!cs_presence_is_alone (self) && waits_for_starting_nodes (self))
+    return;
   decision.admitted = g_hash_table_new (g_str_hash, g_str_equal);
   decision.rebooted = g_hash_table_new (g_str_hash, g_str_equal);
   decision.lost = g_hash_table_new (g_str_hash, g_str_equal);

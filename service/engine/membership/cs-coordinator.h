@@ -7,7 +7,8 @@ G_BEGIN_DECLS
 
 typedef struct _CsCoordinator
 {
-  gboolean is_deciding; /* a decision is being committed */
+  gboolean is_deciding;   /* a decision is being committed */
+  gint64 gather_until_us; /* steady time until which a cold start waits for nodes that are catching up; 0: it has not waited */
 } CsCoordinator;
 
 void cs_coordinator_look (CsEngine *self);
