@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <malloc.h>
 
 #include "cluster-error.h"
 #include "cs-bus-kind.h"
@@ -14,17 +13,6 @@
 
 /* An error may quote what the caller sent. */
 #define ERROR_TEXT_MAX (1024 * 1024)
-#define LARGE_CALL_SIZE (256 * 1024)
-
-static gboolean
-trim_memory_cb (gpointer user_data)
-{
-  CsBus *self = user_data;
-
-  self->trim_source = 0;
-  malloc_trim (0);
-  return G_SOURCE_REMOVE;
-}
 
 /* Counts a call against its user's quota until polkit has answered. */
 static gboolean
@@ -57,9 +45,6 @@ static void
 call_free (CsBusCall *call)
 {
   stop_waiting (call);
-  /* GDBus unpacks a call into up to a hundred times its size, and malloc keeps what is freed. */
-  if (call->size > LARGE_CALL_SIZE && call->bus->trim_source == 0)
-    call->bus->trim_source = g_timeout_add_seconds (1, trim_memory_cb, call->bus);
   call->caller->n_calls--;
   cs_bus_caller_unref (call->caller);
   g_free (call->id);

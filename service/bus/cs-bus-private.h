@@ -45,7 +45,6 @@ struct _CsBus
   CsBusCallers *callers;
   CsBusGate *gate;
   CsBusQuota *waiting;    /* calls that are not authorized yet */
-  guint trim_source;
   gboolean is_alone;      /* there is no cluster: the Setup object alone is shown */
   GDBusNodeInfo *manager; /* the standard interface that the root has */
   CsBusSubtree subtrees[CS_N_OBJECT_KINDS + 1];

@@ -244,7 +244,6 @@ cs_bus_finalize (GObject *object)
   g_clear_pointer (&self->waiting, cs_bus_quota_free);
   g_clear_object (&self->callers);
   g_clear_object (&self->gate);
-  g_clear_handle_id (&self->trim_source, g_source_remove);
   g_clear_object (&self->connection);
   g_clear_object (&self->model);
   g_clear_pointer (&self->facts, cs_bus_facts_free);

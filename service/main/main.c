@@ -6,7 +6,6 @@
 #include <glib/gi18n-lib.h>
 #include <libintl.h>
 #include <locale.h>
-#include <malloc.h>
 #include <stdlib.h>
 #include <systemd/sd-daemon.h>
 #include <unistd.h>
@@ -348,8 +347,6 @@ main (int    argc,
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
   textdomain (GETTEXT_PACKAGE);
   g_set_prgname ("clusterd");
-  /* Each large message would make malloc merge its fast bins, which are full of the small blocks of GVariants. */
-  mallopt (M_MXFAST, 0);
   if (!parse_options (&program, &argc, &argv, &error))
     {
       g_printerr ("clusterd: %s\n", error->message);

@@ -25,9 +25,12 @@ if not has_service
   subdir_done()
 endif
 
-clusterd = executable('clusterd', 'main.c',
+# The sanitizers bring their own allocator.
+allocator_dep = get_option('b_sanitize') == 'none' ? dependency('jemalloc') : []
+
+clusterd = executable('clusterd', 'main.c', 'cs-allocator.c',
   include_directories: root_inc,
-  dependencies: [service_dep, gio_unix_dep],
+  dependencies: [allocator_dep, service_dep, gio_unix_dep],
   install: true,
   install_dir: libexecdir,
 )
