@@ -19,6 +19,7 @@ from three_cluster_server import ThreeClusterServer
 from three_pacemaker import ThreePacemaker
 
 REPEATS = 5
+PAIRED_REPEATS = 15
 SIDES = {"pacemaker": ThreePacemaker, "cluster-server": ThreeClusterServer}
 
 
@@ -57,6 +58,9 @@ class Measurement:
         self.figures = figures
         self.repeats = 1 if is_quick else REPEATS
         self.is_quick = is_quick
+        self.agent_times = {}
+        # The host's speed drifts, so short measurements alternate with their agent calls, and are repeated more often.
+        self.paired_repeats = PAIRED_REPEATS if isinstance(side, ThreeClusterServer) and not is_quick else self.repeats
 
     def keep(self, name, measure, repeats=None):
         """With what the side says came later, by its suffix."""
@@ -71,15 +75,21 @@ class Measurement:
             self.figures[key] = statistics.median(values)
             self.figures[key + "_all"] = values
 
-    def compare_with_agents(self, part, name):
-        """Times the agent calls that Cluster Server made for the figure of that name, while the cluster is empty and idle."""
+    def time_agents(self, part):
+        """Makes Cluster Server's agent calls for that part without a cluster, and adds their time to the figures."""
         if not isinstance(self.side, ThreeClusterServer):
             return
         time.sleep(UNDISTURBED_S)
         # As a service of the node, the calls get the same share of the processors as the cluster's.
         command = ["systemd-run", "--quiet", "--wait", "--pipe", "/usr/bin/python3", "/opt/bench/agents_alone.py", part]
-        self.keep(f"{part}_agents", lambda: float(self.side.machines[0].run(*command)))
-        self.figures[f"{part}_ratio"] = self.figures[name] / self.figures[f"{part}_agents"]
+        self.agent_times.setdefault(part, []).append(float(self.side.machines[0].run(*command)))
+        say(f"{self.side.name}: {part}_agents {self.agent_times[part][-1]:.3f}")
+
+    def compare_with_agents(self, part, name):
+        if part in self.agent_times:
+            self.figures[f"{part}_agents_all"] = self.agent_times[part]
+            self.figures[f"{part}_agents"] = statistics.median(self.agent_times[part])
+            self.figures[f"{part}_ratio"] = self.figures[name] / self.figures[f"{part}_agents"]
 
     def choose(self, leads):
         coordinator = self.side.coordinator()
@@ -110,13 +120,17 @@ class Measurement:
 
     def many(self):
         self.each_kind(200, 1, lambda suffix: self.keep("failover_200" + suffix, lambda: self.lose_one(False)))
+        for _ in range(self.repeats):
+            self.time_agents("many")
         self.compare_with_agents("many", "failover_200_checked")
 
     def move(self):
-        def move_on():
+        def move_on(suffix):
+            if not suffix:
+                self.time_agents("move")
             owner = self.side.owner()
             return self.side.move(next(machine for machine in self.side.machines if machine is not owner))
-        self.each_kind(1, 5, lambda suffix: self.keep("move" + suffix, move_on))
+        self.each_kind(1, 5, lambda suffix: self.keep("move" + suffix, lambda: move_on(suffix), self.paired_repeats))
         self.compare_with_agents("move", "move")
 
     def fenced(self):
@@ -153,14 +167,16 @@ class Measurement:
         self.figures["round_trip_ms"] = measure_round_trip_ms(*self.side.machines[:2])
         self.side.delete_all()
 
-    def start_many(self, count, repeats=None):
-        def bring_online():
+    def start_many(self, count, repeats, part=None):
+        def bring_online(suffix):
             self.side.take_offline()
+            if part and not suffix:
+                self.time_agents(part)
             return self.side.bring_online()
-        self.each_kind(count // 10, 10, lambda suffix: self.keep(f"online_{count}{suffix}", bring_online, repeats), ordered=False)
+        self.each_kind(count // 10, 10, lambda suffix: self.keep(f"online_{count}{suffix}", lambda: bring_online(suffix), repeats), ordered=False)
 
     def online(self):
-        self.start_many(100)
+        self.start_many(100, self.paired_repeats, "online")
         self.compare_with_agents("online", "online_100_checked")
 
     def thousand(self):
