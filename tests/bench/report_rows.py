@@ -59,6 +59,7 @@ THREE_NODES = [
     ("… until all resources have started", "fenced_200", "fenced_200", "s", "", None),
     ("Move a group of 5", "move", "move", "s", "", None),
     *beside_agents("move", 10),
+    ("… its floor: these calls and two durable writes", None, "move_floor", "×", "", None),
     ("… with native resources", "move", "move_native", "s", "", None),
     ("Start 100 OCF Dummy resources on 3 nodes", "online_100", "online_100", "s", "", None),
     ("… until all are reported online on D-Bus", "online_100", "online_100_told", "s", "", None),
@@ -105,15 +106,16 @@ SECTIONS = [
 Each OCF health check starts a program. That takes 0.07 to 0.16 ms even for a minimal program, so 100 checks per second use about 1 % of a CPU.
 A plan of 1000 steps spends most of its time passing 5000 values through GDBus, in the service and in the client."""),
     Section("Three nodes", "three-nodes.json", "three lab nodes on one host that run Pacemaker and then Cluster Server on the same Corosync",
-            "Medians of 5 runs; one run for 1000 resources.", THREE_NODES,
+            "Medians of 5 runs; 15 for Cluster Server's moves and starts of 100 resources; one run for 1000 resources.", THREE_NODES,
             """* A node fails by a power cut. Failover times start when Corosync notifies a surviving node, as logged by Pacemaker, or by Corosync for Cluster Server.
 * A time "until online and checked", like any failover time, ends with the first successful health check of the last Dummy. Other times end with the last
   successful start. Both are taken from the log or the events of the node that ran the resource. All nodes share one clock.
 * The agent calls alone are those that Cluster Server makes in the measured time: `start` and `monitor` for a failover, `stop` and `start` in sequence for
   a move, and three probes, `start` and `monitor` for a first start. Each is a process of its own, and independent calls keep all processors busy.
-  Like the cluster's measurements, they begin on an idle host. Pacemaker's probes are off.
-* A move also needs two durable writes, for the request and for the new owner. These and the agent calls are its floor. In addition, each agent call costs a
-  round trip of about 1 ms between clusterd and the resource monitor.
+  Like the cluster's measurements, they begin on an idle host. For the move and the first start they alternate with the measurement, because the
+  host's speed drifts. Pacemaker's probes are off.
+* A move also needs two durable writes, for the request and for the new owner. The floor adds two plain writes, timed on the idle cluster, to the
+  agent calls. Each agent call also costs a round trip of about 1 ms between clusterd and the resource monitor, which the floor leaves out.
 * From the 32nd resource on, Cluster Server runs checks and probes in a [persistent shell](resource-types.md#ocf-agent-open-cluster-framework-resource-agents), which offsets part of its own work.
 * Native resources are monitored by events as soon as they start, so they are compared with Pacemaker's start times.
 * In a group of 5, each resource depends on the previous one.

@@ -33,8 +33,7 @@ METHOD = """\
 * The nodes join one at a time, before there are resources. After that the cluster uses `Detection=relaxed`.
 * clusterd's `WatchdogSec` is raised from 10 to 80 s. With 10 s and 16 nodes on two processors, systemd killed it on
   two nodes during the shutdown.
-* A cold start follows `cluster cluster shutdown`, and begins when Corosync and clusterd are started on all nodes. The
-  groups go to the nodes that are ready first, so the node that fails next can own far more than an equal share.
+* A cold start follows `cluster cluster shutdown`, and begins when Corosync and clusterd are started on all nodes.
 * Detection ends when Corosync reports the loss. Other times end when one node reports all groups online on D-Bus.
   The script then counts the processes, and checks that a failover restarted none on the other nodes.
 * The fence agent takes milliseconds. Add the time of a real fence device.

@@ -205,6 +205,16 @@ class ThreeClusterServer:
         self.change_groups("Move", GLib.Variant("(oa{sv})", (self.node_path(machine), {})))
         return self.await_online(began, [machine]) - began
 
+    def write_as_a_move(self):
+        """The time of two durable writes that change nothing else: one where a move is requested, and one on the owner."""
+        owner = self.buses[self.owner()]
+        self.settle()
+        began = now()
+        for number, bus in enumerate((self.bus, owner)):
+            values = {"Description": GLib.Variant("s", f"{began} {number}")}
+            bus.call(self.groups[0], "org.cluster.Group", "SetProperties", GLib.Variant("(a{sv}a{sv})", (values, {})))
+        return now() - began
+
     def lose(self, victim):
         """Its power is cut: from when Corosync told the new owner until the last start has succeeded there."""
         self.look()

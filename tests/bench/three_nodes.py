@@ -125,13 +125,18 @@ class Measurement:
         self.compare_with_agents("many", "failover_200_checked")
 
     def move(self):
+        writes = []
+
         def move_on(suffix):
-            if not suffix:
+            if not suffix and isinstance(self.side, ThreeClusterServer):
                 self.time_agents("move")
+                writes.append(self.side.write_as_a_move())
             owner = self.side.owner()
             return self.side.move(next(machine for machine in self.side.machines if machine is not owner))
         self.each_kind(1, 5, lambda suffix: self.keep("move" + suffix, lambda: move_on(suffix), self.paired_repeats))
         self.compare_with_agents("move", "move")
+        if writes:
+            self.figures["move_floor"] = 1 + statistics.median(writes) / self.figures["move_agents"]
 
     def fenced(self):
         """As failover and many, but what was lost is cut off first."""
