@@ -32,7 +32,8 @@ dispatch (GSource *source, GSourceFunc callback, gpointer user_data)
 
 static GSourceFuncs process_source_funcs = { .dispatch = dispatch };
 
-/* The kernel removes the descriptor from the set when it is closed. By now, its number may belong to another process. */
+/* The kernel removes the descriptor from the set when it is closed. By now, its number may belong to another process.
+ */
 static void
 stop_waiting (GSource *source)
 {

@@ -8,5 +8,5 @@
  * These are its options, from jemalloc(3). GDBus unpacks a call into up to a hundred times its size, so a background
  * thread returns free pages to the system within a second. One arena without huge pages keeps an idle service small.
  */
-__attribute__ ((visibility ("default"))) const char *const malloc_conf
-  = "background_thread:true,dirty_decay_ms:1000,muzzy_decay_ms:0,narenas:1,thp:never";
+__attribute__ ((visibility ("default"))) const char *const malloc_conf =
+  "background_thread:true,dirty_decay_ms:1000,muzzy_decay_ms:0,narenas:1,thp:never";

@@ -97,7 +97,8 @@ START_TEST (every_exit_is_reported_once_unless_its_source_was_destroyed)
 }
 END_TEST
 
-START_TEST (an_exit_before_the_attach_is_reported)
+/* The descriptor is already in the epoll set, so this source has to be attached directly. */
+START_TEST (a_second_source_of_a_process_reports_its_exit)
 {
   g_source_unref (sources[5]);
   end_program (5);
@@ -135,7 +136,7 @@ main (void)
   tcase_set_timeout (tests, 30);
   tcase_add_test (tests, only_the_source_of_an_exited_process_is_attached);
   tcase_add_test (tests, every_exit_is_reported_once_unless_its_source_was_destroyed);
-  tcase_add_test (tests, an_exit_before_the_attach_is_reported);
+  tcase_add_test (tests, a_second_source_of_a_process_reports_its_exit);
   tcase_add_test (tests, a_launch_does_not_copy_the_descriptors_of_other_programs);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
