@@ -220,6 +220,31 @@ START_TEST (shutdown_takes_down_what_was_left_running)
 }
 END_TEST
 
+/* So many jobs are examined with pauses. The last resources report during a pause, and nothing happens after that. */
+START_TEST (many_jobs_all_end_soon_after_their_resources)
+{
+  CsJob *jobs[300];
+
+  for (guint i = 0; i < G_N_ELEMENTS (jobs); i++)
+    {
+      g_autofree char *name = g_strdup_printf ("g%u", i), *resource = g_strdup_printf ("r%u", i);
+
+      fixture_make (fixture, name, resource, NULL);
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (jobs); i++)
+    {
+      g_autofree char *object = g_strdup_printf ("group:g%u", i);
+
+      jobs[i] = begin (object, "Online");
+      if (i % 150 == 0)
+        fixture_run (fixture, 1);
+    }
+  fixture_run (fixture, 110);
+  for (guint i = 0; i < G_N_ELEMENTS (jobs); i++)
+    ck_assert_uint_eq (jobs[i]->state, CS_JOB_DONE);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -227,7 +252,7 @@ main (void)
     a_job_comes_to_its_end, nothing_to_do_is_no_job, a_job_fails_when_all_is_given_up, a_job_fails_at_once_without_a_module,
     a_restart_that_waits_for_dependents_has_not_failed, a_job_has_a_deadline, a_newer_request_takes_the_place_of_an_older,
     a_job_that_is_overtaken_is_not_done, cancelling_leaves_things_as_they_are, a_plan_of_cancelling_cancels_nothing,
-    what_was_left_running_goes_down_with_what_it_needs, shutdown_takes_down_what_was_left_running,
+    what_was_left_running_goes_down_with_what_it_needs, shutdown_takes_down_what_was_left_running, many_jobs_all_end_soon_after_their_resources,
   };
 
   return engine_check_run ("engine-jobs", tests, G_N_ELEMENTS (tests));
