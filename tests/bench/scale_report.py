@@ -29,6 +29,8 @@ ROWS = [
 METHOD = """\
 * All nodes share the host's processors. Every node probes every resource and tracks its state, so the time of a
   start here is mostly the sum of all nodes' work. The CPU time per node shows what a separate machine would spend.
+* Each application has a cgroup of its own. The kernel's time to enter one grows with the number of cgroups on the host,
+  here those of all nodes. With 7,000 resources, this was a fifth of the monitors' CPU time at a start.
 * The resources are `generic-application` processes in groups of ten, spread evenly. Each may run on any node.
 * The nodes join one at a time, before there are resources. After that the cluster uses `Detection=relaxed`.
 * clusterd's `WatchdogSec` is raised from 10 to 80 s. With 10 s and 16 nodes on two processors, systemd killed it on
