@@ -97,7 +97,7 @@ SECTIONS = [
     Section("One node", "one-node.json", "one lab node that runs Debian's Pacemaker and then Cluster Server",
             "Medians of 3 to 5 runs; one run for 1000 OCF resources.", ONE_NODE,
             """* With Pacemaker, an OCF Dummy counts as started when its agent has written its state file. With Cluster Server, it counts when it is reported online.
-* Pacemaker's probes are off. Its monitor interval is 10 s, or 1 s for the restart.
+* Cluster Server probes each resource before it starts it. Pacemaker's probes are off. Its monitor interval is 10 s, or 1 s for the restart.
 * The restart is the resource's first failure. With Pacemaker, a Dummy's state file is removed. With Cluster Server, an application is killed.
 * A change is one synchronous call of Pacemaker's library, or one `Group.SetProperties` call with 64 in flight, answered once it is on disk.
 * The Pacemaker figure for Plan and Explain is `crm_simulate --live-check --show-scores`.
