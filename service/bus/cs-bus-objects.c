@@ -91,13 +91,13 @@ run_first (CsBusObjects *self)
     item->function (item->user_data);
 }
 
-static gboolean
-turn_cb (gpointer user_data)
+static void
+take_turn (CsBusObjects *objects,
+           gboolean      is_due)
 {
   /* What runs here may let go of the bus. */
-  g_autoptr(CsBusObjects) self = g_object_ref (CS_BUS_OBJECTS (user_data));
+  g_autoptr(CsBusObjects) self = g_object_ref (objects);
   gint64 began_us = g_get_monotonic_time ();
-  gboolean is_due = cs_bus_pace_get_due (&self->pace) <= began_us;
 
   while (self->ahead.length > 0)
     run_first (self);
@@ -110,6 +110,14 @@ turn_cb (gpointer user_data)
     cs_bus_pace_told (&self->pace);
   g_source_set_ready_time (self->source, -1);
   arrange_turn (self);
+}
+
+static gboolean
+turn_cb (gpointer user_data)
+{
+  CsBusObjects *self = user_data;
+
+  take_turn (self, cs_bus_pace_get_due (&self->pace) <= g_get_monotonic_time ());
   return G_SOURCE_CONTINUE;
 }
 
@@ -455,6 +463,14 @@ cs_bus_objects_hurry (CsBusObjects *self,
 {
   cs_bus_pace_note (&self->pace, urgency, g_get_monotonic_time ());
   arrange_turn (self);
+}
+
+/* See cs_bus_tell_step(). */
+void
+cs_bus_objects_tell_step (CsBusObjects *self)
+{
+  if (cs_bus_pace_has_step (&self->pace))
+    take_turn (self, TRUE);
 }
 
 /**

@@ -38,6 +38,7 @@ char        **cs_bus_objects_list        (CsBusObjects *self, CsObjectKind kind)
 void          cs_bus_objects_run_after   (CsBusObjects *self, GSourceFunc function, gpointer user_data);
 void          cs_bus_objects_run_later   (CsBusObjects *self, GSourceFunc function, gpointer user_data);
 void          cs_bus_objects_hurry       (CsBusObjects *self, CsBusUrgency urgency);
+void          cs_bus_objects_tell_step   (CsBusObjects *self);
 void          cs_bus_objects_flush       (CsBusObjects *self);
 
 G_END_DECLS

@@ -18,6 +18,8 @@ cs_bus_pace_note (CsBusPace    *self,
 {
   if (self->urgency == CS_BUS_NOTHING)
     self->since_us = now_us;
+  if (urgency == CS_BUS_STEP && self->urgency < CS_BUS_STEP)
+    self->step_us = now_us;
   self->urgency = MAX (self->urgency, urgency);
 }
 
@@ -53,6 +55,13 @@ cs_bus_pace_told (CsBusPace *self)
   self->urgency = CS_BUS_NOTHING;
 }
 
+/* Returns: whether a step waits that must be signaled before the next one */
+gboolean
+cs_bus_pace_has_step (const CsBusPace *self)
+{
+  return self->urgency == CS_BUS_STEP && self->n_resources <= CS_BUS_RUSH_RESOURCES;
+}
+
 /**
  * cs_bus_pace_get_due:
  * @self: a pace
@@ -68,6 +77,8 @@ cs_bus_pace_get_due (const CsBusPace *self)
 
   if (self->urgency == CS_BUS_NOTHING)
     return G_MAXINT64;
+  if (cs_bus_pace_has_step (self))
+    return MIN (self->step_us + CS_BUS_STEP_US, self->since_us + CS_BUS_GATHER_US);
   if (self->urgency == CS_BUS_AWAITED || self->n_resources <= CS_BUS_RUSH_RESOURCES)
     return due_us;
   return CLAMP (self->resource_us + lull_us, due_us, self->since_us + CS_BUS_RUSH_US);

@@ -452,6 +452,13 @@ cs_bus_run_later (CsBus       *self,
   cs_bus_objects_run_later (self->objects, function, user_data);
 }
 
+/* Signals the last step of the local resources if it still waits. Call it before the next step, which would hide that state from clients. */
+void
+cs_bus_tell_step (CsBus *self)
+{
+  cs_bus_objects_tell_step (self->objects);
+}
+
 /**
  * cs_bus_emit_changed:
  * @self: the bus

@@ -29,6 +29,7 @@ gboolean cs_bus_export       (CsBus *self, GError **error);
 void     cs_bus_close        (CsBus *self);
 void     cs_bus_set_fact     (CsBus *self, const char *interface, const char *property, GVariant *value);
 void     cs_bus_emit_event   (CsBus *self, GVariant *event);
+void     cs_bus_tell_step    (CsBus *self);
 void     cs_bus_run_later    (CsBus *self, GSourceFunc function, gpointer user_data);
 void     cs_bus_emit_changed (CsBus *self, guint64 revision, const char *const *keys);
 

@@ -117,6 +117,8 @@ report_cb (CsMonitors *monitors,
 {
   CsClock now = cs_service_read_clock ();
 
+  if (self->bus != NULL && self->flush_id == 0) /* the first report of this turn */
+    cs_bus_tell_step (self->bus);
   cs_engine_report (self->engine, report, &now);
   cs_service_schedule (self);
 }

@@ -18,7 +18,7 @@ change (CsBusPace *pace,
   cs_bus_pace_note (pace, CS_BUS_STEP, now_us);
 }
 
-START_TEST (few_steps_are_told_at_once)
+START_TEST (few_steps_wait_only_for_their_orders)
 {
   CsBusPace pace = { 0 };
 
@@ -27,7 +27,35 @@ START_TEST (few_steps_are_told_at_once)
   ck_assert_int_eq (cs_bus_pace_get_due (&pace), BEGIN_US + CS_BUS_GATHER_US);
   change (&pace, CS_BUS_RUSH_RESOURCES, BEGIN_US);
   cs_bus_pace_note_resource (&pace, TRUE, BEGIN_US);
-  ck_assert_int_eq (cs_bus_pace_get_due (&pace), BEGIN_US);
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), BEGIN_US + CS_BUS_STEP_US);
+  cs_bus_pace_note (&pace, CS_BUS_STEP, BEGIN_US + CS_BUS_STEP_US / 2);
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), BEGIN_US + CS_BUS_STEP_US);
+}
+END_TEST
+
+START_TEST (a_step_is_signaled_before_the_next_one)
+{
+  static const CsResourceState steps[] = { CS_RESOURCE_ONLINE_PENDING, CS_RESOURCE_ONLINE, CS_RESOURCE_FAILED };
+  g_autoptr(GString) states = g_string_new (NULL);
+
+  signal_log_begin (fixture);
+  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
+    {
+      cs_bus_tell_step (fixture->bus);
+      cs_model_get_resource (fixture->model, RESOURCE_ID)->state = steps[i];
+      cs_model_touch (fixture->model, CS_OBJECT_RESOURCE, RESOURCE_ID);
+    }
+  bus_fixture_settle (fixture);
+  for (guint i = 0; i < signal_log_get ()->len; i++)
+    {
+      LoggedSignal *signal = signal_log_get ()->pdata[i];
+      g_autoptr(GVariant) changed = g_variant_get_child_value (signal->arguments, 1);
+      const char *state;
+
+      if (g_str_equal (signal->path, RESOURCE_PATH) && g_variant_lookup (changed, "State", "&s", &state))
+        g_string_append_printf (states, "%s ", state);
+    }
+  ck_assert_str_eq (states->str, "online-pending online failed ");
 }
 END_TEST
 
@@ -38,9 +66,10 @@ START_TEST (a_rush_ends_with_a_lull)
 
   change (&pace, MANY, BEGIN_US);
   ck_assert_int_eq (cs_bus_pace_get_due (&pace), lull_us);
+  ck_assert (!cs_bus_pace_has_step (&pace));
   cs_bus_pace_told (&pace);
   change (&pace, 1, lull_us);
-  ck_assert_int_eq (cs_bus_pace_get_due (&pace), lull_us);
+  ck_assert_int_eq (cs_bus_pace_get_due (&pace), lull_us + CS_BUS_STEP_US);
 }
 END_TEST
 
@@ -97,7 +126,8 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    few_steps_are_told_at_once,
+    few_steps_wait_only_for_their_orders,
+    a_step_is_signaled_before_the_next_one,
     a_rush_ends_with_a_lull,
     a_long_rush_leaves_time_for_its_health_checks,
     an_endless_rush_is_told_all_the_same,
