@@ -81,6 +81,36 @@ START_TEST (steps_of_a_move_are_recorded_together)
 }
 END_TEST
 
+START_TEST (a_quick_handover_sends_no_gossip)
+{
+  guint gossips;
+
+  team_begin (3);
+  team_online ("web", 3);
+  team->offline_ms = 2;
+  gossips = team->nodes[0].gossips;
+  ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, "n2"), NULL));
+  team_run (team, 5000);
+  ck_assert_runs_on ("web-2", "n2");
+  ck_assert_uint_eq (team->nodes[0].gossips, gossips);
+  ck_assert_seen (3, "web-2", "online");
+}
+END_TEST
+
+START_TEST (a_slow_handover_shows_the_group_offline)
+{
+  team_begin (3);
+  team_online ("web", 3);
+  team->offline_ms = 10;
+  ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, "n2"), NULL));
+  team->commit_ms = 1000;
+  team_run (team, 100);
+  ck_assert_owner ("web", "n1");
+  ck_assert_seen (3, "web-0", "offline");
+  ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_OFFLINE);
+}
+END_TEST
+
 START_TEST (a_group_that_is_offline_moves_without_starting)
 {
   team_begin (2);
@@ -261,7 +291,7 @@ main (void)
     a_node_that_cannot_own_it_is_refused, of_two_moves_at_once_the_later_counts, a_newer_move_takes_the_place_of_the_one_under_way, a_move_back_in_time_takes_it_back,
     when_the_target_dies_the_group_stays, calls_on_another_nodes_resources_are_carried_out_there, online_finds_a_node_when_its_own_is_paused,
     a_group_goes_only_where_its_modules_are, a_group_is_spoken_of_only_when_there_is_news,
-    a_resource_is_heard_of_in_an_older_group,
+    a_resource_is_heard_of_in_an_older_group, a_quick_handover_sends_no_gossip, a_slow_handover_shows_the_group_offline,
   };
 
   return team_check_run ("engine-moves", tests, G_N_ELEMENTS (tests));

@@ -36,12 +36,19 @@ cs_gathering_free (CsGathering *self)
   g_free (self);
 }
 
+/* That includes a group that has stopped and is being handed over: the commit makes the gossip about it obsolete, and must not wait behind it. */
+static gboolean
+is_on_way (CsGroup *group)
+{
+  return group->state == CS_GROUP_PENDING || (group->state == CS_GROUP_OFFLINE && cs_ownership_is_moving (group));
+}
+
 /* The state of a group that this node owns is another one. */
 void
 cs_gathering_note (CsEngine *self,
                    CsGroup  *group)
 {
-  if (group->state == CS_GROUP_PENDING)
+  if (is_on_way (group))
     g_hash_table_add (self->gathering->pending_groups, g_strdup (group->id));
   else
     g_hash_table_remove (self->gathering->pending_groups, group->id);
@@ -79,7 +86,7 @@ is_any_on_way (CsEngine *self)
     {
       CsGroup *group = cs_model_get_group (self->model, id);
 
-      if (group != NULL && group->state == CS_GROUP_PENDING && cs_ownership_is_mine (self, group))
+      if (group != NULL && is_on_way (group) && cs_ownership_is_mine (self, group))
         return TRUE;
       g_hash_table_iter_remove (&iter); /* deleted, or given away */
     }
