@@ -224,6 +224,23 @@ cs_active_record_remove (CsActiveRecord *self,
   unlink (started);
 }
 
+/* The file exists already if a service died before it had added the resource. */
+static gboolean
+write_started (const char *path,
+               GVariant   *properties)
+{
+  gsize size = g_variant_get_size (properties);
+  int fd = open (path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+  gboolean is_written;
+
+  if (fd < 0)
+    return FALSE;
+  errno = ENOSPC; /* a short write sets none */
+  is_written = write (fd, g_variant_get_data (properties), size) == (gssize) size;
+  close (fd);
+  return is_written;
+}
+
 /**
  * cs_active_record_note_start:
  * @self: a record
@@ -242,9 +259,7 @@ cs_active_record_note_start (CsActiveRecord *self,
 
   if (g_hash_table_contains (self->lines, resource_id))
     return;
-  unlink (path); /* of a service that died before it had added the resource */
-  if (g_mkdir_with_parents (self->started_dir, 0700) == 0
-      && g_file_set_contents_full (path, g_variant_get_data (properties), (gssize) g_variant_get_size (properties), G_FILE_SET_CONTENTS_NONE, 0600, NULL))
+  if (write_started (path, properties) || (errno == ENOENT && mkdir (self->started_dir, 0700) == 0 && write_started (path, properties)))
     return;
   error = new_error (path);
   g_warning ("%s", error->message);

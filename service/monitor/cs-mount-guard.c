@@ -10,6 +10,8 @@
 
 /* The mount table is read at most this often, however many resources change their state. */
 #define SCAN_INTERVAL_MS 100
+/* The order for the next resource goes first. */
+#define SCAN_DELAY_MS 2
 #define RETRY_MS 10000
 #define JOB_TIMEOUT_MS 60000
 
@@ -191,7 +193,7 @@ cs_mount_guard_update (CsMountGuard *self)
   gboolean is_recent = g_get_monotonic_time () - self->scanned_at < SCAN_INTERVAL_MS * G_TIME_SPAN_MILLISECOND;
 
   if (self->scan_id == 0)
-    self->scan_id = g_timeout_add (is_recent ? SCAN_INTERVAL_MS : 0, scan_cb, self);
+    self->scan_id = g_timeout_add (is_recent ? SCAN_INTERVAL_MS : SCAN_DELAY_MS, scan_cb, self);
 }
 
 /* The targets stay active, because the resources run on. */
