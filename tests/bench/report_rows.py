@@ -106,7 +106,7 @@ SECTIONS = [
 Each OCF health check starts a program. That takes 0.07 to 0.16 ms even for a minimal program, so 100 checks per second use about 1 % of a CPU.
 A plan of 1000 steps spends most of its time passing 5000 values through GDBus, in the service and in the client."""),
     Section("Three nodes", "three-nodes.json", "three lab nodes on one host that run Pacemaker and then Cluster Server on the same Corosync",
-            "Medians of 5 runs; 15 for Cluster Server's moves and starts of 100 resources; one run for 1000 resources.", THREE_NODES,
+            "Medians of 5 runs; 45 for Cluster Server's moves and 15 for its starts of 100 resources; one run for 1000 resources.", THREE_NODES,
             """* A node fails by a power cut. Failover times start when Corosync notifies a surviving node, as logged by Pacemaker, or by Corosync for Cluster Server.
 * A time "until online and checked", like any failover time, ends with the first successful health check of the last Dummy. Other times end with the last
   successful start. Both are taken from the log or the events of the node that ran the resource. All nodes share one clock.

@@ -20,6 +20,8 @@ from three_pacemaker import ThreePacemaker
 
 REPEATS = 5
 PAIRED_REPEATS = 15
+# A single move and its agent calls each vary by 10 % or more.
+MOVE_REPEATS = 45
 SIDES = {"pacemaker": ThreePacemaker, "cluster-server": ThreeClusterServer}
 
 
@@ -61,6 +63,7 @@ class Measurement:
         self.agent_times = {}
         # The host's speed drifts, so short measurements alternate with their agent calls, and are repeated more often.
         self.paired_repeats = PAIRED_REPEATS if isinstance(side, ThreeClusterServer) and not is_quick else self.repeats
+        self.move_repeats = MOVE_REPEATS if self.paired_repeats == PAIRED_REPEATS else self.repeats
 
     def keep(self, name, measure, repeats=None):
         """With what the side says came later, by its suffix."""
@@ -133,7 +136,7 @@ class Measurement:
                 writes.append(self.side.write_as_a_move())
             owner = self.side.owner()
             return self.side.move(next(machine for machine in self.side.machines if machine is not owner))
-        self.each_kind(1, 5, lambda suffix: self.keep("move" + suffix, lambda: move_on(suffix), self.paired_repeats))
+        self.each_kind(1, 5, lambda suffix: self.keep("move" + suffix, lambda: move_on(suffix), self.move_repeats))
         self.compare_with_agents("move", "move")
         if writes:
             self.figures["move_floor"] = 1 + statistics.median(writes) / self.figures["move_agents"]
