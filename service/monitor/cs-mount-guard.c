@@ -8,10 +8,8 @@
 #include "cs-network-mounts.h"
 #include "cs-unit-job.h"
 
-/* The mount table is read at most this often, however many resources change their state. */
-#define SCAN_INTERVAL_MS 100
-/* The order for the next resource goes first. */
-#define SCAN_DELAY_MS 2
+/* The mount table is read this long after a resource changes its state, once for all changes in that time. */
+#define SCAN_DELAY_MS 100
 #define RETRY_MS 10000
 #define JOB_TIMEOUT_MS 60000
 
@@ -19,7 +17,6 @@ struct _CsMountGuard
 {
   GHashTable *held;          /* names of the mount units that have been dealt with, without the suffix */
   GCancellable *cancellable; /* cancelled when this is freed */
-  gint64 scanned_at;
   guint scan_id;
   guint retry_id;
 };
@@ -158,7 +155,6 @@ scan_cb (gpointer user_data)
   gpointer name;
 
   self->scan_id = 0;
-  self->scanned_at = g_get_monotonic_time ();
   self->held = cs_network_mounts_find (all != NULL ? all : own, utab, fstab);
   g_hash_table_iter_init (&iter, self->held);
   while (g_hash_table_iter_next (&iter, &name, NULL))
@@ -190,10 +186,8 @@ cs_mount_guard_new (void)
 void
 cs_mount_guard_update (CsMountGuard *self)
 {
-  gboolean is_recent = g_get_monotonic_time () - self->scanned_at < SCAN_INTERVAL_MS * G_TIME_SPAN_MILLISECOND;
-
   if (self->scan_id == 0)
-    self->scan_id = g_timeout_add (is_recent ? SCAN_INTERVAL_MS : SCAN_DELAY_MS, scan_cb, self);
+    self->scan_id = g_timeout_add (SCAN_DELAY_MS, scan_cb, self);
 }
 
 /* The targets stay active, because the resources run on. */
