@@ -200,9 +200,10 @@ class ThreeClusterServer:
 
     def move(self, machine):
         """The one group, from the request until its last resource's start has succeeded there."""
+        arguments = GLib.Variant("(oa{sv})", (self.node_path(machine), {}))
         self.settle()
         began = now()
-        self.change_groups("Move", GLib.Variant("(oa{sv})", (self.node_path(machine), {})))
+        self.change_groups("Move", arguments)
         return self.await_online(began, [machine]) - began
 
     def write_as_a_move(self):
