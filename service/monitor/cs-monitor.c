@@ -20,17 +20,9 @@ drop_connection (CsMonitor *self)
   g_clear_handle_id (&self->start_timeout, g_source_remove);
   g_clear_handle_id (&self->ping_timeout, g_source_remove);
   g_clear_handle_id (&self->flush_source, g_source_remove);
-  g_cancellable_cancel (self->cancellable);
-  if (self->connection == NULL)
-    return;
-  g_clear_signal_handler (&self->closed_handler, self->connection);
-  if (self->subscription != 0)
-    g_dbus_connection_signal_unsubscribe (self->connection, self->subscription);
-  if (self->registration != 0)
-    g_dbus_connection_unregister_object (self->connection, self->registration);
-  self->subscription = self->registration = 0;
-  g_dbus_connection_close (self->connection, NULL, NULL, NULL);
-  g_clear_object (&self->connection);
+  if (self->channel != NULL)
+    cs_channel_close (self->channel);
+  g_clear_object (&self->channel);
 }
 
 static void ended_cb (GObject *source, GAsyncResult *result, gpointer user_data);
@@ -125,29 +117,33 @@ exited_cb (CsMonitorProcess *process,
 }
 
 static void
-closed_cb (GDBusConnection *connection,
-           gboolean         is_remote,
-           GError          *error,
-           CsMonitor       *self)
+closed_cb (CsChannel *channel,
+           gpointer   user_data)
 {
-  cs_monitor_end_with (self, _("resource monitor '%s' exited"), cs_monitor_get_instance (self));
+  CsMonitor *self = CS_MONITOR (user_data);
+
+  if (self->state != CS_MONITOR_CONNECTING)
+    {
+      cs_monitor_end_with (self, _("resource monitor '%s' exited"), cs_monitor_get_instance (self));
+      return;
+    }
+  /* It tries again by itself; the start's limit is the net below. */
+  self->state = CS_MONITOR_STARTING;
+  g_clear_object (&self->channel);
 }
 
 static void
-attached_cb (GObject      *source,
-             GAsyncResult *result,
+attached_cb (GDBusMessage *reply,
+             const GError *error,
              gpointer      user_data)
 {
   g_autoptr(CsMonitor) self = CS_MONITOR (user_data);
-  g_autoptr(GUnixFDList) descriptors = NULL;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = NULL;
   g_autoptr(GVariant) types = NULL;
   g_autoptr(GVariant) held = NULL;
+  GUnixFDList *descriptors;
   const char *problem;
   int index;
 
-  reply = g_dbus_connection_call_with_unix_fd_list_finish (G_DBUS_CONNECTION (source), &descriptors, result, &error);
   if (self->state != CS_MONITOR_ATTACHING)
     return;
   if (reply == NULL)
@@ -155,7 +151,8 @@ attached_cb (GObject      *source,
       cs_monitor_end_with (self, _("resource monitor '%s' did not report its resource types: %s"), cs_monitor_get_instance (self), error->message);
       return;
     }
-  g_variant_get (reply, "(h@aa{sv}@a(stus)&s)", &index, &types, &held, &problem);
+  g_variant_get (g_dbus_message_get_body (reply), "(h@aa{sv}@a(stus)&s)", &index, &types, &held, &problem);
+  descriptors = g_dbus_message_get_unix_fd_list (reply);
   if (descriptors != NULL && index >= 0 && index < g_unix_fd_list_get_length (descriptors))
     self->board = g_unix_fd_list_get (descriptors, index, NULL);
   g_clear_handle_id (&self->start_timeout, g_source_remove);
@@ -166,31 +163,14 @@ attached_cb (GObject      *source,
 }
 
 static void
-connected_cb (GObject      *source,
-              GAsyncResult *result,
-              gpointer      user_data)
+opened_cb (CsChannel *channel,
+           gpointer   user_data)
 {
-  g_autoptr(CsMonitor) self = CS_MONITOR (user_data);
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GDBusConnection) connection = g_dbus_connection_new_finish (result, &error);
+  CsMonitor *self = CS_MONITOR (user_data);
 
-  if (self->state != CS_MONITOR_ATTACHING)
-    return;
-  if (connection == NULL)
-    {
-      /* It tries again by itself; the start's limit is the net below. */
-      self->state = CS_MONITOR_STARTING;
-      return;
-    }
-  self->connection = g_steal_pointer (&connection);
-  g_dbus_connection_set_exit_on_close (self->connection, FALSE);
-  self->closed_handler = g_signal_connect (self->connection, "closed", G_CALLBACK (closed_cb), self);
-  cs_monitor_listen (self);
-  g_dbus_connection_start_message_processing (self->connection);
+  self->state = CS_MONITOR_ATTACHING;
   cs_monitor_ask_protocol (self);
-  g_dbus_connection_call_with_unix_fd_list (self->connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "Attach", NULL,
-                                            G_VARIANT_TYPE ("(haa{sv}a(stus)s)"), G_DBUS_CALL_FLAGS_NONE, G_MAXINT, NULL, self->cancellable,
-                                            attached_cb, g_object_ref (self));
+  cs_channel_call (channel, &(CsChannelCall) { .method = "Attach", .reply_signature = "haa{sv}a(stus)s" }, attached_cb, g_object_ref (self));
 }
 
 static gboolean
@@ -215,7 +195,7 @@ started_cb (GObject      *source,
 
   if (!cs_monitor_process_start_finish (CS_MONITOR_PROCESS (source), result, &error))
     cs_monitor_end (self, error->message);
-  else if (self->state == CS_MONITOR_STARTING || self->state == CS_MONITOR_ATTACHING)
+  else if (self->state >= CS_MONITOR_STARTING && self->state <= CS_MONITOR_ATTACHING)
     self->start_timeout = g_timeout_add (self->limits->start_timeout_ms, start_timeout_cb, self);
 }
 
@@ -238,7 +218,6 @@ cs_monitor_finalize (GObject *object)
 
   if (self->board >= 0)
     close (self->board);
-  g_object_unref (self->cancellable);
   g_ptr_array_unref (self->orders);
   g_ptr_array_unref (self->controls);
   g_clear_pointer (&self->culprit, cs_call_culprit_free);
@@ -258,7 +237,6 @@ static void
 cs_monitor_init (CsMonitor *self)
 {
   self->board = -1;
-  self->cancellable = g_cancellable_new ();
   self->orders = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   self->controls = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_monitor_control_free);
 }
@@ -327,18 +305,17 @@ cs_monitor_connect (CsMonitor *self,
                     GIOStream *stream,
                     int        pid)
 {
-  g_autofree char *guid = g_dbus_generate_guid ();
+  static const CsChannelEvents events = { opened_cb, cs_monitor_receive, closed_cb };
   g_autoptr(GError) error = NULL;
 
   if (self->state != CS_MONITOR_STARTING)
     return;
-  self->state = CS_MONITOR_ATTACHING;
+  self->state = CS_MONITOR_CONNECTING;
   cs_monitor_process_set_pid (self->process, pid);
   /* For the clusterd after this one. A monitor that was spawned has written the same. */
   if (!cs_monitor_record_write (cs_monitor_process_get_record (self->process), cs_monitor_process_get_run_dir (self->process), &error))
     g_warning (_("The cluster service will not be able to reattach to resource monitor '%s' after a restart: %s"), cs_monitor_get_instance (self), error->message);
-  g_dbus_connection_new (stream, guid, G_DBUS_CONNECTION_FLAGS_AUTHENTICATION_SERVER | G_DBUS_CONNECTION_FLAGS_DELAY_MESSAGE_PROCESSING, NULL,
-                         self->cancellable, connected_cb, g_object_ref (self));
+  self->channel = cs_channel_new (G_SOCKET_CONNECTION (stream), CS_STREAM_SERVER, &events, self);
 }
 
 /**
@@ -393,7 +370,7 @@ cs_monitor_leave (CsMonitor *self)
 {
   if (self->state != CS_MONITOR_READY || self->orders->len > 0 || self->controls->len > 0 || self->n_in_flight > 0)
     return;
-  g_dbus_connection_call (self->connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "Leave", NULL, NULL, G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL, NULL);
+  cs_channel_post (self->channel, "Leave", NULL);
   self->state = CS_MONITOR_LEAVING;
   self->start_timeout = g_timeout_add (self->limits->start_timeout_ms, start_timeout_cb, self);
 }

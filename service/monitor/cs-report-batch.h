@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include <gio/gio.h>
-
+#include "cs-channel.h"
 #include "cs-report.h"
 
 G_BEGIN_DECLS
@@ -11,7 +10,7 @@ G_BEGIN_DECLS
 typedef struct CsReportBatch CsReportBatch;
 
 CsReportBatch *cs_report_batch_new (void);
-void cs_report_batch_add (CsReportBatch *self, GDBusConnection *connection, const CsReport *report);
+void cs_report_batch_add (CsReportBatch *self, CsChannel *channel, const CsReport *report);
 void cs_report_batch_clear (CsReportBatch *self);
 
 G_END_DECLS
