@@ -7,8 +7,8 @@ G_BEGIN_DECLS
 
 /* So long what nobody waits for is gathered: less than a frame on a screen. */
 #define CS_BUS_GATHER_US (10 * G_TIME_SPAN_MILLISECOND)
-/* A step waits this long, so that the order that follows it reaches the resource monitor before clients are woken. */
-#define CS_BUS_STEP_US G_TIME_SPAN_MILLISECOND
+/* A step waits this long, so that the resource monitor can begin the order that follows it before clients are woken. */
+#define CS_BUS_STEP_US (2 * G_TIME_SPAN_MILLISECOND)
 /* When more resources than this change without a lull, starting them goes before telling of them, but not for long. */
 #define CS_BUS_RUSH_RESOURCES 32
 #define CS_BUS_LULL_US (100 * G_TIME_SPAN_MILLISECOND)
