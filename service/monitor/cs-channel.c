@@ -222,7 +222,7 @@ cs_channel_init (CsChannel *self)
 CsChannel *
 cs_channel_new (GSocketConnection *connection, CsStreamRole role, const CsChannelEvents *events, gpointer user_data)
 {
-  static GSourceFuncs funcs = { .dispatch = dispatch };
+  static GSourceFuncs source_funcs = { .dispatch = dispatch };
   CsChannel *self = g_object_new (CS_TYPE_CHANNEL, NULL);
   GPollFD polled;
 
@@ -231,7 +231,7 @@ cs_channel_new (GSocketConnection *connection, CsStreamRole role, const CsChanne
   self->stream = cs_message_stream_new (connection, role);
   polled = cs_message_stream_get_poll (self->stream);
   self->awaited = polled.events;
-  self->source = g_source_new (&funcs, sizeof (GSource));
+  self->source = g_source_new (&source_funcs, sizeof (GSource));
   self->tag = g_source_add_unix_fd (self->source, polled.fd, polled.events);
   g_source_set_callback (self->source, NULL, self, NULL);
   g_source_attach (self->source, NULL);

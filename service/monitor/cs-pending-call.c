@@ -47,13 +47,13 @@ dispatch (GSource *source, GSourceFunc callback, gpointer user_data)
 CsPendingCall *
 cs_pending_call_new (const CsChannelCall *call, CsReplyFunc func, gpointer user_data)
 {
-  static GSourceFuncs funcs = { .dispatch = dispatch };
+  static GSourceFuncs source_funcs = { .dispatch = dispatch };
   CsPendingCall *self = g_new0 (CsPendingCall, 1);
 
   self->reply_signature = g_intern_string (call->reply_signature);
   self->func = func;
   self->user_data = user_data;
-  self->source = g_source_new (&funcs, sizeof (GSource));
+  self->source = g_source_new (&source_funcs, sizeof (GSource));
   g_source_set_callback (self->source, NULL, self, NULL);
   if (call->timeout_ms > 0)
     g_source_set_ready_time (self->source, g_get_monotonic_time () + (gint64) call->timeout_ms * 1000);
