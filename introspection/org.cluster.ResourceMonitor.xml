@@ -14,6 +14,9 @@
     the other. Members, orders and reports are only added, and each addition raises the protocol version.
     clusterd sends a monitor only what that monitor's version supports. A monitor sends a new kind of report
     only in response to a new kind of order.
+
+    If the server accepts the line `EXTENSION_COMPACT_FRAMES` in the authentication handshake, either side may
+    send signals and calls without a reply in the encoding of service/monitor/cs-compact-frame.c.
   -->
   <interface name="org.cluster.ResourceMonitor">
 

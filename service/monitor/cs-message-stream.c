@@ -5,13 +5,14 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "cs-compact-frame.h"
 #include "cs-message-stream.h"
 
 /* Source: the D-Bus specification, "Authentication Protocol" and "Message Protocol". */
 
 #define CAPABILITIES G_DBUS_CAPABILITY_FLAGS_UNIX_FD_PASSING
-/* This much of a message gives its length. */
-#define HEADER_BYTES 16
+/* The client offers compact frames with this line, and a server that knows them repeats it. Others answer ERROR. */
+#define COMPACT_FRAMES "EXTENSION_COMPACT_FRAMES"
 #define LINE_BYTES_MAX 1024
 #define READ_BYTES 16384
 /* One call reads more than a socket holds, but a peer that never stops writing cannot keep the caller. */
@@ -22,10 +23,11 @@ struct CsMessageStream
   GSocketConnection *connection;
   GSocket *socket; /* (unowned) */
   CsStreamRole role;
-  gboolean is_open;         /* the handshake is complete */
-  GByteArray *input;        /* the beginning of a line or a message */
-  GUnixFDList *descriptors; /* (nullable): for the next message that has any */
-  GQueue output;            /* Chunk */
+  gboolean is_open;            /* the handshake is complete */
+  gboolean has_compact_frames; /* both sides know them */
+  GByteArray *input;           /* the beginning of a line or a message */
+  GUnixFDList *descriptors;    /* (nullable): for the next message that has any */
+  GQueue output;               /* Chunk */
 };
 
 typedef struct
@@ -95,6 +97,13 @@ answer_client (CsMessageStream *self, const char *line)
     put_line (self, "REJECTED EXTERNAL", "");
   else if (g_str_equal (line, "NEGOTIATE_UNIX_FD"))
     put_line (self, "AGREE_UNIX_FD", "");
+  else if (g_str_equal (line, COMPACT_FRAMES))
+    {
+      self->has_compact_frames = TRUE;
+      put_line (self, COMPACT_FRAMES, "");
+    }
+  else if (g_str_has_prefix (line, "EXTENSION_"))
+    put_line (self, "ERROR", "");
   else if (g_str_equal (line, "BEGIN"))
     self->is_open = TRUE;
   else
@@ -108,7 +117,10 @@ answer_server (CsMessageStream *self, const char *line)
   if (g_str_has_prefix (line, "OK "))
     put_line (self, "NEGOTIATE_UNIX_FD", "");
   else if (g_str_equal (line, "AGREE_UNIX_FD"))
+    put_line (self, COMPACT_FRAMES, "");
+  else if (g_str_equal (line, COMPACT_FRAMES) || g_str_has_prefix (line, "ERROR"))
     {
+      self->has_compact_frames = g_str_equal (line, COMPACT_FRAMES);
       put_line (self, "BEGIN", "");
       self->is_open = TRUE;
     }
@@ -138,14 +150,19 @@ take_line (CsMessageStream *self, const guchar *data, gsize size)
 static gssize
 take_message (CsMessageStream *self, guchar *data, gsize size, GQueue *messages)
 {
-  gssize needed = size >= HEADER_BYTES ? g_dbus_message_bytes_needed (data, HEADER_BYTES, NULL) : HEADER_BYTES;
+  gboolean is_compact = self->has_compact_frames && data[0] == CS_COMPACT_FRAME_MARK;
   GDBusMessage *message;
+  gssize needed;
 
-  if (needed < HEADER_BYTES)
+  if (size < CS_FRAME_HEADER_BYTES)
+    return 0;
+  needed = is_compact ? cs_compact_frame_get_size (data) : g_dbus_message_bytes_needed (data, size, NULL);
+  if (needed < CS_FRAME_HEADER_BYTES)
     return -1;
   if ((gsize) needed > size)
     return 0;
-  message = g_dbus_message_new_from_blob (data, needed, CAPABILITIES, NULL);
+  message =
+    is_compact ? cs_compact_frame_decode (data) : g_dbus_message_new_from_blob (data, needed, CAPABILITIES, NULL);
   if (message == NULL)
     return -1;
   if (self->descriptors != NULL && g_dbus_message_get_num_unix_fds (message) > 0)
@@ -248,8 +265,10 @@ gboolean
 cs_message_stream_write (CsMessageStream *self, GDBusMessage *message, GError **error)
 {
   gsize size;
-  guchar *data = g_dbus_message_to_blob (message, &size, CAPABILITIES, error);
+  guchar *data = self->has_compact_frames ? cs_compact_frame_encode (message, &size) : NULL;
 
+  if (data == NULL)
+    data = g_dbus_message_to_blob (message, &size, CAPABILITIES, error);
   if (data == NULL)
     return FALSE;
   put (self, data, size, g_dbus_message_get_unix_fd_list (message));

@@ -4,6 +4,7 @@ monitor_inc = include_directories('.')
 monitor_shared = static_library('cluster-monitor-shared', files(
     'cs-active-record.c',
     'cs-channel.c',
+    'cs-compact-frame.c',
     'cs-invocation.c',
     'cs-lease-record.c',
     'cs-message-stream.c',

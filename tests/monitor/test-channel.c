@@ -243,6 +243,109 @@ START_TEST (an_invalid_handshake_closes_the_channel)
 }
 END_TEST
 
+/* The format is fixed: a monitor of this release must work with every later clusterd. */
+static const char compact_give[] = "G\0\0\0"
+                                   "\4\0\0\0"
+                                   "\13\0\0\0"
+                                   "\0\0\0\0"
+                                   "Give"
+                                   "a(usta{sv})";
+static const char compact_signal[] = "G\1\0\0"
+                                     "\12\0\0\0"
+                                     "\2\0\0\0"
+                                     "\10\0\0\0"
+                                     "QuorumLost"
+                                     "ss"
+                                     "id\0why\0\3";
+
+static void
+open_compact (void)
+{
+  static const char handshake[] = "\0AUTH EXTERNAL 30\r\nEXTENSION_LATER\r\nEXTENSION_COMPACT_FRAMES\r\nBEGIN\r\n";
+  char answer[256] = "";
+
+  connect_bare (CS_STREAM_SERVER);
+  write_bare (handshake, sizeof handshake - 1);
+  run_pending ();
+  ck_assert_int_gt (read (bare, answer, sizeof answer - 1), 0);
+  ck_assert (g_str_has_suffix (answer, "\r\nERROR\r\nEXTENSION_COMPACT_FRAMES\r\n"));
+}
+
+static void
+assert_written (const char *expected, gsize size)
+{
+  char written[256];
+
+  ck_assert_int_eq (read (bare, written, sizeof written), size);
+  ck_assert_mem_eq (written, expected, size);
+}
+
+START_TEST (one_way_messages_are_compact_once_both_sides_agree)
+{
+  open_compact ();
+  cs_channel_post (channel, "Give", g_variant_new_parsed ("(@a(usta{sv}) [],)"));
+  assert_written (compact_give, sizeof compact_give - 1);
+  cs_channel_emit (channel, "QuorumLost", g_variant_new ("(ss)", "id", "why"));
+  assert_written (compact_signal, sizeof compact_signal - 1);
+
+  write_bare (compact_signal, sizeof compact_signal - 1);
+  write_signal ("Plain");
+  write_bare (compact_give, sizeof compact_give - 1);
+  run_pending ();
+  ck_assert_str_eq (seen->str, "opened QuorumLost Plain Give ");
+  ck_assert_str_eq (g_variant_get_type_string (cs_invocation_get_parameters (invocation)), "(a(usta{sv}))");
+  cs_invocation_return (invocation, NULL);
+}
+END_TEST
+
+/* An order can contain data from a damaged file. As a compact frame it would make the peer close the connection. */
+START_TEST (a_body_that_is_not_in_normal_form_is_sent_as_a_dbus_message)
+{
+  char first;
+
+  open_compact ();
+  cs_channel_emit (channel, "QuorumLost",
+                   g_variant_new_from_data (G_VARIANT_TYPE ("(ss)"), "cut", 3, FALSE, NULL, NULL));
+  ck_assert_int_eq (read (bare, &first, 1), 1);
+  ck_assert_int_eq (first, G_BYTE_ORDER == G_LITTLE_ENDIAN ? 'l' : 'B');
+}
+END_TEST
+
+START_TEST (a_peer_of_an_earlier_release_gets_dbus_messages)
+{
+  connect_peer (_i);
+  cs_channel_emit (channel, "QuorumLost", g_variant_new ("(ss)", "id", "why"));
+  cs_channel_call (channel, &(CsChannelCall){ "Echo", NULL, "" }, replied_cb, NULL);
+  AWAIT (n_answers == 1);
+  ck_assert_str_eq (seen->str, "reply ");
+  ck_assert_int_eq (g_atomic_int_get (&n_peer_signals), 1);
+}
+END_TEST
+
+static const struct
+{
+  guint position;
+  char byte;
+} damages[] = {
+  { 5, 1 },    /* the length of the name */
+  { 15, 16 },  /* a body of 256 MiB */
+  { 16, '.' }, /* the name */
+  { 26, 'm' }, /* a type that D-Bus lacks */
+  { 30, 'x' }, /* a string without its terminator */
+};
+
+START_TEST (a_damaged_compact_frame_closes_the_channel)
+{
+  g_autofree char *frame = g_memdup2 (compact_signal, sizeof compact_signal);
+
+  open_compact ();
+  frame[damages[_i].position] = damages[_i].byte;
+  write_bare (frame, sizeof compact_signal - 1);
+  run_pending ();
+  ck_assert_str_eq (seen->str, "opened closed ");
+}
+END_TEST
+
 /* A module's event source may be waiting for a lock that the calling thread holds. */
 START_TEST (a_blocking_call_does_not_need_the_main_loop)
 {
@@ -354,6 +457,13 @@ main (void)
   tcase_add_test (tests, no_event_follows_a_close);
   tcase_add_loop_test (tests, an_invalid_message_closes_the_channel, 0, G_N_ELEMENTS (invalid_headers));
   tcase_add_loop_test (tests, an_invalid_handshake_closes_the_channel, 0, 3);
+  tcase_add_loop_test (tests, a_peer_of_an_earlier_release_gets_dbus_messages, CS_STREAM_CLIENT, CS_STREAM_SERVER + 1);
+  tcase_add_test (tests, a_body_that_is_not_in_normal_form_is_sent_as_a_dbus_message);
+  if (G_BYTE_ORDER == G_LITTLE_ENDIAN)
+    {
+      tcase_add_test (tests, one_way_messages_are_compact_once_both_sides_agree);
+      tcase_add_loop_test (tests, a_damaged_compact_frame_closes_the_channel, 0, G_N_ELEMENTS (damages));
+    }
   tcase_add_test (tests, a_blocking_call_does_not_need_the_main_loop);
   tcase_add_test (tests, each_thread_gets_its_own_replies);
   tcase_add_loop_test (tests, a_blocking_call_ends_without_its_reply, 0, 4);
