@@ -296,12 +296,9 @@ cluster_process_cgroup_open (const char  *resource_id,
 gboolean
 cluster_process_cgroup_exists (const char *resource_id)
 {
-  g_autofree char *directory = NULL;
+  g_autofree char *folder = g_strconcat ("resource-", resource_id, NULL);
 
-  if (get_own ()->kind == CLUSTER_PROCESS_CGROUP_NONE)
-    return FALSE;
-  directory = build_path (resource_id, NULL);
-  return access (directory, F_OK) == 0;
+  return get_own ()->kind != CLUSTER_PROCESS_CGROUP_NONE && faccessat (get_own ()->fd, folder, F_OK, 0) == 0;
 }
 
 static void

@@ -84,8 +84,9 @@ cs_service_look_at_nodes (CsService *self,
     {
       const char *key = ((CsAppliedChange *) applied->changes->pdata[i])->key;
 
-      if (g_str_has_prefix (key, "/nodes/") || g_str_has_prefix (key, "/networks/") || g_str_has_prefix (key, "/fence-devices/")
-          || g_str_equal (key, "/cluster/Detection"))
+      /* Every handover of a group writes a node's Given. */
+      if ((g_str_has_prefix (key, "/nodes/") && !g_str_has_suffix (key, "/Given")) || g_str_has_prefix (key, "/networks/")
+          || g_str_has_prefix (key, "/fence-devices/") || g_str_equal (key, "/cluster/Detection"))
         {
           cs_service_look_at_cluster (self);
           return;
