@@ -7,6 +7,7 @@ model_dep = declare_dependency(
     'cs-attributes.c',
     'cs-checkpoint.c',
     'cs-cluster-specs.c',
+    'cs-dictionary-lookup.c',
     'cs-dictionary.c', 'cs-event.c',
     'cs-clone.c',
     'cs-detection.c',
