@@ -8,7 +8,7 @@ struct _CsChannel
 {
   GObject parent_instance;
 
-  const CsChannelEvents *events; /* (nullable): until it is closed */
+  const CsChannelEvents *events; /* NULL after the channel is closed */
   gpointer user_data;
   gboolean is_announced; /* @opened has been called */
   GHashTable *calls;     /* serial → CsPendingCall, of cs_channel_call() */
@@ -47,7 +47,7 @@ get_call_key (GDBusMessage *reply)
   return GUINT_TO_POINTER (g_dbus_message_get_reply_serial (reply));
 }
 
-/* Locked. */
+/* Called with the lock held. */
 static void
 watch_output (CsChannel *self)
 {
@@ -58,7 +58,7 @@ watch_output (CsChannel *self)
   self->awaited = awaited;
 }
 
-/* Locked. */
+/* Called with the lock held. */
 static gboolean
 send_message (CsChannel *self, GDBusMessage *message, GError **error)
 {
@@ -70,7 +70,7 @@ send_message (CsChannel *self, GDBusMessage *message, GError **error)
   return TRUE;
 }
 
-/* Locked. Writes and reads what the socket allows. */
+/* Called with the lock held. Writes and reads what the socket allows. */
 static void
 transfer (CsChannel *self)
 {
@@ -145,7 +145,8 @@ dispatch (GSource *source, GSourceFunc callback, gpointer user_data)
   return G_SOURCE_CONTINUE;
 }
 
-/* Locked, but not while it waits. The thread uses the socket itself, because the main loop may be waiting for it. */
+/* Called with the lock held; releases it while polling. The thread uses the socket itself, because the main loop may be
+ * waiting for the thread. */
 static void
 await_reply (CsChannel *self, Waiter *waiter, const CsChannelCall *call)
 {
@@ -257,6 +258,16 @@ cs_channel_close (CsChannel *self)
       g_hash_table_iter_steal (&iter);
       cs_pending_call_fail (call, cs_pending_call_new_error (G_IO_ERROR_CLOSED));
     }
+}
+
+/* Returns: whether, within the last @period_ms, a call or its reply may have been queued behind data that was moving */
+gboolean
+cs_channel_had_backlog (CsChannel *self, guint period_ms)
+{
+  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  gint64 moved_at = cs_message_stream_get_backlog_moved_at (self->stream);
+
+  return moved_at != 0 && g_get_monotonic_time () - moved_at < (gint64) period_ms * 1000;
 }
 
 /* Fails only if D-Bus cannot express @message. A closed channel drops it. */

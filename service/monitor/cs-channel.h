@@ -28,6 +28,7 @@ typedef struct
 CsChannel *
 cs_channel_new (GSocketConnection *connection, CsStreamRole role, const CsChannelEvents *events, gpointer user_data);
 void cs_channel_close (CsChannel *self);
+gboolean cs_channel_had_backlog (CsChannel *self, guint period_ms);
 gboolean cs_channel_send (CsChannel *self, GDBusMessage *message, GError **error);
 void cs_channel_emit (CsChannel *self, const char *signal, GVariant *parameters);
 void cs_channel_post (CsChannel *self, const char *method, GVariant *parameters);

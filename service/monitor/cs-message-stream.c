@@ -28,6 +28,7 @@ struct CsMessageStream
   GByteArray *input;           /* the beginning of a line or a message */
   GUnixFDList *descriptors;    /* (nullable): for the next message that has any */
   GQueue output;               /* Chunk */
+  gint64 backlog_moved_at;
 };
 
 typedef struct
@@ -48,6 +49,34 @@ chunk_free (gpointer data)
   g_free (chunk);
 }
 
+/* Returns: whether the socket took anything */
+static gboolean
+send_output (CsMessageStream *self)
+{
+  gboolean has_sent = FALSE;
+  Chunk *chunk;
+
+  while ((chunk = g_queue_peek_head (&self->output)) != NULL)
+    {
+      GOutputVector vector = { chunk->data + chunk->sent, chunk->size - chunk->sent };
+      gsize sent = 0;
+      GPollableReturn result =
+        g_socket_send_message_with_timeout (self->socket, NULL, &vector, 1, &chunk->descriptors,
+                                            chunk->descriptors != NULL ? 1 : 0, MSG_NOSIGNAL, 0, &sent, NULL, NULL);
+
+      if (result == G_POLLABLE_RETURN_FAILED)
+        cs_message_stream_shut_down (self);
+      if (result != G_POLLABLE_RETURN_OK)
+        break;
+      has_sent = TRUE;
+      g_clear_object (&chunk->descriptors);
+      chunk->sent += sent;
+      if (chunk->sent == chunk->size)
+        chunk_free (g_queue_pop_head (&self->output));
+    }
+  return has_sent;
+}
+
 /* Takes @data. */
 static void
 put (CsMessageStream *self, gpointer data, gsize size, GUnixFDList *descriptors)
@@ -60,7 +89,7 @@ put (CsMessageStream *self, gpointer data, gsize size, GUnixFDList *descriptors)
     chunk->descriptors = g_unix_fd_message_new_with_fd_list (descriptors);
   g_queue_push_tail (&self->output, chunk);
   if (self->output.length == 1)
-    cs_message_stream_flush (self);
+    send_output (self);
 }
 
 static void
@@ -278,25 +307,8 @@ cs_message_stream_write (CsMessageStream *self, GDBusMessage *message, GError **
 void
 cs_message_stream_flush (CsMessageStream *self)
 {
-  Chunk *chunk;
-
-  while ((chunk = g_queue_peek_head (&self->output)) != NULL)
-    {
-      GOutputVector vector = { chunk->data + chunk->sent, chunk->size - chunk->sent };
-      gsize sent = 0;
-      GPollableReturn result =
-        g_socket_send_message_with_timeout (self->socket, NULL, &vector, 1, &chunk->descriptors,
-                                            chunk->descriptors != NULL ? 1 : 0, MSG_NOSIGNAL, 0, &sent, NULL, NULL);
-
-      if (result == G_POLLABLE_RETURN_FAILED)
-        cs_message_stream_shut_down (self);
-      if (result != G_POLLABLE_RETURN_OK)
-        return;
-      g_clear_object (&chunk->descriptors);
-      chunk->sent += sent;
-      if (chunk->sent == chunk->size)
-        chunk_free (g_queue_pop_head (&self->output));
-    }
+  if (send_output (self))
+    self->backlog_moved_at = g_get_monotonic_time ();
 }
 
 /* Appends the complete messages that have arrived to @messages.
@@ -307,8 +319,19 @@ cs_message_stream_read (CsMessageStream *self, GQueue *messages)
   gssize size = READ_BYTES;
 
   for (guint i = 0; i < READS_MAX && size == READ_BYTES; i++)
-    size = receive (self);
+    {
+      size = receive (self);
+      if (size == READ_BYTES)
+        self->backlog_moved_at = g_get_monotonic_time ();
+    }
   return take_input (self, messages) && size >= 0;
+}
+
+/* Returns: the monotonic time when the peer last took waiting output or sent a large amount; 0 for never */
+gint64
+cs_message_stream_get_backlog_moved_at (CsMessageStream *self)
+{
+  return self->backlog_moved_at;
 }
 
 /* Drops the unsent output and ends the connection. What has already arrived can still be read. */

@@ -21,6 +21,7 @@ GPollFD cs_message_stream_get_poll (CsMessageStream *self);
 gboolean cs_message_stream_write (CsMessageStream *self, GDBusMessage *message, GError **error);
 void cs_message_stream_flush (CsMessageStream *self);
 gboolean cs_message_stream_read (CsMessageStream *self, GQueue *messages);
+gint64 cs_message_stream_get_backlog_moved_at (CsMessageStream *self);
 void cs_message_stream_shut_down (CsMessageStream *self);
 
 G_END_DECLS

@@ -34,7 +34,8 @@ pinged_cb (GDBusMessage *reply,
 {
   g_autoptr(CsMonitor) self = CS_MONITOR (user_data);
 
-  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
+  /* A backlog moves only as fast as this service's own main loop. A later ping then decides. */
+  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT) && !cs_channel_had_backlog (self->channel, self->limits->ping_timeout_ms))
     cs_monitor_end_with (self, _("resource monitor '%s' did not respond for %u ms and was killed"), cs_monitor_get_instance (self), self->limits->ping_timeout_ms);
 }
 
