@@ -66,7 +66,8 @@ CsOrder *
 cs_order_from_wire (GVariant  *wire,
                     GError   **error)
 {
-  g_autoptr(GVariant) config = NULL;
+  g_autoptr(GVariant) config = NULL, copy = NULL;
+  g_autoptr(GBytes) bytes = NULL;
   const char *id;
   guint64 run;
   guint kind;
@@ -83,7 +84,12 @@ cs_order_from_wire (GVariant  *wire,
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("rejected unknown command %u for resource '%.32s'"), kind, id);
       return NULL;
     }
-  return cs_order_new (kind, id, run, g_variant_n_children (config) > 0 ? config : NULL);
+  if (g_variant_n_children (config) == 0)
+    return cs_order_new (kind, id, run, NULL);
+  /* A resource keeps its configuration, which would otherwise keep the whole batch of orders in memory. */
+  bytes = g_bytes_new (g_variant_get_data (config), g_variant_get_size (config));
+  copy = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE_VARDICT, bytes, g_variant_is_normal_form (config)));
+  return cs_order_new (kind, id, run, copy);
 }
 
 /**
