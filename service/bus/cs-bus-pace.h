@@ -7,7 +7,7 @@ G_BEGIN_DECLS
 
 /* So long what nobody waits for is gathered: less than a frame on a screen. */
 #define CS_BUS_GATHER_US (10 * G_TIME_SPAN_MILLISECOND)
-/* A step waits this long, so that the resource monitor can begin the order that follows it before clients are woken. */
+/* The signal for a job or a local resource waits this long, so that the monitor can begin the next order before clients are woken. */
 #define CS_BUS_STEP_US (2 * G_TIME_SPAN_MILLISECOND)
 /* When more resources than this change without a lull, starting them goes before telling of them, but not for long. */
 #define CS_BUS_RUSH_RESOURCES 32

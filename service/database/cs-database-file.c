@@ -271,8 +271,8 @@ cs_database_file_write (CsDatabaseFile    *self,
         cs_database_file_mark (self);
       if (self->lacks_reserve && cs_reserve_can_be_spared (self->directory))
         self->lacks_reserve = !cs_reserve_make (self->directory);
-      if (self->has_mark && !self->is_wal_padded)
-        self->is_wal_padded = !cs_wal_space_extend (self->path);
+      if (self->has_mark && !self->is_padding_done)
+        self->is_padding_done = !cs_wal_space_extend (self->path);
       return CS_OUTCOME_STORED;
     }
   if (g_error_matches (cause, CS_SQL_ERROR, CS_SQL_ERROR_FULL))

@@ -13,7 +13,7 @@
  * the first write to each block changes metadata.
  *
  * SQLite ignores everything after the last valid frame. Its POSIX locks, which any close() would release, are on the
- * other two files. Source: https://www.sqlite.org/walformat.html
+ * database file and on -shm. Source: https://www.sqlite.org/walformat.html
  *
  * Returns: %FALSE if further calls are useless, because the log has its full size or the disk has little room */
 gboolean

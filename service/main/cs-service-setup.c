@@ -84,7 +84,7 @@ cs_service_look_at_nodes (CsService *self,
     {
       const char *key = ((CsAppliedChange *) applied->changes->pdata[i])->key;
 
-      /* Every handover of a group writes a node's Given. */
+      /* Every handover of a group writes the node's key Given, which does not affect the node list. */
       if ((g_str_has_prefix (key, "/nodes/") && !g_str_has_suffix (key, "/Given")) || g_str_has_prefix (key, "/networks/")
           || g_str_has_prefix (key, "/fence-devices/") || g_str_equal (key, "/cluster/Detection"))
         {
