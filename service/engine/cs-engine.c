@@ -204,6 +204,7 @@ derive_group_state (CsEngine *self,
     state = CS_GROUP_PENDING;
   state = consider_other_groups (self, group, state);
   reason = cs_reason_of_group (self, group, state);
+  cs_gathering_note (self, group, state);
   if (state == group->state && g_strcmp0 (reason, group->reason) == 0)
     return;
   if (state != group->state)
@@ -212,7 +213,6 @@ derive_group_state (CsEngine *self,
   g_free (group->reason);
   group->reason = g_steal_pointer (&reason);
   cs_model_touch (self->model, CS_OBJECT_GROUP, group->id);
-  cs_gathering_note (self, group);
   cs_gossip_note_group (self, group);
 }
 

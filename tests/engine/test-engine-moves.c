@@ -81,6 +81,26 @@ START_TEST (steps_of_a_move_are_recorded_together)
 }
 END_TEST
 
+/* With some of these stop times, the last state that the new owner hears from the old one is "pending". */
+START_TEST (the_new_owner_batches_its_steps_after_any_stop_time)
+{
+  team_begin (3);
+  team_online ("web", 5);
+  team->online_ms = 2;
+  for (guint stop_ms = 1; stop_ms <= 30; stop_ms++)
+    {
+      const char *target = stop_ms % 2 == 1 ? "n2" : "n1";
+      guint gossips = team->nodes[stop_ms % 2].gossips;
+
+      team->offline_ms = stop_ms;
+      ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, target), NULL));
+      team_run (team, 1000);
+      ck_assert_runs_on ("web-4", target);
+      ck_assert_uint_eq (team->nodes[stop_ms % 2].gossips - gossips, 1);
+    }
+}
+END_TEST
+
 START_TEST (a_quick_handover_sends_no_gossip)
 {
   guint gossips;
@@ -292,6 +312,7 @@ main (void)
     when_the_target_dies_the_group_stays, calls_on_another_nodes_resources_are_carried_out_there, online_finds_a_node_when_its_own_is_paused,
     a_group_goes_only_where_its_modules_are, a_group_is_spoken_of_only_when_there_is_news,
     a_resource_is_heard_of_in_an_older_group, a_quick_handover_sends_no_gossip, a_slow_handover_shows_the_group_offline,
+    the_new_owner_batches_its_steps_after_any_stop_time,
   };
 
   return team_check_run ("engine-moves", tests, G_N_ELEMENTS (tests));

@@ -38,17 +38,19 @@ cs_gathering_free (CsGathering *self)
 
 /* That includes a group that has stopped and is being handed over: the commit makes the gossip about it obsolete, and must not wait behind it. */
 static gboolean
-is_on_way (CsGroup *group)
+is_on_way (CsGroup      *group,
+           CsGroupState  state)
 {
-  return group->state == CS_GROUP_PENDING || (group->state == CS_GROUP_OFFLINE && cs_ownership_is_moving (group));
+  return state == CS_GROUP_PENDING || (state == CS_GROUP_OFFLINE && cs_ownership_is_moving (group));
 }
 
-/* The state of a group that this node owns is another one. */
+/* Call this whenever the state of a local group is derived, even if it is unchanged: a group can arrive with the state "pending" from its previous owner. */
 void
-cs_gathering_note (CsEngine *self,
-                   CsGroup  *group)
+cs_gathering_note (CsEngine     *self,
+                   CsGroup      *group,
+                   CsGroupState  state)
 {
-  if (is_on_way (group))
+  if (is_on_way (group, state))
     g_hash_table_add (self->gathering->pending_groups, g_strdup (group->id));
   else
     g_hash_table_remove (self->gathering->pending_groups, group->id);
@@ -86,7 +88,7 @@ is_any_on_way (CsEngine *self)
     {
       CsGroup *group = cs_model_get_group (self->model, id);
 
-      if (group != NULL && is_on_way (group) && cs_ownership_is_mine (self, group))
+      if (group != NULL && is_on_way (group, group->state) && cs_ownership_is_mine (self, group))
         return TRUE;
       g_hash_table_iter_remove (&iter); /* deleted, or given away */
     }

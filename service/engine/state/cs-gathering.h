@@ -16,7 +16,7 @@ typedef struct _CsGathering
 
 CsGathering *cs_gathering_new (void);
 void cs_gathering_free (CsGathering *self);
-void cs_gathering_note (CsEngine *self, CsGroup *group);
+void cs_gathering_note (CsEngine *self, CsGroup *group, CsGroupState state);
 void cs_gathering_note_event (CsEngine *self, GVariant *event);
 void cs_gathering_note_outdated (CsEngine *self);
 gboolean cs_gathering_record_waits (CsEngine *self);
