@@ -92,6 +92,7 @@ send_cb (gpointer user_data)
     g_prefix_error (&call->error, _("The reply to %s cannot be sent. Request less data at a time. Cause: "),
                     g_dbus_method_invocation_get_method_name (invocation));
 
+  cs_bus_signals_flush (call->bus->signals);
   if (call->error != NULL)
     send_error (invocation, call->error);
   else if (result_fits (invocation, call->result))

@@ -11,7 +11,17 @@ struct _CsBusSignals
 {
   GDBusConnection *connection;
   GPtrArray *viewers; /* CsBusCaller: they may view, but the bus's policy keeps broadcasts from them */
+  gboolean is_paused;
+  GQueue waiting; /* Signal */
 };
+
+typedef struct
+{
+  char *path;
+  const char *interface;
+  const char *member;
+  GVariant *arguments;
+} Signal;
 
 CsBusSignals *
 cs_bus_signals_new (GDBusConnection *connection)
@@ -26,6 +36,7 @@ cs_bus_signals_new (GDBusConnection *connection)
 void
 cs_bus_signals_free (CsBusSignals *self)
 {
+  cs_bus_signals_flush (self);
   g_ptr_array_unref (self->viewers);
   g_object_unref (self->connection);
   g_free (self);
@@ -37,6 +48,26 @@ forget_departed (CsBusSignals *self)
   for (guint i = self->viewers->len; i > 0; i--)
     if (g_cancellable_is_cancelled (((CsBusCaller *) self->viewers->pdata[i - 1])->gone))
       g_ptr_array_remove_index_fast (self->viewers, i - 1);
+}
+
+static void
+send_signal (CsBusSignals *self, const char *path, const char *interface, const char *member, GVariant *arguments)
+{
+  g_autoptr(GError) error = NULL;
+
+  if (!cs_bus_wire_check (arguments, &error))
+    {
+      g_warning (_("The signal %s of %s was not sent: %s"), member, path, error->message);
+      return;
+    }
+
+  /* Sending fails only on a closed connection, which is reported elsewhere. */
+  g_dbus_connection_emit_signal (self->connection, NULL, path, interface, member, arguments, NULL);
+  forget_departed (self);
+  for (guint i = 0; i < self->viewers->len; i++)
+    g_dbus_connection_emit_signal (self->connection, ((CsBusCaller *) self->viewers->pdata[i])->name, path,
+                                   CLUSTER_RELAY_INTERFACE, CLUSTER_RELAY_SIGNAL,
+                                   g_variant_new (CLUSTER_RELAY_TYPE, interface, member, arguments), NULL);
 }
 
 /**
@@ -75,21 +106,41 @@ cs_bus_signals_emit (CsBusSignals *self,
                      GVariant *arguments)
 {
   g_autoptr(GVariant) owned = g_variant_ref_sink (arguments);
-  g_autoptr(GError) error = NULL;
+  Signal *signal;
 
-  if (!cs_bus_wire_check (owned, &error))
+  if (!self->is_paused)
     {
-      g_warning (_("The signal %s of %s was not sent: %s"), member, path, error->message);
+      send_signal (self, path, interface, member, owned);
       return;
     }
+  signal = g_new (Signal, 1);
+  *signal = (Signal){ g_strdup (path), g_intern_string (interface), g_intern_string (member), g_variant_ref (owned) };
+  g_queue_push_tail (&self->waiting, signal);
+  if (self->waiting.length >= CS_BUS_SIGNALS_WAITING_MAX)
+    cs_bus_signals_flush (self);
+}
 
-  /* Sending fails only on a closed connection, which is reported elsewhere. */
-  g_dbus_connection_emit_signal (self->connection, NULL, path, interface, member, owned, NULL);
-  forget_departed (self);
-  for (guint i = 0; i < self->viewers->len; i++)
-    g_dbus_connection_emit_signal (self->connection, ((CsBusCaller *) self->viewers->pdata[i])->name, path,
-                                   CLUSTER_RELAY_INTERFACE, CLUSTER_RELAY_SIGNAL,
-                                   g_variant_new (CLUSTER_RELAY_TYPE, interface, member, owned), NULL);
+/* While signals are paused, they wait in order. None is dropped or merged. */
+void
+cs_bus_signals_set_paused (CsBusSignals *self, gboolean is_paused)
+{
+  self->is_paused = is_paused;
+  if (!is_paused)
+    cs_bus_signals_flush (self);
+}
+
+/* Sends the waiting signals, without ending a pause. */
+void
+cs_bus_signals_flush (CsBusSignals *self)
+{
+  while (!g_queue_is_empty (&self->waiting))
+    {
+      g_autofree Signal *signal = g_queue_pop_head (&self->waiting);
+
+      send_signal (self, signal->path, signal->interface, signal->member, signal->arguments);
+      g_variant_unref (signal->arguments);
+      g_free (signal->path);
+    }
 }
 
 /* Runs in the connection's worker thread, in the order in which the bus gets the messages. */
