@@ -33,6 +33,7 @@ typedef struct
   char *job;             /* (nullable): until systemd has answered */
   char *removed_job;     /* (nullable): the last job of @unit that ended, and how */
   char *removed_result;
+  char *refusal;         /* (nullable): why systemd rejected the last call */
   guint subscription;
   guint owner_subscription;
   guint timeout_ms;
@@ -52,6 +53,7 @@ unit_job_free (UnitJob *job)
   g_free (job->job);
   g_free (job->removed_job);
   g_free (job->removed_result);
+  g_free (job->refusal);
   g_free (job);
 }
 
@@ -130,6 +132,13 @@ job_removed_cb (GDBusConnection *bus,
   complete_if_removed (task);
 }
 
+static GError *
+new_refusal_error (UnitJob *job,
+                   int      code)
+{
+  return g_error_new (CLUSTER_ERROR, code, _("systemd rejected %s for '%s': %s"), job->method, job->unit, job->refusal);
+}
+
 static gboolean
 timeout_cb (gpointer user_data)
 {
@@ -137,8 +146,11 @@ timeout_cb (gpointer user_data)
   UnitJob *job = g_task_get_task_data (task);
 
   job->timeout = 0;
-  complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("systemd job %s for '%s' did not finish within %u ms"),
-                               job->method, job->unit, job->timeout_ms));
+  if (job->refusal != NULL)
+    complete (task, new_refusal_error (job, CLUSTER_ERROR_TIMED_OUT));
+  else
+    complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("systemd job %s for '%s' did not finish within %u ms"),
+                                 job->method, job->unit, job->timeout_ms));
   return G_SOURCE_REMOVE;
 }
 
@@ -170,6 +182,15 @@ is_worth_another_call (UnitJob      *job,
   return job->n_refusals < N_REFUSALS || g_str_equal (job->method, "StopUnit");
 }
 
+static char *
+describe_refusal (const GError *error)
+{
+  g_autoptr(GError) plain = g_error_copy (error);
+
+  g_dbus_error_strip_remote_error (plain);
+  return g_strndup (plain->message, strlen (plain->message) - (g_str_has_suffix (plain->message, ".") ? 1 : 0));
+}
+
 static void
 called_cb (GObject      *source,
            GAsyncResult *result,
@@ -183,6 +204,7 @@ called_cb (GObject      *source,
 
   if (job->is_done)
     return;
+  g_clear_pointer (&job->refusal, g_free);
   if (reply != NULL)
     {
       g_free (job->job);
@@ -203,6 +225,7 @@ called_cb (GObject      *source,
       call_again_cb (task);
       return;
     }
+  job->refusal = describe_refusal (error);
   if (is_worth_another_call (job, error, name))
     {
       guint pause_ms = REFUSAL_PAUSE_MS << MIN (job->n_refusals, N_REFUSALS - 1);
@@ -211,10 +234,7 @@ called_cb (GObject      *source,
       g_timeout_add_full (G_PRIORITY_DEFAULT, pause_ms, call_again_cb, g_steal_pointer (&task), g_object_unref);
       return;
     }
-  g_dbus_error_strip_remote_error (error);
-  if (g_str_has_suffix (error->message, "."))
-    error->message[strlen (error->message) - 1] = '\0';
-  complete (task, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("systemd rejected %s for '%s': %s"), job->method, job->unit, error->message));
+  complete (task, new_refusal_error (job, CLUSTER_ERROR_MODULE_FAILED));
 }
 
 static void

@@ -5,6 +5,7 @@
 #include <glib/gstdio.h>
 
 #include "cluster-bounded-call.h"
+#include "cluster-error.h"
 #include "cs-monitor-unit.h"
 #include "cs-unit-job.h"
 
@@ -241,6 +242,29 @@ START_TEST (a_monitor_starts_during_shutdown)
 END_TEST
 
 static void
+failed_job_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  ck_assert (!cs_unit_job_finish (result, user_data));
+  n_failed++;
+}
+
+START_TEST (a_stop_that_times_out_reports_the_last_rejection)
+{
+  g_autoptr(GDBusMessage) message = NULL, reply = NULL;
+  g_autoptr(GError) error = NULL;
+
+  cs_unit_job_async ("StopUnit", "m.service", 5000, NULL, failed_job_cb, &error);
+  message = receive ("('m.service', 'ignore-dependencies')");
+  reply = g_dbus_message_new_method_error_literal (
+    message, "org.freedesktop.DBus.Error.InteractiveAuthorizationRequired", "Interactive authentication required.");
+  ck_assert (g_dbus_connection_send_message (peer, reply, G_DBUS_SEND_MESSAGE_FLAGS_NONE, NULL, NULL));
+  wait_for_results (0, 1);
+  ck_assert (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT));
+  ck_assert_str_eq (error->message, "systemd rejected StopUnit for 'm.service': Interactive authentication required");
+}
+END_TEST
+
+static void
 count_exit_cb (guint *n_exits)
 {
   (*n_exits)++;
@@ -308,6 +332,7 @@ main (void)
   tcase_add_test (tests, closing_fails_all_calls);
   tcase_add_test (tests, a_job_survives_errors_of_the_bus);
   tcase_add_test (tests, a_monitor_starts_during_shutdown);
+  tcase_add_test (tests, a_stop_that_times_out_reports_the_last_rejection);
   tcase_add_test (tests, a_monitor_ignores_the_previous_run_of_its_unit);
   suite_add_tcase (suite, tests);
 
