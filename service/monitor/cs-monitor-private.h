@@ -30,6 +30,7 @@ struct _CsMonitor
   CsChannel             *channel;      /* (owned) (nullable) */
   guint                  protocol;     /* the version that both sides know; valid once attached */
   GVariant              *held_roles;   /* (owned) (nullable): from the signal Holding */
+  gboolean               is_awaited;   /* it outlived the previous clusterd and has not connected yet */
   guint                  start_timeout;
   guint                  ping_timeout;
   guint                  flush_source;

@@ -127,7 +127,7 @@ closed_cb (CsChannel *channel,
       cs_monitor_end_with (self, _("resource monitor '%s' exited"), cs_monitor_get_instance (self));
       return;
     }
-  /* It tries again by itself; the start's limit is the net below. */
+  /* The monitor reconnects. The start timeout still applies. */
   self->state = CS_MONITOR_STARTING;
   g_clear_object (&self->channel);
 }
@@ -283,12 +283,13 @@ cs_monitor_start (CsMonitor *self)
  * cs_monitor_await:
  * @self: a new monitor whose process was there before this clusterd
  *
- * Waits for it to connect, for the attaching's limit; then it is ended.
+ * Ends it unless it connects within the attach timeout, and then attaches within the same time.
  */
 void
 cs_monitor_await (CsMonitor *self)
 {
   self->state = CS_MONITOR_STARTING;
+  self->is_awaited = TRUE;
   self->start_timeout = g_timeout_add (self->limits->attach_timeout_ms, start_timeout_cb, self);
 }
 
@@ -311,6 +312,13 @@ cs_monitor_connect (CsMonitor *self,
   if (self->state != CS_MONITOR_STARTING)
     return;
   self->state = CS_MONITOR_CONNECTING;
+  /* The handshake takes several iterations of the main loop, which are slow while a large cluster loads. */
+  if (self->is_awaited)
+    {
+      self->is_awaited = FALSE;
+      g_clear_handle_id (&self->start_timeout, g_source_remove);
+      self->start_timeout = g_timeout_add (self->limits->attach_timeout_ms, start_timeout_cb, self);
+    }
   cs_monitor_process_set_pid (self->process, pid);
   /* For the clusterd after this one. A monitor that was spawned has written the same. */
   if (!cs_monitor_record_write (cs_monitor_process_get_record (self->process), cs_monitor_process_get_run_dir (self->process), &error))

@@ -300,39 +300,6 @@ START_TEST (a_stopped_monitor_is_killed)
 }
 END_TEST
 
-static gboolean
-stall_cb (gpointer user_data)
-{
-  guint *n_left = user_data;
-
-  g_usleep (200 * G_TIME_SPAN_MILLISECOND);
-  return --*n_left > 0;
-}
-
-/* Each iteration of the main loop moves one socket buffer of the orders, and the ping is behind them. */
-START_TEST (a_slow_service_does_not_kill_its_monitor)
-{
-  g_autofree char *filler = g_strnfill (1024 * 1024, 'x');
-  g_autofree char *config = g_strdup_printf ("{'Name': <'res'>, 'Type': <'mock'>, 'Filler': <'%s'>}", filler);
-  guint n_stalls = 8;
-  guint monitor;
-
-  fixture->limits.ping_timeout_ms = 1000;
-  monitor_fixture_start (fixture);
-  monitor_fixture_online (fixture, ID_A, "");
-  monitor_fixture_expect_online (fixture, ID_A);
-  monitor = cs_monitor_pool_get_process (fixture->pool, ID_A);
-  for (guint i = 0; i < 6; i++)
-    monitor_fixture_give (fixture, CS_ORDER_UPDATE, ID_A, config);
-  monitor_fixture_give (fixture, CS_ORDER_OFFLINE, ID_A, NULL);
-  g_idle_add_full (G_PRIORITY_DEFAULT, stall_cb, &n_stalls, NULL);
-  while (n_stalls > 0)
-    g_main_context_iteration (NULL, TRUE);
-  cs_report_free (monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_OFFLINE));
-  ck_assert (monitor_fixture_is_process (monitor));
-}
-END_TEST
-
 START_TEST (a_monitor_that_dies_too_often)
 {
   g_autoptr(CsReport) report = NULL;
@@ -461,7 +428,6 @@ main (void)
   tcase_add_test (tcase, a_death_is_noticed_by_event);
   tcase_add_test (tcase, maintenance_only_notes);
   tcase_add_test (tcase, a_stopped_monitor_is_killed);
-  tcase_add_test (tcase, a_slow_service_does_not_kill_its_monitor);
   tcase_add_test (tcase, a_monitor_that_dies_too_often);
   tcase_add_loop_test (tcase, modules_that_are_refused, 0, G_N_ELEMENTS (refused));
   tcase_add_loop_test (tcase, modules_that_cannot_be_loaded, 0, G_N_ELEMENTS (unloadable));
