@@ -40,8 +40,9 @@ def lose_node(screen, cluster, group):
     """Nobody lets it in until it has said that what it shows is old."""
     do("close n2")
     do("kill n1")
-    screen.wait("it to say that what it shows is old", lambda: screen.look("The cluster has been unreachable since"), SILENCE_S)
-    screen.wait_for_row(cluster, "Unreachable")
+    # The row comes first: on a busy machine, one unsuccessful search of the whole window can outlast the limit.
+    screen.wait_for_row(cluster, "Unreachable", SILENCE_S)
+    assert screen.look("The cluster has been unreachable since"), "no banner says that the state is outdated"
     do("open n2")
     screen.wait_for_row(cluster, "Error", LOSS_S)
     screen.wait_for_row("n1", "Unclean", LOSS_S)  # nothing fences it, and n2 cannot know
