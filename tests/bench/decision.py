@@ -68,10 +68,10 @@ def measure_pacemaker():
 
 
 def measure_cluster_server(program):
-    # Without a process for each test, what it prints comes also when a limit is missed.
-    said = [subprocess.run([program], env={"CK_FORK": "no"}, capture_output=True, text=True, check=False).stdout for _ in range(REPEATS)]
+    said = [subprocess.run([program], env={"CK_FORK": "no"}, capture_output=True, text=True, check=True).stdout for _ in range(REPEATS)]
     return {"decide_ms": statistics.median(float(re.search(r"([0-9.]+) ms to decide", text).group(1)) for text in said),
             "decide_clones_ms": statistics.median(float(re.findall(r"([0-9.]+) ms to decide", text)[1]) for text in said),
+            "gossip_ms": statistics.median(sum(map(float, re.findall(r"([0-9.]+) ms to (?:say|hear)", text))) for text in said),
             "decide_mb": statistics.median(float(re.search(r"resources: ([0-9.]+) MB", text).group(1)) for text in said)}
 
 

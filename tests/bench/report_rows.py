@@ -79,6 +79,7 @@ THREE_NODES = [
 DECISION = [
     ("Compute a failover, 16 nodes and 3000 resources", "decide_ms", "decide_ms", "ms", "< 50 ms", at_most(50)),
     ("… with 50 promotable clones as well", None, "decide_clones_ms", "ms", "< 50 ms", at_most(50)),
+    ("Encode the state of all resources, and apply it on another node", None, "gossip_ms", "ms", "< 200 ms", at_most(200)),
     ("Peak memory for the computation", "decide_mb", "decide_mb", "MB", "< 30 MB", at_most(30)),
 ]
 

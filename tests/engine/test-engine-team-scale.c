@@ -13,15 +13,13 @@
 #include "cs-engine.h"
 #include "cs-instances.h"
 
-/* How long the node that leads thinks, and how much memory it takes, for 16 nodes with 3000 resources in 200 groups, all on one that dies. */
+/* How long the node that leads thinks, and how much memory it takes, for 16 nodes with 3000 resources in 200 groups, all on one that dies.
+ * "./dev bench decision" reads the printed figures and compares them with their targets. */
 
 #define N_NODES 16
 #define N_GROUPS 200
 #define N_RESOURCES 3000
 #define N_CLONES 50
-#define DECISION_MS_MAX 50
-#define GOSSIP_MS_MAX 200
-#define MEMORY_MAX (30 * 1024 * 1024)
 
 typedef struct
 {
@@ -205,6 +203,15 @@ confirm_down (Node *self)
   cs_engine_applied (self->engine, applied, &now);
 }
 
+static CsGroup *
+get_group (Node  *self,
+           guint  number)
+{
+  g_autofree char *id = g_strdup_printf ("%016x", number);
+
+  return cs_model_get_group (self->model, id);
+}
+
 /* The owner says all that it has, and the other hears and shows it. */
 static void
 gossip (Node *owner,
@@ -224,7 +231,8 @@ gossip (Node *owner,
   heard_us = cpu_us () - begin_us;
   printf ("complete gossip: %.1f kB, %.1f ms to say, %.1f ms to hear and show\n", g_variant_get_size (action->status) / 1e3, said_us / 1e3, heard_us / 1e3);
   cs_action_free (action);
-  ck_assert_int_lt (said_us + heard_us, GOSSIP_MS_MAX * 1000);
+  for (guint i = 0; i < N_GROUPS; i++)
+    ck_assert_int_eq (get_group (other, i)->state, get_group (owner, i)->state);
 }
 
 static void
@@ -251,7 +259,8 @@ lose (Node *leader)
   applied_us = cpu_us () - begin_us;
     printf ("%d groups and %u primaries of a lost node: %.1f ms to decide, %.1f ms to apply and begin\n", N_GROUPS, n_clones, decided_us / 1e3, applied_us / 1e3);
   cs_action_free (action);
-  ck_assert_int_lt (decided_us, DECISION_MS_MAX * 1000);
+  for (guint i = 0; i < N_GROUPS; i++)
+    ck_assert_ptr_nonnull (cs_membership_find (leader->membership, cs_group_get_owner (get_group (leader, i))));
 }
 
 START_TEST (a_node_with_everything_dies)
@@ -269,7 +278,6 @@ START_TEST (a_node_with_everything_dies)
   end (&owner);
   lose (&leader);
   printf ("%d nodes, %d groups, %d resources: %.1f MB\n", N_NODES, N_GROUPS, N_RESOURCES, taken / 1e6);
-  ck_assert_uint_lt (taken, MEMORY_MAX);
   end (&leader);
 }
 END_TEST
