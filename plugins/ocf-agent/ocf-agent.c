@@ -36,6 +36,8 @@ agent_online (ClusterResource  *resource,
     ocf_instance_set_error (error, setup, "start", code, reason);
   else if (!ocf_health_check (resource, setup, error))
     result = CLUSTER_RESOURCE_FAILED;
+  else
+    ocf_shells_join (setup->identity->path, resource);
   return result;
 }
 

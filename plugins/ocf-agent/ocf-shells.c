@@ -210,6 +210,16 @@ ocf_shells_give (const char *path,
     ocf_shell_free (shell);
 }
 
+/* Counts a started @resource of the agent @path before its first check, so that all first checks after a large failover can use a shell. */
+void
+ocf_shells_join (const char    *path,
+                 gconstpointer  resource)
+{
+  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+
+  g_hash_table_add (find_kept (path)->resources, (gpointer) resource);
+}
+
 /**
  * ocf_shells_leave:
  * @resource: what is not checked any more, or was not

@@ -9,6 +9,7 @@ OcfShell *ocf_shells_take  (const char    *path,
                             gconstpointer  resource);
 void      ocf_shells_give  (const char    *path,
                             OcfShell      *shell);
+void      ocf_shells_join  (const char *path, gconstpointer  resource);
 void      ocf_shells_leave (gconstpointer  resource);
 
 G_END_DECLS

@@ -117,7 +117,7 @@ A plan of 1000 steps spends most of its time passing 5000 values through GDBus, 
   host's speed drifts. Pacemaker's probes are off.
 * A move also needs two durable writes, for the request and for the new owner. The floor adds two plain writes, timed on the idle cluster, to the
   agent calls. Each agent call also costs a round trip of about 1 ms between clusterd and the resource monitor, which the floor leaves out.
-* From the 32nd resource on, Cluster Server runs checks and probes in a [persistent shell](resource-types.md#ocf-agent-open-cluster-framework-resource-agents), which offsets part of its own work.
+* With 32 or more resources, Cluster Server runs checks and probes in a [persistent shell](resource-types.md#ocf-agent-open-cluster-framework-resource-agents), which offsets part of its own work.
 * Native resources are monitored by events as soon as they start, so they are compared with Pacemaker's start times.
 * In a group of 5, each resource depends on the previous one.
 * Rows without fencing use `stonith-enabled=false` for Pacemaker, and `FencingPolicy=none` with `UnfencedTakeoverDelayMs=0` for Cluster Server.

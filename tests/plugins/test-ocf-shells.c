@@ -104,6 +104,22 @@ START_TEST (a_kept_shell_gives_all_that_a_process_would)
 }
 END_TEST
 
+START_TEST (started_resources_count_before_their_first_check)
+{
+  g_autoptr(GPtrArray) hosts = NULL;
+
+  agent_fixture_make ("started", "[ $1 != monitor ] || echo $$ > $OCF_RESKEY_out; exit 0");
+  hosts = open_many ("started");
+  for (guint i = 0; i < MANY - 1; i++)
+    ck_assert_int_eq (module_host_online (hosts->pdata[i], NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert_int_ne (check (hosts->pdata[0], NULL), check (hosts->pdata[1], NULL));
+  ck_assert_int_eq (module_host_online (hosts->pdata[MANY - 1], NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert_int_eq (check (hosts->pdata[2], NULL), check (hosts->pdata[3], NULL));
+  ck_assert_int_eq (module_host_offline (hosts->pdata[MANY - 1], NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert_int_ne (check (hosts->pdata[4], NULL), check (hosts->pdata[5], NULL));
+}
+END_TEST
+
 START_TEST (what_is_not_well_is_asked_again)
 {
   g_autofree char *state = g_build_filename (agent_fixture_directory, "state", NULL);
@@ -281,6 +297,7 @@ main (void)
   tcase_add_checked_fixture (tests, agent_fixture_setup, agent_fixture_teardown);
   tcase_set_timeout (tests, 60);
   tcase_add_test (tests, a_kept_shell_gives_all_that_a_process_would);
+  tcase_add_test (tests, started_resources_count_before_their_first_check);
   tcase_add_test (tests, what_is_not_well_is_asked_again);
   tcase_add_test (tests, a_lost_shell_is_no_failure);
   tcase_add_test (tests, a_check_that_hangs_is_ended);
