@@ -3,45 +3,58 @@
 
 #include <string.h>
 
+#include "cs-dictionary-layout.h"
 #include "cs-dictionary-lookup.h"
 
-/* A serialized `a{sv}` has its entries, each aligned to 8 bytes and beginning with its key, and then the offset of the
- * end of each. Source: the GVariant specification 1.0, "Framing Offsets" and "Arrays". */
-
-static gsize
-get_offset_width (gsize size)
+static gboolean
+is_readable_in_place (GVariant *dictionary)
 {
-  return size <= G_MAXUINT8 ? 1 : size <= G_MAXUINT16 ? 2 : size <= G_MAXUINT32 ? 4 : 8;
+  return g_str_equal (g_variant_get_type_string (dictionary), "a{sv}") && g_variant_is_normal_form (dictionary);
 }
 
-static guint64
-read_offset (const guint8 *data, gsize width)
-{
-  guint64 offset = 0;
-
-  memcpy (&offset, data, width);
-  return GUINT64_FROM_LE (offset);
-}
-
-/* Returns: the position of the first entry with @key, or -1. It stays within the data even if that is malformed. */
+/* Leaves @cursor at the first entry with @key. Returns: its position, or -1 */
 static gssize
-find_entry (GVariant *dictionary, const char *key)
+find_entry (GVariant *dictionary, const char *key, CsDictionaryCursor *cursor)
 {
-  const guint8 *data = g_variant_get_data (dictionary);
-  gsize size = g_variant_get_size (dictionary);
-  gsize n_entries = data != NULL ? g_variant_n_children (dictionary) : 0;
-  gsize width = get_offset_width (size);
-  gsize offsets = size - n_entries * width;
-  gsize key_size = strlen (key) + 1;
-  guint64 start = 0;
-
-  for (gsize i = 0; i < n_entries && start < offsets && key_size <= offsets - start; i++)
-    {
-      if (memcmp (data + start, key, key_size) == 0)
-        return i;
-      start = (read_offset (data + offsets + i * width, width) + 7) & ~(guint64) 7;
-    }
+  cs_dictionary_cursor_init (cursor, dictionary);
+  for (gssize i = 0; cs_dictionary_cursor_next (cursor); i++)
+    if (g_str_equal (cursor->entry, key))
+      return i;
   return -1;
+}
+
+/* Returns: the type that @format reads if read_in_place() supports it, otherwise 0 */
+static char
+get_simple_type (const char *format)
+{
+  static const char *const formats[] = { "&s", "&o", "t", "u", "b", NULL };
+
+  if (!g_strv_contains (formats, format))
+    return '\0';
+  return format[strlen (format) - 1];
+}
+
+static gboolean
+read_in_place (GVariant *dictionary, const char *key, char type, gpointer result)
+{
+  CsDictionaryCursor cursor;
+  const char *value, *type_end;
+
+  if (find_entry (dictionary, key, &cursor) < 0)
+    return FALSE;
+  type_end = cursor.entry + cursor.entry_size - cs_dictionary_get_offset_width (cursor.entry_size);
+  if (type_end[-1] != type || type_end[-2] != '\0')
+    return FALSE;
+  if (result == NULL)
+    return TRUE;
+  value = cursor.entry + cs_dictionary_align (strlen (key) + 1);
+  if (type == 's' || type == 'o')
+    *(const char **) result = value;
+  else if (type == 'b')
+    *(gboolean *) result = *value != 0;
+  else
+    memcpy (result, value, type == 't' ? sizeof (guint64) : sizeof (guint32));
+  return TRUE;
 }
 
 /* g_variant_check_format_string() would log a mismatch as a bug, but here it can be bad input. */
@@ -60,10 +73,12 @@ GVariant *
 cs_dictionary_lookup_value (GVariant *dictionary, const char *key, const GVariantType *type)
 {
   g_autoptr(GVariant) entry = NULL, boxed = NULL, value = NULL;
+  CsDictionaryCursor cursor;
   gssize position;
 
-  g_return_val_if_fail (g_variant_is_of_type (dictionary, G_VARIANT_TYPE_VARDICT), NULL);
-  position = find_entry (dictionary, key);
+  if (!is_readable_in_place (dictionary))
+    return g_variant_lookup_value (dictionary, key, type);
+  position = find_entry (dictionary, key, &cursor);
   if (position < 0)
     return NULL;
   entry = g_variant_get_child_value (dictionary, position);
@@ -72,17 +87,32 @@ cs_dictionary_lookup_value (GVariant *dictionary, const char *key, const GVarian
   return type == NULL || g_variant_is_of_type (value, type) ? g_steal_pointer (&value) : NULL;
 }
 
+static gboolean
+read_with_glib (GVariant *dictionary, const char *key, const char *format, va_list *arguments)
+{
+  g_autoptr(GVariant) value = cs_dictionary_lookup_value (dictionary, key, NULL);
+
+  if (value == NULL || !has_format (value, format))
+    return FALSE;
+  g_variant_get_va (value, format, NULL, arguments);
+  return TRUE;
+}
+
 /* @format has no wildcards. A pointer that it borrows with `&` is valid as long as @dictionary. */
 gboolean
 cs_dictionary_lookup (GVariant *dictionary, const char *key, const char *format, ...)
 {
-  g_autoptr(GVariant) value = cs_dictionary_lookup_value (dictionary, key, NULL);
+  char type = get_simple_type (format);
+  gboolean is_found;
   va_list arguments;
 
-  if (value == NULL || !has_format (value, format))
-    return FALSE;
+  /* Serializing it later would free the children that a borrowed pointer points into. */
+  g_variant_get_data (dictionary);
   va_start (arguments, format);
-  g_variant_get_va (value, format, NULL, &arguments);
+  if (type != '\0' && is_readable_in_place (dictionary))
+    is_found = read_in_place (dictionary, key, type, va_arg (arguments, gpointer));
+  else
+    is_found = read_with_glib (dictionary, key, format, &arguments);
   va_end (arguments);
-  return TRUE;
+  return is_found;
 }

@@ -37,7 +37,14 @@ START_TEST (it_finds_what_glib_finds)
         {
           g_autoptr(GVariant) found = cs_dictionary_lookup_value (dictionary, keys[i], type);
           g_autoptr(GVariant) expected = g_variant_lookup_value (dictionary, keys[i], type);
+          const char *text = NULL, *expected_text = NULL;
+          guint32 number = 0, expected_number = 0;
 
+          ck_assert_int_eq (cs_dictionary_lookup (dictionary, keys[i], "&s", &text),
+                            g_variant_lookup (dictionary, keys[i], "&s", &expected_text));
+          ck_assert_int_eq (cs_dictionary_lookup (dictionary, keys[i], "u", &number),
+                            g_variant_lookup (dictionary, keys[i], "u", &expected_number));
+          ck_assert (text == expected_text && number == expected_number);
           ck_assert_msg (expected == NULL ? found == NULL : found != NULL && g_variant_equal (found, expected),
                          "round %u, key '%s'", round, keys[i]);
         }
@@ -90,11 +97,27 @@ START_TEST (the_format_must_match_the_value)
 }
 END_TEST
 
+START_TEST (times_and_flags_are_read_whole)
+{
+  g_autoptr(GVariant) dictionary = g_variant_ref_sink (
+    g_variant_new_parsed ("{'time': <uint64 0x100000002>, 'yes': <true>, 'no': <false>}"));
+  gboolean yes = -1, no = -1;
+  guint64 time_us = 0;
+
+  ck_assert (cs_dictionary_lookup (dictionary, "time", "t", &time_us));
+  ck_assert (cs_dictionary_lookup (dictionary, "yes", "b", &yes));
+  ck_assert (cs_dictionary_lookup (dictionary, "no", "b", &no));
+  ck_assert_uint_eq (time_us, 0x100000002);
+  ck_assert_int_eq (yes, TRUE);
+  ck_assert_int_eq (no, FALSE);
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = { it_finds_what_glib_finds, damaged_data_is_safe_to_read,
-                                 the_format_must_match_the_value };
+                                 the_format_must_match_the_value, times_and_flags_are_read_whole };
 
   return model_check_run ("dictionary-lookup", tests, G_N_ELEMENTS (tests));
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-dictionary-lookup.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-gathering.h"
@@ -66,9 +67,9 @@ void
 cs_gathering_note_event (CsEngine *self,
                          GVariant *event)
 {
-  g_autoptr(GVariant) severity = g_variant_lookup_value (event, "severity", G_VARIANT_TYPE_STRING);
-  const char *text = g_variant_get_string (severity, NULL);
+  const char *text = "";
 
+  cs_dictionary_lookup (event, "severity", "&s", &text);
   if (!g_str_equal (text, CS_EVENT_INFO) && !g_str_equal (text, CS_EVENT_NOTICE))
     self->gathering->record_due_us = self->now.steady_us;
 }
