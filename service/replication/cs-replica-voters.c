@@ -96,7 +96,8 @@ cs_replica_voters_look (CsReplica       *self,
     {
       const char *key = ((CsAppliedChange *) applied->changes->pdata[i])->key;
 
-      has_changed = g_str_has_prefix (key, NODES) || g_str_has_prefix (key, WITNESS);
+      has_changed = (g_str_has_prefix (key, NODES) && (g_str_has_suffix (key, "/Name") || g_str_has_suffix (key, "/Votes")))
+                    || g_str_has_prefix (key, WITNESS);
     }
   if (!has_changed)
     return;
