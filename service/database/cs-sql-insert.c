@@ -8,6 +8,8 @@
 
 /* Rows that are inserted several at once. */
 
+G_STATIC_ASSERT (CS_SQL_ROWS == 1 << (CS_SQL_BATCH_SIZES - 1));
+
 static void
 drop_values (CsSqlWaiting *waiting)
 {
@@ -20,21 +22,25 @@ void
 cs_sql_waiting_free (CsSqlWaiting *waiting)
 {
   drop_values (waiting);
-  g_clear_object (&waiting->set);
-  g_clear_object (&waiting->statement);
+  for (guint i = 0; i < CS_SQL_BATCH_SIZES; i++)
+    {
+      g_clear_object (&waiting->batches[i].set);
+      g_clear_object (&waiting->batches[i].statement);
+    }
   g_free (waiting);
 }
 
-/* The statement for one row, with as many rows as may wait. */
+/* The statement for one row, extended to @n_rows. */
 static char *
-make_text (const CsSqlText *one)
+make_text (const CsSqlText *one,
+           guint            n_rows)
 {
   const char *values = strstr (one->text, "VALUES ");
   GString *text = g_string_new_len (one->text, values - one->text);
   guint n = 0;
 
   g_string_append (text, "VALUES ");
-  for (guint row = 0; row < CS_SQL_ROWS; row++)
+  for (guint row = 0; row < n_rows; row++)
     {
       g_string_append (text, row > 0 ? ", (" : "(");
       for (const char *letter = one->parameters; *letter != '\0'; letter++)
@@ -47,18 +53,19 @@ make_text (const CsSqlText *one)
 
 static gboolean
 prepare_rows (CsSql            *self,
-              CsSqlWaiting     *waiting,
+              CsSqlBatch       *batch,
               const CsSqlText  *one,
+              guint             n_rows,
               GError          **error)
 {
-  g_autofree char *text = make_text (one);
+  g_autofree char *text = make_text (one, n_rows);
   GError *cause = NULL;
 
-  waiting->statement = gda_sql_parser_parse_string (self->parser, text, NULL, &cause);
-  if (waiting->statement == NULL || !gda_statement_get_parameters (waiting->statement, &waiting->set, &cause))
+  batch->statement = gda_sql_parser_parse_string (self->parser, text, NULL, &cause);
+  if (batch->statement == NULL || !gda_statement_get_parameters (batch->statement, &batch->set, &cause))
     return cs_sql_fail (self, cause, error);
-  for (guint i = 0; i < CS_SQL_ROWS * strlen (one->parameters); i++)
-    waiting->holders[i] = cs_sql_find_holder (waiting->set, i);
+  for (guint i = 0; i < n_rows * strlen (one->parameters); i++)
+    batch->holders[i] = cs_sql_find_holder (batch->set, i);
   return TRUE;
 }
 
@@ -77,6 +84,43 @@ give (CsSql       *self,
         return cs_sql_fail (self, cause, error);
     }
   return TRUE;
+}
+
+/* Inserts the waiting rows in order, with one statement for each bit of their number. */
+static gboolean
+insert_waiting (CsSql           *self,
+                CsSqlStatement   statement,
+                GError         **error)
+{
+  CsSqlWaiting *waiting = self->waiting[statement];
+  guint width = strlen (cs_sql_table[statement].parameters);
+  GValue **values = waiting->values;
+
+  for (guint i = 0; i < CS_SQL_BATCH_SIZES; i++)
+    {
+      CsSqlBatch *batch = &waiting->batches[i];
+      guint n_rows = (waiting->n_values / width) & (1u << i);
+
+      if (n_rows == 0)
+        continue;
+      if ((batch->statement == NULL && !prepare_rows (self, batch, &cs_sql_table[statement], n_rows, error))
+          || !give (self, batch->holders, values, n_rows * width, error)
+          || !cs_sql_run_set (self, batch->statement, batch->set, error))
+        {
+          drop_values (waiting);
+          return FALSE;
+        }
+      values += n_rows * width;
+    }
+  waiting->n_values = 0;
+  return TRUE;
+}
+
+/* Returns: whether so many rows of one table take a single statement, which is atomic without a transaction */
+gboolean
+cs_sql_insert_is_atomic (guint n_rows)
+{
+  return n_rows > 0 && n_rows <= CS_SQL_ROWS && (n_rows & (n_rows - 1)) == 0;
 }
 
 /**
@@ -106,30 +150,7 @@ cs_sql_insert (CsSql           *self,
   for (guint i = 0; letters[i] != '\0'; i++)
     waiting->values[waiting->n_values++] = cs_sql_take_value (letters[i], &arguments);
   va_end (arguments);
-  if (waiting->n_values < CS_SQL_ROWS * strlen (letters))
-    return TRUE;
-  waiting->n_values = 0;
-  return (waiting->statement != NULL || prepare_rows (self, waiting, &cs_sql_table[statement], error))
-         && give (self, waiting->holders, waiting->values, CS_SQL_ROWS * strlen (letters), error)
-         && cs_sql_run_set (self, waiting->statement, waiting->set, error);
-}
-
-/* One after the other. */
-static gboolean
-insert_each (CsSql           *self,
-             CsSqlStatement   statement,
-             GError         **error)
-{
-  CsSqlWaiting *waiting = self->waiting[statement];
-  CsSqlPrepared *prepared = cs_sql_prepare (self, statement, error);
-  guint width = strlen (cs_sql_table[statement].parameters);
-
-  for (guint i = 0; i < waiting->n_values; i += width)
-    if (prepared == NULL || !give (self, prepared->holders, waiting->values + i, width, error)
-        || !cs_sql_run_set (self, prepared->statement, prepared->set, error))
-      return FALSE;
-  waiting->n_values = 0;
-  return TRUE;
+  return waiting->n_values < CS_SQL_ROWS * strlen (letters) || insert_waiting (self, statement, error);
 }
 
 /**
@@ -146,7 +167,7 @@ cs_sql_insert_rest (CsSql   *self,
                     GError **error)
 {
   for (guint i = 0; i < CS_N_SQL; i++)
-    if (self->waiting[i] != NULL && self->waiting[i]->n_values > 0 && !insert_each (self, i, error))
+    if (self->waiting[i] != NULL && self->waiting[i]->n_values > 0 && !insert_waiting (self, i, error))
       return FALSE;
   return TRUE;
 }

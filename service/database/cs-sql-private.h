@@ -12,6 +12,8 @@ G_BEGIN_DECLS
 
 /* So many rows are inserted with one statement: libgda's own work for a statement is more than SQLite's for a row. */
 #define CS_SQL_ROWS 8
+/* There is a statement for each power of two up to CS_SQL_ROWS. */
+#define CS_SQL_BATCH_SIZES 4
 
 typedef struct
 {
@@ -21,12 +23,18 @@ typedef struct
   GType columns[CS_SQL_PARAMETERS_MAX];
 } CsSqlPrepared;
 
+/* A statement that inserts a fixed number of rows. */
+typedef struct
+{
+  GdaStatement *statement; /* NULL until it is first used */
+  GdaSet *set;
+  GdaHolder *holders[CS_SQL_ROWS * CS_SQL_PARAMETERS_MAX];
+} CsSqlBatch;
+
 /* Rows that wait until there are enough of them. */
 typedef struct
 {
-  GdaStatement *statement; /* for all of them */
-  GdaSet *set;
-  GdaHolder *holders[CS_SQL_ROWS * CS_SQL_PARAMETERS_MAX];
+  CsSqlBatch batches[CS_SQL_BATCH_SIZES];
   GValue *values[CS_SQL_ROWS * CS_SQL_PARAMETERS_MAX];
   guint n_values;
 } CsSqlWaiting;
@@ -41,7 +49,6 @@ struct _CsSql
 };
 
 gboolean       cs_sql_fail       (CsSql *self, GError *cause, GError **error);
-CsSqlPrepared *cs_sql_prepare    (CsSql *self, CsSqlStatement number, GError **error);
 GdaHolder     *cs_sql_find_holder (GdaSet *set, guint number);
 GValue        *cs_sql_take_value (char letter, va_list *arguments);
 gboolean       cs_sql_run_set    (CsSql *self, GdaStatement *statement, GdaSet *set, GError **error);

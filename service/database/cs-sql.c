@@ -97,7 +97,7 @@ set_parameters (CsSql          *self,
   return TRUE;
 }
 
-CsSqlPrepared *
+static CsSqlPrepared *
 cs_sql_prepare (CsSql           *self,
                 CsSqlStatement   number,
                 GError         **error)

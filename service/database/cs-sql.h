@@ -40,6 +40,7 @@ CsSql      *cs_sql_open         (const char *path, GError **error);
 void        cs_sql_close        (CsSql *self);
 gboolean    cs_sql_execute      (CsSql *self, CsSqlStatement statement, GError **error, ...);
 gboolean    cs_sql_insert       (CsSql *self, CsSqlStatement statement, GError **error, ...);
+gboolean    cs_sql_insert_is_atomic (guint n_rows);
 gboolean    cs_sql_insert_rest  (CsSql *self, GError **error);
 void        cs_sql_insert_nothing (CsSql *self);
 CsRows     *cs_sql_query        (CsSql *self, CsSqlStatement statement, GError **error, ...);

@@ -186,6 +186,20 @@ truncate_log (CsSql     *sql,
 }
 
 static gboolean
+append (CsSql             *sql,
+        CsTables          *tables,
+        const CsOperation *operation,
+        GError           **error)
+{
+  if (!write_entries (sql, operation, error) || !cs_sql_insert_rest (sql, error))
+    return FALSE;
+  for (guint i = 0; i < operation->entries->len; i++)
+    tables->log_bytes += g_bytes_get_size (((CsEntry *) operation->entries->pdata[i])->payload);
+  tables->log_count += operation->entries->len;
+  return TRUE;
+}
+
+static gboolean
 write_all (CsSql             *sql,
            CsTables          *tables,
            const CsOperation *operation,
@@ -195,11 +209,6 @@ write_all (CsSql             *sql,
 
   if (operation->truncate_from != 0 && !truncate_log (sql, tables, operation->truncate_from, error))
     return FALSE;
-  for (guint i = 0; i < operation->entries->len; i++)
-    tables->log_bytes += g_bytes_get_size (((CsEntry *) operation->entries->pdata[i])->payload);
-  tables->log_count += operation->entries->len;
-  if (cs_operation_only_appends (operation) && operation->applied == meta->applied && operation->commit <= meta->commit)
-    return write_entries (sql, operation, error) && cs_sql_insert_rest (sql, error);
   meta->promised = MAX (meta->promised, operation->promised);
   if (operation->generation != 0)
     meta->generation = operation->generation;
@@ -212,7 +221,7 @@ write_all (CsSql             *sql,
   meta->commit = operation->commit;
   meta->digest = operation->digest;
   meta->next_event = operation->next_event;
-  return write_entries (sql, operation, error)
+  return append (sql, tables, operation, error)
          && write_effects (sql, tables, operation, error)
          && cs_meta_write (meta, sql, error);
 }
@@ -272,7 +281,12 @@ cs_tables_write (CsSql             *sql,
                  const CsOperation *operation,
                  GError           **error)
 {
-  return in_transaction (sql, tables, write_all, operation, error);
+  if (!cs_operation_only_appends (operation) || operation->applied != tables->meta.applied || operation->commit > tables->meta.commit)
+    return in_transaction (sql, tables, write_all, operation, error);
+  /* BEGIN and COMMIT would take libgda longer than the insert. */
+  if (cs_sql_insert_is_atomic (operation->entries->len))
+    return append (sql, tables, operation, error);
+  return in_transaction (sql, tables, append, operation, error);
 }
 
 static gboolean

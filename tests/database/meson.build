@@ -9,7 +9,7 @@ benchmark('commit', bench_commit, suite: 'bench', timeout: 300)
 
 falsify_database = executable('falsify-database', 'falsify-database.c', include_directories: root_inc, dependencies: database_test_dep)
 
-foreach name : ['calls', 'damage', 'database', 'log', 'nodes', 'nodes-damage', 'nodes-full', 'records', 'snapshot', 'text']
+foreach name : ['calls', 'damage', 'database', 'log', 'nodes', 'nodes-damage', 'nodes-full', 'records', 'snapshot', 'sql-insert', 'text']
   test(name, executable('test-' + name, 'test-' + name + '.c', include_directories: root_inc, dependencies: database_test_dep),
     suite: 'database', timeout: 120)
 endforeach
