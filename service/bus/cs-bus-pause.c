@@ -82,12 +82,19 @@ cs_bus_pause_note_group (CsBusPause *self, const char *id)
     begin (self, id);
 }
 
+/* Returns: whether the move of this group began the current pause */
+gboolean
+cs_bus_pause_is_for_group (CsBusPause *self, const char *id)
+{
+  return self->group_id != NULL && g_strcmp0 (id, self->group_id) == 0;
+}
+
 /* Call this before the signal for an object is built. Only then does a group's state reflect its new owner. */
 void
 cs_bus_pause_note_rendered (CsBusPause *self, CsObjectKind kind, const char *id)
 {
   CsJob *job = kind == CS_OBJECT_JOB ? cs_model_get_job (self->model, id) : NULL;
-  gboolean is_awaited_group = kind == CS_OBJECT_GROUP && g_strcmp0 (id, self->group_id) == 0;
+  gboolean is_awaited_group = kind == CS_OBJECT_GROUP && cs_bus_pause_is_for_group (self, id);
 
   if ((job != NULL && job->state != CS_JOB_RUNNING)
       || (is_awaited_group && has_arrived (cs_model_get_group (self->model, id))))

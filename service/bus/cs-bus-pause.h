@@ -16,6 +16,7 @@ typedef struct CsBusPause CsBusPause;
 CsBusPause *cs_bus_pause_new (CsBusSignals *signals, CsModel *model);
 void cs_bus_pause_free (CsBusPause *self);
 void cs_bus_pause_note_group (CsBusPause *self, const char *id);
+gboolean cs_bus_pause_is_for_group (CsBusPause *self, const char *id);
 void cs_bus_pause_note_rendered (CsBusPause *self, CsObjectKind kind, const char *id);
 void cs_bus_pause_note_event (CsBusPause *self, GVariant *event);
 void cs_bus_pause_run_later (CsBusPause *self, CsBusObjects *objects, GSourceFunc function, gpointer user_data);

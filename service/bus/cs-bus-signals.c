@@ -13,6 +13,11 @@ struct _CsBusSignals
   GPtrArray *viewers; /* CsBusCaller: they may view, but the bus's policy keeps broadcasts from them */
   gboolean is_paused;
   GQueue waiting; /* Signal */
+
+  GDBusMethodInvocation *invocation; /* (nullable): a call whose reply waits among the signals */
+  GVariant *reply;
+  guint n_before_reply; /* in @waiting */
+  GSource *reply_timeout;
 };
 
 typedef struct
@@ -129,11 +134,10 @@ cs_bus_signals_set_paused (CsBusSignals *self, gboolean is_paused)
     cs_bus_signals_flush (self);
 }
 
-/* Sends the waiting signals, without ending a pause. */
-void
-cs_bus_signals_flush (CsBusSignals *self)
+static void
+send_waiting (CsBusSignals *self, guint count)
 {
-  while (!g_queue_is_empty (&self->waiting))
+  for (; count > 0; count--)
     {
       g_autofree Signal *signal = g_queue_pop_head (&self->waiting);
 
@@ -141,6 +145,48 @@ cs_bus_signals_flush (CsBusSignals *self)
       g_variant_unref (signal->arguments);
       g_free (signal->path);
     }
+}
+
+static void
+send_delayed_reply (CsBusSignals *self)
+{
+  if (self->invocation == NULL)
+    return;
+  send_waiting (self, self->n_before_reply);
+  g_dbus_method_invocation_return_value (g_steal_pointer (&self->invocation), self->reply);
+  g_clear_pointer (&self->reply, g_variant_unref);
+  g_source_destroy (self->reply_timeout);
+  g_clear_pointer (&self->reply_timeout, g_source_unref);
+}
+
+static gboolean
+reply_timeout_cb (gpointer user_data)
+{
+  send_delayed_reply (user_data);
+  return G_SOURCE_REMOVE;
+}
+
+/* Lets a reply wait among the paused signals for up to %CS_BUS_REPLY_DELAY_MS. It keeps its place in their order.
+ * Takes over @invocation. */
+void
+cs_bus_signals_delay_reply (CsBusSignals *self, GDBusMethodInvocation *invocation, GVariant *reply)
+{
+  g_warn_if_fail (self->is_paused);
+  send_delayed_reply (self);
+  self->invocation = invocation;
+  self->reply = g_variant_ref (reply);
+  self->n_before_reply = self->waiting.length;
+  self->reply_timeout = g_timeout_source_new (CS_BUS_REPLY_DELAY_MS);
+  g_source_set_callback (self->reply_timeout, reply_timeout_cb, self, NULL);
+  g_source_attach (self->reply_timeout, g_main_context_get_thread_default ());
+}
+
+/* Sends everything that waits, without ending a pause. */
+void
+cs_bus_signals_flush (CsBusSignals *self)
+{
+  send_delayed_reply (self);
+  send_waiting (self, self->waiting.length);
 }
 
 /* Runs in the connection's worker thread, in the order in which the bus gets the messages. */

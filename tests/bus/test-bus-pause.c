@@ -122,6 +122,65 @@ START_TEST (a_reply_follows_the_waiting_signals)
 }
 END_TEST
 
+static void
+move_replied_cb (GObject *connection, GAsyncResult *result, gpointer user_data)
+{
+  g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (connection), result, NULL);
+
+  ck_assert_ptr_nonnull (reply);
+  assert_received ("offline-pending offline");
+  *(gboolean *) user_data = TRUE;
+}
+
+static gboolean
+has_request (gpointer user_data)
+{
+  return fixture->held->len > 0;
+}
+
+/* The resource is offline before the reply, and online after it. */
+static void
+begin_move_by_call (gboolean *has_reply)
+{
+  fixture->mode = FIXTURE_HOLD;
+  g_dbus_connection_call (fixture->client, g_dbus_connection_get_unique_name (fixture->service), GROUP_PATH,
+                          "org.cluster.Group", "Move", g_variant_new ("(oa{sv})", NODE_PATH, NULL), NULL,
+                          G_DBUS_CALL_FLAGS_NONE, -1, NULL, move_replied_cb, has_reply);
+  ck_assert (bus_fixture_wait (has_request, NULL));
+  begin_move ();
+  g_main_context_push_thread_default (timers);
+  cs_request_return_changed (fixture->held->pdata[0], NULL, 1, NULL);
+  g_main_context_pop_thread_default (timers);
+  set_resource_state (CS_RESOURCE_ONLINE);
+  assert_signaled ("");
+  ck_assert (!*has_reply);
+}
+
+START_TEST (the_reply_to_move_keeps_its_place_among_the_signals)
+{
+  gboolean has_reply = FALSE;
+
+  begin_move_by_call (&has_reply);
+  emit_event (CS_EVENT_WARNING);
+  assert_signaled ("offline-pending offline online");
+  ck_assert (has_reply);
+}
+END_TEST
+
+START_TEST (the_reply_to_move_does_not_wait_for_the_group)
+{
+  gboolean has_reply = FALSE;
+
+  begin_move_by_call (&has_reply);
+  /* The pause does not time out, however slow the machine is. */
+  g_source_destroy (g_main_context_find_source_by_user_data (timers, fixture->bus->pause));
+  while (!g_main_context_iteration (timers, TRUE))
+    continue;
+  assert_signaled ("offline-pending offline");
+  ck_assert (has_reply);
+}
+END_TEST
+
 START_TEST (a_warning_ends_the_pause)
 {
   begin_move ();
@@ -216,6 +275,8 @@ main (void)
     every_state_is_signaled_when_the_group_has_arrived,
     each_move_pauses_signals_once,
     a_reply_follows_the_waiting_signals,
+    the_reply_to_move_keeps_its_place_among_the_signals,
+    the_reply_to_move_does_not_wait_for_the_group,
     a_warning_ends_the_pause,
     a_finished_job_ends_the_pause,
     a_lost_quorum_ends_the_pause,
