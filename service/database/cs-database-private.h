@@ -7,6 +7,7 @@
 #include "cs-snapshot-install.h"
 #include "cs-snapshot-maker.h"
 #include "cs-store.h"
+#include "cs-trigger.h"
 #include "cs-wake.h"
 
 G_BEGIN_DECLS
@@ -105,7 +106,7 @@ struct _CsDatabase
   GQueue answers;          /* (element-type CsReplicaAnswer): to be told from the main loop */
   GSource *answer_source;
   CsWake *wake;
-  GSource *turn;           /* ready when there is something to pump */
+  CsTrigger *turn;         /* fired when there is something to pump */
   gboolean is_pumping;
   gboolean was_full;
   gboolean has_failed;
@@ -124,7 +125,7 @@ void     cs_database_fail            (CsDatabase *self, const char *message);
 void     cs_database_notice          (CsDatabase *self, const char *severity, const char *kind, const char *message);
 void     cs_database_pump            (CsDatabase *self, gboolean flush);
 void     cs_database_pump_soon       (CsDatabase *self);
-GSource *cs_database_turn_new        (CsDatabase *self);
+CsTrigger *cs_database_turn_new      (CsDatabase *self);
 void     cs_database_wake            (CsDatabase *self);
 void     cs_database_ask_witness     (CsDatabase *self);
 void     cs_database_tell            (CsDatabase *self, GQueue *answers);

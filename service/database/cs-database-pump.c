@@ -227,15 +227,6 @@ cs_database_pump (CsDatabase *self,
 }
 
 static gboolean
-dispatch_turn (GSource     *source,
-               GSourceFunc  callback,
-               gpointer     user_data)
-{
-  g_source_set_ready_time (source, -1);
-  return callback (user_data);
-}
-
-static gboolean
 turn_cb (gpointer user_data)
 {
   g_autoptr(CsDatabase) self = g_object_ref (user_data);
@@ -244,17 +235,11 @@ turn_cb (gpointer user_data)
   return G_SOURCE_CONTINUE;
 }
 
-/* Returns: (transfer full): what cs_database_pump_soon() makes ready */
-GSource *
+/* Returns: (transfer full): what cs_database_pump_soon() fires */
+CsTrigger *
 cs_database_turn_new (CsDatabase *self)
 {
-  static GSourceFuncs source_funcs = { .dispatch = dispatch_turn };
-  GSource *source = g_source_new (&source_funcs, sizeof (GSource));
-
-  g_source_set_static_name (source, "database");
-  g_source_set_callback (source, turn_cb, self, NULL);
-  g_source_attach (source, self->context);
-  return source;
+  return cs_trigger_new (self->context, "database", turn_cb, self);
 }
 
 /*
@@ -266,5 +251,5 @@ void
 cs_database_pump_soon (CsDatabase *self)
 {
   if (self->turn != NULL)
-    g_source_set_ready_time (self->turn, 0);
+    cs_trigger_fire (self->turn);
 }

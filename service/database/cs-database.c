@@ -203,9 +203,7 @@ cs_database_close (CsDatabase *self)
     g_source_destroy (self->answer_source);
   g_clear_pointer (&self->answer_source, g_source_unref);
   g_clear_pointer (&self->wake, cs_wake_free);
-  if (self->turn != NULL)
-    g_source_destroy (self->turn);
-  g_clear_pointer (&self->turn, g_source_unref);
+  g_clear_pointer (&self->turn, cs_trigger_free);
   if (self->store != NULL)
     cs_store_call (self->store, close_work, self);
   g_clear_pointer (&self->store, cs_store_free);

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The cluster database: the one place that knows libgda.
-database_deps = [model_dep, replication_dep, gio_dep, gda_dep]
+database_deps = [trigger_dep, model_dep, replication_dep, gio_dep, gda_dep]
 if get_option('b_sanitize').contains('address')
   database_deps += declare_dependency(
     link_with: static_library('gda-leaks', files('../../tests/gda-leaks.c'), include_directories: root_inc, dependencies: gda_dep),

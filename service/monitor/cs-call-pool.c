@@ -145,6 +145,7 @@ work_on (CsCallPool *self,
   is_waking = must_wake (self, call);
   self->is_waking |= is_waking;
   g_queue_push_tail (&self->done, call);
+  /* A new source runs after those that the module caused during the call, such as its status. */
   if (is_waking)
     g_idle_add_full (G_PRIORITY_DEFAULT, done_cb, self, NULL);
 }

@@ -8,13 +8,14 @@
 #include <unistd.h>
 
 #include "cs-corosync-port.h"
+#include "cs-trigger.h"
 
 struct _CsCorosyncPort
 {
   gatomicrefcount references;
   gsize unread_max;
   int wake_fd;
-  GSource *source;   /* (owned): ready while there are events */
+  CsTrigger *trigger; /* (owned): fired when there are events */
 
   GMutex mutex;      /* all below */
   GCond ended;
@@ -28,15 +29,6 @@ struct _CsCorosyncPort
   gint64 tick;
   CsDriverVote vote;
 };
-
-static gboolean
-dispatch (GSource     *source,
-          GSourceFunc  callback,
-          gpointer     user_data)
-{
-  g_source_set_ready_time (source, -1);
-  return callback (user_data);
-}
 
 /**
  * cs_corosync_port_new:
@@ -53,7 +45,6 @@ cs_corosync_port_new (gsize         unread_max,
                       gpointer      user_data,
                       GError      **error)
 {
-  static GSourceFuncs source_funcs = { .dispatch = dispatch };
   CsCorosyncPort *self;
   int fd = eventfd (0, EFD_CLOEXEC | EFD_NONBLOCK);
 
@@ -69,10 +60,7 @@ cs_corosync_port_new (gsize         unread_max,
   g_cond_init (&self->ended);
   self->unread_max = unread_max;
   self->wake_fd = fd;
-  self->source = g_source_new (&source_funcs, sizeof (GSource));
-  g_source_set_static_name (self->source, "corosync");
-  g_source_set_callback (self->source, func, user_data, NULL);
-  g_source_attach (self->source, g_main_context_get_thread_default ());
+  self->trigger = cs_trigger_new (NULL, "corosync", func, user_data);
   return self;
 }
 
@@ -98,7 +86,7 @@ cs_corosync_port_unref (CsCorosyncPort *self)
 {
   if (!g_atomic_ref_count_dec (&self->references))
     return;
-  g_source_unref (self->source);
+  cs_trigger_free (self->trigger);
   close (self->wake_fd);
   g_queue_clear_full (&self->events, (GDestroyNotify) cs_corosync_event_free);
   g_queue_clear_full (&self->frames, (GDestroyNotify) g_bytes_unref);
@@ -208,7 +196,7 @@ cs_corosync_port_take_event (CsCorosyncPort *self)
 void
 cs_corosync_port_come_again (CsCorosyncPort *self)
 {
-  g_source_set_ready_time (self->source, 0);
+  cs_trigger_fire (self->trigger);
 }
 
 /**
@@ -244,7 +232,7 @@ cs_corosync_port_close (CsCorosyncPort *self,
   gint64 until = g_get_monotonic_time () + timeout_ms * G_TIME_SPAN_MILLISECOND;
   gboolean has_ended;
 
-  g_source_destroy (self->source);
+  cs_trigger_stop (self->trigger);
   g_mutex_lock (&self->mutex);
   self->is_closing = TRUE;
   wake (self);
@@ -342,7 +330,7 @@ cs_corosync_port_put_event (CsCorosyncPort  *self,
       if (event->frame != NULL)
         self->events_size += g_bytes_get_size (event->frame);
       else
-        g_source_set_ready_time (self->source, 0);
+        cs_trigger_fire (self->trigger);
     }
   g_mutex_unlock (&self->mutex);
 }
@@ -356,10 +344,13 @@ cs_corosync_port_put_event (CsCorosyncPort  *self,
 void
 cs_corosync_port_hand_over (CsCorosyncPort *self)
 {
+  gboolean has_events;
+
   g_mutex_lock (&self->mutex);
-  if (self->events.length > 0 && !self->is_closing)
-    g_source_set_ready_time (self->source, 0);
+  has_events = self->events.length > 0;
   g_mutex_unlock (&self->mutex);
+  if (has_events)
+    cs_trigger_fire (self->trigger);
 }
 
 static gsize

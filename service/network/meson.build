@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The Cluster Network Driver: who is together, and messages in one order.
-network_deps = [replication_dep, gio_dep, gio_unix_dep, threads_dep, corosync_deps]
+network_deps = [trigger_dep, replication_dep, gio_dep, gio_unix_dep, threads_dep, corosync_deps]
 corosync_sources = []
 if has_service
   corosync_sources += files(

@@ -11,7 +11,7 @@ import re
 import sys
 
 # service/ from below; folders of one layer do not know each other.
-LAYERS = [["model"], ["engine", "replication"], ["database", "network", "monitor", "fencing", "loop"],
+LAYERS = [["model"], ["engine", "replication", "trigger"], ["database", "network", "monitor", "fencing", "loop"],
           ["bus", "peers", "checkpoints", "alerts", "diagnostics"], ["setup", "witness", "validation"], ["main"], ["demo"]]
 RANKS = {folder: rank for rank, layer in enumerate(LAYERS) for folder in layer}
 # service/engine/ from below. The files in that folder itself are on top.
