@@ -117,7 +117,7 @@ A plan of 1000 steps spends most of its time passing 5000 values through GDBus, 
   host's speed drifts. Pacemaker's probes are off.
 * A move also needs two durable writes, for the request and for the new owner. The floor adds two plain writes, timed on the idle cluster, to the
   agent calls. Each agent call also costs a round trip of about 0.7 ms between clusterd and the resource monitor, which the floor leaves out.
-  The move's multiple varies with the host's speed, from 1.4 to about 1.6, so it does not meet its bound in every run.
+  The move's multiple rises with the host's speed. When the agent calls take about 0.03 s, it is about 1.5 and can be just over its bound.
 * With 32 or more resources, Cluster Server runs checks and probes in a [persistent shell](resource-types.md#ocf-agent-open-cluster-framework-resource-agents), which offsets part of its own work.
 * Native resources are monitored by events as soon as they start, so they are compared with Pacemaker's start times.
 * In a group of 5, each resource depends on the previous one.
