@@ -76,6 +76,8 @@ on n1 systemctl restart clusterd
 on n2 systemctl restart clusterd
 within 60 node_is n1 n3 unclean
 for cable in 0 1; do
+  # Otherwise the others learn the wrong MAC address for n4, and cannot reach it for some seconds after its reboot.
+  on n4 ip address delete 10.77.$((cable + 1)).4/24 dev eth$cable
   on n4 ip link set eth$cable address 02:63:6c:00:0$cable:03
   on n4 ip address add 10.77.$((cable + 1)).3/24 dev eth$cable
 done
