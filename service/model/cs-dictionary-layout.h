@@ -8,8 +8,7 @@ G_BEGIN_DECLS
 /* The serialized form of an `a{sv}`. Source: the GVariant specification 1.0.
  *
  *   dictionary: the entries, each aligned, and then the offset of the end of each
- *   entry:      the key with its terminator, the aligned value, a zero byte, the value's type, the offset of the key's
- * end
+ *   entry:      the key with its terminator, the aligned value, a zero byte, the value's type, the key's size
  *
  * Offsets are little-endian, and their width depends on the size of their container. */
 
