@@ -5,7 +5,7 @@
 
 if ! command -v prometheus >/dev/null || ! command -v prometheus-node-exporter >/dev/null || ! command -v msmtp >/dev/null \
   || ! /usr/bin/python3 -c 'import aiosmtpd'; then
-  echo "needs: apt-get install prometheus prometheus-node-exporter python3-aiosmtpd msmtp-mta"
+  echo "needs: apt-get install prometheus prometheus-node-exporter python3-aiosmtpd msmtp"
   machines=0
   exit 77
 fi
@@ -32,6 +32,7 @@ make_site ()
   on "$sink" systemd-run --quiet --service-type=notify --property=NotifyAccess=all /opt/alert-sink
   for node in n1 n2 n3; do
     on "$node" sh -c "printf 'account default\nhost $sink\nport 2525\nfrom cluster@$node\n' >/etc/msmtprc"
+    on "$node" ln -sf ../bin/msmtp /usr/sbin/sendmail
   done
   on "$first" sh -ec "
     cluster fence create switch --agent=fence_lab Action=off passwd=secret:switch
