@@ -73,6 +73,22 @@
          0.1 s, plus 0.2 s for every 1,000 groups and resources. -->
     <property name="Problems" type="aa{sv}" access="read"/>
 
+    <!-- LastDrill: The running or most recent drill; empty if there was none. It has `id` (s), `kind` (s: drill,
+         fence-drill or update), `state` (s: running, cancelling, done, failed or cancelled), `started` (t),
+         `finished` (t: 0 until it ends), `user` (s), `message` (s: the first failure) and `steps` (aa{sv}).
+
+         A step has `action` (s), `state` (s: pending, running, done, failed or skipped), `message` (s), `node`
+         and `group` (o: `/` for none), and `node-name` and `group-name` (s). A drill's actions are move, check
+         and return. A fence drill's are drain, fence, rejoin, resume and return.
+
+         A step that moved one group has `outage-ms` (u): the time from the order to stop the group until it was
+         reported online again. Clients may need longer to reconnect. A live migration has `live` (b)
+         instead. -->
+    <property name="LastDrill" type="a{sv}" access="read"/>
+
+    <!-- LastUpdate: The running or most recent update, in the format of LastDrill. -->
+    <property name="LastUpdate" type="a{sv}" access="read"/>
+
     <!-- UnprotectedNodes: The nodes that neither a fence device nor a watchdog can fence. -->
     <property name="UnprotectedNodes" type="ao" access="read"/>
 
@@ -762,6 +778,58 @@
       moves that have not finished. Needs protocol level 4.
     -->
     <method name="Rebalance">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      Drill:
+      @groups: online groups, or clones with primaries
+      @options: the common options (see org.cluster.Cluster)
+      @job: always `/`
+      @result: `revision` (t), and `sequence` (a{sv}) in the format of Cluster.LastDrill. With the option `plan`,
+        nothing starts, and `sequence` has the steps that would run
+
+      Starts a drill: moves each group, or its primary, to every node that could take it, checks it there, and
+      brings it back. LastDrill shows the progress. Only one drill or update runs at a time. Needs protocol
+      level 4.
+    -->
+    <method name="Drill">
+      <arg name="groups" type="ao" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      Update:
+      @options: the common options (see org.cluster.Cluster), and `command` (s): a shell command, by default
+        an upgrade with apt; `reboot` (s): needed (the default), always or never; `command-timeout-ms` (u);
+        `reboot-timeout-ms` (u)
+      @job: always `/`
+      @result: `revision` (t), and `sequence` (a{sv}) in the format of Cluster.LastDrill. With the option `plan`,
+        nothing starts, and `sequence` has the steps that would run
+
+      Starts an update: drains one node at a time, runs the command there as root, reboots the node and resumes
+      it. LastUpdate shows the progress. Requires authorization for every call. Needs protocol level 4.
+    -->
+    <method name="Update">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      CancelSequence:
+      @options: the common options (see org.cluster.Cluster)
+      @job: always `/`
+      @result: `revision` (t)
+
+      Cancels the running drill or update. It is `cancelling` until it has reached a safe state. A running
+      update command is not interrupted.
+    -->
+    <method name="CancelSequence">
       <arg name="options" type="a{sv}" direction="in"/>
       <arg name="job" type="o" direction="out"/>
       <arg name="result" type="a{sv}" direction="out"/>

@@ -272,6 +272,22 @@
     </method>
 
     <!--
+      DrillFence:
+      @options: the common options (see org.cluster.Cluster)
+      @job: always `/`
+      @result: `revision` (t), and `sequence` (a{sv}) in the format of Cluster.LastDrill. With the option `plan`,
+        nothing starts, and `sequence` has the steps that would run
+
+      Starts a fence drill: drains the node, fences it, and verifies that it went down and that no other node
+      did. Cluster.LastDrill shows the progress. Requires authorization for every call. Needs protocol level 4.
+    -->
+    <method name="DrillFence">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
       ConfirmDown:
       @options: the common options (see org.cluster.Cluster)
       @job: the job that tracks the remaining work, or `/` if there is none

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-step.h"
+
+G_BEGIN_DECLS
+
+/* In this file, a group is a plain group or a primary role. */
+
+/* Returns why @group and the groups tied to it cannot be sent to @node now, or NULL. */
+char *cs_step_why_no_move (CsEngine *self, CsGroup *group, CsNode *node);
+/* Sends @group and the groups tied to it to @node, live if possible. */
+void cs_step_send (CsStepRun *run, CsGroup *group, CsNode *node);
+/* Whether @group is not moving, and everything of it that should run is online. */
+gboolean cs_step_is_settled (CsEngine *self, CsGroup *group);
+
+/* Notes the owner of @group as its home. With @earlier (nullable), a home that is still valid there is kept instead. */
+void cs_step_note_home (CsEngine *self, CsSequence *sequence, CsGroup *group, const CsSequence *earlier);
+/* Returns the home of @group, or NULL if it has none or an operator has moved it since. */
+CsNode *cs_step_get_home (CsEngine *self, const CsSequence *sequence, CsGroup *group);
+/* Brings groups home and waits until they run: the step's group, or else all whose home is the step's node, or else all. */
+CsStepState cs_step_return (CsStepRun *run);
+
+G_END_DECLS

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-step.h"
+
+G_BEGIN_DECLS
+
+/* Whether a drill or an update has paused @node, and no operator has paused or resumed it since. */
+gboolean cs_step_owns_pause (CsEngine *self, CsNode *node);
+/* Pauses and drains the node, and waits until its groups run elsewhere. An operator's pause remains the operator's. */
+CsStepState cs_step_drain (CsStepRun *run);
+/* Resumes the node without sending groups back. Skipped unless cs_step_owns_pause(). */
+CsStepState cs_step_resume (CsStepRun *run);
+
+G_END_DECLS
