@@ -54,6 +54,7 @@ model_dep = declare_dependency(
     'cs-runtime.c',
     'cs-schema.c',
     'cs-secret.c',
+    'cs-task.c',
     'cs-touched.c',
     'cs-transaction.c',
     'cs-tree.c',
