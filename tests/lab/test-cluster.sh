@@ -182,7 +182,7 @@ on n1 cluster resource create slow --group slow --type generic-application StopT
 on n1 cluster group online slow
 on n2 cluster cluster shutdown --confirm=lab
 within 40 test -e "$shared/stopped"
-for node in n1 n2 n3; do within 20 on "$node" sh -c '! systemctl is-active --quiet clusterd'; done
+for node in n1 n2 n3; do within 20 on "$node" sh -c 'systemctl is-active clusterd | grep -x inactive'; done
 for node in n1 n2 n3; do on "$node" systemctl start clusterd; done
 within 60 has_left n1 ""
 
