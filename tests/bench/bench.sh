@@ -7,8 +7,9 @@
 #   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|one-node|three-nodes|postgresql|guests|nfs|scale|decision|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
-# same build directory is shown too. --record keeps the tables in docs/measured.md; --quick measures less often, and nothing with
-# 1000 resources. database.py has the options of postgresql, and guests.py those of guests.
+# same build directory is shown too. README.md describes --record. --quick measures less often, and nothing with 1000 resources.
+# database.py has the options of postgresql, and guests.py those of guests.
+# shellcheck disable=SC2317 # the functions are called as "measure_$part"
 set -euo pipefail
 
 build=$(readlink -f "${1:?which build directory?}")
@@ -27,6 +28,10 @@ done
 [ ${#whole[@]} -gt 0 ] || whole=(outage one-node three-nodes postgresql guests nfs scale decision verbs witness administrator)
 
 figures=$build/bench
+if [[ " ${arguments[*]} " == *" --quick "* ]]; then
+  [ ${#record[@]} = 0 ] || { echo "bench: --quick measures too little for --record; leave out one of them" >&2; exit 2; }
+  figures=$build/bench-quick
+fi
 tree=$build/tree
 mkdir -p "$figures"
 
@@ -145,7 +150,6 @@ measure_administrator ()
 [ "${whole[*]}" = administrator ] || [ "${whole[*]}" = verbs ] || [ "${whole[*]}" = witness ] || install_tree
 for part in "${whole[@]}"; do
   "measure_$part"
-  meson introspect --projectinfo "$build" >"$figures/$part.project"
 done
-/usr/bin/python3 "$here/report.py" "$figures" "${record[@]}"
+/usr/bin/python3 "$here/report.py" "$figures" "${whole[@]}" "${record[@]}"
 exit "$limit_status"

@@ -125,5 +125,6 @@ for side in "${turns[@]}"; do
   measure_move "$side"
   measure_move "$side"
 done
-remark="Medians of ${#turns[@]} moves, at a load average of $(cut -d' ' -f2 /proc/loadavg) on the host."
+remark="Medians of ${#turns[@]} moves."
+echo "Load average of the host: $(cut -d' ' -f2 /proc/loadavg)"
 echo "{$(figures_of pacemaker), $(figures_of cluster-server), \"remark\": \"$remark\"}" >"$2"

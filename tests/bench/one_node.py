@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Runs in a lab node: measures one side after the other and prints the figures as JSON.
 
-usage: measure.py [--quick] pacemaker|cluster-server...
+usage: one_node.py [--quick] pacemaker|cluster-server...
 """
 import json
 import statistics

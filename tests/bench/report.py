@@ -1,130 +1,96 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Formats the benchmark results as tables.
+"""Prints all stored benchmark results with their targets, and records a selection in the manual.
 
-usage: report.py FIGURES_DIRECTORY [--record PAGE.md]
-
-FIGURES_DIRECTORY has outage.json, one-node.json, three-nodes.json, decision.json and administrator.json, or some of them. With --record the tables replace
-those in the page, without the targets; sections that were not measured are kept. `remark` in a file is a sentence about that run. Exits 1 when a figure misses its target.
+Exits with 1 if a figure misses its target, or if a part is too incomplete to be recorded.
 """
+import argparse
+import datetime
 import json
 import os
 import pathlib
 import platform
 import re
 import sys
-import time
+from functools import partial
 
-import outage_report
-from database_report import TITLE, make_database_section
-from guest_report import GUESTS_TITLE, make_guests_section
-from report_rows import SECTIONS
-from scale_report import SCALE_TITLE, make_scale_section
-
-
-def show(value, unit):
-    if value is None:
-        return "–"
-    if unit == "×":
-        return f"{value:.2f} ×"
-    return f"{value:.0f} {unit}" if value >= 100 else f"{value:.2g} {unit}" if value < 10 else f"{value:.1f} {unit}"
+import report_rows as rows
+from database_report import make_database_table
+from guest_report import make_guests_table
+from outage_report import make_outage_table
+from report_table import MISSING, NOT_APPLICABLE, Table, format_figure, format_table
+from scale_report import make_scale_table
 
 
-def ratio(theirs, ours, unit):
-    """How many times better ours is."""
-    if not theirs or not ours:
-        return "–"
-    better = ours / theirs if unit == "/s" else theirs / ours
-    return f"{better:.1f} ×"
-
-
-def processor():
-    with open("/proc/cpuinfo", encoding="utf-8") as info:
-        return next((line.split(":")[1].strip() for line in info if line.startswith("model name")), platform.machine())
-
-
-def make_section(section, path, with_targets):
-    """The section's text, and the rows that miss their target."""
-    figures = json.loads(path.read_text(encoding="utf-8"))
+def make_comparison(definitions, runs, figures):
     theirs, ours = figures.get("pacemaker", {}), figures.get("cluster-server", {})
-    date = time.strftime("%Y-%m-%d", time.localtime(path.stat().st_mtime))
-    missed = []
-    is_compared = any(row[1] for row in section.rows)
-    headings = ["Measurement", *(["Pacemaker", "Cluster Server", "Ratio"] if is_compared else ["Result"]), *(["Target", "Met"] if with_targets else [])]
-    lines = [f"## {section.title}", "",
-             f"{date}: {section.where}, {os.cpu_count()} processors ({processor()}), Linux {platform.release()}. {section.how_often}"
-             + (f" {figures['remark']}" if "remark" in figures else ""), "",
-             f"| {' | '.join(headings)} |", "|" + "---|" * len(headings)]
-    for what, their_key, our_key, unit, goal, reached in section.rows:
+    table = Table(f"{runs} {figures.get('remark', '')}".strip(), ["Measurement", "Cluster Server", "Pacemaker"])
+    for label, their_key, our_key, unit, target, judge in definitions:
         their_value, our_value = theirs.get(their_key), ours.get(our_key)
-        if our_value is None and reached is None:
-            continue
-        verdict = "not measured" if our_value is None else ""
-        if reached is not None and our_value is not None:
-            verdict = "yes" if reached(our_value, their_value, ours) else "**no**"
-            if verdict != "yes":
-                missed.append(what)
-        measured = f"{show(their_value, unit)} | {show(our_value, unit)} | {ratio(their_value, our_value, unit)}" if is_compared else show(our_value, unit)
-        target = f" {goal(ours) if callable(goal) else goal} | {verdict} |" if with_targets else ""
-        lines.append(f"| {what} | {measured} |{target}")
-    return "\n".join(lines + ["", section.how]) + "\n", missed
+        table.add([label, format_figure(our_value, unit), format_figure(their_value, unit) if their_key else NOT_APPLICABLE],
+                  target, judge(our_value, their_value) if judge and our_value is not None else None, our_key in rows.RECORDED)
+    return table
 
 
-def name_versions(folder, sections):
-    """Adds the measured version to the date of each section. bench.sh stores it beside the figures, which may be older than the build."""
-    parts = {outage_report.TITLE: "outage", TITLE: "postgresql", SCALE_TITLE: "scale", "Commands": "verbs", "Witness server": "witness",
-             GUESTS_TITLE: "guests", **{section.title: section.file for section in SECTIONS}}
-    named = {}
-    for title, text in sections.items():
-        path = (folder / parts[title]).with_suffix(".project")
-        version = json.loads(path.read_text(encoding="utf-8"))["version"] if path.exists() else "unknown"
-        named[title] = re.sub(r"(?m)^(\d{4}-\d\d-\d\d):", rf"\1, version {version}:", text, count=1)
-    return named
+PARTS = {
+    "outage": ("Client outage", make_outage_table),
+    "postgresql": ("Replicated PostgreSQL", make_database_table),
+    "guests": ("Virtual machines", make_guests_table),
+    "nfs": ("NFS share", partial(make_comparison, rows.NFS, "Both clusters run the same agents on the same virtual machines.")),
+    "one-node": ("One node", partial(make_comparison, rows.ONE_NODE, "One run for memory, CPU and 1000 OCF resources, otherwise medians of 3 to 5.")),
+    "three-nodes": ("Three nodes", partial(make_comparison, rows.THREE_NODES, "One run for 1000 resources, otherwise medians of 5 to 45.")),
+    "scale": ("Scale", make_scale_table),
+    "decision": ("Failover computation", partial(make_comparison, rows.DECISION, "Medians of 5 runs.")),
+    "administrator": ("Cluster Administrator", partial(make_comparison, rows.ADMINISTRATOR, "Medians of 5 runs.")),
+}
 
 
-def record(page, sections):
-    """Puts each section where the page has the one of that title, or behind all others. The client outage comes first."""
-    parts = re.split(r"(?m)^(?=## )", page.read_text(encoding="utf-8"))
-    for title, text in sections.items():
-        place = next((i for i, part in enumerate(parts) if part.startswith(f"## {title}\n")), None)
-        if place is None and title == outage_report.TITLE:
-            parts.insert(1, text)
-        elif place is None:
-            parts.append(text)
-        else:
-            parts[place] = text
-    page.write_text("\n".join(part.strip("\n") + "\n" for part in parts), encoding="utf-8")
+def describe_build(build):
+    project, options = (json.loads((build / f"meson-info/intro-{name}.json").read_text()) for name in ("projectinfo", "buildoptions"))
+    values = {option["name"]: option["value"] for option in options}
+    is_release = values["buildtype"] == "release" and not values["test-build"]
+    return f"{'release' if is_release else 'development'} build of {project['version']}"
+
+
+def describe_host():
+    model = re.search(r"(?m)^model name\s*: (.*)", pathlib.Path("/proc/cpuinfo").read_text())
+    return f"{os.cpu_count()} processors ({model[1] if model else platform.machine()}), Linux {platform.release().split('-')[0]}"
+
+
+def record(page, title, label, table):
+    """Replaces the label and the table that open a section, and keeps its text. A new section goes to the end."""
+    text = page.read_text(encoding="utf-8")
+    opening = f"## {title}\n\n{label}\n\n{format_table(table.headings, table.recorded)}"
+    text, count = re.subn(rf"(?m)^## {title}\n(\n(.+\n)+\n(\|.*\n)+)?", lambda _match: opening, text)
+    page.write_text(text if count else f"{text}\n{opening}", encoding="utf-8")
 
 
 def main():
-    folder = pathlib.Path(sys.argv[1])
-    sections, recorded, missed = {}, {}, []
-    machine = f"{os.cpu_count()} processors ({processor()}), Linux {platform.release()}"
-    path = folder / "outage.json"
-    if path.exists():
-        sections[outage_report.TITLE], missed = outage_report.make_outage_section(path, machine)
-        recorded[outage_report.TITLE] = sections[outage_report.TITLE]
-    for section in SECTIONS:
-        path = folder / section.file
-        if path.exists():
-            sections[section.title], these = make_section(section, path, with_targets=True)
-            recorded[section.title], _ = make_section(section, path, with_targets=False)
-            missed += these
-    for title, file, make in ((TITLE, "postgresql.json", make_database_section), (GUESTS_TITLE, "guests.json", make_guests_section),
-                              (SCALE_TITLE, "scale.json", make_scale_section)):
-        if (folder / file).exists():
-            sections[title], these = make(folder / file, machine)
-            recorded[title] = sections[title]
-            missed += these
-    for title, path in (("Commands", folder / "verbs.md"), ("Witness server", folder / "witness.md")):
-        if path.exists() and path.stat().st_size > 0:
-            sections[title] = recorded[title] = path.read_text(encoding="utf-8")
-    print("\n".join(sections.values()))
-    if len(sys.argv) > 3 and sys.argv[2] == "--record":
-        record(pathlib.Path(sys.argv[3]), name_versions(folder, recorded))
-    for what in missed:
-        print(f"missed: {what}", file=sys.stderr)
-    return 1 if missed else 0
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("figures", type=pathlib.Path, help="the folder of results, directly in the build directory")
+    parser.add_argument("parts", nargs="*", help="the parts to record, which this build has just measured")
+    parser.add_argument("--record", type=pathlib.Path, metavar="PAGE")
+    options = parser.parse_args()
+
+    problems = []
+    for part, (title, make_table) in PARTS.items():
+        path = options.figures / f"{part}.json"
+        if not path.exists():
+            continue
+        table = make_table(json.loads(path.read_text(encoding="utf-8")))
+        date = datetime.date.fromtimestamp(path.stat().st_mtime)
+        print(f"## {title}\n\n{date}. {table.runs}\n\n{format_table([*table.headings, 'Target', 'Met'], table.rows)}\n{table.details}")
+        problems += [f"missed: {label}" for label in table.missed]
+        if not (options.record and part in options.parts and table.recorded):
+            continue
+        if gaps := [cells[0] for cells in table.recorded if MISSING in cells]:
+            problems.append(f"not recorded: {part} lacks figures for: {'; '.join(gaps)}")
+        else:
+            label = f"`./dev bench {part}`, {date}: {describe_build(options.figures.parent)}, {describe_host()}. {table.runs}"
+            record(options.record, title, label, table)
+    for path in sorted(options.figures.glob("*.md")):
+        print(path.read_text(encoding="utf-8"))
+    return "\n".join(problems) or 0
 
 
 if __name__ == "__main__":

@@ -1,20 +1,20 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The rows, targets and method descriptions of the benchmark tables."""
-import collections
+"""The rows and targets of the tables that have one figure for each product."""
 
-Section = collections.namedtuple("Section", "title file where how_often rows how")
+# The rows that --record writes, by the name of Cluster Server's figure
+RECORDED = {"ocf_100_s", "memory_empty_mb", "memory_1000_mb", "cpu_managers_percent", "cpu_agents_percent", "stall_3_s", "stall_4_s"}
 
 
 def at_most(limit):
-    return lambda ours, _theirs, _figures: ours <= limit
+    return lambda ours, _theirs: ours <= limit
 
 
 def at_least(limit):
-    return lambda ours, _theirs, _figures: ours >= limit
+    return lambda ours, _theirs: ours >= limit
 
 
 def share(part):
-    return lambda ours, theirs, _figures: theirs is not None and ours <= theirs / part
+    return lambda ours, theirs: theirs is not None and ours <= theirs / part
 
 
 def beside_agents(part, calls):
@@ -36,7 +36,7 @@ ONE_NODE = [
     ("Plan stopping a group of 10, with 1000 resources", "plan_ms", "plan_group_ms", "ms", "< 10 ms", at_most(10)),
     ("Explain the cluster, with 1000 resources", "plan_ms", "explain_ms", "ms", "< 10 ms", at_most(10)),
     ("Memory (PSS), no resources", "memory_empty_mb", "memory_empty_mb", "MB", "< 15 MB", at_most(15)),
-    ("Memory (PSS), 1000 native resources", "memory_1000_mb", "memory_1000_mb", "MB", "< 60 MB", at_most(60)),
+    ("Memory (PSS), 1000 resources", "memory_1000_mb", "memory_1000_mb", "MB", "< 60 MB", at_most(60)),
     ("Idle CPU, 1000 native resources", "cpu_managers_percent", "cpu_native_percent", "%", "< 1 %", at_most(1)),
     ("Idle CPU, 1000 OCF resources: cluster processes", "cpu_managers_percent", "cpu_managers_percent", "%", "< 1 %", at_most(1)),
     ("Idle CPU, 1000 OCF resources: agents", "cpu_agents_percent", "cpu_agents_percent", "%", "", None),
@@ -96,49 +96,4 @@ ADMINISTRATOR = [
     ("Show a resource as offline after the request", None, "change_ms", "ms", "< 100 ms", at_most(100)),
     ("Frame time while scrolling 10,000 rows", None, "frame_ms", "ms", "< 33 ms", at_most(33)),
     ("Slowest of 100 frames", None, "slow_frame_ms", "ms", "< 33 ms", at_most(33)),
-]
-
-SECTIONS = [
-    Section("One node", "one-node.json", "one lab node that runs Debian's Pacemaker and then Cluster Server",
-            "Medians of 3 to 5 runs; one run for 1000 OCF resources.", ONE_NODE,
-            """* With Pacemaker, an OCF Dummy counts as started when its agent has written its state file. With Cluster Server, it counts when it is reported online.
-* Cluster Server probes each resource before it starts it. Pacemaker's probes are off. Its monitor interval is 10 s, or 1 s for the restart.
-* The restart is the resource's first failure. With Pacemaker, a Dummy's state file is removed. With Cluster Server, an application is killed.
-* A change is one synchronous call of Pacemaker's library, or one `Group.SetProperties` call with 64 in flight, answered once it is on disk.
-* The Pacemaker figure for Plan and Explain is `crm_simulate --live-check --show-scores`.
-* Memory and CPU cover all cluster processes except Corosync and the applications.
-
-Each OCF health check starts a program. That takes 0.07 to 0.16 ms even for a minimal program, so 100 checks per second use about 1 % of a CPU.
-A plan of 1000 steps spends most of its time passing 5000 values through GDBus, in the service and in the client."""),
-    Section("Three nodes", "three-nodes.json", "three lab nodes on one host that run Pacemaker and then Cluster Server on the same Corosync",
-            "Medians of 5 runs; 45 for Cluster Server's moves and 15 for its starts of 100 resources; one run for 1000 resources.", THREE_NODES,
-            """* A node fails by a power cut. Failover times start when Corosync notifies a surviving node, as logged by Pacemaker, or by Corosync for Cluster Server.
-* A time "until online and checked", like any failover time, ends with the first successful health check of the last Dummy. Other times end with the last
-  successful start. Both are taken from the log or the events of the node that ran the resource. All nodes share one clock.
-* The agent calls alone are those that Cluster Server makes in the measured time: `start` and `monitor` for a failover, `stop` and `start` in sequence for
-  a move, and three probes, `start` and `monitor` for a first start. Each is a process of its own, and independent calls keep all processors busy.
-  Like the cluster's measurements, they begin on an idle host. For the move and the first start they alternate with the measurement, because the
-  host's speed drifts. Pacemaker's probes are off.
-* A move also needs two durable writes, for the request and for the new owner. The floor adds two plain writes, timed on the idle cluster, to the
-  agent calls. Each agent call also costs a round trip of about 1 ms between clusterd and the resource monitor, which the floor leaves out.
-  The move's multiple rises with the host's speed.
-* With 32 or more resources, Cluster Server runs health checks in a [persistent shell](resource-types.md#ocf-agent-open-cluster-framework-resource-agents), which offsets part of its own work.
-* Native resources are monitored by events as soon as they start, so they are compared with Pacemaker's start times.
-* In a group of 5, each resource depends on the previous one.
-* Rows without fencing use `stonith-enabled=false` for Pacemaker, and `FencingPolicy=none` with `UnfencedTakeoverDelayMs=0` for Cluster Server.
-  Rows with fencing use the same agent for both, which cuts the node's power.
-* The clients that write use sd-bus."""),
-    Section("NFS share", "nfs.json", "two nodes and a client in virtual machines", "Run `./dev bench nfs`.", NFS,
-            """Both clusters run the agents Filesystem, nfs-server, exportfs, IPaddr2 and nfs-notify on an iSCSI disk, and take turns on the same machines.
-Each client holds a lock and writes four times a second. The stall is its longest write. Without KVM the processors are emulated, so only the ratio carries over to real machines."""),
-    Section("Failover computation", "decision.json", "the decision engine alone, without a cluster", "Medians of 5 runs.", DECISION,
-            """One of 16 nodes fails while it owns all 3000 resources, in 200 groups. The Pacemaker figures are the time and peak memory of `crm_simulate --profile`.
-The Cluster Server time is the CPU time of the coordinator's engine, from the report that the node has stopped to the transaction that reassigns its groups.
-Each of the 50 clones has an instance on every node, and its primary on the node that fails."""),
-    Section("Cluster Administrator", "administrator.json", "the real window on a virtual display (Xvfb, cairo), with a three-node demo cluster of 10,000 resources",
-            "Medians of 5 runs.", ADMINISTRATOR,
-            """* The window's contents are checked after every frame.
-* The time to the first window starts when the process starts.
-* The time to show a resource as offline starts with the call, so it includes the service's work.
-* Scrolling goes from the first row to the last in 300 frames, so every frame shows different rows. The frame time is the program's CPU time."""),
 ]

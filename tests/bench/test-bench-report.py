@@ -1,0 +1,98 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Runs report.py with made-up results, on a copy of docs/measured.md."""
+import json
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+import database_report
+import guest_report
+import outage_report
+import report_rows
+import scale_report
+
+HERE = pathlib.Path(__file__).resolve().parent
+PAGE = (HERE / "../../docs/measured.md").read_text(encoding="utf-8")
+SERIES = [779, 776, 777]
+OUTAGES = [name for row in outage_report.ROWS for name in (row.ours, *row.keepalived, *row.pacemaker)]
+FAULT = dict.fromkeys(["was_moving", "left", "rebooted", "outage", *guest_report.VIOLATIONS], 1)
+
+
+def compare(rows):
+    return {"pacemaker": {row[1]: 888 for row in rows}, "cluster-server": {row[2]: 777 for row in rows}}
+
+
+RESULTS = {
+    "outage": {"outages": dict.fromkeys(OUTAGES, SERIES), "detection": dict.fromkeys(OUTAGES, 1)},
+    "postgresql": dict.fromkeys(database_report.SIDES, {"power_cut": SERIES, "switchover": SERIES, "lost": 777}),
+    "guests": {**dict.fromkeys(["pause", "drain"], {"ours": SERIES, "plain": [1], "tunnelled": [2], "load": 1}),
+               "faults": {"rounds": [{"fault": "partition", **FAULT}]}},
+    "one-node": compare(report_rows.ONE_NODE),
+    "scale": dict.fromkeys(["16x10000", "4x1000", "4x10000"], {row[1]: 777 for row in scale_report.ROWS}),
+    "three-nodes": compare(report_rows.THREE_NODES),
+    "decision": compare(report_rows.DECISION),
+    "administrator": compare(report_rows.ADMINISTRATOR),
+}
+
+
+def record(results, *parts, page=PAGE, buildtype="release"):
+    """Returns the new page and the finished process."""
+    files = {"meson-info/intro-projectinfo": {"version": "9.9"},
+             "meson-info/intro-buildoptions": [{"name": "buildtype", "value": buildtype},
+                                               {"name": "test-build", "value": False}],
+             **{f"bench/{part}": figures for part, figures in results.items()}}
+    with tempfile.TemporaryDirectory() as folder:
+        build = pathlib.Path(folder)
+        for name, content in files.items():
+            (build / name).parent.mkdir(exist_ok=True)
+            (build / f"{name}.json").write_text(json.dumps(content))
+        (build / "page").write_text(page, encoding="utf-8")
+        done = subprocess.run([sys.executable, "-B", HERE / "report.py", "bench", *parts, "--record", "page"],
+                              cwd=build, capture_output=True, encoding="utf-8")
+        assert "Traceback" not in done.stderr, done.stderr
+        return (build / "page").read_text(encoding="utf-8"), done
+
+
+def remove_figures(page):
+    return re.sub(r"(?m)^`./dev bench .*|\| [\d.,]+( [(|%sM].*)$", "", page)
+
+
+class Report(unittest.TestCase):
+    def test_only_labels_and_figures_change(self):
+        page, _ = record(RESULTS, *RESULTS)
+        self.assertEqual(remove_figures(page), remove_figures(PAGE))
+        self.assertEqual(page.count("release build of 9.9"), 5)
+        self.assertIn("| Memory (PSS), no resources | 777 MB | 888 MB |\n", page)
+        self.assertIn("| 777 (776 to 779) | 1 (1 to 1) | 2 (2 to 2) |\n", page)
+
+    def test_other_sections_stay(self):
+        page, _ = record(RESULTS, "scale", buildtype="debug")
+        changed, = set(page.split("\n## ")) - set(PAGE.split("\n## "))
+        self.assertRegex(changed, "^Scale\n\n.*development build of 9.9")
+
+    def test_targets_are_printed_and_judged(self):
+        _, done = record(RESULTS)
+        self.assertIn("| Restart a failed resource | 777 ms | 888 ms | < 50 ms | **no** |", done.stdout)
+        for label in "Restart a", "Planned move", "Outage on a power cut", "Acknowledged", "Draining", "Two copies":
+            self.assertIn(f"missed: {label}", done.stderr)
+        self.assertNotIn("switchover", done.stderr)
+        self.assertEqual(done.returncode, 1)
+
+    def test_incomplete_part_is_refused(self):
+        for part, kept in ("postgresql", "patroni"), ("guests", "pause"), ("one-node", "pacemaker"):
+            page, done = record({part: {kept: RESULTS[part][kept]}}, part)
+            self.assertEqual((page, done.returncode), (PAGE, 1))
+            self.assertIn(f"not recorded: {part}", done.stderr)
+
+    def test_new_section_is_appended(self):
+        page, done = record({"nfs": compare(report_rows.NFS)}, "nfs", page="# Title\n")
+        self.assertRegex(page, r"^# Title\n\n## NFS share\n\n.+\n\n(\|.*\n){4}$")
+        self.assertEqual(done.returncode, 0)
+
+
+if __name__ == "__main__":
+    unittest.main()
