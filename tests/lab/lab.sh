@@ -8,6 +8,7 @@
 #              [--unified]         use only cgroup v2, like Debian 12 (default: v1 and v2)
 #              [--setup SCRIPT]    run SCRIPT before each node boots, with the node's root directory as its argument
 #              [--disk DIR]        keep the nodes' disks under DIR (default: in memory, where syncs are free)
+#              [--reboots]         boot a node again when it reboots (default: it stays off)
 #              [--vm]              boot virtual machines with Debian's kernel instead (see below)
 #              [--packages DIR]    with --vm: install the Cluster Server packages from DIR
 #   lab.sh exec NODE COMMAND...    run a command on a node (n1, n2, …)
@@ -102,7 +103,7 @@ make_base ()
 
 verb_up ()
 {
-  local count=${1:?how many nodes?} node packages=
+  local count=${1:?how many nodes?} node packages='' reboots=false
 
   shift
   make_base
@@ -116,6 +117,7 @@ verb_up ()
       --setup) readlink -f "$2" >>"$base/setups"; shift 2 ;;
       --disk) mkdir -p "$2/cluster-$lab"; readlink -f "$2/cluster-$lab" >"$base/disk"; shift 2 ;;
       --unified) echo unified >"$base/cgroups"; shift ;;
+      --reboots) reboots=true; shift ;;
       --vm) shift ;;
       --packages) $is_vm || die "--packages requires --vm"; packages=$2; shift 2 ;;
       *) die "unknown option $1" ;;
@@ -126,6 +128,7 @@ verb_up ()
   lay_switches
   for node in $(seq -f 'n%g' "$count"); do
     furnish "$node"
+    ! $reboots || touch "$base/$node/reboots"
     power_on "$node"
   done
   for node in $(nodes); do
@@ -273,6 +276,7 @@ verb_down ()
 
   disk=$(cat "$base/disk" 2>/dev/null) || true
   ! $is_vm || disconnect_fencing
+  [ ! -e "$base/count" ] || flock --wait 30 "$base/count" rm -f "$base"/n*/reboots || true
   for node in $(nodes); do
     power_off "$node"
   done

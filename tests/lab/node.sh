@@ -143,13 +143,26 @@ power_on ()
 
   plug_in "$node"
   (
-    enter_cgroups "$node"
-    exec env SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=$unified setsid systemd-nspawn --quiet --boot --register=no --keep-unit \
-      --directory="$home/root" --machine="$node" --hostname="$node" --console=pipe --capability=all \
-      --network-namespace-path="/run/netns/$(netns_of "$node")" --kill-signal=SIGRTMIN+3 "${arguments[@]}"
+    (
+      enter_cgroups "$node"
+      exec env SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=$unified setsid systemd-nspawn --quiet --boot --register=no --keep-unit \
+        --directory="$home/root" --machine="$node" --hostname="$node" --console=pipe --capability=all \
+        --network-namespace-path="/run/netns/$(netns_of "$node")" --kill-signal=SIGRTMIN+3 "${arguments[@]}"
+    ) &
+    echo $! >"$home/nspawn"
+    # systemd-nspawn exits with 133 when its machine reboots.
+    [ ! -e "$home/reboots" ] || wait $! || [ $? != 133 ] || boot_again "$node"
   ) </dev/null >>"$home/console" 2>&1 &
-  echo $! >"$home/nspawn"
   until_true 200 find_init "$node" || die "$node does not boot: $(tail -n 5 "$home/console")"
+}
+
+# The lock keeps "lab.sh down" from overlooking a node between two boots.
+boot_again ()
+{
+  exec 8<"$base/count"
+  flock 8
+  [ ! -e "$base/$1/reboots" ] || { power_off "$1"; power_on "$1"; }
+  flock --unlock 8
 }
 
 find_init ()

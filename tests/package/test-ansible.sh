@@ -23,9 +23,7 @@ export CLUSTER_LAB=ansible-$$
 machines=4
 tree=$(mktemp -d)
 shared=/tmp/cluster-$CLUSTER_LAB/shared
-firmware=
 trap close_lab EXIT
-at_end () { [ -z "$firmware" ] || kill "$firmware"; }
 
 # play PLAYBOOK ARGUMENT...
 # A shared connection's proxy would keep ssh's standard error open, and each task would wait for it to expire.
@@ -57,18 +55,6 @@ cluster:
 END
 } >"$tree/inventory.yml"
 
-# A lab machine that reboots only stops.
-start_rebooted_machines ()
-{
-  local node
-
-  while sleep 1; do
-    for node in n1 n2 n3 n4; do
-      [ -d "/proc/$(cat "/tmp/cluster-$CLUSTER_LAB/$node/init")" ] || { "$lab" kill $node; "$lab" start $node; }
-    done
-  done
-}
-
 # make_update VERSION: the only package in the nodes' only repository
 make_update ()
 {
@@ -79,7 +65,7 @@ make_update ()
 }
 
 step "the role forms a cluster of three"
-"$lab" up 4 --setup "$here/../package/prepare-node.sh"
+"$lab" up 4 --reboots --setup "$here/../package/prepare-node.sh"
 make_ssh "$tree"
 dpkg-deb --extract "$packages"/cluster-client_*.deb "$tree"
 cat >"$tree/cluster.conf" <<'END'
@@ -127,8 +113,6 @@ on n1 cluster node pause n3
 on n1 cluster node resume n3
 
 step "the nodes that have updates are patched and rebooted"
-start_rebooted_machines &
-firmware=$!
 play patch.yml
 [[ $(boot_of n1) != "${boots[0]}" && $(boot_of n2) != "${boots[1]}" ]] || wrong "a patched node did not reboot"
 [ "$(boot_of n3)" = "${boots[2]}" ] || wrong "a node without updates rebooted"
