@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Templates of applications, and the parts that they share: docs/templates.md. They are key files as desktop files are; by the end of their names xgettext knows.
+# Templates of applications, and the parts that they share: docs/template-format.md. They are key files as desktop files are; by the end of their names xgettext knows.
 cluster_templates = []
 foreach name : [
   'address-questions.part',

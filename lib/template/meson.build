@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# For our own programs: what an application is made of, see docs/templates.md.
+# For our own programs: what an application is made of, see docs/template-format.md.
 cluster_template_dep = declare_dependency(
   link_with: static_library('cluster-template',
     'cluster-answers.c',

@@ -22,7 +22,7 @@ typedef enum
  * @ping_interval_ms: between knet's pings; 0: Corosync derives the ping timers from the token timeout
  * @ping_timeout_ms: silence after which a link is down
  *
- * What a value of `Detection` means for Corosync. docs/network.md gives the reasons for the numbers.
+ * What a value of `Detection` means for Corosync. service/network/README.md explains the numbers.
  */
 typedef struct
 {

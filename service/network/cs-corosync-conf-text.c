@@ -12,7 +12,7 @@
 
 #define MARK "# Written by cluster-setup from the cluster's own list of nodes."
 #define NESTING_MAX 8
-/* Turns of the token without a message before it rests; see docs/network.md. */
+/* Turns of the token without a message before it rests; see README.md. */
 #define IDLE_ROTATIONS 5
 
 static void
