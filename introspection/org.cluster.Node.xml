@@ -333,6 +333,20 @@
     </method>
 
     <!--
+      ReadUpdateLog:
+      @options: none are defined
+      @output: the last 128 KiB of standard output and standard error, without control characters other than
+        newlines and tabs
+
+      Reads the output of the node's last or running update command. The node must be reachable. Fails with
+      `NotFound` if no command has run there. The output may contain secrets, so this requires `org.cluster.force`.
+    -->
+    <method name="ReadUpdateLog">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="output" type="s" direction="out"/>
+    </method>
+
+    <!--
       Explain:
       @options: `decision` (t): the event ID of a recorded decision to explain instead of the current state
       @explanation: `summary` (as), at most three sentences that start with the cause; `details` (as), further

@@ -47,6 +47,21 @@ asked_cb (const char *operation,
   return cs_demo_cluster_switch (self, operation, name);
 }
 
+static GVariant *
+task_cb (const char *operation,
+         GVariant   *fields,
+         gpointer    user_data)
+{
+  CsDemoCluster *self = user_data;
+  const char *id = "";
+  guint64 node;
+
+  g_variant_lookup (fields, "node", "&s", &id);
+  if (!g_ascii_string_to_unsigned (id, 10, 1, self->machines->len, &node, NULL))
+    return g_variant_new ("a{sv}", NULL);
+  return cs_demo_machine_run_task (self->machines->pdata[node - 1], operation, fields);
+}
+
 /* One of the machines ended in order; with the last one, the cluster has. */
 static void
 shut_down_cb (gpointer data)
@@ -101,7 +116,7 @@ cs_demo_cluster_new (const CsDemoOptions  *options,
   self->place.found_data = &self->content;
   self->place.shut_down = shut_down_cb;
   self->place.shut_down_data = self;
-  self->root = cs_demo_root_new (folder, asked_cb, self, error);
+  self->root = cs_demo_root_new (folder, asked_cb, task_cb, self, error);
   self->witness = self->root != NULL ? cs_demo_witness_new (folder, error) : NULL;
   if (self->witness == NULL)
     return NULL;

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 
 #include "cluster-error.h"
+#include "cs-demo-command.h"
 #include "cs-demo-driver.h"
 #include "cs-demo-machine.h"
 #include "cs-identity.h"
@@ -13,6 +14,7 @@
 
 #define BUS_NAME "org.cluster.Service"
 #define AGAIN_MS 300 /* as systemd starts it again */
+#define BOOT_MS 2000
 
 struct _CsDemoMachine
 {
@@ -31,6 +33,9 @@ struct _CsDemoMachine
   guint again_id;
   gboolean is_updated;
   gboolean is_retired;
+  gboolean is_rebooting;
+  guint power_on_id;
+  CsDemoCommand command;
 };
 
 /* What cluster-setup writes when a machine becomes a node. */
@@ -89,14 +94,30 @@ again_cb (gpointer user_data)
 }
 
 static gboolean
+power_on_cb (gpointer user_data)
+{
+  CsDemoMachine *self = user_data;
+  g_autoptr(GError) error = NULL;
+
+  self->power_on_id = 0;
+  if (!cs_demo_machine_switch_on (self, &error))
+    g_warning ("%s: %s", self->name, error->message);
+  return G_SOURCE_REMOVE;
+}
+
+static gboolean
 shut_down_cb (gpointer user_data)
 {
   CsDemoMachine *self = user_data;
   const CsDemoPlace *place = self->place;
+  gboolean is_rebooting = self->is_rebooting;
 
   self->again_id = 0;
   cs_demo_machine_switch_off (self);
-  place->shut_down (place->shut_down_data); /* which may free the machine */
+  if (is_rebooting)
+    self->power_on_id = g_timeout_add (BOOT_MS, power_on_cb, self);
+  else
+    place->shut_down (place->shut_down_data); /* which may free the machine */
   return G_SOURCE_REMOVE;
 }
 
@@ -240,6 +261,8 @@ cs_demo_machine_switch_on (CsDemoMachine  *self,
 void
 cs_demo_machine_switch_off (CsDemoMachine *self)
 {
+  self->is_rebooting = FALSE;
+  g_clear_handle_id (&self->power_on_id, g_source_remove);
   if (self->boot_id == NULL)
     return;
   cs_demo_network_set_power (self->place->network, self->node, FALSE);
@@ -260,6 +283,22 @@ cs_demo_machine_update (CsDemoMachine *self)
   self->is_updated = TRUE;
   if (self->service != NULL)
     ended_cb (self->service, CS_EXIT_AGAIN, self);
+}
+
+/* Simulates an operation of `cluster update`, and returns the answer of cluster-setup as a floating `a{sv}`. */
+GVariant *
+cs_demo_machine_run_task (CsDemoMachine *self,
+                          const char    *operation,
+                          GVariant      *fields)
+{
+  if (!g_str_equal (operation, "reboot"))
+    return cs_demo_command_answer (&self->command, operation, fields);
+  if (self->service != NULL)
+    {
+      self->is_rebooting = TRUE;
+      cs_service_shut_down (self->service, TRUE);
+    }
+  return g_variant_new ("a{sv}", NULL);
 }
 
 /**

@@ -52,6 +52,7 @@ void            cs_demo_machine_free         (CsDemoMachine *self);
 gboolean        cs_demo_machine_switch_on    (CsDemoMachine *self, GError **error);
 void            cs_demo_machine_switch_off   (CsDemoMachine *self);
 void            cs_demo_machine_update       (CsDemoMachine *self);
+GVariant       *cs_demo_machine_run_task     (CsDemoMachine *self, const char *operation, GVariant *fields);
 void            cs_demo_machine_retire       (CsDemoMachine *self);
 gboolean        cs_demo_machine_is_on        (CsDemoMachine *self);
 gboolean        cs_demo_machine_is_node      (CsDemoMachine *self);

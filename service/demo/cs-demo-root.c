@@ -25,6 +25,7 @@ struct _CsDemoRoot
   GSocketService *fence;
   GSocketService *alert;
   CsDemoRootAsked asked;
+  CsDemoRootTask task;
   gpointer user_data;
 };
 
@@ -35,6 +36,8 @@ typedef struct
   const char *operation;
   const char *name;
   GVariant *nodes;
+  GVariant *task_fields; /* set for a task, whose answer is task_result */
+  GVariant *task_result;
   gboolean answer;
   gboolean is_answered;
   GMutex lock;
@@ -45,14 +48,31 @@ static gboolean
 answer_cb (gpointer user_data)
 {
   Question *question = user_data;
-  gboolean answer = question->root->asked (question->operation, question->name, question->nodes, question->root->user_data);
+  CsDemoRoot *root = question->root;
 
+  if (question->task_fields != NULL)
+    question->task_result = root->task (question->operation, question->task_fields, root->user_data);
+  else
+    question->answer = root->asked (question->operation, question->name, question->nodes, root->user_data);
   g_mutex_lock (&question->lock);
-  question->answer = answer;
   question->is_answered = TRUE;
   g_cond_signal (&question->cond);
   g_mutex_unlock (&question->lock);
   return G_SOURCE_REMOVE;
+}
+
+static void
+await_answer (Question *question)
+{
+  g_mutex_init (&question->lock);
+  g_cond_init (&question->cond);
+  g_idle_add_full (G_PRIORITY_DEFAULT, answer_cb, question, NULL);
+  g_mutex_lock (&question->lock);
+  while (!question->is_answered)
+    g_cond_wait (&question->cond, &question->lock);
+  g_mutex_unlock (&question->lock);
+  g_mutex_clear (&question->lock);
+  g_cond_clear (&question->cond);
 }
 
 static gboolean
@@ -63,15 +83,7 @@ ask (CsDemoRoot *self,
 {
   Question question = { self, operation, name, nodes };
 
-  g_mutex_init (&question.lock);
-  g_cond_init (&question.cond);
-  g_idle_add_full (G_PRIORITY_DEFAULT, answer_cb, &question, NULL);
-  g_mutex_lock (&question.lock);
-  while (!question.is_answered)
-    g_cond_wait (&question.cond, &question.lock);
-  g_mutex_unlock (&question.lock);
-  g_mutex_clear (&question.lock);
-  g_cond_clear (&question.cond);
+  await_answer (&question);
   return question.answer;
 }
 
@@ -95,6 +107,7 @@ setup_cb (GThreadedSocketService *service,
           GObject                *source,
           gpointer                user_data)
 {
+  static const char *const tasks[] = { "start-command", "poll-command", "read-output", "reboot", NULL };
   CsDemoRoot *self = user_data;
   GSocket *socket = g_socket_connection_get_socket (connection);
   g_autoptr(GVariant) request = cs_setup_wire_read (socket, CS_SETUP_REQUEST_TYPE, NULL), fields = NULL, nodes = NULL;
@@ -108,6 +121,14 @@ setup_cb (GThreadedSocketService *service,
     ask (self, "nodes", "", nodes);
   else if (g_str_equal (operation, "remove"))
     ask (self, operation, "", NULL);
+  else if (g_strv_contains (tasks, operation))
+    {
+      Question question = { .root = self, .operation = operation, .task_fields = fields };
+
+      await_answer (&question);
+      cs_setup_wire_write (socket, g_variant_new ("(us@a{sv})", 0, "", question.task_result), NULL);
+      return TRUE;
+    }
   else if (g_str_equal (operation, "read-key"))
     {
       /* Messages never leave the process: any key will do. */
@@ -219,7 +240,8 @@ listen_at (const char   *path,
  * cs_demo_root_new:
  * @folder: where to listen
  * @asked: carries out what is asked for
- * @user_data: for @asked
+ * @task: simulates the steps of an update
+ * @user_data: for @asked and @task
  * @error: nothing can listen there
  *
  * Returns: (transfer full) (nullable): ready to be asked
@@ -227,12 +249,14 @@ listen_at (const char   *path,
 CsDemoRoot *
 cs_demo_root_new (const char       *folder,
                   CsDemoRootAsked   asked,
+                  CsDemoRootTask    task,
                   gpointer          user_data,
                   GError          **error)
 {
   g_autoptr(CsDemoRoot) self = g_new0 (CsDemoRoot, 1);
 
   self->asked = asked;
+  self->task = task;
   self->user_data = user_data;
   self->setup_socket = g_build_filename (folder, "setup", NULL);
   self->fence_socket = g_build_filename (folder, "fence", NULL);

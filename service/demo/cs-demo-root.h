@@ -26,7 +26,10 @@ typedef struct _CsDemoRoot CsDemoRoot;
  */
 typedef gboolean (*CsDemoRootAsked) (const char *operation, const char *name, GVariant *nodes, gpointer user_data);
 
-CsDemoRoot *cs_demo_root_new              (const char *folder, CsDemoRootAsked asked, gpointer user_data, GError **error);
+/* Answers an operation of `cluster update` with a floating `a{sv}`. Called in the main loop. */
+typedef GVariant *(*CsDemoRootTask) (const char *operation, GVariant *fields, gpointer user_data);
+
+CsDemoRoot *cs_demo_root_new              (const char *folder, CsDemoRootAsked asked, CsDemoRootTask task, gpointer user_data, GError **error);
 void        cs_demo_root_free             (CsDemoRoot *self);
 const char *cs_demo_root_get_setup_socket (CsDemoRoot *self);
 const char *cs_demo_root_get_fence_socket (CsDemoRoot *self);

@@ -4,6 +4,7 @@ cluster_demo = executable('cluster-demo', files(
     'cs-demo-agents.c',
     'cs-demo-bus.c',
     'cs-demo-cluster.c',
+    'cs-demo-command.c',
     'cs-demo-content.c',
     'cs-demo-control.c',
     'cs-demo-driver.c',

@@ -281,7 +281,7 @@ cs_outer_calls_get_node (CsOuterCalls *self,
 {
   if (g_str_equal (request->method, "ReadLog") && request->kind == CS_OBJECT_RESOURCE)
     return wants_failures (request) ? NULL : node_of_control (self, request);
-  if (g_str_equal (request->method, "ReadLog"))
+  if (g_str_equal (request->method, "ReadLog") || g_str_equal (request->method, "ReadUpdateLog"))
     return g_strdup (request->object_id);
   return g_str_equal (request->method, "Control") ? node_of_control (self, request) : NULL;
 }

@@ -29,11 +29,13 @@ setup_dep = declare_dependency(
   link_with: static_library('cluster-setup', files(
       'setup/cs-setup-checks-network.c',
       'setup/cs-setup-checks.c',
+      'setup/cs-setup-control.c',
       'setup/cs-setup-corosync.c',
       'setup/cs-setup-file.c',
       'setup/cs-setup-findings.c',
       'setup/cs-setup-operations.c',
       'setup/cs-setup-places.c',
+      'setup/cs-setup-update.c',
     ),
     include_directories: root_inc, dependencies: setup_deps),
   include_directories: include_directories('setup'), dependencies: setup_deps,
@@ -42,6 +44,13 @@ setup_dep = declare_dependency(
 cluster_setup = executable('cluster-setup', 'setup/cs-setup-program.c',
   include_directories: root_inc,
   dependencies: setup_dep,
+  install: true,
+  install_dir: libexecdir,
+)
+
+executable('cluster-update', 'update/cs-update-program.c',
+  include_directories: root_inc,
+  dependencies: helper_protocol_dep,
   install: true,
   install_dir: libexecdir,
 )

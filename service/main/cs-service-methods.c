@@ -101,6 +101,12 @@ read_resource_log (CsService *self, CsRequest *request)
 }
 
 static void
+read_update_log (CsService *self, CsRequest *request)
+{
+  cs_task_runner_read_log (self->task_runner, request);
+}
+
+static void
 get_statistics (CsService *self, CsRequest *request)
 {
   cs_request_return (request, g_variant_new ("(@aa{sv})", cs_statistics_list (self->statistics)));

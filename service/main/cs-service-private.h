@@ -25,6 +25,7 @@
 #include "cs-service.h"
 #include "cs-setup-calls.h"
 #include "cs-statistics.h"
+#include "cs-task-runner.h"
 #include "cs-watchdog.h"
 #include "cs-witness-calls.h"
 
@@ -57,6 +58,7 @@ struct _CsService
   CsGuestList *guest_list;
   CsBus *bus;
   CsSetupCalls *setup_calls;
+  CsTaskRunner *task_runner;
   CsNodeList *node_list;   /* these five: NULL for this node alone */
   CsAddNode *add_node;
   CsRotateKey *rotate_key;

@@ -14,6 +14,15 @@ socket_of (CsService *self)
   return self->options.setup_socket != NULL ? self->options.setup_socket : CS_SETUP_SOCKET;
 }
 
+/* A second service on this machine, such as that of a test, must not update or reboot it. */
+static const char *
+task_socket_of (CsService *self)
+{
+  gboolean is_second = !g_str_equal (self->options.state_dir, CLUSTER_STATE_DIR);
+
+  return is_second && g_str_equal (socket_of (self), CS_SETUP_SOCKET) ? NULL : socket_of (self);
+}
+
 static void
 again_cb (gpointer user_data)
 {
@@ -42,6 +51,7 @@ cs_service_open_setup (CsService *self)
 {
   self->setup_calls = cs_setup_calls_new (socket_of (self), cs_database_get_understood (self->database), again_cb, self);
   cs_setup_calls_set_may_remove (self->setup_calls, may_remove, self);
+  self->task_runner = cs_task_runner_new (task_socket_of (self), self->options.boot_id, self->model, self->database);
 }
 
 /* Once there is a driver. */
@@ -64,6 +74,7 @@ cs_service_close_setup (CsService *self)
   g_clear_pointer (&self->rotate_key, cs_rotate_key_free);
   g_clear_pointer (&self->add_node, cs_add_node_free);
   g_clear_pointer (&self->node_list, cs_node_list_free);
+  g_clear_pointer (&self->task_runner, cs_task_runner_free);
   g_clear_pointer (&self->setup_calls, cs_setup_calls_free);
 }
 

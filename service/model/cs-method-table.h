@@ -172,6 +172,7 @@ ENGINE_METHOD ("org.cluster.Node", "ConfirmDown", "()", FORCE, CHANGES, NULL, NU
 ENGINE_METHOD ("org.cluster.Node", "SetFenceLevels", "(aas)", ADMINISTER, CHANGES | EXCLUSIVE, NULL, check_fence_agent, cs_method_node_set_fence_levels)
 ENGINE_METHOD ("org.cluster.Node", "Explain", "()", VIEW, OPTIONS, "decision:t", route_recorded, cs_method_explain)
 SERVICE_METHOD ("org.cluster.Node", "ReadLog", "()", OPERATE, OPTIONS, "since:t until:t limit:u priority:u", route_to_node, read_log)
+SERVICE_METHOD ("org.cluster.Node", "ReadUpdateLog", "()", FORCE, OPTIONS, NULL, route_to_node, read_update_log)
 SERVICE_METHOD ("org.cluster.Node", "Control", "(sa{sv})", OPERATE, OPTIONS, "node:o timeout-ms:u", route_to_node, control)
 
 SERVICE_METHOD ("org.cluster.Quorum", "SetWitness", "(sa{sv})", ADMINISTER, CHANGES, NULL, require_network, set_witness)

@@ -12,6 +12,7 @@ node_setup_dep = declare_dependency(
     'cs-rotate-key.c',
     'cs-setup-calls.c',
     'cs-setup-client.c',
+    'cs-task-runner.c',
     'cs-unconfigured.c',
   ), include_directories: root_inc, dependencies: node_setup_deps),
   include_directories: include_directories('.'),

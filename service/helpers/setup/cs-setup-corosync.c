@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-setup-control.h"
 #include "cs-setup-corosync.h"
 
 /* Corosync's own programs, and systemd's: always the same words, and nothing of a request among them. */
@@ -14,34 +15,6 @@
 #define SYSTEMD "org.freedesktop.systemd1", "/org/freedesktop/systemd1", "org.freedesktop.systemd1.Manager"
 #define RELOADS_MAX 10
 #define AGAIN_US (200 * G_TIME_SPAN_MILLISECOND)
-
-static char *
-run (const char *const  *words,
-     GError            **error)
-{
-  static const char *const environment[] = { "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8", NULL };
-  g_autofree char *output = NULL, *errors = NULL;
-  int status;
-
-  if (!g_spawn_sync ("/", (char **) words, (char **) environment, G_SPAWN_SEARCH_PATH_FROM_ENVP, NULL, NULL, &output, &errors, &status, error))
-    return NULL;
-  if (g_spawn_check_wait_status (status, NULL))
-    return g_steal_pointer (&output);
-  g_strstrip (errors);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("“%s %s” failed: %s"), words[0], words[1] != NULL ? words[1] : "", *errors != '\0' ? errors : g_strstrip (output));
-  return NULL;
-}
-
-static char *
-control (const CsSetupPlaces  *places,
-         const char           *what,
-         const char *const    *words,
-         GError              **error)
-{
-  const char *own[] = { places->control, what, NULL };
-
-  return run (places->control != NULL ? own : words, error);
-}
 
 static gboolean
 succeed (char *output)
@@ -68,7 +41,7 @@ cs_setup_corosync_start (const CsSetupPlaces  *places,
   static const char *const enable[] = { "busctl", "--quiet", "call", SYSTEMD, "EnableUnitFiles", "asbb", "1", "corosync.service", "false", "true", NULL };
   static const char *const start[] = { "systemctl", "restart", "corosync.service", NULL };
 
-  if (succeed (control (places, "start", start, error)) && (places->control != NULL || succeed (run (enable, error))))
+  if (succeed (cs_setup_control (places, "start", start, error)) && (places->control != NULL || succeed (cs_setup_run (enable, error))))
     return TRUE;
   g_prefix_error_literal (error, _("Corosync failed to start (see “journalctl -u corosync”). "));
   return FALSE;
@@ -90,7 +63,7 @@ cs_setup_corosync_stop (const CsSetupPlaces  *places,
   static const char *const disable[] = { "busctl", "--quiet", "call", SYSTEMD, "DisableUnitFiles", "asb", "1", "corosync.service", "false", NULL };
   static const char *const stop[] = { "systemctl", "stop", "corosync.service", NULL };
 
-  return succeed (control (places, "stop", stop, error)) && (places->control != NULL || succeed (run (disable, error)));
+  return succeed (cs_setup_control (places, "stop", stop, error)) && (places->control != NULL || succeed (cs_setup_run (disable, error)));
 }
 
 static gboolean
@@ -119,14 +92,14 @@ cs_setup_corosync_restart (const CsSetupPlaces  *places,
   static const char *const restart[] = { "systemctl", "restart", "corosync.service", NULL };
 
   if (places->control != NULL)
-    return succeed (control (places, "restart", restart, error));
+    return succeed (cs_setup_control (places, "restart", restart, error));
   if (has_lockspaces ())
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
                          _("DLM lockspaces (GFS2, lvmlockd) are in use on this node and would not survive a restart of Corosync. Reboot the node: systemctl reboot"));
-  else if (!succeed (run (is_active, NULL)))
+  else if (!succeed (cs_setup_run (is_active, NULL)))
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("corosync.service is not active. Start it with: systemctl start corosync"));
   else
-    return succeed (run (kill, error)) && succeed (run (restart, error));
+    return succeed (cs_setup_run (kill, error)) && succeed (cs_setup_run (restart, error));
   return FALSE;
 }
 
@@ -148,11 +121,11 @@ cs_setup_corosync_reload (const CsSetupPlaces  *places,
   /* While another node's is under way it is refused. */
   for (guint i = 1; i < RELOADS_MAX; i++)
     {
-      if (succeed (control (places, "reload", reload, NULL)))
+      if (succeed (cs_setup_control (places, "reload", reload, NULL)))
         return TRUE;
       g_usleep (AGAIN_US);
     }
-  return succeed (control (places, "reload", reload, error));
+  return succeed (cs_setup_control (places, "reload", reload, error));
 }
 
 static guint
@@ -181,7 +154,7 @@ cs_setup_corosync_meets_others (const CsSetupPlaces *places,
 
   do
     {
-      g_autofree char *output = control (places, "members", members, NULL);
+      g_autofree char *output = cs_setup_control (places, "members", members, NULL);
 
       if (output != NULL && count_members (output) > 1)
         return TRUE;
@@ -203,7 +176,7 @@ cs_setup_corosync_get_version (const CsSetupPlaces  *places,
                                GError              **error)
 {
   static const char *const version[] = { "corosync", "-v", NULL };
-  g_autofree char *output = control (places, "version", version, error);
+  g_autofree char *output = cs_setup_control (places, "version", version, error);
   g_auto(GStrv) parts = output != NULL ? g_strsplit (output, "'", 3) : NULL;
 
   if (parts != NULL && g_strv_length (parts) == 3)

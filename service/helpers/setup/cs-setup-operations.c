@@ -12,8 +12,9 @@
 #include "cs-setup-corosync.h"
 #include "cs-setup-operations.h"
 #include "cs-setup-token.h"
+#include "cs-setup-update.h"
 
-/* What cluster-setup can be asked for. Of a request come checked fields only, and never text that goes into a file as it is. */
+/* The operations of cluster-setup. Only validated fields of a request go into Corosync's files. */
 
 #define KEY_BYTES 256
 #define MEET_TIMEOUT_MS 30000
@@ -386,6 +387,8 @@ static const struct
 } operations[] = {
   { "check", check }, { "found", found }, { "join", join }, { "update", update }, { "read-key", read_key }, { "write-key", write_key }, { "reload", reload },
   { "restart", restart }, { "identify", identify }, { "leave", leave }, { "remove", take_out },
+  { "start-command", cs_setup_update_start }, { "poll-command", cs_setup_update_poll }, { "reboot", cs_setup_update_reboot },
+  { "read-output", cs_setup_update_read_output },
 };
 
 /**
