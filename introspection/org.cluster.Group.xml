@@ -100,6 +100,11 @@
          decimal numbers, with memory in MiB. -->
     <property name="EffectiveDemands" type="a{ss}" access="read"/>
 
+    <!-- LastRan: When the group was last online on each node, in microseconds since 1970 (UTC). For a node that
+         runs it now, the time is the start of that run. A promotable clone counts only as the primary. A node has
+         no entry if the group never ran there, or if its last run there failed within a minute. -->
+    <property name="LastRan" type="a{ot}" access="read"/>
+
     <!-- DependsOn: The groups that this group depends on. Each value has the word `anywhere` or `same-node`,
          followed by those of `primary`, `optional`, `start-only`, `for-primary`, `follow-only` and
          `prefer-node` that apply. -->

@@ -61,6 +61,10 @@
          demands. -->
     <property name="Load" type="a{s(ttb)}" access="read"/>
 
+    <!-- LastFenced: When a fence device last fenced the node, in microseconds since 1970 (UTC). 0 if none has, or
+         if the node turned out to have kept running. ConfirmDown, watchdogs and device tests do not count. -->
+    <property name="LastFenced" type="t" access="read"/>
+
     <!-- Watchdog: The watchdog that resets the node if it loses contact and its resources do not stop:
          `hardware`, `weak` (a software watchdog in the node's kernel), `virtual` (provided by a virtual
          machine), `busy` (in use by another program) or `none`. `weak` and `virtual` count as protection only

@@ -149,6 +149,28 @@ node_from_dependencies (CliModel *model,
   return node;
 }
 
+/* The property LastRan of a group, as a list of objects. */
+static JsonNode *
+node_from_last_ran (CliModel *model,
+                    GVariant *value)
+{
+  g_autoptr(JsonArray) array = json_array_new ();
+  const char *path;
+  guint64 time_us;
+  GVariantIter iter;
+
+  g_variant_iter_init (&iter, value);
+  while (g_variant_iter_next (&iter, "{&ot}", &path, &time_us))
+    {
+      JsonObject *item = json_object_new ();
+
+      json_object_set_object_member (item, "node", cli_json_reference (model, path));
+      cli_json_add (item, model, "time", g_variant_new_uint64 (time_us));
+      json_array_add_object_element (array, item);
+    }
+  return json_node_init_array (json_node_alloc (), array);
+}
+
 static JsonNode *
 node_from_array (CliModel   *model,
                  const char *name,
@@ -167,6 +189,8 @@ node_from_array (CliModel   *model,
     }
   if (g_strcmp0 (name, "DependsOn") == 0 && g_variant_is_of_type (value, G_VARIANT_TYPE ("a{os}")))
     return node_from_dependencies (model, value);
+  if (g_strcmp0 (name, "LastRan") == 0 && g_variant_is_of_type (value, G_VARIANT_TYPE ("a{ot}")))
+    return node_from_last_ran (model, value);
   if (g_variant_is_of_type (value, G_VARIANT_TYPE_DICTIONARY))
     return node_from_dictionary (model, name, value);
   array = json_array_new ();

@@ -43,8 +43,9 @@ cli_value_parse (const char  *name,
 }
 
 static char *
-format_dictionary (CliModel *model,
-                   GVariant *value)
+format_dictionary (CliModel   *model,
+                   const char *property,
+                   GVariant   *value)
 {
   GString *text = g_string_new (NULL);
 
@@ -52,7 +53,8 @@ format_dictionary (CliModel *model,
     {
       g_autoptr(GVariant) entry = g_variant_get_child_value (value, i), key = g_variant_get_child_value (entry, 0);
       g_autoptr(GVariant) content = g_variant_get_child_value (entry, 1);
-      g_autofree char *name = cli_value_format (model, "", key), *shown = cli_value_format (model, name, content);
+      g_autofree char *name = cli_value_format (model, "", key);
+      g_autofree char *shown = cli_value_format (model, cluster_plain_value_is_timestamp (property) ? property : name, content);
 
       if (*shown != '\0')
         g_string_append_printf (text, "%s%s=%s", text->len > 0 ? ", " : "", name, shown);
@@ -113,9 +115,7 @@ cli_value_format (CliModel   *model,
     case G_VARIANT_CLASS_ARRAY:
       if (g_variant_is_of_type (value, G_VARIANT_TYPE_BYTESTRING))
         return g_variant_print (value, FALSE);
-      return g_variant_is_of_type (value, G_VARIANT_TYPE_DICTIONARY) ? format_dictionary (model,
-                                                                                          value) : format_list (model,
-                                                                                                                value);
+      return g_variant_is_of_type (value, G_VARIANT_TYPE_DICTIONARY) ? format_dictionary (model, name, value) : format_list (model, value);
     case G_VARIANT_CLASS_DOUBLE:
       return g_str_equal (name, "Progress") ? g_strdup_printf ("%.0f %%", g_variant_get_double (value) * 100)
                                             : g_variant_print (value, FALSE);

@@ -12,7 +12,7 @@ static const char *const internal_properties[] = {
   "LastNodeId",      "LastOwner", "LastTest",    "LostAt",    "Membership", "MoveReason",
   "MovingTo",        "Owner",     "Phase",       "Revised",   "Sbd",        "SelfFencing",
   "StoppedBy",       "Probed",    "Resumed",     "Waived",    "AwaitsRoom", "DetectedCapacity",
-  "ReportedDemands", "ColdDrain", "ColdMove",    "Migration", NULL
+  "ReportedDemands", "ColdDrain", "ColdMove",    "Migration", "LastFenced", NULL
 };
 
 /**
@@ -45,5 +45,5 @@ cluster_database_key_is_internal (const char *key)
 
   if (cluster_database_key_parse (key, &id, &property) != NULL)
     return g_strv_contains (internal_properties, property);
-  return g_str_equal (key, "/structure") || g_str_has_prefix (key, "/names/");
+  return g_str_equal (key, "/structure") || g_str_has_prefix (key, "/names/") || g_str_has_prefix (key, "/last-ran/");
 }

@@ -153,6 +153,7 @@ cluster_plain_value_is_timestamp (const char *name)
 {
   static const char *const names[] = { "Started", "Deadline", "MaintenanceUntil",   "time",
                                        "since",   "until",    "acknowledged-until", "last",
+                                       "started", "finished", "LastFenced",         "LastRan",
                                        NULL };
 
   return g_strv_contains (names, name);

@@ -10,6 +10,7 @@
 #include "cs-maintenance.h"
 #include "cs-migration-record.h"
 #include "cs-path.h"
+#include "cs-proof.h"
 
 static void
 add_resources (CsBusTable *values,
@@ -34,6 +35,24 @@ add_migration (CsBusTable *values, CsModel *model, CsGroup *group)
                       ? g_variant_new_parsed ("{'state': <%s>, 'source': <%o>, 'target': <%o>}",
                                               cs_migration_state_to_string (migration.state), source->path, target->path)
                       : g_variant_new_array (G_VARIANT_TYPE ("{sv}"), NULL, 0));
+}
+
+static void
+add_last_ran (CsBusTable *values, CsModel *model, const CsGroup *group)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  GVariantBuilder builder;
+
+  g_variant_builder_init (&builder, G_VARIANT_TYPE ("a{ot}"));
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      const CsNode *node = nodes->pdata[i];
+      guint64 time_us = cs_proof_get_last_ran (model, group, node->id).time_us;
+
+      if (time_us != 0)
+        g_variant_builder_add (&builder, "{ot}", node->path, time_us);
+    }
+  cs_bus_table_add (values, "LastRan", g_variant_builder_end (&builder));
 }
 
 static void
@@ -85,5 +104,6 @@ cs_bus_render_group (CsBusTable *values,
   add_resources (values, group);
   add_links (values, model, group);
   add_migration (values, model, group);
+  add_last_ran (values, model, group);
   cs_bus_clone_add_group (values, model, group);
 }

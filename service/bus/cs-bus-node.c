@@ -7,6 +7,7 @@
 #include "cs-bus-values.h"
 #include "cs-clone.h"
 #include "cs-ledger.h"
+#include "cs-proof.h"
 #include "cs-protection.h"
 
 static void
@@ -113,6 +114,7 @@ cs_bus_render_node (CsBusTable *values,
   cs_bus_table_add (values, "ProtocolLevel", g_variant_new_uint32 (node->level));
   cs_bus_table_add (values, "StatusInformation", render_information (node));
   cs_bus_table_add (values, "Load", cs_ledger_render_load (model, node));
+  cs_bus_table_add (values, "LastFenced", g_variant_new_uint64 (cs_proof_get_last_fenced (model, node)));
   add_groups (values, model, node);
   add_interfaces (values, model, node);
 }

@@ -71,9 +71,9 @@ cs_exposure_is_exported (const char *key,
 {
   static const char *const state[] = { "Id", "Owner", "PersistentState", "OfflineUntil", "Maintenance", "MaintenanceUntil", "MaintenanceReason", "Hold", "Paused", "PauseReason",
                                        "PauseUntil", "Revised", "Stopped", "Asked", "BootId", "ChosenOwner", "ColdHeld", "Drain", "DrainedFrom", "Ended", "Failback", "Failovers", "Given", "Incarnation",
-                                       "LastNodeId", "LastOwner", "LastTest", "LostAt", "Membership", "MoveReason", "MovingTo", "Phase", "Sbd", "SelfFencing", "StoppedBy",
+                                       "LastFenced", "LastNodeId", "LastOwner", "LastTest", "LostAt", "Membership", "MoveReason", "MovingTo", "Phase", "Sbd", "SelfFencing", "StoppedBy",
                                        "Probed", "Resumed", "Waived", "AwaitsRoom", "DetectedCapacity", "ReportedDemands", "ColdDrain", "ColdMove", "Migration", NULL };
-  static const char *const folders[] = { "/attributes/", "/deliveries/", "/durations/", "/names/", "/problems/", "/structure", "/fencings/", "/witness/" };
+  static const char *const folders[] = { "/attributes/", "/deliveries/", "/durations/", "/last-ran/", "/names/", "/problems/", "/structure", "/fencings/", "/witness/" };
   const char *name = strrchr (key, '/');
 
   for (guint i = 0; i < G_N_ELEMENTS (folders); i++)

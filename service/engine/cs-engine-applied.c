@@ -26,6 +26,7 @@
 #include "cs-ownership.h"
 #include "cs-phase-keeper.h"
 #include "cs-probe-triggers.h"
+#include "cs-proof.h"
 #include "cs-record.h"
 #include "cs-regroup.h"
 #include "cs-retry.h"
@@ -192,6 +193,8 @@ note_applied_change (CsEngine *self, const CsAppliedChange *change, GHashTable *
   if (g_str_has_prefix (change->key, "/durations/")
       && (resource = cs_model_get_resource (self->model, parts[2])) != NULL)
     cs_monitoring_load_durations (self, resource);
+  if (g_str_has_prefix (change->key, CS_LAST_RAN_FOLDER) && cs_model_get_group (self->model, parts[2]) != NULL)
+    cs_model_touch (self->model, CS_OBJECT_GROUP, parts[2]);
   cs_attribute_watch_applied (self, change);
   if (g_str_equal (change->key, "/cluster/OnStopFailure") || g_str_equal (change->key, "/cluster/ParallelMigrations"))
     cs_engine_mark_all (self);

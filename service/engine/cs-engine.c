@@ -31,6 +31,7 @@
 #include "cs-instance.h"
 #include "cs-instances.h"
 #include "cs-jobs.h"
+#include "cs-last-ran.h"
 #include "cs-last-resort.h"
 #include "cs-lease.h"
 #include "cs-listening.h"
@@ -152,12 +153,6 @@ cs_engine_free (CsEngine *self)
   g_free (self);
 }
 
-/**
- * cs_engine_get_model:
- * @self: an engine
- *
- * Returns: (transfer none): what it decides about
- */
 CsModel *
 cs_engine_get_model (CsEngine *self)
 {
@@ -398,6 +393,7 @@ look_at_group (CsEngine *self,
   cs_migration_steps_look (self, group);
   if (!cs_ownership_is_mine (self, group))
     {
+      cs_last_ran_look (self, group);
       cs_remote_state_show_group (self, group);
       cs_probes_look_at_group (self, group);
       return;
@@ -412,6 +408,7 @@ look_at_group (CsEngine *self,
   cs_phase_keeper_look (self, group);
   cs_reconcile_group (self, group);
   derive_group_state (self, group);
+  cs_last_ran_look (self, group);
   if (group->part != CS_PART_NONE)
     cs_clone_release_look (self, group);
   cs_migration_queue_look (self, group);

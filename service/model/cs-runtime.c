@@ -6,6 +6,7 @@
 #include "cs-attributes.h"
 #include "cs-checkpoint.h"
 #include "cs-clone.h"
+#include "cs-proof.h"
 #include "cs-runtime.h"
 
 /* What stands in the tree about who runs what now. A configuration of another time must not bring it back: groups would run twice. */
@@ -19,7 +20,7 @@
 gboolean
 cs_runtime_is_key (const char *key)
 {
-  static const char *const of_nodes[] = { "Membership", "Incarnation", "BootId", "LostAt", "StoppedBy", "Given", "Drain", "ColdDrain", "Failback", "Sbd", "DetectedCapacity", "SelfFencing", "Ended", "Probed", NULL };
+  static const char *const of_nodes[] = { "Membership", "Incarnation", "BootId", "LostAt", "StoppedBy", "Given", "Drain", "ColdDrain", "Failback", "Sbd", "DetectedCapacity", "SelfFencing", "Ended", "Probed", "LastFenced", NULL };
   static const char *const of_groups[] = { "Owner", "LastOwner", "MovingTo", "MoveReason", "ColdMove", "Migration", "Failovers", "ColdHeld", "AwaitsRoom", "DrainedFrom", "ChosenOwner", "Phase", "Asked", "Resumed", NULL };
   static const char *const of_resources[] = { "Asked", "Resumed", "Waived", "ReportedDemands", NULL };
   const char *name = strrchr (key, '/') + 1;
@@ -28,6 +29,8 @@ cs_runtime_is_key (const char *key)
   if (g_str_has_prefix (key, "/names/") || g_str_has_prefix (key, "/durations/") || g_str_has_prefix (key, "/fencings/") || g_str_equal (key, "/structure") ||
       g_str_has_prefix (key, CS_ATTRIBUTES_FOLDER) || g_str_has_prefix (key, "/problems/") ||
       g_str_has_prefix (key, "/deliveries/") || g_str_equal (key, "/cluster/Asked") || g_str_equal (key, "/cluster/Resumed") || g_str_equal (key, "/cluster/LastNodeId"))
+    return TRUE;
+  if (g_str_has_prefix (key, CS_LAST_RAN_FOLDER))
     return TRUE;
   if (!is_direct)
     return FALSE;
@@ -58,15 +61,17 @@ delete_key_cb (const char *key,
   return TRUE;
 }
 
-/* Deletes what @tree says about the parts of the clone with the id @group. */
+/* Deletes what @tree says about the group with the id @group outside its folder: its parts, and where they ran. */
 void
 cs_runtime_clear_parts (CsTransaction *change,
                         CsTree        *tree,
                         const char    *group)
 {
   g_autofree char *prefix = g_strdup_printf ("/groups/%s%c", group, CS_PART_SEPARATOR);
+  g_autofree char *last_ran = g_strconcat (CS_LAST_RAN_FOLDER, group, "/", NULL);
 
   cs_tree_visit (tree, prefix, delete_key_cb, change);
+  cs_tree_visit (tree, last_ran, delete_key_cb, change);
 }
 
 /* Of a group or resource that is taken away nothing stays: neither who ran it nor what was set later, which may be a password. */

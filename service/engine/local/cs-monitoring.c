@@ -93,9 +93,7 @@ note_duration (CsEngine   *self,
   durations->ms[durations->count++] = ms;
   if (durations->count > 1 && ms / 2 <= expected_ms && expected_ms / 2 <= ms)
     return; /* nothing new is learnt: not worth a write */
-  if (self->record->events == NULL)
-    self->record->events = cs_engine_new_change (self, NULL);
-  cs_transaction_set (self->record->events, key, g_variant_new ("(@au@au)", pack_durations (&run->starts), pack_durations (&run->stops)));
+  cs_transaction_set (cs_engine_get_record (self), key, g_variant_new ("(@au@au)", pack_durations (&run->starts), pack_durations (&run->stops)));
 }
 
 /* Median of the last durations; 0: never seen. */

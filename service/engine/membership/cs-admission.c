@@ -118,6 +118,7 @@ tell_of_liar (CsDecision *self,
                                                 "their data, and check that the device controls the right machine"), device, cs_node_get_name (node));
 
   cs_decision_require_node (self, node);
+  cs_ownership_drop (self->engine, cs_decision_get_change (self), CS_OBJECT_NODE, node->id, "LastFenced");
   if (!g_hash_table_contains (self->admitted, node->id))
     cs_decision_set (self, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string (basis));
   cs_transaction_add_event (cs_decision_get_change (self), cs_event_new (self->engine->now.wall_us, CS_EVENT_CRITICAL, "fencing-suspicious", node->path, cs_node_get_name (node), "Fencing",

@@ -121,6 +121,7 @@ lead_successor (CsEngine *self, CsPlacement *placement, CsGroup *primary, CsExpl
   else if (!cs_explain_doubt (self, primary, owner, place.node, explanation))
     cs_explain_lead (explanation, _("If “%s” fails, “%s” is promoted."), cs_node_get_name (owner),
                                      cs_node_get_name (place.node));
+  cs_explain_standbys (self, primary, place.node, explanation);
 }
 
 void

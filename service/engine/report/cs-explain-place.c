@@ -162,6 +162,7 @@ say_failover_target (CsEngine      *self,
   if (rival != NULL)
     cs_explain_say (explanation, _("“%s” would displace “%s”, which has a lower priority."), name, cs_group_get_name (rival));
   say_excluded (explanation, group, place.inputs, from);
+  cs_explain_standbys (self, group, place.node, explanation);
 }
 
 static gboolean
@@ -338,6 +339,7 @@ cs_explain_node (CsEngine      *self,
       cs_explain_lead (explanation, _("The drain could not move all of its groups."));
       lead_left_groups (self, node, explanation);
     }
+  cs_explain_last_fenced (self, node, explanation);
 }
 
 static char *

@@ -18,5 +18,7 @@ void cs_explain_clone_places (CsEngine *self, CsGroup *clone, CsExplanation *exp
 
 GVariant *cs_explain_object (CsEngine *self, CsObjectKind kind, const char *id);
 gboolean cs_explain_doubt (CsEngine *self, CsGroup *group, CsNode *owner, CsNode *target, CsExplanation *explanation);
+void cs_explain_standbys (CsEngine *self, CsGroup *group, const CsNode *next, CsExplanation *explanation);
+void cs_explain_last_fenced (CsEngine *self, CsNode *node, CsExplanation *explanation);
 
 G_END_DECLS

@@ -24,20 +24,28 @@ cs_record_free (CsRecord *self)
   g_free (self);
 }
 
+/* Returns: (transfer none): the next batch. It has no conditions, and is not repeated if its commit fails. */
+CsTransaction *
+cs_engine_get_record (CsEngine *self)
+{
+  if (self->record->events == NULL)
+    self->record->events = cs_engine_new_change (self, NULL);
+  return self->record->events;
+}
+
 /* Adds an event that happened on this node, and names the node in it. */
 void
 cs_engine_record (CsEngine *self, GVariant *event)
 {
   g_autoptr(GVariant) plain = g_variant_ref_sink (event);
+  CsTransaction *batch = cs_engine_get_record (self);
   GVariantBuilder named;
 
-  if (self->record->events == NULL)
-    self->record->events = cs_engine_new_change (self, NULL);
   g_variant_builder_init (&named, G_VARIANT_TYPE_VARDICT);
   cs_dictionary_add_all (&named, plain);
-  if (self->record->events->host != NULL)
-    cs_dictionary_add (&named, "node", g_variant_new_string (self->record->events->host));
-  cs_transaction_add_event (self->record->events, g_variant_builder_end (&named));
+  if (batch->host != NULL)
+    cs_dictionary_add (&named, "node", g_variant_new_string (batch->host));
+  cs_transaction_add_event (batch, g_variant_builder_end (&named));
   cs_gathering_note_event (self, event);
 }
 

@@ -13,6 +13,7 @@ typedef struct _CsRecord
 
 CsRecord *cs_record_new (void);
 void cs_record_free (CsRecord *self);
+CsTransaction *cs_engine_get_record (CsEngine *self);
 void cs_engine_record (CsEngine *self, GVariant *event);
 void cs_engine_send_record (CsEngine *self);
 void cs_engine_flush_record (CsEngine *self);

@@ -202,6 +202,7 @@ typedef struct
   gboolean is_turning_back; /* that change ends a move whose target cannot own the group */
   gboolean is_cold_held;    /* it was not started with the cluster, and waits for a request */
   gint64 since_us;          /* wall time of the last change of state */
+  gint64 runs_since_us;     /* wall time since which it is online on this node; 0: it is not */
   gint64 slow_us;           /* steady time from which its pending state has a reason; 0: it is not pending */
   guint64 token;            /* index of the log entry that gave it to its owner; 0: not looked up yet */
   gboolean has_given_up;    /* one of its resources may be waiting for a retry */

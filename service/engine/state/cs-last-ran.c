@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-clone.h"
+#include "cs-engine-state.h"
+#include "cs-last-ran.h"
+#include "cs-level.h"
+#include "cs-ownership.h"
+#include "cs-proof.h"
+#include "cs-record.h"
+#include "cs-run.h"
+
+/* Records when a group starts and stops running on this node. The records join the batch of events, so no start or
+ * handover waits for them. */
+
+#define PROBATION_US G_TIME_SPAN_MINUTE
+
+/* A program that starts and soon dies proves nothing about the node. */
+static gboolean
+has_failed_early (CsEngine *self, const CsGroup *group, gint64 since_us)
+{
+  for (guint i = 0; self->now.wall_us - since_us < PROBATION_US && i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+      const GArray *failures = resource->failures;
+
+      if (resource->state == CS_RESOURCE_FAILED || cs_engine_resource_run (resource)->is_failing
+          || (failures->len > 0 && g_array_index (failures, gint64, failures->len - 1) > since_us))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A lost node could not record the end of its run. */
+static void
+close_lost_runs (CsEngine *self, const CsGroup *group)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+      guint64 lost_us = cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT);
+
+      if (lost_us != 0 && !node->is_local && cs_proof_get_last_ran (self->model, group, node->id).is_open)
+        cs_proof_set_last_ran (cs_engine_get_record (self), group, node->id, (CsLastRan) { lost_us, FALSE });
+    }
+}
+
+/* Call it after the state of @group has been derived. A promotable clone counts only where it is the primary. */
+void
+cs_last_ran_look (CsEngine *self, CsGroup *group)
+{
+  CsGroupRun *run = cs_engine_group_run (group);
+  gboolean runs = group->state == CS_GROUP_ONLINE && group->resources->len > 0 && cs_ownership_is_mine (self, group);
+  gint64 since_us = run->runs_since_us;
+  CsLastRan ran = { self->now.wall_us, runs };
+
+  if (runs == (since_us != 0) || (group->part == CS_PART_INSTANCE && cs_group_is_promotable (group->clone)))
+    return;
+  run->runs_since_us = runs ? self->now.wall_us : 0;
+  if (!cs_level_is_reached (self->model, CS_LEVEL_4))
+    return;
+  if (runs)
+    close_lost_runs (self, group);
+  else if (has_failed_early (self, group, since_us))
+    ran.time_us = 0;
+  cs_proof_set_last_ran (cs_engine_get_record (self), group, cs_model_get_local_node_id (self->model), ran);
+}

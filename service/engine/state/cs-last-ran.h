@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+void cs_last_ran_look (CsEngine *self, CsGroup *group);
+
+G_END_DECLS
