@@ -128,6 +128,16 @@ static const Option options[] = {
                                                                           "template; see “cluster template list”") },
   { "set", 0, AT (set), CLI_OPTION_TEMPLATE, N_("QUESTION=ANSWER"), N_("Answer a question of the template. Repeat for "
                                                                        "each question"), TRUE },
+  { "fence", 0, AT (fence), CLI_OPTION_FENCE, N_("NODE"), N_("Drain this node and really fence it") },
+  { "command", 0, AT (command), CLI_OPTION_UPDATE, N_("COMMAND"), N_("Run this shell command as root instead of upgrading with apt") },
+  { "command-timeout", 0, AT (command_timeout), CLI_OPTION_UPDATE, N_("TIME"), N_("Time limit for the command on each node") },
+  { "reboot", 0, AT (reboot), CLI_OPTION_UPDATE, N_("needed|always|never"), N_("When to reboot a node after the command (default: needed)") },
+  { "reboot-timeout", 0, AT (reboot_timeout), CLI_OPTION_UPDATE, N_("TIME"), N_("Time limit for a node to rejoin after its reboot") },
+  { "allow-downtime", 0, AT (allow_downtime), CLI_OPTION_DOWNTIME, NULL,
+    N_("Accept that groups stop if they cannot move, and that guests restart if they cannot migrate live") },
+  { "status", 0, AT (status), CLI_OPTION_SEQUENCE, NULL, N_("Follow the current run, or show the result of the last one") },
+  { "cancel", 0, AT (cancel), CLI_OPTION_SEQUENCE, NULL, N_("Stop the current run at the next safe point") },
+  { "log", 0, AT (log), CLI_OPTION_UPDATE_LOG, N_("NODE"), N_("Print the output of the last update command on this node") },
 };
 
 /**
@@ -209,16 +219,21 @@ parse_json_form (CliOptions  *self,
   return FALSE;
 }
 
+static gboolean
+is_given (CliOptions   *self,
+          const Option *option)
+{
+  gpointer member = G_STRUCT_MEMBER_P (self, option->offset);
+
+  return option->argument != NULL ? *(char **) member != NULL : *(gboolean *) member;
+}
+
 static void
 note_given (CliOptions *self)
 {
   for (guint i = 0; i < G_N_ELEMENTS (options); i++)
-    {
-      gpointer member = G_STRUCT_MEMBER_P (self, options[i].offset);
-
-      if (options[i].argument != NULL ? *(char **) member != NULL : *(gboolean *) member)
-        self->given |= options[i].bit;
-    }
+    if (is_given (self, &options[i]))
+      self->given |= options[i].bit;
 }
 
 /* Adds a hint for the first option that is not in the table. */
@@ -326,7 +341,7 @@ cli_options_check (CliOptions  *self,
                    GError     **error)
 {
   for (guint i = 0; i < G_N_ELEMENTS (options); i++)
-    if ((self->given & options[i].bit & ~allowed) != 0)
+    if ((self->given & options[i].bit & ~allowed) != 0 && is_given (self, &options[i]))
       {
         g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” does not accept --%s. To list its options, run: "
                                                               "cluster help %s"), verb,

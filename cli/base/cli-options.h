@@ -46,6 +46,11 @@ G_BEGIN_DECLS
 #define CLI_OPTION_REPLACE (G_GUINT64_CONSTANT (1) << 36)
 #define CLI_OPTION_CLOCK (G_GUINT64_CONSTANT (1) << 37)
 #define CLI_OPTION_TEMPLATE (G_GUINT64_CONSTANT (1) << 38)
+#define CLI_OPTION_SEQUENCE (G_GUINT64_CONSTANT (1) << 39)
+#define CLI_OPTION_FENCE (G_GUINT64_CONSTANT (1) << 40)
+#define CLI_OPTION_UPDATE (G_GUINT64_CONSTANT (1) << 41)
+#define CLI_OPTION_UPDATE_LOG (G_GUINT64_CONSTANT (1) << 42)
+#define CLI_OPTION_DOWNTIME (G_GUINT64_CONSTANT (1) << 43)
 #define CLI_OPTION_LIFETIME (G_GUINT64_CONSTANT (1) << 44)
 #define CLI_OPTION_NATIVE (G_GUINT64_CONSTANT (1) << 61)
 #define CLI_OPTION_VERBOSE (G_GUINT64_CONSTANT (1) << 45)
@@ -164,6 +169,15 @@ typedef struct
   char *primaries;
   char *template;
   char **set;
+  gboolean status;
+  gboolean cancel;
+  char *fence;
+  char *command;
+  char *command_timeout;
+  char *reboot;
+  char *reboot_timeout;
+  gboolean allow_downtime;
+  char *log;
 
   CliJsonForm json_form;
   guint64 given; /* CLI_OPTION_* */

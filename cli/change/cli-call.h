@@ -52,4 +52,6 @@ const CliObject *cli_call_find_object    (CliCommand       *command,
                                           const char       *word,
                                           GError          **error);
 
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (CliCall, cli_call_free)
+
 G_END_DECLS

@@ -34,7 +34,10 @@ static const struct
   { "--severity", "info,notice,warning,error,critical", NULL },
   { "--output", "name,wide", NULL },
   { "-o", "name,wide", NULL },
+  { "--reboot", "needed,always,never", NULL },
   { "--node", NULL, "node" },
+  { "--fence", NULL, "node" },
+  { "--log", NULL, "node" },
   { "--group", NULL, "group" },
   { "--type", NULL, "type" },
 };

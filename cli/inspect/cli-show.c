@@ -59,6 +59,7 @@ print_properties (CliContext      *context,
                   CliModel        *model,
                   const CliObject *object)
 {
+  static const char *const shown_elsewhere[] = { "Properties", "Problems", "LastDrill", "LastUpdate", NULL };
   GDBusInterfaceInfo *interface = cli_contract_get_interface (object->kind);
   g_autoptr(CliTable) table = cli_table_new (2);
 
@@ -70,7 +71,7 @@ print_properties (CliContext      *context,
       g_autofree char *text = NULL;
       CliColour colour;
 
-      if (value == NULL || g_str_equal (name, "Properties") || g_str_equal (name, "Problems"))
+      if (value == NULL || g_strv_contains (shown_elsewhere, name))
         continue;
       if ((g_str_equal (name, "PrivateProperties") || g_str_equal (name, "Settings"))
           && g_variant_n_children (value) > 0)

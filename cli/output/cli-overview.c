@@ -10,6 +10,7 @@
 #include "cli-overview.h"
 #include "cli-problems.h"
 #include "cli-state.h"
+#include "cli-steps.h"
 #include "cli-time.h"
 #include "cli-value.h"
 
@@ -376,6 +377,8 @@ cli_overview_print (CliOverview *self)
       return;
     }
   print_head (self, cluster);
+  cli_steps_print_banner (&self->context->out, cluster, "LastDrill", "drill");
+  cli_steps_print_banner (&self->context->out, cluster, "LastUpdate", "update");
   print_maintenance (self, cluster);
   for (guint i = 0; i < groups->len; i++)
     print_maintenance (self, groups->pdata[i]);

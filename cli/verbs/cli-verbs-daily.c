@@ -6,6 +6,7 @@
 #include "cli-complete.h"
 #include "cli-config.h"
 #include "cli-create.h"
+#include "cli-drill.h"
 #include "cli-events.h"
 #include "cli-explain.h"
 #include "cli-help.h"
@@ -15,6 +16,7 @@
 #include "cli-query.h"
 #include "cli-setup.h"
 #include "cli-status.h"
+#include "cli-update.h"
 #include "cli-verbs-private.h"
 #include "cli-watch.h"
 
@@ -55,6 +57,14 @@ const CliVerb cli_verbs_daily[] = {
     N_("Turn maintenance mode on or off for groups, or for the whole cluster. In maintenance mode, resources are not "
        "started, stopped or moved. When it ends, they are probed first."),
     "maintenance on --reason 'storage upgrade'\nmaintenance on SQL --until 2h\nmaintenance off" },
+  { NULL, "drill", "Cluster.Drill", cli_drill_run, { MAYBE_OBJECTS ("group", "GROUP") }, SEQUENCE | CLI_OPTION_FENCE,
+    N_("Start the drill? Each move interrupts the group's service, unless it is a live migration."),
+    N_("Rehearse a failover. Move groups to every node that could take them, check them there, and bring them back. "
+       "With --fence, test the fencing of a node."),
+    "drill SQL --plan\ndrill SQL Files\ndrill --fence B\ndrill --status\ndrill --cancel" },
+  { NULL, "update", "Cluster.Update", cli_update_run, { { 0 } }, SEQUENCE | CLI_OPTION_UPDATE | CLI_OPTION_UPDATE_LOG | CLI_OPTION_DOWNTIME, NULL,
+    N_("Patch the cluster, one node at a time. Each node is drained, upgraded, rebooted if needed, and resumed."),
+    "update --plan\nupdate\nupdate --command=/usr/local/sbin/patch-node --reboot=always\nupdate --status\nupdate --log B" },
   { NULL, "explain", NULL, cli_explain_run, { MAYBE_SELF ("group,resource,node,cluster", "OBJECT") },
     CLI_OPTION_DECISION | CLI_OPTION_VERBOSE, NULL,
     N_("Explain the state of a group, resource or node, or of the cluster. With --decision, explain a past decision."),

@@ -6,6 +6,7 @@
 #include "cli-query.h"
 #include "cli-replace.h"
 #include "cli-setup.h"
+#include "cli-update.h"
 #include "cli-verbs-private.h"
 
 #define NODE SELF ("node", "NODE")
@@ -24,6 +25,9 @@ const CliVerb cli_verbs_node[] = {
     N_("Change properties of a node. NAME= restores the default."), "node set A Description='rack 4'" },
   { "node", "pause", "Node.Pause", NULL, { NODES }, CHANGE | CLI_OPTION_UNTIL | CLI_OPTION_DRAIN | CLI_OPTION_COLD, NULL,
     N_("Pause nodes, so that no groups move to them."), "node pause B --reason 'new memory' --until 18:00" },
+  { "node", "ready", "Node.CheckReadiness", cli_update_run_ready, { NODE }, CLI_OPTION_DOWNTIME, NULL,
+    N_("Check whether a node can be drained and taken down now. If not, list the obstacles and exit with 5."),
+    "node ready B\nnode ready B --allow-downtime --json" },
   { "node", "drain", "Node.Pause", NULL, { NODES }, CHANGE | CLI_OPTION_UNTIL | CLI_OPTION_COLD, NULL,
     N_("Pause nodes and move their groups to other nodes."), "node drain B --plan\nnode drain B" },
   { "node", "resume", "Node.Resume", NULL, { NODES }, CHANGE | CLI_OPTION_FAILBACK, NULL, N_("Resume paused nodes."),

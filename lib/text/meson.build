@@ -10,6 +10,7 @@ cluster_text_dep = declare_dependency(
     'cluster-line.c',
     'cluster-plain-list.c',
     'cluster-plain-value.c',
+    'cluster-sequence-text.c',
     'cluster-spelling.c',
     'cluster-text-file.c',
     include_directories: root_inc,

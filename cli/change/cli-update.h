@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cli-verb.h"
+
+G_BEGIN_DECLS
+
+CliExit cli_update_run (CliCommand *command, GError **error);
+CliExit cli_update_run_ready (CliCommand *command, GError **error);
+
+G_END_DECLS
