@@ -86,7 +86,8 @@
          instead. -->
     <property name="LastDrill" type="a{sv}" access="read"/>
 
-    <!-- LastUpdate: The running or most recent update, in the format of LastDrill. -->
+    <!-- LastUpdate: The running or most recent update, in the format of LastDrill. The actions for each node are
+         ready, drain, command, reboot, rejoin, resume, health and return. The last two steps have no node. -->
     <property name="LastUpdate" type="a{sv}" access="read"/>
 
     <!-- UnprotectedNodes: The nodes that neither a fence device nor a watchdog can fence. -->
@@ -806,7 +807,7 @@
       Update:
       @options: the common options (see org.cluster.Cluster), and `command` (s): a shell command, by default
         an upgrade with apt; `reboot` (s): needed (the default), always or never; `command-timeout-ms` (u);
-        `reboot-timeout-ms` (u)
+        `reboot-timeout-ms` (u); `allow-downtime` (b): as for Node.CheckReadiness
       @job: always `/`
       @result: `revision` (t), and `sequence` (a{sv}) in the format of Cluster.LastDrill. With the option `plan`,
         nothing starts, and `sequence` has the steps that would run

@@ -192,6 +192,18 @@
     </method>
 
     <!--
+      CheckReadiness:
+      @options: `allow-downtime` (b): accept that groups stop and that guests restart
+      @obstacles: a sentence for each obstacle; empty if the node is ready
+
+      Checks whether the node can be drained and powered off now. Cluster.Update makes the same check.
+    -->
+    <method name="CheckReadiness">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="obstacles" type="as" direction="out"/>
+    </method>
+
+    <!--
       Evict:
       @options: the common options (see org.cluster.Cluster)
       @job: the job that tracks the remaining work, or `/` if there is none

@@ -63,6 +63,7 @@ engine_dep = declare_dependency(
     'report/cs-plan-votes.c',
     'report/cs-plan.c',
     'report/cs-probe-explain.c',
+    'report/cs-readiness.c',
     'report/cs-report-links.c',
     'report/cs-validate-agents.c',
     'report/cs-validate-clones.c',

@@ -163,6 +163,7 @@ ENGINE_METHOD ("org.cluster.Node", "ResetProperties", "(as)", CONFIGURE, CHANGES
 ENGINE_METHOD ("org.cluster.Node", "SetPrivateProperties", "(a{sv})", CONFIGURE, CHANGES, NULL, NULL, cs_method_set_private_properties)
 ENGINE_METHOD ("org.cluster.Node", "Pause", "()", OPERATE, CHANGES, "drain:b cold:b until:t", NULL, cs_method_node_pause)
 ENGINE_METHOD ("org.cluster.Node", "Resume", "()", OPERATE, CHANGES, "failback:s", NULL, cs_method_node_resume)
+ENGINE_METHOD ("org.cluster.Node", "CheckReadiness", "()", VIEW, OPTIONS, "allow-downtime:b", NULL, cs_method_node_check_readiness)
 ENGINE_METHOD ("org.cluster.Node", "Evict", "()", ADMINISTER, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_node_evict)
 ENGINE_METHOD ("org.cluster.Node", "Replace", "(a{sv})", ADMINISTER, CHANGES | EXCLUSIVE, NULL, check_new_node, cs_method_node_replace)
 ENGINE_METHOD ("org.cluster.Node", "Stop", "()", ADMINISTER, CHANGES, NULL, NULL, cs_method_node_stop)

@@ -10,6 +10,7 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-live-moves.h"
+#include "cs-migration-change.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -204,4 +205,30 @@ cs_drain_forget (CsEngine      *self,
       if (g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_DRAINED_FROM), node->id))
         cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "DrainedFrom");
     }
+}
+
+/* Each request to empty a node tries every guest on every other node once. */
+void
+cs_drain_forget_failed_migrations (CsEngine *self, CsTransaction *change, CsNode *node)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+
+  for (guint i = 0; i < groups->len; i++)
+    if (cs_migration_read (groups->pdata[i]).state == CS_MIGRATION_FAILED && g_str_equal (cs_group_get_owner (groups->pdata[i]), node->id))
+      cs_migration_advance (self, change, groups->pdata[i], CS_MIGRATION_NONE, NULL);
+}
+
+/* @change also pauses @node. The node sends its groups away when it applies the change. */
+void
+cs_drain_begin (CsEngine *self, CsTransaction *change, CsNode *node, gboolean is_cold)
+{
+  if (!cs_presence_is_alone (self) && !cs_ownership_is_stopped (node))
+    cs_engine_set (change, CS_OBJECT_NODE, node->id, "Drain", g_variant_new_string ("draining"));
+  else
+    cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "Drain");
+  cs_drain_forget_failed_migrations (self, change, node);
+  if (is_cold)
+    cs_engine_set (change, CS_OBJECT_NODE, node->id, "ColdDrain", g_variant_new_boolean (TRUE));
+  else
+    cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "ColdDrain");
 }

@@ -22,5 +22,7 @@ void cs_drain_add_outcome (CsEngine *self, CsTransaction *change, CsNode *node, 
 void cs_drain_look (CsEngine *self);
 void cs_drain_forget (CsEngine *self, CsTransaction *change, CsNode *node);
 CsDrainChoice cs_drain_choose (CsPlacement *placement, CsGroup *group, CsPlace *place);
+void cs_drain_forget_failed_migrations (CsEngine *self, CsTransaction *change, CsNode *node);
+void cs_drain_begin (CsEngine *self, CsTransaction *change, CsNode *node, gboolean is_cold);
 
 G_END_DECLS

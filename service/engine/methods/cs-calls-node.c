@@ -6,15 +6,16 @@
 #include "cluster-error.h"
 #include "cs-calls-submit.h"
 #include "cs-commit.h"
+#include "cs-drain.h"
 #include "cs-engine-state.h"
 #include "cs-method-handlers.h"
-#include "cs-migration-change.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
+#include "cs-readiness.h"
 #include "cs-ties.h"
 
 /* If the node runs something, and nothing of it could go elsewhere, returns the first group's reason. Otherwise NULL. */
@@ -41,32 +42,6 @@ why_no_way_out (CsEngine *self,
         why = g_strdup_printf (_("“%s” cannot move: %s"), cs_group_get_name (group), place.why_not);
     }
   return g_steal_pointer (&why);
-}
-
-/* Each request to empty a node tries every guest on every other node once. */
-static void
-forget_failed_migrations (CsEngine      *self,
-                          CsTransaction *change,
-                          CsNode        *node)
-{
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
-
-  for (guint i = 0; i < groups->len; i++)
-    if (cs_migration_read (groups->pdata[i]).state == CS_MIGRATION_FAILED && g_str_equal (cs_group_get_owner (groups->pdata[i]), node->id))
-      cs_migration_advance (self, change, groups->pdata[i], CS_MIGRATION_NONE, NULL);
-}
-
-/* The node itself sends its groups away, when it applies that. */
-static void
-begin_drain (CsEngine      *self,
-             CsTransaction *change,
-             CsNode        *node,
-             gboolean       drain)
-{
-  if (drain && !cs_presence_is_alone (self) && !cs_ownership_is_stopped (node))
-    cs_engine_set (change, CS_OBJECT_NODE, node->id, "Drain", g_variant_new_string ("draining"));
-  else
-    cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "Drain");
 }
 
 static gboolean
@@ -141,6 +116,7 @@ cs_method_node_pause (CsEngine  *self,
   guint64 until = 0;
 
   g_variant_lookup (request->options, "drain", "b", &drain);
+  g_variant_lookup (request->options, "cold", "b", &is_cold);
   g_variant_lookup (request->options, "until", "t", &until);
   why_not = drain ? why_no_way_out (self, node) : NULL;
   if (why_not != NULL)
@@ -160,13 +136,10 @@ cs_method_node_pause (CsEngine  *self,
     cs_engine_set (change, CS_OBJECT_NODE, node->id, "PauseUntil", g_variant_new_uint64 (until));
   else
     cs_engine_unset (change, CS_OBJECT_NODE, node->id, "PauseUntil");
-  begin_drain (self, change, node, drain);
   if (drain)
-    forget_failed_migrations (self, change, node);
-  if (drain && g_variant_lookup (request->options, "cold", "b", &is_cold) && is_cold)
-    cs_engine_set (change, CS_OBJECT_NODE, node->id, "ColdDrain", g_variant_new_boolean (TRUE));
+    cs_drain_begin (self, change, node, is_cold);
   else
-    cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "ColdDrain");
+    cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "Drain");
   cs_calls_note_operator (self, change, request, "node-paused", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), drain && !cs_presence_is_alone (self) ? "drain" : NULL, NULL, NULL);
 }
@@ -206,7 +179,7 @@ cs_method_node_stop (CsEngine  *self,
 
   change->summary = g_strdup_printf (_("Node “%s” stopped. Its groups move to other nodes or go offline"), cs_node_get_name (node));
   cs_engine_set (change, CS_OBJECT_NODE, node->id, "Stopped", g_variant_new_boolean (TRUE));
-  forget_failed_migrations (self, change, node);
+  cs_drain_forget_failed_migrations (self, change, node);
   cs_calls_note_operator (self, change, request, "node-stopped", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), "stop", NULL, NULL);
 }
@@ -222,4 +195,15 @@ cs_method_node_start (CsEngine  *self,
   cs_engine_unset (change, CS_OBJECT_NODE, node->id, "Stopped");
   cs_calls_note_operator (self, change, request, "node-started", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), "start", NULL, NULL);
+}
+
+void
+cs_method_node_check_readiness (CsEngine *self, CsRequest *request)
+{
+  gboolean allows_downtime = FALSE;
+  g_auto (GStrv) obstacles = NULL;
+
+  g_variant_lookup (request->options, "allow-downtime", "b", &allows_downtime);
+  obstacles = cs_readiness_list_obstacles (self, cs_model_get_node (self->model, request->object_id), allows_downtime);
+  cs_request_return (request, g_variant_new ("(^as)", obstacles));
 }

@@ -66,6 +66,7 @@ void cs_method_group_test_failover (CsEngine *self, CsRequest *request);
 
 /* cs-calls-node.c */
 void cs_method_node_pause (CsEngine *self, CsRequest *request);
+void cs_method_node_check_readiness (CsEngine *self, CsRequest *request);
 void cs_method_node_resume (CsEngine *self, CsRequest *request);
 void cs_method_node_stop (CsEngine *self, CsRequest *request);
 void cs_method_node_start (CsEngine *self, CsRequest *request);

@@ -229,15 +229,8 @@ note_change (CsPlan         *plan,
     note_object (plan, ((CsResource *) resource->parts->pdata[i])->group, resource->parts->pdata[i], property, asked);
 }
 
-/*
- * The plan of a change, a{sv} as org.cluster.Cluster.Plan answers. @request: (nullable): without it there is no configuration step. @afresh:
- * (nullable): resources that are brought down first when they run.
- */
-GVariant *
-cs_plan_make (CsEngine      *self,
-              CsTransaction *change,
-              CsRequest     *request,
-              GPtrArray     *afresh)
+static GVariant *
+make (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afresh, CsPlanFunc inspect, gpointer user_data)
 {
   g_autoptr(GHashTable) groups = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   g_autoptr(GHashTable) resources = g_hash_table_new_full (NULL, NULL, NULL, g_free);
@@ -268,10 +261,33 @@ cs_plan_make (CsEngine      *self,
   if (!plan.is_shutdown && only == NULL)
     cs_plan_room_note_reserve (&plan);
   cs_plan_detection (&plan, detection);
-  effects = g_variant_ref_sink (cs_plan_answer (&plan, request, change));
+  if (inspect != NULL)
+    inspect (&plan, user_data);
+  else
+    effects = g_variant_ref_sink (cs_plan_answer (&plan, request, change));
   g_ptr_array_unref (plan.scope);
   cs_trial_end (plan.trial);
   g_variant_dict_init (&answer, effects);
   g_variant_dict_insert (&answer, "revision", "t", cs_model_get_revision (self->model));
   return g_variant_dict_end (&answer);
+}
+
+/*
+ * The plan of a change, a{sv} as org.cluster.Cluster.Plan answers. @request: (nullable): without it there is no configuration step. @afresh:
+ * (nullable): resources that are brought down first when they run.
+ */
+GVariant *
+cs_plan_make (CsEngine      *self,
+              CsTransaction *change,
+              CsRequest     *request,
+              GPtrArray     *afresh)
+{
+  return make (self, change, request, afresh, NULL, NULL);
+}
+
+/* Calls @inspect while the model shows the outcome of @change. */
+void
+cs_plan_inspect (CsEngine *self, CsTransaction *change, CsPlanFunc inspect, gpointer user_data)
+{
+  g_variant_unref (g_variant_ref_sink (make (self, change, NULL, NULL, inspect, user_data)));
 }

@@ -99,6 +99,9 @@ void      cs_plan_votes        (CsPlan *plan, CsRequest *request);
 /* cs-plan-answer.c */
 GVariant *cs_plan_answer       (CsPlan *plan, CsRequest *request, CsTransaction *change);
 
+typedef void (*CsPlanFunc) (CsPlan *plan, gpointer user_data);
+
+void cs_plan_inspect (CsEngine *self, CsTransaction *change, CsPlanFunc inspect, gpointer user_data);
 GVariant *cs_plan_make (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afresh);
 
 G_END_DECLS

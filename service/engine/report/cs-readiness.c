@@ -1,0 +1,365 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-clone.h"
+#include "cs-drain.h"
+#include "cs-engine-state.h"
+#include "cs-maintenance.h"
+#include "cs-migration.h"
+#include "cs-object-keys.h"
+#include "cs-ownership.h"
+#include "cs-phrase.h"
+#include "cs-plan.h"
+#include "cs-presence.h"
+#include "cs-problem-watch.h"
+#include "cs-quorum.h"
+#include "cs-readiness.h"
+
+/* Whether a node can be drained and powered off now. The answer comes from the votes, the list of problems and the plan
+ * of the drain. */
+
+#define LAG_MAX_S 10
+
+typedef struct
+{
+  CsEngine *engine;
+  CsNode *node;
+  gboolean allows_downtime;
+  GPtrArray *obstacles;
+} Check;
+
+/* Takes @text. The parts of a clone can have the same obstacle. */
+static void
+add (Check *check, char *text)
+{
+  if (g_ptr_array_find_with_equal_func (check->obstacles, text, g_str_equal, NULL))
+    g_free (text);
+  else
+    g_ptr_array_add (check->obstacles, text);
+}
+
+static void
+add_downtime (Check *check, const char *cause)
+{
+  if (!check->allows_downtime)
+    add (check, cs_phrase_with_hint (cause, _("to accept the outage, add --allow-downtime")));
+}
+
+static void
+add_problem (Check *check, const CsProblem *problem)
+{
+  add (check, cs_phrase_with_hint (problem->summary,
+                                   CS_FORMAT (_("repair this, or run: cluster acknowledge %s --reason=accepted"), CS_WORD (problem->id))));
+}
+
+static char **
+end_check (Check *check)
+{
+  g_ptr_array_add (check->obstacles, NULL);
+  return (char **) g_ptr_array_free (check->obstacles, FALSE);
+}
+
+static gboolean
+endangers_cluster (const CsProblem *problem)
+{
+  switch ((int) problem->kind)
+    {
+    case CS_PROBLEM_NO_QUORUM:
+    case CS_PROBLEM_COROSYNC_FAILED:
+    case CS_PROBLEM_NODE_DOWN:
+    case CS_PROBLEM_NODE_UNCLEAN:
+    case CS_PROBLEM_NODE_JOINING:
+    case CS_PROBLEM_NODE_PAUSED:
+    case CS_PROBLEM_NODE_STOPPED:
+    case CS_PROBLEM_DISK_FULL:
+    case CS_PROBLEM_NETWORK_FAILED:
+    case CS_PROBLEM_INTERFACE_FAILED:
+    case CS_PROBLEM_MAINTENANCE:
+      return TRUE;
+    default:
+      return FALSE;
+    }
+}
+
+static gboolean
+endangers_group (const CsProblem *problem)
+{
+  static const char *const degradations[] = { "outage", "no-replica", "not-replicating", "not-promotable", NULL };
+
+  switch ((int) problem->kind)
+    {
+    case CS_PROBLEM_GROUP_DOWN:
+    case CS_PROBLEM_GROUP_WAITING:
+    case CS_PROBLEM_NO_PRIMARY:
+    case CS_PROBLEM_NO_REPLICA:
+    case CS_PROBLEM_STANDBY_FAILED:
+    case CS_PROBLEM_RESOURCE_FAILED:
+    case CS_PROBLEM_RESOURCE_UNSTABLE:
+    case CS_PROBLEM_PROBE_UNANSWERED:
+      return TRUE;
+    case CS_PROBLEM_RESOURCE_DEGRADED:
+      return g_strv_contains (degradations, strrchr (problem->id, ':') + 1);
+    default:
+      return FALSE;
+    }
+}
+
+/* The groups no longer depend on such a node, and some of their problems last until it is back. */
+static gboolean
+has_drained (CsNode *node)
+{
+  return node != NULL && *cs_properties_get_string (&node->properties, CS_NODE_DRAIN) != '\0'
+         && !cs_node_is_draining (node);
+}
+
+static gboolean
+is_own_pause (const Check *check, const CsProblem *problem)
+{
+  return problem != NULL && problem->kind == CS_PROBLEM_NODE_PAUSED && check->node != NULL
+         && g_str_equal (problem->path, check->node->path);
+}
+
+static gboolean
+is_obstacle (const Check *check, const CsProblem *problem)
+{
+  return problem != NULL && problem->acknowledgement == NULL && !is_own_pause (check, problem)
+         && (endangers_cluster (problem) || (endangers_group (problem) && !has_drained (check->node)));
+}
+
+static gboolean
+is_synchronous (const CsResource *copy)
+{
+  gboolean value = FALSE;
+
+  return copy->figures != NULL && g_variant_lookup (copy->figures, "synchronous", "b", &value) && value;
+}
+
+/* A replica that has just begun to stream has no problem, but cannot stand in for another copy yet. */
+static void
+check_replicas (Check *check, CsResource *resource)
+{
+  gboolean is_any_synchronous = FALSE;
+
+  for (guint i = 0; i < resource->parts->len; i++)
+    is_any_synchronous |= is_synchronous (resource->parts->pdata[i]);
+  for (guint i = 0; i < resource->parts->len; i++)
+    {
+      CsResource *copy = resource->parts->pdata[i];
+      double lag_s;
+
+      if (copy->figures != NULL && g_variant_lookup (copy->figures, "lag-seconds", "d", &lag_s)
+          && (lag_s > LAG_MAX_S || is_synchronous (copy) != is_any_synchronous))
+        add (check, g_strdup_printf (_("The replica of “%s” on node “%s” has not caught up"),
+                                     cs_group_get_name (resource->group),
+                                     cs_model_get_name (check->engine->model, CS_OBJECT_NODE, copy->group->node)));
+    }
+}
+
+static gboolean
+is_in_transit (CsGroup *group)
+{
+  for (guint i = 0; cs_group_is_clone (group) && i < group->instances->len; i++)
+    if (*cs_group_get_owner (group->instances->pdata[i]) != '\0' && is_in_transit (group->instances->pdata[i]))
+      return TRUE;
+  return group->state == CS_GROUP_PENDING || cs_ownership_is_moving (group) || cs_migration_is_active (group);
+}
+
+static gboolean
+is_acknowledged (const CsProblemSet *set, const char *path)
+{
+  for (guint i = 0; i < set->problems->len; i++)
+    {
+      const CsProblem *problem = set->problems->pdata[i];
+
+      if (problem->acknowledgement != NULL && endangers_group (problem) && g_str_equal (problem->path, path))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+check_group (Check *check, const CsProblemSet *set, CsGroup *group)
+{
+  if (is_in_transit (group) && !is_acknowledged (set, group->path))
+    add (check, g_strdup_printf (_("Group “%s” is starting, stopping or moving"), cs_group_get_name (group)));
+  for (guint i = 0; cs_group_is_promotable (group) && i < group->resources->len; i++)
+    if (!is_acknowledged (set, ((CsResource *) group->resources->pdata[i])->path))
+      check_replicas (check, group->resources->pdata[i]);
+}
+
+static void
+check_health (Check *check)
+{
+  g_autoptr (GPtrArray) groups = cs_model_list (check->engine->model, CS_OBJECT_GROUP);
+  g_autoptr (CsProblemSet) set = cs_problem_watch_find (check->engine, groups);
+
+  for (guint i = 0; i < set->problems->len; i++)
+    {
+      const CsProblem *problem = set->problems->pdata[i];
+
+      if (is_obstacle (check, problem) && !is_obstacle (check, problem->cause) && !is_own_pause (check, problem->cause))
+        add_problem (check, problem);
+    }
+  for (guint i = 0; i < groups->len && check->obstacles->len == 0 && !has_drained (check->node); i++)
+    check_group (check, set, groups->pdata[i]);
+}
+
+/* One of two equal voters continues alone when the other one leaves cleanly. */
+static void
+check_quorum (Check *check)
+{
+  g_autoptr (GPtrArray) nodes = cs_model_list (check->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GHashTable) down = g_hash_table_new (g_str_hash, g_str_equal);
+  CsQuorumCount count;
+
+  if (nodes->len == 1 || cs_presence_is_alone (check->engine))
+    return;
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+
+      if (node == check->node || !cs_node_is_admitted (node) || !node->is_synced)
+        g_hash_table_add (down, node->id);
+    }
+  if (cs_quorum_judge (check->engine, down, &count) != CS_QUORUM_HOLDS
+      && !(cs_membership_is_pair (check->engine->presence->membership) && count.left > 0))
+    add (check, g_strdup_printf (_("The cluster would lose quorum without node “%s”"), cs_node_get_name (check->node)));
+}
+
+/* The drain has left @group on the node. */
+static void
+check_leftover (Check *check, CsPlacement *placement, CsGroup *group)
+{
+  const char *name = cs_group_get_name (group);
+  g_auto (CsPlace) place = { NULL };
+
+  if (cs_group_is_held (group))
+    add (check, g_strdup_printf (_("Group “%s” is on hold or in maintenance mode, so it cannot leave node “%s”"), name,
+                                 cs_node_get_name (check->node)));
+  else if (placement->nodes->len == 1)
+    add_downtime (check, _("The cluster has only one node, so a reboot stops its groups"));
+  else if (cs_drain_choose (placement, group, &place) != CS_DRAIN_WAITS)
+    add_downtime (check, CS_FORMAT (_("Group “%s” cannot move: %s"), name,
+                                    place.why_not != NULL ? place.why_not : _("a resource has failed to stop")));
+}
+
+static guint
+count_remaining_instances (CsPlan *plan, const CsResource *definition)
+{
+  guint count = 0;
+
+  for (guint i = 0; i < definition->parts->len; i++)
+    {
+      CsResource *copy = definition->parts->pdata[i];
+      const CsOutlook *outlook = cs_plan_get_outlook (plan, copy);
+
+      /* A new replica would begin without data. */
+      count += !copy->is_role
+               && ((copy->state == CS_RESOURCE_ONLINE && !outlook->goes_down)
+                   || (outlook->comes_up && !cs_group_is_promotable (definition->group)));
+    }
+  return count;
+}
+
+static gboolean
+needs_replica (const CsResource *definition)
+{
+  GVariant *mode = g_hash_table_lookup (definition->private_properties, "Replication");
+
+  return mode != NULL && g_variant_is_of_type (mode, G_VARIANT_TYPE_STRING)
+         && g_str_equal (g_variant_get_string (mode, NULL), "strict");
+}
+
+/* The drain stops @resource. */
+static void
+check_stop (Check *check, CsPlan *plan, CsResource *resource)
+{
+  const char *group = cs_group_get_name (resource->group), *node = cs_node_get_name (check->node);
+  gboolean is_instance = cs_resource_is_instance (resource);
+  guint n_left =
+    is_instance ? count_remaining_instances (plan, resource->definition) : cs_plan_get_outlook (plan, resource)->comes_up;
+
+  if (n_left == 0)
+    add_downtime (check, CS_FORMAT (_("Group “%s” cannot run without node “%s”"), group, node));
+  else if (is_instance && n_left == 1 && needs_replica (resource->definition))
+    add_downtime (check,
+                  CS_FORMAT (_("Group “%s” has strict replication, so writes would stop without node “%s”"), group, node));
+  else if (!is_instance && resource->type != NULL
+           && (resource->type->migrates_by_default || cs_resource_can_migrate (resource)))
+    add_downtime (check, CS_FORMAT (_("Draining node “%s” would restart the guest “%s”"), node,
+                                    cs_resource_get_name (resource)));
+}
+
+static void
+inspect_drain_cb (CsPlan *plan, gpointer user_data)
+{
+  Check *check = user_data;
+  g_autoptr (CsPlacement) placement = cs_placement_new (check->engine, NULL);
+
+  for (guint i = 0; i < plan->scope->len; i++)
+    {
+      CsGroup *group = plan->scope->pdata[i];
+
+      if (g_str_equal (cs_group_get_owner (group), check->node->id) && group->resources->len > 0
+          && (group->state != CS_GROUP_OFFLINE || cs_group_is_maintained (group)))
+        check_leftover (check, placement, group);
+    }
+  for (guint i = 0; i < plan->stops->len; i++)
+    check_stop (check, plan, plan->stops->pdata[i]);
+}
+
+static void
+check_drain (Check *check)
+{
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
+
+  cs_engine_set (change, CS_OBJECT_NODE, check->node->id, "Paused", g_variant_new_boolean (TRUE));
+  cs_drain_begin (check->engine, change, check->node, FALSE);
+  cs_plan_inspect (check->engine, change, inspect_drain_cb, check);
+}
+
+/* Returns why @node should not be drained and powered off now. With @allows_downtime, groups may stop and guests may
+ * restart. */
+char **
+cs_readiness_list_obstacles (CsEngine *self, CsNode *node, gboolean allows_downtime)
+{
+  Check check = { self, node, allows_downtime, g_ptr_array_new () };
+
+  check_health (&check);
+  check_quorum (&check);
+  if (check.obstacles->len == 0)
+    check_drain (&check);
+  return end_check (&check);
+}
+
+/* Returns why the cluster has not recovered from the absence of a node yet. */
+char **
+cs_readiness_list_faults (CsEngine *self)
+{
+  Check check = { .engine = self, .obstacles = g_ptr_array_new () };
+
+  check_health (&check);
+  return end_check (&check);
+}
+
+/* Returns why the paused @node should get no groups. */
+char **
+cs_readiness_list_node_faults (CsEngine *self, CsNode *node)
+{
+  Check check = { .engine = self, .node = node, .obstacles = g_ptr_array_new () };
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr (CsProblemSet) set = cs_problem_watch_find (self, groups);
+
+  for (guint i = 0; i < set->problems->len; i++)
+    {
+      const CsProblem *problem = set->problems->pdata[i];
+
+      if (g_str_equal (problem->node, cs_node_get_name (node)) && problem->acknowledgement == NULL
+          && !is_own_pause (&check, problem)
+          && (endangers_cluster (problem) || problem->kind == CS_PROBLEM_STANDBY_FAILED))
+        add_problem (&check, problem);
+    }
+  return end_check (&check);
+}

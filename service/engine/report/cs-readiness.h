@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+/* Each function returns sentences for users. An empty list means that nothing is wrong. */
+
+char **cs_readiness_list_obstacles (CsEngine *self, CsNode *node, gboolean allows_downtime);
+char **cs_readiness_list_faults (CsEngine *self);
+char **cs_readiness_list_node_faults (CsEngine *self, CsNode *node);
+
+G_END_DECLS
