@@ -5,6 +5,7 @@ foreach cgroups : ['hybrid', 'unified']
   test('service-' + cgroups, bash, args: [files('test-service.sh'), cgroups, meson.project_build_root()], suite: 'lab',
     timeout: 600, priority: 10)
 endforeach
+test('install-packages', bash, args: files('test-install-packages.sh'), suite: 'lab', timeout: 120, priority: 10)
 test('access', bash, args: [files('test-access.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('setup', bash, args: [files('test-setup.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('fence-agents', bash, args: [files('test-fence-agents.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)

@@ -9,7 +9,7 @@ set -euo pipefail
 
 preset=/run/systemd/system-preset/00-cluster-dev-$$.preset
 
-list_init_scripts () { find /etc/init.d -type f -printf '%f\n' | sort; }
+list_init_scripts () { [ ! -d /etc/init.d ] || find /etc/init.d -type f -printf '%f\n' | sort; }
 
 # Presets do not apply to init scripts, which systemd runs when a package has no unit.
 finish ()
