@@ -37,6 +37,7 @@
 #
 # CLUSTER_LAB_VM=1 implies --vm.
 # CLUSTER_LAB is the name of the lab (default: lab). Labs with different names can run at the same time.
+# CLUSTER_LAB_LIST is a file to which the name of each new lab is appended.
 # CLUSTER_LAB_ROOT is a directory with another system for the nodes to boot, such as one made by debootstrap.
 set -euo pipefail
 
@@ -96,6 +97,7 @@ make_base ()
 
   # Half a lab is of no use.
   trap '[ $? = 0 ] || verb_down' EXIT
+  [ -z "${CLUSTER_LAB_LIST:-}" ] || echo "$lab" >>"$CLUSTER_LAB_LIST"
   mkdir -p "$base"
   mount -t tmpfs -o mode=755 "cluster-$lab" "$base"
   echo "$base" >"$base/disk"

@@ -15,14 +15,19 @@ begin_pass () { say "$* (after $((SECONDS / 60)) min $((SECONDS % 60)) s)"; }
 # run_tests DIRECTORY RECORD ARGUMENT...: leaves DIRECTORY/meson-logs/RECORD.json for summary.py.
 run_tests ()
 {
-  local directory=$1 record=$2 scratch
+  local directory=$1 record=$2 scratch lab
   shift 2
 
   # The path must be short, because sockets are created in it, and other users' processes need access.
   scratch=$(mktemp -d /tmp/cl.XXXXXX)
   chmod 755 "$scratch"
-  TMPDIR=$scratch meson test -C "$directory" --logbase "$record" --no-rebuild --print-errorlogs --no-stdsplit "$@" \
-    </dev/null || true
+  : >"$scratch/labs"
+  CLUSTER_LAB_LIST=$scratch/labs TMPDIR=$scratch meson test -C "$directory" --logbase "$record" --no-rebuild \
+    --print-errorlogs --no-stdsplit "$@" </dev/null || true
+  # After a timeout or Ctrl+C, meson kills a test before it can remove its lab.
+  while read -r lab; do
+    [ ! -d "/tmp/cluster-$lab" ] || CLUSTER_LAB=$lab tests/lab/lab.sh down </dev/null || true
+  done <"$scratch/labs"
   rm -rf --one-file-system "$scratch"
 }
 
