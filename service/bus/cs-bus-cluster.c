@@ -4,6 +4,7 @@
 #include "cs-bus-render.h"
 #include "cs-bus-values.h"
 #include "cs-protection.h"
+#include "cs-sequence.h"
 
 /* All common properties but those that are properties of the interface themselves. */
 static GVariant *
@@ -31,6 +32,15 @@ add_protection (CsBusTable *values,
   cs_bus_values_add_paths (values, "UnprotectedNodes", CS_OBJECT_NODE, (const char *const *) ids->pdata, ids->len);
 }
 
+static GVariant *
+render_sequence (CsModel    *model,
+                 const char *key)
+{
+  g_autoptr(CsSequence) sequence = cs_sequence_read (cs_model_get_tree (model), key);
+
+  return cs_sequence_show (sequence, model);
+}
+
 /**
  * cs_bus_render_cluster:
  * @values: a table that is being filled
@@ -56,6 +66,8 @@ cs_bus_render_cluster (CsBusTable *values,
   cs_bus_values_add_private (values, properties, cs_model_get_cluster_private (model), FALSE, NULL);
   cs_bus_values_add_path (values, "LocalNode", CS_OBJECT_NODE, cs_model_get_local_node_id (model));
   add_protection (values, model);
+  cs_bus_table_add (values, "LastDrill", render_sequence (model, CS_SEQUENCE_DRILL_KEY));
+  cs_bus_table_add (values, "LastUpdate", render_sequence (model, CS_SEQUENCE_UPDATE_KEY));
   cs_bus_facts_add (facts, "org.cluster.Cluster", values);
 }
 

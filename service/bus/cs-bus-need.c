@@ -15,6 +15,7 @@ static const struct
 } questions[] = {
   { "ConfirmDown", N_("Authentication is required to confirm that node $(name) is powered off") },
   { "ConfirmOffline", N_("Authentication is required to confirm that resource $(name) is offline") },
+  { "DrillFence", N_("Authentication is required to fence node $(name)") },
   { "Fence", N_("Authentication is required to fence node $(name)") },
   { "ForceQuorum", N_("Authentication is required to force quorum in cluster $(name)") },
   { "Import", N_("Authentication is required to allow failover without fencing in cluster $(name)") },

@@ -9,6 +9,7 @@
 #include "cs-exposure.h"
 #include "cs-model.h"
 #include "cs-secret.h"
+#include "cs-sequence.h"
 
 /* Which values of the database leave the service: what is secret never, what is state not in an export. */
 
@@ -28,6 +29,8 @@ cs_exposure_is_visible (const char *key,
 
   if (g_str_has_prefix (key, "/checkpoints/"))
     return FALSE; /* configuration files have passwords in them */
+  if (g_str_has_prefix (key, CS_SEQUENCE_FOLDER))
+    return FALSE; /* so may the command of an update */
   if (g_str_equal (key, "/witness/Token"))
     return FALSE;
   if (!g_str_has_prefix (key, "/resources/") && !g_str_has_prefix (key, "/fence-devices/"))

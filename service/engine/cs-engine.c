@@ -17,6 +17,7 @@
 #include "cs-doubt-record.h"
 #include "cs-doubt.h"
 #include "cs-drain.h"
+#include "cs-drill-check.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-engine.h"
@@ -64,17 +65,13 @@
 #include "cs-run.h"
 #include "cs-sbd-check.h"
 #include "cs-self-fencing.h"
+#include "cs-sequence-driver.h"
 #include "cs-shutdown-state.h"
 #include "cs-shutdown.h"
 #include "cs-survivor.h"
 #include "cs-timers.h"
 
-/**
- * cs_engine_new:
- * @model: the cluster; the engine keeps a reference
- *
- * Returns: (transfer full): an engine that does nothing until cs_engine_start()
- */
+/* The engine keeps a reference to @model, and does nothing until cs_engine_start(). */
 CsEngine *
 cs_engine_new (CsModel *model)
 {
@@ -107,17 +104,14 @@ cs_engine_new (CsModel *model)
   self->fencing = cs_fencing_new ();
   self->problems = cs_problem_watch_new (self);
   self->jobs = cs_jobs_new ();
+  self->sequence = g_new0 (CsSequenceDriver, 1);
+  self->drill_check = cs_drill_check_new ();
   self->calls = cs_calls_new ();
   self->lease->until_us = self->due->coordinator_us = G_MAXINT64;
   return self;
 }
 
-/**
- * cs_engine_free:
- * @self: (transfer full): an engine
- *
- * Frees @self; requests in flight are answered with an error.
- */
+/* Requests in flight are answered with an error. */
 void
 cs_engine_free (CsEngine *self)
 {
@@ -147,6 +141,8 @@ cs_engine_free (CsEngine *self)
   g_free (self->coordinator);
   cs_problem_watch_free (self->problems);
   cs_jobs_free (self->jobs);
+  g_free (self->sequence);
+  cs_drill_check_free (self->drill_check);
   g_ptr_array_unref (self->actions);
   cs_timers_free (self->timers);
   g_object_unref (self->model);
@@ -280,13 +276,7 @@ cs_engine_start (CsEngine      *self,
   cs_engine_mark_all (self);
 }
 
-/**
- * cs_engine_handles:
- * @self: an engine
- * @request: a call
- *
- * Returns: whether the method is the engine's business
- */
+/* Whether the method is the engine's business. */
 gboolean
 cs_engine_handles (CsEngine  *self,
                    CsRequest *request)
@@ -342,6 +332,8 @@ cs_engine_report (CsEngine      *self,
       cs_problem_watch_note_change (self);
       return;
     }
+  if (cs_drill_check_take_report (self, report))
+    return;
   cs_roles_report (self, report);
   if (report->kind == CS_REPORT_PROBED)
     cs_probes_report (self, report);
@@ -466,6 +458,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_coordinator_look (self);
   cs_self_fencing_look (self);
   cs_jobs_look (self);
+  cs_sequence_driver_look (self);
   cs_engine_flush_record (self);
   cs_instance_gossip_flush (self); /* the role that a probe found must arrive before its answer */
   cs_probes_flush (self);

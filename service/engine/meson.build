@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Pure: no I/O, no clock, no thread, no randomness of its own.
-engine_inc = include_directories('.', 'methods', 'gate', 'jobs', 'report', 'problems', 'status', 'membership', 'local', 'placement', 'state')
+engine_inc = include_directories('.', 'methods', 'gate', 'sequence', 'jobs', 'report', 'problems', 'status', 'membership', 'local', 'placement', 'state')
 engine_dep = declare_dependency(
   link_with: static_library('cluster-engine', files(
     'cs-engine-applied.c',
@@ -27,6 +27,7 @@ engine_dep = declare_dependency(
     'methods/cs-calls-problem.c',
     'methods/cs-calls-quorum.c',
     'methods/cs-calls-resource.c',
+    'methods/cs-calls-sequence.c',
     'methods/cs-calls-structure.c',
     'methods/cs-calls-submit.c',
     'methods/cs-calls-values.c',
@@ -41,6 +42,13 @@ engine_dep = declare_dependency(
     'gate/cs-gate-secrets.c',
     'gate/cs-gate.c',
     'gate/cs-syntax.c',
+    'sequence/cs-drill-check.c',
+    'sequence/cs-drill.c',
+    'sequence/cs-fence-drill.c',
+    'sequence/cs-group-steps.c',
+    'sequence/cs-node-steps.c',
+    'sequence/cs-sequence-driver.c',
+    'sequence/cs-step.c',
     'jobs/cs-clone-jobs.c',
     'jobs/cs-jobs-watch.c',
     'jobs/cs-jobs.c',

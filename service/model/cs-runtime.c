@@ -8,6 +8,7 @@
 #include "cs-clone.h"
 #include "cs-proof.h"
 #include "cs-runtime.h"
+#include "cs-sequence.h"
 
 /* What stands in the tree about who runs what now. A configuration of another time must not bring it back: groups would run twice. */
 
@@ -27,7 +28,7 @@ cs_runtime_is_key (const char *key)
   gboolean is_direct = strchr (key + 1, '/') != NULL && strchr (strchr (key + 1, '/') + 1, '/') == name - 1;
 
   if (g_str_has_prefix (key, "/names/") || g_str_has_prefix (key, "/durations/") || g_str_has_prefix (key, "/fencings/") || g_str_equal (key, "/structure") ||
-      g_str_has_prefix (key, CS_ATTRIBUTES_FOLDER) || g_str_has_prefix (key, "/problems/") ||
+      g_str_has_prefix (key, CS_ATTRIBUTES_FOLDER) || g_str_has_prefix (key, "/problems/") || g_str_has_prefix (key, CS_SEQUENCE_FOLDER) ||
       g_str_has_prefix (key, "/deliveries/") || g_str_equal (key, "/cluster/Asked") || g_str_equal (key, "/cluster/Resumed") || g_str_equal (key, "/cluster/LastNodeId"))
     return TRUE;
   if (g_str_has_prefix (key, CS_LAST_RAN_FOLDER))

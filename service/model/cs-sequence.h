@@ -11,6 +11,10 @@ G_BEGIN_DECLS
 #define CS_SEQUENCE_DRILL_KEY CS_SEQUENCE_FOLDER "drill"
 #define CS_SEQUENCE_UPDATE_KEY CS_SEQUENCE_FOLDER "update"
 
+/* As the PauseReason of a node. An operator who pauses the node replaces it. */
+#define CS_PAUSED_BY_DRILL "cluster drill --fence"
+#define CS_PAUSED_BY_UPDATE "cluster update"
+
 typedef enum
 {
   CS_SEQUENCE_DRILL,
@@ -54,7 +58,7 @@ typedef struct
 
 CsSequence *cs_sequence_new (CsSequenceKind kind);
 void cs_sequence_free (CsSequence *self);
-CsStep *cs_sequence_add (CsSequence *self, const char *action, const CsNode *node, const CsGroup *group, guint timeout_ms);
+CsStep *cs_sequence_add (CsSequence *self, const char *action, CsNode *node, CsGroup *group, guint timeout_ms);
 CsStep *cs_sequence_find (const CsSequence *self, const char *action, const char *node);
 CsStep *cs_sequence_get_current (const CsSequence *self);
 gboolean cs_sequence_is_stopping (const CsSequence *self);
@@ -62,7 +66,8 @@ const char *cs_sequence_get_state (const CsSequence *self);
 const char *cs_sequence_get_key (const CsSequence *self);
 CsSequence *cs_sequence_read (CsTree *tree, const char *key);
 CsSequence *cs_sequence_read_active (CsTree *tree);
-GVariant *cs_sequence_serialize (const CsSequence *self);
+GVariant *cs_sequence_serialize (CsSequence *self);
+void cs_sequence_write (CsSequence *self, CsModel *model, CsTransaction *change);
 GVariant *cs_sequence_show (const CsSequence *self, CsModel *model);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsSequence, cs_sequence_free)

@@ -55,6 +55,7 @@ model_dep = declare_dependency(
     'cs-runtime.c',
     'cs-schema.c',
     'cs-secret.c',
+    'cs-sequence.c',
     'cs-task.c',
     'cs-touched.c',
     'cs-transaction.c',

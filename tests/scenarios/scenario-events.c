@@ -23,6 +23,7 @@ static const struct
   { "drain", "Pause", NULL, "{'drain': <true>}" },
   { "drain-cold", "Pause", NULL, "{'drain': <true>, 'cold': <true>}" },
   { "stop", "Stop" },
+  { "drill-fence", "DrillFence" },
   { "resume", "Resume", NULL, "{'failback': <'immediately'>}" },
   { "begin-maintenance", "SetMaintenance", "(true,)" },
   { "end-maintenance", "SetMaintenance", "(false,)" },
@@ -113,6 +114,8 @@ play_with_argument (Team *team, const char *verb, const char *argument)
   const TeamNode *node = find_node (team, argument);
   gint64 wait_us;
 
+  if (g_str_equal (verb, "drill") && team_group (team, 1, argument) != NULL)
+    return call (team, "cluster", "Drill", g_variant_new_parsed ("([%o],)", team_group (team, 1, argument)->path), NULL);
   for (guint i = 0; i < G_N_ELEMENTS (calls); i++)
     if (g_str_equal (verb, calls[i].verb))
       return call (team, argument, calls[i].method,

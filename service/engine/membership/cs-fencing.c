@@ -204,8 +204,9 @@ fail (CsEngine   *self,
       const char *why)
 {
   gint64 wait_us = MIN (MAX (get_boot_us (self, node->id), RETRY_FIRST_US << MIN (run->tries, 10)), RETRY_MOST_US);
-  g_autofree char *message = g_strdup_printf (_("Fencing of node “%s” failed: %s. Retrying in %s"),
-                                              cs_node_get_name (node), why, CS_DURATION (wait_us / G_USEC_PER_SEC * 1000));
+  g_autofree char *message = !cs_fencing_may_try (self, node, run->id, run->tries + 1)
+    ? g_strdup_printf (_("Fencing of node “%s” failed: %s"), cs_node_get_name (node), why)
+    : g_strdup_printf (_("Fencing of node “%s” failed: %s. Retrying in %s"), cs_node_get_name (node), why, CS_DURATION (wait_us / G_USEC_PER_SEC * 1000));
 
   g_clear_pointer (&run->order, g_free);
   g_clear_pointer (&run->device, g_free);
@@ -336,7 +337,8 @@ look_at (CsEngine        *self,
     }
   else if (run->device != NULL)
     confirm (self, run, node, intent);
-  else if (self->now.steady_us >= run->next_us && (*intent->author != '\0' || (!cs_fencing_target_responds (self, node, intent) && !is_anew (self, node))))
+  else if (self->now.steady_us >= run->next_us && cs_fencing_may_try (self, node, run->id, run->tries)
+           && (*intent->author != '\0' || (!cs_fencing_target_responds (self, node, intent) && !is_anew (self, node))))
     begin (self, run, node);
   at_us = run->order != NULL ? run->deadline_us : run->device != NULL ? MIN (run->believed_us, self->now.steady_us + G_USEC_PER_SEC) : run->next_us;
   if (at_us > self->now.steady_us)

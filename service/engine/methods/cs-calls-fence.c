@@ -4,10 +4,12 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-calls-sequence.h"
 #include "cs-calls-submit.h"
 #include "cs-calls-values.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
+#include "cs-fence-drill.h"
 #include "cs-fence-targets.h"
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
@@ -226,4 +228,21 @@ cs_method_node_fence (CsEngine  *self,
   cs_fencing_intend (self, change, node, request->author != NULL && *request->author != '\0' ? request->author : "operator");
   cs_calls_note_operator (self, change, request, "fencing-wanted", change->summary);
   cs_calls_submit (self, request, g_steal_pointer (&change), "fence", NULL, NULL);
+}
+
+void
+cs_method_node_drill_fence (CsEngine  *self,
+                            CsRequest *request)
+{
+  CsNode *node = cs_model_get_node (self->model, request->object_id);
+  g_autoptr(CsSequence) sequence = NULL;
+  g_autoptr(GError) error = NULL;
+
+  if (!cs_calls_may_start_sequence (self, request) || !check_fence (self, request, node))
+    return;
+  sequence = cs_fence_drill_plan (self, node, &error);
+  if (sequence == NULL)
+    cs_request_return_error (request, error);
+  else
+    cs_calls_start_sequence (self, request, sequence);
 }

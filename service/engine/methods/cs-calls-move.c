@@ -12,6 +12,7 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-followers.h"
+#include "cs-group-steps.h"
 #include "cs-level.h"
 #include "cs-live-moves.h"
 #include "cs-method-handlers.h"
@@ -216,6 +217,8 @@ send (CsEngine    *self,
   cs_engine_set (change, CS_OBJECT_GROUP, group->id, "ChosenOwner", g_variant_new_string (place.node->id));
   add_event (self, change, request, group, &place, kind);
   cs_colocation_send_companions (placement, change, group, place.node, TRUE);
+  if (!request->plan)
+    cs_step_note_manual_move (self, change, group);
   if (choose_method (self, request, change, group))
     cs_calls_submit (self, request, g_steal_pointer (&change), "move", NULL, NULL);
 }

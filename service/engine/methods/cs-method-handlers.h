@@ -28,6 +28,8 @@ void cs_method_cluster_create_group (CsEngine *self, CsRequest *request);
 void cs_method_cluster_create_resource_type (CsEngine *self, CsRequest *request);
 void cs_method_cluster_plan (CsEngine *self, CsRequest *request);
 void cs_method_cluster_validate (CsEngine *self, CsRequest *request);
+void cs_method_cluster_drill (CsEngine *self, CsRequest *request);
+void cs_method_cluster_cancel_sequence (CsEngine *self, CsRequest *request);
 void cs_method_cluster_shutdown (CsEngine *self, CsRequest *request);
 void cs_method_resource_type_delete (CsEngine *self, CsRequest *request);
 
@@ -39,6 +41,7 @@ void cs_method_cluster_create_fence_device (CsEngine *self, CsRequest *request);
 void cs_method_fence_device_delete (CsEngine *self, CsRequest *request);
 void cs_method_fence_device_test (CsEngine *self, CsRequest *request);
 void cs_method_node_set_fence_levels (CsEngine *self, CsRequest *request);
+void cs_method_node_drill_fence (CsEngine *self, CsRequest *request);
 void cs_method_node_fence (CsEngine *self, CsRequest *request);
 
 /* cs-calls-group.c */

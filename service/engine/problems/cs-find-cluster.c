@@ -11,6 +11,7 @@
 #include "cs-pair.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
+#include "cs-sequence.h"
 
 /* Problems with quorum and nodes. */
 
@@ -102,12 +103,31 @@ describe_drain (CsNode *node)
   return g_str_equal (drain, "drained") ? _("It has been drained and runs no groups.") : _("No groups start on it.");
 }
 
+/* A failed update is a problem for as long as it keeps a node paused. */
+static CsProblem *
+add_failed_update (CsProblemSet *set, CsNode *node)
+{
+  g_autoptr (CsSequence) update = NULL;
+  CsProblem *problem;
+
+  if (g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_PAUSE_REASON), CS_PAUSED_BY_UPDATE))
+    update = cs_sequence_read (cs_model_get_tree (set->engine->model), CS_SEQUENCE_UPDATE_KEY);
+  if (update == NULL || update->finished_us == 0 || *update->failure == '\0')
+    return NULL;
+  problem = cs_problem_set_add_for_node (set, CS_PROBLEM_UPDATE_FAILED, node);
+  cs_problem_describe (problem, update->failure, _("The update failed on node “%s”"), problem->name);
+  cs_problem_offer (problem, CS_REMEDY_SHOW_UPDATE);
+  cs_problem_offer (problem, CS_REMEDY_RESUME);
+  return problem;
+}
+
 static void
 add_idle (CsProblemSet *set, CsNode *node, gboolean is_paused)
 {
   CsProblem *problem =
     cs_problem_set_add_for_node (set, is_paused ? CS_PROBLEM_NODE_PAUSED : CS_PROBLEM_NODE_STOPPED, node);
 
+  problem->cause = is_paused ? add_failed_update (set, node) : NULL;
   cs_problem_describe (problem, describe_drain (node),
                        is_paused ? _("Node “%s” is paused") : _("Node “%s” is stopped"), problem->name);
   cs_problem_offer (problem, is_paused ? CS_REMEDY_RESUME : CS_REMEDY_START_NODE);

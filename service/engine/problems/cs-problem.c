@@ -48,6 +48,7 @@ static const struct
   [CS_PROBLEM_RESOURCE_MAINTENANCE] = { "resource-maintenance", CS_RANK_WARNING },
   [CS_PROBLEM_PROBE_UNANSWERED] = { "probe-unanswered", CS_RANK_WARNING },
   [CS_PROBLEM_STRAY_COPY] = { "stray-copy", CS_RANK_WARNING },
+  [CS_PROBLEM_UPDATE_FAILED] = { "update-failed", CS_RANK_ERROR },
 };
 
 /* clang-format off */
@@ -86,6 +87,7 @@ static const struct
   [CS_REMEDY_TEST_ALERT] = { "test-alert", N_("After the repair, test the alert"), "cluster alert test %s" },
   [CS_REMEDY_FENCE] = { "fence", N_("When the node can be spared, fence it"), "cluster node fence %s" },
   [CS_REMEDY_PROBE] = { "probe", N_("After the repair, check again"), "cluster resource probe %s" },
+  [CS_REMEDY_SHOW_UPDATE] = { "sequences", N_("Show the steps of the update"), "cluster update --status" },
   [CS_REMEDY_LOG] = { "log", N_("Show the log"), "cluster resource log %s --node=%s" },
 };
 /* clang-format on */

@@ -42,6 +42,7 @@ typedef enum
   CS_PROBLEM_RESOURCE_MAINTENANCE,
   CS_PROBLEM_PROBE_UNANSWERED,
   CS_PROBLEM_STRAY_COPY,
+  CS_PROBLEM_UPDATE_FAILED,
   CS_N_PROBLEM_KINDS
 } CsProblemKind;
 
@@ -85,6 +86,7 @@ typedef enum
   CS_REMEDY_FENCE,
   CS_REMEDY_PROBE,
   CS_REMEDY_LOG,
+  CS_REMEDY_SHOW_UPDATE,
 } CsRemedy;
 
 /* See the property Cluster.Problems. It has no pointers into the model, so it may outlive its object. */

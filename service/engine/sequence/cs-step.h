@@ -43,9 +43,12 @@ typedef struct
 
 /* Sets the step's message, and returns @state. Each new message is a commit. */
 CsStepState cs_step_report (CsStepRun *run, CsStepState state, const char *format, ...) G_GNUC_PRINTF (3, 4);
-/* Clears the step's message, and returns CS_STEP_DONE. */
+/* Clears the step's message, and returns CS_STEP_DONE or CS_STEP_SKIPPED. */
 CsStepState cs_step_done (CsStepRun *run);
+CsStepState cs_step_skip (CsStepRun *run);
 /* Returns TRUE the first time only. What the caller then adds to the transaction happens exactly once. */
 gboolean cs_step_once (CsStepRun *run);
+/* Whether cs_step_once() was called for @step. */
+gboolean cs_step_is_ordered (const CsStep *step);
 
 G_END_DECLS

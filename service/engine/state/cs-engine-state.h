@@ -40,6 +40,8 @@ struct _CsEngine
   struct _CsFencing *fencing;
   struct _CsProblemWatch *problems;
   struct _CsJobs *jobs;
+  struct _CsSequenceDriver *sequence;
+  struct _CsDrillCheck *drill_check;
   struct _CsCalls *calls;
 };
 

@@ -5,6 +5,8 @@
 
 #include "cs-engine-state.h"
 #include "cs-fencing-intent.h"
+#include "cs-ownership-change.h"
+#include "cs-pair.h"
 #include "cs-presence.h"
 
 /*
@@ -163,6 +165,47 @@ cs_fencing_intend (CsEngine      *self,
   set (change, id, "Incarnation", g_variant_new_uint64 (incarnation));
   set (change, id, "Author", g_variant_new_string (author));
   set (change, id, "Time", g_variant_new_uint64 (self->now.wall_us));
+}
+
+static gboolean
+is_lost (const CsNode *node)
+{
+  return g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_LOST);
+}
+
+/* As cs_fencing_intend(), but only this service makes an attempt, and only one. A miswired device must not hit the wrong machine twice. */
+void
+cs_fencing_intend_once (CsEngine *self, CsTransaction *change, CsNode *node, const char *author)
+{
+  g_autofree char *id = cs_fencing_make_intent_id (node);
+
+  cs_fencing_intend (self, change, node, author);
+  set (change, id, "OnlyBy", g_variant_new_take_string (cs_fencing_make_intent_id (cs_presence_get_local_node (self))));
+}
+
+void
+cs_fencing_withdraw_once (CsEngine *self, CsTransaction *change, const CsNode *node)
+{
+  g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
+  g_autofree char *key = intent != NULL ? g_strconcat (FOLDER, intent->id, NULL) : NULL;
+
+  if (intent == NULL || look_up (self, intent->id, "OnlyBy", "s") == NULL || is_lost (node))
+    return;
+  cs_ownership_require_same (self, change, CS_OBJECT_NODE, node->id, "Membership");
+  cs_transaction_delete_tree (change, key);
+}
+
+/* Whether an attempt may begin after @tries failures. A lost node is always fenced. */
+gboolean
+cs_fencing_may_try (CsEngine *self, const CsNode *node, const char *id, guint tries)
+{
+  GVariant *only_by = look_up (self, id, "OnlyBy", "s");
+  g_autofree char *here = NULL;
+
+  if (only_by == NULL || is_lost (node) || cs_pair_get_lost (self) == node)
+    return TRUE;
+  here = cs_fencing_make_intent_id (cs_presence_get_local_node (self));
+  return tries == 0 && g_str_equal (g_variant_get_string (only_by, NULL), here);
 }
 
 /* Steady time until which a node whose Corosync was stopped in order is waited for; 0: it was lost. */

@@ -23,6 +23,9 @@ gboolean cs_fencing_is_intended (CsEngine *self, const char *id);
 GPtrArray *cs_fencing_list_intents (CsEngine *self);
 CsFencingIntent *cs_fencing_find_intent (CsEngine *self, const char *node);
 void cs_fencing_intend (CsEngine *self, CsTransaction *change, CsNode *node, const char *author);
+void cs_fencing_intend_once (CsEngine *self, CsTransaction *change, CsNode *node, const char *author);
+void cs_fencing_withdraw_once (CsEngine *self, CsTransaction *change, const CsNode *node);
+gboolean cs_fencing_may_try (CsEngine *self, const CsNode *node, const char *id, guint tries);
 gint64 cs_fencing_get_return (CsEngine *self, const char *node);
 gboolean cs_fencing_target_responds (CsEngine *self, CsNode *node, CsFencingIntent *intent);
 

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cluster-process-private.h"
 #include "cluster-resource-private.h"
+#include "cs-entry-points.h"
 #include "cs-entry-probe.h"
 #include "cs-entry-role.h"
 #include "cs-hosted-secrets.h"
@@ -213,6 +214,15 @@ cs_entry_probe_online (CsCall *call)
         g_atomic_int_set (&resource->role, (int) call->role);
     }
   set_output (call, is_alive ? CS_PROBE_MANAGED : CS_PROBE_STOPPED, NULL);
+}
+
+/* Runs the thorough health check for a drill. A failure is only reported, as the error of @call. */
+void
+cs_entry_probe_health (CsCall *call)
+{
+  cs_entry_check (call);
+  if (call->is_alive)
+    set_output (call, CS_PROBE_MANAGED, NULL);
 }
 
 /* @call: its input is the resource's configuration; see %CS_WIRE_PROBE_VERB for its output */

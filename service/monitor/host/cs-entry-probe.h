@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 void cs_entry_probe (CsCall *call);
 gboolean cs_entry_probe_before_online (CsCall *call);
 gboolean cs_entry_probe_before_offline (CsCall *call);
+void cs_entry_probe_health (CsCall *call);
 void cs_entry_probe_online (CsCall *call);
 
 G_END_DECLS

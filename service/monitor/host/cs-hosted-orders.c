@@ -248,7 +248,7 @@ start_control (CsHosted *self,
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
                  _("'arbitrate' could take the device away from its owner; send it to the node where the resource is online"));
   else if (control->run == cs_entry_probe && !is_stopped (self))
-    control->run = cs_entry_probe_online;
+    control->run = g_variant_lookup (control->input, "HealthCheck", "b", NULL) ? cs_entry_probe_health : cs_entry_probe_online;
   else if (is_stopped (self)) /* a termination has left it cancelled */
     cluster_resource_renew_cancellable (self->instance.resource);
   if (control->error != NULL)

@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-clone.h"
+#include "cluster-error.h"
+#include "cs-drill-check.h"
+#include "cs-drill.h"
+#include "cs-engine-state.h"
+#include "cs-group-steps.h"
+#include "cs-maintenance.h"
+#include "cs-migration.h"
+#include "cs-ownership.h"
+#include "cs-placement.h"
+#include "cs-ties.h"
+
+/* Tries a group on each of its standby nodes. */
+
+#define BASE_TIMEOUT_MS 300000
+#define MAX_TIMEOUT_MS 86400000
+/* After a switchover, the next replica needs time to follow the new primary. */
+#define OBSTACLE_MS 120000
+/* A program that exits right after its start must not pass. */
+#define DWELL_MS 3000
+
+/* Returns a member of the tie that is not settled, or NULL. */
+static CsGroup *
+find_unsettled (CsEngine *self, CsGroup *group)
+{
+  g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
+
+  for (guint i = 0; i < members->len; i++)
+    if (!cs_step_is_settled (self, members->pdata[i]))
+      return members->pdata[i];
+  return NULL;
+}
+
+/* Returns CS_STEP_RUNNING unless a cancellation, an operator or a failure ends the step. */
+static CsStepState
+look_for_end (CsStepRun *run)
+{
+  const char *name = cs_group_get_name (run->group), *failure = cs_drill_check_get_failure (run->engine);
+
+  if (cs_sequence_is_stopping (run->sequence))
+    return cs_step_skip (run);
+  if (cs_step_get_home (run->engine, run->sequence, run->group) == NULL)
+    return cs_step_report (run, CS_STEP_FAILED, _("an operator moved “%s”"), name);
+  if (!cs_group_is_desired (run->group))
+    return cs_step_report (run, CS_STEP_FAILED, _("an operator took “%s” offline"), name);
+  if (cs_group_is_held (run->group))
+    return cs_step_report (run, CS_STEP_FAILED, _("“%s” cannot move: %s"), name, _("it is on hold or in maintenance mode"));
+  return failure != NULL ? cs_step_report (run, CS_STEP_FAILED, "%s", failure) : CS_STEP_RUNNING;
+}
+
+/* Returns CS_STEP_DONE if the tie runs on the step's node. */
+static CsStepState
+await_arrival (CsStepRun *run)
+{
+  CsGroup *unsettled = find_unsettled (run->engine, run->group);
+
+  if (!cs_ownership_is_moving (run->group) && !cs_migration_is_active (run->group) && !g_str_equal (cs_group_get_owner (run->group), run->node->id))
+    return cs_step_fail_move (run, run->group, run->node);
+  return unsettled != NULL ? cs_step_await_group (run, unsettled) : CS_STEP_DONE;
+}
+
+static CsStepState
+begin_move (CsStepRun *run)
+{
+  CsGroup *unsettled = find_unsettled (run->engine, run->group);
+  g_autofree char *why = NULL;
+
+  if (unsettled != NULL)
+    return cs_step_await_group (run, unsettled);
+  if (g_str_equal (cs_group_get_owner (run->group), run->node->id))
+    return cs_step_done (run);
+  why = cs_step_why_no_move (run->engine, run->group, run->node);
+  if (why != NULL)
+    return cs_step_report (run, run->elapsed_ms < OBSTACLE_MS && !cs_ownership_is_stopped (run->node) ? CS_STEP_RUNNING : CS_STEP_FAILED, _("“%s” cannot move to node “%s”: %s"), cs_group_get_name (run->group), cs_node_get_name (run->node), why);
+  cs_step_once (run);
+  cs_step_send (run, run->group, run->node);
+  return cs_step_await_group (run, run->group);
+}
+
+static CsStepState
+run_move (CsStepRun *run)
+{
+  CsStepState state = look_for_end (run);
+
+  if (state != CS_STEP_RUNNING)
+    return state;
+  if (!cs_step_is_ordered (run->step))
+    return begin_move (run);
+  state = await_arrival (run);
+  return state == CS_STEP_DONE ? cs_step_finish_move (run) : state;
+}
+
+/* The nodes that the drill visits had healthy replicas before. A primary is proven when they follow it. */
+static CsStepState
+await_replicas (CsStepRun *run)
+{
+  const CsGroup *primary = cs_ties_find_primary (run->engine->model, run->group);
+
+  for (guint i = 0; primary != NULL && i < run->sequence->steps->len; i++)
+    {
+      const CsStep *step = run->sequence->steps->pdata[i];
+      CsGroup *instance = cs_clone_get_instance (primary->clone, step->node);
+
+      if (instance == NULL || step == run->step || !g_str_equal (step->action, "check") || !g_str_equal (step->group, run->group->id) || *cs_group_get_owner (instance) == '\0')
+        continue;
+      if (!cs_step_is_settled (run->engine, instance) || cs_step_why_not_replicating (instance) != NULL)
+        return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the replica on node “%s”"), cs_model_get_name (run->engine->model, CS_OBJECT_NODE, step->node));
+    }
+  return cs_step_done (run);
+}
+
+static CsStepState
+run_check (CsStepRun *run)
+{
+  CsStepState state = look_for_end (run);
+  const char *result;
+
+  if (state != CS_STEP_RUNNING)
+    return state;
+  state = await_arrival (run);
+  if (state != CS_STEP_DONE)
+    return state;
+  if (g_variant_dict_lookup (run->step->data, CS_DRILL_CHECK_RESULT, "&s", &result))
+    return *result != '\0' ? cs_step_report (run, CS_STEP_FAILED, "%s", result) : await_replicas (run);
+  if (run->elapsed_ms >= DWELL_MS)
+    cs_step_once (run);
+  return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the health checks"));
+}
+
+/* Only a group that the drill has moved is brought back. */
+static gboolean
+is_cleanup (const CsSequence *sequence, const CsStep *step)
+{
+  for (guint i = 0; i < sequence->steps->len && g_str_equal (step->action, "return"); i++)
+    {
+      const CsStep *other = sequence->steps->pdata[i];
+
+      if (g_str_equal (other->group, step->group) && cs_step_is_ordered (other))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static const CsStepType steps[] = {
+  { "move", run_move },
+  { "check", run_check },
+  { "return", cs_step_return },
+  { NULL },
+};
+
+const CsSequenceType cs_drill_type = { steps, is_cleanup, NULL };
+
+/* Enough for every resource to stop and to start in turn. */
+static guint
+get_timeout_ms (const GPtrArray *members)
+{
+  guint64 sum_ms = BASE_TIMEOUT_MS;
+
+  for (guint i = 0; i < members->len; i++)
+    {
+      const CsGroup *member = members->pdata[i];
+
+      for (guint j = 0; j < member->resources->len; j++)
+        sum_ms += 2 * (guint64) cs_resource_get_effective (member->resources->pdata[j], CS_RESOURCE_PENDING_TIMEOUT);
+    }
+  return MIN (sum_ms, MAX_TIMEOUT_MS);
+}
+
+static char *
+why_not_ready (CsEngine *self, CsGroup *group)
+{
+  CsGroup *unsettled;
+
+  if (cs_group_is_clone (group))
+    return g_strdup (_("it is a clone without a primary, so it does not fail over"));
+  if (group->resources->len == 0)
+    return g_strdup (_("it has no resources"));
+  if (cs_group_is_held (group))
+    return g_strdup (_("it is on hold or in maintenance mode"));
+  for (guint i = 0; i < group->resources->len; i++)
+    if (cs_resource_is_maintained (group->resources->pdata[i]))
+      return g_strdup_printf (_("“%s” is in maintenance"), cs_resource_get_name (group->resources->pdata[i]));
+  unsettled = group->state == CS_GROUP_OFFLINE || !cs_group_is_desired (group) ? group : find_unsettled (self, group);
+  return unsettled != NULL ? g_strdup_printf (_("“%s” is not online"), cs_group_get_name (unsettled)) : NULL;
+}
+
+/* Returns why no node can be tried, or NULL. */
+static char *
+add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
+{
+  g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (GString) obstacles = g_string_new (_("no other node can take it"));
+  CsNode *home = cs_model_get_node (self->model, cs_group_get_owner (group));
+  guint timeout_ms = get_timeout_ms (members), n_tried = 0;
+
+  for (guint i = 0; i < members->len; i++)
+    cs_step_note_home (self, sequence, members->pdata[i], NULL);
+  for (guint i = 0; i < placement->nodes->len; i++)
+    {
+      CsNode *node = placement->nodes->pdata[i];
+      CsStep *move;
+      char *why;
+
+      if (node == home)
+        continue;
+      move = cs_sequence_add (sequence, "move", node, group, timeout_ms);
+      why = cs_step_why_no_move (self, group, node);
+      if (why == NULL)
+        {
+          cs_sequence_add (sequence, "check", node, group, timeout_ms);
+          n_tried++;
+          continue;
+        }
+      move->state = CS_STEP_SKIPPED;
+      g_free (move->message);
+      move->message = why;
+      g_string_append (obstacles, "; ");
+      g_string_append_printf (obstacles, _("node “%s” cannot run it: %s"), cs_node_get_name (node), why);
+    }
+  cs_sequence_add (sequence, "return", home, group, timeout_ms);
+  cs_sequence_add (sequence, "check", home, group, timeout_ms);
+  return n_tried == 0 ? g_strdup (obstacles->str) : NULL;
+}
+
+/* Adds the steps for @group, unless it moves with a group that @sequence already has. */
+gboolean
+cs_drill_add_group (CsEngine *self, CsSequence *sequence, CsGroup *group, GError **error)
+{
+  CsGroup *moved = cs_group_is_promotable (group) ? group->primaries->pdata[0] : group;
+  g_autofree char *why = why_not_ready (self, moved);
+
+  if (why == NULL && cs_step_get_home (self, sequence, moved) == NULL)
+    why = add_steps (self, sequence, moved);
+  if (why != NULL)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("Cannot drill group “%s”: %s"), cs_group_get_name (group), why);
+  return why == NULL;
+}

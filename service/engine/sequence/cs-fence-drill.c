@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cluster-error.h"
+#include "cs-drill-check.h"
+#include "cs-engine-state.h"
+#include "cs-fence-drill.h"
+#include "cs-fencing-intent.h"
+#include "cs-fencing.h"
+#include "cs-group-steps.h"
+#include "cs-node-steps.h"
+#include "cs-object-keys.h"
+#include "cs-ownership-change.h"
+#include "cs-phrase.h"
+#include "cs-presence.h"
+#include "cs-readiness.h"
+
+/* Drains a node, fences it once, and watches which machines go down. */
+
+#define MOVE_TIMEOUT_MS 1800000
+#define FENCE_TIMEOUT_MS 600000
+#define REJOIN_TIMEOUT_MS 1200000
+/* Replicas need time to follow the primaries that the drain has moved. */
+#define OBSTACLE_MS 120000
+/* A new coordinator cannot tell whether an agent is still running. */
+#define AGENT_MS 60000
+
+static char *
+find_obstacle (CsEngine *self, CsNode *node)
+{
+  g_auto (GStrv) obstacles = cs_readiness_list_obstacles (self, node, FALSE);
+
+  return g_strdup (obstacles[0]);
+}
+
+/* Whether the machine was up when the fencing was ordered, and has vanished or rebooted since. */
+static gboolean
+went_down (const CsStepRun *run, const CsNode *node)
+{
+  const CsMembership *membership = run->engine->presence->membership;
+  const CsMember *member;
+  const char *boot_id;
+
+  if (membership == NULL || !g_variant_dict_lookup (run->sequence->data, CS_FORMAT ("boot-%s", node->id), "&s", &boot_id))
+    return FALSE;
+  member = cs_membership_find (membership, node->id);
+  if (member == NULL)
+    return !cs_membership_has_machine (membership, node->id);
+  return member->boot_id != NULL && !g_str_equal (member->boot_id, boot_id);
+}
+
+static char *
+find_wrong_machine (const CsStepRun *run)
+{
+  g_autoptr (GPtrArray) nodes = cs_model_list (run->engine->model, CS_OBJECT_NODE);
+
+  for (guint i = 0; i < nodes->len; i++)
+    if (nodes->pdata[i] != run->node && went_down (run, nodes->pdata[i]))
+      return cs_phrase_with_hint (CS_FORMAT (_("node “%s” went down when node “%s” was fenced"), cs_node_get_name (nodes->pdata[i]), cs_node_get_name (run->node)), _("check the plugs of the fence devices: cluster fence list"));
+  return NULL;
+}
+
+static CsStepState
+order_fencing (CsStepRun *run)
+{
+  CsEngine *self = run->engine;
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autofree char *obstacle = find_obstacle (self, run->node);
+  const char *drain = cs_properties_get_string (&run->node->properties, CS_NODE_DRAIN);
+
+  if (cs_sequence_is_stopping (run->sequence))
+    return cs_step_skip (run);
+  if (!g_str_equal (drain, "drained") && !g_str_equal (drain, "failed"))
+    return cs_step_report (run, CS_STEP_FAILED, _("an operator ended the drain"));
+  if (!cs_node_is_admitted (run->node))
+    return cs_step_report (run, CS_STEP_FAILED, _("the node went down before it was fenced"));
+  if (obstacle != NULL)
+    return cs_step_report (run, run->elapsed_ms < OBSTACLE_MS ? CS_STEP_RUNNING : CS_STEP_FAILED, "%s", obstacle);
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+
+      cs_ownership_require_node (self, run->change, node);
+      if (cs_node_is_admitted (node))
+        g_variant_dict_insert (run->sequence->data, CS_FORMAT ("boot-%s", node->id), "s", cs_properties_get_string (&node->properties, CS_NODE_BOOT_ID));
+    }
+  cs_step_once (run);
+  cs_ownership_require_idle (self, run->change, run->node);
+  cs_fencing_intend_once (self, run->change, run->node, *run->sequence->user != '\0' ? run->sequence->user : "operator");
+  return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the node to go down"));
+}
+
+/* The groups must not return while an agent may still power the node off. */
+static CsStepState
+await_agent (CsStepRun *run)
+{
+  if (cs_fencing_is_under_way (run->engine, run->node->id) || (run->elapsed_ms < AGENT_MS && cs_drill_check_get_fence_answer (run->engine) == NULL))
+    return CS_STEP_RUNNING;
+  return CS_STEP_FAILED;
+}
+
+static CsStepState
+run_fence (CsStepRun *run)
+{
+  g_autoptr (CsFencingIntent) intent = cs_fencing_find_intent (run->engine, run->node->id);
+  const CsFenceAnswer *answer = cs_drill_check_get_fence_answer (run->engine);
+  g_autofree char *failure = NULL;
+
+  if (!cs_step_is_ordered (run->step))
+    return order_fencing (run);
+  if (g_variant_dict_contains (run->step->data, "wrong-machine"))
+    return await_agent (run);
+  failure = find_wrong_machine (run);
+  if (failure != NULL)
+    {
+      g_variant_dict_insert (run->step->data, "wrong-machine", "b", TRUE);
+      return cs_step_report (run, CS_STEP_RUNNING, "%s", failure);
+    }
+  if (answer != NULL && !answer->ok)
+    return cs_step_report (run, CS_STEP_FAILED, _("node “%s” was not fenced: %s"), cs_node_get_name (run->node), answer->message);
+  if (intent != NULL && intent->tries > 0)
+    return cs_step_report (run, CS_STEP_FAILED, _("node “%s” was not fenced: %s"), cs_node_get_name (run->node), intent->message);
+  if (!went_down (run, run->node) || intent != NULL)
+    return CS_STEP_RUNNING;
+  if (answer == NULL)
+    return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the result of the fence agent"));
+  g_variant_dict_insert (run->sequence->data, "fenced", "(st)", answer->devices, (guint64) run->engine->now.wall_us);
+  return cs_step_report (run, CS_STEP_DONE, _("fenced by “%s”"), answer->devices);
+}
+
+/* Only a new boot ID proves that the machine was off, and not just unreachable. */
+static CsStepState
+run_rejoin (CsStepRun *run)
+{
+  g_autofree char *failure = find_wrong_machine (run);
+  const char *devices = "";
+  guint64 fenced_us = 0;
+
+  if (cs_sequence_is_stopping (run->sequence))
+    return cs_step_skip (run);
+  if (failure != NULL)
+    return cs_step_report (run, CS_STEP_FAILED, "%s", failure);
+  if (!cs_node_is_admitted (run->node))
+    return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the node to boot; if its fence device leaves it off, power it on"));
+  if (!went_down (run, run->node))
+    return cs_step_report (run, CS_STEP_FAILED, _("node “%s” was unreachable, but it did not reboot"), cs_node_get_name (run->node));
+  g_variant_dict_lookup (run->sequence->data, "fenced", "(&st)", &devices, &fenced_us);
+  cs_engine_set (run->change, CS_OBJECT_NODE, run->node->id, "LastFenced", g_variant_new_uint64 (fenced_us));
+  cs_fencing_note_attempt (run->engine, run->node, TRUE, devices, "");
+  return cs_step_done (run);
+}
+
+/* However the fencing has ended, its request must not stay behind. */
+static CsStepState
+run_resume (CsStepRun *run)
+{
+  cs_fencing_withdraw_once (run->engine, run->change, run->node);
+  if (g_str_equal (cs_properties_get_string (&run->node->properties, CS_NODE_PAUSE_REASON), CS_PAUSED_BY_UPDATE))
+    return cs_step_report (run, CS_STEP_SKIPPED, _("a failed update has paused the node"));
+  return cs_step_resume (run);
+}
+
+static gboolean
+is_cleanup (const CsSequence *sequence, const CsStep *step)
+{
+  return g_str_equal (step->action, "resume") || g_str_equal (step->action, "return");
+}
+
+static const CsStepType steps[] = {
+  { "drain", cs_step_drain },
+  { "fence", run_fence },
+  { "rejoin", run_rejoin },
+  { "resume", run_resume },
+  { "return", cs_step_return },
+  { NULL },
+};
+
+const CsSequenceType cs_fence_drill_type = { steps, is_cleanup, NULL };
+
+/* Returns NULL if the cluster cannot spare @node. */
+CsSequence *
+cs_fence_drill_plan (CsEngine *self, CsNode *node, GError **error)
+{
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+  g_autofree char *obstacle = cs_node_is_admitted (node) ? find_obstacle (self, node) : g_strdup (_("it is not up"));
+  CsSequence *sequence;
+
+  if (obstacle != NULL)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("Cannot fence node “%s”: %s"), cs_node_get_name (node), obstacle);
+      return NULL;
+    }
+  sequence = cs_sequence_new (CS_SEQUENCE_FENCE_DRILL);
+  for (guint i = 0; i < groups->len; i++)
+    if (g_str_equal (cs_group_get_owner (groups->pdata[i]), node->id))
+      cs_step_note_home (self, sequence, groups->pdata[i], NULL);
+  cs_sequence_add (sequence, "drain", node, NULL, MOVE_TIMEOUT_MS);
+  cs_sequence_add (sequence, "fence", node, NULL, FENCE_TIMEOUT_MS);
+  cs_sequence_add (sequence, "rejoin", node, NULL, REJOIN_TIMEOUT_MS);
+  cs_sequence_add (sequence, "resume", node, NULL, MOVE_TIMEOUT_MS);
+  cs_sequence_add (sequence, "return", node, NULL, MOVE_TIMEOUT_MS);
+  return sequence;
+}

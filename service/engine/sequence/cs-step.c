@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-step.h"
+
+CsStepState
+cs_step_report (CsStepRun *run, CsStepState state, const char *format, ...)
+{
+  va_list arguments;
+  char *message;
+
+  va_start (arguments, format);
+  message = g_strdup_vprintf (format, arguments);
+  va_end (arguments);
+  g_free (run->step->message);
+  run->step->message = message;
+  return state;
+}
+
+CsStepState
+cs_step_done (CsStepRun *run)
+{
+  return cs_step_report (run, CS_STEP_DONE, "%s", "");
+}
+
+CsStepState
+cs_step_skip (CsStepRun *run)
+{
+  return cs_step_report (run, CS_STEP_SKIPPED, "%s", "");
+}
+
+gboolean
+cs_step_once (CsStepRun *run)
+{
+  if (cs_step_is_ordered (run->step))
+    return FALSE;
+  g_variant_dict_insert (run->step->data, "ordered", "b", TRUE);
+  run->is_progressing = TRUE;
+  return TRUE;
+}
+
+gboolean
+cs_step_is_ordered (const CsStep *step)
+{
+  return g_variant_dict_contains (step->data, "ordered");
+}
