@@ -19,7 +19,8 @@ drill_fence (CliCommand *command, GError **error)
     return CLI_EXIT_GENERAL;
   call = cli_call_new_for_object (node, "DrillFence", NULL);
   name = cli_terminal_clean (&context->err, cli_object_get_name (node));
-  question = g_strdup_printf (_("Fence node “%s”? It stops without a clean shutdown. A misconfigured device may stop another machine."), name);
+  question = g_strdup_printf (
+    _("Fence node “%s”? It stops without a clean shutdown. A misconfigured device may stop another machine."), name);
   return cli_sequence_start (command, "LastDrill", call, question, error);
 }
 
@@ -30,9 +31,11 @@ cli_drill_run (CliCommand *command, GError **error)
   gboolean attends = options->status || options->cancel;
   g_autoptr(GPtrArray) calls = NULL;
 
-  if ((command->words[0] != NULL) + (options->fence != NULL) + options->status + options->cancel != 1 || (attends && options->plan))
+  if ((command->words[0] != NULL) + (options->fence != NULL) + options->status + options->cancel != 1
+      || (attends && options->plan))
     {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Give exactly one of: GROUP… [--plan], --fence NODE [--plan], --status, --cancel"));
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
+                           _("Give exactly one of: GROUP… [--plan], --fence NODE [--plan], --status, --cancel"));
       return CLI_EXIT_USAGE;
     }
   if (attends)
@@ -40,5 +43,6 @@ cli_drill_run (CliCommand *command, GError **error)
   if (options->fence != NULL)
     return drill_fence (command, error);
   calls = cli_call_build (command, error);
-  return calls != NULL ? cli_sequence_start (command, "LastDrill", calls->pdata[0], _(command->verb->question), error) : CLI_EXIT_GENERAL;
+  return calls != NULL ? cli_sequence_start (command, "LastDrill", calls->pdata[0], _(command->verb->question), error)
+                                             : CLI_EXIT_GENERAL;
 }

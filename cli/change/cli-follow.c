@@ -53,7 +53,8 @@ rest (Follower *self)
 
   if (is_shown)
     {
-      g_autofree char *line = self->silent_since_us != 0 ? g_strdup (_("Waiting for the cluster service")) : cli_steps_describe_progress (self->sequence);
+      g_autofree char *line = self->silent_since_us != 0 ? g_strdup (_("Waiting for the cluster service"))
+                                                         : cli_steps_describe_progress (self->sequence);
       g_autofree char *clean = cli_terminal_clean (err, line);
       g_autofree char *cut = cli_terminal_cut (err, clean, MAX (cli_terminal_get_width (err) - 1, 1));
 
@@ -117,9 +118,14 @@ refresh (Follower *self, GError **error)
   if (self->silent_since_us == 0)
     self->silent_since_us = g_get_monotonic_time ();
   if (latest != NULL && get_start (latest) > get_start (self->sequence))
-    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_CONFLICT, _("A newer drill or update has replaced this one. To see how it ended, run: cluster events"));
-  else if (g_get_monotonic_time () - self->silent_since_us > SILENCE_MAX_US || (connection->remote == NULL && g_dbus_connection_is_closed (connection->bus)))
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE, _("Contact with the cluster was lost, so the result is unknown. On another node, run: cluster %s --status"), self->verb);
+    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_CONFLICT,
+                         _("A newer drill or update has replaced this one. To see how it ended, run: cluster events"));
+  else if (g_get_monotonic_time () - self->silent_since_us > SILENCE_MAX_US
+           || (connection->remote == NULL && g_dbus_connection_is_closed (connection->bus)))
+    g_set_error (
+      error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
+      _("Contact with the cluster was lost, so the result is unknown. On another node, run: cluster %s --status"),
+         self->verb);
   else
     return TRUE;
   return FALSE;
@@ -152,7 +158,8 @@ cli_follow_sequence (CliCommand *command, const char *property, GVariant *sequen
   gint64 begin_us = g_get_monotonic_time ();
   gboolean is_known = TRUE;
 
-  while (is_known && cli_steps_are_running (self.sequence) && !self.is_interrupted && g_get_monotonic_time () - begin_us < limit_us)
+  while (is_known && cli_steps_are_running (self.sequence) && !self.is_interrupted
+         && g_get_monotonic_time () - begin_us < limit_us)
     {
       print_news (&self, FALSE);
       rest (&self);

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
-GVariant *cli_follow_sequence (CliCommand *command, const char *property, GVariant *sequence, gint64 limit_us, GError **error);
+GVariant *
+cli_follow_sequence (CliCommand *command, const char *property, GVariant *sequence, gint64 limit_us, GError **error);
 
 G_END_DECLS

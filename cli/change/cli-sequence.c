@@ -13,7 +13,8 @@ static gboolean
 parse_limit (const CliOptions *options, gint64 *limit_us, GError **error)
 {
   *limit_us = options->no_wait ? 0 : G_MAXINT64;
-  return options->wait == NULL || *options->wait == '\0' || cli_time_parse_duration (options->wait, G_USEC_PER_SEC, limit_us, error);
+  return options->wait == NULL || *options->wait == '\0'
+         || cli_time_parse_duration (options->wait, G_USEC_PER_SEC, limit_us, error);
 }
 
 /* Reads all objects, so that a remote connection knows the other nodes before its own goes down. */
@@ -28,7 +29,9 @@ find_cluster (CliContext *context, const char *property, GError **error)
   cli_context_learn_addresses (context, model);
   if (cluster != NULL && g_variant_lookup (cluster->properties, property, "@a{sv}", NULL))
     return cluster;
-  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, cluster == NULL ? _("This machine is not in a cluster") : _("Drills and updates need release 0.3 or later on every node"));
+  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
+                       cluster == NULL ? _("This machine is not in a cluster")
+                                       : _("Drills and updates need release 0.3 or later on every node"));
   return NULL;
 }
 
@@ -44,13 +47,15 @@ request (CliCommand *command, const CliCall *call, gboolean is_plan, GError **er
     return NULL;
   if (is_plan)
     g_variant_dict_insert (&dict, "plan", "b", TRUE);
-  reply = cli_context_call (command->context, call->path, call->kind->name, call->method, cli_call_get_parameters (call, g_variant_dict_end (&dict)), "(oa{sv})", error);
+  reply = cli_context_call (command->context, call->path, call->kind->name, call->method,
+                            cli_call_get_parameters (call, g_variant_dict_end (&dict)), "(oa{sv})", error);
   if (reply == NULL)
     return NULL;
   result = g_variant_get_child_value (reply, 1);
   sequence = g_variant_lookup_value (result, "sequence", G_VARIANT_TYPE_VARDICT);
   if (sequence == NULL)
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("The cluster service did not return a plan for %s"), call->reference);
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL,
+                 _("The cluster service did not return a plan for %s"), call->reference);
   return sequence;
 }
 
@@ -63,7 +68,10 @@ announce (CliCommand *command, const CliObject *cluster, GVariant *plan)
     return;
   cli_steps_print_plan (&context->out, plan);
   if (context->connection->remote == NULL && cli_steps_take_down (plan, cli_object_get_string (cluster, "LocalNode")))
-    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("This command ends if its own node goes down, but the other steps continue. To follow them from any node, run: cluster %s --status\n"), command->verb->name);
+    cli_terminal_print (
+      &context->err, CLI_COLOUR_WARNING,
+      _("This command ends if its own node goes down, but the other steps continue. To follow them from any node, run: cluster %s --status\n"),
+        command->verb->name);
 }
 
 /* @is_awaited: it is an error if @sequence is still running */
@@ -72,19 +80,25 @@ conclude (CliCommand *command, GVariant *sequence, gboolean is_awaited, GError *
 {
   CliContext *context = command->context;
   const char *state = cli_steps_get_text (sequence, "state"), *message = cli_steps_get_text (sequence, "message");
-  const char *kind = cluster_sequence_describe_kind (cli_steps_get_text (sequence, "kind")), *verb = command->verb->name;
+  const char *kind = cluster_sequence_describe_kind (cli_steps_get_text (sequence, "kind")),
+             *verb = command->verb->name;
   g_autofree char *text = NULL, *clean = NULL;
   CliExit code;
 
   if (cli_steps_are_running (sequence))
     {
       code = is_awaited ? CLI_EXIT_RUNNING : CLI_EXIT_DONE;
-      text = g_strdup_printf (_("%s is still running. To follow it, run “cluster %s --status”. To cancel it, run “cluster %s --cancel”"), kind, verb, verb);
+      text = g_strdup_printf (
+        _("%s is still running. To follow it, run “cluster %s --status”. To cancel it, run “cluster %s --cancel”"),
+           kind, verb, verb);
     }
   else
     {
-      code = g_str_equal (state, "done") || (g_str_equal (state, "cancelled") && context->options->cancel) ? CLI_EXIT_DONE : CLI_EXIT_FAILED;
-      text = g_strconcat (kind, " ", cluster_sequence_describe_state (state), *message != '\0' ? ": " : "", message, NULL);
+      code = g_str_equal (state, "done") || (g_str_equal (state, "cancelled") && context->options->cancel)
+               ? CLI_EXIT_DONE
+               : CLI_EXIT_FAILED;
+      text =
+        g_strconcat (kind, " ", cluster_sequence_describe_state (state), *message != '\0' ? ": " : "", message, NULL);
     }
   clean = cli_terminal_clean (&context->out, text);
   if (cli_context_is_json (context))
@@ -125,17 +139,23 @@ cancel (CliCommand *command, const CliObject *cluster, GVariant *sequence, GErro
   /* The method would also cancel a sequence of the other verb. */
   if (!cli_steps_are_running (sequence))
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _("“cluster %s” is not running, so there is nothing to cancel"), command->verb->name);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
+                   _("“cluster %s” is not running, so there is nothing to cancel"), command->verb->name);
       return NULL;
     }
-  reply = cli_context_call (command->context, cluster->path, "Cluster", "CancelSequence", g_variant_new ("(@a{sv})", options), "(oa{sv})", error);
+  reply = cli_context_call (command->context, cluster->path, "Cluster", "CancelSequence",
+                            g_variant_new ("(@a{sv})", options), "(oa{sv})", error);
   g_variant_dict_insert (&dict, "state", "s", "cancelling");
   return reply != NULL ? g_variant_ref_sink (g_variant_dict_end (&dict)) : NULL;
 }
 
 /* Shows the plan of @call, asks @question, makes the call and follows the sequence. */
 CliExit
-cli_sequence_start (CliCommand *command, const char *property, const CliCall *call, const char *question, GError **error)
+cli_sequence_start (CliCommand *command,
+                    const char *property,
+                    const CliCall *call,
+                    const char *question,
+                    GError **error)
 {
   CliContext *context = command->context;
   const CliObject *cluster = find_cluster (context, property, error);
@@ -179,7 +199,9 @@ cli_sequence_attend (CliCommand *command, const char *property, GError **error)
   /* An old "done" must not pass for the result of a sequence that this node has not heard of. */
   if (cli_object_get_boolean (cluster, "Stale") && !cli_steps_are_running (sequence))
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NO_QUORUM, _("This node is not in sync with the cluster. On another node, run: cluster %s --status"), command->verb->name);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NO_QUORUM,
+                   _("This node is not in sync with the cluster. On another node, run: cluster %s --status"),
+                      command->verb->name);
       return CLI_EXIT_NO_QUORUM;
     }
   if (g_variant_n_children (sequence) > 0)
@@ -187,6 +209,7 @@ cli_sequence_attend (CliCommand *command, const char *property, GError **error)
   if (cli_context_is_json (context))
     cli_steps_print_json (context, "sequence", sequence);
   else
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("“cluster %s” has not been run on this cluster.\n"), command->verb->name);
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE,
+                        _("“cluster %s” has not been run on this cluster.\n"), command->verb->name);
   return CLI_EXIT_DONE;
 }

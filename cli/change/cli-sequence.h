@@ -7,7 +7,11 @@ G_BEGIN_DECLS
 
 /* What “cluster drill” and “cluster update” share. @property is LastDrill or LastUpdate. */
 
-CliExit cli_sequence_start (CliCommand *command, const char *property, const CliCall *call, const char *question, GError **error);
+CliExit cli_sequence_start (CliCommand *command,
+                            const char *property,
+                            const CliCall *call,
+                            const char *question,
+                            GError **error);
 CliExit cli_sequence_attend (CliCommand *command, const char *property, GError **error);
 
 G_END_DECLS

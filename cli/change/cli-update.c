@@ -36,11 +36,16 @@ check_usage (const CliOptions *options, GError **error)
   gboolean starts = (options->given & (CLI_OPTION_UPDATE | CLI_OPTION_DOWNTIME | CLI_OPTION_PLAN)) != 0;
 
   if (starts + options->status + options->cancel + (options->log != NULL) > 1)
-    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--status, --cancel and --log cannot be combined with each other or with the options of a new update"));
+    g_set_error_literal (
+      error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
+      _("--status, --cancel and --log cannot be combined with each other or with the options of a new update"));
   else if (options->reboot != NULL && !g_strv_contains (reboots, options->reboot))
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s must be one of %s, not “%s”"), "--reboot", "needed, always, never", options->reboot);
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
+                 _("%s must be one of %s, not “%s”"), "--reboot", "needed, always, never", options->reboot);
   else if (options->command != NULL && options->command[strspn (options->command, " \t\r\n")] == '\0')
-    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--command is empty. To upgrade with apt, omit the option. To run nothing, use --command=true"));
+    g_set_error_literal (
+      error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
+      _("--command is empty. To upgrade with apt, omit the option. To run nothing, use --command=true"));
   else
     return TRUE;
   return FALSE;
@@ -54,7 +59,8 @@ start (CliCommand *command, GError **error)
   g_autoptr(CliCall) call = cli_call_new (kind, kind->path, kind->noun, "Update", NULL);
   g_auto(GVariantDict) dict = G_VARIANT_DICT_INIT (NULL);
 
-  if (!add_timeout (&dict, "command-timeout", options->command_timeout, error) || !add_timeout (&dict, "reboot-timeout", options->reboot_timeout, error))
+  if (!add_timeout (&dict, "command-timeout", options->command_timeout, error)
+      || !add_timeout (&dict, "reboot-timeout", options->reboot_timeout, error))
     return CLI_EXIT_USAGE;
   if (options->command != NULL)
     g_variant_dict_insert (&dict, "command", "s", options->command);
@@ -63,7 +69,10 @@ start (CliCommand *command, GError **error)
   if (options->allow_downtime)
     g_variant_dict_insert (&dict, "allow-downtime", "b", TRUE);
   call->options = g_variant_ref_sink (g_variant_dict_end (&dict));
-  return cli_sequence_start (command, "LastUpdate", call, options->command != NULL ? _("Start the update? Your command runs as root on every node.") : _("Start the update? apt upgrades the packages on every node."), error);
+  return cli_sequence_start (command, "LastUpdate", call,
+                             options->command != NULL
+                             ? _("Start the update? Your command runs as root on every node.")
+                             : _("Start the update? apt upgrades the packages on every node."), error);
 }
 
 static const CliObject *
@@ -96,7 +105,8 @@ show_log (CliContext *context, GError **error)
   const char *output;
 
   if (node != NULL)
-    reply = cli_context_call (context, node->path, "Node", "ReadUpdateLog", g_variant_new ("(a{sv})", NULL), "(s)", error);
+    reply =
+      cli_context_call (context, node->path, "Node", "ReadUpdateLog", g_variant_new ("(a{sv})", NULL), "(s)", error);
   if (reply == NULL)
     return CLI_EXIT_GENERAL;
   g_variant_get (reply, "(&s)", &output);
@@ -128,7 +138,9 @@ print_readiness (CliContext *context, const CliObject *node, const char *const *
       cli_json_print (context, document);
       return;
     }
-  cli_terminal_print (&context->out, CLI_COLOUR_NONE, *obstacles == NULL ? _("Node “%s” can be drained and taken down.\n") : _("Node “%s” cannot be taken down now:\n"), name);
+  cli_terminal_print (&context->out, CLI_COLOUR_NONE,
+                      *obstacles == NULL ? _("Node “%s” can be drained and taken down.\n")
+                                         : _("Node “%s” cannot be taken down now:\n"), name);
   for (; *obstacles != NULL; obstacles++)
     {
       g_autofree char *text = cluster_translate_text (*obstacles), *clean = cli_terminal_clean (&context->out, text);
@@ -146,7 +158,8 @@ cli_update_run (CliCommand *command, GError **error)
     return CLI_EXIT_USAGE;
   if (options->log != NULL)
     return show_log (command->context, error);
-  return options->status || options->cancel ? cli_sequence_attend (command, "LastUpdate", error) : start (command, error);
+  return options->status || options->cancel ? cli_sequence_attend (command, "LastUpdate", error)
+                                            : start (command, error);
 }
 
 /* Returns CLI_EXIT_REFUSED, without an error, if the node is not ready. */
@@ -159,7 +172,9 @@ cli_update_run_ready (CliCommand *command, GError **error)
   g_autofree const char **obstacles = NULL;
 
   if (node != NULL)
-    reply = cli_context_call (context, node->path, "Node", "CheckReadiness", g_variant_new_parsed ("({'allow-downtime': <%b>},)", context->options->allow_downtime), "(as)", error);
+    reply = cli_context_call (context, node->path, "Node", "CheckReadiness",
+                              g_variant_new_parsed ("({'allow-downtime': <%b>},)", context->options->allow_downtime),
+                              "(as)", error);
   if (reply == NULL)
     return CLI_EXIT_GENERAL;
   g_variant_get (reply, "(^a&s)", &obstacles);

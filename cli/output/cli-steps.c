@@ -38,7 +38,9 @@ static char *
 describe (GVariant *step)
 {
   g_autofree char *result = cluster_sequence_describe_result (step);
-  g_autofree char *title = cluster_sequence_describe_step (cli_steps_get_text (step, "action"), cli_steps_get_text (step, "group-name"), cli_steps_get_text (step, "node-name"));
+  g_autofree char *title =
+    cluster_sequence_describe_step (cli_steps_get_text (step, "action"), cli_steps_get_text (step, "group-name"),
+                                    cli_steps_get_text (step, "node-name"));
 
   return g_strconcat (title, *result != '\0' ? ": " : "", result, NULL);
 }
@@ -70,7 +72,8 @@ cli_steps_take_down (GVariant *sequence, const char *node_path)
     {
       GVariant *step = steps->pdata[i];
 
-      if (has (step, "node", node_path) && !is_finished (step) && (has (step, "action", "fence") || has (step, "action", "reboot")))
+      if (has (step, "node", node_path) && !is_finished (step)
+          && (has (step, "action", "fence") || has (step, "action", "reboot")))
         return TRUE;
     }
   return FALSE;
@@ -98,7 +101,8 @@ cli_steps_describe_progress (GVariant *sequence)
 void
 cli_steps_print_heading (const CliTerminal *out, GVariant *sequence)
 {
-  g_autofree char *kind = cli_terminal_clean (out, cluster_sequence_describe_kind (cli_steps_get_text (sequence, "kind")));
+  g_autofree char *kind =
+    cli_terminal_clean (out, cluster_sequence_describe_kind (cli_steps_get_text (sequence, "kind")));
   g_autofree char *user = cli_terminal_clean (out, cli_steps_get_text (sequence, "user")), *time = NULL;
   guint64 started_us = 0;
 
@@ -119,7 +123,8 @@ cli_steps_print_plan (const CliTerminal *out, GVariant *sequence)
       g_autofree char *text = describe (steps->pdata[i]), *clean = cli_terminal_clean (out, text);
 
       if (has (steps->pdata[i], "state", "skipped"))
-        cli_terminal_print (out, CLI_COLOUR_DIM, "%3u. (%s) %s\n", i + 1, cluster_sequence_describe_state ("skipped"), clean);
+        cli_terminal_print (out, CLI_COLOUR_DIM, "%3u. (%s) %s\n", i + 1, cluster_sequence_describe_state ("skipped"),
+                            clean);
       else
         cli_terminal_print (out, CLI_COLOUR_NONE, "%3u. %s\n", i + 1, clean);
     }
@@ -140,7 +145,8 @@ cli_steps_print_results (const CliTerminal *out, GVariant *sequence, guint first
       g_autofree char *text = describe (steps->pdata[i]), *clean = cli_terminal_clean (out, text);
 
       cli_terminal_print (out, cli_state_find (state)->colour, "  %s", word);
-      cli_terminal_print (out, CLI_COLOUR_NONE, "%*s %s\n", MAX (STATE_WIDTH - cli_terminal_measure (word), 0), "", clean);
+      cli_terminal_print (out, CLI_COLOUR_NONE, "%*s %s\n", MAX (STATE_WIDTH - cli_terminal_measure (word), 0), "",
+                          clean);
     }
   fflush (out->file);
   return i;

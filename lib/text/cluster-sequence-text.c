@@ -26,10 +26,9 @@ cluster_sequence_describe_kind (const char *kind)
 {
   static const Wording kinds[] = {
     { "drill", N_("Failover drill") },
-    { "fence-drill", N_("Fence drill") },
-    { "update", N_("Cluster update") },
-    { NULL },
-  };
+      { "fence-drill", N_("Fence drill") },
+        { "update", N_("Cluster update") }, { NULL },
+      };
 
   return find (kinds, kind, kind);
 }
@@ -52,27 +51,24 @@ cluster_sequence_describe_step (const char *action, const char *group, const cha
 {
   static const Wording of_group[] = {
     { "move", N_("Move “%s” to “%s”") },
-    { "check", N_("Check “%s” on “%s”") },
-    { "return", N_("Return “%s” to “%s”") },
-    { NULL },
-  };
+      { "check", N_("Check “%s” on “%s”") },
+        { "return", N_("Return “%s” to “%s”") }, { NULL },
+      };
   static const Wording of_node[] = {
     { "ready", N_("Check that “%s” can be taken down") },
-    { "drain", N_("Drain “%s”") },
-    { "fence", N_("Fence “%s”") },
-    { "command", N_("Run the update command on “%s”") },
-    { "reboot", N_("Reboot “%s”") },
-    { "rejoin", N_("Wait for “%s” to rejoin") },
-    { "resume", N_("Resume “%s”") },
-    { "return", N_("Return the groups of “%s”") },
-    { "health", N_("Wait until “%s” is healthy") },
-    { NULL },
-  };
+      { "drain", N_("Drain “%s”") },
+        { "fence", N_("Fence “%s”") },
+          { "command", N_("Run the update command on “%s”") },
+            { "reboot", N_("Reboot “%s”") },
+              { "rejoin", N_("Wait for “%s” to rejoin") },
+                { "resume", N_("Resume “%s”") },
+                  { "return", N_("Return the groups of “%s”") },
+                    { "health", N_("Wait until “%s” is healthy") }, { NULL },
+                  };
   static const Wording of_cluster[] = {
     { "return", N_("Return the groups to their nodes") },
-    { "health", N_("Wait until the cluster is healthy") },
-    { NULL },
-  };
+      { "health", N_("Wait until the cluster is healthy") }, { NULL },
+    };
   gboolean has_group = group != NULL && *group != '\0';
   const char *format = find (has_group ? of_group : of_node, action, NULL);
 

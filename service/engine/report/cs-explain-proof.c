@@ -34,10 +34,14 @@ tell_standby (CsEngine *self, CsGroup *group, CsNode *node, gboolean is_next, Cs
   const char *name = cs_group_get_name (group);
 
   if (time_us == 0)
-    (is_next ? cs_explain_lead : cs_explain_say) (explanation, _("Node “%s” is an untried standby; “cluster drill %s” tests it."), cs_node_get_name (node), CS_WORD (name));
+    (is_next ? cs_explain_lead : cs_explain_say) (explanation,
+                                                  _("Node “%s” is an untried standby; “cluster drill %s” tests it."),
+                                                     cs_node_get_name (node), CS_WORD (name));
   else
-    cs_explain_say (explanation, group->part == CS_PART_PRIMARY ? _("“%s” last had its primary on node “%s” %s ago.") : _("“%s” last ran on node “%s” %s ago."),
-                    name, cs_node_get_name (node), describe_age (self, time_us).text);
+    cs_explain_say (explanation, group->part == CS_PART_PRIMARY ? _("“%s” last had its primary on node “%s” %s ago.")
+                                                                : _("“%s” last ran on node “%s” %s ago."), name,
+                                                                     cs_node_get_name (node),
+                                                                     describe_age (self, time_us).text);
 }
 
 /* @group is a plain group or a primary role. Only @next, the target of a failover, can appear in the summary. */
@@ -67,6 +71,8 @@ cs_explain_last_fenced (CsEngine *self, CsNode *node, CsExplanation *explanation
 
   if (time_us != 0)
     cs_explain_say (explanation, _("Node “%s” was last fenced %s ago."), name, describe_age (self, time_us).text);
-  else if (node->is_up && cs_level_is_reached (self->model, CS_LEVEL_4) && cs_protection_has_devices (self->model, node))
-    cs_explain_say (explanation, _("Fencing of node “%s” is untried; “cluster drill --fence %s” tests it."), name, CS_WORD (name));
+  else if (node->is_up && cs_level_is_reached (self->model, CS_LEVEL_4)
+           && cs_protection_has_devices (self->model, node))
+    cs_explain_say (explanation, _("Fencing of node “%s” is untried; “cluster drill --fence %s” tests it."), name,
+                                    CS_WORD (name));
 }

@@ -43,7 +43,7 @@ close_lost_runs (CsEngine *self, const CsGroup *group)
       guint64 lost_us = cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT);
 
       if (lost_us != 0 && !node->is_local && cs_proof_get_last_ran (self->model, group, node->id).is_open)
-        cs_proof_set_last_ran (cs_engine_get_record (self), group, node->id, (CsLastRan) { lost_us, FALSE });
+        cs_proof_set_last_ran (cs_engine_get_record (self), group, node->id, (CsLastRan){ lost_us, FALSE });
     }
 }
 
