@@ -82,8 +82,8 @@
          and return. A fence drill's are drain, fence, rejoin, resume and return.
 
          A step that moved one group has `outage-ms` (u): the time from the order to stop the group until it was
-         reported online again. Clients may need longer to reconnect. A live migration has `live` (b)
-         instead. -->
+         reported online again. Clients may need longer to reconnect. It is missing if the group was already
+         down, or the coordinator changed meanwhile. A live migration has `live` (b) instead. -->
     <property name="LastDrill" type="a{sv}" access="read"/>
 
     <!-- LastUpdate: The running or most recent update, in the format of LastDrill. The actions for each node are

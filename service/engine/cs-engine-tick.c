@@ -31,6 +31,13 @@ try_again (CsEngine *self)
 }
 
 static void
+end_start_delay (CsEngine *self, CsGroup *group)
+{
+  cs_engine_group_run (group)->is_cold_held = FALSE;
+  cs_ownership_arm_cold (self, group);
+}
+
+static void
 timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
 {
   CsResource *resource = cs_model_get_resource (self->model, id);
@@ -51,9 +58,7 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
       return;
     case CS_TIMER_START:
       if (group != NULL)
-        cs_engine_group_run (group)->is_cold_held = FALSE;
-      if (group != NULL)
-        cs_ownership_arm_cold (self, group);
+        end_start_delay (self, group);
       break;
     case CS_TIMER_PENDING:
     case CS_TIMER_PROBE:

@@ -54,7 +54,8 @@ read_step (GVariant *steps, gsize index)
   g_autoptr (GVariant) data = NULL;
   guint state;
 
-  g_variant_get_child (steps, index, "(sssusu@a{sv})", &step->action, &step->node, &step->group, &state, &step->message, &step->timeout_ms, &data);
+  g_variant_get_child (steps, index, "(sssusu@a{sv})", &step->action, &step->node, &step->group, &state, &step->message,
+                       &step->timeout_ms, &data);
   step->state = MIN (state, CS_STEP_SKIPPED);
   step->data = g_variant_dict_new (data);
   return step;
@@ -192,7 +193,8 @@ cs_sequence_read (CsTree *tree, const char *key)
   if (kind >= G_N_ELEMENTS (kinds))
     return NULL;
   self = g_new0 (CsSequence, 1);
-  g_variant_get (value, "(susttbs@a{sv}*)", &self->id, NULL, &self->user, &self->started_us, &self->finished_us, &self->is_cancelled, &self->failure, &data, &steps);
+  g_variant_get (value, "(susttbs@a{sv}*)", &self->id, NULL, &self->user, &self->started_us, &self->finished_us,
+                 &self->is_cancelled, &self->failure, &data, &steps);
   self->kind = kind;
   self->data = g_variant_dict_new (data);
   self->steps = g_ptr_array_new_with_free_func (step_free);
@@ -227,9 +229,12 @@ cs_sequence_serialize (CsSequence *self)
     {
       CsStep *step = self->steps->pdata[i];
 
-      g_variant_builder_add (&steps, "(sssusu@a{sv})", step->action, step->node, step->group, step->state, step->message, step->timeout_ms, serialize_data (&step->data));
+      g_variant_builder_add (&steps, "(sssusu@a{sv})", step->action, step->node, step->group, step->state,
+                             step->message, step->timeout_ms, serialize_data (&step->data));
     }
-  return g_variant_new ("(susttbs@a{sv}*)", self->id, self->kind, self->user, self->started_us, self->finished_us, self->is_cancelled, self->failure, serialize_data (&self->data), g_variant_builder_end (&steps));
+  return g_variant_new ("(susttbs@a{sv}*)", self->id, self->kind, self->user, self->started_us, self->finished_us,
+                        self->is_cancelled, self->failure, serialize_data (&self->data),
+                        g_variant_builder_end (&steps));
 }
 
 /* Returns a floating value in the format of Cluster.LastDrill. @self may be NULL. */
@@ -260,6 +265,7 @@ cs_sequence_show (const CsSequence *self, CsModel *model)
 void
 cs_sequence_write (CsSequence *self, CsModel *model, CsTransaction *change)
 {
-  cs_transaction_add_condition (change, CS_CONDITION_UNCHANGED_SINCE, "/sequences", NULL, cs_model_get_revision (model));
+  cs_transaction_add_condition (change, CS_CONDITION_UNCHANGED_SINCE, "/sequences", NULL,
+                                cs_model_get_revision (model));
   cs_transaction_set (change, cs_sequence_get_key (self), cs_sequence_serialize (self));
 }

@@ -25,11 +25,13 @@ read_drill (void)
 static CsSequence *
 run_until (guint index)
 {
-  for (gint64 until_us = team->now.steady_us + LIMIT_US; team->now.steady_us < until_us; team_run (team, index == G_MAXUINT ? 500 : 5))
+  for (gint64 until_us = team->now.steady_us + LIMIT_US; team->now.steady_us < until_us;
+       team_run (team, index == G_MAXUINT ? 500 : 5))
     {
       g_autoptr (CsSequence) drill = read_drill ();
 
-      if (drill->finished_us != 0 || (index < drill->steps->len && ((CsStep *) drill->steps->pdata[index])->state != CS_STEP_PENDING))
+      if (drill->finished_us != 0
+          || (index < drill->steps->len && ((CsStep *) drill->steps->pdata[index])->state != CS_STEP_PENDING))
         return g_steal_pointer (&drill);
     }
   g_error ("the drill does not end");
@@ -61,7 +63,8 @@ assert_end (const char *state, const char *steps, const char *failure)
 static int
 start_drill (const char *group, const char *options)
 {
-  return team_do (team, 1, "cluster", "Drill", g_variant_new_parsed ("([%o],)", team_group (team, 1, group)->path), options);
+  return team_do (team, 1, "cluster", "Drill", g_variant_new_parsed ("([%o],)", team_group (team, 1, group)->path),
+                  options);
 }
 
 static void
@@ -127,8 +130,10 @@ START_TEST (plans_and_refusals_change_nothing)
   team_make (team, "idle", 1);
   ck_assert_fine (start_drill ("web", "{'plan': <true>}"));
   ck_assert_refused (start_drill ("idle", NULL), CLUSTER_ERROR_INVALID_STATE);
-  ck_assert_refused (team_do (team, 1, "cluster", "Drill", g_variant_new_parsed ("(@ao [],)"), NULL), CLUSTER_ERROR_INVALID_ARGUMENT);
-  ck_assert_refused (team_do (team, 1, "cluster", "Drill", g_variant_new_parsed ("(@ao ['/'],)"), NULL), CLUSTER_ERROR_NOT_FOUND);
+  ck_assert_refused (team_do (team, 1, "cluster", "Drill", g_variant_new_parsed ("(@ao [],)"), NULL),
+                     CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (team_do (team, 1, "cluster", "Drill", g_variant_new_parsed ("(@ao ['/'],)"), NULL),
+                     CLUSTER_ERROR_NOT_FOUND);
   ck_assert_refused (team_do (team, 1, "cluster", "CancelSequence", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
   team_power_off (team, 3);
   team_run (team, 1000);
@@ -213,6 +218,23 @@ START_TEST (a_shutdown_ends_the_drill)
     team_power_off (team, i);
   team_start_all (team);
   assert_end ("failed", "dsssds", "shut down");
+}
+END_TEST
+
+START_TEST (forced_quorum_or_a_deletion_ends_the_drill)
+{
+  begin_drill ();
+  reach (1);
+  for (guint i = 0; i < 3; i++)
+    team->nodes[i].generation++;
+  team_view (team);
+  assert_end ("failed", "dsssds", "quorum was forced");
+
+  begin_drill ();
+  reach (1);
+  ck_assert_done (team_finish (1, "group:web", "Offline", NULL));
+  ck_assert_fine (team_do (team, 1, "group:web", "Delete", NULL, "{'destroy': <true>, 'confirm': <'test'>}"));
+  assert_end ("failed", "dfssfs", "offline");
 }
 END_TEST
 
@@ -351,7 +373,8 @@ simulate (guint seed)
   ck_assert_msg (*team_runs_on (team, "web-1") != '\0', "seed %u: the group is down", seed);
   for (guint i = 0; i < team->n_nodes; i++)
     ck_assert_msg (g_str_equal (get_node_state (team->nodes[i].id), "up"), "seed %u: n%u is not up", seed, i + 1);
-  ck_assert_msg (!must_pass || (*drill->failure == '\0' && g_str_equal (team_runs_on (team, "web-1"), "n1")), "seed %u: %s", seed, drill->failure);
+  ck_assert_msg (!must_pass || (*drill->failure == '\0' && g_str_equal (team_runs_on (team, "web-1"), "n1")),
+                 "seed %u: %s", seed, drill->failure);
 }
 
 START_TEST (drills_survive_their_coordinators)
@@ -375,6 +398,7 @@ main (void)
     cancel_brings_the_group_home,
     an_operator_is_not_overruled,
     a_shutdown_ends_the_drill,
+    forced_quorum_or_a_deletion_ends_the_drill,
     a_primary_visits_every_replica,
     a_fence_drill_reboots_one_node,
     a_bad_device_is_tried_once,

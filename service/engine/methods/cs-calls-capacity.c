@@ -7,6 +7,7 @@
 #include "cs-calls-submit.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
+#include "cs-group-steps.h"
 #include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
@@ -87,6 +88,8 @@ cs_method_cluster_rebalance (CsEngine *self, CsRequest *request)
       answer_unchanged (self, request);
       return;
     }
+  if (!request->plan)
+    cs_step_note_manual_moves (self, change);
   cs_calls_note_operator (self, change, request, "move-requested", _("Rebalancing requested"));
   cs_calls_submit (self, request, g_steal_pointer (&change), "rebalance", NULL, NULL);
 }

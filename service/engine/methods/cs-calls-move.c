@@ -218,7 +218,7 @@ send (CsEngine    *self,
   add_event (self, change, request, group, &place, kind);
   cs_colocation_send_companions (placement, change, group, place.node, TRUE);
   if (!request->plan)
-    cs_step_note_manual_move (self, change, group);
+    cs_step_note_manual_moves (self, change);
   if (choose_method (self, request, change, group))
     cs_calls_submit (self, request, g_steal_pointer (&change), "move", NULL, NULL);
 }

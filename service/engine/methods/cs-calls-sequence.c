@@ -3,9 +3,9 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-error.h"
 #include "cs-calls-sequence.h"
 #include "cs-calls-submit.h"
-#include "cluster-error.h"
 #include "cs-commit.h"
 #include "cs-drill.h"
 #include "cs-engine-state.h"
@@ -26,11 +26,15 @@ cs_calls_may_start_sequence (CsEngine *self, CsRequest *request)
   if (!cs_level_require (self->model, CS_LEVEL_4, _("A drill or an update"), &error))
     cs_request_return_error (request, error);
   else if (active != NULL && active->kind == CS_SEQUENCE_UPDATE)
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("An update is running. To follow it, run: cluster update --status"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
+                                 _("An update is running. To follow it, run: cluster update --status"));
   else if (active != NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("A drill is running. To follow it, run: cluster drill --status"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
+                                 _("A drill is running. To follow it, run: cluster drill --status"));
   else if (cs_cluster_is_maintained (cs_model_get_cluster (self->model)))
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("The cluster is in maintenance mode, so no group can move. To end it, run: cluster maintenance off"));
+    cs_request_return_new_error (
+      request, CLUSTER_ERROR_INVALID_STATE,
+      _("The cluster is in maintenance mode, so no group can move. To end it, run: cluster maintenance off"));
   else
     return TRUE;
   return FALSE;
@@ -58,7 +62,8 @@ cs_calls_start_sequence (CsEngine *self, CsRequest *request, CsSequence *sequenc
     }
   change = cs_engine_new_change (self, request);
   cs_sequence_write (sequence, self->model, change);
-  cs_calls_note_operator (self, change, request, is_update ? "update-started" : "drill-started", is_update ? _("Update started") : _("Drill started"));
+  cs_calls_note_operator (self, change, request, is_update ? "update-started" : "drill-started",
+                          is_update ? _("Update started") : _("Drill started"));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
 
@@ -67,7 +72,8 @@ add_group (CsEngine *self, CsSequence *sequence, const char *path, GError **erro
 {
   g_autofree char *id = NULL;
   CsObjectKind kind;
-  CsGroup *group = cs_path_parse (path, &kind, &id) && kind == CS_OBJECT_GROUP ? cs_model_get_group (self->model, id) : NULL;
+  CsGroup *group =
+    cs_path_parse (path, &kind, &id) && kind == CS_OBJECT_GROUP ? cs_model_get_group (self->model, id) : NULL;
 
   if (group != NULL && group->part == CS_PART_NONE)
     return cs_drill_add_group (self, sequence, group, error);
@@ -92,7 +98,9 @@ cs_method_cluster_drill (CsEngine *self, CsRequest *request)
   else if (sequence->steps->len == 0)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("A drill needs at least one group"));
   else if (sequence->steps->len > MAX_DRILL_STEPS)
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("The drill would have more than %d steps. Drill fewer groups at a time"), MAX_DRILL_STEPS);
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT,
+                                 _("The drill would have more than %d steps. Drill fewer groups at a time"),
+                                    MAX_DRILL_STEPS);
   else
     cs_calls_start_sequence (self, request, sequence);
 }
@@ -116,6 +124,8 @@ cs_method_cluster_cancel_sequence (CsEngine *self, CsRequest *request)
   sequence->is_cancelled = TRUE;
   change = cs_engine_new_change (self, request);
   cs_sequence_write (sequence, self->model, change);
-  cs_calls_note_operator (self, change, request, sequence->kind == CS_SEQUENCE_UPDATE ? "update-cancelling" : "drill-cancelling", _("Cancellation requested"));
+  cs_calls_note_operator (self, change, request,
+                          sequence->kind == CS_SEQUENCE_UPDATE ? "update-cancelling" : "drill-cancelling",
+                          _("Cancellation requested"));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }

@@ -53,7 +53,8 @@ list_groups (CsEngine *engine)
   for (guint i = groups->len; i-- > 0;)
     {
       const CsGroup *member = groups->pdata[i];
-      CsGroup *instance = member->clone != NULL ? cs_clone_get_instance (member->clone, engine->drill_check->node) : NULL;
+      CsGroup *instance =
+        member->clone != NULL ? cs_clone_get_instance (member->clone, engine->drill_check->node) : NULL;
 
       if (instance != NULL)
         g_ptr_array_add (groups, instance);
@@ -69,8 +70,11 @@ note_failure (CsEngine *engine, CsResource *resource, const char *format, const 
 
   if (engine->drill_check->failure != NULL || resource == NULL || node == NULL)
     return;
-  cause = g_strdup_printf (format, cs_resource_get_name (resource), node, message != NULL ? message : _("no reason was given"));
-  engine->drill_check->failure = cs_phrase_with_hint (cause, CS_FORMAT (_("to read its log, run: cluster resource log %s --node %s"), CS_WORD (cs_resource_get_name (resource)), CS_WORD (node)));
+  cause = g_strdup_printf (format, cs_resource_get_name (resource), node,
+                           message != NULL ? message : _("no reason was given"));
+  engine->drill_check->failure =
+    cs_phrase_with_hint (cause, CS_FORMAT (_("to read its log, run: cluster resource log %s --node %s"),
+                                              CS_WORD (cs_resource_get_name (resource)), CS_WORD (node)));
 }
 
 static void
@@ -96,7 +100,8 @@ begin (CsEngine *engine)
     {
       CsGroup *group = groups->pdata[i];
 
-      for (guint j = 0; j < group->resources->len && g_str_equal (cs_group_get_owner (group), engine->drill_check->node); j++)
+      for (guint j = 0;
+           j < group->resources->len && g_str_equal (cs_group_get_owner (group), engine->drill_check->node); j++)
         {
           CsResource *resource = group->resources->pdata[j];
 
@@ -147,7 +152,9 @@ cs_drill_check_follow (CsEngine *engine, const CsSequence *active)
       self->group = g_strdup (step->group);
       self->node = g_strdup (step->node);
     }
-  self->is_wanted = g_str_equal (step->action, "check") && cs_step_is_ordered (step) && g_str_equal (step->node, cs_model_get_local_node_id (engine->model)) && !g_variant_dict_contains (step->data, CS_DRILL_CHECK_RESULT);
+  self->is_wanted = g_str_equal (step->action, "check") && cs_step_is_ordered (step)
+                    && g_str_equal (step->node, cs_model_get_local_node_id (engine->model))
+                    && !g_variant_dict_contains (step->data, CS_DRILL_CHECK_RESULT);
 }
 
 void
@@ -164,7 +171,8 @@ cs_drill_check_look (CsEngine *engine)
   if (g_hash_table_size (self->awaited) > 0 && self->failure == NULL)
     return;
   sequence = cs_sequence_read_active (cs_model_get_tree (engine->model));
-  g_variant_dict_insert (cs_sequence_get_current (sequence)->data, CS_DRILL_CHECK_RESULT, "s", self->failure != NULL ? self->failure : "");
+  g_variant_dict_insert (cs_sequence_get_current (sequence)->data, CS_DRILL_CHECK_RESULT, "s",
+                         self->failure != NULL ? self->failure : "");
   change = cs_engine_new_change (engine, NULL);
   cs_sequence_write (sequence, engine->model, change);
   self->is_committing = TRUE;
@@ -176,13 +184,15 @@ gboolean
 cs_drill_check_take_report (CsEngine *engine, const CsReport *report)
 {
   CsDrillCheck *self = engine->drill_check;
-  const guint64 *serial = report->kind == CS_REPORT_PROBED ? g_hash_table_lookup (self->awaited, report->resource_id) : NULL;
+  const guint64 *serial =
+    report->kind == CS_REPORT_PROBED ? g_hash_table_lookup (self->awaited, report->resource_id) : NULL;
 
   if (serial == NULL || *serial != report->run)
     return FALSE;
   g_hash_table_remove (self->awaited, report->resource_id);
   if (report->probe != CS_PROBE_MANAGED)
-    note_failure (engine, cs_model_get_resource (engine->model, report->resource_id), _("“%s” did not pass its health check on node “%s”: %s"), report->message);
+    note_failure (engine, cs_model_get_resource (engine->model, report->resource_id),
+                  _("“%s” did not pass its health check on node “%s”: %s"), report->message);
   return TRUE;
 }
 
@@ -194,10 +204,12 @@ cs_drill_check_note_event (CsEngine *engine, GVariant *event)
   g_autoptr (GPtrArray) groups = NULL;
   CsResource *resource = NULL;
 
-  if (self->group == NULL || !g_variant_lookup (event, "kind", "&s", &kind) || !g_str_has_suffix (kind, "-failed") || !g_variant_lookup (event, "object", "&o", &object) || !g_variant_lookup (event, "message", "&s", &message))
+  if (self->group == NULL || !g_variant_lookup (event, "kind", "&s", &kind) || !g_str_has_suffix (kind, "-failed")
+      || !g_variant_lookup (event, "object", "&o", &object) || !g_variant_lookup (event, "message", "&s", &message))
     return;
   g_variant_lookup (event, "node", "&s", &node);
-  if ((g_str_equal (kind, "resource-failed") || g_str_equal (kind, "promote-failed")) && g_strcmp0 (node, cs_model_get_name (engine->model, CS_OBJECT_NODE, self->node)) == 0)
+  if ((g_str_equal (kind, "resource-failed") || g_str_equal (kind, "promote-failed"))
+      && g_strcmp0 (node, cs_model_get_name (engine->model, CS_OBJECT_NODE, self->node)) == 0)
     resource = cs_model_get_resource (engine->model, strrchr (object, '/') + 1);
   groups = list_groups (engine);
   for (guint i = 0; i < groups->len && self->failure == NULL; i++)
@@ -220,7 +232,11 @@ cs_drill_check_get_failure (CsEngine *engine)
 
 /* Every node gets the result of a fence order. Its @id begins with that of the intent. */
 void
-cs_drill_check_note_fence_answer (CsEngine *engine, const char *id, gboolean ok, const char *devices, const char *message)
+cs_drill_check_note_fence_answer (CsEngine *engine,
+                                  const char *id,
+                                  gboolean ok,
+                                  const char *devices,
+                                  const char *message)
 {
   CsDrillCheck *self = engine->drill_check;
 

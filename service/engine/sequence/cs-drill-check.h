@@ -25,7 +25,11 @@ void cs_drill_check_look (CsEngine *engine);
 gboolean cs_drill_check_take_report (CsEngine *engine, const CsReport *report);
 void cs_drill_check_note_event (CsEngine *engine, GVariant *event);
 const char *cs_drill_check_get_failure (CsEngine *engine);
-void cs_drill_check_note_fence_answer (CsEngine *engine, const char *id, gboolean ok, const char *devices, const char *message);
+void cs_drill_check_note_fence_answer (CsEngine *engine,
+                                       const char *id,
+                                       gboolean ok,
+                                       const char *devices,
+                                       const char *message);
 const CsFenceAnswer *cs_drill_check_get_fence_answer (CsEngine *engine);
 
 G_END_DECLS

@@ -3,8 +3,8 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-clone.h"
 #include "cluster-error.h"
+#include "cs-clone.h"
 #include "cs-drill-check.h"
 #include "cs-drill.h"
 #include "cs-engine-state.h"
@@ -49,7 +49,8 @@ look_for_end (CsStepRun *run)
   if (!cs_group_is_desired (run->group))
     return cs_step_report (run, CS_STEP_FAILED, _("an operator took “%s” offline"), name);
   if (cs_group_is_held (run->group))
-    return cs_step_report (run, CS_STEP_FAILED, _("“%s” cannot move: %s"), name, _("it is on hold or in maintenance mode"));
+    return cs_step_report (run, CS_STEP_FAILED,
+                           _("“%s” cannot move: %s"), name, _("it is on hold or in maintenance mode"));
   return failure != NULL ? cs_step_report (run, CS_STEP_FAILED, "%s", failure) : CS_STEP_RUNNING;
 }
 
@@ -59,7 +60,8 @@ await_arrival (CsStepRun *run)
 {
   CsGroup *unsettled = find_unsettled (run->engine, run->group);
 
-  if (!cs_ownership_is_moving (run->group) && !cs_migration_is_active (run->group) && !g_str_equal (cs_group_get_owner (run->group), run->node->id))
+  if (!cs_ownership_is_moving (run->group) && !cs_migration_is_active (run->group)
+      && !g_str_equal (cs_group_get_owner (run->group), run->node->id))
     return cs_step_fail_move (run, run->group, run->node);
   return unsettled != NULL ? cs_step_await_group (run, unsettled) : CS_STEP_DONE;
 }
@@ -76,7 +78,9 @@ begin_move (CsStepRun *run)
     return cs_step_done (run);
   why = cs_step_why_no_move (run->engine, run->group, run->node);
   if (why != NULL)
-    return cs_step_report (run, run->elapsed_ms < OBSTACLE_MS && !cs_ownership_is_stopped (run->node) ? CS_STEP_RUNNING : CS_STEP_FAILED, _("“%s” cannot move to node “%s”: %s"), cs_group_get_name (run->group), cs_node_get_name (run->node), why);
+    return cs_step_report (
+      run, run->elapsed_ms < OBSTACLE_MS && !cs_ownership_is_stopped (run->node) ? CS_STEP_RUNNING : CS_STEP_FAILED,
+      _("“%s” cannot move to node “%s”: %s"), cs_group_get_name (run->group), cs_node_get_name (run->node), why);
   cs_step_once (run);
   cs_step_send (run, run->group, run->node);
   return cs_step_await_group (run, run->group);
@@ -89,7 +93,7 @@ run_move (CsStepRun *run)
 
   if (state != CS_STEP_RUNNING)
     return state;
-  if (!cs_step_is_ordered (run->step))
+  if (!cs_step_is_sent (run, run->group, run->node))
     return begin_move (run);
   state = await_arrival (run);
   return state == CS_STEP_DONE ? cs_step_finish_move (run) : state;
@@ -106,10 +110,13 @@ await_replicas (CsStepRun *run)
       const CsStep *step = run->sequence->steps->pdata[i];
       CsGroup *instance = cs_clone_get_instance (primary->clone, step->node);
 
-      if (instance == NULL || step == run->step || !g_str_equal (step->action, "check") || !g_str_equal (step->group, run->group->id) || *cs_group_get_owner (instance) == '\0')
+      if (instance == NULL || step == run->step || !g_str_equal (step->action, "check")
+          || !g_str_equal (step->group, run->group->id) || *cs_group_get_owner (instance) == '\0')
         continue;
       if (!cs_step_is_settled (run->engine, instance) || cs_step_why_not_replicating (instance) != NULL)
-        return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the replica on node “%s”"), cs_model_get_name (run->engine->model, CS_OBJECT_NODE, step->node));
+        return cs_step_report (run, CS_STEP_RUNNING,
+                               _("waiting for the replica on node “%s”"),
+                                  cs_model_get_name (run->engine->model, CS_OBJECT_NODE, step->node));
     }
   return cs_step_done (run);
 }
@@ -238,6 +245,7 @@ cs_drill_add_group (CsEngine *self, CsSequence *sequence, CsGroup *group, GError
   if (why == NULL && cs_step_get_home (self, sequence, moved) == NULL)
     why = add_steps (self, sequence, moved);
   if (why != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("Cannot drill group “%s”: %s"), cs_group_get_name (group), why);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                 _("Cannot drill group “%s”: %s"), cs_group_get_name (group), why);
   return why == NULL;
 }

@@ -43,7 +43,8 @@ went_down (const CsStepRun *run, const CsNode *node)
   const CsMember *member;
   const char *boot_id;
 
-  if (membership == NULL || !g_variant_dict_lookup (run->sequence->data, CS_FORMAT ("boot-%s", node->id), "&s", &boot_id))
+  if (membership == NULL
+      || !g_variant_dict_lookup (run->sequence->data, CS_FORMAT ("boot-%s", node->id), "&s", &boot_id))
     return FALSE;
   member = cs_membership_find (membership, node->id);
   if (member == NULL)
@@ -58,7 +59,9 @@ find_wrong_machine (const CsStepRun *run)
 
   for (guint i = 0; i < nodes->len; i++)
     if (nodes->pdata[i] != run->node && went_down (run, nodes->pdata[i]))
-      return cs_phrase_with_hint (CS_FORMAT (_("node “%s” went down when node “%s” was fenced"), cs_node_get_name (nodes->pdata[i]), cs_node_get_name (run->node)), _("check the plugs of the fence devices: cluster fence list"));
+      return cs_phrase_with_hint (CS_FORMAT (_("node “%s” went down when node “%s” was fenced"),
+                                                cs_node_get_name (nodes->pdata[i]), cs_node_get_name (run->node)),
+                                             _("check the plugs of the fence devices: cluster fence list"));
   return NULL;
 }
 
@@ -84,11 +87,13 @@ order_fencing (CsStepRun *run)
 
       cs_ownership_require_node (self, run->change, node);
       if (cs_node_is_admitted (node))
-        g_variant_dict_insert (run->sequence->data, CS_FORMAT ("boot-%s", node->id), "s", cs_properties_get_string (&node->properties, CS_NODE_BOOT_ID));
+        g_variant_dict_insert (run->sequence->data, CS_FORMAT ("boot-%s", node->id), "s",
+                               cs_properties_get_string (&node->properties, CS_NODE_BOOT_ID));
     }
   cs_step_once (run);
   cs_ownership_require_idle (self, run->change, run->node);
-  cs_fencing_intend_once (self, run->change, run->node, *run->sequence->user != '\0' ? run->sequence->user : "operator");
+  cs_fencing_intend_once (self, run->change, run->node,
+                          *run->sequence->user != '\0' ? run->sequence->user : "operator");
   return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the node to go down"));
 }
 
@@ -96,7 +101,8 @@ order_fencing (CsStepRun *run)
 static CsStepState
 await_agent (CsStepRun *run)
 {
-  if (cs_fencing_is_under_way (run->engine, run->node->id) || (run->elapsed_ms < AGENT_MS && cs_drill_check_get_fence_answer (run->engine) == NULL))
+  if (cs_fencing_is_under_way (run->engine, run->node->id)
+      || (run->elapsed_ms < AGENT_MS && cs_drill_check_get_fence_answer (run->engine) == NULL))
     return CS_STEP_RUNNING;
   return CS_STEP_FAILED;
 }
@@ -119,9 +125,11 @@ run_fence (CsStepRun *run)
       return cs_step_report (run, CS_STEP_RUNNING, "%s", failure);
     }
   if (answer != NULL && !answer->ok)
-    return cs_step_report (run, CS_STEP_FAILED, _("node “%s” was not fenced: %s"), cs_node_get_name (run->node), answer->message);
+    return cs_step_report (run, CS_STEP_FAILED,
+                           _("node “%s” was not fenced: %s"), cs_node_get_name (run->node), answer->message);
   if (intent != NULL && intent->tries > 0)
-    return cs_step_report (run, CS_STEP_FAILED, _("node “%s” was not fenced: %s"), cs_node_get_name (run->node), intent->message);
+    return cs_step_report (run, CS_STEP_FAILED,
+                           _("node “%s” was not fenced: %s"), cs_node_get_name (run->node), intent->message);
   if (!went_down (run, run->node) || intent != NULL)
     return CS_STEP_RUNNING;
   if (answer == NULL)
@@ -143,9 +151,11 @@ run_rejoin (CsStepRun *run)
   if (failure != NULL)
     return cs_step_report (run, CS_STEP_FAILED, "%s", failure);
   if (!cs_node_is_admitted (run->node))
-    return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the node to boot; if its fence device leaves it off, power it on"));
+    return cs_step_report (run, CS_STEP_RUNNING,
+                           _("waiting for the node to boot; if its fence device leaves it off, power it on"));
   if (!went_down (run, run->node))
-    return cs_step_report (run, CS_STEP_FAILED, _("node “%s” was unreachable, but it did not reboot"), cs_node_get_name (run->node));
+    return cs_step_report (run, CS_STEP_FAILED,
+                           _("node “%s” was unreachable, but it did not reboot"), cs_node_get_name (run->node));
   g_variant_dict_lookup (run->sequence->data, "fenced", "(&st)", &devices, &fenced_us);
   cs_engine_set (run->change, CS_OBJECT_NODE, run->node->id, "LastFenced", g_variant_new_uint64 (fenced_us));
   cs_fencing_note_attempt (run->engine, run->node, TRUE, devices, "");
@@ -169,12 +179,8 @@ is_cleanup (const CsSequence *sequence, const CsStep *step)
 }
 
 static const CsStepType steps[] = {
-  { "drain", cs_step_drain },
-  { "fence", run_fence },
-  { "rejoin", run_rejoin },
-  { "resume", run_resume },
-  { "return", cs_step_return },
-  { NULL },
+  { "drain", cs_step_drain }, { "fence", run_fence },       { "rejoin", run_rejoin },
+  { "resume", run_resume },   { "return", cs_step_return }, { NULL },
 };
 
 const CsSequenceType cs_fence_drill_type = { steps, is_cleanup, NULL };
@@ -189,7 +195,8 @@ cs_fence_drill_plan (CsEngine *self, CsNode *node, GError **error)
 
   if (obstacle != NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("Cannot fence node “%s”: %s"), cs_node_get_name (node), obstacle);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                   _("Cannot fence node “%s”: %s"), cs_node_get_name (node), obstacle);
       return NULL;
     }
   sequence = cs_sequence_new (CS_SEQUENCE_FENCE_DRILL);

@@ -9,6 +9,7 @@
 #include "cs-event.h"
 #include "cs-failed-starts.h"
 #include "cs-group-steps.h"
+#include "cs-key.h"
 #include "cs-migration.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -42,7 +43,10 @@ read_home (CsEngine *self, const CsSequence *sequence, const CsGroup *group)
   const char *node;
 
   cs_tree_lookup (cs_model_get_tree (self->model), key, &moved);
-  if (sequence != NULL && g_variant_dict_lookup (sequence->data, group->id, "(&stbb)", &node, &home.revision, &home.was_chosen, &home.was_settled) && moved <= home.revision)
+  if (sequence != NULL
+      && g_variant_dict_lookup (sequence->data, group->id, "(&stbb)", &node, &home.revision, &home.was_chosen,
+                                &home.was_settled)
+      && moved <= home.revision)
     home.node = cs_model_get_node (self->model, node);
   return home;
 }
@@ -54,6 +58,15 @@ has_incomplete_update (CsEngine *self)
   g_autoptr (CsSequence) update = cs_sequence_read (cs_model_get_tree (self->model), CS_SEQUENCE_UPDATE_KEY);
 
   return update != NULL && cs_sequence_is_stopping (update);
+}
+
+static gboolean
+is_up_since (CsEngine *self, const char *id, guint64 revision)
+{
+  CsNode *node = cs_model_get_node (self->model, id);
+
+  return node != NULL && cs_node_is_admitted (node)
+         && cs_engine_get_revision (self, CS_OBJECT_NODE, id, "Incarnation") <= revision;
 }
 
 static gboolean
@@ -127,12 +140,16 @@ send_tie (CsStepRun *run, CsPlacement *placement, CsGroup *group, CsNode *node)
 {
   CsEngine *self = run->engine;
   g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
-  const char *why = run->sequence->kind == CS_SEQUENCE_UPDATE ? _("requested by an update") : _("requested by a drill");
-  g_autofree char *message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (node), why);
+  const char *why =
+    run->sequence->kind == CS_SEQUENCE_UPDATE ? _("requested by an update") : _("requested by a drill");
+  g_autofree char *message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
+                                                 cs_node_get_name (node), why);
 
   cs_ownership_require_node (self, run->change, node);
   cs_ownership_direct (self, run->change, group, node, why);
-  cs_transaction_add_event (run->change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "move", group->path, cs_group_get_name (group), "operator", g_variant_new_parsed ("{'author': <%s>}", run->sequence->user), message));
+  cs_transaction_add_event (
+    run->change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "move", group->path, cs_group_get_name (group),
+                               "operator", g_variant_new_parsed ("{'author': <%s>}", run->sequence->user), message));
   cs_placement_assign (placement, group, node);
   cs_colocation_send_companions (placement, run->change, group, node, FALSE);
   for (guint i = 0; i < members->len; i++)
@@ -165,12 +182,13 @@ return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home
   if (is_there && !cs_ownership_is_moving (group) && (!home->was_settled || cs_step_is_settled (run->engine, group)))
     return CS_STEP_DONE;
   if (is_tie_held (run->engine, group))
-    return cs_step_report (run, CS_STEP_SKIPPED, _("“%s” cannot move: %s"), name, _("it is on hold or in maintenance mode"));
+    return cs_step_report (run, CS_STEP_SKIPPED,
+                           _("“%s” cannot move: %s"), name, _("it is on hold or in maintenance mode"));
   if (is_there || cs_ownership_is_moving (group) || cs_migration_is_active (group))
     return cs_step_await_group (run, group);
   if (sent == cs_model_get_revision (run->engine->model)) /* with its tie, in this transaction */
     return CS_STEP_RUNNING;
-  if (sent != 0)
+  if (cs_step_is_sent (run, group, home->node))
     return cs_step_fail_move (run, group, home->node);
   why = why_no_move (placement, group, home->node);
   if (why == NULL)
@@ -179,7 +197,8 @@ return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home
       return cs_step_report (run, CS_STEP_RUNNING, _("waiting for “%s” to come online"), name);
     }
   cs_step_report (run, CS_STEP_RUNNING, _("“%s” cannot return to node “%s”: %s"), name, node, why);
-  if (!cs_group_is_desired (group) || cs_properties_get_boolean (&home->node->properties, CS_NODE_PAUSED) || cs_properties_get_boolean (&home->node->properties, CS_NODE_STOPPED))
+  if (!cs_group_is_desired (group) || cs_properties_get_boolean (&home->node->properties, CS_NODE_PAUSED)
+      || cs_properties_get_boolean (&home->node->properties, CS_NODE_STOPPED))
     return CS_STEP_SKIPPED;
   if (cs_node_is_admitted (home->node) || (run->elapsed_ms < ABSENCE_MS && !cs_ownership_is_stopped (home->node)))
     return CS_STEP_RUNNING;
@@ -221,6 +240,19 @@ cs_step_send (CsStepRun *run, CsGroup *group, CsNode *node)
 }
 
 gboolean
+cs_step_is_sent (const CsStepRun *run, CsGroup *group, CsNode *node)
+{
+  guint64 sent;
+
+  if (!g_variant_dict_lookup (run->step->data, group->id, "t", &sent))
+    return FALSE;
+  if (cs_ownership_is_moving (group)
+      || cs_engine_get_revision (run->engine, CS_OBJECT_GROUP, group->id, "Owner") > sent)
+    return TRUE;
+  return is_up_since (run->engine, node->id, sent) && is_up_since (run->engine, cs_group_get_owner (group), sent);
+}
+
+gboolean
 cs_step_is_settled (CsEngine *self, CsGroup *group)
 {
   if (cs_ownership_is_moving (group) || cs_migration_is_active (group))
@@ -238,7 +270,8 @@ cs_step_is_settled (CsEngine *self, CsGroup *group)
 void
 cs_step_note_transfer (CsStepRun *run, CsGroup *group)
 {
-  run->is_progressing |= cs_migration_read (group).state == CS_MIGRATION_COPYING && cs_presence_is_member (run->engine, cs_group_get_owner (group));
+  run->is_progressing |= cs_migration_read (group).state == CS_MIGRATION_COPYING
+                         && cs_presence_is_member (run->engine, cs_group_get_owner (group));
 }
 
 CsStepState
@@ -250,7 +283,8 @@ cs_step_await_group (CsStepRun *run, CsGroup *group)
   for (guint i = 0; i < group->resources->len && !cs_ownership_is_moving (group); i++)
     is_hopeless |= cs_engine_resource_run (group->resources->pdata[i])->is_given_up;
   if (is_hopeless && group->reason != NULL)
-    return cs_step_report (run, CS_STEP_FAILED, _("“%s” did not come online: %s"), cs_group_get_name (group), group->reason);
+    return cs_step_report (run, CS_STEP_FAILED,
+                           _("“%s” did not come online: %s"), cs_group_get_name (group), group->reason);
   return cs_step_report (run, CS_STEP_RUNNING, _("waiting for “%s” to come online"), cs_group_get_name (group));
 }
 
@@ -266,7 +300,9 @@ cs_step_fail_move (CsStepRun *run, CsGroup *group, CsNode *node)
     why = g_strdup_printf (_("“%s” failed there: %s"), cs_resource_get_name (start.resource), start.message);
   else
     why = cs_step_why_no_move (run->engine, group, node);
-  return cs_step_report (run, CS_STEP_FAILED, _("“%s” did not move to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (node), why != NULL ? why : _("a newer request or a failure moved it elsewhere"));
+  return cs_step_report (run, CS_STEP_FAILED,
+                         _("“%s” did not move to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (node),
+                            why != NULL ? why : _("a newer request or a failure moved it elsewhere"));
 }
 
 CsStepState
@@ -276,7 +312,8 @@ cs_step_finish_move (CsStepRun *run)
   gint64 sent_us;
 
   if (g_variant_dict_lookup (run->step->data, name, "x", &sent_us))
-    g_variant_dict_insert (run->step->data, "outage-ms", "u", (guint) ((run->engine->now.steady_us - sent_us) / G_TIME_SPAN_MILLISECOND));
+    g_variant_dict_insert (run->step->data, "outage-ms", "u",
+                           (guint) ((run->engine->now.steady_us - sent_us) / G_TIME_SPAN_MILLISECOND));
   return cs_step_done (run);
 }
 
@@ -288,10 +325,12 @@ cs_step_note_home (CsEngine *self, CsSequence *sequence, CsGroup *group, const C
   if (home.node == NULL)
     {
       home.node = cs_model_get_node (self->model, cs_group_get_owner (group));
-      home.was_chosen = g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_CHOSEN_OWNER), cs_group_get_owner (group));
+      home.was_chosen =
+        g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_CHOSEN_OWNER), cs_group_get_owner (group));
     }
   if (home.node != NULL && !cs_parts[group->part].is_pinned)
-    g_variant_dict_insert (sequence->data, group->id, "(stbb)", home.node->id, cs_model_get_revision (self->model), home.was_chosen, cs_step_is_settled (self, group));
+    g_variant_dict_insert (sequence->data, group->id, "(stbb)", home.node->id, cs_model_get_revision (self->model),
+                           home.was_chosen, cs_step_is_settled (self, group));
 }
 
 CsNode *
@@ -304,9 +343,12 @@ CsStepState
 cs_step_return (CsStepRun *run)
 {
   /* The step takes the state and the message of the first group with the highest rank. */
-  static const guint ranks[] = { [CS_STEP_DONE] = 0, [CS_STEP_SKIPPED] = 1, [CS_STEP_FAILED] = 2, [CS_STEP_RUNNING] = 3 };
+  static const guint ranks[] = {
+    [CS_STEP_DONE] = 0, [CS_STEP_SKIPPED] = 1, [CS_STEP_FAILED] = 2, [CS_STEP_RUNNING] = 3
+  };
   CsModel *model = run->engine->model;
-  g_autoptr (GPtrArray) groups = run->group != NULL ? cs_ties_collect (model, run->group) : cs_model_list_runnable (model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = run->group != NULL ? cs_ties_collect (model, run->group)
+                                                    : cs_model_list_runnable (model, CS_OBJECT_GROUP);
   g_autoptr (CsPlacement) placement = cs_placement_new (run->engine, NULL);
   g_autofree char *message = NULL;
   CsStepState result = CS_STEP_DONE;
@@ -331,16 +373,22 @@ cs_step_return (CsStepRun *run)
 }
 
 void
-cs_step_note_manual_move (CsEngine *self, CsTransaction *change, CsGroup *group)
+cs_step_note_manual_moves (CsEngine *self, CsTransaction *change)
 {
   g_autoptr (CsSequence) active = cs_sequence_read_active (cs_model_get_tree (self->model));
-  g_autoptr (GPtrArray) members = NULL;
 
   if (active == NULL && !has_incomplete_update (self))
     return;
-  members = cs_ties_collect (self->model, group);
-  for (guint i = 0; i < members->len; i++)
-    cs_transaction_set (change, CS_FORMAT (MOVED_FOLDER "/%s", ((CsGroup *) members->pdata[i])->id), g_variant_new_uint64 (cs_model_get_revision (self->model)));
+  for (guint i = change->changes->len; i-- > 0;)
+    {
+      const CsChange *one = change->changes->pdata[i];
+      CsKey key;
+
+      if (one->kind == CS_CHANGE_SET && cs_key_parse (one->key, &key)
+          && (cs_key_is (&key, CS_OBJECT_GROUP, "MovingTo") || cs_key_is (&key, CS_OBJECT_GROUP, "ChosenOwner")))
+        cs_transaction_set (change, CS_FORMAT (MOVED_FOLDER "/%s", key.id),
+                            g_variant_new_uint64 (cs_model_get_revision (self->model)));
+    }
 }
 
 void

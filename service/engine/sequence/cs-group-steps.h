@@ -13,6 +13,9 @@ const char *cs_step_why_not_replicating (const CsGroup *instance);
 char *cs_step_why_no_move (CsEngine *self, CsGroup *group, CsNode *node);
 /* Sends @group and the groups tied to it to @node, live if possible. */
 void cs_step_send (CsStepRun *run, CsGroup *group, CsNode *node);
+/* Whether the step has sent @group to @node. A move that a restart of either service turned back does not count.
+ */
+gboolean cs_step_is_sent (const CsStepRun *run, CsGroup *group, CsNode *node);
 /* Whether @group is not moving, and everything of it that should run is online. */
 gboolean cs_step_is_settled (CsEngine *self, CsGroup *group);
 /* Suspends the timeout while @group is being copied. Its monitor ends a transfer that makes no progress. */
@@ -28,10 +31,11 @@ CsStepState cs_step_finish_move (CsStepRun *run);
 void cs_step_note_home (CsEngine *self, CsSequence *sequence, CsGroup *group, const CsSequence *earlier);
 /* Returns the home of @group, or NULL if it has none or an operator has moved it since. */
 CsNode *cs_step_get_home (CsEngine *self, const CsSequence *sequence, CsGroup *group);
-/* Brings groups home and waits until they run: the step's group, or else all whose home is the step's node, or else all. */
+/* Brings groups home and waits until they run: the step's group, or else all whose home is the step's node, or else
+ * all. */
 CsStepState cs_step_return (CsStepRun *run);
-/* An operator moves @group with @change, so no sequence may bring it home. */
-void cs_step_note_manual_move (CsEngine *self, CsTransaction *change, CsGroup *group);
+/* An operator moves groups with @change, so no sequence may bring them home. */
+void cs_step_note_manual_moves (CsEngine *self, CsTransaction *change);
 void cs_step_forget_manual_moves (CsEngine *self, const CsSequence *ending, CsTransaction *change);
 
 G_END_DECLS

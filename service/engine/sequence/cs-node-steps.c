@@ -24,7 +24,8 @@ add_event (CsStepRun *run, const char *kind, const char *format)
 {
   g_autofree char *message = g_strdup_printf (format, cs_node_get_name (run->node));
 
-  cs_transaction_add_event (run->change, cs_event_new (run->engine->now.wall_us, CS_EVENT_NOTICE, kind, run->node->path, cs_node_get_name (run->node), NULL, NULL, message));
+  cs_transaction_add_event (run->change, cs_event_new (run->engine->now.wall_us, CS_EVENT_NOTICE, kind, run->node->path,
+                                                       cs_node_get_name (run->node), NULL, NULL, message));
 }
 
 /* The step's data lists the groups that were running, because only those must run afterwards. */
@@ -37,7 +38,9 @@ begin_drain (CsStepRun *run)
   if (!is_paused (run->node))
     {
       cs_engine_set (run->change, CS_OBJECT_NODE, run->node->id, "Paused", g_variant_new_boolean (TRUE));
-      cs_engine_set (run->change, CS_OBJECT_NODE, run->node->id, "PauseReason", g_variant_new_string (run->sequence->kind == CS_SEQUENCE_UPDATE ? CS_PAUSED_BY_UPDATE : CS_PAUSED_BY_DRILL));
+      cs_engine_set (
+        run->change, CS_OBJECT_NODE, run->node->id, "PauseReason",
+        g_variant_new_string (run->sequence->kind == CS_SEQUENCE_UPDATE ? CS_PAUSED_BY_UPDATE : CS_PAUSED_BY_DRILL));
       add_event (run, "node-paused", _("Node “%s” paused"));
     }
   cs_drain_begin (self, run->change, run->node, FALSE);
@@ -45,7 +48,8 @@ begin_drain (CsStepRun *run)
     {
       CsGroup *group = groups->pdata[i];
 
-      if (!cs_parts[group->part].is_pinned && g_str_equal (cs_group_get_owner (group), run->node->id) && cs_step_is_settled (self, group))
+      if (!cs_parts[group->part].is_pinned && g_str_equal (cs_group_get_owner (group), run->node->id)
+          && cs_step_is_settled (self, group))
         g_variant_dict_insert (run->step->data, group->id, "b", TRUE);
     }
 }
@@ -59,7 +63,9 @@ fail_drain (CsStepRun *run, CsGroup *group)
   cs_drain_choose (placement, group, &place);
   if (place.why_not == NULL && !cs_group_is_held (group))
     return cs_step_report (run, CS_STEP_FAILED, _("“%s” did not leave the node"), cs_group_get_name (group));
-  return cs_step_report (run, CS_STEP_FAILED, _("“%s” cannot move: %s"), cs_group_get_name (group), place.why_not != NULL ? place.why_not : _("it is on hold or in maintenance mode"));
+  return cs_step_report (run, CS_STEP_FAILED,
+                         _("“%s” cannot move: %s"), cs_group_get_name (group),
+                            place.why_not != NULL ? place.why_not : _("it is on hold or in maintenance mode"));
 }
 
 /* The drain has ended. An instance stays only for the sake of another group, which has the real reason. */
@@ -74,9 +80,11 @@ await_groups (CsStepRun *run, const GPtrArray *groups)
       CsGroup *group = groups->pdata[i];
       gboolean has_stayed = g_str_equal (cs_group_get_owner (group), run->node->id);
 
-      if (has_stayed && !allows_downtime && group->resources->len > 0 && group->state != CS_GROUP_OFFLINE && (!cs_parts[group->part].is_pinned || cs_group_is_held (group)))
+      if (has_stayed && !allows_downtime && group->resources->len > 0 && group->state != CS_GROUP_OFFLINE
+          && (!cs_parts[group->part].is_pinned || cs_group_is_held (group)))
         return fail_drain (run, group);
-      if (!has_stayed && g_variant_dict_contains (run->step->data, group->id) && !cs_step_is_settled (run->engine, group))
+      if (!has_stayed && g_variant_dict_contains (run->step->data, group->id)
+          && !cs_step_is_settled (run->engine, group))
         return cs_step_await_group (run, group);
     }
   return cs_step_done (run);
@@ -108,7 +116,9 @@ cs_step_drain (CsStepRun *run)
   if (g_str_equal (drain, "drained") || g_str_equal (drain, "failed") || cs_presence_is_alone (run->engine))
     return await_groups (run, groups);
   if (!cs_node_is_draining (run->node))
-    return cs_step_report (run, CS_STEP_FAILED, cs_node_is_admitted (run->node) ? _("an operator ended the drain") : _("the node is down"));
+    return cs_step_report (run, CS_STEP_FAILED,
+                           cs_node_is_admitted (run->node) ? _("an operator ended the drain")
+                                                           : _("the node is down"));
   for (guint i = 0; i < groups->len; i++)
     cs_step_note_transfer (run, groups->pdata[i]);
   return CS_STEP_RUNNING;

@@ -51,7 +51,8 @@ find_interruption (CsEngine *self, const CsSequence *sequence)
   g_variant_dict_lookup (sequence->data, "revision", "t", &revision);
   if (cs_engine_get_revision (self, CS_OBJECT_CLUSTER, "", "Asked") > revision)
     return _("the cluster was shut down");
-  if (!cs_presence_is_alone (self) && g_variant_dict_lookup (sequence->data, "generation", "t", &generation) && self->presence->membership->generation > generation)
+  if (!cs_presence_is_alone (self) && g_variant_dict_lookup (sequence->data, "generation", "t", &generation)
+      && self->presence->membership->generation > generation)
     return _("quorum was forced");
   return cs_cluster_is_maintained (cs_model_get_cluster (self->model)) ? _("maintenance mode was turned on") : NULL;
 }
@@ -65,17 +66,20 @@ call_step (CsStepRun *run)
   while (type->action != NULL && !g_str_equal (type->action, run->step->action))
     type++;
   if (type->action == NULL)
-    return cs_step_report (run, CS_STEP_FAILED, _("the coordinator does not support the step “%s”"), run->step->action);
+    return cs_step_report (run, CS_STEP_FAILED,
+                           _("the coordinator does not support the step “%s”"), run->step->action);
   if (run->node == NULL && *run->step->node != '\0')
     return cs_step_report (run, CS_STEP_FAILED, _("the node no longer exists"));
   if (run->group == NULL && *run->step->group != '\0')
     return cs_step_report (run, CS_STEP_FAILED, _("the group was deleted"));
   state = type->func (run);
-  if (state != CS_STEP_RUNNING || run->is_progressing || run->change->changes->len > 0 || run->elapsed_ms <= run->step->timeout_ms)
+  if (state != CS_STEP_RUNNING || run->is_progressing || run->change->changes->len > 0
+      || run->elapsed_ms <= run->step->timeout_ms)
     return state;
   if (*run->step->message == '\0')
     return cs_step_report (run, CS_STEP_FAILED, _("timed out after %s"), CS_DURATION (run->step->timeout_ms));
-  return cs_step_report (run, CS_STEP_FAILED, _("timed out after %s: %s"), CS_DURATION (run->step->timeout_ms), run->step->message);
+  return cs_step_report (run, CS_STEP_FAILED,
+                         _("timed out after %s: %s"), CS_DURATION (run->step->timeout_ms), run->step->message);
 }
 
 /* Timeouts use the steady clock, so they begin again on a new coordinator. */
@@ -83,7 +87,10 @@ static void
 run_step (CsEngine *self, CsSequence *sequence, CsStep *step, CsTransaction *change)
 {
   CsSequenceDriver *driver = self->sequence;
-  CsStepRun run = { self, sequence, step, cs_model_get_node (self->model, step->node), cs_model_get_group (self->model, step->group), change };
+  CsStepRun run = {
+    self,  sequence, step, cs_model_get_node (self->model, step->node), cs_model_get_group (self->model, step->group),
+    change
+  };
   guint index = 0;
 
   g_ptr_array_find (sequence->steps, step, &index);
@@ -136,7 +143,10 @@ finish (CsEngine *self, CsSequence *sequence, CsTransaction *change)
     types[sequence->kind]->finish (self, sequence, change);
   cs_step_forget_manual_moves (self, sequence, change);
   message = describe_end (sequence);
-  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, *sequence->failure != '\0' ? CS_EVENT_ERROR : CS_EVENT_NOTICE, get_end_kind (sequence), path, cs_model_get_name (self->model, CS_OBJECT_CLUSTER, ""), NULL, NULL, message));
+  cs_transaction_add_event (
+    change, cs_event_new (self->now.wall_us, *sequence->failure != '\0' ? CS_EVENT_ERROR : CS_EVENT_NOTICE,
+                          get_end_kind (sequence), path, cs_model_get_name (self->model, CS_OBJECT_CLUSTER, ""), NULL,
+                          NULL, message));
 }
 
 static void
@@ -159,14 +169,16 @@ advance (CsEngine *self)
   if (sequence == NULL)
     return;
   note_failure (sequence, NULL, find_interruption (self, sequence));
-  while ((step = cs_sequence_get_current (sequence)) != NULL && step->state == CS_STEP_PENDING && cs_sequence_is_stopping (sequence) && !types[sequence->kind]->is_cleanup (sequence, step))
+  while ((step = cs_sequence_get_current (sequence)) != NULL && step->state == CS_STEP_PENDING
+         && cs_sequence_is_stopping (sequence) && !types[sequence->kind]->is_cleanup (sequence, step))
     step->state = CS_STEP_SKIPPED;
   if (step != NULL)
     run_step (self, sequence, step, change);
   else
     finish (self, sequence, change);
   after = g_variant_ref_sink (cs_sequence_serialize (sequence));
-  self->sequence->earliest_us = self->now.steady_us + PAUSE_US + (gint64) g_variant_get_size (after) * PAUSE_PER_BYTE_US;
+  self->sequence->earliest_us =
+    self->now.steady_us + PAUSE_US + (gint64) g_variant_get_size (after) * PAUSE_PER_BYTE_US;
   if (change->changes->len == 0 && g_variant_equal (after, cs_tree_lookup (tree, cs_sequence_get_key (sequence), NULL)))
     return;
   cs_sequence_write (sequence, self->model, change);
@@ -201,7 +213,8 @@ may_drive (CsEngine *self)
 
   if (!self->is_settled || self->shutdown->is_begun || here == NULL)
     return FALSE;
-  return cs_presence_is_alone (self) || (cs_presence_leads (self) && self->presence->membership->has_quorum && cs_node_is_admitted (here));
+  return cs_presence_is_alone (self)
+         || (cs_presence_leads (self) && self->presence->membership->has_quorum && cs_node_is_admitted (here));
 }
 
 /* Runs in every turn of the engine. */

@@ -35,7 +35,8 @@ typedef struct
 typedef struct
 {
   const CsStepType *steps; /* ends with an empty row */
-  /* After a failure or a cancellation: whether the pending @step still runs. A running step always decides for itself. */
+  /* After a failure or a cancellation: whether the pending @step still runs. A running step always decides for itself.
+   */
   gboolean (*is_cleanup) (const CsSequence *sequence, const CsStep *step);
   /* (nullable): adds to the transaction that ends the sequence, and may add advice to its failure. */
   void (*finish) (CsEngine *self, CsSequence *sequence, CsTransaction *change);
