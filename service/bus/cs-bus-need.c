@@ -22,6 +22,7 @@ static const struct
   { "Restore", N_("Authentication is required to allow failover without fencing in cluster $(name)") },
   { "SetProperties", N_("Authentication is required to allow failover without fencing in cluster $(name)") },
   { "Undo", N_("Authentication is required to allow failover without fencing in cluster $(name)") },
+  { "Update", N_("Authentication is required to run a command as root on every node of cluster $(name)") },
 };
 
 static gboolean

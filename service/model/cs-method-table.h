@@ -98,6 +98,7 @@ SERVICE_METHOD ("org.cluster.Cluster", "RaiseProtocolLevel", "()", ADMINISTER, C
 SERVICE_METHOD ("org.cluster.Cluster", "RotateKey", "()", ADMINISTER, CHANGES, NULL, require_network, rotate_key)
 ENGINE_METHOD ("org.cluster.Cluster", "SetMaintenance", "(b)", OPERATE, CHANGES, "until:t", NULL, cs_method_set_maintenance)
 ENGINE_METHOD ("org.cluster.Cluster", "Drill", "(ao)", OPERATE, CHANGES, NULL, NULL, cs_method_cluster_drill)
+ENGINE_METHOD ("org.cluster.Cluster", "Update", "()", FORCE, CHANGES, "command:s reboot:s command-timeout-ms:u reboot-timeout-ms:u allow-downtime:b", NULL, cs_method_cluster_update)
 ENGINE_METHOD ("org.cluster.Cluster", "CancelSequence", "()", OPERATE, CHANGES, NULL, NULL, cs_method_cluster_cancel_sequence)
 ENGINE_METHOD ("org.cluster.Cluster", "Shutdown", "()", ADMINISTER, CHANGES, NULL, NULL, cs_method_cluster_shutdown)
 ENGINE_METHOD ("org.cluster.Cluster", "Rebalance", "()", OPERATE, CHANGES, NULL, NULL, cs_method_cluster_rebalance)

@@ -30,6 +30,7 @@ void cs_method_cluster_plan (CsEngine *self, CsRequest *request);
 void cs_method_cluster_validate (CsEngine *self, CsRequest *request);
 void cs_method_cluster_drill (CsEngine *self, CsRequest *request);
 void cs_method_cluster_cancel_sequence (CsEngine *self, CsRequest *request);
+void cs_method_cluster_update (CsEngine *self, CsRequest *request);
 void cs_method_cluster_shutdown (CsEngine *self, CsRequest *request);
 void cs_method_resource_type_delete (CsEngine *self, CsRequest *request);
 

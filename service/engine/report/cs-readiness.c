@@ -117,7 +117,7 @@ has_drained (CsNode *node)
 static gboolean
 is_own_pause (const Check *check, const CsProblem *problem)
 {
-  return problem != NULL && problem->kind == CS_PROBLEM_NODE_PAUSED && check->node != NULL
+  return problem != NULL && (problem->kind == CS_PROBLEM_NODE_PAUSED || problem->kind == CS_PROBLEM_UPDATE_FAILED) && check->node != NULL
          && g_str_equal (problem->path, check->node->path);
 }
 

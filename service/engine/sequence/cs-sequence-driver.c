@@ -18,6 +18,7 @@
 #include "cs-sequence-driver.h"
 #include "cs-shutdown-state.h"
 #include "cs-timers.h"
+#include "cs-update.h"
 
 /* The coordinator advances the active sequence. See docs/decisions/0032-sequences.md. */
 
@@ -25,9 +26,10 @@
 #define PAUSE_US (10 * G_TIME_SPAN_MILLISECOND)
 #define PAUSE_PER_BYTE_US 2
 
-static const CsSequenceType *const types[CS_SEQUENCE_UPDATE + 1] = {
+static const CsSequenceType *const types[] = {
   [CS_SEQUENCE_DRILL] = &cs_drill_type,
   [CS_SEQUENCE_FENCE_DRILL] = &cs_fence_drill_type,
+  [CS_SEQUENCE_UPDATE] = &cs_update_type,
 };
 
 static void

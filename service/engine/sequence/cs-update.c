@@ -1,0 +1,285 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-agreed-time.h"
+#include "cs-engine-state.h"
+#include "cs-group-steps.h"
+#include "cs-node-steps.h"
+#include "cs-ownership-change.h"
+#include "cs-phrase.h"
+#include "cs-readiness.h"
+#include "cs-task.h"
+#include "cs-update.h"
+
+/* The steps of an update. cs-update-plan.c puts them in order. */
+
+#define COMMAND_TIMEOUT_MS (60 * 60 * 1000)
+#define REBOOT_TIMEOUT_MS (15 * 60 * 1000)
+/* A replica reports trouble only when it has lasted 3 s, and a node that has booted must first probe its resources. */
+#define SETTLE_MS 5000
+
+static CsStepState
+get_state (const CsSequence *sequence, const char *action, const char *node)
+{
+  const CsStep *step = cs_sequence_find (sequence, action, node);
+
+  return step != NULL ? step->state : CS_STEP_SKIPPED;
+}
+
+/* Takes @list, and ends the step once it is empty. */
+static CsStepState
+await_none (CsStepRun *run, char **list)
+{
+  g_auto (GStrv) reasons = list;
+
+  return reasons[0] == NULL ? cs_step_done (run) : cs_step_report (run, CS_STEP_RUNNING, "%s", reasons[0]);
+}
+
+static CsStepState
+await_node (CsStepRun *run)
+{
+  return cs_step_report (run, CS_STEP_RUNNING, _("Node “%s” has not rejoined the cluster"), cs_node_get_name (run->node));
+}
+
+static CsStepState
+yield_to_operator (CsStepRun *run)
+{
+  return cs_step_report (run, CS_STEP_FAILED, _("An operator has paused or resumed node “%s” during the update"),
+                         cs_node_get_name (run->node));
+}
+
+static char **
+list_obstacles (CsStepRun *run)
+{
+  return cs_readiness_list_obstacles (run->engine, run->node,
+                                      cs_update_read_options (run->sequence->data).allows_downtime);
+}
+
+static char *
+build_task_id (const CsStepRun *run)
+{
+  return g_strdup_printf ("%" G_GUINT64_FORMAT "-%s-%s", run->sequence->started_us, run->node->id, run->step->action);
+}
+
+/* Returns whether this step has ordered its task. */
+static gboolean
+read_task (const CsStepRun *run, CsTask *task)
+{
+  g_autofree char *id = build_task_id (run);
+
+  return cs_task_read (cs_model_get_tree (run->engine->model), task) && g_str_equal (task->id, id);
+}
+
+static CsStepState
+order_task (CsStepRun *run, CsTaskKind kind)
+{
+  CsUpdateOptions options = cs_update_read_options (run->sequence->data);
+  g_autofree char *id = build_task_id (run);
+  CsTask task = { .id = id,
+                  .node = run->node->id,
+                  .boot_id = cs_properties_get_string (&run->node->properties, CS_NODE_BOOT_ID),
+                  .kind = kind,
+                  .command = kind == CS_TASK_COMMAND ? options.command : NULL,
+                  .timeout_ms = options.command_timeout_ms };
+
+  if (!cs_step_owns_pause (run->engine, run->node))
+    return yield_to_operator (run);
+  if (cs_step_once (run))
+    {
+      cs_ownership_require_node (run->engine, run->change, run->node);
+      cs_ownership_require_idle (run->engine, run->change, run->node);
+      cs_task_order (run->change, &task);
+      run->is_progressing = TRUE;
+    }
+  return cs_step_report (run, CS_STEP_RUNNING, "%s", "");
+}
+
+static CsStepState
+step_ready (CsStepRun *run)
+{
+  if (cs_sequence_is_stopping (run->sequence))
+    return cs_step_skip (run);
+  if (cs_properties_get_boolean (&run->node->properties, CS_NODE_PAUSED) && !cs_step_owns_pause (run->engine, run->node))
+    return yield_to_operator (run);
+  if (run->elapsed_ms < SETTLE_MS && run->step != run->sequence->steps->pdata[0])
+    return CS_STEP_RUNNING;
+  return cs_node_is_admitted (run->node) ? await_none (run, list_obstacles (run)) : await_node (run);
+}
+
+/* The command may restart clusterd or Corosync, so the node may be away for as long as a reboot may take. */
+static CsStepState
+watch_command (CsStepRun *run)
+{
+  gint64 now_us = cs_agreed_time_get (run->engine), since_us = now_us;
+
+  if (cs_node_is_admitted (run->node))
+    {
+      g_variant_dict_remove (run->step->data, "absent-since");
+      return cs_step_report (run, CS_STEP_RUNNING, "%s", "");
+    }
+  if (!g_variant_dict_lookup (run->step->data, "absent-since", "x", &since_us))
+    g_variant_dict_insert (run->step->data, "absent-since", "x", now_us);
+  if ((now_us - since_us) / 1000 < cs_update_read_options (run->sequence->data).reboot_timeout_ms)
+    return await_node (run);
+  return cs_step_report (run, CS_STEP_FAILED, _("Node “%s” left the cluster while the command was running"),
+                         cs_node_get_name (run->node));
+}
+
+static CsStepState
+step_command (CsStepRun *run)
+{
+  CsTask task;
+
+  if (!read_task (run, &task))
+    return cs_sequence_is_stopping (run->sequence) ? cs_step_skip (run) : order_task (run, CS_TASK_COMMAND);
+  if (task.state == CS_TASK_FAILED)
+    return cs_step_report (run, CS_STEP_FAILED, "%s", task.message);
+  if (task.state != CS_TASK_DONE)
+    return watch_command (run);
+  if (*task.reboot_reason == '\0')
+    return cs_step_done (run);
+  g_variant_dict_insert (run->step->data, "needs-reboot", "b", TRUE);
+  return cs_step_report (run, CS_STEP_DONE, _("A reboot is needed: %s"), task.reboot_reason);
+}
+
+/* The command may have taken an hour, so the node's readiness is checked again. */
+static CsStepState
+begin_reboot (CsStepRun *run)
+{
+  const CsStep *command = cs_sequence_find (run->sequence, "command", run->node->id);
+  g_auto (GStrv) obstacles = NULL;
+
+  if (cs_sequence_is_stopping (run->sequence))
+    return cs_step_skip (run);
+  if (g_str_equal (cs_update_read_options (run->sequence->data).reboot, "needed")
+      && !g_variant_dict_contains (command->data, "needs-reboot"))
+    return cs_step_report (run, CS_STEP_SKIPPED, _("No reboot is needed"));
+  if (!cs_node_is_admitted (run->node))
+    return await_node (run);
+  obstacles = list_obstacles (run);
+  if (obstacles[0] == NULL)
+    return order_task (run, CS_TASK_REBOOT);
+  return cs_step_report (run, run->elapsed_ms < CS_UPDATE_READY_MS ? CS_STEP_RUNNING : CS_STEP_FAILED, "%s",
+                         obstacles[0]);
+}
+
+static CsStepState
+step_reboot (CsStepRun *run)
+{
+  CsTask task;
+
+  if (!read_task (run, &task))
+    return begin_reboot (run);
+  if (task.state == CS_TASK_DONE)
+    return cs_step_done (run);
+  if (task.state == CS_TASK_FAILED)
+    return cs_step_report (run, CS_STEP_FAILED, "%s", task.message);
+  if (cs_node_is_admitted (run->node))
+    return cs_step_report (run, CS_STEP_RUNNING, _("Node “%s” has not shut down"), cs_node_get_name (run->node));
+  return await_node (run);
+}
+
+static CsStepState
+step_rejoin (CsStepRun *run)
+{
+  CsStepState state;
+
+  if (!cs_node_is_admitted (run->node))
+    return await_node (run);
+  if (run->elapsed_ms < SETTLE_MS)
+    return CS_STEP_RUNNING;
+  state = await_none (run, cs_readiness_list_node_faults (run->engine, run->node));
+  return state == CS_STEP_RUNNING && cs_sequence_is_stopping (run->sequence) ? CS_STEP_FAILED : state;
+}
+
+static CsStepState
+step_health (CsStepRun *run)
+{
+  if (cs_sequence_is_stopping (run->sequence))
+    return cs_step_skip (run);
+  return run->elapsed_ms < SETTLE_MS ? CS_STEP_RUNNING : await_none (run, cs_readiness_list_faults (run->engine));
+}
+
+/* Whether the command has not touched the node, or has left it in working order. */
+static gboolean
+is_usable (const CsSequence *sequence, const char *node)
+{
+  if (get_state (sequence, "command", node) != CS_STEP_SKIPPED)
+    return get_state (sequence, "rejoin", node) == CS_STEP_DONE && get_state (sequence, "health", node) != CS_STEP_FAILED;
+  return get_state (sequence, "ready", node) == CS_STEP_DONE
+         && !g_variant_dict_contains (cs_sequence_find (sequence, "ready", node)->data, "was-paused");
+}
+
+static gboolean
+is_cleanup (const CsSequence *sequence, const CsStep *step)
+{
+  if (*step->node == '\0')
+    return FALSE;
+  if (g_str_equal (step->action, "rejoin"))
+    return get_state (sequence, "command", step->node) == CS_STEP_DONE
+           && get_state (sequence, "reboot", step->node) != CS_STEP_FAILED;
+  return (g_str_equal (step->action, "resume") || g_str_equal (step->action, "return"))
+         && is_usable (sequence, step->node);
+}
+
+static void
+advise (CsSequence *sequence, const char *hint)
+{
+  g_autofree char *failure = sequence->failure;
+
+  sequence->failure = cs_phrase_with_hint (failure, hint);
+}
+
+static void
+finish (CsEngine *self, CsSequence *sequence, CsTransaction *change)
+{
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+
+  cs_task_clear (change);
+  g_variant_dict_remove (sequence->data, "command");
+  for (guint i = 0; i < nodes->len && *sequence->failure != '\0'; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+      const char *name = cs_node_get_name (node);
+
+      if (get_state (sequence, "command", node->id) == CS_STEP_FAILED)
+        advise (sequence, CS_FORMAT (_("to see the output, run: cluster update --log %s"), CS_WORD (name)));
+      if (cs_step_owns_pause (self, node) && get_state (sequence, "resume", node->id) != CS_STEP_DONE)
+        advise (sequence, CS_FORMAT (_("node “%s” stays paused until you repeat the update or run: cluster node resume %s"),
+                                     name, CS_WORD (name)));
+    }
+}
+
+static const CsStepType steps[] = {
+  { "ready", step_ready },   { "drain", cs_step_drain },   { "command", step_command },
+  { "reboot", step_reboot }, { "rejoin", step_rejoin },    { "resume", cs_step_resume },
+  { "health", step_health }, { "return", cs_step_return }, { NULL, NULL },
+};
+
+const CsSequenceType cs_update_type = { steps, is_cleanup, finish };
+
+/* @values are the options of a call, or the data of an update. */
+CsUpdateOptions
+cs_update_read_options (GVariantDict *values)
+{
+  CsUpdateOptions options = { "", "needed", COMMAND_TIMEOUT_MS, REBOOT_TIMEOUT_MS, FALSE };
+
+  g_variant_dict_lookup (values, "command", "&s", &options.command);
+  g_variant_dict_lookup (values, "reboot", "&s", &options.reboot);
+  g_variant_dict_lookup (values, "command-timeout-ms", "u", &options.command_timeout_ms);
+  g_variant_dict_lookup (values, "reboot-timeout-ms", "u", &options.reboot_timeout_ms);
+  g_variant_dict_lookup (values, "allow-downtime", "b", &options.allows_downtime);
+  return options;
+}
+
+void
+cs_update_write_options (const CsUpdateOptions *options, GVariantDict *values)
+{
+  g_variant_dict_insert (values, "command", "s", options->command);
+  g_variant_dict_insert (values, "reboot", "s", options->reboot);
+  g_variant_dict_insert (values, "command-timeout-ms", "u", options->command_timeout_ms);
+  g_variant_dict_insert (values, "reboot-timeout-ms", "u", options->reboot_timeout_ms);
+  g_variant_dict_insert (values, "allow-downtime", "b", options->allows_downtime);
+}

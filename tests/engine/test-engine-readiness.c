@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "team-problems.h"
+#include "team-room.h"
+
+#define DOWNTIME "{'allow-downtime': <true>}"
+
+/* @obstacle is a part of the answer, or NULL if @node must be ready. */
+static void
+expect (const char *node, const char *options, const char *obstacle)
+{
+  g_autofree char *object = g_strconcat ("node:", node, NULL), *answer = NULL;
+
+  ck_assert_fine (team_do (team, 1, object, "CheckReadiness", NULL, options));
+  answer = g_variant_print (team->result, FALSE);
+  if (obstacle == NULL)
+    ck_assert_str_eq (answer, "([],)");
+  else
+    ck_assert_contains (answer, obstacle);
+}
+
+static void
+set_health (guint number, const char *text)
+{
+  TeamNode *node = &team->nodes[number - 1];
+  const TeamMonitor *monitor = team_find_instance (node, "db-0");
+  g_autoptr (CsReport) report = cs_report_new (CS_REPORT_HEALTH, monitor->id, monitor->run);
+
+  report->health = g_variant_parse (G_VARIANT_TYPE (CS_HEALTH_TYPE), text, NULL, NULL, NULL);
+  ck_assert_ptr_nonnull (report->health);
+  cs_engine_report (node->engine, report, &team->now);
+  team_flush (node);
+  team_run (team, 2000);
+}
+
+START_TEST (an_acknowledgement_does_not_replace_a_vote)
+{
+  for (guint n_nodes = 3; n_nodes <= 5; n_nodes += 2)
+    {
+      team_clones_begin (n_nodes);
+      expect ("n2", NULL, NULL);
+      team_power_off (team, 3);
+      team_run (team, 30000);
+      expect ("n2", NULL, "cluster acknowledge node-down:n3");
+      ck_assert_fine (team_do (team, 1, "cluster", "AcknowledgeProblem", g_variant_new ("(s)", "node-down:n3"), "{'reason': <'repair'>}"));
+      expect ("n2", DOWNTIME, n_nodes == 3 ? "lose quorum" : NULL);
+    }
+}
+END_TEST
+
+START_TEST (one_of_two_nodes_may_leave_unless_the_witness_is_away)
+{
+  team_clones_begin (2);
+  expect ("n2", NULL, NULL);
+  team->has_witness = TRUE;
+  team->lacks_witness = 1;
+  team_view (team);
+  team_run (team, 1000);
+  expect ("n2", NULL, "lose quorum");
+}
+END_TEST
+
+START_TEST (the_groups_must_fit_together)
+{
+  team_room_begin (2);
+  team_room_add ("a", "guest", 1, 3);
+  team_room_add ("b", "guest", 2, 3);
+  expect ("n1", NULL, NULL);
+  team_room_add ("c", "guest", 1, 3);
+  expect ("n1", NULL, "memory");
+  expect ("n1", DOWNTIME, NULL);
+  ck_assert_owner ("a", "n1");
+}
+END_TEST
+
+START_TEST (a_group_that_cannot_leave_is_an_obstacle_while_it_runs)
+{
+  team_clones_begin (3);
+  team_place ("web", 1, "n2");
+  ck_assert_fine (team_ask ("web", "Online"));
+  team_allow_only ("web-0", "n2", NULL);
+  team_run (team, 1000);
+  expect ("n2", NULL, "not a possible owner");
+  expect ("n3", NULL, NULL);
+  ck_assert_fine (team_ask ("web", "Hold"));
+  expect ("n2", DOWNTIME, "on hold");
+  ck_assert_fine (team_ask ("web", "Release"));
+  ck_assert_fine (team_ask ("web", "Offline"));
+  team_run (team, 1000);
+  expect ("n2", NULL, NULL);
+}
+END_TEST
+
+START_TEST (a_guest_must_not_restart)
+{
+  team_room_begin (3);
+  team_room_add ("vm", "guest", 1, 1);
+  team_room_add ("nfs", "app", 2, 1);
+  expect ("n2", NULL, NULL);
+  ck_assert_fine (team_depend ("vm", "nfs", NULL));
+  team_run (team, 1000);
+  expect ("n2", NULL, "restart the guest “vm”");
+  expect ("n1", NULL, NULL);
+  team_set ("resource:vm", "{'AllowMigrate': <'no'>}");
+  expect ("n1", NULL, "restart the guest “vm”");
+}
+END_TEST
+
+START_TEST (replicas_must_have_caught_up)
+{
+  team_database ();
+  expect ("n2", NULL, NULL);
+  set_health (3, "([('not-replicating', 'Connecting', '')], @a{sv} {})");
+  expect ("n1", NULL, "not-replicating");
+  set_health (3, "([], {'lag-seconds': <60.0>})");
+  expect ("n1", NULL, "on node “n3” has not caught up");
+  set_health (3, "([('set-aside', 'Old data', '')], {'lag-seconds': <0.5>})");
+  expect ("n1", NULL, NULL);
+  set_health (2, "([], {'synchronous': <true>})");
+  expect ("n1", NULL, "on node “n3” has not caught up");
+  team_score ("n1", "db-0", NULL);
+  team_score ("n3", "db-0", NULL);
+  expect ("n2", NULL, "no-replica:db");
+}
+END_TEST
+
+START_TEST (strict_replication_needs_two_remaining_copies)
+{
+  team_database ();
+  g_hash_table_insert (team_resource (team, 1, "db-0")->private_properties, g_strdup ("Replication"),
+                       g_variant_ref_sink (g_variant_new_string ("strict")));
+  expect ("n1", NULL, NULL);
+  team_set ("node:n3", "{'CanHost': <false>}");
+  team_run (team, 3000);
+  expect ("n1", NULL, "writes would stop");
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    an_acknowledgement_does_not_replace_a_vote,
+    one_of_two_nodes_may_leave_unless_the_witness_is_away,
+    the_groups_must_fit_together,
+    a_group_that_cannot_leave_is_an_obstacle_while_it_runs,
+    a_guest_must_not_restart,
+    replicas_must_have_caught_up,
+    strict_replication_needs_two_remaining_copies,
+  };
+
+  return team_check_run ("readiness", tests, G_N_ELEMENTS (tests));
+}

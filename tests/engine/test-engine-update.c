@@ -1,0 +1,348 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-sequence.h"
+#include "cs-task.h"
+#include "team-problems.h"
+#include "team-room.h"
+
+#define POLL_MS 500
+#define LIMIT_MS (2 * 60 * 60 * 1000)
+#define BOOT_MS 20000
+
+/* How the simulated machines answer their tasks. The numbers are those of nodes. */
+static struct
+{
+  guint fails;
+  guint stays_off;
+  gboolean is_slow;
+  gboolean is_current; /* no reboot is needed */
+  char log[200];
+  guint n_moves;
+} machines;
+
+static CsSequence *update;
+
+static CsTree *
+get_tree (void)
+{
+  return cs_model_get_tree (team->nodes[team->leader - 1].model);
+}
+
+static void
+report (TeamNode *node, CsTaskState state)
+{
+  CsAction action = { .transaction = cs_transaction_new () };
+  CsTask task;
+
+  ck_assert (cs_task_read (get_tree (), &task));
+  task.state = state;
+  task.message = state == CS_TASK_FAILED ? "exit status 1" : NULL;
+  task.reboot_reason = machines.is_current ? NULL : "new kernel";
+  cs_task_order (action.transaction, &task);
+  team_commit (node, &action);
+  team_run (team, POLL_MS);
+}
+
+static void
+reboot (TeamNode *node)
+{
+  cs_engine_shut_down (node->engine, TRUE, &team->now);
+  team_flush (node);
+  team_run (team, 3000);
+  ck_assert_ptr_null (node->engine);
+  team_power_off (team, node->number);
+  team_run (team, BOOT_MS);
+  if (machines.stays_off == node->number)
+    return;
+  team_power_on (team, node->number);
+  team_run (team, 3000);
+  report (node, CS_TASK_DONE);
+}
+
+static void
+serve_task (void)
+{
+  TeamNode *node;
+  CsTask task;
+
+  if (team->leader == 0 || !cs_task_read (get_tree (), &task))
+    return;
+  node = &team->nodes[task.node[0] - '1'];
+  if (task.state == CS_TASK_ORDERED)
+    {
+      g_strlcat (machines.log, task.kind == CS_TASK_COMMAND ? " c" : " r", sizeof machines.log);
+      g_strlcat (machines.log, node->id, sizeof machines.log);
+      report (node, CS_TASK_RUNNING);
+      if (task.kind == CS_TASK_REBOOT)
+        reboot (node);
+    }
+  else if (task.state == CS_TASK_RUNNING && task.kind == CS_TASK_COMMAND && !machines.is_slow)
+    report (node, machines.fails == node->number ? CS_TASK_FAILED : CS_TASK_DONE);
+}
+
+/* Runs until that step has begun or, if @action is NULL, until the update has ended. */
+static void
+run_until (const char *action, const char *node)
+{
+  for (guint ms = 0; ms < LIMIT_MS; ms += POLL_MS)
+    {
+      team_run (team, POLL_MS);
+      serve_task ();
+      if (team->leader == 0)
+        continue;
+      g_clear_pointer (&update, cs_sequence_free);
+      update = cs_sequence_read (get_tree (), CS_SEQUENCE_UPDATE_KEY);
+      if (action != NULL ? cs_sequence_find (update, action, node)->state != CS_STEP_PENDING : update->finished_us != 0)
+        return;
+    }
+  ck_abort_msg ("the update does not end");
+}
+
+static void
+count_move_cb (TeamNode *author, GVariant *event)
+{
+  g_autofree char *text = g_variant_print (event, FALSE);
+
+  machines.n_moves += strstr (text, "'move'") != NULL;
+}
+
+static int
+start (const char *options)
+{
+  memset (&machines, 0, sizeof machines);
+  team->on_event = count_move_cb;
+  return team_do (team, team->leader, "cluster", "Update", NULL, options);
+}
+
+/* @tasks lists the commands and reboots, and @paused the nodes that stay paused. */
+static void
+expect_end (const char *state, const char *tasks, const char *paused)
+{
+  run_until (NULL, NULL);
+  ck_assert_msg (g_str_equal (cs_sequence_get_state (update), state), "%s: %s", cs_sequence_get_state (update), update->failure);
+  ck_assert_str_eq (g_strchug (machines.log), tasks);
+  for (guint i = 0; i < team->n_nodes; i++)
+    {
+      const CsNode *node = cs_model_get_node (team->nodes[team->leader - 1].model, team->nodes[i].id);
+
+      ck_assert_int_eq (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED), strstr (paused, node->id) != NULL);
+    }
+}
+
+/* With three nodes, the order is n3, n1, n2. */
+static void
+begin (guint n_nodes)
+{
+  g_clear_pointer (&team, team_free);
+  team_room_begin (n_nodes);
+  team_room_add ("web", "app", 1, 1);
+  team_room_add ("vm", "guest", MIN (n_nodes, 2), 1);
+}
+
+static void
+expect_home (void)
+{
+  ck_assert_runs_on ("web", "n1");
+  ck_assert_runs_on ("vm", "n2");
+  ck_assert_uint_eq (team->guest_boots, 1);
+}
+
+static void
+begin_until_command_on_n1 (void)
+{
+  begin (3);
+  ck_assert_fine (start (NULL));
+  run_until ("command", "1");
+}
+
+START_TEST (each_group_moves_twice)
+{
+  for (guint n_nodes = 2; n_nodes <= 3; n_nodes++)
+    {
+      begin (n_nodes);
+      team_add_fencing ();
+      ck_assert_fine (start (NULL));
+      expect_end ("done", n_nodes == 2 ? "c1 r1 c2 r2" : "c3 r3 c1 r1 c2 r2", "");
+      expect_home ();
+      ck_assert_uint_eq (machines.n_moves, 4);
+      ck_assert_uint_eq (team->fences, 0);
+    }
+}
+END_TEST
+
+START_TEST (the_primary_comes_last_and_returns)
+{
+  team_database ();
+  team_place ("app", 1, "n2");
+  ck_assert_fine (team_depend ("app", "db", "{'same-node': <true>, 'primary': <true>}"));
+  ck_assert_fine (team_ask ("app", "Online"));
+  team_run (team, 3000);
+  ck_assert_fine (start (NULL));
+  expect_end ("done", "c1 r1 c3 r3 c2 r2", "");
+  ck_assert_primaries ("db-0", "n2");
+  ck_assert_runs_on ("app-0", "n2");
+}
+END_TEST
+
+START_TEST (the_reboot_option_is_obeyed)
+{
+  begin (2);
+  ck_assert_fine (start ("{'reboot': <'never'>, 'command': <'secret'>}"));
+  expect_end ("done", "c1 c2", "");
+  ck_assert (!g_variant_dict_contains (update->data, "command"));
+  ck_assert_fine (start (NULL));
+  machines.is_current = TRUE;
+  expect_end ("done", "c1 c2", "");
+  ck_assert_fine (start ("{'reboot': <'always'>}"));
+  machines.is_current = TRUE;
+  expect_end ("done", "c1 r1 c2 r2", "");
+}
+END_TEST
+
+START_TEST (bad_options_are_refused)
+{
+  begin (2);
+  ck_assert_refused (start ("{'reboot': <'yes'>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (start ("{'command': <' '>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (start ("{'reboot-timeout-ms': <@u 0>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (start ("{'command-timeout-ms': <@u 4294967295>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+}
+END_TEST
+
+START_TEST (a_failed_update_can_be_repeated)
+{
+  begin (3);
+  ck_assert_fine (start (NULL));
+  machines.fails = 1;
+  expect_end ("failed", "c3 r3 c1", "1");
+  ck_assert_contains (update->failure, "cluster update --log n1");
+  ck_assert_fine (start (NULL));
+  machines.stays_off = 1;
+  expect_end ("failed", "c1 r1", "1");
+  ck_assert_refused (start (NULL), CLUSTER_ERROR_INVALID_STATE);
+  team_power_on (team, 1);
+  team_run (team, 10000);
+  ck_assert_fine (start (NULL));
+  expect_end ("done", "c1 r1 c2 r2 c3 r3", "");
+  expect_home ();
+}
+END_TEST
+
+START_TEST (the_loss_of_another_node_prevents_the_reboot)
+{
+  begin_until_command_on_n1 ();
+  team_power_off (team, 3);
+  expect_end ("failed", "c3 r3 c1", "1");
+  ck_assert_contains (update->failure, "“n3”");
+}
+END_TEST
+
+START_TEST (a_node_may_leave_briefly_during_its_command)
+{
+  begin_until_command_on_n1 ();
+  team_kill_service (team, 1);
+  team_run (team, 60000);
+  team_start_service (team, 1);
+  run_until ("command", "2");
+  machines.is_slow = TRUE;
+  team_power_off (team, 2);
+  expect_end ("failed", "c3 r3 c1 r1 c2", "2");
+  ck_assert_contains (update->failure, "left the cluster");
+}
+END_TEST
+
+START_TEST (a_node_that_was_resumed_is_not_rebooted)
+{
+  begin_until_command_on_n1 ();
+  ck_assert_fine (team_do (team, 2, "node:n1", "Resume", NULL, "{'failback': <'immediately'>}"));
+  expect_end ("failed", "c3 r3 c1", "");
+  team_run (team, 1000);
+  expect_home ();
+}
+END_TEST
+
+START_TEST (a_cancellation_waits_for_the_command)
+{
+  begin_until_command_on_n1 ();
+  ck_assert_fine (team_do (team, 2, "cluster", "CancelSequence", NULL, NULL));
+  team_run (team, 60000);
+  ck_assert_runs_on ("web", "n3");
+  expect_end ("cancelled", "c3 r3 c1", "");
+  expect_home ();
+}
+END_TEST
+
+START_TEST (a_failed_migration_leaves_the_node_in_service)
+{
+  begin (2);
+  ck_assert_fine (start ("{'reboot': <'never'>}"));
+  team->nodes[1].transfer_fault = TRANSFER_BREAKS;
+  expect_end ("failed", "c1", "");
+  team->nodes[1].transfer_fault = TRANSFER_WORKS;
+  ck_assert_fine (start ("{'reboot': <'never'>}"));
+  expect_end ("done", "c1 c2", "");
+  expect_home ();
+}
+END_TEST
+
+START_TEST (an_update_that_breaks_a_group_goes_no_further)
+{
+  begin_until_command_on_n1 ();
+  team_break (1, "web");
+  expect_end ("failed", "c3 r3 c1 r1", "");
+  ck_assert_contains (update->failure, "“web”");
+  team_run (team, 60000);
+  ck_assert_group ("web", "online");
+}
+END_TEST
+
+START_TEST (a_paused_node_is_left_out_once_acknowledged)
+{
+  begin (3);
+  ck_assert_fine (team_do (team, 1, "node:n3", "Pause", NULL, NULL));
+  ck_assert_refused (start (NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_fine (team_do (team, 1, "cluster", "AcknowledgeProblem", g_variant_new ("(s)", "node-paused:n3"), "{'reason': <'repair'>}"));
+  ck_assert_fine (start (NULL));
+  expect_end ("done", "c1 r1 c2 r2", "3");
+}
+END_TEST
+
+START_TEST (downtime_needs_consent)
+{
+  for (guint n_nodes = 1; n_nodes <= 2; n_nodes++)
+    {
+      begin (n_nodes);
+      team_allow_only ("web", "n1", NULL);
+      team_room_add ("app", "app", n_nodes, 1);
+      ck_assert_fine (team_depend ("app", "web", NULL));
+      team_run (team, 1000);
+      ck_assert_refused (start (NULL), CLUSTER_ERROR_INVALID_STATE);
+      ck_assert_fine (start ("{'allow-downtime': <true>}"));
+      expect_end ("done", n_nodes == 1 ? "c1 r1" : "c1 r1 c2 r2", "");
+      ck_assert_group ("app", "online");
+    }
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    each_group_moves_twice,
+    the_primary_comes_last_and_returns,
+    the_reboot_option_is_obeyed,
+    bad_options_are_refused,
+    a_failed_update_can_be_repeated,
+    the_loss_of_another_node_prevents_the_reboot,
+    a_node_may_leave_briefly_during_its_command,
+    a_node_that_was_resumed_is_not_rebooted,
+    a_cancellation_waits_for_the_command,
+    a_failed_migration_leaves_the_node_in_service,
+    an_update_that_breaks_a_group_goes_no_further,
+    a_paused_node_is_left_out_once_acknowledged,
+    downtime_needs_consent,
+  };
+
+  return team_check_run ("update", tests, G_N_ELEMENTS (tests));
+}
