@@ -44,7 +44,7 @@ team_dep = declare_dependency(
   dependencies: [loop_dep, check_dep],
 )
 
-foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'probe-summary', 'quorum', 'remains', 'reports', 'self-fencing', 'team-explain', 'weights']
+foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'probe-summary', 'proof', 'quorum', 'remains', 'reports', 'self-fencing', 'team-explain', 'weights']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: name == 'failover' ? ['engine', 'slow'] : ['engine']) # it simulates days
 endforeach

@@ -15,7 +15,7 @@
 
 #define PROBATION_US G_TIME_SPAN_MINUTE
 
-/* A program that starts and soon dies proves nothing about the node. */
+/* A program that starts and soon dies proves nothing about the node. Neither does a short run after its restart. */
 static gboolean
 has_failed_early (CsEngine *self, const CsGroup *group, gint64 since_us)
 {
@@ -25,7 +25,7 @@ has_failed_early (CsEngine *self, const CsGroup *group, gint64 since_us)
       const GArray *failures = resource->failures;
 
       if (resource->state == CS_RESOURCE_FAILED || cs_engine_resource_run (resource)->is_failing
-          || (failures->len > 0 && g_array_index (failures, gint64, failures->len - 1) > since_us))
+          || (failures->len > 0 && g_array_index (failures, gint64, failures->len - 1) > since_us - PROBATION_US))
         return TRUE;
     }
   return FALSE;
