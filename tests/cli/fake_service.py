@@ -17,6 +17,7 @@ from gi.repository import Gio, GLib
 ERRORS = {"Locked": "NotAuthorized", "Minority": "NoQuorum", "Changed": "Conflict", "Guarded": "ConfirmationNeeded",
           "Refused": "NotPossibleOwner", "Doubtful": "InDoubt", "Newer": "Unsupported"}
 SETUP_STATES = {"Create": "running", "Join": "running", "Remove": "none"}
+SEQUENCES = {"Drill": "drill", "DrillFence": "fence-drill", "Update": "update"}
 CHANGE = "(oa{sv})"
 NOW = int(time.time() * 1000000)
 
@@ -50,6 +51,7 @@ class Service:
         self.objects = {}
         self.cached = None
         self.jobs = 0
+        self.sequence = None
         self.make_objects()
 
     def add(self, path, interface, **properties):
@@ -177,6 +179,10 @@ class Service:
         signature = "(" + "".join(one.signature for one in info.out_args) + ")"
         if name in ERRORS and interface == "Group":
             raise ValueError(ERRORS[name], f"“{name}” says {ERRORS[name]}; ask somebody")
+        if method in SEQUENCES:
+            return variant(CHANGE, ("/", {"sequence": variant("a{sv}", self.start_sequence(SEQUENCES[method], options))}))
+        if method == "CancelSequence":
+            self.show_sequence("cancelled")
         if options.get("plan"):
             return variant(CHANGE, ("/", {"plan": variant("a{sv}", self.plan())}))
         if signature == CHANGE:
@@ -200,6 +206,38 @@ class Service:
         if special is not None:
             return variant(signature, special(arguments))
         return GLib.Variant.new_tuple(*[default(one.signature) for one in info.out_args])
+
+    @staticmethod
+    def render_sequence(kind, identity, state):
+        def texts(values):
+            message = "no disk \033[31m" if state == "failed" else ""
+            return {key: variant("s", text) for key, text in (values | {"state": state, "message": message}).items()}
+        move = texts({"action": "move", "group-name": "SQL", "node-name": "B"}) | {"node": variant("o", path_of("node", 2))}
+        reboot = texts({"action": "reboot", "node-name": "A"}) | {"node": variant("o", path_of("node", 1))}
+        if state == "done":
+            move["outage-ms"] = variant("u", 250)
+        return texts({"id": identity, "kind": kind, "user": "anna"}) | {"started": variant("t", NOW), "steps": variant("aa{sv}", [move, reboot])}
+
+    def show_sequence(self, state):
+        name = "LastUpdate" if self.sequence[0] == "update" else "LastDrill"
+        self.objects["/org/cluster/Cluster"]["Cluster"][name] = variant("a{sv}", self.render_sequence(*self.sequence, state))
+        self.cached = None
+
+    def start_sequence(self, kind, options):
+        """The reason is the state that the sequence has after the reply."""
+        identity = str(time.monotonic_ns())
+        if not options.get("plan"):
+            self.sequence = (kind, identity)
+            self.show_sequence(options.get("reason", "done"))
+        return self.render_sequence(kind, identity, "running")
+
+    @staticmethod
+    def answer_ReadUpdateLog(arguments):
+        return ("one\ttwo\n\033[2J\n",)
+
+    @staticmethod
+    def answer_CheckReadiness(arguments):
+        return ([] if arguments[0].get("allow-downtime") else ["“SQL” would stop"],)
 
     @staticmethod
     def plan():

@@ -5,7 +5,7 @@ foreach name : ['line', 'time', 'value']
     suite: 'cli',
   )
 endforeach
-foreach name : ['command', 'snapshots', 'terminal'] + (polkit_agent_dep.found() ? ['remote'] : [])
+foreach name : ['command', 'sequences', 'snapshots', 'terminal'] + (polkit_agent_dep.found() ? ['remote'] : [])
   test('cli-' + name, python3, args: files('test-' + name + '.py'), depends: [cluster_command, cluster_bridge, cluster_templates], suite: 'cli', timeout: 180)
 endforeach
 test('cli-from-pacemaker', python3, args: files('test-from-pacemaker.py'), depends: [cluster_command, cluster_from_pacemaker], suite: 'cli', timeout: 180)

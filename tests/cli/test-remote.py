@@ -168,6 +168,15 @@ class Remote(ClusterCase):
         self.assertEqual(code, 0, shown)
         self.assertEqual(self.hosts(), ["good", "192.0.2.9"])
 
+    def test_a_drill_is_followed_through_another_node(self):
+        def cut_and_cancel(pid):
+            os.kill(int(subprocess.check_output(["pgrep", "-P", str(pid)])), signal.SIGKILL)
+            self.check_line(f"drill --cancel --bus-address={self.address}")
+
+        code, shown = self.on_terminal("-H", "good,other", "drill", "SQL", "--yes", "--reason=running", keys=[(b"step 1 of 2", cut_and_cancel)])
+        self.assertEqual(code, 7, shown)
+        self.assertEqual(self.hosts(), ["good", "other"])
+
     @staticmethod
     def end_stream(process):
         process.kill()

@@ -1,0 +1,102 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Tests drills under a PostgreSQL client: a primary, a restart of clusterd, a cancellation, and fence devices that fail,
+# lie or control the wrong machine.
+#
+#   test-drill-faults.sh BUILD_DIRECTORY
+set -euo pipefail
+
+here=$(dirname "$(readlink -f "$0")")
+# shellcheck source=tests/lab/machines.sh
+. "$here/machines.sh"
+command -v pg_ctlcluster >/dev/null || { echo "needs PostgreSQL: apt-get install postgresql"; exit 77; }
+open_lab drills 3 "$1"
+# shellcheck source=tests/lab/replicated.sh
+. "$here/replicated.sh"
+# shellcheck source=tests/lab/drills.sh
+. "$here/drills.sh"
+
+is_checking () { [[ "$(on n1 cluster status)" == *"Failover drill (running)"*Check* ]]; }
+
+# fail_to_fence PATTERN: a fence drill of n3 fails for that reason, and leaves n3 as it was.
+fail_to_fence ()
+{
+  local boot
+
+  boot=$(boot_of n3)
+  within 180 on n1 cluster node ready n3
+  drill n1 7 --fence n3
+  reports "failed +Fence n3.*$1"
+  [ "$(boot_of n3)" = "$boot" ] || wrong "n3 has rebooted"
+  ! was_fenced n3 || wrong "n3 counts as fenced"
+  within 120 are_up n1 n2 n3
+  verify_rows
+}
+
+step "a replicated database with a client"
+boot_cluster postgresql
+on n1 cluster group create db --template=postgresql-replicated --set=address="$address"
+on n1 cluster online db
+within 120 has_new_primary n1 none
+home=$successor
+within 120 is_protected "$home"
+within 60 streams_to "$home" 2
+start_writer "$home"
+for node in $(others_of "$home"); do
+  within 60 on n1 cluster attribute get master-db-server --node="$node"
+  ! has_run_on db "$node" || wrong "the replica on $node counts as a proven primary"
+done
+
+step "every replica becomes the primary, and no commit is lost"
+drill n1 0 db
+for node in $(others_of "$home"); do
+  reports "done +Move db to $node: outage [0-9]"
+  has_run_on db "$node" || wrong "the primary on $node is not recorded"
+done
+primary_is n1 "$home" || wrong "the primary is not at home"
+verify_rows
+
+step "the drill and its client survive a restart of clusterd"
+create_application
+drill n1 0 app &
+client=$!
+within 60 is_checking
+on n1 systemctl restart clusterd
+wait $client
+group_is n1 app online n1 || wrong "the group is not at home"
+
+step "a canceled drill brings the group home"
+drill n1 0 app --no-wait
+within 60 is_checking
+drill n2 0 --cancel
+drill n2 7 --status
+reports canceled
+group_is n1 app online n1 || wrong "the group is not at home"
+
+step "a device that lies"
+echo lie >"$power/mode"
+fail_to_fence "still responds"
+echo on >"$power/n3.is"
+
+step "a device that fails"
+echo fail >"$power/mode"
+fail_to_fence "does not answer"
+echo well >"$power/mode"
+
+step "a device with swapped plugs"
+on n1 cluster fence set switch Plugs=n1=n1,n2=n3,n3=n2
+within 180 on n1 cluster node ready n3
+drill n1 7 --fence n3
+reports "failed +Fence n3.*n2 went down"
+! was_fenced n3 || wrong "n3 counts as fenced"
+
+step "the repaired device passes"
+within 120 on n1 cluster fence set switch Plugs=
+# If n2 ran the agent, it cut its own power before it could restore it.
+on n2 true || on n1 fence_lab <<<$'action=on\nplug=n2\npasswd=hush'
+within 180 are_up n1 n2 n3
+within 180 on n1 cluster node ready n3
+drill n1 0 --fence n3
+was_fenced n3 || wrong "the fencing is not recorded"
+verify_rows
