@@ -110,8 +110,9 @@ endangers_group (const CsProblem *problem)
 static gboolean
 has_drained (CsNode *node)
 {
-  return node != NULL && *cs_properties_get_string (&node->properties, CS_NODE_DRAIN) != '\0'
-         && !cs_node_is_draining (node);
+  const char *drain = node != NULL ? cs_properties_get_string (&node->properties, CS_NODE_DRAIN) : "";
+
+  return g_str_equal (drain, "drained") || g_str_equal (drain, "failed");
 }
 
 static gboolean
