@@ -38,8 +38,10 @@
     <file alias="admin-node-symbolic.svg">icons/admin-node-symbolic.svg</file>
     <file alias="admin-quorum-symbolic.svg">icons/admin-quorum-symbolic.svg</file>
     <file alias="admin-resource-symbolic.svg">icons/admin-resource-symbolic.svg</file>
+    <file alias="admin-sequence-symbolic.svg">icons/admin-sequence-symbolic.svg</file>
     <file alias="admin-sidebar-symbolic.svg">icons/admin-sidebar-symbolic.svg</file>
     <file alias="admin-state-changes-symbolic.svg">icons/admin-state-changes-symbolic.svg</file>
+    <file alias="admin-state-done-symbolic.svg">icons/admin-state-done-symbolic.svg</file>
     <file alias="admin-state-failed-symbolic.svg">icons/admin-state-failed-symbolic.svg</file>
     <file alias="admin-state-gone-symbolic.svg">icons/admin-state-gone-symbolic.svg</file>
     <file alias="admin-state-partial-symbolic.svg">icons/admin-state-partial-symbolic.svg</file>

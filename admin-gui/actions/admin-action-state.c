@@ -4,6 +4,7 @@
 #include "admin-action-state.h"
 #include "admin-clone.h"
 #include "admin-health.h"
+#include "admin-sequence.h"
 
 /* What the state of an object allows. The service has the last word: these only keep from menus what it would surely refuse. */
 
@@ -351,4 +352,23 @@ gboolean
 admin_action_can_rebalance (ClusterObject *cluster)
 {
   return has_others (cluster) && admin_action_has_load (cluster_object_get_client (cluster));
+}
+
+/* While another drill or update runs, the service's refusal names it. */
+gboolean
+admin_action_can_start_sequence (ClusterObject *object)
+{
+  return admin_sequence_is_supported (cluster_object_get_client (object));
+}
+
+gboolean
+admin_action_can_drill (ClusterObject *group)
+{
+  return admin_action_can_start_sequence (group) && admin_action_can_fail_over (group) && !has_word (group, "State", "offline failed");
+}
+
+gboolean
+admin_action_can_drill_fence (ClusterObject *node)
+{
+  return admin_action_can_start_sequence (node) && admin_action_can_fence (node) && has_word (node, "State", "up paused");
 }

@@ -41,5 +41,8 @@ gboolean admin_action_can_fail_over       (ClusterObject *group);
 gboolean admin_action_has_providers       (ClusterObject *group);
 gboolean admin_action_has_load            (ClusterClient *client);
 gboolean admin_action_can_rebalance       (ClusterObject *cluster);
+gboolean admin_action_can_start_sequence  (ClusterObject *object);
+gboolean admin_action_can_drill           (ClusterObject *group);
+gboolean admin_action_can_drill_fence     (ClusterObject *node);
 
 G_END_DECLS

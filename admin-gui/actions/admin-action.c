@@ -215,7 +215,9 @@ admin_action_get_callee (const AdminAction  *self,
   ClusterObject *other = NULL;
 
   *method = dot != NULL ? dot + 1 : self->method;
-  if (dot != NULL && client != NULL)
+  if (client != NULL && g_str_has_prefix (self->method, "Cluster."))
+    other = CLUSTER_OBJECT (cluster_client_get_cluster (client));
+  else if (dot != NULL && client != NULL)
     other = g_str_has_prefix (self->method, "Setup.") ? CLUSTER_OBJECT (cluster_client_get_setup (client)) : CLUSTER_OBJECT (cluster_client_get_quorum (client));
   return other != NULL ? other : object;
 }

@@ -78,6 +78,7 @@ typedef enum
  * @ADMIN_ARGUMENT_BEST: always the best node
  * @ADMIN_ARGUMENT_ON: true
  * @ADMIN_ARGUMENT_OFF: false
+ * @ADMIN_ARGUMENT_TARGETS: all the objects, in a single call
  * @ADMIN_ARGUMENT_NEW_NAME: another name
  * @ADMIN_ARGUMENT_GROUP: the name of a new group
  * @ADMIN_ARGUMENT_RESOURCE: name and type of a new resource
@@ -105,6 +106,7 @@ typedef enum
  * @ADMIN_ARGUMENT_CONTROL: a control command of a module, and the name of the node that it is about
  * @ADMIN_ARGUMENT_PROBLEM: the ID of a problem
  * @ADMIN_ARGUMENT_ACKNOWLEDGMENT: the same, with a reason and an expiry
+ * @ADMIN_ARGUMENT_UPDATE: none; the command and the reboot policy of an update are options
  *
  * What the method is given besides its options.
  */
@@ -115,6 +117,7 @@ typedef enum
   ADMIN_ARGUMENT_BEST,
   ADMIN_ARGUMENT_ON,
   ADMIN_ARGUMENT_OFF,
+  ADMIN_ARGUMENT_TARGETS,
   ADMIN_ARGUMENT_NEW_NAME,
   ADMIN_ARGUMENT_GROUP,
   ADMIN_ARGUMENT_RESOURCE,
@@ -142,6 +145,7 @@ typedef enum
   ADMIN_ARGUMENT_CONTROL,
   ADMIN_ARGUMENT_PROBLEM,
   ADMIN_ARGUMENT_ACKNOWLEDGMENT,
+  ADMIN_ARGUMENT_UPDATE,
 } AdminArgument;
 
 /**
@@ -158,14 +162,15 @@ typedef enum
  * @scope: what it can be done to
  * @is_possible: (nullable): whether the state of the object allows it; %NULL: every state
  * @is_needed: (nullable): whether the object is in a state that calls for it; then its page has a button for it
- * @method: the changing method it calls; one of the votes as `Quorum.NAME`, one of the machine that answers as `Setup.NAME`
+ * @method: the changing method it calls; `Cluster.NAME`, `Quorum.NAME` or `Setup.NAME` for a method of another object
  * @argument: what the method is given
  * @option: (nullable): an option of the method that is switched on
  * @job: (nullable): kind of the #ClusterJob that goes on
- * @command: its command line without `cluster`: %k is the kind, %o the object, %n the node or group, %m several nodes, %l fence levels, %t what was typed,
- *   %f the same where it may be left out, %y the type
+ * @command: its command line without `cluster`: %k is the kind, %o the object, %n the node or group, %m several objects, %l fence levels, %t what was typed,
+ *   %f the same where it may be left out, %y the type, %c and %r the command and the reboot policy of an update
  * @fuss: how much it asks
  * @has_no_plan: the contract cannot tell beforehand what it would do
+ * @shows: (nullable): name of the section that shows its progress
  * @inverse: (nullable): name of the action that takes it back; `undo` takes back the revision it made
  *
  * Something that can be done to an object of the cluster.
@@ -191,6 +196,7 @@ typedef struct
   const char *command;
   AdminFuss fuss;
   gboolean has_no_plan;
+  const char *shows;
   const char *inverse;
 } AdminAction;
 

@@ -63,6 +63,14 @@ static const AdminAction actions[] = {
     .command = "config apply %t", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
   },
   {
+    .name = "update", .label = N_("_Update Nodes…"), .verb = N_("Start Update"),
+    .description = N_("Update one node at a time: drain it, run the command as root, reboot it and resume it. The update stops at the first failure."),
+    .done = N_("Started an update of %s"),
+    .menu = ADMIN_MENU_ADVANCED, .scope = CLUSTER | BELOW, .is_possible = admin_action_can_start_sequence,
+    .method = "Update", .argument = ADMIN_ARGUMENT_UPDATE, .shows = "sequences",
+    .command = "update --command=%c --reboot=%r", .fuss = ADMIN_FUSS_ASK,
+  },
+  {
     .name = "rebalance", .label = N_("_Rebalance…"), .verb = N_("Rebalance"),
     .description = N_("Even out the load of the nodes with live migrations."),
     .done = N_("Rebalancing %s"),

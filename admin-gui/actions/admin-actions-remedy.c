@@ -10,7 +10,7 @@
 #define RESOURCE ADMIN_SCOPE_RESOURCE
 #define FENCE_DEVICE ADMIN_SCOPE_FENCE_DEVICE
 
-/* The actions that are in no menu, because they belong to a problem, a copy of a database or a wizard. */
+/* The actions that are in no menu, because they belong to a problem, a page or a wizard. */
 /* clang-format off */
 static const AdminAction actions[] = {
   {
@@ -62,6 +62,22 @@ static const AdminAction actions[] = {
     .scope = RESOURCE,
     .method = "Control", .argument = ADMIN_ARGUMENT_CONTROL,
     .command = "%k control %o %y node=%f", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
+  },
+  {
+    .name = "cancel-drill", .label = N_("Cancel Drill"), .verb = N_("Cancel Drill"),
+    .description = N_("Skip the remaining steps, and bring the groups back."),
+    .done = N_("Canceling the drill on %s"),
+    .scope = CLUSTER,
+    .method = "CancelSequence",
+    .command = "drill --cancel", .fuss = ADMIN_FUSS_QUIET,
+  },
+  {
+    .name = "cancel-update", .label = N_("Cancel Update"), .verb = N_("Cancel Update"),
+    .description = N_("Skip the remaining nodes. A command that is running is not interrupted."),
+    .done = N_("Canceling the update of %s"),
+    .scope = CLUSTER,
+    .method = "CancelSequence",
+    .command = "update --cancel", .fuss = ADMIN_FUSS_QUIET,
   },
   {
     .name = "extend-fence-device", .label = N_("Add Nodes…"), .verb = N_("Add"),

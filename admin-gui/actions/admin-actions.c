@@ -146,6 +146,15 @@ static const AdminAction actions[] = {
     .method = "TestFailover", .argument = ADMIN_ARGUMENT_NODE,
     .command = "%k test %o %n", .fuss = ADMIN_FUSS_ASK, .inverse = "move",
   },
+  {
+    .name = "drill", .label = N_("_Drill…"), .verb = N_("Start Drill"),
+    .description = N_("Move the group, or its primary, to every node that could take it, check it there, and bring it back. "
+                      "Each move interrupts clients, unless it is a live migration."),
+    .done = N_("Started a drill of %s"),
+    .menu = ADMIN_MENU_MORE, .scope = GROUP, .is_possible = admin_action_can_drill,
+    .method = "Cluster.Drill", .argument = ADMIN_ARGUMENT_TARGETS, .shows = "sequences",
+    .command = "drill %m", .fuss = ADMIN_FUSS_ASK,
+  },
 
   {
     .name = "depend", .label = N_("Depend on a _Group…"), .verb = N_("Add Dependency"),
@@ -221,6 +230,15 @@ static const AdminAction actions[] = {
     .menu = ADMIN_MENU_MORE, .scope = NODE, .is_possible = admin_action_can_start, .is_needed = admin_action_can_start,
     .method = "Start", .job = "start",
     .command = "%k start %o", .fuss = ADMIN_FUSS_QUIET, .inverse = "stop-hosting",
+  },
+  {
+    .name = "fence-drill", .label = N_("Fence _Drill…"), .verb = N_("Start Fence Drill"),
+    .description = N_("Drain the node, really fence it, and verify that this machine and no other went down. "
+                      "A device that is wired to the wrong machine powers off that machine."),
+    .done = N_("Started a fence drill of %s"),
+    .menu = ADMIN_MENU_MORE, .scope = NODE, .is_possible = admin_action_can_drill_fence,
+    .method = "DrillFence", .shows = "sequences",
+    .command = "drill --fence %o", .fuss = ADMIN_FUSS_GUARD,
   },
   {
     .begins = TRUE, .name = "fence", .label = N_("_Fence…"), .verb = N_("Fence"),

@@ -14,6 +14,7 @@
 #include "admin-provider-rows.h"
 #include "admin-request-private.h"
 #include "admin-timing-rows.h"
+#include "admin-update-rows.h"
 #include "admin-witness-rows.h"
 
 /**
@@ -453,6 +454,8 @@ admin_choice_group_new (AdminRequest *request)
     add_file (self);
   else if (action->argument == ADMIN_ARGUMENT_WITNESS)
     admin_witness_rows_add (ADW_PREFERENCES_GROUP (self), request);
+  else if (action->argument == ADMIN_ARGUMENT_UPDATE)
+    admin_update_rows_add (ADW_PREFERENCES_GROUP (self), request);
   else if (action->argument == ADMIN_ARGUMENT_SURVIVORS)
     add_survivors (self);
   else if (action->argument == ADMIN_ARGUMENT_OTHER_GROUP)

@@ -35,6 +35,18 @@ admin_choices_set (AdminChoices *self,
   return TRUE;
 }
 
+/* Sets ADMIN_CHOICE_NODES to the paths of @objects. */
+void
+admin_choices_set_objects (AdminChoices *self,
+                           GPtrArray    *objects)
+{
+  g_autoptr(GString) paths = g_string_new (NULL);
+
+  for (guint i = 0; i < objects->len; i++)
+    g_string_append_printf (paths, "%s%s", i > 0 ? " " : "", cluster_object_get_path (objects->pdata[i]));
+  admin_choices_set (self, ADMIN_CHOICE_NODES, paths->str);
+}
+
 /**
  * admin_choices_are_enough:
  * @self: what was chosen
@@ -191,6 +203,7 @@ admin_choices_get_arguments (const AdminChoices *self,
       return g_variant_new ("(ou)", node != NULL ? node : "/", action->argument == ADMIN_ARGUMENT_VOTE ? 1 : 0);
     case ADMIN_ARGUMENT_VOTES:
       return g_variant_new ("(ou)", node != NULL ? node : "/", (guint32) g_ascii_strtoull (text, NULL, 10));
+    case ADMIN_ARGUMENT_TARGETS:
     case ADMIN_ARGUMENT_SURVIVORS:
       return build_nodes (self->values[ADMIN_CHOICE_NODES]);
     default:
@@ -230,6 +243,10 @@ admin_choices_get_options (const AdminChoices *self,
     g_variant_dict_insert (&options, "node", "o", self->values[ADMIN_CHOICE_NODE]);
   if (self->values[ADMIN_CHOICE_MERGE] != NULL)
     g_variant_dict_insert (&options, "merge", "b", TRUE);
+  if (action->argument == ADMIN_ARGUMENT_UPDATE && self->values[ADMIN_CHOICE_CONTENT] != NULL)
+    g_variant_dict_insert (&options, "command", "s", self->values[ADMIN_CHOICE_CONTENT]);
+  if (action->argument == ADMIN_ARGUMENT_UPDATE && self->values[ADMIN_CHOICE_TYPE] != NULL)
+    g_variant_dict_insert (&options, "reboot", "s", self->values[ADMIN_CHOICE_TYPE]);
   if (request_id != NULL)
     g_variant_dict_insert (&options, "request-id", "s", request_id);
   else

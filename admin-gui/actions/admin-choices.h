@@ -9,12 +9,13 @@ G_BEGIN_DECLS
  * AdminChoice:
  * @ADMIN_CHOICE_NODE: path of the node, or of the group; none: the best one
  * @ADMIN_CHOICE_TEXT: the name, the revision, a number, or a path
- * @ADMIN_CHOICE_TYPE: name of the resource type, of its module, or of the fence agent; a control command; the ID of a problem; `server` for a witness server
+ * @ADMIN_CHOICE_TYPE: name of the resource type, of its module, or of the fence agent; a control command; the ID of a problem; `server` for a witness server;
+ *   the reboot policy of an update
  * @ADMIN_CHOICE_REASON: why, for the log
  * @ADMIN_CHOICE_CONFIRM: the name of the cluster, as typed
  * @ADMIN_CHOICE_FAILBACK: whether what was drained comes back: none, immediately or policy
- * @ADMIN_CHOICE_NODES: paths of nodes, with spaces between them
- * @ADMIN_CHOICE_CONTENT: what is in the chosen file; the token of a witness server
+ * @ADMIN_CHOICE_NODES: paths of nodes or groups, with spaces between them
+ * @ADMIN_CHOICE_CONTENT: what is in the chosen file; the token of a witness server; the command of an update
  * @ADMIN_CHOICE_MERGE: `yes`: what the file does not mention stays
  * @ADMIN_CHOICE_LEVELS: names of fence devices, an `aas` as text; none: no device
  * @ADMIN_CHOICE_FLAGS: options of the method that are switched on, separated by blanks
@@ -55,6 +56,8 @@ void      admin_choices_clear         (AdminChoices       *self);
 gboolean  admin_choices_set           (AdminChoices       *self,
                                        AdminChoice         choice,
                                        const char         *value);
+void      admin_choices_set_objects   (AdminChoices       *self,
+                                       GPtrArray          *objects);
 gboolean  admin_choices_are_enough    (const AdminChoices *self,
                                        const AdminAction  *action);
 GVariant *admin_choices_parse_levels  (const char         *text);

@@ -58,6 +58,10 @@ look_up (char                placeholder,
       return text != NULL ? text : "";
     case 'f':
       return text;
+    case 'c':
+      return choices->values[ADMIN_CHOICE_CONTENT];
+    case 'r':
+      return type;
     default:
       return type != NULL ? type : "";
     }
@@ -75,6 +79,7 @@ append_option (GString    *line,
 
 static void
 append_choices (GString            *line,
+                const AdminAction  *action,
                 const AdminChoices *choices)
 {
   g_auto(GStrv) flags = g_strsplit (choices->values[ADMIN_CHOICE_FLAGS] != NULL ? choices->values[ADMIN_CHOICE_FLAGS] : "", " ", -1);
@@ -94,7 +99,8 @@ append_choices (GString            *line,
 
       append_option (line, "until", text);
     }
-  if (choices->values[ADMIN_CHOICE_CONFIRM] != NULL)
+  /* `cluster drill` asks for confirmation itself. */
+  if (choices->values[ADMIN_CHOICE_CONFIRM] != NULL && !g_str_equal (action->method, "DrillFence"))
     append_option (line, "confirm", choices->values[ADMIN_CHOICE_CONFIRM]);
   if (choices->values[ADMIN_CHOICE_FAILBACK] != NULL)
     append_option (line, "failback", choices->values[ADMIN_CHOICE_FAILBACK]);
@@ -183,7 +189,7 @@ admin_choices_get_command (const AdminChoices *self,
       append_word (line, word);
     }
   if (action->argument != ADMIN_ARGUMENT_CONTROL)
-    append_choices (line, self);
+    append_choices (line, action, self);
   if (last != NULL)
     {
       g_string_append (line, " --");

@@ -189,6 +189,8 @@ planned_cb (GObject      *source,
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED) || self->connection == NULL)
     return;
   g_clear_object (&self->planning);
+  if (self->verdict != VERDICT_NONE && g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED))
+    return;
   self->verdict = plan != NULL || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED) ? VERDICT_POSSIBLE : VERDICT_REFUSED;
   if (plan != NULL)
     admin_plan_view_show_plan (ADMIN_PLAN_VIEW (self->plan), plan);
@@ -221,8 +223,14 @@ refresh (AdminPlanWindow *self)
     admin_plan_view_clear (ADMIN_PLAN_VIEW (self->plan));
   else if (is_connected (self) && !self->is_sending)
     {
+      ClusterClient *client = admin_connection_get_live_client (self->connection);
+      gboolean may_ask = cluster_client_get_interactive (client);
+
+      /* Some methods need a password for every call. Only a new choice is worth a prompt. */
+      cluster_client_set_interactive (client, may_ask && self->verdict == VERDICT_NONE);
       self->planning = g_cancellable_new ();
       admin_request_plan_async (self->request, self->planning, planned_cb, g_object_ref (self));
+      cluster_client_set_interactive (client, may_ask);
     }
   update (self);
 }
@@ -244,8 +252,11 @@ chosen_cb (AdminPlanWindow *self)
   g_signal_emit (self, signals[SIGNAL_CHOSEN], 0);
   show_command (self);
   /* A refusal may be about the reason, which otherwise does not affect the plan. */
-  if (self->plan_serial != admin_request_get_plan_serial (self->request) || self->verdict == VERDICT_REFUSED)
+  if (self->plan_serial != admin_request_get_plan_serial (self->request)
+      || (self->verdict == VERDICT_REFUSED && admin_request_get_action (self->request)->argument != ADMIN_ARGUMENT_UPDATE))
     plan_again (self);
+  else if (self->verdict == VERDICT_REFUSED)
+    refresh (self);
   else
     update (self);
 }

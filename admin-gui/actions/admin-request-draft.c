@@ -10,14 +10,14 @@
  * admin_request_save:
  * @self: a request
  *
- * The word that guards an act is not kept: it is to be typed by whoever does it. Neither is the token of a witness server, which is a secret.
+ * The word that guards an act is not kept: it is to be typed by whoever does it. Neither are a witness server's token and an update's command, which may be secret.
  *
  * Returns: (transfer floating): what is meant and chosen: %ADMIN_REQUEST_DRAFT
  */
 GVariant *
 admin_request_save (AdminRequest *self)
 {
-  guint secret = self->action->argument == ADMIN_ARGUMENT_WITNESS ? ADMIN_CHOICE_CONTENT : ADMIN_CHOICE_CONFIRM;
+  guint secret = self->action->argument == ADMIN_ARGUMENT_WITNESS || self->action->argument == ADMIN_ARGUMENT_UPDATE ? ADMIN_CHOICE_CONTENT : ADMIN_CHOICE_CONFIRM;
   GVariantBuilder paths, chosen;
 
   g_variant_builder_init (&paths, G_VARIANT_TYPE_STRING_ARRAY);

@@ -31,4 +31,10 @@ void          admin_request_renew  (AdminRequest *self);
 AdminChoices *admin_request_choose (AdminRequest *self,
                                     guint         index);
 
+static inline guint
+admin_request_count_calls (AdminRequest *self)
+{
+  return self->action->argument == ADMIN_ARGUMENT_TARGETS ? 1 : self->objects->len;
+}
+
 G_END_DECLS

@@ -39,6 +39,8 @@ planned_cb (GObject      *source,
 
   if (error != NULL)
     g_task_return_error (task, error);
+  else if (g_variant_lookup (cluster_outcome_get_result (outcome), "sequence", "@a{sv}", NULL))
+    return_plan (task, cluster_outcome_get_result (outcome), CLUSTER_OBJECT (source));
   else
     return_plan (task, plan, CLUSTER_OBJECT (source));
 }
@@ -160,7 +162,7 @@ admin_request_plan_async (AdminRequest        *self,
   /* What interrupts people is what counts. */
   if (admin_request_get_stopped (self) != NULL)
     try_first (task, tried_for_plan_cb);
-  else if (self->objects->len > 1 && client != NULL)
+  else if (admin_request_count_calls (self) > 1 && client != NULL)
     cluster_object_query_async (CLUSTER_OBJECT (cluster_client_get_cluster (client)), "Plan", build_calls (self), NULL, cancellable,
                                 planned_together_cb, task);
   else
@@ -280,7 +282,7 @@ send_next (GTask *task)
   const char *method;
   g_autofree char *id = NULL;
 
-  if (self->n_sent == self->objects->len)
+  if (self->n_sent == admin_request_count_calls (self))
     {
       g_task_return_pointer (task, g_ptr_array_ref (g_task_get_task_data (task)), (GDestroyNotify) g_ptr_array_unref);
       g_object_unref (task);
@@ -450,8 +452,9 @@ admin_request_send_unasked_async (AdminRequest        *self,
 {
   GTask *task = g_task_new (self, NULL, callback, user_data);
 
-  /* The service cannot plan the undoing of several revisions. A hold stops nothing, and may be urgent. */
-  if ((self->taken_back != NULL && self->taken_back->len > 1) || g_str_equal (self->action->method, "Hold"))
+  /* The service cannot plan the undoing of several revisions. A hold or a cancellation may be urgent. */
+  if ((self->taken_back != NULL && self->taken_back->len > 1) || g_str_equal (self->action->method, "Hold")
+      || g_str_equal (self->action->method, "CancelSequence"))
     begin_sending (task);
   else
     admin_request_plan_async (self, NULL, screened_cb, task);

@@ -81,6 +81,8 @@ admin_request_new (const AdminAction *action,
   self->objects = g_ptr_array_new_with_free_func (g_object_unref);
   for (guint i = 0; i < objects->len; i++)
     g_ptr_array_add (self->objects, g_object_ref (objects->pdata[i]));
+  if (action->argument == ADMIN_ARGUMENT_TARGETS)
+    admin_choices_set_objects (&self->choices, objects);
   if (g_strcmp0 (action->option, "destroy") == 0)
     admin_request_stop_before (self, cluster_object_get_path (self->objects->pdata[0]));
   return self;
@@ -295,7 +297,7 @@ admin_request_set (AdminRequest *self,
   if (!admin_choices_set (&self->choices, choice, value))
     return;
   admin_request_renew (self);
-  if (choice != ADMIN_CHOICE_REASON && choice != ADMIN_CHOICE_CONFIRM)
+  if (choice != ADMIN_CHOICE_REASON && choice != ADMIN_CHOICE_CONFIRM && !(choice == ADMIN_CHOICE_CONTENT && self->action->argument == ADMIN_ARGUMENT_UPDATE))
     self->plan_serial++;
 }
 
@@ -405,7 +407,7 @@ admin_request_get_command (AdminRequest *self)
 
       g_string_append_printf (lines, "cluster %s offline %s\n", CLUSTER_IS_GROUP (stopped) ? "group" : "resource", name);
     }
-  for (guint i = 0; i < self->objects->len; i++)
+  for (guint i = 0; i < admin_request_count_calls (self); i++)
     {
       g_autofree char *line = admin_choices_get_command (admin_request_choose (self, i), self->action, self->objects->pdata[i]);
 

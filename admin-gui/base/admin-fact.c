@@ -21,6 +21,7 @@ static const AdminFact facts[] = {
   { "Node", N_("Node"), "Description", N_("Description") },
   { "Node", N_("Protection"), "Watchdog", N_("Watchdog") },
   { "Node", N_("Protection"), "FenceLevels", N_("Fence levels") },
+  { "Node", N_("Protection"), "LastFenced", N_("Last fenced") },
   { "Node", N_("Software"), "Version", N_("Version") },
   { "Node", N_("Software"), "ProtocolLevel", N_("Protocol level") },
 

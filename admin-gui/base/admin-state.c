@@ -12,6 +12,7 @@
 #define RUNS "admin-state-runs-symbolic"
 #define RESTS "admin-state-rests-symbolic"
 #define FAILED "admin-state-failed-symbolic"
+#define DONE "admin-state-done-symbolic"
 #define PARTIAL "admin-state-partial-symbolic"
 #define CHANGES "admin-state-changes-symbolic"
 #define PAUSED "admin-state-paused-symbolic"
@@ -29,6 +30,7 @@ static const AdminState states[] = {
   { "passed", N_("Passed"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "healthy", N_("Healthy"), RUNS, "success", ADMIN_SEVERITY_NONE },
   { "quorate", N_("Has Quorum"), RUNS, "success", ADMIN_SEVERITY_NONE },
+  { "done", N_("Done"), DONE, "success", ADMIN_SEVERITY_NONE },
   { "offline", N_("Offline"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
   { "stopped", N_("Stopped"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
   { "disabled", N_("Disabled"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },

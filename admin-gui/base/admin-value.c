@@ -5,6 +5,7 @@
 
 #include "admin-clone.h"
 #include "admin-moment.h"
+#include "admin-sequence.h"
 #include "admin-value.h"
 #include "admin-word.h"
 #include "cluster-duration.h"
@@ -183,6 +184,8 @@ format (ClusterClient *client,
     case G_VARIANT_CLASS_UINT32:
       return format_number (name, g_variant_get_uint32 (value));
     case G_VARIANT_CLASS_UINT64:
+      if (g_str_equal (name, "LastFenced") && g_variant_get_uint64 (value) == 0 && admin_sequence_is_supported (client))
+        return g_strdup (_("Never"));
       return cluster_plain_value_is_timestamp (name) ? admin_moment_format (g_variant_get_uint64 (value)) : format_number (name, g_variant_get_uint64 (value));
     case G_VARIANT_CLASS_VARIANT:
       {

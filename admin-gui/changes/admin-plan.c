@@ -6,6 +6,8 @@
 #include "admin-changes.h"
 #include "admin-duration.h"
 #include "admin-plan.h"
+#include "admin-sequence.h"
+#include "admin-value.h"
 
 /* of each step: action, object, name, node, expected milliseconds */
 #define STEPS_TYPE G_VARIANT_TYPE ("a(sossu)")
@@ -210,6 +212,28 @@ add_changes (AdminPlan     *self,
     g_ptr_array_add (self->effects, g_strdup (_("The configuration will not change.")));
 }
 
+static void
+add_sequence (AdminPlan     *self,
+              GVariant      *plan,
+              ClusterClient *client)
+{
+  g_autoptr(GVariant) record = g_variant_lookup_value (plan, "sequence", G_VARIANT_TYPE_VARDICT);
+  g_autoptr(AdminSequence) sequence = admin_sequence_new (record);
+  ClusterCluster *cluster = client != NULL ? cluster_client_get_cluster (client) : NULL;
+  g_autofree char *local = cluster != NULL ? admin_value_of (CLUSTER_OBJECT (cluster), "LocalNode") : NULL;
+
+  for (guint i = 0; sequence != NULL && i < sequence->steps->len; i++)
+    {
+      const AdminStep *step = sequence->steps->pdata[i];
+      gboolean is_skipped = g_str_equal (step->state, "skipped");
+
+      g_ptr_array_add (self->steps, g_strjoin ("\n", step->title, *step->result != '\0' ? step->result : NULL, NULL));
+      g_ptr_array_add (self->times, g_strdup (is_skipped ? _("Skipped") : ""));
+      if (!is_skipped && g_strcmp0 (step->node, local) == 0 && (g_str_equal (step->action, "reboot") || g_str_equal (step->action, "fence")))
+        g_ptr_array_add (self->effects, g_strdup_printf (_("You are connected to %s. The cluster continues without this window while that node is down."), local));
+    }
+}
+
 /**
  * admin_plan_new:
  * @plan: an `a{sv}` as org.cluster.Cluster.Plan answers
@@ -245,6 +269,7 @@ admin_plan_new_full (GVariant      *plan,
   add_effects (self, plan, places);
   add_stranded (self, plan);
   add_changes (self, plan, client);
+  add_sequence (self, plan, client);
   for (gsize i = 0; warnings != NULL && i < g_variant_n_children (warnings); i++)
     {
       char *text;

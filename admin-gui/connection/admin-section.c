@@ -33,6 +33,7 @@ static const SectionKind kinds[] = {
   { "events", N_("Events"), "admin-event-symbolic", NULL, FALSE, FALSE },
   { "history", N_("Configuration History"), "admin-history-symbolic", NULL, FALSE, FALSE },
   { "quorum", N_("Quorum"), "admin-quorum-symbolic", NULL, FALSE, FALSE },
+  { "sequences", N_("Drills and Updates"), "admin-sequence-symbolic", NULL, FALSE, FALSE },
 };
 
 struct _AdminSection

@@ -95,7 +95,7 @@ object_changed_cb (AdminOverview      *self,
 
   if (CLUSTER_IS_RESOURCE_OBJECT (object) && g_strv_contains (properties, "PossibleOwners"))
     group = cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (object));
-  self->is_all_touched |= g_strv_contains (properties, "Problems");
+  self->is_all_touched |= g_strv_contains (properties, "Problems") || g_strv_contains (properties, "ProtocolLevel");
   if (group != NULL)
     g_hash_table_add (self->touched, g_object_ref (group));
   for (guint i = 0; i < G_N_ELEMENTS (of_columns); i++)

@@ -63,6 +63,12 @@ show_quorum_cb (GtkWidget *button, ClusterObject *target)
 }
 
 static void
+show_sequences_cb (GtkWidget *button, ClusterObject *target)
+{
+  gtk_widget_activate_action (button, "win.sequences", NULL);
+}
+
+static void
 show_properties_cb (GtkWidget *button, ClusterObject *target)
 {
   AdminContext *context = admin_context_for_widget (button);
@@ -120,6 +126,7 @@ static const struct
   { "quorum", N_("Show Quorum"), show_quorum_cb },
     { "properties", N_("Properties"), show_properties_cb },
       { "explain", N_("Explain"), explain_cb },
+{ "sequences", N_("Show Details"), show_sequences_cb },
         { "log", N_("Show Log"), show_log_cb },
       };
 

@@ -37,6 +37,25 @@ admin_seat_button_clicked (GtkButton *button)
     admin_page_show_object (GTK_WIDGET (self), CLUSTER_OBJECT (self->group));
 }
 
+static gboolean
+admin_seat_button_query_tooltip (GtkWidget  *widget,
+                                 int         x,
+                                 int         y,
+                                 gboolean    is_by_keyboard,
+                                 GtkTooltip *tooltip)
+{
+  AdminSeatButton *self = ADMIN_SEAT_BUTTON (widget);
+  g_autofree char *proof = NULL;
+  AdminSeat seat;
+
+  if (self->group == NULL || self->node == NULL)
+    return FALSE;
+  seat = admin_seat_of (self->group, self->node);
+  proof = admin_seat_dup_proof (&seat);
+  gtk_tooltip_set_text (tooltip, proof);
+  return proof != NULL;
+}
+
 static void
 admin_seat_button_dispose (GObject *object)
 {
@@ -51,6 +70,7 @@ static void
 admin_seat_button_class_init (AdminSeatButtonClass *klass)
 {
   G_OBJECT_CLASS (klass)->dispose = admin_seat_button_dispose;
+  GTK_WIDGET_CLASS (klass)->query_tooltip = admin_seat_button_query_tooltip;
   GTK_BUTTON_CLASS (klass)->clicked = admin_seat_button_clicked;
 }
 
@@ -81,6 +101,7 @@ admin_seat_button_new (ClusterNode *node,
 
   g_set_object (&self->node, node);
   self->is_wordy = is_wordy;
+  gtk_widget_set_has_tooltip (GTK_WIDGET (self), node != NULL);
   gtk_label_set_wrap (GTK_LABEL (self->label), is_wordy);
   gtk_label_set_ellipsize (GTK_LABEL (self->label), is_wordy ? PANGO_ELLIPSIZE_NONE : PANGO_ELLIPSIZE_END);
   return GTK_WIDGET (self);
@@ -151,7 +172,7 @@ show_seat (AdminSeatButton *self)
   g_autofree char *spoken = g_strdup_printf (_("%s on %s: %s"), cluster_object_get_name (CLUSTER_OBJECT (self->group)),
                                              cluster_object_get_name (CLUSTER_OBJECT (self->node)), text);
 
-  show_state (self, is_occupied ? seat.state : NULL);
+  show_state (self, is_occupied ? seat.state : seat.last_ran_us != 0 ? admin_state_find ("done") : NULL);
   gtk_label_set_text (GTK_LABEL (self->label), text);
   admin_accessible_set_name (GTK_WIDGET (self), spoken);
   if (is_occupied)

@@ -7,7 +7,9 @@
 #include "admin-exclusions.h"
 #include "admin-health.h"
 #include "admin-migration.h"
+#include "admin-moment.h"
 #include "admin-seat.h"
+#include "admin-sequence.h"
 
 /* The place of @path in the list, from 1; 0: it is not there. */
 static guint
@@ -100,6 +102,18 @@ lacks_room (ClusterGroup *group,
   return FALSE;
 }
 
+static void
+read_history (AdminSeat     *self,
+              ClusterObject *group,
+              ClusterObject *node)
+{
+  g_autoptr(GVariant) times = cluster_object_get_value (group, "LastRan");
+
+  self->has_history = times != NULL && admin_sequence_is_supported (cluster_object_get_client (group));
+  if (self->has_history)
+    g_variant_lookup (times, cluster_object_get_path (node), "t", &self->last_ran_us);
+}
+
 /**
  * admin_seat_of:
  * @group: a group
@@ -111,7 +125,7 @@ AdminSeat
 admin_seat_of (ClusterGroup *group,
                ClusterNode  *node)
 {
-  AdminSeat seat = { ADMIN_SEAT_NEVER, 0, NULL, NULL };
+  AdminSeat seat = { ADMIN_SEAT_NEVER, 0, NULL, NULL, FALSE, 0 };
   g_autoptr(GPtrArray) instances = admin_clone_list_instances (CLUSTER_OBJECT (group));
   const AdminInstance *instance = admin_clone_find_instance (instances, node);
   const AdminState *node_state = admin_state_of (CLUSTER_OBJECT (node));
@@ -149,17 +163,14 @@ admin_seat_of (ClusterGroup *group,
     seat.kind = ADMIN_SEAT_FAILED;
   else
     seat.kind = seat.choice > 0 ? ADMIN_SEAT_PREFERRED : ADMIN_SEAT_POSSIBLE;
+  if (seat.kind == ADMIN_SEAT_PREFERRED || seat.kind == ADMIN_SEAT_POSSIBLE
+      || (instance != NULL && g_str_equal (instance->role, "replica") && g_str_equal (instance->state, "online")))
+    read_history (&seat, CLUSTER_OBJECT (group), CLUSTER_OBJECT (node));
   return seat;
 }
 
-/**
- * admin_seat_dup_text:
- * @self: a cell
- *
- * Returns: (transfer full): what it says
- */
-char *
-admin_seat_dup_text (const AdminSeat *self)
+static char *
+describe_kind (const AdminSeat *self)
 {
   switch (self->kind)
     {
@@ -188,6 +199,32 @@ admin_seat_dup_text (const AdminSeat *self)
     }
 }
 
+/* Returns: the text of the cell */
+char *
+admin_seat_dup_text (const AdminSeat *self)
+{
+  g_autofree char *kind = describe_kind (self);
+
+  if (!self->has_history)
+    return g_steal_pointer (&kind);
+  /* Translators: %s is “Standby”, “Preferred (#2)” or “Replica” */
+  return g_strdup_printf (self->last_ran_us != 0 ? _("%s, proven") : _("%s, untried"), kind);
+}
+
+/* Returns: (nullable): a sentence that says why the standby is proven or untried */
+char *
+admin_seat_dup_proof (const AdminSeat *self)
+{
+  g_autofree char *time = admin_moment_format (self->last_ran_us);
+
+  if (!self->has_history)
+    return NULL;
+  if (self->last_ran_us != 0)
+    return g_strdup_printf (self->role != NULL ? _("Last primary here: %s") : _("Last ran here: %s"), time);
+  return g_strdup (self->role != NULL ? _("This replica is not known to have been the primary. A drill tests it.")
+                                      : _("The group is not known to have run here. A drill tests it."));
+}
+
 static char *
 list_others (ClusterGroup *group)
 {
@@ -199,8 +236,11 @@ list_others (ClusterGroup *group)
       g_autoptr(ClusterNode) node = g_list_model_get_item (nodes, i);
       AdminSeat seat = admin_seat_of (group, node);
 
-      if (seat.kind == ADMIN_SEAT_POSSIBLE || seat.kind == ADMIN_SEAT_PREFERRED)
-        g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", cluster_object_get_name (CLUSTER_OBJECT (node)));
+      if (seat.kind != ADMIN_SEAT_POSSIBLE && seat.kind != ADMIN_SEAT_PREFERRED)
+        continue;
+      g_string_append (text, text->len > 0 ? ", " : "");
+      /* Translators: %s is a node on which the group has never run */
+      g_string_append_printf (text, seat.has_history && seat.last_ran_us == 0 ? _("%s (untried)") : "%s", cluster_object_get_name (CLUSTER_OBJECT (node)));
     }
   return g_string_free (text, FALSE);
 }

@@ -34,6 +34,8 @@ typedef enum
  * @choice: its place among the preferred nodes, from 1; 0 when it has none
  * @state: (nullable): that of the group on its owner, or the state that makes the node unavailable
  * @role: (nullable): the role of its instance of a clone, translated
+ * @has_history: whether the node is a standby or a replica, and the cluster records where groups ran
+ * @last_ran_us: when the group last ran on that standby, or was primary on that replica; 0: never
  *
  * What a node is to a group: a cell of the board that shows who runs what.
  */
@@ -43,11 +45,14 @@ typedef struct
   guint choice;
   const AdminState *state;
   const char *role;
+  gboolean has_history;
+  guint64 last_ran_us;
 } AdminSeat;
 
 AdminSeat admin_seat_of        (ClusterGroup    *group,
                                 ClusterNode     *node);
 char     *admin_seat_dup_text  (const AdminSeat *self);
+char     *admin_seat_dup_proof (const AdminSeat *self);
 char     *admin_seat_dup_words (ClusterGroup    *group);
 
 G_END_DECLS

@@ -8,6 +8,7 @@
 #include "admin-pages.h"
 #include "admin-quorum-page.h"
 #include "admin-section.h"
+#include "admin-sequence-page.h"
 
 /* Which class of page shows what: an object, by its interface on the bus, or a section of the tree, by its name. */
 static const struct
@@ -35,6 +36,7 @@ static const struct
   { "events", admin_events_page_get_type },
   { "history", admin_history_page_get_type },
   { "quorum", admin_quorum_page_get_type },
+  { "sequences", admin_sequence_page_get_type },
 };
 
 /**

@@ -4,7 +4,7 @@
 #include "admin-section-actions.h"
 
 /* Sections that have a key, or an entry in a menu. */
-static const char *const sections[] = { "history", "quorum", "fence-devices" };
+static const char *const sections[] = { "history", "quorum", "fence-devices", "sequences" };
 
 static void
 activated_cb (GSimpleAction *action,
@@ -18,7 +18,7 @@ activated_cb (GSimpleAction *action,
  * admin_section_actions_add:
  * @context: the context of a window
  *
- * Adds the actions that show a section of the cluster: `win.history`, `win.quorum`, `win.fence-devices`. A screen reader can call them, unlike `win.show`.
+ * Adds the actions that show a section of the cluster, such as `win.history`. A screen reader can call them, unlike `win.show`.
  */
 void
 admin_section_actions_add (AdminContext *context)

@@ -23,6 +23,7 @@ static const Topic window_topics[] = {
   { "AdminFoundingWizard", "create" },
   { "AdminJumpWindow", "find" },
   { "AdminObjectWizard", "new-application" },
+  { "AdminOutputWindow", "update" },
   { "AdminPastWindow", "configuration" },
   { "AdminPropertiesWindow", "properties" },
   { "AdminReportWindow", "validate" },
@@ -37,9 +38,11 @@ static const Topic action_topics[] = {
   { "delete", "undo" },
   { "depend", "group-dependencies" },
   { "drain", "drain" },
+  { "drill", "drill" },
   { "end-maintenance-mode", "maintenance" },
   { "evict", "replace-node" },
   { "fence", "node-lost" },
+  { "fence-drill", "drill" },
   { "force-quorum", "quorum" },
   { "give-vote", "quorum" },
   { "import", "configuration" },
@@ -65,6 +68,7 @@ static const Topic action_topics[] = {
   { "test-failover", "move" },
   { "undo", "undo" },
   { "undo-change", "undo" },
+  { "update", "update" },
 };
 
 static const char *

@@ -187,6 +187,8 @@ done (AdminActor   *self,
   if (connection != NULL)
     admin_offer_make (self->offer, connection, request, inverse);
   admin_aftermath_follow (request, outcomes, self->toasts);
+  if (admin_request_get_action (request)->shows != NULL && connection == find_connection (self, self->client))
+    gtk_widget_activate_action (GTK_WIDGET (self->window), "win.show", "s", admin_request_get_action (request)->shows);
   /* A test is made for its times. */
   if (g_str_equal (admin_request_get_action (request)->name, "test-failover"))
     g_action_group_change_action_state (G_ACTION_GROUP (self->window), "operations", g_variant_new_boolean (TRUE));

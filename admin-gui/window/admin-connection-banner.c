@@ -6,6 +6,7 @@
 #include "admin-connection-banner.h"
 #include "admin-maintenance-banner.h"
 #include "admin-replay-bar.h"
+#include "admin-sequence-banner.h"
 
 /**
  * AdminConnectionBanner:
@@ -20,6 +21,7 @@ struct _AdminConnectionBanner
   GtkWidget *label;
   GtkWidget *replay;             /* says that it shows the past */
   GtkWidget *maintenance;
+  GtkWidget *sequence;
   AdminConnection *connection;   /* (owned) (nullable) */
 };
 
@@ -41,12 +43,13 @@ static void
 update (AdminConnectionBanner *self)
 {
   g_autofree char *text = self->connection != NULL ? describe (self->connection) : NULL;
+  ClusterClient *client = self->connection != NULL ? admin_connection_get_client (self->connection) : NULL;
 
   if (text != NULL)
     gtk_label_set_text (GTK_LABEL (self->label), text);
   gtk_revealer_set_reveal_child (GTK_REVEALER (self->revealer), text != NULL);
-  admin_maintenance_banner_set_client (ADMIN_MAINTENANCE_BANNER (self->maintenance),
-                                       self->connection != NULL ? admin_connection_get_client (self->connection) : NULL);
+  admin_maintenance_banner_set_client (ADMIN_MAINTENANCE_BANNER (self->maintenance), client);
+  admin_sequence_banner_set_client (ADMIN_SEQUENCE_BANNER (self->sequence), client);
 }
 
 static void
@@ -74,9 +77,11 @@ admin_connection_banner_init (AdminConnectionBanner *self)
   gtk_revealer_set_child (GTK_REVEALER (self->revealer), self->label);
   self->replay = admin_replay_bar_new ();
   self->maintenance = g_object_new (ADMIN_TYPE_MAINTENANCE_BANNER, NULL);
+  self->sequence = g_object_new (ADMIN_TYPE_SEQUENCE_BANNER, NULL);
   gtk_box_append (GTK_BOX (box), self->revealer);
   gtk_box_append (GTK_BOX (box), self->replay);
   gtk_box_append (GTK_BOX (box), self->maintenance);
+  gtk_box_append (GTK_BOX (box), self->sequence);
   adw_bin_set_child (ADW_BIN (self), box);
 }
 
@@ -107,6 +112,7 @@ admin_connection_banner_set_connection (AdminConnectionBanner *self,
   g_set_object (&self->connection, connection);
   admin_replay_bar_set_connection (ADMIN_REPLAY_BAR (self->replay), connection);
   admin_maintenance_banner_set_client (ADMIN_MAINTENANCE_BANNER (self->maintenance), NULL);
+  admin_sequence_banner_set_client (ADMIN_SEQUENCE_BANNER (self->sequence), NULL);
   if (connection == NULL)
     return;
   g_signal_connect_swapped (connection, "notify::state", G_CALLBACK (update), self);

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # The help of Cluster Administrator: for the help viewer of the desktop, and the same as plain HTML where there is none.
-help_names = ['alerts', 'clones', 'configuration', 'connect', 'create', 'drain', 'fencing', 'find', 'group-dependencies', 'guests', 'index', 'inspector',
+help_names = ['alerts', 'clones', 'configuration', 'connect', 'create', 'drain', 'drill', 'fencing', 'find', 'group-dependencies', 'guests', 'index', 'inspector',
   'maintenance', 'move', 'new-application', 'node-lost', 'notifications',
-  'operations', 'past', 'preferences', 'properties', 'quorum', 'replace-node', 'restored', 'snapshot', 'undo', 'upkeep', 'validate', 'wall', 'why']
+  'operations', 'past', 'preferences', 'properties', 'quorum', 'replace-node', 'restored', 'snapshot', 'undo', 'update', 'upkeep', 'validate', 'wall', 'why']
 help_pages = []
 help_outputs = []
 foreach name : help_names

@@ -35,6 +35,7 @@ CALLED = {
     "admin-gui/report/admin-validation.c": ["Cluster.Validate"],
     "admin-gui/pages/admin-log-view.c": ["*.ReadLog"],
     "admin-gui/pages/admin-attribute-group.c": ["Cluster.ListAttributes"],
+    "admin-gui/sequences/admin-output-window.c": ["Node.ReadUpdateLog"],
     "admin-gui/overview/admin-what-if.c": ["Quorum.WhatIfDown"],
     "admin-gui/applications/admin-application-wizard.c": ["Cluster.CreateApplication"],
     "lib/client/cluster-client-daily.c": ["Cluster.Events"],
@@ -48,6 +49,7 @@ INSTEAD = {
     "Cluster.SetAttribute": "Node.SetProperties",  # the configured attributes
     "Cluster.DeleteAttribute": "Node.SetProperties",
     "Resource.ReportDemands": "Group.SetProperties",  # for agents; an operator sets Demands
+    "Node.CheckReadiness": "Cluster.Update",  # its plan runs the same check
     "Group.CancelOperation": "Job.Cancel",
     "Resource.AddDependency": "Resource.SetDependencyExpression",
     "Resource.RemoveDependency": "Resource.SetDependencyExpression",

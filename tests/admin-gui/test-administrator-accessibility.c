@@ -9,7 +9,7 @@
 static const char *const places[] = {
   "/org/cluster/Cluster", "nodes", "/org/cluster/node/1", "groups", "/org/cluster/group/00000000000000a1", "resources",
   "/org/cluster/resource/00000000000000b1", "resource-types", "/org/cluster/resource_type/generic_2dapplication", "networks", "/org/cluster/network/0",
-  "network-interfaces", "events", "history", "quorum", "/org/cluster/network_interface/1_0", "fence-devices",
+  "network-interfaces", "events", "history", "quorum", "sequences", "/org/cluster/network_interface/1_0", "fence-devices",
   "/org/cluster/fence_device/00000000000000f1",
 };
 

@@ -76,6 +76,8 @@ START_TEST (the_table_fits_the_contract)
         /* the machine and the votes have interfaces of their own */
         if (g_str_has_prefix (actions[i].method, "Setup."))
           method = g_dbus_interface_info_lookup_method ((GDBusInterfaceInfo *) &org_cluster_setup_interface, dot + 1);
+        else if (g_str_has_prefix (actions[i].method, "Cluster."))
+          method = g_dbus_interface_info_lookup_method ((GDBusInterfaceInfo *) &org_cluster_cluster_interface, dot + 1);
         else if (dot != NULL)
           method = g_dbus_interface_info_lookup_method ((GDBusInterfaceInfo *) &org_cluster_quorum_interface, dot + 1);
         else

@@ -226,6 +226,10 @@ START_TEST (test_seats)
   assert_seat (client, "b", "Preferred (#2)");
   words = admin_seat_dup_words (cluster_client_find_group (client, "web"));
   ck_assert_str_eq (words, "Offline on a · can also run on b");
+  set (client, CLUSTER, "org.cluster.Cluster", "ProtocolLevel", "uint32 4");
+  assert_seat (client, "b", "Preferred (#2), untried");
+  set (client, GROUP, "org.cluster.Group", "LastRan", "{objectpath '" NODE "': uint64 1000000}");
+  assert_seat (client, "b", "Preferred (#2), proven");
   set (client, CLUSTER, "org.cluster.Cluster", "Problems", "[{'kind': <'standby-failed'>, 'object': <objectpath '" GROUP "'>, 'node': <'b'>}]");
   assert_seat (client, "b", "Last Start Failed");
   set (client, RESOURCE, "org.cluster.Resource", "PossibleOwners", "[objectpath '/org/cluster/node/1']");

@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include "admin-plan-window.h"
+#include "admin-request-draft.h"
+#include "admin-seat.h"
+#include "admin-stage-row.h"
+#include "seeking-fixture.h"
+
+/* Drills and updates on the demo, which only simulates commands, reboots and fencing. */
+
+#define screen GTK_WIDGET (window)
+
+static guint
+count_untried (const char *group)
+{
+  GListModel *nodes = cluster_client_get_nodes (get_client ());
+  guint count = 0;
+
+  for (guint i = 0; i < g_list_model_get_n_items (nodes); i++)
+    {
+      g_autoptr(ClusterNode) node = g_list_model_get_item (nodes, i);
+      AdminSeat seat = admin_seat_of (cluster_client_find_group (get_client (), group), node);
+
+      count += seat.has_history && seat.last_ran_us == 0;
+    }
+  return count;
+}
+
+START_TEST (a_drill_proves_standbys_and_replicas)
+{
+  g_autoptr(GPtrArray) groups = g_ptr_array_new ();
+  g_autoptr(AdminRequest) request = NULL;
+
+  wait_for (says (screen, "Standby, untried") && count_untried ("mail") > 0 && count_untried ("sessions") > 0);
+  g_ptr_array_add (groups, find (CLUSTER_TYPE_GROUP, "mail"));
+  g_ptr_array_add (groups, find (CLUSTER_TYPE_GROUP, "sessions"));
+  request = admin_request_new (admin_action_find ("drill"), groups);
+  g_action_group_activate_action (G_ACTION_GROUP (window), "request", admin_request_save (request));
+  wait_for (says (get_question (), "Check “sessions”") && says (get_question (), "drill mail sessions"));
+  agree ("drill-plan", "Start Drill");
+  wait_for (says (screen, "Failover drill: done"));
+  ck_assert (says (seek (screen, ADMIN_TYPE_STAGE_ROW, "mail on "), "outage"));
+  inspect (screen, "drill");
+  select_object (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ())));
+  wait_for (says (screen, "Standby, proven") && count_untried ("mail") == 0 && count_untried ("sessions") == 0);
+  take_picture (screen, "proven");
+}
+END_TEST
+
+START_TEST (a_fence_drill_needs_the_cluster_name)
+{
+  select_object (find (CLUSTER_TYPE_NODE, "elm"));
+  act ("fence-drill");
+  wait_for (says (get_question (), "Fence “elm”"));
+  ck_assert (!gtk_widget_is_sensitive (seek (get_question (), GTK_TYPE_BUTTON, "Start Fence Drill")));
+  type ("To confirm", "Demo");
+  agree ("fence-drill-plan", "Start Fence Drill");
+  wait_for (says (screen, "Fence “elm”"));
+  wait_for (says (screen, "Fence drill: done"));
+  take_picture (screen, "fence-drill");
+}
+END_TEST
+
+static void
+start_update (const char *command)
+{
+  g_autoptr(GVariant) draft = NULL;
+  g_autofree char *saved = NULL;
+
+  act ("update");
+  type ("Command", command);
+  adw_combo_row_set_selected (ADW_COMBO_ROW (find_widget (get_question (), "AdwComboRow", "Reboot")), 2);
+  wait_for (says (get_question (), "--reboot=never") && says (get_question (), "Drain “oak”"));
+  draft = g_variant_ref_sink (admin_request_save (admin_plan_window_get_request (ADMIN_PLAN_WINDOW (get_question ()))));
+  saved = g_variant_print (draft, FALSE);
+  ck_assert_ptr_null (strstr (saved, command));
+  agree ("update-plan", "Start Update");
+}
+
+START_TEST (an_update_is_canceled)
+{
+  GtkWidget *cancel;
+
+  start_update ("true");
+  wait_for ((cancel = seek (screen, GTK_TYPE_BUTTON, "Cancel Update")) != NULL);
+  g_signal_emit_by_name (cancel, "clicked");
+  wait_for (says (screen, "Cluster update: canceled") && says (screen, "skipped"));
+  inspect (screen, "update-canceled");
+}
+END_TEST
+
+START_TEST (a_failed_update_has_its_output)
+{
+  GtkWidget *view;
+
+  start_update ("false");
+  wait_for (says (screen, "Cluster update: failed"));
+  inspect (screen, "update-failed");
+  g_signal_emit_by_name (seek (seek (screen, ADMIN_TYPE_STAGE_ROW, "failed"), GTK_TYPE_BUTTON, "Output"), "clicked");
+  wait_for ((view = seek (get_question (), GTK_TYPE_TEXT_VIEW, NULL)) != NULL
+            && gtk_text_buffer_get_char_count (gtk_text_view_get_buffer (GTK_TEXT_VIEW (view))) > 0);
+  inspect (get_question (), "update-output");
+  select_object (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ())));
+  take_picture (screen, "update-problem");
+}
+END_TEST
+
+int
+main (int argc, char **argv)
+{
+  Suite *suite = suite_create ("administrator-sequences");
+  TCase *tcase = tcase_create ("demo");
+
+  suite_add_tcase (suite, tcase);
+  tcase_add_checked_fixture (tcase, acting_set_up, NULL);
+  tcase_add_test (tcase, a_drill_proves_standbys_and_replicas);
+  tcase_add_test (tcase, a_fence_drill_needs_the_cluster_name);
+  tcase_add_test (tcase, an_update_is_canceled);
+  tcase_add_test (tcase, a_failed_update_has_its_output);
+  return acting_run_demo (suite, argv[1]);
+}
