@@ -7,6 +7,7 @@ extensions = []
 if has_administrator
   extension_arguments = {
     'name_prefix': '',
+    'c_args': admin_args,
     'include_directories': root_inc,
     'dependencies': [cluster_admin_extension_dep, adw_dep],
     'gnu_symbol_visibility': 'hidden',
