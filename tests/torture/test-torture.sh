@@ -19,9 +19,11 @@ if [ "${2:-}" = --database ]; then
   exec /usr/bin/python3 -B "$here/database_torture.py" "$1" 5 --seed 1
 fi
 
-if [ "${2:-}" = --operator ] || [ "${2:-}" = --witness ]; then
-  exec /usr/bin/python3 -B "$here/${2#--}_torture.py" "$1" 5 --seed 3 --recovery-seconds 240
-fi
+# The seed names the lab and the results, so each test needs its own.
+case ${2:-} in
+  --operator) exec /usr/bin/python3 -B "$here/operator_torture.py" "$1" 5 --seed 3 --recovery-seconds 240 ;;
+  --witness) exec /usr/bin/python3 -B "$here/witness_torture.py" "$1" 5 --seed 4 --recovery-seconds 240 ;;
+esac
 
 # Other tests share the machine, so the time that recovery takes is not judged here.
 exec /usr/bin/python3 -B "$here/torture.py" "$1" 0.5 --seed 2210 --recovery-seconds 240

@@ -46,11 +46,13 @@ class Torture:
         self.build, self.seed, self.recovery_seconds = build, seed, recovery_seconds
         self.recoveries = []  # seconds, one for each round
         self.injected = collections.Counter()  # by kind of fault
+        self.lab = machines.Machines(f"torture-{seed}", count)
+        if self.lab.base.exists():
+            sys.exit(f"seed {seed} is in use; choose another, or run: CLUSTER_LAB=torture-{seed} ./dev lab down")
         self.results = build / "torture" / str(seed)
         shutil.rmtree(self.results, ignore_errors=True)
         self.results.mkdir(parents=True)
         self.log = (self.results / "schedule.txt").open("w")
-        self.lab = machines.Machines(f"torture-{seed}", count)
         self.folder = self.lab.shared / "torture"
         self.began = time.monotonic()
 
