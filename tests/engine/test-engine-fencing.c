@@ -288,6 +288,19 @@ START_TEST (a_node_whose_corosync_stays_away_is_cut_off_in_the_end)
 }
 END_TEST
 
+START_TEST (a_node_that_does_not_rejoin_is_reported_as_lost)
+{
+  team_begin (3);
+  make_online ("web", 2);
+  team_leave_ring (team, 2);
+  team_run (team, 9500);
+  ck_assert (team_has_event (team, "node-away", "n2"));
+  ck_assert (!team_has_event (team, "node-lost", "n2"));
+  team_run (team, 1000);
+  ck_assert (team_has_event (team, "node-lost", "n2"));
+}
+END_TEST
+
 /* All lose power, and all but one are up again. */
 static void
 restart_all_but (guint late)
@@ -430,7 +443,7 @@ main (void)
     the_node_that_leads_can_be_cut_off_too, a_node_that_comes_back_in_time_is_let_in,
     a_node_whose_corosync_is_started_anew_is_not_cut_off, a_node_whose_corosync_stays_away_is_cut_off_in_the_end, when_all_start_who_boots_last_is_not_cut_off,
     when_all_start_who_does_not_boot_is_cut_off_in_the_end, who_was_to_be_cut_off_before_all_start_is_not, without_devices_nothing_is_done, devices_are_asked_from_time_to_time,
-    devices_are_checked, who_was_started_anew_unnoticed_gives_no_answer,
+    a_node_that_does_not_rejoin_is_reported_as_lost, devices_are_checked, who_was_started_anew_unnoticed_gives_no_answer,
   };
 
   return team_check_run ("engine-fencing", tests, G_N_ELEMENTS (tests));

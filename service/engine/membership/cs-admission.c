@@ -10,6 +10,7 @@
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
 #include "cs-ownership-change.h"
@@ -126,6 +127,13 @@ tell_of_liar (CsDecision *self,
 }
 
 static void
+report_loss (CsDecision *self,
+             CsNode     *node)
+{
+  add_event (self, node, CS_EVENT_CRITICAL, "node-lost", _("Node “%s” was lost and is unclean. Its groups are blocked until it is known to be down"));
+}
+
+static void
 miss (CsDecision *self,
       CsNode     *node,
       gboolean    owns)
@@ -140,12 +148,35 @@ miss (CsDecision *self,
   else
     cs_ownership_require_idle (self->engine, cs_decision_get_change (self), node);
   if (owns && has_left_ring)
-    add_event (self, node, CS_EVENT_WARNING, "node-away", _("Corosync was stopped cleanly on node “%s”, probably for a "
-                                                            "restart. Its groups keep running, and the node is expected "
-                                                            "to rejoin"));
+    {
+      g_hash_table_add (self->engine->presence->expected, g_strdup (node->id));
+      add_event (self, node, CS_EVENT_WARNING, "node-away", _("Corosync was stopped cleanly on node “%s”, probably for a "
+                                                              "restart. Its groups keep running, and the node is expected "
+                                                              "to rejoin"));
+    }
+  else if (owns)
+    report_loss (self, node);
   else
-    add_event (self, node, owns ? CS_EVENT_CRITICAL : CS_EVENT_WARNING, owns ? "node-lost" : "node-down",
-               owns ? _("Node “%s” was lost and is unclean. Its groups are blocked until it is known to be down") : _("Node “%s” is down. It owned no groups"));
+    add_event (self, node, CS_EVENT_WARNING, "node-down", _("Node “%s” is down. It owned no groups"));
+}
+
+/* A clean stop of Corosync is only inferred from timing. A node that does not rejoin must raise the same alert as any lost node. */
+static void
+report_if_overdue (CsDecision *self,
+                   CsNode     *node)
+{
+  CsEngine *engine = self->engine;
+  gint64 until_us = cs_fencing_get_return (engine, node->id);
+
+  if (until_us == 0 || !g_hash_table_contains (engine->presence->expected, node->id) || !cs_decision_is_lost (self, node))
+    return;
+  if (until_us > engine->now.steady_us)
+    {
+      cs_due_coordinate_at (engine, until_us);
+      return;
+    }
+  g_hash_table_remove (engine->presence->expected, node->id);
+  report_loss (self, node);
 }
 
 /* Nothing is decided about a node that may still be booting, as the whole cluster is. */
@@ -218,6 +249,7 @@ cs_admission_decide (CsDecision *self)
         miss (self, node, g_hash_table_contains (owners, node->id));
       else if (member == NULL && cs_doubt_is_recorded (engine, node))
         settle_doubt (self, node, g_hash_table_contains (owners, node->id));
+      report_if_overdue (self, node);
       if (liar != NULL)
         tell_of_liar (self, node, liar);
     }

@@ -18,6 +18,7 @@ note_absence (CsEngine *self, CsNode *node)
   gint64 *since_us = g_new (gint64, 1);
 
   *since_us = self->now.steady_us;
+  g_hash_table_remove (self->presence->expected, node->id);
   g_hash_table_insert (self->presence->absent_since, g_strdup (node->id), since_us);
 }
 

@@ -14,6 +14,7 @@ cs_presence_new (void)
   CsPresence *self = g_new0 (CsPresence, 1);
 
   self->absent_since = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->expected = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   return self;
 }
 
@@ -22,6 +23,7 @@ cs_presence_free (CsPresence *self)
 {
   g_clear_pointer (&self->membership, cs_membership_free);
   g_hash_table_unref (self->absent_since);
+  g_hash_table_unref (self->expected);
   g_free (self);
 }
 

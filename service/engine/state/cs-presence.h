@@ -16,6 +16,7 @@ typedef struct _CsPresence
 {
   CsMembership *membership; /* NULL: this node runs standalone */
   GHashTable *absent_since; /* node id -> gint64: steady time at which it was noticed to be gone */
+  GHashTable *expected;     /* set of ids of the absent nodes that this node reported as expected to rejoin */
   gint64 joined_us;         /* steady time at which the last new service joined */
   gint64 cold_us;           /* steady time at which a cold start of the cluster was last seen; 0: never */
 } CsPresence;
