@@ -66,7 +66,7 @@ END_TEST
 START_TEST (only_an_early_failure_ends_the_proof)
 {
   begin (4);
-  team_prefer ("web", "n1", "n2");
+  team_prefer ("web", "/org/cluster/node/1", "/org/cluster/node/2");
   for (guint number = 1; number <= 2; number++)
     {
       g_hash_table_add (team->nodes[number - 1].refused, g_strdup ("web-0"));
@@ -160,10 +160,10 @@ END_TEST
 int
 main (void)
 {
-  const TTest *const tests[] = { a_move_records_the_end_of_the_run,     only_an_early_failure_ends_the_proof, a_restart_does_not_renew_the_proof,
-                                 a_fenced_node_ran_until_it_was_lost,   an_exposed_lie_is_no_fencing,
-                                 a_confirmation_is_no_fencing,          older_levels_record_nothing,
-                                 the_records_are_deleted_with_the_group };
+  const TTest *const tests[] = { a_move_records_the_end_of_the_run,  only_an_early_failure_ends_the_proof,
+                                 a_restart_does_not_renew_the_proof, a_fenced_node_ran_until_it_was_lost,
+                                 an_exposed_lie_is_no_fencing,       a_confirmation_is_no_fencing,
+                                 older_levels_record_nothing,        the_records_are_deleted_with_the_group };
 
   return team_check_run ("engine-proof", tests, G_N_ELEMENTS (tests));
 }
