@@ -33,12 +33,29 @@
             name: cluster_server
             tasks_from: check-health
 
+        # Exit status 5 means "not ready". Releases before 0.3 lack the command, and exit with 2.
+        - name: Wait until the node can be taken down
+          when: not (cluster_server_tolerated | default([]) or cluster_server_allow_quorum_loss | default(false) | bool)
+          ansible.builtin.command:
+            argv: "{{ ['cluster', 'node', 'ready'] + downtime + ['--', node] }}"
+          vars:
+            downtime: "{{ ['--allow-downtime'] if cluster_server_allow_downtime | default(false) | bool else [] }}"
+          register: ready
+          until: ready.rc != 5
+          retries: "{{ (cluster_server_health_timeout | default(300) | int) // 2 }}"
+          delay: 2
+          changed_when: false
+          failed_when: ready.rc not in [0, 2]
+
         - name: Check that the cluster keeps quorum without this node
+          when:
+            - ready is skipped or ready.rc != 0
+            - not cluster_server_allow_quorum_loss | default(false) | bool
           ansible.builtin.command:
             argv: [cluster, quorum, what-if, --json, --, "{{ node }}"]
           register: what_if
           changed_when: false
-          failed_when: what_if.rc != 0 or not ((what_if.stdout | from_json).answer.quorate or cluster_server_allow_quorum_loss | default(false) | bool)
+          failed_when: what_if.rc != 0 or not (what_if.stdout | from_json).answer.quorate
 
         - name: Drain the node
           ansible.builtin.command:
