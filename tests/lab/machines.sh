@@ -123,6 +123,15 @@ upgrade_node ()
   within 60 are_up n1 n2 n3
 }
 
+has_update_ended () { on "$1" cluster update --status --wait=30s || [ $? = 7 ]; }
+
+# await_update NODE: follows the update across that node's reboot. The update must succeed.
+await_update ()
+{
+  within 900 has_update_ended "$1"
+  on "$1" cluster update --status
+}
+
 # tell_all COUNT: what is known of a failure
 tell_all ()
 {

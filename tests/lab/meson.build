@@ -27,7 +27,7 @@ test('cluster', bash, args: [files('test-cluster.sh'), meson.project_build_root(
 foreach name : ['postgresql-replicated', 'postgresql-by-hand', 'redis-replicated', 'redis-by-hand']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 endforeach
-foreach name : ['postgresql-recovery', 'postgresql-site', 'postgresql-backup', 'postgresql-logical', 'reports', 'hidden-faults']
+foreach name : ['postgresql-recovery', 'postgresql-site', 'postgresql-backup', 'postgresql-logical', 'reports', 'hidden-faults', 'update-load']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 endforeach
 test('probes', bash, args: [files('test-probes.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
@@ -46,6 +46,7 @@ test('detection-load', bash, args: [files('test-detection-load.sh'), meson.proje
   is_parallel: false)
 test('upgrade', bash, args: [files('test-upgrade.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('upgrade-postgresql', bash, args: [files('test-upgrade-postgresql.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
+test('update', bash, args: [files('test-update.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('witness', bash, args: [files('test-witness.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('witness-server', bash, args: [files('test-witness-server.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('remote', bash, args: [files('test-remote.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
