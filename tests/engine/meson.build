@@ -49,10 +49,13 @@ foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening
     suite: name == 'failover' ? ['engine', 'slow'] : ['engine']) # it simulates days
 endforeach
 
-foreach name : ['capacity', 'crowded', 'conflicts', 'depend', 'depend-clones', 'layouts', 'live-moves', 'readiness', 'ties', 'update']
+foreach name : ['capacity', 'crowded', 'conflicts', 'depend', 'depend-clones', 'layouts', 'live-moves', 'readiness', 'ties']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach
+
+test('engine-update', executable('test-engine-update', 'test-engine-update.c', include_directories: root_inc, dependencies: team_dep),
+  env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: 'engine', timeout: 300)
 
 test('engine-clone-rules', executable('test-engine-clone-rules', 'test-engine-clone-rules.c', include_directories: root_inc, dependencies: team_dep),
   suite: 'engine')

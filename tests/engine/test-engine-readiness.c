@@ -43,7 +43,8 @@ START_TEST (an_acknowledgement_does_not_replace_a_vote)
       team_power_off (team, 3);
       team_run (team, 30000);
       expect ("n2", NULL, "cluster acknowledge node-down:n3");
-      ck_assert_fine (team_do (team, 1, "cluster", "AcknowledgeProblem", g_variant_new ("(s)", "node-down:n3"), "{'reason': <'repair'>}"));
+      ck_assert_fine (team_do (team, 1, "cluster", "AcknowledgeProblem", g_variant_new ("(s)", "node-down:n3"),
+                               "{'reason': <'repair'>}"));
       expect ("n2", DOWNTIME, n_nodes == 3 ? "lose quorum" : NULL);
     }
 }

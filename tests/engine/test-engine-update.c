@@ -120,13 +120,15 @@ static void
 expect_end (const char *state, const char *tasks, const char *paused)
 {
   run_until (NULL, NULL);
-  ck_assert_msg (g_str_equal (cs_sequence_get_state (update), state), "%s: %s", cs_sequence_get_state (update), update->failure);
+  ck_assert_msg (g_str_equal (cs_sequence_get_state (update), state), "%s: %s", cs_sequence_get_state (update),
+                 update->failure);
   ck_assert_str_eq (g_strchug (machines.log), tasks);
   for (guint i = 0; i < team->n_nodes; i++)
     {
       const CsNode *node = cs_model_get_node (team->nodes[team->leader - 1].model, team->nodes[i].id);
 
-      ck_assert_int_eq (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED), strstr (paused, node->id) != NULL);
+      ck_assert_int_eq (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED),
+                        strstr (paused, node->id) != NULL);
     }
 }
 
@@ -302,7 +304,8 @@ START_TEST (a_paused_node_is_left_out_once_acknowledged)
   begin (3);
   ck_assert_fine (team_do (team, 1, "node:n3", "Pause", NULL, NULL));
   ck_assert_refused (start (NULL), CLUSTER_ERROR_INVALID_STATE);
-  ck_assert_fine (team_do (team, 1, "cluster", "AcknowledgeProblem", g_variant_new ("(s)", "node-paused:n3"), "{'reason': <'repair'>}"));
+  ck_assert_fine (team_do (team, 1, "cluster", "AcknowledgeProblem", g_variant_new ("(s)", "node-paused:n3"),
+                           "{'reason': <'repair'>}"));
   ck_assert_fine (start (NULL));
   expect_end ("done", "c1 r1 c2 r2", "3");
 }

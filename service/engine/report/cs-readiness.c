@@ -51,7 +51,8 @@ static void
 add_problem (Check *check, const CsProblem *problem)
 {
   add (check, cs_phrase_with_hint (problem->summary,
-                                   CS_FORMAT (_("repair this, or run: cluster acknowledge %s --reason=accepted"), CS_WORD (problem->id))));
+                                   CS_FORMAT (_("repair this, or run: cluster acknowledge %s --reason=accepted"),
+                                                 CS_WORD (problem->id))));
 }
 
 static char **
@@ -118,8 +119,8 @@ has_drained (CsNode *node)
 static gboolean
 is_own_pause (const Check *check, const CsProblem *problem)
 {
-  return problem != NULL && (problem->kind == CS_PROBLEM_NODE_PAUSED || problem->kind == CS_PROBLEM_UPDATE_FAILED) && check->node != NULL
-         && g_str_equal (problem->path, check->node->path);
+  return problem != NULL && (problem->kind == CS_PROBLEM_NODE_PAUSED || problem->kind == CS_PROBLEM_UPDATE_FAILED)
+         && check->node != NULL && g_str_equal (problem->path, check->node->path);
 }
 
 static gboolean
@@ -153,8 +154,8 @@ check_replicas (Check *check, CsResource *resource)
       if (copy->figures != NULL && g_variant_lookup (copy->figures, "lag-seconds", "d", &lag_s)
           && (lag_s > LAG_MAX_S || is_synchronous (copy) != is_any_synchronous))
         add (check, g_strdup_printf (_("The replica of “%s” on node “%s” has not caught up"),
-                                     cs_group_get_name (resource->group),
-                                     cs_model_get_name (check->engine->model, CS_OBJECT_NODE, copy->group->node)));
+                                        cs_group_get_name (resource->group),
+                                        cs_model_get_name (check->engine->model, CS_OBJECT_NODE, copy->group->node)));
     }
 }
 
@@ -213,6 +214,7 @@ check_quorum (Check *check)
 {
   g_autoptr (GPtrArray) nodes = cs_model_list (check->engine->model, CS_OBJECT_NODE);
   g_autoptr (GHashTable) down = g_hash_table_new (g_str_hash, g_str_equal);
+  const char *name = cs_node_get_name (check->node), *absent = NULL;
   CsQuorumCount count;
 
   if (nodes->len == 1 || cs_presence_is_alone (check->engine))
@@ -221,12 +223,20 @@ check_quorum (Check *check)
     {
       CsNode *node = nodes->pdata[i];
 
-      if (node == check->node || !cs_node_is_admitted (node) || !node->is_synced)
-        g_hash_table_add (down, node->id);
+      if (node == check->node || (cs_node_is_admitted (node) && node->is_synced))
+        continue;
+      g_hash_table_add (down, node->id);
+      absent = cs_node_get_name (node);
     }
-  if (cs_quorum_judge (check->engine, down, &count) != CS_QUORUM_HOLDS
-      && !(cs_membership_is_pair (check->engine->presence->membership) && count.left > 0))
-    add (check, g_strdup_printf (_("The cluster would lose quorum without node “%s”"), cs_node_get_name (check->node)));
+  g_hash_table_add (down, check->node->id);
+  if (cs_quorum_judge (check->engine, down, &count) == CS_QUORUM_HOLDS
+      || (cs_membership_is_pair (check->engine->presence->membership) && count.left > 0))
+    return;
+  if (absent != NULL)
+    add (check, g_strdup_printf (_("Node “%s” is unavailable, and the cluster would lose quorum without node “%s”"),
+                                    absent, name));
+  else
+    add (check, g_strdup_printf (_("The cluster would lose quorum without node “%s”"), name));
 }
 
 /* The drain has left @group on the node. */
@@ -238,12 +248,12 @@ check_leftover (Check *check, CsPlacement *placement, CsGroup *group)
 
   if (cs_group_is_held (group))
     add (check, g_strdup_printf (_("Group “%s” is on hold or in maintenance mode, so it cannot leave node “%s”"), name,
-                                 cs_node_get_name (check->node)));
+                                    cs_node_get_name (check->node)));
   else if (placement->nodes->len == 1)
     add_downtime (check, _("The cluster has only one node, so a reboot stops its groups"));
   else if (cs_drain_choose (placement, group, &place) != CS_DRAIN_WAITS)
     add_downtime (check, CS_FORMAT (_("Group “%s” cannot move: %s"), name,
-                                    place.why_not != NULL ? place.why_not : _("a resource has failed to stop")));
+                                       place.why_not != NULL ? place.why_not : _("a resource has failed to stop")));
 }
 
 static guint
@@ -279,18 +289,18 @@ check_stop (Check *check, CsPlan *plan, CsResource *resource)
 {
   const char *group = cs_group_get_name (resource->group), *node = cs_node_get_name (check->node);
   gboolean is_instance = cs_resource_is_instance (resource);
-  guint n_left =
-    is_instance ? count_remaining_instances (plan, resource->definition) : cs_plan_get_outlook (plan, resource)->comes_up;
+  guint n_left = is_instance ? count_remaining_instances (plan, resource->definition)
+                             : cs_plan_get_outlook (plan, resource)->comes_up;
 
   if (n_left == 0)
     add_downtime (check, CS_FORMAT (_("Group “%s” cannot run without node “%s”"), group, node));
   else if (is_instance && n_left == 1 && needs_replica (resource->definition))
-    add_downtime (check,
-                  CS_FORMAT (_("Group “%s” has strict replication, so writes would stop without node “%s”"), group, node));
+    add_downtime (
+      check, CS_FORMAT (_("Group “%s” has strict replication, so writes would stop without node “%s”"), group, node));
   else if (!is_instance && resource->type != NULL
            && (resource->type->migrates_by_default || cs_resource_can_migrate (resource)))
-    add_downtime (check, CS_FORMAT (_("Draining node “%s” would restart the guest “%s”"), node,
-                                    cs_resource_get_name (resource)));
+    add_downtime (
+      check, CS_FORMAT (_("Draining node “%s” would restart the guest “%s”"), node, cs_resource_get_name (resource)));
 }
 
 static void
@@ -328,8 +338,8 @@ cs_readiness_list_obstacles (CsEngine *self, CsNode *node, gboolean allows_downt
 {
   Check check = { self, node, allows_downtime, g_ptr_array_new () };
 
-  check_health (&check);
   check_quorum (&check);
+  check_health (&check);
   if (check.obstacles->len == 0)
     check_drain (&check);
   return end_check (&check);

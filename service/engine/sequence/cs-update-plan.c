@@ -24,7 +24,8 @@ is_available (CsEngine *self, CsNode *node)
          && (!cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED) || cs_step_owns_pause (self, node));
 }
 
-/* The node of a failed update comes first. Then a bad update hits the least used node, and replicas before primaries. */
+/* The node of a failed update comes first. Then a bad update hits the least used node, and replicas before primaries.
+ */
 static guint64
 rank (CsEngine *self, CsNode *node)
 {
@@ -69,8 +70,8 @@ check_nodes (CsEngine *self, const GPtrArray *nodes, gboolean allows_downtime, G
 
       if (obstacles[0] != NULL)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” cannot be updated: %s"),
-                       cs_node_get_name (nodes->pdata[i]), obstacles[0]);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                       _("Node “%s” cannot be updated: %s"), cs_node_get_name (nodes->pdata[i]), obstacles[0]);
           return FALSE;
         }
       if (cs_step_owns_pause (self, nodes->pdata[i]))
@@ -89,8 +90,8 @@ add_node (CsEngine *self, CsSequence *sequence, CsNode *node, const CsUpdateOpti
     {
       ready->state = CS_STEP_SKIPPED;
       g_free (ready->message);
-      ready->message = g_strdup_printf (_("Node “%s” is not updated, because its state is %s"), cs_node_get_name (node),
-                                        cs_node_get_state (node));
+      ready->message = g_strdup_printf (_("Node “%s” is not updated, because its state is %s"),
+                                           cs_node_get_name (node), cs_node_get_state (node));
       return;
     }
   if (cs_step_owns_pause (self, node))
@@ -114,7 +115,8 @@ note_homes (CsEngine *self, CsSequence *sequence)
 
   for (guint i = 0; i < groups->len; i++)
     if (((CsGroup *) groups->pdata[i])->part != CS_PART_INSTANCE)
-      cs_step_note_home (self, sequence, groups->pdata[i], last != NULL && cs_sequence_is_stopping (last) ? last : NULL);
+      cs_step_note_home (self, sequence, groups->pdata[i],
+                         last != NULL && cs_sequence_is_stopping (last) ? last : NULL);
 }
 
 /* Returns an update that has not started, or NULL if a node is not ready. */

@@ -40,14 +40,16 @@ await_none (CsStepRun *run, char **list)
 static CsStepState
 await_node (CsStepRun *run)
 {
-  return cs_step_report (run, CS_STEP_RUNNING, _("Node “%s” has not rejoined the cluster"), cs_node_get_name (run->node));
+  return cs_step_report (run, CS_STEP_RUNNING,
+                         _("Node “%s” has not rejoined the cluster"), cs_node_get_name (run->node));
 }
 
 static CsStepState
 yield_to_operator (CsStepRun *run)
 {
-  return cs_step_report (run, CS_STEP_FAILED, _("An operator has paused or resumed node “%s” during the update"),
-                         cs_node_get_name (run->node));
+  return cs_step_report (run, CS_STEP_FAILED,
+                         _("An operator has paused or resumed node “%s” during the update"),
+                            cs_node_get_name (run->node));
 }
 
 static char **
@@ -101,7 +103,8 @@ step_ready (CsStepRun *run)
 {
   if (cs_sequence_is_stopping (run->sequence))
     return cs_step_skip (run);
-  if (cs_properties_get_boolean (&run->node->properties, CS_NODE_PAUSED) && !cs_step_owns_pause (run->engine, run->node))
+  if (cs_properties_get_boolean (&run->node->properties, CS_NODE_PAUSED)
+      && !cs_step_owns_pause (run->engine, run->node))
     return yield_to_operator (run);
   if (run->elapsed_ms < SETTLE_MS && run->step != run->sequence->steps->pdata[0])
     return CS_STEP_RUNNING;
@@ -123,8 +126,8 @@ watch_command (CsStepRun *run)
     g_variant_dict_insert (run->step->data, "absent-since", "x", now_us);
   if ((now_us - since_us) / 1000 < cs_update_read_options (run->sequence->data).reboot_timeout_ms)
     return await_node (run);
-  return cs_step_report (run, CS_STEP_FAILED, _("Node “%s” left the cluster while the command was running"),
-                         cs_node_get_name (run->node));
+  return cs_step_report (run, CS_STEP_FAILED,
+                         _("Node “%s” left the cluster while the command was running"), cs_node_get_name (run->node));
 }
 
 static CsStepState
@@ -207,7 +210,8 @@ static gboolean
 is_usable (const CsSequence *sequence, const char *node)
 {
   if (get_state (sequence, "command", node) != CS_STEP_SKIPPED)
-    return get_state (sequence, "rejoin", node) == CS_STEP_DONE && get_state (sequence, "health", node) != CS_STEP_FAILED;
+    return get_state (sequence, "rejoin", node) == CS_STEP_DONE
+           && get_state (sequence, "health", node) != CS_STEP_FAILED;
   return get_state (sequence, "ready", node) == CS_STEP_DONE
          && !g_variant_dict_contains (cs_sequence_find (sequence, "ready", node)->data, "was-paused");
 }
@@ -247,8 +251,9 @@ finish (CsEngine *self, CsSequence *sequence, CsTransaction *change)
       if (get_state (sequence, "command", node->id) == CS_STEP_FAILED)
         advise (sequence, CS_FORMAT (_("to see the output, run: cluster update --log %s"), CS_WORD (name)));
       if (cs_step_owns_pause (self, node) && get_state (sequence, "resume", node->id) != CS_STEP_DONE)
-        advise (sequence, CS_FORMAT (_("node “%s” stays paused until you repeat the update or run: cluster node resume %s"),
-                                     name, CS_WORD (name)));
+        advise (sequence,
+                CS_FORMAT (_("node “%s” stays paused until you repeat the update or run: cluster node resume %s"),
+                              name, CS_WORD (name)));
     }
 }
 
