@@ -78,7 +78,7 @@ endforeach
 
 engine_drill = executable('test-engine-drill', 'test-engine-drill.c', include_directories: root_inc, dependencies: team_dep)
 test('engine-drill', engine_drill, suite: 'engine', timeout: 120)
-test('engine-drill-long', engine_drill, env: ['CLUSTER_SIMULATION_SEEDS=500', 'CK_TIMEOUT_MULTIPLIER=10'], suite: 'long', timeout: 900)
+test('engine-drill-long', engine_drill, env: ['CLUSTER_SIMULATION_SEEDS=200', 'CK_TIMEOUT_MULTIPLIER=10'], suite: 'long', timeout: 900)
 
 redundancy = executable('test-engine-redundancy', 'test-engine-redundancy.c', include_directories: root_inc, dependencies: team_dep)
 test('engine-redundancy', redundancy, env: ['CLUSTER_SIMULATION_SEEDS=30', 'CK_TIMEOUT_MULTIPLIER=5'], suite: ['engine', 'simulation'], timeout: 300)

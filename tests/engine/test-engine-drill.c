@@ -299,6 +299,20 @@ START_TEST (a_device_that_hits_the_coordinator_is_not_tried_again)
 }
 END_TEST
 
+START_TEST (the_wrong_machine_does_not_count_as_fenced)
+{
+  begin_fence_drill (3, "n2");
+  team->fence = FENCE_LIES;
+  reach (1);
+  ck_assert_owner ("web", "n1");
+  team_run (team, 500);
+  team_power_off (team, 1);
+  assert_end ("failed", "dfsdd", "node “n1” went down");
+  ck_assert (team_has_event (team, "node-fenced", "n1"));
+  ck_assert_ptr_null (cs_tree_lookup (cs_model_get_tree (team->nodes[2].model), "/nodes/1/LastFenced", NULL));
+}
+END_TEST
+
 START_TEST (a_node_that_was_only_unreachable_does_not_pass)
 {
   begin_fence_drill (3, "n2");
@@ -403,6 +417,7 @@ main (void)
     a_fence_drill_reboots_one_node,
     a_bad_device_is_tried_once,
     a_device_that_hits_the_coordinator_is_not_tried_again,
+    the_wrong_machine_does_not_count_as_fenced,
     a_node_that_was_only_unreachable_does_not_pass,
     a_pause_by_an_operator_outlasts_the_fence_drill,
     drills_survive_their_coordinators,

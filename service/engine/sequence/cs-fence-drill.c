@@ -26,6 +26,8 @@
 #define OBSTACLE_MS 120000
 /* A new coordinator cannot tell whether an agent is still running. */
 #define AGENT_MS 60000
+/* A machine that was powered off is missed within this time. */
+#define DETECTION_MS 20000
 
 static char *
 find_obstacle (CsEngine *self, CsNode *node)
@@ -97,13 +99,27 @@ order_fencing (CsStepRun *run)
   return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the node to go down"));
 }
 
-/* The groups must not return while an agent may still power the node off. */
+/* The cluster fences the wrong machine in turn, which may hit the drilled node. The groups must not return before that,
+ * and such fencing proves nothing about the devices. */
 static CsStepState
-await_agent (CsStepRun *run)
+await_agents (CsStepRun *run)
 {
-  if (cs_fencing_is_under_way (run->engine, run->node->id)
-      || (run->elapsed_ms < AGENT_MS && cs_drill_check_get_fence_answer (run->engine) == NULL))
+  CsEngine *self = run->engine;
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      const CsNode *node = nodes->pdata[i];
+      g_autoptr (CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
+
+      run->is_progressing |= intent != NULL && intent->tries == 0 && cs_fencing_is_under_way (self, node->id);
+    }
+  if (run->is_progressing
+      || run->elapsed_ms < (cs_drill_check_get_fence_answer (self) != NULL ? DETECTION_MS : AGENT_MS))
     return CS_STEP_RUNNING;
+  for (guint i = 0; i < nodes->len; i++)
+    if (nodes->pdata[i] == run->node || went_down (run, nodes->pdata[i]))
+      cs_ownership_drop (self, run->change, CS_OBJECT_NODE, ((CsNode *) nodes->pdata[i])->id, "LastFenced");
   return CS_STEP_FAILED;
 }
 
@@ -117,11 +133,12 @@ run_fence (CsStepRun *run)
   if (!cs_step_is_ordered (run->step))
     return order_fencing (run);
   if (g_variant_dict_contains (run->step->data, "wrong-machine"))
-    return await_agent (run);
+    return await_agents (run);
   failure = find_wrong_machine (run);
   if (failure != NULL)
     {
       g_variant_dict_insert (run->step->data, "wrong-machine", "b", TRUE);
+      run->is_progressing = TRUE;
       return cs_step_report (run, CS_STEP_RUNNING, "%s", failure);
     }
   if (answer != NULL && !answer->ok)
