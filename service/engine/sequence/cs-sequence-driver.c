@@ -41,7 +41,7 @@ note_failure (CsSequence *sequence, CsNode *node, const char *message)
   if (node == NULL || strstr (message, CS_FORMAT ("“%s”", cs_node_get_name (node))) != NULL)
     sequence->failure = g_strdup (message);
   else
-    sequence->failure = g_strdup_printf (_("on node “%s”: %s"), cs_node_get_name (node), message);
+    sequence->failure = g_strdup_printf (_("Node “%s”: %s"), cs_node_get_name (node), message);
 }
 
 /* Returns what an operator has done since the start that voids the plan, or NULL. */
