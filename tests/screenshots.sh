@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Makes the pictures of Cluster Administrator in docs/pictures/, of the demo cluster, on a display that nobody sees.
+# The demo has no replicated database, so replication.png is taken from a lab, with tests/lab/administrator.sh.
 #
 #   screenshots.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -48,11 +49,23 @@ picture ()
   echo "docs/pictures/$1.png"
 }
 
+cluster () { "$build/cli/cluster" "$@" >/dev/null; }
+
+cluster drill database --yes
 picture overview
 picture group F9 Down Down Down Down Down Down Down Return
 picture move F9 Down Down Down Down Down Down Down Return ctrl+m
 picture operations F9 Down Down Down Down Down Down Down Return ctrl+j ctrl+shift+m agree
 
-"$build/cli/cluster" resource set vm-intranet-machine --private MigrationBandwidth=30 >/dev/null
+cluster resource set vm-intranet-machine --private MigrationBandwidth=30
 picture migration "mousemove 250 400 click --repeat 8 5 sleep 2" \
   "mousemove 640 244 mousedown 1 sleep 0.5 mousemove 680 244 sleep 0.5 mousemove 800 244 sleep 1 mousemove 810 244 sleep 1 mouseup 1 sleep 3" agree
+
+cluster group cancel vm-intranet
+cluster resource set vm-intranet-machine --private MigrationBandwidth=0
+cluster group offline builds --yes
+cluster group delete builds --destroy --yes
+# A slow migration holds the demo's simulated update at its second node.
+cluster resource set vm-monitoring-machine --private MigrationBandwidth=10
+cluster update --yes --no-wait
+picture update "mousemove 1150 75 click 1 sleep 40"

@@ -74,7 +74,6 @@ admin_sequence_new (GVariant *record)
     return NULL;
   self = g_new0 (AdminSequence, 1);
   self->record = g_variant_ref (record);
-  self->id = get_text (record, "id");
   self->kind = get_text (record, "kind");
   self->state = get_text (record, "state");
   self->user = get_text (record, "user");

@@ -22,7 +22,6 @@ typedef struct
 typedef struct
 {
   GVariant *record;
-  const char *id;
   const char *kind;
   const char *state;
   const char *user;

@@ -91,7 +91,7 @@ admin_sequence_view_init (AdminSequenceView *self)
   gtk_box_append (GTK_BOX (head), titles);
   gtk_box_append (GTK_BOX (head), self->cancel);
   gtk_box_append (GTK_BOX (self), head);
-  self->message = add_label (self, "body");
+  self->message = add_label (self, "error");
   gtk_label_set_selectable (GTK_LABEL (self->message), TRUE);
   self->progress = gtk_progress_bar_new ();
   admin_accessible_set_name (self->progress, _("Progress"));

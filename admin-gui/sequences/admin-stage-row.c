@@ -54,7 +54,7 @@ find_state (AdminStep *const *steps, guint n_steps)
 
   for (guint i = 0; i < n_steps; i++)
     {
-      is_cut_short |= is_purpose (steps[i]) && !has_begun (steps[i]);
+      is_cut_short |= is_purpose (steps[i]) && !has_begun (steps[i]) && !g_str_equal (steps[0]->action, "return");
       for (guint j = 0; j < first; j++)
         if (g_str_equal (steps[i]->state, states[j].name))
           first = j;

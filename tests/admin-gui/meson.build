@@ -110,7 +110,7 @@ foreach name : ['clones', 'sequences', 'storage', 'warnings', 'witness']
         include_directories: root_inc, dependencies: window_test_dep),
       cluster_demo],
     env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
-    suite: 'administrator',
+    suite: name == 'sequences' ? ['administrator', 'slow'] : ['administrator'],
     depends: [admin_schemas, cluster_templates],
     timeout: 240,
   )

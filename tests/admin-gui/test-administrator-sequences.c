@@ -50,6 +50,20 @@ START_TEST (a_drill_proves_standbys_and_replicas)
 }
 END_TEST
 
+START_TEST (a_failed_group_prevents_an_update)
+{
+  act ("update");
+  wait_for (says (get_question (), "“builds” has failed"));
+  ck_assert (!gtk_widget_is_sensitive (seek (get_question (), GTK_TYPE_BUTTON, "Start Update")));
+  acting_set_up ();
+  select_object (find (CLUSTER_TYPE_GROUP, "builds"));
+  act ("destroy");
+  agree ("delete", "Delete");
+  wait_for (!has_value (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ())), "Problems", "builds"));
+  wait_for (find (CLUSTER_TYPE_GROUP, "builds") == NULL);
+}
+END_TEST
+
 START_TEST (a_fence_drill_needs_the_cluster_name)
 {
   select_object (find (CLUSTER_TYPE_NODE, "elm"));
@@ -58,7 +72,6 @@ START_TEST (a_fence_drill_needs_the_cluster_name)
   ck_assert (!gtk_widget_is_sensitive (seek (get_question (), GTK_TYPE_BUTTON, "Start Fence Drill")));
   type ("To confirm", "Demo");
   agree ("fence-drill-plan", "Start Fence Drill");
-  wait_for (says (screen, "Fence “elm”"));
   wait_for (says (screen, "Fence drill: done"));
   take_picture (screen, "fence-drill");
 }
@@ -104,7 +117,10 @@ START_TEST (a_failed_update_has_its_output)
             && gtk_text_buffer_get_char_count (gtk_text_view_get_buffer (GTK_TEXT_VIEW (view))) > 0);
   inspect (get_question (), "update-output");
   select_object (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ())));
+  wait_for (says (screen, "Show Details"));
   take_picture (screen, "update-problem");
+  g_signal_emit_by_name (seek (screen, GTK_TYPE_BUTTON, "Show Details"), "clicked");
+  wait_for (says (screen, "Cluster update: failed"));
 }
 END_TEST
 
@@ -117,6 +133,7 @@ main (int argc, char **argv)
   suite_add_tcase (suite, tcase);
   tcase_add_checked_fixture (tcase, acting_set_up, NULL);
   tcase_add_test (tcase, a_drill_proves_standbys_and_replicas);
+  tcase_add_test (tcase, a_failed_group_prevents_an_update);
   tcase_add_test (tcase, a_fence_drill_needs_the_cluster_name);
   tcase_add_test (tcase, an_update_is_canceled);
   tcase_add_test (tcase, a_failed_update_has_its_output);

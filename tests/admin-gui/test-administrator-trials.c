@@ -62,7 +62,7 @@ static const Trial trials[] = {
     "cluster group online burrs; cluster group offline burrs --yes --no-wait", NULL, NULL, BECOMES, "State", "'offline'" },
   { "test-failure", "resource dns-2-server", NULL, NULL, NULL, BECOMES, "Failures", "'count': <uint32 1>" },
   { "test-failover", "group wiki", "cluster group online wiki", NULL, NULL, CHANGES, "OwnerNode", NULL },
-  { "drill", "group mail", NULL, NULL, NULL, PROVES, "cluster drill --status | grep mail", NULL },
+  { "drill", "group mail", NULL, NULL, NULL, PROVES, "cluster drill --status >$place/steps; grep mail $place/steps", NULL },
   { "depend", "group wiki", NULL, NULL, "dns-1", BECOMES, "DependsOn", "'anywhere optional'" },
   { "undepend", "group wiki", NULL, NULL, "dns-1", BECOMES, "DependsOn", "@a{os} {}" },
   { "maintenance-mode", "cluster", NULL, NULL, NULL, BECOMES, "Maintenance", "true" },
@@ -75,7 +75,7 @@ static const Trial trials[] = {
   { "resume", "node elm", "cluster node pause elm --yes", NULL, NULL, BECOMES, "State", "'up'" },
   { "stop-hosting", "node ash", "cluster node resume ash", NULL, NULL, BECOMES, "State", "'stopped'" },
   { "start-hosting", "node ash", NULL, NULL, NULL, BECOMES, "State", "'up'" },
-  { "fence-drill", "node fir", "cluster node resume fir", NULL, NULL, PROVES, "cluster drill --status | grep 'Fence.*fir'", NULL },
+  { "fence-drill", "node fir", "cluster node resume fir", NULL, NULL, PROVES, "cluster drill --status >$place/steps; grep 'Fence.*fir' $place/steps", NULL },
   { "fence", "node fir", NULL, NULL, NULL, CHANGES, "State", NULL },
   { "confirm-down", "node elm", "cluster node fence-levels elm --yes", "elm", NULL, BECOMES, "State", "'down'" },
   { "fence-levels", "node ash", "cluster node fence-levels ash --yes", NULL, "\"[['power-strip']]\"", BECOMES, "FenceLevels", "power-strip" },
@@ -117,7 +117,7 @@ static const Trial trials[] = {
   { "restore", "cluster", "mkdir $place/two; cluster database backup $place/two; cluster group create younger", NULL, "$(ls $place/two/*)", VANISHES,
     "group younger", NULL },
   { "import", "cluster", "cluster config export | sed \"s/'reports'/'accounts'/\" >$place/all.conf", NULL, "$place/all.conf", APPEARS, "group accounts", NULL },
-  { "update", "cluster", NULL, NULL, NULL, PROVES, "cluster update --status | grep oak", NULL },
+  { "update", "cluster", NULL, NULL, NULL, PROVES, "cluster update --cancel --no-wait; cluster update --status 2>&1 | grep canceled", NULL },
   { "rebalance", "cluster", "for group in vm-accounting vm-intranet vm-monitoring; do "
     "[ $(cluster group show $group -g OwnerNode) = oak ] || cluster group move $group oak --yes; done", NULL, NULL, PROVES,
     "cluster operation wait $(cluster operation list | grep -i rebalance | grep -oE '[0-9]+' | sed -n 1p); "
@@ -412,6 +412,8 @@ set_stage (const AdminAction *action)
     ck_assert (start_demo ("--nodes=1"));
   if (g_str_equal (action->name, "update"))
     ck_assert (start_demo ("--nodes=3"));
+  if (g_str_equal (action->name, "update") || g_str_equal (action->name, "drill"))
+    g_free (run (action->name, "cluster group offline builds --yes; cluster group delete builds --destroy --yes")); /* it has failed */
   if (!g_str_equal (action->name, "raise-level"))
     return;
   ck_assert (start_demo ("--nodes=3"));
