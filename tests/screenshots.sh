@@ -61,11 +61,11 @@ cluster resource set vm-intranet-machine --private MigrationBandwidth=30
 picture migration "mousemove 250 400 click --repeat 8 5 sleep 2" \
   "mousemove 640 244 mousedown 1 sleep 0.5 mousemove 680 244 sleep 0.5 mousemove 800 244 sleep 1 mousemove 810 244 sleep 1 mouseup 1 sleep 3" agree
 
-cluster group cancel vm-intranet
+cluster operation wait "$("$build/cli/cluster" operation list | grep vm-intranet | grep -oE '[0-9]+' | sed -n 1p)"
 cluster resource set vm-intranet-machine --private MigrationBandwidth=0
 cluster group offline builds --yes
 cluster group delete builds --destroy --yes
 # A slow migration holds the demo's simulated update at its second node.
-cluster resource set vm-monitoring-machine --private MigrationBandwidth=10
+cluster resource set vm-monitoring-machine --private MigrationBandwidth=2
 cluster update --yes --no-wait
 picture update "mousemove 1150 75 click 1 sleep 40"

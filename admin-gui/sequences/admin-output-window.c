@@ -36,6 +36,19 @@ show_notice (AdminOutputWindow *self, const char *text)
   gtk_widget_set_visible (self->notice, *text != '\0');
 }
 
+/* A view without a size would scroll all of its text out of sight. */
+static gboolean
+scroll_to_end_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
+{
+  GtkTextView *view = GTK_TEXT_VIEW (widget);
+
+  if (gtk_widget_get_height (widget) == 0)
+    return G_SOURCE_CONTINUE;
+  gtk_text_view_scroll_to_mark (view, gtk_text_buffer_get_mark (gtk_text_view_get_buffer (view), "end"), 0, FALSE, 0,
+                                0);
+  return G_SOURCE_REMOVE;
+}
+
 /* Appends where possible, so that the selection and the scroll position stay. */
 static void
 show_output (AdminOutputWindow *self, const char *output)
@@ -54,7 +67,7 @@ show_output (AdminOutputWindow *self, const char *output)
   else
     gtk_text_buffer_set_text (buffer, output, -1);
   if ((is_at_end || *old == '\0') && !g_str_equal (old, output))
-    gtk_text_view_scroll_to_mark (self->view, gtk_text_buffer_get_mark (buffer, "end"), 0, FALSE, 0, 0);
+    gtk_widget_add_tick_callback (GTK_WIDGET (self->view), scroll_to_end_cb, NULL, NULL);
   show_notice (self, *output == '\0' ? _("The command has written no output.") : "");
 }
 

@@ -62,7 +62,7 @@ find_state (AdminStep *const *steps, guint n_steps)
   return is_cut_short && g_str_equal (states[first].name, "done") ? skipped : first;
 }
 
-/* The state, and a line for each step that runs, has failed or has a result. */
+/* The state, the results of the steps, and a line for the step that runs or has failed. */
 static char *
 describe (AdminStep *const *steps, guint n_steps, const char *state)
 {
@@ -78,7 +78,10 @@ describe (AdminStep *const *steps, guint n_steps, const char *state)
           g_string_append_c (text, '\n');
           g_string_append_printf (text, _("Step %u of %u: %s"), i + 1, n_steps, step->title);
         }
-      if (*step->result != '\0')
+      /* The command's result says that a reboot is needed, which is no longer true after the reboot. */
+      if (i + 1 < n_steps && g_str_equal (steps[i + 1]->action, "reboot") && g_str_equal (steps[i + 1]->state, "done"))
+        g_string_append_printf (text, " · %s", _("rebooted"));
+      else if (*step->result != '\0')
         g_string_append_printf (text, " · %s", step->result);
     }
   return g_string_free (text, FALSE);

@@ -113,6 +113,16 @@ START_TEST (test_node_without_its_command_is_not_done)
 }
 END_TEST
 
+START_TEST (test_rebooted_node_needs_no_reboot)
+{
+  AdminWindow *window = open_updating ();
+
+  set_update ("done", STEP ("command", "done", ", 'message': <'A reboot is needed'>") "," STEP ("reboot", "done", ""));
+  window_fixture_wait_for (window, "done · rebooted");
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "is needed"));
+}
+END_TEST
+
 START_TEST (test_output_follows_until_it_is_denied)
 {
   AdminWindow *window = open_updating ();
@@ -168,6 +178,7 @@ main (void)
   tcase_add_test (tcase, test_older_cluster);
   tcase_add_test (tcase, test_failure_is_plain_text);
   tcase_add_test (tcase, test_node_without_its_command_is_not_done);
+  tcase_add_test (tcase, test_rebooted_node_needs_no_reboot);
   tcase_add_test (tcase, test_output_follows_until_it_is_denied);
   tcase_add_loop_test (tcase, test_missing_permission_is_shown, 0, 3);
   tcase_add_test (tcase, test_progress_resumes_with_the_connection);
