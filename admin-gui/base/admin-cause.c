@@ -6,6 +6,7 @@
 
 #include "admin-cause.h"
 #include "admin-maintenance.h"
+#include "admin-sequence.h"
 #include "admin-state.h"
 #include "admin-value.h"
 
@@ -84,6 +85,22 @@ survives_next_failure (ClusterObject *node)
   return value != NULL && g_variant_get_boolean (value);
 }
 
+static gboolean
+has_unfinished_update (ClusterObject *node)
+{
+  g_autoptr(AdminSequence) update = admin_sequence_read (cluster_object_get_client (node), "LastUpdate");
+
+  for (guint i = 0; update != NULL && i < update->steps->len; i++)
+    {
+      const AdminStep *step = update->steps->pdata[i];
+
+      if (g_str_equal (step->node_path, cluster_object_get_path (node))
+          && (g_str_equal (step->state, "running") || g_str_equal (step->state, "failed")))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 static char *
 dup_of_node (ClusterObject *node)
 {
@@ -91,6 +108,8 @@ dup_of_node (ClusterObject *node)
 
   if (g_str_equal (state, "unclean"))
     return g_strdup (_("The node is unreachable, and its resources may still be running."));
+  if (g_str_equal (state, "drained") && has_unfinished_update (node))
+    return g_strdup (_("No groups run on the node. Its update has not finished."));
   if (g_str_equal (state, "drained") && survives_next_failure (node))
     return g_strdup (_("No groups run on the node. It is safe to reboot."));
   if (g_str_equal (state, "drained"))
