@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# The first three share one build of the packages (build-once.sh). It takes minutes, so they start early.
+# The first four share one build of the packages (build-once.sh). It takes minutes, so they start early.
 test('package-contents', bash, args: [files('test-package-contents.sh'), meson.project_build_root(), meson.project_version()],
   suite: ['package', 'lab'], timeout: 1200, priority: 20)
 test('package-lifecycle', bash, args: [files('test-package-lifecycle.sh'), meson.project_build_root()],
   suite: ['package', 'lab'], timeout: 1200, priority: 5)
+test('self-upgrade', bash, args: [files('test-self-upgrade.sh'), meson.project_build_root()], suite: 'long', timeout: 1800)
 test('ansible', bash, args: [files('test-ansible.sh'), meson.project_build_root()], suite: 'long', timeout: 1200)
 test('ansible-syntax', bash, args: files('test-ansible-syntax.sh'), suite: 'house', timeout: 60)
 # These download Debian or build with optimization.

@@ -27,6 +27,21 @@ archive_sources ()
   "$source_dir/debian/archive-sources.sh"
 }
 
+# offer_packages PACKAGES SHARED SCRATCH: puts the packages into SHARED/old, and with a higher version into SHARED/new.
+offer_packages ()
+{
+  local packages=$1 shared=$2 tree=$3 name version
+
+  mkdir "$shared/old" "$shared/new"
+  for name in cluster-server cluster-client; do
+    cp "$packages/$name"_*.deb "$shared/old/$name.deb"
+    version=$(dpkg-deb --field "$shared/old/$name.deb" Version)
+    dpkg-deb --raw-extract "$shared/old/$name.deb" "$tree/$name"
+    sed -i "/^\(Version\|Depends\):/s/ $version\()\|$\)/ $version+1\1/" "$tree/$name/DEBIAN/control"
+    dpkg-deb -Znone --build "$tree/$name" "$shared/new/$name.deb"
+  done
+}
+
 # check_lintian PACKAGE...
 check_lintian ()
 {

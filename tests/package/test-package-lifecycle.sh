@@ -68,24 +68,9 @@ install_from_source ()
     systemctl enable --now clusterd'
 }
 
-# Puts the packages into /shared/old, and the same files with a higher version into /shared/new.
-offer_packages ()
-{
-  local name version
-
-  mkdir "$shared/old" "$shared/new"
-  for name in cluster-server cluster-client; do
-    cp "$packages/$name"_*.deb "$shared/old/$name.deb"
-    version=$(dpkg-deb --field "$shared/old/$name.deb" Version)
-    dpkg-deb --raw-extract "$shared/old/$name.deb" "$tree/$name"
-    sed -i "/^\(Version\|Depends\):/s/ $version\()\|$\)/ $version+1\1/" "$tree/$name/DEBIAN/control"
-    dpkg-deb -Znone --build "$tree/$name" "$shared/new/$name.deb"
-  done
-}
-
 step "three machines without the product"
 "$lab" up 3 --unified --setup "$here/../package/prepare-node.sh"
-offer_packages
+offer_packages "$packages" "$shared" "$tree"
 for node in n1 n2 n3; do
   ! on $node test -e /usr/libexec/cluster || skip "Cluster Server is installed from source on this machine, and so on the lab nodes"
   on $node sh -c 'mkdir -p /srv/www && hostname >/srv/www/index.html'
