@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "cs-setup-control.h"
 #include "cs-setup-update.h"
@@ -130,6 +131,7 @@ cs_setup_update_start (const CsSetupPlaces *places, GVariant *fields, GError **e
 {
   static const char *const words[] = { "systemctl", "start", UNIT, NULL };
   g_autoptr(GKeyFile) status = load_status (places, fields);
+  g_autofree char *command_path = build_path (places, CS_UPDATE_COMMAND);
   g_autoptr(GError) failure = NULL;
   gboolean is_active;
 
@@ -141,7 +143,10 @@ cs_setup_update_start (const CsSetupPlaces *places, GVariant *fields, GError **e
     return answer_busy ();
   if (store_command (places, fields, &failure))
     g_free (cs_setup_control (places, "update-start", words, &failure));
-  return failure != NULL ? answer_ended (failure->message, "") : answer_running ();
+  if (failure == NULL)
+    return answer_running ();
+  unlink (command_path);
+  return answer_ended (failure->message, "");
 }
 
 /* The command with the `id` (s) has ended when none of its processes is left. */
