@@ -180,6 +180,7 @@ typedef struct
   guint64 orders;
   gboolean is_asked;    /* an order is under way */
   gboolean writes;      /* and writes; this is what it is for: */
+  gboolean asks_vote;
   guint64 epoch;
   guint64 wanted;
   guint64 heartbeat;

@@ -224,6 +224,7 @@ cs_replica_ask_witness (CsReplica           *self,
     return NULL;
   order = cs_witness_order_new (++it->orders, it->peer->database);
   order->incarnation = self->incarnation;
+  it->asks_vote = wants_vote (self);
   order->writes = fill_block (self, &order->block, wanted);
   it->is_asked = TRUE;
   it->writes = order->writes;
@@ -233,7 +234,8 @@ cs_replica_ask_witness (CsReplica           *self,
   it->heartbeat = self->role == CS_ROLE_LEADER ? self->heartbeat : 0;
   it->epoch = self->promised;
   it->due_at = now->monotonic_us + self->timing.heartbeat_us;
-  if (it->asked == self->promised && self->role == CS_ROLE_CANDIDATE)
+  /* Routine reads must not extend a candidacy, or a lost proposal would never be repeated. */
+  if (it->asks_vote)
     self->propose_at = now->monotonic_us + PATIENCE_US;
   return order;
 }
@@ -347,7 +349,7 @@ cs_replica_hear_witness (CsReplica            *self,
   if (self->failure != NULL || it->peer == NULL || !it->is_asked || order->number != it->orders || order->incarnation != self->incarnation)
     return;
   it->is_asked = FALSE;
-  if (self->role == CS_ROLE_CANDIDATE && it->asked == self->promised)
+  if (it->asks_vote && self->role == CS_ROLE_CANDIDATE && it->asked == self->promised)
     self->propose_at = now->monotonic_us + (cs_replica_has_company (self) ? self->timing.propose_us : AWAY_US);
   if (blocks != NULL && !it->is_reached)
     it->due_at = 0;

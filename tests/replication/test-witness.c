@@ -438,6 +438,30 @@ START_TEST (a_slow_witness_keeps_the_survivor_going)
 }
 END_TEST
 
+static gboolean
+is_proposal (const CsMessage *message,
+             guint32          to)
+{
+  return message->type == CS_MESSAGE_PROPOSE;
+}
+
+START_TEST (a_candidate_repeats_a_lost_proposal)
+{
+  FakeTeam *team = gather (4, "1234");
+
+  name_witness (team, "w");
+  team->drops = is_proposal;
+  fake_team_stop (team, 1);
+  fake_team_divide (team, "234");
+  fake_team_run (team, 60 * SECOND);
+  ck_assert_uint_eq (fake_team_leader (team), 0);
+  team->drops = NULL;
+  fake_team_run (team, 3 * SECOND);
+  ck_assert_uint_ne (fake_team_leader (team), 0);
+  fake_team_free (team);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -454,6 +478,7 @@ main (void)
   tcase_add_test (tcase, a_stuck_disk_is_not_waited_for);
   tcase_add_test (tcase, it_does_not_vote_with_three);
   tcase_add_test (tcase, four_survive_the_loss_of_two);
+  tcase_add_test (tcase, a_candidate_repeats_a_lost_proposal);
   tcase_add_test (tcase, all_must_see_it);
   tcase_add_test (tcase, force_overrules_it);
   tcase_add_loop_test (tcase, the_node_that_can_serve_wins, 0, 12);

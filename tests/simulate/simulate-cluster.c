@@ -34,6 +34,7 @@ static const struct
   { 96, SIM_ENGINES | SIM_MANUAL },   /* what a dead monitor left does not keep a dependent from starting */
   { 1005, SIM_ENGINES | SIM_MANUAL }, /* a copy whose provider should be offline is stopped */
   { 1141, SIM_ENGINES | SIM_MANUAL }, /* a copy away from its provider does not send its group back and forth */
+  { 1239, SIM_ENGINES | SIM_MANUAL }, /* a candidate with a witness repeats a lost proposal */
   { 1074, SIM_ENGINES | SIM_GUESTS }, /* the watchdog covers a copy that arrives after the target lost its lease */
 };
 
