@@ -16,6 +16,7 @@
 #include "cs-group-links.h"
 #include "cs-level.h"
 #include "cs-live-moves.h"
+#include "cs-migration.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-relocation.h"
@@ -30,7 +31,7 @@
 
 /* Whether the tie of @group is at rest on nodes that can hand it over. */
 static gboolean
-is_movable (CsPlacement *placement, CsGroup *group)
+is_at_rest (CsPlacement *placement, CsGroup *group)
 {
   g_autoptr(GPtrArray) members = cs_ties_collect (placement->engine->model, group);
   CsNode *owner = cs_model_get_node (placement->engine->model, cs_group_get_owner (group));
@@ -38,7 +39,26 @@ is_movable (CsPlacement *placement, CsGroup *group)
   for (guint i = 0; i < members->len; i++)
     if (!g_str_equal (cs_placement_get_place (placement, members->pdata[i]), cs_group_get_owner (members->pdata[i])))
       return FALSE;
-  return owner != NULL && cs_node_is_admitted (owner) && !cs_live_moves_are_paused (placement->engine, group);
+  return owner != NULL && cs_node_is_admitted (owner);
+}
+
+static gboolean
+is_movable (CsPlacement *placement, CsGroup *group)
+{
+  return is_at_rest (placement, group) && !cs_live_moves_are_paused (placement->engine, group);
+}
+
+/* Whether the tie of @group may meet on @node now. The pause after a failed migration applies only if a guest must migrate. */
+static gboolean
+may_meet (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  g_autoptr(GPtrArray) members = cs_ties_collect (placement->engine->model, group);
+
+  for (guint i = 0; i < members->len; i++)
+    if (!g_str_equal (cs_group_get_owner (members->pdata[i]), node->id)
+        && cs_migration_get_guest (placement->engine, members->pdata[i]) != NULL)
+      return is_movable (placement, group);
+  return is_at_rest (placement, group);
 }
 
 static void
@@ -148,7 +168,7 @@ reunite (CsDecision *self, CsPlacement *placement)
       node = cs_colocation_find_meeting (placement, group);
       if (node == NULL && has_preference (self->engine->model, group))
         approach (self, placement, group);
-      else if (node != NULL && is_movable (placement, group))
+      else if (node != NULL && may_meet (placement, group, node))
         send (self, placement, group, node, "SameNode",
               _("it must run on the same node as a group that it depends on"));
     }
