@@ -7,7 +7,7 @@
 # installed before keep their state, and no package is removed. Needs root.
 set -euo pipefail
 
-preset=/run/systemd/system-preset/00-cluster-dev-$$.preset
+presets=(/run/systemd/{system,user}-preset/00-cluster-dev-$$.preset)
 
 list_init_scripts () { [ ! -d /etc/init.d ] || find /etc/init.d -type f -printf '%f\n' | sort; }
 
@@ -16,7 +16,7 @@ finish ()
 {
   local script
 
-  rm -f "$preset"
+  rm -f "${presets[@]}"
   for script in $(comm -13 <(echo "$old_scripts") <(list_init_scripts)); do
     ! compgen -G "/etc/rc?.d/S??$script" >/dev/null || update-rc.d "$script" disable
   done
@@ -24,9 +24,9 @@ finish ()
 
 old_scripts=$(list_init_scripts)
 trap finish EXIT
-mkdir -p "${preset%/*}"
+mkdir -p "${presets[@]%/*}"
 # Debian applies presets only when it installs a unit for the first time.
-echo 'disable *' >"$preset"
+echo 'disable *' | tee "${presets[@]}" >/dev/null
 
 # With this, systemctl ignores the requests of maintainer scripts to start or restart a unit.
 export SYSTEMD_OFFLINE=1

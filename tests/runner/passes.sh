@@ -22,8 +22,9 @@ run_tests ()
   scratch=$(mktemp -d /tmp/cl.XXXXXX)
   chmod 755 "$scratch"
   : >"$scratch/labs"
-  CLUSTER_LAB_LIST=$scratch/labs TMPDIR=$scratch meson test -C "$directory" --logbase "$record" --no-rebuild \
-    --print-errorlogs --no-stdsplit "$@" </dev/null || true
+  # libgda and Mesa would otherwise write to the home directory.
+  XDG_DATA_HOME=$scratch MESA_SHADER_CACHE_DISABLE=true CLUSTER_LAB_LIST=$scratch/labs TMPDIR=$scratch \
+    meson test -C "$directory" --logbase "$record" --no-rebuild --print-errorlogs --no-stdsplit "$@" </dev/null || true
   # After a timeout or Ctrl+C, meson kills a test before it can remove its lab.
   while read -r lab; do
     [ ! -d "/tmp/cluster-$lab" ] || CLUSTER_LAB=$lab tests/lab/lab.sh down </dev/null || true
