@@ -72,7 +72,7 @@ inspect_process (Daemon *self, const char *process)
   if (!g_str_equal (name, "sbd\n") || stat (process, &info) < 0 || info.st_uid != geteuid ())
     return;
   title = read_entry (process, "cmdline");
-  slot = g_str_has_prefix (title, WATCHER) ? strstr (title + strlen (WATCHER), SLOT) : NULL;
+  slot = strncmp (title, WATCHER, strlen (WATCHER)) == 0 ? strstr (title + strlen (WATCHER), SLOT) : NULL;
   if (g_str_has_prefix (title, INQUISITOR))
     {
       self->is_running = TRUE;
