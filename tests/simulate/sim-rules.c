@@ -253,6 +253,7 @@ sim_rules_look (SimNode *self)
       sim_violate (self->sim, "node %u fails: %s", self->number, replica->failure);
       return;
     }
+  note_lease (self); /* an overruled node gets leases too, and their length may change before it has caught up */
   if (is_overruled (self))
     return;
   if (replica->commit != self->last_commit)
@@ -261,7 +262,6 @@ sim_rules_look (SimNode *self)
                                           < replica->promised))
     note_reign (self);
   self->last_role = replica->role;
-  note_lease (self);
 }
 
 /* Only what takes effect has an id that is to be remembered. */
