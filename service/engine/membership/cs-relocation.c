@@ -48,7 +48,8 @@ is_movable (CsPlacement *placement, CsGroup *group)
   return is_at_rest (placement, group) && !cs_live_moves_are_paused (placement->engine, group);
 }
 
-/* Whether the tie of @group may meet on @node now. The pause after a failed migration applies only if a guest must migrate. */
+/* Whether the tie of @group may meet on @node now. The pause after a failed migration applies only if a guest must
+ * migrate. */
 static gboolean
 may_meet (CsPlacement *placement, CsGroup *group, CsNode *node)
 {

@@ -72,7 +72,10 @@ cs_doubts_applied (CsEngine *self, const CsApplied *applied)
 void
 cs_doubts_add_rounds (CsEngine *self, CsTransaction *change)
 {
-  guint count = cs_level_is_reached (self->model, CS_LEVEL_4) && cs_probe_is_enabled (self) ? change->changes->len : 0;
+  /* A service that has just started is no member yet, but its change may be committed once it is. */
+  gboolean may_probe =
+    cs_probe_is_enabled (self) || !cs_presence_is_member (self, cs_model_get_local_node_id (self->model));
+  guint count = cs_level_is_reached (self->model, CS_LEVEL_4) && may_probe ? change->changes->len : 0;
 
   for (guint i = 0; i < count; i++)
     {
