@@ -101,6 +101,16 @@ note_record (Sim *sim, guint i, GVariant *record)
     sim_queue_push (&sim->queue, sim->now + sim_random_spread (&sim->random, 50, 50000), SIM_GUEST_FAULT, 0, i);
 }
 
+static void
+note_promise (SimNode *node, GVariant *promise, guint64 index)
+{
+  guint stops_ms = 0;
+
+  if (promise != NULL)
+    g_variant_get_child (promise, 1, "u", &stops_ms);
+  node->withdrawn = stops_ms == 0 ? index : 0;
+}
+
 /* Once for each entry of the log. */
 void
 sim_guests_read (Sim *sim, const CsApplied *applied)
@@ -111,6 +121,8 @@ sim_guests_read (Sim *sim, const CsApplied *applied)
 
       if (g_str_has_suffix (change->key, "/Migration"))
         note_record (sim, (guint) (change->key[strlen ("/groups/g")] - '0'), change->after);
+      else if (g_str_has_prefix (change->key, "/nodes/") && g_str_has_suffix (change->key, "/SelfFencing"))
+        note_promise (&sim->nodes[change->key[strlen ("/nodes/")] - '0'], change->after, applied->index);
     }
 }
 

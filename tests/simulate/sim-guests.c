@@ -218,6 +218,9 @@ check_watchdog (SimNode *node)
   if (host->engine == NULL || !cs_engine_is_counted_on (host->engine) || host->fed_until_us != G_MAXINT64
       || node->machine->lease_us == G_MAXINT64)
     return;
+  /* A restarted service that is replaying its log may still see a promise on which nobody counts any more. */
+  if (node->replica != NULL && node->replica->applied < node->withdrawn)
+    return;
   for (guint i = 0; i < SIM_N_GUESTS; i++)
     {
       const TeamMonitor *monitor = sim_guests_get_monitor (node, i);

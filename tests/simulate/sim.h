@@ -131,6 +131,7 @@ typedef struct
   guint64 last_applied;
   guint64 said_epoch; /* the highest epoch it promised or acknowledged something in, with this disk */
   CsReplicaRole last_role;
+  guint64 withdrawn;  /* index of the entry that withdrew its last watchdog promise, or 0 */
   gint64 lease_us;    /* in the time of the simulation */
   gint64 lease_length_us;
   guint64 lease_epoch;
