@@ -157,6 +157,7 @@ look_as_dependent (CsEngine *self, CsGroup *group, const Survey *survey)
       || run->terminated_us != self->lease->terminated_us)
     run->is_cleared = run->has_asked = run->is_asking = run->is_claiming = FALSE;
   run->is_serving &= run->token == cs_ownership_get_token (self, group);
+  run->must_withdraw &= run->token == cs_ownership_get_token (self, group);
   run->token = cs_ownership_get_token (self, group);
   run->terminated_us = self->lease->terminated_us;
   if (is_unsupported)
