@@ -314,8 +314,14 @@ cs_phase_keeper_look (CsEngine *self, CsGroup *group)
   CsPhase phase;
   Survey survey;
 
-  if (!self->is_settled || is_resuming (self, group))
+  if (!self->is_settled)
     return;
+  if (is_resuming (self, group))
+    {
+      /* A restarted service takes the pause for an outage until it has replayed the migration. */
+      cs_engine_group_run (group)->phase.must_withdraw &= cs_engine_group_run (group)->phase.is_committing;
+      return;
+    }
   if (!cs_group_links_has_any (self->model, group))
     {
       forget (self, group);
