@@ -11,6 +11,8 @@
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
 #include "cs-level.h"
+#include "cs-monitoring.h"
+#include "cs-object-keys.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
@@ -207,10 +209,30 @@ note_event (CsEngine *self, GVariant *event)
                       g_str_equal (kind, CS_PROBE_REQUESTED) ? CS_AWAIT_MEMBERS : CS_AWAIT_NOTHING);
 }
 
+/* A restarted service keeps monitors in maintenance for a doubt that its predecessor settled later in the log. No check
+ * follows that would release them. */
+static void
+note_replayed_checks (CsEngine *self, CsApplied *applied)
+{
+  CsNode *here = cs_presence_get_local_node (self);
+  g_autoptr (GPtrArray) resources = NULL;
+  g_autofree char *key = NULL;
+
+  if (here == NULL || cs_presence_is_alone (self) || cs_node_is_admitted (here))
+    return;
+  key = cs_engine_key (CS_OBJECT_NODE, here->id, "Probed");
+  for (guint i = 0; i < applied->changes->len && resources == NULL; i++)
+    if (g_str_equal (((CsAppliedChange *) applied->changes->pdata[i])->key, key))
+      resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  for (guint i = 0; resources != NULL && i < resources->len; i++)
+    cs_monitoring_changed (self, resources->pdata[i]);
+}
+
 /* A log entry was applied. */
 void
 cs_probes_applied (CsEngine *self, CsApplied *applied)
 {
+  note_replayed_checks (self, applied);
   if (self->probes->is_start_due) /* everything is about to be probed anyway */
     return;
   for (guint i = 0; i < applied->changes->len; i++)
