@@ -37,6 +37,8 @@ static const struct
   { 1239, SIM_ENGINES | SIM_MANUAL }, /* a candidate with a witness repeats a lost proposal */
   { 1385, SIM_ENGINES | SIM_MANUAL }, /* maintenance that ends right after a restart leaves its resources in doubt */
   { 2036, SIM_ENGINES | SIM_MANUAL }, /* monitors leave maintenance when a restarted service replays its checks */
+  { 2332, SIM_ENGINES | SIM_MANUAL }, /* likewise */
+  { 1572, SIM_ENGINES | SIM_GUESTS }, /* a restarted service replays a watchdog promise that was withdrawn */
   { 2458, SIM_ENGINES | SIM_GUESTS }, /* a restart while a provider resumes does not stop its dependent */
   { 2067, SIM_ENGINES | SIM_FAST },   /* an overruled node gets a lease before the setting changes */
   { 1074, SIM_ENGINES | SIM_GUESTS }, /* the watchdog covers a copy that arrives after the target lost its lease */
