@@ -10,7 +10,8 @@
  * admin_request_save:
  * @self: a request
  *
- * The word that guards an act is not kept: it is to be typed by whoever does it. Neither are a witness server's token and an update's command, which may be secret.
+ * Omits the confirmation text, which the user must type each time. Also omits a witness server's token and an update's
+ * command, which may be secret.
  *
  * Returns: (transfer floating): what is meant and chosen: %ADMIN_REQUEST_DRAFT
  */
