@@ -419,7 +419,8 @@ START_TEST (commands_are_those_of_the_command_line)
         g_ptr_array_add (targets, objects[j]);
         request = admin_request_new (&actions[i], targets);
         admin_request_set (request, ADMIN_CHOICE_TEXT, get_text (actions[i].argument));
-        admin_request_set (request, ADMIN_CHOICE_NODES, cluster_object_get_path (node));
+        if (actions[i].argument != ADMIN_ARGUMENT_TARGETS)
+          admin_request_set (request, ADMIN_CHOICE_NODES, cluster_object_get_path (node));
         admin_request_set (request, ADMIN_CHOICE_TYPE, actions[i].argument == ADMIN_ARGUMENT_FENCE_DEVICE ? "fence_apc"
                                                        : actions[i].argument == ADMIN_ARGUMENT_ALERT ? "ops@example.org" : "generic-application");
         admin_request_set (request, ADMIN_CHOICE_LEVELS, "[['power']]");

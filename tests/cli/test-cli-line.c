@@ -90,7 +90,8 @@ START_TEST (every_method_has_a_verb)
     "Cluster.Events", "Cluster.History", "Cluster.ListBackups", "Cluster.StateAt", "Cluster.CheckAccess", "Quorum.WhatIfDown", "Setup.Check", "Node.ReadLog", "Group.Plan",
     "Cluster.ListFenceAgents", "Cluster.DescribeFenceAgent", "Cluster.GetStatistics", "Cluster.GetProblems", "Cluster.ListAttributes", "Cluster.SetMaintenance", "Group.SetMaintenance",
     "Cluster.Apply", "Resource.CanDependOn", "Resource.ReadLog", "Resource.ValidatePrivateProperties", "Job.Cancel", "Database.Get", "Database.GetMany", "Database.List",
-    "Database.ChangesSince", "Database.GetRequest", "Database.Snapshot", "Database.Flush", "Resource.ReportDemands", NULL,
+    "Database.ChangesSince", "Database.GetRequest", "Database.Snapshot", "Database.Flush", "Resource.ReportDemands",
+    "Cluster.CancelSequence", "Node.CheckReadiness", "Node.DrillFence", "Node.ReadUpdateLog", NULL,
   };
   static const char *const of_many[] = { "ResetProperties", "SetPrivateProperties", "Explain", "Control", NULL };
 
