@@ -87,7 +87,7 @@
     <property name="LastDrill" type="a{sv}" access="read"/>
 
     <!-- LastUpdate: The running or most recent update, in the format of LastDrill. The actions for each node are
-         ready, drain, command, reboot, rejoin, resume, health and return. The last two steps have no node. -->
+         ready, drain, check, command, reboot, rejoin, resume, health, return and check. The last two steps have no node. -->
     <property name="LastUpdate" type="a{sv}" access="read"/>
 
     <!-- UnprotectedNodes: The nodes that neither a fence device nor a watchdog can fence. -->

@@ -57,7 +57,8 @@ cluster_sequence_describe_step (const char *action, const char *group, const cha
   static const Wording of_node[] = {
     { "ready", N_("Check that “%s” can be taken down") },
       { "drain", N_("Drain “%s”") },
-        { "fence", N_("Fence “%s”") },
+        { "check", N_("Check the groups of “%s”") },
+{ "fence", N_("Fence “%s”") },
           { "command", N_("Run the update command on “%s”") },
             { "reboot", N_("Reboot “%s”") },
               { "rejoin", N_("Wait for “%s” to rejoin") },

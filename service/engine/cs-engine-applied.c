@@ -11,7 +11,7 @@
 #include "cs-commit.h"
 #include "cs-deadlines.h"
 #include "cs-doubt.h"
-#include "cs-drill-check.h"
+#include "cs-step-check.h"
 #include "cs-due.h"
 #include "cs-engine-parts.h"
 #include "cs-engine-state.h"
@@ -273,7 +273,7 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
     {
       note_decision (self, applied->events->pdata[i]);
       cs_last_online_note_event (self, applied->events->pdata[i]);
-      cs_drill_check_note_event (self, applied->events->pdata[i]);
+      cs_step_check_note_event (self, applied->events->pdata[i]);
       cs_jobs_note_event (self, applied->events->pdata[i]);
     }
   for (guint i = 0; i < applied->changes->len; i++)

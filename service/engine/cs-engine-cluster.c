@@ -3,7 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-drill-check.h"
+#include "cs-step-check.h"
 #include "cs-engine-state.h"
 #include "cs-engine.h"
 #include "cs-failback.h"
@@ -108,7 +108,7 @@ cs_engine_fence_result (CsEngine *self,
 {
   self->now = *now;
   if (!cs_sbd_check_take_result (self, id, ok, message))
-    cs_drill_check_note_fence_answer (self, id, ok, device, message);
+    cs_step_check_note_fence_answer (self, id, ok, device, message);
   cs_fencing_take_result (self, id, ok, device, message);
 }
 

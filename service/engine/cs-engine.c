@@ -17,7 +17,7 @@
 #include "cs-doubt-record.h"
 #include "cs-doubt.h"
 #include "cs-drain.h"
-#include "cs-drill-check.h"
+#include "cs-step-check.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-engine.h"
@@ -105,7 +105,7 @@ cs_engine_new (CsModel *model)
   self->problems = cs_problem_watch_new (self);
   self->jobs = cs_jobs_new ();
   self->sequence = g_new0 (CsSequenceDriver, 1);
-  self->drill_check = cs_drill_check_new ();
+  self->step_check = cs_step_check_new ();
   self->calls = cs_calls_new ();
   self->lease->until_us = self->due->coordinator_us = G_MAXINT64;
   return self;
@@ -142,7 +142,7 @@ cs_engine_free (CsEngine *self)
   cs_problem_watch_free (self->problems);
   cs_jobs_free (self->jobs);
   g_free (self->sequence);
-  cs_drill_check_free (self->drill_check);
+  cs_step_check_free (self->step_check);
   g_ptr_array_unref (self->actions);
   cs_timers_free (self->timers);
   g_object_unref (self->model);
@@ -332,7 +332,7 @@ cs_engine_report (CsEngine      *self,
       cs_problem_watch_note_change (self);
       return;
     }
-  if (cs_drill_check_take_report (self, report))
+  if (cs_step_check_take_report (self, report))
     return;
   cs_roles_report (self, report);
   if (report->kind == CS_REPORT_PROBED)

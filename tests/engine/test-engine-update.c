@@ -299,6 +299,31 @@ START_TEST (an_update_that_breaks_a_group_goes_no_further)
 }
 END_TEST
 
+/* n3 has no group of its own, so only the next drain shows what the update did to it. */
+START_TEST (a_broken_standby_stops_the_update)
+{
+  begin (3);
+  ck_assert_fine (start ("{'reboot': <'never'>}"));
+  run_until ("command", "3");
+  team_break (3, "web");
+  expect_end ("failed", "c3", "");
+  ck_assert_contains (update->failure, "“web” failed on node “n3”");
+  expect_home ();
+}
+END_TEST
+
+START_TEST (a_fault_that_monitoring_has_not_seen_stops_the_update)
+{
+  begin_until_command_on_n1 ();
+  run_until ("return", "1");
+  team_run (team, 1500);
+  ck_assert_runs_on ("web", "n1");
+  team_by_hand (&team->nodes[0], "web", FALSE, CS_ROLE_NONE);
+  expect_end ("failed", "c3 r3 c1 r1", "");
+  ck_assert_contains (update->failure, "did not pass its health check on node “n1”");
+}
+END_TEST
+
 START_TEST (a_paused_node_is_left_out_once_acknowledged)
 {
   begin (3);
@@ -343,6 +368,8 @@ main (void)
     a_cancellation_waits_for_the_command,
     a_failed_migration_leaves_the_node_in_service,
     an_update_that_breaks_a_group_goes_no_further,
+    a_broken_standby_stops_the_update,
+    a_fault_that_monitoring_has_not_seen_stops_the_update,
     a_paused_node_is_left_out_once_acknowledged,
     downtime_needs_consent,
   };

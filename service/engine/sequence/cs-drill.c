@@ -5,7 +5,6 @@
 
 #include "cluster-error.h"
 #include "cs-clone.h"
-#include "cs-drill-check.h"
 #include "cs-drill.h"
 #include "cs-engine-state.h"
 #include "cs-group-steps.h"
@@ -13,6 +12,7 @@
 #include "cs-migration.h"
 #include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-step-check.h"
 #include "cs-ties.h"
 
 /* Tries a group on each of its standby nodes. */
@@ -21,8 +21,6 @@
 #define MAX_TIMEOUT_MS 86400000
 /* After a switchover, the next replica needs time to follow the new primary. */
 #define OBSTACLE_MS 120000
-/* A program that exits right after its start must not pass. */
-#define DWELL_MS 3000
 
 /* Returns a member of the tie that is not settled, or NULL. */
 static CsGroup *
@@ -36,11 +34,20 @@ find_unsettled (CsEngine *self, CsGroup *group)
   return NULL;
 }
 
+static void
+watch_tie (CsStepRun *run)
+{
+  g_autoptr (GPtrArray) members = cs_ties_collect (run->engine->model, run->group);
+
+  for (guint i = 0; i < members->len; i++)
+    cs_step_check_watch (run, members->pdata[i], run->node->id);
+}
+
 /* Returns CS_STEP_RUNNING unless a cancellation, an operator or a failure ends the step. */
 static CsStepState
 look_for_end (CsStepRun *run)
 {
-  const char *name = cs_group_get_name (run->group), *failure = cs_drill_check_get_failure (run->engine);
+  const char *name = cs_group_get_name (run->group), *failure = cs_step_check_get_failure (run->engine);
 
   if (cs_sequence_is_stopping (run->sequence))
     return cs_step_skip (run);
@@ -93,6 +100,7 @@ run_move (CsStepRun *run)
 
   if (state != CS_STEP_RUNNING)
     return state;
+  watch_tie (run);
   if (!cs_step_is_sent (run, run->group, run->node))
     return begin_move (run);
   state = await_arrival (run);
@@ -125,18 +133,14 @@ static CsStepState
 run_check (CsStepRun *run)
 {
   CsStepState state = look_for_end (run);
-  const char *result;
 
   if (state != CS_STEP_RUNNING)
     return state;
+  watch_tie (run);
   state = await_arrival (run);
-  if (state != CS_STEP_DONE)
-    return state;
-  if (g_variant_dict_lookup (run->step->data, CS_DRILL_CHECK_RESULT, "&s", &result))
-    return *result != '\0' ? cs_step_report (run, CS_STEP_FAILED, "%s", result) : await_replicas (run);
-  if (run->elapsed_ms >= DWELL_MS)
-    cs_step_once (run);
-  return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the health checks"));
+  if (state == CS_STEP_DONE)
+    state = cs_step_check_run (run);
+  return state == CS_STEP_DONE ? await_replicas (run) : state;
 }
 
 /* Only a group that the drill has moved is brought back. */

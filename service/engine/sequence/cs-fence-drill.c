@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-drill-check.h"
 #include "cs-engine-state.h"
 #include "cs-fence-drill.h"
 #include "cs-fencing-intent.h"
@@ -16,6 +15,7 @@
 #include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-readiness.h"
+#include "cs-step-check.h"
 
 /* Drains a node, fences it once, and watches which machines go down. */
 
@@ -115,7 +115,7 @@ await_agents (CsStepRun *run)
       run->is_progressing |= intent != NULL && intent->tries == 0 && cs_fencing_is_under_way (self, node->id);
     }
   if (run->is_progressing
-      || run->elapsed_ms < (cs_drill_check_get_fence_answer (self) != NULL ? DETECTION_MS : AGENT_MS))
+      || run->elapsed_ms < (cs_step_check_get_fence_answer (self) != NULL ? DETECTION_MS : AGENT_MS))
     return CS_STEP_RUNNING;
   for (guint i = 0; i < nodes->len; i++)
     if (nodes->pdata[i] == run->node || went_down (run, nodes->pdata[i]))
@@ -127,7 +127,7 @@ static CsStepState
 run_fence (CsStepRun *run)
 {
   g_autoptr (CsFencingIntent) intent = cs_fencing_find_intent (run->engine, run->node->id);
-  const CsFenceAnswer *answer = cs_drill_check_get_fence_answer (run->engine);
+  const CsFenceAnswer *answer = cs_step_check_get_fence_answer (run->engine);
   g_autofree char *failure = NULL;
 
   if (!cs_step_is_ordered (run->step))

@@ -18,6 +18,7 @@
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-run.h"
+#include "cs-step-check.h"
 #include "cs-ties.h"
 
 /* Has a key for each group that an operator has moved while a sequence might still bring it home. */
@@ -362,6 +363,8 @@ cs_step_return (CsStepRun *run)
 
       if (home.node == NULL || (run->node != NULL && home.node != run->node))
         continue;
+      if (home.was_settled)
+        cs_step_check_watch (run, groups->pdata[i], home.node->id);
       state = return_group (run, placement, groups->pdata[i], &home);
       if (ranks[state] <= ranks[result])
         continue;

@@ -12,6 +12,7 @@
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
+#include "cs-step-check.h"
 
 static gboolean
 is_paused (const CsNode *node)
@@ -28,7 +29,7 @@ add_event (CsStepRun *run, const char *kind, const char *format)
                                                        cs_node_get_name (run->node), NULL, NULL, message));
 }
 
-/* The step's data lists the groups that were running, because only those must run afterwards. */
+/* The step watches the groups that were running, because only those must run afterwards. */
 static void
 begin_drain (CsStepRun *run)
 {
@@ -50,7 +51,7 @@ begin_drain (CsStepRun *run)
 
       if (!cs_parts[group->part].is_pinned && g_str_equal (cs_group_get_owner (group), run->node->id)
           && cs_step_is_settled (self, group))
-        g_variant_dict_insert (run->step->data, group->id, "b", TRUE);
+        cs_step_check_watch (run, group, "");
     }
 }
 
@@ -83,8 +84,7 @@ await_groups (CsStepRun *run, const GPtrArray *groups)
       if (has_stayed && !allows_downtime && group->resources->len > 0 && group->state != CS_GROUP_OFFLINE
           && (!cs_parts[group->part].is_pinned || cs_group_is_held (group)))
         return fail_drain (run, group);
-      if (!has_stayed && g_variant_dict_contains (run->step->data, group->id)
-          && !cs_step_is_settled (run->engine, group))
+      if (!has_stayed && cs_step_check_is_watching (run, group) && !cs_step_is_settled (run->engine, group))
         return cs_step_await_group (run, group);
     }
   return cs_step_done (run);

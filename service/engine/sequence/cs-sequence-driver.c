@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-commit.h"
-#include "cs-drill-check.h"
 #include "cs-drill.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
@@ -17,6 +16,7 @@
 #include "cs-presence.h"
 #include "cs-sequence-driver.h"
 #include "cs-shutdown-state.h"
+#include "cs-step-check.h"
 #include "cs-timers.h"
 #include "cs-update.h"
 
@@ -204,7 +204,7 @@ follow_records (CsEngine *self)
   self->sequence->revision = MAX (drill, update);
   active = cs_sequence_read_active (tree);
   self->sequence->is_active = active != NULL;
-  cs_drill_check_follow (self, active);
+  cs_step_check_follow (self, active);
   cs_model_touch (self->model, CS_OBJECT_CLUSTER, "");
 }
 
@@ -226,7 +226,7 @@ cs_sequence_driver_look (CsEngine *self)
   CsSequenceDriver *driver = self->sequence;
 
   follow_records (self);
-  cs_drill_check_look (self);
+  cs_step_check_look (self);
   if (!driver->is_active || !may_drive (self))
     driver->step = 0;
   else if (self->now.steady_us < driver->earliest_us)

@@ -97,6 +97,7 @@ add_node (CsEngine *self, CsSequence *sequence, CsNode *node, const CsUpdateOpti
   if (cs_step_owns_pause (self, node))
     g_variant_dict_insert (ready->data, "was-paused", "b", TRUE);
   cs_sequence_add (sequence, "drain", node, NULL, MOVE_TIMEOUT_MS);
+  cs_sequence_add (sequence, "check", node, NULL, MOVE_TIMEOUT_MS);
   cs_sequence_add (sequence, "command", node, NULL, options->command_timeout_ms + REPORT_MS);
   if (!g_str_equal (options->reboot, "never"))
     cs_sequence_add (sequence, "reboot", node, NULL, options->reboot_timeout_ms);
@@ -104,6 +105,7 @@ add_node (CsEngine *self, CsSequence *sequence, CsNode *node, const CsUpdateOpti
   cs_sequence_add (sequence, "resume", node, NULL, CS_UPDATE_READY_MS);
   cs_sequence_add (sequence, "health", node, NULL, recovery_ms);
   cs_sequence_add (sequence, "return", node, NULL, MOVE_TIMEOUT_MS);
+  cs_sequence_add (sequence, "check", node, NULL, MOVE_TIMEOUT_MS);
 }
 
 /* Groups that an unfinished update has moved keep the homes that they had then. */

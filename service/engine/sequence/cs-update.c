@@ -10,6 +10,7 @@
 #include "cs-ownership-change.h"
 #include "cs-phrase.h"
 #include "cs-readiness.h"
+#include "cs-step-check.h"
 #include "cs-task.h"
 #include "cs-update.h"
 
@@ -205,6 +206,26 @@ step_health (CsStepRun *run)
   return run->elapsed_ms < SETTLE_MS ? CS_STEP_RUNNING : await_none (run, cs_readiness_list_faults (run->engine));
 }
 
+/* Checks what runs on the node, and what has left it for nodes that may have been updated already. */
+static CsStepState
+step_check (CsStepRun *run)
+{
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (run->engine->model, CS_OBJECT_GROUP);
+
+  if (cs_sequence_is_stopping (run->sequence))
+    return cs_step_skip (run);
+  for (guint i = 0; i < groups->len && !cs_step_is_ordered (run->step); i++)
+    {
+      CsGroup *group = groups->pdata[i];
+      const char *owner = cs_group_get_owner (group);
+
+      if (*owner != '\0' && group->state != CS_GROUP_OFFLINE && cs_step_is_settled (run->engine, group)
+          && (g_str_equal (owner, run->node->id) || cs_step_get_home (run->engine, run->sequence, group) == run->node))
+        cs_step_check_watch (run, group, owner);
+    }
+  return cs_step_check_run (run);
+}
+
 /* Whether the command has not touched the node, or has left it in working order. */
 static gboolean
 is_usable (const CsSequence *sequence, const char *node)
@@ -258,9 +279,11 @@ finish (CsEngine *self, CsSequence *sequence, CsTransaction *change)
 }
 
 static const CsStepType steps[] = {
-  { "ready", step_ready },   { "drain", cs_step_drain },   { "command", step_command },
-  { "reboot", step_reboot }, { "rejoin", step_rejoin },    { "resume", cs_step_resume },
-  { "health", step_health }, { "return", cs_step_return }, { NULL, NULL },
+  { "ready", step_ready },     { "drain", cs_step_drain },
+  { "command", step_command }, { "reboot", step_reboot },
+  { "rejoin", step_rejoin },   { "resume", cs_step_resume },
+  { "health", step_health },   { "return", cs_step_return },
+  { "check", step_check },     { NULL, NULL },
 };
 
 const CsSequenceType cs_update_type = { steps, is_cleanup, finish };

@@ -41,7 +41,7 @@ struct _CsEngine
   struct _CsProblemWatch *problems;
   struct _CsJobs *jobs;
   struct _CsSequenceDriver *sequence;
-  struct _CsDrillCheck *drill_check;
+  struct _CsStepCheck *step_check;
   struct _CsCalls *calls;
 };
 
