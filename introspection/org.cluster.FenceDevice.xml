@@ -39,7 +39,7 @@
     <property name="State" type="s" access="read"/>
 
     <!-- LastTest: The last test: `time` (t), `ok` (b), `message` (s) and `node` (s: the node that queried the
-         device). `unfenced` (s) is the id of a node that the device has failed to fence, until it has fenced it.
+         device). `unfenced` (as) has the ids of the nodes that the device has failed to fence, and has not fenced since.
          Empty before the first test. The service checks every device that is in a fence level after
          each change of the fencing configuration, and every ten minutes. -->
     <property name="LastTest" type="a{sv}" access="read"/>

@@ -284,14 +284,20 @@ cs_fence_targets_check_plugs (CsModel *model, const char *device_id, GVariant *v
                          device != NULL ? cs_properties_get (&device->properties, CS_FENCE_DEVICE_PLUGS) : NULL, error);
 }
 
-/* Returns the node that @device has failed to fence and has not fenced since, or NULL. */
-CsNode *
-cs_fence_targets_get_unfenced (CsModel *model, CsFenceDevice *device)
+/* Returns the nodes that @device has failed to fence and has not fenced since. The latest comes first. */
+GPtrArray *
+cs_fence_targets_list_unfenced (CsModel *model, CsFenceDevice *device)
 {
-  const char *id = "";
-  CsNode *node;
+  g_autofree const char **ids = NULL;
+  GPtrArray *nodes = g_ptr_array_new ();
 
-  g_variant_lookup (cs_properties_get (&device->properties, CS_FENCE_DEVICE_LAST_TEST), "unfenced", "&s", &id);
-  node = cs_model_get_node (model, id);
-  return node != NULL && cs_fence_targets_has (device, node) ? node : NULL;
+  g_variant_lookup (cs_properties_get (&device->properties, CS_FENCE_DEVICE_LAST_TEST), "unfenced", "^a&s", &ids);
+  for (guint i = 0; ids != NULL && ids[i] != NULL; i++)
+    {
+      CsNode *node = cs_model_get_node (model, ids[i]);
+
+      if (node != NULL && cs_fence_targets_has (device, node))
+        g_ptr_array_add (nodes, node);
+    }
+  return nodes;
 }

@@ -12,6 +12,6 @@ char *cs_fence_targets_make_sbd_key (CsFenceDevice *device, CsNode *node);
 char *cs_fence_targets_find_hazard (CsModel *model, CsFenceDevice *device, CsNode *node);
 char *cs_fence_targets_find_fault (CsModel *model, CsFenceDevice *device, CsNode *node);
 gboolean cs_fence_targets_check_plugs (CsModel *model, const char *device_id, GVariant *values, GError **error);
-CsNode *cs_fence_targets_get_unfenced (CsModel *model, CsFenceDevice *device);
+GPtrArray *cs_fence_targets_list_unfenced (CsModel *model, CsFenceDevice *device);
 
 G_END_DECLS

@@ -218,7 +218,8 @@ note (CsEngine      *self,
       const char    *message)
 {
   CsNode *node = cs_model_get_node (self->model, executor);
-  CsNode *unfenced = attempted != NULL && !ok ? attempted : cs_fence_targets_get_unfenced (self->model, device);
+  g_autoptr(GPtrArray) unfenced = cs_fence_targets_list_unfenced (self->model, device);
+  g_autoptr(GPtrArray) ids = g_ptr_array_new ();
   const char *before = cs_fence_device_get_state (device);
   g_autofree char *text = NULL;
   GVariantDict test;
@@ -228,10 +229,16 @@ note (CsEngine      *self,
   g_variant_dict_insert (&test, "message", "s", message);
   g_variant_dict_insert (&test, "node", "s", node != NULL ? cs_node_get_name (node) : "");
   g_variant_dict_insert (&test, "time", "t", (guint64) self->now.wall_us);
-  if (unfenced != NULL && !(ok && attempted == unfenced))
-    g_variant_dict_insert (&test, "unfenced", "s", unfenced->id);
   if (attempted != NULL && !ok)
-    g_variant_dict_insert (&test, "attempt", "b", TRUE);
+    {
+      g_ptr_array_add (ids, attempted->id);
+      g_variant_dict_insert (&test, "attempt", "b", TRUE);
+    }
+  for (guint i = 0; i < unfenced->len; i++)
+    if (unfenced->pdata[i] != attempted)
+      g_ptr_array_add (ids, ((CsNode *) unfenced->pdata[i])->id);
+  if (ids->len > 0)
+    g_variant_dict_insert_value (&test, "unfenced", g_variant_new_strv ((const char *const *) ids->pdata, ids->len));
   cs_engine_set (change, CS_OBJECT_FENCE_DEVICE, device->id, "LastTest", g_variant_dict_end (&test));
   if (g_str_equal (before, ok ? "ready" : "failed"))
     return;
@@ -250,7 +257,8 @@ answer (CsEngine      *self,
         const char    *message)
 {
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
-  CsNode *unfenced = cs_fence_targets_get_unfenced (self->model, device);
+  g_autoptr(GPtrArray) missed = cs_fence_targets_list_unfenced (self->model, device);
+  CsNode *unfenced = missed->len > 0 ? missed->pdata[0] : NULL;
   const char *name = cs_fence_device_get_name (device), *tested;
 
   g_variant_get (request->parameters, "(&o)", &tested);
@@ -373,8 +381,10 @@ is_recorded (CsEngine      *self,
              CsNode        *target,
              gboolean       has_failed)
 {
+  g_autoptr(GPtrArray) unfenced = cs_fence_targets_list_unfenced (self->model, device);
+
   return g_str_equal (cs_fence_device_get_state (device), "failed") == has_failed
-         && (!cs_fence_targets_has (device, target) || (cs_fence_targets_get_unfenced (self->model, device) == target) == has_failed);
+         && (!cs_fence_targets_has (device, target) || g_ptr_array_find (unfenced, target, NULL) == has_failed);
 }
 
 static void

@@ -35,14 +35,15 @@ add_unproven (CsProblemSet *set, CsFenceDevice *device, CsNode *node)
 static CsProblem *
 check_last_test (CsProblemSet *set, CsFenceDevice *device, const GPtrArray *nodes)
 {
-  CsNode *target = cs_fence_targets_get_unfenced (set->engine->model, device);
+  g_autoptr(GPtrArray) unfenced = cs_fence_targets_list_unfenced (set->engine->model, device);
+  CsNode *target = unfenced->len > 0 ? unfenced->pdata[0] : NULL;
   const char *name = cs_fence_device_get_name (device);
   CsProblem *problem;
 
   if (!g_str_equal (cs_fence_device_get_state (device), "failed"))
     {
-      if (target != NULL)
-        add_unproven (set, device, target);
+      for (guint i = 0; i < unfenced->len; i++)
+        add_unproven (set, device, unfenced->pdata[i]);
       return NULL;
     }
   for (guint i = 0; i < nodes->len && target == NULL; i++)

@@ -85,7 +85,7 @@ static const struct
   [CS_REMEDY_RUN_SBD] = { "properties", N_("Run sbd with a watchdog on the node, or use another fence device"), "cluster fence show %s" },
   [CS_REMEDY_TEST_DEVICE] = { "test-fence-device", N_("After the repair, test the device"), "cluster fence test %s %s" },
   [CS_REMEDY_TEST_ALERT] = { "test-alert", N_("After the repair, test the alert"), "cluster alert test %s" },
-  [CS_REMEDY_FENCE] = { "fence", N_("When the node can be spared, fence it"), "cluster node fence %s" },
+  [CS_REMEDY_FENCE] = { "fence-drill", N_("After the repair, run a fence drill"), "cluster drill --fence %s" },
   [CS_REMEDY_PROBE] = { "probe", N_("After the repair, check again"), "cluster resource probe %s" },
   [CS_REMEDY_SHOW_UPDATE] = { "sequences", N_("Show the steps of the update"), "cluster update --status" },
   [CS_REMEDY_LOG] = { "log", N_("Show the log"), "cluster resource log %s --node=%s" },
