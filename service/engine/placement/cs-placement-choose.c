@@ -10,6 +10,7 @@
 #include "cs-colocation.h"
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
+#include "cs-failed-starts.h"
 #include "cs-failover-history.h"
 #include "cs-followers.h"
 #include "cs-group-links.h"
@@ -272,6 +273,16 @@ next_below (GPtrArray  *list,
   return NULL;
 }
 
+static gint64
+rate_by_last_start (CsPlacement *self,
+                    CsGroup     *group,
+                    CsNode      *node)
+{
+  CsFailedStart start;
+
+  return !cs_failed_starts_find (self->engine, group, node->id, &start);
+}
+
 static void
 pick_least_loaded (CsPlacement *self,
                    CsGroup     *group,
@@ -280,6 +291,8 @@ pick_least_loaded (CsPlacement *self,
 {
   g_autoptr(GPtrArray) nodes = g_ptr_array_sized_new (candidates->len);
 
+  if (cs_failed_starts_exist (self->engine))
+    keep_favorites (self, group, rate_by_last_start, candidates);
   for (guint i = 0; i < candidates->len; i++)
     g_ptr_array_add (nodes, g_array_index (candidates, Candidate, i).node);
   cs_spread_choose (self, group, nodes, place);

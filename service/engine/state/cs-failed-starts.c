@@ -153,6 +153,23 @@ cs_failed_starts_list (CsEngine *self, CsTransaction *cleanup)
   return listing.starts;
 }
 
+static gboolean
+exists_cb (const char *key, GVariant *value, guint64 revision, gpointer exists)
+{
+  *(gboolean *) exists = strstr (key, CRASH) == NULL;
+  return !*(gboolean *) exists;
+}
+
+/* A quick test of whether cs_failed_starts_find() can find anything. */
+gboolean
+cs_failed_starts_exist (CsEngine *self)
+{
+  gboolean exists = FALSE;
+
+  cs_tree_visit (cs_model_get_tree (self->model), FOLDER, exists_cb, &exists);
+  return exists;
+}
+
 /* A standby does not see a program on shared storage. Units and agents are always installed on the node itself. */
 gboolean
 cs_failed_starts_may_be_on_storage (CsModel *model, CsResource *resource)
