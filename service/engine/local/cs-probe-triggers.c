@@ -8,6 +8,7 @@
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-key.h"
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
 #include "cs-level.h"
@@ -19,6 +20,7 @@
 #include "cs-probe-triggers.h"
 #include "cs-retry.h"
 #include "cs-run.h"
+#include "cs-task.h"
 
 /*
  * When to probe. Every node applies the same log with the same rules, so all nodes probe without being asked, and they
@@ -228,6 +230,21 @@ note_replayed_checks (CsEngine *self, CsApplied *applied)
     cs_monitoring_changed (self, resources->pdata[i]);
 }
 
+/* Whoever has worked on this node, an operator or a package's script, may have started a service. */
+static gboolean
+ends_work_here (CsEngine *self, const CsAppliedChange *change)
+{
+  const char *here = cs_model_get_local_node_id (self->model);
+  CsTask task;
+  CsKey key;
+
+  if (g_str_equal (change->key, CS_TASK_KEY))
+    return cs_task_read (cs_model_get_tree (self->model), &task) && g_strcmp0 (task.node, here) == 0
+           && (task.state == CS_TASK_DONE || task.state == CS_TASK_FAILED);
+  return change->after == NULL && cs_key_parse (change->key, &key) && cs_key_is (&key, CS_OBJECT_NODE, "Paused")
+         && g_strcmp0 (key.id, here) == 0;
+}
+
 /* A log entry was applied. */
 void
 cs_probes_applied (CsEngine *self, CsApplied *applied)
@@ -244,6 +261,8 @@ cs_probes_applied (CsEngine *self, CsApplied *applied)
         resource_changed (self, parts[2], parts[3], change->after);
       else if (g_strv_length (parts) == 4 && g_str_equal (parts[1], "groups"))
         group_changed (self, parts[2], parts[3], change->after);
+      else if (ends_work_here (self, change))
+        self->probes->is_rejoin_due = TRUE;
     }
   for (guint i = 0; i < applied->events->len; i++)
     note_event (self, applied->events->pdata[i]);
