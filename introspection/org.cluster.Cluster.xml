@@ -79,7 +79,7 @@
 
          A step has `action` (s), `state` (s: pending, running, done, failed or skipped), `message` (s), `node`
          and `group` (o: `/` for none), and `node-name` and `group-name` (s). A drill's actions are move, check
-         and return. A fence drill's are drain, fence, rejoin, resume and return.
+         and return. A fence drill's are drain, fence, rejoin, resume, health, return and check.
 
          A step that moved one group has `outage-ms` (u): the time from the order to stop the group until it was
          reported online again. Clients may need longer to reconnect. It is missing if the group was already

@@ -11,7 +11,6 @@
 #include "cs-commit.h"
 #include "cs-deadlines.h"
 #include "cs-doubt.h"
-#include "cs-step-check.h"
 #include "cs-due.h"
 #include "cs-engine-parts.h"
 #include "cs-engine-state.h"
@@ -33,6 +32,7 @@
 #include "cs-retry.h"
 #include "cs-rivals.h"
 #include "cs-run.h"
+#include "cs-step-check.h"
 
 /* What the engine does when a log entry is applied or one of its transactions is answered. */
 

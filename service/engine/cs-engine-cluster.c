@@ -3,7 +3,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-step-check.h"
 #include "cs-engine-state.h"
 #include "cs-engine.h"
 #include "cs-failback.h"
@@ -21,6 +20,7 @@
 #include "cs-self-fencing.h"
 #include "cs-shutdown-state.h"
 #include "cs-shutdown.h"
+#include "cs-step-check.h"
 #include "cs-survivor.h"
 #include "cs-watch.h"
 

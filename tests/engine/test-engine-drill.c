@@ -6,6 +6,7 @@
 #include "team-clones.h"
 #include "team-problems.h"
 
+#define assert_problems(number, expected) team_assert_nodes (team_list_problems (number), expected, __LINE__)
 #define LIMIT_US G_TIME_SPAN_HOUR
 
 /* Reads the record on the running node that knows most. */
@@ -261,7 +262,7 @@ START_TEST (a_fence_drill_reboots_one_node)
       guint n_nodes = i < 2 ? 3 : 2;
 
       begin_fence_drill (n_nodes, node);
-      assert_end ("done", "ddddd", "");
+      assert_end ("done", "ddddddd", "");
       ck_assert_runs_on ("web-1", node);
       ck_assert_uint_eq (team->nodes[i % 2].boots, team->nodes[1 - i % 2].boots + 1);
       ck_assert (n_nodes == 2 || team->fences == 1); /* the survivor of two needs its own proof */
@@ -277,7 +278,7 @@ START_TEST (a_bad_device_is_tried_once)
     {
       begin_fence_drill (3, "n2");
       team->fence = faults[i];
-      assert_end ("failed", "dfsdd", "was not fenced");
+      assert_end ("failed", "dfsdsds", "was not fenced");
       team_run (team, 600000);
       ck_assert_uint_eq (team->fences, 1);
       ck_assert_runs_on ("web-1", "n2");
@@ -293,7 +294,7 @@ START_TEST (a_device_that_hits_the_coordinator_is_not_tried_again)
   reach (1);
   team_run (team, 500);
   team_power_off (team, 1);
-  assert_end ("failed", "dfsdd", "node “n1” went down when node “n2” was fenced");
+  assert_end ("failed", "dfsdsds", "node “n1” went down when node “n2” was fenced");
   ck_assert_uint_eq (team->fences, 1);
   ck_assert_str_eq (get_node_state ("2"), "up");
 }
@@ -307,9 +308,11 @@ START_TEST (the_wrong_machine_does_not_count_as_fenced)
   ck_assert_owner ("web", "n1");
   team_run (team, 500);
   team_power_off (team, 1);
-  assert_end ("failed", "dfsdd", "node “n1” went down");
+  assert_end ("failed", "dfsdsds", "node “n1” went down");
   ck_assert (team_has_event (team, "node-fenced", "n1"));
   ck_assert_ptr_null (cs_tree_lookup (cs_model_get_tree (team->nodes[2].model), "/nodes/1/LastFenced", NULL));
+  assert_problems (3, "node-down:n1 >quorum-at-risk "
+                      "fence-device-failed:switch >fencing-failed:n1 >fencing-failed:n2 >fencing-failed:n3");
 }
 END_TEST
 
@@ -322,7 +325,8 @@ START_TEST (a_node_that_was_only_unreachable_does_not_pass)
   team_disconnect (team, 2);
   reach (2);
   team_reconnect (team, 2);
-  assert_end ("failed", "ddfdd", "did not reboot");
+  assert_end ("failed", "ddfdsds", "did not reboot");
+  assert_problems (3, "fence-device-failed:switch >fencing-failed:n1 >fencing-failed:n2 >fencing-failed:n3");
 }
 END_TEST
 
@@ -331,8 +335,57 @@ START_TEST (a_pause_by_an_operator_outlasts_the_fence_drill)
   begin_fence_drill (3, "n2");
   reach (2);
   ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, NULL));
-  assert_end ("done", "dddss", "");
+  assert_end ("done", "dddsssd", "");
   ck_assert_str_eq (get_node_state ("2"), "paused");
+}
+END_TEST
+
+START_TEST (no_drill_passes_with_a_broken_replica)
+{
+  team_database ();
+  team->hears_machines = TRUE;
+  team->fence_boot_ms = 20000;
+  team_add_fencing ();
+  ck_assert_fine (team_do (team, 1, "node:n3", "DrillFence", NULL, NULL));
+  reach (2);
+  team_break (3, "db-0");
+  assert_end ("failed", "ddddfds", "“n3”");
+  ck_assert_refused (start_drill ("db", NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_fine (team_do (team, 1, "node:n3", "Pause", NULL, NULL));
+  ck_assert_fine (start_drill ("db", NULL));
+  assert_end ("done", "ddsdd", "");
+}
+END_TEST
+
+START_TEST (a_failover_avoids_the_standby_that_failed)
+{
+  for (guint broken = 2; broken <= 3; broken++)
+    {
+      guint starts;
+
+      begin_drill ();
+      team_break (broken, "web-1");
+      assert_end ("failed", broken == 2 ? "fsssds" : "ddfsds", "“web-1” failed");
+      starts = team->nodes[broken - 1].orders[CS_ORDER_ONLINE];
+      team_power_off (team, 1);
+      team_run (team, 15000);
+      ck_assert_runs_on ("web-1", broken == 2 ? "n3" : "n2");
+      ck_assert_uint_eq (team->nodes[broken - 1].orders[CS_ORDER_ONLINE], starts);
+    }
+}
+END_TEST
+
+START_TEST (a_device_stays_unproven_for_each_node_that_it_missed)
+{
+  begin_fence_drill (3, "n2");
+  team->fence = FENCE_FAILS;
+  assert_end ("failed", "dfsdsds", "was not fenced");
+  ck_assert_fine (team_do (team, 1, "node:n3", "DrillFence", NULL, NULL));
+  assert_end ("failed", "dfsdsds", "was not fenced");
+  team->fence = FENCE_WORKS;
+  ck_assert_fine (team_do (team, 1, "node:n3", "DrillFence", NULL, NULL));
+  assert_end ("done", "ddddddd", "");
+  assert_problems (1, "fencing-unproven:switch:n2");
 }
 END_TEST
 
@@ -420,6 +473,9 @@ main (void)
     the_wrong_machine_does_not_count_as_fenced,
     a_node_that_was_only_unreachable_does_not_pass,
     a_pause_by_an_operator_outlasts_the_fence_drill,
+    no_drill_passes_with_a_broken_replica,
+    a_failover_avoids_the_standby_that_failed,
+    a_device_stays_unproven_for_each_node_that_it_missed,
     drills_survive_their_coordinators,
   };
 

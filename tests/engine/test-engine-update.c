@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-readiness.h"
 #include "cs-sequence.h"
 #include "cs-task.h"
 #include "team-problems.h"
@@ -324,6 +325,43 @@ START_TEST (a_fault_that_monitoring_has_not_seen_stops_the_update)
 }
 END_TEST
 
+START_TEST (a_service_that_was_started_on_a_paused_node_is_stopped)
+{
+  begin (3);
+  ck_assert_fine (start ("{'reboot': <'never'>}"));
+  run_until ("command", "3");
+  team_by_hand (&team->nodes[2], "web", TRUE, CS_ROLE_NONE);
+  machines.fails = 3;
+  expect_end ("failed", "c3", "3");
+  team_run (team, 3000);
+  ck_assert (!team_has_stray (team, 3, "web"));
+  team_by_hand (&team->nodes[2], "web", TRUE, CS_ROLE_NONE);
+  ck_assert (team_has_stray (team, 3, "web"));
+  ck_assert_fine (team_do (team, 1, "node:n3", "Resume", NULL, NULL));
+  team_run (team, 3000);
+  ck_assert (!team_has_stray (team, 3, "web"));
+  expect_home ();
+}
+END_TEST
+
+START_TEST (an_outage_prevents_the_reboot)
+{
+  g_auto (GStrv) obstacles = NULL;
+
+  team_database ();
+  ck_assert_fine (start (NULL));
+  run_until ("command", "1");
+  obstacles = cs_readiness_list_obstacles (team->nodes[1].engine, cs_model_get_node (team->nodes[1].model, "1"), FALSE);
+  ck_assert_contains (obstacles[0], "An update is working on node “n1”");
+  team->nodes[1].promotion = team->nodes[2].promotion = PROMOTION_IS_REFUSED;
+  team_call (team, 2, "group:db", "Move", team_path (team, "n3"), NULL);
+  team_run (team, 30000);
+  ck_assert_primaries ("db-0", "");
+  expect_end ("failed", "c1", "1");
+  ck_assert_contains (update->failure, "“db”");
+}
+END_TEST
+
 START_TEST (a_paused_node_is_left_out_once_acknowledged)
 {
   begin (3);
@@ -370,6 +408,8 @@ main (void)
     an_update_that_breaks_a_group_goes_no_further,
     a_broken_standby_stops_the_update,
     a_fault_that_monitoring_has_not_seen_stops_the_update,
+    a_service_that_was_started_on_a_paused_node_is_stopped,
+    an_outage_prevents_the_reboot,
     a_paused_node_is_left_out_once_acknowledged,
     downtime_needs_consent,
   };

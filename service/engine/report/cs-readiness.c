@@ -16,6 +16,7 @@
 #include "cs-problem-watch.h"
 #include "cs-quorum.h"
 #include "cs-readiness.h"
+#include "cs-task.h"
 
 /* Whether a node can be drained and powered off now. The answer comes from the votes, the list of problems and the plan
  * of the drain. */
@@ -126,8 +127,14 @@ is_own_pause (const Check *check, const CsProblem *problem)
 static gboolean
 is_obstacle (const Check *check, const CsProblem *problem)
 {
-  return problem != NULL && problem->acknowledgement == NULL && !is_own_pause (check, problem)
-         && (endangers_cluster (problem) || (endangers_group (problem) && !has_drained (check->node)));
+  if (problem == NULL || problem->acknowledgement != NULL || is_own_pause (check, problem))
+    return FALSE;
+  if (!has_drained (check->node))
+    return endangers_cluster (problem) || endangers_group (problem);
+  /* The node may be needed to end an outage. */
+  return endangers_cluster (problem)
+         || (!check->allows_downtime
+             && (problem->kind == CS_PROBLEM_GROUP_DOWN || problem->kind == CS_PROBLEM_NO_PRIMARY));
 }
 
 static gboolean
@@ -151,6 +158,8 @@ check_replicas (Check *check, CsResource *resource)
       CsResource *copy = resource->parts->pdata[i];
       double lag_s;
 
+      if (check->node != NULL && g_strcmp0 (copy->group->node, check->node->id) == 0)
+        continue;
       if (copy->figures != NULL && g_variant_lookup (copy->figures, "lag-seconds", "d", &lag_s)
           && (lag_s > LAG_MAX_S || is_synchronous (copy) != is_any_synchronous))
         add (check, g_strdup_printf (_("The replica of “%s” on node “%s” has not caught up"),
@@ -337,7 +346,11 @@ char **
 cs_readiness_list_obstacles (CsEngine *self, CsNode *node, gboolean allows_downtime)
 {
   Check check = { self, node, allows_downtime, g_ptr_array_new () };
+  CsTask task;
 
+  if (cs_task_read (cs_model_get_tree (self->model), &task) && g_str_equal (task.node, node->id)
+      && (task.state == CS_TASK_ORDERED || task.state == CS_TASK_RUNNING))
+    add (&check, g_strdup_printf (_("An update is working on node “%s”"), cs_node_get_name (node)));
   check_quorum (&check);
   check_health (&check);
   if (check.obstacles->len == 0)
@@ -355,6 +368,14 @@ cs_readiness_list_faults (CsEngine *self)
   return end_check (&check);
 }
 
+/* A clone is judged after the node is resumed, because its instance takes over a server that was started there. */
+static gboolean
+is_unfit_standby (CsEngine *self, const CsProblem *problem)
+{
+  return problem->kind == CS_PROBLEM_STANDBY_FAILED
+         && !cs_group_is_clone (cs_model_get_group (self->model, strrchr (problem->path, '/') + 1));
+}
+
 /* Returns why the paused @node should get no groups. */
 char **
 cs_readiness_list_node_faults (CsEngine *self, CsNode *node)
@@ -368,8 +389,7 @@ cs_readiness_list_node_faults (CsEngine *self, CsNode *node)
       const CsProblem *problem = set->problems->pdata[i];
 
       if (g_str_equal (problem->node, cs_node_get_name (node)) && problem->acknowledgement == NULL
-          && !is_own_pause (&check, problem)
-          && (endangers_cluster (problem) || problem->kind == CS_PROBLEM_STANDBY_FAILED))
+          && !is_own_pause (&check, problem) && (endangers_cluster (problem) || is_unfit_standby (self, problem)))
         add_problem (&check, problem);
     }
   return end_check (&check);

@@ -11,6 +11,7 @@
 #include "cs-maintenance.h"
 #include "cs-migration.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-step-check.h"
 #include "cs-ties.h"
@@ -200,7 +201,19 @@ why_not_ready (CsEngine *self, CsGroup *group)
   return unsettled != NULL ? g_strdup_printf (_("“%s” is not online"), cs_group_get_name (unsettled)) : NULL;
 }
 
-/* Returns why no node can be tried, or NULL. */
+/* Such a node is meant to be a standby, so a drill that skipped it must not pass. */
+static gboolean
+has_broken_replica (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  const CsGroup *primary = cs_ties_find_primary (placement->engine->model, group);
+  CsGroup *instance = primary != NULL ? cs_clone_get_instance (primary->clone, node->id) : NULL;
+  g_autofree char *absence = cs_placement_why_not (placement, NULL, node);
+
+  return absence == NULL && instance != NULL && *cs_group_get_owner (instance) != '\0'
+         && (!cs_step_is_settled (placement->engine, instance) || cs_step_why_not_replicating (instance) != NULL);
+}
+
+/* Returns why the drill cannot start, or NULL. */
 static char *
 add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
 {
@@ -231,6 +244,9 @@ add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
       move->state = CS_STEP_SKIPPED;
       g_free (move->message);
       move->message = why;
+      if (has_broken_replica (placement, group, node))
+        return cs_phrase_with_hint (CS_FORMAT (_("node “%s” cannot run it: %s"), cs_node_get_name (node), why),
+                                               _("repair the replica, or pause its node to leave it out"));
       g_string_append (obstacles, "; ");
       g_string_append_printf (obstacles, _("node “%s” cannot run it: %s"), cs_node_get_name (node), why);
     }

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-engine-state.h"
 #include "cs-fence-drill.h"
+#include "cs-fence-targets.h"
 #include "cs-fencing-intent.h"
 #include "cs-fencing.h"
 #include "cs-group-steps.h"
@@ -21,6 +22,7 @@
 
 #define MOVE_TIMEOUT_MS 1800000
 #define FENCE_TIMEOUT_MS 600000
+#define HEALTH_TIMEOUT_MS 300000
 #define REJOIN_TIMEOUT_MS 1200000
 /* Replicas need time to follow the primaries that the drain has moved. */
 #define OBSTACLE_MS 120000
@@ -99,6 +101,24 @@ order_fencing (CsStepRun *run)
   return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the node to go down"));
 }
 
+/* The devices reported success, but the step's message says otherwise. If a change of coordinator has lost the answer,
+ * any device of the node may be at fault. */
+static CsStepState
+distrust_devices (CsStepRun *run)
+{
+  const CsFenceAnswer *answer = cs_step_check_get_fence_answer (run->engine);
+  g_autoptr (GPtrArray) devices = cs_model_list (run->engine->model, CS_OBJECT_FENCE_DEVICE);
+
+  if (answer != NULL)
+    cs_fencing_note_attempt (run->engine, run->node, FALSE, answer->devices, run->step->message);
+  for (guint i = 0; answer == NULL && i < devices->len; i++)
+    if (cs_fence_targets_has (devices->pdata[i], run->node))
+      cs_fencing_note_attempt (run->engine, run->node, FALSE, cs_fence_device_get_name (devices->pdata[i]),
+                               run->step->message);
+  cs_ownership_drop (run->engine, run->change, CS_OBJECT_NODE, run->node->id, "LastFenced");
+  return CS_STEP_FAILED;
+}
+
 /* The cluster fences the wrong machine in turn, which may hit the drilled node. The groups must not return before that,
  * and such fencing proves nothing about the devices. */
 static CsStepState
@@ -118,9 +138,9 @@ await_agents (CsStepRun *run)
       || run->elapsed_ms < (cs_step_check_get_fence_answer (self) != NULL ? DETECTION_MS : AGENT_MS))
     return CS_STEP_RUNNING;
   for (guint i = 0; i < nodes->len; i++)
-    if (nodes->pdata[i] == run->node || went_down (run, nodes->pdata[i]))
+    if (nodes->pdata[i] != run->node && went_down (run, nodes->pdata[i]))
       cs_ownership_drop (self, run->change, CS_OBJECT_NODE, ((CsNode *) nodes->pdata[i])->id, "LastFenced");
-  return CS_STEP_FAILED;
+  return distrust_devices (run);
 }
 
 static CsStepState
@@ -141,12 +161,13 @@ run_fence (CsStepRun *run)
       run->is_progressing = TRUE;
       return cs_step_report (run, CS_STEP_RUNNING, "%s", failure);
     }
-  if (answer != NULL && !answer->ok)
-    return cs_step_report (run, CS_STEP_FAILED,
-                           _("node “%s” was not fenced: %s"), cs_node_get_name (run->node), answer->message);
-  if (intent != NULL && intent->tries > 0)
-    return cs_step_report (run, CS_STEP_FAILED,
-                           _("node “%s” was not fenced: %s"), cs_node_get_name (run->node), intent->message);
+  if ((answer != NULL && !answer->ok) || (intent != NULL && intent->tries > 0))
+    {
+      cs_ownership_drop (run->engine, run->change, CS_OBJECT_NODE, run->node->id, "LastFenced");
+      return cs_step_report (run, CS_STEP_FAILED,
+                             _("node “%s” was not fenced: %s"), cs_node_get_name (run->node),
+                                answer != NULL && !answer->ok ? answer->message : intent->message);
+    }
   if (!went_down (run, run->node) || intent != NULL)
     return CS_STEP_RUNNING;
   if (answer == NULL)
@@ -165,14 +186,16 @@ run_rejoin (CsStepRun *run)
 
   if (cs_sequence_is_stopping (run->sequence))
     return cs_step_skip (run);
+  if (failure == NULL && cs_node_is_admitted (run->node) && !went_down (run, run->node))
+    failure = g_strdup_printf (_("node “%s” was unreachable, but it did not reboot"), cs_node_get_name (run->node));
   if (failure != NULL)
-    return cs_step_report (run, CS_STEP_FAILED, "%s", failure);
+    {
+      cs_step_report (run, CS_STEP_FAILED, "%s", failure);
+      return distrust_devices (run);
+    }
   if (!cs_node_is_admitted (run->node))
     return cs_step_report (run, CS_STEP_RUNNING,
                            _("waiting for the node to boot; if its fence device leaves it off, power it on"));
-  if (!went_down (run, run->node))
-    return cs_step_report (run, CS_STEP_FAILED,
-                           _("node “%s” was unreachable, but it did not reboot"), cs_node_get_name (run->node));
   g_variant_dict_lookup (run->sequence->data, "fenced", "(&st)", &devices, &fenced_us);
   cs_engine_set (run->change, CS_OBJECT_NODE, run->node->id, "LastFenced", g_variant_new_uint64 (fenced_us));
   cs_fencing_note_attempt (run->engine, run->node, TRUE, devices, "");
@@ -196,8 +219,10 @@ is_cleanup (const CsSequence *sequence, const CsStep *step)
 }
 
 static const CsStepType steps[] = {
-  { "drain", cs_step_drain }, { "fence", run_fence },       { "rejoin", run_rejoin },
-  { "resume", run_resume },   { "return", cs_step_return }, { NULL },
+  { "drain", cs_step_drain },         { "fence", run_fence },
+  { "rejoin", run_rejoin },           { "resume", run_resume },
+  { "health", cs_step_await_health }, { "return", cs_step_return },
+  { "check", cs_step_check_node },    { NULL },
 };
 
 const CsSequenceType cs_fence_drill_type = { steps, is_cleanup, NULL };
@@ -224,6 +249,8 @@ cs_fence_drill_plan (CsEngine *self, CsNode *node, GError **error)
   cs_sequence_add (sequence, "fence", node, NULL, FENCE_TIMEOUT_MS);
   cs_sequence_add (sequence, "rejoin", node, NULL, REJOIN_TIMEOUT_MS);
   cs_sequence_add (sequence, "resume", node, NULL, MOVE_TIMEOUT_MS);
+  cs_sequence_add (sequence, "health", node, NULL, HEALTH_TIMEOUT_MS);
   cs_sequence_add (sequence, "return", node, NULL, MOVE_TIMEOUT_MS);
+  cs_sequence_add (sequence, "check", node, NULL, HEALTH_TIMEOUT_MS);
   return sequence;
 }

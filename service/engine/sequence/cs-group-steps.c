@@ -25,6 +25,8 @@
 #define MOVED_FOLDER CS_SEQUENCE_FOLDER "moved"
 /* A home node that is away for longer is not merely restarting its service. */
 #define ABSENCE_MS 60000
+/* After a failure or a cancellation, a home node gets this long to become fit for its groups. */
+#define CLEANUP_MS 120000
 
 /* Stored in the sequence's data under the id of the group. */
 typedef struct
@@ -200,6 +202,8 @@ return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home
   cs_step_report (run, CS_STEP_RUNNING, _("“%s” cannot return to node “%s”: %s"), name, node, why);
   if (!cs_group_is_desired (group) || cs_properties_get_boolean (&home->node->properties, CS_NODE_PAUSED)
       || cs_properties_get_boolean (&home->node->properties, CS_NODE_STOPPED))
+    return CS_STEP_SKIPPED;
+  if (cs_sequence_is_stopping (run->sequence) && run->elapsed_ms >= CLEANUP_MS)
     return CS_STEP_SKIPPED;
   if (cs_node_is_admitted (home->node) || (run->elapsed_ms < ABSENCE_MS && !cs_ownership_is_stopped (home->node)))
     return CS_STEP_RUNNING;

@@ -12,6 +12,7 @@
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
+#include "cs-readiness.h"
 #include "cs-step-check.h"
 
 static gboolean
@@ -136,4 +137,32 @@ cs_step_resume (CsStepRun *run)
   cs_drain_forget (run->engine, run->change, run->node);
   add_event (run, "node-resumed", _("Node “%s” resumed"));
   return cs_step_done (run);
+}
+
+CsStepState
+cs_step_await_health (CsStepRun *run)
+{
+  if (cs_sequence_is_stopping (run->sequence) || (run->node != NULL && is_paused (run->node)))
+    return cs_step_skip (run);
+  return run->elapsed_ms < CS_STEP_SETTLE_MS ? CS_STEP_RUNNING
+                                             : cs_step_await_none (run, cs_readiness_list_faults (run->engine));
+}
+
+CsStepState
+cs_step_check_node (CsStepRun *run)
+{
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (run->engine->model, CS_OBJECT_GROUP);
+
+  if (cs_sequence_is_stopping (run->sequence))
+    return cs_step_skip (run);
+  for (guint i = 0; i < groups->len && !cs_step_is_ordered (run->step); i++)
+    {
+      CsGroup *group = groups->pdata[i];
+      const char *owner = cs_group_get_owner (group);
+
+      if (*owner != '\0' && group->state != CS_GROUP_OFFLINE && cs_step_is_settled (run->engine, group)
+          && (g_str_equal (owner, run->node->id) || cs_step_get_home (run->engine, run->sequence, group) == run->node))
+        cs_step_check_watch (run, group, owner);
+    }
+  return cs_step_check_run (run);
 }

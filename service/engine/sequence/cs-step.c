@@ -44,3 +44,11 @@ cs_step_is_ordered (const CsStep *step)
 {
   return g_variant_dict_contains (step->data, "ordered");
 }
+
+CsStepState
+cs_step_await_none (CsStepRun *run, char **list)
+{
+  g_auto (GStrv) reasons = list;
+
+  return reasons[0] == NULL ? cs_step_done (run) : cs_step_report (run, CS_STEP_RUNNING, "%s", reasons[0]);
+}

@@ -47,6 +47,8 @@ CsStepState cs_step_report (CsStepRun *run, CsStepState state, const char *forma
 /* Clears the step's message, and returns CS_STEP_DONE or CS_STEP_SKIPPED. */
 CsStepState cs_step_done (CsStepRun *run);
 CsStepState cs_step_skip (CsStepRun *run);
+/* Takes @list. Ends the step if it is empty, and otherwise waits with its first line as the message. */
+CsStepState cs_step_await_none (CsStepRun *run, char **list);
 /* Returns TRUE the first time only. What the caller then adds to the transaction happens exactly once. */
 gboolean cs_step_once (CsStepRun *run);
 /* Whether cs_step_once() was called for @step. */

@@ -9,8 +9,8 @@
 #include "cs-node-steps.h"
 #include "cs-ownership-change.h"
 #include "cs-phrase.h"
+#include "cs-probe-state.h"
 #include "cs-readiness.h"
-#include "cs-step-check.h"
 #include "cs-task.h"
 #include "cs-update.h"
 
@@ -18,8 +18,6 @@
 
 #define COMMAND_TIMEOUT_MS (60 * 60 * 1000)
 #define REBOOT_TIMEOUT_MS (15 * 60 * 1000)
-/* A replica reports trouble only when it has lasted 3 s, and a node that has booted must first probe its resources. */
-#define SETTLE_MS 5000
 
 static CsStepState
 get_state (const CsSequence *sequence, const char *action, const char *node)
@@ -27,15 +25,6 @@ get_state (const CsSequence *sequence, const char *action, const char *node)
   const CsStep *step = cs_sequence_find (sequence, action, node);
 
   return step != NULL ? step->state : CS_STEP_SKIPPED;
-}
-
-/* Takes @list, and ends the step once it is empty. */
-static CsStepState
-await_none (CsStepRun *run, char **list)
-{
-  g_auto (GStrv) reasons = list;
-
-  return reasons[0] == NULL ? cs_step_done (run) : cs_step_report (run, CS_STEP_RUNNING, "%s", reasons[0]);
 }
 
 static CsStepState
@@ -107,9 +96,9 @@ step_ready (CsStepRun *run)
   if (cs_properties_get_boolean (&run->node->properties, CS_NODE_PAUSED)
       && !cs_step_owns_pause (run->engine, run->node))
     return yield_to_operator (run);
-  if (run->elapsed_ms < SETTLE_MS && run->step != run->sequence->steps->pdata[0])
+  if (run->elapsed_ms < CS_STEP_SETTLE_MS && run->step != run->sequence->steps->pdata[0])
     return CS_STEP_RUNNING;
-  return cs_node_is_admitted (run->node) ? await_none (run, list_obstacles (run)) : await_node (run);
+  return cs_node_is_admitted (run->node) ? cs_step_await_none (run, list_obstacles (run)) : await_node (run);
 }
 
 /* The command may restart clusterd or Corosync, so the node may be away for as long as a reboot may take. */
@@ -185,45 +174,47 @@ step_reboot (CsStepRun *run)
   return await_node (run);
 }
 
+/* The node probes everything when a task has ended. Returns a resource without an answer, or whose copy must stop. */
+static CsResource *
+find_unprobed (CsStepRun *run)
+{
+  g_autoptr (GPtrArray) resources = cs_model_list_runnable (run->engine->model, CS_OBJECT_RESOURCE);
+  guint64 revision = 0;
+
+  cs_tree_lookup (cs_model_get_tree (run->engine->model), CS_TASK_KEY, &revision);
+  for (guint i = 0; i < resources->len && cs_probe_is_enabled (run->engine); i++)
+    {
+      CsResource *resource = resources->pdata[i];
+      const CsProbeAnswer *answer, *copy;
+
+      if (!cs_probe_applies (run->engine, resource, run->node))
+        continue;
+      answer = cs_probe_get_answer (run->engine, resource, run->node);
+      copy = cs_probe_get_copy (run->engine, resource, run->node);
+      if (answer == NULL || answer->revision < revision
+          || (copy != NULL && !copy->is_kept && !cs_probe_is_tolerated (run->engine, resource, copy)))
+        return resource;
+    }
+  return NULL;
+}
+
 static CsStepState
 step_rejoin (CsStepRun *run)
 {
+  CsResource *unprobed;
   CsStepState state;
 
   if (!cs_node_is_admitted (run->node))
     return await_node (run);
-  if (run->elapsed_ms < SETTLE_MS)
+  if (run->elapsed_ms < CS_STEP_SETTLE_MS)
     return CS_STEP_RUNNING;
-  state = await_none (run, cs_readiness_list_node_faults (run->engine, run->node));
+  unprobed = find_unprobed (run);
+  if (unprobed != NULL)
+    return cs_step_report (run, CS_STEP_RUNNING,
+                           _("“%s” may be running on node “%s”"), cs_resource_get_name (unprobed),
+                              cs_node_get_name (run->node));
+  state = cs_step_await_none (run, cs_readiness_list_node_faults (run->engine, run->node));
   return state == CS_STEP_RUNNING && cs_sequence_is_stopping (run->sequence) ? CS_STEP_FAILED : state;
-}
-
-static CsStepState
-step_health (CsStepRun *run)
-{
-  if (cs_sequence_is_stopping (run->sequence))
-    return cs_step_skip (run);
-  return run->elapsed_ms < SETTLE_MS ? CS_STEP_RUNNING : await_none (run, cs_readiness_list_faults (run->engine));
-}
-
-/* Checks what runs on the node, and what has left it for nodes that may have been updated already. */
-static CsStepState
-step_check (CsStepRun *run)
-{
-  g_autoptr (GPtrArray) groups = cs_model_list_runnable (run->engine->model, CS_OBJECT_GROUP);
-
-  if (cs_sequence_is_stopping (run->sequence))
-    return cs_step_skip (run);
-  for (guint i = 0; i < groups->len && !cs_step_is_ordered (run->step); i++)
-    {
-      CsGroup *group = groups->pdata[i];
-      const char *owner = cs_group_get_owner (group);
-
-      if (*owner != '\0' && group->state != CS_GROUP_OFFLINE && cs_step_is_settled (run->engine, group)
-          && (g_str_equal (owner, run->node->id) || cs_step_get_home (run->engine, run->sequence, group) == run->node))
-        cs_step_check_watch (run, group, owner);
-    }
-  return cs_step_check_run (run);
 }
 
 /* Whether the command has not touched the node, or has left it in working order. */
@@ -279,11 +270,16 @@ finish (CsEngine *self, CsSequence *sequence, CsTransaction *change)
 }
 
 static const CsStepType steps[] = {
-  { "ready", step_ready },     { "drain", cs_step_drain },
-  { "command", step_command }, { "reboot", step_reboot },
-  { "rejoin", step_rejoin },   { "resume", cs_step_resume },
-  { "health", step_health },   { "return", cs_step_return },
-  { "check", step_check },     { NULL, NULL },
+  { "ready", step_ready },
+  { "drain", cs_step_drain },
+  { "command", step_command },
+  { "reboot", step_reboot },
+  { "rejoin", step_rejoin },
+  { "resume", cs_step_resume },
+  { "health", cs_step_await_health },
+  { "return", cs_step_return },
+  { "check", cs_step_check_node },
+  { NULL, NULL },
 };
 
 const CsSequenceType cs_update_type = { steps, is_cleanup, finish };

@@ -11,7 +11,8 @@
 
 #define UNIT "cluster-update.service"
 
-/* apt-get waits for the lock of dpkg, but not for that of its lists. A new kernel is a new package. */
+/* apt-get waits for the lock of dpkg, but not for that of its lists. It refuses to run while an interrupted dpkg has
+ * left its journal. A new kernel is a new package. */
 static const char apt_upgrade[] =
   "export LC_ALL=C.UTF-8\n"
   "until lists=$(apt-get --quiet --error-on=any update 2>&1); do\n"
@@ -19,6 +20,7 @@ static const char apt_upgrade[] =
   "  case $lists in *'Could not get lock'*) sleep 5 ;; *) exit 100 ;; esac\n"
   "done\n"
   "printf '%s\\n' \"$lists\"\n"
+  "[ -z \"$(ls /var/lib/dpkg/updates)\" ] || dpkg --force-confdef --force-confold --configure --pending\n"
   "exec apt-get --quiet --yes --with-new-pkgs -o DPkg::Lock::Timeout=-1 -o Dpkg::Use-Pty=0"
   " -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold upgrade\n";
 
