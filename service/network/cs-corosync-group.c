@@ -66,6 +66,7 @@ deliver_cb (cpg_handle_t           handle,
   cpg_context_get (handle, (void **) &self);
   if (self->is_over)
     return;
+  cs_view_builder_note_delivery (self->builder, cs_boot_time_get ());
   settle (self, cs_boot_time_get ());
   if (node == self->node && process == (uint32_t) getpid ())
     cs_corosync_outbox_came_back (self->outbox, data, length);

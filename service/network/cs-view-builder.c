@@ -25,6 +25,11 @@ struct _CsViewBuilder
   gboolean is_ring_awaited; /* nodes came or went, and the ring that says so has not come */
   gint64 since;
 
+  gint64 detection_us;
+  gint64 delivered_at;      /* the last message or ring; 0: not known */
+  gint64 resumed_at;        /* the end of the last standstill of this ring; 0: none */
+  gboolean follows_timeout;
+
   CsAbsence *absence;
   gboolean was_quorate;     /* in the view told last */
   gboolean has_told;
@@ -46,6 +51,7 @@ cs_view_builder_new (guint32  node,
   CsViewBuilder *self = g_new0 (CsViewBuilder, 1);
 
   self->absence = cs_absence_new (node, was_away, detection_us);
+  self->detection_us = detection_us;
   self->group = cs_process_group_new ();
   return self;
 }
@@ -124,6 +130,17 @@ cs_view_builder_set_group (CsViewBuilder        *self,
   touch_group (self, now);
 }
 
+/* Call it for every message. When a node fails, nothing is delivered for the detection time. Corosync then recovers the
+ * messages that only some nodes had received, even those of the failed node, and delivers them just before the new ring. */
+void
+cs_view_builder_note_delivery (CsViewBuilder *self,
+                               gint64         now)
+{
+  if (self->delivered_at != 0 && now - self->delivered_at >= self->detection_us * 9 / 10)
+    self->resumed_at = now;
+  self->delivered_at = now;
+}
+
 /**
  * cs_view_builder_set_ring:
  * @self: a builder
@@ -143,6 +160,9 @@ cs_view_builder_set_ring (CsViewBuilder *self,
                           const guint32 *nodes,
                           gsize          n_nodes)
 {
+  cs_view_builder_note_delivery (self, now);
+  self->follows_timeout = self->resumed_at != 0 && now - self->resumed_at < self->detection_us / 4;
+  self->resumed_at = 0;
   self->has_ring = TRUE;
   self->ring = (Ring) { ring_node, ring_sequence };
   cs_process_group_set_ring (self->group, nodes, n_nodes);
@@ -184,6 +204,7 @@ void
 cs_view_builder_set_detection (CsViewBuilder *self,
                                gint64         detection_us)
 {
+  self->detection_us = detection_us;
   cs_absence_set_detection (self->absence, detection_us);
 }
 
@@ -198,6 +219,7 @@ void
 cs_view_builder_pause (CsViewBuilder *self,
                        gint64         now)
 {
+  self->delivered_at = 0; /* the ring may have kept running */
   if (cs_process_group_get_size (self->group) < 2)
     return;
   cs_absence_pause (self->absence);
@@ -258,6 +280,7 @@ cs_view_builder_take (CsViewBuilder *self,
   view->ring_sequence = self->ring.sequence;
   cs_process_group_fill (self->group, view);
   view->is_quorate = judge_quorum (self);
+  view->follows_timeout = self->follows_timeout;
   view->was_evicted = cs_absence_judge (self->absence, view, now);
   self->was_quorate = view->is_quorate;
   self->is_dirty = self->is_group_dirty = FALSE;

@@ -26,6 +26,7 @@ void            cs_view_builder_set_ring      (CsViewBuilder *self, gint64 now, 
 void            cs_view_builder_set_quorum    (CsViewBuilder *self, gint64 now, guint32 ring_node, guint64 ring_sequence,
                                                gboolean is_quorate);
 void            cs_view_builder_set_detection (CsViewBuilder *self, gint64 detection_us);
+void            cs_view_builder_note_delivery (CsViewBuilder *self, gint64 now);
 void            cs_view_builder_pause         (CsViewBuilder *self, gint64 now);
 
 CsView         *cs_view_builder_take          (CsViewBuilder *self, gint64 now);

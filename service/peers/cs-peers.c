@@ -62,7 +62,7 @@ complain (CsPeers      *self,
 /*
  * A node that died was silent for the whole time that the network takes to notice it. One whose Corosync is stopped says so, and is gone from
  * the view at once: then its last heartbeat, or answer to one, is younger than half of that time. With a short detection time, the limit must
- * still exceed the interval between heartbeats.
+ * still exceed the interval between heartbeats. A recent frame alone proves nothing, because it may have been delivered or read late.
  */
 static gboolean
 has_said_so (CsPeers *self,
@@ -85,7 +85,7 @@ note_left (CsPeers *self,
     {
       guint32 node = g_array_index (self->view->machines, guint32, i);
 
-      if (!cs_view_has_machine (view, node) && has_said_so (self, node))
+      if (!cs_view_has_machine (view, node) && !view->follows_timeout && has_said_so (self, node))
         g_hash_table_add (self->left, GUINT_TO_POINTER (node));
     }
 }

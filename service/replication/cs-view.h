@@ -10,6 +10,7 @@ G_BEGIN_DECLS
  * @ring_node: with @ring_sequence the id of the ring; pairs what two sources say of it, and is never an epoch: it may repeat
  * @ring_sequence: see @ring_node
  * @is_quorate: whether the votes present are enough. A gate and a hint; it never counts who has what on the disk
+ * @follows_timeout: the previous ring ended in a timeout, so the machines that are now missing did not leave cleanly
  * @was_evicted: since the last quorate view every other node left: this one may have been gone for them without noticing. Nothing is
  *   started until a lease is renewed in this view or a later one
  * @is_unplugged: this node is alone, and none of its cluster adapters has a link
@@ -25,6 +26,7 @@ typedef struct
   guint32 ring_node;
   guint64 ring_sequence;
   gboolean is_quorate;
+  gboolean follows_timeout;
   gboolean was_evicted;
   gboolean is_unplugged;
   gboolean serves_less;

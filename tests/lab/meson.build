@@ -42,6 +42,7 @@ test('drill-faults', bash, args: [files('test-drill-faults.sh'), meson.project_b
 test('wedged-corosync', bash, args: [files('test-wedged-corosync.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('watchdogs', bash, args: [files('test-watchdog.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('detection', bash, args: [files('test-detection.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600, is_parallel: false)
+test('late-message', bash, args: [files('test-late-message.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 300, is_parallel: false)
 test('detection-load', bash, args: [files('test-detection-load.sh'), meson.project_build_root(), '30'], suite: ['lab', 'long'], timeout: 2400,
   is_parallel: false)
 test('upgrade', bash, args: [files('test-upgrade.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)

@@ -8,6 +8,7 @@
 #include "cs-forward.h"
 #include "cs-peers.h"
 #include "cs-standalone-driver.h"
+#include "cs-view-builder.h"
 
 /* Corosync may drop a message that it has taken. The linker sends what is to be sent through here. */
 
@@ -63,6 +64,60 @@ START_TEST (dropped_news_are_noticed_once)
   say (peers, CS_MESSAGE_CALL, FALSE);
   say (peers, CS_MESSAGE_CALL, FALSE);
   ck_assert_uint_eq (n_unheard, 1);
+  cs_peers_close (peers);
+}
+END_TEST
+
+#define DETECTION_MS 2420
+
+static void
+tell_ring (CsDriver *driver, CsViewBuilder *builder, gint64 now, guint n_nodes)
+{
+  static const CsGroupProcess processes[] = { { 1, 1 }, { 2, 2 } };
+  g_autoptr(CsView) view = NULL;
+
+  cs_view_builder_set_group (builder, now, processes, n_nodes, NULL, 0, NULL, 0);
+  cs_view_builder_set_ring (builder, now, 1, now, (guint32[]) { 1, 2 }, n_nodes);
+  cs_view_builder_set_quorum (builder, now, 1, now, TRUE);
+  view = cs_view_builder_take (builder, now);
+  cs_driver_tell_view (driver, view);
+}
+
+/* The main loop always reads the last frame of node 2 just before the view. The times are those of Corosync's thread. */
+static const struct
+{
+  gint64 frame_ms, ring_ms;
+  gboolean is_paused, is_clean;
+} departures[] = {
+  { 500, 900, FALSE, TRUE },
+  { DETECTION_MS, DETECTION_MS + 10, FALSE, FALSE }, /* Corosync recovered the frame */
+  { 500, DETECTION_MS + 500, FALSE, FALSE },         /* the main loop was busy */
+  { DETECTION_MS, DETECTION_MS + 10, TRUE, TRUE },   /* the thread did not run */
+  { DETECTION_MS, DETECTION_MS + 900, FALSE, TRUE }, /* an earlier silence */
+};
+
+START_TEST (a_late_frame_is_no_clean_stop)
+{
+  g_autoptr(CsDriver) driver = cs_standalone_driver_new ();
+  g_autoptr(CsPeers) peers = cs_peers_new (driver, "/nonexistent", CS_STANDALONE_NODE, 7, 1, 1);
+  g_autoptr(CsViewBuilder) builder = cs_view_builder_new (1, FALSE, DETECTION_MS * G_TIME_SPAN_MILLISECOND);
+  g_autoptr(CsDriverFacts) facts = cs_driver_facts_new ();
+  g_autoptr(CsMembership) membership = cs_membership_new ();
+  g_autoptr(CsMessage) message = cs_message_new (CS_MESSAGE_CALL, 2, 3, g_variant_new_parsed ("@a{sv} {}"));
+  g_autoptr(GBytes) frame = cs_message_to_frame (message, 7);
+  gint64 frame_us = G_TIME_SPAN_HOUR + departures[_i].frame_ms * 1000;
+
+  ck_assert (cs_peers_open (peers, NULL));
+  facts->timing.detection_ms = DETECTION_MS;
+  cs_driver_tell_facts (driver, facts);
+  tell_ring (driver, builder, G_TIME_SPAN_HOUR, 2);
+  if (departures[_i].is_paused)
+    cs_view_builder_pause (builder, frame_us);
+  cs_view_builder_note_delivery (builder, frame_us);
+  cs_driver_tell_message (driver, 2, frame);
+  tell_ring (driver, builder, G_TIME_SPAN_HOUR + departures[_i].ring_ms * 1000, 1);
+  cs_peers_add_left (peers, membership);
+  ck_assert_int_eq (cs_membership_has_left_ring (membership, "2"), departures[_i].is_clean);
   cs_peers_close (peers);
 }
 END_TEST
@@ -126,6 +181,7 @@ main (void)
   tcase_set_timeout (tcase, 20);
   tcase_add_test (tcase, dropped_news_are_noticed_once);
   tcase_add_test (tcase, one_node_leaves_and_the_next_gives_no_answer);
+  tcase_add_loop_test (tcase, a_late_frame_is_no_clean_stop, 0, G_N_ELEMENTS (departures));
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_NORMAL);
   n_failed = srunner_ntests_failed (runner);
