@@ -21,6 +21,7 @@
 #include "cs-instances.h"
 #include "cs-jobs.h"
 #include "cs-last-online.h"
+#include "cs-last-ran.h"
 #include "cs-maintenance-mode.h"
 #include "cs-monitoring.h"
 #include "cs-ownership.h"
@@ -93,6 +94,7 @@ cs_engine_committed (CsEngine *self, guint64 ticket, guint64 index, const GError
   if (ticket == 0)
     {
       self->record->in_flight -= self->record->in_flight > 0 ? 1 : 0;
+      cs_last_ran_committed (self, error);
       return;
     }
   g_return_if_fail (pending != NULL);

@@ -459,6 +459,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_self_fencing_look (self);
   cs_jobs_look (self);
   cs_sequence_driver_look (self);
+  cs_last_ran_retry (self);
   cs_engine_flush_record (self);
   cs_instance_gossip_flush (self); /* the role that a probe found must arrive before its answer */
   cs_probes_flush (self);

@@ -108,6 +108,53 @@ START_TEST (a_fenced_node_ran_until_it_was_lost)
 }
 END_TEST
 
+START_TEST (fencing_an_idle_node_is_recorded)
+{
+  begin (4);
+  team_add_fencing ();
+  team->fence = FENCE_LIES;
+  ck_assert_fine (team_do (team, 3, "node:n2", "Fence", NULL, NULL));
+  team_run (team, 25000);
+  ck_assert_int_eq (last_fenced ("2"), 0);
+  team->fence = FENCE_WORKS;
+  team_run (team, LONG_RUN_MS);
+  ck_assert_int_ne (last_fenced ("2"), 0);
+}
+END_TEST
+
+START_TEST (the_agent_may_answer_after_the_node_is_down)
+{
+  begin (4);
+  team_add_fencing ();
+  team->fence_ms = 10000;
+  ck_assert_fine (team_do (team, 3, "node:n2", "Fence", NULL, NULL));
+  team_run (team, 1000);
+  team_power_off (team, 2);
+  team_run (team, 5000);
+  ck_assert_int_eq (last_fenced ("2"), 0);
+  team_run (team, LONG_RUN_MS);
+  ck_assert_int_ne (last_fenced ("2"), 0);
+}
+END_TEST
+
+START_TEST (a_failed_record_is_written_again)
+{
+  gint64 isolated_us;
+
+  begin (4);
+  move_to ("n2");
+  team_run (team, LONG_RUN_MS);
+  isolated_us = team->now.wall_us;
+  team_disconnect (team, 2);
+  team_run (team, LONG_RUN_MS);
+  ck_assert_fine (team_do (team, 3, "group:web", "Offline", NULL, NULL));
+  ck_assert_int_lt (last_ran ("2"), isolated_us);
+  team_reconnect (team, 2);
+  team_run (team, 10000);
+  ck_assert_int_ge (last_ran ("2"), isolated_us);
+}
+END_TEST
+
 START_TEST (an_exposed_lie_is_no_fencing)
 {
   begin (4);
@@ -163,7 +210,9 @@ main (void)
   const TTest *const tests[] = { a_move_records_the_end_of_the_run,  only_an_early_failure_ends_the_proof,
                                  a_restart_does_not_renew_the_proof, a_fenced_node_ran_until_it_was_lost,
                                  an_exposed_lie_is_no_fencing,       a_confirmation_is_no_fencing,
-                                 older_levels_record_nothing,        the_records_are_deleted_with_the_group };
+                                 older_levels_record_nothing,        the_records_are_deleted_with_the_group,
+                                 fencing_an_idle_node_is_recorded,   the_agent_may_answer_after_the_node_is_down,
+                                 a_failed_record_is_written_again };
 
   return team_check_run ("engine-proof", tests, G_N_ELEMENTS (tests));
 }

@@ -118,8 +118,7 @@ awaits_agent (CsEngine *self,
 
 /* Its machine was started anew: what it owned is known to have stopped. */
 static gboolean
-is_anew (CsEngine *self,
-         CsNode   *node)
+is_anew (CsEngine *self, CsNode *node)
 {
   CsMember *member = cs_membership_find (self->presence->membership, node->id);
   const char *boot_id = cs_properties_get_string (&node->properties, CS_NODE_BOOT_ID);
@@ -285,6 +284,8 @@ confirm (CsEngine        *self,
       confirm_alone (self, run, node);
       return;
     }
+  if (!was_certain && *intent->author != '\0')
+    cs_fencing_record_success (self, node);
   run->is_certain = TRUE;
   self->due->coordinator |= !was_certain; /* it is said with where its groups go */
 }
@@ -469,6 +470,8 @@ cs_fencing_take_result (CsEngine      *self,
       fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", message);
       return;
     }
+  if (ok && cs_ownership_is_stopped (node) && (!cs_membership_has_machine (self->presence->membership, node->id) || is_anew (self, node)))
+    cs_fencing_record_success (self, node);
   g_clear_pointer (&run->order, g_free);
   run->device = ok ? g_strdup (device) : NULL;
   run->believed_us = self->now.steady_us + SILENCE_US;

@@ -3,11 +3,15 @@
 
 #include <string.h>
 
+#include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-fencing-intent.h"
+#include "cs-level.h"
+#include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-pair.h"
 #include "cs-presence.h"
+#include "cs-sequence.h"
 
 /*
  * That a node is to be cut off stands in the tree before anything is done about it: so the majority has agreed, and whoever leads next goes
@@ -230,4 +234,20 @@ cs_fencing_target_responds (CsEngine *self, CsNode *node, CsFencingIntent *inten
   return member != NULL
          && (member->incarnation == intent->incarnation
              || (*boot_id != '\0' && g_strcmp0 (member->boot_id, boot_id) == 0));
+}
+
+/* A node without groups counts as stopped as soon as it is gone, so no decision waits for its fence device. Call this
+ * when the device has succeeded and the node has gone down. A fence drill has its own, stricter check. */
+void
+cs_fencing_record_success (CsEngine *self, CsNode *node)
+{
+  g_autoptr(CsSequence) sequence = cs_sequence_read_active (cs_model_get_tree (self->model));
+  CsTransaction *change;
+
+  if (!cs_level_is_reached (self->model, CS_LEVEL_4) || (sequence != NULL && sequence->kind == CS_SEQUENCE_FENCE_DRILL))
+    return;
+  change = cs_engine_new_change (self, NULL);
+  cs_ownership_require_same (self, change, CS_OBJECT_NODE, node->id, "Name");
+  cs_engine_set (change, CS_OBJECT_NODE, node->id, "LastFenced", g_variant_new_uint64 (self->now.wall_us));
+  cs_engine_commit (self, change, NULL);
 }

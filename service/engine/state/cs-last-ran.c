@@ -2,10 +2,12 @@
 #include "config.h"
 
 #include "cs-clone.h"
+#include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-last-ran.h"
 #include "cs-level.h"
 #include "cs-ownership.h"
+#include "cs-presence.h"
 #include "cs-proof.h"
 #include "cs-record.h"
 #include "cs-run.h"
@@ -66,4 +68,43 @@ cs_last_ran_look (CsEngine *self, CsGroup *group)
   else if (has_failed_early (self, group, since_us))
     ran.time_us = 0;
   cs_proof_set_last_ran (cs_engine_get_record (self), group, cs_model_get_local_node_id (self->model), ran);
+  g_hash_table_replace (self->record->last_ran, g_strdup (group->clone != NULL ? group->clone->id : group->id),
+                        g_memdup2 (&ran, sizeof ran));
+}
+
+/* A batch of events was committed, or has failed with @error. */
+void
+cs_last_ran_committed (CsEngine *self, const GError *error)
+{
+  CsRecord *record = self->record;
+
+  if (error != NULL && g_hash_table_size (record->last_ran) > 0)
+    {
+      record->retry_us = self->now.steady_us + G_USEC_PER_SEC;
+      cs_engine_try_again (self);
+    }
+  else if (record->retry_us == 0 && record->in_flight == 0 && record->events == NULL)
+    g_hash_table_remove_all (record->last_ran);
+}
+
+/* Adds the records of failed batches to the next one. */
+void
+cs_last_ran_retry (CsEngine *self)
+{
+  GHashTableIter iter;
+  const char *id;
+  CsLastRan *ran;
+
+  if (self->record->retry_us == 0 || self->now.steady_us < self->record->retry_us
+      || (!cs_presence_is_alone (self) && !self->presence->membership->has_quorum))
+    return;
+  self->record->retry_us = 0;
+  g_hash_table_iter_init (&iter, self->record->last_ran);
+  while (g_hash_table_iter_next (&iter, (gpointer *) &id, (gpointer *) &ran))
+    {
+      const CsGroup *group = cs_model_get_group (self->model, id);
+
+      if (group != NULL)
+        cs_proof_set_last_ran (cs_engine_get_record (self), group, cs_model_get_local_node_id (self->model), *ran);
+    }
 }

@@ -14,13 +14,17 @@
 CsRecord *
 cs_record_new (void)
 {
-  return g_new0 (CsRecord, 1);
+  CsRecord *self = g_new0 (CsRecord, 1);
+
+  self->last_ran = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  return self;
 }
 
 void
 cs_record_free (CsRecord *self)
 {
   g_clear_pointer (&self->events, cs_transaction_free);
+  g_hash_table_unref (self->last_ran);
   g_free (self);
 }
 

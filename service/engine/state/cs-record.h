@@ -9,6 +9,8 @@ typedef struct _CsRecord
 {
   CsTransaction *events; /* (nullable): collected, and not yet sent */
   guint in_flight;       /* transactions of events that are being committed */
+  GHashTable *last_ran;  /* group id -> CsLastRan of this node, until it is known to be committed */
+  gint64 retry_us;       /* steady time from which `last_ran` is written again; 0: no batch has failed */
 } CsRecord;
 
 CsRecord *cs_record_new (void);
