@@ -15,6 +15,7 @@ test_env = environment({
   'GIO_USE_VFS': 'local',
   'GSETTINGS_BACKEND': 'memory',
   'G_DEBUG': 'fatal-criticals',
+  'G_TEST_DBUS_DAEMON': meson.current_source_dir() / 'abstract-bus.sh',
   'LC_ALL': 'C.UTF-8',
   'NO_COLOR': '1',
 })
