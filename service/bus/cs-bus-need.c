@@ -19,6 +19,7 @@ static const struct
   { "Fence", N_("Authentication is required to fence node $(name)") },
   { "ForceQuorum", N_("Authentication is required to force quorum in cluster $(name)") },
   { "Import", N_("Authentication is required to allow failover without fencing in cluster $(name)") },
+  { "ReadUpdateLog", N_("Authentication is required to read the output of the update command on node $(name)") },
   { "Restore", N_("Authentication is required to allow failover without fencing in cluster $(name)") },
   { "SetProperties", N_("Authentication is required to allow failover without fencing in cluster $(name)") },
   { "Undo", N_("Authentication is required to allow failover without fencing in cluster $(name)") },

@@ -9,6 +9,7 @@
 #include "cs-database-calls-private.h"
 #include "cs-kind.h"
 #include "cs-object-key.h"
+#include "cs-secret.h"
 #include "cs-value.h"
 
 /* Changing calls of org.cluster.Database. Applications write what is theirs; cluster objects are changed through themselves. */
@@ -207,6 +208,32 @@ read_transaction (CsTransaction  *transaction,
   return TRUE;
 }
 
+/* The outcome of a comparison would let the caller test guesses of a value that it may not read. */
+static gboolean
+check_comparisons (CsDatabaseCalls  *self,
+                   CsTransaction    *transaction,
+                   GError          **error)
+{
+  CsTree *tree = cs_database_get_tree (self->database);
+
+  for (guint i = 0; i < transaction->conditions->len; i++)
+    {
+      CsCondition *condition = transaction->conditions->pdata[i];
+      GVariant *value = cs_tree_lookup (tree, condition->key, NULL);
+      g_autoptr(GVariant) shown = NULL;
+
+      if (condition->value == NULL || value == NULL || !cs_object_key_is_core (condition->key))
+        continue;
+      shown = cs_secret_show (tree, condition->key, value, FALSE);
+      if (shown != NULL && g_variant_equal (shown, value) && cs_database_calls_is_visible (self, condition->key))
+        continue;
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
+                   _("%s contains a secret and cannot be compared. Use a condition on its revision"), condition->key);
+      return FALSE;
+    }
+  return TRUE;
+}
+
 void
 cs_database_calls_transact (CsDatabaseCalls *self,
                             CsRequest       *request)
@@ -216,7 +243,7 @@ cs_database_calls_transact (CsDatabaseCalls *self,
 
   if (cs_database_calls_is_known (self, request))
     return;
-  if (!read_transaction (transaction, request->parameters, &error))
+  if (!read_transaction (transaction, request->parameters, &error) || !check_comparisons (self, transaction, &error))
     cs_request_return_error (request, error);
   else if (transaction->changes->len == 0 && transaction->conditions->len == 0)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("The transaction is empty. Give at least one condition or change"));

@@ -204,6 +204,9 @@ START_TEST (a_secret_is_never_read_out)
 
   fixture_set (&fixture, "/resources/r/private/Password", g_variant_new_string ("sesame"));
   refused ("Database", "Get", "('/resources/r/private/Password',)", NULL, CLUSTER_ERROR_NOT_AUTHORIZED);
+  refused ("Database", "Transact", "([('equal', {'key': <'/resources/r/private/Password'>, 'value': <'sesame'>})], @a(ssv) [])", NULL,
+           CLUSTER_ERROR_NOT_AUTHORIZED);
+  MUST ("Database", "Transact", "([('exists', {'key': <'/resources/r/private/Password'>}), ('equal', {'key': <'/cluster/Name'>, 'value': <'demo'>})], @a(ssv) [])", NULL);
   snapshot = must ("Database", "Snapshot", "()", NULL);
   export = must ("Cluster", "Export", "()", NULL);
   history = must ("Cluster", "History", "()", NULL);

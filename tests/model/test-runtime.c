@@ -31,6 +31,8 @@ START_TEST (a_configuration_of_another_time_does_not_bring_it_back)
   cs_transaction_set (change, "/groups/here/Owner", g_variant_new_string ("1"));
   cs_transaction_set (change, "/groups/here/Priority", g_variant_new_uint32 (3000));
   cs_transaction_delete (change, "/structure");
+  cs_transaction_set (change, "/sequences/task", g_variant_new_string ("an old command"));
+  cs_transaction_set (change, "/sequences/update", g_variant_new_string ("an old update"));
   cs_transaction_set (change, "/groups/gone/Name", g_variant_new_string ("gone"));
   cs_transaction_set (change, "/groups/gone/Owner", g_variant_new_string ("1"));
   cs_runtime_keep (change, tree);
