@@ -24,6 +24,15 @@ if not has_service
   subdir_done()
 endif
 
+cluster_command_dep = declare_dependency(
+  link_with: static_library('cluster-command', 'cluster-command.c',
+    include_directories: root_inc,
+    dependencies: cluster_resource_dep,
+    gnu_symbol_visibility: 'hidden',
+    pic: true,
+  ),
+)
+
 install_headers('cluster-process.h', 'cluster-resource-attributes.h', 'cluster-resource-files.h', 'cluster-resource-health.h', 'cluster-resource-state.h', 'cluster-resource.h', subdir: 'cluster-1.0')
 pkgconfig.generate(
   name: 'cluster-resource-1.0',

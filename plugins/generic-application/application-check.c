@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "application-check.h"
-#include "application-options.h"
+#include "cluster-command.h"
 
 static void
 add_problem (GVariantBuilder *problems,
@@ -32,31 +32,6 @@ report (GVariantBuilder *problems,
   message = g_strdup_vprintf (format, arguments);
   va_end (arguments);
   add_problem (problems, property, message);
-}
-
-static void
-check_command (GVariantBuilder *problems,
-               GVariant        *properties,
-               const char      *property,
-               gboolean         is_required,
-               gboolean         is_local)
-{
-  const char *command = "";
-  g_auto(GStrv) argv = NULL;
-  g_autofree char *found = NULL;
-  g_autoptr(GError) error = NULL;
-
-  g_variant_lookup (properties, property, "&s", &command);
-  if (!application_options_parse (property, command, &argv, &error))
-    add_problem (problems, property, error->message);
-  else if (argv == NULL && is_required)
-    report (problems, property, _("%s is empty; set it to the program to run"), property);
-  else if (argv != NULL && is_local)
-    {
-      found = g_find_program_in_path (argv[0]);
-      if (found == NULL)
-        report (problems, property, _("program '%.256s' was not found on this node; install it or use its absolute path"), argv[0]);
-    }
 }
 
 static void
@@ -110,9 +85,9 @@ application_check (GVariant *properties,
 {
   g_auto(GVariantBuilder) problems = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
-  check_command (&problems, properties, "CommandLine", TRUE, is_local);
-  check_command (&problems, properties, "StopCommand", FALSE, is_local);
-  check_command (&problems, properties, "CheckCommand", FALSE, is_local);
+  cluster_command_validate (&problems, properties, "CommandLine", TRUE, is_local);
+  cluster_command_validate (&problems, properties, "StopCommand", FALSE, is_local);
+  cluster_command_validate (&problems, properties, "CheckCommand", FALSE, is_local);
   check_environment (&problems, properties);
   if (is_local)
     {

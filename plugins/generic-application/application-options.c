@@ -5,6 +5,7 @@
 #include <signal.h>
 
 #include "application-options.h"
+#include "cluster-command.h"
 #include "cluster-error.h"
 
 static const struct
@@ -48,34 +49,6 @@ dup_text (ClusterResource *resource,
 }
 
 /**
- * application_options_parse:
- * @property: the property's name, for the message
- * @command: (nullable): a command with quotes as a shell understands them
- * @argv: (out) (nullable): its words; %NULL when @command is empty
- * @error: %CLUSTER_ERROR_INVALID_ARGUMENT when a quote is not closed
- *
- * Splits a command line. No shell is involved: nothing is expanded or redirected.
- *
- * Returns: whether it could be split
- */
-gboolean
-application_options_parse (const char   *property,
-                           const char   *command,
-                           char       ***argv,
-                           GError      **error)
-{
-  g_autoptr(GError) problem = NULL;
-
-  *argv = NULL;
-  if (command == NULL || g_shell_parse_argv (command, NULL, argv, &problem)
-      || g_error_matches (problem, G_SHELL_ERROR, G_SHELL_ERROR_EMPTY_STRING))
-    return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("cannot parse %s: %s; check for unmatched quotes"), property,
-               problem->message);
-  return FALSE;
-}
-
-/**
  * application_options_read:
  * @resource: a resource
  * @error: %CLUSTER_ERROR_INVALID_ARGUMENT: a property cannot be understood, on any node
@@ -92,9 +65,9 @@ application_options_read (ClusterResource  *resource,
   g_autofree char *check_command = cluster_resource_dup_string (resource, "CheckCommand");
   g_autofree char *stop_signal = cluster_resource_dup_string (resource, "StopSignal");
 
-  if (!application_options_parse ("CommandLine", command, &options->argv, error)
-      || !application_options_parse ("StopCommand", stop_command, &options->stop_argv, error)
-      || !application_options_parse ("CheckCommand", check_command, &options->check_argv, error)
+  if (!cluster_command_parse ("CommandLine", command, &options->argv, error)
+      || !cluster_command_parse ("StopCommand", stop_command, &options->stop_argv, error)
+      || !cluster_command_parse ("CheckCommand", check_command, &options->check_argv, error)
       || !find_signal (stop_signal, &options->stop_signal, error))
     return NULL;
   if (options->argv == NULL)

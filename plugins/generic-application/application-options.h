@@ -36,10 +36,6 @@ typedef struct
 
 ApplicationOptions *application_options_read  (ClusterResource     *resource,
                                                GError             **error);
-gboolean            application_options_parse (const char          *property,
-                                               const char          *command,
-                                               char              ***argv,
-                                               GError             **error);
 void                application_options_free  (ApplicationOptions  *options);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ApplicationOptions, application_options_free)

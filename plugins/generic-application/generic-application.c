@@ -6,7 +6,6 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "application-check.h"
@@ -14,6 +13,7 @@
 #include "application-options.h"
 #include "application-probe.h"
 #include "application-progress.h"
+#include "cluster-command.h"
 #include "cluster-error.h"
 #include "cluster-process-source.h"
 #include "cluster-process.h"
@@ -22,9 +22,6 @@
 /* How long after its program has ended a daemon may take to write its pid file, and between two looks */
 #define PID_FILE_LIMIT_MS 10000
 #define PID_FILE_LOOK_MS 10
-/* Between two runs of CheckCommand while the application starts */
-#define CHECK_FIRST_MS 20
-#define CHECK_LAST_MS 1000
 
 typedef struct
 {
@@ -50,25 +47,6 @@ spawn (ClusterResource           *resource,
   return cluster_process_spawn (resource, &process_options, error);
 }
 
-static char *
-describe_end (int status)
-{
-  if (status == -1)
-    return g_strdup (_("exited"));
-  if (WIFSIGNALED (status))
-    return g_strdup_printf (_("was killed by signal %d (%s)"), WTERMSIG (status), g_strsignal (WTERMSIG (status)));
-  return g_strdup_printf (_("exited with code %d"), WEXITSTATUS (status));
-}
-
-static char *
-get_last_line (const char *text)
-{
-  g_autofree char *trimmed = g_strchomp (g_strdup (text));
-  const char *newline = strrchr (trimmed, '\n');
-
-  return g_strndup (newline != NULL ? newline + 1 : trimmed, 500);
-}
-
 /* Runs a command of the application to its end, at most @timeout_ms. Returns: whether it answered 0 */
 static gboolean
 run_command (ClusterResource           *resource,
@@ -79,25 +57,8 @@ run_command (ClusterResource           *resource,
              GError                   **error)
 {
   g_autoptr(ClusterProcess) process = spawn (resource, options, argv, TRUE, error);
-  g_autofree char *printed = NULL;
-  g_autofree char *reason = NULL;
-  g_autofree char *end = NULL;
 
-  if (process == NULL)
-    return FALSE;
-  if (!cluster_process_wait (process, timeout_ms, cancellable, error))
-    {
-      cluster_process_signal_group (process, SIGKILL);
-      g_prefix_error (error, _("'%.256s': "), argv[0]);
-      return FALSE;
-    }
-  if (cluster_process_get_wait_status (process) == 0)
-    return TRUE;
-  printed = cluster_process_dup_output (process, 2);
-  reason = get_last_line (printed);
-  end = describe_end (cluster_process_get_wait_status (process));
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "'%.256s' %s%s%s", argv[0], end, *reason != '\0' ? ": " : "", reason);
-  return FALSE;
+  return process != NULL && cluster_command_finish (process, argv[0], timeout_ms, cancellable, error);
 }
 
 static gboolean
@@ -109,7 +70,7 @@ main_ended_cb (gpointer user_data)
 
   g_mutex_lock (&application->lock);
   if (application->main != NULL && !cluster_process_is_running (application->main))
-    end = describe_end (cluster_process_get_wait_status (application->main));
+    end = cluster_command_describe_end (cluster_process_get_wait_status (application->main));
   g_mutex_unlock (&application->lock);
   if (end != NULL)
     cluster_resource_signal_failure (resource, _("the application %s"), end);
@@ -174,20 +135,6 @@ remove_old_pid_file (const char *path)
     unlink (path);
 }
 
-/* Returns: whether the time was not cut short */
-static gboolean
-pause_ms (guint         milliseconds,
-          GCancellable *cancellable)
-{
-  GPollFD fd = { .fd = -1 };
-
-  if (!g_cancellable_make_pollfd (cancellable, &fd))
-    return FALSE;
-  g_poll (&fd, 1, (int) milliseconds);
-  g_cancellable_release_fd (cancellable);
-  return !g_cancellable_is_cancelled (cancellable);
-}
-
 static int
 read_pid_file (const char *path)
 {
@@ -211,13 +158,13 @@ find_daemon (ClusterResource           *resource,
     return NULL;
   if (cluster_process_get_wait_status (starter) != 0)
     {
-      end = describe_end (cluster_process_get_wait_status (starter));
+      end = cluster_command_describe_end (cluster_process_get_wait_status (starter));
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%.256s' %s before its daemon started; see the journal for its output"),
                    options->argv[0], end);
       return NULL;
     }
   for (guint waited_ms = 0; (pid = read_pid_file (options->pid_file)) <= 0; waited_ms += PID_FILE_LOOK_MS)
-    if (waited_ms >= PID_FILE_LIMIT_MS || !pause_ms (PID_FILE_LOOK_MS, cancellable))
+    if (waited_ms >= PID_FILE_LIMIT_MS || !cluster_command_pause (PID_FILE_LOOK_MS, cancellable))
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the application did not write the PID file '%.256s'; check PidFile"),
                      options->pid_file);
@@ -235,7 +182,7 @@ wait_until_checked (ClusterResource           *resource,
 {
   GCancellable *cancellable = cluster_resource_get_cancellable (resource);
 
-  for (guint pause = CHECK_FIRST_MS; ; pause = MIN (2 * pause, CHECK_LAST_MS))
+  for (guint pause = CLUSTER_CHECK_FIRST_MS; ; pause = MIN (2 * pause, CLUSTER_CHECK_LAST_MS))
     {
       g_autoptr(GError) problem = NULL;
       g_autofree char *end = NULL;
@@ -244,13 +191,13 @@ wait_until_checked (ClusterResource           *resource,
         return TRUE;
       if (!cluster_process_is_running (process))
         {
-          end = describe_end (cluster_process_get_wait_status (process));
+          end = cluster_command_describe_end (cluster_process_get_wait_status (process));
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the application %s during startup; see the journal for its output"), end);
           return FALSE;
         }
       /* The same checkpoint each time: an application that is never ready runs into PendingTimeout. */
       if (!cluster_resource_report (resource, 2, _("waiting for the application: %s"), problem->message)
-          || !pause_ms (pause, cancellable))
+          || !cluster_command_pause (pause, cancellable))
         {
           g_propagate_error (error, g_steal_pointer (&problem));
           return FALSE;

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-command.h"
 #include "cluster-error.h"
 #include "service-bus.h"
 #include "service-choices.h"
@@ -199,6 +200,31 @@ check_units (ClusterResource  *resource,
   return TRUE;
 }
 
+/* Repeats CheckCommand until it succeeds, one of @units stops, or PendingTimeoutMs cancels the start. */
+static gboolean
+wait_until_checked (ClusterResource  *resource,
+                    GPtrArray        *units,
+                    GError          **error)
+{
+  for (guint pause = CLUSTER_CHECK_FIRST_MS; ; pause = MIN (2 * pause, CLUSTER_CHECK_LAST_MS))
+    {
+      g_autoptr(GError) problem = NULL;
+
+      if (service_probe_run_check (resource, &problem))
+        return TRUE;
+      if (!check_units (resource, units, error))
+        return FALSE;
+      if (pause == CLUSTER_CHECK_FIRST_MS)
+        cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _("waiting for the application: %s"), problem->message);
+      if (!cluster_resource_report (resource, 2, _("waiting for the application: %s"), problem->message)
+          || !cluster_command_pause (pause, cluster_resource_get_cancellable (resource)))
+        {
+          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, problem->message);
+          return FALSE;
+        }
+    }
+}
+
 /* While systemd does not answer, online and offline keep trying until PendingTimeoutMs cancels them. */
 static gboolean
 should_try_again (ClusterResource  *resource,
@@ -231,7 +257,7 @@ try_online (ClusterResource  *resource,
   if (!check_units (resource, vital, error))
     return FALSE;
   service_start_note (resource, path);
-  return TRUE;
+  return wait_until_checked (resource, vital, error);
 }
 
 static ClusterResourceResult
@@ -370,7 +396,7 @@ read_own_unit (ClusterResource  *resource,
 
 /* Only systemd's word that a unit is not active is a failure. An error is not. */
 static gboolean
-service_is_alive (ClusterResource  *resource,
+are_units_active (ClusterResource  *resource,
                   GError          **error)
 {
   g_autoptr(GPtrArray) units = ref_vital (resource);
@@ -396,7 +422,22 @@ service_is_alive (ClusterResource  *resource,
 static gboolean
 service_looks_alive (ClusterResource *resource)
 {
-  return service_is_alive (resource, NULL);
+  return are_units_active (resource, NULL);
+}
+
+/* During a system shutdown, systemd may stop the unit before the cluster does. */
+static gboolean
+service_is_alive (ClusterResource  *resource,
+                  GError          **error)
+{
+  g_autoptr(GError) problem = NULL;
+
+  if (!are_units_active (resource, error))
+    return FALSE;
+  if (service_probe_run_check (resource, &problem) || service_bus_is_going_down (NULL))
+    return TRUE;
+  g_propagate_error (error, g_steal_pointer (&problem));
+  return FALSE;
 }
 
 static ClusterResourceResult
@@ -411,6 +452,8 @@ service_type_control (const char  *type_name,
 
 static const ClusterPropertySpec properties[] = {
   { "ServiceName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | CLUSTER_PROPERTY_RESTART, N_("Name of the systemd unit, such as nginx.service") },
+  { "CheckCommand", "s", "''", 0, 0, NULL, NULL, 0, N_("Health check command; exit code 0 means healthy. Startup waits until it succeeds") },
+  { "CheckTimeoutMs", "u", "10000", 1, 3600000, NULL, "ms", 0, N_("Timeout for CheckCommand") },
   { NULL },
 };
 

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cluster-command.h"
 #include "cluster-error.h"
 #include "service-bus.h"
 #include "service-choices.h"
@@ -207,6 +208,7 @@ find_problems (GVariant *properties,
         g_variant_builder_add (&problems, "{sv}", "missing", g_variant_new_boolean (TRUE));
       g_variant_builder_close (&problems);
     }
+  cluster_command_validate (&problems, properties, "CheckCommand", FALSE, is_local);
   return g_variant_builder_end (&problems);
 }
 

@@ -195,6 +195,21 @@ set_output (CsCall *call, CsProbeResult result, const char *message)
     g_variant_new_parsed ("{'result': <%u>, 'message': <%s>, 'role': <%u>}", (guint) result, text, (guint) call->role));
 }
 
+/* A resource that fails only its thorough check, such as an active unit that does not answer, has not stopped. */
+static gboolean
+is_still_running (CsCall *call)
+{
+  g_autofree char *message = NULL;
+  gboolean looks_alive;
+
+  if (call->table->looks_alive == NULL)
+    return FALSE;
+  cs_call_enter (call, "looks_alive");
+  looks_alive = call->table->looks_alive (call->instance->resource);
+  cs_call_leave (call);
+  return looks_alive && call_probe (call, call->instance->resource, call->input, &message) == CS_PROBE_RUNNING;
+}
+
 /* Probes a resource that counts as online, in or after maintenance. It adopts a role that was changed by hand. */
 void
 cs_entry_probe_online (CsCall *call)
@@ -206,7 +221,9 @@ cs_entry_probe_online (CsCall *call)
   cs_call_enter (call, "is_alive");
   is_alive = call->table->is_alive (resource, &error);
   cs_call_leave (call);
-  if (is_alive && cluster_resource_get_role (resource) != CLUSTER_ROLE_NONE)
+  if (cluster_resource_get_role (resource) == CLUSTER_ROLE_NONE)
+    is_alive = is_alive || is_still_running (call);
+  else if (is_alive)
     {
       call->role = cs_entry_ask_role (call, resource, NULL);
       is_alive = call->role == CLUSTER_ROLE_PRIMARY || call->role == CLUSTER_ROLE_REPLICA;

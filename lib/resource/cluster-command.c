@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/wait.h>
+
+#include "cluster-command.h"
+#include "cluster-error.h"
+
+static char *
+get_last_line (const char *text)
+{
+  g_autofree char *trimmed = g_strchomp (g_strdup (text));
+  const char *newline = strrchr (trimmed, '\n');
+
+  return g_strndup (newline != NULL ? newline + 1 : trimmed, 500);
+}
+
+/**
+ * cluster_command_parse:
+ * @property: the property's name, for the message
+ * @command: (nullable): a command with quotes as a shell understands them
+ * @argv: (out) (nullable): its words; %NULL when @command is empty
+ * @error: %CLUSTER_ERROR_INVALID_ARGUMENT when a quote is not closed
+ *
+ * Splits a command line. No shell is involved: nothing is expanded or redirected.
+ *
+ * Returns: whether it could be split
+ */
+gboolean
+cluster_command_parse (const char *property, const char *command, char ***argv, GError **error)
+{
+  g_autoptr(GError) problem = NULL;
+
+  *argv = NULL;
+  if (command == NULL || g_shell_parse_argv (command, NULL, argv, &problem)
+      || g_error_matches (problem, G_SHELL_ERROR, G_SHELL_ERROR_EMPTY_STRING))
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+               _("cannot parse %s: %s; check for unmatched quotes"), property, problem->message);
+  return FALSE;
+}
+
+/* Adds to @problems, an aa{sv}, if @property is invalid. With @is_local, the program must also exist on this node. */
+void
+cluster_command_validate (GVariantBuilder *problems,
+                          GVariant *properties,
+                          const char *property,
+                          gboolean is_required,
+                          gboolean is_local)
+{
+  const char *command = "";
+  g_auto(GStrv) argv = NULL;
+  g_autofree char *found = NULL, *message = NULL;
+  g_autoptr(GError) error = NULL;
+
+  g_variant_lookup (properties, property, "&s", &command);
+  if (!cluster_command_parse (property, command, &argv, &error))
+    message = g_strdup (error->message);
+  else if (argv == NULL && is_required)
+    message = g_strdup_printf (_("%s is empty; set it to the program to run"), property);
+  else if (argv != NULL && is_local)
+    {
+      found = g_find_program_in_path (argv[0]);
+      if (found == NULL)
+        message = g_strdup_printf (
+          _("program '%.256s' was not found on this node; install it or use its absolute path"), argv[0]);
+    }
+  if (message != NULL)
+    g_variant_builder_add_parsed (problems, "{'property': <%s>, 'message': <%s>}", property, message);
+}
+
+char *
+cluster_command_describe_end (int status)
+{
+  if (status == -1)
+    return g_strdup (_("exited"));
+  if (WIFSIGNALED (status))
+    return g_strdup_printf (_("was killed by signal %d (%s)"), WTERMSIG (status), g_strsignal (WTERMSIG (status)));
+  return g_strdup_printf (_("exited with code %d"), WEXITSTATUS (status));
+}
+
+/* Waits for @process, whose output is captured, and kills it after @timeout_ms. Returns whether it exited with 0. */
+gboolean
+cluster_command_finish (ClusterProcess *process,
+                        const char *program,
+                        guint timeout_ms,
+                        GCancellable *cancellable,
+                        GError **error)
+{
+  g_autofree char *printed = NULL;
+  g_autofree char *reason = NULL;
+  g_autofree char *end = NULL;
+
+  if (!cluster_process_wait (process, timeout_ms, cancellable, error))
+    {
+      cluster_process_signal_group (process, SIGKILL);
+      g_prefix_error (error, _("'%.256s': "), program);
+      return FALSE;
+    }
+  if (cluster_process_get_wait_status (process) == 0)
+    return TRUE;
+  printed = cluster_process_dup_output (process, 2);
+  reason = get_last_line (printed);
+  end = cluster_command_describe_end (cluster_process_get_wait_status (process));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "'%.256s' %s%s%s", program, end, *reason != '\0' ? ": " : "",
+               reason);
+  return FALSE;
+}
+
+/* Returns FALSE if it was cancelled. */
+gboolean
+cluster_command_pause (guint milliseconds, GCancellable *cancellable)
+{
+  GPollFD fd = { .fd = -1 };
+
+  if (!g_cancellable_make_pollfd (cancellable, &fd))
+    return FALSE;
+  g_poll (&fd, 1, (int) milliseconds);
+  g_cancellable_release_fd (cancellable);
+  return !g_cancellable_is_cancelled (cancellable);
+}
