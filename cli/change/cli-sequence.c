@@ -67,6 +67,7 @@ announce (CliCommand *command, const CliObject *cluster, GVariant *plan)
   if (cli_context_is_json (context))
     return;
   cli_steps_print_plan (&context->out, plan);
+  cli_steps_print_caveats (&context->out, cli_context_get_model (context, NULL), plan);
   if (context->connection->remote == NULL && cli_steps_take_down (plan, cli_object_get_string (cluster, "LocalNode")))
     cli_terminal_print (
       &context->err, CLI_COLOUR_WARNING,

@@ -45,6 +45,46 @@ describe (GVariant *step)
   return g_strconcat (title, *result != '\0' ? ": " : "", result, NULL);
 }
 
+static gboolean
+is_moved (GPtrArray *steps, const CliObject *resource)
+{
+  for (guint i = 0; i < steps->len; i++)
+    if (has (steps->pdata[i], "action", "move") && !is_finished (steps->pdata[i])
+        && has (steps->pdata[i], "group", cli_object_get_string (resource, "Group")))
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
+lacks_check (const CliObject *resource)
+{
+  g_autoptr(GVariant) values = cli_object_get (resource, "PrivateProperties");
+  const char *command = values != NULL ? cli_steps_get_text (values, "CheckCommand") : "";
+
+  return (has (resource->properties, "Type", "generic-service")
+          || has (resource->properties, "Type", "generic-application"))
+         && !g_shell_parse_argv (command, NULL, NULL, NULL);
+}
+
+static gboolean
+is_postgresql (const CliObject *resource)
+{
+  return has (resource->properties, "Type", "postgresql-replicated");
+}
+
+/* Returns the names of the matching resources that @steps move, or NULL. */
+static char *
+list_moved (const CliTerminal *out, CliModel *model, GPtrArray *steps, gboolean (*matches) (const CliObject *))
+{
+  g_autoptr(GPtrArray) resources = cli_model_list (model, cluster_kind_find ("resource"));
+  g_autoptr(GString) names = g_string_new (NULL);
+
+  for (guint i = 0; i < resources->len; i++)
+    if (matches (resources->pdata[i]) && is_moved (steps, resources->pdata[i]))
+      g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", cli_object_get_name (resources->pdata[i]));
+  return names->len > 0 ? cli_terminal_clean (out, names->str) : NULL;
+}
+
 /* Returns an empty string if there is no such key. */
 const char *
 cli_steps_get_text (GVariant *sequence_or_step, const char *key)
@@ -128,6 +168,23 @@ cli_steps_print_plan (const CliTerminal *out, GVariant *sequence)
       else
         cli_terminal_print (out, CLI_COLOUR_NONE, "%3u. %s\n", i + 1, clean);
     }
+  fflush (out->file);
+}
+
+/* Prints what a failover drill does not prove, and the data that it loses. */
+void
+cli_steps_print_caveats (const CliTerminal *out, CliModel *model, GVariant *sequence)
+{
+  g_autoptr(GPtrArray) steps = list_steps (sequence);
+  g_autofree char *unchecked = list_moved (out, model, steps, lacks_check);
+  g_autofree char *databases = list_moved (out, model, steps, is_postgresql);
+
+  if (unchecked != NULL)
+    cli_terminal_print (out, CLI_COLOUR_WARNING,
+                        _("Checked only for running, not for answering (no CheckCommand): %s\n"), unchecked);
+  if (databases != NULL)
+    cli_terminal_print (out, CLI_COLOUR_WARNING,
+                        _("A PostgreSQL switchover empties unlogged tables: %s\n"), databases);
   fflush (out->file);
 }
 

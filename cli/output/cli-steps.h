@@ -13,6 +13,7 @@ gboolean cli_steps_take_down (GVariant *sequence, const char *node_path);
 char *cli_steps_describe_progress (GVariant *sequence);
 void cli_steps_print_heading (const CliTerminal *out, GVariant *sequence);
 void cli_steps_print_plan (const CliTerminal *out, GVariant *sequence);
+void cli_steps_print_caveats (const CliTerminal *out, CliModel *model, GVariant *sequence);
 guint cli_steps_print_results (const CliTerminal *out, GVariant *sequence, guint first, gboolean with_unfinished);
 void cli_steps_print_json (CliContext *context, const char *kind, GVariant *sequence);
 void cli_steps_print_banner (const CliTerminal *out, const CliObject *cluster, const char *property, const char *verb);

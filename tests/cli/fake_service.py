@@ -213,6 +213,7 @@ class Service:
             message = "no disk \033[31m" if state == "failed" else ""
             return {key: variant("s", text) for key, text in (values | {"state": state, "message": message}).items()}
         move = texts({"action": "move", "group-name": "SQL", "node-name": "B"}) | {"node": variant("o", path_of("node", 2))}
+        move["group"] = variant("o", path_of("group", f"{1:016x}"))
         reboot = texts({"action": "reboot", "node-name": "A"}) | {"node": variant("o", path_of("node", 1))}
         if state == "done":
             move["outage-ms"] = variant("u", 250)

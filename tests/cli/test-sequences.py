@@ -19,6 +19,11 @@ class Sequences(ClusterCase):
             self.assertEqual(self.on_terminal(*line.split(), keys=[(b"[y/N]", b"n\n")])[0], 6)
             self.assertEqual(self.starts(method), before)
 
+    def test_the_plan_names_drilled_resources_without_a_check(self):
+        output = self.run_line("drill SQL --plan")[1]
+        self.assertIn("(no CheckCommand): db, disk\n", output)
+        self.assertNotIn("unlogged", output)
+
     def test_bad_usage_calls_nothing(self):
         before = self.calls()
         for line in ("drill", "drill SQL --fence B", "drill SQL --status", "drill --cancel --plan", "update B",
