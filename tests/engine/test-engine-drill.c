@@ -254,6 +254,20 @@ START_TEST (a_primary_visits_every_replica)
 }
 END_TEST
 
+START_TEST (a_dependent_that_does_not_come_back_fails_the_drill)
+{
+  begin (3);
+  team_online ("app", 1);
+  ck_assert_fine (team_depend ("app", "web", NULL));
+  ck_assert_fine (start_drill ("web", NULL));
+  assert_end ("done", "dddddd", "");
+  for (guint i = 1; i <= 3; i++)
+    team_break (i, "app-0");
+  ck_assert_fine (start_drill ("web", NULL));
+  assert_end ("failed", "dfssds", "“app-0” failed");
+}
+END_TEST
+
 START_TEST (a_fence_drill_reboots_one_node)
 {
   for (guint i = 0; i < 4; i++)
@@ -467,6 +481,7 @@ main (void)
     a_shutdown_ends_the_drill,
     forced_quorum_or_a_deletion_ends_the_drill,
     a_primary_visits_every_replica,
+    a_dependent_that_does_not_come_back_fails_the_drill,
     a_fence_drill_reboots_one_node,
     a_bad_device_is_tried_once,
     a_device_that_hits_the_coordinator_is_not_tried_again,

@@ -7,6 +7,7 @@
 #include "cs-clone.h"
 #include "cs-drill.h"
 #include "cs-engine-state.h"
+#include "cs-group-links.h"
 #include "cs-group-steps.h"
 #include "cs-maintenance.h"
 #include "cs-migration.h"
@@ -22,6 +23,7 @@
 #define MAX_TIMEOUT_MS 86400000
 /* After a switchover, the next replica needs time to follow the new primary. */
 #define OBSTACLE_MS 120000
+#define DEPENDENT_KEY "dependent-%s"
 
 /* Returns a member of the tie that is not settled, or NULL. */
 static CsGroup *
@@ -35,13 +37,51 @@ find_unsettled (CsEngine *self, CsGroup *group)
   return NULL;
 }
 
-static void
-watch_tie (CsStepRun *run)
+/* Returns the groups outside the tie of @group that restart when it moves. */
+static GPtrArray *
+list_dependents (CsModel *model, CsGroup *group)
+{
+  GPtrArray *groups = cs_ties_collect (model, group);
+  guint n_tied = groups->len;
+
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *provider = groups->pdata[i];
+      g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (model, provider);
+
+      for (guint j = 0; j < dependents->len; j++)
+        {
+          const CsLink *link = cs_group_links_find (model, dependents->pdata[j], provider);
+
+          if (link != NULL && cs_link_is_binding (link) && !g_ptr_array_find (groups, dependents->pdata[j], NULL))
+            g_ptr_array_add (groups, dependents->pdata[j]);
+        }
+    }
+  return g_ptr_array_remove_range (groups, 0, n_tied);
+}
+
+/* Watches the tie, and the dependents that were online before the drill. Returns one that is not back yet, or NULL. */
+static CsGroup *
+watch_groups (CsStepRun *run)
 {
   g_autoptr (GPtrArray) members = cs_ties_collect (run->engine->model, run->group);
+  g_autoptr (GPtrArray) dependents = list_dependents (run->engine->model, run->group);
+  CsGroup *awaited = NULL;
 
   for (guint i = 0; i < members->len; i++)
     cs_step_check_watch (run, members->pdata[i], run->node->id);
+  for (guint i = 0; i < dependents->len; i++)
+    {
+      CsGroup *dependent = dependents->pdata[i];
+
+      if (!g_variant_dict_contains (run->sequence->data, CS_FORMAT (DEPENDENT_KEY, dependent->id))
+          || *cs_group_get_owner (dependent) == '\0')
+        continue;
+      cs_step_check_watch (run, dependent, cs_group_get_owner (dependent));
+      if (!cs_step_is_settled (run->engine, dependent))
+        awaited = dependent;
+    }
+  return awaited;
 }
 
 /* Returns CS_STEP_RUNNING unless a cancellation, an operator or a failure ends the step. */
@@ -101,11 +141,28 @@ run_move (CsStepRun *run)
 
   if (state != CS_STEP_RUNNING)
     return state;
-  watch_tie (run);
+  watch_groups (run);
   if (!cs_step_is_sent (run, run->group, run->node))
     return begin_move (run);
   state = await_arrival (run);
   return state == CS_STEP_DONE ? cs_step_finish_move (run) : state;
+}
+
+/* A replica reports trouble only after a while, so the figures count too, if its type has any. */
+static gboolean
+is_following (CsEngine *self, CsGroup *instance)
+{
+  for (guint i = 0; i < instance->resources->len; i++)
+    {
+      GVariant *figures = ((CsResource *) instance->resources->pdata[i])->figures;
+      const char *state;
+
+      if (figures != NULL
+          && (g_variant_lookup (figures, "replicas", "u", NULL)
+              || (g_variant_lookup (figures, "replication", "&s", &state) && !g_str_equal (state, "streaming"))))
+        return FALSE;
+    }
+  return cs_step_is_settled (self, instance) && cs_step_why_not_replicating (instance) == NULL;
 }
 
 /* The nodes that the drill visits had healthy replicas before. A primary is proven when they follow it. */
@@ -122,9 +179,9 @@ await_replicas (CsStepRun *run)
       if (instance == NULL || step == run->step || !g_str_equal (step->action, "check")
           || !g_str_equal (step->group, run->group->id) || *cs_group_get_owner (instance) == '\0')
         continue;
-      if (!cs_step_is_settled (run->engine, instance) || cs_step_why_not_replicating (instance) != NULL)
-        return cs_step_report (run, CS_STEP_RUNNING,
-                               _("waiting for the replica on node “%s”"),
+      if (!is_following (run->engine, instance))
+        return cs_step_report (run, run->elapsed_ms < OBSTACLE_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
+                               _("the replica on node “%s” is not following the primary"),
                                   cs_model_get_name (run->engine->model, CS_OBJECT_NODE, step->node));
     }
   return cs_step_done (run);
@@ -134,11 +191,14 @@ static CsStepState
 run_check (CsStepRun *run)
 {
   CsStepState state = look_for_end (run);
+  CsGroup *dependent;
 
   if (state != CS_STEP_RUNNING)
     return state;
-  watch_tie (run);
+  dependent = watch_groups (run);
   state = await_arrival (run);
+  if (state == CS_STEP_DONE && dependent != NULL)
+    state = cs_step_await_group (run, dependent);
   if (state == CS_STEP_DONE)
     state = cs_step_check_run (run);
   return state == CS_STEP_DONE ? await_replicas (run) : state;
@@ -213,6 +273,31 @@ has_broken_replica (CsPlacement *placement, CsGroup *group, CsNode *node)
          && (!cs_step_is_settled (placement->engine, instance) || cs_step_why_not_replicating (instance) != NULL);
 }
 
+/* Notes the dependents that are online, and names them and the tied groups in the plan. */
+static void
+note_affected (CsEngine *self, CsSequence *sequence, CsGroup *group, CsStep *move)
+{
+  g_autoptr (GPtrArray) groups = cs_ties_collect (self->model, group);
+  g_autoptr (GString) names = g_string_new (NULL);
+
+  g_ptr_array_extend_and_steal (groups, list_dependents (self->model, group));
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *other = groups->pdata[i];
+      g_autofree char *name = g_strdup_printf ("“%s”", cs_group_get_name (other));
+
+      if (other == group || other->state == CS_GROUP_OFFLINE || !cs_step_is_settled (self, other))
+        continue;
+      g_variant_dict_insert (sequence->data, CS_FORMAT (DEPENDENT_KEY, other->id), "b", TRUE);
+      if (strstr (names->str, name) == NULL)
+        g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", name);
+    }
+  if (names->len == 0)
+    return;
+  g_free (move->message);
+  move->message = g_strdup_printf (_("also affects %s"), names->str);
+}
+
 /* Returns why the drill cannot start, or NULL. */
 static char *
 add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
@@ -238,6 +323,7 @@ add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
       if (why == NULL)
         {
           cs_sequence_add (sequence, "check", node, group, timeout_ms);
+          note_affected (self, sequence, group, move);
           n_tried++;
           continue;
         }

@@ -173,7 +173,7 @@ advance (CsEngine *self)
   note_failure (sequence, NULL, find_interruption (self, sequence));
   while ((step = cs_sequence_get_current (sequence)) != NULL && step->state == CS_STEP_PENDING
          && cs_sequence_is_stopping (sequence) && !types[sequence->kind]->is_cleanup (sequence, step))
-    step->state = CS_STEP_SKIPPED;
+    step->state = cs_step_skip (&(CsStepRun){ .step = step });
   if (step != NULL)
     run_step (self, sequence, step, change);
   else
