@@ -340,6 +340,8 @@ START_TEST (a_node_that_was_only_unreachable_does_not_pass)
   reach (2);
   team_reconnect (team, 2);
   assert_end ("failed", "ddfdsds", "did not reboot");
+  ck_assert_refused (team_do (team, 1, "fence-device:switch", "Test", team_path (team, "n2"), NULL),
+                     CLUSTER_ERROR_FAILED);
   assert_problems (3, "fence-device-failed:switch >fencing-failed:n1 >fencing-failed:n2 >fencing-failed:n3");
 }
 END_TEST

@@ -29,6 +29,7 @@ typedef struct
 {
   char *target;  /* node id */
   char *failure; /* empty after a success */
+  CsFenceVerdict verdict;
 } Outcome;
 
 static void
@@ -208,15 +209,26 @@ is_news (CsFenceDevice *device,
   return !g_str_equal (text, message);
 }
 
+/* No status query can disprove that a device has reported success without stopping the right machine. */
+static gboolean
+is_discredited (CsEngine      *self,
+                CsFenceDevice *device)
+{
+  g_autoptr(GPtrArray) unfenced = cs_fence_targets_list_unfenced (self->model, device);
+
+  return unfenced->len > 0 && g_variant_lookup (cs_properties_get (&device->properties, CS_FENCE_DEVICE_LAST_TEST), "false-success", "b", NULL);
+}
+
 static void
 note (CsEngine      *self,
       CsTransaction *change,
       CsFenceDevice *device,
       const char    *executor,
-      gboolean       ok,
+      CsFenceVerdict verdict,
       CsNode        *attempted,
       const char    *message)
 {
+  gboolean ok = verdict == CS_FENCE_VERDICT_SUCCESS;
   CsNode *node = cs_model_get_node (self->model, executor);
   g_autoptr(GPtrArray) unfenced = cs_fence_targets_list_unfenced (self->model, device);
   g_autoptr(GPtrArray) ids = g_ptr_array_new ();
@@ -237,6 +249,8 @@ note (CsEngine      *self,
   for (guint i = 0; i < unfenced->len; i++)
     if (unfenced->pdata[i] != attempted)
       g_ptr_array_add (ids, ((CsNode *) unfenced->pdata[i])->id);
+  if (verdict == CS_FENCE_VERDICT_FALSE_SUCCESS || (!ok && is_discredited (self, device)))
+    g_variant_dict_insert (&test, "false-success", "b", TRUE);
   if (ids->len > 0)
     g_variant_dict_insert_value (&test, "unfenced", g_variant_new_strv ((const char *const *) ids->pdata, ids->len));
   cs_engine_set (change, CS_OBJECT_FENCE_DEVICE, device->id, "LastTest", g_variant_dict_end (&test));
@@ -262,6 +276,13 @@ answer (CsEngine      *self,
   const char *name = cs_fence_device_get_name (device), *tested;
 
   g_variant_get (request->parameters, "(&o)", &tested);
+  if (ok && unfenced != NULL && is_discredited (self, device))
+    {
+      cs_request_return_new_error (request, CLUSTER_ERROR_FAILED,
+                                   _("Fence device “%s” responds, but it has falsely reported that it fenced node “%s”. Correct its plugs or address, and then run: cluster drill --fence %s"),
+                                   name, cs_node_get_name (unfenced), CS_WORD (cs_node_get_name (unfenced)));
+      return;
+    }
   if (ok && unfenced != NULL && !g_str_equal (tested, unfenced->path) && g_str_equal (cs_fence_device_get_state (device), "failed"))
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_FAILED,
@@ -270,7 +291,7 @@ answer (CsEngine      *self,
       return;
     }
   change->summary = g_strdup_printf (_("Fence device “%s” tested"), cs_fence_device_get_name (device));
-  note (self, change, device, executor, ok, NULL, message);
+  note (self, change, device, executor, ok ? CS_FENCE_VERDICT_SUCCESS : CS_FENCE_VERDICT_FAILURE, NULL, message);
   if (ok)
     {
       if (g_str_equal (cs_fence_device_get_state (device), "failed"))
@@ -296,12 +317,12 @@ take_check (CsEngine      *self,
     return;
   if (!ok)
     monitor_within (self, AFTER_FAILURE_US);
-  if (!is_news (device, ok, message))
+  if (!is_news (device, ok, message) || is_discredited (self, device))
     return;
   change = cs_engine_new_change (self, NULL);
   if (ok) /* a failed attempt may be on its way into the log */
     cs_ownership_require_same (self, change, CS_OBJECT_FENCE_DEVICE, device->id, "LastTest");
-  note (self, change, device, executor, ok, NULL, message);
+  note (self, change, device, executor, ok ? CS_FENCE_VERDICT_SUCCESS : CS_FENCE_VERDICT_FAILURE, NULL, message);
   cs_engine_commit (self, change, NULL);
 }
 
@@ -347,14 +368,15 @@ cs_fencing_tested (CsEngine   *self,
  * that failed, also in an earlier level. If it names none, the outcome applies to all of @devices.
  */
 void
-cs_fencing_note_attempt (CsEngine   *self,
-                         CsNode     *target,
-                         gboolean    ok,
-                         const char *devices,
-                         const char *message)
+cs_fencing_note_attempt (CsEngine       *self,
+                         CsNode         *target,
+                         CsFenceVerdict  verdict,
+                         const char     *devices,
+                         const char     *message)
 {
   g_autoptr(GPtrArray) all = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE), named = g_ptr_array_new (), listed = g_ptr_array_new ();
   g_autofree char *problems = g_strconcat ("; ", message, NULL), *names = g_strconcat (", ", devices, ", ", NULL);
+  gboolean ok = verdict == CS_FENCE_VERDICT_SUCCESS;
   GPtrArray *ids;
 
   for (guint i = 0; i < all->len; i++)
@@ -369,20 +391,23 @@ cs_fencing_note_attempt (CsEngine   *self,
   ids = named->len > 0 ? named : listed;
   for (guint i = 0; i < ids->len; i++)
     {
-      Outcome outcome = { g_strdup (target->id), ok ? g_strdup ("") : g_strdup_printf (_("the last fencing attempt failed: %s"), message) };
+      Outcome outcome = { g_strdup (target->id), ok ? g_strdup ("") : g_strdup_printf (_("the last fencing attempt failed: %s"), message), verdict };
 
       g_hash_table_replace (self->fencing->outcomes, g_strdup (ids->pdata[i]), g_memdup2 (&outcome, sizeof outcome));
     }
 }
 
 static gboolean
-is_recorded (CsEngine      *self,
-             CsFenceDevice *device,
-             CsNode        *target,
-             gboolean       has_failed)
+is_recorded (CsEngine       *self,
+             CsFenceDevice  *device,
+             CsNode         *target,
+             CsFenceVerdict  verdict)
 {
   g_autoptr(GPtrArray) unfenced = cs_fence_targets_list_unfenced (self->model, device);
+  gboolean has_failed = verdict != CS_FENCE_VERDICT_SUCCESS;
 
+  if (verdict == CS_FENCE_VERDICT_FALSE_SUCCESS && cs_fence_targets_has (device, target) && !is_discredited (self, device))
+    return FALSE;
   return g_str_equal (cs_fence_device_get_state (device), "failed") == has_failed
          && (!cs_fence_targets_has (device, target) || g_ptr_array_find (unfenced, target, NULL) == has_failed);
 }
@@ -417,14 +442,14 @@ cs_fencing_record_attempts (CsEngine *self)
       g_autofree char *key = cs_engine_key (CS_OBJECT_FENCE_DEVICE, id, "Name");
       CsTransaction *change;
 
-      if (device == NULL || target == NULL || is_recorded (self, device, target, *failure != '\0'))
+      if (device == NULL || target == NULL || is_recorded (self, device, target, outcome->verdict))
         {
           g_hash_table_iter_remove (&iter);
           continue;
         }
       change = cs_engine_new_change (self, NULL);
       cs_transaction_add_condition (change, CS_CONDITION_EXISTS, key, NULL, 0);
-      note (self, change, device, cs_model_get_local_node_id (self->model), *failure == '\0', target, failure);
+      note (self, change, device, cs_model_get_local_node_id (self->model), outcome->verdict, target, failure);
       self->fencing->record_us = G_MAXINT64;
       cs_engine_commit_own (self, change, recorded_cb, id);
       return;

@@ -272,13 +272,13 @@ confirm (CsEngine        *self,
     {
       if (self->now.steady_us < run->believed_us)
         return;
-      cs_fencing_note_attempt (self, node, FALSE, run->device, _("it reported a running node as powered off"));
+      cs_fencing_note_attempt (self, node, CS_FENCE_VERDICT_FALSE_SUCCESS, run->device, _("it reported a running node as powered off"));
       fail (self, run, node, CS_EVENT_CRITICAL, "fencing-suspicious",
             _("its fence devices report it as powered off, but it still responds. Check that they control the right machine"));
       return;
     }
   if (!was_certain)
-    cs_fencing_note_attempt (self, node, TRUE, run->device, "");
+    cs_fencing_note_attempt (self, node, CS_FENCE_VERDICT_SUCCESS, run->device, "");
   if (cs_pair_get_lost (self) == node)
     {
       confirm_alone (self, run, node);
@@ -463,7 +463,7 @@ cs_fencing_take_result (CsEngine      *self,
   if (node == NULL)
     return;
   self->fencing->monitor_us = 0; /* what is known of devices is looked at anew */
-  cs_fencing_note_attempt (self, node, FALSE, ok ? "" : device, message);
+  cs_fencing_note_attempt (self, node, CS_FENCE_VERDICT_FAILURE, ok ? "" : device, message);
   self->due->coordinator = TRUE;
   if (!ok && (cs_fencing_is_intended (self, intent_id) || cs_membership_is_pair (self->presence->membership)))
     {

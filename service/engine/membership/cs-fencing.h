@@ -31,10 +31,17 @@ gboolean  cs_fencing_is_under_way  (CsEngine *engine, const char *node);
 void      cs_fencing_seen          (CsEngine *engine, const CsMember *member);
 void      cs_fencing_disbelieve    (CsEngine *engine, const char *prefix);
 
+typedef enum
+{
+  CS_FENCE_VERDICT_FAILURE,
+  CS_FENCE_VERDICT_SUCCESS,
+  CS_FENCE_VERDICT_FALSE_SUCCESS, /* the device reported success, but the node kept running or another one went down */
+} CsFenceVerdict;
+
 /* cs-fencing-test.c */
 void      cs_fencing_monitor       (CsEngine *engine);
 void      cs_fencing_monitor_soon  (CsEngine *engine);
-void      cs_fencing_note_attempt  (CsEngine *engine, CsNode *target, gboolean ok, const char *devices, const char *message);
+void      cs_fencing_note_attempt  (CsEngine *engine, CsNode *target, CsFenceVerdict verdict, const char *devices, const char *message);
 void      cs_fencing_record_attempts (CsEngine *engine);
 gboolean  cs_fencing_tested        (CsEngine *engine, const char *id, gboolean ok, gboolean was_asked, const char *message);
 

@@ -110,11 +110,12 @@ distrust_devices (CsStepRun *run)
   g_autoptr (GPtrArray) devices = cs_model_list (run->engine->model, CS_OBJECT_FENCE_DEVICE);
 
   if (answer != NULL)
-    cs_fencing_note_attempt (run->engine, run->node, FALSE, answer->devices, run->step->message);
+    cs_fencing_note_attempt (run->engine, run->node, CS_FENCE_VERDICT_FALSE_SUCCESS, answer->devices,
+                             run->step->message);
   for (guint i = 0; answer == NULL && i < devices->len; i++)
     if (cs_fence_targets_has (devices->pdata[i], run->node))
-      cs_fencing_note_attempt (run->engine, run->node, FALSE, cs_fence_device_get_name (devices->pdata[i]),
-                               run->step->message);
+      cs_fencing_note_attempt (run->engine, run->node, CS_FENCE_VERDICT_FALSE_SUCCESS,
+                               cs_fence_device_get_name (devices->pdata[i]), run->step->message);
   cs_ownership_drop (run->engine, run->change, CS_OBJECT_NODE, run->node->id, "LastFenced");
   return CS_STEP_FAILED;
 }
@@ -198,7 +199,7 @@ run_rejoin (CsStepRun *run)
                            _("waiting for the node to boot; if its fence device leaves it off, power it on"));
   g_variant_dict_lookup (run->sequence->data, "fenced", "(&st)", &devices, &fenced_us);
   cs_engine_set (run->change, CS_OBJECT_NODE, run->node->id, "LastFenced", g_variant_new_uint64 (fenced_us));
-  cs_fencing_note_attempt (run->engine, run->node, TRUE, devices, "");
+  cs_fencing_note_attempt (run->engine, run->node, CS_FENCE_VERDICT_SUCCESS, devices, "");
   return cs_step_done (run);
 }
 
