@@ -10,6 +10,7 @@
 #include "cs-key.h"
 #include "cs-node-map.h"
 #include "cs-restore.h"
+#include "cs-sequence.h"
 
 /* Adapts a configuration from another time, or another cluster, to the nodes that this cluster has now. */
 
@@ -19,6 +20,7 @@ typedef struct
   CsTree *wanted;
   CsNodeMap *map;
   GError *error;
+  CsTree *backup;
 } Restore;
 
 /* Dropping the last possible owner would allow the resource on every node. */
@@ -62,6 +64,23 @@ is_maintenance_key (const char *key, CsTree *other)
   return parts.kind == CS_OBJECT_CLUSTER || cs_tree_lookup (other, name_key, NULL) != NULL;
 }
 
+/* A pause by an update or a drill is the state of that sequence, and no setting. */
+static gboolean
+is_sequence_pause_key (const char *key, CsTree *tree)
+{
+  g_autofree char *reason_key = NULL;
+  GVariant *reason;
+  CsKey parts;
+
+  if (!cs_key_parse (key, &parts) || parts.kind != CS_OBJECT_NODE || parts.is_private
+      || !g_str_has_prefix (parts.property, "Pause"))
+    return FALSE;
+  reason_key = cs_key_sibling (key, &parts, "PauseReason");
+  reason = cs_tree_lookup (tree, reason_key, NULL);
+  return reason != NULL && g_variant_is_of_type (reason, G_VARIANT_TYPE_STRING)
+         && cs_sequence_is_pause_reason (g_variant_get_string (reason, NULL));
+}
+
 static gboolean
 keep_maintenance_cb (const char *key, GVariant *value, guint64 revision, gpointer wanted)
 {
@@ -90,7 +109,8 @@ take_from_backup_cb (const char *key, GVariant *value, guint64 revision, gpointe
   g_autofree char *mapped_key = cs_node_map_key (self->map, key, NULL);
   g_autoptr(GVariant) mapped = NULL;
 
-  if (mapped_key == NULL || is_machine_key (key) || is_maintenance_key (key, self->present))
+  if (mapped_key == NULL || is_machine_key (key) || is_maintenance_key (key, self->present)
+      || is_sequence_pause_key (key, self->backup) || is_sequence_pause_key (mapped_key, self->present))
     return TRUE;
   if (!map_value (self->map, key, value, &mapped, &self->error))
     return FALSE;
@@ -207,7 +227,7 @@ keep_present_cb (const char *key, GVariant *value, guint64 revision, gpointer us
   Restore *self = user_data;
   CsKey parts;
 
-  if (is_machine_key (key))
+  if (is_machine_key (key) || is_sequence_pause_key (key, self->present))
     return copy_cb (key, value, revision, self->wanted);
   if (!cs_key_parse (key, &parts))
     return TRUE;
@@ -238,7 +258,7 @@ cs_restore_adapt_backup (CsTree *present, CsTree *backup, GError **error)
   static const char *const kept[] = { "/nodes/", "/interfaces/", "/witness/" };
   g_autoptr(CsNodeMap) map = cs_node_map_new (present);
   g_autoptr(CsTree) wanted = cs_tree_new ();
-  Restore self = { present, wanted, map, NULL };
+  Restore self = { present, wanted, map, NULL, backup };
 
   cs_node_map_add_tree (map, backup);
   cs_node_map_add_renamed (map, backup);

@@ -157,6 +157,12 @@ cs_sequence_get_current (const CsSequence *self)
 }
 
 gboolean
+cs_sequence_is_pause_reason (const char *reason)
+{
+  return g_str_equal (reason, CS_PAUSED_BY_UPDATE) || g_str_equal (reason, CS_PAUSED_BY_DRILL);
+}
+
+gboolean
 cs_sequence_is_stopping (const CsSequence *self)
 {
   return self->is_cancelled || *self->failure != '\0';

@@ -56,6 +56,8 @@ typedef struct
   GPtrArray *steps;   /* CsStep */
 } CsSequence;
 
+gboolean cs_sequence_is_pause_reason (const char *reason);
+
 CsSequence *cs_sequence_new (CsSequenceKind kind);
 void cs_sequence_free (CsSequence *self);
 CsStep *cs_sequence_add (CsSequence *self, const char *action, CsNode *node, CsGroup *group, guint timeout_ms);

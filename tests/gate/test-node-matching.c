@@ -5,6 +5,7 @@
 
 #include "cs-checkpoint.h"
 #include "cs-restore.h"
+#include "cs-sequence.h"
 #include "cs-text.h"
 #include "gate-fixture.h"
 
@@ -52,6 +53,18 @@ START_TEST (restore_matches_by_name)
 
   assert_matched_by_name (tree);
   gate_assert_value (tree, "/groups/g/Owner", "'2'");
+}
+END_TEST
+
+START_TEST (restore_neither_begins_nor_ends_the_pause_of_an_update)
+{
+#define NODES "[/nodes/1]\nName = 'a'\n%s[/nodes/2]\nName = 'b'\n%s"
+  const char *pause = "Paused = true\nPauseReason = '" CS_PAUSED_BY_UPDATE "'\n";
+  g_autofree char *present = g_strdup_printf (NODES, pause, ""), *backup = g_strdup_printf (NODES, "", pause);
+  g_autoptr(CsTree) tree = restore (present, backup, NULL);
+
+  gate_assert_value (tree, "/nodes/1/Paused", "true");
+  ck_assert_ptr_null (cs_tree_lookup (tree, "/nodes/2/Paused", NULL));
 }
 END_TEST
 
@@ -175,6 +188,7 @@ main (void)
 {
   const TTest *const tests[] = {
     restore_matches_by_name,
+    restore_neither_begins_nor_ends_the_pause_of_an_update,
     import_matches_by_name,
     partial_export_carries_node_names,
     import_refuses_unknown_nodes,

@@ -18,6 +18,7 @@ open_lab drills 3 "$1"
 . "$here/drills.sh"
 
 is_checking () { [[ "$(on n1 cluster status)" == *"Failover drill (running)"*Check* ]]; }
+has_failed_check () { [[ "$(on n1 cluster drill --status --no-wait 2>&1)" == *"failed   Check"*"$1"*"is not following"* ]]; }
 
 # fail_to_fence PATTERN: a fence drill of n3 fails for that reason, and leaves n3 as it was.
 fail_to_fence ()
@@ -55,6 +56,18 @@ for node in $(others_of "$home"); do
   has_run_on db "$node" || wrong "the primary on $node is not recorded"
 done
 primary_is n1 "$home" || wrong "the primary is not at home"
+verify_rows
+
+step "a primary that its replicas cannot reach does not pass"
+walled=$(others_of "$home" | xargs -n 1 | head -n 1)
+# The old primary's test of the port sends no data, so the switchover is allowed.
+on "$walled" nft 'add table inet wall; add chain inet wall in { type filter hook input priority 0; }
+  add rule inet wall in iifname != lo tcp dport 5432 tcp flags psh drop'
+drill n1 0 db --no-wait
+within 180 has_failed_check "$walled"
+on "$walled" nft delete table inet wall
+drill n1 7 --status
+within 120 is_protected "$home"
 verify_rows
 
 step "the drill and its client survive a restart of clusterd"

@@ -121,6 +121,16 @@ add_failed_update (CsProblemSet *set, CsNode *node)
   return problem;
 }
 
+static gboolean
+is_being_updated (CsEngine *engine, CsNode *node)
+{
+  g_autoptr (CsSequence) active = NULL;
+
+  if (g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_PAUSE_REASON), CS_PAUSED_BY_UPDATE))
+    active = cs_sequence_read_active (cs_model_get_tree (engine->model));
+  return active != NULL && active->kind == CS_SEQUENCE_UPDATE;
+}
+
 static void
 add_idle (CsProblemSet *set, CsNode *node, gboolean is_paused)
 {
@@ -130,7 +140,10 @@ add_idle (CsProblemSet *set, CsNode *node, gboolean is_paused)
   problem->cause = is_paused ? add_failed_update (set, node) : NULL;
   cs_problem_describe (problem, describe_drain (node),
                        is_paused ? _("Node “%s” is paused") : _("Node “%s” is stopped"), problem->name);
-  cs_problem_offer (problem, is_paused ? CS_REMEDY_RESUME : CS_REMEDY_START_NODE);
+  if (is_paused && is_being_updated (set->engine, node))
+    cs_problem_offer (problem, CS_REMEDY_SHOW_UPDATE);
+  else
+    cs_problem_offer (problem, is_paused ? CS_REMEDY_RESUME : CS_REMEDY_START_NODE);
 }
 
 static void

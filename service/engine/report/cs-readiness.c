@@ -145,6 +145,17 @@ is_synchronous (const CsResource *copy)
   return copy->figures != NULL && g_variant_lookup (copy->figures, "synchronous", "b", &value) && value;
 }
 
+static gboolean
+is_behind (const CsResource *copy, gboolean is_any_synchronous)
+{
+  const char *state;
+  double lag_s;
+
+  if (g_variant_lookup (copy->figures, "lag-seconds", "d", &lag_s))
+    return lag_s > LAG_MAX_S || is_synchronous (copy) != is_any_synchronous;
+  return g_variant_lookup (copy->figures, "replication", "&s", &state) && !g_str_equal (state, "streaming");
+}
+
 /* A replica that has just begun to stream has no problem, but cannot stand in for another copy yet. */
 static void
 check_replicas (Check *check, CsResource *resource)
@@ -156,12 +167,10 @@ check_replicas (Check *check, CsResource *resource)
   for (guint i = 0; i < resource->parts->len; i++)
     {
       CsResource *copy = resource->parts->pdata[i];
-      double lag_s;
 
       if (check->node != NULL && g_strcmp0 (copy->group->node, check->node->id) == 0)
         continue;
-      if (copy->figures != NULL && g_variant_lookup (copy->figures, "lag-seconds", "d", &lag_s)
-          && (lag_s > LAG_MAX_S || is_synchronous (copy) != is_any_synchronous))
+      if (copy->figures != NULL && is_behind (copy, is_any_synchronous))
         add (check, g_strdup_printf (_("The replica of “%s” on node “%s” has not caught up"),
                                         cs_group_get_name (resource->group),
                                         cs_model_get_name (check->engine->model, CS_OBJECT_NODE, copy->group->node)));

@@ -96,7 +96,7 @@ cs_step_owns_pause (CsEngine *self, CsNode *node)
 {
   const char *reason = cs_properties_get_string (&node->properties, CS_NODE_PAUSE_REASON);
 
-  return is_paused (node) && (g_str_equal (reason, CS_PAUSED_BY_UPDATE) || g_str_equal (reason, CS_PAUSED_BY_DRILL));
+  return is_paused (node) && cs_sequence_is_pause_reason (reason);
 }
 
 CsStepState
