@@ -71,7 +71,7 @@ make_section (GListStore        *store,
 {
   AdminSection *section;
 
-  for (guint i = 0; kind->get_objects == NULL && i < g_list_model_get_n_items (G_LIST_MODEL (store)); i++)
+  for (guint i = 0; g_str_equal (kind->name, "events") && i < g_list_model_get_n_items (G_LIST_MODEL (store)); i++)
     {
       g_autoptr(AdminSection) known = g_list_model_get_item (G_LIST_MODEL (store), i);
 
@@ -89,7 +89,8 @@ make_section (GListStore        *store,
  * @store: a list of #AdminSection
  * @client: a client
  *
- * Gives the list the sections of a cluster, in place of those it has. One without objects has nothing that could be another: it stays, and so does its page.
+ * Replaces the sections, so that the window builds their pages again for @client. Only the events section stays: its timeline
+ * switches between clients, and its page follows them.
  */
 void
 admin_section_fill (GListStore    *store,

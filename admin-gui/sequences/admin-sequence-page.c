@@ -11,7 +11,6 @@
 struct _AdminSequencePage
 {
   AdminPage parent_instance;
-  GSignalGroup *client_signals;
   GtkWidget *start;
   GtkWidget *hint;
   AdminSequenceView *views[2];
@@ -38,7 +37,6 @@ refresh (AdminSequencePage *self)
   gboolean is_drill_first = drill != NULL && (update == NULL || drill->started_us > update->started_us);
   gboolean is_idle = (drill == NULL || !drill->is_active) && (update == NULL || !update->is_active);
 
-  g_signal_group_set_target (self->client_signals, client);
   gtk_label_set_text (GTK_LABEL (self->hint), get_hint (client));
   gtk_widget_set_visible (self->start, is_idle);
   admin_sequence_view_show (self->views[0], is_drill_first ? drill : update, client);
@@ -59,25 +57,16 @@ admin_sequence_page_constructed (GObject *object)
   AdminConnection *connection = admin_page_get_connection (ADMIN_PAGE (self));
 
   G_OBJECT_CLASS (admin_sequence_page_parent_class)->constructed (object);
-  self->client_signals = g_signal_group_new (CLUSTER_TYPE_CLIENT);
-  g_signal_group_connect_swapped (self->client_signals, "object-changed", G_CALLBACK (object_changed_cb), self);
-  g_signal_connect_object (connection, "notify::client", G_CALLBACK (refresh), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (admin_connection_get_client (connection), "object-changed", G_CALLBACK (object_changed_cb),
+                           self, G_CONNECT_SWAPPED);
   g_signal_connect_object (connection, "notify::state", G_CALLBACK (refresh), self, G_CONNECT_SWAPPED);
   refresh (self);
-}
-
-static void
-admin_sequence_page_dispose (GObject *object)
-{
-  g_clear_object (&ADMIN_SEQUENCE_PAGE (object)->client_signals);
-  G_OBJECT_CLASS (admin_sequence_page_parent_class)->dispose (object);
 }
 
 static void
 admin_sequence_page_class_init (AdminSequencePageClass *klass)
 {
   G_OBJECT_CLASS (klass)->constructed = admin_sequence_page_constructed;
-  G_OBJECT_CLASS (klass)->dispose = admin_sequence_page_dispose;
 }
 
 static void
