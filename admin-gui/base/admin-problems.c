@@ -27,9 +27,6 @@ dup_details (ClusterProblem *problem, ClusterObject *object)
 
   if (g_str_equal (kind, "maintenance"))
     details = admin_maintenance_describe (object);
-  else if (g_str_equal (kind, "fencing-unproven"))
-    details = g_strconcat (cluster_problem_get_details (problem), " ",
-                           _("To test it, drain the node and then fence it."), NULL);
   else if (is_derived (problem) || is_drained)
     details = admin_cause_dup (object);
   else if (g_str_equal (kind, "group-down") && admin_state_of (object) == admin_state_find ("failed"))

@@ -67,20 +67,6 @@ add_log (GtkWidget *buttons, ClusterObject *object, ClusterProblem *problem)
   gtk_box_append (GTK_BOX (buttons), admin_remedy_button_new (cluster_object_get_client (object), remedy));
 }
 
-/* A healthy node should hand over its groups before it is fenced as a test. */
-static void
-add_drain (GtkWidget *buttons, ClusterClient *client, ClusterProblem *problem)
-{
-  ClusterObject *node = cluster_client_find (client, CLUSTER_TYPE_NODE, cluster_problem_get_node (problem));
-  g_autoptr(GVariant) remedy = NULL;
-
-  if (node == NULL || !g_str_equal (cluster_problem_get_kind (problem), "fencing-unproven"))
-    return;
-  remedy =
-    g_variant_ref_sink (g_variant_new_parsed ("{'action': <'drain'>, 'object': <%o>}", cluster_object_get_path (node)));
-  gtk_box_append (GTK_BOX (buttons), admin_remedy_button_new (client, remedy));
-}
-
 static void
 add_remedies (AdminProblemRow *self, ClusterProblem *problem)
 {
@@ -94,7 +80,6 @@ add_remedies (AdminProblemRow *self, ClusterProblem *problem)
   gtk_widget_set_layout_manager (buttons, admin_wrap_layout_new (6));
   if (has_copies)
     gtk_box_append (GTK_BOX (self->body), admin_replication_new (object));
-  add_drain (buttons, client, problem);
   for (gsize i = 0; i < g_variant_n_children (remedies); i++)
     {
       g_autoptr(GVariant) remedy = g_variant_get_child_value (remedies, i);

@@ -40,9 +40,9 @@ has_begun (const AdminStep *step)
 static gboolean
 is_purpose (const AdminStep *step)
 {
-  static const char *const actions[] = { "check", "command", "fence", NULL };
-
-  return g_strv_contains (actions, step->action);
+  if (*step->group != '\0')
+    return g_str_equal (step->action, "check");
+  return g_str_equal (step->action, "command") || g_str_equal (step->action, "fence");
 }
 
 static guint
@@ -62,7 +62,7 @@ find_state (AdminStep *const *steps, guint n_steps)
   return is_cut_short && g_str_equal (states[first].name, "done") ? skipped : first;
 }
 
-/* The state, the results of the steps, and a line for the step that runs or has failed. */
+/* The state, the results of the steps, and a line for a step that runs or has failed, or a missing check. */
 static char *
 describe (AdminStep *const *steps, guint n_steps, const char *state)
 {
@@ -77,6 +77,11 @@ describe (AdminStep *const *steps, guint n_steps, const char *state)
         {
           g_string_append_c (text, '\n');
           g_string_append_printf (text, _("Step %u of %u: %s"), i + 1, n_steps, step->title);
+        }
+      if (g_str_equal (state, "done") && g_str_equal (step->action, "check") && !has_begun (step))
+        {
+          g_string_append_c (text, '\n');
+          g_string_append_printf (text, _("%s: %s"), step->title, cluster_sequence_describe_state (step->state));
         }
       /* The command's result says that a reboot is needed, which is no longer true after the reboot. */
       if (i + 1 < n_steps && g_str_equal (steps[i + 1]->action, "reboot") && g_str_equal (steps[i + 1]->state, "done"))

@@ -109,14 +109,13 @@ dup_request (GtkWidget *button)
 
 START_TEST (test_remedies_of_one_node)
 {
-  static const char *const buttons[][2] = { { "Drain (", "node drain b" },
-                                            { "Fence…", "node fence b" },
+  static const char *const buttons[][2] = { { "Fence Drill…", "drill --fence b" },
                                             { "Clear Failures", "group clear web --node=b" } };
   g_autoptr(AdminRequest) fence = NULL;
 
   open_window ();
   add_problem ("fencing-unproven", "warning", CLUSTER,
-               "'node': <'b'>, 'remedies': <[{'action': <'fence'>, 'node': <'b'>, 'object': <@o '" NODE "'>}]>");
+               "'node': <'b'>, 'remedies': <[{'action': <'fence-drill'>, 'object': <@o '" NODE "'>}]>");
   add_problem ("standby-failed", "warning", GROUP,
                "'remedies': <[{'action': <'clear-failures'>, 'node': <'b'>, 'object': <@o '" GROUP "'>,"
                " 'command': <'cluster group clear web --node=b'>}]>");
@@ -128,8 +127,8 @@ START_TEST (test_remedies_of_one_node)
       ck_assert_msg (g_str_has_suffix (command, buttons[i][1]), "%s", command);
     }
   take_picture (GTK_WIDGET (window), "fence");
-  fence = dup_request (find_around ("Fence…", GTK_TYPE_BUTTON));
-  g_signal_emit_by_name (find_around ("Fence…", GTK_TYPE_BUTTON), "clicked");
+  fence = dup_request (find_around ("Fence Drill…", GTK_TYPE_BUTTON));
+  g_signal_emit_by_name (find_around ("Fence Drill…", GTK_TYPE_BUTTON), "clicked");
   ck_assert_ptr_nonnull (admin_plan_window_find (fence));
   gtk_window_destroy (GTK_WINDOW (admin_plan_window_find (fence)));
 }

@@ -113,6 +113,15 @@ START_TEST (test_node_without_its_command_is_not_done)
 }
 END_TEST
 
+START_TEST (test_updated_node_is_done_without_its_check)
+{
+  AdminWindow *window = open_updating ();
+
+  set_update ("cancelled", STEP ("command", "done", "") "," STEP ("check", "skipped", ""));
+  window_fixture_wait_for (window, "done\nCheck the groups of “b”: skipped");
+}
+END_TEST
+
 START_TEST (test_rebooted_node_needs_no_reboot)
 {
   AdminWindow *window = open_updating ();
@@ -169,6 +178,29 @@ START_TEST (test_progress_resumes_with_the_connection)
 }
 END_TEST
 
+static gboolean
+can_update (gpointer window)
+{
+  return g_action_group_get_action_enabled (window, "update");
+}
+
+/* A new bus means a new client, as after the reboot of the connected node. */
+START_TEST (test_actions_follow_a_new_client)
+{
+  static const char *const places[] = { "sequences", "quorum", "history", "events" };
+  AdminWindow *window = open_updating ();
+
+  window_fixture_show (window, places[_i]);
+  fixture_down ();
+  window_fixture_wait_for (window, "has been unreachable since");
+  fixture_up ();
+  window_fixture_wait_until_gone (window, "has been unreachable since");
+  ck_assert (!can_update (window));
+  set_update ("done", DRAINED);
+  fixture_wait (can_update, window);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -178,9 +210,11 @@ main (void)
   tcase_add_test (tcase, test_older_cluster);
   tcase_add_test (tcase, test_failure_is_plain_text);
   tcase_add_test (tcase, test_node_without_its_command_is_not_done);
+  tcase_add_test (tcase, test_updated_node_is_done_without_its_check);
   tcase_add_test (tcase, test_rebooted_node_needs_no_reboot);
   tcase_add_test (tcase, test_output_follows_until_it_is_denied);
   tcase_add_loop_test (tcase, test_missing_permission_is_shown, 0, 3);
   tcase_add_test (tcase, test_progress_resumes_with_the_connection);
+  tcase_add_loop_test (tcase, test_actions_follow_a_new_client, 0, 4);
   return window_fixture_run (suite);
 }

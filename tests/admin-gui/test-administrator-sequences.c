@@ -40,6 +40,7 @@ START_TEST (a_drill_proves_standbys_and_replicas)
   request = admin_request_new (admin_action_find ("drill"), groups);
   g_action_group_activate_action (G_ACTION_GROUP (window), "request", admin_request_save (request));
   wait_for (says (get_question (), "Check “sessions”") && says (get_question (), "drill mail sessions"));
+  ck_assert (says (get_question (), "configured health checks") && says (get_question (), "unlogged tables"));
   agree ("drill-plan", "Start Drill");
   wait_for (says (screen, "Failover drill: done"));
   ck_assert (says (seek (screen, ADMIN_TYPE_STAGE_ROW, "mail on "), "outage"));
