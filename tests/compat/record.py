@@ -18,6 +18,7 @@ import interfaces
 from interfaces import output_of
 from programs import SOURCE, Tree
 
+# The acknowledgement must not expire while the fixture is in use.
 CONFIGURATION = """
 group create web Priority=3000 AutoFailback=yes 'Description=Web shop, "Zürich"'
 resource create app --group=web --type=generic-application 'CommandLine=sleep 100000'
@@ -44,6 +45,10 @@ maintenance on reports --reason=audit
 alert create ops --mail=ops@example.org --kind=node-lost
 alert create chat --webhook=http://127.0.0.1:9/hook --kind=failover,quorum-lost
 alert create pager --program=/bin/true --severity=error
+node set n1 Capacity=memory=4G,licenses=3
+group set web Demands=memory=64M,licenses=1
+resource set app CheckCommand=/bin/true
+acknowledge maintenance:reports --reason=planned --until=2126-01-01T00:00:00Z
 group online web
 """
 NOUNS = ("group", "resource", "node", "type", "network", "interface", "fence", "template")
@@ -77,6 +82,12 @@ maintenance off reports --plan --json
 type show postgresql-replicated --json
 type show redis-replicated --json
 promote web n1 --json
+node list -g Name,Capacity
+group list -g Name,Demands
+resource show app --json
+capacity --json
+problems --json
+drill web --plan --json
 """
 DEMO_SAMPLES = "".join(f"{noun} list --json\n" for noun in NOUNS) + """
 status --json
@@ -90,6 +101,11 @@ move database oak --plan --json
 node list -g Name,State
 network list -g Name,State
 check
+problems --json
+capacity --json
+drill mail sessions --plan --json
+acknowledge group-down:builds --reason=accepted
+drill --fence elm --plan --json
 """
 
 
@@ -144,7 +160,8 @@ def record_data(tree, work, target):
         for words in commands(CONFIGURATION):
             cluster(*words)
         write_json(target / "commands.json", interfaces.command_words(cluster))
-        write_json(target / "stored-samples.json", samples(cluster, STORED_SAMPLES))
+        stored = json.dumps(samples(cluster, STORED_SAMPLES)).replace(str(state), "/var/lib/cluster")
+        write_json(target / "stored-samples.json", json.loads(stored))
         (target / "export.txt").write_text(cluster("config", "export").stdout)
         (target / "export-2.txt").write_text(cluster("config", "export", "--format=2").stdout)
         cluster("database", "backup", work)
