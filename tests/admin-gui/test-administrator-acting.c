@@ -422,6 +422,7 @@ START_TEST (commands_are_those_of_the_command_line)
         if (actions[i].argument != ADMIN_ARGUMENT_TARGETS)
           admin_request_set (request, ADMIN_CHOICE_NODES, cluster_object_get_path (node));
         admin_request_set (request, ADMIN_CHOICE_TYPE, actions[i].argument == ADMIN_ARGUMENT_FENCE_DEVICE ? "fence_apc"
+                                                       : actions[i].argument == ADMIN_ARGUMENT_UPDATE ? "never"
                                                        : actions[i].argument == ADMIN_ARGUMENT_ALERT ? "ops@example.org" : "generic-application");
         admin_request_set (request, ADMIN_CHOICE_LEVELS, "[['power']]");
         admin_request_set (request, ADMIN_CHOICE_NODE, cluster_object_get_path (get_chosen (actions[i].argument, node)));

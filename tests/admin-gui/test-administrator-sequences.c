@@ -6,6 +6,7 @@
 #include "admin-plan-window.h"
 #include "admin-request-draft.h"
 #include "admin-seat.h"
+#include "admin-sequence.h"
 #include "admin-stage-row.h"
 #include "seeking-fixture.h"
 
@@ -29,6 +30,26 @@ count_untried (const char *group)
   return count;
 }
 
+/* Returns 0 if no drill runs. */
+static guint
+count_steps_left (void)
+{
+  g_autoptr(AdminSequence) drill = admin_sequence_read_active (get_client ());
+
+  return drill != NULL ? drill->steps->len - drill->n_ended : 0;
+}
+
+/* Every check watches its group for seconds, so the time limit applies to each step. */
+static void
+follow_drill (void)
+{
+  guint left;
+
+  wait_for (count_steps_left () > 0);
+  while ((left = count_steps_left ()) > 0)
+    wait_for (count_steps_left () < left);
+}
+
 START_TEST (a_drill_proves_standbys_and_replicas)
 {
   g_autoptr(GPtrArray) groups = g_ptr_array_new ();
@@ -42,6 +63,7 @@ START_TEST (a_drill_proves_standbys_and_replicas)
   wait_for (says (get_question (), "Check “sessions”") && says (get_question (), "drill mail sessions"));
   ck_assert (says (get_question (), "configured health checks") && says (get_question (), "unlogged tables"));
   agree ("drill-plan", "Start Drill");
+  follow_drill ();
   wait_for (says (screen, "Failover drill: done"));
   ck_assert (says (seek (screen, ADMIN_TYPE_STAGE_ROW, "mail on "), "outage"));
   inspect (screen, "drill");
@@ -73,6 +95,7 @@ START_TEST (a_fence_drill_needs_the_cluster_name)
   ck_assert (!gtk_widget_is_sensitive (seek (get_question (), GTK_TYPE_BUTTON, "Start Fence Drill")));
   type ("To confirm", "Demo");
   agree ("fence-drill-plan", "Start Fence Drill");
+  follow_drill ();
   wait_for (says (screen, "Fence drill: done"));
   take_picture (screen, "fence-drill");
 }
