@@ -108,6 +108,7 @@ struct _CsDatabase
   CsWake *wake;
   CsTrigger *turn;         /* fired when there is something to pump */
   gboolean is_pumping;
+  gboolean has_room;       /* free space was seen since the start, and since the disk was last full */
   gboolean was_full;
   gboolean lacks_witness;
   gint64 ordered_us;   /* when @order was given */

@@ -150,6 +150,7 @@ tell_full (CsDatabase *self)
   if (is_full == self->was_full)
     return;
   self->was_full = is_full;
+  self->has_room = FALSE;
   g_signal_emit_by_name (self, "storage-full", is_full);
 }
 

@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cs-database-private.h"
+#include "cs-reserve.h"
 #include "cs-state-lock.h"
 
 G_DEFINE_FINAL_TYPE (CsDatabase, cs_database, G_TYPE_OBJECT)
@@ -286,6 +287,14 @@ char *
 cs_database_get_digest (CsDatabase *self)
 {
   return self->replica != NULL ? cs_digest_to_string (cs_replica_get_digest (self->replica)) : g_strdup ("");
+}
+
+/* Whether the disk has little more free space than the released reserve. A disk with room is not queried again. */
+gboolean
+cs_database_is_nearly_full (CsDatabase *self)
+{
+  self->has_room = self->has_room || self->store == NULL || cs_reserve_can_be_spared (self->directory);
+  return !self->has_room;
 }
 
 /**

@@ -70,6 +70,7 @@ guint64           cs_database_get_revision   (CsDatabase         *self);
 guint64           cs_database_get_epoch      (CsDatabase         *self);
 const char       *cs_database_get_path       (CsDatabase         *self);
 char             *cs_database_get_digest     (CsDatabase         *self);
+gboolean          cs_database_is_nearly_full (CsDatabase         *self);
 gboolean          cs_database_is_full        (CsDatabase         *self);
 
 void              cs_database_submit         (CsDatabase         *self,

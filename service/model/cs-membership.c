@@ -53,7 +53,8 @@ cs_member_equal (const CsMember *self,
     return FALSE;
   return g_strcmp0 (self->node, other->node) == 0 && self->incarnation == other->incarnation && g_strcmp0 (self->boot_id, other->boot_id) == 0 &&
          g_strcmp0 (self->version, other->version) == 0 && self->level == other->level && self->can_host == other->can_host &&
-         self->is_synced == other->is_synced && self->is_full == other->is_full && self->lacks_witness == other->lacks_witness &&
+         self->is_synced == other->is_synced && self->is_full == other->is_full && self->is_nearly_full == other->is_nearly_full &&
+         self->lacks_witness == other->lacks_witness &&
          self->has_device == other->has_device &&
          self->has_device_vote == other->has_device_vote && self->generation == other->generation && self->can_probe == other->can_probe;
 }

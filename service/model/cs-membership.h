@@ -27,6 +27,7 @@ G_BEGIN_DECLS
  * @can_probe: its service probes resources and sends the results; version 0.1 does not
  * @is_synced: its database is up to date, so that it can be given groups
  * @is_full: the disk of its database has no room, so that it is in no majority that stores a change
+ * @is_nearly_full: it stores changes, but only in the space of its reserve
  * @lacks_witness: its last exchange with the witness has failed
  * @has_device: its Corosync is set up with a quorum device that is not our witness
  * @has_device_vote: that votes for it
@@ -47,6 +48,7 @@ typedef struct
   gboolean can_probe;
   gboolean is_synced;
   gboolean is_full;
+  gboolean is_nearly_full;
   gboolean lacks_witness;
   gboolean has_device;
   gboolean has_device_vote;

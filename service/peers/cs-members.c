@@ -98,6 +98,7 @@ make_member (guint32   node,
   g_variant_lookup (facts, "can-probe", "b", &member->can_probe);
   g_variant_lookup (facts, "synced", "b", &member->is_synced);
   g_variant_lookup (facts, "full", "b", &member->is_full);
+  g_variant_lookup (facts, "nearly-full", "b", &member->is_nearly_full);
   g_variant_lookup (facts, "lacks-witness", "b", &member->lacks_witness);
   member->has_device = g_variant_lookup (facts, "device-votes", "b", &member->has_device_vote);
   g_variant_lookup (facts, "types", "^as", &member->types);
@@ -263,6 +264,8 @@ cs_members_describe (CsDatabase        *database,
   g_variant_dict_insert (&facts, "can-probe", "b", TRUE);
   g_variant_dict_insert (&facts, "synced", "b", cs_database_is_synced (database));
   g_variant_dict_insert (&facts, "full", "b", cs_database_is_full (database));
+  if (cs_database_is_nearly_full (database))
+    g_variant_dict_insert (&facts, "nearly-full", "b", TRUE);
   if (cs_database_lacks_witness (database))
     g_variant_dict_insert (&facts, "lacks-witness", "b", TRUE);
   g_variant_dict_insert (&facts, "types", "^as", types);

@@ -31,6 +31,8 @@ fill_up ()
   ! $had_reserve && finds n1 'is full on node “n2”' && survives no && has_event storage-full n2
 }
 
+is_nearly_full () { [[ "$(on n1 cluster problems)" == *"is nearly full on node"*n2* ]]; }
+
 step "three nodes, of which one has its clock an hour ahead: it is named, and ends no hold"
 install -D -t "$tree/opt" "$build/tests/lab/libwrong-clock.so"
 "$lab" up 4 --tree "$tree"
@@ -59,6 +61,8 @@ within 60 fill_up
 on n1 cluster database set /applications/lab/value kept
 said=$(on n1 cluster quorum votes n3 0 --yes --json 2>&1) && wrong "a vote was taken that the full disk cannot make up for"
 [[ $said == *WouldLoseQuorum* ]] || wrong "it was refused for another reason: $said"
+on n2 truncate --size=-10M $state/filler
+within 30 is_nearly_full
 on n2 rm $state/filler
 within 30 has_event storage-free n2
 within 30 survives yes

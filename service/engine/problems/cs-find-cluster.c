@@ -177,11 +177,12 @@ check_member (CsProblemSet *set, const CsMember *member)
 
   if (node == NULL)
     return;
-  if (member->is_full)
+  if (member->is_full || member->is_nearly_full)
     cs_problem_describe (cs_problem_set_add_for_node (set, CS_PROBLEM_DISK_FULL, node),
-                         _("Free some space on that disk."),
-                            _("The disk that holds the cluster database is full on node “%s”"),
-                               cs_node_get_name (node));
+                         _("Free some space on that disk."), member->is_full
+                            ? _("The disk that holds the cluster database is full on node “%s”")
+                            : _("The disk that holds the cluster database is nearly full on node “%s”"),
+                                 cs_node_get_name (node));
   if (member->lacks_witness && set->engine->presence->membership->has_witness && !node->is_local)
     cs_problem_describe (cs_problem_set_add_for_node (set, CS_PROBLEM_WITNESS_FAILED, node),
                          _("For the cause, run on that node: cluster quorum show"),

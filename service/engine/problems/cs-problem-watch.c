@@ -64,7 +64,7 @@ make_fingerprint (CsEngine *engine)
       const CsMember *member = membership->members->pdata[i];
 
       mix (&hash, member->is_full | member->has_device_vote << 1 | member->has_device << 2 | member->can_host << 3
-                    | member->lacks_witness << 4);
+                    | member->lacks_witness << 4 | member->is_nearly_full << 5);
       mix (&hash, member->incarnation);
     }
   return hash;
