@@ -20,6 +20,8 @@
 /* The service also commits by itself, so the database's latest revision need not be that of the last command. */
 #define SAVE_REVISION " --json >$place/change"
 #define SAVED_REVISION "$(grep -oP '\"revision\":\\K[0-9]+' $place/change)"
+/* A resumed node starts its replicas, and cannot be taken down until they run. */
+#define AWAIT_READY(node) "until cluster node ready " node "; do [ $SECONDS -lt " G_STRINGIFY (LIMIT_S) " ]; sleep 0.1; done"
 
 typedef enum
 {
@@ -75,7 +77,8 @@ static const Trial trials[] = {
   { "resume", "node elm", "cluster node pause elm --yes", NULL, NULL, BECOMES, "State", "'up'" },
   { "stop-hosting", "node ash", "cluster node resume ash", NULL, NULL, BECOMES, "State", "'stopped'" },
   { "start-hosting", "node ash", NULL, NULL, NULL, BECOMES, "State", "'up'" },
-  { "fence-drill", "node fir", "cluster node resume fir", NULL, NULL, PROVES, "cluster drill --status >$place/steps; grep 'Fence.*fir' $place/steps", NULL },
+  { "fence-drill", "node fir", "cluster node resume fir; " AWAIT_READY ("fir"), NULL, NULL, PROVES,
+    "cluster drill --status >$place/steps; grep 'Fence.*fir' $place/steps", NULL },
   { "fence", "node fir", NULL, NULL, NULL, CHANGES, "State", NULL },
   { "confirm-down", "node elm", "cluster node fence-levels elm --yes", "elm", NULL, BECOMES, "State", "'down'" },
   { "fence-levels", "node ash", "cluster node fence-levels ash --yes", NULL, "\"[['power-strip']]\"", BECOMES, "FenceLevels", "power-strip" },

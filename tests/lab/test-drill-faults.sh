@@ -59,7 +59,7 @@ primary_is n1 "$home" || wrong "the primary is not at home"
 verify_rows
 
 step "a primary that its replicas cannot reach does not pass"
-walled=$(others_of "$home" | xargs -n 1 | head -n 1)
+read -r walled _ <<<"$(others_of "$home")"
 # The old primary's test of the port sends no data, so the switchover is allowed.
 on "$walled" nft 'add table inet wall; add chain inet wall in { type filter hook input priority 0; }
   add rule inet wall in iifname != lo tcp dport 5432 tcp flags psh drop'
