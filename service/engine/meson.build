@@ -44,6 +44,7 @@ engine_dep = declare_dependency(
     'gate/cs-gate.c',
     'gate/cs-syntax.c',
     'sequence/cs-step-check.c',
+    'sequence/cs-step-dependents.c',
     'sequence/cs-drill.c',
     'sequence/cs-fence-drill.c',
     'sequence/cs-group-steps.c',

@@ -301,3 +301,14 @@ cs_fence_targets_list_unfenced (CsModel *model, CsFenceDevice *device)
     }
   return nodes;
 }
+
+/* No status query can disprove that a device has reported success without stopping the right machine. */
+gboolean
+cs_fence_targets_is_discredited (CsModel *model, CsFenceDevice *device)
+{
+  g_autoptr (GPtrArray) unfenced = cs_fence_targets_list_unfenced (model, device);
+
+  return unfenced->len > 0
+         && g_variant_lookup (cs_properties_get (&device->properties, CS_FENCE_DEVICE_LAST_TEST), "false-success", "b",
+                              NULL);
+}

@@ -13,5 +13,6 @@ char *cs_fence_targets_find_hazard (CsModel *model, CsFenceDevice *device, CsNod
 char *cs_fence_targets_find_fault (CsModel *model, CsFenceDevice *device, CsNode *node);
 gboolean cs_fence_targets_check_plugs (CsModel *model, const char *device_id, GVariant *values, GError **error);
 GPtrArray *cs_fence_targets_list_unfenced (CsModel *model, CsFenceDevice *device);
+gboolean cs_fence_targets_is_discredited (CsModel *model, CsFenceDevice *device);
 
 G_END_DECLS

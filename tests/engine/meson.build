@@ -76,8 +76,10 @@ foreach name : ['problems', 'clones', 'clone-reports', 'primaries']
     suite: 'engine')
 endforeach
 
-engine_drill = executable('test-engine-drill', 'test-engine-drill.c', include_directories: root_inc, dependencies: team_dep)
+engine_drill = executable('test-engine-drill', 'test-engine-drill.c', 'drill-fixture.c', include_directories: root_inc, dependencies: team_dep)
 test('engine-drill', engine_drill, suite: 'engine', timeout: 120)
+test('engine-fence-drill', executable('test-engine-fence-drill', 'test-engine-fence-drill.c', 'drill-fixture.c', include_directories: root_inc,
+  dependencies: team_dep), suite: 'engine', timeout: 120)
 test('engine-drill-long', engine_drill, env: ['CLUSTER_SIMULATION_SEEDS=200', 'CK_TIMEOUT_MULTIPLIER=10'], suite: 'long', timeout: 900)
 
 redundancy = executable('test-engine-redundancy', 'test-engine-redundancy.c', include_directories: root_inc, dependencies: team_dep)

@@ -18,6 +18,7 @@ static struct
   guint stays_off;
   gboolean is_slow;
   gboolean is_current; /* no reboot is needed */
+  const char *crashes; /* a resource that fails soon after every start */
   char log[200];
   guint n_moves;
 } machines;
@@ -82,6 +83,15 @@ serve_task (void)
     report (node, machines.fails == node->number ? CS_TASK_FAILED : CS_TASK_DONE);
 }
 
+static void
+crash (const char *resource)
+{
+  const char *node = team_runs_on (team, resource);
+
+  if (*node != '\0')
+    team_fail (team, node[1] - '0', resource);
+}
+
 /* Runs until that step has begun or, if @action is NULL, until the update has ended. */
 static void
 run_until (const char *action, const char *node)
@@ -90,6 +100,8 @@ run_until (const char *action, const char *node)
     {
       team_run (team, POLL_MS);
       serve_task ();
+      if (machines.crashes != NULL)
+        crash (machines.crashes);
       if (team->leader == 0)
         continue;
       g_clear_pointer (&update, cs_sequence_free);
@@ -374,6 +386,43 @@ START_TEST (a_paused_node_is_left_out_once_acknowledged)
 }
 END_TEST
 
+START_TEST (an_acknowledged_group_may_keep_crashing)
+{
+  begin (3);
+  team_room_add ("app", "app", 3, 1);
+  for (guint i = 1; i <= 3; i++)
+    team_break (i, "app");
+  crash ("app");
+  team_run (team, 12000);
+  ck_assert_fine (team_do (team, 1, "cluster", "AcknowledgeProblem", g_variant_new ("(s)", "group-down:app"),
+                           "{'reason': <'repair'>}"));
+  ck_assert_fine (start ("{'reboot': <'never'>}"));
+  for (guint i = 0; i < 3; i++)
+    g_hash_table_remove_all (team->nodes[i].broken);
+  machines.crashes = "app";
+  run_until (NULL, NULL);
+  ck_assert_str_eq (update->failure, "");
+  expect_home ();
+}
+END_TEST
+
+START_TEST (a_group_stays_with_an_instance_that_has_moved)
+{
+  team_clones_begin (3);
+  team_clone ("cache", 2, 0);
+  ck_assert_done (team_finish (1, "group:cache", "Online", NULL));
+  team_place ("app", 1, "n2");
+  ck_assert_fine (team_depend ("app", "cache", "{'same-node': <true>}"));
+  ck_assert_done (team_finish (1, "group:app", "Online", NULL));
+  ck_assert_runs_on ("app-0", "n2");
+  ck_assert_fine (start ("{'reboot': <'never'>}"));
+  expect_end ("done", "c3 c1 c2", "");
+  ck_assert_instances ("cache-0", "n1 n3");
+  ck_assert_contains (cs_sequence_find (update, "return", "2")->message, "“app” needs “cache” on the same node");
+  ck_assert_group ("app", "online");
+}
+END_TEST
+
 START_TEST (downtime_needs_consent)
 {
   for (guint n_nodes = 1; n_nodes <= 2; n_nodes++)
@@ -411,6 +460,8 @@ main (void)
     a_service_that_was_started_on_a_paused_node_is_stopped,
     an_outage_prevents_the_reboot,
     a_paused_node_is_left_out_once_acknowledged,
+    an_acknowledged_group_may_keep_crashing,
+    a_group_stays_with_an_instance_that_has_moved,
     downtime_needs_consent,
   };
 

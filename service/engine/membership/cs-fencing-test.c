@@ -209,16 +209,6 @@ is_news (CsFenceDevice *device,
   return !g_str_equal (text, message);
 }
 
-/* No status query can disprove that a device has reported success without stopping the right machine. */
-static gboolean
-is_discredited (CsEngine      *self,
-                CsFenceDevice *device)
-{
-  g_autoptr(GPtrArray) unfenced = cs_fence_targets_list_unfenced (self->model, device);
-
-  return unfenced->len > 0 && g_variant_lookup (cs_properties_get (&device->properties, CS_FENCE_DEVICE_LAST_TEST), "false-success", "b", NULL);
-}
-
 static void
 note (CsEngine      *self,
       CsTransaction *change,
@@ -249,7 +239,7 @@ note (CsEngine      *self,
   for (guint i = 0; i < unfenced->len; i++)
     if (unfenced->pdata[i] != attempted)
       g_ptr_array_add (ids, ((CsNode *) unfenced->pdata[i])->id);
-  if (verdict == CS_FENCE_VERDICT_FALSE_SUCCESS || (!ok && is_discredited (self, device)))
+  if (verdict == CS_FENCE_VERDICT_FALSE_SUCCESS || (!ok && cs_fence_targets_is_discredited (self->model, device)))
     g_variant_dict_insert (&test, "false-success", "b", TRUE);
   if (ids->len > 0)
     g_variant_dict_insert_value (&test, "unfenced", g_variant_new_strv ((const char *const *) ids->pdata, ids->len));
@@ -276,7 +266,7 @@ answer (CsEngine      *self,
   const char *name = cs_fence_device_get_name (device), *tested;
 
   g_variant_get (request->parameters, "(&o)", &tested);
-  if (ok && unfenced != NULL && is_discredited (self, device))
+  if (ok && unfenced != NULL && cs_fence_targets_is_discredited (self->model, device))
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_FAILED,
                                    _("Fence device “%s” responds, but it has falsely reported that it fenced node “%s”. Correct its plugs or address, and then run: cluster drill --fence %s"),
@@ -317,7 +307,7 @@ take_check (CsEngine      *self,
     return;
   if (!ok)
     monitor_within (self, AFTER_FAILURE_US);
-  if (!is_news (device, ok, message) || is_discredited (self, device))
+  if (!is_news (device, ok, message) || cs_fence_targets_is_discredited (self->model, device))
     return;
   change = cs_engine_new_change (self, NULL);
   if (ok) /* a failed attempt may be on its way into the log */
@@ -406,7 +396,7 @@ is_recorded (CsEngine       *self,
   g_autoptr(GPtrArray) unfenced = cs_fence_targets_list_unfenced (self->model, device);
   gboolean has_failed = verdict != CS_FENCE_VERDICT_SUCCESS;
 
-  if (verdict == CS_FENCE_VERDICT_FALSE_SUCCESS && cs_fence_targets_has (device, target) && !is_discredited (self, device))
+  if (verdict == CS_FENCE_VERDICT_FALSE_SUCCESS && cs_fence_targets_has (device, target) && !cs_fence_targets_is_discredited (self->model, device))
     return FALSE;
   return g_str_equal (cs_fence_device_get_state (device), "failed") == has_failed
          && (!cs_fence_targets_has (device, target) || g_ptr_array_find (unfenced, target, NULL) == has_failed);

@@ -54,7 +54,9 @@ check_last_test (CsProblemSet *set, CsFenceDevice *device, const GPtrArray *node
     problem->rank = CS_RANK_WARNING;
   cs_problem_describe (problem, get_message (cs_properties_get (&device->properties, CS_FENCE_DEVICE_LAST_TEST)),
                        _("Fence device “%s” failed its last test"), name);
-  if (nodes->len > 0)
+  if (target != NULL && cs_fence_targets_is_discredited (set->engine->model, device))
+    cs_problem_offer_for (problem, CS_REMEDY_FENCE, target->path, cs_node_get_name (target));
+  else if (nodes->len > 0)
     cs_problem_offer_on (problem, CS_REMEDY_TEST_DEVICE, device->path, name,
                          cs_node_get_name (target != NULL ? target : nodes->pdata[0]));
   return problem;

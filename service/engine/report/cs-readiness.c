@@ -29,6 +29,7 @@ typedef struct
   CsNode *node;
   gboolean allows_downtime;
   GPtrArray *obstacles;
+  gboolean offers_downtime; /* the command has the option */
 } Check;
 
 /* Takes @text. The parts of a clone can have the same obstacle. */
@@ -45,7 +46,8 @@ static void
 add_downtime (Check *check, const char *cause)
 {
   if (!check->allows_downtime)
-    add (check, cs_phrase_with_hint (cause, _("to accept the outage, add --allow-downtime")));
+    add (check, check->offers_downtime ? cs_phrase_with_hint (cause, _("to accept the outage, add --allow-downtime"))
+                                                              : g_strdup (cause));
 }
 
 static void
@@ -349,22 +351,39 @@ check_drain (Check *check)
   cs_plan_inspect (check->engine, change, inspect_drain_cb, check);
 }
 
+static char **
+list_obstacles (Check *check)
+{
+  CsTask task;
+
+  if (cs_task_read (cs_model_get_tree (check->engine->model), &task) && g_str_equal (task.node, check->node->id)
+      && (task.state == CS_TASK_ORDERED || task.state == CS_TASK_RUNNING))
+    add (check, g_strdup_printf (_("An update is working on node “%s”"), cs_node_get_name (check->node)));
+  check_quorum (check);
+  check_health (check);
+  if (check->obstacles->len == 0)
+    check_drain (check);
+  return end_check (check);
+}
+
 /* Returns why @node should not be drained and powered off now. With @allows_downtime, groups may stop and guests may
  * restart. */
 char **
 cs_readiness_list_obstacles (CsEngine *self, CsNode *node, gboolean allows_downtime)
 {
-  Check check = { self, node, allows_downtime, g_ptr_array_new () };
-  CsTask task;
+  Check check = { self, node, allows_downtime, g_ptr_array_new (), TRUE };
 
-  if (cs_task_read (cs_model_get_tree (self->model), &task) && g_str_equal (task.node, node->id)
-      && (task.state == CS_TASK_ORDERED || task.state == CS_TASK_RUNNING))
-    add (&check, g_strdup_printf (_("An update is working on node “%s”"), cs_node_get_name (node)));
-  check_quorum (&check);
-  check_health (&check);
-  if (check.obstacles->len == 0)
-    check_drain (&check);
-  return end_check (&check);
+  return list_obstacles (&check);
+}
+
+/* Returns the first obstacle for a command that never allows downtime, or NULL. */
+char *
+cs_readiness_find_obstacle (CsEngine *self, CsNode *node)
+{
+  Check check = { .engine = self, .node = node, .obstacles = g_ptr_array_new () };
+  g_auto (GStrv) obstacles = list_obstacles (&check);
+
+  return g_strdup (obstacles[0]);
 }
 
 /* Returns why the cluster has not recovered from the absence of a node yet. */

@@ -7,7 +7,6 @@
 #include "cs-clone.h"
 #include "cs-drill.h"
 #include "cs-engine-state.h"
-#include "cs-group-links.h"
 #include "cs-group-steps.h"
 #include "cs-maintenance.h"
 #include "cs-migration.h"
@@ -15,6 +14,7 @@
 #include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-step-check.h"
+#include "cs-step-dependents.h"
 #include "cs-ties.h"
 
 /* Tries a group on each of its standby nodes. */
@@ -23,7 +23,6 @@
 #define MAX_TIMEOUT_MS 86400000
 /* After a switchover, the next replica needs time to follow the new primary. */
 #define OBSTACLE_MS 120000
-#define DEPENDENT_KEY "dependent-%s"
 
 /* Returns a member of the tie that is not settled, or NULL. */
 static CsGroup *
@@ -37,51 +36,33 @@ find_unsettled (CsEngine *self, CsGroup *group)
   return NULL;
 }
 
-/* Returns the groups outside the tie of @group that restart when it moves. */
-static GPtrArray *
-list_dependents (CsModel *model, CsGroup *group)
-{
-  GPtrArray *groups = cs_ties_collect (model, group);
-  guint n_tied = groups->len;
-
-  for (guint i = 0; i < groups->len; i++)
-    {
-      CsGroup *provider = groups->pdata[i];
-      g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (model, provider);
-
-      for (guint j = 0; j < dependents->len; j++)
-        {
-          const CsLink *link = cs_group_links_find (model, dependents->pdata[j], provider);
-
-          if (link != NULL && cs_link_is_binding (link) && !g_ptr_array_find (groups, dependents->pdata[j], NULL))
-            g_ptr_array_add (groups, dependents->pdata[j]);
-        }
-    }
-  return g_ptr_array_remove_range (groups, 0, n_tied);
-}
-
-/* Watches the tie, and the dependents that were online before the drill. Returns one that is not back yet, or NULL. */
+/* Watches the tie and its dependents. Returns a dependent that is not back yet, or NULL. */
 static CsGroup *
 watch_groups (CsStepRun *run)
 {
   g_autoptr (GPtrArray) members = cs_ties_collect (run->engine->model, run->group);
-  g_autoptr (GPtrArray) dependents = list_dependents (run->engine->model, run->group);
-  CsGroup *awaited = NULL;
 
   for (guint i = 0; i < members->len; i++)
     cs_step_check_watch (run, members->pdata[i], run->node->id);
-  for (guint i = 0; i < dependents->len; i++)
-    {
-      CsGroup *dependent = dependents->pdata[i];
+  return cs_step_watch_dependents (run, run->group);
+}
 
-      if (!g_variant_dict_contains (run->sequence->data, CS_FORMAT (DEPENDENT_KEY, dependent->id))
-          || *cs_group_get_owner (dependent) == '\0')
-        continue;
-      cs_step_check_watch (run, dependent, cs_group_get_owner (dependent));
-      if (!cs_step_is_settled (run->engine, dependent))
-        awaited = dependent;
+/* Unlike a failover, a drill displaces no group, because nothing would bring that group back. */
+static char *
+why_no_visit (CsEngine *self, CsGroup *group, CsNode *node)
+{
+  g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
+  char *why = cs_step_why_no_move (self, group, node);
+
+  for (guint i = 0; i < members->len && why == NULL; i++)
+    {
+      CsGroup *rival = cs_placement_find_rival (placement, members->pdata[i], node, CS_RIVAL_ENFORCED);
+
+      if (rival != NULL)
+        why = g_strdup_printf (_("it runs “%s”, and anti-affinity is enforced"), cs_group_get_name (rival));
     }
-  return awaited;
+  return why;
 }
 
 /* Returns CS_STEP_RUNNING unless a cancellation, an operator or a failure ends the step. */
@@ -124,7 +105,7 @@ begin_move (CsStepRun *run)
     return cs_step_await_group (run, unsettled);
   if (g_str_equal (cs_group_get_owner (run->group), run->node->id))
     return cs_step_done (run);
-  why = cs_step_why_no_move (run->engine, run->group, run->node);
+  why = why_no_visit (run->engine, run->group, run->node);
   if (why != NULL)
     return cs_step_report (
       run, run->elapsed_ms < OBSTACLE_MS && !cs_ownership_is_stopped (run->node) ? CS_STEP_RUNNING : CS_STEP_FAILED,
@@ -280,7 +261,7 @@ note_affected (CsEngine *self, CsSequence *sequence, CsGroup *group, CsStep *mov
   g_autoptr (GPtrArray) groups = cs_ties_collect (self->model, group);
   g_autoptr (GString) names = g_string_new (NULL);
 
-  g_ptr_array_extend_and_steal (groups, list_dependents (self->model, group));
+  g_ptr_array_extend_and_steal (groups, cs_step_note_dependents (self, sequence, group));
   for (guint i = 0; i < groups->len; i++)
     {
       CsGroup *other = groups->pdata[i];
@@ -288,7 +269,6 @@ note_affected (CsEngine *self, CsSequence *sequence, CsGroup *group, CsStep *mov
 
       if (other == group || other->state == CS_GROUP_OFFLINE || !cs_step_is_settled (self, other))
         continue;
-      g_variant_dict_insert (sequence->data, CS_FORMAT (DEPENDENT_KEY, other->id), "b", TRUE);
       if (strstr (names->str, name) == NULL)
         g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", name);
     }
@@ -319,7 +299,7 @@ add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
       if (node == home)
         continue;
       move = cs_sequence_add (sequence, "move", node, group, timeout_ms);
-      why = cs_step_why_no_move (self, group, node);
+      why = why_no_visit (self, group, node);
       if (why == NULL)
         {
           cs_sequence_add (sequence, "check", node, group, timeout_ms);

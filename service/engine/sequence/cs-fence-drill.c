@@ -31,14 +31,6 @@
 /* A machine that was powered off is missed within this time. */
 #define DETECTION_MS 20000
 
-static char *
-find_obstacle (CsEngine *self, CsNode *node)
-{
-  g_auto (GStrv) obstacles = cs_readiness_list_obstacles (self, node, FALSE);
-
-  return g_strdup (obstacles[0]);
-}
-
 /* Whether the machine was up when the fencing was ordered, and has vanished or rebooted since. */
 static gboolean
 went_down (const CsStepRun *run, const CsNode *node)
@@ -74,7 +66,7 @@ order_fencing (CsStepRun *run)
 {
   CsEngine *self = run->engine;
   g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  g_autofree char *obstacle = find_obstacle (self, run->node);
+  g_autofree char *obstacle = cs_readiness_find_obstacle (self, run->node);
   const char *drain = cs_properties_get_string (&run->node->properties, CS_NODE_DRAIN);
 
   if (cs_sequence_is_stopping (run->sequence))
@@ -233,7 +225,8 @@ CsSequence *
 cs_fence_drill_plan (CsEngine *self, CsNode *node, GError **error)
 {
   g_autoptr (GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
-  g_autofree char *obstacle = cs_node_is_admitted (node) ? find_obstacle (self, node) : g_strdup (_("it is not up"));
+  g_autofree char *obstacle =
+    cs_node_is_admitted (node) ? cs_readiness_find_obstacle (self, node) : g_strdup (_("it is not up"));
   CsSequence *sequence;
 
   if (obstacle != NULL)
@@ -247,6 +240,7 @@ cs_fence_drill_plan (CsEngine *self, CsNode *node, GError **error)
     if (g_str_equal (cs_group_get_owner (groups->pdata[i]), node->id))
       cs_step_note_home (self, sequence, groups->pdata[i], NULL);
   cs_sequence_add (sequence, "drain", node, NULL, MOVE_TIMEOUT_MS);
+  cs_sequence_add (sequence, "check", node, NULL, MOVE_TIMEOUT_MS);
   cs_sequence_add (sequence, "fence", node, NULL, FENCE_TIMEOUT_MS);
   cs_sequence_add (sequence, "rejoin", node, NULL, REJOIN_TIMEOUT_MS);
   cs_sequence_add (sequence, "resume", node, NULL, MOVE_TIMEOUT_MS);

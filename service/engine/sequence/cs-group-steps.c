@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-anchors.h"
 #include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-engine-state.h"
@@ -17,6 +18,7 @@
 #include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
+#include "cs-problem.h"
 #include "cs-run.h"
 #include "cs-step-check.h"
 #include "cs-ties.h"
@@ -27,6 +29,8 @@
 #define ABSENCE_MS 60000
 /* After a failure or a cancellation, a home node gets this long to become fit for its groups. */
 #define CLEANUP_MS 120000
+/* A resumed node has been given its instances after this time. */
+#define ANCHOR_MS 5000
 
 /* Stored in the sequence's data under the id of the group. */
 typedef struct
@@ -172,6 +176,18 @@ send_tie (CsStepRun *run, CsPlacement *placement, CsGroup *group, CsNode *node)
   run->is_progressing = TRUE;
 }
 
+/* A clone with fewer instances than nodes does not move them back, so its dependents cannot return either. */
+static gboolean
+lacks_anchor (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  g_autoptr (GPtrArray) members = cs_ties_collect (placement->engine->model, group);
+  g_autofree char *why = NULL;
+
+  for (guint i = 0; i < members->len && why == NULL; i++)
+    why = cs_anchors_why_not (placement, members->pdata[i], node);
+  return why != NULL;
+}
+
 /* Each group is sent once, so a home on which it fails does not make it bounce. */
 static CsStepState
 return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home *home)
@@ -192,7 +208,10 @@ return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home
   if (sent == cs_model_get_revision (run->engine->model)) /* with its tie, in this transaction */
     return CS_STEP_RUNNING;
   if (cs_step_is_sent (run, group, home->node))
-    return cs_step_fail_move (run, group, home->node);
+    {
+      cs_step_fail_move (run, group, home->node);
+      return home->was_settled || run->group != NULL ? CS_STEP_FAILED : CS_STEP_SKIPPED;
+    }
   why = why_no_move (placement, group, home->node);
   if (why == NULL)
     {
@@ -202,6 +221,8 @@ return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home
   cs_step_report (run, CS_STEP_RUNNING, _("“%s” cannot return to node “%s”: %s"), name, node, why);
   if (!cs_group_is_desired (group) || cs_properties_get_boolean (&home->node->properties, CS_NODE_PAUSED)
       || cs_properties_get_boolean (&home->node->properties, CS_NODE_STOPPED))
+    return CS_STEP_SKIPPED;
+  if (cs_node_is_admitted (home->node) && run->elapsed_ms >= ANCHOR_MS && lacks_anchor (placement, group, home->node))
     return CS_STEP_SKIPPED;
   if (cs_sequence_is_stopping (run->sequence) && run->elapsed_ms >= CLEANUP_MS)
     return CS_STEP_SKIPPED;
@@ -272,6 +293,15 @@ cs_step_is_settled (CsEngine *self, CsGroup *group)
   return TRUE;
 }
 
+gboolean
+cs_step_is_healthy (CsEngine *self, CsGroup *group)
+{
+  g_autofree char *id = cs_problem_build_id (CS_PROBLEM_GROUP_DOWN, cs_group_get_name (group), NULL);
+  g_autofree char *key = cs_problem_build_key (CS_ACKNOWLEDGEMENTS_FOLDER, id);
+
+  return cs_step_is_settled (self, group) && cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) == NULL;
+}
+
 void
 cs_step_note_transfer (CsStepRun *run, CsGroup *group)
 {
@@ -335,7 +365,7 @@ cs_step_note_home (CsEngine *self, CsSequence *sequence, CsGroup *group, const C
     }
   if (home.node != NULL && !cs_parts[group->part].is_pinned)
     g_variant_dict_insert (sequence->data, group->id, "(stbb)", home.node->id, cs_model_get_revision (self->model),
-                           home.was_chosen, cs_step_is_settled (self, group));
+                           home.was_chosen, cs_step_is_healthy (self, group));
 }
 
 CsNode *

@@ -18,6 +18,8 @@ void cs_step_send (CsStepRun *run, CsGroup *group, CsNode *node);
 gboolean cs_step_is_sent (const CsStepRun *run, CsGroup *group, CsNode *node);
 /* Whether @group is not moving, and everything of it that should run is online. */
 gboolean cs_step_is_settled (CsEngine *self, CsGroup *group);
+/* Likewise, unless an operator has acknowledged its outage: a group that keeps crashing is online now and then. */
+gboolean cs_step_is_healthy (CsEngine *self, CsGroup *group);
 /* Suspends the timeout while @group is being copied. Its monitor ends a transfer that makes no progress. */
 void cs_step_note_transfer (CsStepRun *run, CsGroup *group);
 /* Waits for @group, which is not settled, or fails if the cluster has given up on it. */

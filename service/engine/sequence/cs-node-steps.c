@@ -14,6 +14,7 @@
 #include "cs-presence.h"
 #include "cs-readiness.h"
 #include "cs-step-check.h"
+#include "cs-step-dependents.h"
 
 static gboolean
 is_paused (const CsNode *node)
@@ -28,6 +29,14 @@ add_event (CsStepRun *run, const char *kind, const char *format)
 
   cs_transaction_add_event (run->change, cs_event_new (run->engine->now.wall_us, CS_EVENT_NOTICE, kind, run->node->path,
                                                        cs_node_get_name (run->node), NULL, NULL, message));
+}
+
+static gboolean
+allows_downtime (const CsStepRun *run)
+{
+  gboolean value = FALSE;
+
+  return g_variant_dict_lookup (run->sequence->data, "allow-downtime", "b", &value) && value;
 }
 
 /* The step watches the groups that were running, because only those must run afterwards. */
@@ -50,9 +59,11 @@ begin_drain (CsStepRun *run)
     {
       CsGroup *group = groups->pdata[i];
 
-      if (!cs_parts[group->part].is_pinned && g_str_equal (cs_group_get_owner (group), run->node->id)
-          && cs_step_is_settled (self, group))
-        cs_step_check_watch (run, group, "");
+      if (cs_parts[group->part].is_pinned || !g_str_equal (cs_group_get_owner (group), run->node->id)
+          || !cs_step_is_healthy (self, group))
+        continue;
+      cs_step_check_watch (run, group, "");
+      g_ptr_array_unref (cs_step_note_dependents (self, run->sequence, group));
     }
 }
 
@@ -74,15 +85,12 @@ fail_drain (CsStepRun *run, CsGroup *group)
 static CsStepState
 await_groups (CsStepRun *run, const GPtrArray *groups)
 {
-  gboolean allows_downtime = FALSE;
-
-  g_variant_dict_lookup (run->sequence->data, "allow-downtime", "b", &allows_downtime);
   for (guint i = 0; i < groups->len; i++)
     {
       CsGroup *group = groups->pdata[i];
       gboolean has_stayed = g_str_equal (cs_group_get_owner (group), run->node->id);
 
-      if (has_stayed && !allows_downtime && group->resources->len > 0 && group->state != CS_GROUP_OFFLINE
+      if (has_stayed && !allows_downtime (run) && group->resources->len > 0 && group->state != CS_GROUP_OFFLINE
           && (!cs_parts[group->part].is_pinned || cs_group_is_held (group)))
         return fail_drain (run, group);
       if (!has_stayed && cs_step_check_is_watching (run, group) && !cs_step_is_settled (run->engine, group))
@@ -157,12 +165,17 @@ cs_step_check_node (CsStepRun *run)
     return cs_step_skip (run);
   for (guint i = 0; i < groups->len && !cs_step_is_ordered (run->step); i++)
     {
-      CsGroup *group = groups->pdata[i];
+      CsGroup *group = groups->pdata[i], *dependent;
       const char *owner = cs_group_get_owner (group);
 
-      if (*owner != '\0' && group->state != CS_GROUP_OFFLINE && cs_step_is_settled (run->engine, group)
-          && (g_str_equal (owner, run->node->id) || cs_step_get_home (run->engine, run->sequence, group) == run->node))
-        cs_step_check_watch (run, group, owner);
+      if (*owner == '\0' || group->state == CS_GROUP_OFFLINE || !cs_step_is_healthy (run->engine, group)
+          || (!g_str_equal (owner, run->node->id) && cs_step_get_home (run->engine, run->sequence, group) != run->node))
+        continue;
+      cs_step_check_watch (run, group, owner);
+      /* With downtime allowed, a dependent may have to wait until the node is back. */
+      dependent = allows_downtime (run) && is_paused (run->node) ? NULL : cs_step_watch_dependents (run, group);
+      if (dependent != NULL && cs_step_check_get_failure (run->engine) == NULL)
+        return cs_step_await_group (run, dependent);
     }
   return cs_step_check_run (run);
 }
