@@ -124,6 +124,15 @@ expand (Making                       *making,
 }
 
 static gboolean
+is_unanswered (Making                       *making,
+               const ClusterTemplateSetting *setting)
+{
+  g_auto(GStrv) texts = expand (making, setting, "s");
+
+  return g_strcmp0 (texts[0], "") == 0;
+}
+
+static gboolean
 add_setting (Making                        *making,
              const ClusterTemplateSetting  *setting,
              const Property                *property,
@@ -185,6 +194,9 @@ build_properties (Making                         *making,
       Property property = find_property (table, setting->name);
 
       if (setting->when != NULL && !cluster_answers_hold (making->answers, making->template, setting->when))
+        continue;
+      /* An older cluster may lack the property behind an optional question. */
+      if (property.type == NULL && is_unanswered (making, setting))
         continue;
       if (property.type == NULL)
         {
