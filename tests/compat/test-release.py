@@ -12,6 +12,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 
 import interfaces
@@ -105,7 +106,13 @@ class Interfaces(Installed):
 
     def test_output_for_several_nodes(self):
         with self.tree.demo() as address:
-            self.assert_samples(self.tree.client(address), "demo-samples.json")
+            cluster = self.tree.client(address)
+            # The demo checks its fence devices a moment after its start, and the samples include the result.
+            deadline = time.monotonic() + 60
+            while not any(item["last_test"] for item in json.loads(cluster("fence", "list", "--json").stdout)["items"]):
+                self.assertLess(time.monotonic(), deadline, "no fence device was checked")
+                time.sleep(0.2)
+            self.assert_samples(cluster, "demo-samples.json")
 
     def test_snapshot(self):
         cluster = self.tree.client("unix:path=/nonexistent")

@@ -43,7 +43,8 @@ kill_monitor (guint monitor)
 static guint
 start_application (const char *id)
 {
-  monitor_fixture_run (fixture, id, "", "sleep 1000 & exec sleep 1000", ", 'IsAlivePollIntervalMs': <uint32 100000>");
+  /* The main process must not exec: it has no mark meanwhile, so a kill could miss it. */
+  monitor_fixture_run (fixture, id, "", "sleep 1000 & wait", ", 'IsAlivePollIntervalMs': <uint32 100000>");
   monitor_fixture_expect_online (fixture, id);
   monitor_fixture_wait_marked (id, 2);
   return cs_monitor_pool_get_process (fixture->pool, id);
