@@ -13,8 +13,8 @@ static const char *const groups[SIM_GROUPS] = { "a", "b", "c" };
 #define CLONE "d"
 #define DATABASE "d1"
 
-static gboolean
-is_used (const SimStory *story)
+gboolean
+sim_links_are_used (const SimStory *story)
 {
   return story->seed % 8 == 0 || story->seed % 8 == 5;
 }
@@ -27,7 +27,7 @@ get_link (const SimStory *story, guint dependent, guint provider)
                                        "same-node optional", NULL,        NULL };
   SimRandom random = { story->seed * 41 + dependent * 7 + provider };
 
-  if (!is_used (story) || provider >= dependent)
+  if (!sim_links_are_used (story) || provider >= dependent)
     return NULL;
   return kinds[sim_random_draw (&random, dependent == 1 ? 4 : G_N_ELEMENTS (kinds))];
 }
@@ -73,7 +73,7 @@ set (CsTransaction *transaction, guint group, const char *property, GVariant *va
 void
 sim_links_add (const SimStory *story, CsTransaction *transaction)
 {
-  for (guint i = 1; i < SIM_GROUPS && is_used (story); i++)
+  for (guint i = 1; i < SIM_GROUPS && sim_links_are_used (story); i++)
     {
       GVariantBuilder links;
 
@@ -163,7 +163,7 @@ sim_links_check (Sim *sim)
 
   if (on_clone != NULL)
     look_at_clone (sim, on_clone);
-  for (guint i = 0; i < SIM_GROUPS && (on_clone != NULL || is_used (sim->story)); i++)
+  for (guint i = 0; i < SIM_GROUPS && (on_clone != NULL || sim_links_are_used (sim->story)); i++)
     {
       SimLinkState *state = &sim->links[i];
       guint32 live_on = 0;

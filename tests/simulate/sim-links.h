@@ -3,6 +3,7 @@
 
 #include "sim-machine.h"
 
+gboolean sim_links_are_used (const SimStory *story);
 void sim_links_add (const SimStory *story, CsTransaction *transaction);
 void sim_links_check (Sim *sim);
 void sim_links_excuse (Sim *sim, guint group);

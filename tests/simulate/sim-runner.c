@@ -11,6 +11,7 @@
 #include <stdio.h>
 
 #include "sim-clones.h"
+#include "sim-links.h"
 #include "sim-runner.h"
 
 /*
@@ -54,6 +55,8 @@ try_seed (Worker  *worker,
   if ((way & SIM_ONLY_WATCHDOGS) != 0 && (!story.has_watchdogs || story.fence_levels > 0 || story.n_nodes < 3))
     return TRUE;
   if ((way & SIM_ONLY_CLONES) != 0 && !sim_clones_are_used (&story))
+    return TRUE;
+  if ((way & SIM_ONLY_LINKS) != 0 && !sim_links_are_used (&story))
     return TRUE;
   if ((way & SIM_ONLY_PAIRS) != 0 && (story.has_witness || story.n_nodes != 2))
     return TRUE;

@@ -35,7 +35,7 @@ static const struct
 
 /* In the order of mutants.py. */
 static const guint mutant_seeds[] = { 37, 1, 229, 132, 189, 1, 24, 50, 1, 38, 24, 1, 6, 229, 20, 15, 66, 5, 573, 37, 120,
-                                      23, 159, 7, 4, 7, 267, 6, 23, 151, 253, 1501, 1, 21, 2, 5, 5, 2, 16, 6, 12 };
+                                      23, 159, 7, 4, 7, 104, 29, 23, 151, 253, 1693, 1, 20, 2, 2, 13, 2, 16, 6, 12 };
 
 static gboolean always_searches;
 
@@ -54,7 +54,7 @@ static gboolean
 is_found (guint mutant)
 {
   guint only = g_str_has_prefix (sim_mutants[mutant - 1].name, "the witness") ? SIM_ONLY_WITNESS : 0;
-  guint way = g_str_has_prefix (sim_mutants[mutant - 1].name, "engine: ") ? SIM_ENGINES : 0;
+  guint way = g_str_has_prefix (sim_mutants[mutant - 1].name, "engine: ") ? SIM_ENGINES | SIM_ONLY_LINKS : 0;
   SimTotal total;
 
   if (g_str_has_prefix (sim_mutants[mutant - 1].name, "clones: "))
