@@ -65,7 +65,7 @@ make_update ()
 }
 
 step "the role forms a cluster of three"
-"$lab" up 4 --reboots --setup "$here/../package/prepare-node.sh"
+"$lab" up 4 --unified --reboots --setup "$here/../package/prepare-node.sh"
 make_ssh "$tree"
 dpkg-deb --extract "$packages"/cluster-client_*.deb "$tree"
 cat >"$tree/cluster.conf" <<'END'
