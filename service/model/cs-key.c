@@ -87,6 +87,5 @@ cs_key_is_internal (const char *key)
     return TRUE;
   if (!cs_key_parse (key, &parts) || parts.is_private)
     return FALSE;
-  return g_str_equal (parts.property, "Revised") || cs_key_is (&parts, CS_OBJECT_CLUSTER, "Id")
-         || cs_key_is (&parts, CS_OBJECT_FENCE_DEVICE, "LastTest");
+  return g_str_equal (parts.property, "Revised") || cs_key_is (&parts, CS_OBJECT_CLUSTER, "Id");
 }

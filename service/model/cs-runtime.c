@@ -36,7 +36,8 @@ cs_runtime_is_key (const char *key)
   if (!is_direct)
     return FALSE;
   return (g_str_has_prefix (key, "/nodes/") && g_strv_contains (of_nodes, name)) || (g_str_has_prefix (key, "/groups/") && g_strv_contains (of_groups, name)) ||
-         (g_str_has_prefix (key, "/resources/") && g_strv_contains (of_resources, name));
+         (g_str_has_prefix (key, "/resources/") && g_strv_contains (of_resources, name)) ||
+         (g_str_has_prefix (key, "/fence-devices/") && g_str_equal (name, "LastTest"));
 }
 
 /* Whether the object that the key belongs to is there now; what belongs to none is. */
@@ -47,7 +48,8 @@ is_of_living (const char *key,
   const char *end = strrchr (key, '/');
   g_autofree char *object = g_strndup (key, end - key), *name = g_strconcat (object, "/Name", NULL);
 
-  if (!g_str_has_prefix (key, "/nodes/") && !g_str_has_prefix (key, "/groups/") && !g_str_has_prefix (key, "/resources/"))
+  if (!g_str_has_prefix (key, "/nodes/") && !g_str_has_prefix (key, "/groups/") && !g_str_has_prefix (key, "/resources/") &&
+      !g_str_has_prefix (key, "/fence-devices/"))
     return TRUE;
   return strchr (object, CS_PART_SEPARATOR) != NULL || cs_tree_lookup (tree, name, NULL) != NULL;
 }
@@ -75,11 +77,13 @@ cs_runtime_clear_parts (CsTransaction *change,
   cs_tree_visit (tree, last_ran, delete_key_cb, change);
 }
 
-/* Of a group or resource that is taken away nothing stays: neither who ran it nor what was set later, which may be a password. */
+/* A deleted object also loses its runtime keys and any later setting, which may be a password. */
 static void
 clear_deleted (CsTransaction *change,
                CsTree        *tree)
 {
+  static const char *const folders[] = { "resources", "groups", "alerts", "fence-devices", NULL };
+
   for (guint i = change->changes->len; i-- > 0;)
     {
       const CsChange *one = change->changes->pdata[i];
@@ -87,7 +91,7 @@ clear_deleted (CsTransaction *change,
       gboolean is_resource = g_str_has_prefix (one->key, "/resources/");
       g_autofree char *object = NULL, *durations = NULL, *checkpoints = NULL;
 
-      if (one->kind != CS_CHANGE_DELETE || g_strv_length (parts) != 4 || !g_str_equal (parts[3], "Name") || (!is_resource && !g_str_equal (parts[1], "groups") && !g_str_equal (parts[1], "alerts")))
+      if (one->kind != CS_CHANGE_DELETE || g_strv_length (parts) != 4 || !g_str_equal (parts[3], "Name") || !g_strv_contains (folders, parts[1]))
         continue;
       object = g_strconcat ("/", parts[1], "/", parts[2], NULL);
       cs_transaction_delete_tree (change, object);

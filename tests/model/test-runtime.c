@@ -31,6 +31,8 @@ START_TEST (a_configuration_of_another_time_does_not_bring_it_back)
   cs_transaction_set (change, "/groups/here/Owner", g_variant_new_string ("1"));
   cs_transaction_set (change, "/groups/here/Priority", g_variant_new_uint32 (3000));
   cs_transaction_delete (change, "/structure");
+  cs_tree_set (tree, "/fence-devices/f/Name", g_variant_new_string ("switch"), 1);
+  cs_transaction_set (change, "/fence-devices/f/LastTest", g_variant_new_parsed ("{'ok': <true>}"));
   cs_transaction_set (change, "/sequences/task", g_variant_new_string ("an old command"));
   cs_transaction_set (change, "/sequences/update", g_variant_new_string ("an old update"));
   cs_transaction_set (change, "/groups/gone/Name", g_variant_new_string ("gone"));
@@ -46,7 +48,7 @@ END_TEST
 START_TEST (nothing_stays_of_what_is_taken_away)
 {
   static const char *const keys[] = { "/groups/g/Name", "/groups/g/Owner", "/groups/g/PersistentState", "/resources/r/Name", "/resources/r/private/Password", "/durations/r",
-                                      "/checkpoints/r/file" };
+                                      "/checkpoints/r/file", "/fence-devices/f/Name", "/fence-devices/f/LastTest" };
   g_autoptr(CsTree) tree = cs_tree_new ();
   g_autoptr(CsTransaction) change = cs_transaction_new ();
   g_autoptr(CsApplied) applied = NULL;
@@ -58,6 +60,7 @@ START_TEST (nothing_stays_of_what_is_taken_away)
   cs_transaction_delete (change, "/groups/g/Owner");
   cs_transaction_delete (change, "/groups/other/Description");
   cs_transaction_delete (change, "/resources/r/Name");
+  cs_transaction_delete (change, "/fence-devices/f/Name");
   cs_tree_set (tree, "/groups/other/Name", g_variant_new_string ("x"), 1);
   cs_runtime_keep (change, tree);
   applied = cs_transaction_apply (change, tree, 2, 0);
