@@ -289,7 +289,7 @@ print_head (const CliOverview *self,
   cli_terminal_print (out, CLI_COLOUR_NONE, "  ");
   cli_terminal_print (out, quorate ? CLI_COLOUR_SUCCESS : CLI_COLOUR_ERROR, "%s", quorate
                       ? _("quorum") : _("no quorum"));
-  if (quorum != NULL)
+  if (quorum != NULL && cli_object_get_number (quorum, "ExpectedVotes") > 0) /* unknown while Corosync is stopped */
     cli_terminal_print (out, CLI_COLOUR_NONE, _(" (%" PRIu64 " of %" PRIu64 " votes)"),
                         cli_object_get_number (quorum, "Votes"),
                         cli_object_get_number (quorum, "ExpectedVotes"));
