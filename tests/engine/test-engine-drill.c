@@ -169,6 +169,37 @@ START_TEST (a_dependent_that_does_not_come_back_fails_the_drill)
 }
 END_TEST
 
+START_TEST (a_slow_dependent_is_observed_after_its_start)
+{
+  drill_set_up (3);
+  team_online ("app", 1);
+  ck_assert_fine (team_depend ("app", "web", NULL));
+  team->online_ms = 10000;
+  ck_assert_fine (drill_start ("web", NULL));
+  drill_reach (5);
+  team_run (team, team->online_ms + 2000);
+  ck_assert_group ("app", "online");
+  team_fail (team, team_runs_on (team, "app-0")[1] - '0', "app-0");
+  drill_assert_end ("failed", "dddddf", "“app-0” failed");
+}
+END_TEST
+
+START_TEST (a_dependent_clone_must_regain_its_primary)
+{
+  team_database ();
+  team_online ("web", 1);
+  ck_assert_fine (team_depend ("db", "web", NULL));
+  ck_assert_fine (drill_start ("web", NULL));
+  drill_assert_end ("done", "dddddd", "");
+  ck_assert_primaries ("db-0", "n2");
+  ck_assert_fine (drill_start ("web", NULL));
+  for (guint i = 0; i < 3; i++)
+    team_score (team->nodes[i].name, "db-0", "-1");
+  drill_assert_end ("failed", "dfssds", "“db”");
+  ck_assert_primaries ("db-0", "");
+}
+END_TEST
+
 START_TEST (a_failover_avoids_the_standby_that_failed)
 {
   for (guint broken = 2; broken <= 3; broken++)
@@ -295,6 +326,8 @@ main (void)
     forced_quorum_or_a_deletion_ends_the_drill,
     a_primary_visits_every_replica,
     a_dependent_that_does_not_come_back_fails_the_drill,
+    a_slow_dependent_is_observed_after_its_start,
+    a_dependent_clone_must_regain_its_primary,
     a_failover_avoids_the_standby_that_failed,
     a_follower_that_does_not_come_back_fails_the_drill,
     a_drill_displaces_no_rival,

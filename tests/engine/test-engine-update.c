@@ -406,16 +406,31 @@ START_TEST (an_acknowledged_group_may_keep_crashing)
 }
 END_TEST
 
-START_TEST (a_group_stays_with_an_instance_that_has_moved)
+static void
+begin_with_cache (guint n_instances)
 {
   team_clones_begin (3);
-  team_clone ("cache", 2, 0);
+  team_clone ("cache", n_instances, 0);
   ck_assert_done (team_finish (1, "group:cache", "Online", NULL));
   team_place ("app", 1, "n2");
   ck_assert_fine (team_depend ("app", "cache", "{'same-node': <true>}"));
   ck_assert_done (team_finish (1, "group:app", "Online", NULL));
   ck_assert_runs_on ("app-0", "n2");
   ck_assert_fine (start ("{'reboot': <'never'>}"));
+}
+
+START_TEST (a_group_returns_to_an_instance_that_starts_slowly)
+{
+  begin_with_cache (0);
+  team->online_ms = 60000;
+  expect_end ("done", "c1 c3 c2", "");
+  ck_assert_runs_on ("app-0", "n2");
+}
+END_TEST
+
+START_TEST (a_group_stays_with_an_instance_that_has_moved)
+{
+  begin_with_cache (2);
   expect_end ("done", "c3 c1 c2", "");
   ck_assert_instances ("cache-0", "n1 n3");
   ck_assert_contains (cs_sequence_find (update, "return", "2")->message, "“app” needs “cache” on the same node");
@@ -461,6 +476,7 @@ main (void)
     an_outage_prevents_the_reboot,
     a_paused_node_is_left_out_once_acknowledged,
     an_acknowledged_group_may_keep_crashing,
+    a_group_returns_to_an_instance_that_starts_slowly,
     a_group_stays_with_an_instance_that_has_moved,
     downtime_needs_consent,
   };

@@ -24,6 +24,8 @@
 #define RESULT_KEY "result-%s"
 /* A program that exits right after its start must not pass. */
 #define DWELL_MS 3000
+/* Set once the watched groups are online. The step's clock restarts then. */
+#define DWELL_KEY "dwelling"
 
 struct _CsStepCheck
 {
@@ -246,7 +248,12 @@ cs_step_check_run (CsStepRun *run)
     }
   if (is_complete)
     return cs_step_done (run);
-  if (run->elapsed_ms >= DWELL_MS)
+  if (!g_variant_dict_contains (run->step->data, DWELL_KEY))
+    {
+      g_variant_dict_insert (run->step->data, DWELL_KEY, "b", TRUE);
+      run->is_progressing = TRUE;
+    }
+  else if (run->elapsed_ms >= DWELL_MS)
     cs_step_once (run);
   return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the health checks"));
 }

@@ -11,6 +11,15 @@
 
 #define DEPENDENT_KEY "dependent-%s"
 
+/* A primary role stops with its instance. */
+static void
+add_primaries (GPtrArray *groups, const CsGroup *clone)
+{
+  for (guint i = 0; i < clone->primaries->len; i++)
+    if (!g_ptr_array_find (groups, clone->primaries->pdata[i], NULL))
+      g_ptr_array_add (groups, clone->primaries->pdata[i]);
+}
+
 static GPtrArray *
 list_dependents (CsModel *model, CsGroup *group)
 {
@@ -22,6 +31,8 @@ list_dependents (CsModel *model, CsGroup *group)
       CsGroup *provider = groups->pdata[i];
       g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (model, provider);
 
+      if (provider->part == CS_PART_INSTANCE && i >= n_tied)
+        add_primaries (groups, provider->clone);
       for (guint j = 0; j < dependents->len; j++)
         {
           CsGroup *dependent = dependents->pdata[j];
@@ -64,11 +75,13 @@ cs_step_watch_dependents (CsStepRun *run, CsGroup *group)
   for (guint i = 0; i < dependents->len; i++)
     {
       CsGroup *dependent = dependents->pdata[i];
+      const char *owner = cs_group_get_owner (dependent);
 
       if (!g_variant_dict_contains (run->sequence->data, CS_FORMAT (DEPENDENT_KEY, dependent->id))
-          || *cs_group_get_owner (dependent) == '\0')
+          || (*owner == '\0' && dependent->part == CS_PART_INSTANCE))
         continue;
-      cs_step_check_watch (run, dependent, cs_group_get_owner (dependent));
+      if (*owner != '\0')
+        cs_step_check_watch (run, dependent, owner);
       if (!cs_step_is_settled (run->engine, dependent))
         awaited = dependent;
     }
