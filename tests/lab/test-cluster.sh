@@ -156,6 +156,7 @@ on "$owner" sh -c 'mkdir -p /run/systemd/system/corosync.service.d
   printf "[Service]\nRestart=no\n" >/run/systemd/system/corosync.service.d/no-restart.conf; systemctl daemon-reload'
 on "$owner" kill -KILL "$(process_of_service "$owner" corosync)"
 within 60 node_is "$viewer" "$owner" unclean
+[[ $(on "$owner" cluster status || true) == *"quorum  "* ]] || wrong "the status counts votes without Corosync"
 on "$owner" sh -c 'rm -r /run/systemd/system/corosync.service.d; systemctl daemon-reload; systemctl start corosync'
 within 60 are_up n1 n2 n3
 within 60 has_left n1 ""
