@@ -90,7 +90,7 @@ online_cb (GObject      *source,
 {
   g_autoptr(AdminApplicationWizard) self = user_data;
   g_autoptr(GError) error = NULL;
-  g_autoptr(ClusterOutcome) outcome = cluster_object_call_finish (CLUSTER_OBJECT (source), result, &error);
+  G_GNUC_UNUSED g_autoptr(ClusterOutcome) outcome = cluster_object_call_finish (CLUSTER_OBJECT (source), result, &error);
 
   end (self, CLUSTER_OBJECT (source), error);
 }

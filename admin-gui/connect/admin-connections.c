@@ -190,7 +190,7 @@ void
 admin_connections_remove (AdminConnections *self,
                           AdminConnection  *connection)
 {
-  g_autoptr(AdminConnection) held = g_object_ref (connection);
+  G_GNUC_UNUSED g_autoptr(AdminConnection) held = g_object_ref (connection);
   guint position;
 
   if (!g_list_store_find (self->list, connection, &position))

@@ -135,7 +135,8 @@ tested_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   AdminFenceSetup *self = user_data;
   g_autoptr(GError) error = NULL;
-  g_autoptr(ClusterOutcome) outcome = cluster_object_call_finish (CLUSTER_OBJECT (source), result, &error);
+  G_GNUC_UNUSED g_autoptr(ClusterOutcome) outcome =
+                             cluster_object_call_finish (CLUSTER_OBJECT (source), result, &error);
   const char *node = cluster_object_get_name (self->nodes->pdata[self->n_tested++]);
 
   g_signal_emit (self, tested_signal, 0, node, error != NULL ? error->message : NULL);

@@ -36,7 +36,7 @@ add (AdminFounding *self,
      char          *title,
      GString       *line)
 {
-  g_autofree char *owned_title = title, *command = g_string_free (line, FALSE);
+  G_GNUC_UNUSED g_autofree char *owned_title = title, *command = g_string_free (line, FALSE);
   g_autoptr(AdminStep) step = admin_step_new (kind, machine, title, command);
 
   g_list_store_append (self->steps, step);

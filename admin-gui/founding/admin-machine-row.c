@@ -94,7 +94,7 @@ again_cb (AdminMachineRow *self)
 static void
 remove_cb (AdminMachineRow *self)
 {
-  g_autoptr(AdminMachineRow) held = g_object_ref (self);
+  G_GNUC_UNUSED g_autoptr(AdminMachineRow) held = g_object_ref (self);
 
   admin_founding_remove_machine (self->founding, self->machine);
 }

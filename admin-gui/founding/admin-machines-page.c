@@ -141,7 +141,7 @@ static void
 proposed_changed_cb (AdminMachinesPage *self,
                      AdminMachine      *machine)
 {
-  g_autoptr(AdminMachine) held = g_object_ref (machine);
+  G_GNUC_UNUSED g_autoptr(AdminMachine) held = g_object_ref (machine);
   ClusterClient *client = admin_machine_get_client (machine);
 
   if (machine != self->proposed || admin_machine_get_state (machine) == ADMIN_MACHINE_ASKED)

@@ -329,7 +329,7 @@ admin_application_handle_local_options (GApplication *application,
 {
   g_autofree char *key = get_key (options);
   g_autoptr(GError) error = NULL;
-  g_autoptr(AdminRoute) route = key != NULL ? admin_route_new_from_key (key, &error) : NULL;
+  G_GNUC_UNUSED g_autoptr(AdminRoute) route = key != NULL ? admin_route_new_from_key (key, &error) : NULL;
 
   if (key == NULL && !g_variant_dict_contains (options, "new-window"))
     return -1;

@@ -82,7 +82,7 @@ cluster_remote_set_saved (ClusterRemote *self,
                           char         **addresses,
                           char          *host)
 {
-  g_autofree char *old = self->name;
+  G_GNUC_UNUSED g_autofree char *old = self->name;
 
   self->name = g_strdup (name);
   if (addresses != NULL)

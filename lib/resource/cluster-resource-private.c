@@ -49,7 +49,7 @@ dup_default (const ClusterPropertySpec *spec)
 {
   static GMutex lock;
   static GHashTable *parsed; /* "TYPE TEXT" → GVariant */
-  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
   g_autofree char *key = g_strconcat (spec->type, " ", spec->fallback, NULL);
   GVariant *value;
 

@@ -73,7 +73,7 @@ belongs_to_resource (int pid)
 static GArray *
 list_commands (void)
 {
-  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&scan_lock);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&scan_lock);
   gint64 begin_us = g_get_monotonic_time (), end_us;
   g_autoptr(GDir) directory = NULL;
   const char *name;

@@ -50,7 +50,7 @@ static GPtrArray *
 ref_vital (ClusterResource *resource)
 {
   Service *service = cluster_resource_get_instance (resource);
-  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
 
   return service->vital != NULL ? g_ptr_array_ref (service->vital) : NULL;
 }
@@ -59,7 +59,7 @@ static gint64
 get_grace (ClusterResource *resource)
 {
   Service *service = cluster_resource_get_instance (resource);
-  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
 
   return service->grace_until;
 }
@@ -69,7 +69,7 @@ set_grace (ClusterResource *resource,
            gint64           until)
 {
   Service *service = cluster_resource_get_instance (resource);
-  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
 
   service->grace_until = until;
 }
@@ -86,7 +86,7 @@ set_claim (ClusterResource *resource,
            const char      *unit)
 {
   Service *service = cluster_resource_get_instance (resource);
-  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
 
   if (service->claimed != NULL && g_strcmp0 (service->claimed, unit) != 0)
     service_claim_remove (resource, service->claimed);

@@ -294,7 +294,7 @@ get_connection (GError **error)
 {
   Bus *bus = get_bus ();
   g_autoptr(GDBusConnection) connection = NULL;
-  g_autoptr(GMutexLocker) only_one = g_mutex_locker_new (&bus->connecting);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) only_one = g_mutex_locker_new (&bus->connecting);
 
   g_mutex_lock (&bus->lock);
   if (bus->connection != NULL && !g_dbus_connection_is_closed (bus->connection))
@@ -394,7 +394,7 @@ service_bus_wait_for_result (const char *job)
 {
   Bus *bus = get_bus ();
   gint64 deadline = g_get_monotonic_time () + SERVICE_LIMIT_STEP_US;
-  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&bus->lock);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&bus->lock);
 
   while (!g_hash_table_contains (bus->results, job) && g_cond_wait_until (&bus->changed, &bus->lock, deadline))
     continue;

@@ -104,7 +104,7 @@ run_locked (ClusterResource *resource,
             char **reason)
 {
   OcfInstance *self = cluster_resource_get_instance (resource);
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   return ocf_action_run (resource, call, environment, cancellable, reason);
 }
@@ -199,7 +199,7 @@ ocf_instance_run_check (ClusterResource *resource, OcfSetup *setup, char **reaso
   OcfInstance *self = cluster_resource_get_instance (resource);
   g_auto (GStrv) meta = ocf_meta_build (resource, setup, FALSE, NULL);
   OcfCall call = describe_call (resource, setup, "monitor", "MonitorTimeoutMs", meta);
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   call.interval_ms = OCF_MONITOR_INTERVAL_MS;
   call.depth = ocf_instance_get_depth (resource);

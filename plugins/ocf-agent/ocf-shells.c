@@ -147,7 +147,7 @@ void
 ocf_shells_join (const char    *path,
                  gconstpointer  resource)
 {
-  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
 
   g_hash_table_add (find_kept (path)->resources, (gpointer) resource);
 }

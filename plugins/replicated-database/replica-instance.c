@@ -284,7 +284,7 @@ replica_instance_set_status (ReplicaInstance *self, const char *format, ...)
 void
 replica_instance_report_status (ReplicaInstance *self)
 {
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->status_lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->status_lock);
 
   replica_server_report (self->server, self->status != NULL ? self->status : _("Examining the data"));
 }

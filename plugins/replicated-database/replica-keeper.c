@@ -48,7 +48,7 @@ wake (Keeper *keeper)
 static void
 give_turn (Keeper *keeper)
 {
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
 
   keeper->is_taken = FALSE;
   keeper->role = keeper->instance->is_primary ? CLUSTER_ROLE_PRIMARY : CLUSTER_ROLE_REPLICA;
@@ -58,7 +58,7 @@ give_turn (Keeper *keeper)
 static gboolean
 take_turn_for_thread (Keeper *keeper)
 {
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
 
   while ((keeper->is_taken || keeper->is_wanted) && !keeper->is_stopping)
     g_cond_wait (&keeper->changed, &keeper->lock);
@@ -73,7 +73,7 @@ take_turn_for_thread (Keeper *keeper)
 static gboolean
 take_turn (Keeper *keeper, gint64 deadline, GError **error)
 {
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
 
   keeper->is_wanted = TRUE;
   wake (keeper);
@@ -218,7 +218,7 @@ keep (gpointer data)
 static GThread *
 interrupt (Keeper *keeper)
 {
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
 
   keeper->is_stopping = TRUE;
   wake (keeper);
@@ -243,7 +243,7 @@ check_clone (ClusterResource *resource, GError **error)
 static ClusterResourceResult
 await_online (Keeper *keeper, GError **error)
 {
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
   ReplicaServer *server = keeper->instance->server;
   gint64 report_at = 0;
 
@@ -377,7 +377,7 @@ gboolean
 replica_keeper_is_alive (ClusterResource *resource, GError **error)
 {
   Keeper *keeper = cluster_resource_get_instance (resource);
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
   gint64 now = g_get_monotonic_time ();
 
   /* When maintenance mode ends, this answer starts the election. The operator's last change must be known by then. */
@@ -462,7 +462,7 @@ ClusterRole
 replica_keeper_role (ClusterResource *resource, GError **error)
 {
   Keeper *keeper = cluster_resource_get_instance (resource);
-  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&keeper->lock);
 
   return keeper->role;
 }

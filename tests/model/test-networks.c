@@ -23,7 +23,7 @@ static void
 apply (World         *world,
        CsTransaction *transaction)
 {
-  g_autoptr(CsTransaction) owned = transaction;
+  G_GNUC_UNUSED g_autoptr(CsTransaction) owned = transaction;
   g_autoptr(CsApplied) applied = cs_transaction_apply (transaction, cs_model_get_tree (world->model), ++world->index, 0);
 
   cs_model_applied (world->model, applied);

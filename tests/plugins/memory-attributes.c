@@ -40,7 +40,7 @@ memory_attributes_ask (gpointer unused,
                        GCancellable *cancellable,
                        GError **error)
 {
-  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
   const char *node, *name, *value;
 
   if (values == NULL)

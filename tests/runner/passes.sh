@@ -61,12 +61,13 @@ build_with_sanitizers ()
 
 build_fuzzers ()
 {
-  local target=fuzzers
+  local target=fuzzers werror=false
 
-  # Building every target also shows clang's warnings.
+  # The code must have no warnings with clang 14. The long run checks every target.
+  [[ $(clang -dumpversion) != 14.* ]] || werror=true
   ! $is_long || target=all
   configure_for_tests clang build-fuzz -Dgir=false -Dadministrator=disabled -Dfuzz=true -Db_sanitize=address,undefined \
-    -Db_lundef=false -Dc_args='-g1 -fsanitize=fuzzer-no-link' \
+    -Dwerror=$werror -Db_lundef=false -Dc_args='-g1 -fsanitize=fuzzer-no-link' \
     && ninja -C build-fuzz $target
 }
 

@@ -145,7 +145,7 @@ def mutate(texts):
         is_there = all(texts[file].count(old) == 1 for file, old, new in places)
         for file, old, new in places:
             if is_there:
-                texts[file] = texts[file].replace(old, new.replace("%s", f"(sim_mutant == {number})"))
+                texts[file] = texts[file].replace(old, new.replace("%s", f"(!!(sim_mutant == {number}))"))
         made.append((name, is_there))
     return made
 

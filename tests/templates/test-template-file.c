@@ -231,11 +231,11 @@ END_TEST
 
 START_TEST (parts_have_parts)
 {
-  g_autofree char *inner = write_file ("inner.part", "[Question a]\nName=x\n");
-  g_autofree char *outer = write_file ("outer.part", "[Template]\nParts=inner\n[Resource r]\nType=x\nNamePattern={a}\n");
-  g_autofree char *ring = write_file ("ring.part", "[Template]\nParts=ring\n");
+  G_GNUC_UNUSED g_autofree char *inner = write_file ("inner.part", "[Question a]\nName=x\n");
+  G_GNUC_UNUSED g_autofree char *outer = write_file ("outer.part", "[Template]\nParts=inner\n[Resource r]\nType=x\nNamePattern={a}\n");
+  G_GNUC_UNUSED g_autofree char *ring = write_file ("ring.part", "[Template]\nParts=ring\n");
   g_autofree char *path = write_file ("whole.template", "[Template]\nName=x\nParts=outer\n");
-  g_autofree char *useless = write_file ("useless.part", "[Template]\nRequired=a\n");
+  G_GNUC_UNUSED g_autofree char *useless = write_file ("useless.part", "[Template]\nRequired=a\n");
   g_autofree char *vain = write_file ("vain.template", "[Template]\nName=x\nParts=useless\n");
   g_autofree char *endless = write_file ("endless.template", "[Template]\nName=x\nParts=ring\n");
   g_autoptr(GError) error = NULL;
@@ -257,7 +257,7 @@ END_TEST
 START_TEST (a_bad_file_does_not_hide_the_others)
 {
   g_autoptr(GPtrArray) problems = g_ptr_array_new_with_free_func (g_free), templates = NULL;
-  g_autofree char *one = write_file ("good.template", good), *other = write_file ("bad.template", "[Template]\n");
+  G_GNUC_UNUSED g_autofree char *one = write_file ("good.template", good), *other = write_file ("bad.template", "[Template]\n");
   g_autoptr(ClusterTemplate) found = NULL, missing = NULL;
   g_autoptr(GError) error = NULL;
 

@@ -104,7 +104,7 @@ static void
 begin_online (CsHosted *self,
               CsOrder  *order)
 {
-  g_autoptr(CsOrder) owned = order;
+  G_GNUC_UNUSED g_autoptr(CsOrder) owned = order;
   g_autofree char *problem = NULL;
   gboolean is_recent = FALSE, is_resume = FALSE;
 

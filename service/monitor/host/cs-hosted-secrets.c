@@ -149,7 +149,7 @@ cs_hosted_secrets_get_problem (CsHostedSecrets *self, CsVerdict *verdict)
 char *
 cs_hosted_secrets_scrub (CsHostedSecrets *self, const char *message)
 {
-  g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   return cs_secret_scrub (message, self->texts);
 }
