@@ -65,7 +65,7 @@ count_expected_votes (CsService            *self,
   CsWitnessState state = cs_database_get_witness_state (self->database);
   const CsVoters *voters = cs_database_get_voters (self->database);
 
-  if (voters == NULL || (state != CS_WITNESS_AWAY && state != CS_WITNESS_AHEAD))
+  if (voters == NULL || (state != CS_WITNESS_VOTES && state != CS_WITNESS_AWAY && state != CS_WITNESS_AHEAD))
     return quorum->expected;
   return MAX (quorum->expected, cs_voters_get_total (voters));
 }

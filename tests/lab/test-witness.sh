@@ -56,6 +56,7 @@ for lost in n2 n1; do
   "$lab" kill $lost
   within 60 writes $left "without $lost"
   within 30 votes_are $left 2
+  has_voters $left 3 || wrong "the lost node is not among the expected votes"
   on $left corosync-quorumtool -s | grep 'Quorate: *Yes' >/dev/null || wrong "Corosync does not count the witness's vote"
   step "$lost is back, and has learned it"
   "$lab" start $lost
