@@ -64,7 +64,7 @@ static const Trial trials[] = {
     "cluster group online burrs; cluster group offline burrs --yes --no-wait", NULL, NULL, BECOMES, "State", "'offline'" },
   { "test-failure", "resource dns-2-server", NULL, NULL, NULL, BECOMES, "Failures", "'count': <uint32 1>" },
   { "test-failover", "group wiki", "cluster group online wiki", NULL, NULL, CHANGES, "OwnerNode", NULL },
-  { "drill", "group wiki", NULL, NULL, NULL, PROVES, "cluster drill --status >$place/steps; grep wiki $place/steps", NULL },
+  { "drill", "group wiki", "cluster group online wiki", NULL, NULL, PROVES, "cluster drill --status >$place/steps; grep wiki $place/steps", NULL },
   { "depend", "group wiki", NULL, NULL, "dns-1", BECOMES, "DependsOn", "'anywhere optional'" },
   { "undepend", "group wiki", NULL, NULL, "dns-1", BECOMES, "DependsOn", "@a{os} {}" },
   { "maintenance-mode", "cluster", NULL, NULL, NULL, BECOMES, "Maintenance", "true" },
