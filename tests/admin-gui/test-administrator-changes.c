@@ -128,7 +128,7 @@ START_TEST (later_changes_are_found)
 {
   g_autoptr(AdminLexicon) lexicon = admin_lexicon_new (NULL);
   g_autoptr(GListStore) list = g_list_store_new (ADMIN_TYPE_REVISION);
-  g_autoptr(AdminRevision) changed = NULL, described = NULL, later = NULL, none = NULL, first = NULL;
+  g_autoptr(AdminRevision) changed = NULL, described = NULL, later = NULL, first = NULL;
   g_autofree char *origin = NULL;
 
   add_revision (list, lexicon, "{'revision': <uint64 9>, 'changes': <[{'key': <'/groups/a1/Name'>, 'before': <'SQL'>}]>}");

@@ -96,7 +96,7 @@ START_TEST (test_one_failure)
 {
   g_autoptr(AdminConnection) connection = open_connection ();
   g_auto(Heard) heard = { NULL };
-  g_autoptr(AdminNews) news = listen (connection, &heard);
+  G_GNUC_UNUSED g_autoptr(AdminNews) news = listen (connection, &heard);
 
   set_state (GROUP, "org.cluster.Group", "failed");
   fixture_wait (was_told, &heard);
@@ -114,7 +114,7 @@ START_TEST (test_several_are_one)
 {
   g_autoptr(AdminConnection) connection = open_connection ();
   g_auto(Heard) heard = { NULL };
-  g_autoptr(AdminNews) news = listen (connection, &heard);
+  G_GNUC_UNUSED g_autoptr(AdminNews) news = listen (connection, &heard);
 
   for (guint i = 10; i < 20; i++)
     {
