@@ -5,7 +5,7 @@ limit_seconds=60
 build=${CLUSTER_BUILD_DIR:?the build directory}
 demo=$build/service/demo/cluster-demo
 place=$(mktemp -d)
-trap 'rm -rf "$place"' EXIT
+trap clean_up EXIT
 mkdir "$place/tmp" "$place/runtime"
 export TMPDIR=$place/tmp XDG_RUNTIME_DIR=$place/runtime CLUSTER_DEMO_PROGRAM=$demo
 
@@ -23,6 +23,16 @@ within ()
     [ $SECONDS -lt $end ] || return 1
     read -r -t 0.02 <> <(:) || true
   done
+}
+
+has_no_demo () { ! compgen -G "$place/tmp/cluster-demo.*"; }
+
+# A demo writes to its directory until it exits, and then removes it. A shared demo exits when it is idle.
+clean_up ()
+{
+  [ -z "${DEMO_PID:-}" ] || kill "$DEMO_PID" 2>/dev/null || true
+  within $limit_seconds has_no_demo || die "a demo has not exited"
+  rm -rf "$place"
 }
 
 # Starts a demo with these options; it lives for as long as this script holds the other end of its standard input.

@@ -29,3 +29,4 @@ start_demo --quiet --nodes 1
 bus=$(pgrep -P "$demo_process" dbus-daemon) || die "there is no bus below it"
 kill -KILL "$demo_process"
 within $limit_seconds ends "$bus" || die "its bus outlives it"
+rm -r "$TMPDIR"/cluster-demo.* # a killed demo cannot remove its directory
