@@ -76,6 +76,7 @@ owner_of () { on "$1" cluster group show "$2" -g OwnerNode; }
 answers () { on "$1" cluster status; }
 finds () { [[ "$(on "$1" cluster validate)" == *"$2"* ]]; }
 has_voters () { [ "$(on "$1" cluster quorum show -g ExpectedVotes)" = "$2" ]; }
+votes_are () { [ "$(on "$1" cluster quorum show -g Votes)" = "$2" ]; }
 process_of_service () { on "$1" systemctl show --value --property MainPID "$2"; }
 is_another_process () { ! [[ "$(process_of_service "$1" "$2")" =~ ^($3|0)$ ]]; }
 

@@ -41,6 +41,7 @@ step "a node that joins later uses the witness"
 on n2 cluster join --token="$(on n1 cluster node add n2 --address=10.77.1.2 --address=10.77.2.2)"
 both_see voting
 within 60 has_voters n1 3
+within 60 votes_are n1 3
 on n2 cluster quorum witness server Host=$host Token=- <<<"$token"
 refusal=$(on n2 cluster quorum witness server Host=10.77.2.3 Token="$token" 2>&1) && wrong "a used token was accepted"
 [[ $refusal == *"enroll again"* ]] || wrong "$refusal"

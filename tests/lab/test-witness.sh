@@ -14,7 +14,6 @@ open_lab witness 2 "$1"
 
 value_is () { [ "$(on "$1" cluster database get /applications/lab/value)" = "$2" ]; }
 writes () { on "$1" cluster database set /applications/lab/value "$2" --timeout 5s; }
-votes_are () { [ "$(on "$1" cluster quorum show -g Votes)" = "$2" ]; }
 witness_is () { [[ "$(on "$1" cluster quorum show -g Witness)" == *"$2"* ]]; }
 
 step "two machines become one cluster"
