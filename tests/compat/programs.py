@@ -5,11 +5,31 @@ import os
 import pathlib
 import shutil
 import subprocess
+import sys
 import tempfile
 import time
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 TIMEOUT_S = 120
+sys.path.append(str(SOURCE / "tests/network"))  # for witness_server
+
+
+def copy_database(source, target):
+    shutil.copytree(source, target, ignore=lambda _, names: set(names) - {"cluster.db", "cluster.mark"})
+    target.chmod(0o700)
+
+
+@contextlib.contextmanager
+def guest_directory():
+    """Yields an empty directory whose path is the same in every run. Needs a mount namespace."""
+    assert os.getpid() == 1, "run this as the first process of a namespace, as monitor/contained.sh does"
+    subprocess.run(["mount", "-t", "tmpfs", "tmpfs", "/run"], check=True)
+    try:
+        directory = pathlib.Path("/run/guest")
+        directory.mkdir()
+        yield directory
+    finally:
+        subprocess.run(["umount", "--lazy", "/run"], check=True)
 
 
 class Tree:
@@ -21,6 +41,7 @@ class Tree:
         self.libdir = self.find("libcluster-1.so.0").parent
         # Cgroups are named by resource id, and tests that run side by side open the same database.
         self.env = dict(os.environ, LD_LIBRARY_PATH=str(self.libdir), LC_ALL="C.UTF-8", CLUSTER_PROCESS_TREE="session",
+                        CLUSTER_GUEST_DIR="/run/guest",
                         CLUSTER_TEMPLATE_PATH=str(self.find("web-server*").parent))
 
     def find(self, name):

@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Records what a release offers and stores, using its own binaries. Run it once per release, as root:
 
-    unshare --net --pid --fork --kill-child --mount-proc tests/compat/record.py COMMIT INSTALLED-TREE tests/compat/X.Y
+    unshare --pid --fork --kill-child --mount-proc tests/compat/record.py COMMIT INSTALLED-TREE tests/compat/X.Y
 
 INSTALLED-TREE is a DESTDIR of that commit, built with the Administrator.
 """
+import contextlib
 import json
 import pathlib
 import re
@@ -16,7 +17,8 @@ import tempfile
 
 import interfaces
 from interfaces import output_of
-from programs import SOURCE, Tree
+from programs import SOURCE, Tree, copy_database, guest_directory
+from witness_server import Server, block
 
 # The acknowledgement must not expire while the fixture is in use.
 CONFIGURATION = """
@@ -50,6 +52,10 @@ group set web Demands=memory=64M,licenses=1
 resource set app CheckCommand=/bin/true
 acknowledge maintenance:reports --reason=planned --until=2126-01-01T00:00:00Z
 group online web
+"""
+# libvirt's test driver forgets the guest with the process, so only the saved state can bring it back.
+GUEST = """<domain type='test'><name>guest</name><memory unit='MiB'>32</memory><os><type>hvm</type>
+<loader readonly='yes' type='pflash'>/dev/null</loader><nvram>/run/guest/variables</nvram></os></domain>
 """
 NOUNS = ("group", "resource", "node", "type", "network", "interface", "fence", "template")
 # The output of a command with -g must stay the same. Of JSON, the keys and their types must.
@@ -88,6 +94,7 @@ resource show app --json
 capacity --json
 problems --json
 drill web --plan --json
+update --status --json
 """
 DEMO_SAMPLES = "".join(f"{noun} list --json\n" for noun in NOUNS) + """
 status --json
@@ -159,6 +166,8 @@ def record_data(tree, work, target):
         cluster = tree.client(address)
         for words in commands(CONFIGURATION):
             cluster(*words)
+        cluster("update", "--yes", "--allow-downtime", "--command=false", check=False)
+        cluster("node", "resume", "n1")
         write_json(target / "commands.json", interfaces.command_words(cluster))
         stored = json.dumps(samples(cluster, STORED_SAMPLES)).replace(str(state), "/var/lib/cluster")
         write_json(target / "stored-samples.json", json.loads(stored))
@@ -166,7 +175,7 @@ def record_data(tree, work, target):
         (target / "export-2.txt").write_text(cluster("config", "export", "--format=2").stdout)
         cluster("database", "backup", work)
         shutil.copy(next(work.glob("cluster-*.db")), target / "backup.db")
-    shutil.copytree(state, target / "state", ignore=lambda _, names: set(names) - {"cluster.db", "cluster.mark"})
+    copy_database(state, target / "state")
 
     with tree.demo() as address:
         cluster = tree.client(address)
@@ -175,6 +184,30 @@ def record_data(tree, work, target):
         write_json(target / "snapshot-samples.json", samples(
             lambda *words, check: cluster("snapshot", "show", target / "demo.snapshot", *words, check=check),
             "".join(f"{noun} list -g Name,State\n" for noun in ("group", "resource", "node"))))
+
+
+def record_guest(tree, work, target):
+    state = work / "guest-state"
+    state.mkdir(mode=0o700)
+    with guest_directory() as directory, tree.service(state) as address:
+        cluster = tree.client(address)
+        (directory / "guest.xml").write_text(GUEST)
+        (directory / "variables").write_text("boot order")
+        cluster("group", "create", "vm")
+        cluster("resource", "create", "guest", "--group=vm", "--type=virtual-machine", "Hypervisor=test:///default",
+                f"ConfigFile={directory}/guest.xml")
+        cluster("online", "vm")
+        cluster("offline", "vm")
+    copy_database(state, target / "guest-state")
+
+
+def record_witness(tree, target):
+    with contextlib.closing(Server(tree.find("cluster-witness-server"))) as server:
+        node = server.enroll()
+        node.ask(block(1, 2, 7))
+        _, blocks = server.connect(node.key).ask(block(2, 3, 8))
+        shutil.copy(server.record(node.key), target)
+        write_json(target / "witness.json", {"key": node.key, "blocks": blocks})
 
 
 def main():
@@ -188,6 +221,8 @@ def main():
         record_interfaces(source, tree, target)
         record_frames(source, work, target)
         record_data(tree, work, target)
+        record_guest(tree, work, target)
+        record_witness(tree, target)
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@
 
 usage: test-release.py VERSION COMMIT Interfaces|StoredData|OldClient
 """
+import contextlib
 import json
 import os
 import pathlib
@@ -17,7 +18,8 @@ import unittest
 
 import interfaces
 from interfaces import output_of
-from programs import SOURCE, Tree
+from programs import SOURCE, Tree, copy_database, guest_directory
+from witness_server import OK, Server
 
 VERSION, COMMIT, PART = sys.argv[1:]
 RELEASE = SOURCE / "tests/compat" / VERSION
@@ -58,8 +60,7 @@ class Installed(unittest.TestCase):
 
     def open_database(self, program=None, extra_types=()):
         """Starts this build's service on a copy of the release's database."""
-        shutil.copytree(RELEASE / "state", self.place / "state")
-        (self.place / "state").chmod(0o700)
+        copy_database(RELEASE / "state", self.place / "state")
         cluster = self.tree.client(self.enterContext(self.tree.service(self.place / "state", extra_types)), program)
         cluster("group", "online", "web")
         self.addCleanup(cluster, "group", "offline", "web", "--yes")
@@ -159,6 +160,25 @@ class StoredData(Installed):
         self.assert_configuration(cluster)
         for later_format in RELEASE.glob("export-*.txt"):
             cluster("config", "diff", later_format)
+
+    @unittest.skipIf(VERSION in ("0.1", "0.2"), "this release had no guests")
+    def test_guest_starts_from_its_saved_state(self):
+        copy_database(RELEASE / "guest-state", self.place / "state")
+        with guest_directory() as directory, self.tree.service(self.place / "state") as address:
+            cluster = self.tree.client(address)
+            cluster("online", "vm")
+            self.assertEqual((directory / "variables").read_text(), "boot order")
+            cluster("offline", "vm")
+
+    @unittest.skipIf(VERSION in ("0.1", "0.2"), "this release had no witness server")
+    def test_witness_record(self):
+        saved = recorded("witness.json")
+        program = self.tree.find("cluster-witness-server")
+        with contextlib.closing(Server(program, RELEASE.glob("*.record"))) as server:
+            status, blocks = server.connect(saved["key"]).ask()
+        # The last field is the heartbeat, which is not stored.
+        self.assertEqual((status, [list(block[:-1]) for block in blocks]),
+                         (OK, [block[:-1] for block in saved["blocks"]]))
 
     def open_with_example(self, name):
         module = self.place / f"lib{name}.so"

@@ -110,17 +110,23 @@ add_witness_server ()
 
 survives_next () { [ "$(on "$1" cluster quorum show -g SurvivesNext)" = yes ]; }
 
-# upgrade_node NODE: installs $tree on one of three running nodes, and restarts clusterd.
+# install_tree NODE: installs $tree on a running node.
 # Puts each file in place by renaming it, as dpkg does: polkit reads a rule file as soon as it appears.
-upgrade_node ()
+install_tree ()
 {
   on "$1" mkdir /var/tmp/new
   tar -C "$tree" -cf - usr etc | on "$1" tar -C /var/tmp/new -xf - --no-same-owner
   # shellcheck disable=SC2016
   on "$1" sh -ec 'cd /var/tmp/new; find . -type d -printf "/%P\n" | xargs mkdir --parents
     find . ! -type d | while read -r file; do mv --no-target-directory "$file" "/$file"; done'
-  on "$1" sh -c 'systemd-sysusers; systemd-tmpfiles --create --prefix=/run/cluster; systemctl daemon-reload; systemctl reload dbus
-    systemctl restart clusterd'
+  on "$1" sh -c 'systemd-sysusers; systemd-tmpfiles --create --prefix=/run/cluster; systemctl daemon-reload; systemctl reload dbus'
+}
+
+# upgrade_node NODE: upgrades one of three running nodes.
+upgrade_node ()
+{
+  install_tree "$1"
+  on "$1" systemctl restart clusterd
   within 60 are_up n1 n2 n3
 }
 

@@ -2,6 +2,7 @@
 """Runs cluster-witness-server on loopback, and speaks protocol 1 to it without the product's client."""
 import hashlib
 import pathlib
+import shutil
 import socket
 import ssl
 import struct
@@ -36,8 +37,10 @@ class Node:
 
 
 class Server:
-    def __init__(self, program):
+    def __init__(self, program, records=()):
         self.store = tempfile.TemporaryDirectory()
+        for path in records:
+            shutil.copy(path, self.store.name)
         self.command = [program, "--store", self.store.name]
         self.listener = socket.create_server(("127.0.0.1", 0), backlog=4096)
         self.address = self.listener.getsockname()

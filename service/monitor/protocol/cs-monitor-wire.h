@@ -13,11 +13,12 @@ G_BEGIN_DECLS
 #define CS_MONITOR_SOCKET "monitor.sock"
 
 /* Versions of the protocol; org.cluster.ResourceMonitor.xml has the rules. 1: release 0.1. 2: probes. 3: roles, release 0.2.
- * 4: health and live migration, release 0.3. Every release raises it, because that is how clusterd recognizes a monitor with an old module. */
+ * 4: health and live migration, release 0.3. 5: release 0.4.
+ * Every release raises it, because that is how clusterd recognizes a monitor with an old module. */
 #define CS_MONITOR_PROTOCOL_OLDEST 1
 #define CS_MONITOR_PROTOCOL_ROLES 3
 #define CS_MONITOR_PROTOCOL_MIGRATION 4
-#define CS_MONITOR_PROTOCOL 4
+#define CS_MONITOR_PROTOCOL 5
 
 #define CS_WIRE_ORDER "(usta{sv})"
 #define CS_WIRE_REPORT "(ustuuus)"
