@@ -160,7 +160,7 @@ note_group (CsEngine *self, CsGroup *group, const char *property)
   if (group == NULL)
     return;
   if (g_str_equal (property, "Owner"))
-    cs_engine_group_run (group)->token = 0;
+    cs_ownership_note_owner (group);
   if (g_str_equal (property, "Migration")) /* queued guests, providers and rivals may be waiting for it */
     {
       cs_due_mark_all (self);
@@ -247,10 +247,7 @@ note_decision (CsEngine *self, GVariant *event)
   group = kind == CS_OBJECT_GROUP ? cs_model_get_group (self->model, id) : NULL;
   resource = kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, id) : NULL;
   if (group != NULL)
-    {
-      g_clear_pointer (&cs_engine_group_run (group)->decision, g_variant_unref);
-      cs_engine_group_run (group)->decision = g_variant_ref (event);
-    }
+    cs_run_set_group_decision (group, event);
   if (resource != NULL && resource->group != NULL && !cs_ownership_is_mine (self, resource->group))
     cs_run_set_decision (resource, event);
 }

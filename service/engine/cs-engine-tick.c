@@ -10,7 +10,6 @@
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
 #include "cs-ownership.h"
-#include "cs-presence.h"
 #include "cs-remains.h"
 #include "cs-retry.h"
 #include "cs-run.h"
@@ -19,21 +18,9 @@
 /* Passes expired timers to their topics. */
 
 static void
-try_again (CsEngine *self)
-{
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
-
-  for (guint i = 0; i < groups->len; i++)
-    if (cs_presence_is_alone (self))
-      cs_engine_group_run (groups->pdata[i])->is_change_asked = FALSE;
-  cs_due_mark_all (self);
-  cs_engine_mark_all (self);
-}
-
-static void
 end_start_delay (CsEngine *self, CsGroup *group)
 {
-  cs_engine_group_run (group)->is_cold_held = FALSE;
+  cs_ownership_end_cold_hold (group);
   cs_ownership_arm_cold (self, group);
 }
 
@@ -74,7 +61,8 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
       return;
     case CS_TIMER_MIGRATION:
     case CS_TIMER_TRY_AGAIN:
-      try_again (self);
+      cs_due_mark_all (self);
+      cs_engine_mark_all (self);
       return;
     case CS_TIMER_COORDINATE:
       self->due->coordinator_us = G_MAXINT64; /* on every node, or the timer would be set to the past again */

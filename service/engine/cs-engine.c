@@ -212,33 +212,12 @@ derive_group_state (CsEngine *self,
   cs_gathering_note (self, group, state);
   if (state == group->state && g_strcmp0 (reason, group->reason) == 0)
     return;
-  if (state != group->state)
-    cs_engine_group_run (group)->since_us = self->now.wall_us;
   cs_rivals_note_state (self, group, state);
-  group->state = state;
+  cs_run_set_group_state (self, group, state, 0);
   g_free (group->reason);
   group->reason = g_steal_pointer (&reason);
   cs_model_touch (self->model, CS_OBJECT_GROUP, group->id);
   cs_gossip_note_group (self, group);
-}
-
-static void
-hold_cold (CsEngine *self,
-           CsGroup  *group)
-{
-  CsGroupRun *run = cs_engine_group_run (group);
-  guint delay_ms = cs_properties_get_uint (&group->properties, CS_GROUP_START_DELAY);
-
-  for (guint i = 0; i < group->resources->len; i++)
-    if (((CsResource *) group->resources->pdata[i])->state != CS_RESOURCE_OFFLINE)
-      return; /* it runs already: only the service was started anew */
-  run->is_cold_held = g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_COLD_START), "never") ||
-                      cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0;
-  if (!run->is_cold_held && delay_ms > 0)
-    {
-      run->is_cold_held = TRUE;
-      cs_timers_set (self->timers, CS_TIMER_START, group->id, self->now.steady_us + (gint64) delay_ms * 1000);
-    }
 }
 
 /**
@@ -320,7 +299,7 @@ cs_engine_report (CsEngine      *self,
       g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
       for (guint i = 0; i < groups->len && !self->is_settled && cs_presence_is_alone (self); i++)
-        hold_cold (self, groups->pdata[i]);
+        cs_ownership_begin_cold_hold (self, groups->pdata[i]);
       self->is_settled = TRUE;
       cs_activity_note_stop (self);
       cs_engine_mark_all (self);
@@ -433,12 +412,10 @@ cs_engine_take_actions (CsEngine      *self,
   has_news = self->runs->dirty->len > 0;
   while (self->runs->dirty->len > 0 || cs_room_keeper_look (self))
     {
-      g_autofree char *id = g_ptr_array_steal_index (self->runs->dirty, 0);
-      CsGroup *group = cs_model_get_group (self->model, id);
+      CsGroup *group = cs_engine_take_dirty (self);
 
       if (group == NULL)
         continue;
-      cs_engine_group_run (group)->is_dirty = FALSE;
       if (cs_group_is_clone (group))
         cs_clone_state_derive (self, group);
       else

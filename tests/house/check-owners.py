@@ -4,15 +4,16 @@
 
 usage: check-owners.py ROOT
 
-A comment "Written by FILE" in a struct names the owner of the fields below it. Taking the address of a field counts as
-a write, unless it initializes a pointer to const. Prints one line for each violation and exits with 1 if there is one.
+A comment "Written by FILE" in a struct names the owner of the fields below it, including the members of nested
+structs. Taking the address of a field counts as a write, unless it initializes a pointer to const. Prints one line for
+each violation and exits with 1 if there is one.
 """
 import re
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-ARGUMENTS = r"\s*\((?:[^()]|\([^()]*\))*\)"
+ARGUMENTS = r"\s*\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)"
 # How code reaches each struct, other than through a variable of its type.
 ACCESSORS = {
     "CsResourceRun": "cs_engine_resource_run" + ARGUMENTS,
@@ -21,7 +22,7 @@ ACCESSORS = {
     "CsResource": r"resource",
     "CsGroup": r"(?:\w+->)*group",
 }
-OWNED = {"CsResourceRun": "state/cs-run.h", "CsWatch": "state/cs-watch.h"}
+OWNED = {"CsResourceRun": "state/cs-run.h", "CsGroupRun": "state/cs-run.h", "CsWatch": "state/cs-watch.h"}
 COMMENT_OR_STRING = re.compile(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"', re.S)
 ASSIGNMENT = re.compile(r"\s*(?:(?:[-+*/%|&^]|<<|>>)?=(?!=)|\+\+|--)")
 MUTATOR = r"g_(?:hash_table|array|ptr_array)_(?:add|append|insert|remove|replace|set|steal)\w*"

@@ -9,7 +9,8 @@ import unittest
 
 CHECK = pathlib.Path(__file__).resolve().parent / "check-owners.py"
 HEADERS = {
-    "state/cs-run.h": "typedef struct\n{\n  /* Written by a.c */\n  Retry retry, other;\n} CsResourceRun;\n",
+    "state/cs-run.h": "typedef struct\n{\n  /* Written by a.c */\n  Retry retry, other;\n} CsResourceRun;\n"
+                      "typedef struct\n{\n  /* Written by b.c */\n  Migration migration;\n} CsGroupRun;\n",
     "state/cs-watch.h": "typedef struct\n{\n  /* Written by b.c */\n  GHashTable *ids;\n} CsWatch;\n",
 }
 PASSED = (0, "each field has one writer")
@@ -19,6 +20,11 @@ WRITES = [
     "CsResourceRun *one = get (), *two = get (); two->retry.ms[i]++;",
     "CsResourceRun *run; --run->retry.waits;",
     "CsResourceRun *run; Retry *alias = &run->retry;",
+]
+GROUP_WRITES = [
+    "cs_engine_group_run (((Claim *) all[i])->group)->migration.n_resumes = 0;",
+    "CsGroupRun *run = get (); run->migration = (Migration){ 0 };",
+    "Step step = { self, &cs_engine_group_run (group)->migration };",
 ]
 
 
@@ -37,6 +43,12 @@ class Owners(unittest.TestCase):
             with self.subTest(code):
                 self.assertEqual(self.check("a.c", code), PASSED)
                 self.assertEqual(self.check("b.c", code), (1, "b.c writes CsResourceRun.retry, which belongs to a.c"))
+
+    def test_a_nested_struct_of_a_group_has_one_owner(self):
+        for code in GROUP_WRITES:
+            with self.subTest(code):
+                self.assertEqual(self.check("b.c", code), PASSED)
+                self.assertEqual(self.check("a.c", code), (1, "a.c writes CsGroupRun.migration, which belongs to b.c"))
 
     def test_changing_a_container_is_a_write(self):
         self.assertEqual(self.check("a.c", "g_hash_table_add (self->watch->ids, id);"),

@@ -130,7 +130,7 @@ of_group (CsEngine   *self,
         cancel (self, group->resources->pdata[i]);
       return;
     }
-  cs_engine_group_run (group)->is_cold_held = FALSE;
+  cs_ownership_end_cold_hold (group);
   cs_engine_group_run (group)->asked_us = self->now.steady_us;
   cs_timers_clear (self->timers, CS_TIMER_START, group->id);
   for (guint i = 0; i < group->resources->len; i++)
@@ -161,7 +161,7 @@ of_resource (CsEngine   *self,
   cs_dependencies_collect (self, resource, CS_COLLECT_PROVIDERS, all);
   for (guint i = 0; i < all->len; i++)
     begin_afresh (self, all->pdata[i]);
-  cs_engine_group_run (resource->group)->is_cold_held = FALSE;
+  cs_ownership_end_cold_hold (resource->group);
 }
 
 /* The key was applied. */

@@ -84,7 +84,7 @@ may_run (CsEngine   *self,
       && cs_migration_get_guest (self, resource->group) != resource)
     return FALSE;
   if (cs_ownership_is_mine (self, resource->group)
-      && (cs_engine_group_run (resource->group)->phase.is_unsupported || cs_engine_group_run (resource->group)->seat.is_denied
+      && (cs_engine_group_run (resource->group)->phase.is_unsupported || cs_seat_is_denied (cs_engine_group_run (resource->group)->seat)
           || cs_room_grant_is_denied (resource->group)))
     return FALSE;
   return (!cs_placement_rules_evict (self->model, resource->group) || cs_live_moves_keep_running (self, resource->group))
@@ -202,7 +202,7 @@ static gboolean
 must_ask_providers (CsEngine *self,
                     CsGroup  *group)
 {
-  return cs_group_links_get (self->model, group)->len > 0 && !cs_engine_group_run (group)->phase.is_cleared;
+  return cs_group_links_get (self->model, group)->len > 0 && cs_engine_group_run (group)->phase.clearance != CS_CLEARANCE_GRANTED;
 }
 
 /* Whether a dead monitor has left something of it that no start here will take over, or that may be what keeps another from being stopped. */

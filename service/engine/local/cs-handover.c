@@ -58,7 +58,7 @@ cs_handover_look (CsEngine *self, CsGroup *group)
   if ((cs_presence_is_alone (self) && !cs_parts[group->part].may_be_vacant) || run->is_mine == is_mine)
     return;
   run->is_mine = is_mine;
-  cs_engine_group_run (group)->is_dirty_whole = TRUE;
+  cs_engine_widen_pass (group);
   if (is_mine)
     begin (self, group);
   else

@@ -7,6 +7,7 @@
 #include "cs-gossip.h"
 #include "cs-hearing.h"
 #include "cs-instance-gossip.h"
+#include "cs-migration-steps.h"
 #include "cs-ownership.h"
 #include "cs-probe-gossip.h"
 #include "cs-retry.h"
@@ -168,20 +169,6 @@ take_health (Heard    *heard,
 }
 
 static void
-take_progress (CsEngine *self,
-               GVariant *status)
-{
-  g_autoptr(GVariantIter) iter = NULL;
-  const char *id;
-  guint percent;
-
-  g_variant_lookup (status, "progress", "a{su}", &iter);
-  while (iter != NULL && g_variant_iter_next (iter, "{&su}", &id, &percent))
-    if (cs_model_get_group (self->model, id) != NULL)
-      cs_engine_group_run (cs_model_get_group (self->model, id))->migration.percent = MIN (percent, 100);
-}
-
-static void
 take_rounds (Heard    *heard,
              GVariant *status,
              guint64   number)
@@ -241,7 +228,7 @@ cs_hearing_receive (CsEngine      *self,
   take_groups (self, heard, groups, number, revision);
   take_resources (self, heard, resources, number, revision);
   take_rounds (heard, status, number);
-  take_progress (self, status);
+  cs_migration_steps_hear (self, status);
   take_health (heard, status, number);
   if (g_variant_lookup (status, "machine-changed", "b", NULL))
     cs_retry_note_remote_change (self);

@@ -12,6 +12,7 @@
 #include "cs-maintenance.h"
 #include "cs-migration-change.h"
 #include "cs-migration-queue.h"
+#include "cs-migration-steps.h"
 #include "cs-moves.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -34,7 +35,7 @@ has_free_slot (CsEngine *self)
       CsMigrationState state = cs_migration_read (group).state;
 
       if (state == CS_MIGRATION_PREPARING || state == CS_MIGRATION_COPYING
-          || cs_engine_group_run (group)->migration.is_beginning)
+          || cs_engine_group_run (group)->begins_migration)
         count += cs_ownership_is_mine (self, group) ? 1 : 0;
     }
   return count < cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_PARALLEL_MIGRATIONS);
@@ -83,8 +84,7 @@ begin (CsEngine *self, CsGroup *group)
     error = g_strdup_printf (_("group “%s” is not online there"), cs_group_get_name (missing));
   change = cs_engine_new_change (self, NULL);
   cs_migration_advance (self, change, group, error == NULL ? CS_MIGRATION_PREPARING : CS_MIGRATION_FAILED, error);
-  cs_moves_commit (self, group, change);
-  cs_engine_group_run (group)->migration.is_beginning = TRUE;
+  cs_moves_commit_migration (self, group, change);
 }
 
 /* Looks at a group of this node, after its resources were reconciled. */
@@ -107,12 +107,7 @@ cs_migration_queue_look (CsEngine *self, CsGroup *group)
   else if (cs_migration_is_active (group) || cs_group_is_maintained (group) || cs_probe_wait_holds_move (self, group))
     return;
   else if (cs_activity_of_resource (guest) == CS_ACTIVITY_LEFTOVER)
-    {
-      /* A new monitor takes the guest over first, even on a paused node. */
-      cs_engine_group_run (group)->migration.is_reclaimed = TRUE;
-      cs_engine_set_state (self, guest, CS_RESOURCE_ONLINE_PENDING, NULL);
-      cs_engine_give_order (self, guest, CS_ORDER_ONLINE);
-    }
+    cs_migration_steps_reclaim (self, guest);
   else if (cs_local_state_is_up (guest) && have_companions_stopped (self, guest))
     begin (self, group);
 }

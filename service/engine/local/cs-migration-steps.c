@@ -389,3 +389,39 @@ cs_migration_steps_report (CsEngine *self, const CsReport *report)
     run->retry_us = self->now.steady_us + ASK_AGAIN_US;
   cs_engine_mark_group (self, guest->group);
 }
+
+/* Has a new monitor take over a guest that has lost its own, so that it can migrate. This holds on a paused node too. */
+void
+cs_migration_steps_reclaim (CsEngine *self, CsResource *guest)
+{
+  cs_engine_group_run (guest->group)->migration.is_reclaimed = TRUE;
+  cs_engine_set_state (self, guest, CS_RESOURCE_ONLINE_PENDING, NULL);
+  cs_engine_give_order (self, guest, CS_ORDER_ONLINE);
+}
+
+/* A monitor has reported on @resource, which another node owns. Returns whether a migration is responsible for this
+ * node's copy. The pass that finds the migration ended then terminates it. */
+gboolean
+cs_migration_steps_keep_copy (CsEngine *self, CsResource *resource)
+{
+  if (!cs_migration_involves (self, resource) && !cs_migration_awaits_log (self, resource))
+    return FALSE;
+  cs_engine_group_run (resource->group)->migration.is_host = TRUE;
+  cs_activity_note_stop (self);
+  cs_engine_touch_group (self, resource->group);
+  return TRUE;
+}
+
+/* Takes the progress of transfers from another node's gossip. */
+void
+cs_migration_steps_hear (CsEngine *self, GVariant *status)
+{
+  g_autoptr(GVariantIter) iter = NULL;
+  const char *id;
+  guint percent;
+
+  g_variant_lookup (status, "progress", "a{su}", &iter);
+  while (iter != NULL && g_variant_iter_next (iter, "{&su}", &id, &percent))
+    if (cs_model_get_group (self->model, id) != NULL)
+      cs_engine_group_run (cs_model_get_group (self->model, id))->migration.percent = MIN (percent, 100);
+}

@@ -17,7 +17,7 @@
 #include "cs-last-online.h"
 #include "cs-local-state.h"
 #include "cs-maintenance.h"
-#include "cs-migration.h"
+#include "cs-migration-steps.h"
 #include "cs-monitoring.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
@@ -340,13 +340,8 @@ handle_foreign (CsEngine   *self,
           cs_remains_forget (self, resource);
         }
     }
-  if (cs_migration_involves (self, resource) || cs_migration_awaits_log (self, resource))
-    {
-      cs_engine_group_run (resource->group)->migration.is_host = TRUE;
-      cs_activity_note_stop (self);
-      cs_engine_touch_group (self, resource->group);
-      return;
-    }
+  if (cs_migration_steps_keep_copy (self, resource))
+    return;
   if (cs_activity_of_resource (resource) == CS_ACTIVITY_NONE || (is_stopping && run->here == CS_RESOURCE_OFFLINE_PENDING))
     return;
   cs_local_state_terminate (self, resource, NULL);

@@ -35,9 +35,9 @@ committed (CsEngine     *self,
     return;
   cs_engine_group_run (group)->is_change_asked = FALSE;
   cs_engine_group_run (group)->is_turning_back = FALSE;
-  if (cs_engine_group_run (group)->migration.is_beginning && error != NULL && cs_engine_may_repeat (error))
+  if (cs_engine_group_run (group)->begins_migration && error != NULL && cs_engine_may_repeat (error))
     cs_engine_mark_all (self); /* its place in the queue is free again */
-  cs_engine_group_run (group)->migration.is_beginning = FALSE;
+  cs_engine_group_run (group)->begins_migration = FALSE;
   if (error == NULL || cs_engine_may_repeat (error))
     cs_engine_mark_group (self, group);
   else
@@ -52,6 +52,16 @@ cs_moves_commit (CsEngine      *self,
 {
   cs_engine_group_run (group)->is_change_asked = TRUE;
   cs_engine_commit_own (self, change, committed, group->id);
+}
+
+/* Like cs_moves_commit(), for a change that takes one of the ParallelMigrations while it is being committed. */
+void
+cs_moves_commit_migration (CsEngine      *self,
+                           CsGroup       *group,
+                           CsTransaction *change)
+{
+  cs_engine_group_run (group)->begins_migration = TRUE;
+  cs_moves_commit (self, group, change);
 }
 
 static void

@@ -7,6 +7,7 @@
 G_BEGIN_DECLS
 
 void cs_moves_commit (CsEngine *self, CsGroup *group, CsTransaction *change);
+void cs_moves_commit_migration (CsEngine *self, CsGroup *group, CsTransaction *change);
 void cs_moves_check_target (CsEngine *self, CsGroup *group);
 void cs_moves_look (CsEngine *self, CsGroup *group);
 char *cs_moves_why_not (CsPlacement *placement, CsGroup *group, CsNode *target);

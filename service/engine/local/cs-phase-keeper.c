@@ -91,7 +91,7 @@ survey_group (CsEngine *self, CsGroup *group)
     }
   survey.is_stuck |= !survey.is_wanted;
   survey.is_wanted &=
-    may_run_here (self, group) && !cs_engine_group_run (group)->seat.is_denied && !cs_room_grant_is_denied (group);
+    may_run_here (self, group) && !cs_seat_is_denied (cs_engine_group_run (group)->seat) && !cs_room_grant_is_denied (group);
   return survey;
 }
 
@@ -145,31 +145,42 @@ record_loss (CsEngine *self, CsGroup *group)
     }
 }
 
+/* The group must ask its providers again. A commit that is under way no longer counts. */
+static void
+revoke_clearance (CsPhaseRun *run)
+{
+  run->clearance = CS_CLEARANCE_NONE;
+  if (run->commit != CS_PHASE_COMMIT_NONE)
+    run->commit = CS_PHASE_COMMIT_PLAIN;
+}
+
 /* Decides whether the providers of @group let it run. */
 static void
 look_as_dependent (CsEngine *self, CsGroup *group, const Survey *survey)
 {
   CsPhaseRun *run = &cs_engine_group_run (group)->phase;
-  gboolean is_unsupported = !cs_phase_is_supported (self, group), was_cleared = run->is_cleared;
+  gboolean is_unsupported = !cs_phase_is_supported (self, group), was_cleared = run->clearance == CS_CLEARANCE_GRANTED;
   gboolean has_lease = cs_presence_is_alone (self) || cs_lease_is_held (self) || cs_lease_runs_on (self);
 
   if (!survey->is_wanted || !has_lease || run->token != cs_ownership_get_token (self, group)
       || run->terminated_us != self->lease->terminated_us)
-    run->is_cleared = run->has_asked = run->is_asking = run->is_claiming = FALSE;
-  run->is_serving &= run->token == cs_ownership_get_token (self, group);
-  run->must_withdraw &= run->token == cs_ownership_get_token (self, group);
+    revoke_clearance (run);
+  if (run->token != cs_ownership_get_token (self, group))
+    run->supply = CS_SUPPLY_NONE;
   run->token = cs_ownership_get_token (self, group);
   run->terminated_us = self->lease->terminated_us;
-  if (is_unsupported)
-    run->is_cleared = run->is_claiming = FALSE;
-  else if (survey->is_wanted && has_lease && (survey->is_running || cs_group_links_get (self->model, group)->len == 0))
-    run->is_cleared = TRUE;
-  run->has_asked &= !run->is_cleared;
+  if (is_unsupported && run->clearance == CS_CLEARANCE_GRANTED)
+    run->clearance = CS_CLEARANCE_NONE;
+  if (is_unsupported && run->commit == CS_PHASE_COMMIT_CLAIM)
+    run->commit = CS_PHASE_COMMIT_PLAIN;
+  if (!is_unsupported && survey->is_wanted && has_lease
+      && (survey->is_running || cs_group_links_get (self->model, group)->len == 0))
+    run->clearance = CS_CLEARANCE_GRANTED;
   if (is_unsupported && !run->is_unsupported && !cs_group_is_maintained (group) && survey->is_wanted
       && survey->is_running)
     record_loss (self, group);
-  cs_engine_group_run (group)->is_dirty_whole |=
-    is_unsupported != run->is_unsupported || was_cleared != run->is_cleared;
+  if (is_unsupported != run->is_unsupported || was_cleared != (run->clearance == CS_CLEARANCE_GRANTED))
+    cs_engine_widen_pass (group);
   if (is_unsupported != run->is_unsupported)
     cs_engine_mark_group (self, group->clone); /* a primary is demoted before its instance stops */
   run->is_unsupported = is_unsupported;
@@ -181,25 +192,23 @@ look_as_provider (CsEngine *self, CsGroup *group, const CsPhase *phase)
 {
   CsPhaseRun *run = &cs_engine_group_run (group)->phase;
   gboolean is_published = cs_phase_kind_keeps_dependents (phase->kind);
-  Health health = check_health (self, group, run->is_serving);
+  Health health = check_health (self, group, run->supply == CS_SUPPLY_SERVING);
 
-  if (!run->is_cleared || !cs_group_is_desired (group))
+  if (run->clearance != CS_CLEARANCE_GRANTED || !cs_group_is_desired (group))
     health = HEALTH_BROKEN;
   /* Whatever an operator does to it in maintenance mode, its dependents keep running. */
   if (health == HEALTH_BROKEN && is_published && cs_group_is_maintained (group) && !self->shutdown->is_begun)
     health = HEALTH_MAINTENANCE;
-  if (health == HEALTH_BROKEN)
+  if (health == HEALTH_BROKEN && (run->supply == CS_SUPPLY_SERVING || is_published))
+    run->supply = CS_SUPPLY_WITHDRAWING;
+  if (run->supply == CS_SUPPLY_WITHDRAWING && !is_published && run->commit == CS_PHASE_COMMIT_NONE)
     {
-      run->must_withdraw |= run->is_serving || is_published;
-      run->is_serving = FALSE;
+      run->supply = CS_SUPPLY_NONE;
+      cs_engine_widen_pass (group);
     }
-  if (run->must_withdraw && !is_published && !run->is_committing)
-    {
-      run->must_withdraw = FALSE;
-      cs_engine_group_run (group)->is_dirty_whole = TRUE;
-    }
-  if (health != HEALTH_BROKEN && !run->is_serving && !run->must_withdraw)
-    run->is_serving = is_published || (health == HEALTH_GOOD && cs_phase_find_user (self, group, FALSE) == NULL);
+  if (health != HEALTH_BROKEN && run->supply == CS_SUPPLY_NONE
+      && (is_published || (health == HEALTH_GOOD && cs_phase_find_user (self, group, FALSE) == NULL)))
+    run->supply = CS_SUPPLY_SERVING;
   return health;
 }
 
@@ -228,9 +237,11 @@ committed (CsEngine *self, const char *group_id, const GError *error)
   if (group == NULL)
     return;
   run = &cs_engine_group_run (group)->phase;
-  run->has_asked |= error == NULL && run->is_asking;
-  run->is_cleared |= error == NULL && run->is_claiming;
-  run->is_committing = run->is_asking = run->is_claiming = FALSE;
+  if (error == NULL && run->commit == CS_PHASE_COMMIT_CLAIM)
+    run->clearance = CS_CLEARANCE_GRANTED;
+  else if (error == NULL && run->commit == CS_PHASE_COMMIT_ASK && run->clearance == CS_CLEARANCE_NONE)
+    run->clearance = CS_CLEARANCE_ASKED;
+  run->commit = CS_PHASE_COMMIT_NONE;
   run->is_unrecorded = error != NULL && !cs_engine_may_repeat (error);
   run->failed_us = self->now.steady_us;
   if (run->is_unrecorded)
@@ -260,16 +271,14 @@ commit_phase (CsEngine *self, CsGroup *group, CsPhaseKind kind, gboolean is_stal
   CsTransaction *change;
 
   /* After a refusal, the timer of cs_engine_try_again() brings the next attempt. */
-  if (run->is_committing || (run->is_unrecorded && self->now.steady_us < run->failed_us + PAUSE_US)
+  if (run->commit != CS_PHASE_COMMIT_NONE || (run->is_unrecorded && self->now.steady_us < run->failed_us + PAUSE_US)
       || (!cs_presence_is_alone (self) && !cs_lease_is_held (self)))
     return;
   change = cs_engine_new_change (self, NULL);
   cs_phase_write (self, change, group, kind, is_stalled);
   if (is_claim)
     require_providers (self, change, group, cs_phase_read (self, group).revision);
-  run->is_committing = TRUE;
-  run->is_asking = kind == CS_PHASE_WAITING;
-  run->is_claiming = is_claim;
+  run->commit = is_claim ? CS_PHASE_COMMIT_CLAIM : kind == CS_PHASE_WAITING ? CS_PHASE_COMMIT_ASK : CS_PHASE_COMMIT_PLAIN;
   cs_engine_commit_own (self, change, committed, group->id);
 }
 
@@ -281,8 +290,9 @@ forget (CsEngine *self, CsGroup *group)
 
   if (run->phase.is_unsupported)
     cs_engine_mark_group (self, group->clone != NULL ? group->clone : group);
-  run->phase.is_unsupported = run->phase.is_cleared = run->phase.is_serving = run->phase.must_withdraw = FALSE;
-  run->phase.has_asked = run->phase.is_asking = run->phase.is_claiming = FALSE;
+  run->phase.is_unsupported = FALSE;
+  run->phase.supply = CS_SUPPLY_NONE;
+  revoke_clearance (&run->phase);
   if (group->properties.values[CS_GROUP_PHASE] != NULL && cs_phase_read (self, group).kind != CS_PHASE_UNKNOWN
       && !cs_ownership_is_free (self, group))
     commit_phase (self, group, CS_PHASE_UNKNOWN, FALSE, FALSE);
@@ -293,15 +303,15 @@ publish (CsEngine *self, CsGroup *group, const CsPhase *phase, const Survey *sur
 {
   CsPhaseRun *run = &cs_engine_group_run (group)->phase;
   gboolean is_stalled =
-    !run->is_serving && cs_group_is_desired (group) && may_run_here (self, group) && survey->is_stuck;
+    run->supply != CS_SUPPLY_SERVING && cs_group_is_desired (group) && may_run_here (self, group) && survey->is_stuck;
   CsPhaseKind kind = survey->is_wanted ? CS_PHASE_WAITING : CS_PHASE_OFFLINE;
 
-  if (run->is_serving)
+  if (run->supply == CS_SUPPLY_SERVING)
     kind = health == HEALTH_GOOD ? CS_PHASE_ONLINE : CS_PHASE_MAINTENANCE;
-  else if (run->is_cleared || cs_activity_of_group (group) != CS_ACTIVITY_NONE)
+  else if (run->clearance == CS_CLEARANCE_GRANTED || cs_activity_of_group (group) != CS_ACTIVITY_NONE)
     kind = CS_PHASE_ACTIVE;
   if (kind != phase->kind || is_stalled != phase->is_stalled || !phase->is_current
-      || (kind == CS_PHASE_WAITING && !run->has_asked) || (kind == CS_PHASE_ONLINE && is_asked (self, group, phase)))
+      || (kind == CS_PHASE_WAITING && run->clearance == CS_CLEARANCE_NONE) || (kind == CS_PHASE_ONLINE && is_asked (self, group, phase)))
     commit_phase (self, group, kind, is_stalled, FALSE);
   else if (kind == CS_PHASE_WAITING && cs_providers_find_awaited (self, group, phase->revision, TRUE) == NULL)
     commit_phase (self, group, CS_PHASE_ACTIVE, is_stalled, TRUE);
@@ -311,6 +321,7 @@ publish (CsEngine *self, CsGroup *group, const CsPhase *phase, const Survey *sur
 void
 cs_phase_keeper_look (CsEngine *self, CsGroup *group)
 {
+  CsPhaseRun *run = &cs_engine_group_run (group)->phase;
   CsPhase phase;
   Survey survey;
 
@@ -319,7 +330,8 @@ cs_phase_keeper_look (CsEngine *self, CsGroup *group)
   if (is_resuming (self, group))
     {
       /* A restarted service takes the pause for an outage until it has replayed the migration. */
-      cs_engine_group_run (group)->phase.must_withdraw &= cs_engine_group_run (group)->phase.is_committing;
+      if (run->supply == CS_SUPPLY_WITHDRAWING && run->commit == CS_PHASE_COMMIT_NONE)
+        run->supply = CS_SUPPLY_NONE;
       return;
     }
   if (!cs_group_links_has_any (self->model, group))

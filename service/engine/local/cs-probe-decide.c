@@ -338,7 +338,7 @@ set_gate (Decision *decision, gboolean has_copies)
 
   if ((g_strcmp0 (gate->why, decision->why) != 0 || gate->is_for_new != decision->is_for_new)
       && cs_ownership_is_mine (self, decision->group))
-    cs_engine_group_run (decision->group)->is_dirty_whole = TRUE;
+    cs_engine_widen_pass (decision->group);
   g_free (gate->why);
   gate->why = g_steal_pointer (&decision->why);
   gate->is_blocked = decision->is_blocked;

@@ -141,15 +141,15 @@ cs_providers_find_awaited (CsEngine *self, CsGroup *group, guint64 since, gboole
 char *
 cs_providers_why_no_start (CsEngine *self, CsGroup *group)
 {
-  CsPhaseRun *run = &cs_engine_group_run (group)->phase;
+  gboolean is_cleared = cs_engine_group_run (group)->phase.clearance == CS_CLEARANCE_GRANTED;
   CsGroup *awaited;
   char *why;
 
   if (cs_group_links_get (self->model, group)->len == 0 || !cs_ownership_is_mine (self, group))
     return NULL;
-  awaited = cs_providers_find_awaited (self, group, run->is_cleared ? 0 : cs_phase_read (self, group).revision,
-                                       !run->is_cleared);
-  if (awaited == NULL && run->is_cleared)
+  awaited = cs_providers_find_awaited (self, group, is_cleared ? 0 : cs_phase_read (self, group).revision,
+                                       !is_cleared);
+  if (awaited == NULL && is_cleared)
     return NULL;
   why = cs_providers_why_blocked (self, group);
   if (why == NULL && awaited != NULL
@@ -167,10 +167,10 @@ cs_providers_why_no_start (CsEngine *self, CsGroup *group)
 gboolean
 cs_providers_may_stop (CsEngine *self, CsGroup *group)
 {
-  CsPhaseRun *run = &cs_engine_group_run (group)->phase;
+  const CsPhaseRun *run = &cs_engine_group_run (group)->phase;
 
-  if (run->is_serving || run->is_unrecorded || !cs_group_links_is_provider (self->model, group)
+  if (run->supply == CS_SUPPLY_SERVING || run->is_unrecorded || !cs_group_links_is_provider (self->model, group)
       || (!cs_presence_is_alone (self) && !cs_lease_is_held (self)))
     return TRUE;
-  return !run->must_withdraw && cs_phase_find_user (self, group, TRUE) == NULL;
+  return run->supply != CS_SUPPLY_WITHDRAWING && cs_phase_find_user (self, group, TRUE) == NULL;
 }

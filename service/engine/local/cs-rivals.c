@@ -47,13 +47,13 @@ wants_seat (CsEngine *self, CsGroup *group)
 static gboolean
 has_seat (CsEngine *self, CsGroup *group)
 {
-  CsSeat *seat = &cs_engine_group_run (group)->seat;
+  const CsSeat *seat = &cs_engine_group_run (group)->seat;
 
   if (!wants_seat (self, group))
     return FALSE;
-  return seat->token == cs_ownership_get_token (self, group) && seat->is_taken
+  return seat->token == cs_ownership_get_token (self, group) && seat->state == CS_SEAT_TAKEN
            ? TRUE
-           : !seat->is_denied && cs_activity_of_group (group) != CS_ACTIVITY_NONE;
+           : !cs_seat_is_denied (*seat) && cs_activity_of_group (group) != CS_ACTIVITY_NONE;
 }
 
 /* Returns: (transfer container): the enforced rivals of @group that this node may be running */
@@ -74,7 +74,7 @@ is_displaced_by (CsEngine *self, CsGroup *group, CsGroup *rival)
 {
   const CsSeat *seat = &cs_engine_group_run (rival)->seat;
 
-  return seat->is_claimed && seat->token == cs_ownership_get_token (self, rival)
+  return seat->state == CS_SEAT_CLAIMED && seat->token == cs_ownership_get_token (self, rival)
          && cs_anti_affinity_displaces (self->model, rival, group);
 }
 
@@ -116,6 +116,22 @@ find_obstacle (CsEngine *self, CsGroup *group, GPtrArray *rivals)
   return NULL;
 }
 
+static CsSeatState
+decide_seat (CsEngine *self, CsGroup *group, GPtrArray *rivals, gboolean is_busy)
+{
+  if (!wants_seat (self, group))
+    return CS_SEAT_NONE;
+  if (find_obstacle (self, group, rivals) != NULL)
+    return may_claim (self, group, rivals) ? CS_SEAT_CLAIMED : CS_SEAT_DENIED;
+  return is_busy || !lacks_provider (self, group) ? CS_SEAT_TAKEN : CS_SEAT_NONE;
+}
+
+static gboolean
+hinders_rivals (CsSeat seat)
+{
+  return seat.state == CS_SEAT_TAKEN || seat.state == CS_SEAT_CLAIMED;
+}
+
 static void
 record_displacement (CsEngine *self, CsGroup *group, CsGroup *rival)
 {
@@ -141,17 +157,16 @@ cs_rivals_look (CsEngine *self, CsGroup *group)
       rivals = list_rivals (self, group);
       seat.token = cs_ownership_get_token (self, group);
       seat.is_busy = cs_activity_of_group (group) != CS_ACTIVITY_NONE;
-      seat.is_denied = wants_seat (self, group) && find_obstacle (self, group, rivals) != NULL;
-      seat.is_taken = wants_seat (self, group) && !seat.is_denied && (seat.is_busy || !lacks_provider (self, group));
-      seat.is_claimed = seat.is_denied && may_claim (self, group, rivals);
-      if (seat.is_denied && seat.is_busy && !run->seat.is_denied && !cs_group_is_maintained (group))
+      seat.state = decide_seat (self, group, rivals, seat.is_busy);
+      if (cs_seat_is_denied (seat) && seat.is_busy && !cs_seat_is_denied (run->seat)
+          && !cs_group_is_maintained (group))
         record_displacement (self, group, find_obstacle (self, group, rivals));
     }
   for (guint i = 0; rivals != NULL && i < rivals->len; i++)
-    if (seat.is_taken != run->seat.is_taken || seat.is_busy != run->seat.is_busy
-        || seat.is_claimed != run->seat.is_claimed)
+    if (seat.is_busy != run->seat.is_busy
+        || (seat.state != run->seat.state && (hinders_rivals (seat) || hinders_rivals (run->seat))))
       cs_engine_mark_group (self, rivals->pdata[i]);
-  if (seat.is_denied != run->seat.is_denied)
+  if (cs_seat_is_denied (seat) != cs_seat_is_denied (run->seat))
     cs_engine_mark_group (self, group->clone != NULL ? group->clone : group);
   run->seat = seat;
 }
@@ -170,7 +185,7 @@ cs_rivals_why_no_start (CsEngine *self, CsGroup *group)
   g_autoptr(GPtrArray) rivals = NULL;
   CsGroup *rival;
 
-  if (!cs_engine_group_run (group)->seat.is_denied || !cs_ownership_is_mine (self, group))
+  if (!cs_seat_is_denied (cs_engine_group_run (group)->seat) || !cs_ownership_is_mine (self, group))
     return NULL;
   rivals = list_rivals (self, group);
   rival = find_obstacle (self, group, rivals);
@@ -184,7 +199,7 @@ cs_rivals_why_no_start (CsEngine *self, CsGroup *group)
 
       if (why_blocked != NULL)
         return why_blocked;
-      if (cs_engine_group_run (group)->seat.is_claimed)
+      if (cs_engine_group_run (group)->seat.state == CS_SEAT_CLAIMED)
         return g_strdup_printf (_("waiting for group “%s”, which has a lower priority, to stop"),
                                    cs_group_get_name (rival));
     }
@@ -239,7 +254,7 @@ cs_rivals_why_blocked (CsEngine *self, CsGroup *group)
   CsGroup *rival;
 
   if (owner == NULL || !is_contested (self, group)
-      || (cs_ownership_is_mine (self, group) && !cs_engine_group_run (group)->seat.is_denied))
+      || (cs_ownership_is_mine (self, group) && !cs_seat_is_denied (cs_engine_group_run (group)->seat)))
     return NULL;
   placement = cs_placement_new (self, NULL);
   rival = find_lasting_rival (self, placement, group, owner);

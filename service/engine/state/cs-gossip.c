@@ -57,6 +57,14 @@ cs_gossip_note_group (CsEngine *self,
   note (self, self->gossip->groups, group->id, group, cs_engine_group_run (group)->said_settled);
 }
 
+/* The node that owns @group has reported the time of its last retry. */
+void
+cs_gossip_note_remote_round (CsGroup *group,
+                             gint64   round_us)
+{
+  cs_engine_group_run (group)->said_round_us = round_us;
+}
+
 static const char *
 text_or_nothing (const char *text)
 {

@@ -33,6 +33,7 @@ typedef struct _CsGossip
 
 void    cs_gossip_note_resource (CsEngine *engine, CsResource *resource);
 void    cs_gossip_note_group    (CsEngine *engine, CsGroup *group);
+void cs_gossip_note_remote_round (CsGroup *group, gint64 round_us);
 void    cs_gossip_flush         (CsEngine *engine);
 
 CsGossip *cs_gossip_new (void);

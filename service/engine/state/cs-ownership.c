@@ -71,6 +71,48 @@ cs_ownership_get_token (CsEngine *self,
   return run->token;
 }
 
+/* A committed change has set the Owner of @group, which gives it a new token. */
+void
+cs_ownership_note_owner (CsGroup *group)
+{
+  cs_engine_group_run (group)->token = 0;
+}
+
+/* Applies ColdStart and StartDelayMs when a standalone node starts. In a cluster, the coordinator commits ColdHeld. */
+void
+cs_ownership_begin_cold_hold (CsEngine *self,
+                              CsGroup  *group)
+{
+  CsGroupRun *run = cs_engine_group_run (group);
+  guint delay_ms = cs_properties_get_uint (&group->properties, CS_GROUP_START_DELAY);
+
+  for (guint i = 0; i < group->resources->len; i++)
+    if (((CsResource *) group->resources->pdata[i])->state != CS_RESOURCE_OFFLINE)
+      return; /* the group is running, so only the service has restarted */
+  run->is_cold_held = g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_COLD_START), "never") ||
+                      cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0;
+  if (!run->is_cold_held && delay_ms > 0)
+    {
+      run->is_cold_held = TRUE;
+      cs_timers_set (self->timers, CS_TIMER_START, group->id, self->now.steady_us + (gint64) delay_ms * 1000);
+    }
+}
+
+/* The start delay is over, or an operator has asked for a start. */
+void
+cs_ownership_end_cold_hold (CsGroup *group)
+{
+  cs_engine_group_run (group)->is_cold_held = FALSE;
+}
+
+/* Follows the gossip of the node that owns @group. */
+void
+cs_ownership_note_remote_cold_hold (CsGroup  *group,
+                                    gboolean  is_held)
+{
+  cs_engine_group_run (group)->is_cold_held = is_held;
+}
+
 /* Whether it was not started with the cluster, and nobody has asked for it since. */
 gboolean
 cs_ownership_is_cold_held (CsEngine *self,

@@ -13,6 +13,10 @@ typedef struct
 
 gboolean cs_ownership_is_mine (CsEngine *self, CsGroup *group);
 guint64  cs_ownership_get_token    (CsEngine *engine, CsGroup *group);
+void cs_ownership_note_owner (CsGroup *group);
+void cs_ownership_begin_cold_hold (CsEngine *self, CsGroup *group);
+void cs_ownership_end_cold_hold (CsGroup *group);
+void cs_ownership_note_remote_cold_hold (CsGroup *group, gboolean is_held);
 gboolean cs_ownership_is_cold_held (CsEngine *engine, CsGroup *group);
 void     cs_ownership_arm_cold     (CsEngine *engine, CsGroup *group);
 gboolean cs_ownership_is_free      (CsEngine *engine, CsGroup *group);

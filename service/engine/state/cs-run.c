@@ -28,7 +28,8 @@ group_run_free (gpointer data)
 
   g_ptr_array_unref (run->touched);
   g_free (run->migration.error);
-  g_clear_pointer (&run->said, g_variant_unref);
+  if (run->said != NULL)
+    g_variant_unref (run->said);
   g_clear_pointer (&run->decision, g_variant_unref);
   g_free (run);
 }
@@ -188,6 +189,25 @@ cs_engine_mark_all (CsEngine *self)
     cs_engine_mark_group (self, groups->pdata[i]);
 }
 
+/* Makes the pass that is looking at @group reconcile all of its resources. It schedules no further pass. */
+void
+cs_engine_widen_pass (CsGroup *group)
+{
+  cs_engine_group_run (group)->is_dirty_whole = TRUE;
+}
+
+/* Takes the first group off the dirty list, which must not be empty. Returns NULL if that group was deleted. */
+CsGroup *
+cs_engine_take_dirty (CsEngine *self)
+{
+  g_autofree char *id = g_ptr_array_steal_index (self->runs->dirty, 0);
+  CsGroup *group = cs_model_get_group (self->model, id);
+
+  if (group != NULL)
+    cs_engine_group_run (group)->is_dirty = FALSE;
+  return group;
+}
+
 /* Returns: (transfer container): the resources of @group to look at. Call cs_engine_untouch() as each has its turn. */
 GPtrArray *
 cs_engine_take_touched (CsGroup *group)
@@ -222,4 +242,27 @@ cs_run_set_decision (CsResource *resource, GVariant *event)
 
   g_clear_pointer (&run->decision, g_variant_unref);
   run->decision = g_variant_ref (event);
+}
+
+void
+cs_run_set_group_decision (CsGroup *group, GVariant *event)
+{
+  CsGroupRun *run = cs_engine_group_run (group);
+
+  g_clear_pointer (&run->decision, g_variant_unref);
+  run->decision = g_variant_ref (event);
+}
+
+/* Sets the state that users see. @since_us is the wall time at which it began, or 0 for the time of this change.
+ * Returns whether the state or its time has changed. */
+gboolean
+cs_run_set_group_state (CsEngine *self, CsGroup *group, CsGroupState state, gint64 since_us)
+{
+  CsGroupRun *run = cs_engine_group_run (group);
+
+  if (state == group->state && (since_us == 0 || since_us == run->since_us))
+    return FALSE;
+  group->state = state;
+  run->since_us = since_us != 0 ? since_us : self->now.wall_us;
+  return TRUE;
 }

@@ -124,32 +124,65 @@ typedef struct
   const CsGroup *served; /* the group in which it has been online since it was last not wanted; only compared */
 } CsResourceRun;
 
+/* How far a dependent has got with its present start. */
+typedef enum
+{
+  CS_CLEARANCE_NONE,
+  CS_CLEARANCE_ASKED,   /* this service has committed "waiting" */
+  CS_CLEARANCE_GRANTED, /* its providers have confirmed, so it may start */
+} CsClearance;
+
+/* Whether the dependents of a provider may use it. */
+typedef enum
+{
+  CS_SUPPLY_NONE,
+  CS_SUPPLY_SERVING,
+  CS_SUPPLY_WITHDRAWING, /* it has stopped serving, and the log does not say so yet */
+} CsSupply;
+
+/* The phase that is being committed, by what its success means. */
+typedef enum
+{
+  CS_PHASE_COMMIT_NONE,
+  CS_PHASE_COMMIT_PLAIN, /* the clearance stays as it is */
+  CS_PHASE_COMMIT_ASK,   /* leads to CS_CLEARANCE_ASKED */
+  CS_PHASE_COMMIT_CLAIM, /* leads to CS_CLEARANCE_GRANTED */
+} CsPhaseCommit;
+
 /* What the owner knows about a group that has providers or dependents, beyond its Phase. */
 typedef struct
 {
+  CsClearance clearance;
+  CsSupply supply;
+  CsPhaseCommit commit;
   gboolean is_unsupported; /* a mandatory provider is missing, so it must stop */
-  gboolean has_asked;      /* this service has committed "waiting" for the present start */
-  gboolean is_cleared;     /* its providers have confirmed, so it may start */
-  gboolean is_serving;     /* dependents may use it */
-  gboolean must_withdraw;  /* it has stopped serving, and the log does not say so yet */
-  gboolean is_committing;  /* a phase is being committed */
-  gboolean is_asking;      /* that commit will set has_asked */
-  gboolean is_claiming;    /* that commit will set is_cleared */
   gboolean is_unrecorded;  /* the log refused the last phase */
   gint64 failed_us;        /* with that: the steady time of the refusal */
   guint64 token;           /* the ownership token at the last pass */
   gint64 terminated_us;    /* CsLease.terminated_us at the last pass */
 } CsPhaseRun;
 
+typedef enum
+{
+  CS_SEAT_NONE, /* the group has no rivals, or cannot start for another reason */
+  CS_SEAT_TAKEN,
+  CS_SEAT_DENIED,
+  CS_SEAT_CLAIMED, /* denied until the rivals that it displaces have stopped */
+} CsSeatState;
+
 /* A group's standing on this node against its rivals under enforced anti-affinity. */
 typedef struct
 {
   guint64 token; /* the ownership token that this is valid for */
-  gboolean is_taken;
-  gboolean is_denied;
-  gboolean is_claimed; /* the group can start as soon as the rivals that it displaces have stopped */
-  gboolean is_busy;    /* some resource was not down */
+  CsSeatState state;
+  gboolean is_busy; /* some resource was not down */
 } CsSeat;
+
+static inline gboolean
+cs_seat_is_denied (CsSeat seat)
+{
+  return seat.state == CS_SEAT_DENIED || seat.state == CS_SEAT_CLAIMED;
+}
 
 /* A group's room on this node. See cs-room-keeper.c. */
 typedef struct
@@ -187,38 +220,53 @@ typedef struct
   guint64 failed_targets;    /* since the group last had no record; see cs_retry_get_node_bit() */
   guint64 failed_move;       /* the move that was counted there last */
   gboolean has_failed_again; /* its target was among them already */
-  gboolean is_beginning;     /* the pending change of ownership begins a migration */
   gboolean is_reclaimed;     /* a start has been tried since the guest was last online */
   gboolean could_migrate;    /* CanMigrate at the last pass */
 } CsMigrationRun;
 
-/* The runtime state of a group. */
+/* The runtime state of a group. The file that writes a nested struct writes all of its fields. */
 typedef struct
 {
-  gboolean is_dirty;        /* it must be reconciled */
-  gboolean is_dirty_whole;  /* with all its resources, not only those in `touched` */
-  GPtrArray *touched;       /* CsResource; invalid with is_dirty_whole, because they may be deleted */
-  gboolean is_change_asked; /* a change of its ownership is being committed */
-  gboolean is_turning_back; /* that change ends a move whose target cannot own the group */
-  gboolean is_cold_held;    /* it was not started with the cluster, and waits for a request */
-  gint64 since_us;          /* wall time of the last change of state */
-  gint64 runs_since_us;     /* wall time since which it is online on this node; 0: it is not */
-  gint64 slow_us;           /* steady time from which its pending state has a reason; 0: it is not pending */
-  guint64 token;            /* index of the log entry that gave it to its owner; 0: not looked up yet */
-  gboolean has_given_up;    /* one of its resources may be waiting for a retry */
-  guint64 candidates;       /* with has_given_up: the last result of cs_retry_get_candidates() */
-  gint64 round_us;          /* agreed time of the last retry; earlier failures bar no node */
-  gint64 said_round_us;     /* the owner's round_us in the last gossip, so that plans agree on all nodes */
-  gint64 asked_us;          /* steady time of the last request to bring it online */
-  guint64 failed_token;     /* of a primary role: the token under which a promotion failed */
-  guint64 scored_token;     /* of a primary role: the token under which this node had a score */
-  gboolean is_mine;         /* this node owned it at the last pass */
-  GVariant *decision;       /* (nullable): the event of the last decision about it */
-  GVariant *said;           /* (nullable): the last gossip about it */
-  guint64 said_settled;     /* as for a resource */
+  /* Written by cs-run.c */
+  gboolean is_dirty;       /* it must be reconciled, and is in CsRuns.dirty */
+  gboolean is_dirty_whole; /* with all its resources, not only those in `touched` */
+  GPtrArray *touched;      /* CsResource; invalid with is_dirty_whole, because they may be deleted */
+  gint64 since_us;         /* wall time of the last change of state */
+  GVariant *decision;      /* (nullable): the event of the last decision about it */
+  /* Written by cs-ownership.c */
+  guint64 token;         /* index of the log entry that gave it to its owner; 0: not looked up yet */
+  gboolean is_cold_held; /* it was not started with the cluster, and waits for a request */
+  /* Written by cs-handover.c */
+  gboolean is_mine; /* this node owned it at the last pass */
+  /* Written by cs-moves.c */
+  gboolean is_change_asked;  /* a change of its ownership is being committed */
+  gboolean is_turning_back;  /* that change ends a move whose target cannot own the group */
+  gboolean begins_migration; /* that change begins a migration */
+  /* Written by cs-last-ran.c */
+  gint64 runs_since_us; /* wall time since which it is online on this node; 0: it is not */
+  /* Written by cs-reason.c */
+  gint64 slow_us; /* steady time from which its pending state has a reason; 0: it is not pending */
+  /* Written by cs-retry.c */
+  gboolean has_given_up; /* one of its resources may be waiting for a retry */
+  guint64 candidates;    /* with has_given_up: the last result of cs_retry_get_candidates() */
+  gint64 round_us;       /* agreed time of the last retry; earlier failures bar no node */
+  /* Written by cs-asked.c */
+  gint64 asked_us; /* steady time of the last request to bring it online */
+  /* Written by cs-roles.c */
+  guint64 failed_token; /* of a primary role: the token under which a promotion failed */
+  /* Written by cs-clone-release.c */
+  guint64 scored_token; /* of a primary role: the token under which this node had a score */
+  /* Written by cs-gossip.c */
+  GVariant *said;       /* (nullable): the last gossip about it */
+  guint64 said_settled; /* as for a resource */
+  gint64 said_round_us; /* the owner's round_us in the last gossip, so that plans agree on all nodes */
+  /* Written by cs-phase-keeper.c */
   CsPhaseRun phase;
+  /* Written by cs-rivals.c */
   CsSeat seat;
+  /* Written by cs-room-keeper.c */
   CsRoomRun room;
+  /* Written by cs-migration-steps.c */
   CsMigrationRun migration;
 } CsGroupRun;
 
@@ -240,9 +288,13 @@ void cs_engine_touch_resource (CsEngine *self, CsResource *resource);
 void cs_engine_mark_resource (CsEngine *self, CsResource *resource);
 int cs_engine_compare_priorities (gconstpointer a, gconstpointer b);
 void cs_engine_mark_all (CsEngine *self);
+void cs_engine_widen_pass (CsGroup *group);
+CsGroup *cs_engine_take_dirty (CsEngine *self);
 GPtrArray *cs_engine_take_touched (CsGroup *group);
 void cs_engine_untouch (CsResource *resource);
 void cs_run_set_asked (CsResource *resource, CsAsk asks, gboolean is_asked);
 void cs_run_set_decision (CsResource *resource, GVariant *event);
+void cs_run_set_group_decision (CsGroup *group, GVariant *event);
+gboolean cs_run_set_group_state (CsEngine *self, CsGroup *group, CsGroupState state, gint64 since_us);
 
 G_END_DECLS

@@ -236,9 +236,7 @@ cs_clone_state_derive (CsEngine *self, CsGroup *clone)
     reason = find_lack (self, clone, &state);
   if (reason == NULL && tally.troubled != NULL && state != CS_GROUP_ONLINE)
     reason = locate (self, tally.troubled, tally.troubled->reason);
-  if (state != clone->state)
-    cs_engine_group_run (clone)->since_us = self->now.wall_us;
   if (replace (&clone->reason, reason) || state != clone->state)
     cs_model_touch (self->model, CS_OBJECT_GROUP, clone->id);
-  clone->state = state;
+  cs_run_set_group_state (self, clone, state, 0);
 }

@@ -6,6 +6,7 @@
 
 #include "cs-engine-state.h"
 #include "cs-fencing-decide.h"
+#include "cs-gossip.h"
 #include "cs-hearing.h"
 #include "cs-last-online.h"
 #include "cs-listening.h"
@@ -182,16 +183,10 @@ show_silence (CsEngine *self, CsResource *resource, const char *why, gboolean is
 static void
 show_group (CsEngine *self, CsGroup *group, CsGroupState state, gint64 since_us, const char *reason)
 {
-  CsGroupRun *run = cs_engine_group_run (group);
-  gboolean is_changed = FALSE;
+  gboolean is_changed;
 
-  if (state != group->state || since_us != 0)
-    {
-      is_changed = state != group->state || run->since_us != since_us;
-      run->since_us = since_us != 0 ? since_us : self->now.wall_us;
-    }
   cs_rivals_note_state (self, group, state);
-  group->state = state;
+  is_changed = cs_run_set_group_state (self, group, state, since_us);
   set_text (&group->reason, reason, &is_changed);
   if (is_changed)
     cs_model_touch (self->model, CS_OBJECT_GROUP, group->id);
@@ -201,7 +196,6 @@ show_group (CsEngine *self, CsGroup *group, CsGroupState state, gint64 since_us,
 void
 cs_remote_state_show_group (CsEngine *self, CsGroup *group)
 {
-  CsGroupRun *run = cs_engine_group_run (group);
   g_autoptr(GPtrArray) these = cs_engine_take_touched (group);
   gboolean can_ask = cs_presence_is_member (self, cs_group_get_owner (group)), is_down = FALSE;
   const CsGossipItem *said = can_ask ? cs_hearing_get_last (self, group, group->id, FALSE) : NULL;
@@ -223,7 +217,7 @@ cs_remote_state_show_group (CsEngine *self, CsGroup *group)
       show_group (self, group, state, 0, why);
       return;
     }
-  run->said_round_us = said->round_us;
-  run->is_cold_held = said->is_cold_held;
+  cs_gossip_note_remote_round (group, said->round_us);
+  cs_ownership_note_remote_cold_hold (group, said->is_cold_held);
   show_group (self, group, MIN (said->state, CS_GROUP_UNKNOWN), said->since_us, said->reason);
 }
