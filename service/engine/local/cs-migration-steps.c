@@ -390,7 +390,8 @@ cs_migration_steps_report (CsEngine *self, const CsReport *report)
   cs_engine_mark_group (self, guest->group);
 }
 
-/* Has a new monitor take over a guest that has lost its own, so that it can migrate. This holds on a paused node too. */
+/* Has a new monitor take over a guest that has lost its own, so that it can migrate. This holds on a paused node too.
+ */
 void
 cs_migration_steps_reclaim (CsEngine *self, CsResource *guest)
 {

@@ -90,8 +90,8 @@ survey_group (CsEngine *self, CsGroup *group)
       survey.is_stuck |= is_wanted && is_down && cs_decide_lacks_wanted_provider (self, resource);
     }
   survey.is_stuck |= !survey.is_wanted;
-  survey.is_wanted &=
-    may_run_here (self, group) && !cs_seat_is_denied (cs_engine_group_run (group)->seat) && !cs_room_grant_is_denied (group);
+  survey.is_wanted &= may_run_here (self, group) && !cs_seat_is_denied (cs_engine_group_run (group)->seat)
+                      && !cs_room_grant_is_denied (group);
   return survey;
 }
 
@@ -278,7 +278,9 @@ commit_phase (CsEngine *self, CsGroup *group, CsPhaseKind kind, gboolean is_stal
   cs_phase_write (self, change, group, kind, is_stalled);
   if (is_claim)
     require_providers (self, change, group, cs_phase_read (self, group).revision);
-  run->commit = is_claim ? CS_PHASE_COMMIT_CLAIM : kind == CS_PHASE_WAITING ? CS_PHASE_COMMIT_ASK : CS_PHASE_COMMIT_PLAIN;
+  run->commit = is_claim                   ? CS_PHASE_COMMIT_CLAIM
+                : kind == CS_PHASE_WAITING ? CS_PHASE_COMMIT_ASK
+                                           : CS_PHASE_COMMIT_PLAIN;
   cs_engine_commit_own (self, change, committed, group->id);
 }
 
@@ -311,7 +313,8 @@ publish (CsEngine *self, CsGroup *group, const CsPhase *phase, const Survey *sur
   else if (run->clearance == CS_CLEARANCE_GRANTED || cs_activity_of_group (group) != CS_ACTIVITY_NONE)
     kind = CS_PHASE_ACTIVE;
   if (kind != phase->kind || is_stalled != phase->is_stalled || !phase->is_current
-      || (kind == CS_PHASE_WAITING && run->clearance == CS_CLEARANCE_NONE) || (kind == CS_PHASE_ONLINE && is_asked (self, group, phase)))
+      || (kind == CS_PHASE_WAITING && run->clearance == CS_CLEARANCE_NONE)
+      || (kind == CS_PHASE_ONLINE && is_asked (self, group, phase)))
     commit_phase (self, group, kind, is_stalled, FALSE);
   else if (kind == CS_PHASE_WAITING && cs_providers_find_awaited (self, group, phase->revision, TRUE) == NULL)
     commit_phase (self, group, CS_PHASE_ACTIVE, is_stalled, TRUE);

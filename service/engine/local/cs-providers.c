@@ -147,8 +147,7 @@ cs_providers_why_no_start (CsEngine *self, CsGroup *group)
 
   if (cs_group_links_get (self->model, group)->len == 0 || !cs_ownership_is_mine (self, group))
     return NULL;
-  awaited = cs_providers_find_awaited (self, group, is_cleared ? 0 : cs_phase_read (self, group).revision,
-                                       !is_cleared);
+  awaited = cs_providers_find_awaited (self, group, is_cleared ? 0 : cs_phase_read (self, group).revision, !is_cleared);
   if (awaited == NULL && is_cleared)
     return NULL;
   why = cs_providers_why_blocked (self, group);

@@ -158,8 +158,7 @@ cs_rivals_look (CsEngine *self, CsGroup *group)
       seat.token = cs_ownership_get_token (self, group);
       seat.is_busy = cs_activity_of_group (group) != CS_ACTIVITY_NONE;
       seat.state = decide_seat (self, group, rivals, seat.is_busy);
-      if (cs_seat_is_denied (seat) && seat.is_busy && !cs_seat_is_denied (run->seat)
-          && !cs_group_is_maintained (group))
+      if (cs_seat_is_denied (seat) && seat.is_busy && !cs_seat_is_denied (run->seat) && !cs_group_is_maintained (group))
         record_displacement (self, group, find_obstacle (self, group, rivals));
     }
   for (guint i = 0; rivals != NULL && i < rivals->len; i++)

@@ -184,7 +184,8 @@ cs_phase_find_ready (CsEngine *self, CsGroup *dependent, const CsLink *link, gui
       if (phase.kind == CS_PHASE_ONLINE && phase.is_current && phase.seen >= since
           && is_in_reach (dependent, link, provider) && has_live_owner (self, provider)
           && cs_group_is_desired (provider) && !is_moving_cold (self, provider)
-          && (!cs_ownership_is_mine (self, provider) || cs_engine_group_run (provider)->phase.supply == CS_SUPPLY_SERVING))
+          && (!cs_ownership_is_mine (self, provider)
+              || cs_engine_group_run (provider)->phase.supply == CS_SUPPLY_SERVING))
         return provider;
     }
   return NULL;
