@@ -11,6 +11,7 @@
 #include "admin-remedy.h"
 #include "admin-request-draft.h"
 #include "admin-toast.h"
+#include "cluster-plain-reason.h"
 #include "cluster-problem-list.h"
 
 /* The buttons that remedy a problem. */
@@ -130,6 +131,16 @@ static const struct
         { "log", N_("Show Log"), show_log_cb },
       };
 
+static gboolean
+is_for_all_nodes (GVariant *remedy)
+{
+  gboolean is_for_all;
+
+  return g_variant_lookup (remedy, "all-nodes", "b", &is_for_all)
+           ? is_for_all
+           : cluster_plain_reason_is_for_all_nodes (cluster_problem_field (remedy, "command"));
+}
+
 /* @remedy: as in Cluster.Problems. The button for a remedy of a newer service copies its command. */
 GtkWidget *
 admin_remedy_button_new (ClusterClient *client, GVariant *remedy)
@@ -140,7 +151,7 @@ admin_remedy_button_new (ClusterClient *client, GVariant *remedy)
   GtkWidget *button;
 
   /* Some problems of one node are cleared for the whole group. */
-  if (g_str_equal (name, "clear-failures") && strstr (cluster_problem_field (remedy, "command"), " --node=") == NULL)
+  if (g_str_equal (name, "clear-failures") && is_for_all_nodes (remedy))
     node = "";
   if (action != NULL && (action->scope & ADMIN_SCOPE_CLUSTER) && (action->scope & ADMIN_SCOPE_BELOW))
     target = CLUSTER_OBJECT (cluster_client_get_cluster (client));

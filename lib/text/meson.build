@@ -9,6 +9,7 @@ cluster_text_dep = declare_dependency(
     'cluster-key-file.c',
     'cluster-line.c',
     'cluster-plain-list.c',
+    'cluster-plain-reason.c',
     'cluster-plain-value.c',
     'cluster-sequence-text.c',
     'cluster-spelling.c',

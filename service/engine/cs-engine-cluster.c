@@ -97,19 +97,21 @@ cs_engine_hear (CsEngine *self, const char *node, GVariant *status, const CsCloc
 }
 
 /* Takes the result of the CS_ACTION_FENCE order @id, which any node may have given. @device succeeded or failed, and
- * said @message. All nodes get results, because the coordinator may have changed since the order. */
+ * said @message. @failed is as in CsFencesDone. All nodes get results, because the coordinator may have changed since
+ * the order. */
 void
 cs_engine_fence_result (CsEngine *self,
                         const char *id,
                         gboolean ok,
                         const char *device,
+                        const char *const *failed,
                         const char *message,
                         const CsClock *now)
 {
   self->now = *now;
   if (!cs_sbd_check_take_result (self, id, ok, message))
     cs_step_check_note_fence_answer (self, id, ok, device, message);
-  cs_fencing_take_result (self, id, ok, device, message);
+  cs_fencing_take_result (self, id, ok, device, failed, message);
 }
 
 /* This machine has gained a link, an address or a disk. Failed resources are retried early, and the other nodes are

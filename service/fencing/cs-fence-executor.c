@@ -172,6 +172,7 @@ run_in_thread (GTask        *task,
   Work *work = task_data;
   const char *id = "", *verb = "";
   g_autofree char *device = NULL, *message = NULL;
+  g_autoptr(GPtrArray) failed = g_ptr_array_new_with_free_func (g_free);
   gboolean is_done = FALSE;
   GVariantDict result;
 
@@ -181,13 +182,14 @@ run_in_thread (GTask        *task,
   g_variant_lookup (work->order, "verb", "&s", &verb);
   g_variant_lookup (work->order, "target", "&s", &work->target);
   if (work->levels != NULL && (g_str_equal (verb, "fence") || g_str_equal (verb, "status") || g_str_equal (verb, "monitor") || g_str_equal (verb, "sbd")))
-    is_done = cs_fence_plan_run (verb, work->levels, call_device, work, work->obeyed, &device, &message) >= 0;
+    is_done = cs_fence_plan_run (verb, work->levels, call_device, work, work->obeyed, failed, &device, &message) >= 0;
   else
     message = g_strdup (_("invalid fencing request; all nodes must run the same version of the cluster service"));
   g_variant_dict_init (&result, NULL);
   g_variant_dict_insert (&result, "id", "s", id);
   g_variant_dict_insert (&result, "ok", "b", is_done);
   g_variant_dict_insert (&result, "device", "s", device != NULL ? device : "");
+  g_variant_dict_insert_value (&result, "failed", g_variant_new_strv ((const char *const *) failed->pdata, failed->len));
   g_variant_dict_insert (&result, "message", "s", message);
   if (is_done && g_str_equal (verb, "fence"))
     g_thread_unref (g_thread_new ("fence-on", switch_on_in_thread, g_atomic_rc_box_acquire (work)));

@@ -18,6 +18,7 @@ typedef struct
   GString *names;    /* of the devices of the level */
   GString *problems; /* of all levels */
   GPtrArray *done;   /* (nullable) (element-type GVariant): devices that did as they were asked */
+  GPtrArray *failed; /* (nullable) (element-type utf8): names of the devices that did not */
 } Plan;
 
 static const char *
@@ -38,6 +39,8 @@ ask (Plan       *self,
 
   if (self->call (operation, device, self->user_data, &error))
     return TRUE;
+  if (self->failed != NULL)
+    g_ptr_array_add (self->failed, g_strdup (name_of (device)));
   if (self->is_fence)
     g_string_append_printf (self->problems, "%s%s: %s", self->problems->len > 0 ? "; " : "", name_of (device), error->message);
   else
@@ -71,6 +74,7 @@ ask_all (Plan       *self,
  * @call: asks one device
  * @user_data: for @call
  * @obeyed: (nullable) (element-type GVariant): gets the devices that did as they were asked, also in a level that failed
+ * @failed: (nullable) (element-type utf8): gets the names of the devices that failed, in any level
  * @device: (out) (transfer full): names of the devices that did it, or were the last to fail
  * @message: (out) (transfer full): what went wrong, empty: nothing
  *
@@ -84,10 +88,11 @@ cs_fence_plan_run (const char   *verb,
                    CsFenceCall   call,
                    gpointer      user_data,
                    GPtrArray    *obeyed,
+                   GPtrArray    *failed,
                    char        **device,
                    char        **message)
 {
-  Plan self = { call, user_data, g_str_equal (verb, "fence"), g_string_new (NULL), g_string_new (NULL), obeyed };
+  Plan self = { call, user_data, g_str_equal (verb, "fence"), g_string_new (NULL), g_string_new (NULL), obeyed, failed };
   int done = -1;
 
   for (gsize i = 0; i < g_variant_n_children (levels) && done < 0; i++)

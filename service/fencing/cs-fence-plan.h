@@ -18,7 +18,8 @@ G_BEGIN_DECLS
  */
 typedef gboolean (*CsFenceCall) (const char *operation, GVariant *device, gpointer user_data, GError **error);
 
-int   cs_fence_plan_run       (const char *verb, GVariant *levels, CsFenceCall call, gpointer user_data, GPtrArray *obeyed, char **device, char **message);
+int   cs_fence_plan_run       (const char *verb, GVariant *levels, CsFenceCall call, gpointer user_data, GPtrArray *obeyed, GPtrArray *failed,
+                               char **device, char **message);
 char *cs_fence_plan_switch_on (GPtrArray *devices, CsFenceCall call, gpointer user_data);
 
 G_END_DECLS

@@ -109,11 +109,13 @@ tell (CsFences *self,
       GVariant *result)
 {
   const char *id, *device, *message;
+  g_autofree const char **failed = NULL;
   gboolean ok;
 
+  g_variant_lookup (result, "failed", "^a&s", &failed);
   if (g_variant_lookup (result, "id", "&s", &id) && g_variant_lookup (result, "ok", "b", &ok) && g_variant_lookup (result, "device", "&s", &device) &&
       g_variant_lookup (result, "message", "&s", &message))
-    self->done (id, ok, device, message, self->user_data);
+    self->done (id, ok, device, failed, message, self->user_data);
 }
 
 static void

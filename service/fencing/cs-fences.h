@@ -26,10 +26,11 @@ typedef void (*CsFencesSend) (guint32 node, gboolean is_result, GVariant *payloa
  * @id: of an order
  * @ok: it was done
  * @device: names of the devices
+ * @failed: (nullable): names of the devices that failed; %NULL if the result has no such list, as before release 0.4
  * @message: what went wrong
  * @user_data: as given
  */
-typedef void (*CsFencesDone) (const char *id, gboolean ok, const char *device, const char *message, gpointer user_data);
+typedef void (*CsFencesDone) (const char *id, gboolean ok, const char *device, const char *const *failed, const char *message, gpointer user_data);
 
 CsFences *cs_fences_new     (const char *socket_path, const char *node_id, CsFencesSend send, CsFencesDone done, gpointer user_data);
 void      cs_fences_free    (CsFences *self);

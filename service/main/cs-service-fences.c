@@ -22,6 +22,7 @@ static void
 done (const char *id,
       gboolean    ok,
       const char *device,
+      const char *const *failed,
       const char *message,
       gpointer    user_data)
 {
@@ -33,7 +34,7 @@ done (const char *id,
   /* The ID of a fencing order, unlike that of a test, begins with NODE-INCARNATION. */
   if (ok && *rest == '-' && self->cluster != NULL)
     cs_peers_note_fenced (cs_cluster_get_peers (self->cluster), node, g_ascii_strtoull (rest + 1, NULL, 10));
-  cs_engine_fence_result (self->engine, id, ok, device, message, &now);
+  cs_engine_fence_result (self->engine, id, ok, device, failed, message, &now);
   cs_service_schedule (self);
 }
 

@@ -69,7 +69,7 @@ answer_cb (Team     *self,
     cut (self, &self->nodes[order->target - 1]);
   for (guint i = 0; i < self->n_nodes; i++)
     if (self->nodes[i].engine != NULL && !self->nodes[i].is_frozen && (from == &self->nodes[i] || (from->is_connected && self->nodes[i].is_connected)))
-      cs_engine_fence_result (self->nodes[i].engine, order->id, ok, self->fence == FENCE_IS_NOT_ASKED ? "" : "switch", ok ? "" : "it does not answer", &self->now);
+      cs_engine_fence_result (self->nodes[i].engine, order->id, ok, self->fence == FENCE_IS_NOT_ASKED ? "" : "switch", NULL, ok ? "" : "it does not answer", &self->now);
 }
 
 void

@@ -87,7 +87,7 @@ START_TEST (levels_are_tried_in_order)
   g_autoptr(GVariant) levels = levels_of (rows[_i].levels);
   g_autofree char *device = NULL, *message = NULL;
   g_autoptr(GPtrArray) obeyed = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
-  int done = cs_fence_plan_run (rows[_i].verb, levels, call, &bench, obeyed, &device, &message);
+  int done = cs_fence_plan_run (rows[_i].verb, levels, call, &bench, obeyed, NULL, &device, &message);
 
   ck_assert_int_eq (done >= 0, rows[_i].ok);
   ck_assert_ptr_null (strstr (bench.said->str, "on:")); /* nobody waits for that */
@@ -104,13 +104,28 @@ START_TEST (levels_are_tried_in_order)
 }
 END_TEST
 
+START_TEST (failed_devices_of_all_levels_are_listed)
+{
+  Bench bench = { g_string_new (NULL), "off:pdu-2 off:ipmi" };
+  g_autoptr(GVariant) levels = levels_of ("pdu-1,pdu-2|ipmi|disk");
+  g_autoptr(GPtrArray) failed = g_ptr_array_new_with_free_func (g_free);
+  g_autofree char *device = NULL, *message = NULL;
+
+  ck_assert_int_eq (cs_fence_plan_run ("fence", levels, call, &bench, NULL, failed, &device, &message), 2);
+  ck_assert_uint_eq (failed->len, 2);
+  ck_assert_str_eq (failed->pdata[0], "pdu-2");
+  ck_assert_str_eq (failed->pdata[1], "ipmi");
+  g_string_free (bench.said, TRUE);
+}
+END_TEST
+
 START_TEST (nothing_cannot_be_done)
 {
   Bench bench = { g_string_new (NULL), "" };
   g_autoptr(GVariant) levels = g_variant_ref_sink (g_variant_new_array (G_VARIANT_TYPE (&CS_FENCE_LEVELS_TYPE[1]), NULL, 0));
   g_autofree char *device = NULL, *message = NULL;
 
-  ck_assert_int_eq (cs_fence_plan_run ("fence", levels, call, &bench, NULL, &device, &message), -1);
+  ck_assert_int_eq (cs_fence_plan_run ("fence", levels, call, &bench, NULL, NULL, &device, &message), -1);
   ck_assert_str_ne (message, "");
   g_string_free (bench.said, TRUE);
 }
@@ -125,6 +140,7 @@ main (void)
   int n_failed;
 
   tcase_add_loop_test (tcase, levels_are_tried_in_order, 0, G_N_ELEMENTS (rows));
+  tcase_add_test (tcase, failed_devices_of_all_levels_are_listed);
   tcase_add_test (tcase, nothing_cannot_be_done);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);

@@ -44,10 +44,13 @@ static void
 done_cb (const char *id,
          gboolean    ok,
          const char *device,
+         const char *const *failed,
          const char *message,
          gpointer    user_data)
 {
   ck_assert_str_eq (id, "3-1/1-1");
+  if (ok)
+    ck_assert_pstr_eq (failed[0], "ipmi");
   if (user_data == &leader)
     outcome = ok ? "done" : "failed";
   else
@@ -79,7 +82,7 @@ give_order (void)
 static void
 let_devices_answer (void)
 {
-  g_task_return_pointer (run, g_variant_ref_sink (g_variant_new_parsed ("{'id': <'3-1/1-1'>, 'ok': <true>, 'device': <'board'>, 'message': <''>}")), NULL);
+  g_task_return_pointer (run, g_variant_ref_sink (g_variant_new_parsed ("{'id': <'3-1/1-1'>, 'ok': <true>, 'device': <'board'>, 'failed': <['ipmi']>, 'message': <''>}")), NULL);
   while (run != NULL)
     g_main_context_iteration (NULL, TRUE);
 }

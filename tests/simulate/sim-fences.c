@@ -120,6 +120,7 @@ static void
 answer (Fencing    *self,
         gboolean    ok,
         const char *device,
+        GPtrArray  *failed,
         const char *message)
 {
   GAsyncReadyCallback callback = self->callback;
@@ -128,7 +129,8 @@ answer (Fencing    *self,
   self->callback = NULL;
   g_variant_lookup (self->order, "id", "&s", &id);
   if (callback != NULL)
-    callback (NULL, (GAsyncResult *) g_variant_new_parsed ("{'id': <%s>, 'ok': <%b>, 'device': <%s>, 'message': <%s>}", id, ok, device, message),
+    callback (NULL, (GAsyncResult *) g_variant_new_parsed ("{'id': <%s>, 'ok': <%b>, 'device': <%s>, 'failed': <%@as>, 'message': <%s>}", id, ok, device,
+                                                          g_variant_new_strv (failed != NULL ? (const char *const *) failed->pdata : NULL, failed != NULL ? failed->len : 0), message),
               self->user_data);
 }
 
@@ -138,14 +140,15 @@ follow_plan (Fencing *self)
   Sim *sim = self->executor->sim;
   g_autoptr(GVariant) levels = g_variant_lookup_value (self->order, "levels", NULL);
   g_autofree char *device = NULL, *message = NULL;
-  int level = cs_fence_plan_run (self->target != NULL ? "fence" : "monitor", levels, call_cb, self, NULL, &device, &message);
+  g_autoptr(GPtrArray) failed = g_ptr_array_new_with_free_func (g_free);
+  int level = cs_fence_plan_run (self->target != NULL ? "fence" : "monitor", levels, call_cb, self, NULL, failed, &device, &message);
 
   sim_machine_visit (self->executor->machine);
   sim->counts[SIM_COUNT_FENCE_LEVEL] += level > 0;
   if ((sim->story->way & SIM_HASTY_DEVICES) != 0)
-    answer (self, TRUE, device, "");
+    answer (self, TRUE, device, NULL, "");
   else if (self->device < 0)
-    answer (self, level >= 0, device, message);
+    answer (self, level >= 0, device, failed, message);
 }
 
 /* It says so a little later. */
@@ -177,7 +180,7 @@ sim_fences_go_on (Sim     *sim,
     }
   self->device = -1;
   if (self->executor->life != self->life)
-    answer (self, FALSE, "", "nobody listens");
+    answer (self, FALSE, "", NULL, "nobody listens");
   else if (self->executor->paused_until > sim->now)
     sim_queue_push (&sim->queue, self->executor->paused_until, SIM_FENCE, 0, tag);
   else
@@ -204,7 +207,7 @@ sim_fencing_free (gpointer data)
 {
   Fencing *self = data;
 
-  answer (self, FALSE, "", "nobody listens");
+  answer (self, FALSE, "", NULL, "nobody listens");
   g_variant_unref (self->order);
   g_free (self);
 }

@@ -35,12 +35,13 @@ static void
 fenced_cb (const char *id,
            gboolean    ok,
            const char *device,
+           const char *const *failed,
            const char *message,
            gpointer    user_data)
 {
   SimMachine *self = user_data;
 
-  cs_engine_fence_result (self->host->engine, id, ok, device, message, sim_machine_enter (self));
+  cs_engine_fence_result (self->host->engine, id, ok, device, failed, message, sim_machine_enter (self));
 }
 
 static void

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-plain-reason.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
@@ -353,10 +354,20 @@ cs_fencing_tested (CsEngine   *self,
   return TRUE;
 }
 
-/*
- * Remembers how devices did in an attempt to fence. @devices and @message are as cs_fence_plan_run() returns them: the message names each device
- * that failed, also in an earlier level. If it names none, the outcome applies to all of @devices.
- */
+static void
+note_outcome (CsEngine            *self,
+              const CsFenceDevice *device,
+              const CsNode        *target,
+              CsFenceVerdict       verdict,
+              const char          *message)
+{
+  gboolean ok = verdict == CS_FENCE_VERDICT_SUCCESS;
+  Outcome outcome = { g_strdup (target->id), ok ? g_strdup ("") : g_strdup_printf (_("the last fencing attempt failed: %s"), message), verdict };
+
+  g_hash_table_replace (self->fencing->outcomes, g_strdup (device->id), g_memdup2 (&outcome, sizeof outcome));
+}
+
+/* Remembers how @devices did in an attempt to fence. They are a list of names, as cs_fence_plan_run() returns it. */
 void
 cs_fencing_note_attempt (CsEngine       *self,
                          CsNode         *target,
@@ -364,27 +375,36 @@ cs_fencing_note_attempt (CsEngine       *self,
                          const char     *devices,
                          const char     *message)
 {
-  g_autoptr(GPtrArray) all = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE), named = g_ptr_array_new (), listed = g_ptr_array_new ();
-  g_autofree char *problems = g_strconcat ("; ", message, NULL), *names = g_strconcat (", ", devices, ", ", NULL);
-  gboolean ok = verdict == CS_FENCE_VERDICT_SUCCESS;
-  GPtrArray *ids;
+  g_autoptr(GPtrArray) all = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE);
+  g_autofree char *names = g_strconcat (", ", devices, ", ", NULL);
+
+  for (guint i = 0; i < all->len; i++)
+    if (strstr (names, CS_FORMAT (", %s, ", cs_fence_device_get_name (all->pdata[i]))) != NULL)
+      note_outcome (self, all->pdata[i], target, verdict, message);
+}
+
+/* Remembers the devices that have @failed (see CsFencesDone), also in an earlier level. If there are none, all of @devices have. */
+void
+cs_fencing_note_failures (CsEngine          *self,
+                          CsNode            *target,
+                          const char        *devices,
+                          const char *const *failed,
+                          const char        *message)
+{
+  g_autoptr(GPtrArray) all = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE);
+  gboolean is_any_named = FALSE;
 
   for (guint i = 0; i < all->len; i++)
     {
-      CsFenceDevice *device = all->pdata[i];
+      const char *name = cs_fence_device_get_name (all->pdata[i]);
 
-      if (strstr (problems, CS_FORMAT ("; %s: ", cs_fence_device_get_name (device))) != NULL)
-        g_ptr_array_add (named, device->id);
-      if (strstr (names, CS_FORMAT (", %s, ", cs_fence_device_get_name (device))) != NULL)
-        g_ptr_array_add (listed, device->id);
+      if (failed != NULL ? !g_strv_contains (failed, name) : !cluster_plain_reason_blames_device (message, name))
+        continue;
+      note_outcome (self, all->pdata[i], target, CS_FENCE_VERDICT_FAILURE, message);
+      is_any_named = TRUE;
     }
-  ids = named->len > 0 ? named : listed;
-  for (guint i = 0; i < ids->len; i++)
-    {
-      Outcome outcome = { g_strdup (target->id), ok ? g_strdup ("") : g_strdup_printf (_("the last fencing attempt failed: %s"), message), verdict };
-
-      g_hash_table_replace (self->fencing->outcomes, g_strdup (ids->pdata[i]), g_memdup2 (&outcome, sizeof outcome));
-    }
+  if (!is_any_named)
+    cs_fencing_note_attempt (self, target, CS_FENCE_VERDICT_FAILURE, devices, message);
 }
 
 static gboolean

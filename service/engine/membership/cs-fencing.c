@@ -438,11 +438,12 @@ cs_fencing_look (CsEngine *self)
 
 /* See cs_engine_fence_result(). */
 void
-cs_fencing_take_result (CsEngine      *self,
-                        const char    *id,
-                        gboolean       ok,
-                        const char    *device,
-                        const char    *message)
+cs_fencing_take_result (CsEngine          *self,
+                        const char        *id,
+                        gboolean           ok,
+                        const char        *device,
+                        const char *const *failed,
+                        const char        *message)
 {
   const char *slash = strchr (id, '/');
   g_autofree char *intent_id = slash != NULL ? g_strndup (id, slash - id) : NULL;
@@ -463,7 +464,7 @@ cs_fencing_take_result (CsEngine      *self,
   if (node == NULL)
     return;
   self->fencing->monitor_us = 0; /* what is known of devices is looked at anew */
-  cs_fencing_note_attempt (self, node, CS_FENCE_VERDICT_FAILURE, ok ? "" : device, message);
+  cs_fencing_note_failures (self, node, ok ? "" : device, failed, message);
   self->due->coordinator = TRUE;
   if (!ok && (cs_fencing_is_intended (self, intent_id) || cs_membership_is_pair (self->presence->membership)))
     {

@@ -42,6 +42,7 @@ typedef enum
 void      cs_fencing_monitor       (CsEngine *engine);
 void      cs_fencing_monitor_soon  (CsEngine *engine);
 void      cs_fencing_note_attempt  (CsEngine *engine, CsNode *target, CsFenceVerdict verdict, const char *devices, const char *message);
+void      cs_fencing_note_failures (CsEngine *engine, CsNode *target, const char *devices, const char *const *failed, const char *message);
 void      cs_fencing_record_attempts (CsEngine *engine);
 gboolean  cs_fencing_tested        (CsEngine *engine, const char *id, gboolean ok, gboolean was_asked, const char *message);
 
@@ -50,6 +51,6 @@ void cs_fencing_clear_checks (CsFencing *self);
 void cs_fencing_test (CsEngine *self, CsRequest *request, CsFenceDevice *device, CsNode *node, CsFenceTestSubmit submit);
 CsFencing *cs_fencing_new (void);
 void cs_fencing_free (CsFencing *self);
-void cs_fencing_take_result (CsEngine *self, const char *id, gboolean ok, const char *device, const char *message);
+void cs_fencing_take_result (CsEngine *self, const char *id, gboolean ok, const char *device, const char *const *failed, const char *message);
 
 G_END_DECLS

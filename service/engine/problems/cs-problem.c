@@ -185,6 +185,8 @@ cs_problem_offer_on (CsProblem *self, CsRemedy remedy, const char *path, const c
   cs_dictionary_add (&fields, "action", g_variant_new_string (remedies[remedy].action));
   cs_dictionary_add (&fields, "object", g_variant_new_object_path (path));
   cs_dictionary_add (&fields, "node", g_variant_new_string (node));
+  if (remedy == CS_REMEDY_CLEAR || remedy == CS_REMEDY_CLEAR_NODE)
+    cs_dictionary_add (&fields, "all-nodes", g_variant_new_boolean (remedy == CS_REMEDY_CLEAR));
   cs_dictionary_add (&fields, "description", g_variant_new_string (_(remedies[remedy].description)));
   cs_dictionary_add (&fields, "command",
                      g_variant_new_printf (remedies[remedy].command, CS_WORD (name), CS_WORD (node)));
