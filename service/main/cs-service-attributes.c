@@ -5,7 +5,6 @@
 
 #include "cluster-error.h"
 #include "cluster-plain-list.h"
-#include "cs-attributes.h"
 #include "cs-database-cluster.h"
 #include "cs-saved-state.h"
 #include "cs-service-private.h"
@@ -130,19 +129,4 @@ cs_service_answer_module (CsService *self, GDBusMethodInvocation *invocation)
                             options, answer_module_cb, invocation);
   request->time_us = g_get_real_time ();
   cs_service_dispatch (request, self);
-}
-
-/* A standalone node has no membership from which to learn of a reboot, so it keeps a marker in the run directory. */
-void
-cs_service_expire_attributes (CsService *self)
-{
-  g_autofree char *marker = g_build_filename (self->options.run_dir, "attributes.current", NULL);
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
-
-  if (g_file_test (marker, G_FILE_TEST_EXISTS))
-    return;
-  cs_attributes_drop_transient (self->model, change, cs_model_get_local_node_id (self->model));
-  if (!cs_transaction_is_empty (change))
-    cs_database_submit (self->database, g_steal_pointer (&change), 0, NULL, NULL);
-  g_file_set_contents_full (marker, "", 0, G_FILE_SET_CONTENTS_NONE, 0644, NULL);
 }

@@ -120,7 +120,10 @@ void     cs_service_call_engine    (CsRequest *request, gpointer user_data);
 /* cs-service-attributes.c */
 gboolean cs_service_catch_up       (CsService *self, CsRequest *request);
 void     cs_service_answer_module  (CsService *self, GDBusMethodInvocation *invocation);
-void     cs_service_expire_attributes (CsService *self);
+
+/* cs-service-standalone.c: a cluster of this node alone */
+void     cs_service_stand_alone    (CsService *self, const CsClock *now);
+gboolean cs_service_awaits_admission (CsService *self);
 
 /* cs-service-fences.c: fence devices are asked */
 void     cs_service_begin_fences   (CsService *self);

@@ -9,7 +9,6 @@
 #include "cs-exposure.h"
 #include "cs-first-start.h"
 #include "cs-gate.h"
-#include "cs-lease-record.h"
 #include "cs-problem-watch.h"
 #include "cs-service-private.h"
 
@@ -130,13 +129,8 @@ open_database (CsService  *self,
     return FALSE;
   cs_service_watch_database (self);
   cs_model_load (self->model, cs_database_get_revision (self->database));
-  if (self->identity != NULL)
-    return TRUE;
-  if (!cs_first_start_run (self->database, self->model, self->options.is_standalone, self->options.cluster_name, self->options.node_name, error))
-    return FALSE;
-  cs_model_get_node (self->model, CS_FIRST_NODE_ID)->level = cs_database_get_understood (self->database);
-  cs_model_set_node_up (self->model, CS_FIRST_NODE_ID, TRUE, PACKAGE_VERSION);
-  return TRUE;
+  return self->identity != NULL
+         || cs_first_start_run (self->database, self->model, self->options.is_standalone, self->options.cluster_name, self->options.node_name, error);
 }
 
 /**
@@ -205,7 +199,7 @@ cs_service_look_whether_started (CsService *self,
   g_autoptr(GTask) task = NULL;
 
   cs_service_schedule (self);
-  if (self->starting == NULL || (error == NULL && !(self->is_attached && self->are_types_known)))
+  if (self->starting == NULL || (error == NULL && (!self->is_attached || !self->are_types_known || cs_service_awaits_admission (self))))
     return;
   task = g_steal_pointer (&self->starting);
   if (error != NULL)
@@ -261,14 +255,12 @@ cs_service_start_async (CsService           *self,
   cs_engine_set_utc_offset (self->engine, cs_service_get_utc_offset ());
   cs_engine_set_size (self->engine, (guint64) sysconf (_SC_PHYS_PAGES) * sysconf (_SC_PAGESIZE) >> 20, sysconf (_SC_NPROCESSORS_ONLN));
   if (self->identity != NULL)
-    cs_engine_set_membership (self->engine, membership, &now); /* it is not by itself, even while it knows of nobody */
+    cs_engine_set_membership (self->engine, membership, &now); /* no node is known to be up yet */
   else
-    cs_lease_record_remove (self->options.run_dir);
+    cs_service_stand_alone (self, &now);
   cs_loop_start (&self->loop, &now);
   cs_problem_watch_start (self->engine);
   self->is_running = TRUE;
-  if (self->identity == NULL)
-    cs_service_expire_attributes (self);
   cs_service_watch_devices (self);
   if (self->identity != NULL && !cs_service_open_cluster (self, &error))
     {

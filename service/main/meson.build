@@ -12,6 +12,7 @@ service_dep = declare_dependency(
     'cs-service-network.c',
     'cs-service-ready.c',
     'cs-service-setup.c',
+    'cs-service-standalone.c',
     'cs-service-turn.c',
     'cs-service-watchdog.c',
     'cs-service.c',
