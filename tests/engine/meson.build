@@ -1,27 +1,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-engine_test_dep = declare_dependency(
-  link_with: static_library('engine-test', files(
-    'engine-calls.c',
-    'engine-check.c',
-    'engine-fixture.c',
-    'fake-resource.c',
-    'order-rules.c',
-  ), include_directories: root_inc, dependencies: [engine_dep, check_dep]),
-  include_directories: include_directories('.'),
-  dependencies: [engine_dep, check_dep],
-)
-
-foreach name : ['application', 'calls', 'explain', 'failure', 'jobs', 'mounts', 'order', 'pipeline', 'plan', 'scale', 'start', 'time']
-  test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: engine_test_dep),
-    suite: 'engine')
-endforeach
-
-simulate_engine = executable('simulate-engine', 'simulate-engine.c', 'simulation.c', 'story.c', include_directories: root_inc, dependencies: engine_test_dep)
-test('simulate-engine', simulate_engine, suite: ['engine', 'simulation'], timeout: 120)
-
-# several nodes in one process
+# one or several nodes in one process
 team_dep = declare_dependency(
   link_with: static_library('team-test', files(
+    'order-rules.c',
     'team-calls.c',
     'team-check.c',
     'team-clones.c',
@@ -37,12 +18,21 @@ team_dep = declare_dependency(
     'team-queue.c',
     'team-roles.c',
     'team-room.c',
+    'team-single.c',
     'team-watchdog.c',
     'team.c',
   ), include_directories: root_inc, dependencies: [loop_dep, check_dep]),
   include_directories: include_directories('.'),
   dependencies: [loop_dep, check_dep],
 )
+
+foreach name : ['application', 'calls', 'explain', 'failure', 'jobs', 'mounts', 'order', 'pipeline', 'plan', 'scale', 'start', 'time']
+  test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
+    suite: 'engine')
+endforeach
+
+simulate_engine = executable('simulate-engine', 'simulate-engine.c', 'simulation.c', 'story.c', 'team-rules.c', include_directories: root_inc, dependencies: team_dep)
+test('simulate-engine', simulate_engine, suite: ['engine', 'simulation'], timeout: 120)
 
 foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'probe-summary', 'proof', 'quorum', 'remains', 'reports', 'self-fencing', 'team-explain', 'weights']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "simulation.h"
+#include "team-simulation.h"
 
 /*
  * A random cluster of one node, random calls, random faults of monitors and storage, restarts of the service and jumps of the clock; then a
@@ -14,7 +15,7 @@
 
 typedef struct
 {
-  Fixture *fixture;
+  Team *team;
   const Story *story;
   guint64 state;       /* of the random numbers of the step */
   guint64 fault_state; /* of those that faults draw while things happen */
@@ -47,10 +48,10 @@ chance (Simulation *self,
 }
 
 static void
-commit_cb (Fixture *fixture,
-           Commit  *commit)
+commit_cb (Team       *team,
+           TeamCommit *commit)
 {
-  Simulation *self = fixture->user_data;
+  Simulation *self = team->user_data;
   static const int codes[] = { CLUSTER_ERROR_BUSY, CLUSTER_ERROR_STORAGE_FULL, CLUSTER_ERROR_NO_QUORUM };
 
   commit->delay_ms = self->is_quiet ? 2 : next_random (&self->fault_state) % 40;
@@ -63,59 +64,48 @@ commit_cb (Fixture *fixture,
 }
 
 static void
-mutate (Simulation *self,
-        CsOrder    *order)
+order_cb (TeamNode      *node,
+          const CsOrder *order)
 {
-  CsOrder *second;
-
-  if (self->story->mutation == SIMULATION_STOPS_TURN_INTO_STARTS && order->kind == CS_ORDER_OFFLINE)
-    order->kind = CS_ORDER_ONLINE;
-  if (self->story->mutation == SIMULATION_STOPS_ANY && order->kind == CS_ORDER_ONLINE && ++self->starts % 3 == 0)
-    {
-      g_autoptr(GPtrArray) resources = cs_model_list (self->fixture->model, CS_OBJECT_RESOURCE);
-      CsResource *victim = resources->pdata[self->starts % resources->len];
-
-      second = cs_order_new (CS_ORDER_OFFLINE, victim->id, 0, NULL);
-      order_rules_check (self->fixture, fixture_fake_of (self->fixture, victim->id), second);
-      cs_order_free (second);
-    }
-}
-
-static void
-order_cb (Fixture      *fixture,
-          FakeResource *resource,
-          CsOrder      *order)
-{
-  Simulation *self = fixture->user_data;
+  Simulation *self = node->team->user_data;
+  TeamMonitor *monitor = team_monitor_of (node, order->resource_id);
 
   if (self->is_quiet || order->kind > CS_ORDER_TERMINATE)
     return;
-  resource->online_ms = next_random (&self->fault_state) % (chance (self, 10) ? 5000 : 200);
-  resource->offline_ms = next_random (&self->fault_state) % (chance (self, 10) ? 5000 : 200);
-  resource->terminate_ms = next_random (&self->fault_state) % 50;
-  resource->fail_online = chance (self, 12) ? 1 : 0;
-  resource->hang_online = chance (self, 4) ? 1 : 0;
-  resource->lie_offline = chance (self, 4) ? 1 : 0;
-  resource->fail_offline = chance (self, 8) ? 1 : 0;
-  resource->verdict = chance (self, 5) ? CS_VERDICT_NOT_ON_ANY_NODE : CS_VERDICT_NONE;
+  monitor->online_ms = 1 + next_random (&self->fault_state) % (chance (self, 10) ? 5000 : 200);
+  monitor->offline_ms = 1 + next_random (&self->fault_state) % (chance (self, 10) ? 5000 : 200);
+  monitor->terminate_ms = 1 + next_random (&self->fault_state) % 50;
+  monitor->fail_online = chance (self, 12) ? 1 : 0;
+  monitor->hang_online = chance (self, 4) ? 1 : 0;
+  monitor->lie_offline = chance (self, 4) ? 1 : 0;
+  monitor->fail_offline = chance (self, 8) ? 1 : 0;
+  monitor->verdict = chance (self, 5) ? CS_VERDICT_NOT_ON_ANY_NODE : CS_VERDICT_NONE;
 }
 
-/* A wrong order: what the mutations are seen through. */
+/* Falsifies an order before the rules and the monitor see it. */
 static void
-mutate_cb (Fixture      *fixture,
-           FakeResource *resource,
-           CsOrder      *order)
+mutate_cb (TeamNode      *node,
+           const CsOrder *given)
 {
-  Simulation *self = fixture->user_data;
+  Simulation *self = node->team->user_data;
+  CsOrder *order = (CsOrder *) given;
 
-  order_cb (fixture, resource, order);
-  mutate (self, order);
-  if (self->story->mutation == SIMULATION_STARTS_TWICE && order->kind == CS_ORDER_ONLINE)
-    fake_resource_order (fixture, resource, order);
-  if (self->story->mutation == SIMULATION_STARTS_TWICE || self->story->mutation == SIMULATION_STOPS_TURN_INTO_STARTS)
-    order_rules_check (fixture, resource, order);
-  if (self->story->mutation == SIMULATION_FORGETS_STARTS && order->kind == CS_ORDER_ONLINE && ++self->starts % 7 == 0)
+  order_cb (node, order);
+  if (self->story->mutation == SIMULATION_STOPS_TURN_INTO_STARTS && order->kind == CS_ORDER_OFFLINE)
+    order->kind = CS_ORDER_ONLINE;
+  else if (order->kind != CS_ORDER_ONLINE)
+    return;
+  if (self->story->mutation == SIMULATION_STARTS_TWICE)
+    team_monitor_of (node, order->resource_id)->state = MONITOR_STARTING;
+  else if (self->story->mutation == SIMULATION_FORGETS_STARTS && ++self->starts % 7 == 0)
     order->kind = CS_ORDER_CANCEL;
+  else if (self->story->mutation == SIMULATION_STOPS_ANY && ++self->starts % 3 == 0)
+    {
+      g_autoptr(GPtrArray) resources = cs_model_list (node->model, CS_OBJECT_RESOURCE);
+      CsResource *victim = resources->pdata[self->starts % resources->len];
+
+      order_rules_check (node, team_monitor_of (node, victim->id), &(CsOrder) { .kind = CS_ORDER_OFFLINE });
+    }
 }
 
 static char *
@@ -142,7 +132,7 @@ some_options (Simulation *self,
   if (kind < 3)
     return g_strdup_printf ("{'timeout-ms': <uint32 %u>}", 1 + draw (self, 50));
   if (kind < 6 && may_end)
-    return g_strdup_printf ("{'until': <uint64 %" G_GINT64_FORMAT ">}", self->fixture->now.wall_us + (gint64) draw (self, 20000) * 1000);
+    return g_strdup_printf ("{'until': <uint64 %" G_GINT64_FORMAT ">}", self->team->now.wall_us + (gint64) draw (self, 20000) * 1000);
   return NULL;
 }
 
@@ -154,8 +144,8 @@ call_group (Simulation *self)
   const char *method = methods[draw (self, G_N_ELEMENTS (methods))];
 
   options = some_options (self, g_str_equal (method, "Offline") || g_str_equal (method, "Hold"));
-  fixture_note (self->fixture, "%s %s %s", object, method, options != NULL ? options : "");
-  fixture_call (self->fixture, object, method, NULL, options);
+  team_note (self->team, "%s %s %s", object, method, options != NULL ? options : "");
+  team_call (self->team, 1, object, method, NULL, options);
 }
 
 static void
@@ -166,8 +156,8 @@ call_resource (Simulation *self)
   const char *method = methods[draw (self, G_N_ELEMENTS (methods))];
 
   options = some_options (self, g_str_equal (method, "Offline"));
-  fixture_note (self->fixture, "%s %s %s", object, method, options != NULL ? options : "");
-  fixture_call (self->fixture, object, method, NULL, options);
+  team_note (self->team, "%s %s %s", object, method, options != NULL ? options : "");
+  team_call (self->team, 1, object, method, NULL, options);
 }
 
 static void
@@ -176,8 +166,8 @@ create (Simulation *self)
   g_autofree char *object = some_group (self), *name = g_strdup_printf ("r%u", draw (self, N_RESOURCES));
   g_autofree char *options = some_options (self, FALSE);
 
-  fixture_note (self->fixture, "%s CreateResource %s", object, name);
-  fixture_call (self->fixture, object, "CreateResource", g_variant_new_parsed ("(%s, 'app', {'RestartDelayMs': <uint32 300>}, @a{sv} {})", name), options);
+  team_note (self->team, "%s CreateResource %s", object, name);
+  team_call (self->team, 1, object, "CreateResource", g_variant_new_parsed ("(%s, 'app', {'RestartDelayMs': <uint32 300>}, @a{sv} {})", name), options);
 }
 
 static void
@@ -187,8 +177,8 @@ depend (Simulation *self)
   guint one = draw (self, N_RESOURCES), other = draw (self, N_RESOURCES);
 
   text = draw (self, 4) == 0 ? g_strdup ("") : draw (self, 2) == 0 ? g_strdup_printf ("r%u & r%u", one, other) : g_strdup_printf ("(r%u | r%u)", one, other);
-  fixture_note (self->fixture, "%s depends on %s", object, text);
-  fixture_call (self->fixture, object, "SetDependencyExpression", g_variant_new ("(s)", text), options);
+  team_note (self->team, "%s depends on %s", object, text);
+  team_call (self->team, 1, object, "SetDependencyExpression", g_variant_new ("(s)", text), options);
 }
 
 static void
@@ -201,8 +191,8 @@ configure (Simulation *self)
   g_autofree char *object = some_resource (self);
   const char *values = properties[draw (self, G_N_ELEMENTS (properties))];
 
-  fixture_note (self->fixture, "%s %s", object, values);
-  fixture_call (self->fixture, object, "SetProperties", g_variant_new_parsed (values), NULL);
+  team_note (self->team, "%s %s", object, values);
+  team_call (self->team, 1, object, "SetProperties", g_variant_new_parsed (values), NULL);
 }
 
 static void
@@ -212,8 +202,8 @@ configure_group (Simulation *self)
   g_autofree char *object = some_group (self);
   const char *values = properties[draw (self, G_N_ELEMENTS (properties))];
 
-  fixture_note (self->fixture, "%s %s", object, values);
-  fixture_call (self->fixture, object, "SetProperties", g_variant_new_parsed (values), NULL);
+  team_note (self->team, "%s %s", object, values);
+  team_call (self->team, 1, object, "SetProperties", g_variant_new_parsed (values), NULL);
 }
 
 static void
@@ -222,8 +212,8 @@ maintain (Simulation *self)
   g_autofree char *object = some_resource (self), *options = some_options (self, TRUE);
   gboolean on = draw (self, 2) == 0;
 
-  fixture_note (self->fixture, "%s maintenance %d", object, on);
-  fixture_call (self->fixture, object, "SetMaintenance", g_variant_new ("(b)", on), options);
+  team_note (self->team, "%s maintenance %d", object, on);
+  team_call (self->team, 1, object, "SetMaintenance", g_variant_new ("(b)", on), options);
 }
 
 static void
@@ -231,9 +221,9 @@ move (Simulation *self)
 {
   g_autofree char *object = some_resource (self), *name = g_strdup_printf ("g%u", draw (self, N_GROUPS)), *path = NULL;
 
-  path = fixture_path (self->fixture, CS_OBJECT_GROUP, name);
-  fixture_note (self->fixture, "%s MoveToGroup %s", object, name);
-  fixture_call (self->fixture, object, "MoveToGroup", g_variant_new ("(o)", path), NULL);
+  path = team_single_path (self->team, CS_OBJECT_GROUP, name);
+  team_note (self->team, "%s MoveToGroup %s", object, name);
+  team_call (self->team, 1, object, "MoveToGroup", g_variant_new ("(o)", path), NULL);
 }
 
 static void
@@ -242,59 +232,67 @@ call_node (Simulation *self)
   static const char *const methods[] = { "Pause", "Resume", "Resume", "Stop", "Start", "Start" };
   const char *method = methods[draw (self, G_N_ELEMENTS (methods))];
 
-  fixture_note (self->fixture, "node %s", method);
-  fixture_call (self->fixture, "node:n1", method, NULL, NULL);
+  team_note (self->team, "node %s", method);
+  team_call (self->team, 1, "node:n1", method, NULL, NULL);
 }
 
-static FakeResource *
+static TeamMonitor *
 some_fake (Simulation *self)
 {
   g_autofree char *name = g_strdup_printf ("r%u", draw (self, N_RESOURCES));
 
-  return fixture_resource (self->fixture, name) != NULL ? fixture_fake (self->fixture, name) : NULL;
+  return team_resource (self->team, 1, name) != NULL ? team_monitor (self->team, 1, name) : NULL;
 }
 
 static void
 break_something (Simulation *self)
 {
-  FakeResource *fake = some_fake (self);
+  TeamMonitor *fake = some_fake (self);
 
   if (fake == NULL)
     return;
-  fixture_note (self->fixture, "%s breaks", fake->id);
+  team_note (self->team, "%s breaks", fake->id);
   if (draw (self, 3) > 0)
-    fake_resource_fail (self->fixture, fake, "died");
-  else if (fake->state != FAKE_DOWN)
-    fake_resource_lose (self->fixture, fake, draw (self, 2) == 0);
+    team_single_fail (self->team, fake);
+  else if (fake->state != MONITOR_DOWN)
+    team_monitor_vanish (self->team->nodes, fake, draw (self, 2) == 0);
 }
 
 /* Reports of runs long gone, twice the same, of nobody. */
 static void
 lie (Simulation *self)
 {
-  FakeResource *fake = some_fake (self);
+  TeamMonitor *fake = some_fake (self);
   CsReport *report;
 
   if (fake == NULL || fake->run == 0)
     return;
   report = cs_report_new (draw (self, 5) == 0 ? CS_REPORT_CHECKPOINT : CS_REPORT_STATE, draw (self, 8) == 0 ? "0000000000000bad" : fake->id,
-                          fake->run - 1 + (fake->told == FAKE_UP ? draw (self, 2) : 0));
+                          fake->run - 1 + (fake->state == MONITOR_UP ? draw (self, 2) : 0));
   report->state = report->run == fake->run ? CS_RESOURCE_ONLINE : draw (self, CS_RESOURCE_UNKNOWN + 1);
-  fixture_report (self->fixture, report, 0, FALSE);
+  team_report (self->team->nodes, report);
+}
+
+static void
+settle_cb (Team     *team,
+           TeamNode *node,
+           gpointer  data)
+{
+  team_settle (node);
 }
 
 static void
 restart_service (Simulation *self)
 {
-  fixture_restart (self->fixture);
-  fixture_report (self->fixture, cs_report_new (CS_REPORT_SETTLED, NULL, 0), (gint64) draw (self, 300) * 1000, TRUE);
+  team_single_restart (self->team);
+  team_later (self->team, draw (self, 300), self->team->nodes, settle_cb, NULL, NULL);
 }
 
 static void
 set_clock (Simulation *self)
 {
-  self->fixture->now.wall_us += ((gint64) draw (self, 7200) - 3600) * G_USEC_PER_SEC;
-  fixture_note (self->fixture, "the clock is set");
+  self->team->now.wall_us += ((gint64) draw (self, 7200) - 3600) * G_USEC_PER_SEC;
+  team_note (self->team, "the clock is set");
 }
 
 static void (*const moves[]) (Simulation *self) = {
@@ -302,48 +300,32 @@ static void (*const moves[]) (Simulation *self) = {
   depend, configure, configure_group, maintain, move, call_node, break_something, break_something, break_something, break_something, lie, lie, restart_service, set_clock,
 };
 
-/* What must hold whenever nothing is being done. */
-static void
-check_calls (Simulation *self,
-             gboolean    at_the_end)
-{
-  for (guint i = 0; i < self->fixture->calls->len; i++)
-    {
-      Call *call = self->fixture->calls->pdata[i];
-
-      if (call->answers > 1)
-        fixture_violate (self->fixture, "call %u is answered %u times", i, call->answers);
-      else if (at_the_end && call->answers == 0)
-        fixture_violate (self->fixture, "call %u is never answered", i);
-    }
-}
-
 /* After the quiet time: the configuration makes sense; what is wanted is online unless what it needs is not wanted; what is not wanted is down. */
 static void
 check_end (Simulation *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->fixture->model, CS_OBJECT_RESOURCE), jobs = cs_model_list (self->fixture->model, CS_OBJECT_JOB);
+  g_autoptr(GPtrArray) resources = cs_model_list (self->team->nodes->model, CS_OBJECT_RESOURCE), jobs = cs_model_list (self->team->nodes->model, CS_OBJECT_JOB);
   g_autoptr(GError) error = NULL;
 
-  check_calls (self, TRUE);
-  if (!cs_engine_check_tree (self->fixture->engine, cs_model_get_tree (self->fixture->model), NULL, &error))
-    fixture_violate (self->fixture, "the configuration is not one that could be imported: %s", error->message);
+  team_check_calls (self->team, TRUE);
+  if (!cs_engine_check_tree (self->team->nodes->engine, cs_model_get_tree (self->team->nodes->model), NULL, &error))
+    team_violate (self->team, "the configuration is not one that could be imported: %s", error->message);
   for (guint i = 0; i < jobs->len; i++)
     if (((CsJob *) jobs->pdata[i])->state == CS_JOB_RUNNING)
-      fixture_violate (self->fixture, "job %s never ends", ((CsJob *) jobs->pdata[i])->id);
+      team_violate (self->team, "job %s never ends", ((CsJob *) jobs->pdata[i])->id);
   for (guint i = 0; i < resources->len; i++)
     {
       CsResource *resource = resources->pdata[i];
-      FakeResource *fake = fixture_fake_of (self->fixture, resource->id);
-      gboolean runs = order_rules_wants (self->fixture, resource->id) && order_rules_holds (self->fixture, resource->id, NULL);
+      TeamMonitor *fake = team_monitor_of (self->team->nodes, resource->id);
+      gboolean runs = order_rules_wants (self->team->nodes, resource->id) && order_rules_holds (self->team->nodes, resource->id, NULL);
 
-      if ((resource->state == CS_RESOURCE_ONLINE) != (fake->state == FAKE_UP))
-        fixture_violate (self->fixture, "%s is thought to be %s", resource->id, cs_resource_state_to_string (resource->state));
-      else if (runs != (fake->state == FAKE_UP))
-        fixture_violate (self->fixture, "%s is %s for ever: %s", resource->id, cs_resource_state_to_string (resource->state),
+      if ((resource->state == CS_RESOURCE_ONLINE) != (fake->state == MONITOR_UP))
+        team_violate (self->team, "%s is thought to be %s", resource->id, cs_resource_state_to_string (resource->state));
+      else if (runs != (fake->state == MONITOR_UP))
+        team_violate (self->team, "%s is %s for ever: %s", resource->id, cs_resource_state_to_string (resource->state),
                          resource->reason != NULL ? resource->reason : "nobody says why");
-      else if (!runs && fake->state != FAKE_DOWN)
-        fixture_violate (self->fixture, "%s never comes to rest", resource->id);
+      else if (!runs && fake->state != MONITOR_DOWN)
+        team_violate (self->team, "%s never comes to rest", resource->id);
     }
 }
 
@@ -354,52 +336,50 @@ come_to_rest (Simulation *self)
   GHashTableIter iter;
   gpointer value;
 
-  fixture_note (self->fixture, "quiet");
+  team_note (self->team, "quiet");
   self->is_quiet = TRUE;
-  g_hash_table_iter_init (&iter, self->fixture->resources);
+  g_hash_table_iter_init (&iter, self->team->nodes->monitors);
   while (g_hash_table_iter_next (&iter, NULL, &value))
     {
-      FakeResource *fake = value;
+      TeamMonitor *fake = value;
 
       fake->fail_online = fake->hang_online = fake->fail_offline = fake->lie_offline = 0;
       fake->online_ms = fake->offline_ms = fake->terminate_ms = 50;
     }
-  fixture_run (self->fixture, 60000);
-  fixture_do (self->fixture, "node:n1", "Resume", NULL, NULL);
-  fixture_do (self->fixture, "node:n1", "Start", NULL, NULL);
+  team_run (self->team, 60000);
+  team_do (self->team, 1, "node:n1", "Resume", NULL, NULL);
+  team_do (self->team, 1, "node:n1", "Start", NULL, NULL);
   for (guint i = 0; i < N_GROUPS; i++)
     {
       g_autofree char *object = g_strdup_printf ("group:g%u", i);
 
-      fixture_do (self->fixture, object, "Release", NULL, NULL);
-      fixture_do (self->fixture, object, next_random (&self->fault_state) % 2 == 0 ? "Online" : "Offline", NULL, NULL);
+      team_do (self->team, 1, object, "Release", NULL, NULL);
+      team_do (self->team, 1, object, next_random (&self->fault_state) % 2 == 0 ? "Online" : "Offline", NULL, NULL);
     }
   for (guint i = 0; i < N_RESOURCES; i++)
     {
       g_autofree char *object = g_strdup_printf ("resource:r%u", i);
 
-      if (fixture_resource (self->fixture, object + strlen ("resource:")) != NULL)
+      if (team_resource (self->team, 1, object + strlen ("resource:")) != NULL)
         {
-          fixture_do (self->fixture, object, "SetMaintenance", g_variant_new ("(b)", FALSE), NULL);
-          fixture_do (self->fixture, object, "ResetFailures", NULL, NULL);
+          team_do (self->team, 1, object, "SetMaintenance", g_variant_new ("(b)", FALSE), NULL);
+          team_do (self->team, 1, object, "ResetFailures", NULL, NULL);
         }
     }
-  fixture_run (self->fixture, 1000 * 1000);
+  team_run (self->team, 1000 * 1000);
 }
 
 static void
 begin (Simulation *self)
 {
-  Fixture *fixture = self->fixture;
+  Team *team = self->team;
 
-  fixture->user_data = self;
-  fixture_start (fixture);
-  fixture_settle (fixture);
+  team->user_data = self;
   for (guint i = 0; i < N_GROUPS; i++)
     {
       g_autofree char *name = g_strdup_printf ("g%u", i);
 
-      fixture_make (fixture, name, NULL, NULL);
+      team_single_make (team, name, NULL, NULL);
     }
   self->state = self->story->seed;
   for (guint i = 0; i < N_RESOURCES; i++)
@@ -407,12 +387,12 @@ begin (Simulation *self)
       g_autofree char *group = g_strdup_printf ("g%u", draw (self, N_GROUPS)), *name = g_strdup_printf ("r%u", i), *object = g_strconcat ("resource:", name, NULL);
       g_autofree char *provider = g_strdup_printf ("r%u", draw (self, N_RESOURCES));
 
-      fixture_make (fixture, group, name, NULL);
-      fixture_call (fixture, object, "SetDependencyExpression", g_variant_new ("(s)", provider), NULL);
-      fixture_run (fixture, 0);
+      team_single_make (team, group, name, NULL);
+      team_call (team, 1, object, "SetDependencyExpression", g_variant_new ("(s)", provider), NULL);
+      team_run (team, 0);
     }
-  fixture->on_commit = commit_cb;
-  fixture->on_order = self->story->mutation == SIMULATION_HONEST ? order_cb : mutate_cb;
+  team->on_commit = commit_cb;
+  team->on_order = self->story->mutation == SIMULATION_HONEST ? order_cb : mutate_cb;
 }
 
 /* Runs a story. Returns what rule was broken, or NULL; @hash: (out) (optional): of all that happened; @trace: (out) (optional): the same in words. */
@@ -421,29 +401,27 @@ simulation_run (const Story *story,
                 guint64               *hash,
                 char                 **trace)
 {
-  g_autoptr(Fixture) fixture = fixture_new ();
-  Simulation self = { fixture, story };
+  g_autoptr(Team) team = team_single_new (trace != NULL);
+  Simulation self = { team, story };
 
-  if (trace != NULL)
-    fixture->trace = g_string_new (NULL);
   begin (&self);
-  for (guint i = 0; i < story->steps && fixture->violation == NULL; i++)
+  for (guint i = 0; i < story->steps && team->violation == NULL; i++)
     {
       if (story->skips != NULL && g_hash_table_contains (story->skips, GUINT_TO_POINTER (i)))
         continue;
       self.state = story->seed * 1000003 + i;
       self.fault_state = ~self.state;
       moves[draw (&self, G_N_ELEMENTS (moves))](&self);
-      fixture_run (fixture, draw (&self, 4) == 0 ? draw (&self, 3000) : draw (&self, 60));
-      check_calls (&self, FALSE);
+      team_run (team, draw (&self, 4) == 0 ? draw (&self, 3000) : draw (&self, 60));
+      team_check_calls (team, FALSE);
     }
-  if (fixture->violation == NULL)
+  if (team->violation == NULL)
     come_to_rest (&self);
-  if (fixture->violation == NULL)
+  if (team->violation == NULL)
     check_end (&self);
   if (hash != NULL)
-    *hash = fixture->hash;
+    *hash = team->hash;
   if (trace != NULL)
-    *trace = g_strdup (fixture->trace->str);
-  return g_steal_pointer (&fixture->violation);
+    *trace = g_strdup (team->trace->str);
+  return g_steal_pointer (&team->violation);
 }

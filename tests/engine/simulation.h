@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "engine-fixture.h"
+#include "team-single.h"
 #include "story.h"
 
 #define SIMULATION_STEPS 120

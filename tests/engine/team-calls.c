@@ -146,7 +146,9 @@ team_state (Team       *self,
             guint       number,
             const char *resource)
 {
-  return cs_resource_state_to_string (team_resource (self, number, resource)->state);
+  CsResource *found = team_resource (self, number, resource);
+
+  return found != NULL ? cs_resource_state_to_string (found->state) : "none";
 }
 
 /* The job that the last team_do() answered with. */

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "team-check.h"
+#include "team-single.h"
 
 Team *team;
 
@@ -67,23 +68,30 @@ tear_down (void)
 {
   if (team == NULL)
     return;
-  if (team->trace != NULL)
+  if (team->trace != NULL && g_getenv ("TEAM_TRACE") != NULL)
     g_printerr ("%s", team->trace->str);
   ck_assert_msg (team->violation == NULL, "%s", team->violation);
   g_clear_pointer (&team, team_free);
 }
 
-int
-team_check_run (const char         *name,
-                const TTest *const *tests,
-                guint               n_tests)
+static void
+set_up_single (void)
+{
+  team = team_single_new (g_getenv ("TEAM_TRACE") != NULL);
+}
+
+static int
+run (const char         *name,
+     SFun                set_up,
+     const TTest *const *tests,
+     guint               n_tests)
 {
   Suite *suite = suite_create (name);
   TCase *cases = tcase_create (name);
   SRunner *runner;
   int failed;
 
-  tcase_add_checked_fixture (cases, NULL, tear_down);
+  tcase_add_checked_fixture (cases, set_up, tear_down);
   tcase_set_timeout (cases, 60);
   for (guint i = 0; i < n_tests; i++)
     tcase_add_test (cases, tests[i]);
@@ -93,4 +101,21 @@ team_check_run (const char         *name,
   failed = srunner_ntests_failed (runner);
   srunner_free (runner);
   return failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+}
+
+int
+team_check_run (const char         *name,
+                const TTest *const *tests,
+                guint               n_tests)
+{
+  return run (name, NULL, tests, n_tests);
+}
+
+/* Each test begins with a running cluster of one node. */
+int
+team_check_run_single (const char         *name,
+                       const TTest *const *tests,
+                       guint               n_tests)
+{
+  return run (name, set_up_single, tests, n_tests);
 }

@@ -7,11 +7,12 @@
 
 #include "team.h"
 
-/* What every test of several nodes needs. After each test no rule may have been broken. */
+/* What every test of the engine needs. After each test no rule may have been broken. */
 
 extern Team *team;
 
 int  team_check_run (const char *name, const TTest *const *tests, guint n_tests);
+int  team_check_run_single (const char *name, const TTest *const *tests, guint n_tests);
 void team_begin     (guint n_nodes);
 void team_online    (const char *group, guint n_resources);
 void team_set       (const char *object, const char *values);
@@ -26,3 +27,4 @@ void team_break     (guint number, const char *resource);
 #define ck_assert_owner(group, node) ck_assert_str_eq (team_owner (team, group), node)
 #define ck_assert_runs_on(resource, node) ck_assert_str_eq (team_runs_on (team, resource), node)
 #define ck_assert_seen(number, resource, state) ck_assert_str_eq (team_state (team, number, resource), state)
+#define ck_assert_state(resource, state) ck_assert_seen (1, resource, state)

@@ -3,6 +3,8 @@
 
 #include "team.h"
 
+#define NOT_AWAITED G_MAXUINT64 /* in place of the ticket of a commit that is answered as in doubt */
+
 /* The log that takes the place of the replication. */
 
 gboolean
@@ -62,7 +64,7 @@ static gboolean
 waits_for (TeamNode  *node,
            TeamEntry *entry)
 {
-  return entry->node == node && entry->incarnation == node->incarnation && node->engine != NULL;
+  return entry->node == node && entry->incarnation == node->incarnation && node->engine != NULL && entry->ticket != NOT_AWAITED;
 }
 
 /* The entry reaches the log, or its node has lost the majority meanwhile. */
@@ -99,20 +101,68 @@ free_if_left (gpointer data)
   g_free (data);
 }
 
+typedef struct
+{
+  guint64 incarnation;
+  guint64 ticket;
+  int code;
+} Refusal;
+
+static void
+refusal_comes (Team     *self,
+               TeamNode *node,
+               gpointer  data)
+{
+  Refusal *refusal = data;
+  g_autoptr(GError) error = g_error_new (CLUSTER_ERROR, refusal->code, "the storage says so");
+
+  team_note (self, "commit %" G_GUINT64_FORMAT " of %s is refused: %s", refusal->ticket, node->name, cluster_error_get_name (refusal->code));
+  if (node->engine != NULL && node->incarnation == refusal->incarnation)
+    cs_engine_committed (node->engine, refusal->ticket, 0, error, &self->now);
+}
+
+/* Lets the test decide what becomes of a commit, and schedules the answer if that is an error. */
+static TeamCommit
+decide_fate (TeamNode       *node,
+             const CsAction *action)
+{
+  Team *self = node->team;
+  TeamCommit commit = { action->timeout_ms, self->commit_ms };
+  Refusal refusal = { node->incarnation, action->ticket };
+
+  if (self->on_commit != NULL)
+    self->on_commit (self, &commit);
+  if (self->last_commit_us > self->now.steady_us)
+    commit.delay_ms = MAX (commit.delay_ms, (self->last_commit_us - self->now.steady_us + 999) / 1000);
+  if (self->on_commit != NULL)
+    self->last_commit_us = self->now.steady_us + (gint64) commit.delay_ms * 1000;
+  refusal.code = commit.fate == COMMIT_REFUSED ? commit.code : CLUSTER_ERROR_IN_DOUBT;
+  if (commit.fate != COMMIT_FINE)
+    team_later (self, commit.fate == COMMIT_REFUSED ? 0 : commit.timeout_ms, node, refusal_comes, g_memdup2 (&refusal, sizeof refusal), g_free);
+  return commit;
+}
+
 void
 team_commit (TeamNode *node,
              CsAction *action)
 {
-  TeamEntry *entry = g_new0 (TeamEntry, 1), **box = g_new (TeamEntry *, 1);
+  TeamCommit commit = decide_fate (node, action);
+  TeamEntry *entry = g_new0 (TeamEntry, 1), **box;
 
   if (node->team->log == NULL)
     node->team->log = g_ptr_array_new_with_free_func (entry_free);
   entry->node = node;
   entry->incarnation = node->incarnation;
-  entry->ticket = action->ticket;
+  entry->ticket = commit.fate == COMMIT_FINE ? action->ticket : NOT_AWAITED;
   entry->transaction = g_steal_pointer (&action->transaction);
+  if (commit.fate == COMMIT_REFUSED || commit.fate == COMMIT_VANISHED)
+    {
+      entry_free (entry);
+      return;
+    }
+  box = g_new (TeamEntry *, 1);
   *box = entry;
-  team_later (node->team, node->team->commit_ms, node, entry_comes, box, free_if_left);
+  team_later (node->team, commit.delay_ms, node, entry_comes, box, free_if_left);
 }
 
 static void

@@ -5,6 +5,8 @@
 #include "team-hypervisor.h"
 
 #define STUCK_MS 1000
+#define HANG_MS 5000
+#define FAILING_MS 5
 
 /* Resource monitors that do as they are told, and the rule that no resource runs on two nodes. */
 
@@ -18,9 +20,9 @@ team_monitor_free (gpointer data)
   g_free (monitor);
 }
 
-static TeamMonitor *
-monitor_of (TeamNode   *node,
-            const char *id)
+TeamMonitor *
+team_monitor_of (TeamNode   *node,
+                 const char *id)
 {
   TeamMonitor *monitor = g_hash_table_lookup (node->monitors, id);
 
@@ -30,6 +32,26 @@ monitor_of (TeamNode   *node,
   monitor->id = g_strdup (id);
   g_hash_table_insert (node->monitors, monitor->id, monitor);
   return monitor;
+}
+
+TeamMonitor *
+team_monitor (Team       *self,
+              guint       number,
+              const char *name)
+{
+  TeamNode *node = &self->nodes[number - 1];
+
+  return team_monitor_of (node, cs_resource_get_part_on (team_resource (self, number, name), node->id)->id);
+}
+
+/* Takes over @report. */
+void
+team_report (TeamNode *node,
+             CsReport *report)
+{
+  if (node->engine != NULL)
+    cs_engine_report (node->engine, report, &node->team->now);
+  cs_report_free (report);
 }
 
 static void
@@ -50,6 +72,8 @@ report (TeamNode        *node,
   one->role = state == CS_RESOURCE_ONLINE || kind == CS_REPORT_FAILED ? monitor->role : CS_ROLE_NONE;
   one->wants_notify = *monitor->name != '\0';
   one->message = g_strdup (message);
+  if (kind == CS_REPORT_STATE && state == CS_RESOURCE_FAILED)
+    one->verdict = monitor->verdict;
   if (state == CS_RESOURCE_FAILED && resource != NULL && g_hash_table_contains (node->refused, cs_resource_get_name (resource)))
     one->verdict = CS_VERDICT_NOT_ON_THIS_NODE;
   if (kind == CS_REPORT_STATE && state == CS_RESOURCE_OFFLINE_PENDING)
@@ -93,6 +117,35 @@ turn_free (gpointer data)
 
 static void begin_turn (TeamNode *node, TeamMonitor *monitor, MonitorState state, guint ms);
 
+/* Whether one of the faults that @count holds is left, which this uses up. */
+static gboolean
+take_fault (guint *count)
+{
+  if (*count == 0)
+    return FALSE;
+  (*count)--;
+  return TRUE;
+}
+
+static void
+start_ends (TeamNode    *node,
+            TeamMonitor *monitor)
+{
+  if (take_fault (&monitor->hang_online))
+    team_monitor_vanish (node, monitor, TRUE);
+  else if (take_fault (&monitor->fail_online) || cannot_start (node, monitor) || !team_guest_start (node, monitor))
+    {
+      team_hypervisor_destroy (monitor);
+      monitor->state = MONITOR_DOWN;
+      report (node, CS_REPORT_STATE, monitor, CS_RESOURCE_FAILED, "cannot start");
+    }
+  else
+    {
+      monitor->state = take_fault (&monitor->lie_offline) ? MONITOR_DOWN : MONITOR_UP;
+      report (node, CS_REPORT_STATE, monitor, monitor->state == MONITOR_UP ? CS_RESOURCE_ONLINE : CS_RESOURCE_OFFLINE, NULL);
+    }
+}
+
 static void
 turn_ends (Team     *self,
            TeamNode *node,
@@ -103,17 +156,10 @@ turn_ends (Team     *self,
 
   if (monitor == NULL || monitor->generation != turn->generation)
     return;
-  if (monitor->state == MONITOR_STARTING && (cannot_start (node, monitor) || !team_guest_start (node, monitor)))
-    {
-      team_hypervisor_destroy (monitor);
-      monitor->state = MONITOR_DOWN;
-      report (node, CS_REPORT_STATE, monitor, CS_RESOURCE_FAILED, "cannot start");
-    }
-  else if (monitor->state == MONITOR_STARTING)
-    {
-      monitor->state = MONITOR_UP;
-      report (node, CS_REPORT_STATE, monitor, CS_RESOURCE_ONLINE, NULL);
-    }
+  if (monitor->state == MONITOR_STARTING)
+    start_ends (node, monitor);
+  else if (monitor->state == MONITOR_STOPPING && !monitor->is_failing && take_fault (&monitor->fail_offline))
+    report (node, CS_REPORT_STATE, monitor, CS_RESOURCE_FAILED, "does not stop");
   else if (monitor->state == MONITOR_STOPPING && cannot_stop (node, monitor) && !monitor->is_confirmed)
     {
       begin_turn (node, monitor, MONITOR_STOPPING, STUCK_MS);
@@ -142,6 +188,19 @@ begin_turn (TeamNode     *node,
   team_later (node->team, ms, node, turn_ends, turn, turn_free);
 }
 
+/* How long the monitor takes for an order to start, stop or terminate. */
+static guint
+draw_duration (Team              *self,
+               const TeamMonitor *monitor,
+               CsOrderKind        kind)
+{
+  if (kind == CS_ORDER_TERMINATE)
+    return monitor->terminate_ms != 0 ? monitor->terminate_ms : self->terminate_ms;
+  if (kind == CS_ORDER_OFFLINE)
+    return team_draw (self, monitor->offline_ms != 0 ? monitor->offline_ms : self->offline_ms);
+  return monitor->hang_online > 0 ? HANG_MS : team_draw (self, monitor->online_ms != 0 ? monitor->online_ms : self->online_ms);
+}
+
 void
 team_order (TeamNode *node,
             CsOrder  *order)
@@ -149,12 +208,15 @@ team_order (TeamNode *node,
   static const char *const words[] = { "ONLINE", "OFFLINE", "TERMINATE", "CANCEL", "UPDATE", "CLOSE", "PROBE", "PROMOTE", "DEMOTE", "NOTIFY",
                                        "PREPARE", "MIGRATE", "SETTLE" };
   Team *self = node->team;
-  TeamMonitor *monitor = monitor_of (node, order->resource_id);
+  TeamMonitor *monitor = team_monitor_of (node, order->resource_id);
 
   team_note (self, "%s %s %s run %" G_GUINT64_FORMAT, node->name, words[order->kind], order->resource_id, order->run);
   node->orders[order->kind]++;
   if (self->on_order != NULL)
     self->on_order (node, order);
+  if (self->checks_order)
+    order_rules_check (node, monitor, order);
+  monitor->updates += order->kind == CS_ORDER_UPDATE ? 1 : 0;
   team_guest_order (node, monitor, order);
   if (cs_order_kind_is_migration (order->kind))
     return;
@@ -173,9 +235,9 @@ team_order (TeamNode *node,
     case CS_ORDER_ONLINE:
       if (monitor->state != MONITOR_DOWN && monitor->state != MONITOR_LOST && !monitor->guest.is_resuming)
         team_violate (self, "%s starts %s a second time", node->name, order->resource_id);
-      monitor->was_recent = g_variant_lookup (order->config, "RecentlyOnline", "b", NULL);
+      monitor->was_recent = order->config != NULL && g_variant_lookup (order->config, "RecentlyOnline", "b", NULL);
       monitor->run = order->run;
-      begin_turn (node, monitor, MONITOR_STARTING, team_draw (self, self->online_ms));
+      begin_turn (node, monitor, MONITOR_STARTING, draw_duration (self, monitor, order->kind));
       break;
     case CS_ORDER_OFFLINE:
     case CS_ORDER_TERMINATE:
@@ -183,7 +245,8 @@ team_order (TeamNode *node,
         team_violate (self, "%s does not tell a new monitor what %s is", node->name, order->resource_id);
       monitor->run = order->run;
       monitor->is_failing = FALSE;
-      begin_turn (node, monitor, MONITOR_STOPPING, order->kind == CS_ORDER_OFFLINE ? team_draw (self, self->offline_ms) : 1);
+      monitor->fail_offline = order->kind == CS_ORDER_OFFLINE ? monitor->fail_offline : 0;
+      begin_turn (node, monitor, MONITOR_STOPPING, draw_duration (self, monitor, order->kind));
       break;
     case CS_ORDER_CLOSE:
       monitor->state = MONITOR_DOWN;
@@ -194,13 +257,12 @@ team_order (TeamNode *node,
     }
 }
 
-/* The service came again: what its monitors hold is found, then that nothing else is left to be found. */
+/* Tells a service that has started what its monitors hold. */
 void
-team_attach (TeamNode *node)
+team_find_monitors (TeamNode *node)
 {
   static const CsResourceState states[] = { CS_RESOURCE_OFFLINE, CS_RESOURCE_ONLINE_PENDING, CS_RESOURCE_ONLINE, CS_RESOURCE_OFFLINE_PENDING, CS_RESOURCE_FAILED };
   g_autoptr(GList) ids = g_list_sort (g_hash_table_get_keys (node->monitors), (GCompareFunc) (void (*) (void)) g_strcmp0);
-  g_autoptr(CsReport) settled = cs_report_new (CS_REPORT_SETTLED, NULL, 0);
 
   for (GList *at = ids; at != NULL; at = at->next)
     {
@@ -212,7 +274,21 @@ team_attach (TeamNode *node)
       else if (monitor->guest.is_prepared)
         report (node, CS_REPORT_LEFT, monitor, CS_RESOURCE_OFFLINE, NULL);
     }
-  cs_engine_report (node->engine, settled, &node->team->now);
+}
+
+/* Tells the service that no other monitor is left to be found. */
+void
+team_settle (TeamNode *node)
+{
+  node->is_settled = TRUE;
+  team_report (node, cs_report_new (CS_REPORT_SETTLED, NULL, 0));
+}
+
+void
+team_attach (TeamNode *node)
+{
+  team_find_monitors (node);
+  team_settle (node);
 }
 
 void
@@ -224,7 +300,7 @@ team_monitor_fail (TeamNode    *node,
   g_assert_cmpint (monitor->state, ==, MONITOR_UP);
   monitor->is_failing = TRUE;
   report (node, CS_REPORT_FAILED, monitor, CS_RESOURCE_FAILED, "died");
-  begin_turn (node, monitor, MONITOR_STOPPING, 5);
+  begin_turn (node, monitor, MONITOR_STOPPING, monitor->terminate_ms != 0 ? monitor->terminate_ms : FAILING_MS);
 }
 
 /* A check finds the resource failed. */
@@ -235,7 +311,22 @@ team_fail (Team       *self,
 {
   TeamNode *node = &self->nodes[number - 1];
 
-  team_monitor_fail (node, monitor_of (node, cs_resource_get_part_on (team_resource (self, number, name), node->id)->id));
+  team_monitor_fail (node, team_monitor (self, number, name));
+}
+
+/* The monitor dies, and its resource with it. */
+void
+team_monitor_vanish (TeamNode    *node,
+                     TeamMonitor *monitor,
+                     gboolean     is_culprit)
+{
+  CsReport *lost = cs_report_new (CS_REPORT_LOST, monitor->id, monitor->run);
+
+  monitor->state = MONITOR_DOWN;
+  monitor->is_failing = FALSE;
+  monitor->generation++;
+  lost->culprit = is_culprit;
+  team_report (node, lost);
 }
 
 /* Its monitor dies and leaves something behind. */
@@ -246,7 +337,7 @@ team_lose (Team       *self,
            gboolean    is_culprit)
 {
   TeamNode *node = &self->nodes[number - 1];
-  TeamMonitor *monitor = monitor_of (node, cs_resource_get_part_on (team_resource (self, number, name), node->id)->id);
+  TeamMonitor *monitor = team_monitor (self, number, name);
   g_autoptr(CsReport) lost = cs_report_new (CS_REPORT_LOST, monitor->id, monitor->run);
 
   team_note (self, "the monitor of %s on %s dies", name, node->name);
@@ -268,7 +359,7 @@ team_check (Team *self)
   g_autoptr(GHashTable) running = g_hash_table_new (g_str_hash, g_str_equal);
 
   team_roles_check (self);
-  for (guint i = 0; i < self->n_nodes && !self->is_taken_over; i++)
+  for (guint i = 0; i < self->n_nodes && self->n_nodes > 1 && !self->is_taken_over; i++)
     {
       GHashTableIter iter;
       gpointer value;

@@ -167,9 +167,12 @@ team_start_engine (TeamNode *node,
   CsLoop loop;
 
   node->engine = cs_engine_new (node->model);
+  node->is_settled = FALSE;
   cs_engine_set_membership (node->engine, nobody, &self->now);
   cs_model_load (node->model, revision);
   cs_model_describe_type (node->model, type);
+  for (guint i = 0; i < self->types->len; i++)
+    cs_model_describe_type (node->model, self->types->pdata[i]);
   if (self->has_guests)
     team_guest_describe_types (node);
   if (self->host == NULL)
@@ -224,7 +227,8 @@ team_kill_service (Team  *self,
 
   team_note (self, "the service of %s ends", node->name);
   g_clear_pointer (&node->engine, cs_engine_free);
-  team_later (self, node->lease_us > self->now.steady_us ? (node->lease_us - self->now.steady_us) / 1000 + 1 : 0, node, lease_ends_cb, NULL, NULL);
+  if (node->lease_us != G_MAXINT64)
+    team_later (self, node->lease_us > self->now.steady_us ? (node->lease_us - self->now.steady_us) / 1000 + 1 : 0, node, lease_ends_cb, NULL, NULL);
   team_view (self);
 }
 
@@ -286,6 +290,19 @@ team_reconnect (Team  *self,
   self->nodes[number - 1].is_connected = TRUE;
   team_apply (&self->nodes[number - 1]);
   team_view (self);
+}
+
+/* Installs a resource type on every node. */
+void
+team_add_type (Team       *self,
+               const char *description)
+{
+  GVariant *type = g_variant_ref_sink (g_variant_new_parsed (description));
+
+  g_ptr_array_add (self->types, type);
+  for (guint i = 0; i < self->n_nodes; i++)
+    if (self->nodes[i].model != NULL)
+      cs_model_describe_type (self->nodes[i].model, type);
 }
 
 void

@@ -82,6 +82,8 @@ team_new (guint n_nodes)
   self->commit_ms = self->apply_ms = self->gossip_ms = 2;
   self->online_ms = 100;
   self->offline_ms = 50;
+  self->terminate_ms = 1;
+  self->types = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   self->transfer_ms = 300;
   self->disks = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   for (guint i = 0; i < n_nodes; i++)
@@ -122,6 +124,7 @@ team_free (Team *self)
   g_clear_pointer (&self->queue, g_sequence_free);
   g_clear_pointer (&self->log, g_ptr_array_unref);
   g_ptr_array_unref (self->calls);
+  g_ptr_array_unref (self->types);
   g_hash_table_unref (self->disks);
   g_clear_pointer (&self->result, g_variant_unref);
   if (self->trace != NULL)

@@ -102,6 +102,14 @@ typedef struct
   gboolean is_gone;     /* it was stopped by hand, and the monitor has not noticed */
   CsRole hand_role;     /* likewise a role that was given by hand, or CS_ROLE_NONE */
   TeamGuest guest;
+  guint updates;        /* orders of that kind so far */
+  /* set by a test */
+  guint online_ms, offline_ms, terminate_ms; /* 0: as the team says */
+  guint fail_online;    /* so many of the next starts fail, with @verdict */
+  CsVerdict verdict;
+  guint hang_online;    /* so many hang until the monitor is killed */
+  guint lie_offline;    /* so many end offline instead of failed */
+  guint fail_offline;   /* so many of the next graceful stops fail */
 } TeamMonitor;
 
 typedef struct
@@ -118,6 +126,7 @@ typedef struct
   gboolean has_vote;
   guint weight;           /* of that vote */
   gboolean attaches_late; /* its service finds the monitors only with team_attach() */
+  gboolean is_settled;    /* its service was told that all monitors are found */
   gboolean has_met;       /* it has been with the majority since its service started */
   guint64 incarnation;
   guint boots;
@@ -169,6 +178,23 @@ typedef struct
   gint64 time_us;
 } TeamEntry;
 
+typedef enum
+{
+  COMMIT_FINE,
+  COMMIT_REFUSED,  /* not done, and answered with the code */
+  COMMIT_IN_DOUBT, /* answered as in doubt after its timeout, and done after its delay */
+  COMMIT_VANISHED, /* answered as in doubt after its timeout, and never done */
+} TeamCommitFate;
+
+/* A commit on its way to the log. */
+typedef struct
+{
+  guint timeout_ms; /* of the caller; 0: none */
+  guint delay_ms;
+  TeamCommitFate fate;
+  int code;
+} TeamCommit;
+
 typedef struct
 {
   guint answers;
@@ -189,7 +215,10 @@ struct _Team
   GPtrArray *calls;       /* TeamCall */
   GVariant *result;       /* of the last team_do() */
   guint last_asked;       /* number of the node that team_do() asked last */
-  guint commit_ms, apply_ms, gossip_ms, online_ms, offline_ms;
+  guint commit_ms, apply_ms, gossip_ms, online_ms, offline_ms, terminate_ms;
+  gint64 last_commit_us;  /* no commit overtakes one that @on_commit has delayed until then */
+  GPtrArray *types;       /* descriptions of more resource types */
+  gboolean checks_order;  /* against order-rules.c, which knows no clones, guests or stray copies */
   TeamFence fence;
   guint fence_ms, fence_boot_ms; /* 0: it stays off */
   guint fences, fence_tests;     /* orders that were given */
@@ -220,6 +249,7 @@ struct _Team
   GString *trace;         /* NULL: not kept */
   char *violation;
   void (*on_order) (TeamNode *node, const CsOrder *order); /* (nullable) */
+  void (*on_commit) (Team *self, TeamCommit *commit);      /* (nullable): may delay the commit or make it fail */
   void (*on_event) (TeamNode *author, GVariant *event);    /* (nullable): once for each committed event */
   void (*on_transfer) (TeamNode *source, const TeamMonitor *monitor); /* (nullable): after each step of a transfer */
   gboolean has_guests;    /* the types of team-guest.c exist; set it before the nodes start */
@@ -237,6 +267,7 @@ void      team_violate      (Team *self, const char *format, ...) G_GNUC_PRINTF 
 guint     team_draw         (Team *self, guint ms);
 
 /* team-nodes.c: what becomes of machines */
+void      team_add_type     (Team *self, const char *description);
 void      team_start_all    (Team *self);
 void      team_power_on     (Team *self, guint number);
 void      team_power_off    (Team *self, guint number);
@@ -280,12 +311,23 @@ void      team_go_on        (TeamNode *node, const char *basis);
 /* team-monitor.c */
 void      team_monitor_free (gpointer data);
 void      team_order        (TeamNode *node, CsOrder *order);
+TeamMonitor *team_monitor_of (TeamNode *node, const char *id);
+TeamMonitor *team_monitor   (Team *self, guint number, const char *name);
+void      team_report       (TeamNode *node, CsReport *report);
+void      team_find_monitors (TeamNode *node);
+void      team_settle       (TeamNode *node);
 void      team_attach       (TeamNode *node);
+void      team_monitor_vanish (TeamNode *node, TeamMonitor *monitor, gboolean is_culprit);
 void        team_monitor_fail (TeamNode *node, TeamMonitor *monitor);
 void      team_fail         (Team *self, guint number, const char *name);
 void      team_lose         (Team *self, guint number, const char *name, gboolean is_culprit);
 void      team_check        (Team *self);
 const char *team_runs_on    (Team *self, const char *name);
+
+/* order-rules.c */
+void      order_rules_check (TeamNode *node, TeamMonitor *monitor, const CsOrder *order);
+gboolean  order_rules_wants (TeamNode *node, const char *id);
+gboolean  order_rules_holds (TeamNode *node, const char *id, const char *without);
 
 /* team-guest.c */
 void      team_guest_describe_types (TeamNode *node);

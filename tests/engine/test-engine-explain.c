@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "engine-check.h"
+#include "team-check.h"
+#include "team-single.h"
 
 static void
 assert_explained (const char *object,
@@ -10,8 +11,8 @@ assert_explained (const char *object,
   g_autoptr(GVariant) answer = NULL;
   const char *text, *state;
 
-  ck_assert_fine (fixture_do (fixture, object, "Explain", NULL, NULL));
-  answer = g_variant_get_child_value (fixture->result, 0);
+  ck_assert_fine (team_do (team, 1, object, "Explain", NULL, NULL));
+  answer = g_variant_get_child_value (team->result, 0);
   ck_assert (g_variant_lookup (answer, "text", "&s", &text));
   ck_assert (g_variant_lookup (answer, "state", "&s", &state));
   ck_assert_msg (strstr (text, words) != NULL, "“%s” is not in: %s", words, text);
@@ -21,13 +22,13 @@ static void
 bring (const char *object,
        const char *method)
 {
-  ck_assert_fine (fixture_do (fixture, object, method, NULL, NULL));
-  fixture_run (fixture, 10000);
+  ck_assert_fine (team_do (team, 1, object, method, NULL, NULL));
+  team_run (team, 10000);
 }
 
 START_TEST (what_is_as_it_should_be)
 {
-  fixture_make (fixture, "g", "r", NULL);
+  team_single_make (team, "g", "r", NULL);
   assert_explained ("resource:r", "“r” is offline because the desired state of group “g” is offline.");
   bring ("group:g", "Online");
   assert_explained ("resource:r", "“r” is online on node “n1”.");
@@ -48,8 +49,8 @@ assert_lines (const char *object,
   g_autofree char **lines = NULL;
   g_autofree char *joined = NULL;
 
-  ck_assert_fine (fixture_do (fixture, object, "Explain", NULL, NULL));
-  answer = g_variant_get_child_value (fixture->result, 0);
+  ck_assert_fine (team_do (team, 1, object, "Explain", NULL, NULL));
+  answer = g_variant_get_child_value (team->result, 0);
   ck_assert (g_variant_lookup (answer, key, "^a&s", &lines));
   joined = g_strjoinv ("|", lines);
   ck_assert_str_eq (joined, expected);
@@ -57,14 +58,14 @@ assert_lines (const char *object,
 
 START_TEST (the_summary_leads_with_the_cause)
 {
-  fixture_make (fixture, "g", "my db", NULL);
-  fixture_make (fixture, "g", "b", NULL);
+  team_single_make (team, "g", "my db", NULL);
+  team_single_make (team, "g", "b", NULL);
   bring ("group:g", "Online");
   assert_lines ("group:g", "summary", "Group “g” is online on node “n1”.");
   assert_lines ("group:g", "advice", "");
   bring ("group:g", "Offline");
-  ck_assert_fine (fixture_do (fixture, "resource:my db", "SetProperties", g_variant_new_parsed ("({'RestartAction': <'none'>},)"), NULL));
-  fixture_fake (fixture, "my db")->fail_online = 100;
+  ck_assert_fine (team_do (team, 1, "resource:my db", "SetProperties", g_variant_new_parsed ("({'RestartAction': <'none'>},)"), NULL));
+  team_monitor (team, 1, "my db")->fail_online = 100;
   bring ("group:g", "Online");
   assert_lines ("group:g", "summary", "“my db” failed on node “n1”: cannot start.|“my db” is not running: automatic restart is off (RestartAction=none).");
   assert_lines ("group:g", "advice", "Fix the cause, then run: cluster resource online 'my db'|To read its log, run: cluster resource log 'my db'");
@@ -73,13 +74,13 @@ END_TEST
 
 START_TEST (a_shared_cause_is_given_once)
 {
-  fixture_make (fixture, "g", "a", NULL);
-  fixture_make (fixture, "g", "b", NULL);
+  team_single_make (team, "g", "a", NULL);
+  team_single_make (team, "g", "b", NULL);
   bring ("group:g", "Online");
   bring ("node:n1", "Pause");
-  fake_resource_lose (fixture, fixture_fake (fixture, "a"), FALSE);
-  fake_resource_lose (fixture, fixture_fake (fixture, "b"), FALSE);
-  fixture_run (fixture, 1000);
+  team_monitor_vanish (team->nodes, team_monitor (team, 1, "a"), FALSE);
+  team_monitor_vanish (team->nodes, team_monitor (team, 1, "b"), FALSE);
+  team_run (team, 1000);
   assert_lines ("group:g", "advice", "Run: cluster node resume n1");
 }
 END_TEST
@@ -94,12 +95,12 @@ START_TEST (the_cluster_summary_has_three_sentences)
     {
       g_autofree char *group = g_strconcat ("group:", names[i], NULL);
 
-      fixture_make (fixture, names[i], names[i], NULL);
-      fixture_fake (fixture, names[i])->fail_online = 100;
+      team_single_make (team, names[i], names[i], NULL);
+      team_monitor (team, 1, names[i])->fail_online = 100;
       bring (group, "Online");
     }
   assert_explained ("cluster", "“g4” failed on node “n1”");
-  answer = g_variant_get_child_value (fixture->result, 0);
+  answer = g_variant_get_child_value (team->result, 0);
   ck_assert (g_variant_lookup (answer, "summary", "^a&s", &summary));
   ck_assert_uint_eq (g_strv_length ((char **) summary), 3);
   ck_assert_str_eq (summary[2], "2 more groups are not in their desired state.");
@@ -108,10 +109,10 @@ END_TEST
 
 START_TEST (what_waits)
 {
-  fixture_make (fixture, "g", "a", NULL);
-  fixture_make (fixture, "g", "b", "a");
-  fixture_fake (fixture, "a")->online_ms = 60000;
-  ck_assert_fine (fixture_do (fixture, "group:g", "Online", NULL, NULL));
+  team_single_make (team, "g", "a", NULL);
+  team_single_make (team, "g", "b", "a");
+  team_monitor (team, 1, "a")->online_ms = 60000;
+  ck_assert_fine (team_do (team, 1, "group:g", "Online", NULL, NULL));
   assert_explained ("resource:a", "“a” is starting");
   assert_explained ("resource:b", "waiting for “a” to come online");
   assert_explained ("group:g", "waiting for “a”");
@@ -120,8 +121,8 @@ END_TEST
 
 START_TEST (what_failed)
 {
-  fixture_make (fixture, "g", "r", NULL);
-  fixture_fake (fixture, "r")->fail_online = 100;
+  team_single_make (team, "g", "r", NULL);
+  team_monitor (team, 1, "r")->fail_online = 100;
   bring ("group:g", "Online");
   assert_explained ("resource:r", "failed 5 times"); /* the start, three restarts and a retry */
   assert_explained ("resource:r", "cannot start");
@@ -132,21 +133,21 @@ END_TEST
 
 START_TEST (what_somebody_holds_back)
 {
-  fixture_make (fixture, "g", "r", NULL);
+  team_single_make (team, "g", "r", NULL);
   bring ("group:g", "Online");
-  ck_assert_fine (fixture_do (fixture, "group:g", "Hold", NULL, NULL));
-  fake_resource_lose (fixture, fixture_fake (fixture, "r"), FALSE);
-  fixture_run (fixture, 1000);
+  ck_assert_fine (team_do (team, 1, "group:g", "Hold", NULL, NULL));
+  team_monitor_vanish (team->nodes, team_monitor (team, 1, "r"), FALSE);
+  team_run (team, 1000);
   assert_explained ("resource:r", "on hold");
-  ck_assert_fine (fixture_do (fixture, "group:g", "Release", NULL, NULL));
-  fixture_run (fixture, 1000);
-  ck_assert_fine (fixture_do (fixture, "resource:r", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
-  fake_resource_lose (fixture, fixture_fake (fixture, "r"), FALSE);
-  fixture_run (fixture, 1000);
+  ck_assert_fine (team_do (team, 1, "group:g", "Release", NULL, NULL));
+  team_run (team, 1000);
+  ck_assert_fine (team_do (team, 1, "resource:r", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
+  team_monitor_vanish (team->nodes, team_monitor (team, 1, "r"), FALSE);
+  team_run (team, 1000);
   assert_explained ("resource:r", "maintenance");
-  ck_assert_fine (fixture_do (fixture, "node:n1", "Pause", NULL, "{'reason': <'cables'>}"));
-  ck_assert_fine (fixture_do (fixture, "resource:r", "SetMaintenance", g_variant_new ("(b)", FALSE), NULL));
-  fixture_run (fixture, 1000);
+  ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, "{'reason': <'cables'>}"));
+  ck_assert_fine (team_do (team, 1, "resource:r", "SetMaintenance", g_variant_new ("(b)", FALSE), NULL));
+  team_run (team, 1000);
   assert_explained ("resource:r", "is paused");
   assert_explained ("node:n1", "cables");
 }
@@ -154,8 +155,8 @@ END_TEST
 
 START_TEST (what_was_cancelled)
 {
-  fixture_make (fixture, "g", "r", NULL);
-  ck_assert_fine (fixture_do (fixture, "group:g", "Online", NULL, NULL));
+  team_single_make (team, "g", "r", NULL);
+  ck_assert_fine (team_do (team, 1, "group:g", "Online", NULL, NULL));
   bring ("group:g", "CancelOperation");
   assert_explained ("resource:r", "canceled");
 }
@@ -165,14 +166,14 @@ START_TEST (a_group_says_why)
 {
   CsGroup *group;
 
-  fixture_make (fixture, "g", "a", NULL);
-  fixture_make (fixture, "g", "b", "a");
-  group = fixture_group (fixture, "g");
-  fixture_fake (fixture, "a")->fail_online = 100;
+  team_single_make (team, "g", "a", NULL);
+  team_single_make (team, "g", "b", "a");
+  group = team_group (team, 1, "g");
+  team_monitor (team, 1, "a")->fail_online = 100;
   bring ("group:g", "Online");
   ck_assert_uint_eq (group->state, CS_GROUP_FAILED);
   ck_assert_ptr_nonnull (strstr (group->reason, "“a”: failed 5 times"));
-  fixture_fake (fixture, "a")->fail_online = 0;
+  team_monitor (team, 1, "a")->fail_online = 0;
   bring ("group:g", "Online");
   ck_assert_uint_eq (group->state, CS_GROUP_ONLINE);
   ck_assert_ptr_null (group->reason);
@@ -187,8 +188,8 @@ findings (const char *object)
   g_autofree char *options = object != NULL ? g_strdup_printf ("{'object': <objectpath '%s'>}", object) : NULL;
   g_autoptr(GVariant) list = NULL;
 
-  ck_assert_fine (fixture_do (fixture, "cluster", "Validate", NULL, options));
-  list = g_variant_get_child_value (fixture->result, 0);
+  ck_assert_fine (team_do (team, 1, "cluster", "Validate", NULL, options));
+  list = g_variant_get_child_value (team->result, 0);
   return g_variant_n_children (list);
 }
 
@@ -197,18 +198,18 @@ START_TEST (validation_finds_what_would_hurt)
   g_autofree char *path = NULL;
 
   ck_assert_uint_eq (findings (NULL), 1); /* one node */
-  fixture_make (fixture, "g", NULL, NULL);
+  team_single_make (team, "g", NULL, NULL);
   ck_assert_uint_eq (findings (NULL), 2); /* an empty group */
-  fixture_make (fixture, "g", "r", NULL);
+  team_single_make (team, "g", "r", NULL);
   ck_assert_uint_eq (findings (NULL), 1);
-  path = fixture_path (fixture, CS_OBJECT_RESOURCE, "r");
+  path = team_single_path (team, CS_OBJECT_RESOURCE, "r");
   ck_assert_uint_eq (findings (path), 0);
-  ck_assert_fine (fixture_do (fixture, "resource:r", "SetProperties", g_variant_new_parsed ("({'RestartAction': <'none'>},)"), NULL));
+  ck_assert_fine (team_do (team, 1, "resource:r", "SetProperties", g_variant_new_parsed ("({'RestartAction': <'none'>},)"), NULL));
   ck_assert_uint_eq (findings (path), 1);
-  ck_assert_fine (fixture_do (fixture, "resource:r", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
+  ck_assert_fine (team_do (team, 1, "resource:r", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
   ck_assert_uint_eq (findings (path), 2);
-  ck_assert_fine (fixture_do (fixture, "group:g", "Hold", NULL, NULL));
-  ck_assert_fine (fixture_do (fixture, "node:n1", "Pause", NULL, NULL));
+  ck_assert_fine (team_do (team, 1, "group:g", "Hold", NULL, NULL));
+  ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, NULL));
   ck_assert_uint_eq (findings (NULL), 5);
 }
 END_TEST
@@ -233,7 +234,7 @@ check_with (const char *key,
     cs_tree_set (tree, key, value, 1);
   else if (key != NULL)
     cs_tree_remove (tree, key);
-  return cs_engine_check_tree (fixture->engine, tree, NULL, &error) ? -1 : error->code;
+  return cs_engine_check_tree (team->nodes->engine, tree, NULL, &error) ? -1 : error->code;
 }
 
 START_TEST (a_whole_configuration_is_checked)
@@ -248,7 +249,7 @@ START_TEST (a_whole_configuration_is_checked)
   ck_assert_int_eq (check_with ("/resources/r1/DependencyExpression", g_variant_new_string ("r1")), CLUSTER_ERROR_DEPENDENCY_CYCLE);
   ck_assert_int_eq (check_with ("/resources/r1/DependencyExpression", g_variant_new_string ("((")), CLUSTER_ERROR_INVALID_ARGUMENT);
   ck_assert_int_eq (check_with ("/resources/r1/DependencyExpression", g_variant_new_string ("r9")), CLUSTER_ERROR_NOT_FOUND);
-  fixture_make (fixture, "g", "running", NULL);
+  team_single_make (team, "g", "running", NULL);
   bring ("group:g", "Online");
   ck_assert_int_eq (check_with (NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
 }
@@ -262,5 +263,5 @@ main (void)
     a_whole_configuration_is_checked, the_summary_leads_with_the_cause, a_shared_cause_is_given_once, the_cluster_summary_has_three_sentences,
   };
 
-  return engine_check_run ("engine-explain", tests, G_N_ELEMENTS (tests));
+  return team_check_run_single ("engine-explain", tests, G_N_ELEMENTS (tests));
 }

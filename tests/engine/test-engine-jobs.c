@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "engine-check.h"
+#include "team-check.h"
+#include "team-single.h"
 
 static CsJob *
 begin (const char *object,
        const char *method)
 {
-  ck_assert_fine (fixture_do (fixture, object, method, NULL, NULL));
-  ck_assert_ptr_nonnull (fixture_job (fixture));
-  return fixture_job (fixture);
+  ck_assert_fine (team_do (team, 1, object, method, NULL, NULL));
+  ck_assert_ptr_nonnull (team_job (team));
+  return team_job (team);
 }
 
 START_TEST (a_job_comes_to_its_end)
@@ -18,36 +19,36 @@ START_TEST (a_job_comes_to_its_end)
   g_autofree char *path = NULL;
   g_autoptr(GPtrArray) jobs = NULL;
 
-  fixture_make (fixture, "g", "a", NULL);
-  fixture_make (fixture, "g", "b", "a");
-  path = fixture_path (fixture, CS_OBJECT_GROUP, "g");
+  team_single_make (team, "g", "a", NULL);
+  team_single_make (team, "g", "b", "a");
+  path = team_single_path (team, CS_OBJECT_GROUP, "g");
   job = begin ("group:g", "Online");
   ck_assert_str_eq (job->kind, "online");
   ck_assert_str_eq (job->target, path);
   ck_assert_uint_eq (job->state, CS_JOB_RUNNING);
   ck_assert (job->deadline_us > job->started_us);
-  fixture_run (fixture, 110);
+  team_run (team, 110);
   ck_assert_double_eq (job->progress, 0.5);
   ck_assert_str_eq (job->phase, "b");
-  fixture_run (fixture, 110);
+  team_run (team, 110);
   ck_assert_uint_eq (job->state, CS_JOB_DONE);
   ck_assert_double_eq (job->progress, 1);
   ck_assert_ptr_null (job->error);
-  fixture_run (fixture, 120000);
-  jobs = cs_model_list (fixture->model, CS_OBJECT_JOB);
+  team_run (team, 120000);
+  jobs = cs_model_list (team->nodes->model, CS_OBJECT_JOB);
   ck_assert_uint_eq (jobs->len, 0); /* shown for a while, then forgotten */
 }
 END_TEST
 
 START_TEST (nothing_to_do_is_no_job)
 {
-  fixture_make (fixture, "g", "a", NULL);
-  ck_assert_fine (fixture_do (fixture, "group:g", "Offline", NULL, NULL));
-  ck_assert_ptr_null (fixture_job (fixture));
+  team_single_make (team, "g", "a", NULL);
+  ck_assert_fine (team_do (team, 1, "group:g", "Offline", NULL, NULL));
+  ck_assert_ptr_null (team_job (team));
   begin ("group:g", "Online");
-  fixture_run (fixture, 1000);
-  ck_assert_fine (fixture_do (fixture, "group:g", "Online", NULL, NULL));
-  ck_assert_ptr_null (fixture_job (fixture));
+  team_run (team, 1000);
+  ck_assert_fine (team_do (team, 1, "group:g", "Online", NULL, NULL));
+  ck_assert_ptr_null (team_job (team));
   begin ("resource:a", "Restart");
 }
 END_TEST
@@ -56,16 +57,16 @@ START_TEST (a_job_fails_when_all_is_given_up)
 {
   CsJob *job;
 
-  fixture_make (fixture, "g", "a", NULL);
-  fixture_make (fixture, "g", "b", "a");
-  fixture_fake (fixture, "a")->fail_online = 100;
+  team_single_make (team, "g", "a", NULL);
+  team_single_make (team, "g", "b", "a");
+  team_monitor (team, 1, "a")->fail_online = 100;
   job = begin ("group:g", "Online");
-  fixture_run (fixture, 10000);
+  team_run (team, 10000);
   ck_assert_uint_eq (job->state, CS_JOB_FAILED);
   ck_assert_str_eq (job->error, "org.cluster.Error.Failed");
   ck_assert_ptr_nonnull (strstr (job->message, "“a”"));
   job = begin ("resource:b", "Online");
-  fixture_run (fixture, 10000);
+  team_run (team, 10000);
   ck_assert_uint_eq (job->state, CS_JOB_FAILED);
 }
 END_TEST
@@ -74,11 +75,11 @@ START_TEST (a_job_fails_at_once_without_a_module)
 {
   CsJob *job;
 
-  ck_assert_fine (fixture_do (fixture, "cluster", "CreateResourceType", g_variant_new_parsed ("('legacy', 'L', '/l.so', @a{sv} {})"), NULL));
-  fixture_make (fixture, "g", NULL, NULL);
-  ck_assert_fine (fixture_do (fixture, "group:g", "CreateResource", g_variant_new_parsed ("('old', 'legacy', @a{sv} {}, @a{sv} {})"), NULL));
+  ck_assert_fine (team_do (team, 1, "cluster", "CreateResourceType", g_variant_new_parsed ("('legacy', 'L', '/l.so', @a{sv} {})"), NULL));
+  team_single_make (team, "g", NULL, NULL);
+  ck_assert_fine (team_do (team, 1, "group:g", "CreateResource", g_variant_new_parsed ("('old', 'legacy', @a{sv} {}, @a{sv} {})"), NULL));
   job = begin ("group:g", "Online");
-  fixture_run (fixture, 1000);
+  team_run (team, 1000);
   ck_assert_uint_eq (job->state, CS_JOB_FAILED);
   ck_assert_ptr_nonnull (strstr (job->message, "legacy"));
 }
@@ -88,17 +89,17 @@ START_TEST (a_restart_that_waits_for_dependents_has_not_failed)
 {
   CsJob *job;
 
-  fixture_make (fixture, "g", "a", NULL);
-  fixture_make (fixture, "g", "b", "a");
-  fixture_fake (fixture, "b")->offline_ms = 2000;
+  team_single_make (team, "g", "a", NULL);
+  team_single_make (team, "g", "b", "a");
+  team_monitor (team, 1, "b")->offline_ms = 2000;
   begin ("group:g", "Online");
-  fixture_run (fixture, 1000);
+  team_run (team, 1000);
   job = begin ("resource:a", "Restart");
-  fixture_run (fixture, 500);
-  fake_resource_lose (fixture, fixture_fake (fixture, "a"), TRUE);
-  fixture_run (fixture, 100);
+  team_run (team, 500);
+  team_monitor_vanish (team->nodes, team_monitor (team, 1, "a"), TRUE);
+  team_run (team, 100);
   ck_assert_uint_eq (job->state, CS_JOB_RUNNING);
-  fixture_run (fixture, 10000);
+  team_run (team, 10000);
   ck_assert_uint_eq (job->state, CS_JOB_DONE);
 }
 END_TEST
@@ -107,16 +108,16 @@ START_TEST (a_job_has_a_deadline)
 {
   CsJob *job;
 
-  fixture_make (fixture, "g", "a", NULL);
-  ck_assert_fine (fixture_do (fixture, "resource:a", "SetProperties", g_variant_new_parsed ("({'PendingTimeoutMs': <uint32 1000>},)"), NULL));
-  fixture_fake (fixture, "a")->online_ms = 100000;
+  team_single_make (team, "g", "a", NULL);
+  ck_assert_fine (team_do (team, 1, "resource:a", "SetProperties", g_variant_new_parsed ("({'PendingTimeoutMs': <uint32 1000>},)"), NULL));
+  team_monitor (team, 1, "a")->online_ms = 100000;
   job = begin ("group:g", "Online");
-  fixture_run (fixture, 11000);
+  team_run (team, 11000);
   ck_assert_uint_eq (job->state, CS_JOB_RUNNING);
-  fixture_run (fixture, 2000);
+  team_run (team, 2000);
   ck_assert_uint_eq (job->state, CS_JOB_FAILED);
   ck_assert_str_eq (job->error, "org.cluster.Error.TimedOut");
-  fixture_run (fixture, 100000);
+  team_run (team, 100000);
   ck_assert_state ("a", "online"); /* the work went on */
 }
 END_TEST
@@ -125,11 +126,11 @@ START_TEST (a_newer_request_takes_the_place_of_an_older)
 {
   CsJob *first, *second;
 
-  fixture_make (fixture, "g", "a", NULL);
+  team_single_make (team, "g", "a", NULL);
   first = begin ("group:g", "Online");
   second = begin ("group:g", "Offline");
   ck_assert_uint_eq (first->state, CS_JOB_CANCELLED);
-  fixture_run (fixture, 1000);
+  team_run (team, 1000);
   ck_assert_uint_eq (second->state, CS_JOB_DONE);
 }
 END_TEST
@@ -138,10 +139,10 @@ START_TEST (a_job_that_is_overtaken_is_not_done)
 {
   CsJob *job;
 
-  fixture_make (fixture, "g", "a", NULL);
+  team_single_make (team, "g", "a", NULL);
   job = begin ("resource:a", "Online");
   begin ("group:g", "Offline");
-  fixture_run (fixture, 1000);
+  team_run (team, 1000);
   ck_assert_state ("a", "offline");
   ck_assert_uint_eq (job->state, CS_JOB_CANCELLED);
 }
@@ -152,21 +153,21 @@ START_TEST (cancelling_leaves_things_as_they_are)
   CsJob *job;
   g_autofree char *object = NULL;
 
-  fixture_make (fixture, "g", "a", NULL);
-  fixture_make (fixture, "g", "b", "a");
+  team_single_make (team, "g", "a", NULL);
+  team_single_make (team, "g", "b", "a");
   job = begin ("group:g", "Online");
-  fixture_run (fixture, 150);
+  team_run (team, 150);
   object = g_strdup_printf ("job:%s", job->id);
-  ck_assert_fine (fixture_do (fixture, object, "Cancel", NULL, NULL));
-  ck_assert_str_eq (g_variant_get_type_string (fixture->result), "()");
-  fixture_run (fixture, 5000);
+  ck_assert_fine (team_do (team, 1, object, "Cancel", NULL, NULL));
+  ck_assert_str_eq (g_variant_get_type_string (team->result), "()");
+  team_run (team, 5000);
   ck_assert_uint_eq (job->state, CS_JOB_CANCELLED);
   ck_assert_state ("a", "online");
   ck_assert_state ("b", "offline");
-  ck_assert_refused (fixture_do (fixture, object, "Cancel", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
-  ck_assert_refused (fixture_do (fixture, "group:g", "CancelOperation", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_refused (team_do (team, 1, object, "Cancel", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_refused (team_do (team, 1, "group:g", "CancelOperation", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
   begin ("group:g", "Online");
-  fixture_run (fixture, 1000);
+  team_run (team, 1000);
   ck_assert_state ("b", "online");
 }
 END_TEST
@@ -176,47 +177,47 @@ START_TEST (a_plan_of_cancelling_cancels_nothing)
   CsJob *job;
   g_autofree char *path = NULL;
 
-  fixture_make (fixture, "g", "a", NULL);
-  path = fixture_path (fixture, CS_OBJECT_GROUP, "g");
+  team_single_make (team, "g", "a", NULL);
+  path = team_single_path (team, CS_OBJECT_GROUP, "g");
   job = begin ("group:g", "Online");
-  ck_assert_fine (fixture_do (fixture, "group:g", "CancelOperation", NULL, "{'plan': <true>}"));
-  ck_assert_fine (fixture_do (fixture, "cluster", "Plan", g_variant_new_parsed ("([(%o, 'CancelOperation', @av [])],)", path), NULL));
+  ck_assert_fine (team_do (team, 1, "group:g", "CancelOperation", NULL, "{'plan': <true>}"));
+  ck_assert_fine (team_do (team, 1, "cluster", "Plan", g_variant_new_parsed ("([(%o, 'CancelOperation', @av [])],)", path), NULL));
   ck_assert_uint_eq (job->state, CS_JOB_RUNNING);
-  ck_assert_fine (fixture_do (fixture, "group:g", "CancelOperation", NULL, NULL));
+  ck_assert_fine (team_do (team, 1, "group:g", "CancelOperation", NULL, NULL));
   ck_assert_uint_eq (job->state, CS_JOB_CANCELLED);
 }
 END_TEST
 
 START_TEST (what_was_left_running_goes_down_with_what_it_needs)
 {
-  fixture_make (fixture, "g", "a", NULL);
-  fixture_make (fixture, "g", "b", "a");
-  fixture_fake (fixture, "b")->offline_ms = 1000;
+  team_single_make (team, "g", "a", NULL);
+  team_single_make (team, "g", "b", "a");
+  team_monitor (team, 1, "b")->offline_ms = 1000;
   begin ("group:g", "Online");
-  fixture_run (fixture, 1000);
+  team_run (team, 1000);
   begin ("group:g", "Offline");
-  ck_assert_fine (fixture_do (fixture, "group:g", "CancelOperation", NULL, NULL));
-  fixture_run (fixture, 5000);
+  ck_assert_fine (team_do (team, 1, "group:g", "CancelOperation", NULL, NULL));
+  team_run (team, 5000);
   ck_assert_state ("a", "online"); /* left as it was */
-  ck_assert_fine (fixture_do (fixture, "node:n1", "Stop", NULL, NULL));
-  fixture_run (fixture, 5000);
+  ck_assert_fine (team_do (team, 1, "node:n1", "Stop", NULL, NULL));
+  team_run (team, 5000);
   ck_assert_state ("a", "offline");
 }
 END_TEST
 
 START_TEST (shutdown_takes_down_what_was_left_running)
 {
-  fixture_make (fixture, "g", "a", NULL);
-  fixture_make (fixture, "g", "b", "a");
+  team_single_make (team, "g", "a", NULL);
+  team_single_make (team, "g", "b", "a");
   begin ("group:g", "Online");
-  fixture_run (fixture, 1000);
+  team_run (team, 1000);
   begin ("group:g", "Offline");
-  ck_assert_fine (fixture_do (fixture, "group:g", "CancelOperation", NULL, NULL));
-  fixture_run (fixture, 1000);
-  cs_engine_shut_down (fixture->engine, TRUE, &fixture->now);
-  fixture_flush (fixture);
-  fixture_run (fixture, 5000);
-  ck_assert (fixture->has_exited);
+  ck_assert_fine (team_do (team, 1, "group:g", "CancelOperation", NULL, NULL));
+  team_run (team, 1000);
+  cs_engine_shut_down (team->nodes->engine, TRUE, &team->now);
+  team_flush (team->nodes);
+  team_run (team, 5000);
+  ck_assert (team->nodes->has_exited);
 }
 END_TEST
 
@@ -229,7 +230,7 @@ START_TEST (many_jobs_all_end_soon_after_their_resources)
     {
       g_autofree char *name = g_strdup_printf ("g%u", i), *resource = g_strdup_printf ("r%u", i);
 
-      fixture_make (fixture, name, resource, NULL);
+      team_single_make (team, name, resource, NULL);
     }
   for (guint i = 0; i < G_N_ELEMENTS (jobs); i++)
     {
@@ -237,9 +238,9 @@ START_TEST (many_jobs_all_end_soon_after_their_resources)
 
       jobs[i] = begin (object, "Online");
       if (i % 150 == 0)
-        fixture_run (fixture, 1);
+        team_run (team, 1);
     }
-  fixture_run (fixture, 110);
+  team_run (team, 110);
   for (guint i = 0; i < G_N_ELEMENTS (jobs); i++)
     ck_assert_uint_eq (jobs[i]->state, CS_JOB_DONE);
 }
@@ -255,5 +256,5 @@ main (void)
     what_was_left_running_goes_down_with_what_it_needs, shutdown_takes_down_what_was_left_running, many_jobs_all_end_soon_after_their_resources,
   };
 
-  return engine_check_run ("engine-jobs", tests, G_N_ELEMENTS (tests));
+  return team_check_run_single ("engine-jobs", tests, G_N_ELEMENTS (tests));
 }

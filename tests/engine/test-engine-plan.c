@@ -3,23 +3,24 @@
 
 #include <string.h>
 
-#include "engine-check.h"
+#include "team-check.h"
+#include "team-single.h"
 
 static void
 make_stack (void)
 {
-  fixture_make (fixture, "web", "ip", NULL);
-  fixture_make (fixture, "web", "disk", NULL);
-  fixture_make (fixture, "web", "server", "ip & disk");
-  fixture_fake (fixture, "disk")->online_ms = 400;
+  team_single_make (team, "web", "ip", NULL);
+  team_single_make (team, "web", "disk", NULL);
+  team_single_make (team, "web", "server", "ip & disk");
+  team_monitor (team, 1, "disk")->online_ms = 400;
 }
 
 static void
 bring (const char *object,
        const char *method)
 {
-  ck_assert_fine (fixture_do (fixture, object, method, NULL, NULL));
-  fixture_run (fixture, 5000);
+  ck_assert_fine (team_do (team, 1, object, method, NULL, NULL));
+  team_run (team, 5000);
 }
 
 /* The plan that the last call answered. */
@@ -28,9 +29,9 @@ last_plan (void)
 {
   g_autoptr(GVariant) result = NULL;
 
-  if (g_variant_is_of_type (fixture->result, G_VARIANT_TYPE ("(a{sv})")))
-    return g_variant_get_child_value (fixture->result, 0);
-  result = g_variant_get_child_value (fixture->result, 1);
+  if (g_variant_is_of_type (team->result, G_VARIANT_TYPE ("(a{sv})")))
+    return g_variant_get_child_value (team->result, 0);
+  result = g_variant_get_child_value (team->result, 1);
   return g_variant_lookup_value (result, "plan", G_VARIANT_TYPE_VARDICT);
 }
 
@@ -53,7 +54,7 @@ steps_of (GVariant *plan)
           continue;
         }
       g_string_append_printf (text, "%s%s ", g_str_equal (action, "online") ? "+" : "-", name);
-      ck_assert_str_eq (path, fixture_resource (fixture, name)->path);
+      ck_assert_str_eq (path, team_resource (team, 1, name)->path);
       ck_assert_str_eq (place, "n1");
     }
   return g_string_free (text, FALSE);
@@ -88,19 +89,19 @@ assert_plan (const char *object,
              GVariant   *arguments,
              const char *expected)
 {
-  guint64 revision = cs_model_get_revision (fixture->model);
-  guint orders = fixture->orders[CS_ORDER_ONLINE] + fixture->orders[CS_ORDER_OFFLINE] + fixture->orders[CS_ORDER_TERMINATE] + fixture->orders[CS_ORDER_UPDATE];
+  guint64 revision = cs_model_get_revision (team->nodes->model);
+  guint orders = team->nodes->orders[CS_ORDER_ONLINE] + team->nodes->orders[CS_ORDER_OFFLINE] + team->nodes->orders[CS_ORDER_TERMINATE] + team->nodes->orders[CS_ORDER_UPDATE];
   g_autoptr(GVariant) plan = NULL;
   g_autofree char *steps = NULL;
 
-  ck_assert_fine (fixture_do (fixture, object, method, arguments, "{'plan': <true>, 'confirm': <'test'>}"));
+  ck_assert_fine (team_do (team, 1, object, method, arguments, "{'plan': <true>, 'confirm': <'test'>}"));
   plan = last_plan ();
   ck_assert_ptr_nonnull (plan);
   steps = steps_of (plan);
   ck_assert_str_eq (steps, expected);
-  fixture_run (fixture, 100); /* less than the wait for a retry */
-  ck_assert_uint_eq (cs_model_get_revision (fixture->model), revision); /* nothing was changed */
-  ck_assert_uint_eq (fixture->orders[CS_ORDER_ONLINE] + fixture->orders[CS_ORDER_OFFLINE] + fixture->orders[CS_ORDER_TERMINATE] + fixture->orders[CS_ORDER_UPDATE], orders);
+  team_run (team, 100); /* less than the wait for a retry */
+  ck_assert_uint_eq (cs_model_get_revision (team->nodes->model), revision); /* nothing was changed */
+  ck_assert_uint_eq (team->nodes->orders[CS_ORDER_ONLINE] + team->nodes->orders[CS_ORDER_OFFLINE] + team->nodes->orders[CS_ORDER_TERMINATE] + team->nodes->orders[CS_ORDER_UPDATE], orders);
 }
 
 START_TEST (going_online)
@@ -123,12 +124,12 @@ START_TEST (times_are_those_seen)
   make_stack ();
   bring ("group:web", "Online");
   bring ("group:web", "Offline");
-  ck_assert_fine (fixture_do (fixture, "group:web", "Online", NULL, "{'plan': <true>}"));
+  ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, "{'plan': <true>}"));
   plan = last_plan ();
   ck_assert_uint_eq (number_in (plan, "duration-ms"), 500); /* ip and disk at the same time, then server */
   bring ("group:web", "Online");
   g_clear_pointer (&plan, g_variant_unref);
-  ck_assert_fine (fixture_do (fixture, "resource:ip", "Restart", NULL, "{'plan': <true>}"));
+  ck_assert_fine (team_do (team, 1, "resource:ip", "Restart", NULL, "{'plan': <true>}"));
   plan = last_plan ();
   ck_assert_uint_eq (number_in (plan, "duration-ms"), 300); /* server and ip down, ip and server up */
   interruption = g_variant_lookup_value (plan, "interruption-ms", G_VARIANT_TYPE ("a{su}"));
@@ -144,7 +145,7 @@ assert_unmeasured (const char *method,
   g_autoptr(GVariant) plan = NULL, names = NULL;
   g_autofree char *text = NULL;
 
-  ck_assert_fine (fixture_do (fixture, "group:web", method, NULL, "{'plan': <true>}"));
+  ck_assert_fine (team_do (team, 1, "group:web", method, NULL, "{'plan': <true>}"));
   plan = last_plan ();
   names = g_variant_lookup_value (plan, "unmeasured", G_VARIANT_TYPE_STRING_ARRAY);
   text = g_variant_print (names, FALSE);
@@ -171,9 +172,9 @@ START_TEST (times_outlive_the_service)
   make_stack ();
   bring ("group:web", "Online");
   bring ("group:web", "Offline");
-  fixture_restart (fixture);
-  fixture_settle (fixture);
-  ck_assert_fine (fixture_do (fixture, "group:web", "Online", NULL, "{'plan': <true>}"));
+  team_single_restart (team);
+  team_single_settle (team);
+  ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, "{'plan': <true>}"));
   plan = last_plan ();
   ck_assert_uint_eq (number_in (plan, "duration-ms"), 500);
 }
@@ -183,13 +184,13 @@ START_TEST (the_fastest_of_several_is_waited_for)
 {
   g_autoptr(GVariant) plan = NULL;
 
-  fixture_make (fixture, "g", "fast", NULL);
-  fixture_make (fixture, "g", "slow", NULL);
-  fixture_make (fixture, "g", "app", "(fast | slow)");
-  fixture_fake (fixture, "slow")->online_ms = 150;
+  team_single_make (team, "g", "fast", NULL);
+  team_single_make (team, "g", "slow", NULL);
+  team_single_make (team, "g", "app", "(fast | slow)");
+  team_monitor (team, 1, "slow")->online_ms = 150;
   bring ("group:g", "Online");
   bring ("group:g", "Offline");
-  ck_assert_fine (fixture_do (fixture, "group:g", "Online", NULL, "{'plan': <true>}"));
+  ck_assert_fine (team_do (team, 1, "group:g", "Online", NULL, "{'plan': <true>}"));
   plan = last_plan ();
   ck_assert_uint_eq (number_in (plan, "duration-ms"), 200);
 }
@@ -233,8 +234,8 @@ START_TEST (moving_to_a_group_that_is_offline_stops)
   g_autofree char *other = NULL;
 
   make_stack ();
-  fixture_make (fixture, "other", NULL, NULL);
-  other = fixture_path (fixture, CS_OBJECT_GROUP, "other");
+  team_single_make (team, "other", NULL, NULL);
+  other = team_single_path (team, CS_OBJECT_GROUP, "other");
   bring ("group:web", "Online");
   assert_plan ("resource:server", "MoveToGroup", g_variant_new ("(o)", other), "* -server -disk -ip ");
 }
@@ -242,8 +243,8 @@ END_TEST
 
 START_TEST (what_failed_elsewhere_is_not_part_of_it)
 {
-  fixture_make (fixture, "other", "bad", NULL);
-  fixture_fake (fixture, "bad")->fail_online = 100;
+  team_single_make (team, "other", "bad", NULL);
+  team_monitor (team, 1, "bad")->fail_online = 100;
   bring ("group:other", "Online");
   ck_assert_state ("bad", "failed");
   make_stack ();
@@ -255,7 +256,7 @@ END_TEST
 START_TEST (what_failed_is_tried_again)
 {
   make_stack ();
-  fixture_fake (fixture, "disk")->fail_online = 100;
+  team_monitor (team, 1, "disk")->fail_online = 100;
   bring ("group:web", "Online");
   ck_assert_state ("ip", "online");
   ck_assert_state ("disk", "failed");
@@ -265,7 +266,7 @@ START_TEST (what_failed_is_tried_again)
   assert_plan ("resource:disk", "Online", NULL, "* +disk +server ");
   assert_plan ("resource:ip", "Restart", NULL, "-ip +ip "); /* what was given up is not tried again */
   assert_plan ("resource:ip", "ResetFailures", NULL, "");
-  fixture_fake (fixture, "disk")->fail_online = 0;
+  team_monitor (team, 1, "disk")->fail_online = 0;
   bring ("resource:disk", "Restart");
   ck_assert_state ("server", "online");
 }
@@ -276,11 +277,11 @@ START_TEST (what_keeps_it_from_coming_is_told)
   make_stack ();
   bring ("group:web", "Online");
   bring ("group:web", "Offline");
-  fixture_fake (fixture, "disk")->fail_online = 100;
+  team_monitor (team, 1, "disk")->fail_online = 100;
   bring ("group:web", "Online");
   assert_plan ("resource:server", "Restart", NULL, "");
   assert_warned (1, "“server” will wait for dependencies");
-  ck_assert_fine (fixture_do (fixture, "resource:disk", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
+  ck_assert_fine (team_do (team, 1, "resource:disk", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
   assert_plan ("resource:disk", "Restart", NULL, "");
   assert_warned (1, "until the maintenance or hold ends");
 }
@@ -288,14 +289,13 @@ END_TEST
 
 START_TEST (what_was_not_started_with_the_cluster_stays_offline)
 {
-  fixture_make (fixture, "cold", "c1", NULL);
-  fixture_make (fixture, "cold", "c2", NULL);
+  team_single_make (team, "cold", "c1", NULL);
+  team_single_make (team, "cold", "c2", NULL);
   make_stack ();
-  ck_assert_fine (fixture_do (fixture, "group:cold", "SetProperties", g_variant_new_parsed ("({'ColdStart': <'never'>},)"), NULL));
+  ck_assert_fine (team_do (team, 1, "group:cold", "SetProperties", g_variant_new_parsed ("({'ColdStart': <'never'>},)"), NULL));
   bring ("group:cold", "Online");
-  fixture_fake (fixture, "c1")->state = fixture_fake (fixture, "c2")->state = FAKE_DOWN; /* the machine was off */
-  fixture_restart (fixture);
-  fixture_settle (fixture);
+  team_single_reboot (team);
+  team_single_settle (team);
   ck_assert_state ("c1", "offline");
   assert_plan ("group:web", "Online", NULL, "* +ip +disk +server ");
   assert_plan ("group:cold", "Online", NULL, "* +c1 +c2 ");
@@ -308,16 +308,16 @@ START_TEST (calls_are_planned_together)
   GVariant *calls;
 
   make_stack ();
-  group = fixture_path (fixture, CS_OBJECT_GROUP, "web");
-  resource = fixture_path (fixture, CS_OBJECT_RESOURCE, "server");
+  group = team_single_path (team, CS_OBJECT_GROUP, "web");
+  resource = team_single_path (team, CS_OBJECT_RESOURCE, "server");
   calls = g_variant_new_parsed ("([(%o, 'Online', @av []), (%o, 'org.cluster.Resource.Offline', @av [])],)", group, resource);
   assert_plan ("cluster", "Plan", calls, "* +ip +disk +server "); /* each call is checked against what is, not against what the one before makes */
   calls = g_variant_new_parsed ("('Online', @av [])");
   assert_plan ("group:web", "Plan", calls, "* +ip +disk +server ");
-  ck_assert_refused (fixture_do (fixture, "cluster", "Plan", g_variant_new_parsed ("([(%o, 'Nonsense', @av [])],)", group), NULL), CLUSTER_ERROR_INVALID_ARGUMENT);
-  ck_assert_refused (fixture_do (fixture, "cluster", "Plan", g_variant_new_parsed ("([(%o, 'Online', [<1>])],)", group), NULL), CLUSTER_ERROR_INVALID_ARGUMENT);
-  ck_assert_refused (fixture_do (fixture, "cluster", "Plan", g_variant_new_parsed ("([(%o, 'Restart', @av [])],)", resource), NULL), CLUSTER_ERROR_INVALID_STATE);
-  ck_assert_refused (fixture_do (fixture, "cluster", "Plan", g_variant_new_parsed ("([(objectpath '/org/cluster/Cluster', 'Plan', [<@a(osav) []>])],)"), NULL),
+  ck_assert_refused (team_do (team, 1, "cluster", "Plan", g_variant_new_parsed ("([(%o, 'Nonsense', @av [])],)", group), NULL), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (team_do (team, 1, "cluster", "Plan", g_variant_new_parsed ("([(%o, 'Online', [<1>])],)", group), NULL), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (team_do (team, 1, "cluster", "Plan", g_variant_new_parsed ("([(%o, 'Restart', @av [])],)", resource), NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_refused (team_do (team, 1, "cluster", "Plan", g_variant_new_parsed ("([(objectpath '/org/cluster/Cluster', 'Plan', [<@a(osav) []>])],)"), NULL),
                      CLUSTER_ERROR_INVALID_ARGUMENT);
 }
 END_TEST
@@ -332,18 +332,18 @@ END_TEST
 
 START_TEST (values_of_a_wrong_type_do_no_harm)
 {
-  CsTree *tree = cs_model_get_tree (fixture->model);
+  CsTree *tree = cs_model_get_tree (team->nodes->model);
   g_autofree char *group_key = NULL, *resource_key = NULL;
 
   make_stack ();
-  group_key = g_strdup_printf ("/groups/%s/PersistentState", fixture_group (fixture, "web")->id);
-  resource_key = g_strdup_printf ("/resources/%s/PersistentState", fixture_resource (fixture, "ip")->id);
+  group_key = g_strdup_printf ("/groups/%s/PersistentState", team_group (team, 1, "web")->id);
+  resource_key = g_strdup_printf ("/resources/%s/PersistentState", team_resource (team, 1, "ip")->id);
   cs_tree_set (tree, "/nodes/1/Stopped", g_variant_new_string ("no"), 1);
   cs_tree_set (tree, group_key, g_variant_new_string ("yes"), 1);
   cs_tree_set (tree, resource_key, g_variant_new_uint32 (1), 1);
-  ck_assert_fine (fixture_do (fixture, "resource:ip", "SetMaintenance", g_variant_new ("(b)", TRUE), "{'plan': <true>}"));
-  ck_assert_fine (fixture_do (fixture, "node:n1", "Start", NULL, "{'plan': <true>}"));
-  ck_assert_fine (fixture_do (fixture, "group:web", "Hold", NULL, "{'plan': <true>}"));
+  ck_assert_fine (team_do (team, 1, "resource:ip", "SetMaintenance", g_variant_new ("(b)", TRUE), "{'plan': <true>}"));
+  ck_assert_fine (team_do (team, 1, "node:n1", "Start", NULL, "{'plan': <true>}"));
+  ck_assert_fine (team_do (team, 1, "group:web", "Hold", NULL, "{'plan': <true>}"));
 }
 END_TEST
 
@@ -368,13 +368,13 @@ static char *
 print_model (void)
 {
   GString *text = g_string_new (NULL);
-  g_autoptr(GPtrArray) resources = cs_model_list (fixture->model, CS_OBJECT_RESOURCE);
+  g_autoptr(GPtrArray) resources = cs_model_list (team->nodes->model, CS_OBJECT_RESOURCE);
 
-  cs_tree_visit (cs_model_get_tree (fixture->model), "", print_key, text);
+  cs_tree_visit (cs_model_get_tree (team->nodes->model), "", print_key, text);
   for (guint i = 0; i < resources->len; i++)
     {
       CsResource *resource = resources->pdata[i];
-      g_autofree char *id = cs_model_find (fixture->model, CS_OBJECT_RESOURCE, cs_resource_get_name (resource));
+      g_autofree char *id = cs_model_find (team->nodes->model, CS_OBJECT_RESOURCE, cs_resource_get_name (resource));
 
       g_string_append_printf (text, "%s %d %u %" G_GUINT64_FORMAT "\n", id, resource->state, resource->dependents->len, resource->revision);
     }
@@ -392,7 +392,7 @@ START_TEST (a_change_of_the_database_is_planned_and_leaves_no_trace)
 
   make_stack ();
   bring ("group:web", "Online");
-  key = g_strconcat ("/resources/", fixture_resource (fixture, "server")->id, NULL);
+  key = g_strconcat ("/resources/", team_resource (team, 1, "server")->id, NULL);
   cs_transaction_delete_tree (change, key);
   cs_transaction_set (change, "/groups/00000000000000aa/Name", g_variant_new_string ("new"));
   cs_transaction_set (change, "/groups/00000000000000aa/PersistentState", g_variant_new_boolean (TRUE));
@@ -400,16 +400,16 @@ START_TEST (a_change_of_the_database_is_planned_and_leaves_no_trace)
   cs_transaction_set (change, "/resources/00000000000000bb/Type", g_variant_new_string ("app"));
   cs_transaction_set (change, "/resources/00000000000000bb/Group", g_variant_new_string ("00000000000000aa"));
   before = print_model ();
-  g_signal_connect_swapped (fixture->model, "added", G_CALLBACK (count), &signals);
-  g_signal_connect_swapped (fixture->model, "changed", G_CALLBACK (count), &signals);
-  g_signal_connect_swapped (fixture->model, "removed", G_CALLBACK (count), &signals);
-  plan = g_variant_ref_sink (cs_engine_plan (fixture->engine, change, &fixture->now));
-  g_signal_handlers_disconnect_by_data (fixture->model, &signals);
+  g_signal_connect_swapped (team->nodes->model, "added", G_CALLBACK (count), &signals);
+  g_signal_connect_swapped (team->nodes->model, "changed", G_CALLBACK (count), &signals);
+  g_signal_connect_swapped (team->nodes->model, "removed", G_CALLBACK (count), &signals);
+  plan = g_variant_ref_sink (cs_engine_plan (team->nodes->engine, change, &team->now));
+  g_signal_handlers_disconnect_by_data (team->nodes->model, &signals);
   steps = g_variant_lookup_value (plan, "steps", NULL);
   ck_assert_uint_eq (g_variant_n_children (steps), 2);
   g_variant_get_child (steps, 0, "(&s&o&s&su)", &action, &path, NULL, NULL, NULL);
   ck_assert_str_eq (action, "offline");
-  ck_assert_str_eq (path, fixture_resource (fixture, "server")->path);
+  ck_assert_str_eq (path, team_resource (team, 1, "server")->path);
   g_variant_get_child (steps, 1, "(&s&o&s&su)", &action, &path, NULL, NULL, NULL);
   ck_assert_str_eq (action, "online");
   ck_assert (g_str_has_suffix (path, "00000000000000bb"));
@@ -429,5 +429,5 @@ main (void)
     moving_to_where_it_is_does_nothing, values_of_a_wrong_type_do_no_harm, a_change_of_the_database_is_planned_and_leaves_no_trace,
   };
 
-  return engine_check_run ("engine-plan", tests, G_N_ELEMENTS (tests));
+  return team_check_run_single ("engine-plan", tests, G_N_ELEMENTS (tests));
 }

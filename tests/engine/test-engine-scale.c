@@ -2,8 +2,10 @@
 #include "config.h"
 
 #include <stdio.h>
+#include <time.h>
 
-#include "engine-check.h"
+#include "team-check.h"
+#include "team-single.h"
 
 #define N_RESOURCES 1000
 
@@ -16,12 +18,21 @@
 #define N_MANY 10000
 #endif
 
+static gint64
+get_cpu_us (void)
+{
+  struct timespec time;
+
+  clock_gettime (CLOCK_THREAD_CPUTIME_ID, &time);
+  return (gint64) time.tv_sec * G_USEC_PER_SEC + time.tv_nsec / 1000;
+}
+
 /* Makes a group of @count resources straight in the database; @chain: each depends on the one before. */
 static void
 furnish (guint    count,
          gboolean chain)
 {
-  CsTree *tree = cs_model_get_tree (fixture->model);
+  CsTree *tree = cs_model_get_tree (team->nodes->model);
 
   cs_tree_set (tree, "/groups/00000000000000aa/Name", g_variant_new_string ("g"), 1);
   cs_tree_set (tree, "/groups/00000000000000aa/Owner", g_variant_new_string ("1"), 1);
@@ -37,20 +48,21 @@ furnish (guint    count,
       if (chain && i > 0)
         cs_tree_set (tree, expression, g_variant_new_take_string (g_strdup_printf ("%016x", count - i + 1)), 1);
     }
-  fixture_restart (fixture);
-  fixture_settle (fixture);
+  team_single_restart (team);
+  team_single_settle (team);
 }
 
-/* Seconds of the engine alone until the group is online. */
+/* Seconds of processor time until the group is online. */
 static double
 go_online (void)
 {
-  fixture->engine_us = 0;
-  ck_assert_fine (fixture_do (fixture, "group:g", "Online", NULL, NULL));
-  while (fixture_group (fixture, "g")->state != CS_GROUP_ONLINE && fixture_step (fixture, fixture->now.steady_us + 600 * G_USEC_PER_SEC))
+  gint64 begin_us = get_cpu_us ();
+
+  ck_assert_fine (team_do (team, 1, "group:g", "Online", NULL, NULL));
+  while (team_group (team, 1, "g")->state != CS_GROUP_ONLINE && team_step (team, team->now.steady_us + 600 * G_USEC_PER_SEC))
     ;
-  ck_assert_uint_eq (fixture_group (fixture, "g")->state, CS_GROUP_ONLINE);
-  return fixture->engine_us / 1e6;
+  ck_assert_uint_eq (team_group (team, 1, "g")->state, CS_GROUP_ONLINE);
+  return (get_cpu_us () - begin_us) / 1e6;
 }
 
 /* Milliseconds of processor time that the engine needs for one call, the best of several. */
@@ -63,9 +75,10 @@ time_call (const char *object,
 
   for (guint i = 0; i < 7; i++)
     {
-      fixture->engine_us = 0;
-      ck_assert_fine (fixture_do (fixture, object, method, NULL, options));
-      best_ms = MIN (best_ms, fixture->engine_us / 1e3);
+      gint64 begin_us = get_cpu_us ();
+
+      ck_assert_fine (team_do (team, 1, object, method, NULL, options));
+      best_ms = MIN (best_ms, (get_cpu_us () - begin_us) / 1e3);
     }
   printf ("%s of %s: %.2f ms\n", method, object, best_ms);
   return best_ms;
@@ -78,7 +91,7 @@ time_plan (const char *object,
            guint       n_steps)
 {
   double ms = time_call (object, method, "{'plan': <true>}");
-  g_autoptr(GVariant) result = g_variant_get_child_value (fixture->result, 1);
+  g_autoptr(GVariant) result = g_variant_get_child_value (team->result, 1);
   g_autoptr(GVariant) plan = g_variant_lookup_value (result, "plan", G_VARIANT_TYPE_VARDICT);
   g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", NULL);
 
@@ -106,7 +119,7 @@ START_TEST (a_thousand_in_a_chain)
 {
   double seconds;
 
-  fixture->online_ms = 1;
+  team->online_ms = 1;
   furnish (N_RESOURCES, TRUE);
   ck_assert_double_lt (time_plan ("group:g", "Online", N_RESOURCES + 1), 30 * SLOWNESS);
   ck_assert_double_lt (time_call ("resource:r999", "Online", "{'plan': <true>}"), 200 * SLOWNESS);
@@ -125,14 +138,14 @@ START_TEST (a_long_chain_is_checked)
   g_autoptr(GError) error = NULL;
 
   furnish (N_MANY, TRUE);
-  begin_us = fixture_cpu_us ();
-  ck_assert (cs_engine_check_tree (fixture->engine, cs_model_get_tree (fixture->model), NULL, &error));
-  seconds = (fixture_cpu_us () - begin_us) / 1e6;
+  begin_us = get_cpu_us ();
+  ck_assert (cs_engine_check_tree (team->nodes->engine, cs_model_get_tree (team->nodes->model), NULL, &error));
+  seconds = (get_cpu_us () - begin_us) / 1e6;
   printf ("a chain of %d checked: %.3f s\n", N_MANY, seconds);
   ck_assert_double_lt (seconds, 10 * SLOWNESS);
-  begin_us = fixture_cpu_us ();
-  ck_assert_refused (fixture_do (fixture, "resource:r0", "SetDependencyExpression", g_variant_new ("(s)", "r1999"), NULL), CLUSTER_ERROR_DEPENDENCY_CYCLE);
-  ck_assert_int_lt (fixture_cpu_us () - begin_us, 5 * SLOWNESS * G_USEC_PER_SEC);
+  begin_us = get_cpu_us ();
+  ck_assert_refused (team_do (team, 1, "resource:r0", "SetDependencyExpression", g_variant_new ("(s)", "r1999"), NULL), CLUSTER_ERROR_DEPENDENCY_CYCLE);
+  ck_assert_int_lt (get_cpu_us () - begin_us, 5 * SLOWNESS * G_USEC_PER_SEC);
 }
 END_TEST
 
@@ -141,5 +154,5 @@ main (void)
 {
   const TTest *const tests[] = { a_thousand_side_by_side, a_thousand_in_a_chain, a_long_chain_is_checked };
 
-  return engine_check_run ("engine-scale", tests, G_N_ELEMENTS (tests));
+  return team_check_run_single ("engine-scale", tests, G_N_ELEMENTS (tests));
 }

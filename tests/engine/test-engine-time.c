@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "engine-check.h"
+#include "team-check.h"
+#include "team-single.h"
 
 #define MINUTE_MS 60000
 
@@ -9,7 +10,7 @@
 static char *
 until (int minutes)
 {
-  return g_strdup_printf ("{'until': <uint64 %" G_GINT64_FORMAT ">}", fixture->now.wall_us + (gint64) minutes * MINUTE_MS * 1000);
+  return g_strdup_printf ("{'until': <uint64 %" G_GINT64_FORMAT ">}", team->now.wall_us + (gint64) minutes * MINUTE_MS * 1000);
 }
 
 static void
@@ -20,25 +21,25 @@ ask (const char *object,
 {
   g_autofree char *options = until (minutes);
 
-  ck_assert_fine (fixture_do (fixture, object, method, arguments, options));
+  ck_assert_fine (team_do (team, 1, object, method, arguments, options));
 }
 
 static void
 run_two (void)
 {
-  fixture_make (fixture, "g", "a", NULL);
-  fixture_make (fixture, "g", "b", "a");
-  ck_assert_fine (fixture_do (fixture, "group:g", "Online", NULL, NULL));
-  fixture_run (fixture, 1000);
+  team_single_make (team, "g", "a", NULL);
+  team_single_make (team, "g", "b", "a");
+  ck_assert_fine (team_do (team, 1, "group:g", "Online", NULL, NULL));
+  team_run (team, 1000);
 }
 
 START_TEST (a_group_comes_back_when_its_time_is_over)
 {
   run_two ();
   ask ("group:g", "Offline", NULL, 10);
-  fixture_run (fixture, 9 * MINUTE_MS);
+  team_run (team, 9 * MINUTE_MS);
   ck_assert_state ("b", "offline");
-  fixture_run (fixture, 2 * MINUTE_MS);
+  team_run (team, 2 * MINUTE_MS);
   ck_assert_state ("b", "online");
 }
 END_TEST
@@ -47,10 +48,10 @@ START_TEST (a_resource_and_its_dependents_come_back)
 {
   run_two ();
   ask ("resource:a", "Offline", NULL, 10);
-  fixture_run (fixture, 9 * MINUTE_MS);
+  team_run (team, 9 * MINUTE_MS);
   ck_assert_state ("a", "offline");
   ck_assert_state ("b", "offline");
-  fixture_run (fixture, 2 * MINUTE_MS);
+  team_run (team, 2 * MINUTE_MS);
   ck_assert_state ("a", "online");
   ck_assert_state ("b", "online");
 }
@@ -59,10 +60,10 @@ END_TEST
 START_TEST (what_was_offline_before_stays_offline)
 {
   run_two ();
-  ck_assert_fine (fixture_do (fixture, "resource:b", "Offline", NULL, NULL));
-  fixture_run (fixture, 1000);
+  ck_assert_fine (team_do (team, 1, "resource:b", "Offline", NULL, NULL));
+  team_run (team, 1000);
   ask ("resource:a", "Offline", NULL, 10);
-  fixture_run (fixture, 11 * MINUTE_MS);
+  team_run (team, 11 * MINUTE_MS);
   ck_assert_state ("a", "online");
   ck_assert_state ("b", "offline");
 }
@@ -70,13 +71,13 @@ END_TEST
 
 START_TEST (a_resource_online_by_itself_comes_back)
 {
-  fixture_make (fixture, "g", "a", NULL);
-  ck_assert_fine (fixture_do (fixture, "resource:a", "Online", NULL, NULL));
-  fixture_run (fixture, 1000);
+  team_single_make (team, "g", "a", NULL);
+  ck_assert_fine (team_do (team, 1, "resource:a", "Online", NULL, NULL));
+  team_run (team, 1000);
   ask ("resource:a", "Offline", NULL, 10);
-  fixture_run (fixture, 1000);
+  team_run (team, 1000);
   ck_assert_state ("a", "offline");
-  fixture_run (fixture, 11 * MINUTE_MS);
+  team_run (team, 11 * MINUTE_MS);
   ck_assert_state ("a", "online");
 }
 END_TEST
@@ -85,8 +86,8 @@ START_TEST (another_word_counts_instead)
 {
   run_two ();
   ask ("group:g", "Offline", NULL, 10);
-  ck_assert_fine (fixture_do (fixture, "group:g", "Offline", NULL, NULL));
-  fixture_run (fixture, 20 * MINUTE_MS);
+  ck_assert_fine (team_do (team, 1, "group:g", "Offline", NULL, NULL));
+  team_run (team, 20 * MINUTE_MS);
   ck_assert_state ("b", "offline");
 }
 END_TEST
@@ -95,19 +96,19 @@ START_TEST (hold_maintenance_and_pause_end)
 {
   CsGroup *group;
   CsResource *resource;
-  CsNode *node = cs_model_get_node (fixture->model, "1");
+  CsNode *node = cs_model_get_node (team->nodes->model, "1");
 
   run_two ();
-  group = fixture_group (fixture, "g");
-  resource = fixture_resource (fixture, "a");
+  group = team_group (team, 1, "g");
+  resource = team_resource (team, 1, "a");
   ask ("group:g", "Hold", NULL, 10);
   ask ("resource:a", "SetMaintenance", g_variant_new ("(b)", TRUE), 10);
   ask ("node:n1", "Pause", NULL, 10);
-  fixture_run (fixture, 9 * MINUTE_MS);
+  team_run (team, 9 * MINUTE_MS);
   ck_assert_uint_ne (g_variant_n_children (cs_properties_get (&group->properties, CS_GROUP_HOLD)), 0);
   ck_assert (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE));
   ck_assert_str_eq (cs_node_get_state (node), "paused");
-  fixture_run (fixture, 2 * MINUTE_MS);
+  team_run (team, 2 * MINUTE_MS);
   ck_assert_uint_eq (g_variant_n_children (cs_properties_get (&group->properties, CS_GROUP_HOLD)), 0);
   ck_assert (!cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE));
   ck_assert_uint_eq (cs_properties_get_uint64 (&resource->properties, CS_RESOURCE_MAINTENANCE_UNTIL), 0);
@@ -118,9 +119,9 @@ END_TEST
 START_TEST (never_is_a_long_time)
 {
   run_two ();
-  ck_assert_fine (fixture_do (fixture, "group:g", "Hold", NULL, "{'until': <uint64 18446744073709551615>}"));
-  fixture_run (fixture, 100 * MINUTE_MS);
-  ck_assert_uint_ne (g_variant_n_children (cs_properties_get (&fixture_group (fixture, "g")->properties, CS_GROUP_HOLD)), 0);
+  ck_assert_fine (team_do (team, 1, "group:g", "Hold", NULL, "{'until': <uint64 18446744073709551615>}"));
+  team_run (team, 100 * MINUTE_MS);
+  ck_assert_uint_ne (g_variant_n_children (cs_properties_get (&team_group (team, 1, "g")->properties, CS_GROUP_HOLD)), 0);
 }
 END_TEST
 
@@ -128,22 +129,22 @@ START_TEST (a_clock_that_jumps)
 {
   run_two ();
   ask ("group:g", "Offline", NULL, 100);
-  fixture_run (fixture, MINUTE_MS);
-  fixture->now.wall_us += G_GINT64_CONSTANT (200) * MINUTE_MS * 1000;
-  fixture_run (fixture, 2 * MINUTE_MS);
+  team_run (team, MINUTE_MS);
+  team->now.wall_us += G_GINT64_CONSTANT (200) * MINUTE_MS * 1000;
+  team_run (team, 2 * MINUTE_MS);
   ck_assert_state ("b", "online");
   ask ("group:g", "Offline", NULL, 100);
-  fixture->now.wall_us -= G_GINT64_CONSTANT (50) * MINUTE_MS * 1000;
-  fixture_run (fixture, 120 * MINUTE_MS);
+  team->now.wall_us -= G_GINT64_CONSTANT (50) * MINUTE_MS * 1000;
+  team_run (team, 120 * MINUTE_MS);
   ck_assert_state ("b", "offline");
-  fixture_run (fixture, 40 * MINUTE_MS);
+  team_run (team, 40 * MINUTE_MS);
   ck_assert_state ("b", "online");
 }
 END_TEST
 
 static void
-refuse (Fixture *self,
-        Commit  *commit)
+refuse (Team       *self,
+        TeamCommit *commit)
 {
   commit->fate = COMMIT_REFUSED;
   commit->code = CLUSTER_ERROR_STORAGE_FULL;
@@ -153,11 +154,11 @@ START_TEST (a_full_disk_puts_the_end_off)
 {
   run_two ();
   ask ("group:g", "Offline", NULL, 10);
-  fixture->on_commit = refuse;
-  fixture_run (fixture, 15 * MINUTE_MS);
+  team->on_commit = refuse;
+  team_run (team, 15 * MINUTE_MS);
   ck_assert_state ("b", "offline");
-  fixture->on_commit = NULL;
-  fixture_run (fixture, 2 * MINUTE_MS);
+  team->on_commit = NULL;
+  team_run (team, 2 * MINUTE_MS);
   ck_assert_state ("b", "online");
 }
 END_TEST
@@ -166,10 +167,10 @@ START_TEST (the_last_word_wins_over_the_clock)
 {
   run_two ();
   ask ("group:g", "Offline", NULL, 10);
-  fixture_run (fixture, 10 * MINUTE_MS - 50);
-  fixture->commit_delay_ms = 200;
-  ck_assert_fine (fixture_do (fixture, "group:g", "Offline", NULL, NULL));
-  fixture_run (fixture, 5 * MINUTE_MS);
+  team_run (team, 10 * MINUTE_MS - 50);
+  team->commit_ms = 200;
+  ck_assert_fine (team_do (team, 1, "group:g", "Offline", NULL, NULL));
+  team_run (team, 5 * MINUTE_MS);
   ck_assert_state ("b", "offline");
 }
 END_TEST
@@ -178,12 +179,12 @@ START_TEST (a_restart_of_the_service_keeps_the_time)
 {
   run_two ();
   ask ("group:g", "Offline", NULL, 10);
-  fixture_run (fixture, MINUTE_MS);
-  fixture_restart (fixture);
-  fixture_settle (fixture);
-  fixture_run (fixture, 8 * MINUTE_MS);
+  team_run (team, MINUTE_MS);
+  team_single_restart (team);
+  team_single_settle (team);
+  team_run (team, 8 * MINUTE_MS);
   ck_assert_state ("b", "offline");
-  fixture_run (fixture, 2 * MINUTE_MS);
+  team_run (team, 2 * MINUTE_MS);
   ck_assert_state ("b", "online");
 }
 END_TEST
@@ -197,5 +198,5 @@ main (void)
     a_full_disk_puts_the_end_off, the_last_word_wins_over_the_clock, a_restart_of_the_service_keeps_the_time,
   };
 
-  return engine_check_run ("engine-time", tests, G_N_ELEMENTS (tests));
+  return team_check_run_single ("engine-time", tests, G_N_ELEMENTS (tests));
 }
