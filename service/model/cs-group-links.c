@@ -344,19 +344,53 @@ is_plain (const CsGroup *group)
   return group != NULL && group->part == CS_PART_NONE && !cs_group_is_clone (group);
 }
 
+/* Whether @link names the only primary of a clone, and may move it. */
+static gboolean
+pulls_primary (CsModel *model, CsGroup *dependent, const CsLink *link)
+{
+  const CsGroup *provider = cs_model_get_group (model, link->provider);
+  CsLinkFlags tested = CS_LINK_SAME_NODE | CS_LINK_PRIMARY | CS_LINK_OPTIONAL | CS_LINK_FOLLOW_ONLY;
+
+  return (link->flags & tested) == (CS_LINK_SAME_NODE | CS_LINK_PRIMARY) && cs_group_is_clone (provider)
+         && provider->primaries->len == 1 && cs_group_is_desired (dependent) && cs_level_is_reached (model, CS_LEVEL_4);
+}
+
+/* Whether @link leads to a primary that it may move, directly or through plain groups. @seen has the groups that were
+ * searched. */
+static gboolean
+leads_to_primary (CsModel *model, CsGroup *dependent, const CsLink *link, GHashTable *seen)
+{
+  CsGroup *provider = cs_model_get_group (model, link->provider);
+  const GArray *links;
+
+  if (!is_plain (provider))
+    return pulls_primary (model, dependent, link);
+  if ((link->flags & (CS_LINK_SAME_NODE | CS_LINK_OPTIONAL)) != CS_LINK_SAME_NODE || !g_hash_table_add (seen, provider))
+    return FALSE;
+  links = cs_group_links_get (model, provider);
+  for (guint i = 0; i < links->len; i++)
+    if (leads_to_primary (model, provider, &g_array_index (links, CsLink, i), seen))
+      return TRUE;
+  return FALSE;
+}
+
 /* Whether @link makes @dependent and its provider move together. Plain groups do. So does the only primary of a clone
- * with a plain group that needs it and should be online. */
+ * with a dependent that should be online, if that is a plain group or the only primary of another clone. Plain groups
+ * between two such primaries move with them. */
 gboolean
 cs_group_links_is_tie (CsModel *model, CsGroup *dependent, const CsLink *link)
 {
-  const CsGroup *provider = cs_model_get_group (model, link->provider);
+  g_autoptr (GHashTable) seen = NULL;
 
-  if (!(link->flags & CS_LINK_SAME_NODE) || !is_plain (dependent))
+  if (!(link->flags & CS_LINK_SAME_NODE))
     return FALSE;
-  if (!cs_group_is_clone (provider))
-    return is_plain (provider);
-  return (link->flags & (CS_LINK_PRIMARY | CS_LINK_OPTIONAL | CS_LINK_FOLLOW_ONLY)) == CS_LINK_PRIMARY
-         && provider->primaries->len == 1 && cs_group_is_desired (dependent) && cs_level_is_reached (model, CS_LEVEL_4);
+  if (is_plain (dependent))
+    return is_plain (cs_model_get_group (model, link->provider)) || pulls_primary (model, dependent, link);
+  if (dependent->part != CS_PART_PRIMARY || dependent->clone->primaries->len != 1 || !cs_group_is_desired (dependent)
+      || !cs_level_is_reached (model, CS_LEVEL_5))
+    return FALSE;
+  seen = g_hash_table_new (NULL, NULL);
+  return leads_to_primary (model, dependent, link, seen);
 }
 
 /* Whether @link makes @dependent go where its provider is, without ever moving the provider. */

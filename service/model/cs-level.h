@@ -11,6 +11,9 @@ G_BEGIN_DECLS
 /* The features that release 0.3 added; docs/upgrade.md lists them. */
 #define CS_LEVEL_4 4
 
+/* The features that release 0.4 added. */
+#define CS_LEVEL_5 5
+
 /* Flags for a row of a property table. Below that level, the gate accepts only the default value of the property. */
 #define CS_PROPERTY_LEVEL_3 (1 << 15)
 #define CS_PROPERTY_LEVEL_4 (1 << 16)

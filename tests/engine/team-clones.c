@@ -49,6 +49,13 @@ team_score (const char *node, const char *resource, const char *score)
       team_do (team, team->leader, "cluster", "DeleteAttribute", g_variant_new ("(ss)", node, name), NULL));
 }
 
+/* Promotions of only this resource fail on the node, until its set of broken resources is emptied. */
+void
+team_refuse_promotion (guint number, const char *resource)
+{
+  g_hash_table_add (team->nodes[number - 1].broken, g_strconcat ("promote ", resource, NULL));
+}
+
 /* Begins a cluster of three nodes with the clone "db". n2 is its primary, and n3 has the next best score. */
 void
 team_database (void)

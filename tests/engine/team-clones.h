@@ -11,6 +11,7 @@ G_BEGIN_DECLS
 void team_clones_begin (guint n_nodes);
 void team_clone (const char *name, guint instances, guint primaries);
 void team_score (const char *node, const char *resource, const char *score);
+void team_refuse_promotion (guint number, const char *resource);
 void team_database (void);
 CsJob *team_finish (guint number, const char *object, const char *method, GVariant *arguments);
 void team_assert_nodes (char *found, const char *expected, int line);

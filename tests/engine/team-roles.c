@@ -36,10 +36,13 @@ carry_out (const TeamNode *node, TeamMonitor *monitor, RoleTurn *turn)
     }
   else
     {
-      *succeeded = node->promotion == PROMOTION_WORKS;
-      monitor->role = *succeeded                                ? CS_ROLE_PRIMARY
-                      : node->promotion == PROMOTION_IS_REFUSED ? CS_ROLE_REPLICA
-                                                                : CS_ROLE_UNKNOWN;
+      g_autofree char *key = g_strconcat ("promote ", monitor->name, NULL);
+      TeamPromotion promotion = g_hash_table_contains (node->broken, key) ? PROMOTION_IS_REFUSED : node->promotion;
+
+      *succeeded = promotion == PROMOTION_WORKS;
+      monitor->role = *succeeded                          ? CS_ROLE_PRIMARY
+                      : promotion == PROMOTION_IS_REFUSED ? CS_ROLE_REPLICA
+                                                          : CS_ROLE_UNKNOWN;
     }
   turn->answer->role = monitor->role;
 }

@@ -112,11 +112,11 @@ START_TEST (a_follower_of_two_primaries_brings_them_together)
   team_score ("n3", "log-0", "10");
   ck_assert_done (team_finish (1, "group:log", "Online", NULL));
   ck_assert_fine (team_depend ("app", "log", ON_PRIMARY));
+  assert_together ("n1"); /* only one primary has to move */
+  ck_assert_primaries ("log-0", "n1");
+  team_lose_node (1);
   assert_together ("n3");
   ck_assert_primaries ("log-0", "n3");
-  team_lose_node (3);
-  assert_together ("n1");
-  ck_assert_primaries ("log-0", "n1");
 }
 END_TEST
 

@@ -52,7 +52,7 @@ cs_rule_moves_look (CsEngine *self, CsGroup *group)
   if (wait_us > 0)
     cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + wait_us);
   if (!cs_rule_moves_choose (self, placement, group, &place)
-      || (group->part == CS_PART_NONE && cs_followers_await_promotion (placement, group, place.node)))
+      || cs_followers_await_others (placement, group, place.node))
     return;
   why = cs_placement_rules_why_not_owner (self->model, group);
   message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),

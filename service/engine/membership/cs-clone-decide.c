@@ -6,11 +6,13 @@
 #include "cs-clone-decide.h"
 #include "cs-clone-placement.h"
 #include "cs-clone.h"
+#include "cs-colocation.h"
 #include "cs-dictionary.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-failover-history.h"
+#include "cs-followers.h"
 #include "cs-node-loss.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -18,6 +20,7 @@
 #include "cs-placement-rules.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
+#include "cs-ties.h"
 
 /* The coordinator's part in clones: which nodes have an instance, and who gets a primary role that nobody runs. */
 
@@ -222,8 +225,13 @@ tell_of_primary (CsDecision *self, CsGroup *primary, const CsPlace *place, const
 
 /* Only time ends a back-off. */
 static void
-await_back_offs (CsEngine *engine, CsGroup *primary)
+await_back_offs (CsPlacement *placement, CsGroup *primary, gboolean is_dependent)
 {
+  CsEngine *engine = placement->engine;
+  gint64 pull_us = is_dependent ? cs_followers_get_wait (placement, primary) : 0;
+
+  if (pull_us > 0)
+    cs_due_coordinate_at (engine, engine->now.steady_us + pull_us);
   for (guint i = 0; i < primary->clone->instances->len && primary->failovers->len > 0; i++)
     {
       gint64 wait_us =
@@ -234,6 +242,26 @@ await_back_offs (CsEngine *engine, CsGroup *primary)
     }
 }
 
+/* Whether the election of the dependent role @primary on @node moves the primaries that it needs. A primary that was
+ * found running moves none. */
+static gboolean
+pulls_tie (CsPlacement *placement, CsGroup *primary, CsNode *node)
+{
+  return !cs_colocation_has_providers_at (placement, primary, node)
+         && !cs_clone_placement_acts_as_primary (placement->engine, primary->clone, node->id);
+}
+
+static gboolean
+may_pull_tie (CsPlacement *placement, CsGroup *primary, CsNode *node)
+{
+  g_autoptr (GPtrArray) members = cs_ties_collect (placement->engine->model, primary);
+
+  for (guint i = 1; i < members->len; i++)
+    if (cs_ownership_is_moving (members->pdata[i]))
+      return FALSE;
+  return !cs_followers_await_others (placement, primary, node);
+}
+
 /* Returns whether the role gets a new owner. */
 static gboolean
 place_primary (CsDecision *self, CsPlacement *placement, CsGroup *primary)
@@ -242,10 +270,16 @@ place_primary (CsDecision *self, CsPlacement *placement, CsGroup *primary)
   const char *from = *owner != '\0' ? owner : cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER);
   g_auto(CsPlace) place = { NULL };
   g_autofree char *why_wait = NULL;
+  gboolean is_dependent, pulls;
   gint64 until_us;
 
   if (basis == NULL || (cs_group_is_held (primary) && *from != '\0'))
     return FALSE;
+  is_dependent = cs_ties_is_dependent_primary (self->engine->model, primary);
+  /* Other changes may be placing its tie. The next decision follows at once. */
+  if (is_dependent && self->change != NULL && self->change->changes->len > 0)
+    return FALSE;
+  placement->is_recovery = !is_dependent;
   if (cs_placement_choose (placement, primary, *owner != '\0' ? CS_PLACE_NODE_LOSS : CS_PLACE_START, from, &place))
     why_wait = cs_clone_placement_why_wait (self->engine, primary, place.node, &until_us);
   if (why_wait != NULL)
@@ -253,8 +287,11 @@ place_primary (CsDecision *self, CsPlacement *placement, CsGroup *primary)
       cs_due_coordinate_at (self->engine, until_us);
       place.node = NULL;
     }
+  pulls = is_dependent && place.node != NULL && pulls_tie (placement, primary, place.node);
+  if (pulls && !may_pull_tie (placement, primary, place.node))
+    place.node = NULL;
   if (place.node == NULL)
-    await_back_offs (self->engine, primary);
+    await_back_offs (placement, primary, is_dependent);
   if (place.node == NULL && *owner == '\0')
     return FALSE;
   if (*owner != '\0')
@@ -264,13 +301,15 @@ place_primary (CsDecision *self, CsPlacement *placement, CsGroup *primary)
   give (self, primary, place.node);
   if (place.node != NULL || cs_properties_get_boolean (&primary->properties, CS_GROUP_PERSISTENT_STATE))
     tell_of_primary (self, primary, &place, basis);
+  if (pulls && place.node != NULL)
+    cs_colocation_send_companions (placement, self->change, primary, place.node, FALSE);
   return place.node != NULL;
 }
 
 void
 cs_clone_decide (CsDecision *self)
 {
-  const GPtrArray *clones = cs_model_get_clones (self->engine->model);
+  g_autoptr (GPtrArray) clones = cs_ties_order_clones (self->engine->model);
   g_autoptr(CsPlacement) placement = clones->len > 0 ? cs_placement_new (self->engine, self->admitted) : NULL;
 
   for (guint i = 0; i < clones->len; i++)

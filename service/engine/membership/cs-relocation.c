@@ -69,7 +69,7 @@ send (CsDecision *self, CsPlacement *placement, CsGroup *group, CsNode *node, co
                                                  cs_node_get_name (node), why);
   CsTransaction *change;
 
-  if (group->part == CS_PART_NONE && cs_followers_await_promotion (placement, group, node))
+  if (cs_followers_await_others (placement, group, node))
     return;
   change = cs_decision_get_change (self);
   cs_decision_require_node (self, node);

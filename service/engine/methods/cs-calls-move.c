@@ -50,6 +50,7 @@ take_named (CsEngine    *self,
   if (place->node == NULL)
     return FALSE;
   place->rule = "operator";
+  placement->ignores_failures = group->part == CS_PART_PRIMARY;
   if (g_str_equal (place->node->id, cs_group_get_owner (group)))
     return TRUE;
   why_not = cs_placement_why_not (placement, group, place->node);

@@ -85,7 +85,7 @@ cs_colocation_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
     {
       CsGroup *member = members->pdata[i];
 
-      if (primary != NULL && member->part == CS_PART_NONE && cs_followers_is_stranded (placement, member, primary))
+      if (primary != NULL && cs_followers_is_stranded (placement, member, primary))
         continue;
       why = cs_anchors_why_not (placement, member, node);
       if (why == NULL && cs_properties_get_boolean (&member->properties, CS_GROUP_PERSISTENT_STATE))
@@ -95,8 +95,8 @@ cs_colocation_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
 }
 
 /* Whether all same-node providers of @group are on @node, or are moving there. */
-static gboolean
-has_providers_at (CsPlacement *placement, CsGroup *group, CsNode *node)
+gboolean
+cs_colocation_has_providers_at (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
   g_autoptr(GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, group);
   g_autofree char *why = cs_anchors_why_not (placement, group, node);
@@ -114,6 +114,70 @@ can_take (CsPlacement *placement, CsGroup *group, CsNode *node)
   g_autofree char *providers = why == NULL ? cs_colocation_why_not_alone (placement, group, node) : NULL;
 
   return why == NULL && providers == NULL;
+}
+
+/* Whether @group can go to its providers on @node. That demotes no other primary, so a primary need not wait as long
+ * after a failure as for a move of its tie. */
+static gboolean
+can_join (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  g_autofree char *why = NULL;
+
+  if (!cs_colocation_has_providers_at (placement, group, node))
+    return FALSE;
+  if (!cs_ties_is_dependent_primary (placement->engine->model, group))
+    return can_take (placement, group, node);
+  why = cs_placement_why_not (placement, group, node);
+  return why == NULL && !cs_group_is_held (group);
+}
+
+/* Whether @provider of the vacant role @primary will be online without an operator or a retry. */
+static gboolean
+is_available (CsPlacement *placement, CsGroup *primary, CsGroup *provider)
+{
+  return (placement->assigned != NULL && g_hash_table_contains (placement->assigned, provider))
+         || cs_phase_is_coming (placement->engine, provider)
+         || (provider->part == CS_PART_NONE
+             && cs_group_links_find (placement->engine->model, primary, provider) == NULL);
+}
+
+/* Why the dependent role @primary cannot be elected on @node. It is elected after the primaries that it needs, and it
+ * takes them to another node only if the whole tie can run there. An instance that is promoted already is adopted. */
+char *
+cs_colocation_why_no_election (CsPlacement *placement, CsGroup *primary, CsNode *node)
+{
+  g_autoptr (GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, primary);
+  char *why;
+
+  if (cs_ownership_is_free (placement->engine, primary)
+      && cs_clone_placement_acts_as_primary (placement->engine, primary->clone, node->id))
+    return NULL;
+  for (guint i = 1; i < needed->len; i++)
+    {
+      CsGroup *provider = needed->pdata[i];
+
+      if (!is_available (placement, primary, provider))
+        return g_strdup_printf (provider->part == CS_PART_PRIMARY
+                                ? _("depends on the primary of group “%s”, which is not available")
+                                : _("depends on group “%s”, which is not available"), cs_group_get_name (provider));
+    }
+  if (cs_colocation_has_providers_at (placement, primary, node))
+    return NULL;
+  why = cs_colocation_why_not (placement, primary, node);
+  return why != NULL ? why : cs_followers_why_not_again (placement, primary, node);
+}
+
+/* Why the tie of @group would displace an enforced rival from @node. */
+char *
+cs_colocation_why_displacing (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  g_autoptr (GPtrArray) members = cs_ties_collect (placement->engine->model, group);
+  CsGroup *rival = NULL;
+
+  for (guint i = 0; i < members->len && rival == NULL; i++)
+    rival = cs_placement_find_rival (placement, members->pdata[i], node, CS_RIVAL_ENFORCED);
+  return rival != NULL ? g_strdup_printf (_("it runs “%s”, and anti-affinity is enforced"), cs_group_get_name (rival))
+                       : NULL;
 }
 
 /* Whether a provider of @group has recently left @node after a failure. The coordinator looks again when that ends. */
@@ -145,12 +209,10 @@ can_take_tie (CsPlacement *placement, CsGroup *group, CsNode *node)
          && can_take (placement, group, node);
 }
 
-/* Of the nodes that can take the tie of @group, returns the one that is best for its primary, or NULL. */
+/* Of the nodes that can take the tie of @group, returns the one that is best for its primaries, or NULL. */
 static CsNode *
 find_promotable (CsPlacement *placement, CsGroup *group)
 {
-  CsEngine *engine = placement->engine;
-  CsGroup *primary = cs_ties_find_primary (engine->model, group);
   CsNode *best = NULL;
 
   for (guint i = 0; i < placement->nodes->len; i++)
@@ -159,8 +221,7 @@ find_promotable (CsPlacement *placement, CsGroup *group)
       g_autofree char *why = cs_placement_why_not (placement, group, node);
 
       if (why == NULL && can_take_tie (placement, group, node)
-          && (best == NULL
-              || cs_clone_placement_rank (engine, primary, node) > cs_clone_placement_rank (engine, primary, best)))
+          && (best == NULL || cs_followers_rank (placement, group, node) > cs_followers_rank (placement, group, best)))
         best = node;
     }
   return best;
@@ -176,15 +237,14 @@ cs_colocation_find_meeting (CsPlacement *placement, CsGroup *group)
   CsNode *here = cs_model_get_node (model, cs_placement_get_place (placement, group));
   g_auto(CsPlace) place = { NULL };
 
-  if (here == NULL || cs_parts[group->part].is_pinned || has_providers_at (placement, group, here))
+  if (here == NULL || cs_parts[group->part].is_pinned || cs_colocation_has_providers_at (placement, group, here))
     return NULL;
   /* Only an anchor is missing. Several nodes may have an instance, and the usual rules choose among them. */
   if (needed->len == 1 && !cs_group_is_held (group)
       && cs_placement_choose (placement, group, CS_PLACE_BEST, here->id, &place))
     return place.node;
   for (guint i = 0; i < placement->nodes->len; i++)
-    if (has_providers_at (placement, group, placement->nodes->pdata[i])
-        && can_take (placement, group, placement->nodes->pdata[i]))
+    if (can_join (placement, group, placement->nodes->pdata[i]))
       return placement->nodes->pdata[i];
   if (!cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
     return NULL;

@@ -7,9 +7,12 @@
 #define CS_PULL_AGAIN_US (10 * G_TIME_SPAN_MINUTE)
 
 gboolean cs_followers_is_vacant (CsPlacement *placement, CsGroup *group);
-gboolean cs_followers_needs (CsModel *model, CsGroup *group, CsGroup *primary);
+gboolean cs_followers_pulls (CsPlacement *placement, CsGroup *group);
 gboolean cs_followers_is_stranded (CsPlacement *placement, CsGroup *member, CsGroup *primary);
 char *cs_followers_why_no_pull (CsPlacement *placement, CsGroup *primary, CsNode *node);
+char *cs_followers_why_not_again (CsPlacement *placement, CsGroup *primary, CsNode *node);
+gint64 cs_followers_rank (CsPlacement *placement, CsGroup *group, CsNode *node);
+gboolean cs_followers_await_others (CsPlacement *placement, CsGroup *group, CsNode *node);
 gboolean cs_followers_await_promotion (CsPlacement *placement, CsGroup *group, CsNode *node);
 gint64 cs_followers_get_wait (CsPlacement *placement, CsGroup *group);
 void cs_followers_mark (CsEngine *engine, CsGroup *primary);

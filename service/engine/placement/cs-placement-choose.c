@@ -55,19 +55,6 @@ list_of (CsPlacement *self,
   return list;
 }
 
-static char *
-why_displacing (CsPlacement *self,
-                CsGroup     *group,
-                CsNode      *node)
-{
-  g_autoptr(GPtrArray) members = cs_ties_collect (self->engine->model, group);
-  CsGroup *rival = NULL;
-
-  for (guint i = 0; i < members->len && rival == NULL; i++)
-    rival = cs_placement_find_rival (self, members->pdata[i], node, CS_RIVAL_ENFORCED);
-  return rival != NULL ? g_strdup_printf (_("it runs “%s”, and anti-affinity is enforced"), cs_group_get_name (rival)) : NULL;
-}
-
 static gboolean
 is_quiet (const CsPlacement *self)
 {
@@ -99,7 +86,7 @@ collect (CsPlacement     *self,
       if (why == NULL && which == CS_PLACE_FAILURE)
         why = cs_failover_why_not_again (self->engine, group, candidate.node);
       if (why == NULL && which == CS_PLACE_FAILURE && cs_failover_get_rest (self->engine, group, candidate.node, DISPLACE_AGAIN_US) > 0)
-        why = why_displacing (self, group, candidate.node);
+        why = cs_colocation_why_displacing (self, group, candidate.node);
       if (why != NULL)
         {
           if (!is_quiet (self))
@@ -158,16 +145,17 @@ keep_together (CsPlacement     *self,
                GVariantBuilder *excluded)
 {
   CsGroup *primary = cs_ties_find_primary (self->engine->model, group);
-  gboolean pulls = primary != NULL && primary != group && !self->is_recovery && !cs_followers_is_vacant (self, primary)
-                   && cs_followers_needs (self->engine->model, group, primary);
   g_autoptr(GPtrArray) members = NULL;
 
   if (!cs_group_links_has_any (self->engine->model, group))
     return NULL;
-  narrow (self, group, cs_colocation_why_not_alone, !self->is_recovery, candidates, excluded);
+  if (is_election (group, which) && cs_ties_is_dependent_primary (self->engine->model, group))
+    narrow (self, group, cs_colocation_why_no_election, TRUE, candidates, excluded);
+  else
+    narrow (self, group, cs_colocation_why_not_alone, !self->is_recovery, candidates, excluded);
   if (is_election (group, which))
     return NULL;
-  narrow (self, group, cs_colocation_why_not, which == CS_PLACE_BEST || pulls, candidates, excluded);
+  narrow (self, group, cs_colocation_why_not, which == CS_PLACE_BEST || cs_followers_pulls (self, group), candidates, excluded);
   members = cs_ties_collect (self->engine->model, group);
   for (guint i = 1; i < members->len; i++)
     {
@@ -320,51 +308,59 @@ candidate_with (GArray     *candidates,
   return NULL;
 }
 
+static gint64
+rank_alone (CsPlacement *self,
+            CsGroup     *primary,
+            CsNode      *node)
+{
+  return cs_clone_placement_rank (self->engine, primary, node);
+}
+
 /* The list of the group breaks ties. */
 static CsNode *
 best_ranked (CsPlacement *self,
              CsGroup     *primary,
+             gint64     (*rate) (CsPlacement *, CsGroup *, CsNode *),
              GArray      *candidates)
 {
-  CsNode *best = NULL;
-  gint64 best_rank = G_MININT64;
+  g_autoptr(GArray) best = g_array_copy (candidates);
 
-  for (guint i = 0; i < candidates->len; i++)
-    {
-      CsNode *node = g_array_index (candidates, Candidate, i).node;
-      gint64 rank = cs_clone_placement_rank (self->engine, primary, node);
-
-      best = rank > best_rank ? node : best;
-      best_rank = MAX (rank, best_rank);
-    }
-  return best;
+  keep_favorites (self, primary, rate, best);
+  return best->len > 0 ? g_array_index (best, Candidate, 0).node : NULL;
 }
 
-/* Followers and rivals only decide among the replicas with the best score. If a follower needs another node, a switchover follows. */
+/* The rest of the tie and rivals only decide among the replicas with the best score. If a follower needs another node, a switchover follows. */
 static CsNode *
 elect (CsPlacement *self,
        CsGroup     *primary,
        GArray      *candidates)
 {
-  CsNode *best = best_ranked (self, primary, candidates);
-  g_autoptr(GArray) equals = g_array_new (FALSE, FALSE, sizeof (Candidate));
+  CsNode *best = best_ranked (self, primary, rank_alone, candidates);
+  g_autoptr(GArray) equals = g_array_new (FALSE, FALSE, sizeof (Candidate)), suited = g_array_copy (equals);
+  gboolean is_dependent = cs_ties_is_dependent_primary (self->engine->model, primary);
   int best_score, score;
 
-  if (best == NULL || g_str_equal (best->id, cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER))
-      || cs_clone_placement_acts_as_primary (self->engine, primary->clone, best->id))
+  if (best == NULL || cs_clone_placement_acts_as_primary (self->engine, primary->clone, best->id)
+      || (!is_dependent && g_str_equal (best->id, cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER))))
     return best;
   cs_clone_get_score (self->engine->model, primary->clone, best->id, &best_score);
   for (guint i = 0; i < candidates->len; i++)
     {
       Candidate candidate = g_array_index (candidates, Candidate, i);
-      g_autofree char *why = cs_colocation_why_not (self, primary, candidate.node);
+      g_autofree char *why = NULL;
 
+      if (!cs_clone_get_score (self->engine->model, primary->clone, candidate.node->id, &score) || score != best_score)
+        continue;
+      if (is_dependent && cs_colocation_has_providers_at (self, primary, candidate.node))
+        return candidate.node;
+      g_array_append_val (equals, candidate);
+      why = cs_colocation_why_not (self, primary, candidate.node);
       if (why == NULL)
-        why = why_displacing (self, primary, candidate.node);
-      if (why == NULL && cs_clone_get_score (self->engine->model, primary->clone, candidate.node->id, &score) && score == best_score)
-        g_array_append_val (equals, candidate);
+        why = cs_colocation_why_displacing (self, primary, candidate.node);
+      if (why == NULL)
+        g_array_append_val (suited, candidate);
     }
-  return equals->len > 0 ? best_ranked (self, primary, equals) : best;
+  return best_ranked (self, primary, cs_followers_rank, suited->len > 0 ? suited : equals);
 }
 
 /* Returns: (nullable): the primary role whose scores choose the node of @group */
@@ -393,7 +389,7 @@ pick (CsPlacement *self,
 
   if (primary != NULL)
     {
-      place->node = is_election (group, which) ? elect (self, group, candidates) : best_ranked (self, primary, candidates);
+      place->node = is_election (group, which) ? elect (self, group, candidates) : best_ranked (self, primary, cs_followers_rank, candidates);
       place->rule = "PromotionScore";
       return;
     }
@@ -462,7 +458,7 @@ cs_placement_choose (CsPlacement *self,
   place->node = keep_together (self, group, which, from, candidates, &builder);
   place->rule = "SameNode";
   if (place->node == NULL && !is_election (group, which) && cs_group_links_is_any_enforcing (self->engine->model))
-    narrow (self, group, why_displacing, FALSE, candidates, &builder);
+    narrow (self, group, cs_colocation_why_displacing, FALSE, candidates, &builder);
   if (place->node == NULL)
     keep_apart (candidates, &builder);
   excluded = g_variant_ref_sink (g_variant_builder_end (&builder));

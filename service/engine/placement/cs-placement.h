@@ -55,6 +55,7 @@ typedef enum
  * @assigned: (nullable): CsGroup → id of the node that cs_placement_assign() has counted it on
  * @tagged: (nullable): CsGroup → list of its entries in @words; both are made when first needed
  * @is_recovery: the groups have lost their node, so each gets one even if its same-node providers cannot follow. They move no primary
+ * @ignores_failures: an operator has named the node, so primaries may go where they have recently failed
  * @n_released: so many instances of the clone that is being placed lose their nodes in the same transaction
  * @room: (nullable): %NULL if no group has demands
  * @room_mode: which room the groups may take
@@ -78,6 +79,7 @@ typedef struct
   GHashTable *assigned;
   GHashTable *tagged;
   gboolean is_recovery;
+  gboolean ignores_failures;
   guint n_released;
   CsGroup *asked;
   GPtrArray *choosy;

@@ -94,6 +94,73 @@ cs_ties_list_fellow_movers (CsModel *model, CsGroup *group)
   return groups;
 }
 
+static GPtrArray *
+keep_primaries (GPtrArray *groups)
+{
+  for (guint i = groups->len; i-- > 0;)
+    if (((CsGroup *) groups->pdata[i])->part != CS_PART_PRIMARY)
+      g_ptr_array_remove_index (groups, i);
+  return groups;
+}
+
+/* The primary roles in the tie of @group. */
+GPtrArray *
+cs_ties_list_primaries (CsModel *model, CsGroup *group)
+{
+  return keep_primaries (cs_ties_collect (model, group));
+}
+
+/* The primary roles in the tie of @group that it depends on. */
+GPtrArray *
+cs_ties_list_needed_primaries (CsModel *model, CsGroup *group)
+{
+  GPtrArray *needed = cs_ties_collect_providers (model, group);
+
+  g_ptr_array_remove_index (needed, 0);
+  return keep_primaries (needed);
+}
+
+static int
+count_providers (CsModel *model, CsGroup *group)
+{
+  g_autoptr (GPtrArray) needed = cs_ties_collect_providers (model, group);
+
+  return (int) needed->len - 1;
+}
+
+static int
+count_providers_of_primary (CsModel *model, const CsGroup *clone)
+{
+  return clone->primaries->len == 1 ? count_providers (model, clone->primaries->pdata[0]) : 0;
+}
+
+static int
+compare_clones (gconstpointer a, gconstpointer b, gpointer model)
+{
+  return count_providers_of_primary (model, *(CsGroup *const *) a)
+         - count_providers_of_primary (model, *(CsGroup *const *) b);
+}
+
+/* All clones, in the order in which their primaries are elected: providers first. */
+GPtrArray *
+cs_ties_order_clones (CsModel *model)
+{
+  const GPtrArray *clones = cs_model_get_clones (model);
+  GPtrArray *ordered = g_ptr_array_sized_new (clones->len);
+
+  for (guint i = 0; i < clones->len; i++)
+    g_ptr_array_add (ordered, clones->pdata[i]);
+  g_ptr_array_sort_with_data (ordered, compare_clones, model);
+  return ordered;
+}
+
+/* Whether @group is a primary role that is tied to another one on which it depends. */
+gboolean
+cs_ties_is_dependent_primary (CsModel *model, CsGroup *group)
+{
+  return group->part == CS_PART_PRIMARY && count_providers (model, group) > 0;
+}
+
 /* Returns: (nullable): a primary role in the tie of @group, which is @group itself if possible */
 CsGroup *
 cs_ties_find_primary (CsModel *model, CsGroup *group)

@@ -29,14 +29,16 @@ find_rival_on_owner (CsEngine *self, CsGroup *group)
 }
 
 static void
-explain_follower (CsEngine *self, CsGroup *group, CsExplanation *explanation)
+explain_primaries (CsEngine *self, CsGroup *group, CsExplanation *explanation)
 {
-  CsGroup *primary = cs_ties_find_primary (self->model, group);
+  CsGroup *member = cs_group_is_clone (group) && group->primaries->len == 1 ? group->primaries->pdata[0] : group;
+  g_autoptr (GPtrArray) primaries = cs_ties_list_primaries (self->model, member);
 
-  if (primary != NULL && primary != group)
-    cs_explain_say (explanation,
-                    _("If “%s” cannot run beside the primary of “%s”, both move to a node that can be promoted."),
-                       cs_group_get_name (group), cs_group_get_name (primary));
+  for (guint i = member->part == CS_PART_PRIMARY ? 1 : 0; i < MIN (primaries->len, TOLD_MAX); i++)
+    cs_explain_say (explanation, member->part == CS_PART_PRIMARY
+                    ? _("The primaries of “%s” and “%s” move together to a node on which both can be promoted.")
+                    : _("If “%s” cannot run beside the primary of “%s”, both move to a node that can be promoted."),
+                         cs_group_get_name (group), cs_group_get_name (primaries->pdata[i]));
 }
 
 void
@@ -65,7 +67,7 @@ cs_explain_links (CsEngine *self, CsGroup *group, CsExplanation *explanation)
   for (guint i = 0; i < MIN (dependents->len, TOLD_MAX); i++)
     cs_explain_say (explanation, _("“%s” depends on “%s”."),
                                     cs_model_get_name (self->model, CS_OBJECT_GROUP, dependents->pdata[i]), name);
-  explain_follower (self, group, explanation);
+  explain_primaries (self, group, explanation);
   if (leader != group && g_variant_n_children (cs_properties_get (&leader->properties, CS_GROUP_PREFERRED_OWNERS)) > 0)
     cs_explain_say (explanation, _("“%s” moves with “%s”, and follows its preferred owners."), name,
                                     cs_group_get_name (leader));

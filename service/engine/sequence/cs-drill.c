@@ -150,21 +150,22 @@ is_following (CsEngine *self, CsGroup *instance)
 static CsStepState
 await_replicas (CsStepRun *run)
 {
-  const CsGroup *primary = cs_ties_find_primary (run->engine->model, run->group);
+  g_autoptr (GPtrArray) primaries = cs_ties_list_primaries (run->engine->model, run->group);
 
-  for (guint i = 0; primary != NULL && i < run->sequence->steps->len; i++)
-    {
-      const CsStep *step = run->sequence->steps->pdata[i];
-      CsGroup *instance = cs_clone_get_instance (primary->clone, step->node);
+  for (guint i = 0; i < run->sequence->steps->len; i++)
+    for (guint j = 0; j < primaries->len; j++)
+      {
+        const CsStep *step = run->sequence->steps->pdata[i];
+        CsGroup *instance = cs_clone_get_instance (((CsGroup *) primaries->pdata[j])->clone, step->node);
 
-      if (instance == NULL || step == run->step || !g_str_equal (step->action, "check")
-          || !g_str_equal (step->group, run->group->id) || *cs_group_get_owner (instance) == '\0')
-        continue;
-      if (!is_following (run->engine, instance))
-        return cs_step_report (run, run->elapsed_ms < OBSTACLE_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
-                               _("the replica on node “%s” is not following the primary"),
-                                  cs_model_get_name (run->engine->model, CS_OBJECT_NODE, step->node));
-    }
+        if (instance == NULL || step == run->step || !g_str_equal (step->action, "check")
+            || !g_str_equal (step->group, run->group->id) || *cs_group_get_owner (instance) == '\0')
+          continue;
+        if (!is_following (run->engine, instance))
+          return cs_step_report (run, run->elapsed_ms < OBSTACLE_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
+                                 _("the replica on node “%s” is not following the primary"),
+                                    cs_model_get_name (run->engine->model, CS_OBJECT_NODE, step->node));
+      }
   return cs_step_done (run);
 }
 
@@ -246,12 +247,18 @@ why_not_ready (CsEngine *self, CsGroup *group)
 static gboolean
 has_broken_replica (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
-  const CsGroup *primary = cs_ties_find_primary (placement->engine->model, group);
-  CsGroup *instance = primary != NULL ? cs_clone_get_instance (primary->clone, node->id) : NULL;
+  g_autoptr (GPtrArray) primaries = cs_ties_list_primaries (placement->engine->model, group);
   g_autofree char *absence = cs_placement_why_not (placement, NULL, node);
 
-  return absence == NULL && instance != NULL && *cs_group_get_owner (instance) != '\0'
-         && (!cs_step_is_settled (placement->engine, instance) || cs_step_why_not_replicating (instance) != NULL);
+  for (guint i = 0; i < primaries->len && absence == NULL; i++)
+    {
+      CsGroup *instance = cs_clone_get_instance (((CsGroup *) primaries->pdata[i])->clone, node->id);
+
+      if (instance != NULL && *cs_group_get_owner (instance) != '\0'
+          && (!cs_step_is_settled (placement->engine, instance) || cs_step_why_not_replicating (instance) != NULL))
+        return TRUE;
+    }
+  return FALSE;
 }
 
 /* Notes the dependents that are online, and names them and the tied groups in the plan. */

@@ -107,7 +107,7 @@ static char *
 why_no_move (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
   CsEngine *self = placement->engine;
-  CsGroup *primary = cs_ties_find_primary (self->model, group);
+  g_autoptr (GPtrArray) primaries = cs_ties_list_primaries (self->model, group);
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
   char *why;
 
@@ -118,7 +118,9 @@ why_no_move (CsPlacement *placement, CsGroup *group, CsNode *node)
   why = cs_placement_why_not (placement, group, node);
   if (why == NULL)
     why = cs_colocation_why_not (placement, group, node);
-  return why == NULL && primary != NULL ? why_no_switchover (primary, node) : why;
+  for (guint i = 0; i < primaries->len && why == NULL; i++)
+    why = why_no_switchover (primaries->pdata[i], node);
+  return why;
 }
 
 /* Only the service that read its steady clock can compare it later. */
