@@ -4,11 +4,11 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|one-node|three-nodes|postgresql|guests|nfs|scale|decision|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|one-node|three-nodes|postgresql|guests|nfs|scale|growth|decision|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. README.md describes --record. --quick measures less often, and nothing with 1000 resources.
-# database.py has the options of postgresql, and guests.py those of guests.
+# scale includes growth. database.py has the options of postgresql, and guests.py those of guests.
 # shellcheck disable=SC2317 # the functions are called as "measure_$part"
 set -euo pipefail
 
@@ -21,11 +21,12 @@ arguments=()
 for argument; do
   case $argument in
     --record) record=(--record "$here/../../docs/measured.md") ;;
-    outage | one-node | three-nodes | postgresql | guests | nfs | scale | decision | verbs | witness | administrator) whole+=("$argument") ;;
+    scale) whole+=(growth scale) ;;
+    outage | one-node | three-nodes | postgresql | guests | nfs | growth | decision | verbs | witness | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(outage one-node three-nodes postgresql guests nfs scale decision verbs witness administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(outage one-node three-nodes postgresql guests nfs growth scale decision verbs witness administrator)
 
 figures=$build/bench
 if [[ " ${arguments[*]} " == *" --quick "* ]]; then
@@ -104,10 +105,26 @@ measure_nfs ()
   CLUSTER_VM_TREE=$tree "$here/nfs-stall.sh" "$build" "$figures/nfs.json" "${arguments[@]}"
 }
 
+# Boots $1 nodes. With cgroup v1, the kernel's work for each start would grow with the number of resources.
+boot_for_scale ()
+{
+  "$lab" up "$1" --unified --tree "$tree" --setup "$here/../lab/fence-setup.sh" --setup "$here/scale-setup.sh" --disk "$disk"
+}
+
+measure_growth ()
+{
+  local sizes=(1000 10000)
+
+  [[ " ${arguments[*]} " != *" --quick "* ]] || sizes=(80 800)
+  boot_for_scale 4
+  /usr/bin/python3 "$here/growth.py" "$figures/growth.json" "${sizes[@]}"
+  "$lab" down
+}
+
 # measure_nodes NODES RESOURCES...
 measure_nodes ()
 {
-  "$lab" up "$1" --tree "$tree" --setup "$here/../lab/fence-setup.sh" --setup "$here/scale-setup.sh" --disk "$disk"
+  boot_for_scale "$1"
   /usr/bin/python3 "$here/scale.py" "$figures/scale.json" "${@:2}"
   "$lab" down
 }

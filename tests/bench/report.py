@@ -19,7 +19,7 @@ from database_report import make_database_table
 from guest_report import make_guests_table
 from outage_report import make_outage_table
 from report_table import MISSING, NOT_APPLICABLE, Table, format_figure, format_table
-from scale_report import make_scale_table
+from scale_report import make_growth_table, make_scale_table
 
 
 def make_comparison(definitions, runs, figures):
@@ -40,6 +40,7 @@ PARTS = {
     "one-node": ("One node", partial(make_comparison, rows.ONE_NODE, "One run for memory, CPU and 1000 OCF resources, otherwise medians of 3 to 5.")),
     "three-nodes": ("Three nodes", partial(make_comparison, rows.THREE_NODES, "One run for 1000 resources, otherwise medians of 5 to 45.")),
     "scale": ("Scale", make_scale_table),
+    "growth": ("Cost against cluster size", make_growth_table),
     "decision": ("Failover computation", partial(make_comparison, rows.DECISION, "Medians of 5 runs.")),
     "administrator": ("Cluster Administrator", partial(make_comparison, rows.ADMINISTRATOR, "Medians of 5 runs.")),
 }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The table of the benchmark report on scale."""
-from report_table import Table, format_figure
+"""The tables of the benchmark report on scale."""
+from report_table import NOT_APPLICABLE, Table, format_figure
 
 # Each row: the label, the figure, the unit
 ROWS = [
@@ -25,6 +25,14 @@ ROWS = [
 ]
 RECORDED = {"cold_start", "cold_start_cpu", "detection", "failover", "moved", "cpu_service", "cpu_corosync",
             "memory_service", "memory_monitors", "memory_corosync"}
+# Each row: the label, the figure, the unit, the highest ratio of the large cluster to the small one
+GROWTH_ROWS = [
+    ("CPU time for each resource that starts", "start", "ms", 1.3),
+    ("CPU time for each resource that fails over", "failover", "ms", 1.3),
+    ("CPU time for one move of a group", "move", "ms", 1.5),
+    ("Idle CPU per node: clusterd", "idle", "%", 1.3),
+]
+AHEAD_MAX_PERCENT = 10
 
 
 def make_scale_table(figures):
@@ -35,4 +43,17 @@ def make_scale_table(figures):
                   is_recorded=key in RECORDED)
     losses = [values.get("false_losses") for values in sizes.values()]
     table.add(["Nodes wrongly declared lost", *map(format_figure, losses)], "0", not any(losses))
+    return table
+
+
+def make_growth_table(figures: dict[str, dict[str, float]]) -> Table:
+    (few, small), (many, large) = sorted((int(size), values) for size, values in figures.items())
+    table = Table("One run.", ["Measurement", f"{few:,} resources", f"{many:,} resources", "Ratio"])
+    for label, key, unit, limit in GROWTH_ROWS:
+        ratio = large[key] / small[key]
+        table.add([label, format_figure(small[key], unit), format_figure(large[key], unit), format_figure(ratio, "×")],
+                  f"≤ {limit} ×", ratio <= limit, is_recorded=True)
+    table.add(["Starts that finish before the most important group is online", format_figure(small["ahead"], "%"),
+               format_figure(large["ahead"], "%"), NOT_APPLICABLE],
+              f"≤ {AHEAD_MAX_PERCENT} % of the larger", large["ahead"] <= AHEAD_MAX_PERCENT, is_recorded=True)
     return table

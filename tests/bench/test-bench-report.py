@@ -74,6 +74,14 @@ class Report(unittest.TestCase):
         changed, = set(page.split("\n## ")) - set(PAGE.split("\n## "))
         self.assertRegex(changed, "^Scale\n\n.*development build of 9.9")
 
+    def test_growth_is_judged_by_its_ratios(self):
+        small = {"start": 8, "failover": 4, "move": 100, "idle": 0.4, "ahead": 30}
+        large = {"start": 10, "failover": 6, "move": 140, "idle": 0.8, "ahead": 5}
+        page, done = record({"growth": {"10000": large, "1000": small}}, "growth")
+        self.assertIn("| CPU time for one move of a group | 100 ms | 140 ms | 1.40 × |\n", page)
+        self.assertEqual(done.stderr.splitlines(), ["missed: CPU time for each resource that fails over",
+                                                    "missed: Idle CPU per node: clusterd"])
+
     def test_targets_are_printed_and_judged(self):
         _, done = record(RESULTS)
         self.assertIn("| Restart a failed resource | 777 ms | 888 ms | < 50 ms | **no** |", done.stdout)
