@@ -68,123 +68,140 @@ heard_of (CsEngine   *self,
   return heard;
 }
 
-/* Returns the id. */
-static const char *
-unpack (CsGossipItem *word)
+/* Returns a copy, so that an item that stays unchanged does not keep its whole message in memory. */
+static GVariant *
+detach (GVariant *value)
 {
-  g_autoptr(GVariant) failures = NULL;
-  const char *id;
+  g_autoptr(GBytes) bytes = g_bytes_new (g_variant_get_data (value), g_variant_get_size (value));
 
-  g_variant_get_data (word->said); /* its children then point into its own data */
-  if (g_variant_is_of_type (word->said, G_VARIANT_TYPE (CS_GOSSIP_GROUP_TYPE)))
-    {
-      g_variant_get (word->said, "(&styx&sb)", &id, &word->token, &word->state, &word->since_us, &word->reason, &word->is_cold_held);
-      return id;
-    }
-  g_variant_get (word->said, "(&styx&s&su@axtxb)", &id, &word->token, &word->state, &word->since_us, &word->detail, &word->reason,
-                 &word->monitor_process, &failures, &word->times_online, &word->retry_us, &word->is_given_up);
-  word->failures = g_variant_get_fixed_array (failures, &word->n_failures, sizeof (gint64));
-  return id;
-}
-
-/* Returns the id when it is news. */
-static const char *
-take_word (GHashTable *words,
-           GVariant   *said,
-           guint64     number,
-           guint64     revision)
-{
-  CsGossipItem word = { .number = number, .revision = revision, .said = said };
-  const char *id = unpack (&word);
-  CsGossipItem *before = g_hash_table_lookup (words, id);
-
-  if (before != NULL && before->number > number) /* tokens say nothing: a resource may go to a group with an older one */
-    return NULL;
-  g_variant_ref (said);
-  g_hash_table_replace (words, g_strdup (id), g_memdup2 (&word, sizeof word));
-  return id;
+  return g_variant_ref_sink (g_variant_new_from_bytes (g_variant_get_type (value), bytes, g_variant_is_normal_form (value)));
 }
 
 static gboolean
-is_older (gpointer key,
-          gpointer value,
-          gpointer user_data)
+has_same_bytes (GVariant *one,
+                GVariant *other)
 {
-  return ((CsGossipItem *) value)->number < *(guint64 *) user_data;
+  if (one == NULL || other == NULL)
+    return one == other;
+  return g_variant_get_size (one) == g_variant_get_size (other)
+         && memcmp (g_variant_get_data (one), g_variant_get_data (other), g_variant_get_size (one)) == 0;
 }
 
 static void
-take_groups (CsEngine *self,
-             Heard    *heard,
-             GVariant *groups,
-             guint64   number,
-             guint64   revision)
+unpack (CsGossipItem *word)
 {
-  for (gsize i = 0; i < g_variant_n_children (groups); i++)
+  g_autoptr(GVariant) failures = NULL;
+
+  if (g_variant_is_of_type (word->said, G_VARIANT_TYPE (CS_GOSSIP_GROUP_TYPE)))
     {
-      g_autoptr(GVariant) said = g_variant_get_child_value (groups, i);
-      const char *id = take_word (heard->groups, said, number, revision);
-
-      if (id != NULL)
-        cs_engine_mark_group (self, cs_model_get_group (self->model, id));
+      g_variant_get (word->said, "(&styx&sb)", NULL, &word->token, &word->state, &word->since_us, &word->reason, &word->is_cold_held);
+      return;
     }
+  g_variant_get (word->said, "(&styx&s&su@axtxb)", NULL, &word->token, &word->state, &word->since_us, &word->detail, &word->reason,
+                 &word->monitor_process, &failures, &word->times_online, &word->retry_us, &word->is_given_up);
+  word->failures = g_variant_get_fixed_array (failures, &word->n_failures, sizeof (gint64));
 }
 
-static void
-take_resources (CsEngine *self,
-                Heard    *heard,
-                GVariant *resources,
-                guint64   number,
-                guint64   revision)
+/* @word is not unpacked, and its variants are borrowed. Returns whether it changes what is known of the object. */
+static gboolean
+take_word (GHashTable   *words,
+           const char   *id,
+           CsGossipItem  word)
 {
-  for (gsize i = 0; i < g_variant_n_children (resources); i++)
+  CsGossipItem *before = g_hash_table_lookup (words, id);
+
+  if (before != NULL && before->number > word.number) /* tokens say nothing: a resource may go to a group with an older one */
+    return FALSE;
+  if (before != NULL && !before->is_asked_anew && before->round_us == word.round_us && has_same_bytes (before->said, word.said)
+      && has_same_bytes (before->health, word.health))
     {
-      g_autoptr(GVariant) said = g_variant_get_child_value (resources, i);
-      const char *id = take_word (heard->resources, said, number, revision);
-      CsResource *resource = id != NULL ? cs_model_get_resource (self->model, id) : NULL;
-
-      if (resource != NULL)
-        cs_engine_touch_resource (self, resource);
+      before->number = word.number;
+      before->revision = word.revision;
+      return FALSE;
     }
+  word.said = detach (word.said);
+  word.health = word.health != NULL ? detach (word.health) : NULL;
+  unpack (&word);
+  g_hash_table_replace (words, g_strdup (id), g_memdup2 (&word, sizeof word));
+  return TRUE;
 }
 
-static void
-take_health (Heard    *heard,
-             GVariant *status,
-             guint64   number)
+/* Returns the entries of the optional dictionary @name in @status, by id. */
+static GHashTable *
+index_extras (GVariant   *status,
+              const char *name,
+              const char *type)
 {
-  g_autoptr(GVariant) all = g_variant_lookup_value (status, "health", G_VARIANT_TYPE ("a{s" CS_HEALTH_TYPE "}"));
+  GHashTable *extras = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
+  g_autoptr(GVariant) all = g_variant_lookup_value (status, name, G_VARIANT_TYPE (type));
 
   for (gsize i = 0; all != NULL && i < g_variant_n_children (all); i++)
     {
-      g_autoptr(GVariant) health = NULL;
-      CsGossipItem *word;
-      const char *id;
+      GVariant *value;
+      char *id;
 
-      g_variant_get_child (all, i, "{&s@" CS_HEALTH_TYPE "}", &id, &health);
-      word = g_hash_table_lookup (heard->resources, id);
-      if (word != NULL && word->number == number && word->health == NULL)
-        word->health = g_steal_pointer (&health);
+      g_variant_get_child (all, i, "{s*}", &id, &value);
+      g_hash_table_insert (extras, id, value);
     }
+  return extras;
 }
 
 static void
-take_rounds (Heard    *heard,
-             GVariant *status,
-             guint64   number)
+mark (CsEngine   *self,
+      const char *id,
+      gboolean    of_resource)
 {
-  g_autoptr(GVariantIter) iter = NULL;
-  const char *id;
-  gint64 round_us;
+  CsResource *resource = of_resource ? cs_model_get_resource (self->model, id) : NULL;
 
-  g_variant_lookup (status, "rounds", "a{sx}", &iter);
-  while (iter != NULL && g_variant_iter_next (iter, "{&sx}", &id, &round_us))
+  if (resource != NULL)
+    cs_engine_touch_resource (self, resource);
+  else if (!of_resource)
+    cs_engine_mark_group (self, cs_model_get_group (self->model, id));
+}
+
+/* Takes the groups or the resources of one message. @common has the fields that its items share. */
+static void
+take_items (CsEngine     *self,
+            Heard        *heard,
+            GVariant     *status,
+            GVariant     *items,
+            CsGossipItem  common)
+{
+  gboolean of_resources = g_variant_is_of_type (items, G_VARIANT_TYPE (CS_GOSSIP_RESOURCES_TYPE));
+  g_autoptr(GHashTable) extras = of_resources ? index_extras (status, "health", "a{s" CS_HEALTH_TYPE "}") : index_extras (status, "rounds", "a{sx}");
+
+  for (gsize i = 0, count = g_variant_n_children (items); i < count; i++)
     {
-      CsGossipItem *word = g_hash_table_lookup (heard->groups, id);
+      g_autoptr(GVariant) said = g_variant_get_child_value (items, i), name = g_variant_get_child_value (said, 0);
+      const char *id = g_variant_get_string (name, NULL);
+      GVariant *extra = g_hash_table_lookup (extras, id);
+      CsGossipItem word = common;
 
-      if (word != NULL && word->number == number)
-        word->round_us = MAX (round_us, 0);
+      word.said = said;
+      word.health = of_resources ? extra : NULL;
+      word.round_us = !of_resources && extra != NULL ? MAX (g_variant_get_int64 (extra), 0) : 0;
+      if (take_word (of_resources ? heard->resources : heard->groups, id, word))
+        mark (self, id, of_resources);
     }
+}
+
+/* Forgets what the complete message @number did not mention. */
+static void
+forget_older (CsEngine *self,
+              Heard    *heard,
+              gboolean  of_resources,
+              guint64   number)
+{
+  GHashTableIter iter;
+  gpointer id, word;
+
+  g_hash_table_iter_init (&iter, of_resources ? heard->resources : heard->groups);
+  while (g_hash_table_iter_next (&iter, &id, &word))
+    if (((CsGossipItem *) word)->number < number)
+      {
+        mark (self, id, of_resources);
+        g_hash_table_iter_remove (&iter);
+      }
 }
 
 CsHearing *
@@ -225,17 +242,15 @@ cs_hearing_receive (CsEngine      *self,
   heard = heard_of (self, node, incarnation);
   if (groups == NULL || resources == NULL || incarnation < heard->incarnation)
     return;
-  take_groups (self, heard, groups, number, revision);
-  take_resources (self, heard, resources, number, revision);
-  take_rounds (heard, status, number);
+  take_items (self, heard, status, groups, (CsGossipItem) { .number = number, .revision = revision });
+  take_items (self, heard, status, resources, (CsGossipItem) { .number = number, .revision = revision });
   cs_migration_steps_hear (self, status);
-  take_health (heard, status, number);
   if (g_variant_lookup (status, "machine-changed", "b", NULL))
     cs_retry_note_remote_change (self);
   if (!is_complete)
     return;
-  g_hash_table_foreach_remove (heard->groups, is_older, &number);
-  g_hash_table_foreach_remove (heard->resources, is_older, &number);
+  forget_older (self, heard, FALSE, number);
+  forget_older (self, heard, TRUE, number);
 }
 
 CsGossipItem *
