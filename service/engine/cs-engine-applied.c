@@ -27,6 +27,7 @@
 #include "cs-ownership.h"
 #include "cs-phase-keeper.h"
 #include "cs-probe-triggers.h"
+#include "cs-problem-watch.h"
 #include "cs-proof.h"
 #include "cs-record.h"
 #include "cs-regroup.h"
@@ -282,6 +283,7 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
       any_node |= g_str_has_prefix (change->key, "/nodes/");
       note_applied_change (self, change, told);
       cs_fencing_applied (self, change->key);
+      cs_problem_watch_note_key (self, change->key);
       cs_engine_parts_note_scores (self, change->key);
     }
   cs_maintenance_applied (self, applied);

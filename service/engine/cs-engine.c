@@ -307,8 +307,10 @@ cs_engine_report (CsEngine      *self,
     }
   if (report->kind == CS_REPORT_HEALTH)
     {
+      CsResource *resource = cs_model_get_resource (self->model, report->resource_id);
+
       cs_local_state_take_health (self, report);
-      cs_problem_watch_note_change (self);
+      cs_problem_watch_note_group (self, resource != NULL ? resource->group : NULL);
       return;
     }
   if (cs_step_check_take_report (self, report))
@@ -407,8 +409,6 @@ cs_engine_take_actions (CsEngine      *self,
   cs_attribute_watch_look (self);
   cs_room_keeper_note_changes (self);
   cs_probes_look (self);
-  if (self->runs->dirty->len > 0)
-    cs_problem_watch_note_change (self);
   has_news = self->runs->dirty->len > 0;
   while (self->runs->dirty->len > 0 || cs_room_keeper_look (self))
     {
@@ -416,6 +416,8 @@ cs_engine_take_actions (CsEngine      *self,
 
       if (group == NULL)
         continue;
+      cs_problem_watch_note_group (self, group);
+      cs_jobs_note_group (self, group);
       if (cs_group_is_clone (group))
         cs_clone_state_derive (self, group);
       else

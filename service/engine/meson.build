@@ -94,6 +94,7 @@ engine_dep = declare_dependency(
     'problems/cs-find-room.c',
     'problems/cs-find-standbys.c',
     'problems/cs-problem-events.c',
+    'problems/cs-problem-scope.c',
     'problems/cs-problem-set.c',
     'problems/cs-problem-watch.c',
     'problems/cs-problem.c',

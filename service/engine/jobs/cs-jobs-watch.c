@@ -139,12 +139,11 @@ watch_resources (CsEngine   *self,
 {
   g_autoptr(GPtrArray) scope = cs_jobs_scope (self, run);
   CsResource *stuck = NULL, *waiting = NULL;
-  gsize work = (gsize) scope->len * self->jobs->running->len;
   guint arrived = 0;
 
-  /* Every report of any resource would examine all resources of all jobs. With many of them, pause in proportion to that work. */
-  if (work > MANY)
-    run->look_us = self->now.steady_us + MIN ((gint64) work * PAUSE_US, MAX_PAUSE_US);
+  /* Every report of a resource would examine all resources of the job. With many of them, pause in proportion to that work. */
+  if (scope->len > MANY)
+    run->look_us = self->now.steady_us + MIN ((gint64) scope->len * PAUSE_US, MAX_PAUSE_US);
   if (is_overtaken (self, run, scope))
     {
       cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, _("a newer request changed the desired state "

@@ -28,6 +28,10 @@
 #define FORGET_US (60 * G_USEC_PER_SEC)
 #define FENCING_US (900 * G_USEC_PER_SEC)
 #define SLACK_MS 10000
+/* Up to this many jobs are all examined in every turn. */
+#define FEW 10
+#define SWEEP_PAUSE_PER_JOB_US (5 * G_TIME_SPAN_MILLISECOND)
+#define SWEEP_PAUSE_MAX_US (5 * G_TIME_SPAN_SECOND)
 
 static void
 free_run (gpointer data)
@@ -47,14 +51,69 @@ cs_jobs_new (void)
   CsJobs *self = g_new0 (CsJobs, 1);
 
   self->running = g_ptr_array_new_with_free_func (free_run);
+  self->awake = g_ptr_array_new ();
+  self->by_group = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_ptr_array_unref);
   return self;
 }
 
 void
 cs_jobs_free (CsJobs *self)
 {
+  g_hash_table_unref (self->by_group);
+  g_ptr_array_unref (self->awake);
   g_ptr_array_unref (self->running);
   g_free (self);
+}
+
+static void
+wake (CsJobs *self, CsJobRun *run)
+{
+  if (!run->is_awake)
+    g_ptr_array_add (self->awake, run);
+  run->is_awake = TRUE;
+}
+
+static void
+wake_group (CsJobs *self, const char *group_id)
+{
+  const GPtrArray *runs = g_hash_table_lookup (self->by_group, group_id);
+
+  for (guint i = 0; runs != NULL && i < runs->len; i++)
+    wake (self, runs->pdata[i]);
+}
+
+static void
+add_run (CsEngine *self, CsJobRun *run)
+{
+  CsResource *resource = run->kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, run->target_id) : NULL;
+  GPtrArray *runs;
+
+  if (run->kind == CS_OBJECT_GROUP)
+    g_strlcpy (run->group_id, run->target_id, sizeof run->group_id);
+  else if (resource != NULL && resource->group != NULL)
+    g_strlcpy (run->group_id, resource->group->id, sizeof run->group_id);
+  runs = g_hash_table_lookup (self->jobs->by_group, run->group_id);
+  if (runs == NULL)
+    {
+      runs = g_ptr_array_new ();
+      g_hash_table_insert (self->jobs->by_group, g_strdup (run->group_id), runs);
+    }
+  g_ptr_array_add (runs, run);
+  g_ptr_array_add (self->jobs->running, run);
+  wake (self->jobs, run);
+}
+
+static void
+remove_run (CsJobs *self, CsJobRun *run)
+{
+  GPtrArray *runs = g_hash_table_lookup (self->by_group, run->group_id);
+
+  g_ptr_array_remove (runs, run);
+  if (runs->len == 0)
+    g_hash_table_remove (self->by_group, run->group_id);
+  if (run->is_awake)
+    g_ptr_array_remove (self->awake, run);
+  g_ptr_array_remove (self->running, run);
 }
 
 void
@@ -74,7 +133,7 @@ cs_jobs_finish (CsEngine   *self,
   cs_timers_clear (self->timers, CS_TIMER_JOB_LOOK, run->id);
   cs_timers_set (self->timers, CS_TIMER_JOB_FORGET, run->id, self->now.steady_us + FORGET_US);
   cs_model_touch (self->model, CS_OBJECT_JOB, run->id);
-  g_ptr_array_remove (self->jobs->running, run);
+  remove_run (self->jobs, run);
 }
 
 /* The resources a job is about. */
@@ -133,21 +192,58 @@ cs_jobs_progress (CsEngine   *self,
   cs_model_touch (self->model, CS_OBJECT_JOB, job->id);
 }
 
-/* Looks whether jobs have come to their end. */
+/* @group has been reconciled, so the jobs about it may have made progress. */
+void
+cs_jobs_note_group (CsEngine *self, const CsGroup *group)
+{
+  wake_group (self->jobs, group->id);
+}
+
+/* A job can also end for a reason outside its group, such as a failed provider. So all jobs are examined at an interval
+ * that grows with their number. */
+static void
+sweep (CsEngine *self)
+{
+  CsJobs *jobs = self->jobs;
+  gint64 count = jobs->running->len;
+
+  if (count > FEW && self->now.steady_us < jobs->sweep_us)
+    {
+      cs_timers_set (self->timers, CS_TIMER_JOB_LOOK, "", jobs->sweep_us);
+      return;
+    }
+  jobs->sweep_us = self->now.steady_us + MIN (count * SWEEP_PAUSE_PER_JOB_US, SWEEP_PAUSE_MAX_US);
+  g_ptr_array_set_size (jobs->awake, 0);
+  for (guint i = 0; i < count; i++)
+    {
+      ((CsJobRun *) jobs->running->pdata[i])->is_awake = TRUE;
+      g_ptr_array_add (jobs->awake, jobs->running->pdata[i]);
+    }
+}
+
+/* Ends or updates the jobs that may have made progress in this turn. */
 void
 cs_jobs_look (CsEngine *self)
 {
+  GPtrArray *awake = self->jobs->awake;
   g_autoptr(GHashTable) known = NULL;
 
   if (self->jobs->running->len == 0)
     return;
   known = g_hash_table_new (NULL, NULL);
-  for (guint i = self->jobs->running->len; i-- > 0;)
+  wake_group (self->jobs, "");
+  sweep (self);
+  for (guint i = awake->len; i-- > 0;)
     {
-      CsJobRun *run = self->jobs->running->pdata[i];
+      CsJobRun *run = awake->pdata[i];
 
       if (self->now.steady_us >= run->look_us)
-        cs_jobs_watch (self, run, known);
+        {
+          g_ptr_array_remove_index (awake, i);
+          run->is_awake = FALSE;
+          self->jobs->n_examined++;
+          cs_jobs_watch (self, run, known);
+        }
       else if (run->timer_us != run->look_us)
         {
           run->timer_us = run->look_us;
@@ -271,7 +367,7 @@ cs_jobs_begin (CsEngine     *self,
   limit_us = deadline_of (self, run) * MAX (counts != NULL ? g_hash_table_size (counts) - 1 : 0, 1);
   job->deadline_us = self->now.wall_us + limit_us;
   cs_timers_set (self->timers, CS_TIMER_JOB, job->id, self->now.steady_us + limit_us);
-  g_ptr_array_add (self->jobs->running, run);
+  add_run (self, run);
   cs_model_add_job (self->model, job);
   return job;
 }

@@ -45,11 +45,17 @@ typedef struct
   guint64 incarnation;     /* fenced: of the service that is to be cut off */
   gint64 look_us;          /* steady time before which it is not looked at again */
   gint64 timer_us;         /* the @look_us for which a timer was set */
+  char group_id[96];       /* the group whose changes wake it; empty: it is always awake */
+  gboolean is_awake;
 } CsJobRun;
 
 typedef struct _CsJobs
 {
   GPtrArray *running;      /* CsJobRun */
+  GPtrArray *awake;        /* those to examine in this turn */
+  GHashTable *by_group;    /* CsJobRun.group_id -> GPtrArray of CsJobRun */
+  gint64 sweep_us;         /* steady time from which the next turn examines all jobs */
+  guint64 n_examined;      /* how often a job has been examined */
   guint64 last_id;
 } CsJobs;
 
@@ -68,6 +74,7 @@ void     cs_jobs_note_event (CsEngine *engine, GVariant *event);
 
 CsJobs *cs_jobs_new (void);
 void cs_jobs_free (CsJobs *self);
+void cs_jobs_note_group (CsEngine *self, const CsGroup *group);
 void cs_jobs_look (CsEngine *self);
 GHashTable *cs_jobs_note_counts (CsEngine *self, const char *resource_id);
 CsJob *cs_jobs_begin (CsEngine *self, const char *kind, CsObjectKind target_kind, const char *target_id, GHashTable *counts);

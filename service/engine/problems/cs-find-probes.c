@@ -39,6 +39,16 @@ check_wait (CsProblemSet *set, CsGroup *group)
   cs_problem_offer_for (problem, CS_REMEDY_CONFIRM_ABSENT, resource->path, cs_resource_get_name (resource));
 }
 
+/* Whether any node has ever reported a copy of @resource or of one of its parts. */
+static gboolean
+is_notable (CsEngine *engine, const CsResource *resource)
+{
+  for (guint i = 0; i < resource->parts->len; i++)
+    if (is_notable (engine, resource->parts->pdata[i]))
+      return TRUE;
+  return g_hash_table_contains (engine->probes->notable, resource->id);
+}
+
 static void
 check_copies (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes)
 {
@@ -72,6 +82,7 @@ cs_find_probe_problems (CsProblemSet *set, const GPtrArray *groups)
 
       check_wait (set, group);
       for (guint j = 0; j < group->resources->len; j++)
-        check_copies (set, group->resources->pdata[j], nodes);
+        if (is_notable (set->engine, group->resources->pdata[j]))
+          check_copies (set, group->resources->pdata[j], nodes);
     }
 }

@@ -178,6 +178,36 @@ cs_problem_set_finish (CsProblemSet *self)
   g_ptr_array_sort (self->problems, compare);
 }
 
+static gboolean
+is_shown_alike (const CsProblem *a, const CsProblem *b)
+{
+  if (!g_str_equal (a->id, b->id) || a->rank != b->rank || a->since_us != b->since_us || !g_str_equal (a->path, b->path)
+      || !g_str_equal (a->name, b->name) || !g_str_equal (a->node, b->node) || !g_str_equal (a->summary, b->summary)
+      || !g_str_equal (a->details, b->details) || a->remedies->len != b->remedies->len)
+    return FALSE;
+  if (a->cause == NULL || b->cause == NULL ? a->cause != b->cause : !g_str_equal (a->cause->id, b->cause->id))
+    return FALSE;
+  for (guint i = 0; i < a->remedies->len; i++)
+    if (!g_variant_equal (a->remedies->pdata[i], b->remedies->pdata[i]))
+      return FALSE;
+  return a->acknowledgement == NULL || b->acknowledgement == NULL
+           ? a->acknowledgement == b->acknowledgement
+           : g_variant_equal (a->acknowledgement, b->acknowledgement);
+}
+
+/* Both sets must be finished. Returns the first problem that clients would see differently in them, or NULL. */
+const CsProblem *
+cs_problem_set_find_difference (const CsProblemSet *self, const CsProblemSet *other)
+{
+  const GPtrArray *longer = self->problems->len > other->problems->len ? self->problems : other->problems;
+  const GPtrArray *shorter = longer == self->problems ? other->problems : self->problems;
+
+  for (guint i = 0; i < longer->len; i++)
+    if (i == shorter->len || !is_shown_alike (longer->pdata[i], shorter->pdata[i]))
+      return longer->pdata[i];
+  return NULL;
+}
+
 /* Returns a floating aa{sv} with at most @limit causes, and at most as many consequences. */
 GVariant *
 cs_problem_set_to_variant (const CsProblemSet *self, guint limit)

@@ -5,16 +5,20 @@
 #include "cs-engine-state.h"
 #include "cs-find-room.h"
 #include "cs-find.h"
+#include "cs-group-links.h"
+#include "cs-ledger.h"
 #include "cs-level.h"
 #include "cs-presence.h"
 #include "cs-problem-events.h"
+#include "cs-problem-scope.h"
 #include "cs-problem-watch.h"
 #include "cs-timers.h"
 
-/* Keeps the list up to date. The rules run only after a change, and less often in a large cluster. */
+/* Keeps the list up to date. The rules run only after a change, and less often the more work they were. */
 
 #define PAUSE_US (100 * G_TIME_SPAN_MILLISECOND)
 #define PAUSE_PER_OBJECT_US 200
+#define PAUSE_PER_PROBLEM_US 2000
 /* Some problems end without an event, for example with a back-off. */
 #define RECHECK_US (30 * G_TIME_SPAN_SECOND)
 /* Every change of the property sends the whole list to every client. */
@@ -23,9 +27,12 @@
 struct _CsProblemWatch
 {
   CsProblemSet *set;
+  CsProblemScope scope;
   char *errors[CS_N_OUTSIDE];
   GHashTable *differences; /* (nullable): see cs_problem_events_collect() */
   guint64 fingerprint;
+  guint64 revision;
+  guint64 n_examined; /* groups, over all runs of the rules */
   gint64 earliest_us; /* steady time of the next run of the rules */
   gint64 timer_us;
   gboolean is_started;
@@ -40,7 +47,7 @@ mix (guint64 *hash, guint64 value)
   *hash = (*hash ^ value) * G_GUINT64_CONSTANT (0x100000001b3);
 }
 
-/* Covers the inputs of the rules that can change without a group being reconciled. */
+/* Covers the inputs of the rules that can change without a log entry, and without a group being reconciled. */
 static guint64
 make_fingerprint (CsEngine *engine)
 {
@@ -48,7 +55,6 @@ make_fingerprint (CsEngine *engine)
   g_autoptr(GPtrArray) interfaces = cs_model_list (engine->model, CS_OBJECT_NETWORK_INTERFACE);
   guint64 hash = 1;
 
-  mix (&hash, cs_model_get_revision (engine->model));
   for (guint i = 0; i < interfaces->len; i++)
     {
       const CsNetworkInterface *interface = interfaces->pdata[i];
@@ -96,12 +102,75 @@ record_events (CsEngine *engine)
   cs_engine_commit_own (engine, g_steal_pointer (&change), committed_cb, NULL);
 }
 
+/* Only the groups in @failing_over are examined for the loss of their node. */
+static CsProblemSet *
+run_rules (CsEngine *engine, const GPtrArray *groups, const GPtrArray *failing_over)
+{
+  const CsProblemWatch *self = engine->problems;
+  CsProblemSet *set = cs_problem_set_new (engine);
+
+  cs_find_cluster_problems (set, self->errors[CS_OUTSIDE_COROSYNC], self->errors[CS_OUTSIDE_WITNESS],
+                            self->errors[CS_OUTSIDE_QUORUM]);
+  cs_find_device_problems (set);
+  cs_find_quorum_risk (set);
+  cs_find_group_problems (set, self->set, groups);
+  cs_find_standby_problems (set, failing_over);
+  cs_find_room_problems (set);
+  cs_find_probe_problems (set, groups);
+  cs_find_degradations (set, groups);
+  cs_problem_set_finish (set);
+  return set;
+}
+
+/* Whether the place of one group can decide whether another can fail over. */
+static gboolean
+are_groups_coupled (CsModel *model)
+{
+  return cs_group_links_is_in_use (model) || cs_group_links_is_any_enforcing (model) || cs_ledger_get (model) != NULL;
+}
+
+/* Aborts if examining all groups finds anything else than @set. */
+static void
+check_scope (CsEngine *engine, const CsProblemSet *set)
+{
+  g_autoptr(GPtrArray) all = cs_model_list (engine->model, CS_OBJECT_GROUP);
+  g_autoptr(CsProblemSet) whole = run_rules (engine, all, all);
+  const CsProblem *different = cs_problem_set_find_difference (set, whole);
+
+  if (different != NULL)
+    g_error ("The problem %s differs when all groups are examined", different->id);
+}
+
+/* Runs the rules for the groups that may have a problem, and sets the time of the next run. */
+static CsProblemSet *
+examine_scope (CsEngine *engine)
+{
+  CsProblemWatch *self = engine->problems;
+  g_autoptr(GPtrArray) groups = cs_problem_scope_take (&self->scope, engine);
+  g_autoptr(GPtrArray) failing_over =
+    are_groups_coupled (engine->model) ? cs_model_list (engine->model, CS_OBJECT_GROUP) : g_ptr_array_ref (groups);
+  CsProblemSet *set = run_rules (engine, groups, failing_over);
+  gint64 n_objects = failing_over->len;
+
+  if (CLUSTER_TEST_BUILD)
+    check_scope (engine, set);
+  cs_problem_scope_keep (&self->scope, groups, set);
+  for (guint i = 0; i < failing_over->len; i++)
+    n_objects += ((CsGroup *) failing_over->pdata[i])->resources->len;
+  self->n_examined += groups->len;
+  self->earliest_us = engine->now.steady_us + PAUSE_US + n_objects * PAUSE_PER_OBJECT_US
+                      + (gint64) set->problems->len * PAUSE_PER_PROBLEM_US;
+  return set;
+}
+
 CsProblemWatch *
 cs_problem_watch_new (CsEngine *engine)
 {
   CsProblemWatch *self = g_new0 (CsProblemWatch, 1);
 
   self->set = cs_problem_set_new (engine);
+  self->is_unpublished = TRUE;
+  cs_problem_scope_init (&self->scope);
   return self;
 }
 
@@ -109,6 +178,7 @@ void
 cs_problem_watch_free (CsProblemWatch *self)
 {
   cs_problem_set_free (self->set);
+  cs_problem_scope_clear (&self->scope);
   for (guint i = 0; i < CS_N_OUTSIDE; i++)
     g_free (self->errors[i]);
   g_clear_pointer (&self->differences, g_hash_table_unref);
@@ -136,11 +206,19 @@ cs_problem_watch_set_error (CsEngine *engine, CsOutside part, const char *error)
   return TRUE;
 }
 
-/* The state of a group or a resource may have changed. */
+/* The state of @group (nullable) or of one of its resources may have changed. */
 void
-cs_problem_watch_note_change (CsEngine *engine)
+cs_problem_watch_note_group (CsEngine *engine, const CsGroup *group)
 {
+  cs_problem_scope_add (&engine->problems->scope, group);
   engine->problems->is_stale = TRUE;
+}
+
+/* A log entry has changed @key. */
+void
+cs_problem_watch_note_key (CsEngine *engine, const char *key)
+{
+  cs_problem_scope_add_key (&engine->problems->scope, key);
 }
 
 /* Runs in every turn of the engine. */
@@ -152,8 +230,9 @@ cs_problem_watch_look (CsEngine *engine)
 
   if (!self->is_started)
     return;
-  self->is_stale =
-    self->is_stale || engine->now.steady_us >= self->set->expires_us || make_fingerprint (engine) != self->fingerprint;
+  self->is_stale = self->is_stale || engine->now.steady_us >= self->set->expires_us
+                   || cs_model_get_revision (engine->model) != self->revision
+                   || make_fingerprint (engine) != self->fingerprint;
   if (self->is_stale && engine->now.steady_us >= self->earliest_us)
     cs_problem_watch_refresh (engine);
   due_us = self->is_stale ? self->earliest_us : self->set->expires_us;
@@ -178,20 +257,7 @@ cs_problem_watch_take_list (CsEngine *engine)
 CsProblemSet *
 cs_problem_watch_find (CsEngine *engine, const GPtrArray *groups)
 {
-  const CsProblemWatch *self = engine->problems;
-  CsProblemSet *set = cs_problem_set_new (engine);
-
-  cs_find_cluster_problems (set, self->errors[CS_OUTSIDE_COROSYNC], self->errors[CS_OUTSIDE_WITNESS],
-                            self->errors[CS_OUTSIDE_QUORUM]);
-  cs_find_device_problems (set);
-  cs_find_quorum_risk (set);
-  cs_find_group_problems (set, self->set, groups);
-  cs_find_standby_problems (set, groups);
-  cs_find_room_problems (set);
-  cs_find_probe_problems (set, groups);
-  cs_find_degradations (set, groups);
-  cs_problem_set_finish (set);
-  return set;
+  return run_rules (engine, groups, groups);
 }
 
 /* Runs the rules now. The result is valid until the next turn. */
@@ -199,11 +265,11 @@ const CsProblemSet *
 cs_problem_watch_refresh (CsEngine *engine)
 {
   CsProblemWatch *self = engine->problems;
-  g_autoptr(GPtrArray) groups = cs_model_list (engine->model, CS_OBJECT_GROUP);
   g_autoptr(CsProblemSet) previous = self->set;
-  gint64 n_objects = groups->len;
+  guint64 fingerprint = make_fingerprint (engine);
 
-  self->set = cs_problem_watch_find (engine, groups);
+  self->scope.has_all |= fingerprint != self->fingerprint;
+  self->set = examine_scope (engine);
   for (guint i = 0; i < self->set->problems->len; i++)
     {
       CsProblem *problem = self->set->problems->pdata[i];
@@ -215,13 +281,18 @@ cs_problem_watch_refresh (CsEngine *engine)
     }
   if (self->set->problems->len > 0)
     cs_problem_set_expire_in (self->set, RECHECK_US);
-  for (guint i = 0; i < groups->len; i++)
-    n_objects += ((CsGroup *) groups->pdata[i])->resources->len;
-  self->earliest_us = engine->now.steady_us + PAUSE_US + n_objects * PAUSE_PER_OBJECT_US;
-  self->fingerprint = make_fingerprint (engine);
+  self->fingerprint = fingerprint;
+  self->revision = cs_model_get_revision (engine->model);
   self->is_stale = FALSE;
-  self->is_unpublished = TRUE;
+  self->is_unpublished = self->is_unpublished || cs_problem_set_find_difference (self->set, previous) != NULL;
   if (self->is_started)
     record_events (engine);
   return self->set;
+}
+
+/* Returns how often a group has been examined for the kept list. */
+guint64
+cs_problem_watch_count_examined (CsEngine *engine)
+{
+  return engine->problems->n_examined;
 }

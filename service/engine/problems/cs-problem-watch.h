@@ -20,10 +20,12 @@ CsProblemWatch *cs_problem_watch_new (CsEngine *engine);
 void cs_problem_watch_free (CsProblemWatch *self);
 void cs_problem_watch_start (CsEngine *engine);
 gboolean cs_problem_watch_set_error (CsEngine *engine, CsOutside part, const char *error);
-void cs_problem_watch_note_change (CsEngine *engine);
+void cs_problem_watch_note_group (CsEngine *engine, const CsGroup *group);
+void cs_problem_watch_note_key (CsEngine *engine, const char *key);
 void cs_problem_watch_look (CsEngine *engine);
 GVariant *cs_problem_watch_take_list (CsEngine *engine);
 CsProblemSet *cs_problem_watch_find (CsEngine *engine, const GPtrArray *groups);
 const CsProblemSet *cs_problem_watch_refresh (CsEngine *engine);
+guint64 cs_problem_watch_count_examined (CsEngine *engine);
 
 G_END_DECLS
