@@ -42,6 +42,7 @@ model_dep = declare_dependency(
     'cs-overlay.c',
     'cs-password.c',
     'cs-path.c',
+    'cs-priority-queue.c',
     'cs-proof.c',
     'cs-properties.c',
     'cs-protection.c',
