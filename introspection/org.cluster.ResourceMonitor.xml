@@ -58,11 +58,22 @@
 
       Version 3 adds the orders promote, demote and notify, and the key `Clone` of the configuration.
       Version 4 adds the orders that prepare, perform and settle a live migration, and the key `Resume`.
+      Version 5 adds the order probe, which the signal Probed answers, and the key `Priority` of a start. An
+      older monitor ignores that key.
     -->
     <method name="Give">
       <annotation name="org.freedesktop.DBus.Method.NoReply" value="true"/>
       <arg name="orders" type="a(usta{sv})" direction="in"/>
     </method>
+
+    <!--
+      AwaitRoom:
+
+      Called after each round of starts. The monitor replies when few calls wait for a thread, and clusterd
+      then sends the next round. Starts that are running do not delay the reply, unless the monitor is about
+      to run out of threads. Since version 5; an older monitor is sent Ping instead.
+    -->
+    <method name="AwaitRoom"/>
 
     <!--
       Control:
@@ -170,6 +181,17 @@
     -->
     <signal name="MigrationReported">
       <arg name="reports" type="a((ustuuus)ub)"/>
+    </signal>
+
+    <!--
+      Probed:
+      @reports: for each probe: resource ID, run number, result, role, message
+
+      Answers the probe orders that have ended, in any order. A probe that was ordered before the latest
+      Attach is not answered. Since version 5.
+    -->
+    <signal name="Probed">
+      <arg name="reports" type="a(stuus)"/>
     </signal>
 
     <!--

@@ -68,7 +68,7 @@ cs_order_kind_is_migration (CsOrderKind kind)
  *   Name s, Type s, Group s (its name), Node s (its name), SeparateMonitor b, PendingTimeoutMs u, DeadlockTimeoutMs u,
  *   LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, Maintenance b, Private a{sv}; when it has some: Checkpoints, %CS_CHECKPOINT_GIVEN_TYPE;
  *   of what a dead monitor has left, also for terminate: Started a{sv}, which is Private as it was at the start;
- *   for online: RecentlyOnline b, see cluster_resource_was_recently_online();
+ *   for online: RecentlyOnline b, see cluster_resource_was_recently_online(), and Priority u, by which starts take turns;
  *   for terminate: Confirmed b, see cs_order_is_confirmed();
  *   for online and offline of a copy that a probe found: Found b; for these and for probe: NodeAddresses as, Disks as, and Twin b (another resource with the
  *   same identifying properties belongs on this node);

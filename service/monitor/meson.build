@@ -29,6 +29,7 @@ monitor_lib = static_library('cluster-monitor', files(
     'pool/cs-monitors.c',
     'pool/cs-mount-guard.c',
     'pool/cs-network-mounts.c',
+    'pool/cs-outbox.c',
     'pool/cs-pool-again.c',
     'pool/cs-pool-migration.c',
     'pool/cs-pool-orders.c',
@@ -57,6 +58,7 @@ endif
 # The other end: a program of its own, the only one that ever loads a module.
 resource_monitor = executable('cluster-resource-monitor', files(
     'host/cluster-resource-monitor.c',
+    'host/cs-alarms.c',
     'host/cs-call-board.c',
     'host/cs-call-pool.c',
     'host/cs-checkpoint-files.c',
@@ -69,6 +71,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'host/cs-hosted-events.c',
     'host/cs-hosted-migration.c',
     'host/cs-hosted-orders.c',
+    'host/cs-hosted-probe.c',
     'host/cs-hosted-role.c',
     'host/cs-hosted-secrets.c',
     'host/cs-hosted-terminate.c',

@@ -20,12 +20,24 @@ variant_of (const char   *type,
 }
 
 static void
+read_probe_report (const guint8 *data,
+                   gsize         size)
+{
+  g_autoptr(GVariant) wire = variant_of (CS_WIRE_PROBE_REPORT, data, size);
+  g_autoptr(CsReport) report = cs_report_from_wire (wire, NULL);
+
+  g_assert_true (report->probe > CS_PROBE_NONE && report->probe <= CS_PROBE_MANAGED && report->role <= CS_ROLE_UNKNOWN);
+  g_assert_true (report->message == NULL || g_utf8_validate (report->message, -1, NULL));
+}
+
+static void
 read_report (const guint8 *data,
              gsize         size)
 {
   g_autoptr(GVariant) wire = variant_of (CS_WIRE_REPORT, data, size);
   CsReport *report = cs_report_from_wire (wire, NULL);
 
+  read_probe_report (data, size);
   if (report == NULL)
     return;
   /* What was accepted survives the way back. */

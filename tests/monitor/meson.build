@@ -22,7 +22,7 @@ monitor_fixture = static_library('monitor-fixture', 'marked-processes.c', 'monit
   include_directories: root_inc,
   dependencies: [monitor_dep, check_dep],
 )
-foreach name : ['monitor-basics', 'monitor-controls', 'monitor-faults', 'monitor-lives', 'monitor-migration', 'monitor-remains', 'monitor-roles', 'monitor-slow-service']
+foreach name : ['monitor-basics', 'monitor-controls', 'monitor-crowds', 'monitor-faults', 'monitor-lives', 'monitor-migration', 'monitor-remains', 'monitor-roles', 'monitor-slow-service']
   test(name, files('contained.sh'),
     args: executable('test-' + name, 'test-' + name + '.c',
       include_directories: root_inc,
@@ -51,6 +51,9 @@ test('vendor-example', files('contained.sh'),
 
 test('checkpoints', executable('test-checkpoints', 'test-checkpoints.c', '../../service/monitor/host/cs-checkpoint-files.c', '../../service/monitor/host/cs-checkpoints.c',
   include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [model_dep, check_dep]), suite: 'monitor')
+
+test('start-order', executable('test-start-order', 'test-start-order.c', '../../service/monitor/host/cs-call-board.c', '../../service/monitor/host/cs-call-pool.c',
+  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
 test('bounded-call', executable('test-bounded-call', 'test-bounded-call.c',
   include_directories: root_inc, dependencies: [monitor_dep, check_dep]), suite: 'monitor', env: test_env, timeout: 120)

@@ -155,6 +155,9 @@ mock_role (ClusterResource *resource, GError **error)
 static ClusterProbeResult
 mock_probe (ClusterResource *resource, char **finding, GError **error)
 {
+  if ((has_fault (resource, "probe", "hangs") || has_fault (resource, "probe", "exits"))
+      && act (resource, "probe", NULL, error) != CLUSTER_RESOURCE_DONE)
+    return CLUSTER_PROBE_UNKNOWN;
   return mock_role (resource, NULL) != CLUSTER_ROLE_UNKNOWN ? CLUSTER_PROBE_RUNNING : CLUSTER_PROBE_STOPPED;
 }
 

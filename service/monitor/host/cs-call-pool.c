@@ -16,6 +16,8 @@
 #define PATIENT_US 40000
 /* A module that hangs in every call of thousands of resources must not take the machine's threads. */
 #define THREADS_MAX 1024
+/* With more slow calls than this, no further round of starts is admitted. The other threads remain for stops and checks. */
+#define SLOW_STARTS_MAX (THREADS_MAX - 128)
 
 /**
  * CsCallPool:
@@ -30,9 +32,11 @@ struct _CsCallPool
   gpointer user_data; /* for @tell_deadlock */
   GSource *watch;     /* looks for calls that take long, while any is under way */
   gint64 busy_at;     /* see cs_call_pool_get_busy_at() */
+  GDestroyNotify tell_room; /* (nullable): see cs_call_pool_await_room() */
+  gpointer room_data;
   GMutex lock;        /* guards what is below */
-  GQueue waiting;     /* CsCall */
-  guint n_urgent;     /* so many at the head of @waiting are not patient */
+  CsPriorityQueue *waiting; /* CsCall, by rank */
+  guint n_urgent;     /* so many in @waiting are not patient */
   guint n_workers;    /* threads that take what waits */
   GPtrArray *running; /* CsCall */
   GQueue done;        /* CsCall */
@@ -40,11 +44,23 @@ struct _CsCallPool
   guint n_slow;
 };
 
+static gboolean
+is_patient (const CsCall *call)
+{
+  return call->rank == CS_RANK_PATIENT;
+}
+
+static guint
+count_waiting (CsCallPool *self)
+{
+  return cs_priority_queue_get_length (self->waiting);
+}
+
 static void
 note_busy (CsCallPool   *self,
            const CsCall *call)
 {
-  if (!call->is_patient)
+  if (!is_patient (call))
     self->busy_at = g_get_monotonic_time ();
 }
 
@@ -71,12 +87,14 @@ cs_call_pool_collect (CsCallPool *self)
 {
   GQueue done;
   CsCall *call;
+  gboolean has_room;
 
   g_mutex_lock (&self->lock);
+  has_room = self->n_urgent <= BACKLOG_MIN && self->n_slow <= SLOW_STARTS_MAX;
   done = self->done;
   g_queue_init (&self->done);
   self->is_waking = FALSE;
-  if (self->running->len == 0 && self->waiting.length == 0)
+  if (self->running->len == 0 && count_waiting (self) == 0)
     g_source_set_ready_time (self->watch, -1);
   g_mutex_unlock (&self->lock);
   while ((call = g_queue_pop_head (&done)) != NULL)
@@ -85,6 +103,21 @@ cs_call_pool_collect (CsCallPool *self)
       call->done (call, call->user_data);
       cs_call_free (call);
     }
+  if (has_room && self->tell_room != NULL)
+    g_steal_pointer (&self->tell_room) (self->room_data);
+}
+
+/* Calls @answer once, when few calls wait for a thread, or when the next caller takes this one's place. Only in the main loop. */
+void
+cs_call_pool_await_room (CsCallPool     *self,
+                         GDestroyNotify  answer,
+                         gpointer        user_data)
+{
+  if (self->tell_room != NULL)
+    self->tell_room (self->room_data);
+  self->tell_room = answer;
+  self->room_data = user_data;
+  cs_call_pool_collect (self);
 }
 
 static gboolean
@@ -102,10 +135,10 @@ must_wake (CsCallPool   *self,
 {
   if (self->is_waking)
     return FALSE;
-  /* What would follow from it would wait behind all these anyway. */
-  if (self->n_urgent > BACKLOG_MIN && call->error == NULL)
+  /* The next step of its group would wait behind this backlog anyway. */
+  if (self->n_urgent > BACKLOG_MIN && call->error == NULL && call->rank <= cs_priority_queue_get_highest (self->waiting))
     return FALSE;
-  return !call->is_quiet || (self->running->len <= self->n_slow && self->waiting.length == 0);
+  return !call->is_quiet || (self->running->len <= self->n_slow && count_waiting (self) == 0);
 }
 
 static void
@@ -121,7 +154,7 @@ watch_from (CsCallPool *self,
 static gint64
 get_slow_us (const CsCall *call)
 {
-  return call->is_patient ? PATIENT_US : SLOW_US;
+  return is_patient (call) ? PATIENT_US : SLOW_US;
 }
 
 /* Locked, but not while the call runs. */
@@ -131,7 +164,8 @@ work_on (CsCallPool *self,
 {
   gboolean is_waking;
 
-  call->since = g_get_monotonic_time ();
+  call->place = NULL;
+  call->began = call->since = g_get_monotonic_time ();
   g_ptr_array_add (self->running, call);
   g_mutex_unlock (&self->lock);
 
@@ -158,9 +192,9 @@ work (gpointer data,
   CsCall *call;
 
   g_mutex_lock (&self->lock);
-  while (self->n_workers <= QUICK_MAX + self->n_slow && (call = g_queue_pop_head (&self->waiting)) != NULL)
+  while (self->n_workers <= QUICK_MAX + self->n_slow && (call = cs_priority_queue_pop (self->waiting)) != NULL)
     {
-      self->n_urgent -= !call->is_patient;
+      self->n_urgent -= !is_patient (call);
       work_on (self, call);
     }
   self->n_workers--;
@@ -203,7 +237,7 @@ look (CsCallPool *self,
   gint64 next;
 
   g_mutex_lock (&self->lock);
-  next = self->waiting.length > 0 ? now + SLOW_US : G_MAXINT64;
+  next = count_waiting (self) > 0 ? now + SLOW_US : G_MAXINT64;
   for (guint i = 0; i < self->running->len; i++)
     {
       CsCall *call = g_ptr_array_index (self->running, i);
@@ -224,7 +258,7 @@ look (CsCallPool *self,
       else if (!call->is_told)
         next = MIN (next, MAX (limit, now + 1000));
     }
-  hire (self, self->waiting.length, QUICK_MAX);
+  hire (self, count_waiting (self), QUICK_MAX);
   tell_stuck (self, stuck);
   g_mutex_unlock (&self->lock);
   return next;
@@ -276,7 +310,7 @@ cs_call_pool_new (CsCallBoard    *board,
   g_thread_pool_set_max_unused_threads (QUICK_MAX);
   self->running = g_ptr_array_new ();
   g_mutex_init (&self->lock);
-  g_queue_init (&self->waiting);
+  self->waiting = cs_priority_queue_new ();
   g_queue_init (&self->done);
   self->watch = g_source_new (&watch_funcs, sizeof (GSource));
   g_source_set_callback (self->watch, watch_cb, self, NULL);
@@ -284,13 +318,14 @@ cs_call_pool_new (CsCallBoard    *board,
   return self;
 }
 
-/* Locked. What somebody waits for goes before what nobody does: a thousand checks may wait. */
+/* Locked. */
 static void
 put (CsCallPool *self,
      CsCall     *call)
 {
-  g_queue_push_nth (&self->waiting, call, call->is_patient ? -1 : (int) self->n_urgent++);
-  hire (self, 1, call->is_patient ? PATIENT_MAX : QUICK_MAX);
+  call->place = cs_priority_queue_push (self->waiting, call, call->rank);
+  self->n_urgent += !is_patient (call);
+  hire (self, 1, is_patient (call) ? PATIENT_MAX : QUICK_MAX);
 }
 
 /**
@@ -317,16 +352,18 @@ cs_call_pool_run (CsCallPool *self,
  * @self: a pool
  * @call: a call given to it, not done yet
  *
- * Somebody waits for it now: it goes before the patient ones. Only in the main loop.
+ * Somebody waits for it now: it goes before starts and patient calls. Only in the main loop.
  */
 void
 cs_call_pool_hurry (CsCallPool *self,
                     CsCall     *call)
 {
   g_mutex_lock (&self->lock);
-  if (call->is_patient && g_queue_remove (&self->waiting, call))
+  if (call->place != NULL && call->rank != CS_RANK_URGENT)
     {
-      call->is_patient = FALSE;
+      cs_priority_queue_remove (self->waiting, call->place);
+      self->n_urgent -= !is_patient (call);
+      call->rank = CS_RANK_URGENT;
       put (self, call);
     }
   g_mutex_unlock (&self->lock);
@@ -366,6 +403,7 @@ cs_call_new (void (*run) (CsCall *call),
   self->run = run;
   self->done = done;
   self->user_data = user_data;
+  self->rank = CS_RANK_URGENT;
   self->deadlock_timeout_ms = 300000;
   return self;
 }
@@ -416,6 +454,15 @@ cs_call_touch (CsCall *self)
   g_mutex_lock (&self->pool->lock);
   self->since = g_get_monotonic_time ();
   g_mutex_unlock (&self->pool->lock);
+}
+
+/* Returns: when a call that was given to the pool got its thread, in monotonic microseconds; the current time while it waits */
+gint64
+cs_call_get_began (CsCall *self)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->pool->lock);
+
+  return self->place != NULL ? g_get_monotonic_time () : self->began;
 }
 
 /**

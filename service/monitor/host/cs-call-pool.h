@@ -24,6 +24,7 @@ void        cs_call_pool_hurry   (CsCallPool     *self,
 void        cs_call_pool_collect (CsCallPool     *self);
 void        cs_call_pool_forget  (CsCallPool     *self);
 
+void        cs_call_pool_await_room  (CsCallPool *self, GDestroyNotify answer, gpointer user_data);
 gint64      cs_call_pool_get_busy_at (CsCallPool *self);
 
 G_END_DECLS

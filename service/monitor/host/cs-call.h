@@ -4,8 +4,14 @@
 #include "cluster-resource.h"
 #include "cs-call-slot.h"
 #include "cs-checkpoints.h"
+#include "cs-priority-queue.h"
 
 G_BEGIN_DECLS
+
+/* Ranks of waiting calls. Routine checks and probes come last. A start has its group's priority plus CS_RANK_START. */
+#define CS_RANK_PATIENT 0
+#define CS_RANK_START 1
+#define CS_RANK_URGENT G_MAXUINT
 
 typedef struct _CsCall CsCall;
 typedef struct _CsCallPool CsCallPool;
@@ -45,7 +51,7 @@ typedef struct
  * @verb: (nullable): of a control
  * @input: (nullable): of a control
  * @is_quick: of a check: looks_alive first
- * @is_patient: nobody waits for it: it may take its time to begin
+ * @rank: a call with a higher rank gets a thread first; %CS_RANK_URGENT unless it is set
  * @deadlock_timeout_ms: how long one entry point may take
  * @result: what came of it
  * @is_alive: of a check
@@ -55,7 +61,9 @@ typedef struct
  * @error: (nullable): why it failed
  * @output: (nullable): of a control; of a look and of a stop: the checkpoints to save
  * @problems: (nullable) (element-type utf8): of a look and of a stop: what cannot be saved
- * @name: the entry point that runs now, %NULL between two; under the pool's lock, as what follows
+ * @place: (nullable): in the queue, while it waits for a thread; under the pool's lock, as what follows
+ * @began: when it got a thread, monotonic microseconds
+ * @name: the entry point that runs now, %NULL between two
  * @since: when it was entered, or last made progress, monotonic microseconds
  * @is_slow: it has been running for so long that it does not count against the pool's size
  * @is_told: its deadlock was told
@@ -73,7 +81,7 @@ struct _CsCall
   char *verb;
   GVariant *input;
   gboolean is_quick;
-  gboolean is_patient;
+  guint rank;
   guint deadlock_timeout_ms;
 
   ClusterResourceResult result;
@@ -86,6 +94,8 @@ struct _CsCall
   GPtrArray *problems;
 
   CsCallPool *pool;
+  CsQueuePlace *place;
+  gint64 began;
   const char *name;
   gint64 since;
   gboolean is_slow;
@@ -100,6 +110,7 @@ void    cs_call_enter (CsCall *self,
                        const char *name);
 void    cs_call_leave (CsCall *self);
 void    cs_call_touch (CsCall *self);
+gint64  cs_call_get_began (CsCall *self);
 void    cs_call_free  (CsCall *self);
 
 G_END_DECLS

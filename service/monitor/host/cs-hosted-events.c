@@ -113,7 +113,7 @@ take_progress (CsHosted *self,
   self->is_checkpoint_due = TRUE;
   if (self->call != NULL)
     cs_call_touch (self->call);
-  self->context->wake_at (now, self->context->user_data);
+  cs_hosted_wake_at (self, now);
 }
 
 static void

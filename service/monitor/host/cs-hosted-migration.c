@@ -56,7 +56,7 @@ start_call (CsHosted *self, void (*run) (CsCall *call), GVariant *config)
   self->call = cs_hosted_new_call (self, run, returned_cb);
   self->call->input = g_variant_ref (config);
   self->is_operation = TRUE;
-  self->context->wake_at (self->migration.deadline, self->context->user_data);
+  cs_hosted_wake_at (self, self->migration.deadline);
   cs_call_pool_run (self->context->calls, self->call);
 }
 
@@ -240,7 +240,7 @@ cs_hosted_take_migration_progress (CsHosted *self, gint64 now)
   self->migration.deadline = now + (gint64) self->pending_timeout_ms * 1000;
   self->migration.is_progress_due |= self->call->run == cs_entry_migrate_to;
   cs_call_touch (self->call);
-  self->context->wake_at (self->migration.progress_told + PROGRESS_INTERVAL_US, self->context->user_data);
+  cs_hosted_wake_at (self, self->migration.progress_told + PROGRESS_INTERVAL_US);
 }
 
 static void
@@ -259,7 +259,7 @@ report_progress (CsHosted *self)
   self->context->report (report, self->context->user_data);
 }
 
-/* Reports progress, and cancels a call that makes none. Returns: as cs_hosted_tick() */
+/* Reports progress, and cancels a call that makes none. Returns: when to call it again, or %G_MAXINT64 */
 gint64
 cs_hosted_tick_migration (CsHosted *self, gint64 now)
 {

@@ -107,8 +107,10 @@ begin_online (CsHosted *self,
   G_GNUC_UNUSED g_autoptr(CsOrder) owned = order;
   g_autofree char *problem = NULL;
   gboolean is_recent = FALSE, is_resume = FALSE;
+  guint priority;
 
   self->run = order->run;
+  self->start_rank = cs_order_lookup_priority (order, &priority) ? CS_RANK_START + priority : CS_RANK_URGENT;
   cs_hosted_take_config (self, order->config);
   if (order->config != NULL)
     g_variant_lookup (order->config, "Resume", "b", &is_resume);
@@ -288,7 +290,7 @@ cs_hosted_control (CsHosted      *self,
   wait->deadline = g_get_monotonic_time () + (gint64) timeout_ms * 1000;
   call->verb = g_strdup (verb);
   call->input = g_variant_ref_sink (input);
-  call->is_patient = call->run == cs_entry_probe;
+  call->rank = call->run == cs_entry_probe ? CS_RANK_PATIENT : CS_RANK_URGENT;
   call->user_data = wait;
   g_queue_push_tail (&self->controls, call);
   cs_hosted_advance (self);
@@ -326,7 +328,7 @@ cs_hosted_advance (CsHosted *self)
       if (self->suspicion != NULL && !self->is_maintained)
         cs_hosted_check (self, FALSE);
       else
-        self->context->wake_at (cs_hosted_get_check_due (self), self->context->user_data);
+        cs_hosted_await_check (self);
     }
 }
 
@@ -374,9 +376,13 @@ cs_hosted_give (CsHosted *self,
 {
   g_autoptr(CsOrder) owned = order;
 
-  /* A check that is under way is waited for: it must not wait for those of a thousand others. */
-  if (self->call != NULL)
-    cs_call_pool_hurry (self->context->calls, self->call);
+  if (order->kind != CS_ORDER_PROBE)
+    {
+      /* The order waits for the current call, which therefore must not wait for those of a thousand other resources. */
+      if (self->call != NULL)
+        cs_call_pool_hurry (self->context->calls, self->call);
+      cs_hosted_wake_at (self, g_get_monotonic_time ());
+    }
   switch (order->kind)
     {
     case CS_ORDER_ONLINE:
@@ -424,7 +430,8 @@ cs_hosted_give (CsHosted *self,
       cs_hosted_give_migration_order (self, g_steal_pointer (&owned));
       return;
 
-    case CS_ORDER_PROBE: /* arrives as a control */
+    case CS_ORDER_PROBE:
+      cs_hosted_probe (self, order);
       return;
     }
 }

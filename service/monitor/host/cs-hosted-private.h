@@ -27,6 +27,9 @@ struct _CsHosted
   GVariant              *started;           /* (owned) (nullable): the private properties at its last start */
   CsHostedSecrets       *secrets;           /* (owned) */
 
+  CsAlarm                alarm;
+  guint                  session;           /* rises whenever a clusterd attaches */
+
   CsResourceState        state;
   guint64                run;
   char                  *message;           /* (owned) (nullable): why it is in @state */
@@ -36,6 +39,7 @@ struct _CsHosted
 
   CsCall                *call;              /* the one call under way, but for terminate and cancel */
   gboolean               is_operation;      /* @call is online, offline, a role order or a migration order */
+  guint                  start_rank;        /* of the call of the latest online order */
   gboolean               is_waiting;        /* the module answered pending and has not completed yet */
   CsOrder               *next;              /* (owned) (nullable): waits until nothing is under way */
   GQueue                 controls;          /* (owned): CsCall, wait as well */
@@ -96,7 +100,9 @@ char     *cs_hosted_dup_status      (CsHosted *self);
 void      cs_hosted_report_health   (ClusterResource *resource);
 
 /* cs-hosted-watch.c: the time and the resource's health */
-gint64    cs_hosted_get_check_due   (CsHosted *self);
+void      cs_hosted_wake_at         (CsHosted *self, gint64 time);
+void      cs_hosted_await_check     (CsHosted *self);
+void      cs_hosted_excuse_wait     (CsHosted *self);
 void      cs_hosted_apply_config    (CsHosted *self);
 void      cs_hosted_watch           (CsHosted *self);
 void      cs_hosted_unwatch         (CsHosted *self);
@@ -113,6 +119,9 @@ void      cs_hosted_terminate        (CsHosted        *self,
 void      cs_hosted_finish_terminate (CsHosted        *self);
 gint64    cs_hosted_tick_terminate   (CsHosted        *self,
                                       gint64           now);
+
+/* cs-hosted-probe.c */
+void      cs_hosted_probe           (CsHosted *self, const CsOrder *order);
 
 /* cs-hosted-role.c: roles and notifications */
 void      cs_hosted_set_role           (CsHosted *self, ClusterRole role);

@@ -172,7 +172,7 @@ start_call (CsHosted *self, CsOrder *order, void (*run) (CsCall *call))
   self->call = cs_hosted_new_call (self, run, returned_cb);
   self->call->input = order->config != NULL ? g_variant_ref (order->config) : NULL;
   self->is_operation = TRUE;
-  self->context->wake_at (self->role_deadline, self->context->user_data);
+  cs_hosted_wake_at (self, self->role_deadline);
   cs_call_pool_run (self->context->calls, self->call);
 }
 
@@ -209,7 +209,7 @@ cs_hosted_give_role_order (CsHosted *self, CsOrder *order)
   cs_hosted_advance (self);
 }
 
-/* Enforces the timeout of the running role order. Returns: as cs_hosted_tick() */
+/* Enforces the timeout of the running role order. Returns: when to call it again, or %G_MAXINT64 */
 gint64
 cs_hosted_tick_role (CsHosted *self, gint64 now)
 {

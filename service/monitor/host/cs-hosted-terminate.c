@@ -39,7 +39,7 @@ try_later (CsHosted   *self,
   CsReport *report;
 
   self->terminate_due = now + CLAMP (taken / 4, FIRST_PAUSE_US, LAST_PAUSE_US);
-  self->context->wake_at (self->terminate_due, self->context->user_data);
+  cs_hosted_wake_at (self, self->terminate_due);
   if (taken < TELL_REMAINS_US)
     return;
   cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, "%s", remains);
@@ -132,7 +132,7 @@ cs_hosted_finish_terminate (CsHosted *self)
  * @self: a resource that is being terminated
  * @now: monotonic microseconds
  *
- * Returns: as cs_hosted_tick()
+ * Returns: when to call it again, or %G_MAXINT64
  */
 gint64
 cs_hosted_tick_terminate (CsHosted *self,

@@ -15,8 +15,6 @@
  * than a check when a thousand modules' sources are polled. */
 #define CHECK_QUANTUM_US 100000
 #define CHECK_QUANTUM_MAX_US 1000000
-/* Starts are confirmed when no other has begun or ended for so long: what depends on them comes first. */
-#define CONFIRM_US 30000
 
 static guint
 get_number (CsHosted   *self,
@@ -139,18 +137,13 @@ cs_hosted_apply_config (CsHosted *self)
   cs_hosted_advance (self);
 }
 
-/**
- * cs_hosted_get_check_due:
- * @self: a resource that is watched
- *
- * Returns: when it is to be checked next, in monotonic microseconds
- */
-gint64
-cs_hosted_get_check_due (CsHosted *self)
+/* Sets the alarm for the next check. A start is confirmed in a lull, because the starts that depend on it come first. */
+void
+cs_hosted_await_check (CsHosted *self)
 {
-  gint64 due = MIN (self->looks_alive_due, self->is_alive_due);
-
-  return self->is_unconfirmed ? MIN (due, cs_call_pool_get_busy_at (self->context->calls) + CONFIRM_US) : due;
+  cs_hosted_wake_at (self, MIN (self->looks_alive_due, self->is_alive_due));
+  if (self->is_unconfirmed)
+    cs_alarms_set_for_lull (self->context->alarms, &self->alarm);
 }
 
 /**
@@ -169,7 +162,8 @@ cs_hosted_watch (CsHosted *self)
   self->looks_alive_due = next_quick (self, now + (gint64) (self->looks_alive_ms * 1000.0 * part));
   self->is_alive_due = next_thorough (self, now, part);
   self->look_due = cs_checkpoints_has_any (self->instance.checkpoints) ? now : G_MAXINT64;
-  self->context->wake_at (MIN (self->look_due, cs_hosted_get_check_due (self)), self->context->user_data);
+  cs_hosted_wake_at (self, self->look_due);
+  cs_hosted_await_check (self);
 }
 
 /**
@@ -207,7 +201,17 @@ cs_hosted_begin_pending (CsHosted *self)
   cluster_resource_clear_health (self->instance.resource);
   cs_hosted_forget_events (self);
   cluster_resource_renew_cancellable (self->instance.resource);
-  self->context->wake_at (MIN (self->pending_deadline, self->began + TELL_PENDING_US), self->context->user_data);
+  cs_hosted_wake_at (self, MIN (self->pending_deadline, self->began + TELL_PENDING_US));
+}
+
+/* A start or stop begins when its call gets a thread. The wait for one does not count against PendingTimeoutMs. */
+void
+cs_hosted_excuse_wait (CsHosted *self)
+{
+  if (self->pending_deadline == 0 || !self->is_operation)
+    return;
+  self->began = cs_call_get_began (self->call);
+  self->pending_deadline = MAX (self->pending_deadline, self->began + (gint64) self->pending_timeout_ms * 1000);
 }
 
 static void
@@ -239,7 +243,7 @@ cs_hosted_check (CsHosted *self,
                  gboolean  is_quick)
 {
   gint64 now = g_get_monotonic_time ();
-  gboolean is_patient = self->suspicion == NULL;
+  guint rank = self->suspicion == NULL ? CS_RANK_PATIENT : CS_RANK_URGENT;
   CsCall *call;
 
   g_clear_pointer (&self->suspicion, g_free);
@@ -249,7 +253,7 @@ cs_hosted_check (CsHosted *self,
     self->is_alive_due = next_thorough (self, now, 1.0);
   call = cs_hosted_new_call (self, cs_entry_check, checked_cb);
   call->is_quick = is_quick;
-  call->is_patient = is_patient;
+  call->rank = rank;
   self->call = call;
   cs_call_pool_run (self->context->calls, call);
 }
@@ -258,8 +262,7 @@ static gint64
 tick_pending (CsHosted *self,
               gint64    now)
 {
-  gint64 next = self->pending_deadline;
-
+  cs_hosted_excuse_wait (self);
   if (now >= self->pending_deadline)
     {
       gboolean is_online = self->state == CS_RESOURCE_ONLINE_PENDING;
@@ -270,13 +273,13 @@ tick_pending (CsHosted *self,
       cs_hosted_terminate (self, is_online ? CS_RESOURCE_FAILED : CS_RESOURCE_OFFLINE, message);
       return G_MAXINT64;
     }
-  if (!self->is_pending_told && (self->is_checkpoint_due || now >= self->began + TELL_PENDING_US))
+  if (!self->is_pending_told && now < self->began + TELL_PENDING_US)
+    return MIN (self->pending_deadline, self->began + TELL_PENDING_US);
+  if (!self->is_pending_told)
     {
       self->is_pending_told = TRUE;
       cs_hosted_report (self, CS_REPORT_STATE, NULL);
     }
-  if (!self->is_pending_told)
-    next = MIN (next, self->began + TELL_PENDING_US);
   if (self->is_checkpoint_due && now >= self->checkpoint_told + CHECKPOINT_US)
     {
       g_autofree char *progress = NULL;
@@ -288,7 +291,7 @@ tick_pending (CsHosted *self,
       self->checkpoint_told = now;
       cs_hosted_report (self, CS_REPORT_CHECKPOINT, progress);
     }
-  return self->is_checkpoint_due ? MIN (next, self->checkpoint_told + CHECKPOINT_US) : next;
+  return self->is_checkpoint_due ? MIN (self->pending_deadline, self->checkpoint_told + CHECKPOINT_US) : self->pending_deadline;
 }
 
 /**
@@ -348,6 +351,8 @@ cs_hosted_repeat (CsHosted *self)
 {
   g_autoptr(GVariant) health = cluster_resource_dup_health (self->instance.resource);
 
+  self->session++;
+  cs_hosted_wake_at (self, g_get_monotonic_time ());
   if (health != NULL)
     cs_hosted_report_health (self->instance.resource);
   cs_hosted_forget_role_orders (self);
@@ -358,41 +363,46 @@ cs_hosted_repeat (CsHosted *self)
   self->look_due = MIN (self->look_due, g_get_monotonic_time ());
 }
 
-static gint64
+static void
 tick_checks (CsHosted *self,
              gint64    now)
 {
-  gint64 due = cs_hosted_get_check_due (self);
+  gboolean is_confirmation_due = self->is_unconfirmed && now >= cs_alarms_get_lull (self->context->alarms);
 
   if (self->state != CS_RESOURCE_ONLINE || self->is_maintained || self->migration.is_unsettled || self->call != NULL || self->next != NULL)
-    return G_MAXINT64;
-  if (now < due)
-    return due;
-  cs_hosted_check (self, now < self->is_alive_due && !self->is_unconfirmed);
-  return G_MAXINT64;
+    return;
+  if (is_confirmation_due || now >= MIN (self->looks_alive_due, self->is_alive_due))
+    cs_hosted_check (self, now < self->is_alive_due && !self->is_unconfirmed);
+  else
+    cs_hosted_await_check (self);
 }
 
-/**
- * cs_hosted_tick:
- * @self: a resource
- * @now: monotonic microseconds
- *
- * Does what is due: checks, limits, a look at the checkpoints.
- *
- * Returns: when it must be called again; %G_MAXINT64: nothing is due until something happens
- */
-gint64
-cs_hosted_tick (CsHosted *self,
-                gint64    now)
+/* Does what is due: checks, timeouts, a look at the checkpoints. */
+static void
+tick_cb (gpointer user_data,
+         gint64   now)
 {
-  gint64 role_due = cs_hosted_tick_role (self, now);
-  gint64 migration_due = cs_hosted_tick_migration (self, now);
-  gint64 due;
+  CsHosted *self = user_data;
 
+  cs_hosted_wake_at (self, cs_hosted_tick_role (self, now));
+  cs_hosted_wake_at (self, cs_hosted_tick_migration (self, now));
   if (self->is_terminating)
-    return cs_hosted_tick_terminate (self, now);
-  if (self->pending_deadline != 0)
-    return tick_pending (self, now);
-  due = MIN (tick_checks (self, now), tick_checkpoints (self, now));
-  return MIN (due, MIN (role_due, migration_due));
+    cs_hosted_wake_at (self, cs_hosted_tick_terminate (self, now));
+  else if (self->pending_deadline != 0)
+    cs_hosted_wake_at (self, tick_pending (self, now));
+  else
+    {
+      tick_checks (self, now);
+      cs_hosted_wake_at (self, tick_checkpoints (self, now));
+    }
+}
+
+/* Examines the resource's timeouts and checks at @time (monotonic microseconds) or earlier. %G_MAXINT64 means never. */
+void
+cs_hosted_wake_at (CsHosted *self,
+                   gint64    time)
+{
+  self->alarm.ring = tick_cb;
+  self->alarm.user_data = self;
+  cs_alarms_set (self->context->alarms, &self->alarm, time);
 }

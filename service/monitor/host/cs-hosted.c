@@ -44,6 +44,8 @@ cs_hosted_start_call (CsHosted *self,
 {
   self->call = cs_hosted_new_call (self, run, done);
   self->is_operation = run == cs_entry_online || run == cs_entry_offline;
+  if (run == cs_entry_online)
+    self->call->rank = self->start_rank;
   cs_call_pool_run (self->context->calls, self->call);
 }
 
@@ -256,6 +258,7 @@ cs_hosted_operated (CsCall   *call,
   gboolean is_direct_stop = call->run == cs_entry_offline && call->result == CLUSTER_RESOURCE_DONE;
 
   cs_hosted_tell_saved (self, call);
+  cs_hosted_excuse_wait (self);
   self->call = NULL;
   self->is_operation = FALSE;
   if (self->is_terminating)
@@ -422,6 +425,7 @@ hosted_clear (gpointer data)
 {
   CsHosted *self = data;
 
+  cs_alarms_clear (self->context->alarms, &self->alarm);
   cs_hosted_drop_sources (self);
   cs_hosted_forget_events (self);
   cs_hosted_forget_role_orders (self);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cs-alarms.h"
 #include "cs-call-pool.h"
 #include "cs-order.h"
 #include "cs-report.h"
@@ -18,13 +19,13 @@ typedef struct _CsHosted CsHosted;
 /**
  * CsHostedContext:
  * @calls: the worker threads
+ * @alarms: the timers
  * @run_dir: has the record of the lease
  * @run_directory: for records of processes
  * @uplink: (nullable): the connection to clusterd, for cs_monitor_ask()
  * @report: (transfer full): tells clusterd
  * @quorum_lost: a quorum device was lost
  * @saved: checkpoints that were changed, %CS_CHECKPOINTS_CHANGED_TYPE
- * @wake_at: cs_hosted_tick() must be called at that time, monotonic microseconds
  * @closed: the resource was closed and is to be freed
  * @user_data: for all of them
  *
@@ -33,13 +34,13 @@ typedef struct _CsHosted CsHosted;
 typedef struct
 {
   CsCallPool *calls;
+  CsAlarms *alarms;
   const char *run_dir;
   const char *run_directory;
   GWeakRef *uplink;
   void (*report) (CsReport *report, gpointer user_data);
   void (*quorum_lost) (const char *resource_id, const char *message, gpointer user_data);
   void (*saved) (const char *resource_id, GVariant *changed, gpointer user_data);
-  void (*wake_at) (gint64 time, gpointer user_data);
   void (*closed) (CsHosted *hosted, gpointer user_data);
   gpointer user_data;
 } CsHostedContext;
@@ -64,8 +65,6 @@ void        cs_hosted_control (CsHosted                    *self,
                                CsControlFunc                answer,
                                gpointer                     user_data);
 void        cs_hosted_repeat  (CsHosted                    *self);
-gint64      cs_hosted_tick    (CsHosted                    *self,
-                               gint64                       now);
 void        cs_hosted_abandon (CsHosted                    *self,
                                const char                  *why);
 GVariant   *cs_hosted_to_held (CsHosted                    *self);

@@ -35,7 +35,6 @@ typedef struct
   gboolean is_attached;
   GPtrArray *attaching;        /* GDBusMethodInvocation: they wait until the module is loaded */
   CsReportBatch *reports;
-  GSource *ticker;
   CsUnattended *unattended;
   gboolean is_leaving;
 } CsMonitorHost;
@@ -82,17 +81,6 @@ saved_cb (const char *resource_id,
 }
 
 static void
-wake_at_cb (gint64   time,
-            gpointer user_data)
-{
-  CsMonitorHost *self = user_data;
-  gint64 ready = g_source_get_ready_time (self->ticker);
-
-  if (time != G_MAXINT64 && (ready < 0 || time < ready))
-    g_source_set_ready_time (self->ticker, time);
-}
-
-static void
 leave_if_empty (CsMonitorHost *self)
 {
   if (self->is_leaving && g_hash_table_size (self->hosted) == 0)
@@ -116,31 +104,6 @@ deadlock_cb (CsCall     *call,
 {
   emit (user_data, "Deadlocked", g_variant_new ("(ssu)", call->instance != NULL ? cluster_resource_get_id (call->instance->resource) : "", name,
                                                 call->deadlock_timeout_ms));
-}
-
-static gboolean
-tick_cb (gpointer user_data)
-{
-  CsMonitorHost *self = user_data;
-  gint64 now = g_get_monotonic_time ();
-  gint64 next = G_MAXINT64;
-  GHashTableIter iter;
-  gpointer hosted;
-
-  g_source_set_ready_time (self->ticker, -1);
-  g_hash_table_iter_init (&iter, self->hosted);
-  while (g_hash_table_iter_next (&iter, NULL, &hosted))
-    next = MIN (next, cs_hosted_tick (hosted, now));
-  wake_at_cb (next, self);
-  return G_SOURCE_CONTINUE;
-}
-
-static gboolean
-dispatch_ticker (GSource     *source,
-                 GSourceFunc  callback,
-                 gpointer     user_data)
-{
-  return callback (user_data);
 }
 
 static void
@@ -188,7 +151,6 @@ answer_attach (CsMonitorHost         *self,
   if (self->connection != NULL) /* the one who asked may be gone */
     cs_unattended_end (self->unattended);
   cs_call_pool_forget (self->context.calls);
-  wake_at_cb (g_get_monotonic_time (), self);
 }
 
 static void
@@ -241,6 +203,11 @@ answer_order (CsMonitorHost   *self,
 
   if (cs_order_kind_is_migration (order->kind))
     report->kind = CS_REPORT_MIGRATION_ANSWERED;
+  if (order->kind == CS_ORDER_PROBE)
+    {
+      report->kind = CS_REPORT_PROBED;
+      report->probe = CS_PROBE_UNKNOWN;
+    }
   report->state = state;
   report->verdict = state == CS_RESOURCE_FAILED ? CS_VERDICT_NOT_ON_THIS_NODE : CS_VERDICT_NONE;
   report->message = g_strdup (message);
@@ -257,7 +224,7 @@ give (CsMonitorHost *self,
   const char *type = "";
 
   /* With a configuration, to terminate means to end what a monitor that died has left of the resource, and offline means to stop a stray copy. */
-  if (hosted == NULL && (order->kind == CS_ORDER_ONLINE || cs_order_kind_is_migration (order->kind)
+  if (hosted == NULL && (order->kind == CS_ORDER_ONLINE || order->kind == CS_ORDER_PROBE || cs_order_kind_is_migration (order->kind)
                          || ((order->kind == CS_ORDER_TERMINATE || order->kind == CS_ORDER_OFFLINE) && order->config != NULL)))
     {
       if (order->config != NULL)
@@ -296,8 +263,20 @@ handle_give (CsMonitorHost         *self,
       else
         g_warning ("%s", error->message);
     }
-  wake_at_cb (g_get_monotonic_time (), self);
   g_object_unref (invocation);
+}
+
+static void
+room_cb (gpointer invocation)
+{
+  g_dbus_method_invocation_return_value (invocation, NULL);
+}
+
+static void
+handle_await_room (CsMonitorHost         *self,
+                   GDBusMethodInvocation *invocation)
+{
+  cs_call_pool_await_room (self->context.calls, room_cb, invocation);
 }
 
 static void
@@ -345,7 +324,6 @@ handle_control (CsMonitorHost         *self,
       call->input = g_variant_ref (input);
       cs_call_pool_run (self->context.calls, call);
     }
-  wake_at_cb (g_get_monotonic_time (), self);
 }
 
 static void
@@ -392,6 +370,7 @@ static const struct
   { "GetProtocol", handle_get_protocol },
   { "Attach", handle_attach },
   { "Give", handle_give },
+  { "AwaitRoom", handle_await_room },
   { "Control", handle_control },
   { "Ping", handle_ping },
   { "Leave", handle_leave },
@@ -450,7 +429,6 @@ cs_monitor_host_run (const CsTypeDescriptor *descriptor,
                      const char             *run_dir,
                      const char             *run_directory)
 {
-  static GSourceFuncs ticker_funcs = { .dispatch = dispatch_ticker };
   static const CsUplinkEvents events = { method_cb, changed_cb };
   CsMonitorHost *self = g_new0 (CsMonitorHost, 1);
 
@@ -460,9 +438,6 @@ cs_monitor_host_run (const CsTypeDescriptor *descriptor,
   self->hosted = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, unref_hosted);
   self->attaching = g_ptr_array_new ();
   self->reports = cs_report_batch_new ();
-  self->ticker = g_source_new (&ticker_funcs, sizeof (GSource));
-  g_source_set_callback (self->ticker, tick_cb, self, NULL);
-  g_source_attach (self->ticker, NULL);
   self->context = (CsHostedContext) {
     .calls = cs_call_pool_new (self->board, deadlock_cb, self),
     .run_dir = run_dir,
@@ -471,10 +446,10 @@ cs_monitor_host_run (const CsTypeDescriptor *descriptor,
     .report = report_cb,
     .quorum_lost = quorum_lost_cb,
     .saved = saved_cb,
-    .wake_at = wake_at_cb,
     .closed = closed_cb,
     .user_data = self,
   };
+  self->context.alarms = cs_alarms_new (self->context.calls);
   self->module = cs_module_new (descriptor);
   cs_module_load (self->module, self->context.calls, loaded_cb, self);
   self->unattended = cs_unattended_new (run_dir, run_directory, self->hosted, leave, self);

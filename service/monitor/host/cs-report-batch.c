@@ -18,6 +18,8 @@ get_signal (GVariant *report)
     return "HealthReported";
   if (g_variant_is_of_type (report, G_VARIANT_TYPE (CS_WIRE_MIGRATION_REPORT)))
     return "MigrationReported";
+  if (g_variant_is_of_type (report, G_VARIANT_TYPE (CS_WIRE_PROBE_REPORT)))
+    return "Probed";
   return g_variant_is_of_type (report, G_VARIANT_TYPE (CS_WIRE_ROLE_REPORT)) ? "RolesReported" : "Reported";
 }
 

@@ -18,6 +18,8 @@ G_BEGIN_DECLS
  * @is_asked: types wait for what it says
  * @is_outdated: it was there before this clusterd and has an older protocol. It keeps its resources and gets no new ones
  * @role_orders: (owned) (element-type CsOrder): the role and migration orders that it has not answered yet
+ * @probes: (owned): the probe orders that it has not answered yet, see cs-pool-probe.c
+ * @last_probe: the run number of the latest of them
  * @n_active: resources in it that are neither offline nor failed
  * @idle_timeout: running while it has nothing to do
  */
@@ -30,6 +32,8 @@ typedef struct
   gboolean has_attached; /* before, it gets no order */
   gboolean is_outdated;
   GPtrArray *role_orders;
+  GHashTable *probes;
+  guint64 last_probe;
   guint n_active;
   guint idle_timeout;
 } CsPoolMember;
@@ -126,6 +130,9 @@ void          cs_pool_note_migration_report (CsPoolMember *member, const CsRepor
 gboolean      cs_pool_member_may_hold_copy  (CsPoolMember *member);
 
 /* cs-pool-probe.c */
+GHashTable   *cs_pool_probes_new      (void);
+void          cs_pool_take_probed     (CsPoolMember *member, const CsReport *answer);
+void          cs_pool_fail_probes     (CsPoolMember *member, const char *message);
 void          cs_pool_give_probe      (CsMonitorPool          *pool,
                                        CsOrder                *order);
 
@@ -135,6 +142,7 @@ void          cs_pool_keep            (CsMonitors             *monitors,
 gboolean      cs_pool_member_is_kept  (CsPoolMember           *member);
 
 /* cs-pool-routes.c: where each resource is */
+CsPoolMember *cs_pool_member_for_call (CsMonitorPool *pool, const char *type_name, const char *resource_id, GVariant *config, GError **error);
 CsPoolRoute  *cs_pool_route_add       (CsMonitorPool          *pool,
                                        const char             *id,
                                        const char             *type,

@@ -191,7 +191,6 @@ start_async (CsMonitors          *monitors,
   g_task_return_boolean (task, TRUE);
 }
 
-/* In the monitor that holds the resource. */
 static void
 control_async (CsMonitors          *monitors,
                const char          *type_name,
@@ -207,32 +206,13 @@ control_async (CsMonitors          *monitors,
   CsMonitorPool *self = CS_MONITOR_POOL (monitors);
   g_autoptr(GTask) task = g_task_new (self, cancellable, callback, user_data);
   g_autoptr(GVariant) owned_input = g_variant_ref_sink (input);
-  CsPoolRoute *route = resource_id != NULL ? g_hash_table_lookup (self->routes, resource_id) : NULL;
-  const CsTypeDescriptor *descriptor = cs_type_catalog_find (self->catalog, type_name);
-  CsPoolMember *member = route != NULL && cs_monitor_is_usable (route->member->monitor) ? route->member : NULL;
-  gboolean is_isolated = FALSE;
+  GError *error = NULL;
+  CsPoolMember *member = cs_pool_member_for_call (self, type_name, resource_id, config, &error);
 
-  if (resource_id != NULL && config != NULL)
-    g_variant_lookup (config, "SeparateMonitor", "b", &is_isolated);
-  is_isolated |= resource_id != NULL && g_hash_table_contains (self->isolated, resource_id);
-  if (member == NULL && descriptor == NULL)
-    {
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("no module on this node provides resource type '%s'"), type_name);
-      return;
-    }
-  if (member == NULL && cs_pool_has_died_often (self, is_isolated ? resource_id : descriptor->name))
-    {
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the resource monitor for '%s' has crashed too often; try again later"),
-                               descriptor->module);
-      return;
-    }
   if (member == NULL)
-    member = cs_pool_member_choose (self, descriptor, is_isolated ? resource_id : NULL);
-  /* A series of calls keeps an idle monitor. */
-  if (member->idle_timeout != 0)
     {
-      g_clear_handle_id (&member->idle_timeout, g_source_remove);
-      cs_pool_member_rest (member);
+      g_task_return_error (task, error);
+      return;
     }
   cs_monitor_control (member->monitor,
                       g_variant_new ("(ss@a{sv}s@a{sv}u)", type_name, resource_id != NULL ? resource_id : "",

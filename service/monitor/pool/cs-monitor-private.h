@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-monitor.h"
+#include "cs-outbox.h"
 
 G_BEGIN_DECLS
 
@@ -37,7 +38,7 @@ struct _CsMonitor
   guint                  start_timeout;
   guint                  ping_timeout;
   guint                  flush_source;
-  GPtrArray             *orders;       /* (owned): GVariant, not sent yet */
+  CsOutbox              *outbox;       /* (owned) */
   GPtrArray             *controls;     /* (owned): Control, not sent yet */
   guint                  n_in_flight;  /* control calls that are not answered yet */
   int                    board;        /* -1: none yet */

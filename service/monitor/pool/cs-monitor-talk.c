@@ -69,7 +69,8 @@ take_reports (CsMonitor *self,
 
   if (!g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_REPORT ")")) && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_ROLE_REPORT ")"))
       && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_HEALTH_REPORT ")"))
-      && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_MIGRATION_REPORT ")")))
+      && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_MIGRATION_REPORT ")"))
+      && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_PROBE_REPORT ")")))
     return;
   reports = g_variant_get_child_value (parameters, 0);
   g_variant_iter_init (&iter, reports);
@@ -145,7 +146,7 @@ signal_cb (GDBusConnection *connection,
   if (self->state < CS_MONITOR_READY || self->state > CS_MONITOR_LEAVING)
     return;
   if (g_str_equal (signal, "Reported") || g_str_equal (signal, "RolesReported") || g_str_equal (signal, "HealthReported")
-      || g_str_equal (signal, "MigrationReported"))
+      || g_str_equal (signal, "MigrationReported") || g_str_equal (signal, "Probed"))
     take_reports (self, parameters);
   else if (g_str_equal (signal, "Saved"))
     take_saved (self, parameters);
@@ -177,17 +178,65 @@ method_cb (GDBusConnection       *connection,
 }
 
 static void
-send_orders (CsMonitor *self,
-             guint      first,
-             guint      n)
+send_batch (CsMonitor *self,
+            GPtrArray *batch)
 {
   g_autoptr(GDBusMessage) message = g_dbus_message_new_method_call (NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "Give");
-  GVariant *orders = g_variant_new_array (G_VARIANT_TYPE (CS_WIRE_ORDER), (GVariant *const *) self->orders->pdata + first, n);
+  GVariant *orders = g_variant_new_array (G_VARIANT_TYPE (CS_WIRE_ORDER), (GVariant *const *) batch->pdata, batch->len);
 
   g_dbus_message_set_flags (message, G_DBUS_MESSAGE_FLAGS_NO_REPLY_EXPECTED);
   g_dbus_message_set_body (message, g_variant_new_tuple (&orders, 1));
   /* Fails only on a connection that is closed; `closed` tells that too. */
   g_dbus_connection_send_message (self->connection, message, G_DBUS_SEND_MESSAGE_FLAGS_NONE, NULL, NULL);
+  g_ptr_array_set_size (batch, 0);
+}
+
+/* An error begins the next round too. The ping finds a monitor that hangs. */
+static void
+room_cb (GObject      *source,
+         GAsyncResult *result,
+         gpointer      user_data)
+{
+  g_autoptr(CsMonitor) self = CS_MONITOR (user_data);
+  G_GNUC_UNUSED g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, NULL);
+
+  cs_outbox_begin_round (self->outbox);
+  cs_monitor_flush_soon (self);
+}
+
+/* An older monitor cannot say when it has room, so its answer to a ping begins the next round. */
+static void
+await_room (CsMonitor *self)
+{
+  g_dbus_connection_call (self->connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, self->protocol >= CS_MONITOR_PROTOCOL_BATCHES ? "AwaitRoom" : "Ping",
+                          NULL, NULL, G_DBUS_CALL_FLAGS_NONE, G_MAXINT, self->cancellable, room_cb, g_object_ref (self));
+}
+
+static void
+send_orders (CsMonitor *self)
+{
+  gboolean ends_round;
+  g_autoptr(GPtrArray) orders = cs_outbox_take (self->outbox, &ends_round);
+  g_autoptr(GPtrArray) batch = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  gsize bytes = 0;
+
+  for (guint i = 0; i < orders->len; i++)
+    {
+      GVariant *wire = g_variant_ref_sink (cs_order_to_wire (orders->pdata[i]));
+      gsize size = g_variant_get_size (wire);
+
+      if (batch->len == ORDERS_MAX || (batch->len > 0 && bytes + size > ORDERS_BYTES_MAX))
+        {
+          send_batch (self, batch);
+          bytes = 0;
+        }
+      g_ptr_array_add (batch, wire);
+      bytes += size;
+    }
+  if (batch->len > 0)
+    send_batch (self, batch);
+  if (ends_round)
+    await_room (self);
 }
 
 static void
@@ -222,25 +271,9 @@ static gboolean
 flush_cb (gpointer user_data)
 {
   CsMonitor *self = CS_MONITOR (user_data);
-  guint first = 0;
-  gsize bytes = 0;
 
   self->flush_source = 0;
-  for (guint i = 0; i < self->orders->len; i++)
-    {
-      gsize size = g_variant_get_size (g_ptr_array_index (self->orders, i));
-
-      if (i > first && (i - first == ORDERS_MAX || bytes + size > ORDERS_BYTES_MAX))
-        {
-          send_orders (self, first, i - first);
-          first = i;
-          bytes = 0;
-        }
-      bytes += size;
-    }
-  if (self->orders->len > first)
-    send_orders (self, first, self->orders->len - first);
-  g_ptr_array_set_size (self->orders, 0);
+  send_orders (self);
   for (guint i = 0; i < self->controls->len; i++)
     {
       CsMonitorControl *control = g_ptr_array_index (self->controls, i);

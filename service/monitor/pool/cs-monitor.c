@@ -239,7 +239,7 @@ cs_monitor_finalize (GObject *object)
   if (self->board >= 0)
     close (self->board);
   g_object_unref (self->cancellable);
-  g_ptr_array_unref (self->orders);
+  cs_outbox_free (self->outbox);
   g_ptr_array_unref (self->controls);
   g_clear_pointer (&self->culprit, cs_call_culprit_free);
   g_clear_pointer (&self->held_roles, g_variant_unref);
@@ -259,7 +259,7 @@ cs_monitor_init (CsMonitor *self)
 {
   self->board = -1;
   self->cancellable = g_cancellable_new ();
-  self->orders = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  self->outbox = cs_outbox_new ();
   self->controls = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_monitor_control_free);
 }
 
@@ -354,15 +354,13 @@ cs_monitor_connect (CsMonitor *self,
  * @self: a monitor that is usable
  * @order: (transfer full): an order for a resource of it
  *
- * Sends it, together with others of this turn of the loop; kept until the monitor is attached.
+ * Sends it with the other orders of this turn of the loop, once the monitor is attached. A start may wait for a later round.
  */
 void
 cs_monitor_give (CsMonitor *self,
                  CsOrder   *order)
 {
-  g_autoptr(CsOrder) owned = order;
-
-  g_ptr_array_add (self->orders, g_variant_ref_sink (cs_order_to_wire (owned)));
+  cs_outbox_add (self->outbox, order);
   cs_monitor_flush_soon (self);
 }
 
@@ -399,7 +397,7 @@ cs_monitor_control (CsMonitor *self,
 void
 cs_monitor_leave (CsMonitor *self)
 {
-  if (self->state != CS_MONITOR_READY || self->orders->len > 0 || self->controls->len > 0 || self->n_in_flight > 0)
+  if (self->state != CS_MONITOR_READY || !cs_outbox_is_empty (self->outbox) || self->controls->len > 0 || self->n_in_flight > 0)
     return;
   g_dbus_connection_call (self->connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "Leave", NULL, NULL, G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL, NULL);
   self->state = CS_MONITOR_LEAVING;

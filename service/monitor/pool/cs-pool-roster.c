@@ -193,6 +193,8 @@ reported_cb (CsMonitor *monitor,
     cs_pool_note_migration_report (member, report);
   if (report->kind == CS_REPORT_ANSWERED || report->kind == CS_REPORT_MIGRATION_ANSWERED)
     cs_pool_take_answer (member->pool, member, report);
+  else if (report->kind == CS_REPORT_PROBED)
+    cs_pool_take_probed (member, report);
   else
     cs_pool_take_report (member->pool, member, report);
 }
@@ -306,6 +308,7 @@ gone_cb (CsMonitor           *monitor,
   member->is_asked = FALSE;
   member->is_awaited = FALSE;
   cs_monitor_record_remove (cs_monitor_process_get_record (cs_monitor_get_process (monitor)), pool->run_dir);
+  cs_pool_fail_probes (member, message);
   cs_pool_lose (pool, member, message, culprit);
   cs_pool_fail_role_orders (pool, member, message);
   if (g_ptr_array_find (pool->members, member, &index))
@@ -335,8 +338,8 @@ idle_cb (gpointer user_data)
       member->idle_timeout = 0;
       return G_SOURCE_REMOVE;
     }
-  /* Stays when a control call is under way: then it is asked again. */
-  if (!cs_pool_member_may_hold_copy (member))
+  /* The monitor stays while a probe or a control call is open. This timer then tries again. */
+  if (!cs_pool_member_may_hold_copy (member) && g_hash_table_size (member->probes) == 0)
     cs_monitor_leave (member->monitor);
   return G_SOURCE_CONTINUE;
 }
@@ -367,6 +370,7 @@ cs_pool_member_free (CsPoolMember *member)
   cs_monitor_detach (member->monitor);
   g_object_unref (member->monitor);
   g_ptr_array_unref (member->role_orders);
+  g_hash_table_unref (member->probes);
   g_free (member);
 }
 
@@ -380,6 +384,7 @@ add_member (CsMonitorPool   *pool,
   process = pool->use_systemd ? cs_monitor_unit_new (record, pool->run_dir) : cs_monitor_child_new (record, pool->run_dir, pool->program);
   member->pool = pool;
   member->role_orders = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_order_free);
+  member->probes = cs_pool_probes_new ();
   member->monitor = cs_monitor_new (process, &pool->limits, &cs_pool_member_events, member);
   g_ptr_array_add (pool->members, member);
   return member;

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-error.h"
 #include "cs-monitor-pool-private.h"
 #include "cs-monitor-wire.h"
 
@@ -10,6 +11,47 @@ static gboolean
 is_active (CsResourceState state)
 {
   return state != CS_RESOURCE_OFFLINE && state != CS_RESOURCE_FAILED;
+}
+
+/*
+ * Chooses the monitor for a probe or a control call: the one that holds the resource, or else the one that would. It is started if necessary.
+ * @resource_id and @config are %NULL for a call to the type.
+ */
+CsPoolMember *
+cs_pool_member_for_call (CsMonitorPool  *pool,
+                         const char     *type_name,
+                         const char     *resource_id,
+                         GVariant       *config,
+                         GError        **error)
+{
+  CsPoolRoute *route = resource_id != NULL ? g_hash_table_lookup (pool->routes, resource_id) : NULL;
+  const CsTypeDescriptor *descriptor = cs_type_catalog_find (pool->catalog, type_name);
+  CsPoolMember *member = route != NULL && cs_monitor_is_usable (route->member->monitor) ? route->member : NULL;
+  gboolean is_isolated = FALSE;
+
+  if (resource_id != NULL && config != NULL)
+    g_variant_lookup (config, "SeparateMonitor", "b", &is_isolated);
+  is_isolated |= resource_id != NULL && g_hash_table_contains (pool->isolated, resource_id);
+  if (member == NULL && descriptor == NULL)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("no module on this node provides resource type '%s'"), type_name);
+      return NULL;
+    }
+  if (member == NULL && cs_pool_has_died_often (pool, is_isolated ? resource_id : descriptor->name))
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the resource monitor for '%s' has crashed too often; try again later"),
+                   descriptor->module);
+      return NULL;
+    }
+  if (member == NULL)
+    member = cs_pool_member_choose (pool, descriptor, is_isolated ? resource_id : NULL);
+  /* A series of calls keeps an idle monitor. */
+  if (member->idle_timeout != 0)
+    {
+      g_clear_handle_id (&member->idle_timeout, g_source_remove);
+      cs_pool_member_rest (member);
+    }
+  return member;
 }
 
 /**

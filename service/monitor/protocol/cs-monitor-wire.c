@@ -7,6 +7,7 @@
 #include "cs-monitor-wire.h"
 
 #define ID_LENGTH 16
+#define PROBE_TIMEOUT_MS 180000
 
 /**
  * cs_resource_id_is_valid:
@@ -79,17 +80,68 @@ cs_order_from_wire (GVariant  *wire,
       return NULL;
     }
   g_variant_get (wire, "(u&st@a{sv})", &kind, &id, &run, &config);
-  if (kind >= CS_ORDER_N_KINDS || kind == CS_ORDER_PROBE || !cs_resource_id_is_valid (id))
+  if (kind >= CS_ORDER_N_KINDS || (kind == CS_ORDER_PROBE && g_variant_n_children (config) == 0) || !cs_resource_id_is_valid (id))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("rejected unknown command %u for resource '%.32s'"), kind, id);
       return NULL;
     }
   if (g_variant_n_children (config) == 0)
     return cs_order_new (kind, id, run, NULL);
+  if (kind == CS_ORDER_PROBE)
+    return cs_order_new (kind, id, run, config);
   /* A resource keeps its configuration, which would otherwise keep the whole batch of orders in memory. */
   bytes = g_bytes_new (g_variant_get_data (config), g_variant_get_size (config));
   copy = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE_VARDICT, bytes, g_variant_is_normal_form (config)));
   return cs_order_new (kind, id, run, copy);
+}
+
+/* Returns: whether @order is a start that waits for its turn. The end of a live migration does not, because the guest is paused. */
+gboolean
+cs_order_lookup_priority (const CsOrder *order,
+                          guint         *priority)
+{
+  return order->kind == CS_ORDER_ONLINE && order->config != NULL && g_variant_lookup (order->config, "Priority", "u", priority)
+         && !g_variant_lookup (order->config, "Resume", "b", NULL);
+}
+
+/* Returns: how long clusterd waits for the answer to a probe, in milliseconds */
+guint
+cs_order_get_probe_timeout (const CsOrder *order)
+{
+  guint timeout_ms = 0;
+
+  g_variant_lookup (order->config, "DeadlockTimeoutMs", "u", &timeout_ms);
+  return timeout_ms != 0 ? timeout_ms : PROBE_TIMEOUT_MS;
+}
+
+/* Anything but a known result is unknown. */
+static void
+set_probe (CsReport   *report,
+           guint       result,
+           guint       role,
+           const char *message)
+{
+  report->probe = result > CS_PROBE_NONE && result <= CS_PROBE_MANAGED ? result : CS_PROBE_UNKNOWN;
+  report->role = cs_probe_result_is_found (report->probe) || report->probe == CS_PROBE_MANAGED ? MIN (role, CS_ROLE_UNKNOWN) : CS_ROLE_NONE;
+  report->message = *message != '\0' ? cs_wire_dup_message (message) : NULL;
+}
+
+/* Completes a %CS_REPORT_PROBED with the @output of %CS_WIRE_PROBE_VERB, or with its @error. */
+void
+cs_report_take_probe_output (CsReport     *report,
+                             GVariant     *output,
+                             const GError *error)
+{
+  guint result = CS_PROBE_UNKNOWN, role = CS_ROLE_NONE;
+  const char *message = error != NULL ? error->message : "";
+
+  if (error == NULL)
+    {
+      g_variant_lookup (output, "result", "u", &result);
+      g_variant_lookup (output, "role", "u", &role);
+      g_variant_lookup (output, "message", "&s", &message);
+    }
+  set_probe (report, result, role, message);
 }
 
 /**
@@ -106,6 +158,8 @@ cs_report_to_wire (const CsReport *report)
 
   if (report->kind == CS_REPORT_HEALTH)
     return g_variant_new ("(s@" CS_HEALTH_TYPE ")", report->resource_id, report->health != NULL ? report->health : g_variant_new (CS_HEALTH_TYPE, NULL, NULL));
+  if (report->kind == CS_REPORT_PROBED)
+    return g_variant_new (CS_WIRE_PROBE_REPORT, report->resource_id, report->run, report->probe, report->role, message);
   plain = g_variant_new (CS_WIRE_REPORT, report->kind, report->resource_id, report->run, report->state, report->verdict, report->checkpoint, message);
   if (cs_report_kind_is_migration (report->kind))
     return g_variant_new ("(@" CS_WIRE_REPORT "ub)", plain, report->copy, report->succeeded);
@@ -193,6 +247,19 @@ health_report_from_wire (GVariant  *wire,
   return NULL;
 }
 
+/* The receiver compares the resource ID with that of its probe. */
+static CsReport *
+probe_report_from_wire (GVariant *wire)
+{
+  CsReport *report = cs_report_new (CS_REPORT_PROBED, NULL, 0);
+  const char *message;
+  guint result, role;
+
+  g_variant_get (wire, "(stuu&s)", &report->resource_id, &report->run, &result, &role, &message);
+  set_probe (report, result, role, message);
+  return report;
+}
+
 /**
  * cs_report_from_wire:
  * @wire: anything; a monitor holds a vendor's code, so nothing in it is believed
@@ -210,5 +277,7 @@ cs_report_from_wire (GVariant  *wire,
     return migration_report_from_wire (wire, error);
   if (g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_WIRE_HEALTH_REPORT)))
     return health_report_from_wire (wire, error);
+  if (g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_WIRE_PROBE_REPORT)))
+    return probe_report_from_wire (wire);
   return plain_report_from_wire (wire, error);
 }

@@ -13,11 +13,12 @@ G_BEGIN_DECLS
 #define CS_MONITOR_SOCKET "monitor.sock"
 
 /* Versions of the protocol; org.cluster.ResourceMonitor.xml has the rules. 1: release 0.1. 2: probes. 3: roles, release 0.2.
- * 4: health and live migration, release 0.3. 5: release 0.4.
+ * 4: health and live migration, release 0.3. 5: probes in batches and rounds of starts, release 0.4.
  * Every release raises it, because that is how clusterd recognizes a monitor with an old module. */
 #define CS_MONITOR_PROTOCOL_OLDEST 1
 #define CS_MONITOR_PROTOCOL_ROLES 3
 #define CS_MONITOR_PROTOCOL_MIGRATION 4
+#define CS_MONITOR_PROTOCOL_BATCHES 5
 #define CS_MONITOR_PROTOCOL 5
 
 #define CS_WIRE_ORDER "(usta{sv})"
@@ -27,10 +28,12 @@ G_BEGIN_DECLS
 /* A report about a live migration: a plain report, then copy and succeeded. */
 #define CS_WIRE_MIGRATION_REPORT "(" CS_WIRE_REPORT "ub)"
 #define CS_WIRE_HEALTH_REPORT "(s" CS_HEALTH_TYPE ")"
+/* The answer to a probe order: resource ID, run number, result, role, message. */
+#define CS_WIRE_PROBE_REPORT "(stuus)"
 #define CS_WIRE_HELD_ROLES "a{s(ub)}"
 #define CS_WIRE_HELD "(stus)"
 
-/* A probe travels as Control with this verb, which a monitor of version 0.1 answers as unknown. Output: result u (#CsProbeResult), message s, role u. */
+/* Before version 5, a probe travels as Control with this verb, which a monitor of version 0.1 answers as unknown. Output: result u (#CsProbeResult), message s, role u. */
 #define CS_WIRE_PROBE_VERB "org.cluster.probe"
 
 /* The longest message of a report, in bytes: more than anybody reads, less than what would fill clusterd. */
@@ -41,6 +44,9 @@ G_BEGIN_DECLS
 GVariant *cs_order_to_wire           (const CsOrder   *order);
 CsOrder  *cs_order_from_wire         (GVariant        *wire,
                                       GError         **error);
+gboolean  cs_order_lookup_priority   (const CsOrder *order, guint *priority);
+guint     cs_order_get_probe_timeout (const CsOrder *order);
+void      cs_report_take_probe_output (CsReport *report, GVariant *output, const GError *error);
 GVariant *cs_report_to_wire          (const CsReport  *report);
 CsReport *cs_report_from_wire        (GVariant        *wire,
                                       GError         **error);
