@@ -28,9 +28,6 @@
 
 /* Runs the probes of this node. */
 
-/* Bounds the load, and the number of probes that an urgent order can find in front of it. */
-#define IN_FLIGHT_MAX 64
-
 static void
 answer (CsEngine *self, CsResource *resource, CsProbeResult result, const char *message)
 {
@@ -128,9 +125,10 @@ cs_probes_look (CsEngine *self)
     return;
   cs_probes_look_at_members (self);
   cs_probe_stray_follow (self);
-  while (probes->in_flight < IN_FLIGHT_MAX && !g_queue_is_empty (&probes->queue) && !self->shutdown->is_begun)
+  while (probes->in_flight < CS_PROBES_IN_FLIGHT_MAX && cs_priority_queue_get_length (probes->queue) > 0
+         && !self->shutdown->is_begun)
     {
-      g_autofree char *id = g_queue_pop_head (&probes->queue);
+      g_autofree char *id = cs_priority_queue_pop (probes->queue);
       CsResource *resource = cs_model_get_resource (self->model, id);
 
       if (resource != NULL)

@@ -50,10 +50,17 @@ cs_gathering_note (CsEngine     *self,
                    CsGroup      *group,
                    CsGroupState  state)
 {
+  CsGathering *gathering = self->gathering;
+  guint priority = cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY);
+
   if (is_on_way (group, state))
-    g_hash_table_add (self->gathering->pending_groups, g_strdup (group->id));
-  else
-    g_hash_table_remove (self->gathering->pending_groups, group->id);
+    {
+      if (g_hash_table_size (gathering->pending_groups) == 0 || priority < gathering->lowest_priority)
+        gathering->lowest_priority = priority;
+      g_hash_table_add (gathering->pending_groups, g_strdup (group->id));
+    }
+  else if (g_hash_table_remove (gathering->pending_groups, group->id) && priority > gathering->lowest_priority)
+    cs_gathering_note_outdated (self); /* the news of an important group does not wait for the others */
 }
 
 /* Only steps that went well are gathered: what else happened may be the last that this node records. */

@@ -12,6 +12,7 @@ typedef struct _CsGathering
   gint64 gossip_due_us;       /* likewise for gossip */
   gint64 many_until_us;       /* many resources began at once, so both may wait until then */
   GHashTable *pending_groups; /* ids of the groups that are pending here, and maybe of some that were */
+  guint lowest_priority;      /* among the groups that were pending since there last was none */
 } CsGathering;
 
 CsGathering *cs_gathering_new (void);

@@ -68,7 +68,7 @@ cs_probes_new (void)
   self->changed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->stopping = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->notable = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_queue_init (&self->queue);
+  self->queue = cs_priority_queue_new ();
   return self;
 }
 
@@ -81,7 +81,7 @@ cs_probes_free (CsProbes *self)
   g_hash_table_unref (self->changed);
   g_hash_table_unref (self->stopping);
   g_hash_table_unref (self->notable);
-  g_queue_clear_full (&self->queue, g_free);
+  cs_priority_queue_free (self->queue, g_free);
   g_free (self);
 }
 
@@ -141,6 +141,15 @@ has_place_on (CsResource *resource, const char *node)
          && (!cs_resource_is_instance (resource) || g_str_equal (resource->group->node, node));
 }
 
+/* A start waits for its probes, so they take turns as starts do. Those that can begin at once keep their sequence. */
+static guint
+get_priority (CsEngine *self, CsResource *resource)
+{
+  if (self->probes->in_flight + cs_priority_queue_get_length (self->probes->queue) < CS_PROBES_IN_FLIGHT_MAX)
+    return G_MAXUINT;
+  return resource->group != NULL ? cs_properties_get_uint (&resource->group->properties, CS_GROUP_PRIORITY) : 0;
+}
+
 /* Has this node probe the resource. */
 void
 cs_probe_enqueue (CsEngine *self, CsResource *resource)
@@ -152,7 +161,7 @@ cs_probe_enqueue (CsEngine *self, CsResource *resource)
   if (!has_place_on (resource, cs_model_get_local_node_id (self->model)))
     return;
   if (!entry->is_queued)
-    g_queue_push_tail (&self->probes->queue, g_strdup (resource->id));
+    cs_priority_queue_push (self->probes->queue, g_strdup (resource->id), get_priority (self, resource));
   entry->is_queued = TRUE;
   if (resource->group == NULL)
     return;

@@ -2,10 +2,14 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-priority-queue.h"
 
 G_BEGIN_DECLS
 
 /* The state that the cs-probe-*.c files share. */
+
+/* Bounds the load, and the number of probes that an urgent order can find in front of it. */
+#define CS_PROBES_IN_FLIGHT_MAX 64
 
 /* A copy on a node that a placement rule excludes is left running this long after a trigger, because the agent that
  * sets the rule's attribute may only just be starting. */
@@ -95,14 +99,14 @@ typedef struct
 
 typedef struct _CsProbes
 {
-  GHashTable *entries;  /* resource id -> CsProbeEntry */
-  GHashTable *peers;    /* node id -> CsProbePeer */
-  GHashTable *gates;    /* group id -> CsProbeGate */
-  GHashTable *changed;  /* ids of resources whose answer the other nodes have not been sent yet */
-  GHashTable *stopping; /* ids of resources whose stray copy is being stopped here */
-  GHashTable *notable;  /* ids of resources for which some node has ever given an answer that is not plain */
-  gint64 send_us;       /* steady time until which @changed is collected; 0: not set */
-  GQueue queue;         /* ids of resources to probe */
+  GHashTable *entries;    /* resource id -> CsProbeEntry */
+  GHashTable *peers;      /* node id -> CsProbePeer */
+  GHashTable *gates;      /* group id -> CsProbeGate */
+  GHashTable *changed;    /* ids of resources whose answer the other nodes have not been sent yet */
+  GHashTable *stopping;   /* ids of resources whose stray copy is being stopped here */
+  GHashTable *notable;    /* ids of resources for which some node has ever given an answer that is not plain */
+  gint64 send_us;         /* steady time until which @changed is collected; 0: not set */
+  CsPriorityQueue *queue; /* ids of resources to probe */
   guint in_flight;
   guint64 last_serial;
   guint64 last_number;

@@ -84,6 +84,9 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
     cs_dictionary_add (&config, "Checkpoints", cs_resource_config_list_checkpoints (self, resource, is_start));
   if (cs_engine_resource_run (resource)->remains == CS_REMAINS_CONFIRMED)
     cs_dictionary_add (&config, "Confirmed", g_variant_new_boolean (TRUE));
+  if (is_start && resource->group != NULL)
+    cs_dictionary_add (&config, "Priority",
+                       g_variant_new_uint32 (cs_properties_get_uint (&resource->group->properties, CS_GROUP_PRIORITY)));
   if (is_start && cs_last_online_is_recent (self, resource))
     cs_dictionary_add (&config, "RecentlyOnline", g_variant_new_boolean (TRUE));
   if (cs_instances_is_local (self, resource))
