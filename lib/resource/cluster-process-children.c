@@ -102,6 +102,20 @@ cluster_process_children_drop (ClusterProcessChild *child)
   g_mutex_unlock (&lock);
 }
 
+/**
+ * cluster_process_children_has: (skip)
+ * @pid: any process
+ *
+ * Returns: whether it is a known child that has not been reaped, so that no other process can have its ID
+ */
+gboolean
+cluster_process_children_has (pid_t pid)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+
+  return children != NULL && g_hash_table_contains (children, GINT_TO_POINTER (pid));
+}
+
 /* Returns: whether a child was reaped */
 static gboolean
 reap_one (void)

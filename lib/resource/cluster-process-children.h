@@ -25,5 +25,6 @@ void     cluster_process_children_begin   (void);
 void     cluster_process_children_end     (ClusterProcessChild *child);
 gboolean cluster_process_children_collect (ClusterProcessChild *child);
 void     cluster_process_children_drop    (ClusterProcessChild *child);
+gboolean cluster_process_children_has     (pid_t                pid);
 
 G_END_DECLS

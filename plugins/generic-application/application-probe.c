@@ -10,6 +10,7 @@
 
 #include "application-probe.h"
 #include "cluster-error.h"
+#include "cluster-process-children.h"
 #include "cluster-process-identity.h"
 
 /*
@@ -64,8 +65,12 @@ command_clear (gpointer data)
 static gboolean
 belongs_to_resource (int pid)
 {
-  g_auto(GStrv) environment = read_words (pid, "environ");
+  g_auto(GStrv) environment = NULL;
 
+  /* This spares reading /proc for each of the thousands of applications that the monitor itself may run. */
+  if (cluster_process_children_has (pid))
+    return TRUE;
+  environment = read_words (pid, "environ");
   return environment != NULL && g_environ_getenv (environment, "CLUSTER_RESOURCE_ID") != NULL;
 }
 
