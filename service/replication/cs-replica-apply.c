@@ -332,6 +332,7 @@ cs_replica_apply_next (CsReplica           *self,
   g_autoptr(GVariant) payload = NULL;
   g_autoptr(GError) error = NULL;
   Outcome outcome = { NULL, CS_ANSWER_DONE, 0, -1, NULL };
+  CS_REPLICA_STEP (self);
 
   self->now = *now;
   tell_late (self, answers);

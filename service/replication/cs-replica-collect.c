@@ -233,6 +233,7 @@ cs_replica_collect (CsReplica           *self,
 {
   CsOperation *operation;
   gboolean has_entries, has_promise, has_effects, may_retry;
+  CS_REPLICA_STEP (self);
 
   self->now = *now;
   if (self->failure != NULL)

@@ -87,6 +87,7 @@ cs_replica_survive (CsReplica           *self,
                     GQueue              *answers)
 {
   g_autofree char *text = g_strconcat (CS_REPLICA_BASIS_FENCE, basis, NULL);
+  CS_REPLICA_STEP (self);
 
   self->now = *now;
   if (!may_survive (self) || !is_one_of_two (self))
@@ -186,6 +187,7 @@ cs_replica_force (CsReplica           *self,
 {
   g_autofree char *basis = NULL;
   char *lineage;
+  CS_REPLICA_STEP (self);
 
   self->now = *now;
   if (self->failure != NULL || self->is_full || self->is_installing || cs_replica_has_contact (self))

@@ -62,6 +62,7 @@ cs_replica_message (CsReplica           *self,
                     GQueue              *answers)
 {
   CsPeer *peer;
+  CS_REPLICA_STEP (self);
 
   self->now = *now;
   if (self->failure != NULL || message->type >= G_N_ELEMENTS (hears) || hears[message->type] == NULL

@@ -3,7 +3,7 @@
 
 #include "cs-log.h"
 #include "cs-peer.h"
-#include "cs-replica.h"
+#include "cs-replica-invariants.h"
 #include "cs-witness-block.h"
 
 G_BEGIN_DECLS

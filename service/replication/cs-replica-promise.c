@@ -18,6 +18,8 @@ void
 cs_replica_resign (CsReplica           *self,
                    const CsReplicaTime *now)
 {
+  CS_REPLICA_STEP (self);
+
   self->now = *now;
   if (self->failure != NULL || self->role != CS_ROLE_LEADER || cs_replica_is_alone (self))
     return;

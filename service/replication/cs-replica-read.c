@@ -95,6 +95,8 @@ cs_replica_read (CsReplica           *self,
                  guint64              token,
                  GQueue              *answers)
 {
+  CS_REPLICA_STEP (self);
+
   self->now = *now;
   if (self->failure != NULL || (cs_replica_is_alone (self) ? !self->is_open
                                                       : (self->leader == 0 || self->leader == self->node) && !cs_replica_view_decides (self)))

@@ -308,6 +308,7 @@ cs_replica_request (CsReplica              *self,
                     GQueue                 *answers)
 {
   CsWaiting *waiting;
+  CS_REPLICA_STEP (self);
 
   self->now = *now;
   if (answer_known (self, request, answers) || refuse_early (self, request, answers))

@@ -158,6 +158,7 @@ cs_replica_stored (CsReplica           *self,
                    GQueue              *answers)
 {
   g_autoptr(CsOperation) owned = operation;
+  CS_REPLICA_STEP (self);
 
   self->now = *now;
   if (outcome == CS_OUTCOME_FAILED)

@@ -157,6 +157,7 @@ cs_replica_view (CsReplica           *self,
                  GQueue              *answers)
 {
   gboolean follows;
+  CS_REPLICA_STEP (self);
 
   self->now = *now;
   if (self->failure != NULL)

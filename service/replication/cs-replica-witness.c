@@ -213,6 +213,7 @@ cs_replica_ask_witness (CsReplica           *self,
   CsReplicaWitness *it = &self->witness;
   CsWitnessOrder *order;
   guint64 wanted;
+  CS_REPLICA_STEP (self);
 
   self->now = *now;
   if (self->failure != NULL || it->peer == NULL || it->is_asked)
@@ -344,6 +345,7 @@ cs_replica_hear_witness (CsReplica            *self,
                          GArray               *blocks)
 {
   CsReplicaWitness *it = &self->witness;
+  CS_REPLICA_STEP (self);
 
   self->now = *now;
   if (self->failure != NULL || it->peer == NULL || !it->is_asked || order->number != it->orders || order->incarnation != self->incarnation)

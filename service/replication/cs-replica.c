@@ -268,6 +268,8 @@ cs_replica_is_alone (CsReplica *self)
 void
 cs_replica_propose (CsReplica *self)
 {
+  CS_REPLICA_STEP (self);
+
   self->is_founding = self->is_founding || self->voters->voters->len == 0;
   if (cs_replica_is_alone (self))
     cs_replica_candidate (self, CS_REASON_VIEW);
@@ -284,6 +286,8 @@ void
 cs_replica_wake (CsReplica           *self,
                  const CsReplicaTime *now)
 {
+  CS_REPLICA_STEP (self);
+
   self->now = *now;
   if (self->failure != NULL)
     return;

@@ -18,3 +18,5 @@ test('weights', executable('test-weights', 'test-weights.c', 'fake-team.c', 'fak
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
 test('slow-answers', executable('test-slow-answers', 'test-slow-answers.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
+test('replica-invariants', executable('test-invariants', 'test-invariants.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c',
+  include_directories: root_inc, dependencies: [replication_dep, check_dep]), suite: 'replication')
