@@ -2,14 +2,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Adds up what meson recorded in one or several build directories.
 
-usage: summary.py NAME=BUILD_DIRECTORY...
+usage: summary.py [--passes FILE] NAME=BUILD_DIRECTORY...
        summary.py --failed BUILD_DIRECTORY
 
 Lists the slowest tests, names every test that was skipped (with the reason it printed last) or failed, shows the end of
-the output of those that failed, and ends with the counts. A test that failed and then passed (the record of the second
-try is again.json) is named as flaky and counted apart from those that passed. Tests of the suite "long" that no build ran are
-named too. A build that left no record counts as one failure. Exit code: 0 when nothing failed; a flaky test does not change it.
+the output of those that failed, and ends with the counts. Tests of the suite "long" that no build ran are named too. A build
+that left no record counts as one failure. The exit code is 0 when nothing failed.
 
+A test that passed only on its second try (again.json) counts as failed. The exception is a test that boots lab machines,
+whose timing depends on the host: it is named as flaky and counted separately.
+
+With --passes: also lists the passes of the run. Each line of FILE has a start and an end in seconds, and a name.
 With --failed: prints the names of the tests that failed, for `meson test`.
 """
 import json
@@ -26,6 +29,8 @@ LINES_EACH = 60
 LINES_LEAST = 5
 WIDTH = 240
 SLOWEST = 20
+# tests/lab/lab.sh prints this line.
+LAB_STARTED = re.compile(r"^lab: starting the lab ")
 COMPLAINT = re.compile(r"^WRONG: |:\d+:[FE]:|^SUMMARY: |runtime error: |-CRITICAL |^\w*Error: ")
 
 
@@ -72,6 +77,23 @@ def first_complaint(record):
     return next((f": {line.strip()}" for line in printed_lines(record) if COMPLAINT.search(line)), "")
 
 
+def boots_machines(record):
+    return any(LAB_STARTED.match(line) for line in printed_lines(record))
+
+
+def format_time(seconds):
+    return f"{seconds // 60:3} min {seconds % 60:2} s"
+
+
+def print_passes(path):
+    lines = (line.split(maxsplit=2) for line in pathlib.Path(path).read_text().splitlines())
+    passes = sorted((int(start), int(end), name) for start, end, name in lines)
+    print(f"{'start':>12}  {'duration':>12}  pass")
+    for start, end, name in passes:
+        print(f"{format_time(start)}  {format_time(end - start)}  {name}")
+    print(f"{'':12}  {format_time(max(end for _, end, _ in passes))}  the whole run")
+
+
 class Summary:
     def __init__(self):
         self.passed = 0
@@ -103,7 +125,8 @@ class Summary:
             if record["result"] in SKIPPED:
                 self.skipped.append(f"{title}: {last_line(record)}")
         elif second is not None and second["result"] in PASSED:
-            self.passed_later.append(f"{title} (passed only on a second try){first_complaint(record)}")
+            verdict = self.passed_later if boots_machines(second) else self.failed
+            verdict.append(f"{title} (passed only on a second try){first_complaint(record)}")
             self.outputs.append((f"{title}, which failed first", record))
         else:
             self.failed.append(f"{title} ({record['result'].lower()}){first_complaint(record)}")
@@ -152,8 +175,12 @@ def main():
     if sys.argv[1:2] == ["--failed"]:
         print_failed(sys.argv[2])
         return 0
+    arguments = sys.argv[1:]
+    if arguments[:1] == ["--passes"]:
+        print_passes(arguments[1])
+        del arguments[:2]
     summary = Summary()
-    for argument in sys.argv[1:]:
+    for argument in arguments:
         summary.add_build(*argument.split("=", 1))
     summary.print()
     return 1 if summary.failed else 0

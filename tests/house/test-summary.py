@@ -9,6 +9,7 @@ import tempfile
 import unittest
 
 SUMMARY = pathlib.Path(__file__).resolve().parent.parent / "summary.py"
+BOOTED = "== 0 s: two nodes\nlab: starting the lab 'site-7'\n"
 
 
 class Summary(unittest.TestCase):
@@ -17,12 +18,12 @@ class Summary(unittest.TestCase):
         self.addCleanup(self.place.cleanup)
         self.root = pathlib.Path(self.place.name)
 
-    def record(self, build, results, base="testlog"):
+    def record(self, build, results, base="testlog", suite="area"):
         """RESULTS: name -> (result, what was printed)"""
         logs = self.root / build / "meson-logs"
         logs.mkdir(parents=True, exist_ok=True)
         (logs / f"{base}.json").write_text("".join(
-            json.dumps({"name": f"cluster-server:area / {name}", "result": result, "stdout": text}) + "\n"
+            json.dumps({"name": f"cluster-server:{suite} / {name}", "result": result, "stdout": text}) + "\n"
             for name, (result, text) in results.items()))
 
     def run_summary(self, *arguments):
@@ -73,7 +74,7 @@ class Summary(unittest.TestCase):
     def test_a_second_try_is_counted_apart_and_named(self):
         self.record("a", {"good": ("OK", ""), "late": ("FAIL", "too late\n"), "bad": ("FAIL", "wrong\n"),
                           "gone": ("TIMEOUT", "")})
-        self.record("a", {"late": ("OK", ""), "bad": ("FAIL", "wrong\n"), "gone": ("SKIP", "")}, base="again")
+        self.record("a", {"late": ("OK", BOOTED), "bad": ("FAIL", "wrong\n"), "gone": ("SKIP", "")}, base="again")
         code, lines = self.run_summary("first=a")
         self.assertEqual(code, 1)
         self.assertEqual(lines[-4:], ["FLAKY    first: cluster-server:area / late (passed only on a second try)",
@@ -82,9 +83,38 @@ class Summary(unittest.TestCase):
                                       "1 passed, 2 failed, 0 skipped, 1 passed only on a second try"])
         self.assertIn("  too late", lines)
 
-    def test_a_flaky_test_does_not_change_the_exit_code(self):
+    def test_a_second_try_does_not_rescue_a_test_without_machines(self):
+        for suite in ("area", "lab"):
+            with self.subTest(suite=suite):
+                self.record("a", {"late": ("FAIL", "WRONG: too late\n")}, suite=suite)
+                self.record("a", {"late": ("OK", "the lab is not needed\n")}, base="again", suite=suite)
+                code, lines = self.run_summary("first=a")
+                self.assertEqual(code, 1)
+                self.assertEqual(lines[-2:], [
+                    f"FAILED   first: cluster-server:{suite} / late (passed only on a second try): WRONG: too late",
+                    "0 passed, 1 failed, 0 skipped"])
+
+    def test_a_second_failure_with_machines_fails_the_run(self):
+        self.record("a", {"bad": ("FAIL", BOOTED)})
+        self.record("a", {"bad": ("FAIL", BOOTED)}, base="again")
+        code, lines = self.run_summary("first=a")
+        self.assertEqual((code, lines[-1]), (1, "0 passed, 1 failed, 0 skipped"))
+
+    def test_passes_are_listed_in_the_order_of_their_start(self):
+        self.record("a", {"good": ("OK", "")})
+        (self.root / "passes").write_text("0 245 the build\n246 900 the labs\n245 1000 lint, in idle time\n900 961 the rest\n")
+        self.assertEqual(self.run_summary("--passes", "passes", "first=a"), (0, [
+            "       start      duration  pass",
+            "  0 min  0 s    4 min  5 s  the build",
+            "  4 min  5 s   12 min 35 s  lint, in idle time",
+            "  4 min  6 s   10 min 54 s  the labs",
+            " 15 min  0 s    1 min  1 s  the rest",
+            "               16 min 40 s  the whole run",
+            "1 passed, 0 failed, 0 skipped"]))
+
+    def test_a_flaky_test_with_machines_does_not_change_the_exit_code(self):
         self.record("a", {"late": ("FAIL", "")})
-        self.record("a", {"late": ("OK", "")}, base="again")
+        self.record("a", {"late": ("OK", BOOTED)}, base="again")
         code, lines = self.run_summary("first=a")
         self.assertEqual((code, lines[-1]), (0, "0 passed, 0 failed, 0 skipped, 1 passed only on a second try"))
 

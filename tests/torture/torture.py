@@ -83,6 +83,7 @@ class Torture:
         shutil.rmtree(tree)
         if not good:
             sys.exit(f"the machines do not boot: {text}")
+        print(text, flush=True)
         for name in ("history", "locks", "seen"):
             (self.folder / name).mkdir(parents=True)
         self.call_shell(f"make_cluster {len(self.lab.names)}")
