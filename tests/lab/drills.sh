@@ -19,6 +19,20 @@ has_run_on () { [[ "$(on n1 cluster group show "$1" -g LastRan)" == *"$2="* ]]; 
 was_fenced () { [[ "$(on n1 cluster explain "node/$1" --verbose)" == *"was last fenced"* ]]; }
 boot_of () { on "$1" cat /proc/sys/kernel/random/boot_id; }
 
+# fail_to_fence PATTERN: a fence drill of n3 fails for that reason, and leaves n3 as it was.
+fail_to_fence ()
+{
+  local boot
+
+  boot=$(boot_of n3)
+  within 180 on n1 cluster node ready n3
+  drill n1 7 --fence n3
+  reports "failed +Fence n3.*$1"
+  [ "$(boot_of n3)" = "$boot" ] || wrong "n3 has rebooted"
+  ! was_fenced n3 || wrong "n3 counts as fenced"
+  within 120 are_up n1 n2 n3
+}
+
 # The group app runs on n1. Its program exits after a second on a node that has the file /etc/broken.
 create_application ()
 {

@@ -53,6 +53,10 @@ test('update', bash, args: [files('test-update.sh'), meson.project_build_root()]
 test('update-faults', bash, args: [files('test-update-faults.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
 test('witness', bash, args: [files('test-witness.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('witness-server', bash, args: [files('test-witness-server.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
+# The most important steps of these long tests.
+foreach name : ['guest-capacity', 'postgresql-recovery', 'update-faults', 'witness-server']
+  test(name + '-short', bash, args: [files('test-' + name + '.sh'), meson.project_build_root(), '--short'], suite: 'lab', timeout: 600, priority: 10)
+endforeach
 test('remote', bash, args: [files('test-remote.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('quorum', bash, args: [files('test-quorum.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('replace-node', bash, args: [files('test-replace-node.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)

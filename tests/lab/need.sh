@@ -2,6 +2,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Sourced by tests that boot machines.
 
+# A test with the option --short runs only its most important steps.
+is_long=true
+# shellcheck disable=SC2034
+[[ " $* " != *" --short "* ]] || is_long=false
+
 # Ends the test as skipped where no machine can be booted.
 need_lab ()
 {

@@ -1,8 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Tests drills under a PostgreSQL client: a primary, a restart of clusterd, a cancellation, and fence devices that fail,
-# lie or control the wrong machine.
+# Tests drills under a PostgreSQL client: a primary, and fence devices that fail, lie or control the wrong machine.
 #
 #   test-drill-faults.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -17,23 +16,7 @@ open_lab drills 3 "$1"
 # shellcheck source=tests/lab/drills.sh
 . "$here/drills.sh"
 
-is_checking () { [[ "$(on n1 cluster status)" == *"Failover drill (running)"*Check* ]]; }
 has_failed_check () { [[ "$(on n1 cluster drill --status --no-wait 2>&1)" == *"failed   Check"*"$1"*"is not following"* ]]; }
-
-# fail_to_fence PATTERN: a fence drill of n3 fails for that reason, and leaves n3 as it was.
-fail_to_fence ()
-{
-  local boot
-
-  boot=$(boot_of n3)
-  within 180 on n1 cluster node ready n3
-  drill n1 7 --fence n3
-  reports "failed +Fence n3.*$1"
-  [ "$(boot_of n3)" = "$boot" ] || wrong "n3 has rebooted"
-  ! was_fenced n3 || wrong "n3 counts as fenced"
-  within 120 are_up n1 n2 n3
-  verify_rows
-}
 
 step "a replicated database with a client"
 boot_cluster postgresql
@@ -70,31 +53,17 @@ drill n1 7 --status
 within 120 is_protected "$home"
 verify_rows
 
-step "the drill and its client survive a restart of clusterd"
-create_application
-drill n1 0 app &
-client=$!
-within 60 is_checking
-on n1 systemctl restart clusterd
-wait $client
-group_is n1 app online n1 || wrong "the group is not at home"
-
-step "a canceled drill brings the group home"
-drill n1 0 app --no-wait
-within 60 is_checking
-drill n2 0 --cancel
-drill n2 7 --status
-reports canceled
-group_is n1 app online n1 || wrong "the group is not at home"
-
 step "a device that lies"
+create_application
 echo lie >"$power/mode"
 fail_to_fence "still responds"
+verify_rows
 echo on >"$power/n3.is"
 
 step "a device that fails"
 echo fail >"$power/mode"
 fail_to_fence "does not answer"
+verify_rows
 echo well >"$power/mode"
 
 step "a device with swapped plugs"

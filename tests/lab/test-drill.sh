@@ -1,7 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Tests a failover drill with a broken and a repaired standby, and a fence drill that really cuts the power.
+# Tests a failover drill with a broken and a repaired standby, a restart of clusterd and a cancellation. Tests a fence
+# drill with a device that really cuts the power, and with one that lies.
 #
 #   test-drill.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -15,6 +16,8 @@ open_lab drill 3 "$1"
 # shellcheck source=tests/lab/drills.sh
 . "$here/drills.sh"
 group=app
+
+is_checking () { [[ "$(on n1 cluster status)" == *"Failover drill (running)"*Check* ]]; }
 
 step "a group that has run only on n1"
 make_fenced_cluster
@@ -40,6 +43,22 @@ done
 group_is n1 app online n1 || wrong "the group is not at home"
 ! explains n1 untried || wrong "a proven standby is called untried"
 
+step "the drill and its client survive a restart of clusterd"
+drill n1 0 app &
+client=$!
+within 60 is_checking
+on n1 systemctl restart clusterd
+wait $client
+group_is n1 app online n1 || wrong "the group is not at home"
+
+step "a canceled drill brings the group home"
+drill n1 0 app --no-wait
+within 60 is_checking
+drill n2 0 --cancel
+drill n2 7 --status
+reports canceled
+group_is n1 app online n1 || wrong "the group is not at home"
+
 step "a fence drill of the group's node"
 on n2 cluster fence test switch n1
 ! was_fenced n1 || wrong "a status test counts as fencing"
@@ -48,3 +67,7 @@ drill n2 0 --fence n1
 within 30 was_fenced n1
 node_is n2 n1 up || wrong "n1 was not resumed"
 group_is n2 app online n1 || wrong "the group is not at home"
+
+step "a device that lies"
+echo lie >"$power/mode"
+fail_to_fence "still responds"

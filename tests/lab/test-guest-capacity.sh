@@ -3,7 +3,7 @@
 #
 # Capacity with libvirt guests of 32 MiB: rebalancing, the reserve, and priority after a power cut.
 #
-#   test-guest-capacity.sh BUILD_DIRECTORY
+#   test-guest-capacity.sh BUILD_DIRECTORY [--short]
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -25,13 +25,15 @@ for guest in erp test; do
 done
 within 60 says "exceeds its capacity by 16 MiB" n2 cluster problems
 
-step "the plan of a cold move names a disk that the target lacks, and a full file system"
-on n2 mv /srv/test /srv/away
-within 60 says /srv/test n1 cluster move test n2 --cold --plan
-on n2 mv /srv/away /srv/test
-on n2 sh -ec 'mount --types tmpfs --options size=4k full /var/lib/libvirt; echo >/var/lib/libvirt/filler'
-within 60 says "is full" n1 cluster move test n2 --cold --plan
-on n2 umount /var/lib/libvirt
+if $is_long; then
+  step "the plan of a cold move names a disk that the target lacks, and a full file system"
+  on n2 mv /srv/test /srv/away
+  within 60 says /srv/test n1 cluster move test n2 --cold --plan
+  on n2 mv /srv/away /srv/test
+  on n2 sh -ec 'mount --types tmpfs --options size=4k full /var/lib/libvirt; echo >/var/lib/libvirt/filler'
+  within 60 says "is full" n1 cluster move test n2 --cold --plan
+  on n2 umount /var/lib/libvirt
+fi
 
 step "rebalancing migrates the guest that is not on hold"
 on n1 cluster group hold erp

@@ -4,14 +4,14 @@
 # Tests the harder cases of replicated PostgreSQL: existing data, lagging and diverged replicas, servers that crash or
 # hang, a power cut of all nodes, a forced promotion, a node that is added later, and two copies.
 #
-#   test-postgresql-recovery.sh BUILD_DIRECTORY
+#   test-postgresql-recovery.sh BUILD_DIRECTORY [--short]
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=tests/lab/machines.sh
 . "$here/machines.sh"
 command -v pg_ctlcluster >/dev/null || { echo "needs PostgreSQL: apt-get install postgresql"; exit 77; }
-open_lab pg-recovery 4 "$1"
+open_lab pg-recovery "$($is_long && echo 4 || echo 3)" "$1"
 # shellcheck source=tests/lab/replicated.sh
 . "$here/replicated.sh"
 
@@ -68,37 +68,39 @@ has_kept n3 || wrong "the data of n3 was not kept"
 start_writer n2
 settle
 
-step "the read-only address runs on a replica, also after that replica is promoted"
-within 120 reads_from_replica
-on n1 cluster promote db "$(owner_of n1 db-readers)"
-settle
-within 120 reads_from_replica
+if $is_long; then
+  step "the read-only address runs on a replica, also after that replica is promoted"
+  within 120 reads_from_replica
+  on n1 cluster promote db "$(owner_of n1 db-readers)"
+  settle
+  within 120 reads_from_replica
 
-step "the group goes offline and online, and the primary's node shuts down cleanly"
-on n1 cluster offline db
-on n1 cluster online db
-settle
-"$lab" stop "$primary"
-within 120 has_new_primary "$one" "$primary"
-verify_rows
-"$lab" start "$primary"
-settle
+  step "the group goes offline and online, and the primary's node shuts down cleanly"
+  on n1 cluster offline db
+  on n1 cluster online db
+  settle
+  "$lab" stop "$primary"
+  within 120 has_new_primary "$one" "$primary"
+  verify_rows
+  "$lab" start "$primary"
+  settle
 
-step "a second primary is refused"
-on n1 cluster group set db PrimaryCount=2
-within 120 sh -c "'$lab' exec n1 cluster events -n 50 | grep -q 'needs a clone with one primary'"
-verify_rows
-on n1 cluster offline db
-on n1 cluster group set db PrimaryCount=1
-on n1 cluster online db
-settle
+  step "a second primary is refused"
+  on n1 cluster group set db PrimaryCount=2
+  within 120 sh -c "'$lab' exec n1 cluster events -n 50 | grep -q 'needs a clone with one primary'"
+  verify_rows
+  on n1 cluster offline db
+  on n1 cluster group set db PrimaryCount=1
+  on n1 cluster online db
+  settle
 
-step "the replication password changes, and ALTER SYSTEM cannot turn synchronous replication off"
-echo "new: \\ 'secret\"" | on n1 cluster resource set db-server ReplicationPassword=-
-sql "$primary" "ALTER SYSTEM SET synchronous_standby_names = ''"
-sql "$primary" "SELECT pg_reload_conf()"
-within 60 on "$primary" sh -c '! grep -q synchronous_standby_names /var/lib/postgresql/*/main/postgresql.auto.conf'
-settle
+  step "the replication password changes, and ALTER SYSTEM cannot turn synchronous replication off"
+  echo "new: \\ 'secret\"" | on n1 cluster resource set db-server ReplicationPassword=-
+  sql "$primary" "ALTER SYSTEM SET synchronous_standby_names = ''"
+  sql "$primary" "SELECT pg_reload_conf()"
+  within 60 on "$primary" sh -c '! grep -q synchronous_standby_names /var/lib/postgresql/*/main/postgresql.auto.conf'
+  settle
+fi
 
 step "$one lags when $primary loses power: $two takes over"
 on n1 cluster resource set db-server ReplicaTimeoutMs=2min
@@ -122,6 +124,8 @@ has_logged "$old" Rewinding || wrong "$old was not rewound"
 ! has_logged "$old" Copying || wrong "$old was copied although a rewind was enough"
 ! has_table "$old" unreplicated || wrong "$old has kept its diverged data"
 on n1 cluster resource set db-server ReplicaTimeoutMs=10s
+
+$is_long || exit 0
 
 for how in KILL STOP; do
   step "the primary's server gets SIG$how"

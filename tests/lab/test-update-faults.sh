@@ -4,7 +4,7 @@
 # Tests "cluster update" with commands that fail, hang or are interrupted, a node that does not return from its reboot,
 # and the death of another node. Each fault hits the update of n1, and the client runs on n3.
 #
-#   test-update-faults.sh BUILD_DIRECTORY
+#   test-update-faults.sh BUILD_DIRECTORY [--short]
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -70,19 +70,21 @@ on n1 runuser -u viewer -- cluster node list
 [[ $(on n1 sh -c 'journalctl; cluster events; cluster update --status --json; true') != *hush-42* ]] || wrong "the command is disclosed"
 on n1 test ! -e /var/lib/cluster-update/command
 
-step "a command hangs and ignores SIGTERM"
-begin "trap '' TERM; echo stuck; sleep 4711" --command-timeout=2s
-fails_with "did not finish within 2"
-log_has stuck || wrong "the output is lost"
-! on n1 pgrep --full '^sleep 4711' || wrong "the command still runs"
+if $is_long; then
+  step "a command hangs and ignores SIGTERM"
+  begin "trap '' TERM; echo stuck; sleep 4711" --command-timeout=2s
+  fails_with "did not finish within 2"
+  log_has stuck || wrong "the output is lost"
+  ! on n1 pgrep --full '^sleep 4711' || wrong "the command still runs"
 
-step "a command runs once, although the services restart"
-begin "$await_go; exit 9"
-within 30 log_has waiting
-on n1 systemctl kill --signal=KILL clusterd cluster-setup.service
-on n1 sh -ec 'systemctl daemon-reexec; systemctl restart corosync'
-touch "$shared/go"
-fails_with "exit code 9"
+  step "a command runs once, although the services restart"
+  begin "$await_go; exit 9"
+  within 30 log_has waiting
+  on n1 systemctl kill --signal=KILL clusterd cluster-setup.service
+  on n1 sh -ec 'systemctl daemon-reexec; systemctl restart corosync'
+  touch "$shared/go"
+  fails_with "exit code 9"
+fi
 
 step "another node dies during the command, so n1 must not reboot"
 begin "$await_go" --reboot=always --reboot-timeout=20s
@@ -102,6 +104,8 @@ within 30 log_has waiting
 "$lab" start n1
 fails_with "left no result"
 log_has waiting || wrong "the output did not survive"
+
+$is_long || exit 0
 
 step "the node does not return from its reboot"
 rm "$lab_dir/n1/reboots"

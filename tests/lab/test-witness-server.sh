@@ -3,7 +3,7 @@
 #
 # Tests two nodes with a witness server on n3, at a round-trip time of 150 ms.
 #
-#   test-witness-server.sh BUILD_DIRECTORY
+#   test-witness-server.sh BUILD_DIRECTORY [--short]
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -47,15 +47,17 @@ refusal=$(on n2 cluster quorum witness server Host=10.77.2.3 Token="$token" 2>&1
 [[ $refusal == *"enroll again"* ]] || wrong "$refusal"
 on n3 cp -a $store /root/backup
 
-step "a server on a node, and a user name, are refused"
-on n1 systemctl start cluster-witness-server.socket
-on n1 ip address add 10.77.1.99/24 dev eth0
-for address in 10.77.1.1 10.77.1.99; do
-  refusal=$(on n2 cluster quorum witness server Host=$address Token="$(on n1 cluster-witness-server enroll)" 2>&1) && wrong "$address was accepted"
-  [[ $refusal == *"is a node"* ]] || wrong "$refusal"
-done
-refusal=$(on n2 cluster quorum witness server Host=admin@$host 2>&1) && wrong "a user name was accepted"
-[[ $refusal == *"without a user name"*"Host=$host"* ]] || wrong "$refusal"
+if $is_long; then
+  step "a server on a node, and a user name, are refused"
+  on n1 systemctl start cluster-witness-server.socket
+  on n1 ip address add 10.77.1.99/24 dev eth0
+  for address in 10.77.1.1 10.77.1.99; do
+    refusal=$(on n2 cluster quorum witness server Host=$address Token="$(on n1 cluster-witness-server enroll)" 2>&1) && wrong "$address was accepted"
+    [[ $refusal == *"is a node"* ]] || wrong "$refusal"
+  done
+  refusal=$(on n2 cluster quorum witness server Host=admin@$host 2>&1) && wrong "a user name was accepted"
+  [[ $refusal == *"without a user name"*"Host=$host"* ]] || wrong "$refusal"
+fi
 
 step "the key cannot be read"
 on n1 cluster database get /witness/Token && wrong "the token is readable"
@@ -64,6 +66,7 @@ shown=$(on n1 sh -ec 'cluster config export; cluster quorum show --json; cluster
 [[ $shown == *$host* && $shown != *"${token#*-}"* ]] || wrong "the key is shown, or the host is not"
 
 for lost in n1 n2; do
+  $is_long || [ $lost = n1 ] || break
   left=n1; [ $lost = n2 ] || left=n2
   step "$lost loses power, and $left continues, also after a crash of the server"
   "$lab" kill $lost
@@ -75,59 +78,61 @@ for lost in n1 n2; do
   within 30 value_is $lost "without $lost"
 done
 
-step "a slow helper is not started again"
-both_see voting
-helper=$(helper_of n1)
-on n1 kill -STOP "$helper"
-within 30 witness_is n1 away
-on n1 kill -CONT "$helper"
-both_see voting
-[ "$(helper_of n1)" = "$helper" ] || wrong "another helper was started"
+if $is_long; then
+  step "a slow helper is not started again"
+  both_see voting
+  helper=$(helper_of n1)
+  on n1 kill -STOP "$helper"
+  within 30 witness_is n1 away
+  on n1 kill -CONT "$helper"
+  both_see voting
+  [ "$(helper_of n1)" = "$helper" ] || wrong "another helper was started"
 
-step "the nodes continue without the server"
-"$lab" cut n3
-both_see away
-writes n1 unplugged
-writes n2 unplugged
-shown=$(on n1 cluster node drain n2 --yes 2>&1)
-[[ $shown == *"loses quorum"* ]] || wrong "$shown"
-on n1 cluster node resume n2
+  step "the nodes continue without the server"
+  "$lab" cut n3
+  both_see away
+  writes n1 unplugged
+  writes n2 unplugged
+  shown=$(on n1 cluster node drain n2 --yes 2>&1)
+  [[ $shown == *"loses quorum"* ]] || wrong "$shown"
+  on n1 cluster node resume n2
 
-step "a lone node is told its options, and continues when the server returns"
-"$lab" stop n2
-within 30 advises n1 "Start another node, or repair the witness"
-"$lab" heal n3
-within 60 writes n1 healed
-on n1 cluster quorum witness server Host=$host && wrong "a lone node replaced the witness"
-has_records 1 || wrong "the refusal left a record"
-"$lab" start n2
-within 90 are_up n1 n2
-both_see voting
+  step "a lone node is told its options, and continues when the server returns"
+  "$lab" stop n2
+  within 30 advises n1 "Start another node, or repair the witness"
+  "$lab" heal n3
+  within 60 writes n1 healed
+  on n1 cluster quorum witness server Host=$host && wrong "a lone node replaced the witness"
+  has_records 1 || wrong "the refusal left a record"
+  "$lab" start n2
+  within 90 are_up n1 n2
+  both_see voting
 
-step "a restored server refuses, and enrolling over SSH repairs that"
-on n3 sh -ec "mv /root/backup/*.record $store; systemctl restart cluster-witness-server"
-both_see restored
-shown=$(on n1 cluster problems) || true
-[[ $shown == *"witness is unavailable"* && $shown != *reach* ]] || wrong "$shown"
-writes n2 restored
-on n1 chmod 0 $store/server.pem
-refusal=$(on n2 cluster quorum witness server Host=10.77.1.1 2>&1) && wrong "a broken server was accepted"
-[[ $refusal == *server.pem* && $refusal != *installed* ]] || wrong "$refusal"
-on n1 rm /usr/bin/cluster-witness-server
-refusal=$(on n2 cluster quorum witness server Host=10.77.1.1 2>&1) && wrong "a machine without the server was accepted"
-[[ $refusal == *"is installed there"* ]] || wrong "$refusal"
-on n2 cluster quorum witness server Host=$host
-both_see voting
-within 30 has_records 1
+  step "a restored server refuses, and enrolling over SSH repairs that"
+  on n3 sh -ec "mv /root/backup/*.record $store; systemctl restart cluster-witness-server"
+  both_see restored
+  shown=$(on n1 cluster problems) || true
+  [[ $shown == *"witness is unavailable"* && $shown != *reach* ]] || wrong "$shown"
+  writes n2 restored
+  on n1 chmod 0 $store/server.pem
+  refusal=$(on n2 cluster quorum witness server Host=10.77.1.1 2>&1) && wrong "a broken server was accepted"
+  [[ $refusal == *server.pem* && $refusal != *installed* ]] || wrong "$refusal"
+  on n1 rm /usr/bin/cluster-witness-server
+  refusal=$(on n2 cluster quorum witness server Host=10.77.1.1 2>&1) && wrong "a machine without the server was accepted"
+  [[ $refusal == *"is installed there"* ]] || wrong "$refusal"
+  on n2 cluster quorum witness server Host=$host
+  both_see voting
+  within 30 has_records 1
 
-step "so does an emptied server"
-on n3 sh -ec "rm -r $store; systemctl restart cluster-witness-server"
-both_see "lost its store"
-writes n1 emptied
-on n1 cluster quorum witness server Host=$host
-both_see voting
+  step "so does an emptied server"
+  on n3 sh -ec "rm -r $store; systemctl restart cluster-witness-server"
+  both_see "lost its store"
+  writes n1 emptied
+  on n1 cluster quorum witness server Host=$host
+fi
 
 step "a node that missed a change does not continue alone"
+both_see voting
 "$lab" kill n2
 within 60 writes n1 missed
 "$lab" kill n1
@@ -140,6 +145,8 @@ writes n2 refused && wrong "n2 accepted a write"
 "$lab" start n1
 within 90 are_up n1 n2
 within 30 value_is n2 missed
+
+$is_long || exit 0
 
 step "a slow server is reported, and still lets a survivor continue"
 on n3 systemd-run /opt/delay-proxy.py 5415 5413 800
