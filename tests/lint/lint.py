@@ -20,6 +20,8 @@ RELEASE_FIXTURE = re.compile(r"tests/compat/\d")
 # Everything else in tests/ is test code, which needs no type annotations.
 TOOLS_IN_TESTS = ("tests/lint/lint.py",)
 SKIPPED = 77
+# Headers that make clang-tidy faster.
+TIDY_INCLUDES = Path(__file__).resolve().parent / "include"
 
 
 def git(*arguments: str) -> list[str]:
@@ -70,6 +72,7 @@ def tidy_commands(build: Path, files: list[str]) -> Iterator[list[str]]:
     for name in files:
         if name.endswith(".c"):
             yield ["clang-tidy", "--quiet", f"--header-filter=(^|/)({headers})$", name, "--", "-std=gnu11",
+                   f"-I{TIDY_INCLUDES}",
                    *preprocessor_flags(build, commands.get(Path(name).resolve(), fallback))]
 
 

@@ -1,7 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Runs lint.py on a small repository whose old files break every rule."""
+import json
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -10,6 +12,18 @@ import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
 TIDY_ERROR = "int\nf (int a)\n{\n  int i = 0;\n  while (i < 3)\n    a++;\n  return a;\n}\n"
+CLEANUP = """#include <glib.h>
+
+void
+g (void)
+{
+  g_autoptr(GError) first = NULL, second = NULL;
+  g_autolist (GError) all = NULL;
+
+  second = first;
+}
+
+"""
 BAD_FILES = {
     "format.c": ("int  a ;\n", "clang-format"),
     "tidy.c": (TIDY_ERROR, "bugprone-infinite-loop"),
@@ -55,6 +69,13 @@ class Lint(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         for _, finding in BAD_FILES.values():
             self.assertIn(finding, done.stdout)
+
+    def test_a_file_with_automatic_cleanup_is_checked(self):
+        flags = subprocess.check_output(["pkg-config", "--cflags", "glib-2.0"], text=True)
+        self.write("build/compile_commands.json", json.dumps([{"file": "../cleanup.c", "command": flags}]))
+        self.write("cleanup.c", CLEANUP + TIDY_ERROR)
+        findings = re.findall(r"error: .*\[([a-z-]+)", self.lint().stdout)
+        self.assertEqual(findings, ["bugprone-infinite-loop"])
 
     def test_old_files_and_the_types_of_tests_are_exempt(self):
         self.git("mv", "old", "moved")
