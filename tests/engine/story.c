@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "story.h"
 
@@ -124,10 +125,11 @@ run_seeds (const StoryKind *kind,
            guint64          count,
            gint64           seconds)
 {
-  gint64 until_us = g_get_monotonic_time () + seconds * G_USEC_PER_SEC;
+  /* Processor time, so that a busy machine does not try fewer seeds. */
+  clock_t until = clock () + seconds * CLOCKS_PER_SEC;
   guint64 done = 0;
 
-  for (; (count == 0 || done < count) && (seconds == 0 || g_get_monotonic_time () < until_us); done++)
+  for (; (count == 0 || done < count) && (seconds == 0 || clock () < until); done++)
     if (!try_seed (kind, first + done, 0))
       return FALSE;
   printf ("%" G_GUINT64_FORMAT " seeds from %" G_GUINT64_FORMAT " on, %s, %u steps and a quiet end: no rule was broken\n", done, first, is_sanitized () ? "each once" : "each twice", kind->steps);

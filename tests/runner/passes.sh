@@ -3,14 +3,27 @@
 # The passes of ./dev test and their order. Sourced by dev, which provides say, configure and configure_for_tests.
 
 cores=$(nproc)
-# Lab tests mostly wait, and so do many of the others.
-lab_jobs=$((cores * 2 + 1))
+# A lab test uses about an eighth of a core, and less than 1 GiB. Many of the other tests also wait.
+memory_gib=$(awk '$1 == "MemTotal:" { print int($2 / 1048576) + 1 }' /proc/meminfo)
+lab_jobs=$((cores * 4 < memory_gib ? cores * 4 : memory_gib))
 test_jobs=$((cores * 2))
 is_long=false
 # Tests that the sanitizer pass leaves to the ordinary build.
 unsanitized=(--no-suite slow)
 
-begin_pass () { say "$* (after $((SECONDS / 60)) min $((SECONDS % 60)) s)"; }
+pass_times=build/meson-logs/passes.txt
+
+# run_pass TITLE COMMAND...: records the time for summary.py.
+run_pass ()
+{
+  local start=$SECONDS code=0
+
+  say "$1 (after $((SECONDS / 60)) min $((SECONDS % 60)) s)"
+  "${@:2}" || code=$?
+  mkdir -p "${pass_times%/*}"
+  echo "$start $SECONDS $1" >>"$pass_times"
+  return $code
+}
 
 # run_tests DIRECTORY RECORD ARGUMENT...: leaves DIRECTORY/meson-logs/RECORD.json for summary.py.
 run_tests ()
@@ -39,24 +52,45 @@ run_failed_again ()
 
   mapfile -t names < <(/usr/bin/python3 tests/summary.py --failed "$1")
   { [ ${#names[@]} = 0 ] || [ ${#names[@]} -gt 5 ]; } && return
-  begin_pass "second try: ${names[*]}"
-  run_tests "$1" again --setup any --num-processes 1 "${names[@]}"
+  run_pass "second try: ${names[*]}" run_tests "$1" again --setup any --num-processes 1 "${names[@]}"
 }
 
 forget_records ()
 {
-  rm -f build{,-asan,-fuzz}/meson-logs/{testlog,again}*
+  rm -f build{,-asan,-fuzz}/meson-logs/{testlog,again}* "$pass_times"
+}
+
+list_tests () { meson test --no-rebuild --list -C "$@" | sed 's|^[^/]* / ||' | sort; }
+
+# build_tests DIRECTORY: builds what the tests named on the standard input need.
+build_tests ()
+{
+  /usr/bin/python3 tests/runner/list-targets.py "$1" | xargs --delimiter='\n' --exit --max-chars=1000000 ninja -C "$1"
+}
+
+# Prints the tests that run in the foreground after the labs. Except in the long run, a test that the sanitizer pass
+# runs is not repeated. The suites replication and database are, because they try fewer seeds with sanitizers.
+list_other_tests ()
+{
+  comm -23 <(list_tests build --no-suite lab --no-suite simulation --no-suite lint) \
+    <($is_long || list_tests build-asan --setup sanitizer "${unsanitized[@]}" --no-suite replication --no-suite database)
 }
 
 build_ordinary ()
 {
-  configure_for_tests gcc build && ninja -C build
+  # The list of the other tests depends on both builds.
+  configure_for_tests gcc build-asan -Dgir=false -Db_sanitize=address,undefined -Db_lundef=false || return
+  configure_for_tests gcc build || return
+  if $is_long; then
+    ninja -C build
+  else
+    { list_tests build --suite lab --suite simulation --suite lint; list_other_tests; } | build_tests build
+  fi
 }
 
 build_with_sanitizers ()
 {
-  configure_for_tests gcc build-asan -Dgir=false -Db_sanitize=address,undefined -Db_lundef=false \
-    && ninja -C build-asan
+  list_tests build-asan --setup sanitizer "${unsanitized[@]}" | build_tests build-asan
 }
 
 build_fuzzers ()
@@ -71,67 +105,80 @@ build_fuzzers ()
     && ninja -C build-fuzz $target
 }
 
-# Work that only computes, so that no timeout in it depends on getting a processor. It fills the gaps in the lab pass.
-use_idle_time ()
+# An error is shown when the pass that needs the build repeats it.
+build_ahead ()
 {
-  renice -n 19 -p "$BASHPID" >/dev/null
-  build_with_sanitizers >build/ahead.log 2>&1 || true # an error is shown when the pass builds again
-  build_fuzzers >build/ahead.log 2>&1 || true
-  rm -f build/ahead.log
+  # The package tests are the longest chain of the lab pass, so their build does not share the processors with these.
+  tests/package/build-once.sh build || true
+  renice -n 19 -p "$BASHPID"
+  build_with_sanitizers || true
+  build_fuzzers || true
+} >/dev/null 2>&1
+
+# These tests only compute, so nothing in them depends on getting a processor in time.
+test_when_idle ()
+{
   run_tests build testlog-compute --suite simulation --suite lint --no-suite long --num-processes "$cores" \
-    --timeout-multiplier 12
+    --wrapper "$PWD/tests/runner/when-idle.sh" --timeout-multiplier 30
 }
 
-list_tests () { meson test --no-rebuild --list -C "$@" | sed 's|^[^/]* / ||' | sort; }
-
-# Prints the tests for the last pass over the ordinary build. Except in the long run, a test that the sanitizer pass
-# runs is not repeated. The suites replication and database are, because they try fewer seeds with sanitizers.
-list_other_tests ()
+test_others ()
 {
-  comm -23 <(list_tests build --no-suite lab --no-suite simulation --no-suite lint) \
-    <($is_long || list_tests build-asan --setup sanitizer "${unsanitized[@]}" --no-suite replication --no-suite database)
-}
+  local others
 
-run_ordinary_passes ()
-{
-  local idle_work others
-
-  begin_pass "lab tests, beside simulations, lint and the other builds"
-  use_idle_time &
-  idle_work=$!
-  run_tests build testlog-lab --suite lab --no-suite long --num-processes "$lab_jobs"
-
-  begin_pass "the other tests of the ordinary build"
   mapfile -t others < <(list_other_tests)
   run_tests build testlog --no-suite lab --num-processes "$test_jobs" "${others[@]}" # some names are in two suites
-  wait "$idle_work" || true
+}
 
-  if $is_long; then
-    begin_pass "the long tests"
-    run_tests build testlog-long --suite long
-  fi
+test_with_sanitizers ()
+{
+  build_with_sanitizers && run_tests build-asan testlog --setup sanitizer --num-processes "$test_jobs" "${unsanitized[@]}"
+}
+
+test_fuzzers ()
+{
+  build_fuzzers && run_tests build-fuzz testlog --setup sanitizer --suite fuzz --num-processes "$test_jobs"
+}
+
+run_all_tests ()
+{
+  local builds
+
+  run_pass "in the background: the packages and the builds with sanitizers" build_ahead &
+  builds=$!
+  run_pass "in idle time: simulations and lint" test_when_idle &
+
+  run_pass "the lab tests" run_tests build testlog-lab --suite lab --no-suite long --num-processes "$lab_jobs"
+  run_pass "the other tests of the ordinary build" test_others
+  wait "$builds" || true
+  run_pass "the tests with sanitizers" test_with_sanitizers || true
+  run_pass "the fuzzers" test_fuzzers || true
+  wait
+
+  ! $is_long || run_pass "the long tests" run_tests build testlog-long --suite long
   run_failed_again build
 }
 
+summarize () { /usr/bin/python3 tests/summary.py --passes "$pass_times" "$@"; }
+
 test_all ()
 {
-  begin_pass "the ordinary build"
-  build_ordinary && run_ordinary_passes
+  run_pass "the ordinary build" build_ordinary && run_all_tests
+  summarize ordinary=build sanitizers=build-asan fuzzers=build-fuzz
+}
 
-  begin_pass "the build with sanitizers"
-  build_with_sanitizers && run_tests build-asan testlog --setup sanitizer --num-processes "$test_jobs" "${unsanitized[@]}"
-
-  begin_pass "the fuzzers"
-  build_fuzzers && run_tests build-fuzz testlog --setup sanitizer --suite fuzz --num-processes "$test_jobs"
-
-  /usr/bin/python3 tests/summary.py ordinary=build sanitizers=build-asan fuzzers=build-fuzz
+build_selected ()
+{
+  configure_for_tests gcc build && list_tests build "$@" | build_tests build
 }
 
 # test_ordinary ARGUMENT...: one pass over the ordinary build.
 test_ordinary ()
 {
-  build_ordinary && run_tests build testlog --num-processes "$test_jobs" "$@" && run_failed_again build
-  /usr/bin/python3 tests/summary.py ordinary=build
+  run_pass "the ordinary build" build_selected "$@" \
+    && run_pass "the tests" run_tests build testlog --num-processes "$test_jobs" "$@" \
+    && run_failed_again build
+  summarize ordinary=build
 }
 
 # run_passes [--quick | --vm | --long | ARGUMENT...]
