@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <time.h>
 
 #include "cluster-error.h"
 #include "cs-bus-kind.h"
@@ -9,27 +10,28 @@
 #include "cs-bus-private.h"
 #include "cs-bus-wire.h"
 
-/* The road of every call: known to the table → who calls → the gate → options → the handler → the answer. */
+/* The road of every call: known to the table → who calls → the gate → the queue → options → the handler → the answer. */
 
 /* An error may quote what the caller sent. */
 #define ERROR_TEXT_MAX (1024 * 1024)
 
-/* Counts a call against its user's quota until polkit has answered. */
+/* Counts a call against its user's quota until it begins. */
 static gboolean
 start_waiting (CsBusCall  *call,
                GError    **error)
 {
-  gsize size = MAX (call->size, CS_BUS_WAITING_CALL_MIN);
+  GVariant *parameters = g_dbus_method_invocation_get_parameters (call->invocation);
+  gsize size = MAX (g_variant_get_size (parameters), CS_BUS_WAITING_CALL_MIN);
 
   if (!cs_bus_quota_take (call->bus->waiting, call->caller->uid, size))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-                   _("Too many calls are waiting for authorization. Wait for the answers to the calls of %s, then try again."), call->caller->author);
+                   _("Too many calls are waiting for authorization or for their turn. Wait for the answers to the calls of %s, then try again."), call->caller->author);
       return FALSE;
     }
   call->waiting_size = size;
   /* Serializing the arguments frees their tree of values. */
-  g_variant_get_data (g_dbus_method_invocation_get_parameters (call->invocation));
+  g_variant_get_data (parameters);
   return TRUE;
 }
 
@@ -45,6 +47,8 @@ static void
 call_free (CsBusCall *call)
 {
   stop_waiting (call);
+  if (call->holds_lane)
+    cs_bus_queue_free_lane (call->bus->queue, call->caller->uid, call->rule);
   call->caller->n_calls--;
   cs_bus_caller_unref (call->caller);
   g_free (call->id);
@@ -144,6 +148,15 @@ new_id (void)
   return g_strdup_printf ("%08x%08x", g_random_int (), g_random_int ());
 }
 
+static gint64
+read_cpu_time (void)
+{
+  struct timespec time;
+
+  clock_gettime (CLOCK_THREAD_CPUTIME_ID, &time);
+  return (gint64) time.tv_sec * G_USEC_PER_SEC + time.tv_nsec / 1000;
+}
+
 static void
 hand_over (CsBusCall *call,
            GVariant  *arguments,
@@ -161,6 +174,7 @@ hand_over (CsBusCall *call,
   request->denied = call->denied;
   request->new_id = new_id ();
   request->time_us = g_get_real_time ();
+  request->read_cpu_time = read_cpu_time;
   call->bus->handler (request, call->bus->handler_data);
 }
 
@@ -207,6 +221,14 @@ carry_out (CsBusCall *call)
 }
 
 static void
+enqueue (CsBusCall *call)
+{
+  gboolean is_large = (call->rule->flags & CS_METHOD_LARGE) != 0;
+
+  cs_bus_queue_push (call->bus->queue, call->caller->uid, is_large ? call->rule : NULL, call);
+}
+
+static void
 check_cb (GObject      *source,
           GAsyncResult *result,
           gpointer      user_data)
@@ -214,9 +236,8 @@ check_cb (GObject      *source,
   CsBusCall *call = user_data;
   g_autoptr(GError) error = NULL;
 
-  stop_waiting (call);
   if (cs_bus_gate_check_finish (CS_BUS_GATE (source), result, &error))
-    carry_out (call);
+    enqueue (call);
   else
     cs_bus_call_return (call, NULL, error);
 }
@@ -228,14 +249,12 @@ authorize (CsBusCall *call)
   CsBusAction action = cs_bus_call_get_action (call);
   gboolean may_ask = (g_dbus_message_get_flags (message) & G_DBUS_MESSAGE_FLAGS_ALLOW_INTERACTIVE_AUTHORIZATION) != 0;
   gboolean is_open = cs_bus_gate_is_open (call->bus->gate, call->caller, action);
-  /* CheckAccess needs no action, but waits for polkit too. */
-  gboolean waits = !is_open || (action == CS_BUS_ACTION_NONE && !call->caller->is_trusted);
   g_autoptr(GError) error = NULL;
 
-  if (waits && !start_waiting (call, &error))
+  if (!call->caller->is_trusted && !start_waiting (call, &error))
     cs_bus_call_return (call, NULL, error);
   else if (is_open)
-    carry_out (call);
+    enqueue (call);
   else
     cs_bus_gate_check_async (call->bus->gate, call->caller, action, may_ask, cs_bus_call_get_details (call, action), check_cb, call);
 }
@@ -280,6 +299,30 @@ is_acceptable (CsBusCall  *call,
   return cs_bus_options_check_size (g_dbus_method_invocation_get_parameters (invocation), error);
 }
 
+/* The function of the bus's queue. */
+void
+cs_bus_call_run (gpointer data)
+{
+  CsBusCall *call = data;
+
+  call->holds_lane = (call->rule->flags & CS_METHOD_LARGE) != 0;
+  /* CheckAccess needs no action, but waits for polkit itself. */
+  if (call->rule->action != CS_BUS_ACTION_NONE)
+    stop_waiting (call);
+  carry_out (call);
+}
+
+void
+cs_bus_call_refuse_queued (CsBus *self)
+{
+  g_autoptr(GError) error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
+                                                 _("The cluster service is stopping"));
+  CsBusCall *call;
+
+  while ((call = cs_bus_queue_steal (self->queue)) != NULL)
+    cs_bus_call_return (call, NULL, error);
+}
+
 /**
  * cs_bus_call_begin:
  * @self: the bus
@@ -297,7 +340,6 @@ cs_bus_call_begin (CsBus                 *self,
 
   call->bus = g_object_ref (self);
   call->invocation = invocation;
-  call->size = g_variant_get_size (g_dbus_method_invocation_get_parameters (invocation));
   call->rule = cs_bus_rule_lookup (g_dbus_method_invocation_get_interface_name (invocation),
                                    g_dbus_method_invocation_get_method_name (invocation));
   cs_bus_kind_parse_path (path, &call->kind, &call->id);

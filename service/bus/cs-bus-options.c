@@ -47,6 +47,30 @@ is_plain (GVariant *value,
   return TRUE;
 }
 
+/* Subtracts the values in @value from @left, and stops when that is used up. An array of numbers is one value. */
+static gboolean
+count_values (GVariant *value,
+              gsize    *left)
+{
+  const char *type = g_variant_get_type_string (value);
+  gsize n;
+
+  if (!g_variant_is_container (value) || (type[0] == 'a' && strchr ("ynqiuxtd", type[1]) != NULL))
+    return TRUE;
+  n = g_variant_n_children (value);
+  if (n > *left)
+    return FALSE;
+  *left -= n;
+  for (gsize i = 0; i < n; i++)
+    {
+      g_autoptr(GVariant) child = g_variant_get_child_value (value, i);
+
+      if (!count_values (child, left))
+        return FALSE;
+    }
+  return TRUE;
+}
+
 /**
  * cs_bus_options_check_size:
  * @parameters: the arguments of a call
@@ -60,8 +84,16 @@ gboolean
 cs_bus_options_check_size (GVariant *parameters,
                            GError  **error)
 {
-  gsize size = g_variant_get_size (parameters);
+  gsize left = CS_BUS_REQUEST_VALUES_MAX, size;
 
+  if (!count_values (parameters, &left))
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("The arguments have more than %d values, which is the limit. Split the call."),
+                   CS_BUS_REQUEST_VALUES_MAX);
+      return FALSE;
+    }
+  size = g_variant_get_size (parameters);
   if (size > CS_BUS_REQUEST_SIZE_MAX)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,

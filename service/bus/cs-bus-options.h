@@ -9,6 +9,7 @@ G_BEGIN_DECLS
 
 /* Bounds of a call; the transport's own are wider. */
 #define CS_BUS_REQUEST_SIZE_MAX (16 * 1024 * 1024)
+#define CS_BUS_REQUEST_VALUES_MAX 250000
 #define CS_BUS_REQUEST_DEPTH_MAX 32
 #define CS_BUS_REQUEST_ID_MAX 128
 #define CS_BUS_REASON_MAX 4096

@@ -6,6 +6,7 @@
 #include "cs-bus-facts.h"
 #include "cs-bus-gate.h"
 #include "cs-bus-objects.h"
+#include "cs-bus-queue.h"
 #include "cs-bus-quota.h"
 #include "cs-bus-rule.h"
 #include "cs-bus.h"
@@ -14,7 +15,7 @@ G_BEGIN_DECLS
 
 /* What cs-bus.c (objects, signals) and the files that carry calls share. */
 
-/* Bytes in calls that wait for polkit. Each call counts as at least CS_BUS_WAITING_CALL_MIN, which limits their number too. */
+/* Bytes in calls that wait for polkit or for their turn. Each call counts as at least CS_BUS_WAITING_CALL_MIN, which limits their number too. */
 #define CS_BUS_WAITING_USER_MAX (32 * 1024 * 1024)
 #define CS_BUS_WAITING_TOTAL_MAX (128 * 1024 * 1024)
 #define CS_BUS_WAITING_CALL_MIN (16 * 1024)
@@ -44,7 +45,8 @@ struct _CsBus
   GQueue events; /* (element-type GVariant): not told yet */
   CsBusCallers *callers;
   CsBusGate *gate;
-  CsBusQuota *waiting;    /* calls that are not authorized yet */
+  CsBusQuota *waiting;    /* calls that have not begun */
+  CsBusQueue *queue;      /* those of them that are authorized */
   gboolean is_alone;      /* there is no cluster: the Setup object alone is shown */
   GDBusNodeInfo *manager; /* the standard interface that the root has */
   CsBusSubtree subtrees[CS_N_OBJECT_KINDS + 1];
@@ -73,14 +75,16 @@ typedef struct
   CsBusCaller *caller;
   GVariant *result;
   GError *error;
-  gsize size;            /* of its arguments */
   gsize waiting_size;    /* what it holds of its user's quota */
+  gboolean holds_lane;   /* see CS_METHOD_LARGE */
   guint granted, denied; /* CsRight: what polkit answered beyond the action of the rule */
 } CsBusCall;
 
 typedef void (*CsBusCallFunc) (CsBusCall *call);
 
 void        cs_bus_call_begin        (CsBus *self, GDBusMethodInvocation *invocation);
+void        cs_bus_call_run          (gpointer call);
+void        cs_bus_call_refuse_queued (CsBus *self);
 void        cs_bus_call_return       (CsBusCall *call, GVariant *result, const GError *error);
 void        cs_bus_call_answer_here  (CsBusCall *call);
 void        cs_bus_call_check_access (CsBusCall *call, GVariant *parameters);

@@ -241,6 +241,7 @@ cs_bus_finalize (GObject *object)
   g_clear_object (&self->objects);
   g_clear_pointer (&self->changes, cs_bus_changes_free);
   g_clear_pointer (&self->signals, cs_bus_signals_free);
+  g_clear_pointer (&self->queue, cs_bus_queue_free);
   g_clear_pointer (&self->waiting, cs_bus_quota_free);
   g_clear_object (&self->callers);
   g_clear_object (&self->gate);
@@ -263,6 +264,7 @@ cs_bus_init (CsBus *self)
 {
   self->facts = cs_bus_facts_new ();
   self->waiting = cs_bus_quota_new (CS_BUS_WAITING_USER_MAX, CS_BUS_WAITING_TOTAL_MAX);
+  self->queue = cs_bus_queue_new (cs_bus_call_run);
   self->manager = g_dbus_node_info_new_for_xml (manager_xml, NULL);
 }
 
@@ -380,6 +382,7 @@ cs_bus_close (CsBus *self)
     if (self->subtrees[i].id != 0)
       g_dbus_connection_unregister_subtree (self->connection, self->subtrees[i].id);
   memset (self->subtrees, 0, sizeof self->subtrees);
+  cs_bus_call_refuse_queued (self);
   if (self->model != NULL)
     g_signal_handlers_disconnect_by_data (self->model, self);
   if (self->objects != NULL)

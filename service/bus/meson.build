@@ -27,6 +27,7 @@ bus_dep = declare_dependency(
     'cs-bus-options.c',
     'cs-bus-pace.c',
     'cs-bus-past.c',
+    'cs-bus-queue.c',
     'cs-bus-quota.c',
     'cs-bus-render.c',
     'cs-bus-resource-type.c',

@@ -16,6 +16,10 @@
 /* Chooses between the formats of configuration files for Export and Import. */
 
 #define LATEST_FORMAT 2
+/* Enough for any configuration within the limits of cs-limits.h. */
+#define SECTIONS_MAX 30000
+#define SETTINGS_MAX 330000
+#define COMMAS_MAX 500000 /* bounds the items of lists */
 
 /* The configuration as it would be after a file is applied. */
 typedef struct
@@ -51,6 +55,26 @@ read_format_2 (CsDatabaseCalls *self,
   return change;
 }
 
+/* Refuses a long file before it is parsed. */
+static gboolean
+check_length (const char *text, GError **error)
+{
+  guint n_sections = 0, n_settings = 0, n_commas = 0;
+
+  for (const char *line = text; *(line += strspn (line, " \t\r\n")) != '\0'; line = strchrnul (line, '\n'))
+    {
+      n_sections += *line == '[';
+      n_settings += strchr ("[#;", *line) == NULL;
+    }
+  for (const char *c = text; *c != '\0'; c++)
+    n_commas += *c == ',';
+  if (n_sections <= SECTIONS_MAX && n_settings <= SETTINGS_MAX && n_commas <= COMMAS_MAX)
+    return TRUE;
+  return cs_config_syntax_refuse (
+    error, _("The configuration has more than %d sections, %d settings or %d commas. Nothing was changed"),
+              SECTIONS_MAX, SETTINGS_MAX, COMMAS_MAX);
+}
+
 static CsTransaction *
 read_text (CsDatabaseCalls *self, CsTree *tree, CsRequest *request, const char *written, GError **error)
 {
@@ -58,7 +82,7 @@ read_text (CsDatabaseCalls *self, CsTree *tree, CsRequest *request, const char *
   gboolean is_merge = FALSE;
   CsTransaction *change;
 
-  if (text == NULL)
+  if (text == NULL || !check_length (text, error))
     return NULL;
   g_variant_lookup (request->options, "merge", "b", &is_merge);
   g_clear_pointer (&request->lines, cs_tree_free);

@@ -8,11 +8,15 @@
 #include "cluster-error.h"
 #include "cs-database-calls-private.h"
 #include "cs-kind.h"
+#include "cs-limits.h"
 #include "cs-object-key.h"
 #include "cs-secret.h"
 #include "cs-value.h"
 
 /* Changing calls of org.cluster.Database. Applications write what is theirs; cluster objects are changed through themselves. */
+
+/* The keys in all the subtrees that one transaction compares or deletes. Every node visits them in one step. */
+#define SUBTREE_KEYS_MAX (2 * CS_LIMIT_APPLICATION_KEYS)
 
 /* How the kinds are written on the bus; the order is that of the enumerations. */
 static const char *const change_words[] = { "set", "delete", "delete-tree", NULL };
@@ -234,6 +238,45 @@ check_comparisons (CsDatabaseCalls  *self,
   return TRUE;
 }
 
+static gboolean
+count_down (const char *key,
+            GVariant   *value,
+            guint64     revision,
+            gpointer    user_data)
+{
+  return --*(int *) user_data >= 0;
+}
+
+static gboolean
+check_subtrees (CsDatabaseCalls  *self,
+                CsTransaction    *transaction,
+                GError          **error)
+{
+  CsTree *tree = cs_database_get_tree (self->database);
+  int left = SUBTREE_KEYS_MAX;
+
+  for (guint i = 0; i < transaction->conditions->len && left >= 0; i++)
+    {
+      CsCondition *condition = transaction->conditions->pdata[i];
+
+      if (condition->kind == CS_CONDITION_UNCHANGED_SINCE)
+        cs_tree_visit (tree, condition->key, count_down, &left);
+    }
+  for (guint i = 0; i < transaction->changes->len && left >= 0; i++)
+    {
+      CsChange *change = transaction->changes->pdata[i];
+      g_autofree char *below = change->kind == CS_CHANGE_DELETE_TREE ? g_strconcat (change->key, "/", NULL) : NULL;
+
+      if (below != NULL)
+        cs_tree_visit (tree, below, count_down, &left);
+    }
+  if (left < 0)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                 _("The subtrees of this transaction have more than %d keys in all, which is the limit. Name each subtree once"),
+                 SUBTREE_KEYS_MAX);
+  return left >= 0;
+}
+
 void
 cs_database_calls_transact (CsDatabaseCalls *self,
                             CsRequest       *request)
@@ -243,7 +286,8 @@ cs_database_calls_transact (CsDatabaseCalls *self,
 
   if (cs_database_calls_is_known (self, request))
     return;
-  if (!read_transaction (transaction, request->parameters, &error) || !check_comparisons (self, transaction, &error))
+  if (!read_transaction (transaction, request->parameters, &error) || !check_comparisons (self, transaction, &error)
+      || !check_subtrees (self, transaction, &error))
     cs_request_return_error (request, error);
   else if (transaction->changes->len == 0 && transaction->conditions->len == 0)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("The transaction is empty. Give at least one condition or change"));

@@ -53,6 +53,7 @@
 #define FENCING_POLICY CS_METHOD_FENCING_POLICY
 #define EXCLUSIVE CS_METHOD_EXCLUSIVE
 #define SHARED CS_METHOD_SHARED
+#define LARGE CS_METHOD_LARGE
 
 ENGINE_METHOD ("org.cluster.Alert", "Rename", "(s)", ADMINISTER, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_rename_object)
 ENGINE_METHOD ("org.cluster.Alert", "SetProperties", "(a{sv})", ADMINISTER, CHANGES, "private:a{sv} reset:as", NULL, cs_method_set_properties)
@@ -77,19 +78,19 @@ ENGINE_METHOD ("org.cluster.Cluster", "AddNode", "(sa{sv})", ADMINISTER, CHANGES
 ENGINE_METHOD ("org.cluster.Cluster", "Apply", "(a(osav))", CONFIGURE, CHANGES | EXCLUSIVE, "revisions:a{ot}", NULL, cs_method_cluster_apply)
 ENGINE_METHOD ("org.cluster.Cluster", "Plan", "(a(osav))", VIEW, OPTIONS, NULL, NULL, cs_method_cluster_plan)
 ENGINE_METHOD ("org.cluster.Cluster", "Explain", "()", VIEW, OPTIONS, "decision:t exclusions:b", route_recorded, cs_method_explain)
-ENGINE_METHOD ("org.cluster.Cluster", "Validate", "()", VIEW, OPTIONS, "object:o passed:b", check_cluster, cs_method_cluster_validate)
+ENGINE_METHOD ("org.cluster.Cluster", "Validate", "()", VIEW, OPTIONS | LARGE, "object:o passed:b", check_cluster, cs_method_cluster_validate)
 DATABASE_METHOD ("org.cluster.Cluster", "Backup", "(s)", ADMINISTER, CHANGES, NULL, NULL, cs_database_calls_backup)
 DATABASE_METHOD ("org.cluster.Cluster", "ListBackups", "(s)", ADMINISTER, OPTIONS, NULL, NULL, cs_database_calls_backups)
 DATABASE_METHOD ("org.cluster.Cluster", "Restore", "(s)", ADMINISTER, CHANGES, "skip-invalid:b", NULL, cs_database_calls_restore)
 DATABASE_METHOD ("org.cluster.Cluster", "Export", "()", VIEW, OPTIONS, "object:o format:u proposed:s merge:b", NULL, cs_database_calls_export)
 DATABASE_METHOD ("org.cluster.Cluster", "Import", "(s)", CONFIGURE, CHANGES, "merge:b", NULL, cs_database_calls_import)
-DATABASE_METHOD ("org.cluster.Cluster", "Events", "()", VIEW, OPTIONS, "since:t until:t after:t before:t limit:u object:o objects:ao severity:s kind:s", NULL, cs_database_calls_events)
+DATABASE_METHOD ("org.cluster.Cluster", "Events", "()", VIEW, OPTIONS | LARGE, "since:t until:t after:t before:t limit:u object:o objects:ao severity:s kind:s", NULL, cs_database_calls_events)
 ENGINE_METHOD ("org.cluster.Cluster", "GetProblems", "()", VIEW, 0, NULL, NULL, cs_method_cluster_get_problems)
 ENGINE_METHOD ("org.cluster.Cluster", "AcknowledgeProblem", "(s)", OPERATE, CHANGES, "until:t", NULL, cs_method_cluster_acknowledge_problem)
 ENGINE_METHOD ("org.cluster.Cluster", "UnacknowledgeProblem", "(s)", OPERATE, CHANGES, NULL, NULL, cs_method_cluster_unacknowledge_problem)
 SERVICE_METHOD ("org.cluster.Cluster", "GetStatistics", "()", VIEW, 0, NULL, NULL, get_statistics)
-DATABASE_METHOD ("org.cluster.Cluster", "History", "()", VIEW, OPTIONS, "since:t until:t after:t before:t limit:u object:o", NULL, cs_database_calls_history)
-DATABASE_METHOD ("org.cluster.Cluster", "StateAt", "(t)", VIEW, OPTIONS, "object:o", NULL, cs_database_calls_state_at)
+DATABASE_METHOD ("org.cluster.Cluster", "History", "()", VIEW, OPTIONS | LARGE, "since:t until:t after:t before:t limit:u object:o", NULL, cs_database_calls_history)
+DATABASE_METHOD ("org.cluster.Cluster", "StateAt", "(t)", VIEW, OPTIONS | LARGE, "object:o", NULL, cs_database_calls_state_at)
 DATABASE_METHOD ("org.cluster.Cluster", "Undo", "(t)", CONFIGURE, CHANGES, NULL, NULL, cs_database_calls_undo)
 ENGINE_METHOD ("org.cluster.Cluster", "SetAttribute", "(sss)", CONFIGURE, CHANGES, "lifetime:s delay-ms:u state:b linearizable:b", cs_service_catch_up, cs_method_change_attribute)
 ENGINE_METHOD ("org.cluster.Cluster", "DeleteAttribute", "(ss)", CONFIGURE, CHANGES, "lifetime:s delay-ms:u state:b linearizable:b", cs_service_catch_up, cs_method_change_attribute)
@@ -110,7 +111,7 @@ DATABASE_METHOD ("org.cluster.Database", "List", "(s)", DATABASE, OPTIONS, "recu
 DATABASE_METHOD ("org.cluster.Database", "Set", "(sv)", DATABASE, CHANGES, NULL, NULL, cs_database_calls_set)
 DATABASE_METHOD ("org.cluster.Database", "Delete", "(s)", DATABASE, CHANGES, "recursive:b", NULL, cs_database_calls_delete)
 DATABASE_METHOD ("org.cluster.Database", "Transact", "(a(sa{sv})a(ssv))", DATABASE, CHANGES, NULL, NULL, cs_database_calls_transact)
-DATABASE_METHOD ("org.cluster.Database", "ChangesSince", "(t)", DATABASE, OPTIONS, "key:s limit:u", NULL, cs_database_calls_changes)
+DATABASE_METHOD ("org.cluster.Database", "ChangesSince", "(t)", DATABASE, OPTIONS | LARGE, "key:s limit:u", NULL, cs_database_calls_changes)
 DATABASE_METHOD ("org.cluster.Database", "GetRequest", "(s)", DATABASE, 0, NULL, NULL, cs_database_calls_get_request)
 DATABASE_METHOD ("org.cluster.Database", "CancelRequest", "(s)", DATABASE, CHANGES, NULL, NULL, cs_database_calls_cancel)
 DATABASE_METHOD ("org.cluster.Database", "Snapshot", "()", DATABASE, OPTIONS, "key:s", NULL, cs_database_calls_snapshot)
@@ -239,6 +240,7 @@ PEER_METHOD ("org.cluster.Setup", "WriteKey", "(ay)", NONE, 0, NULL, NULL, write
 #undef FENCING_POLICY
 #undef EXCLUSIVE
 #undef SHARED
+#undef LARGE
 #undef BUS_METHOD
 #undef ENGINE_METHOD
 #undef DATABASE_METHOD

@@ -12,6 +12,7 @@ G_BEGIN_DECLS
  * @CS_METHOD_FENCING_POLICY: needs the action `force` when its properties set FencingPolicy to `none`
  * @CS_METHOD_EXCLUSIVE: changes the structure, so the engine runs it alone
  * @CS_METHOD_SHARED: adds to the structure, so the engine runs it beside other additions only
+ * @CS_METHOD_LARGE: reads the whole cluster, partly after its turn has ended, so each user has one such call at a time
  *
  * The flags of a row in cs-method-table.h.
  */
@@ -22,6 +23,7 @@ typedef enum
   CS_METHOD_FENCING_POLICY = 1 << 2,
   CS_METHOD_EXCLUSIVE = 1 << 3,
   CS_METHOD_SHARED = 1 << 4,
+  CS_METHOD_LARGE = 1 << 5,
 } CsMethodFlags;
 
 G_END_DECLS

@@ -87,6 +87,7 @@ typedef void (*CsRequestAnswer) (CsRequest *request, GVariant *result, const GEr
  * @uid: its uid
  * @new_id: a fresh random id (16 hexadecimal digits) for the object that may be made; the engine uses no other randomness
  * @time_us: when it arrived, microseconds UTC
+ * @read_cpu_time: (nullable): the thread's processor time in microseconds, which bounds the work for this request
  * @unchecked: the #CsRight flags that the caller is not known to have
  * @denied: those of @unchecked that polkit has denied
  * @needed: set by cs_request_require(): rights to ask polkit for before the request is made again
@@ -120,6 +121,7 @@ struct _CsRequest
   guint uid;
   char *new_id;
   gint64 time_us;
+  gint64 (*read_cpu_time) (void);
 
   guint unchecked;
   guint denied;

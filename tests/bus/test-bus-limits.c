@@ -5,6 +5,7 @@
 
 #include "bus-check.h"
 #include "cluster-relay.h"
+#include "cs-bus-options.h"
 #include "cs-bus-private.h"
 #include "cs-bus-wire.h"
 #include "signal-log.h"
@@ -151,6 +152,94 @@ START_TEST (a_quota_has_a_limit_for_all_users)
 }
 END_TEST
 
+static GVariant *
+call_with_names (guint count, GError **error)
+{
+  GVariantBuilder names;
+
+  g_variant_builder_init (&names, G_VARIANT_TYPE_STRING_ARRAY);
+  for (guint i = 0; i < count; i++)
+    g_variant_builder_add (&names, "s", "");
+  return bus_fixture_call (fixture, GROUP_PATH, "org.cluster.Group", "ResetProperties",
+                           g_variant_new ("(asa{sv})", &names, NULL), G_DBUS_CALL_FLAGS_NONE, error);
+}
+
+START_TEST (a_call_has_a_limited_number_of_values)
+{
+  g_autoptr(GError) error = NULL;
+  /* The two arguments count too. */
+  g_autoptr(GVariant) reply = call_with_names (CS_BUS_REQUEST_VALUES_MAX - 2, NULL);
+
+  ck_assert_ptr_nonnull (reply);
+  ck_assert_ptr_null (call_with_names (CS_BUS_REQUEST_VALUES_MAX - 1, &error));
+  ck_assert_refused (error, CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_uint_eq (fixture->n_requests, 1);
+}
+END_TEST
+
+static gboolean
+has_requests (gpointer count)
+{
+  return fixture->held->len == GPOINTER_TO_UINT (count);
+}
+
+START_TEST (a_large_call_waits_for_the_previous_one)
+{
+  static const char *const methods[] = { "Validate", "Validate", "Explain" };
+
+  fixture->mode = FIXTURE_HOLD;
+  for (guint i = 0; i < G_N_ELEMENTS (methods); i++)
+    g_dbus_connection_call (fixture->client, g_dbus_connection_get_unique_name (fixture->service), CLUSTER_PATH,
+                            "org.cluster.Cluster", methods[i], g_variant_new ("(a{sv})", NULL), NULL,
+                            G_DBUS_CALL_FLAGS_NONE, G_MAXINT, NULL, NULL, NULL);
+  ck_assert (bus_fixture_wait (has_requests, GUINT_TO_POINTER (2)));
+  ck_assert_str_eq (((CsRequest *) fixture->held->pdata[1])->method, "Explain");
+
+  cs_request_return (fixture->held->pdata[0], g_variant_new ("(aa{sv})", NULL));
+  ck_assert (bus_fixture_wait (has_requests, GUINT_TO_POINTER (3)));
+  ck_assert_str_eq (((CsRequest *) fixture->held->pdata[2])->method, "Validate");
+}
+END_TEST
+
+typedef struct
+{
+  GString *order;
+  char name;
+  gint64 busy_us;
+  gint64 began_us;
+} QueuedCall;
+
+static void
+run_queued (gpointer data)
+{
+  QueuedCall *call = data;
+
+  g_string_append_c (call->order, call->name);
+  call->began_us = g_get_monotonic_time ();
+  while (g_get_monotonic_time () <= call->began_us + call->busy_us)
+    continue;
+}
+
+START_TEST (users_take_turns_and_give_way_to_the_main_loop)
+{
+  g_autoptr(GString) order = g_string_new (NULL);
+  QueuedCall calls[] = { { order, 'a', CS_BUS_QUEUE_LONG_CALL_US }, { order, 'b' }, { order, 'x' } };
+  CsBusQueue *queue = cs_bus_queue_new (run_queued);
+
+  cs_bus_queue_push (queue, 1, NULL, &calls[0]);
+  cs_bus_queue_push (queue, 1, NULL, &calls[1]);
+  g_main_context_iteration (NULL, FALSE);
+  ck_assert_str_eq (order->str, "a");
+
+  cs_bus_queue_push (queue, 2, NULL, &calls[2]);
+  while (order->len < G_N_ELEMENTS (calls))
+    g_main_context_iteration (NULL, TRUE);
+  ck_assert_str_eq (order->str, "axb");
+  ck_assert_int_ge (calls[1].began_us - calls[0].began_us, 2 * CS_BUS_QUEUE_LONG_CALL_US);
+  cs_bus_queue_free (queue);
+}
+END_TEST
+
 /* This bus has no policy, so the viewer gets the broadcast and the relayed copy. */
 START_TEST (a_viewer_sees_each_signal_once)
 {
@@ -198,6 +287,9 @@ main (void)
     deep_and_foreign_values_do_not_fit,
     one_user_has_few_questions_and_little_memory,
     a_quota_has_a_limit_for_all_users,
+    a_call_has_a_limited_number_of_values,
+    a_large_call_waits_for_the_previous_one,
+    users_take_turns_and_give_way_to_the_main_loop,
     a_viewer_sees_each_signal_once,
     signals_without_a_name_stay_private_and_can_be_flushed,
   };

@@ -34,6 +34,9 @@ refused 'longer than 255 bytes' cluster group rename 'web server' "$large"
 head -c 1100000 /dev/zero | tr '\0' x >"$place/large"
 refused '1048576' "$CLUSTER_SOURCE_DIR/tests/service/set-large.py" "$DBUS_SYSTEM_BUS_ADDRESS" "$place/large"
 
+step "calls that would occupy the service"
+/usr/bin/python3 "$source_dir/tests/service/call-limits.py" "$DBUS_SYSTEM_BUS_ADDRESS"
+
 step "dependencies"
 cluster resource depend b a >/dev/null
 cluster resource depend c b >/dev/null

@@ -20,7 +20,8 @@
 
 static const CsCall methods[] = {
 #define ENGINE_METHOD(interface, method, arguments, action, flags, options, validation, handler) \
-  { interface, method, arguments, handler, ((flags) & CS_METHOD_EXCLUSIVE) != 0, ((flags) & CS_METHOD_SHARED) != 0 },
+  { interface, method, arguments, handler, ((flags) & CS_METHOD_CHANGES) != 0, \
+    ((flags) & CS_METHOD_EXCLUSIVE) != 0, ((flags) & CS_METHOD_SHARED) != 0 },
 #include "cs-method-table.h"
 };
 
@@ -85,6 +86,8 @@ run_call (CsEngine     *self,
   if (!check_revision (self, request) || !cs_calls_pass_maintenance (self, request))
     return;
   request->call = call;
+  if (request->read_cpu_time != NULL)
+    self->calls->began_cpu_us = request->read_cpu_time ();
   call->handler (self, request);
 }
 
@@ -158,6 +161,41 @@ plan_answered (CsRequest    *request,
   outcome->error = error != NULL ? g_error_copy (error) : NULL;
 }
 
+static gboolean
+check_cpu_time (CsEngine   *self,
+                CsRequest  *request,
+                GError    **error)
+{
+  if (request->read_cpu_time == NULL
+      || request->read_cpu_time () - self->calls->began_cpu_us <= CS_CALLS_CPU_MAX_MS * G_TIME_SPAN_MILLISECOND)
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+               _("These calls need more than %d ms of processor time, which is the limit. Split the list"), CS_CALLS_CPU_MAX_MS);
+  return FALSE;
+}
+
+static gboolean
+check_wide_calls (GVariant  *calls,
+                  GError   **error)
+{
+  guint count = 0;
+
+  for (gsize i = 0; i < g_variant_n_children (calls) && count <= CS_CALLS_WIDE_MAX; i++)
+    {
+      g_autofree char *id = NULL;
+      const char *path, *method;
+      CsObjectKind kind;
+
+      g_variant_get_child (calls, i, "(&o&sav)", &path, &method, NULL);
+      if (cs_path_parse (path, &kind, &id) && (kind == CS_OBJECT_CLUSTER || kind == CS_OBJECT_NODE))
+        count += !g_str_has_suffix (method, "CreateGroup");
+    }
+  if (count > CS_CALLS_WIDE_MAX)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                 _("A plan can have at most %d calls on the cluster and its nodes. Split the list"), CS_CALLS_WIDE_MAX);
+  return count <= CS_CALLS_WIDE_MAX;
+}
+
 /* Runs one call of Cluster.Plan or Cluster.Apply without committing it. @inner: (osav) */
 gboolean
 cs_calls_try (CsEngine   *self,
@@ -175,9 +213,11 @@ cs_calls_try (CsEngine   *self,
   CsObjectKind kind;
   const CsCall *call;
 
+  if (!check_cpu_time (self, outer, error))
+    return FALSE;
   g_variant_get (inner, "(&o&s@av)", &path, &name, &arguments);
   method = strrchr (name, '.') != NULL ? strrchr (name, '.') + 1 : name;
-  if (!cs_path_parse (path, &kind, &id) || cs_kinds[kind].interface == NULL || (call = find_call (cs_kinds[kind].interface, method)) == NULL || g_str_equal (method, "Plan") || g_str_equal (method, "Apply"))
+  if (!cs_path_parse (path, &kind, &id) || cs_kinds[kind].interface == NULL || (call = find_call (cs_kinds[kind].interface, method)) == NULL || !call->is_changing || g_str_equal (method, "Apply"))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Cannot plan %s on %s. Only methods that "
                                                                            "change the object can be planned"), name, path);
@@ -212,7 +252,7 @@ cs_calls_plan (CsEngine   *self,
 {
   g_autoptr(CsTransaction) sink = cs_transaction_new ();
   g_autoptr(GPtrArray) afresh = g_ptr_array_new ();
-  gboolean is_fine = TRUE;
+  gboolean is_fine = check_wide_calls (calls, error);
 
   self->calls->plan_sink = sink;
   self->calls->plan_summary = g_string_new (NULL);

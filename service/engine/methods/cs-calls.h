@@ -5,6 +5,10 @@
 
 G_BEGIN_DECLS
 
+/* Limits of one Cluster.Plan or Cluster.Apply. A call on the cluster or a node can concern every group. */
+#define CS_CALLS_CPU_MAX_MS 1000
+#define CS_CALLS_WIDE_MAX 100
+
 typedef void (*CsCallHandler) (CsEngine *self, CsRequest *request);
 
 /* A D-Bus method that the engine handles. */
@@ -14,6 +18,7 @@ typedef struct _CsCall
   const char *method;
   const char *signature; /* of the arguments without the options */
   CsCallHandler handler;
+  gboolean is_changing;
   gboolean is_exclusive; /* changes the structure: runs alone */
   gboolean is_shared;    /* adds to the structure: runs beside other additions */
 } CsCall;
@@ -24,6 +29,7 @@ typedef struct _CsCalls
   CsTransaction *plan_sink; /* during Cluster.Plan, calls put their changes here instead of committing them */
   GString *plan_summary;    /* and their summaries here */
   GPtrArray *plan_afresh;   /* and the resources that they restart here */
+  gint64 began_cpu_us;      /* the processor time at which the present request began */
   CsTransaction **part;     /* during Cluster.Apply, a call leaves its transaction here, before the gate */
 } CsCalls;
 

@@ -194,10 +194,11 @@ note_afresh (CsPlan *plan, CsResource *resource)
     cs_plan_get_outlook (plan, resource->parts->pdata[i])->begins_afresh = TRUE;
 }
 
-/* @change has been applied on trial. */
+/* @change has been applied on trial. @seen has the nodes and rules whose groups have been touched, which takes a pass over all groups. */
 static void
 note_change (CsPlan         *plan,
-             const CsChange *change)
+             const CsChange *change,
+             GHashTable     *seen)
 {
   CsModel *model = plan->engine->model;
   const char *property, *asked = NULL;
@@ -206,7 +207,7 @@ note_change (CsPlan         *plan,
   CsResource *resource;
   CsGroup *group;
 
-  if (cs_attributes_key_matters (change->key))
+  if (cs_attributes_key_matters (change->key) && g_hash_table_add (seen, g_strdup (CS_ATTRIBUTES_FOLDER)))
     touch_groups_with_rules (plan);
   if (id == NULL)
     return;
@@ -215,7 +216,7 @@ note_change (CsPlan         *plan,
   plan->is_shutdown |= g_strcmp0 (asked, CS_ASKED_SHUTDOWN) == 0;
   for (guint i = 0; g_str_equal (change->key, "/cluster/Maintenance") && i < plan->scope->len; i++)
     cs_plan_get_group_outlook (plan, plan->scope->pdata[i])->is_touched = TRUE;
-  if (kind == CS_OBJECT_NODE)
+  if (kind == CS_OBJECT_NODE && g_hash_table_add (seen, g_strdup (id)))
     touch_groups_of (plan, cs_model_get_node (model, id));
   resource = kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (model, id) : NULL;
   group = resource != NULL ? resource->group : kind == CS_OBJECT_GROUP ? cs_model_get_group (model, id) : NULL;
@@ -234,6 +235,7 @@ make (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afre
 {
   g_autoptr(GHashTable) groups = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   g_autoptr(GHashTable) resources = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func (g_free);
   g_autoptr(GPtrArray) stops = g_ptr_array_new (), starts = g_ptr_array_new (), blocked = g_ptr_array_new ();
   CsPlan plan = { .engine = self, .groups = groups, .resources = resources, .notes = notes, .stops = stops, .starts = starts, .blocked = blocked };
@@ -252,7 +254,7 @@ make (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afre
   cs_trial_apply (plan.trial, change);
   set_scope (&plan, only); /* the change may have created groups */
   for (guint i = 0; i < change->changes->len; i++)
-    note_change (&plan, change->changes->pdata[i]);
+    note_change (&plan, change->changes->pdata[i], seen);
   if (!plan.is_shutdown && only == NULL)
     cs_plan_moves (&plan, change);
   cs_plan_resources (&plan);
