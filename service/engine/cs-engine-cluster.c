@@ -24,7 +24,7 @@
 #include "cs-survivor.h"
 #include "cs-watch.h"
 
-/* Entry points for a cluster of several nodes. Each one notes the time and passes the event to its topic. */
+/* Entry points for membership, leases and fencing. Each one notes the time and passes the event to its topic. */
 
 /* Sets how far the local time is ahead of UTC, for failback windows. */
 void
@@ -50,7 +50,7 @@ cs_engine_greet (CsEngine *self, const CsClock *now)
   self->gossip->sends_all = TRUE;
 }
 
-/* Takes everything offline cleanly, and keeps the desired states for the next start. A member of a cluster first moves
+/* Takes everything offline cleanly, and keeps the desired states for the next start. The node first moves
  * its groups to other nodes where it can. CS_ACTION_EXIT follows when everything is offline. */
 void
 cs_engine_shut_down (CsEngine *self, gboolean with_machine, const CsClock *now)
@@ -173,8 +173,8 @@ cs_engine_went_on (CsEngine *self, const GError *error, const CsClock *now)
   cs_survivor_went_on (self, error);
 }
 
-/* A node has joined or left, the leader has changed, or quorum was lost or regained. @membership is copied. From the
- * first call on, this node runs only what the database says it owns, and only when it is admitted and holds a lease. */
+/* A node has joined or left, the leader has changed, or quorum was lost or regained. @membership is copied. Call this
+ * once before cs_engine_start(). This node runs only what it owns, and only when it is admitted and holds a lease. */
 void
 cs_engine_set_membership (CsEngine *self, const CsMembership *membership, const CsClock *now)
 {

@@ -9,6 +9,7 @@ import re
 import sys
 
 SEVERITIES = ["info", "notice", "warning", "error", "critical"]
+RETIRED = {"owner-assigned"}  # stored events and filters of earlier releases can name these
 
 
 def list_faults(root):
@@ -24,7 +25,7 @@ def list_faults(root):
         if table.get(kind) not in SEVERITIES[SEVERITIES.index(severity.lower()):]:
             yield f"{kind}: add it to cluster-event-kinds.c with the severity {severity.lower()}"
     for kind in table:
-        if f'"{kind}"' not in service:
+        if f'"{kind}"' not in service and kind not in RETIRED:
             yield f"{kind}: the service has no such event"
 
 

@@ -90,6 +90,27 @@ apply (CsModel       *model,
   compare (model);
 }
 
+/* Nothing is committed here, so the tree already says that the node is admitted. */
+static void
+admit_node (CsModel       *model,
+            CsEngine      *engine,
+            const CsClock *now)
+{
+  g_autoptr(CsMembership) membership = cs_membership_new ();
+  CsMember *member = cs_member_new ("1");
+
+  cs_tree_set (cs_model_get_tree (model), "/nodes/1/Name", g_variant_new_string ("n1"), 1);
+  cs_tree_set (cs_model_get_tree (model), "/nodes/1/Membership", g_variant_new_string (CS_MEMBERSHIP_UP), 1);
+  cs_tree_set (cs_model_get_tree (model), "/nodes/1/Incarnation", g_variant_new_uint64 (1), 1);
+  cs_model_load (model, 1);
+  member->incarnation = 1;
+  member->can_host = member->can_probe = member->is_synced = TRUE;
+  g_ptr_array_add (membership->members, member);
+  membership->has_quorum = membership->leads = TRUE;
+  cs_engine_set_membership (engine, membership, now);
+  cs_engine_set_lease (engine, now->steady_us, G_MAXINT64, TRUE, now);
+}
+
 int
 LLVMFuzzerTestOneInput (const uint8_t *data,
                         size_t         size)
@@ -101,6 +122,7 @@ LLVMFuzzerTestOneInput (const uint8_t *data,
   g_autoptr(CsReport) settled = cs_report_new (CS_REPORT_SETTLED, NULL, 0);
   guint64 index = 1;
 
+  admit_node (model, engine, &begin);
   cs_engine_start (engine, &begin);
   cs_engine_report (engine, settled, &begin);
   for (size_t i = 0; i < size && index < 100;)

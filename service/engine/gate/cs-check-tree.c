@@ -11,7 +11,6 @@
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
-#include "cs-presence.h"
 #include "cs-quorum.h"
 #include "cs-remains.h"
 #include "cs-run.h"
@@ -164,7 +163,7 @@ check_witness (CsTree  *now,
   return FALSE;
 }
 
-/* Refuses the votes that SetVotes would refuse. A machine by itself takes any backup: nobody counts with it. */
+/* Refuses the votes that SetVotes would refuse. */
 static gboolean
 check_votes (CsEngine  *self,
              CsModel   *then,
@@ -173,7 +172,7 @@ check_votes (CsEngine  *self,
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (then, CS_OBJECT_NODE);
 
-  for (guint i = 0; !cs_presence_is_alone (self) && i < nodes->len; i++)
+  for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i], *now = cs_model_get_node (self->model, node->id);
       guint votes = cs_properties_get_uint (&node->properties, CS_NODE_VOTES);
@@ -276,6 +275,6 @@ cs_check_tree (CsEngine  *self,
       return FALSE;
   if (!check_resources (then, key, error) || !check_deleted (self, then, error) || !check_votes (self, then, key, error))
     return FALSE;
-  return cs_presence_is_alone (self) || (check_nodes (self->model, then, key, error) && check_nodes (then, self->model, key, error) &&
-                                         check_regrouped (self, then, key, error) && check_witness (cs_model_get_tree (self->model), after, error));
+  return check_nodes (self->model, then, key, error) && check_nodes (then, self->model, key, error) &&
+         check_regrouped (self, then, key, error) && check_witness (cs_model_get_tree (self->model), after, error);
 }

@@ -14,7 +14,6 @@
 #include "cs-migration.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
-#include "cs-presence.h"
 #include "cs-remains.h"
 #include "cs-retry-state.h"
 #include "cs-run.h"
@@ -39,7 +38,7 @@ is_meant (CsEngine *self)
 {
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
 
-  return cs_presence_is_alone (self) || (here != NULL && cs_node_is_admitted (here));
+  return here != NULL && cs_node_is_admitted (here);
 }
 
 /* Also of another node's resource: what was heard of it is about to change. */

@@ -169,7 +169,7 @@ end_damping (CsEngine *self)
     {
       const gint64 *due_us = value;
 
-      if (*due_us <= self->now.steady_us && (cs_presence_is_alone (self) || cs_presence_leads (self)))
+      if (*due_us <= self->now.steady_us && cs_presence_leads (self))
         release (self, strrchr (key, '/') + 1);
       if (*due_us > self->now.steady_us)
         next_us = MIN (next_us, *due_us);

@@ -174,7 +174,7 @@ cs_deadlines_reached (CsEngine    *self,
   g_autofree char *path = cs_path_build (object_kind, id);
   const char *name = cs_model_get_name (self->model, object_kind, id);
 
-  if (!cs_presence_is_alone (self) && !self->presence->membership->has_quorum) /* it has only its own clock to go by */
+  if (!self->presence->membership->has_quorum) /* it has only its own clock to go by */
     {
       cs_timers_set (self->timers, kind, id, self->now.steady_us + AWAIT_OTHERS_US);
       return;

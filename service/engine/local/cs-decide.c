@@ -55,16 +55,14 @@ may_host (CsEngine   *self,
 {
   CsNode *node = owner_of (self, resource);
 
-  if (node == NULL)
-    return !cs_presence_is_alone (self) || resource->definition != NULL || cs_resource_is_cloned (resource);
-  return is_hosting (self, node) || cs_live_moves_keep_running (self, resource->group);
+  return node == NULL || is_hosting (self, node) || cs_live_moves_keep_running (self, resource->group);
 }
 
 static gboolean
 lease_allows (CsEngine *self,
               CsGroup  *group)
 {
-  return cs_lease_is_held (self) || cs_presence_is_alone (self) || cs_lease_runs_on (self) || !cs_ownership_may_run_here (self, group);
+  return cs_lease_is_held (self) || cs_lease_runs_on (self) || !cs_ownership_may_run_here (self, group);
 }
 
 /* In maintenance mode, a resource stops only with its machine, or because other nodes may take it over. */
@@ -280,7 +278,7 @@ node_forbids (CsEngine   *self,
   excluded = cs_placement_rules_why_not_owner (self->model, resource->group);
   if (excluded != NULL)
     return excluded;
-  if (!node->is_local && !cs_presence_is_alone (self))
+  if (!node->is_local)
     return cs_presence_has_type (self, node->id, cs_resource_get_type_name (resource))
                ? NULL : g_strdup_printf (_("resource type “%s” is not installed on node “%s”"), cs_resource_get_type_name (resource), cs_node_get_name (node));
   if (resource->type != NULL && resource->type->problem != NULL)

@@ -102,7 +102,7 @@ cs_doubt_record_look (CsEngine *self, gboolean has_news)
   CsDoubts *doubts = self->doubts;
 
   if (!cs_doubt_is_recorded (self, here) || doubts->is_committing || self->probes->is_start_due
-      || (!cs_presence_is_alone (self) && !(cs_lease_is_held (self) && cs_node_is_admitted (here))))
+      || !(cs_lease_is_held (self) && cs_node_is_admitted (here)))
     return;
   if (self->now.steady_us >= doubts->next_us || (has_news && self->probes->in_flight == 0 && !doubts->has_failed))
     {

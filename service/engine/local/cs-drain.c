@@ -15,7 +15,6 @@
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-placement.h"
-#include "cs-presence.h"
 #include "cs-room-grant.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
@@ -166,7 +165,7 @@ void
 cs_drain_look (CsEngine *self)
 {
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
-  const char *why = here != NULL && !cs_presence_is_alone (self) && cs_node_is_admitted (here) ? why_send (self, here) : NULL;
+  const char *why = here != NULL && cs_node_is_admitted (here) ? why_send (self, here) : NULL;
   g_autoptr(CsPlacement) placement = NULL;
   g_autoptr(GPtrArray) groups = NULL;
   Drain drain = { NULL };
@@ -222,7 +221,7 @@ cs_drain_forget_failed_migrations (CsEngine *self, CsTransaction *change, CsNode
 void
 cs_drain_begin (CsEngine *self, CsTransaction *change, CsNode *node, gboolean is_cold)
 {
-  if (!cs_presence_is_alone (self) && !cs_ownership_is_stopped (node))
+  if (!cs_ownership_is_stopped (node))
     cs_engine_set (change, CS_OBJECT_NODE, node->id, "Drain", g_variant_new_string ("draining"));
   else
     cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "Drain");

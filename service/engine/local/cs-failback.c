@@ -21,7 +21,6 @@
 #include "cs-ownership.h"
 #include "cs-placement-rules.h"
 #include "cs-placement.h"
-#include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 #include "cs-ties.h"
@@ -236,7 +235,7 @@ cs_failback_look (CsEngine *self)
   g_autoptr(CsPlacement) placement = NULL;
   gint64 wait_us = G_MAXINT64;
 
-  if (!self->due->failback || cs_presence_is_alone (self) || !self->is_settled || self->shutdown->is_begun)
+  if (!self->due->failback || !self->is_settled || self->shutdown->is_begun)
     return;
   self->due->failback = FALSE;
   groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);

@@ -14,7 +14,6 @@
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-placement.h"
-#include "cs-presence.h"
 #include "cs-rescue.h"
 #include "cs-run.h"
 
@@ -73,9 +72,9 @@ choose (CsEngine *self,
 {
   g_autoptr(CsPlacement) placement = NULL;
 
-  if (cs_presence_is_alone (self) || cs_group_is_held (group))
+  if (cs_group_is_held (group))
     {
-      place->why_not = g_strdup (cs_presence_is_alone (self) ? _("no other node can run the group") : _("the group is on hold"));
+      place->why_not = g_strdup (_("the group is on hold"));
       return FALSE;
     }
   if (cs_live_moves_are_paused (self, group))

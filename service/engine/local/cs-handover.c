@@ -9,7 +9,6 @@
 #include "cs-local-state.h"
 #include "cs-migration.h"
 #include "cs-ownership.h"
-#include "cs-presence.h"
 #include "cs-run.h"
 
 /* What this node does when it gains or loses a group. */
@@ -55,7 +54,7 @@ cs_handover_look (CsEngine *self, CsGroup *group)
   CsGroupRun *run = cs_engine_group_run (group);
   gboolean is_mine = cs_ownership_is_mine (self, group);
 
-  if ((cs_presence_is_alone (self) && !cs_parts[group->part].may_be_vacant) || run->is_mine == is_mine)
+  if (run->is_mine == is_mine)
     return;
   run->is_mine = is_mine;
   cs_engine_widen_pass (group);

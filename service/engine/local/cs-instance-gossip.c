@@ -165,9 +165,7 @@ void
 cs_instance_gossip_flush (CsEngine *self)
 {
   GHashTable *ids = self->gossip->sends_all ? self->instances->runs : self->instances->changed;
-  const CsMember *here = cs_presence_is_alone (self)
-                           ? NULL
-                           : cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
+  const CsMember *here = cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
   GVariantBuilder statuses;
   GHashTableIter iter;
   gpointer id;

@@ -8,7 +8,6 @@
 #include "cs-engine-state.h"
 #include "cs-last-resort.h"
 #include "cs-lease.h"
-#include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-self-fencing.h"
 #include "cs-shutdown-state.h"
@@ -79,7 +78,7 @@ cs_last_resort_look (CsEngine *self)
 {
   gboolean is_down;
 
-  if (self->watch->has_ended || !self->is_started || !self->is_settled || cs_presence_is_alone (self))
+  if (self->watch->has_ended || !self->is_started || !self->is_settled)
     return;
   if (is_stuck (self))
     {

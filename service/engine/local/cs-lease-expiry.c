@@ -12,7 +12,6 @@
 #include "cs-local-state.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
-#include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-self-fencing.h"
 #include "cs-timers.h"
@@ -26,7 +25,7 @@ cs_lease_why_no_start (CsEngine *self)
   CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
   char *listening = cs_listening_describe (self);
 
-  if (cs_presence_is_alone (self) || listening != NULL)
+  if (listening != NULL)
     return listening;
   if (!cs_lease_is_held (self) && cs_pair_get_lost (self) != NULL)
     return cs_pair_describe (self);
@@ -82,7 +81,7 @@ cs_lease_ended (CsEngine *self)
 {
   g_autoptr(GPtrArray) groups = NULL;
 
-  if (self->lease->is_over || cs_presence_is_alone (self))
+  if (self->lease->is_over)
     return;
   self->lease->runs_on = cs_lease_may_run_on (self) && !cs_self_fencing_is_counted_on (self);
   self->lease->is_over = TRUE;

@@ -260,8 +260,7 @@ static gboolean
 has_rebooted (CsEngine *self)
 {
   CsNode *here = cs_presence_get_local_node (self);
-  const CsMember *member =
-    here != NULL && !cs_presence_is_alone (self) ? cs_membership_find (self->presence->membership, here->id) : NULL;
+  const CsMember *member = here != NULL ? cs_membership_find (self->presence->membership, here->id) : NULL;
 
   return member != NULL && !cs_presence_goes_on (here, member, TRUE);
 }

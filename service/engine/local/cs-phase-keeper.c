@@ -16,7 +16,6 @@
 #include "cs-ownership.h"
 #include "cs-phase-keeper.h"
 #include "cs-phase.h"
-#include "cs-presence.h"
 #include "cs-probe-wait.h"
 #include "cs-providers.h"
 #include "cs-record.h"
@@ -160,7 +159,7 @@ look_as_dependent (CsEngine *self, CsGroup *group, const Survey *survey)
 {
   CsPhaseRun *run = &cs_engine_group_run (group)->phase;
   gboolean is_unsupported = !cs_phase_is_supported (self, group), was_cleared = run->clearance == CS_CLEARANCE_GRANTED;
-  gboolean has_lease = cs_presence_is_alone (self) || cs_lease_is_held (self) || cs_lease_runs_on (self);
+  gboolean has_lease = cs_lease_is_held (self) || cs_lease_runs_on (self);
 
   if (!survey->is_wanted || !has_lease || run->token != cs_ownership_get_token (self, group)
       || run->terminated_us != self->lease->terminated_us)
@@ -272,7 +271,7 @@ commit_phase (CsEngine *self, CsGroup *group, CsPhaseKind kind, gboolean is_stal
 
   /* After a refusal, the timer of cs_engine_try_again() brings the next attempt. */
   if (run->commit != CS_PHASE_COMMIT_NONE || (run->is_unrecorded && self->now.steady_us < run->failed_us + PAUSE_US)
-      || (!cs_presence_is_alone (self) && !cs_lease_is_held (self)))
+      || !cs_lease_is_held (self))
     return;
   change = cs_engine_new_change (self, NULL);
   cs_phase_write (self, change, group, kind, is_stalled);

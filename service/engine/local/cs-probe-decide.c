@@ -19,7 +19,6 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
-#include "cs-presence.h"
 #include "cs-probe-adoption.h"
 #include "cs-probe-decide.h"
 #include "cs-probe-local.h"
@@ -113,8 +112,7 @@ rate_node (Decision *decision, CsNode *node)
 {
   CsEngine *self = decision->engine;
   g_autoptr(CsPlacement) placement = cs_placement_new_for_adoption (self);
-  g_autofree char *why_not =
-    cs_presence_is_alone (self) ? NULL : cs_placement_why_not (placement, decision->group, node);
+  g_autofree char *why_not = cs_placement_why_not (placement, decision->group, node);
   gboolean is_allowed = why_not == NULL && !cs_ownership_is_moving (decision->group)
                         && !cs_probe_adoption_needs_offline_group (self, decision->group);
   guint count = 0;
@@ -409,8 +407,7 @@ cs_probes_look_at_group (CsEngine *self, CsGroup *group)
     return;
   decision.nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   decision.starting = g_ptr_array_new ();
-  decision.owner = cs_model_get_node (
-    self->model, cs_presence_is_alone (self) ? cs_model_get_local_node_id (self->model) : cs_group_get_owner (group));
+  decision.owner = cs_model_get_node (self->model, cs_group_get_owner (group));
   has_copies = collect (&decision);
   decide (&decision, has_copies);
   cs_probes_repeat_failed (self, group);

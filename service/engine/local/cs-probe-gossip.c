@@ -123,8 +123,7 @@ cs_probes_flush (CsEngine *self)
   GVariantDict status;
 
   if (g_hash_table_size (self->gossip->sends_all ? probes->entries : probes->changed) == 0
-      || cs_presence_is_alone (self) || !cs_probe_is_enabled (self) || self->presence->membership->members->len < 2
-      || is_collecting (self))
+      || !cs_probe_is_enabled (self) || self->presence->membership->members->len < 2 || is_collecting (self))
     return;
   g_variant_builder_init (&answers, G_VARIANT_TYPE ("a" ANSWER_TYPE));
   if (self->gossip->sends_all)

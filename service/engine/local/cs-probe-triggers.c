@@ -220,7 +220,7 @@ note_replayed_checks (CsEngine *self, CsApplied *applied)
   g_autoptr (GPtrArray) resources = NULL;
   g_autofree char *key = NULL;
 
-  if (here == NULL || cs_presence_is_alone (self) || cs_node_is_admitted (here))
+  if (here == NULL || cs_node_is_admitted (here))
     return;
   key = cs_engine_key (CS_OBJECT_NODE, here->id, "Probed");
   for (guint i = 0; i < applied->changes->len && resources == NULL; i++)
@@ -288,8 +288,7 @@ cs_probes_note_stop (CsEngine *self, CsResource *resource)
   CsProbeEntry *entry;
 
   if (!cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE) || !cs_probe_is_desired (resource)
-      || resource->definition != NULL || cs_presence_is_alone (self) || !cs_lease_is_held (self)
-      || !cs_probe_is_enabled (self))
+      || resource->definition != NULL || !cs_lease_is_held (self) || !cs_probe_is_enabled (self))
     return;
   entry = cs_probe_get_entry (self, resource);
   entry->needed_revision = cs_model_get_revision (self->model) + 1;
@@ -384,10 +383,10 @@ void
 cs_probes_look_at_members (CsEngine *self)
 {
   CsProbes *probes = self->probes;
-  g_autoptr(GPtrArray) nodes = cs_presence_is_alone (self) ? NULL : cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   g_autofree char *why_not = NULL;
 
-  for (guint i = 0; nodes != NULL && i < nodes->len; i++)
+  for (guint i = 0; i < nodes->len; i++)
     if (!((CsNode *) nodes->pdata[i])->is_local)
       note_peer (self, nodes->pdata[i]);
   probes->was_isolated |= !cs_lease_is_held (self);

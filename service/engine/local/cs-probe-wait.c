@@ -122,7 +122,7 @@ describe (CsEngine *self, CsResource *resource, CsNode *node)
   else
     what = g_strdup_printf (_("“%s” may be running on node “%s”, which is unreachable and has not been probed"), name,
                                where);
-  if (!node->is_up && !cs_presence_is_alone (self) && !cs_membership_has_machine (self->presence->membership, node->id))
+  if (!node->is_up && !cs_membership_has_machine (self->presence->membership, node->id))
     return cs_phrase_with_hint (
       what, CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (where)));
   if (!cs_level_is_reached (self->model, CS_LEVEL_4))

@@ -10,7 +10,6 @@
 #include "cs-ownership.h"
 #include "cs-phase.h"
 #include "cs-phrase.h"
-#include "cs-presence.h"
 #include "cs-providers.h"
 #include "cs-run.h"
 #include "cs-timers.h"
@@ -42,8 +41,8 @@ will_meet (CsEngine *self, CsGroup *group, CsGroup *provider)
 {
   g_autoptr(CsPlacement) placement = NULL;
 
-  if (cs_presence_is_alone (self) || g_str_equal (cs_group_get_owner (group), cs_group_get_owner (provider))
-      || cs_ownership_is_moving (group) || cs_ownership_is_moving (provider))
+  if (g_str_equal (cs_group_get_owner (group), cs_group_get_owner (provider)) || cs_ownership_is_moving (group)
+      || cs_ownership_is_moving (provider))
     return TRUE;
   placement = cs_placement_new (self, NULL);
   return cs_colocation_find_meeting (placement, group) != NULL;
@@ -169,7 +168,7 @@ cs_providers_may_stop (CsEngine *self, CsGroup *group)
   const CsPhaseRun *run = &cs_engine_group_run (group)->phase;
 
   if (run->supply == CS_SUPPLY_SERVING || run->is_unrecorded || !cs_group_links_is_provider (self->model, group)
-      || (!cs_presence_is_alone (self) && !cs_lease_is_held (self)))
+      || !cs_lease_is_held (self))
     return TRUE;
   return run->supply != CS_SUPPLY_WITHDRAWING && cs_phase_find_user (self, group, TRUE) == NULL;
 }

@@ -1,21 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gi18n-lib.h>
-
-#include "cs-commit.h"
 #include "cs-decide.h"
 #include "cs-engine-state.h"
-#include "cs-event.h"
 #include "cs-failure.h"
 #include "cs-fence-on-failure.h"
 #include "cs-instance.h"
 #include "cs-local-state.h"
 #include "cs-migration.h"
 #include "cs-monitoring.h"
-#include "cs-moves.h"
-#include "cs-object-keys.h"
-#include "cs-presence.h"
 #include "cs-probe-triggers.h"
 #include "cs-providers.h"
 #include "cs-reconcile.h"
@@ -79,27 +72,6 @@ look_at_running (CsEngine *self, CsResource *resource)
   cs_probes_note_stop (self, resource);
 }
 
-/* On a standalone node, takes a group that has no owner, such as an imported one. */
-static void
-assign_owner (CsEngine *self, CsGroup *group)
-{
-  CsGroupRun *run = cs_engine_group_run (group);
-  g_autofree char *key = cs_engine_key (CS_OBJECT_GROUP, group->id, "Owner");
-  g_autofree char *name_key = cs_engine_key (CS_OBJECT_GROUP, group->id, "Name");
-  CsTransaction *change;
-
-  if (!cs_presence_is_alone (self) || run->is_change_asked
-      || cs_model_get_node (self->model, cs_group_get_owner (group)) != NULL)
-    return;
-  change = cs_engine_new_change (self, NULL);
-  cs_transaction_add_condition (change, CS_CONDITION_EXISTS, name_key, NULL, 0);
-  cs_transaction_set (change, key, g_variant_new_string (cs_model_get_local_node_id (self->model)));
-  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_INFO, "owner-assigned", group->path,
-                                                  cs_group_get_name (group), "OnlyNode", NULL,
-                                                  _("The group had no owner and was assigned to the only node")));
-  cs_moves_commit (self, group, change);
-}
-
 static void
 look_at (CsEngine *self, CsResource *resource)
 {
@@ -121,7 +93,6 @@ cs_reconcile_group (CsEngine *self, CsGroup *group)
 {
   g_autoptr(GPtrArray) these = cs_engine_take_touched (group);
 
-  assign_owner (self, group);
   cs_decide_begin_pass (self);
   for (guint i = 0; i < these->len; i++)
     look_at (self, these->pdata[i]);

@@ -15,7 +15,6 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement-rules.h"
-#include "cs-presence.h"
 #include "cs-providers.h"
 #include "cs-record.h"
 #include "cs-rivals.h"
@@ -259,8 +258,7 @@ cs_rivals_why_blocked (CsEngine *self, CsGroup *group)
   rival = find_lasting_rival (self, placement, group, owner);
   if (rival == NULL)
     return NULL;
-  return cs_presence_is_alone (self) || cs_group_is_held (group) || !can_leave (placement, group) ? describe (rival)
-                                                                                                  : NULL;
+  return cs_group_is_held (group) || !can_leave (placement, group) ? describe (rival) : NULL;
 }
 
 /* Call this before @group is shown in @state. A group that cannot be stopped is blocked, and its rivals avoid its node.

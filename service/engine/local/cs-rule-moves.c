@@ -13,7 +13,6 @@
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-placement-rules.h"
-#include "cs-presence.h"
 #include "cs-rescue.h"
 #include "cs-rule-moves.h"
 #include "cs-run.h"
@@ -44,7 +43,7 @@ cs_rule_moves_look (CsEngine *self, CsGroup *group)
   CsTransaction *change;
   gint64 wait_us;
 
-  if (cs_presence_is_alone (self) || !self->is_settled || cs_engine_group_run (group)->is_change_asked
+  if (!self->is_settled || cs_engine_group_run (group)->is_change_asked
       || !cs_placement_rules_evict (self->model, group))
     return;
   placement = cs_placement_new (self, NULL);

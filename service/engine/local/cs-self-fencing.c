@@ -140,7 +140,7 @@ cs_self_fencing_look (CsEngine *self)
   guint stops_ms;
 
   if (!self->due->promise || self->watch->is_under_way || !self->is_started || self->shutdown->is_begun || self->watch->watchdog == NULL || here == NULL ||
-      cs_presence_is_alone (self) || !self->presence->membership->has_quorum || !cs_lease_is_held (self) || !cs_node_is_admitted (here))
+      !self->presence->membership->has_quorum || !cs_lease_is_held (self) || !cs_node_is_admitted (here))
     return;
   self->due->promise = FALSE;
   cs_protection_get_promise (here, &before);
@@ -166,7 +166,7 @@ get_promised_ms (CsEngine *self)
   CsNode *here = cs_presence_get_local_node (self);
   CsSelfFencing promise = { NULL };
 
-  if (here != NULL && !cs_presence_is_alone (self))
+  if (here != NULL)
     cs_protection_get_promise (here, &promise);
   return MIN (promise.stops_ms != 0 ? promise.stops_ms : G_MAXUINT, self->watch->least_ms);
 }
@@ -221,7 +221,7 @@ cs_self_fencing_get_deadline (CsEngine *self)
 {
   guint promised_ms = get_promised_ms (self);
 
-  if (cs_presence_is_alone (self) || self->watch->timeout_ms == 0 || !cs_activity_needs_watchdog (self))
+  if (self->watch->timeout_ms == 0 || !cs_activity_needs_watchdog (self))
     return G_MAXINT64;
   /*
    * A predecessor may have left something running, and has set the time. Until this service is admitted it does not know what was promised: a last

@@ -86,8 +86,7 @@ cs_stop_failure_get_means (CsEngine *self)
 {
   CsNode *here = cs_presence_get_local_node (self);
 
-  if (here == NULL || cs_presence_is_alone (self) || !cs_node_is_admitted (here)
-      || self->presence->membership->members->len < 2)
+  if (here == NULL || !cs_node_is_admitted (here) || self->presence->membership->members->len < 2)
     return CS_STOP_FAILURE_CANNOT_FENCE;
   if (cs_fencing_has_levels (self, here))
     return CS_STOP_FAILURE_FENCE;

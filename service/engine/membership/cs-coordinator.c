@@ -87,21 +87,18 @@ cs_coordinator_look (CsEngine *self)
 {
   CsDecision decision = { self };
 
-  if (!self->due->coordinator || self->coordinator->is_deciding || !self->is_started || !(cs_presence_leads (self) || cs_presence_is_alone (self)) || !cs_shutdown_still_decides (self))
+  if (!self->due->coordinator || self->coordinator->is_deciding || !self->is_started || !cs_presence_leads (self) || !cs_shutdown_still_decides (self))
     return;
   self->due->coordinator = FALSE;
   self->due->coordinator_us = G_MAXINT64;
-  if (!cs_presence_is_alone (self) && waits_for_starting_nodes (self))
+  if (waits_for_starting_nodes (self))
     return;
   decision.admitted = g_hash_table_new (g_str_hash, g_str_equal);
   decision.rebooted = g_hash_table_new (g_str_hash, g_str_equal);
   decision.lost = g_hash_table_new (g_str_hash, g_str_equal);
   decision.stopped = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
   decision.required = g_hash_table_new (g_str_hash, g_str_equal);
-  if (cs_presence_is_alone (self))
-    cs_clone_decide (&decision);
-  else
-    decide (&decision);
+  decide (&decision);
   if (decision.change != NULL)
     {
       self->coordinator->is_deciding = TRUE;

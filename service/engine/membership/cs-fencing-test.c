@@ -81,9 +81,9 @@ new_id (CsEngine      *self,
 static const char *
 find_other_member (CsEngine *self)
 {
-  GPtrArray *members = cs_presence_is_alone (self) ? NULL : self->presence->membership->members;
+  GPtrArray *members = self->presence->membership->members;
 
-  for (guint i = 0; members != NULL && i < members->len; i++)
+  for (guint i = 0; i < members->len; i++)
     if (!g_str_equal (((CsMember *) members->pdata[i])->node, cs_model_get_local_node_id (self->model)))
       return ((CsMember *) members->pdata[i])->node;
   return NULL;
@@ -440,7 +440,7 @@ cs_fencing_record_attempts (CsEngine *self)
   const Outcome *outcome;
   const char *id;
 
-  if (g_hash_table_size (self->fencing->outcomes) == 0 || self->now.steady_us < self->fencing->record_us || cs_presence_is_alone (self) ||
+  if (g_hash_table_size (self->fencing->outcomes) == 0 || self->now.steady_us < self->fencing->record_us ||
       !self->presence->membership->has_quorum)
     return;
   g_hash_table_iter_init (&iter, self->fencing->outcomes);

@@ -353,7 +353,7 @@ is_remembered (CsEngine *self,
 {
   gint64 until_us = run->order != NULL ? run->deadline_us : run->device != NULL ? run->believed_us : 0;
 
-  if (self->presence->membership == NULL || self->now.steady_us >= until_us || !(cs_membership_is_pair (self->presence->membership) || awaits_agent (self, run)))
+  if (self->now.steady_us >= until_us || !(cs_membership_is_pair (self->presence->membership) || awaits_agent (self, run)))
     return FALSE;
   cs_timers_set (self->timers, CS_TIMER_FENCING, run->id, until_us);
   return TRUE;
@@ -484,7 +484,7 @@ void
 cs_fencing_disbelieve (CsEngine   *self,
                        const char *prefix)
 {
-  gboolean is_pair = self->presence->membership != NULL && cs_membership_is_pair (self->presence->membership);
+  gboolean is_pair = cs_membership_is_pair (self->presence->membership);
   GHashTableIter iter;
   const char *id;
   Run *run;

@@ -89,8 +89,7 @@ greet_newcomers (CsEngine *self, const CsMembership *before)
 void
 cs_regroup_nodes_changed (CsEngine *self)
 {
-  if (self->presence->membership != NULL)
-    note_nodes (self, self->presence->membership);
+  note_nodes (self, self->presence->membership);
   cs_due_mark_all (self);
 }
 
@@ -109,7 +108,8 @@ has_other_machines (const CsMembership *before, const CsMembership *after)
 void
 cs_regroup_set_membership (CsEngine *self, const CsMembership *membership)
 {
-  g_autoptr(CsMembership) before = self->presence->membership;
+  g_autoptr(CsMembership) replaced = self->presence->membership;
+  const CsMembership *before = self->is_started ? replaced : NULL; /* the first membership is news about every node */
   gboolean is_changed;
 
   self->presence->membership = cs_membership_copy (membership);

@@ -21,8 +21,8 @@
 static gboolean
 can_report (CsEngine *self, CsNode *here)
 {
-  return here != NULL && !cs_presence_is_alone (self) && self->presence->membership->has_quorum
-         && cs_node_is_admitted (here) && cs_level_is_reached (self->model, CS_LEVEL_4);
+  return here != NULL && self->presence->membership->has_quorum && cs_node_is_admitted (here)
+         && cs_level_is_reached (self->model, CS_LEVEL_4);
 }
 
 /* A commit that fails is repeated after the next check. */

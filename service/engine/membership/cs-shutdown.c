@@ -38,7 +38,7 @@ is_needed (CsEngine *self)
   CsMembership *membership = self->presence->membership;
   gint64 passed_us = self->now.steady_us - self->shutdown->since_us;
 
-  if (membership == NULL || passed_us >= LINGER_US || self->lease->from_us == 0 || !cs_lease_is_held (self))
+  if (passed_us >= LINGER_US || self->lease->from_us == 0 || !cs_lease_is_held (self))
     return FALSE;
   for (guint i = 0; i < membership->members->len; i++)
     {
@@ -93,7 +93,7 @@ has_left (CsEngine *self)
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
   CsTransaction *change;
 
-  if (self->shutdown->has_left || here == NULL || cs_presence_is_alone (self) || !self->presence->membership->has_quorum
+  if (self->shutdown->has_left || here == NULL || !self->presence->membership->has_quorum
       || !cs_node_is_admitted (here))
     return TRUE;
   if (is_group_leaving (self))
@@ -117,8 +117,7 @@ has_left (CsEngine *self)
 static gboolean
 is_among_last (CsEngine *self)
 {
-  return self->shutdown->is_cluster_wide && self->presence->membership != NULL
-         && !self->presence->membership->has_quorum;
+  return self->shutdown->is_cluster_wide && !self->presence->membership->has_quorum;
 }
 
 void
@@ -146,7 +145,7 @@ cs_shutdown_take_leave (CsEngine *self)
   CsTransaction *change;
 
   cs_engine_send_record (self);
-  if (here == NULL || cs_presence_is_alone (self) || !self->presence->membership->has_quorum
+  if (here == NULL || !self->presence->membership->has_quorum
       || !cs_node_is_admitted (here))
     return NULL;
   change = cs_engine_new_change (self, NULL);

@@ -213,7 +213,7 @@ cs_survivor_look (CsEngine *self)
 {
   CsNode *lost = cs_pair_get_lost (self);
 
-  if (lost == NULL && self->presence->membership != NULL && self->presence->membership->has_quorum)
+  if (lost == NULL && self->presence->membership->has_quorum)
     self->survivor->asked_us = self->survivor->tries = 0;
   else if (lost != NULL && cs_pair_has_left (self, lost) && cs_pair_is_synced (self) && self->is_started && !self->shutdown->is_begun)
     cs_survivor_go_on (self, "left in order");

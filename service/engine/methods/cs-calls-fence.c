@@ -195,7 +195,7 @@ check_fence (CsEngine  *self,
   const char *membership = cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP);
   g_autofree char *hazard = cs_fencing_describe_hazard (self, node);
 
-  if (cs_presence_is_alone (self) || self->presence->membership->members->len < (node->is_up ? 2 : 1))
+  if (self->presence->membership->members->len < (node->is_up ? 2 : 1))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Cannot fence node “%s”: no other node is up"), cs_node_get_name (node));
   else if (hazard != NULL)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Cannot fence node “%s”: %s"), cs_node_get_name (node), hazard);

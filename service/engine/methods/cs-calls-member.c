@@ -441,7 +441,7 @@ cs_method_node_confirm_down (CsEngine  *self,
   else if (!is_survived && cs_doubt_is_node_off (self, node))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is already known to be down. No "
                                                                          "confirmation is needed"), name);
-  else if (!cs_presence_is_alone (self) && cs_membership_has_machine (self->presence->membership, node->id))
+  else if (cs_membership_has_machine (self->presence->membership, node->id))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is not powered off: Corosync still "
                                                                          "responds there, and its resources may be "
                                                                          "running. Start clusterd on that node, or "

@@ -21,7 +21,6 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
-#include "cs-presence.h"
 #include "cs-ties.h"
 
 /* Calls that send a group to another node. */
@@ -251,7 +250,7 @@ cs_calls_find_host (CsEngine      *self,
   g_autofree char *why_not = NULL;
   g_auto(CsPlace) place = { NULL };
 
-  if (cs_presence_is_alone (self) || cs_group_is_clone (group) || group->state == CS_GROUP_ONLINE) /* what runs on a paused node stays */
+  if (cs_group_is_clone (group) || group->state == CS_GROUP_ONLINE) /* what runs on a paused node stays */
     return;
   placement = cs_placement_new (self, NULL);
   if (owner != NULL && !cs_ownership_is_free (self, group) && (why_not = cs_placement_why_not (placement, group, owner)) == NULL

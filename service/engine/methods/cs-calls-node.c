@@ -14,7 +14,6 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
-#include "cs-presence.h"
 #include "cs-readiness.h"
 #include "cs-ties.h"
 
@@ -141,7 +140,7 @@ cs_method_node_pause (CsEngine  *self,
   else
     cs_ownership_drop (self, change, CS_OBJECT_NODE, node->id, "Drain");
   cs_calls_note_operator (self, change, request, "node-paused", change->summary);
-  cs_calls_submit (self, request, g_steal_pointer (&change), drain && !cs_presence_is_alone (self) ? "drain" : NULL, NULL, NULL);
+  cs_calls_submit (self, request, g_steal_pointer (&change), drain ? "drain" : NULL, NULL, NULL);
 }
 
 void

@@ -52,8 +52,7 @@ cs_calls_start_sequence (CsEngine *self, CsRequest *request, CsSequence *sequenc
   sequence->user = g_strdup (request->author != NULL ? request->author : "");
   sequence->started_us = self->now.wall_us;
   g_variant_dict_insert (sequence->data, "revision", "t", cs_model_get_revision (self->model));
-  if (!cs_presence_is_alone (self))
-    g_variant_dict_insert (sequence->data, "generation", "t", self->presence->membership->generation);
+  g_variant_dict_insert (sequence->data, "generation", "t", self->presence->membership->generation);
   cs_request_add_result (request, "sequence", cs_sequence_show (sequence, self->model));
   if (request->plan)
     {

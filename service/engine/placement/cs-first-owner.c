@@ -6,7 +6,6 @@
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-placement.h"
-#include "cs-presence.h"
 
 /* A new group belongs to this node. If this node cannot host groups, the coordinator chooses the owner. */
 void
@@ -17,9 +16,8 @@ cs_ownership_give_new (CsEngine *self, CsTransaction *change, const char *group_
   g_autofree char *why_not = here != NULL ? cs_placement_why_not (placement, NULL, here) : g_strdup ("");
 
   cs_engine_set (change, CS_OBJECT_GROUP, group_id, "Owner",
-                 g_variant_new_string (
-                   why_not == NULL || cs_presence_is_alone (self) ? cs_model_get_local_node_id (self->model) : ""));
-  if (why_not != NULL || cs_presence_is_alone (self))
+                 g_variant_new_string (why_not == NULL ? cs_model_get_local_node_id (self->model) : ""));
+  if (why_not != NULL)
     return;
   cs_ownership_require_node (self, change, here);
   cs_engine_set (change, CS_OBJECT_NODE, here->id, "Given", g_variant_new_string (group_id));

@@ -20,7 +20,7 @@ witness_votes (CsEngine *engine)
 {
   const CsMembership *membership = engine->presence->membership;
 
-  return membership != NULL && cs_membership_get_votes (membership, CS_MEMBERSHIP_WITNESS) > 0;
+  return cs_membership_get_votes (membership, CS_MEMBERSHIP_WITNESS) > 0;
 }
 
 static char *
@@ -213,7 +213,7 @@ cs_find_cluster_problems (CsProblemSet *set,
   if (corosync_error != NULL)
     cs_problem_describe (cs_problem_set_add_for_cluster (set, CS_PROBLEM_COROSYNC_FAILED), corosync_error,
                          _("Corosync does not work on this node"));
-  if (membership != NULL && !membership->has_quorum)
+  if (!membership->has_quorum)
     add_no_quorum (set, quorum_error);
   if (witness_error != NULL)
     {
@@ -234,7 +234,7 @@ cs_find_cluster_problems (CsProblemSet *set,
     }
   for (guint i = 0; i < nodes->len; i++)
     check_node (set, nodes->pdata[i]);
-  for (guint i = 0; membership != NULL && i < membership->members->len; i++)
+  for (guint i = 0; i < membership->members->len; i++)
     check_member (set, membership->members->pdata[i]);
 }
 

@@ -61,8 +61,6 @@ make_fingerprint (CsEngine *engine)
 
       mix (&hash, g_str_hash (interface->state) + interface->heard->len);
     }
-  if (membership == NULL)
-    return hash;
   mix (&hash, membership->has_quorum | membership->leads << 1 | membership->has_witness << 2 | membership->level << 3);
   mix (&hash, membership->voters->len | membership->machines->len << 16);
   for (guint i = 0; i < membership->members->len; i++)
@@ -89,8 +87,7 @@ record_events (CsEngine *engine)
   CsProblemWatch *self = engine->problems;
   g_autoptr(CsTransaction) change = NULL;
 
-  if (!(cs_presence_is_alone (engine) || cs_presence_leads (engine))
-      || !cs_level_is_reached (engine->model, CS_LEVEL_4))
+  if (!cs_presence_leads (engine) || !cs_level_is_reached (engine->model, CS_LEVEL_4))
     {
       g_clear_pointer (&self->differences, g_hash_table_unref);
       return;
@@ -147,8 +144,9 @@ examine_scope (CsEngine *engine)
 {
   CsProblemWatch *self = engine->problems;
   g_autoptr(GPtrArray) groups = cs_problem_scope_take (&self->scope, engine);
-  g_autoptr(GPtrArray) failing_over =
-    are_groups_coupled (engine->model) ? cs_model_list (engine->model, CS_OBJECT_GROUP) : g_ptr_array_ref (groups);
+  g_autoptr(GPtrArray) failing_over = are_groups_coupled (engine->model)
+                                         ? cs_model_list (engine->model, CS_OBJECT_GROUP)
+                                         : g_ptr_array_ref (groups);
   CsProblemSet *set = run_rules (engine, groups, failing_over);
   gint64 n_objects = failing_over->len;
 

@@ -29,10 +29,10 @@ note_times (CsPlan *plan, CsDetection detection)
   CsEngine *self = plan->engine;
   const CsMembership *membership = self->presence->membership;
   g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  guint device_ms = membership != NULL ? membership->device_wait_ms : 0;
+  guint device_ms = membership->device_wait_ms;
   guint detection_ms = cs_detection_get_time_ms (detection, nodes->len);
-  gboolean has_witness = membership != NULL && cs_membership_get_votes (membership, CS_MEMBERSHIP_WITNESS) > 0;
-  guint n_voters = membership != NULL ? membership->voters->len : 1;
+  gboolean has_witness = cs_membership_get_votes (membership, CS_MEMBERSHIP_WITNESS) > 0;
+  guint n_voters = MAX (membership->voters->len, 1);
   guint lease_ms =
     device_ms + cs_detection_get_lease_ms (detection, detection_ms, n_voters, device_ms != 0 || has_witness);
   guint takeover_ms = cs_protection_make_promise (lease_ms, get_longest_terminate_ms (self), self->watch->timeout_ms);

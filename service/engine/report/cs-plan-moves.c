@@ -25,7 +25,6 @@
 #include "cs-placement.h"
 #include "cs-plan-room.h"
 #include "cs-plan.h"
-#include "cs-presence.h"
 #include "cs-relocation.h"
 #include "cs-rescue.h"
 #include "cs-retry-state.h"
@@ -312,11 +311,10 @@ ask_coordinator (CsPlan    *plan,
   g_autoptr(CsTransaction) change = cs_transaction_new ();
   CsDecision decision = { .engine = plan->engine, .change = change, .admitted = none, .rebooted = none, .lost = none, .stopped = none, .required = required };
 
-  if (!cs_presence_is_alone (plan->engine))
-    cs_node_loss_decide (&decision);
+  cs_node_loss_decide (&decision);
   if (change->changes->len == 0)
     cs_clone_decide (&decision);
-  if (change->changes->len == 0 && !cs_presence_is_alone (plan->engine))
+  if (change->changes->len == 0)
     cs_relocation_decide (&decision);
   return change->changes->len > 0 && apply (plan, groups, change);
 }
@@ -350,9 +348,6 @@ add_certainties (CsPlan        *plan,
       for (guint j = 0; j < groups->len; j++)
         cs_plan_get_group_outlook (plan, groups->pdata[j])->is_touched |= g_str_equal (cs_group_get_owner (groups->pdata[j]), node);
     }
-  for (guint i = 0; i < groups->len && cs_presence_is_alone (plan->engine); i++)
-    if (get_owner (plan, groups->pdata[i]) == NULL && ((CsGroup *) groups->pdata[i])->clone == NULL)
-      cs_engine_set (follows, CS_OBJECT_GROUP, ((CsGroup *) groups->pdata[i])->id, "Owner", g_variant_new_string (cs_model_get_local_node_id (plan->engine->model)));
   apply (plan, groups, follows);
 }
 
@@ -363,16 +358,10 @@ cs_plan_moves (CsPlan        *plan,
 {
   GPtrArray *groups = plan->scope;
   g_autoptr(GPtrArray) by_priority = g_ptr_array_copy (groups, NULL, NULL);
-  gboolean is_changed = !cs_presence_is_alone (plan->engine);
+  gboolean is_changed = TRUE;
 
   cs_room_sort (plan->engine->model, by_priority);
   add_certainties (plan, groups, change);
-  if (cs_presence_is_alone (plan->engine))
-    {
-      ask_coordinator (plan, groups);
-      ask_owners (plan, groups, retry);
-      hand_out_room (plan, groups);
-    }
   for (guint round = 0; round < MOST_ROUNDS && is_changed; round++)
     is_changed = ask_coordinator (plan, groups) || ask_owners (plan, groups, adopt) || ask_owners (plan, groups, obey_rules) ||
                  ask_owners (plan, by_priority, answer_failure) || ask_owners (plan, by_priority, drain) ||

@@ -237,7 +237,7 @@ check_quorum (Check *check)
   const char *name = cs_node_get_name (check->node), *absent = NULL;
   CsQuorumCount count;
 
-  if (nodes->len == 1 || cs_presence_is_alone (check->engine))
+  if (nodes->len == 1)
     return;
   for (guint i = 0; i < nodes->len; i++)
     {

@@ -106,7 +106,7 @@ validate_member (CsEngine        *self,
                  CsNode          *node,
                  GVariantBuilder *findings)
 {
-  CsMember *member = cs_presence_is_alone (self) ? NULL : cs_membership_find (self->presence->membership, node->id);
+  CsMember *member = cs_membership_find (self->presence->membership, node->id);
   gint64 skew_us;
 
   validate_weight (self, node, findings);

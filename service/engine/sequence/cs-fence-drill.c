@@ -39,8 +39,7 @@ went_down (const CsStepRun *run, const CsNode *node)
   const CsMember *member;
   const char *boot_id;
 
-  if (membership == NULL
-      || !g_variant_dict_lookup (run->sequence->data, CS_FORMAT ("boot-%s", node->id), "&s", &boot_id))
+  if (!g_variant_dict_lookup (run->sequence->data, CS_FORMAT ("boot-%s", node->id), "&s", &boot_id))
     return FALSE;
   member = cs_membership_find (membership, node->id);
   if (member == NULL)

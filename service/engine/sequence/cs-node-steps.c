@@ -11,7 +11,6 @@
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
-#include "cs-presence.h"
 #include "cs-readiness.h"
 #include "cs-step-check.h"
 #include "cs-step-dependents.h"
@@ -122,7 +121,7 @@ cs_step_drain (CsStepRun *run)
     }
   if (!is_paused (run->node))
     return cs_step_report (run, CS_STEP_FAILED, _("the node was resumed"));
-  if (g_str_equal (drain, "drained") || g_str_equal (drain, "failed") || cs_presence_is_alone (run->engine))
+  if (g_str_equal (drain, "drained") || g_str_equal (drain, "failed"))
     return await_groups (run, groups);
   if (!cs_node_is_draining (run->node))
     return cs_step_report (run, CS_STEP_FAILED,

@@ -53,7 +53,7 @@ find_interruption (CsEngine *self, const CsSequence *sequence)
   g_variant_dict_lookup (sequence->data, "revision", "t", &revision);
   if (cs_engine_get_revision (self, CS_OBJECT_CLUSTER, "", "Asked") > revision)
     return _("the cluster was shut down");
-  if (!cs_presence_is_alone (self) && g_variant_dict_lookup (sequence->data, "generation", "t", &generation)
+  if (g_variant_dict_lookup (sequence->data, "generation", "t", &generation)
       && self->presence->membership->generation > generation)
     return _("quorum was forced");
   return cs_cluster_is_maintained (cs_model_get_cluster (self->model)) ? _("maintenance mode was turned on") : NULL;
@@ -215,8 +215,7 @@ may_drive (CsEngine *self)
 
   if (!self->is_settled || self->shutdown->is_begun || here == NULL)
     return FALSE;
-  return cs_presence_is_alone (self)
-         || (cs_presence_leads (self) && self->presence->membership->has_quorum && cs_node_is_admitted (here));
+  return cs_presence_leads (self) && self->presence->membership->has_quorum && cs_node_is_admitted (here);
 }
 
 /* Runs in every turn of the engine. */

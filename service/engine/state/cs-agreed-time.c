@@ -26,10 +26,10 @@ time_of (CsEngine       *self,
 gint64
 cs_agreed_time_get (CsEngine *self)
 {
-  GPtrArray *members = cs_presence_is_alone (self) ? NULL : self->presence->membership->members;
+  GPtrArray *members = self->presence->membership->members;
   gint64 latest_us = 0;
 
-  if (members == NULL || members->len == 0)
+  if (members->len == 0)
     return self->now.wall_us;
   for (guint i = 0; i < members->len; i++)
     {

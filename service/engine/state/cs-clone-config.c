@@ -20,10 +20,7 @@ get_running (CsEngine *self, CsResource *resource)
 
   if (!cs_instance_status_is_running (status) || cs_ownership_is_free (self, resource->group))
     return NULL;
-  return node->is_up
-             || (!cs_presence_is_alone (self) && cs_membership_has_machine (self->presence->membership, node->id))
-           ? status
-           : NULL;
+  return node->is_up || cs_membership_has_machine (self->presence->membership, node->id) ? status : NULL;
 }
 
 static const char *

@@ -10,13 +10,11 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-key.h"
-#include "cs-presence.h"
 #include "cs-timers.h"
 
 /* Transactions on their way into the log. */
 
-#define TRY_AGAIN_US (30 * G_USEC_PER_SEC)
-#define TRY_AGAIN_SOON_US G_USEC_PER_SEC /* of several nodes: another leads meanwhile */
+#define TRY_AGAIN_US G_USEC_PER_SEC
 
 static void
 pending_free (gpointer data)
@@ -146,7 +144,5 @@ cs_engine_may_repeat (const GError *error)
 void
 cs_engine_try_again (CsEngine *self)
 {
-  gint64 wait_us = cs_presence_is_alone (self) ? TRY_AGAIN_US : TRY_AGAIN_SOON_US;
-
-  cs_timers_set (self->timers, CS_TIMER_TRY_AGAIN, "", self->now.steady_us + wait_us);
+  cs_timers_set (self->timers, CS_TIMER_TRY_AGAIN, "", self->now.steady_us + TRY_AGAIN_US);
 }

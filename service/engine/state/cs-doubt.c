@@ -153,8 +153,7 @@ cs_doubt_is_node_off (CsEngine *self, const CsNode *node)
   const char *membership = cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP);
   const char *basis = cs_properties_get_string (&node->properties, CS_NODE_STOPPED_BY);
 
-  if (node->is_up || node->is_local
-      || (!cs_presence_is_alone (self) && cs_membership_has_machine (self->presence->membership, node->id)))
+  if (node->is_up || node->is_local || cs_membership_has_machine (self->presence->membership, node->id))
     return FALSE;
   if (g_str_equal (membership, CS_MEMBERSHIP_FENCED))
     return !g_str_equal (basis, "watchdog");

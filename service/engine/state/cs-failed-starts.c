@@ -7,7 +7,6 @@
 #include "cs-failed-starts.h"
 #include "cs-group-links.h"
 #include "cs-level.h"
-#include "cs-presence.h"
 #include "cs-record.h"
 #include "cs-run.h"
 
@@ -127,7 +126,7 @@ cs_failed_starts_note_missing (CsEngine *self, CsResource *resource, const char 
     return;
   if (message == NULL)
     cs_transaction_delete (get_change (self), key);
-  else if (!cs_presence_is_alone (self))
+  else
     cs_transaction_set (get_change (self), key, g_variant_new ("(ts)", (guint64) self->now.wall_us, message));
 }
 

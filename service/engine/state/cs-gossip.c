@@ -18,7 +18,7 @@ note (CsEngine   *self,
       CsGroup    *group,
       guint64     said_settled)
 {
-  if (cs_presence_is_alone (self) || self->gossip->sends_all || g_hash_table_contains (to_say, id))
+  if (self->gossip->sends_all || g_hash_table_contains (to_say, id))
     return;
   g_hash_table_add (to_say, g_strdup (id));
   if (said_settled != 0 && group != NULL && said_settled == cs_ownership_get_token (self, group))
@@ -200,7 +200,7 @@ add_progress (CsEngine  *self,
 void
 cs_gossip_flush (CsEngine *self)
 {
-  CsMember *here = self->presence->membership != NULL ? cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model)) : NULL;
+  CsMember *here = cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
   g_auto(GVariantBuilder) groups = { 0 }, resources = { 0 };
   g_autoptr(GPtrArray) health = NULL, rounds = NULL, progress = NULL;
   GVariantDict status;

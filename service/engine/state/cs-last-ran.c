@@ -96,7 +96,7 @@ cs_last_ran_retry (CsEngine *self)
   CsLastRan *ran;
 
   if (self->record->retry_us == 0 || self->now.steady_us < self->record->retry_us
-      || (!cs_presence_is_alone (self) && !self->presence->membership->has_quorum))
+      || !self->presence->membership->has_quorum)
     return;
   self->record->retry_us = 0;
   g_hash_table_iter_init (&iter, self->record->last_ran);

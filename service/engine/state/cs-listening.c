@@ -120,7 +120,7 @@ cs_listening_look (CsEngine *self)
   g_autofree char *why = NULL;
   const char *overruling;
 
-  if (cs_presence_is_alone (self) || !self->is_started)
+  if (!self->is_started)
     return;
   overruling = find_overruling (self);
   if (overruling != NULL)

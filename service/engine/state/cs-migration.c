@@ -43,7 +43,7 @@ cs_migration_is_abandoned (CsEngine *self)
 {
   CsNode *here = cs_presence_get_local_node (self);
 
-  if (cs_presence_is_alone (self) || here == NULL || (!cs_lease_is_held (self) && !cs_lease_runs_on (self)))
+  if (here == NULL || (!cs_lease_is_held (self) && !cs_lease_runs_on (self)))
     return TRUE;
   return self->shutdown->is_begun
          && (!cs_lease_is_held (self) || !cs_node_is_admitted (here)
@@ -58,7 +58,7 @@ cs_migration_is_declined (CsEngine *self, CsGroup *group)
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
   CsMigration migration = cs_migration_read (group);
 
-  if (owner == NULL || cs_presence_is_alone (self) || cs_ownership_is_released (group)
+  if (owner == NULL || cs_ownership_is_released (group)
       || (cs_ownership_is_moving (group) && cs_properties_get_boolean (&group->properties, CS_GROUP_COLD_MOVE))
       || (cs_node_is_draining (owner) && cs_properties_get_boolean (&owner->properties, CS_NODE_COLD_DRAIN)))
     return TRUE;
@@ -106,7 +106,7 @@ cs_migration_awaits_log (CsEngine *self, CsResource *resource)
 {
   CsNode *here = cs_presence_get_local_node (self);
 
-  if (here == NULL || cs_presence_is_alone (self) || cs_activity_of_resource (resource) == CS_ACTIVITY_NONE
+  if (here == NULL || cs_activity_of_resource (resource) == CS_ACTIVITY_NONE
       || (resource->type != NULL && resource->type->is_available && !cs_resource_can_migrate (resource)))
     return FALSE;
   if (here->incarnation != 0 && here->incarnation == cs_properties_get_uint64 (&here->properties, CS_NODE_INCARNATION))

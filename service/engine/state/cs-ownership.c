@@ -20,8 +20,6 @@ const char *
 cs_ownership_get_decider (CsEngine *self,
                           CsGroup  *group)
 {
-  if (cs_presence_is_alone (self) && !cs_parts[group->part].may_be_vacant)
-    return cs_group_is_clone (group) ? "" : cs_model_get_local_node_id (self->model);
   return cs_group_get_owner (group);
 }
 
@@ -165,8 +163,6 @@ cs_ownership_is_free (CsEngine *self,
 {
   CsHosts hosts = cs_ownership_get_hosts (self, group);
 
-  if (cs_presence_is_alone (self))
-    return cs_parts[group->part].may_be_vacant && cs_model_get_node (self->model, cs_group_get_owner (group)) == NULL;
   for (const char **id = hosts.ids; *id != NULL; id++)
     {
       CsNode *host = cs_model_get_node (self->model, *id);

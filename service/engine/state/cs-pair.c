@@ -45,7 +45,7 @@ get_other (CsEngine *self)
   CsMembership *membership = self->presence->membership;
   const char *here = cs_model_get_local_node_id (self->model);
 
-  if (membership == NULL || !cs_membership_is_pair (membership)
+  if (!cs_membership_is_pair (membership)
       || !g_ptr_array_find_with_equal_func (membership->voters, here, g_str_equal, NULL))
     return NULL;
   return cs_model_get_node (self->model,

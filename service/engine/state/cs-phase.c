@@ -8,7 +8,6 @@
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
 #include "cs-phase.h"
-#include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 
@@ -141,8 +140,7 @@ has_live_owner (CsEngine *self, CsGroup *group)
 {
   CsNode *owner = get_owner (self, group);
 
-  return cs_presence_is_alone (self) ? !cs_ownership_is_free (self, group)
-                                     : owner != NULL && cs_node_is_admitted (owner);
+  return owner != NULL && cs_node_is_admitted (owner);
 }
 
 /* Any instance of a clone satisfies a dependent, but the one on its own node also starts first and stops last. */
@@ -217,9 +215,8 @@ can_be_awaited (CsEngine *self, CsGroup *group)
   if (kind == CS_PHASE_OFFLINE || kind == CS_PHASE_WAITING
       || (cs_group_is_maintained (group) && !is_shutting_down (self, group)))
     return FALSE;
-  return cs_presence_is_alone (self)
-         || (g_str_equal (cs_properties_get_string (&owner->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP)
-             && !cs_shutdown_is_unattended (self, owner));
+  return g_str_equal (cs_properties_get_string (&owner->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP)
+         && !cs_shutdown_is_unattended (self, owner);
 }
 
 static gboolean

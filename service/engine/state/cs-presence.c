@@ -13,6 +13,7 @@ cs_presence_new (void)
 {
   CsPresence *self = g_new0 (CsPresence, 1);
 
+  self->membership = cs_membership_new ();
   self->absent_since = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->expected = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   return self;
@@ -21,7 +22,7 @@ cs_presence_new (void)
 void
 cs_presence_free (CsPresence *self)
 {
-  g_clear_pointer (&self->membership, cs_membership_free);
+  cs_membership_free (self->membership);
   g_hash_table_unref (self->absent_since);
   g_hash_table_unref (self->expected);
   g_free (self);
@@ -38,7 +39,7 @@ cs_presence_is_alone (CsEngine *self)
 gboolean
 cs_presence_leads (CsEngine *self)
 {
-  return self->presence->membership != NULL && self->presence->membership->leads && self->listening->why == NULL;
+  return self->presence->membership->leads && self->listening->why == NULL;
 }
 
 /* Whether the node is there now. */
@@ -62,7 +63,7 @@ cs_presence_is_away (CsEngine   *self,
   gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, node);
   gint64 until_us = since_us != NULL ? *since_us + CS_PRESENCE_AWAY_US : 0;
 
-  if (self->presence->membership == NULL || !cs_membership_has_machine (self->presence->membership, node) || until_us <= self->now.steady_us)
+  if (!cs_membership_has_machine (self->presence->membership, node) || until_us <= self->now.steady_us)
     return FALSE;
   cs_due_coordinate_at (self, until_us);
   return TRUE;
@@ -89,7 +90,7 @@ cs_presence_has_type (CsEngine   *self,
                       const char *node,
                       const char *type_name)
 {
-  CsMember *member = self->presence->membership != NULL ? cs_membership_find (self->presence->membership, node) : NULL;
+  CsMember *member = cs_membership_find (self->presence->membership, node);
 
   return member == NULL || member->types == NULL || g_strv_contains ((const char *const *) member->types, type_name);
 }

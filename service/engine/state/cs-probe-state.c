@@ -173,8 +173,7 @@ cs_probe_enqueue (CsEngine *self, CsResource *resource)
 void
 cs_probe_publish (CsEngine *self, CsResource *resource)
 {
-  if (!cs_presence_is_alone (self))
-    g_hash_table_add (self->probes->changed, g_strdup (resource->id));
+  g_hash_table_add (self->probes->changed, g_strdup (resource->id));
   if (!cs_probe_answer_is_plain (&cs_probe_get_entry (self, resource)->own))
     {
       self->probes->send_us = self->now.steady_us;
@@ -222,11 +221,8 @@ cs_probe_record (CsEngine *self, CsResource *resource, const char *severity, con
 gboolean
 cs_probe_is_enabled (CsEngine *self)
 {
-  CsMember *here;
+  CsMember *here = cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
 
-  if (cs_presence_is_alone (self))
-    return TRUE;
-  here = cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
   return here != NULL && here->can_probe;
 }
 
@@ -258,7 +254,7 @@ cs_probe_applies (CsEngine *self, CsResource *resource, CsNode *node)
     return FALSE;
   if (node->is_local)
     return resource->type != NULL && resource->type->is_available;
-  member = cs_presence_is_alone (self) ? NULL : cs_membership_find (self->presence->membership, node->id);
+  member = cs_membership_find (self->presence->membership, node->id);
   if (member == NULL || !member->can_probe || !member->can_host)
     return FALSE;
   /* A node that has just booted may not have listed its types yet. */

@@ -24,7 +24,7 @@ cs_quorum_get_votes (CsEngine *self,
 {
   CsMembership *membership = self->presence->membership;
 
-  return membership != NULL && membership->voters->len > 0 ? cs_membership_get_votes (membership, node->id) : get_configured (node);
+  return membership->voters->len > 0 ? cs_membership_get_votes (membership, node->id) : get_configured (node);
 }
 
 /* (transfer container) (element-type CsNode) */
@@ -46,7 +46,7 @@ witness_votes (CsEngine *self)
 {
   CsMembership *membership = self->presence->membership;
 
-  return membership != NULL && g_ptr_array_find_with_equal_func (membership->voters, CS_MEMBERSHIP_WITNESS, g_str_equal, NULL);
+  return g_ptr_array_find_with_equal_func (membership->voters, CS_MEMBERSHIP_WITNESS, g_str_equal, NULL);
 }
 
 /* @down: (nullable): set of ids of nodes that are thought of as gone, beside those that are. @count: (out) */
@@ -63,7 +63,7 @@ cs_quorum_judge (CsEngine      *self,
   for (guint i = 0; i < voters->len; i++)
     {
       CsNode *node = voters->pdata[i];
-      CsMember *member = self->presence->membership != NULL ? cs_membership_find (self->presence->membership, node->id) : NULL;
+      CsMember *member = cs_membership_find (self->presence->membership, node->id);
       guint votes = cs_quorum_get_votes (self, node);
 
       count->all += votes;
@@ -106,7 +106,7 @@ keeps_majority (CsEngine *self,
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
-      CsMember *member = self->presence->membership != NULL ? cs_membership_find (self->presence->membership, node->id) : NULL;
+      CsMember *member = cs_membership_find (self->presence->membership, node->id);
       CsNode *later = then != NULL ? cs_model_get_node (then, node->id) : NULL;
       guint votes = node == changed ? new_votes : get_configured (later != NULL ? later : node);
 
@@ -119,7 +119,7 @@ keeps_majority (CsEngine *self,
       lacks_witness |= votes > 0 && member != NULL && member->lacks_witness;
       most = MAX (most, votes);
     }
-  if (all > 0 && all % 2 == 0 && self->presence->membership != NULL && self->presence->membership->has_witness)
+  if (all > 0 && all % 2 == 0 && self->presence->membership->has_witness)
     {
       all++;
       here += !(one_fails && lacks_witness);
@@ -181,7 +181,7 @@ cs_quorum_describe_outweighing (const char *name)
 gboolean
 cs_quorum_has_device (CsEngine *self)
 {
-  for (guint i = 0; !cs_presence_is_alone (self) && i < self->presence->membership->members->len; i++)
+  for (guint i = 0; i < self->presence->membership->members->len; i++)
     if (((CsMember *) self->presence->membership->members->pdata[i])->has_device)
       return TRUE;
   return FALSE;
@@ -200,7 +200,7 @@ cs_quorum_check_votes (CsEngine  *self,
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
                          _("The Corosync quorum device supports only one vote per node. Keep one vote, or remove the "
                            "device from corosync.conf"));
-  else if (votes > 1 && (cs_presence_is_alone (self) || self->presence->membership->level < CS_MEMBERSHIP_WEIGHTS_LEVEL))
+  else if (votes > 1 && self->presence->membership->level < CS_MEMBERSHIP_WEIGHTS_LEVEL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
                  _("More than one vote per node requires protocol level %u. Upgrade all nodes, then run: cluster "
                    "cluster raise-level"),

@@ -64,6 +64,6 @@ cs_shutdown_is_unattended (CsEngine *self, CsNode *node)
   guint64 ended = cs_properties_get_uint64 (&node->properties, CS_NODE_ENDED);
 
   return ended != 0 && ended == cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION)
-         && node->last_incarnation <= ended && !node->is_up && !cs_presence_is_alone (self)
+         && node->last_incarnation <= ended && !node->is_up
          && cs_membership_has_machine (self->presence->membership, node->id) && !has_ended_unfenced (self, node);
 }
