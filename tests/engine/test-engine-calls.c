@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-calls.h"
 #include "cs-checkpoint.h"
 #include "team-check.h"
 #include "team-single.h"
@@ -313,13 +314,60 @@ START_TEST (a_disk_keeps_a_name_that_is_used)
 }
 END_TEST
 
+/* Each call of a list seems to take a tenth of the limit. */
+static gint64
+read_slow_cpu_time (void)
+{
+  static gint64 time_us;
+
+  return time_us += CS_CALLS_CPU_MAX_MS * G_TIME_SPAN_MILLISECOND / 10;
+}
+
+static void
+note_code (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
+{
+  *(int *) user_data = error != NULL ? error->code : -1;
+}
+
+static int
+call_slowly (const char *method, guint count)
+{
+  g_autoptr(CsRequest) request = NULL;
+  GVariantBuilder calls;
+  int code = -2;
+
+  g_variant_builder_init (&calls, G_VARIANT_TYPE ("a(osav)"));
+  for (guint i = 0; i < count; i++)
+    g_variant_builder_add_parsed (&calls, "(%o, 'SetProperties', [<{'Description': <'new'>}>])", team_group (team, 1, "web")->path);
+  request = cs_request_new (CS_OBJECT_CLUSTER, "", "org.cluster.Cluster", method, g_variant_new ("(a(osav))", &calls), NULL, note_code, &code);
+  request->author = g_strdup ("root");
+  request->new_id = g_strdup ("00000000000000ff");
+  request->read_cpu_time = read_slow_cpu_time;
+  cs_engine_request (team->nodes[0].engine, request, &team->now);
+  team_flush (&team->nodes[0]);
+  team_run (team, 1000);
+  return code;
+}
+
+START_TEST (a_list_of_calls_has_limited_processor_time)
+{
+  team_single_make (team, "web", NULL, NULL);
+  ck_assert_fine (call_slowly ("Plan", 10));
+  ck_assert_refused (call_slowly ("Plan", 11), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (call_slowly ("Apply", 11), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_str_eq (cs_properties_get_string (&team_group (team, 1, "web")->properties, CS_GROUP_DESCRIPTION), "");
+  ck_assert_fine (call_slowly ("Apply", 10));
+  ck_assert_str_eq (cs_properties_get_string (&team_group (team, 1, "web")->properties, CS_GROUP_DESCRIPTION), "new");
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
     a_group_is_made, names_are_refused, properties_are_refused, properties_are_set_and_reset, private_properties, objects_are_renamed,
     objects_are_deleted, a_deleted_resource_no_longer_counts_in_its_group, types_are_made_and_deleted, dependencies_are_refused, owners, checkpoints,
-    a_disk_keeps_a_name_that_is_used,
+    a_disk_keeps_a_name_that_is_used, a_list_of_calls_has_limited_processor_time,
   };
 
   return team_check_run_single ("engine-calls", tests, G_N_ELEMENTS (tests));

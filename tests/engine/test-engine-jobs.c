@@ -175,13 +175,15 @@ END_TEST
 START_TEST (a_plan_of_cancelling_cancels_nothing)
 {
   CsJob *job;
-  g_autofree char *path = NULL;
+  g_autofree char *path = NULL, *job_path = NULL;
 
   team_single_make (team, "g", "a", NULL);
   path = team_single_path (team, CS_OBJECT_GROUP, "g");
   job = begin ("group:g", "Online");
+  job_path = cs_path_build (CS_OBJECT_JOB, job->id);
   ck_assert_fine (team_do (team, 1, "group:g", "CancelOperation", NULL, "{'plan': <true>}"));
   ck_assert_fine (team_do (team, 1, "cluster", "Plan", g_variant_new_parsed ("([(%o, 'CancelOperation', @av [])],)", path), NULL));
+  ck_assert_refused (team_do (team, 1, "cluster", "Plan", g_variant_new_parsed ("([(%o, 'Cancel', @av [])],)", job_path), NULL), CLUSTER_ERROR_INVALID_ARGUMENT);
   ck_assert_uint_eq (job->state, CS_JOB_RUNNING);
   ck_assert_fine (team_do (team, 1, "group:g", "CancelOperation", NULL, NULL));
   ck_assert_uint_eq (job->state, CS_JOB_CANCELLED);
