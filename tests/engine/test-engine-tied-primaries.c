@@ -295,6 +295,19 @@ START_TEST (explain_names_the_other_primary)
 }
 END_TEST
 
+START_TEST (a_drain_does_not_wait_for_a_promotion_that_is_blocked)
+{
+  begin (DIRECT);
+  for (guint i = team->n_nodes; i-- > 0;)
+    team_score (team->nodes[i].name, "data-0", "-1");
+  team_run (team, 2000);
+  ck_assert_primaries ("logs-0", "");
+  ck_assert_fine (team_do (team, 1, "node:n3", "Pause", NULL, "{'drain': <true>}"));
+  team_run (team, 2000);
+  ck_assert_instances ("logs-0", "n1 n2");
+}
+END_TEST
+
 /* @unfit has a bit for each clone that has no score on the node. */
 static void
 take_random_step (GRand *rand, Layout layout, guint *unfit)
@@ -398,6 +411,7 @@ main (void)
     each_clone_is_first_promoted_where_its_score_is_best,
     a_provider_stays_for_follow_only_a_hold_and_level_4,
     explain_names_the_other_primary,
+    a_drain_does_not_wait_for_a_promotion_that_is_blocked,
     the_application_runs_after_random_faults_if_a_node_suits_all,
   };
 

@@ -14,6 +14,7 @@
 #include "cs-roles.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
+#include "cs-ties.h"
 #include "cs-timers.h"
 
 /* Keeps this node's instance of a clone in step with the other instances. */
@@ -23,6 +24,18 @@ gboolean
 cs_instance_may_start (CsEngine *self, CsResource *resource)
 {
   return !cs_resource_is_instance (resource) || cs_notifications_begin (self, resource, "start");
+}
+
+/* Whether the promotion of @primary waits for a role that no node has. */
+static gboolean
+lacks_provider (CsEngine *self, CsGroup *primary)
+{
+  g_autoptr (GPtrArray) needed = cs_ties_list_needed_primaries (self->model, primary);
+
+  for (guint i = 0; i < needed->len; i++)
+    if (cs_ownership_is_free (self, needed->pdata[i]))
+      return TRUE;
+  return FALSE;
 }
 
 /* Whether another node is about to demote or promote. A replica that left now would miss the last changes, or the vote.
@@ -46,7 +59,8 @@ is_role_changing (CsEngine *self, CsResource *resource)
         continue;
       if (self->shutdown->is_cluster_wide || !cs_decide_wants (self, other)
             ? cs_instance_may_be_primary (status->role)
-            : status->role != CS_ROLE_PRIMARY && status->phase == CS_INSTANCE_RUNNING)
+            : status->role != CS_ROLE_PRIMARY && status->phase == CS_INSTANCE_RUNNING
+                && !lacks_provider (self, primary))
         return TRUE;
     }
   return FALSE;
