@@ -3,6 +3,7 @@
 
 #include <glib/gi18n.h>
 
+#include "pcmk-dependencies.h"
 #include "pcmk-parts.h"
 #include "pcmk-ties.h"
 
@@ -51,6 +52,40 @@ has_passive_member (const PcmkGroup *group)
     if (pcmk_section_get (((PcmkResource *) group->members->pdata[i])->section, "RestartAction") != NULL)
       return TRUE;
   return FALSE;
+}
+
+static gboolean
+is_only_primary (const PcmkPlacement *placement)
+{
+  return pcmk_placement_is_primary (placement) && pcmk_placement_is_single (placement);
+}
+
+/* Returns: whether the plain @group moves a primary, directly or through other plain groups */
+static gboolean
+moves_primary (PcmkGroup *group, guint visit)
+{
+  if (group->is_clone || group->visit == visit)
+    return FALSE;
+  group->visit = visit;
+  for (guint i = 0; i < group->dependencies->len; i++)
+    {
+      const PcmkDependency *dependency = group->dependencies->pdata[i];
+
+      if ((dependency->needs & (PCMK_NEEDS_SAME_NODE | PCMK_NEEDS_OPTIONALLY | PCMK_NEEDS_TO_FOLLOW))
+            == PCMK_NEEDS_SAME_NODE
+          && ((dependency->needs & PCMK_NEEDS_PRIMARY) != 0 ? dependency->provider->n_primaries == 1
+                                                            : moves_primary (dependency->provider, visit)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A primary moves another primary that it needs, and the plain groups between them. */
+static gboolean
+joins_primaries (PcmkConversion *self, const PcmkColocation *colocation)
+{
+  return is_only_primary (colocation->dependent)
+         && (is_only_primary (colocation->provider) || moves_primary (colocation->provider->group, ++self->visit));
 }
 
 static void
@@ -112,7 +147,12 @@ audit_tie (PcmkConversion *self, GPtrArray *tie)
       is_uneven |= member->n_followed > 1 || member->group->is_stopped != first->group->is_stopped
                    || member->group->has_stopped_member || has_passive_member (member->group)
                    || (pcmk_nodes_count (nodes) < 2 && member->usable != nodes);
-      if (member->n_followed == 0 && root != NULL)
+      if (member->n_followed == 0 && root != NULL && is_only_primary (root) && is_only_primary (member))
+        pcmk_note (
+          self, member->group->element,
+          _("The primaries of “%1$s” and “%2$s” now move together, because a resource needs both. Pacemaker could leave them apart, with that resource stopped."),
+            get_name (root), get_name (member));
+      else if (member->n_followed == 0 && root != NULL)
         pcmk_loss (
           self, member->group->element,
           _("Pacemaker placed “%1$s” and “%2$s” independently, but a group that needs both now moves them together. If that is wrong, remove one of its same-node dependencies."),
@@ -132,7 +172,8 @@ audit_together (PcmkConversion *self, const PcmkColocation *colocation)
 {
   const PcmkPlacement *dependent = colocation->dependent, *provider = colocation->provider;
 
-  if (dependent->group->is_clone && (!provider->group->is_clone || pcmk_placement_is_primary (provider)))
+  if (dependent->group->is_clone && (!provider->group->is_clone || pcmk_placement_is_primary (provider))
+      && !joins_primaries (self, colocation))
     pcmk_loss (
       self, colocation->constraint,
       _("“%2$s” does not move when the clone “%1$s” cannot run beside it. Put the resources of both into one clone, with PrimaryOnly=yes for those that run on one node."),

@@ -266,7 +266,7 @@ remove_influence (const PcmkLink *link)
 
   for (guint i = 0; !group->is_clone && !other->is_clone && i < group->members->len; i++)
     pcmk_section_set (((PcmkResource *) group->members->pdata[i])->section, "RestartAction", "restart");
-  return !group->is_clone && is_primary (&link->first) ? PCMK_NEEDS_TO_FOLLOW : 0;
+  return (!group->is_clone || is_primary (&link->then)) && is_primary (&link->first) ? PCMK_NEEDS_TO_FOLLOW : 0;
 }
 
 /* A dependency also orders. If an order runs the other way, two things of the same kind can swap their roles. */

@@ -222,6 +222,21 @@ class Conversion(unittest.TestCase):
         constraint = colocation("m", "a", more='rsc-role="Promoted"')
         self.assertEqual(self.dependencies(constraint, extra=PROMOTABLE, code=12), {"m>a": "same-node for-primary"})
 
+    def test_primaries_that_share_a_node(self):
+        both = PROMOTABLE + f"""<clone id="k"><meta_attributes id="k-meta">{pairs("k", {"promotable": "true"})}
+          </meta_attributes>{primitive("k1", {})}</clone>"""
+        follows = colocation("a", "m", more='with-rsc-role="Promoted"')
+        roles = 'rsc-role="Promoted" with-rsc-role="Promoted"'
+        for constraints, expected in [
+                (colocation("k", "m", more=roles), {"k>m": "same-node primary for-primary"}),
+                (colocation("k", "m", more=f'{roles} influence="false"'),
+                 {"k>m": "same-node primary for-primary follow-only"}),
+                (follows + follows.replace("a-with", "a-too").replace('"m"', '"k"'),
+                 {"a>m": "same-node primary", "a>k": "same-node primary"}),
+                (follows + colocation("k", "a", more='rsc-role="Promoted"'),
+                 {"a>m": "same-node primary", "k>a": "same-node for-primary"})]:
+            self.assertEqual(self.dependencies(constraints, extra=both, code=0), expected)
+
     def test_a_group_follows_a_primary(self):
         for score, more, code, words in [("INFINITY", "", 0, "same-node primary"),
                                          ("INFINITY", 'influence="false"', 0, "same-node primary follow-only"),

@@ -3,6 +3,7 @@
 """Checks that a CIB that converts with exit code 0 behaves as it does in Pacemaker. See README.md."""
 import argparse
 import collections
+import copy
 import os
 import pathlib
 import re
@@ -32,8 +33,18 @@ def show(placement):
     return " ".join(f"{resource}@{node}{'*' * is_primary}" for resource, node, is_primary in sorted(placement))
 
 
+def join_primaries(cib, report):
+    """Returns a CIB that colocates the primaries which, as the report notes, now move together."""
+    joined = copy.deepcopy(cib)
+    for first, then in re.findall(r"The primaries of .(\S+). and .(\S+). now move together", " ".join(report.split())):
+        ElementTree.SubElement(joined.find(".//constraints"), "rsc_colocation", {
+            "id": f"join-{then}", "score": "INFINITY",
+            "rsc": then, "rsc-role": "Promoted", "with-rsc": first, "with-rsc-role": "Promoted"})
+    return joined
+
+
 class Comparison:
-    def __init__(self, cib, folder):
+    def __init__(self, cib, folder, report):
         cib = pacemaker_side.make_healthy(cib)
         self.cloned = {primitive.get("id") for parent in cib.find("resources") if parent.tag in ("clone", "master")
                        for primitive in parent.iter("primitive")}
@@ -41,7 +52,7 @@ class Comparison:
         self.links = sorted(name for name in tested if re.search("(?i)ping|ethmonitor", name))
         values = dict.fromkeys(self.links + sorted(f"master-{name}" for name in self.cloned), HEALTHY)
         self.healthy = {node.get("uname"): values for node in cib.iter("node")}
-        self.scheduler = pacemaker_side.Scheduler(PACEMAKER, folder, cib)
+        self.scheduler = pacemaker_side.Scheduler(PACEMAKER, folder, join_primaries(cib, report))
         self.engine = engine_side.Engine(BUILD, folder, cib, self.healthy)
 
     def compare_placement(self, event, before, after, attributes):
@@ -112,7 +123,7 @@ def check(name, cib, is_verbose):
         return "losses"
     converted.check_returncode()
     with tempfile.TemporaryDirectory() as folder:
-        comparison = Comparison(cib, pathlib.Path(folder))
+        comparison = Comparison(cib, pathlib.Path(folder), converted.stderr)
         try:
             comparison.run()
             return "same"
