@@ -31,6 +31,7 @@
 #include "cs-instance-gossip.h"
 #include "cs-instance.h"
 #include "cs-instances.h"
+#include "cs-invariants.h"
 #include "cs-jobs.h"
 #include "cs-last-ran.h"
 #include "cs-last-resort.h"
@@ -388,6 +389,32 @@ look_at_group (CsEngine *self,
   cs_moves_look (self, group);
 }
 
+/* Adds the ids of the groups to the set @reconciled, unless that is NULL. */
+static void
+reconcile_dirty_groups (CsEngine   *self,
+                        GHashTable *reconciled)
+{
+  while (self->runs->dirty->len > 0 || cs_room_keeper_look (self))
+    {
+      CsGroup *group = cs_engine_take_dirty (self);
+
+      if (group == NULL)
+        continue;
+      if (reconciled != NULL)
+        g_hash_table_add (reconciled, g_strdup (group->id));
+      cs_problem_watch_note_group (self, group);
+      cs_jobs_note_group (self, group);
+      if (cs_group_is_clone (group))
+        cs_clone_state_derive (self, group);
+      else
+        look_at_group (self, group);
+      if (group->part == CS_PART_INSTANCE)
+        cs_instance_look (self, group);
+      if (group->clone != NULL)
+        cs_engine_touch_group (self, group->clone);
+    }
+}
+
 /**
  * cs_engine_take_actions:
  * @self: an engine
@@ -401,6 +428,7 @@ GPtrArray *
 cs_engine_take_actions (CsEngine      *self,
                         const CsClock *now)
 {
+  g_autoptr(GHashTable) reconciled = CLUSTER_TEST_BUILD ? g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL) : NULL;
   GPtrArray *actions;
   gboolean has_news;
 
@@ -410,23 +438,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_room_keeper_note_changes (self);
   cs_probes_look (self);
   has_news = self->runs->dirty->len > 0;
-  while (self->runs->dirty->len > 0 || cs_room_keeper_look (self))
-    {
-      CsGroup *group = cs_engine_take_dirty (self);
-
-      if (group == NULL)
-        continue;
-      cs_problem_watch_note_group (self, group);
-      cs_jobs_note_group (self, group);
-      if (cs_group_is_clone (group))
-        cs_clone_state_derive (self, group);
-      else
-        look_at_group (self, group);
-      if (group->part == CS_PART_INSTANCE)
-        cs_instance_look (self, group);
-      if (group->clone != NULL)
-        cs_engine_touch_group (self, group->clone);
-    }
+  reconcile_dirty_groups (self, reconciled);
   cs_doubt_record_look (self, has_news);
   cs_drain_look (self);
   cs_failback_look (self);
@@ -447,6 +459,8 @@ cs_engine_take_actions (CsEngine      *self,
   cs_last_resort_look (self);
   cs_activity_look (self);
   cs_problem_watch_look (self);
+  if (CLUSTER_TEST_BUILD)
+    cs_invariants_check (self, reconciled);
   actions = self->actions;
   self->actions = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_action_free);
   return actions;

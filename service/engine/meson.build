@@ -8,6 +8,7 @@ engine_dep = declare_dependency(
     'cs-engine-parts.c',
     'cs-engine-tick.c',
     'cs-engine.c',
+    'cs-invariants.c',
     'methods/cs-calls-alert.c',
     'methods/cs-calls-application.c',
     'methods/cs-calls-apply.c',

@@ -88,3 +88,6 @@ test('engine-team-scale', executable('test-engine-team-scale', 'test-engine-team
 
 simulate_team = executable('simulate-team', 'simulate-team.c', 'story.c', 'team-rules.c', 'team-simulation.c', include_directories: root_inc, dependencies: team_dep)
 test('simulate-team', simulate_team, suite: ['engine', 'simulation'], timeout: 120)
+
+test('engine-invariants', executable('test-engine-invariants', 'test-engine-invariants.c',
+  include_directories: [root_inc, include_directories('../replication')], dependencies: team_dep), suite: 'engine')

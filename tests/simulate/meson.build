@@ -75,7 +75,7 @@ foreach name : ['state/cs-phase.c', 'local/cs-phase-keeper.c', 'local/cs-provide
 endforeach
 mutants = custom_target('mutants', output: ['mutants.c'] + mutated, depend_files: originals,
   command: [python3, files('mutants.py'), meson.project_source_root() / 'service/replication', '@OUTDIR@'])
-simulate_mutants = executable('simulate-mutants', 'simulate-mutants.c', simulate_sources, mutants, include_directories: [root_inc, simulate_inc],
+simulate_mutants = executable('simulate-mutants', 'simulate-mutants.c', 'sim-no-invariants.c', simulate_sources, mutants, include_directories: [root_inc, simulate_inc],
   dependencies: simulate_dep)
 # What the simulation is worth is measured in the ordinary build.
 test('simulate-mutants', simulate_mutants, suite: ['simulation', 'measure'], timeout: 480)

@@ -137,6 +137,18 @@ cs_timers_clear (CsTimers    *self,
   g_hash_table_remove (self->by_name, timer);
 }
 
+/* Returns the steady time at which a timer expires, or G_MAXINT64 if it is not set. */
+gint64
+cs_timers_get (CsTimers    *self,
+               CsTimerKind  kind,
+               const char  *id)
+{
+  Timer key = { 0, kind, (char *) id };
+  const Timer *timer = g_hash_table_lookup (self->by_name, &key);
+
+  return timer != NULL ? timer->when_us : G_MAXINT64;
+}
+
 /**
  * cs_timers_get_next:
  * @self: timers

@@ -70,6 +70,7 @@ CsTimers *cs_timers_new      (void);
 void      cs_timers_free     (CsTimers *self);
 void      cs_timers_set      (CsTimers *self, CsTimerKind kind, const char *id, gint64 when_us);
 void      cs_timers_clear    (CsTimers *self, CsTimerKind kind, const char *id);
+gint64    cs_timers_get      (CsTimers *self, CsTimerKind kind, const char *id);
 gint64    cs_timers_get_next (CsTimers *self);
 gboolean  cs_timers_pop      (CsTimers *self, gint64 now_us, CsTimerKind *kind, char **id);
 
