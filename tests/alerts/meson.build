@@ -4,5 +4,5 @@ test('alert-queue', executable('test-alert-queue', 'test-alert-queue.c', include
 test('event-kinds', python3, args: [files('check-event-kinds.py'), meson.project_source_root()], suite: 'house')
 test('prometheus-rules', bash, args: files('test-prometheus-rules.sh'), suite: 'service', timeout: 120)
 if has_service
-  test('alerts', bash, args: files('../cli/on-private-bus.sh', 'test-alerts.py'), suite: ['cli', 'slow'], timeout: 400)
+  test('alerts', bash, args: files('../cli/on-private-bus.sh', 'test-alerts.py'), suite: ['cli', 'slow'], priority: 5, timeout: 400)
 endif

@@ -18,5 +18,5 @@ if has_service
     same_options += '-D@0@=@1@'.format(name, get_option(name))
   endforeach
   test('without-service', bash, args: [files('test-without-service.sh'), with_window.to_string(), ' '.join(cc.cmd_array()), same_options],
-    suite: ['demo', 'slow'], timeout: 1200)
+    suite: ['demo', 'slow'], priority: 5, timeout: 1200)
 endif

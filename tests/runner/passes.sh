@@ -3,9 +3,10 @@
 # The passes of ./dev test and their order. Sourced by dev, which provides say, configure and configure_for_tests.
 
 cores=$(nproc)
-# A lab test uses about an eighth of a core, and less than 1 GiB. Many of the other tests also wait.
-memory_gib=$(awk '$1 == "MemTotal:" { print int($2 / 1048576) + 1 }' /proc/meminfo)
-lab_jobs=$((cores * 4 < memory_gib ? cores * 4 : memory_gib))
+# A lab test uses about an eighth of a core, less than 1 GiB, and about two dozen inotify instances.
+lab_jobs=$(printf '%s\n' $((cores * 4)) "$(awk '$1 == "MemTotal:" { print int($2 / 2^20) + 1 }' /proc/meminfo)" \
+  $(($(</proc/sys/fs/inotify/max_user_instances) / 24)) | sort -n | sed -n 1p)
+# Many of the other tests also wait.
 test_jobs=$((cores * 2))
 is_long=false
 # Tests that the sanitizer pass leaves to the ordinary build.
