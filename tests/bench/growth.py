@@ -46,7 +46,7 @@ def create_important_group(cluster: ScaleCluster) -> None:
     """Each of its resources depends on the previous one. It takes the place of one ordinary group."""
     properties = {"Priority": GLib.Variant("u", 3000), "FailoverThreshold": GLib.Variant("u", 1000)}
     private = {"CommandLine": GLib.Variant("s", "/bin/sleep infinity")}
-    resources = [(name, "generic-application", f"[{CHAIN[index - 1]}]" if index else "", {}, private)
+    resources = [(name, "generic-application", CHAIN[index - 1] if index else "", {}, private)
                  for index, name in enumerate(CHAIN)]
     cluster.observer.call(CLUSTER, "org.cluster.Cluster", "CreateApplication", GLib.Variant(
         "(sa{sv}a(sssa{sv}a{sv})a{sv})", ("important", properties, resources, {})))
