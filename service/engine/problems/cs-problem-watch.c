@@ -18,7 +18,9 @@
 
 #define PAUSE_US (100 * G_TIME_SPAN_MILLISECOND)
 #define PAUSE_PER_OBJECT_US 200
-#define PAUSE_PER_PROBLEM_US 2000
+/* Describing and publishing a problem costs as much as examining a hundred healthy objects. */
+#define PAUSE_PER_PROBLEM_US (10 * G_TIME_SPAN_MILLISECOND)
+#define PAUSE_MAX_US (10 * G_TIME_SPAN_SECOND)
 /* Some problems end without an event, for example with a back-off. */
 #define RECHECK_US (30 * G_TIME_SPAN_SECOND)
 /* Every change of the property sends the whole list to every client. */
@@ -148,7 +150,7 @@ examine_scope (CsEngine *engine)
                                          ? cs_model_list (engine->model, CS_OBJECT_GROUP)
                                          : g_ptr_array_ref (groups);
   CsProblemSet *set = run_rules (engine, groups, failing_over);
-  gint64 n_objects = failing_over->len;
+  gint64 n_objects = failing_over->len, pause_us;
 
   if (CLUSTER_TEST_BUILD)
     check_scope (engine, set);
@@ -156,8 +158,8 @@ examine_scope (CsEngine *engine)
   for (guint i = 0; i < failing_over->len; i++)
     n_objects += ((CsGroup *) failing_over->pdata[i])->resources->len;
   self->n_examined += groups->len;
-  self->earliest_us = engine->now.steady_us + PAUSE_US + n_objects * PAUSE_PER_OBJECT_US
-                      + (gint64) set->problems->len * PAUSE_PER_PROBLEM_US;
+  pause_us = PAUSE_US + n_objects * PAUSE_PER_OBJECT_US + set->problems->len * PAUSE_PER_PROBLEM_US;
+  self->earliest_us = engine->now.steady_us + MIN (pause_us, PAUSE_MAX_US);
   return set;
 }
 
