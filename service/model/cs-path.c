@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <string.h>
+
 #include "cs-kind.h"
 #include "cs-path.h"
 
@@ -54,8 +56,9 @@ cs_path_build (CsObjectKind  kind,
 
   if (cs_kinds[kind].is_single)
     return g_strconcat (CS_PATH_ROOT "/", cs_kinds[kind].element, NULL);
-  escaped = g_dbus_escape_object_path (id);
-  return g_strconcat (CS_PATH_ROOT "/", cs_kinds[kind].element, "/", escaped, NULL);
+  if (*id == '\0' || id[strspn (id, "0123456789abcdef")] != '\0') /* most ids need no escaping, which is slow */
+    id = escaped = g_dbus_escape_object_path (id);
+  return g_strconcat (CS_PATH_ROOT "/", cs_kinds[kind].element, "/", id, NULL);
 }
 
 /**
