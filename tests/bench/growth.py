@@ -20,6 +20,8 @@ from scale import REST_S, Figures, check_applications
 from scale_cluster import CLUSTER, GROUP_SIZE, ScaleCluster, measure_cpu_percent, read_processes
 
 MOVES = 10
+# The service removes a job this long after it has ended.
+JOB_KEPT_S = 60
 CHAIN = [f"important-{index}" for index in range(5)]
 
 
@@ -98,6 +100,7 @@ def measure_size(cluster: ScaleCluster, figures: Figures, size: int) -> Machine:
     cluster.create(size)
     figures["start"] = measure_cost_ms(cluster, cluster.machines, cluster.bring_online) / count
     check_applications(cluster, count)
+    time.sleep(JOB_KEPT_S)
     figures["idle"] = measure_cpu_percent(cluster.machines, REST_S)["service"]
     move(cluster, "g1", cluster.machines[0])
     figures["move"] = measure_cost_ms(cluster, cluster.machines, lambda: move_back_and_forth(cluster)) / MOVES
