@@ -3,11 +3,13 @@
 
 #include "cluster-error.h"
 #include "cs-action.h"
+#include "cs-anti-affinity.h"
 #include "cs-asked.h"
 #include "cs-attribute-watch.h"
 #include "cs-calls-maintenance.h"
 #include "cs-calls.h"
 #include "cs-check-tree.h"
+#include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-deadlines.h"
 #include "cs-doubt.h"
@@ -18,10 +20,12 @@
 #include "cs-fencing-decide.h"
 #include "cs-fencing.h"
 #include "cs-gossip.h"
+#include "cs-group-links.h"
 #include "cs-instances.h"
 #include "cs-jobs.h"
 #include "cs-last-online.h"
 #include "cs-last-ran.h"
+#include "cs-ledger.h"
 #include "cs-maintenance-mode.h"
 #include "cs-monitoring.h"
 #include "cs-ownership.h"
@@ -253,6 +257,28 @@ note_decision (CsEngine *self, GVariant *event)
     cs_run_set_decision (resource, event);
 }
 
+static gboolean
+is_coupled (CsModel *model, CsGroup *group)
+{
+  return cs_group_is_clone (group) || cs_group_links_has_any (model, group) || cs_anti_affinity_is_tagged (group)
+         || cs_ledger_get_claim (cs_ledger_get (model), group) != NULL;
+}
+
+/* A group has a new owner, or is about to. That concerns only the groups that others can constrain. */
+static void
+note_new_owner (CsEngine *self)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP), coupled = g_ptr_array_new ();
+
+  for (guint i = 0; i < groups->len; i++)
+    if (is_coupled (self->model, groups->pdata[i]))
+      g_ptr_array_add (coupled, groups->pdata[i]);
+  g_ptr_array_sort (coupled, cs_engine_compare_priorities);
+  for (guint i = 0; i < coupled->len; i++)
+    cs_engine_mark_group (self, coupled->pdata[i]);
+  cs_due_mark_all (self);
+}
+
 /* A committed entry has changed the configuration. The model is already up to date. */
 void
 cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
@@ -260,7 +286,7 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
   g_autoptr(GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr(GPtrArray) with_parts = cs_engine_parts_expand (self, applied);
   CsApplied expanded = *applied;
-  gboolean any_node = FALSE;
+  gboolean any_node = FALSE, any_given = FALSE;
 
   self->now = *now;
   if (!self->is_started)
@@ -280,6 +306,12 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
     {
       CsAppliedChange *change = applied->changes->pdata[i];
 
+      /* A node's key Given only guards the transactions that give it a group. */
+      if (g_str_has_prefix (change->key, "/nodes/") && g_str_has_suffix (change->key, "/Given"))
+        {
+          any_given = TRUE;
+          continue;
+        }
       any_node |= g_str_has_prefix (change->key, "/nodes/");
       note_applied_change (self, change, told);
       cs_fencing_applied (self, change->key);
@@ -288,10 +320,13 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
     }
   cs_maintenance_applied (self, applied);
   cs_probes_applied (self, applied);
-  if (!any_node)
-    return;
-  cs_regroup_nodes_changed (self);
-  cs_engine_mark_all (self);
+  if (any_node)
+    {
+      cs_regroup_nodes_changed (self);
+      cs_engine_mark_all (self);
+    }
+  else if (any_given)
+    note_new_owner (self);
 }
 
 /* A snapshot has replaced the tree of a started engine. Reloads the model, and does what the skipped entries would have
