@@ -20,6 +20,7 @@ G_BEGIN_DECLS
  * @is_finished: it is a job, and Finished was told
  * @shared: (nullable): what other objects show of it: the owner of a group, the name of a resource
  * @link: (nullable): its place in the queue of those to tell about
+ * @is_ahead: @link is in the queue that no rush holds up
  *
  * One object on the bus.
  */
@@ -34,6 +35,7 @@ typedef struct
   gboolean is_finished;
   char *shared;
   GList *link;
+  gboolean is_ahead;
 } CsBusObject;
 
 CsBusObject *cs_bus_object_new          (CsObjectKind kind, const char *id);

@@ -30,7 +30,7 @@ struct _CsBusObjects
   GHashTable *objects[CS_N_OBJECT_KINDS]; /* id → CsBusObject */
   GQueue queue;                           /* Item */
   CsBusPace pace;                         /* of @queue */
-  GQueue ahead;                           /* Item: nodes and the quorum, which no rush holds up */
+  GQueue ahead;                           /* Item: nodes, the quorum and important groups, which no rush holds up */
   gint64 ahead_us;                        /* when they are due */
   GSource *source;
 };
@@ -57,7 +57,7 @@ static GQueue *
 get_queue (CsBusObjects *self,
            CsBusObject  *object)
 {
-  return object != NULL && (object->kind == CS_OBJECT_CLUSTER || object->kind == CS_OBJECT_NODE) ? &self->ahead : &self->queue;
+  return object != NULL && object->is_ahead ? &self->ahead : &self->queue;
 }
 
 static gboolean
@@ -258,8 +258,23 @@ cs_bus_objects_change (CsBusObjects *self,
   /* Who hears that a job has ended looks at what it was about. One that nobody knows yet stays before the answer that names it. */
   if (kind == CS_OBJECT_JOB && object->is_told)
     take_out (self, object);
-  if (object->link == NULL)
-    object->link = put (self, object, NULL, NULL);
+  if (object->link != NULL)
+    return;
+  object->is_ahead = kind == CS_OBJECT_CLUSTER || kind == CS_OBJECT_NODE;
+  object->link = put (self, object, NULL, NULL);
+}
+
+/* In a rush, lets a changed object pass the others, as far as one turn has room. */
+void
+cs_bus_objects_put_ahead (CsBusObjects *self, CsObjectKind kind, const char *id)
+{
+  CsBusObject *object = g_hash_table_lookup (self->objects[kind], id);
+
+  if (object == NULL || object->link == NULL || !object->is_told || self->queue.length <= CS_BUS_RUSH_RESOURCES || self->ahead.length >= OBJECTS_A_TURN)
+    return;
+  take_out (self, object);
+  object->is_ahead = TRUE;
+  object->link = put (self, object, NULL, NULL);
 }
 
 /**
@@ -473,12 +488,7 @@ cs_bus_objects_tell_step (CsBusObjects *self)
     take_turn (self, TRUE);
 }
 
-/**
- * cs_bus_objects_flush:
- * @self: the list
- *
- * Tells everything that waits to be told, now.
- */
+/* Signals all waiting changes now. */
 void
 cs_bus_objects_flush (CsBusObjects *self)
 {

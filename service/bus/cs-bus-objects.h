@@ -29,6 +29,7 @@ G_DECLARE_FINAL_TYPE (CsBusObjects, cs_bus_objects, CS, BUS_OBJECTS, GObject)
 
 CsBusObjects *cs_bus_objects_new         (CsBusSignals *signals, CsBusRender render, gpointer user_data);
 void          cs_bus_objects_change      (CsBusObjects *self, CsObjectKind kind, const char *id);
+void          cs_bus_objects_put_ahead   (CsBusObjects *self, CsObjectKind kind, const char *id);
 void          cs_bus_objects_remove      (CsBusObjects *self, CsObjectKind kind, const char *id);
 gboolean      cs_bus_objects_has         (CsBusObjects *self, CsObjectKind kind, const char *id);
 GVariant     *cs_bus_objects_get         (CsBusObjects *self, CsObjectKind kind, const char *id, const char *interface);

@@ -24,6 +24,8 @@ static const char manager_xml[] = "<node>"
                                   "  </interface>"
                                   "</node>";
 
+#define DEFAULT_PRIORITY 2000
+
 static const CsObjectKind singles[] = { CS_OBJECT_CLUSTER, CS_OBJECT_DATABASE, CS_OBJECT_SETUP };
 
 G_DEFINE_FINAL_TYPE (CsBus, cs_bus, G_TYPE_OBJECT)
@@ -91,6 +93,18 @@ get_urgency (CsBus        *self,
   return CS_BUS_GATHERED;
 }
 
+/* A group with more than the default Priority starts before the others, so it must not be signaled behind them. */
+static void
+put_important_ahead (CsBus   *self,
+                     CsGroup *group)
+{
+  if (group == NULL || group->state != CS_GROUP_ONLINE || cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) <= DEFAULT_PRIORITY)
+    return;
+  for (guint i = 0; i < group->resources->len; i++)
+    cs_bus_objects_put_ahead (self->objects, CS_OBJECT_RESOURCE, ((CsResource *) group->resources->pdata[i])->id);
+  cs_bus_objects_put_ahead (self->objects, CS_OBJECT_GROUP, group->id);
+}
+
 static void
 changed_cb (CsBus      *self,
             guint       kind,
@@ -98,6 +112,8 @@ changed_cb (CsBus      *self,
 {
   change_others (self, kind, id);
   cs_bus_objects_change (self->objects, kind, id);
+  if (kind == CS_OBJECT_GROUP)
+    put_important_ahead (self, cs_model_get_group (self->model, id));
   cs_bus_objects_hurry (self->objects, get_urgency (self, kind, id));
 }
 

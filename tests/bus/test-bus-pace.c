@@ -103,10 +103,9 @@ START_TEST (an_answer_waits_for_no_rush)
 }
 END_TEST
 
-START_TEST (a_lost_quorum_is_told_ahead_of_a_rush)
+static void
+begin_rush (void)
 {
-  guint count;
-
   signal_log_begin (fixture);
   for (guint i = 0; i < MANY; i++)
     {
@@ -114,11 +113,46 @@ START_TEST (a_lost_quorum_is_told_ahead_of_a_rush)
 
       bus_fixture_set (fixture, key, g_variant_new_printf ("resource %u", i));
     }
+}
+
+START_TEST (a_lost_quorum_is_told_ahead_of_a_rush)
+{
+  guint count;
+
+  begin_rush ();
   cs_bus_set_fact (fixture->bus, "org.cluster.Quorum", "Quorate", g_variant_new_boolean (FALSE));
   bus_fixture_settle (fixture);
   signal_log_find ("/org/cluster", "InterfacesAdded", &count);
   ck_assert_uint_eq (count, MANY);
   ck_assert_str_eq (((LoggedSignal *) signal_log_get ()->pdata[0])->path, CLUSTER_PATH);
+}
+END_TEST
+
+/* Returns: whether the group's signal comes before those of the resources that changed earlier */
+static gboolean
+is_online_told_first (guint priority)
+{
+  guint count, group_at, rush_at;
+
+  bus_fixture_set (fixture, "/groups/" GROUP_ID "/Priority", g_variant_new_uint32 (priority));
+  begin_rush ();
+  cs_model_get_group (fixture->model, GROUP_ID)->state = CS_GROUP_ONLINE;
+  cs_model_touch (fixture->model, CS_OBJECT_GROUP, GROUP_ID);
+  bus_fixture_settle (fixture);
+  ck_assert (g_ptr_array_find (signal_log_get (), signal_log_find (GROUP_PATH, "PropertiesChanged", &count), &group_at));
+  ck_assert (g_ptr_array_find (signal_log_get (), signal_log_find ("/org/cluster", "InterfacesAdded", &count), &rush_at));
+  return group_at < rush_at;
+}
+
+START_TEST (an_important_group_is_told_ahead_of_a_rush)
+{
+  ck_assert (is_online_told_first (3000));
+}
+END_TEST
+
+START_TEST (an_ordinary_group_waits_for_its_turn)
+{
+  ck_assert (!is_online_told_first (2000));
 }
 END_TEST
 
@@ -133,6 +167,8 @@ main (void)
     an_endless_rush_is_told_all_the_same,
     an_answer_waits_for_no_rush,
     a_lost_quorum_is_told_ahead_of_a_rush,
+    an_important_group_is_told_ahead_of_a_rush,
+    an_ordinary_group_waits_for_its_turn,
   };
 
   return bus_check_run ("bus-pace", tests, G_N_ELEMENTS (tests), 30);
