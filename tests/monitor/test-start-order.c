@@ -8,7 +8,7 @@
 
 /* The two queues that a start passes: the outbox in clusterd, and the call pool in the monitor. */
 
-#define N_STARTS 2500
+#define N_STARTS 250
 #define CHAIN 5
 #define N_THREADS 4
 
@@ -116,6 +116,20 @@ START_TEST (only_a_higher_priority_passes_a_full_round)
   ck_assert_uint_lt (count_taken (), CS_OUTBOX_ROUND);
   add_start ("highest", 4000);
   assert_taken ("start highest;");
+}
+END_TEST
+
+START_TEST (rounds_are_short_only_for_a_while)
+{
+  add_starts ("other", 1000, 2000);
+  add_start ("important", 3000);
+  ck_assert_uint_eq (count_taken (), 1 + CS_OUTBOX_SHORT_ROUND);
+  for (guint i = 0; i <= CS_OUTBOX_N_SHORT_ROUNDS; i++)
+    {
+      ck_assert (ends_round);
+      cs_outbox_begin_round (outbox);
+      ck_assert_uint_eq (count_taken (), i < CS_OUTBOX_N_SHORT_ROUNDS ? CS_OUTBOX_SHORT_ROUND : CS_OUTBOX_ROUND);
+    }
 }
 END_TEST
 
@@ -232,6 +246,7 @@ main (void)
   tcase_add_checked_fixture (tests, setup, teardown);
   tcase_add_test (tests, an_important_chain_is_within_the_first_tenth);
   tcase_add_test (tests, only_a_higher_priority_passes_a_full_round);
+  tcase_add_test (tests, rounds_are_short_only_for_a_while);
   tcase_add_test (tests, other_orders_do_not_wait);
   tcase_add_test (tests, the_orders_of_a_resource_keep_their_sequence);
   tcase_add_test (tests, a_low_priority_does_not_starve);

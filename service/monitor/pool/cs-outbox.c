@@ -17,6 +17,8 @@ struct _CsOutbox
   CsPriorityQueue *starts; /* CsOrder */
   GHashTable *places;      /* resource id → CsQueuePlace in @starts */
   guint n_sent;            /* starts in this round */
+  guint size;              /* of this round */
+  guint n_short;           /* short rounds to come */
   guint bar;               /* a start with a higher priority does not wait for the next round */
 };
 
@@ -53,7 +55,7 @@ static gboolean
 may_send_start (const CsOutbox *self)
 {
   return cs_priority_queue_get_length (self->starts) > 0
-         && (self->n_sent < CS_OUTBOX_ROUND || cs_priority_queue_get_highest (self->starts) > self->bar);
+         && (self->n_sent < self->size || cs_priority_queue_get_highest (self->starts) > self->bar);
 }
 
 static void
@@ -64,8 +66,15 @@ send_start (CsOutbox *self)
 
   g_hash_table_remove (self->places, order->resource_id);
   g_ptr_array_add (self->ready, order);
-  /* Raising the bar after each round's worth keeps a crowd of one priority from passing all at once. */
-  if (++self->n_sent % CS_OUTBOX_ROUND == 0)
+  self->n_sent++;
+  if (cs_priority_queue_get_length (self->starts) > 0 && cs_priority_queue_get_highest (self->starts) < priority)
+    {
+      priority = cs_priority_queue_get_highest (self->starts);
+      self->size = MIN (self->size, self->n_sent + CS_OUTBOX_SHORT_ROUND);
+      self->n_short = CS_OUTBOX_N_SHORT_ROUNDS;
+    }
+  /* Raising the bar again keeps a crowd of one priority from passing all at once. */
+  if (self->n_sent == self->size || self->n_sent % CS_OUTBOX_ROUND == 0)
     self->bar = priority;
 }
 
@@ -74,6 +83,7 @@ cs_outbox_new (void)
 {
   CsOutbox *self = g_new0 (CsOutbox, 1);
 
+  self->size = CS_OUTBOX_ROUND;
   self->ready = new_orders ();
   self->probes = new_orders ();
   self->starts = cs_priority_queue_new ();
@@ -113,7 +123,7 @@ cs_outbox_add (CsOutbox *self, CsOrder *order)
 GPtrArray *
 cs_outbox_take (CsOutbox *self, gboolean *ends_round)
 {
-  gboolean was_open = self->n_sent < CS_OUTBOX_ROUND;
+  gboolean was_open = self->n_sent < self->size;
   gsize n_probes;
   g_autofree gpointer *probes = g_ptr_array_steal (self->probes, &n_probes);
   GPtrArray *orders = self->ready;
@@ -122,7 +132,7 @@ cs_outbox_take (CsOutbox *self, gboolean *ends_round)
     send_start (self);
   for (gsize i = 0; i < n_probes; i++)
     append (self, probes[i]);
-  *ends_round = was_open && self->n_sent >= CS_OUTBOX_ROUND;
+  *ends_round = was_open && self->n_sent >= self->size;
   self->ready = new_orders ();
   return orders;
 }
@@ -131,6 +141,8 @@ void
 cs_outbox_begin_round (CsOutbox *self)
 {
   self->n_sent = 0;
+  self->size = self->n_short > 0 ? CS_OUTBOX_SHORT_ROUND : CS_OUTBOX_ROUND;
+  self->n_short -= self->n_short > 0 ? 1 : 0;
 }
 
 gboolean

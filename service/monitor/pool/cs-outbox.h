@@ -5,6 +5,9 @@
 
 /* So many starts are sent before the monitor is asked for room. */
 #define CS_OUTBOX_ROUND 32
+/* After a start has overtaken the others, some rounds are short, so that its next step finds both main loops free. */
+#define CS_OUTBOX_SHORT_ROUND 4
+#define CS_OUTBOX_N_SHORT_ROUNDS 16
 
 /* The orders for one monitor that have not been sent yet. */
 typedef struct _CsOutbox CsOutbox;
