@@ -17,15 +17,14 @@
 #define CHECK_QUANTUM_MAX_US 1000000
 
 static guint
-get_number (CsHosted   *self,
-            const char *key,
-            guint       of_type,
-            guint       fallback)
+get_number (GVariantDict *config,
+            const char   *key,
+            guint         of_type,
+            guint         fallback)
 {
   guint number = 0;
 
-  if (self->config != NULL)
-    g_variant_lookup (self->config, key, "u", &number);
+  g_variant_dict_lookup (config, key, "u", &number);
   if (number == 0)
     number = of_type;
   return number != 0 ? number : fallback;
@@ -107,24 +106,21 @@ cs_hosted_apply_config (CsHosted *self)
 {
   const ClusterResourceTable *table = self->instance.table;
   ClusterResource *resource = self->instance.resource;
-  g_autoptr(GVariant) private_values = NULL, checkpoints = NULL, clone = NULL;
+  g_auto(GVariantDict) config = G_VARIANT_DICT_INIT (self->config); /* a lookup in the variant would decode every entry again */
+  g_autoptr(GVariant) private_values = g_variant_dict_lookup_value (&config, "Private", G_VARIANT_TYPE_VARDICT);
+  g_autoptr(GVariant) checkpoints = g_variant_dict_lookup_value (&config, "Checkpoints", G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
+  g_autoptr(GVariant) clone = g_variant_dict_lookup_value (&config, "Clone", G_VARIANT_TYPE_VARDICT);
   gboolean was_maintained = self->is_maintained;
   gboolean is_maintained = FALSE;
 
-  if (self->config != NULL)
-    {
-      private_values = g_variant_lookup_value (self->config, "Private", G_VARIANT_TYPE_VARDICT);
-      g_variant_lookup (self->config, "Maintenance", "b", &is_maintained);
-      checkpoints = g_variant_lookup_value (self->config, "Checkpoints", G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
-      clone = g_variant_lookup_value (self->config, "Clone", G_VARIANT_TYPE_VARDICT);
-    }
+  g_variant_dict_lookup (&config, "Maintenance", "b", &is_maintained);
   cluster_resource_set_clone (resource, clone);
   cs_checkpoints_give (self->instance.checkpoints, checkpoints);
   self->is_maintained = is_maintained;
-  self->pending_timeout_ms = get_number (self, "PendingTimeoutMs", table->pending_timeout_ms, 180000);
-  self->deadlock_timeout_ms = get_number (self, "DeadlockTimeoutMs", table->deadlock_timeout_ms, 300000);
-  self->looks_alive_ms = get_number (self, "LooksAlivePollIntervalMs", table->looks_alive_poll_ms, 5000);
-  self->is_alive_ms = get_number (self, "IsAlivePollIntervalMs", table->is_alive_poll_ms, 60000);
+  self->pending_timeout_ms = get_number (&config, "PendingTimeoutMs", table->pending_timeout_ms, 180000);
+  self->deadlock_timeout_ms = get_number (&config, "DeadlockTimeoutMs", table->deadlock_timeout_ms, 300000);
+  self->looks_alive_ms = get_number (&config, "LooksAlivePollIntervalMs", table->looks_alive_poll_ms, 5000);
+  self->is_alive_ms = get_number (&config, "IsAlivePollIntervalMs", table->is_alive_poll_ms, 60000);
   apply_properties (self, private_values);
   g_mutex_lock (&resource->lock);
   resource->pending_timeout_ms = self->pending_timeout_ms;
