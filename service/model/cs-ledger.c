@@ -31,15 +31,25 @@ add_names (GPtrArray *names, GVariant *list)
       g_ptr_array_add (names, g_strdup (name));
 }
 
-/* Overcommitting CPUs is normal, so their detected number is no limit. */
-static void
-add_account (CsLedger *self, CsNode *node)
+static CsAccount *
+open_account (CsLedger *self, CsNode *node)
 {
   CsAccount *account = g_new0 (CsAccount, 1);
 
   account->node = node;
   account->index = self->accounts->len;
   account->claims = g_ptr_array_new ();
+  g_ptr_array_add (self->accounts, account);
+  g_hash_table_insert (self->index, node, account);
+  return account;
+}
+
+/* Overcommitting CPUs is normal, so their detected number is no limit. */
+static void
+add_account (CsLedger *self, CsNode *node)
+{
+  CsAccount *account = open_account (self, node);
+
   for (guint i = 0; i < self->names->len; i++)
     {
       const char *name = self->names->pdata[i];
@@ -52,8 +62,6 @@ add_account (CsLedger *self, CsNode *node)
       account->limit.of[i] = limit;
       account->size.of[i] = is_set && limit != CS_AMOUNT_UNLIMITED ? limit : size;
     }
-  g_ptr_array_add (self->accounts, account);
-  g_hash_table_insert (self->index, node, account);
 }
 
 static GVariant *
@@ -131,6 +139,17 @@ book (CsLedger *self, CsClaim *claim, CsAccount *account, gboolean stays)
   cs_ledger_add (self, &account->staying, &claim->amounts, claim->is_counted && stays);
 }
 
+static void
+take_claim (CsLedger *self, CsClaim *claim)
+{
+  claim->is_counted = claim->is_wanted && !claim->is_waiting;
+  self->lowest_priority = MIN (self->lowest_priority, claim->priority);
+  g_ptr_array_add (self->claims, claim);
+  g_hash_table_insert (self->index, claim->group, claim);
+  book (self, claim, claim->owner, claim->target == NULL);
+  book (self, claim, claim->target, TRUE);
+}
+
 /* Each instance of a clone has the clone's demands, and a primary role adds none. */
 static void
 add_claim (CsLedger *self, CsModel *model, CsGroup *group, GHashTable *standings)
@@ -155,15 +174,23 @@ add_claim (CsLedger *self, CsModel *model, CsGroup *group, GHashTable *standings
   if (claim->target == claim->owner)
     claim->target = NULL;
   claim->is_wanted = is_wanted (group);
-  claim->is_counted = claim->is_wanted && !claim->is_waiting;
   standing = get_standing (model, group, standings);
   claim->priority = standing.priority;
   claim->depth = standing.depth;
-  self->lowest_priority = MIN (self->lowest_priority, claim->priority);
-  g_ptr_array_add (self->claims, claim);
-  g_hash_table_insert (self->index, group, claim);
-  book (self, claim, claim->owner, claim->target == NULL);
-  book (self, claim, claim->target, TRUE);
+  take_claim (self, claim);
+}
+
+static CsLedger *
+ledger_new (GPtrArray *names)
+{
+  CsLedger *self = g_new0 (CsLedger, 1);
+
+  self->names = names;
+  self->accounts = g_ptr_array_new_with_free_func (account_free);
+  self->claims = g_ptr_array_new_with_free_func (g_free);
+  self->index = g_hash_table_new (NULL, NULL);
+  self->lowest_priority = G_MAXUINT;
+  return self;
 }
 
 static CsLedger *
@@ -172,13 +199,8 @@ build (CsModel *model)
   g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   g_autoptr(GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP);
   g_autoptr(GHashTable) standings = g_hash_table_new_full (NULL, NULL, NULL, g_free);
-  CsLedger *self = g_new0 (CsLedger, 1);
+  CsLedger *self = ledger_new (g_ptr_array_new_with_free_func (g_free));
 
-  self->names = g_ptr_array_new_with_free_func (g_free);
-  self->accounts = g_ptr_array_new_with_free_func (account_free);
-  self->claims = g_ptr_array_new_with_free_func (g_free);
-  self->index = g_hash_table_new (NULL, NULL);
-  self->lowest_priority = G_MAXUINT;
   g_ptr_array_add (self->names, g_strdup (CS_AMOUNT_MEMORY));
   g_ptr_array_add (self->names, g_strdup (CS_AMOUNT_CPU));
   for (guint i = 0; i < nodes->len; i++)
@@ -199,6 +221,32 @@ cs_ledger_get (CsModel *model)
   if (model->ledger == NULL)
     model->ledger = build (model);
   return model->ledger->claims->len > 0 ? model->ledger : NULL;
+}
+
+/* Returns a copy of @ledger in which @amend has changed the owners and the flags of the claims. */
+CsLedger *
+cs_ledger_copy (const CsLedger *ledger, CsClaimFunc amend, gpointer user_data)
+{
+  CsLedger *self = ledger_new (g_ptr_array_ref (ledger->names));
+
+  for (guint i = 0; i < ledger->accounts->len; i++)
+    {
+      const CsAccount *original = ledger->accounts->pdata[i];
+      CsAccount *account = open_account (self, original->node);
+
+      account->size = original->size;
+      account->limit = original->limit;
+    }
+  for (guint i = 0; i < ledger->claims->len; i++)
+    {
+      CsClaim *claim = g_memdup2 (ledger->claims->pdata[i], sizeof *claim);
+
+      claim->owner = claim->owner != NULL ? self->accounts->pdata[claim->owner->index] : NULL;
+      claim->target = claim->target != NULL ? self->accounts->pdata[claim->target->index] : NULL;
+      amend (claim, self, user_data);
+      take_claim (self, claim);
+    }
+  return self;
 }
 
 void

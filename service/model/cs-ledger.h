@@ -48,7 +48,10 @@ typedef struct _CsLedger
   guint lowest_priority;
 } CsLedger;
 
+typedef void (*CsClaimFunc) (CsClaim *claim, const CsLedger *ledger, gpointer user_data);
+
 const CsLedger *cs_ledger_get (CsModel *model);
+CsLedger *cs_ledger_copy (const CsLedger *ledger, CsClaimFunc amend, gpointer user_data);
 void cs_ledger_free (CsLedger *self);
 CsAccount *cs_ledger_get_account (const CsLedger *self, const CsNode *node);
 CsClaim *cs_ledger_get_claim (const CsLedger *self, const CsGroup *group);

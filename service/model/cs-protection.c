@@ -70,6 +70,23 @@ cs_protection_has_devices (CsModel *model,
   return FALSE;
 }
 
+/* Whether fencing @node is expected to report success. Unlike for cs_protection_has_devices(), a dummy agent counts. */
+gboolean
+cs_protection_expects_fencing (CsModel *model,
+                               CsNode  *node)
+{
+  GVariant *levels = cs_properties_get (&node->properties, CS_NODE_FENCE_LEVELS);
+
+  for (gsize i = 0; i < g_variant_n_children (levels); i++)
+    {
+      g_autoptr(GVariant) level = g_variant_get_child_value (levels, i);
+
+      if (is_level_dummy (model, level) || is_level_usable (model, node, level))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /**
  * cs_protection_get_promise:
  * @node: a node

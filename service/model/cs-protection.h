@@ -24,6 +24,7 @@ typedef struct
 void        cs_protection_get_promise   (CsNode *node, CsSelfFencing *promise);
 gboolean    cs_protection_is_trusted    (CsModel *model, CsNode *node);
 gboolean    cs_protection_has_devices   (CsModel *model, CsNode *node);
+gboolean    cs_protection_expects_fencing (CsModel *model, CsNode *node);
 const char *cs_protection_get_state     (CsModel *model, GPtrArray *unprotected);
 guint       cs_protection_get_wait_ms   (CsModel *model);
 

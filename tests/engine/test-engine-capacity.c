@@ -157,7 +157,11 @@ START_TEST (equal_priority_waits_for_room)
   team_room_add ("a", "app", 1, 5);
   team_room_add ("b", "app", 2, 5);
   ck_assert_str_eq (team_room_get_details (CS_PROBLEM_NO_ROOM, "n1"), "");
-  team_room_add ("c", "app", 3, 5);
+  team_room_add ("c", "app", 3, 3);
+  ck_assert_fine (
+    team_do (team, 1, "group:c", "SetProperties", g_variant_new_parsed ("({'Demands': <{'memory': '5G'}>},)"), PLAN));
+  assert_answer ("After this change: If node “n3” fails, 1 group has no room");
+  team_set ("group:c", "{'Demands': <{'memory': '5G'}>}");
   team_lose_node (3);
   team_run (team, 15000);
   ck_assert_contains (team_group (team, 1, "c")->reason, "it lacks 2 GiB of memory");

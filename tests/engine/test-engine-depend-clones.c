@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "team-links.h"
+#include "team-problems.h"
 
 /* Dependencies on clones and their primaries, and dependencies of clones. */
 
@@ -99,6 +99,7 @@ START_TEST (a_dependent_on_another_node_restarts_around_a_switchover)
   guint starts;
 
   begin ("{'primary': <true>}");
+  team_add_fencing ();
   outlook = what_if_down ("/org/cluster/node/2");
   ck_assert_contains (outlook, "“app” stops until “db” is available again.");
   ck_assert_fine (team_do (team, 1, "group:db", "Promote", team_path (team, "n3"), "{'plan': <true>}"));

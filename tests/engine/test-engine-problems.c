@@ -90,6 +90,13 @@ assert_listed (const char *words)
   ck_assert_contains (text, words);
 }
 
+static void
+ask_what_if_n1_fails (void)
+{
+  ck_assert_fine (
+    team_do (team, 1, "quorum", "WhatIfDown", g_variant_new_parsed ("([objectpath '/org/cluster/node/1'],)"), NULL));
+}
+
 START_TEST (an_offline_start_only_provider_prevents_failover)
 {
   begin (3, TRUE);
@@ -99,6 +106,10 @@ START_TEST (an_offline_start_only_provider_prevents_failover)
   call ("group:ldap", "Offline", 10000);
   assert_problems (2, "no-standby:web");
   assert_listed ("<'cluster group online ldap'>");
+  ask_what_if_n1_fails ();
+  assert_listed ("“web” cannot fail over: depends on group “ldap”, which is offline.");
+  assert_listed ("'groups': <@a{oo} {}>");
+  assert_explained ("“web” cannot fail over automatically: depends on group “ldap”, which is offline.");
   team_power_off (team, 1);
   team_run (team, 60000);
   assert_problems (2, "group-down:web! node-down:n1 >quorum-at-risk");
@@ -117,13 +128,6 @@ START_TEST (groups_with_one_common_owner_are_not_pinned)
   assert_problems (2, "no-standby:web");
 }
 END_TEST
-
-static void
-ask_what_if_n1_fails (void)
-{
-  ck_assert_fine (
-    team_do (team, 1, "quorum", "WhatIfDown", g_variant_new_parsed ("([objectpath '/org/cluster/node/1'],)"), NULL));
-}
 
 START_TEST (a_displaced_group_needs_a_node_too)
 {

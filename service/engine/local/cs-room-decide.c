@@ -6,8 +6,6 @@
 #include "cs-colocation.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
-#include "cs-failover-history.h"
-#include "cs-followers.h"
 #include "cs-maintenance.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -59,25 +57,19 @@ is_here (CsRoomDecision *self, CsGroup *group)
   return g_str_equal (cs_placement_get_place (self->placement, group), self->node->id);
 }
 
-static gboolean
-send_away (CsRoomDecision *self, CsGroup *group, CsPlaceCase which, gboolean may_displace, const char *why)
+static void
+send_away (CsRoomDecision *self, CsGroup *group, const CsPlace *place, const char *why)
 {
   CsPlacement *placement = self->placement;
-  g_auto(CsPlace) place = { NULL };
 
-  if (cs_group_is_held (group) || (group->clone != NULL && may_displace)
-      || !(may_displace ? cs_rescue_choose : cs_placement_choose) (placement, group, which, self->node->id, &place)
-      || cs_followers_await_promotion (placement, group, place.node))
-    return FALSE;
-  cs_ownership_require_node (placement->engine, self->change, place.node);
-  cs_ownership_send (placement->engine, self->change, group, place.node, why);
-  cs_rescue_note_move (placement, self->change, group, place.node);
-  add_event (self, group, "move", place.inputs,
+  cs_ownership_require_node (placement->engine, self->change, place->node);
+  cs_ownership_send (placement->engine, self->change, group, place->node, why);
+  cs_rescue_note_move (placement, self->change, group, place->node);
+  add_event (self, group, "move", place->inputs,
              CS_FORMAT (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
-                           cs_node_get_name (place.node), why));
-  cs_placement_assign (placement, group, place.node);
-  cs_colocation_send_companions (placement, self->change, group, place.node, FALSE);
-  return TRUE;
+                           cs_node_get_name (place->node), why));
+  cs_placement_assign (placement, group, place->node);
+  cs_colocation_send_companions (placement, self->change, group, place->node, FALSE);
 }
 
 static void
@@ -85,11 +77,14 @@ displace (CsRoomDecision *self, CsGroup *victim, CsGroup *group)
 {
   g_autofree char *why =
     g_strdup_printf (_("group “%s” has a higher priority and needs its room"), cs_group_get_name (group));
+  g_auto(CsPlace) place = { NULL };
 
   if (!is_here (self, victim))
     return;
-  if (cs_engine_group_run (victim)->room.n_pushes < PUSHES_MAX && send_away (self, victim, CS_PLACE_BEST, FALSE, why))
+  if (cs_engine_group_run (victim)->room.n_pushes < PUSHES_MAX
+      && cs_rescue_choose_exit (self->placement, victim, CS_PLACE_BEST, FALSE, self->node, &place))
     {
+      send_away (self, victim, &place, why);
       if (self->pushed != NULL)
         g_ptr_array_add (self->pushed, victim);
       return;
@@ -109,16 +104,6 @@ could_start (CsEngine *engine, CsGroup *group)
   return why == NULL && !cs_ownership_is_cold_held (engine, group);
 }
 
-/* A group that has just failed over must not go straight back to the room that it has left. */
-static CsPlaceCase
-get_case (CsPlacement *placement, CsGroup *group)
-{
-  for (guint i = 0; i < placement->nodes->len && group->failovers->len > 0; i++)
-    if (cs_failover_get_barred (placement->engine, group, placement->nodes->pdata[i]) > 0)
-      return CS_PLACE_FAILURE;
-  return CS_PLACE_BEST;
-}
-
 /* Returns whether @group gets room here. @victims is nullable. */
 static gboolean
 make_room (CsRoomDecision *self, const CsClaim *claim, const GPtrArray *victims)
@@ -128,22 +113,24 @@ make_room (CsRoomDecision *self, const CsClaim *claim, const GPtrArray *victims)
   g_autofree char *lack =
     cs_room_describe_lack (room->ledger, claim->owner, &room->staying[claim->owner->index], &claim->amounts);
   g_autofree char *why = g_strdup_printf (_("node “%s” lacks %s"), cs_node_get_name (self->node), lack);
-  g_autofree char *why_not_here = cs_placement_why_not (self->placement, group, self->node);
-  gboolean may_displace = could_start (self->placement->engine, group),
-           may_leave = cs_rescue_may_fit (self->placement, group, self->node);
+  g_auto(CsPlace) place = { NULL };
 
-  if (may_leave && send_away (self, group, get_case (self->placement, group), FALSE, why))
-    return FALSE;
-  if (victims != NULL && may_displace && why_not_here == NULL)
+  if (!cs_rescue_choose_room (self->placement, group, self->node, victims != NULL,
+                              could_start (self->placement->engine, group), &place))
     {
-      for (guint i = 0; i < victims->len; i++)
-        displace (self, victims->pdata[i], group);
-      return is_here (self, group);
+      if (set_waiting (self, group, TRUE))
+        add_event (self, group, "group-blocked", NULL,
+                   CS_FORMAT (_("Group “%s” is waiting for room: %s"), cs_group_get_name (group), why));
+      return FALSE;
     }
-  if (!(may_leave && send_away (self, group, CS_PLACE_NODE_LOSS, may_displace, why)) && set_waiting (self, group, TRUE))
-    add_event (self, group, "group-blocked", NULL,
-               CS_FORMAT (_("Group “%s” is waiting for room: %s"), cs_group_get_name (group), why));
-  return FALSE;
+  if (place.node != self->node)
+    {
+      send_away (self, group, &place, why);
+      return FALSE;
+    }
+  for (guint i = 0; victims != NULL && i < victims->len; i++)
+    displace (self, victims->pdata[i], group);
+  return is_here (self, group);
 }
 
 /* A probe may still find the group running somewhere, or report its demands. */

@@ -13,13 +13,13 @@
 #include "cs-event.h"
 #include "cs-failover-history.h"
 #include "cs-followers.h"
+#include "cs-instance-choice.h"
 #include "cs-node-loss.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
-#include "cs-placement-rules.h"
 #include "cs-presence.h"
-#include "cs-probe-state.h"
+#include "cs-rescue.h"
 #include "cs-ties.h"
 
 /* The coordinator's part in clones: which nodes have an instance, and who gets a primary role that nobody runs. */
@@ -97,84 +97,16 @@ release_instances (CsDecision *self, CsGroup *clone)
   return count;
 }
 
-static gboolean
-is_in_use (CsPlacement *placement, CsGroup *instance)
-{
-  CsNode *node = cs_model_get_node (placement->engine->model, instance->node);
-  gboolean is_used = cs_clone_get_primary (instance->clone, node->id) != NULL;
-
-  for (guint i = 0; i < instance->resources->len; i++)
-    is_used |= cs_probe_get_copy (placement->engine, instance->resources->pdata[i], node) != NULL;
-  return is_used;
-}
-
-static gint64
-score_instance (CsPlacement *placement, CsGroup *instance)
-{
-  CsModel *model = placement->engine->model;
-
-  return is_in_use (placement, instance)
-           ? G_MAXINT64
-           : cs_placement_rules_get_score (model, instance, cs_model_get_node (model, instance->node));
-}
-
-static gint64
-rank_instance (CsPlacement *placement, CsGroup *instance)
-{
-  CsNode *node = cs_model_get_node (placement->engine->model, instance->node);
-  g_autofree const char **preferred = cs_properties_get_strv (&instance->properties, CS_GROUP_PREFERRED_OWNERS);
-  gint64 place = 0, rank;
-
-  while (preferred[place] != NULL && !g_str_equal (preferred[place], node->id))
-    place++;
-  rank = -place * 2 + (*cs_properties_get_string (&instance->properties, CS_GROUP_LAST_OWNER) != '\0' ? 1 : 0);
-  return rank * G_MAXINT - cs_placement_get_load (placement, node);
-}
-
-/* The first in this order gets an instance first and loses it last: one that is in use, then by the placement rules,
- * then by rank. */
-static int
-compare_ranks (gconstpointer a, gconstpointer b, gpointer placement)
-{
-  gint64 first = score_instance (placement, *(CsGroup *const *) a),
-         second = score_instance (placement, *(CsGroup *const *) b);
-
-  if (first == second)
-    {
-      first = rank_instance (placement, *(CsGroup *const *) a);
-      second = rank_instance (placement, *(CsGroup *const *) b);
-    }
-  return first > second ? -1 : first < second;
-}
-
 static void
 add_instances (CsDecision *self, CsPlacement *placement, const CsGroup *clone)
 {
-  guint wanted = cs_properties_get_uint (&clone->properties, CS_GROUP_INSTANCE_COUNT);
-  guint count = cs_clone_count_instances (clone) - placement->n_released;
-  g_autoptr(GPtrArray) possible = g_ptr_array_new ();
+  g_autoptr(GPtrArray) added = cs_instance_choice_add (placement, clone);
 
-  for (guint i = 0; i < clone->instances->len; i++)
+  for (guint i = 0; i < added->len; i++)
     {
-      CsGroup *instance = clone->instances->pdata[i];
-      g_autofree char *why_not = NULL;
+      CsGroup *instance = added->pdata[i];
 
-      if (*cs_group_get_owner (instance) != '\0')
-        continue;
-      why_not = cs_placement_why_not (placement, instance, cs_model_get_node (self->engine->model, instance->node));
-      if (why_not == NULL)
-        g_ptr_array_add (possible, instance);
-    }
-  if (wanted != 0)
-    g_ptr_array_sort_with_data (possible, compare_ranks, placement);
-  for (guint i = 0; i < possible->len && (wanted == 0 || count++ < wanted); i++)
-    {
-      CsGroup *instance = possible->pdata[i];
-      CsNode *node = cs_model_get_node (self->engine->model, instance->node);
-
-      give (self, instance, node);
-      if (wanted != 0)
-        cs_placement_assign (placement, instance, node);
+      give (self, instance, cs_model_get_node (self->engine->model, instance->node));
       add_event (self, instance, "instance-added", _("Group “%s” has an instance on node “%s”"));
     }
 }
@@ -194,7 +126,7 @@ remove_surplus (CsDecision *self, CsPlacement *placement, CsGroup *clone)
     if (*cs_group_get_owner (clone->instances->pdata[i]) != '\0'
         && !cs_ownership_is_moving (clone->instances->pdata[i]))
       g_ptr_array_add (staying, clone->instances->pdata[i]);
-  g_ptr_array_sort_with_data (staying, compare_ranks, placement);
+  cs_instance_choice_sort (placement, staying);
   for (guint i = wanted; i < staying->len; i++)
     cs_ownership_send (self->engine, cs_decision_get_change (self), staying->pdata[i], NULL,
                        _("InstanceCount was lowered"));
@@ -242,15 +174,6 @@ await_back_offs (CsPlacement *placement, CsGroup *primary, gboolean is_dependent
     }
 }
 
-/* Whether the election of the dependent role @primary on @node moves the primaries that it needs. A primary that was
- * found running moves none. */
-static gboolean
-pulls_tie (CsPlacement *placement, CsGroup *primary, CsNode *node)
-{
-  return !cs_colocation_has_providers_at (placement, primary, node)
-         && !cs_clone_placement_acts_as_primary (placement->engine, primary->clone, node->id);
-}
-
 static gboolean
 may_pull_tie (CsPlacement *placement, CsGroup *primary, CsNode *node)
 {
@@ -279,16 +202,15 @@ place_primary (CsDecision *self, CsPlacement *placement, CsGroup *primary)
   /* Other changes may be placing its tie. The next decision follows at once. */
   if (is_dependent && self->change != NULL && self->change->changes->len > 0)
     return FALSE;
-  placement->is_recovery = !is_dependent;
-  if (cs_placement_choose (placement, primary, *owner != '\0' ? CS_PLACE_NODE_LOSS : CS_PLACE_START, from, &place))
+  pulls = cs_rescue_elect (placement, primary, *owner != '\0' ? CS_PLACE_NODE_LOSS : CS_PLACE_START, from, &place);
+  if (place.node != NULL)
     why_wait = cs_clone_placement_why_wait (self->engine, primary, place.node, &until_us);
   if (why_wait != NULL)
     {
       cs_due_coordinate_at (self->engine, until_us);
       place.node = NULL;
     }
-  pulls = is_dependent && place.node != NULL && pulls_tie (placement, primary, place.node);
-  if (pulls && !may_pull_tie (placement, primary, place.node))
+  if (pulls && place.node != NULL && !may_pull_tie (placement, primary, place.node))
     place.node = NULL;
   if (place.node == NULL)
     await_back_offs (placement, primary, is_dependent);

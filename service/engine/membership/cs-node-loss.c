@@ -138,27 +138,6 @@ tell (CsDecision *self,
                                                                          place->node != NULL ? place->rule : "NoNode", g_variant_builder_end (&inputs), message));
 }
 
-/* It goes where it was on its way to, when it can. */
-static gboolean
-choose (CsDecision  *self,
-        CsPlacement *placement,
-        CsGroup     *group,
-        CsPlaceCase  which,
-        const char  *from,
-        CsPlace     *place)
-{
-  CsNode *target = cs_model_get_node (self->engine->model, cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO));
-  g_autofree char *why_not = target != NULL ? cs_placement_why_not (placement, group, target) : NULL;
-
-  if (!cs_rescue_choose (placement, group, which, from, place))
-    return FALSE;
-  if (target == NULL || why_not != NULL)
-    return TRUE;
-  place->node = target;
-  place->rule = "MovingTo";
-  return TRUE;
-}
-
 /* A node that has stopped holds no copy, so a migration goes on without it. */
 static void
 continue_migration (CsDecision *self,
@@ -197,7 +176,7 @@ place_group (CsDecision  *self,
   /* This decision chooses the new primary, and the next one follows it. */
   if (owner != NULL && g_hash_table_contains (self->stopped, owner->id) && cs_anchors_have_owner_in (self->engine->model, group, self->stopped))
     return;
-  if (!choose (self, placement, group, which, from, &place) && owner == NULL)
+  if (!cs_rescue_choose_successor (placement, group, which, from, &place) && owner == NULL)
     return; /* as before */
   if (owner != NULL && !self->is_cold && cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0) /* it never starts by itself */
     cs_decision_set (self, CS_OBJECT_GROUP, group->id, "ColdHeld", g_variant_new_uint64 (G_MAXUINT64));

@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-anti-affinity.h"
 #include "cs-attributes.h"
 #include "cs-calls-member.h"
 #include "cs-calls-submit.h"
@@ -12,21 +11,16 @@
 #include "cs-doubt.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
-#include "cs-fencing-order.h"
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
-#include "cs-placement.h"
 #include "cs-presence.h"
-#include "cs-protection.h"
 #include "cs-quorum.h"
-#include "cs-report-links.h"
-#include "cs-rescue.h"
 #include "cs-run.h"
 #include "cs-survivor.h"
 
-/* Calls about votes, and what would be left of them. */
+/* Calls about votes and forced quorum. */
 
 /* A first vote counts only when its node is there, and so costs no majority. */
 static gboolean
@@ -95,183 +89,6 @@ cs_method_quorum_set_votes (CsEngine  *self,
   if (heavy != NULL)
     note_outweighing (self, change, heavy);
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
-}
-
-/* A sentence about the majority. */
-static char *
-say_outlook (CsQuorumOutlook      outlook,
-             const CsQuorumCount *count)
-{
-  switch (outlook)
-    {
-    case CS_QUORUM_HOLDS:
-      return g_strdup_printf (_("The cluster keeps quorum (votes: %u of %u, needed: %u)."), count->left, count->all, count->needed);
-    case CS_QUORUM_NEEDS_FENCING:
-      return g_strdup (_("Exactly half of the votes remain. The cluster continues as soon as the other node is fenced."));
-    default:
-      return g_strdup_printf (_("The cluster loses quorum (votes: %u of %u, needed: %u). Changes and failovers are then "
-                                "impossible."), count->left, count->all, count->needed);
-    }
-}
-
-/* Where a group of a node that is gone runs next; else why nowhere. */
-static void
-place (CsEngine        *self,
-       CsPlacement     *placement,
-       CsGroup         *group,
-       CsNode          *owner,
-       GVariantBuilder *groups,
-       GString         *text)
-{
-  gboolean is_none = g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY), "none") &&
-                     cs_properties_get_boolean (&group->properties, CS_GROUP_ALLOW_UNFENCED_TAKEOVER);
-  g_auto(CsPlace) place = { NULL };
-
-  g_string_append_c (text, ' ');
-  if (cs_group_is_held (group))
-    g_string_append_printf (text, _("“%s” is on hold and does not fail over."), cs_group_get_name (group));
-  else if (group->part == CS_PART_NONE && cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0)
-    g_string_append_printf (text, _("“%s” cannot fail over: %s."), cs_group_get_name (group), _("not started automatically (Priority=0)"));
-  else if (!cs_rescue_choose (placement, group, CS_PLACE_NODE_LOSS, owner->id, &place))
-    g_string_append_printf (text, _("“%s” cannot fail over: %s."), cs_group_get_name (group), place.why_not);
-  else if (!cs_ownership_is_stopped (owner) && !cs_fencing_has_levels (self, owner) && !cs_protection_is_trusted (self->model, owner) && !is_none)
-    g_string_append_printf (text, _("“%s” is blocked until an operator confirms that “%s” is powered off, because that "
-                                    "node has no fence device."), cs_group_get_name (group), cs_node_get_name (owner));
-  else
-    {
-      cs_rescue_suppose (placement, group, place.node);
-      g_variant_builder_add (groups, "{oo}", group->path, place.node->path);
-      g_string_append_printf (text, _("“%s” fails over to “%s”."), cs_group_get_name (group), cs_node_get_name (place.node));
-    }
-}
-
-static gboolean
-is_displaced (CsPlacement *placement,
-              CsGroup     *group,
-              CsNode      *owner)
-{
-  CsGroup *rival = cs_placement_find_rival (placement, group, owner, CS_RIVAL_ENFORCED);
-
-  return (rival != NULL && cs_anti_affinity_displaces (placement->engine->model, rival, group)) || cs_rescue_is_displaced (placement, group);
-}
-
-static void
-displace (CsPlacement     *placement,
-          CsGroup         *group,
-          CsNode          *owner,
-          GVariantBuilder *groups,
-          GString         *text)
-{
-  g_auto(CsPlace) place = { NULL };
-
-  g_string_append_c (text, ' ');
-  if (!cs_rescue_choose (placement, group, CS_PLACE_NODE_LOSS, owner->id, &place))
-    {
-      g_string_append_printf (text, _("“%s” is displaced and stops: %s."), cs_group_get_name (group), place.why_not);
-      return;
-    }
-  cs_rescue_suppose (placement, group, place.node);
-  g_variant_builder_add (groups, "{oo}", group->path, place.node->path);
-  g_string_append_printf (text, _("“%s” is displaced to “%s”."), cs_group_get_name (group), cs_node_get_name (place.node));
-}
-
-/* Primaries are chosen first, because other groups follow them. */
-static int
-compare_turns (gconstpointer a,
-               gconstpointer b)
-{
-  gboolean first = (*(CsGroup *const *) a)->part == CS_PART_PRIMARY, second = (*(CsGroup *const *) b)->part == CS_PART_PRIMARY;
-
-  return second - first;
-}
-
-/* A clone has one entry: its first primary role, or else an instance, if possible one that remains. */
-static gboolean
-stands_for_clone (const CsGroup *part,
-                  GHashTable    *down)
-{
-  const GPtrArray *parts = part->clone->primaries->len > 0 ? part->clone->primaries : part->clone->instances;
-  const CsGroup *first = NULL;
-
-  for (guint i = 0; i < parts->len; i++)
-    {
-      const char *owner = cs_group_get_owner (parts->pdata[i]);
-
-      if (*owner != '\0' && !g_hash_table_contains (down, owner))
-        return parts->pdata[i] == part;
-      if (*owner != '\0' && first == NULL)
-        first = parts->pdata[i];
-    }
-  return first == part;
-}
-
-static GVariant *
-place_all (CsEngine   *self,
-           GHashTable *down,
-           GString    *text)
-{
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  GVariantBuilder places;
-
-  placement->missing = down;
-  placement->is_recovery = TRUE;
-  g_variant_builder_init (&places, G_VARIANT_TYPE ("a{oo}"));
-  cs_room_sort (self->model, groups);
-  g_ptr_array_sort (groups, compare_turns);
-  for (guint i = 0; i < groups->len; i++)
-    {
-      CsGroup *group = groups->pdata[i];
-      CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
-
-      if (owner == NULL || group->resources->len == 0 || (group->clone != NULL && !stands_for_clone (group, down)) || !cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
-        continue;
-      if (cs_parts[group->part].is_pinned && g_hash_table_contains (down, owner->id))
-        g_string_append_printf (g_string_append_c (text, ' '), _("“%s” loses all its running instances."), cs_group_get_name (group));
-      else if (g_hash_table_contains (down, owner->id))
-        place (self, placement, group, owner, &places, text);
-      else if (group->part != CS_PART_INSTANCE && is_displaced (placement, group, owner))
-        displace (placement, group, owner, &places, text);
-      else if (!cs_properties_get_boolean (&group->properties, CS_GROUP_AWAITS_ROOM))
-        g_variant_builder_add (&places, "{oo}", group->path, owner->path);
-    }
-  cs_links_describe_outage (self, down, text);
-  return g_variant_builder_end (&places);
-}
-
-void
-cs_method_quorum_what_if_down (CsEngine  *self,
-                               CsRequest *request)
-{
-  g_autoptr(GHashTable) down = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr(GVariant) paths = g_variant_get_child_value (request->parameters, 0);
-  g_autoptr(GString) text = NULL;
-  g_autofree char *outlook_text = NULL;
-  GVariant *groups;
-  GVariantDict answer;
-  CsQuorumOutlook outlook;
-  CsQuorumCount count;
-
-  for (gsize i = 0; i < g_variant_n_children (paths); i++)
-    {
-      const char *path;
-      CsNode *node;
-
-      g_variant_get_child (paths, i, "&o", &path);
-      node = cs_calls_find_node (self, request, path);
-      if (node == NULL)
-        return;
-      g_hash_table_add (down, node->id);
-    }
-  outlook = cs_quorum_judge (self, down, &count);
-  outlook_text = say_outlook (outlook, &count);
-  text = g_string_new (outlook_text);
-  groups = outlook != CS_QUORUM_IS_LOST ? place_all (self, down, text) : g_variant_new_array (G_VARIANT_TYPE ("{oo}"), NULL, 0);
-  g_variant_dict_init (&answer, NULL);
-  g_variant_dict_insert (&answer, "quorate", "b", outlook != CS_QUORUM_IS_LOST);
-  g_variant_dict_insert_value (&answer, "groups", groups);
-  g_variant_dict_insert (&answer, "text", "s", text->str);
-  cs_request_return (request, g_variant_new ("(@a{sv})", g_variant_dict_end (&answer)));
 }
 
 /* @named: (out): set of ids. Whoever is there must be named, and this node with them: its database is the one that counts. */

@@ -26,18 +26,29 @@
 
 /* Whether @node owns a part other than @except, or is about to. */
 static gboolean
-has_other_part (const GPtrArray *parts, const CsGroup *except, const char *node)
+has_other_part (const CsPlacement *self, const GPtrArray *parts, const CsGroup *except, const char *node)
 {
   for (guint i = 0; i < parts->len; i++)
     {
       CsGroup *part = parts->pdata[i];
 
       if (part != except
-          && (g_str_equal (cs_group_get_owner (part), node)
+          && (g_str_equal (cs_placement_get_owner (self, part), node)
               || g_str_equal (cs_properties_get_string (&part->properties, CS_GROUP_MOVING_TO), node)))
         return TRUE;
     }
   return FALSE;
+}
+
+/* As cs_clone_count_instances(), with the owners that a forecast supposes. */
+guint
+cs_clone_placement_count_instances (const CsPlacement *self, const CsGroup *clone)
+{
+  guint count = 0;
+
+  for (guint i = 0; i < clone->instances->len; i++)
+    count += *cs_placement_get_owner (self, clone->instances->pdata[i]) != '\0';
+  return count;
 }
 
 static char *
@@ -47,11 +58,11 @@ why_no_instance (const CsPlacement *self, CsGroup *instance, const CsNode *node)
   const CsGroup *clone = instance->clone;
 
   if (g_str_equal (instance->node, node->id))
-    return count != 0 && *cs_group_get_owner (instance) == '\0'
-           && cs_clone_count_instances (clone) >= count + self->n_released
+    return count != 0 && *cs_placement_get_owner (self, instance) == '\0'
+           && cs_clone_placement_count_instances (self, clone) >= count + self->n_released
       ? g_strdup (_("the clone has all its instances (InstanceCount)"))
       : NULL;
-  if (count == 0 || has_other_part (clone->instances, instance, node->id))
+  if (count == 0 || has_other_part (self, clone->instances, instance, node->id))
     return g_strdup (_("it has its own instance"));
   return NULL;
 }
@@ -111,11 +122,15 @@ is_ready (CsEngine *engine, const CsGroup *primary, CsGroup *instance)
 }
 
 static char *
-why_no_primary (CsEngine *engine, CsGroup *primary, const CsNode *node)
+why_no_primary (const CsPlacement *self, CsGroup *primary, const CsNode *node)
 {
-  if (has_other_part (primary->clone->primaries, primary, node->id))
+  CsEngine *engine = self->engine;
+  CsGroup *instance = cs_clone_get_instance (primary->clone, node->id);
+
+  if (has_other_part (self, primary->clone->primaries, primary, node->id))
     return g_strdup (_("it is already a primary"));
-  if (!is_ready (engine, primary, cs_clone_get_instance (primary->clone, node->id)))
+  if (cs_placement_has_moved (self, instance) ? *cs_placement_get_owner (self, instance) == '\0'
+                                              : !is_ready (engine, primary, instance))
     return g_strdup (_("its instance is not online"));
   return cs_clone_placement_why_no_score (engine, primary->clone, node->id);
 }
@@ -125,8 +140,7 @@ why_no_primary (CsEngine *engine, CsGroup *primary, const CsNode *node)
 char *
 cs_clone_placement_why_not (CsPlacement *self, CsGroup *part, CsNode *node)
 {
-  return part->part == CS_PART_INSTANCE ? why_no_instance (self, part, node)
-                                        : why_no_primary (self->engine, part, node);
+  return part->part == CS_PART_INSTANCE ? why_no_instance (self, part, node) : why_no_primary (self, part, node);
 }
 
 /* Returns the microseconds for which @node is passed over because the role has failed there. */

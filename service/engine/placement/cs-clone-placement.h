@@ -8,6 +8,7 @@ G_BEGIN_DECLS
 /* How long a promotion waits for an instance that is starting and has no better score. */
 #define CS_CLONE_GRACE_US (10 * G_TIME_SPAN_SECOND)
 
+guint cs_clone_placement_count_instances (const CsPlacement *self, const CsGroup *clone);
 char *cs_clone_placement_why_not (CsPlacement *self, CsGroup *part, CsNode *node);
 char *cs_clone_placement_why_not_yet (CsEngine *engine, CsGroup *part, CsNode *node);
 gint64 cs_clone_placement_get_back_off (CsEngine *engine, CsGroup *primary, const char *node);

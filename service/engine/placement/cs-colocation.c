@@ -6,7 +6,6 @@
 #include "cs-anchors.h"
 #include "cs-clone-placement.h"
 #include "cs-colocation.h"
-#include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-failover-history.h"
@@ -30,7 +29,7 @@ is_at (CsPlacement *placement, CsGroup *group, CsNode *node)
 static char *
 why_not_taken (CsPlacement *placement, CsGroup *member, CsNode *node)
 {
-  CsNode *owner = cs_model_get_node (placement->engine->model, cs_group_get_owner (member));
+  CsNode *owner = cs_model_get_node (placement->engine->model, cs_placement_get_owner (placement, member));
   g_autofree char *why = NULL;
 
   if (is_at (placement, member, node))
@@ -136,7 +135,8 @@ static gboolean
 is_available (CsPlacement *placement, CsGroup *primary, CsGroup *provider)
 {
   return (placement->assigned != NULL && g_hash_table_contains (placement->assigned, provider))
-         || cs_phase_is_coming (placement->engine, provider)
+         || (cs_placement_has_moved (placement, provider) ? *cs_placement_get_owner (placement, provider) != '\0'
+                                                          : cs_phase_is_coming (placement->engine, provider))
          || (provider->part == CS_PART_NONE
              && cs_group_links_find (placement->engine->model, primary, provider) == NULL);
 }
@@ -193,7 +193,7 @@ has_provider_failed (CsPlacement *placement, CsGroup *group, CsNode *node)
 
       if (rest_us == 0 || is_at (placement, needed->pdata[i], node))
         continue;
-      cs_due_coordinate_at (engine, engine->now.steady_us + MIN (rest_us, CS_PULL_AGAIN_US));
+      cs_placement_look_again (placement, MIN (rest_us, CS_PULL_AGAIN_US));
       return TRUE;
     }
   return FALSE;

@@ -59,7 +59,7 @@ cannot_run_beside (CsPlacement *placement, CsGroup *member, CsGroup *primary)
 {
   return !cs_followers_is_vacant (placement, primary) && !cs_followers_is_vacant (placement, member)
          && (cs_placement_rules_evict (placement->engine->model, member)
-             || (!g_str_equal (cs_group_get_owner (member), cs_group_get_owner (primary))
+             || (!g_str_equal (cs_placement_get_owner (placement, member), cs_placement_get_owner (placement, primary))
                  && !g_str_equal (cs_placement_get_place (placement, member),
                                   cs_placement_get_place (placement, primary))));
 }
@@ -93,7 +93,8 @@ cs_followers_rank (CsPlacement *placement, CsGroup *group, CsNode *node)
 char *
 cs_followers_why_no_pull (CsPlacement *placement, CsGroup *primary, CsNode *node)
 {
-  if (placement->is_recovery || cs_ownership_is_free (placement->engine, primary))
+  if (placement->is_recovery
+      || (!cs_placement_has_moved (placement, primary) && cs_ownership_is_free (placement->engine, primary)))
     return g_strdup_printf (_("it is not the primary of “%s”"), cs_group_get_name (primary));
   return cs_followers_why_not_again (placement, primary, node);
 }
@@ -153,7 +154,8 @@ await_promotion (CsPlacement *placement, CsGroup *group, CsNode *node, const CsG
     moves_primary |= !is_placed_on (placement, primaries->pdata[i], node->id)
                      && (!cs_followers_is_vacant (placement, primaries->pdata[i])
                          || needs (engine->model, group, primaries->pdata[i]));
-  for (guint i = 0; i < primaries->len && moves_primary && cs_trial_get (engine->model) == NULL; i++)
+  for (guint i = 0;
+       i < primaries->len && moves_primary && cs_trial_get (engine->model) == NULL && placement->owners == NULL; i++)
     {
       CsGroup *member = primaries->pdata[i];
 
@@ -168,7 +170,7 @@ await_promotion (CsPlacement *placement, CsGroup *group, CsNode *node, const CsG
 
 /* Whether an automatic move of @group to @node must wait for a promotion in its tie. The node with the best score may
  * have the newest data, and only a switchover passes that data on. No primary is demoted either to join one whose
- * promotion may still fail. A plan assumes that promotions succeed. */
+ * promotion may still fail. Plans and forecasts assume that promotions succeed. */
 gboolean
 cs_followers_await_promotion (CsPlacement *placement, CsGroup *group, CsNode *node)
 {

@@ -7,6 +7,7 @@
 #include "cs-anchors.h"
 #include "cs-anti-affinity.h"
 #include "cs-clone-placement.h"
+#include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
 #include "cs-level.h"
@@ -68,6 +69,33 @@ cs_placement_index_of (CsPlacement *self,
   return -1;
 }
 
+/* The owner of the group, or the one that a forecast supposes. */
+const char *
+cs_placement_get_owner (const CsPlacement *self,
+                        CsGroup           *group)
+{
+  const char *supposed = self->owners != NULL ? g_hash_table_lookup (self->owners, group) : NULL;
+
+  return supposed != NULL ? supposed : cs_group_get_owner (group);
+}
+
+/* Whether a forecast supposes that the group has another owner than in the model. */
+gboolean
+cs_placement_has_moved (const CsPlacement *self,
+                        CsGroup           *group)
+{
+  return self->owners != NULL && !g_str_equal (cs_placement_get_owner (self, group), cs_group_get_owner (group));
+}
+
+/* Makes the coordinator decide again after @wait_us. A forecast has no effects. */
+void
+cs_placement_look_again (CsPlacement *self,
+                         gint64       wait_us)
+{
+  if (self->owners == NULL)
+    cs_due_coordinate_at (self->engine, self->engine->now.steady_us + wait_us);
+}
+
 /* Where the group is or will be. */
 const char *
 cs_placement_get_place (CsPlacement *self,
@@ -76,6 +104,8 @@ cs_placement_get_place (CsPlacement *self,
   const char *assigned = self->assigned != NULL ? g_hash_table_lookup (self->assigned, group) : NULL;
   const char *moving_to = cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO);
 
+  if (assigned == NULL && self->owners != NULL)
+    assigned = g_hash_table_lookup (self->owners, group);
   if (assigned != NULL)
     return assigned;
   return *moving_to != '\0' ? moving_to : cs_group_get_owner (group);
@@ -230,8 +260,11 @@ is_evicted_from (CsPlacement *self,
                  CsGroup     *group,
                  CsNode      *node)
 {
-  return g_str_equal (cs_group_get_owner (group), node->id)
-         && (cs_placement_rules_evict (self->engine->model, group) || cs_properties_get_boolean (&group->properties, CS_GROUP_AWAITS_ROOM))
+  const CsClaim *claim = self->room != NULL ? cs_ledger_get_claim (self->room->ledger, group) : NULL;
+
+  return g_str_equal (cs_placement_get_owner (self, group), node->id)
+         && ((claim != NULL && claim->is_waiting)
+             || (!cs_placement_has_moved (self, group) && cs_placement_rules_evict (self->engine->model, group)))
          && cs_level_is_reached (self->engine->model, CS_LEVEL_4);
 }
 

@@ -47,6 +47,7 @@ typedef enum
  * @engine: whose
  * @admitted: (nullable): set of ids of nodes that are being admitted with the same transaction
  * @missing: (nullable): set of ids of nodes that are thought of as gone
+ * @owners: (nullable): only in a forecast: CsGroup → id of its supposed owner, or ""
  * @failed_targets: nodes that are left out because a live migration to them has failed
  * @nodes: (element-type CsNode): by their numbers
  * @is_counted: @loads is known; it is counted when it is first asked for
@@ -71,6 +72,7 @@ typedef struct
   CsEngine *engine;
   GHashTable *admitted;
   GHashTable *missing;
+  GHashTable *owners;
   guint64 failed_targets;
   GPtrArray *nodes;
   gboolean is_counted;
@@ -113,6 +115,9 @@ guint        cs_placement_get_load  (CsPlacement *self, CsNode *node);
 gboolean     cs_placement_is_crossed (CsPlacement *self, CsGroup *group, CsNode *node);
 gboolean     cs_placement_would_share (CsPlacement *self, CsGroup *group, CsNode *node);
 char        *cs_placement_why_not   (CsPlacement *self, CsGroup *group, CsNode *node);
+const char  *cs_placement_get_owner (const CsPlacement *self, CsGroup *group);
+gboolean     cs_placement_has_moved (const CsPlacement *self, CsGroup *group);
+void         cs_placement_look_again (CsPlacement *self, gint64 wait_us);
 const char  *cs_placement_get_place (CsPlacement *self, CsGroup *group);
 const CsClaim *cs_placement_get_claim (CsPlacement *self, const CsGroup *group);
 CsGroup     *cs_placement_find_rival (CsPlacement *self, CsGroup *group, CsNode *node, CsRivalKind kind);

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-clone-placement.h"
 #include "cs-colocation.h"
 #include "cs-engine-state.h"
+#include "cs-failover-history.h"
+#include "cs-followers.h"
 #include "cs-group-links.h"
 #include "cs-object-keys.h"
 #include "cs-preemption.h"
@@ -42,6 +45,86 @@ cs_rescue_choose (CsPlacement *placement, CsGroup *group, CsPlaceCase which, con
   return is_found;
 }
 
+/* The coordinator's choice for a group that nobody runs. If the group was moving, it goes on to its target if it can.
+ */
+gboolean
+cs_rescue_choose_successor (CsPlacement *placement, CsGroup *group, CsPlaceCase which, const char *from, CsPlace *place)
+{
+  CsNode *target =
+    cs_model_get_node (placement->engine->model, cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO));
+  g_autofree char *why_not = target != NULL ? cs_placement_why_not (placement, group, target) : NULL;
+
+  if (!cs_rescue_choose (placement, group, which, from, place))
+    return FALSE;
+  if (target == NULL || why_not != NULL)
+    return TRUE;
+  place->node = target;
+  place->rule = "MovingTo";
+  return TRUE;
+}
+
+/* The coordinator's choice for a primary role that nobody runs. Returns whether the primaries that it needs must follow
+ * it to that node. A primary that was found running moves none. */
+gboolean
+cs_rescue_elect (CsPlacement *placement, CsGroup *primary, CsPlaceCase which, const char *from, CsPlace *place)
+{
+  gboolean is_dependent = cs_ties_is_dependent_primary (placement->engine->model, primary);
+
+  placement->is_recovery = !is_dependent;
+  return cs_placement_choose (placement, primary, which, from, place) && is_dependent
+         && !cs_colocation_has_providers_at (placement, primary, place->node)
+         && !cs_clone_placement_acts_as_primary (placement->engine, primary->clone, place->node->id);
+}
+
+/* Chooses another node for a group that has no room on @node. */
+gboolean
+cs_rescue_choose_exit (CsPlacement *placement,
+                       CsGroup *group,
+                       CsPlaceCase which,
+                       gboolean may_displace,
+                       const CsNode *node,
+                       CsPlace *place)
+{
+  if (!cs_group_is_held (group) && (group->clone == NULL || !may_displace)
+      && (may_displace ? cs_rescue_choose : cs_placement_choose) (placement, group, which, node->id, place)
+      && !cs_followers_await_promotion (placement, group, place->node))
+    return TRUE;
+  cs_place_clear (place);
+  place->node = NULL;
+  return FALSE;
+}
+
+/* A group that has just failed over must not go straight back to the room that it has left. */
+static CsPlaceCase
+get_case (CsPlacement *placement, CsGroup *group)
+{
+  for (guint i = 0; i < placement->nodes->len && group->failovers->len > 0; i++)
+    if (cs_failover_get_barred (placement->engine, group, placement->nodes->pdata[i]) > 0)
+      return CS_PLACE_FAILURE;
+  return CS_PLACE_BEST;
+}
+
+/* The owner's choice for a group that does not fit on @node: free room on another node, then the room of lower
+ * priorities on @node if it @has_victims, then theirs on another node. Returns FALSE if the group must wait. */
+gboolean
+cs_rescue_choose_room (CsPlacement *placement,
+                       CsGroup *group,
+                       CsNode *node,
+                       gboolean has_victims,
+                       gboolean may_displace,
+                       CsPlace *place)
+{
+  g_autofree char *why_not_here = cs_placement_why_not (placement, group, node);
+  gboolean may_leave = cs_rescue_may_fit (placement, group, node);
+
+  if (may_leave && cs_rescue_choose_exit (placement, group, get_case (placement, group), FALSE, node, place))
+    return TRUE;
+  if (!has_victims || !may_displace || why_not_here != NULL)
+    return may_leave && cs_rescue_choose_exit (placement, group, CS_PLACE_NODE_LOSS, may_displace, node, place);
+  place->node = node;
+  return TRUE;
+}
+
 /* @change sends @group to @node. Without free room there, the group travels stopped, and that node makes room. Call
  * this before cs_placement_assign(). */
 void
@@ -67,16 +150,6 @@ cs_rescue_suppose (CsPlacement *placement, CsGroup *group, CsNode *node)
   for (guint i = 0; victims != NULL && i < victims->len; i++)
     cs_room_put (placement->room, victims->pdata[i], NULL);
   cs_placement_assign (placement, group, node);
-}
-
-/* Whether cs_rescue_suppose() has taken the room of @group. */
-gboolean
-cs_rescue_is_displaced (CsPlacement *placement, const CsGroup *group)
-{
-  const CsClaim *claim = cs_placement_get_claim (placement, group);
-
-  return claim != NULL && claim->is_counted && claim->owner != NULL
-         && cs_room_get_place (placement->room, claim) == NULL;
 }
 
 /* Whether any other node could make room for @group. This quick test spares a full cluster the costly choices. */

@@ -21,11 +21,20 @@ cs_room_new (CsModel *model)
   if (ledger == NULL)
     return NULL;
   self = g_new0 (CsRoom, 1);
-  self->ledger = ledger;
   self->model = model;
   self->used = g_new (CsAmounts, ledger->accounts->len);
   self->staying = g_new (CsAmounts, ledger->accounts->len);
   self->places = g_hash_table_new (NULL, NULL);
+  cs_room_reset (self, ledger);
+  return self;
+}
+
+/* Begins again from @ledger, which is the model's or a copy of it. */
+void
+cs_room_reset (CsRoom *self, const CsLedger *ledger)
+{
+  self->ledger = ledger;
+  g_hash_table_remove_all (self->places);
   for (guint i = 0; i < ledger->accounts->len; i++)
     {
       const CsAccount *account = ledger->accounts->pdata[i];
@@ -33,7 +42,6 @@ cs_room_new (CsModel *model)
       self->used[i] = account->used;
       self->staying[i] = account->staying;
     }
-  return self;
 }
 
 void

@@ -15,6 +15,7 @@ typedef struct _CsRoom
 } CsRoom;
 
 CsRoom *cs_room_new (CsModel *model);
+void cs_room_reset (CsRoom *self, const CsLedger *ledger);
 void cs_room_free (CsRoom *self);
 const CsAccount *cs_room_get_place (const CsRoom *self, const CsClaim *claim);
 void cs_room_put (CsRoom *self, const CsGroup *group, const CsNode *node);

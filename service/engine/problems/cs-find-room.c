@@ -3,24 +3,12 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-colocation.h"
 #include "cs-engine-state.h"
 #include "cs-find-room.h"
-#include "cs-rescue.h"
-#include "cs-ties.h"
 
-/* Finds the nodes that are over their capacity, and those whose loss would leave a group without room. It places the
- * groups as the coordinator would, so it accounts for fragmentation, rules and priorities. */
+/* Finds the nodes that are over their capacity, and those whose loss would leave a group without room. */
 
 #define NAMED_MAX 3
-
-typedef struct
-{
-  CsPlacement *placement;
-  CsNode *node;
-  GPtrArray *stranded; /* CsGroup */
-  GString *details;
-} Loss;
 
 static void
 check_excess (CsProblemSet *set, const CsLedger *ledger, const CsAccount *account)
@@ -48,151 +36,71 @@ check_excess (CsProblemSet *set, const CsLedger *ledger, const CsAccount *accoun
   cs_problem_offer (problem, CS_REMEDY_CAPACITY);
 }
 
-/* Returns the node that comes closest to having room for @claim, or NULL if no node could run it anyway. */
-static const CsAccount *
-find_closest (CsPlacement *placement, const CsClaim *claim)
+/* Reports the groups that have no room in the @forecast of the loss of @node. */
+void
+cs_find_room_after_loss (CsProblemSet *set, const CsForecast *forecast, CsNode *node)
 {
-  const CsAccount *best = NULL;
+  g_autoptr(GPtrArray) nodes = NULL;
+  g_autoptr(GString) details = NULL;
+  CsProblem *problem = NULL;
 
-  placement->room_mode = CS_ROOM_IGNORED;
-  for (guint i = 0; i < placement->nodes->len; i++)
+  for (guint i = 0; i < forecast->outcomes->len; i++)
     {
-      const CsAccount *account = cs_ledger_get_account (placement->room->ledger, placement->nodes->pdata[i]);
-      g_autofree char *why = NULL;
+      const CsOutcome *outcome = forecast->outcomes->pdata[i];
 
-      if (best != NULL
-          && cs_room_get_fill (placement->room, account, claim, 1)
-               >= cs_room_get_fill (placement->room, best, claim, 1))
+      if (outcome->obstacle.kind != CS_OBSTACLE_NO_ROOM || !outcome->is_running)
         continue;
-      why = cs_placement_why_not (placement, claim->group, account->node);
-      best = why == NULL ? account : best;
+      if (problem == NULL)
+        {
+          problem = cs_problem_set_add_for_node (set, CS_PROBLEM_NO_ROOM, node);
+          details = g_string_new (NULL);
+        }
+      g_ptr_array_add (problem->related, g_strdup (outcome->group->path));
+      if (problem->related->len <= NAMED_MAX)
+        g_string_append_printf (details, "%s%s", details->len > 0 ? "; " : "", outcome->obstacle.reason);
     }
-  placement->room_mode = CS_ROOM_FREE;
-  return best;
-}
-
-static void
-add_stranded (Loss *loss, const CsClaim *claim, const CsAccount *account)
-{
-  const CsRoom *room = loss->placement->room;
-  g_autofree char *lack =
-    cs_room_describe_lack (room->ledger, account, &room->staying[account->index], &claim->amounts);
-
-  if (lack == NULL)
+  if (problem == NULL)
     return;
-  g_ptr_array_add (loss->stranded, claim->group);
-  if (loss->stranded->len > NAMED_MAX)
-    return;
-  g_string_append (loss->details, loss->details->len > 0 ? "; " : "");
-  g_string_append_printf (loss->details, _("node “%s” would lack %s for group “%s”"), cs_node_get_name (account->node),
-                                            lack, cs_group_get_name (claim->group));
-}
-
-/* Returns the node of a same-node provider that cannot join @claim on @node, or NULL. */
-static const CsAccount *
-find_separated_provider (CsPlacement *placement, const CsClaim *claim, CsNode *node)
-{
-  CsModel *model = placement->engine->model;
-  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (model, claim->group);
-  g_autofree char *why = needed->len > 1 ? cs_colocation_why_not_alone (placement, claim->group, node) : NULL;
-
-  if (why == NULL)
-    return NULL;
-  return cs_ledger_get_account (placement->room->ledger,
-                                cs_model_get_node (model, cs_placement_get_place (placement, needed->pdata[1])));
-}
-
-static void
-fail_over (Loss *loss, const CsClaim *claim, const CsNode *from)
-{
-  CsPlacement *placement = loss->placement;
-  g_auto(CsPlace) place = { NULL };
-  const CsAccount *closest;
-
-  if (cs_rescue_may_fit (placement, claim->group, from)
-      && cs_rescue_choose (placement, claim->group, CS_PLACE_NODE_LOSS, from->id, &place))
-    {
-      closest = find_separated_provider (placement, claim, place.node);
-      if (closest != NULL)
-        add_stranded (loss, claim, closest);
-      cs_rescue_suppose (placement, claim->group, place.node);
-      return;
-    }
-  closest = find_closest (placement, claim);
-  if (closest != NULL)
-    add_stranded (loss, claim, closest);
-}
-
-static void
-report_loss (CsProblemSet *set, const Loss *loss)
-{
-  CsProblem *problem = cs_problem_set_add_for_node (set, CS_PROBLEM_NO_ROOM, loss->node);
-  guint count = loss->stranded->len;
-
-  cs_problem_describe (problem, loss->details->str,
+  cs_problem_describe (problem, details->str,
                        g_dngettext (GETTEXT_PACKAGE, "If node “%s” fails, %u group has no room",
-                                    "If node “%s” fails, %u groups have no room", count),
-                       problem->name, count);
+                                    "If node “%s” fails, %u groups have no room", problem->related->len),
+                       problem->name, problem->related->len);
   cs_problem_offer (problem, CS_REMEDY_CAPACITY);
-  for (guint i = 0; i < count; i++)
-    g_ptr_array_add (problem->related, g_strdup (((CsGroup *) loss->stranded->pdata[i])->path));
-  for (guint i = 0; i < loss->placement->nodes->len && problem->cause == NULL; i++)
+  nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  for (guint i = 0; i < nodes->len && problem->cause == NULL; i++)
     {
-      CsNode *other = loss->placement->nodes->pdata[i];
+      CsNode *other = nodes->pdata[i];
 
-      if (other != loss->node && cs_properties_get_boolean (&other->properties, CS_NODE_CAN_HOST))
+      if (other != node && cs_properties_get_boolean (&other->properties, CS_NODE_CAN_HOST))
         problem->cause = cs_problem_set_find_absence (set, other);
     }
-}
-
-/* A displaced group has a lower priority than the one that displaces it, so its turn in @groups comes later. */
-static void
-check_loss (CsProblemSet *set, const GPtrArray *groups, const CsAccount *account)
-{
-  g_autoptr(GHashTable) missing = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr(CsPlacement) placement = cs_placement_new (set->engine, NULL);
-  g_autoptr(GPtrArray) stranded = g_ptr_array_new ();
-  g_autoptr(GString) details = g_string_new (NULL);
-  Loss loss = { placement, account->node, stranded, details };
-
-  g_hash_table_add (missing, account->node->id);
-  placement->missing = missing;
-  placement->is_recovery = placement->room->is_quiet = TRUE;
-  for (guint i = 0; i < groups->len; i++)
-    {
-      const CsClaim *claim = cs_placement_get_claim (placement, groups->pdata[i]);
-      const CsAccount *place = cs_room_get_place (placement->room, claim);
-
-      if (place == NULL || (place == account && claim->target == NULL && claim->priority > 0))
-        fail_over (&loss, claim, claim->owner->node);
-    }
-  if (stranded->len > 0)
-    report_loss (set, &loss);
 }
 
 void
 cs_find_room_problems (CsProblemSet *set)
 {
   const CsLedger *ledger = cs_ledger_get (set->engine->model);
-  g_autoptr(GPtrArray) groups = g_ptr_array_new ();
 
-  if (ledger == NULL)
-    return;
-  for (guint i = 0; i < ledger->claims->len; i++)
-    {
-      const CsClaim *claim = ledger->claims->pdata[i];
-
-      if (claim->is_counted && claim->owner != NULL && claim->group->clone == NULL)
-        g_ptr_array_add (groups, claim->group);
-    }
-  cs_room_sort (set->engine->model, groups);
-  for (guint i = 0; i < ledger->accounts->len; i++)
+  for (guint i = 0; ledger != NULL && i < ledger->accounts->len; i++)
     {
       const CsAccount *account = ledger->accounts->pdata[i];
 
-      if (!account->node->is_up || account->claims->len == 0)
-        continue;
-      check_excess (set, ledger, account);
-      check_loss (set, groups, account);
+      if (account->node->is_up && account->claims->len > 0)
+        check_excess (set, ledger, account);
+    }
+}
+
+/* Adds only the problems with room that follow from the loss of a node. */
+void
+cs_find_room_reserve (CsProblemSet *set)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      g_autoptr(CsForecast) forecast = cs_forecast_new_for_node (set->engine, nodes->pdata[i], NULL,
+                                                                  CS_FORECAST_ATTENDED | CS_FORECAST_BRIEF);
+
+      cs_find_room_after_loss (set, forecast, nodes->pdata[i]);
     }
 }

@@ -3,20 +3,17 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-anti-affinity.h"
 #include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
+#include "cs-find-room.h"
 #include "cs-find.h"
-#include "cs-group-links.h"
+#include "cs-forecast.h"
 #include "cs-ownership.h"
-#include "cs-placement.h"
 #include "cs-probe-state.h"
-#include "cs-run.h"
 #include "cs-ties.h"
 
-/* Finds the groups that would not come back after the loss of their node. It asks placement, as the coordinator would.
- */
+/* Finds the groups that would not come back after the loss of a node, and the standbys that have failed. */
 
 static gboolean
 may_host (CsNode *node, CsGroup *group)
@@ -25,203 +22,129 @@ may_host (CsNode *node, CsGroup *group)
 }
 
 static gboolean
-has_one_host (CsPlacement *placement, CsGroup *group)
+has_one_host (const GPtrArray *nodes, CsGroup *group)
 {
   guint count = 0;
 
-  for (guint i = 0; i < placement->nodes->len; i++)
-    count += may_host (placement->nodes->pdata[i], group);
+  for (guint i = 0; i < nodes->len; i++)
+    count += may_host (nodes->pdata[i], group);
   return count < 2;
 }
 
 /* Whether the administrator allows only one node for @group, or for a group that it needs on its node. */
 static gboolean
-is_pinned (CsPlacement *placement, CsGroup *group)
+is_pinned (CsModel *model, CsGroup *group)
 {
-  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, group);
+  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (model, group);
+  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < needed->len; i++)
-    if (has_one_host (placement, needed->pdata[i]))
+    if (has_one_host (nodes, needed->pdata[i]))
       return TRUE;
-  return has_one_host (placement, group);
+  return FALSE;
 }
 
-/* Returns NULL if @group is exempt, or has the problem already. */
-static CsProblem *
-add_stranded (CsProblemSet *set, CsPlacement *placement, CsGroup *group, const char *why)
+/* Returns the outcome of the provider that keeps the group down, if that provider is down too. Otherwise NULL. */
+static const CsOutcome *
+find_blocked_provider (const CsForecast *forecast, const CsOutcome *outcome)
 {
-  gboolean is_primary = group->part == CS_PART_PRIMARY;
-  CsProblemKind kind = is_primary ? CS_PROBLEM_NO_REPLICA : CS_PROBLEM_NO_STANDBY;
-  const char *name = cs_group_get_name (group), *summary = _("Group “%s” cannot fail over");
-  CsProblem *problem;
+  const CsOutcome *provider = outcome->obstacle.kind == CS_OBSTACLE_PROVIDER && outcome->obstacle.culprit != NULL
+                                ? cs_forecast_find (forecast, outcome->obstacle.culprit)
+                                : NULL;
 
-  if (is_pinned (placement, group) || cs_problem_set_find (set, kind, name, NULL) != NULL)
+  return provider != NULL && provider->obstacle.kind != CS_OBSTACLE_NONE && cs_group_is_desired (provider->group)
+           ? provider
+           : NULL;
+}
+
+/* A pinned group is expected to stay down with its node, and so are the groups that depend on it. */
+static gboolean
+is_exempt (CsModel *model, const CsForecast *forecast, const CsOutcome *outcome)
+{
+  for (; outcome != NULL; outcome = find_blocked_provider (forecast, outcome))
+    if (outcome->impact == CS_IMPACT_LOST && is_pinned (model, outcome->group))
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether the group serves now, and has no other primary that makes up for it. */
+static gboolean
+is_at_risk (CsGroup *part)
+{
+  const CsGroup *shown = part->part == CS_PART_INSTANCE ? part->clone : part;
+
+  if (part->part == CS_PART_PRIMARY && part->clone->primaries->len > 1
+      && cs_clone_count_instances (part->clone) == part->clone->primaries->len)
+    return FALSE;
+  return cs_group_is_desired (part) && part->resources->len > 0 && !cs_ownership_is_moving (part)
+         && (shown->state == CS_GROUP_ONLINE || shown->state == CS_GROUP_PARTIAL);
+}
+
+static void
+describe_outage (CsProblem *problem, const CsOutcome *outcome, CsNode *node)
+{
+  const CsObstacle *obstacle = &outcome->obstacle;
+
+  if (problem->kind == CS_PROBLEM_NO_REPLICA)
+    cs_problem_describe (problem, obstacle->reason,
+                         _("No replica of group “%s” can be promoted, so failover is not possible"), problem->name);
+  else if (outcome->impact == CS_IMPACT_LOST)
+    cs_problem_describe (problem, obstacle->reason, _("Group “%s” cannot fail over"), problem->name);
+  else if (obstacle->kind == CS_OBSTACLE_RIVAL)
+    cs_problem_describe (problem, _("Enforced anti-affinity separates the groups, and no other node can take it."),
+                                     _("Group “%s” stops if group “%s” fails over"), problem->name,
+                                        cs_group_get_name (obstacle->culprit));
+  else
+    cs_problem_describe (problem, obstacle->reason,
+                         _("Group “%s” stops if node “%s” fails"), problem->name, cs_node_get_name (node));
+  if (obstacle->kind == CS_OBSTACLE_PRIORITY)
+    cs_problem_offer (problem, CS_REMEDY_PRIORITY);
+  else if (obstacle->kind == CS_OBSTACLE_PROVIDER && obstacle->remedy != NULL)
+    cs_problem_offer_for (problem, CS_REMEDY_ONLINE, obstacle->culprit->path, cs_group_get_name (obstacle->culprit));
+  else
+    cs_problem_offer (problem, CS_REMEDY_EXPLAIN);
+}
+
+/* Returns the problem that says why the group of @outcome is down after the loss of @node, or NULL. */
+static CsProblem *
+report_outage (CsProblemSet *set, const CsForecast *forecast, const CsOutcome *outcome, CsNode *node)
+{
+  CsGroup *group = outcome->group;
+  gboolean is_role = group->part == CS_PART_PRIMARY && outcome->impact == CS_IMPACT_LOST;
+  CsProblemKind kind = is_role ? CS_PROBLEM_NO_REPLICA : CS_PROBLEM_NO_STANDBY;
+  const CsOutcome *provider = find_blocked_provider (forecast, outcome);
+  CsProblem *problem, *cause = NULL;
+
+  if (outcome->impact == CS_IMPACT_NONE)
     return NULL;
-  if (is_primary)
-    summary = _("No replica of group “%s” can be promoted, so failover is not possible");
+  if (outcome->obstacle.kind == CS_OBSTACLE_NO_ROOM)
+    return cs_problem_set_find (set, CS_PROBLEM_NO_ROOM, cs_node_get_name (node), NULL);
+  if (!is_at_risk (group) || is_exempt (set->engine->model, forecast, outcome))
+    return NULL;
+  problem = cs_problem_set_find (set, kind, cs_group_get_name (group), NULL);
+  if (problem != NULL)
+    return problem;
+  if (provider != NULL)
+    cause = report_outage (set, forecast, provider, node);
+  else if (outcome->obstacle.kind == CS_OBSTACLE_NO_NODE)
+    cause = cs_find_absent_host (set, group);
   problem = cs_problem_set_add_for_group (set, kind, group);
-  cs_problem_describe (problem, why, summary, name);
+  problem->cause = cause;
+  describe_outage (problem, outcome, node);
   return problem;
 }
 
-/* Returns why no other node has or can get an instance, or NULL. */
-static char *
-why_no_other_instance (CsPlacement *placement, CsGroup *instance)
-{
-  g_autoptr(GString) text = g_string_new (NULL);
-
-  for (guint i = 0; i < placement->nodes->len; i++)
-    {
-      CsNode *node = placement->nodes->pdata[i];
-      CsGroup *other = cs_clone_get_instance (instance->clone, node->id);
-      g_autofree char *why = NULL;
-
-      if (other == NULL || other == instance)
-        continue;
-      why = cs_placement_why_not (placement, other, node);
-      if (why == NULL || other->state == CS_GROUP_ONLINE)
-        return NULL;
-      g_string_append_printf (text, "%s“%s”: %s", text->len > 0 ? "; " : "", cs_node_get_name (node), why);
-    }
-  return g_strdup (text->str);
-}
-
-/* Gives @group another node in @placement, or returns why there is none. */
-static char *
-try_failover (CsPlacement *placement, CsGroup *group)
-{
-  CsModel *model = placement->engine->model;
-  g_auto(CsPlace) place = { NULL };
-
-  if (group->part == CS_PART_INSTANCE)
-    return why_no_other_instance (placement, group);
-  /* The choice is costly, and matters only to groups that constrain each other. */
-  if (group->part == CS_PART_NONE && !cs_group_links_is_any_enforcing (model) && !cs_group_links_has_any (model, group)
-      && cs_placement_is_possible (placement, group))
-    return NULL;
-  if (!cs_placement_choose (placement, group, CS_PLACE_NODE_LOSS, cs_group_get_owner (group), &place))
-    return g_steal_pointer (&place.why_not);
-  cs_placement_assign (placement, group, place.node);
-  return NULL;
-}
-
-/* A group keeps running without a start-only provider, but could not start on another node. */
-static void
-check_providers (CsProblemSet *set, CsPlacement *placement, CsGroup *group)
-{
-  CsGroup *provider = cs_find_offline_provider (set, group);
-  const char *name = provider != NULL ? cs_group_get_name (provider) : NULL;
-  g_autofree char *why = name != NULL ? g_strdup_printf (_("depends on group “%s”, which is offline"), name) : NULL;
-  CsProblem *problem = why != NULL ? add_stranded (set, placement, group, why) : NULL;
-
-  if (problem != NULL)
-    cs_problem_offer_for (problem, CS_REMEDY_ONLINE, provider->path, name);
-}
-
-/* Assigns other nodes to the rivals on the node that @group was assigned to. Returns: (nullable): a rival that no node
- * can take */
-static CsGroup *
-move_displaced (CsPlacement *placement, CsGroup *group)
-{
-  CsNode *node = cs_model_get_node (placement->engine->model, cs_placement_get_place (placement, group));
-  CsGroup *rival, *stranded = NULL;
-
-  while (stranded == NULL && node != NULL
-         && (rival = cs_placement_find_rival (placement, group, node, CS_RIVAL_ENFORCED)) != NULL
-         && rival->part != CS_PART_INSTANCE && cs_anti_affinity_displaces (placement->engine->model, group, rival))
-    {
-      g_auto(CsPlace) place = { NULL };
-
-      if (!cs_placement_choose (placement, rival, CS_PLACE_NODE_LOSS, node->id, &place) || place.node == node)
-        return rival;
-      cs_placement_assign (placement, rival, place.node);
-      stranded = move_displaced (placement, rival);
-    }
-  return stranded;
-}
-
-/* Moves the groups that @group has displaced from its new node. One that would have to stop is a problem even if it is
- * pinned, because its own node is still up. */
-static void
-check_displaced (CsProblemSet *set, CsPlacement *placement, CsGroup *group)
-{
-  CsGroup *rival = move_displaced (placement, group);
-  const char *name = rival != NULL ? cs_group_get_name (rival) : NULL;
-  CsProblem *problem;
-
-  if (rival == NULL || cs_problem_set_find (set, CS_PROBLEM_NO_STANDBY, name, NULL) != NULL)
-    return;
-  problem = cs_problem_set_add_for_group (set, CS_PROBLEM_NO_STANDBY, rival);
-  cs_problem_describe (problem, _("Enforced anti-affinity separates the groups, and no other node can take it."),
-                                   _("Group “%s” stops if group “%s” fails over"), name, cs_group_get_name (group));
-  cs_problem_offer (problem, CS_REMEDY_EXPLAIN);
-}
-
-static void
-check_group (CsProblemSet *set, CsPlacement *placement, CsGroup *group)
-{
-  g_autofree char *why = try_failover (placement, group);
-  CsProblem *problem = why != NULL ? add_stranded (set, placement, group, why) : NULL;
-
-  if (why == NULL)
-    check_displaced (set, placement, group);
-  if (problem != NULL)
-    {
-      problem->cause = cs_find_absent_host (set, group);
-      cs_problem_offer (problem, CS_REMEDY_EXPLAIN);
-    }
-  else if (group->part == CS_PART_NONE && cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0)
-    {
-      problem = add_stranded (set, placement, group, _("not started automatically (Priority=0)"));
-      if (problem != NULL)
-        cs_problem_offer (problem, CS_REMEDY_PRIORITY);
-    }
-  else if (group->part == CS_PART_NONE)
-    check_providers (set, placement, group);
-}
-
-/* Returns what would have to fail over from @node for @group to keep serving, or NULL. */
-static CsGroup *
-find_part_at_risk (CsGroup *group, CsNode *node)
-{
-  CsGroup *part = group;
-
-  if (cs_group_is_promotable (group))
-    part = group->primaries->len == 1 || cs_clone_count_instances (group) != group->primaries->len
-             ? cs_clone_get_primary (group, node->id)
-             : NULL;
-  else if (cs_group_is_clone (group))
-    part = cs_clone_get_instance (group, node->id);
-  if (part == NULL || !g_str_equal (cs_group_get_owner (part), node->id) || !cs_group_is_desired (group)
-      || part->resources->len == 0 || cs_ownership_is_moving (part))
-    return NULL;
-  return part->state == CS_GROUP_ONLINE || part->state == CS_GROUP_PARTIAL ? part : NULL;
-}
-
+/* Holds, fencing, probes and quorum have problems of their own, so this reports what would remain without them. */
 static void
 check_loss (CsProblemSet *set, const GPtrArray *groups, CsNode *node)
 {
-  g_autoptr(GHashTable) missing = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr(CsPlacement) placement = cs_placement_new (set->engine, NULL);
-  g_autoptr(GPtrArray) plain = g_ptr_array_new ();
+  g_autoptr(CsForecast) forecast =
+               cs_forecast_new_for_node (set->engine, node, groups, CS_FORECAST_ATTENDED | CS_FORECAST_BRIEF);
 
-  g_hash_table_add (missing, node->id);
-  placement->missing = missing;
-  placement->n_released = 1;
-  placement->room_mode = CS_ROOM_IGNORED; /* see cs-find-room.c */
-  /* Clones come first, because plain groups may follow their primaries. */
-  for (guint i = 0; i < groups->len; i++)
-    {
-      CsGroup *part = find_part_at_risk (groups->pdata[i], node);
-
-      if (part != NULL && part->clone != NULL)
-        check_group (set, placement, part);
-      else if (part != NULL)
-        g_ptr_array_add (plain, part);
-    }
-  g_ptr_array_sort (plain, cs_engine_compare_priorities);
-  for (guint i = 0; i < plain->len; i++)
-    check_group (set, placement, plain->pdata[i]);
+  cs_find_room_after_loss (set, forecast, node);
+  for (guint i = 0; i < forecast->outcomes->len; i++)
+    if (((CsOutcome *) forecast->outcomes->pdata[i])->obstacle.kind != CS_OBSTACLE_NONE)
+      report_outage (set, forecast, forecast->outcomes->pdata[i], node);
 }
 
 static void
@@ -304,5 +227,6 @@ cs_find_standby_problems (CsProblemSet *set, const GPtrArray *groups)
         check_failed_start (set, start);
     }
   for (guint i = 0; i < nodes->len && nodes->len > 1; i++)
-    check_loss (set, groups, nodes->pdata[i]);
+    if (((CsNode *) nodes->pdata[i])->is_up)
+      check_loss (set, groups, nodes->pdata[i]);
 }

@@ -109,19 +109,12 @@ say_role (CsEngine *self, CsGroup *instance, CsExplanation *explanation)
 }
 
 static void
-lead_successor (CsEngine *self, CsPlacement *placement, CsGroup *primary, CsExplanation *explanation)
+lead_successor (CsEngine *self, CsGroup *primary, CsExplanation *explanation)
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (primary));
-  g_auto (CsPlace) place = { NULL };
 
-  if (owner == NULL || !owner->is_up || cs_ownership_is_moving (primary))
-    return;
-  if (!cs_placement_choose (placement, primary, CS_PLACE_NODE_LOSS, owner->id, &place))
-    cs_explain_lead (explanation, _("If “%s” fails, no other node can be promoted."), cs_node_get_name (owner));
-  else if (!cs_explain_doubt (self, primary, owner, place.node, explanation))
-    cs_explain_lead (explanation, _("If “%s” fails, “%s” is promoted."), cs_node_get_name (owner),
-                                     cs_node_get_name (place.node));
-  cs_explain_standbys (self, primary, place.node, explanation);
+  if (owner != NULL && owner->is_up && !cs_ownership_is_moving (primary))
+    cs_explain_failover (self, primary, owner, explanation);
 }
 
 void
@@ -130,7 +123,7 @@ cs_explain_clone_places (CsEngine *self, CsGroup *clone, CsExplanation *explanat
   g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
 
   for (guint i = 0; i < clone->primaries->len; i++)
-    lead_successor (self, placement, clone->primaries->pdata[i], explanation);
+    lead_successor (self, clone->primaries->pdata[i], explanation);
   for (guint i = 0; i < clone->instances->len; i++)
     {
       CsGroup *instance = clone->instances->pdata[i];

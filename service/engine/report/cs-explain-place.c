@@ -8,9 +8,9 @@
 #include "cs-engine-state.h"
 #include "cs-explain.h"
 #include "cs-explanation.h"
-#include "cs-failed-starts.h"
 #include "cs-failover-history.h"
 #include "cs-fencing-decide.h"
+#include "cs-forecast.h"
 #include "cs-group-links.h"
 #include "cs-maintenance.h"
 #include "cs-migration.h"
@@ -18,9 +18,6 @@
 #include "cs-pair.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
-#include "cs-probe-wait.h"
-#include "cs-protection.h"
-#include "cs-quorum.h"
 #include "cs-rescue.h"
 #include "cs-self-fencing-wait.h"
 
@@ -41,6 +38,7 @@ describe_rule (CsGroup       *group,
     { "Capacity", N_("capacity") },
     { "SameNode", N_("same-node dependency") },
     { "PreferNode", N_("prefer-node dependency") },
+    { "AntiAffinity", N_("anti-affinity") },
   };
   g_autofree const char **preferred = cs_properties_get_strv (&group->properties, CS_GROUP_PREFERRED_OWNERS);
   const char *rule = place->rule;
@@ -91,78 +89,71 @@ say_first_owner (CsEngine      *self,
   say_excluded (explanation, group, place.inputs, NULL);
 }
 
-/* Returns what would keep @group from starting elsewhere after the loss of @owner although a node is free, or NULL. */
-static const char *
-find_obstacle (CsEngine *self,
-               CsGroup  *group,
-               CsNode   *owner)
-{
-  const char *policy = cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY);
-  gboolean needs_fencing = !g_str_equal (policy, "none") || !cs_properties_get_boolean (&group->properties, CS_GROUP_ALLOW_UNFENCED_TAKEOVER);
-  gboolean has_devices = cs_protection_has_devices (self->model, owner);
-  g_autoptr(GHashTable) down = g_hash_table_new (g_str_hash, g_str_equal);
-  CsQuorumOutlook outlook;
-  CsQuorumCount count;
-
-  g_hash_table_add (down, owner->id);
-  outlook = cs_quorum_judge (self, down, &count);
-  if (cs_group_is_held (group))
-    return cs_group_is_maintained (group) ? _("the group is in maintenance mode") : _("the group is on hold");
-  if (!has_devices && (outlook == CS_QUORUM_NEEDS_FENCING || (needs_fencing && !cs_protection_is_trusted (self->model, owner))))
-    return _("the node cannot be fenced");
-  if (cs_probe_wait_holds_move (self, group))
-    return _("a node has not been probed");
-  if (outlook == CS_QUORUM_IS_LOST)
-    return _("the cluster would lose quorum");
-  if (group->part == CS_PART_NONE && cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0)
-    return _("not started automatically (Priority=0)");
-  return NULL;
-}
-
-/* Says why a failover of @group from @owner to @target would not work. Returns: whether there is such a reason */
-gboolean
-cs_explain_doubt (CsEngine      *self,
-                  CsGroup       *group,
-                  CsNode        *owner,
-                  CsNode        *target,
-                  CsExplanation *explanation)
-{
-  const char *obstacle = find_obstacle (self, group, owner), *name = cs_group_get_name (group), *from = cs_node_get_name (owner);
-  CsFailedStart start;
-  gboolean has_failed = cs_failed_starts_find (self, group, target->id, &start);
-
-  if (obstacle != NULL)
-    cs_explain_lead (explanation, _("If “%s” fails, “%s” cannot fail over automatically: %s."), from, name, obstacle);
-  else if (has_failed)
-    cs_explain_lead (explanation, _("If “%s” fails, “%s” is tried on “%s”, where it may not start."), from, name, cs_node_get_name (target));
-  if (has_failed)
-    cs_explain_lead (explanation, start.is_missing ? _("“%s” cannot start on node “%s”: %s.") : _("The last start of “%s” on node “%s” failed: %s."),
-                     cs_resource_get_name (start.resource), cs_node_get_name (target), start.message);
-  return obstacle != NULL || has_failed;
-}
-
 static void
-say_failover_target (CsEngine      *self,
+say_displaced (const CsForecast *forecast,
+               CsGroup          *group,
+               CsExplanation    *explanation)
+{
+  for (guint i = 0; i < forecast->outcomes->len; i++)
+    {
+      const CsOutcome *other = forecast->outcomes->pdata[i];
+
+      if (other->impact == CS_IMPACT_DISPLACED && other->cause == group)
+        cs_explain_say (explanation, _("“%s” would displace “%s”."), cs_group_get_name (group), cs_group_get_name (other->group));
+    }
+}
+
+/* @helped is the outcome after an operator has cleared the obstacle of @outcome, or else @outcome itself. */
+static void
+lead_outcome (const CsOutcome *outcome,
+              const CsOutcome *helped,
+              CsExplanation   *explanation)
+{
+  CsGroup *group = outcome->group;
+  const char *name = cs_group_get_name (group), *from = cs_node_get_name (outcome->from);
+  const CsObstacle *obstacle = helped->obstacle.kind != CS_OBSTACLE_NONE ? &helped->obstacle : &outcome->obstacle;
+  gboolean is_primary = group->part == CS_PART_PRIMARY;
+
+  if (obstacle->kind == CS_OBSTACLE_NO_NODE && is_primary)
+    cs_explain_lead (explanation, _("If “%s” fails, no other node can be promoted."), from);
+  else if (obstacle->kind == CS_OBSTACLE_NO_NODE)
+    cs_explain_lead (explanation, _("If “%s” fails, no other node can run “%s”."), from, name);
+  else if (obstacle->kind != CS_OBSTACLE_NONE)
+    cs_explain_lead (explanation, _("If “%s” fails, “%s” cannot fail over automatically: %s."), from, name, obstacle->reason);
+  else if (outcome->doubt != NULL)
+    cs_explain_lead (explanation, _("If “%s” fails, “%s” is tried on “%s”, where it may not start."), from, name, cs_node_get_name (outcome->place.node));
+  else if (is_primary)
+    cs_explain_lead (explanation, _("If “%s” fails, “%s” is promoted."), from, cs_node_get_name (outcome->place.node));
+  else
+    cs_explain_lead (explanation, _("If “%s” fails, “%s” moves to “%s” (%s)."), from, name, cs_node_get_name (outcome->place.node), describe_rule (group, &outcome->place));
+  if (helped->doubt != NULL)
+    cs_explain_lead (explanation, "%s", helped->doubt);
+  if (obstacle->remedy != NULL && obstacle->kind != CS_OBSTACLE_HOLD)
+    cs_explain_advise (explanation, _("To make a failover possible, run: %s"), obstacle->remedy);
+  if (!is_primary && helped->place.node != NULL && (obstacle->kind != CS_OBSTACLE_NONE || helped->doubt != NULL))
+    cs_explain_say (explanation, _("When a failover is possible, “%s” moves to “%s” (%s)."), name, cs_node_get_name (helped->place.node), describe_rule (group, &helped->place));
+}
+
+/* Says what becomes of @group, a plain group or a primary role, if its @owner fails. */
+void
+cs_explain_failover (CsEngine      *self,
                      CsGroup       *group,
                      CsNode        *owner,
                      CsExplanation *explanation)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  g_auto(CsPlace) place = { NULL };
-  const char *name = cs_group_get_name (group), *from = cs_node_get_name (owner);
-  CsGroup *rival;
+  g_autoptr(CsForecast) forecast = cs_forecast_new_for_node (self, owner, NULL, 0), attended = NULL;
+  const CsOutcome *outcome = cs_forecast_find (forecast, group), *helped = outcome;
 
-  if (!cs_rescue_choose (placement, group, CS_PLACE_NODE_LOSS, owner->id, &place))
-    cs_explain_lead (explanation, _("If “%s” fails, no other node can run “%s”."), from, name);
-  else if (!cs_explain_doubt (self, group, owner, place.node, explanation))
-    cs_explain_lead (explanation, _("If “%s” fails, “%s” moves to “%s” (%s)."), from, name, cs_node_get_name (place.node), describe_rule (group, &place));
-  else
-    cs_explain_say (explanation, _("When a failover is possible, “%s” moves to “%s” (%s)."), name, cs_node_get_name (place.node), describe_rule (group, &place));
-  rival = place.node != NULL ? cs_placement_find_rival (placement, group, place.node, CS_RIVAL_ENFORCED) : NULL;
-  if (rival != NULL)
-    cs_explain_say (explanation, _("“%s” would displace “%s”, which has a lower priority."), name, cs_group_get_name (rival));
-  say_excluded (explanation, group, place.inputs, from);
-  cs_explain_standbys (self, group, place.node, explanation);
+  if (cs_obstacle_needs_operator (outcome->obstacle.kind))
+    {
+      attended = cs_forecast_new_for_node (self, owner, NULL, CS_FORECAST_ATTENDED);
+      helped = cs_forecast_find (attended, group);
+    }
+  lead_outcome (outcome, helped, explanation);
+  say_displaced (attended != NULL ? attended : forecast, group, explanation);
+  if (group->part != CS_PART_PRIMARY && helped->place.inputs != NULL)
+    say_excluded (explanation, group, helped->place.inputs, cs_node_get_name (owner));
+  cs_explain_standbys (self, group, helped->place.node, explanation);
 }
 
 static gboolean
@@ -249,7 +240,7 @@ cs_explain_place (CsEngine      *self,
       if (nodes->len == 1)
         cs_explain_say (explanation, _("The cluster has only one node, so failover is not possible."));
       else if (!cs_ownership_is_moving (group))
-        say_failover_target (self, group, owner, explanation);
+        cs_explain_failover (self, group, owner, explanation);
     }
   if (count > 0)
     cs_explain_say (explanation,

@@ -17,7 +17,7 @@ gboolean cs_explain_clone_state (CsEngine *self, CsGroup *clone, CsExplanation *
 void cs_explain_clone_places (CsEngine *self, CsGroup *clone, CsExplanation *explanation);
 
 GVariant *cs_explain_object (CsEngine *self, CsObjectKind kind, const char *id);
-gboolean cs_explain_doubt (CsEngine *self, CsGroup *group, CsNode *owner, CsNode *target, CsExplanation *explanation);
+void cs_explain_failover (CsEngine *self, CsGroup *group, CsNode *owner, CsExplanation *explanation);
 void cs_explain_standbys (CsEngine *self, CsGroup *group, const CsNode *next, CsExplanation *explanation);
 void cs_explain_last_fenced (CsEngine *self, CsNode *node, CsExplanation *explanation);
 

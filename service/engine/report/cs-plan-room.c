@@ -93,6 +93,7 @@ cs_plan_room_note_reserve (CsPlan *plan)
     return;
   set = cs_problem_set_new (plan->engine);
   cs_find_room_problems (set);
+  cs_find_room_reserve (set);
   for (guint i = 0; i < set->problems->len; i++)
     g_ptr_array_add (plan->notes,
                      g_strdup_printf (_("After this change: %s"), ((CsProblem *) set->problems->pdata[i])->summary));

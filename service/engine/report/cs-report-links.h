@@ -6,4 +6,3 @@
 void cs_explain_links (CsEngine *self, CsGroup *group, CsExplanation *explanation);
 void cs_validate_links (CsEngine *self, CsGroup *group, GVariantBuilder *findings);
 guint64 cs_links_get_wait_ms (CsEngine *self, CsGroup *group);
-void cs_links_describe_outage (CsEngine *self, GHashTable *down, GString *text);
