@@ -72,7 +72,7 @@ test('engine-fence-drill', executable('test-engine-fence-drill', 'test-engine-fe
   dependencies: team_dep), suite: 'engine', timeout: 120)
 test('engine-drill-long', engine_drill, env: ['CLUSTER_SIMULATION_SEEDS=200', 'CK_TIMEOUT_MULTIPLIER=10'], suite: 'long', timeout: 900)
 
-redundancy = executable('test-engine-redundancy', 'test-engine-redundancy.c', include_directories: root_inc, dependencies: team_dep)
+redundancy = executable('test-engine-redundancy', 'random-cluster.c', 'test-engine-redundancy.c', include_directories: root_inc, dependencies: team_dep)
 test('engine-redundancy', redundancy, env: ['CLUSTER_SIMULATION_SEEDS=30', 'CK_TIMEOUT_MULTIPLIER=5'], suite: ['engine', 'simulation'], timeout: 300)
 test('engine-redundancy-long', redundancy, env: ['CLUSTER_SIMULATION_SEEDS=1500', 'CK_TIMEOUT_MULTIPLIER=30'], suite: 'long', timeout: 1800)
 
