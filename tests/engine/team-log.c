@@ -18,6 +18,11 @@ team_has_quorum (Team     *self,
       all += self->nodes[i].has_vote ? self->nodes[i].weight : 0;
       count += self->nodes[i].has_vote && team_is_there (&self->nodes[i]) ? self->nodes[i].weight : 0;
     }
+  if (self->has_witness)
+    {
+      all++;
+      count += self->lacks_witness == 0 || !team_is_there (&self->nodes[self->lacks_witness - 1]);
+    }
   return node->is_connected && count > all / 2;
 }
 

@@ -13,6 +13,7 @@
 /* Plays scenarios through the real engine and compares their transcripts. See README.md. */
 
 #define WATCHDOGS "with-watchdogs"
+#define WITNESS "with-witness"
 #define WATCHDOG_MS 5000
 #define FENCE_MS 500
 /* Long enough for the first probes. The odd part keeps events away from the heartbeats. */
@@ -59,7 +60,7 @@ apply_config (TeamNode *node, const char *text, GError **error)
 }
 
 static Team *
-boot (const char *config, gboolean has_watchdogs, GError **error)
+boot (const char *config, const char *const *events, GError **error)
 {
   g_auto(GStrv) sections = g_strsplit (config, "\n[node ", -1);
   g_autoptr(Team) team = team_new (CLAMP (g_strv_length (sections) - 1, 1, TEAM_MAX));
@@ -67,7 +68,8 @@ boot (const char *config, gboolean has_watchdogs, GError **error)
   team->has_probes = team->hears_machines = TRUE;
   team->has_guests = strstr (config, "guest") != NULL;
   team->steps = g_string_new (NULL); /* turns on the rule about primaries */
-  team->watchdog_ms = has_watchdogs ? WATCHDOG_MS : 0;
+  team->watchdog_ms = g_strv_contains (events, WATCHDOGS) ? WATCHDOG_MS : 0;
+  team->has_witness = g_strv_contains (events, WITNESS);
   team->fence_ms = FENCE_MS;
   team->reboot_ms = 0;
   team_start_all (team);
@@ -84,15 +86,14 @@ play (const char *folder, GError **error)
   g_autofree char *config = read_file (folder, "cluster.conf", error);
   g_autofree char *events = config != NULL ? read_file (folder, "events", error) : NULL;
   g_auto(GStrv) lines = events != NULL ? g_strsplit (events, "\n", -1) : NULL;
-  g_autoptr(Team) team =
-               lines != NULL ? boot (config, g_strv_contains ((const char *const *) lines, WATCHDOGS), error) : NULL;
+  g_autoptr(Team) team = lines != NULL ? boot (config, (const char *const *) lines, error) : NULL;
   g_autofree char *transcript = NULL;
 
   if (team == NULL)
     return NULL;
   scenario_transcript_begin (team);
   for (guint i = 0; lines[i] != NULL && team->violation == NULL; i++)
-    if (*lines[i] != '\0' && *lines[i] != '#' && !g_str_equal (lines[i], WATCHDOGS)
+    if (*lines[i] != '\0' && *lines[i] != '#' && !g_str_equal (lines[i], WATCHDOGS) && !g_str_equal (lines[i], WITNESS)
         && !scenario_events_play (team, lines[i]))
       team_violate (team, "events:%u: cannot play “%s”", i + 1, lines[i]);
   transcript = scenario_transcript_end (team);

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cluster-duration.h"
+#include "cs-task.h"
 #include "scenario-events.h"
 #include "scenario-transcript.h"
 
@@ -24,6 +25,7 @@ static const struct
   { "drain-cold", "Pause", NULL, "{'drain': <true>, 'cold': <true>}" },
   { "stop", "Stop" },
   { "drill-fence", "DrillFence" },
+  { "update", "Update" },
   { "resume", "Resume", NULL, "{'failback': <'immediately'>}" },
   { "begin-maintenance", "SetMaintenance", "(true,)" },
   { "end-maintenance", "SetMaintenance", "(false,)" },
@@ -152,6 +154,70 @@ set_hypervisor (TeamNode *node, const char *behavior)
   return node->is_hypervisor_down;
 }
 
+/* Writes the text of an answer to the transcript. */
+static gboolean
+query (Team *team, const char *object, const char *method, GVariant *arguments)
+{
+  const TeamNode *console = find_console (team);
+  g_autoptr(GVariant) answer = NULL;
+
+  if (console == NULL || team_do (team, console->number, object, method, arguments, NULL) >= 0)
+    return FALSE;
+  answer = g_variant_get_child_value (team->result, 0);
+  if (g_variant_is_of_type (answer, G_VARIANT_TYPE_VARDICT))
+    scenario_transcript_add_answer (team, answer);
+  else
+    scenario_transcript_add_problems (team, answer);
+  return TRUE;
+}
+
+static gboolean
+ask_what_if (Team *team, char **names)
+{
+  g_auto(GVariantBuilder) paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_OBJECT_PATH_ARRAY);
+
+  for (; *names != NULL; names++)
+    {
+      const TeamNode *node = find_node (team, *names);
+
+      if (node == NULL || find_console (team) == NULL)
+        return FALSE;
+      g_variant_builder_add (&paths, "o", cs_model_get_node (find_console (team)->model, node->id)->path);
+    }
+  return query (team, "quorum", "WhatIfDown", g_variant_new ("(ao)", &paths));
+}
+
+/* The node of an update's task reports its @progress. */
+static gboolean
+report_task (Team *team, const char *progress)
+{
+  static const char *const states[] = { [CS_TASK_RUNNING] = "begins", "succeeds", "fails" };
+  CsAction action = { 0 };
+  CsTask task;
+
+  if (find_console (team) == NULL || !cs_task_read (cs_model_get_tree (find_console (team)->model), &task))
+    return FALSE;
+  for (task.state = CS_TASK_RUNNING; !g_str_equal (progress, states[task.state]); task.state++)
+    if (task.state == CS_TASK_FAILED)
+      return FALSE;
+  task.message = task.state == CS_TASK_FAILED ? "exit status 1" : NULL;
+  task.reboot_reason = "new kernel";
+  action.transaction = cs_transaction_new ();
+  cs_task_order (action.transaction, &task);
+  team_commit (&team->nodes[g_ascii_strtoull (task.node, NULL, 10) - 1], &action);
+  return TRUE;
+}
+
+static gboolean
+set_witness (Team *team, const char *verb, const TeamNode *node)
+{
+  if (node == NULL)
+    return FALSE;
+  team->lacks_witness = g_str_equal (verb, "lose-witness") ? node->number : 0;
+  team_view (team);
+  return TRUE;
+}
+
 static gboolean
 play (Team *team, char **words)
 {
@@ -167,6 +233,21 @@ play (Team *team, char **words)
       scenario_transcript_add_running (team, find_console (team));
       return TRUE;
     }
+  if (count == 1 && g_str_equal (words[0], "problems"))
+    return query (team, "cluster", "GetProblems", NULL);
+  if (count == 2 && g_str_equal (words[0], "explain"))
+    return query (team, words[1], "Explain", NULL);
+  if (count >= 2 && g_str_equal (words[0], "what-if"))
+    return ask_what_if (team, words + 1);
+  if (count == 2 && g_str_equal (words[0], "task"))
+    return report_task (team, words[1]);
+  if (count == 2 && (g_str_equal (words[0], "lose-witness") || g_str_equal (words[0], "regain-witness")))
+    return set_witness (team, words[0], find_node (team, words[1]));
+  if (count == 4 && (g_str_equal (words[0], "capacity") || g_str_equal (words[0], "demands")))
+    return call (
+      team, words[1], "SetProperties",
+      g_variant_new_parsed ("({%s: <{%s: %s}>},)", *words[0] == 'c' ? "Capacity" : "Demands", words[2], words[3]),
+      NULL);
   if (count == 4 && g_str_equal (words[0], "attribute"))
     return call (team, "cluster", "SetAttribute", g_variant_new ("(sss)", words[1], words[2], words[3]), NULL);
   if (count == 3 && g_str_equal (words[0], "move"))

@@ -123,6 +123,44 @@ scenario_transcript_add_status (Team *team, const TeamNode *viewer)
     }
 }
 
+/* Adds the summary and the advice of Explain, or the text of what-if, with one sentence on each line. */
+void
+scenario_transcript_add_answer (Team *team, GVariant *answer)
+{
+  g_auto(GStrv) sentences = NULL, advice = NULL;
+  const char *text = "";
+
+  if (!g_variant_lookup (answer, "summary", "^as", &sentences) && g_variant_lookup (answer, "text", "&s", &text))
+    sentences = g_regex_split_simple ("(?<=\\.) ", text, 0, 0);
+  g_variant_lookup (answer, "advice", "^as", &advice);
+  for (guint i = 0; sentences != NULL && sentences[i] != NULL; i++)
+    add (team, team->now.wall_us, LINE_PLAIN, g_strconcat ("  ", sentences[i], NULL));
+  for (guint i = 0; advice != NULL && advice[i] != NULL; i++)
+    add (team, team->now.wall_us, LINE_PLAIN, g_strconcat ("  ", advice[i], NULL));
+}
+
+/* A consequence is indented under its cause. */
+void
+scenario_transcript_add_problems (Team *team, GVariant *problems)
+{
+  if (g_variant_n_children (problems) == 0)
+    add (team, team->now.wall_us, LINE_PLAIN, g_strdup ("  none"));
+  for (gsize i = 0; i < g_variant_n_children (problems); i++)
+    {
+      g_autoptr(GVariant) problem = g_variant_get_child_value (problems, i);
+      const char *id = "", *severity = "", *summary = "", *details = "", *cause = "";
+
+      g_variant_lookup (problem, "id", "&s", &id);
+      g_variant_lookup (problem, "severity", "&s", &severity);
+      g_variant_lookup (problem, "summary", "&s", &summary);
+      g_variant_lookup (problem, "details", "&s", &details);
+      g_variant_lookup (problem, "caused-by", "&s", &cause);
+      add (team, team->now.wall_us, LINE_PLAIN,
+           g_strdup_printf ("  %s%s %s: %s%s%s", *cause != '\0' ? "  " : "", severity, id, summary,
+                            *details != '\0' ? ": " : "", details));
+    }
+}
+
 /* Returns the nodes whose monitors run the resource, separated by blanks. */
 char *
 scenario_list_nodes (Team *team, const char *resource)
