@@ -129,6 +129,15 @@ get_standing (CsModel *model, CsGroup *group, GHashTable *known)
   return *standing;
 }
 
+/* Returns the highest Priority among @group and the groups that need it. It works without demands too. */
+guint
+cs_ledger_get_priority (CsModel *model, CsGroup *group)
+{
+  g_autoptr (GHashTable) standings = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+
+  return get_standing (model, group, standings).priority;
+}
+
 static void
 book (CsLedger *self, CsClaim *claim, CsAccount *account, gboolean stays)
 {

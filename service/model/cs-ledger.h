@@ -58,6 +58,7 @@ CsClaim *cs_ledger_get_claim (const CsLedger *self, const CsGroup *group);
 void cs_ledger_add (const CsLedger *self, CsAmounts *sum, const CsAmounts *amounts, int factor);
 int cs_claim_compare_sizes (const CsClaim *a, const CsClaim *b);
 const GPtrArray *cs_account_rank_claims (CsAccount *account);
+guint cs_ledger_get_priority (CsModel *model, CsGroup *group);
 guint64 cs_ledger_get_generation (CsModel *model);
 gboolean cs_ledger_has_name (CsModel *model, const char *name);
 GVariant *cs_ledger_render_load (CsModel *model, const CsNode *node);

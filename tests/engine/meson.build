@@ -39,7 +39,7 @@ foreach name : ['barred', 'failover', 'fencing', 'gathering', 'lies', 'listening
     suite: name == 'failover' ? ['engine', 'slow'] : ['engine']) # it simulates days
 endforeach
 
-foreach name : ['capacity', 'cost', 'crowded', 'conflicts', 'depend', 'depend-clones', 'layouts', 'live-moves', 'readiness', 'tied-primaries', 'ties']
+foreach name : ['capacity', 'cost', 'crowded', 'conflicts', 'depend', 'depend-clones', 'layouts', 'live-moves', 'priority', 'readiness', 'tied-primaries', 'ties']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach

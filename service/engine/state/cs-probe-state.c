@@ -7,6 +7,7 @@
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-ledger.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
@@ -147,7 +148,7 @@ get_priority (CsEngine *self, CsResource *resource)
 {
   if (self->probes->in_flight + cs_priority_queue_get_length (self->probes->queue) < CS_PROBES_IN_FLIGHT_MAX)
     return G_MAXUINT;
-  return resource->group != NULL ? cs_properties_get_uint (&resource->group->properties, CS_GROUP_PRIORITY) : 0;
+  return resource->group != NULL ? cs_ledger_get_priority (self->model, resource->group) : 0;
 }
 
 /* Has this node probe the resource. */

@@ -8,6 +8,7 @@
 #include "cs-engine-state.h"
 #include "cs-instances.h"
 #include "cs-last-online.h"
+#include "cs-ledger.h"
 #include "cs-maintenance.h"
 #include "cs-migration.h"
 #include "cs-probe-state.h"
@@ -86,7 +87,7 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
     cs_dictionary_add (&config, "Confirmed", g_variant_new_boolean (TRUE));
   if (is_start && resource->group != NULL)
     cs_dictionary_add (&config, "Priority",
-                       g_variant_new_uint32 (cs_properties_get_uint (&resource->group->properties, CS_GROUP_PRIORITY)));
+                       g_variant_new_uint32 (cs_ledger_get_priority (self->model, resource->group)));
   if (is_start && cs_last_online_is_recent (self, resource))
     cs_dictionary_add (&config, "RecentlyOnline", g_variant_new_boolean (TRUE));
   if (cs_instances_is_local (self, resource))
