@@ -11,9 +11,9 @@
 #include "cs-clone-release.h"
 #include "cs-clone-state.h"
 #include "cs-commit.h"
+#include "cs-conditions.h"
 #include "cs-coordinator.h"
 #include "cs-deadlines.h"
-#include "cs-decide.h"
 #include "cs-doubt-record.h"
 #include "cs-doubt.h"
 #include "cs-drain.h"
@@ -156,60 +156,13 @@ cs_engine_get_model (CsEngine *self)
   return self->model;
 }
 
-/* Wanted, down, and what stands in the way is outside: a paused node, a module that is not there. Or something of it cannot be stopped. */
-static gboolean
-is_blocked (CsEngine *self,
-            CsGroup  *group)
-{
-  CsGroupState state = cs_group_derive_state (group);
-
-  if (cs_remains_find (group) != NULL || cs_probes_is_blocked (self, group))
-    return TRUE;
-  if (!self->is_settled || (state != CS_GROUP_OFFLINE && state != CS_GROUP_PARTIAL))
-    return FALSE;
-  if (!cs_presence_is_alone (self) && !cs_lease_is_held (self) && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
-    return TRUE;
-  for (guint i = 0; i < group->resources->len; i++)
-    {
-      CsResource *resource = group->resources->pdata[i];
-
-      if (resource->state == CS_RESOURCE_OFFLINE && cs_decide_wants (self, resource) && cs_decide_is_forbidden (self, resource))
-        return TRUE;
-    }
-  return FALSE;
-}
-
-/* A group that waits for another group is pending if waiting helps, and blocked if not. */
-static CsGroupState
-consider_other_groups (CsEngine     *self,
-                       CsGroup      *group,
-                       CsGroupState  state)
-{
-  g_autofree char *waits = NULL, *blocked = NULL;
-  gboolean is_missed = FALSE;
-
-  if (!self->is_settled || (state != CS_GROUP_OFFLINE && state != CS_GROUP_PARTIAL))
-    return state;
-  waits = cs_decide_why_group_waits (self, group);
-  for (guint i = 0; waits != NULL && i < group->resources->len; i++)
-    is_missed |= ((CsResource *) group->resources->pdata[i])->state == CS_RESOURCE_OFFLINE && cs_decide_wants (self, group->resources->pdata[i]);
-  if (!is_missed)
-    return state;
-  blocked = cs_decide_why_group_is_blocked (self, group);
-  return blocked != NULL ? CS_GROUP_BLOCKED : CS_GROUP_PENDING;
-}
-
 static void
 derive_group_state (CsEngine *self,
                     CsGroup  *group)
 {
-  CsGroupState state = is_blocked (self, group) ? CS_GROUP_BLOCKED : cs_group_derive_state (group);
-  g_autofree char *reason = NULL;
+  CsGroupState state = cs_conditions_get_state (self, group);
+  g_autofree char *reason = cs_reason_of_group (self, group, state);
 
-  if ((state == CS_GROUP_OFFLINE || state == CS_GROUP_PARTIAL) && cs_probes_why_no_start (self, group) != NULL)
-    state = CS_GROUP_PENDING;
-  state = consider_other_groups (self, group, state);
-  reason = cs_reason_of_group (self, group, state);
   cs_gathering_note (self, group, state);
   if (state == group->state && g_strcmp0 (reason, group->reason) == 0)
     return;

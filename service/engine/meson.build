@@ -122,6 +122,7 @@ engine_dep = declare_dependency(
     'local/cs-asked.c',
     'local/cs-attribute-watch.c',
     'local/cs-clone-release.c',
+    'local/cs-conditions.c',
     'local/cs-deadlines.c',
     'local/cs-decide.c',
     'local/cs-doubt-record.c',

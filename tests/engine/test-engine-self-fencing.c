@@ -158,7 +158,7 @@ START_TEST (nothing_starts_close_to_the_deadline)
 {
   const gint64 last_start_us = (TEAM_LEASE_MS + TERMINATE_MS - CS_PROTECTION_LEAD_MS) * G_TIME_SPAN_MILLISECOND;
   CsEngine *engine;
-  g_autofree char *early = NULL, *late = NULL;
+  g_autoptr(CsWhy) late = NULL;
   CsClock now;
 
   begin_with ("hardware");
@@ -166,12 +166,11 @@ START_TEST (nothing_starts_close_to_the_deadline)
   now = team->now;
   now.steady_us += last_start_us - 1000;
   cs_engine_set_lease (engine, team->now.steady_us, team->now.steady_us + 2 * last_start_us, TRUE, &now);
-  early = cs_lease_why_no_start (engine);
-  ck_assert_ptr_null (early);
+  ck_assert (cs_lease_may_start (engine, NULL));
   now.steady_us += 2000;
   cs_engine_set_lease (engine, team->now.steady_us, team->now.steady_us + 2 * last_start_us, TRUE, &now);
-  late = cs_lease_why_no_start (engine);
-  ck_assert_pstr_eq (late, "this node is waiting for its lease to be renewed");
+  ck_assert (!cs_lease_may_start (engine, &late));
+  ck_assert_pstr_eq (late->text, "this node is waiting for its lease to be renewed");
 }
 END_TEST
 

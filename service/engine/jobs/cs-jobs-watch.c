@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "cs-clone-jobs.h"
+#include "cs-conditions.h"
 #include "cs-decide.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
@@ -99,12 +100,24 @@ add_log_hint (const char *cause,
   return cs_phrase_with_hint (cause, CS_FORMAT (_("to read its log, run: cluster resource log %s --node %s"), CS_WORD (cs_resource_get_name (resource)), CS_WORD (node)));
 }
 
+/* Returns: (transfer full) (nullable): which other group blocks @resource */
+static char *
+describe_other_group (CsEngine   *self,
+                      CsResource *resource)
+{
+  CsWhy *why = NULL;
+
+  if (resource->state == CS_RESOURCE_OFFLINE && resource->group != NULL)
+    cs_conditions_check (self, resource, CS_QUESTION_BLOCKED, CS_TOPICS_OTHER_GROUPS, &why);
+  return cs_why_free_to_text (why);
+}
+
 static void
 fail (CsEngine   *self,
       CsJobRun   *run,
       CsResource *stuck)
 {
-  g_autofree char *of_group = stuck->state == CS_RESOURCE_OFFLINE && stuck->group != NULL ? cs_decide_why_group_is_blocked (self, stuck->group) : NULL;
+  g_autofree char *of_group = describe_other_group (self, stuck);
   g_autofree char *message = g_strdup_printf (_("“%s” did not come online: %s"), cs_resource_get_name (stuck),
                                               of_group != NULL ? of_group : stuck->detail != NULL ? stuck->detail : stuck->reason != NULL ? stuck->reason : _("no reason was given"));
   const char *node = stuck->group != NULL ? cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (stuck->group)) : NULL;
@@ -342,7 +355,7 @@ watch_fencing (CsEngine *self,
 static gboolean
 is_in_progress (CsEngine *self, CsResource *resource, const CsProbeAnswer *copy)
 {
-  if (copy->result == CS_PROBE_STUCK || copy->is_kept || cs_probes_is_blocked (self, resource->group)
+  if (copy->result == CS_PROBE_STUCK || copy->is_kept || (resource->group != NULL && cs_conditions_check (self, resource, CS_QUESTION_BLOCKED, CS_TOPIC_COPIES, NULL))
       || cs_probe_is_tolerated (self, resource, copy))
     return FALSE;
   return copy->result == CS_PROBE_STOPPING || !cs_probe_is_desired (resource)

@@ -190,13 +190,10 @@ look_at_instance (CsEngine *self, CsGroup *instance)
 void
 cs_clone_release_look (CsEngine *self, CsGroup *part)
 {
-  g_autofree char *why_not = NULL;
-
   if (!self->is_settled || self->shutdown->is_begun || cs_group_is_held (part) || cs_ownership_is_moving (part)
       || cs_engine_group_run (part)->is_change_asked)
     return;
-  why_not = cs_lease_why_no_start (self);
-  if (why_not != NULL)
+  if (!cs_lease_may_start (self, NULL))
     return;
   if (part->part == CS_PART_PRIMARY)
     look_at_primary (self, part);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine-types.h"
+#include "cs-run-check.h"
 
 G_BEGIN_DECLS
 
@@ -13,11 +13,10 @@ gboolean cs_decide_is_left_to_end (CsEngine *self, CsResource *resource);
 gboolean cs_decide_may_stop (CsEngine *self, CsResource *resource);
 gboolean cs_decide_is_forbidden (CsEngine *self, CsResource *resource);
 gboolean cs_decide_is_blocked (CsEngine *self, CsResource *resource);
-gboolean cs_decide_may_start (CsEngine *self, CsResource *resource, char **why_not);
+gboolean cs_decide_may_start (CsEngine *self, CsResource *resource, CsWhy **why);
 gboolean cs_decide_is_due (CsEngine *self, CsResource *resource);
 gboolean cs_decide_lacks_wanted_provider (CsEngine *self, CsResource *resource);
-char *cs_decide_why_group_waits (CsEngine *self, CsGroup *group);
-char *cs_decide_why_group_is_blocked (CsEngine *self, CsGroup *group);
+CsRunVerdict cs_decide_check_dependencies (const CsRunCheck *check);
 void cs_decide_begin_pass (CsEngine *self);
 
 G_END_DECLS

@@ -96,7 +96,7 @@ static char *
 describe_restart (CsEngine   *self,
                   CsResource *resource)
 {
-  g_autofree char *why_not = NULL;
+  g_autoptr(CsWhy) why_not = NULL;
 
   if (cs_engine_resource_run (resource)->restart_us != 0 && !cs_decide_is_forbidden (self, resource))
     return g_strdup_printf (_("restarting after a delay of %s (RestartDelayMs)"),
@@ -104,7 +104,7 @@ describe_restart (CsEngine   *self,
   if (cs_decide_is_forbidden (self, resource) || !cs_decide_is_satisfied (self, resource) || !cs_lease_is_held (self)
       || cs_engine_resource_run (resource)->fence_step != CS_FENCE_STEP_NONE)
     cs_decide_may_start (self, resource, &why_not);
-  return why_not != NULL ? g_strdup_printf (_("not restarted yet: %s"), why_not) : g_strdup (_("restarting now"));
+  return why_not != NULL ? g_strdup_printf (_("not restarted yet: %s"), why_not->text) : g_strdup (_("restarting now"));
 }
 
 static void

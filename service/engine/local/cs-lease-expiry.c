@@ -18,25 +18,49 @@
 
 /* What this node may start under its lease, and what it terminates when the lease ends. */
 
-/* Returns why this node may not start resources now, or NULL. */
-char *
-cs_lease_why_no_start (CsEngine *self)
+#define REFUSE(why, reason) (CS_WHY_SET (why, reason), FALSE)
+
+/* Whether this node may start resources now. @why is optional. */
+gboolean
+cs_lease_may_start (CsEngine *self, CsWhy **why)
 {
   CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
-  char *listening = cs_listening_describe (self);
+  g_autofree char *listening = cs_listening_describe (self), *unprotected = NULL;
 
   if (listening != NULL)
-    return listening;
+    return REFUSE (why, cs_why_new (listening, NULL));
   if (!cs_lease_is_held (self) && cs_pair_get_lost (self) != NULL)
-    return cs_pair_describe (self);
+    return REFUSE (why, cs_why_take (cs_pair_describe (self)));
   if (!cs_lease_is_held (self))
-    return g_strdup (_("this node has lost quorum and cannot run resources"));
+    return REFUSE (why, cs_why_new (_("this node has lost quorum and cannot run resources"), NULL));
   if (node == NULL || node->incarnation == 0 || !cs_node_is_admitted (node))
-    return g_strdup (_("this node has not rejoined the cluster since its service started"));
+    return REFUSE (why, cs_why_new (_("this node has not rejoined the cluster since its service started"), NULL));
   self->lease->is_start_awaited = !self->lease->may_start;
   if (!self->lease->may_start)
-    return g_strdup (_("this node is still catching up with the cluster database"));
-  return cs_self_fencing_why_not (self);
+    return REFUSE (why, cs_why_new (_("this node is still catching up with the cluster database"), NULL));
+  unprotected = cs_self_fencing_why_not (self);
+  return unprotected == NULL || REFUSE (why, cs_why_new (unprotected, NULL));
+}
+
+/* The condition that this node holds its lease. Without it, a group is shown as blocked. Its resources are not, so that
+ * an operation keeps waiting for quorum to return. */
+CsRunVerdict
+cs_lease_check (const CsRunCheck *check)
+{
+  CsEngine *self = check->engine;
+  CsRunVerdict verdict = CS_RUN_ALLOWED;
+
+  if (check->question == CS_QUESTION_START)
+    return !cs_ownership_is_mine (self, check->group) || cs_lease_may_start (self, check->why) ? CS_RUN_ALLOWED : CS_RUN_WAITS;
+  if (cs_lease_is_held (self))
+    return CS_RUN_ALLOWED;
+  if (check->resource == NULL && cs_properties_get_boolean (&check->group->properties, CS_GROUP_PERSISTENT_STATE))
+    verdict |= CS_RUN_BLOCKED;
+  if (!cs_lease_runs_on (self) && cs_ownership_may_run_here (self, check->group))
+    verdict |= CS_RUN_MUST_STOP;
+  if (check->why != NULL)
+    cs_lease_may_start (self, check->why);
+  return verdict;
 }
 
 /* See cs_engine_set_lease(). */

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine-types.h"
+#include "cs-run-check.h"
 
 G_BEGIN_DECLS
 
-char *cs_lease_why_no_start (CsEngine *self);
+gboolean cs_lease_may_start (CsEngine *self, CsWhy **why);
+CsRunVerdict cs_lease_check (const CsRunCheck *check);
 void cs_lease_set (CsEngine *self, gint64 from_us, gint64 until_us, gboolean may_start, const CsClock *now);
 void cs_lease_ended (CsEngine *self);
 

@@ -93,13 +93,11 @@ cs_migration_queue_look (CsEngine *self, CsGroup *group)
 {
   CsResource *guest = cs_ownership_is_moving (group) ? cs_migration_get_guest (self, group) : NULL;
   CsMigration migration = cs_migration_read (group);
-  g_autofree char *why_not = NULL;
 
   if (guest == NULL || !self->is_settled || cs_engine_group_run (group)->is_change_asked
       || cs_migration_is_declined (self, group) || cs_activity_of_resource (guest) == CS_ACTIVITY_NONE)
     return;
-  why_not = cs_lease_why_no_start (self);
-  if (why_not != NULL)
+  if (!cs_lease_may_start (self, NULL))
     return;
   if (cs_migration_has_failed (&migration) && cs_local_state_is_up (guest)
       && migration.move == cs_engine_get_revision (self, CS_OBJECT_GROUP, group->id, "MovingTo"))

@@ -6,6 +6,7 @@
 #include "cs-action.h"
 #include "cs-activity.h"
 #include "cs-commit.h"
+#include "cs-conditions.h"
 #include "cs-decide.h"
 #include "cs-engine-state.h"
 #include "cs-gossip.h"
@@ -23,8 +24,6 @@
 #include "cs-probe-state.h"
 #include "cs-resource-config.h"
 #include "cs-retry-state.h"
-#include "cs-rivals.h"
-#include "cs-room-grant.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 #include "cs-timers.h"
@@ -171,7 +170,8 @@ static void
 prepare (Step *step)
 {
   CsEngine *self = step->engine;
-  g_autofree char *why_not = NULL;
+  g_autoptr(CsWhy) why_not = NULL;
+  CsRunVerdict verdict;
 
   if (step->run->work == CS_WORK_ANSWERED)
     {
@@ -181,16 +181,14 @@ prepare (Step *step)
       cs_activity_note_stop (self);
       advance (step, step->run->succeeded ? CS_MIGRATION_COPYING : CS_MIGRATION_FAILED);
     }
-  if (step->run->work != CS_WORK_NEW || cs_room_grant_delays_arrival (self, step->group))
+  if (step->run->work != CS_WORK_NEW)
     return;
-  why_not = cs_activity_of_resource (step->guest) == CS_ACTIVITY_MONITORED || cs_probes_has_copy (self, step->guest)
-    ? g_strdup (_("a stray copy is running there"))
-    : cs_rivals_why_no_arrival (self, step->group);
-  if (why_not == NULL)
-    why_not = cs_room_grant_why_no_arrival (self, step->group);
-  note_error (step->run, why_not);
-  if (why_not != NULL)
+  verdict = cs_conditions_check (self, step->guest, CS_QUESTION_ARRIVE, CS_TOPICS_ALL, &why_not);
+  if (verdict == CS_RUN_WAITS)
+    return;
+  if (verdict != CS_RUN_ALLOWED)
     {
+      note_error (step->run, cs_why_get_text (why_not));
       advance (step, CS_MIGRATION_FAILED);
       return;
     }
@@ -241,9 +239,7 @@ finish (Step *step)
 static void
 act (Step *step)
 {
-  g_autofree char *why_not = cs_lease_why_no_start (step->engine);
-
-  if (why_not != NULL || cs_engine_group_run (step->group)->is_change_asked)
+  if (!cs_lease_may_start (step->engine, NULL) || cs_engine_group_run (step->group)->is_change_asked)
     return;
   if (step->guest != NULL && step->record.state == CS_MIGRATION_PREPARING)
     prepare (step);

@@ -5,6 +5,7 @@
 
 #include "cs-activity.h"
 #include "cs-commit.h"
+#include "cs-conditions.h"
 #include "cs-decide.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
@@ -16,10 +17,8 @@
 #include "cs-ownership.h"
 #include "cs-phase-keeper.h"
 #include "cs-phase.h"
-#include "cs-probe-wait.h"
 #include "cs-providers.h"
 #include "cs-record.h"
-#include "cs-room-grant.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 #include "cs-ties.h"
@@ -54,10 +53,9 @@ typedef struct
 } Survey;
 
 static gboolean
-may_run_here (CsEngine *self, CsGroup *group)
+must_stop (CsEngine *self, CsGroup *group, CsRunTopic topics)
 {
-  return !cs_ownership_is_moving (group) || cs_engine_group_run (group)->is_turning_back
-         || cs_probe_wait_holds_move (self, group) || cs_migration_get_guest (self, group) != NULL;
+  return cs_conditions_check_group (self, group, CS_QUESTION_STAY, topics, NULL) != CS_RUN_ALLOWED;
 }
 
 /* The short pause of a migrating guest is no outage for its dependents. */
@@ -89,8 +87,7 @@ survey_group (CsEngine *self, CsGroup *group)
       survey.is_stuck |= is_wanted && is_down && cs_decide_lacks_wanted_provider (self, resource);
     }
   survey.is_stuck |= !survey.is_wanted;
-  survey.is_wanted &= may_run_here (self, group) && !cs_seat_is_denied (cs_engine_group_run (group)->seat)
-                      && !cs_room_grant_is_denied (group);
+  survey.is_wanted &= !must_stop (self, group, CS_TOPIC_MOVE | CS_TOPIC_RIVALS | CS_TOPIC_ROOM);
   return survey;
 }
 
@@ -304,7 +301,7 @@ publish (CsEngine *self, CsGroup *group, const CsPhase *phase, const Survey *sur
 {
   CsPhaseRun *run = &cs_engine_group_run (group)->phase;
   gboolean is_stalled =
-    run->supply != CS_SUPPLY_SERVING && cs_group_is_desired (group) && may_run_here (self, group) && survey->is_stuck;
+    run->supply != CS_SUPPLY_SERVING && cs_group_is_desired (group) && !must_stop (self, group, CS_TOPIC_MOVE) && survey->is_stuck;
   CsPhaseKind kind = survey->is_wanted ? CS_PHASE_WAITING : CS_PHASE_OFFLINE;
 
   if (run->supply == CS_SUPPLY_SERVING)

@@ -6,6 +6,7 @@
 #include "cs-activity.h"
 #include "cs-clone.h"
 #include "cs-commit.h"
+#include "cs-conditions.h"
 #include "cs-doubt.h"
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
@@ -19,7 +20,6 @@
 #include "cs-presence.h"
 #include "cs-probe-adoption.h"
 #include "cs-probe-state.h"
-#include "cs-providers.h"
 #include "cs-run.h"
 
 /* Keeps a healthy copy from being stopped while it can still be adopted. */
@@ -51,7 +51,8 @@ static gboolean
 is_unsettled (CsEngine *self, CsGroup *group)
 {
   const GArray *links = cs_group_links_get (self->model, group);
-  g_autofree char *waits = cs_providers_why_no_start (self, group), *blocked = cs_providers_why_blocked (self, group);
+  gboolean waits = cs_conditions_check_group (self, group, CS_QUESTION_START, CS_TOPIC_PROVIDERS, NULL);
+  gboolean is_blocked = cs_conditions_check_group (self, group, CS_QUESTION_BLOCKED, CS_TOPIC_PROVIDERS, NULL);
 
   for (guint i = 0; i < links->len; i++)
     if (is_in_doubt (self, cs_model_get_group (self->model, g_array_index (links, CsLink, i).provider), FALSE))
@@ -60,7 +61,7 @@ is_unsettled (CsEngine *self, CsGroup *group)
     if (cs_engine_resource_run (group->resources->pdata[i])->here == CS_RESOURCE_OFFLINE_PENDING
         && !g_hash_table_contains (self->probes->stopping, ((CsResource *) group->resources->pdata[i])->id))
       return TRUE;
-  return cs_ownership_is_moving (group) || (waits != NULL && blocked == NULL) || is_in_doubt (self, group, TRUE);
+  return cs_ownership_is_moving (group) || (waits && !is_blocked) || is_in_doubt (self, group, TRUE);
 }
 
 /* Whether it is too early for the owner of @group to decide about its copies. Surplus copies never wait. */
@@ -184,10 +185,9 @@ cs_probe_adoption_is_instance_refused (CsEngine *self, CsResource *resource)
 static void
 release (CsEngine *self, CsGroup *instance, const char *why)
 {
-  g_autofree char *why_not = cs_lease_why_no_start (self);
   CsTransaction *change;
 
-  if (why_not != NULL || cs_group_is_held (instance) || cs_ownership_is_moving (instance)
+  if (!cs_lease_may_start (self, NULL) || cs_group_is_held (instance) || cs_ownership_is_moving (instance)
       || cs_engine_group_run (instance)->is_change_asked)
     return;
   change = cs_engine_new_change (self, NULL);

@@ -220,11 +220,10 @@ static void
 decide_as_owner (Decision *decision)
 {
   CsEngine *self = decision->engine;
-  g_autofree char *why_not = cs_lease_why_no_start (self);
   GPtrArray *ordered;
   CsNode *node;
 
-  if (why_not != NULL || cs_engine_group_run (decision->group)->is_change_asked
+  if (!cs_lease_may_start (self, NULL) || cs_engine_group_run (decision->group)->is_change_asked
       || cs_probe_adoption_is_early (self, decision->group))
     {
       decision->why = g_strdup (_("deciding whether to adopt a running copy"));

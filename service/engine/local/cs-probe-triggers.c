@@ -384,7 +384,6 @@ cs_probes_look_at_members (CsEngine *self)
 {
   CsProbes *probes = self->probes;
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  g_autofree char *why_not = NULL;
 
   for (guint i = 0; i < nodes->len; i++)
     if (!((CsNode *) nodes->pdata[i])->is_local)
@@ -392,7 +391,6 @@ cs_probes_look_at_members (CsEngine *self)
   probes->was_isolated |= !cs_lease_is_held (self);
   if ((!probes->is_start_due && !probes->is_rejoin_due) || !self->is_settled)
     return;
-  why_not = cs_lease_why_no_start (self);
-  if (why_not == NULL)
+  if (cs_lease_may_start (self, NULL))
     probe_all_here (self, probes->is_start_due ? CS_AWAIT_BRIEFLY : CS_AWAIT_NOTHING);
 }

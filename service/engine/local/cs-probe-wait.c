@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-activity.h"
 #include "cs-clone.h"
 #include "cs-doubt.h"
 #include "cs-engine-state.h"
@@ -264,13 +265,21 @@ cs_probe_wait_holds_move (CsEngine *self, CsGroup *group)
   return gate != NULL && gate->is_in_doubt && !cs_ownership_is_released (group);
 }
 
-/* Returns why @resource may not start now, or NULL. */
-const char *
-cs_probe_wait_why_no_start (CsEngine *self, CsResource *resource)
+/* The condition that no other copy is running, and that the nodes which might have one have answered. */
+CsRunVerdict
+cs_probe_wait_check (const CsRunCheck *check)
 {
-  const CsProbeGate *gate =
-    resource->group != NULL ? g_hash_table_lookup (self->probes->gates, resource->group->id) : NULL;
+  CsResource *resource = check->resource;
+  const CsProbeGate *gate = g_hash_table_lookup (check->engine->probes->gates, check->group->id);
 
-  return gate == NULL || (gate->is_for_new && (resource->is_role || cs_probe_was_ever_started (resource))) ? NULL
-                                                                                                           : gate->why;
+  if (check->question == CS_QUESTION_ARRIVE)
+    return cs_activity_of_resource (resource) == CS_ACTIVITY_MONITORED || cs_probes_has_copy (check->engine, resource)
+             ? CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (_("a stray copy is running there"), NULL))
+             : CS_RUN_ALLOWED;
+  if (gate == NULL || gate->why == NULL)
+    return CS_RUN_ALLOWED;
+  if (check->question == CS_QUESTION_START && gate->is_for_new && resource != NULL
+      && (resource->is_role || cs_probe_was_ever_started (resource)))
+    return CS_RUN_ALLOWED;
+  return CS_RUN_REFUSE (check, gate->is_blocked ? CS_RUN_BLOCKED : CS_RUN_WAITS, cs_why_new (gate->why, NULL));
 }

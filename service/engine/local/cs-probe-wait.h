@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-probe-state.h"
+#include "cs-run-check.h"
 
 G_BEGIN_DECLS
 
@@ -11,6 +12,6 @@ void cs_probe_wait_look_again (CsEngine *self, const CsGroup *group);
 
 const CsProbeGate *cs_probe_wait_get (CsEngine *self, const CsGroup *group);
 gboolean cs_probe_wait_holds_move (CsEngine *self, CsGroup *group);
-const char *cs_probe_wait_why_no_start (CsEngine *self, CsResource *resource);
+CsRunVerdict cs_probe_wait_check (const CsRunCheck *check);
 
 G_END_DECLS

@@ -20,15 +20,15 @@
 #define ELECTION_US (45 * G_TIME_SPAN_SECOND)
 #define LOOK_AGAIN_US (5 * G_TIME_SPAN_SECOND)
 
-static char *
+static CsWhy *
 describe_absence (CsGroup *provider, const CsLink *link)
 {
   const char *name = cs_group_get_name (provider);
 
   if (!cs_properties_get_boolean (&provider->properties, CS_GROUP_PERSISTENT_STATE))
-    return cs_phrase_with_hint (CS_FORMAT (_("depends on group “%s”, which is offline"), name),
+    return cs_why_new (CS_FORMAT (_("depends on group “%s”, which is offline"), name),
                                            CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
-  return cs_phrase_with_hint (
+  return cs_why_new (
     link->flags & CS_LINK_PRIMARY
     ? CS_FORMAT (_("depends on the primary of group “%s”, which is not available"), name)
     : CS_FORMAT (_("depends on group “%s”, which is not available"), name),
@@ -64,52 +64,59 @@ is_forming (CsEngine *self, CsGroup *group, CsGroup *clone, const CsLink *link)
   return TRUE;
 }
 
-/* Why @link will not be satisfied without an operator or a retry. NULL: it is, or waiting helps. */
-static char *
-why_out_of_reach (CsEngine *self, CsGroup *group, const CsLink *link)
+static CsWhy *
+describe_separation (CsEngine *self, CsGroup *group, CsGroup *provider, const CsLink *link)
+{
+  if (cs_group_links_is_tie (self->model, group, link))
+    return cs_why_printf (_("must run on the same node as group “%s”, and no node can take both"),
+                          cs_group_get_name (provider));
+  return cs_why_printf (link->flags & CS_LINK_PRIMARY
+                          ? _("must run on the same node as the primary of group “%s”, and cannot move there")
+                          : _("must run on the same node as group “%s”, and cannot move there"),
+                        cs_group_get_name (provider));
+}
+
+/* Whether @link will not be satisfied without an operator or a retry. @why is optional. */
+static gboolean
+is_out_of_reach (CsEngine *self, CsGroup *group, const CsLink *link, CsWhy **why)
 {
   g_autoptr(GPtrArray) providers = cs_group_links_resolve (self->model, link);
   CsGroup *named = cs_model_get_group (self->model, link->provider);
   gboolean is_elsewhere = FALSE;
 
   if (named == NULL)
-    return g_strdup (_("depends on a group that does not exist"));
+    {
+      CS_WHY_SET (why, cs_why_new (_("depends on a group that does not exist"), NULL));
+      return TRUE;
+    }
   for (guint i = 0; i < providers->len; i++)
     {
       if (!cs_phase_is_coming (self, providers->pdata[i]))
         continue;
       if (!(link->flags & CS_LINK_SAME_NODE) || will_meet (self, group, providers->pdata[i]))
-        return NULL;
+        return FALSE;
       is_elsewhere = TRUE;
     }
   if (is_forming (self, group, named, link))
-    return NULL;
-  if (!is_elsewhere)
-    return describe_absence (named, link);
-  if (!cs_group_links_is_tie (self->model, group, link))
-    return g_strdup_printf (link->flags & CS_LINK_PRIMARY
-                            ? _("must run on the same node as the primary of group “%s”, and cannot move there")
-                            : _("must run on the same node as group “%s”, and cannot move there"),
-                                 cs_group_get_name (named));
-  return g_strdup_printf (_("must run on the same node as group “%s”, and no node can take both"),
-                             cs_group_get_name (named));
+    return FALSE;
+  CS_WHY_SET (why, is_elsewhere ? describe_separation (self, group, named, link) : describe_absence (named, link));
+  return TRUE;
 }
 
-/* Returns: (transfer full) (nullable): why a mandatory provider keeps @group from starting until something is fixed.
- * Valid on every node. */
-char *
-cs_providers_why_blocked (CsEngine *self, CsGroup *group)
+/* Whether a mandatory provider keeps @group from starting until something is fixed. Valid on every node. */
+static gboolean
+is_blocked (CsEngine *self, CsGroup *group, CsWhy **why)
 {
   const GArray *links = cs_group_links_get (self->model, group);
   CsLinkFlags ignored = CS_LINK_OPTIONAL;
-  char *why = NULL;
 
   if (links->len > 0 && cs_phase_read (self, group).kind >= CS_PHASE_ACTIVE)
     ignored |= CS_LINK_START_ONLY;
-  for (guint i = 0; i < links->len && why == NULL; i++)
-    if (!(g_array_index (links, CsLink, i).flags & ignored))
-      why = why_out_of_reach (self, group, &g_array_index (links, CsLink, i));
-  return why;
+  for (guint i = 0; i < links->len; i++)
+    if (!(g_array_index (links, CsLink, i).flags & ignored)
+        && is_out_of_reach (self, group, &g_array_index (links, CsLink, i), why))
+      return TRUE;
+  return FALSE;
 }
 
 /* Returns: (nullable): the first provider that has not been online since revision @since. If the group @is_starting as
@@ -123,41 +130,55 @@ cs_providers_find_awaited (CsEngine *self, CsGroup *group, guint64 since, gboole
     {
       const CsLink *link = &g_array_index (links, CsLink, i);
       gboolean is_optional = (link->flags & CS_LINK_OPTIONAL) != 0;
-      g_autofree char *why = NULL;
 
       if (is_starting && cs_phase_awaits_own_instance (self, group, link))
         return cs_model_get_group (self->model, link->provider);
       if ((!is_starting && !cs_link_is_binding (link)) || cs_phase_find_ready (self, group, link, since) != NULL)
         continue;
-      why = is_optional ? why_out_of_reach (self, group, link) : NULL;
-      if (why == NULL)
+      if (!is_optional || !is_out_of_reach (self, group, link, NULL))
         return cs_model_get_group (self->model, link->provider);
     }
   return NULL;
 }
 
-/* Returns: (transfer full) (nullable): why no resource of @group may start now, if this node owns it */
-char *
-cs_providers_why_no_start (CsEngine *self, CsGroup *group)
+/* @awaited is nullable. */
+static CsWhy *
+describe_wait (CsEngine *self, CsGroup *group, CsGroup *awaited)
 {
-  gboolean is_cleared = cs_engine_group_run (group)->phase.clearance == CS_CLEARANCE_GRANTED;
-  CsGroup *awaited;
-  char *why;
+  const CsLink *link = awaited != NULL ? cs_group_links_find (self->model, group, awaited) : NULL;
 
+  if (awaited == NULL)
+    return cs_why_new (_("waiting for the cluster to record its start"), NULL);
+  if (cs_phase_awaits_own_instance (self, group, link))
+    return cs_why_printf (_("waiting for group “%s” to come online on the same node"), cs_group_get_name (awaited));
+  return cs_why_printf (link->flags & CS_LINK_PRIMARY ? _("waiting for the primary of group “%s”")
+                                                      : _("waiting for group “%s” to come online"),
+                        cs_group_get_name (awaited));
+}
+
+/* The condition that the providers of the group are online, and have confirmed that for this start. */
+CsRunVerdict
+cs_providers_check (const CsRunCheck *check)
+{
+  CsEngine *self = check->engine;
+  CsGroup *group = check->group, *awaited;
+  const CsPhaseRun *run = &cs_engine_group_run (group)->phase;
+  gboolean is_cleared = run->clearance == CS_CLEARANCE_GRANTED;
+
+  if (check->question == CS_QUESTION_BLOCKED)
+    return is_blocked (self, group, check->why) ? CS_RUN_BLOCKED : CS_RUN_ALLOWED;
+  if (check->question == CS_QUESTION_STAY)
+    return run->is_unsupported && cs_ownership_is_mine (self, group)
+             ? CS_RUN_REFUSE (check, CS_RUN_MUST_STOP, describe_wait (self, group, cs_providers_find_awaited (self, group, 0, FALSE)))
+             : CS_RUN_ALLOWED;
   if (cs_group_links_get (self->model, group)->len == 0 || !cs_ownership_is_mine (self, group))
-    return NULL;
+    return CS_RUN_ALLOWED;
   awaited = cs_providers_find_awaited (self, group, is_cleared ? 0 : cs_phase_read (self, group).revision, !is_cleared);
   if (awaited == NULL && is_cleared)
-    return NULL;
-  why = cs_providers_why_blocked (self, group);
-  if (why == NULL && awaited != NULL
-      && cs_phase_awaits_own_instance (self, group, cs_group_links_find (self->model, group, awaited)))
-    why = g_strdup_printf (_("waiting for group “%s” to come online on the same node"), cs_group_get_name (awaited));
-  if (why == NULL && awaited != NULL)
-    why = g_strdup_printf (cs_group_links_find (self->model, group, awaited)->flags & CS_LINK_PRIMARY
-                           ? _("waiting for the primary of group “%s”")
-                           : _("waiting for group “%s” to come online"), cs_group_get_name (awaited));
-  return why != NULL ? why : g_strdup (_("waiting for the cluster to record its start"));
+    return CS_RUN_ALLOWED;
+  if (is_blocked (self, group, check->why))
+    return CS_RUN_BLOCKED;
+  return CS_RUN_REFUSE (check, CS_RUN_WAITS, describe_wait (self, group, awaited));
 }
 
 /* Whether the dependents of @group have stopped, as far as they must. A node that cannot write to the log does not

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine-types.h"
+#include "cs-run-check.h"
 
-char *cs_providers_why_blocked (CsEngine *self, CsGroup *group);
 CsGroup *cs_providers_find_awaited (CsEngine *self, CsGroup *group, guint64 since, gboolean is_starting);
-char *cs_providers_why_no_start (CsEngine *self, CsGroup *group);
+CsRunVerdict cs_providers_check (const CsRunCheck *check);
 gboolean cs_providers_may_stop (CsEngine *self, CsGroup *group);

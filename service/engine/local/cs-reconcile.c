@@ -22,7 +22,7 @@ static void
 look_at_stopped (CsEngine *self, CsResource *resource)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autofree char *why_not = NULL;
+  g_autoptr(CsWhy) why_not = NULL;
 
   cs_run_set_asked (resource, CS_ASK_RESTART, FALSE);
   if (cs_decide_is_left_to_end (self, resource) && self->is_settled && cs_decide_may_stop (self, resource))
@@ -48,7 +48,7 @@ look_at_stopped (CsEngine *self, CsResource *resource)
     {
       if (run->is_given_up ? resource->reason == NULL
                            : !(cs_decide_is_due (self, resource) && cs_failure_leave_barred_node (self, resource)))
-        cs_engine_set_reason (self, resource, why_not);
+        cs_engine_set_reason (self, resource, cs_why_get_text (why_not));
       return;
     }
   if (!cs_instance_may_start (self, resource))

@@ -5,6 +5,7 @@
 
 #include "cs-activity.h"
 #include "cs-anti-affinity.h"
+#include "cs-conditions.h"
 #include "cs-decide.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
@@ -15,7 +16,6 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement-rules.h"
-#include "cs-providers.h"
 #include "cs-record.h"
 #include "cs-rivals.h"
 #include "cs-room-grant.h"
@@ -77,12 +77,11 @@ is_displaced_by (CsEngine *self, CsGroup *group, CsGroup *rival)
          && cs_anti_affinity_displaces (self->model, rival, group);
 }
 
+/* @why is optional. */
 static gboolean
-lacks_provider (CsEngine *self, CsGroup *group)
+lacks_provider (CsEngine *self, CsGroup *group, CsWhy **why)
 {
-  g_autofree char *why = cs_providers_why_blocked (self, group);
-
-  return why != NULL;
+  return cs_conditions_check_group (self, group, CS_QUESTION_BLOCKED, CS_TOPIC_PROVIDERS, why) != CS_RUN_ALLOWED;
 }
 
 /* No rival is stopped for a group that could not start anyway. */
@@ -96,7 +95,7 @@ may_claim (CsEngine *self, CsGroup *group, GPtrArray *rivals)
     if (is_displaced_by (self, group, rivals->pdata[i])
         || (has_seat (self, rivals->pdata[i]) && !cs_anti_affinity_displaces (self->model, group, rivals->pdata[i])))
       return FALSE;
-  return !lacks_provider (self, group) && !cs_group_is_maintained (group)
+  return !lacks_provider (self, group, NULL) && !cs_group_is_maintained (group)
          && cs_room_grant_is_within_reach (self, group);
 }
 
@@ -122,7 +121,7 @@ decide_seat (CsEngine *self, CsGroup *group, GPtrArray *rivals, gboolean is_busy
     return CS_SEAT_NONE;
   if (find_obstacle (self, group, rivals) != NULL)
     return may_claim (self, group, rivals) ? CS_SEAT_CLAIMED : CS_SEAT_DENIED;
-  return is_busy || !lacks_provider (self, group) ? CS_SEAT_TAKEN : CS_SEAT_NONE;
+  return is_busy || !lacks_provider (self, group, NULL) ? CS_SEAT_TAKEN : CS_SEAT_NONE;
 }
 
 static gboolean
@@ -169,50 +168,43 @@ cs_rivals_look (CsEngine *self, CsGroup *group)
   run->seat = seat;
 }
 
-static char *
+static CsWhy *
 describe (CsGroup *rival)
 {
-  return g_strdup_printf (_("cannot run on the same node as group “%s” (EnforceAntiAffinity)"),
-                             cs_group_get_name (rival));
+  return cs_why_printf (_("cannot run on the same node as group “%s” (EnforceAntiAffinity)"), cs_group_get_name (rival));
 }
 
-/* Returns: (transfer full) (nullable): why no resource of @group may start now, if this node owns it */
-char *
-cs_rivals_why_no_start (CsEngine *self, CsGroup *group)
+static CsWhy *
+describe_denial (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) rivals = NULL;
-  CsGroup *rival;
+  g_autoptr(GPtrArray) rivals = list_rivals (self, group);
+  CsGroup *rival = find_obstacle (self, group, rivals);
+  CsWhy *why = NULL;
 
-  if (!cs_seat_is_denied (cs_engine_group_run (group)->seat) || !cs_ownership_is_mine (self, group))
-    return NULL;
-  rivals = list_rivals (self, group);
-  rival = find_obstacle (self, group, rivals);
-  if (rival != NULL && cs_remains_find (rival) != NULL)
-    return cs_phrase_with_hint (
+  if (rival == NULL)
+    return cs_why_new (_("waiting for another group to leave the node"), NULL);
+  if (cs_remains_find (rival) != NULL)
+    return cs_why_new (
       CS_FORMAT (_("cannot run on the same node as group “%s”, which cannot be stopped"), cs_group_get_name (rival)),
-                 CS_FORMAT (_("for details, run: cluster group explain %s"), CS_WORD (cs_group_get_name (rival))));
-  if (rival != NULL && cs_anti_affinity_displaces (self->model, group, rival))
-    {
-      char *why_blocked = cs_providers_why_blocked (self, group);
-
-      if (why_blocked != NULL)
-        return why_blocked;
-      if (cs_engine_group_run (group)->seat.state == CS_SEAT_CLAIMED)
-        return g_strdup_printf (_("waiting for group “%s”, which has a lower priority, to stop"),
-                                   cs_group_get_name (rival));
-    }
-  return rival != NULL ? describe (rival) : g_strdup (_("waiting for another group to leave the node"));
+      CS_FORMAT (_("for details, run: cluster group explain %s"), CS_WORD (cs_group_get_name (rival))));
+  if (!cs_anti_affinity_displaces (self->model, group, rival))
+    return describe (rival);
+  if (lacks_provider (self, group, &why))
+    return why;
+  if (cs_engine_group_run (group)->seat.state == CS_SEAT_CLAIMED)
+    return cs_why_printf (_("waiting for group “%s”, which has a lower priority, to stop"), cs_group_get_name (rival));
+  return describe (rival);
 }
 
-/* Returns: (transfer full) (nullable): why @group may not migrate to this node now */
-char *
-cs_rivals_why_no_arrival (CsEngine *self, CsGroup *group)
+/* Returns: (nullable): a rival of @group that is active on this node */
+static CsGroup *
+find_active_rival (CsEngine *self, CsGroup *group)
 {
   g_autoptr(GPtrArray) rivals = is_contested (self, group) ? list_rivals (self, group) : NULL;
 
   for (guint i = 0; rivals != NULL && i < rivals->len; i++)
     if (cs_activity_of_group (rivals->pdata[i]) != CS_ACTIVITY_NONE)
-      return describe (rivals->pdata[i]);
+      return rivals->pdata[i];
   return NULL;
 }
 
@@ -243,9 +235,9 @@ can_leave (CsPlacement *placement, CsGroup *group)
            : cs_placement_is_possible (placement, group);
 }
 
-/* Returns: (transfer full) (nullable): why @group cannot start until another node is available. Valid on every node. */
-char *
-cs_rivals_why_blocked (CsEngine *self, CsGroup *group)
+/* Returns: (nullable): a rival that keeps @group down until another node is available. Valid on every node. */
+static CsGroup *
+find_blocking_rival (CsEngine *self, CsGroup *group)
 {
   g_autoptr(CsPlacement) placement = NULL;
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
@@ -258,7 +250,22 @@ cs_rivals_why_blocked (CsEngine *self, CsGroup *group)
   rival = find_lasting_rival (self, placement, group, owner);
   if (rival == NULL)
     return NULL;
-  return cs_group_is_held (group) || !can_leave (placement, group) ? describe (rival) : NULL;
+  return cs_group_is_held (group) || !can_leave (placement, group) ? rival : NULL;
+}
+
+/* The condition that no enforced rival has the seat on the node. */
+CsRunVerdict
+cs_rivals_check (const CsRunCheck *check)
+{
+  CsEngine *self = check->engine;
+  CsGroup *group = check->group, *rival;
+
+  if (check->question == CS_QUESTION_START || check->question == CS_QUESTION_STAY)
+    return cs_seat_is_denied (cs_engine_group_run (group)->seat) && cs_ownership_is_mine (self, group)
+             ? CS_RUN_REFUSE (check, CS_RUN_MUST_STOP, describe_denial (self, group))
+             : CS_RUN_ALLOWED;
+  rival = check->question == CS_QUESTION_ARRIVE ? find_active_rival (self, group) : find_blocking_rival (self, group);
+  return rival != NULL ? CS_RUN_REFUSE (check, CS_RUN_BLOCKED, describe (rival)) : CS_RUN_ALLOWED;
 }
 
 /* Call this before @group is shown in @state. A group that cannot be stopped is blocked, and its rivals avoid its node.

@@ -199,6 +199,7 @@ promote (CsEngine *self, CsResource *resource, CsResource *role)
 {
   const CsInstanceRun *run = cs_instances_get_run (self, resource);
   g_autofree char *why_not = NULL;
+  gboolean may_start;
 
   if (!cs_local_state_is_up (resource))
     return;
@@ -207,10 +208,10 @@ promote (CsEngine *self, CsResource *resource, CsResource *role)
       settle (self, role, CS_RESOURCE_ONLINE);
       return;
     }
-  why_not = cs_lease_why_no_start (self);
-  if (why_not == NULL)
+  may_start = cs_lease_may_start (self, NULL);
+  if (may_start)
     why_not = cs_clone_placement_why_no_promotion (self, role);
-  if (why_not != NULL || !cs_ownership_is_mine (self, role->group) || cs_ownership_is_moving (role->group)
+  if (!may_start || why_not != NULL || !cs_ownership_is_mine (self, role->group) || cs_ownership_is_moving (role->group)
       || cs_group_is_maintained (role->group))
     cs_notifications_withdraw (self, resource);
   else if (cs_notifications_begin (self, resource, "promote"))
@@ -254,10 +255,10 @@ may_get_role (CsEngine *self, CsResource *resource)
   CsGroup *clone = resource->group->clone, *vacant = cs_clone_get_primary (clone, "");
   CsNode *here = cs_model_get_node (self->model, resource->group->node);
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  g_autofree char *why_not = cs_lease_why_no_start (self);
+  g_autofree char *why_not = NULL;
 
   /* Without a lease, the database may be outdated. */
-  if (why_not != NULL || cs_clone_get_primary (clone, here->id) != NULL || cs_group_is_held (clone)
+  if (!cs_lease_may_start (self, NULL) || cs_clone_get_primary (clone, here->id) != NULL || cs_group_is_held (clone)
       || cs_resource_is_maintained (resource) || cs_doubt_awaits_check (self, resource))
     return TRUE;
   /* After a switchover by hand, the old primary stays in doubt until it has given up the role. */

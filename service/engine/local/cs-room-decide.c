@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-colocation.h"
+#include "cs-conditions.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-maintenance.h"
@@ -13,8 +14,6 @@
 #include "cs-phrase.h"
 #include "cs-preemption.h"
 #include "cs-probe-state.h"
-#include "cs-probe-wait.h"
-#include "cs-providers.h"
 #include "cs-rescue.h"
 #include "cs-room-decide.h"
 #include "cs-run.h"
@@ -99,9 +98,10 @@ displace (CsRoomDecision *self, CsGroup *victim, CsGroup *group)
 static gboolean
 could_start (CsEngine *engine, CsGroup *group)
 {
-  g_autofree char *why = cs_trial_get (engine->model) == NULL ? cs_providers_why_blocked (engine, group) : NULL;
+  gboolean lacks_provider = cs_trial_get (engine->model) == NULL
+                            && cs_conditions_check_group (engine, group, CS_QUESTION_BLOCKED, CS_TOPIC_PROVIDERS, NULL);
 
-  return why == NULL && !cs_ownership_is_cold_held (engine, group);
+  return !lacks_provider && !cs_ownership_is_cold_held (engine, group);
 }
 
 /* Returns whether @group gets room here. @victims is nullable. */
@@ -139,7 +139,7 @@ awaits_probes (CsEngine *engine, const CsGroup *group)
 {
   for (guint i = 0; i < group->resources->len; i++)
     if (cs_probe_is_desired (group->resources->pdata[i])
-        && cs_probe_wait_why_no_start (engine, group->resources->pdata[i]) == NULL)
+        && !cs_conditions_check (engine, group->resources->pdata[i], CS_QUESTION_START, CS_TOPIC_COPIES, NULL))
       return FALSE;
   return cs_trial_get (engine->model) == NULL;
 }

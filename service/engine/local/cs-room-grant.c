@@ -50,52 +50,37 @@ cs_room_grant_sum_taken (CsEngine *self, const CsGroup *except)
   return taken;
 }
 
-/* Returns why no resource of @group may start now, if this node owns it. Otherwise NULL. */
-char *
-cs_room_grant_why_no_start (CsEngine *self, CsGroup *group)
+/* Whether the group cannot start until there is more room. Valid on every node. */
+static CsRunVerdict
+check_shortage (const CsRunCheck *check)
 {
-  const CsClaim *claim = cs_ledger_get_claim (cs_ledger_get (self->model), group);
-  char *why;
-
-  if (claim == NULL || !claim->is_wanted || !cs_ownership_is_mine (self, group)
-      || (!claim->is_waiting && cs_room_grant_is_held (self, group)))
-    return NULL;
-  why = cs_room_grant_why_blocked (self, group);
-  return why != NULL ? why : g_strdup (_("waiting for other groups to free their room on the node"));
-}
-
-/* Returns why @group cannot start until there is more room, or NULL. Valid on every node. */
-char *
-cs_room_grant_why_blocked (CsEngine *self, CsGroup *group)
-{
-  g_autoptr(CsPlacement) placement = cs_room_grant_is_denied (group) ? cs_placement_new (self, NULL) : NULL;
-  const CsClaim *claim = placement != NULL ? cs_placement_get_claim (placement, group) : NULL;
+  g_autoptr(CsPlacement) placement = cs_room_grant_is_denied (check->group) ? cs_placement_new (check->engine, NULL) : NULL;
+  const CsClaim *claim = placement != NULL ? cs_placement_get_claim (placement, check->group) : NULL;
   g_autofree char *lack = NULL;
 
   if (claim == NULL || claim->owner == NULL || claim->target != NULL
-      || cs_preemption_get_cost (self, placement->room, group, claim->owner->node) >= 0)
-    return NULL;
-  lack = cs_room_describe_lack (placement->room->ledger, claim->owner, &claim->owner->staying, &claim->amounts);
-  return cs_phrase_with_hint (CS_FORMAT (_("node “%s” lacks %s, and no other node can take the group"),
-                                            cs_node_get_name (claim->owner->node), lack),
-                                         _("to see the load, run: cluster capacity"));
+      || cs_preemption_get_cost (check->engine, placement->room, check->group, claim->owner->node) >= 0)
+    return CS_RUN_ALLOWED;
+  if (check->why != NULL)
+    lack = cs_room_describe_lack (placement->room->ledger, claim->owner, &claim->owner->staying, &claim->amounts);
+  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
+                        cs_why_new (CS_FORMAT (_("node “%s” lacks %s, and no other node can take the group"),
+                                               cs_node_get_name (claim->owner->node), lack),
+                                    _("to see the load, run: cluster capacity")));
 }
 
-/* Returns why @group cannot migrate to this node now, or NULL. */
-char *
-cs_room_grant_why_no_arrival (CsEngine *self, CsGroup *group)
+static CsRunVerdict
+check_start (const CsRunCheck *check)
 {
-  const CsLedger *ledger = cs_ledger_get (self->model);
-  const CsClaim *claim = cs_ledger_get_claim (ledger, group);
-  const CsAccount *here = cs_ledger_get_account (ledger, cs_presence_get_local_node (self));
-  g_autofree char *lack = NULL;
-  CsAmounts taken;
+  CsEngine *self = check->engine;
+  const CsClaim *claim = cs_ledger_get_claim (cs_ledger_get (self->model), check->group);
 
-  if (claim == NULL || here == NULL)
-    return NULL;
-  taken = cs_room_grant_sum_taken (self, group);
-  lack = cs_room_describe_lack (ledger, here, &taken, &claim->amounts);
-  return lack != NULL ? g_strdup_printf (_("node “%s” lacks %s"), cs_node_get_name (here->node), lack) : NULL;
+  if (claim == NULL || !claim->is_wanted || !cs_ownership_is_mine (self, check->group)
+      || (!claim->is_waiting && cs_room_grant_is_held (self, check->group)))
+    return CS_RUN_ALLOWED;
+  if (check->why != NULL && check_shortage (check) != CS_RUN_ALLOWED)
+    return CS_RUN_BLOCKED;
+  return CS_RUN_REFUSE (check, CS_RUN_WAITS, cs_why_new (_("waiting for other groups to free their room on the node"), NULL));
 }
 
 static gboolean
@@ -111,21 +96,45 @@ is_stopping (const CsGroup *group)
   return FALSE;
 }
 
-/* Whether the migration of @group to this node should wait, because a stop may be about to free its room. If so, the
- * group is examined again shortly. */
-gboolean
-cs_room_grant_delays_arrival (CsEngine *self, CsGroup *group)
+/* A migration to this node waits if a stop may be about to free its room. The group is then examined again shortly. */
+static CsRunVerdict
+check_arrival (const CsRunCheck *check)
 {
-  g_autofree char *why = cs_room_grant_why_no_arrival (self, group);
+  CsEngine *self = check->engine;
   const CsLedger *ledger = cs_ledger_get (self->model);
+  const CsClaim *claim = cs_ledger_get_claim (ledger, check->group);
+  const CsAccount *here = cs_ledger_get_account (ledger, cs_presence_get_local_node (self));
+  CsRunVerdict verdict = CS_RUN_BLOCKED;
+  g_autofree char *lack = NULL;
+  CsAmounts taken;
 
-  for (guint i = 0; why != NULL && i < ledger->claims->len; i++)
+  if (claim == NULL || here == NULL)
+    return CS_RUN_ALLOWED;
+  taken = cs_room_grant_sum_taken (self, check->group);
+  lack = cs_room_describe_lack (ledger, here, &taken, &claim->amounts);
+  if (lack == NULL)
+    return CS_RUN_ALLOWED;
+  for (guint i = 0; i < ledger->claims->len; i++)
     if (is_stopping (((CsClaim *) ledger->claims->pdata[i])->group))
-      {
-        cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + G_TIME_SPAN_SECOND);
-        return TRUE;
-      }
-  return FALSE;
+      verdict = CS_RUN_WAITS;
+  if (verdict == CS_RUN_WAITS)
+    cs_timers_set (self->timers, CS_TIMER_PROVIDER, check->group->id, self->now.steady_us + G_TIME_SPAN_SECOND);
+  return CS_RUN_REFUSE (check, verdict, cs_why_printf (_("node “%s” lacks %s"), cs_node_get_name (here->node), lack));
+}
+
+/* The condition that the node has room for the demands of the group. */
+CsRunVerdict
+cs_room_grant_check (const CsRunCheck *check)
+{
+  if (check->question == CS_QUESTION_START)
+    return check_start (check);
+  if (check->question == CS_QUESTION_BLOCKED)
+    return check_shortage (check);
+  if (check->question == CS_QUESTION_ARRIVE)
+    return check_arrival (check);
+  if (!cs_room_grant_is_denied (check->group) || !cs_ownership_is_mine (check->engine, check->group))
+    return CS_RUN_ALLOWED;
+  return CS_RUN_REFUSE (check, CS_RUN_MUST_STOP, cs_why_new (_("waiting for other groups to free their room on the node"), NULL));
 }
 
 /* Whether the owner of @group has room for it, or can make room. */

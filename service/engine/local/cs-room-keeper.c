@@ -158,15 +158,13 @@ gboolean
 cs_room_keeper_look (CsEngine *self)
 {
   g_autoptr(CsTransaction) change = NULL;
-  g_autofree char *why_not = NULL;
   const CsAccount *account;
 
   if (!self->room->is_due || self->room->is_committing || !self->is_settled)
     return FALSE;
   account = cs_ledger_get_account (cs_ledger_get (self->model), cs_presence_get_local_node (self));
-  why_not = cs_lease_why_no_start (self);
-  self->room->is_due = why_not != NULL;
-  if (account == NULL || why_not != NULL)
+  self->room->is_due = !cs_lease_may_start (self, NULL);
+  if (account == NULL || self->room->is_due)
     return FALSE;
   change = cs_engine_new_change (self, NULL);
   report_size (self, account->node, change);

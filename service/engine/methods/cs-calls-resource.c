@@ -183,7 +183,7 @@ cs_method_resource_restart (CsEngine  *self,
   CsResource *resource = resource_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
   g_autoptr(GPtrArray) afresh = g_ptr_array_new ();
-  g_autofree char *why_not = NULL;
+  g_autoptr(CsWhy) why_not = NULL;
 
   if (!cs_decide_wants (self, resource))
     {
@@ -197,7 +197,7 @@ cs_method_resource_restart (CsEngine  *self,
   if (cs_decide_is_forbidden (self, resource) && !cs_decide_may_start (self, resource, &why_not))
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” was not restarted, because it could "
-                                                                           "not start again: %s"), cs_resource_get_name (resource), why_not);
+                                                                           "not start again: %s"), cs_resource_get_name (resource), why_not->text);
       return;
     }
   change = cs_engine_new_change (self, request);

@@ -29,20 +29,27 @@ cs_placement_rules_why_not_owner (CsModel *model, CsGroup *group)
   return why != NULL ? g_strdup_printf (_("node “%s” cannot run it: %s"), cs_node_get_name (owner), why) : NULL;
 }
 
-/* Whether @group must stop on its owner. A group on hold is left alone. */
+/* Whether the rules of @group do not allow its owner. */
 gboolean
-cs_placement_rules_evict (CsModel *model, CsGroup *group)
+cs_placement_rules_exclude_owner (CsModel *model, CsGroup *group)
 {
   gboolean has_primary_rules =
     cs_parts[group->part].has_primary_rules && cs_rules_are_set (group, CS_GROUP_PRIMARY_RULES);
   CsNode *owner;
 
-  if ((!has_primary_rules && !cs_rules_are_set (group, CS_GROUP_PLACEMENT_RULES)) || cs_group_is_held (group))
+  if (!has_primary_rules && !cs_rules_are_set (group, CS_GROUP_PLACEMENT_RULES))
     return FALSE;
   owner = cs_model_get_node (model, cs_group_get_owner (group));
   return owner != NULL
          && (!cs_rules_allow (model, group, CS_GROUP_PLACEMENT_RULES, owner)
              || (has_primary_rules && !cs_rules_allow (model, group, CS_GROUP_PRIMARY_RULES, owner)));
+}
+
+/* Whether @group must stop on its owner. A group on hold is left alone. */
+gboolean
+cs_placement_rules_evict (CsModel *model, CsGroup *group)
+{
+  return cs_placement_rules_exclude_owner (model, group) && !cs_group_is_held (group);
 }
 
 /* Returns: how much the rules of @group prefer @node */

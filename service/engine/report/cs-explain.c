@@ -40,12 +40,13 @@ why_stopped (CsEngine *self,
              CsGroup  *group)
 {
   char *reason = cs_reason_not_started (self, group);
+  CsWhy *why = NULL;
 
   if (reason == NULL)
     reason = g_strdup (group->reason);
   if (reason == NULL && cs_group_is_desired (group) && group->state != CS_GROUP_ONLINE && cs_ownership_is_mine (self, group))
-    reason = cs_lease_why_no_start (self);
-  return reason;
+    cs_lease_may_start (self, &why);
+  return reason != NULL ? reason : cs_why_free_to_text (why);
 }
 
 static void
@@ -91,7 +92,7 @@ explain_down (CsEngine      *self,
               CsExplanation *explanation)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autofree char *why_not = NULL;
+  g_autoptr(CsWhy) why_not = NULL;
 
   if (!cs_decide_wants (self, resource))
     explain_unwanted (self, resource, explanation);
@@ -100,7 +101,7 @@ explain_down (CsEngine      *self,
   else if (cs_decide_may_start (self, resource, &why_not))
     cs_explain_lead (explanation, _("“%s” is about to start."), cs_resource_get_name (resource));
   else
-    lead_not_running (explanation, resource, why_not);
+    lead_not_running (explanation, resource, why_not->text);
   if (run->retry_us != 0)
     cs_explain_lead (explanation, _("The next retry is in %s."), CS_DURATION ((run->retry_us - self->now.steady_us) / G_USEC_PER_SEC * 1000));
   if (run->is_given_up && run->retry_us != 0)

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-conditions.h"
 #include "cs-engine-state.h"
 #include "cs-find-room.h"
 #include "cs-plan-room.h"
@@ -63,14 +64,13 @@ void
 cs_plan_room_follow (CsPlan *plan, CsGroup *group)
 {
   CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
-  g_autofree char *why = NULL;
+  g_autoptr(CsWhy) why = NULL;
 
   if (!cs_room_grant_is_denied (group) || outlook->is_displaced)
     return;
   outlook->is_displaced = outlook->is_interrupted = TRUE;
-  why = cs_plan_concerns (plan, group) ? cs_room_grant_why_blocked (plan->engine, group) : NULL;
-  if (why != NULL)
-    g_ptr_array_add (plan->notes, g_strdup_printf (_("“%s” will not run: %s"), cs_group_get_name (group), why));
+  if (cs_plan_concerns (plan, group) && cs_conditions_check_group (plan->engine, group, CS_QUESTION_BLOCKED, CS_TOPIC_ROOM, &why))
+    g_ptr_array_add (plan->notes, g_strdup_printf (_("“%s” will not run: %s"), cs_group_get_name (group), why->text));
 }
 
 /* If the plan concerns a group with demands, warns of the shortages that exist afterwards. */

@@ -462,24 +462,6 @@ cs_probes_note_failure (CsEngine *self, CsResource *resource)
   return TRUE;
 }
 
-/* Returns: (nullable): why resources of the group may not start now */
-const char *
-cs_probes_why_no_start (CsEngine *self, CsGroup *group)
-{
-  CsProbeGate *gate = group != NULL ? g_hash_table_lookup (self->probes->gates, group->id) : NULL;
-
-  return gate != NULL ? gate->why : NULL;
-}
-
-/* Whether a stray copy, an absent node or a failed probe keeps the group from starting. */
-gboolean
-cs_probes_is_blocked (CsEngine *self, CsGroup *group)
-{
-  CsProbeGate *gate = group != NULL ? g_hash_table_lookup (self->probes->gates, group->id) : NULL;
-
-  return gate != NULL && gate->is_blocked;
-}
-
 /* A resource of a clone is probed through its part for @node. Any primary role stands for a PrimaryOnly resource. */
 CsResource *
 cs_probes_get_part (CsResource *resource, const CsNode *node)

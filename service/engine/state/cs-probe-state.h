@@ -152,7 +152,5 @@ gboolean cs_probes_stops_presumed_copy (CsEngine *self, CsResource *resource);
 void cs_probes_add_config (CsEngine *self, CsResource *resource, GVariantBuilder *config);
 void cs_probes_note_order (CsEngine *self, CsResource *resource, CsOrderKind kind);
 gboolean cs_probes_note_failure (CsEngine *self, CsResource *resource);
-const char *cs_probes_why_no_start (CsEngine *self, CsGroup *group);
-gboolean cs_probes_is_blocked (CsEngine *self, CsGroup *group);
 
 G_END_DECLS

@@ -3,12 +3,11 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-decide.h"
+#include "cs-conditions.h"
 #include "cs-engine-state.h"
 #include "cs-local-state.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
-#include "cs-probe-state.h"
 #include "cs-reason.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
@@ -132,6 +131,8 @@ track_pending (CsEngine *self, CsGroup *group, CsGroupState state)
 static char *
 describe_pending (CsEngine *self, CsGroup *group)
 {
+  CsWhy *why = NULL;
+
   for (guint i = 0; i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
@@ -141,9 +142,8 @@ describe_pending (CsEngine *self, CsGroup *group)
       if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
         return g_strdup_printf (_("“%s” is still stopping"), cs_resource_get_name (resource));
     }
-  if (cs_probes_why_no_start (self, group) != NULL)
-    return g_strdup (cs_probes_why_no_start (self, group));
-  return cs_decide_why_group_waits (self, group);
+  cs_conditions_check_group (self, group, CS_QUESTION_START, CS_TOPIC_COPIES | CS_TOPICS_OTHER_GROUPS, &why);
+  return cs_why_free_to_text (why);
 }
 
 /* Returns: (transfer full) (nullable): why @group, which this node owns, is in @state */
