@@ -161,15 +161,14 @@ derive_group_state (CsEngine *self,
                     CsGroup  *group)
 {
   CsGroupState state = cs_conditions_get_state (self, group);
-  g_autofree char *reason = cs_reason_of_group (self, group, state);
+  g_autoptr(CsWhy) why = cs_reason_of_group (self, group, state);
 
   cs_gathering_note (self, group, state);
-  if (state == group->state && g_strcmp0 (reason, group->reason) == 0)
+  if (state == group->state && cs_why_equal (why, group->why))
     return;
   cs_rivals_note_state (self, group, state);
   cs_run_set_group_state (self, group, state, 0);
-  g_free (group->reason);
-  group->reason = g_steal_pointer (&reason);
+  cs_why_store (&group->why, &group->reason, why);
   cs_model_touch (self->model, CS_OBJECT_GROUP, group->id);
   cs_gossip_note_group (self, group);
 }

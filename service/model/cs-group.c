@@ -112,7 +112,7 @@ cs_group_free (CsGroup *self)
   g_array_unref (self->failovers);
   g_free (self->id);
   g_free (self->path);
-  g_free (self->reason);
+  cs_why_free (self->why);
   g_free (self->node);
   g_clear_pointer (&self->instances, g_ptr_array_unref);
   g_clear_pointer (&self->primaries, g_ptr_array_unref);

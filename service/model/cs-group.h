@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-properties.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
@@ -106,7 +107,8 @@ extern const CsPartTraits cs_parts[];
  * @resources: (element-type CsResource): in the order of their ids; not owned
  * @revision: of its last change
  * @state: derived
- * @reason: (nullable): why it is in that state, when that is not what was asked for
+ * @why: (nullable): why it is in that state, when that is not what was asked for; set it with cs_why_store()
+ * @reason: (nullable): the text of @why
  * @failovers: (element-type gint64): times of the last failovers
  * @part: what it is to @clone
  * @clone: (nullable): the clone that it is a part of
@@ -126,7 +128,8 @@ typedef struct _CsGroup
   GPtrArray *resources;
   guint64 revision;
   CsGroupState state;
-  char *reason;
+  CsWhy *why;
+  const char *reason;
   GArray *failovers;
   CsPart part;
   struct _CsGroup *clone;

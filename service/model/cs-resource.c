@@ -94,7 +94,7 @@ cs_resource_free (CsResource *self)
   g_free (self->path);
   g_variant_unref (self->path_value);
   g_free (self->detail);
-  g_free (self->reason);
+  cs_why_free (self->why);
   cs_resource_set_health (self, NULL);
   g_free (self);
 }

@@ -5,6 +5,7 @@
 #include "cs-group.h"
 #include "cs-resource-state.h"
 #include "cs-resource-type.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
@@ -59,7 +60,9 @@ extern const ClusterPropertySpec cs_resource_specs[];
  * @state: run-time state
  * @state_since_us: when it entered it, microseconds UTC
  * @detail: (nullable): progress or error text of that state
- * @reason: (nullable): why it is in that state, when that is not what was asked for
+ * @why: (nullable): why it is in that state, when that is not what was asked for; set it with cs_why_store()
+ * @reason: (nullable): the text of @why
+ * @cannot_stop: it was terminated on its owner, and is not known to be gone
  * @degradations: (nullable): `a(sss)`, never empty: key, message and control command (or "") of each condition that its module reports
  * @figures: (nullable): `a{sv}`, never empty: its module's measurements
  * @monitor_process: pid of its resource monitor, 0: none
@@ -88,7 +91,9 @@ struct _CsResource
   CsResourceState state;
   gint64 state_since_us;
   char *detail;
-  char *reason;
+  CsWhy *why;
+  const char *reason;
+  gboolean cannot_stop;
   GVariant *degradations;
   GVariant *figures;
   guint monitor_process;

@@ -93,7 +93,7 @@ static char *
 wait_for_primary (CsEngine *self, CsJobRun *run, CsGroup *clone, gboolean *is_hopeless)
 {
   gboolean is_pending;
-  char *why = cs_clone_state_why_vacant (self, cs_clone_get_primary (clone, ""), &is_pending);
+  char *why = cs_why_free_to_text (cs_clone_state_why_vacant (self, cs_clone_get_primary (clone, ""), &is_pending));
 
   if (run->primary_us == 0)
     run->primary_us = self->now.steady_us + SCORE_US;

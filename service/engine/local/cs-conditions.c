@@ -38,10 +38,11 @@ describe_move (CsEngine *self, CsGroup *group)
   const char *reason = cs_properties_get_string (&group->properties, CS_GROUP_MOVE_REASON);
 
   if (cs_migration_is_active (group))
-    return cs_why_take (cs_migration_describe (self, group));
+    return cs_migration_why (self, group);
   if (cs_ownership_is_released (group))
     return cs_why_new (reason, NULL);
-  return cs_why_printf (_("the group is moving to node “%s” (%s)"), target != NULL ? cs_node_get_name (target) : "", reason);
+  return cs_why_printf (_("the group is moving to node “%s” (%s)"), target != NULL ? cs_node_get_name (target) : "",
+                           reason);
 }
 
 /* A guest keeps running while it migrates. */
@@ -61,7 +62,8 @@ static CsRunVerdict
 check_move (const CsRunCheck *check)
 {
   if (check->question == CS_QUESTION_STAY)
-    return stops_for_move (check) ? CS_RUN_REFUSE (check, CS_RUN_MUST_STOP, describe_move (check->engine, check->group)) : CS_RUN_ALLOWED;
+    return stops_for_move (check) ? CS_RUN_REFUSE (check, CS_RUN_MUST_STOP, describe_move (check->engine, check->group))
+                                  : CS_RUN_ALLOWED;
   if (cs_migration_is_active (check->group) || cs_ownership_is_moving (check->group))
     return CS_RUN_REFUSE (check, CS_RUN_WAITS, describe_move (check->engine, check->group));
   return CS_RUN_ALLOWED;
@@ -72,7 +74,8 @@ check_monitors (const CsRunCheck *check)
 {
   if (check->engine->is_settled)
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_WAITS, cs_why_new (_("waiting for the cluster service to reattach to its resource monitors"), NULL));
+  return CS_RUN_REFUSE (check, CS_RUN_WAITS,
+                        cs_why_new (_("waiting for the cluster service to reattach to its resource monitors"), NULL));
 }
 
 static CsRunVerdict
@@ -80,7 +83,7 @@ check_maintenance_mode (const CsRunCheck *check)
 {
   if (!cs_group_is_maintained (check->group))
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_take (cs_maintenance_describe (check->group)));
+  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_maintenance_why (check->group));
 }
 
 static CsRunVerdict
@@ -88,7 +91,8 @@ check_fencing (const CsRunCheck *check)
 {
   if (cs_engine_resource_run (check->resource)->fence_step == CS_FENCE_STEP_NONE)
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_WAITS, cs_why_new (_("waiting for its node to be fenced (FenceOnFailure)"), NULL));
+  return CS_RUN_REFUSE (check, CS_RUN_WAITS,
+                        cs_why_new (_("waiting for its node to be fenced (FenceOnFailure)"), NULL));
 }
 
 static CsRunVerdict
@@ -96,19 +100,22 @@ check_cancellation (const CsRunCheck *check)
 {
   if (!(cs_engine_resource_run (check->resource)->asks & CS_ASK_SUSPEND))
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
-                        cs_why_new (_("the operation was canceled"),
-                                    CS_FORMAT (_("to continue, run: cluster resource online %s"), CS_WORD (cs_resource_get_name (check->resource)))));
+  return CS_RUN_REFUSE (
+    check, CS_RUN_BLOCKED,
+    cs_why_new (_("the operation was canceled"), CS_FORMAT (_("to continue, run: cluster resource online %s"),
+                                                                CS_WORD (cs_resource_get_name (check->resource)))));
 }
 
 static CsRunVerdict
 check_restart_limit (const CsRunCheck *check)
 {
-  const char *why = check->resource->reason;
+  const CsWhy *why = check->resource->why;
 
   if (!cs_engine_resource_run (check->resource)->is_given_up)
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (why != NULL ? why : _("not restarted after repeated failures"), NULL));
+  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
+                        why != NULL ? cs_why_copy (why)
+                                    : cs_why_new (_("not restarted after repeated failures"), NULL));
 }
 
 static CsRunVerdict
@@ -116,29 +123,34 @@ check_restart_delay (const CsRunCheck *check)
 {
   if (cs_engine_resource_run (check->resource)->restart_us == 0)
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_WAITS,
-                        cs_why_printf (_("restarting after a delay of %s (RestartDelayMs)"),
-                                       CS_DURATION (cs_properties_get_uint (&check->resource->properties, CS_RESOURCE_RESTART_DELAY))));
+  return CS_RUN_REFUSE (
+    check, CS_RUN_WAITS,
+    cs_why_printf (_("restarting after a delay of %s (RestartDelayMs)"),
+                      CS_DURATION (cs_properties_get_uint (&check->resource->properties, CS_RESOURCE_RESTART_DELAY))));
 }
 
 static CsRunVerdict
 check_hold (const CsRunCheck *check)
 {
-  if (check->resource->state != CS_RESOURCE_FAILED || g_variant_n_children (cs_properties_get (&check->group->properties, CS_GROUP_HOLD)) == 0)
+  if (check->resource->state != CS_RESOURCE_FAILED
+      || g_variant_n_children (cs_properties_get (&check->group->properties, CS_GROUP_HOLD)) == 0)
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
-                        cs_why_new (_("not restarted while the group is on hold"),
-                                    CS_FORMAT (_("run: cluster group release %s"), CS_WORD (cs_group_get_name (check->group)))));
+  return CS_RUN_REFUSE (
+    check, CS_RUN_BLOCKED,
+    cs_why_new (_("not restarted while the group is on hold"),
+                   CS_FORMAT (_("run: cluster group release %s"), CS_WORD (cs_group_get_name (check->group)))));
 }
 
 static CsRunVerdict
 check_maintenance (const CsRunCheck *check)
 {
-  if (check->resource->state != CS_RESOURCE_FAILED || !cs_properties_get_boolean (&check->resource->properties, CS_RESOURCE_MAINTENANCE))
+  if (check->resource->state != CS_RESOURCE_FAILED
+      || !cs_properties_get_boolean (&check->resource->properties, CS_RESOURCE_MAINTENANCE))
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
                         cs_why_new (_("not restarted during maintenance"),
-                                    CS_FORMAT (_("run: cluster resource maintenance %s off"), CS_WORD (cs_resource_get_name (check->resource)))));
+                                       CS_FORMAT (_("run: cluster resource maintenance %s off"),
+                                                     CS_WORD (cs_resource_get_name (check->resource)))));
 }
 
 /* A resource that cannot be stopped blocks its group as a whole. The other resources may still start. */
@@ -147,7 +159,7 @@ check_remains (const CsRunCheck *check)
 {
   CsResource *remains = check->resource == NULL ? cs_remains_find (check->group) : NULL;
 
-  return remains != NULL ? CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (remains->reason, NULL)) : CS_RUN_ALLOWED;
+  return remains != NULL ? CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_copy (remains->why)) : CS_RUN_ALLOWED;
 }
 
 static CsRunVerdict
@@ -162,13 +174,16 @@ check_node (const CsRunCheck *check)
   if (!node->is_up)
     return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_printf (_("node “%s” is not up"), cs_node_get_name (node)));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
-    return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
-                          cs_why_new (CS_FORMAT (_("node “%s” is paused"), cs_node_get_name (node)),
-                                      CS_FORMAT (_("run: cluster node resume %s"), CS_WORD (cs_node_get_name (node)))));
+    return CS_RUN_REFUSE (
+      check, CS_RUN_BLOCKED,
+      cs_why_new (CS_FORMAT (_("node “%s” is paused"), cs_node_get_name (node)),
+                             CS_FORMAT (_("run: cluster node resume %s"), CS_WORD (cs_node_get_name (node)))));
   if (!cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
-    return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_printf (_("node “%s” cannot host groups (CanHost is off)"), cs_node_get_name (node)));
+    return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
+                          cs_why_printf (_("node “%s” cannot host groups (CanHost is off)"), cs_node_get_name (node)));
   if (!cs_resource_allows_owner (check->resource, node->id))
-    return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_printf (_("node “%s” is not a possible owner"), cs_node_get_name (node)));
+    return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
+                          cs_why_printf (_("node “%s” is not a possible owner"), cs_node_get_name (node)));
   return CS_RUN_ALLOWED;
 }
 
@@ -180,7 +195,8 @@ check_rules (const CsRunCheck *check)
 
   if (!cs_placement_rules_exclude_owner (model, check->group))
     return CS_RUN_ALLOWED;
-  if (check->question == CS_QUESTION_STAY && cs_placement_rules_evict (model, check->group) && !cs_live_moves_keep_running (check->engine, check->group))
+  if (check->question == CS_QUESTION_STAY && cs_placement_rules_evict (model, check->group)
+      && !cs_live_moves_keep_running (check->engine, check->group))
     verdict |= CS_RUN_MUST_STOP;
   return CS_RUN_REFUSE (check, verdict, cs_why_take (cs_placement_rules_why_not_owner (model, check->group)));
 }
@@ -195,16 +211,21 @@ check_module (const CsRunCheck *check)
   if (node == NULL)
     return CS_RUN_ALLOWED;
   if (node->is_local && type != NULL && type->problem != NULL)
-    return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_printf (_("the module for resource type “%s” cannot be used: %s"), type->name, type->problem));
+    return CS_RUN_REFUSE (
+      check, CS_RUN_BLOCKED,
+      cs_why_printf (_("the module for resource type “%s” cannot be used: %s"), type->name, type->problem));
   if (node->is_local ? type != NULL && type->is_available : cs_presence_has_type (check->engine, node->id, name))
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_printf (_("resource type “%s” is not installed on node “%s”"), name, cs_node_get_name (node)));
+  return CS_RUN_REFUSE (
+    check, CS_RUN_BLOCKED,
+    cs_why_printf (_("resource type “%s” is not installed on node “%s”"), name, cs_node_get_name (node)));
 }
 
 static CsRunVerdict
 check_promotion (const CsRunCheck *check)
 {
-  g_autofree char *why = check->resource->is_role ? cs_clone_placement_why_no_promotion (check->engine, check->resource) : NULL;
+  g_autofree char *why =
+    check->resource->is_role ? cs_clone_placement_why_no_promotion (check->engine, check->resource) : NULL;
 
   return why != NULL ? CS_RUN_REFUSE (check, CS_RUN_WAITS, cs_why_new (why, NULL)) : CS_RUN_ALLOWED;
 }
@@ -327,5 +348,6 @@ cs_conditions_get_state (CsEngine *self, CsGroup *group)
     return CS_GROUP_PENDING;
   if (!is_missed || !cs_conditions_check_group (self, group, START, CS_TOPICS_OTHER_GROUPS, NULL))
     return state;
-  return cs_conditions_check_group (self, group, BLOCKED, CS_TOPICS_OTHER_GROUPS, NULL) ? CS_GROUP_BLOCKED : CS_GROUP_PENDING;
+  return cs_conditions_check_group (self, group, BLOCKED, CS_TOPICS_OTHER_GROUPS, NULL) ? CS_GROUP_BLOCKED
+                                                                                        : CS_GROUP_PENDING;
 }

@@ -23,6 +23,8 @@ typedef enum
   CS_TOPICS_ALL = (CS_TOPIC_ORDER << 1) - 1,
 } CsRunTopic;
 
-CsRunVerdict cs_conditions_check (CsEngine *self, CsResource *resource, CsRunQuestion question, CsRunTopic topics, CsWhy **why);
-CsRunVerdict cs_conditions_check_group (CsEngine *self, CsGroup *group, CsRunQuestion question, CsRunTopic topics, CsWhy **why);
+CsRunVerdict
+cs_conditions_check (CsEngine *self, CsResource *resource, CsRunQuestion question, CsRunTopic topics, CsWhy **why);
+CsRunVerdict
+cs_conditions_check_group (CsEngine *self, CsGroup *group, CsRunQuestion question, CsRunTopic topics, CsWhy **why);
 CsGroupState cs_conditions_get_state (CsEngine *self, CsGroup *group);

@@ -119,6 +119,7 @@ cs_failover_begin (CsEngine        *self,
                    const char      *why,
                    CsFailoverCause  cause)
 {
+  g_autoptr(CsWhy) reason = NULL;
   g_auto(CsPlace) place = { NULL };
 
   if (!choose (self, resource->group, cause != CS_FAILOVER_FAILED, &place))
@@ -128,7 +129,8 @@ cs_failover_begin (CsEngine        *self,
     }
   send_away (self, resource, &place, why);
   cs_engine_resource_run (resource)->failover = cause;
-  cs_engine_set_reason (self, resource, why);
+  reason = cs_why_new (why, NULL);
+  cs_engine_set_reason (self, resource, reason);
   return TRUE;
 }
 

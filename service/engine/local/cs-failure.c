@@ -83,12 +83,12 @@ give_up (CsEngine   *self,
          const char *rule,
          const char *why)
 {
-  g_autofree char *message = NULL;
+  g_autoptr(CsWhy) reason = NULL;
 
   cs_retry_give_up (self, resource, why);
-  message = cs_retry_describe (self, resource, g_str_equal (rule, "FailoverImpossible"));
-  cs_engine_set_reason (self, resource, message);
-  decide (self, resource, CS_EVENT_ERROR, "gave-up", rule, message);
+  reason = cs_retry_describe (self, resource, g_str_equal (rule, "FailoverImpossible"));
+  cs_engine_set_reason (self, resource, reason);
+  decide (self, resource, CS_EVENT_ERROR, "gave-up", rule, reason->text);
 }
 
 /* Returns: (transfer full): when the restart will happen, for the event */

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cluster-plain-reason.h"
 #include "cs-engine-state.h"
 #include "cs-gossip.h"
 #include "cs-hearing.h"
@@ -32,6 +33,8 @@ word_free (gpointer data)
 
   g_variant_unref (word->said);
   g_clear_pointer (&word->health, g_variant_unref);
+  g_clear_pointer (&word->parts, g_variant_unref);
+  cs_why_free (word->why);
   g_free (word);
 }
 
@@ -88,18 +91,40 @@ has_same_bytes (GVariant *one,
 }
 
 static void
+unpack_reason (CsGossipItem *word,
+               const char   *text)
+{
+  const char *cause = text, *remedy = "";
+  gboolean is_external = FALSE;
+
+  if (word->is_plain)
+    {
+      word->why = cs_why_from_plain (text);
+      word->cannot_stop = cluster_plain_reason_cannot_stop (word->state == CS_RESOURCE_OFFLINE_PENDING, text);
+      return;
+    }
+  if (word->parts != NULL)
+    g_variant_get (word->parts, "(&s&sbb)", &cause, &remedy, &is_external, &word->cannot_stop);
+  if (*cause != '\0')
+    word->why = is_external && *remedy != '\0' ? cs_why_new_external (cause, remedy) : cs_why_new (cause, *remedy != '\0' ? remedy : NULL);
+}
+
+static void
 unpack (CsGossipItem *word)
 {
   g_autoptr(GVariant) failures = NULL;
+  const char *reason;
 
   if (g_variant_is_of_type (word->said, G_VARIANT_TYPE (CS_GOSSIP_GROUP_TYPE)))
     {
-      g_variant_get (word->said, "(&styx&sb)", NULL, &word->token, &word->state, &word->since_us, &word->reason, &word->is_cold_held);
+      g_variant_get (word->said, "(&styx&sb)", NULL, &word->token, &word->state, &word->since_us, &reason, &word->is_cold_held);
+      unpack_reason (word, reason);
       return;
     }
-  g_variant_get (word->said, "(&styx&s&su@axtxb)", NULL, &word->token, &word->state, &word->since_us, &word->detail, &word->reason,
+  g_variant_get (word->said, "(&styx&s&su@axtxb)", NULL, &word->token, &word->state, &word->since_us, &word->detail, &reason,
                  &word->monitor_process, &failures, &word->times_online, &word->retry_us, &word->is_given_up);
   word->failures = g_variant_get_fixed_array (failures, &word->n_failures, sizeof (gint64));
+  unpack_reason (word, reason);
 }
 
 /* @word is not unpacked, and its variants are borrowed. Returns whether it changes what is known of the object. */
@@ -113,7 +138,8 @@ take_word (GHashTable   *words,
   if (before != NULL && before->number > word.number) /* tokens say nothing: a resource may go to a group with an older one */
     return FALSE;
   if (before != NULL && !before->is_asked_anew && before->round_us == word.round_us && has_same_bytes (before->said, word.said)
-      && has_same_bytes (before->health, word.health))
+      && has_same_bytes (before->health, word.health) && has_same_bytes (before->parts, word.parts)
+      && before->is_plain == word.is_plain)
     {
       before->number = word.number;
       before->revision = word.revision;
@@ -121,6 +147,7 @@ take_word (GHashTable   *words,
     }
   word.said = detach (word.said);
   word.health = word.health != NULL ? detach (word.health) : NULL;
+  word.parts = word.parts != NULL ? detach (word.parts) : NULL;
   unpack (&word);
   g_hash_table_replace (words, g_strdup (id), g_memdup2 (&word, sizeof word));
   return TRUE;
@@ -169,7 +196,10 @@ take_items (CsEngine     *self,
 {
   gboolean of_resources = g_variant_is_of_type (items, G_VARIANT_TYPE (CS_GOSSIP_RESOURCES_TYPE));
   g_autoptr(GHashTable) extras = of_resources ? index_extras (status, "health", "a{s" CS_HEALTH_TYPE "}") : index_extras (status, "rounds", "a{sx}");
+  const char *parts_key = of_resources ? CS_GOSSIP_RESOURCE_PARTS : CS_GOSSIP_GROUP_PARTS;
+  g_autoptr(GHashTable) parts = index_extras (status, parts_key, "a{s" CS_GOSSIP_PARTS_TYPE "}");
 
+  common.is_plain = !g_variant_lookup (status, parts_key, "*", NULL);
   for (gsize i = 0, count = g_variant_n_children (items); i < count; i++)
     {
       g_autoptr(GVariant) said = g_variant_get_child_value (items, i), name = g_variant_get_child_value (said, 0);
@@ -178,6 +208,7 @@ take_items (CsEngine     *self,
       CsGossipItem word = common;
 
       word.said = said;
+      word.parts = g_hash_table_lookup (parts, id);
       word.health = of_resources ? extra : NULL;
       word.round_us = !of_resources && extra != NULL ? MAX (g_variant_get_int64 (extra), 0) : 0;
       if (take_word (of_resources ? heard->resources : heard->groups, id, word))

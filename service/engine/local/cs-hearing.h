@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
@@ -14,7 +15,9 @@ typedef struct
   GVariant *said;   /* owns the strings below, which are unpacked once because they are shown many times */
   guchar state;
   gint64 since_us;
-  const char *reason;
+  GVariant *parts;       /* (owned) (nullable): CS_GOSSIP_PARTS_TYPE */
+  gboolean is_plain;     /* its sender is older than release 0.4, and sends no parts */
+  CsWhy *why;            /* (owned) (nullable) */
   gint64 round_us;       /* of a group: see CsGroupRun */
   gboolean is_cold_held; /* of a group; the rest is of a resource */
   const char *detail;
@@ -25,6 +28,7 @@ typedef struct
   guint64 times_online;
   gint64 retry_us;
   gboolean is_given_up;
+  gboolean cannot_stop;
   gboolean is_asked_anew; /* a retry has been requested since, so it no longer counts as given up */
 } CsGossipItem;
 

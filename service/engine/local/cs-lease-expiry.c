@@ -30,7 +30,7 @@ cs_lease_may_start (CsEngine *self, CsWhy **why)
   if (listening != NULL)
     return REFUSE (why, cs_why_new (listening, NULL));
   if (!cs_lease_is_held (self) && cs_pair_get_lost (self) != NULL)
-    return REFUSE (why, cs_why_take (cs_pair_describe (self)));
+    return REFUSE (why, cs_pair_why (self));
   if (!cs_lease_is_held (self))
     return REFUSE (why, cs_why_new (_("this node has lost quorum and cannot run resources"), NULL));
   if (node == NULL || node->incarnation == 0 || !cs_node_is_admitted (node))
@@ -51,7 +51,8 @@ cs_lease_check (const CsRunCheck *check)
   CsRunVerdict verdict = CS_RUN_ALLOWED;
 
   if (check->question == CS_QUESTION_START)
-    return !cs_ownership_is_mine (self, check->group) || cs_lease_may_start (self, check->why) ? CS_RUN_ALLOWED : CS_RUN_WAITS;
+    return !cs_ownership_is_mine (self, check->group) || cs_lease_may_start (self, check->why) ? CS_RUN_ALLOWED
+                                                                                               : CS_RUN_WAITS;
   if (cs_lease_is_held (self))
     return CS_RUN_ALLOWED;
   if (check->resource == NULL && cs_properties_get_boolean (&check->group->properties, CS_GROUP_PERSISTENT_STATE))

@@ -300,8 +300,8 @@ static void
 publish (CsEngine *self, CsGroup *group, const CsPhase *phase, const Survey *survey, Health health)
 {
   CsPhaseRun *run = &cs_engine_group_run (group)->phase;
-  gboolean is_stalled =
-    run->supply != CS_SUPPLY_SERVING && cs_group_is_desired (group) && !must_stop (self, group, CS_TOPIC_MOVE) && survey->is_stuck;
+  gboolean is_stalled = run->supply != CS_SUPPLY_SERVING && cs_group_is_desired (group)
+                        && !must_stop (self, group, CS_TOPIC_MOVE) && survey->is_stuck;
   CsPhaseKind kind = survey->is_wanted ? CS_PHASE_WAITING : CS_PHASE_OFFLINE;
 
   if (run->supply == CS_SUPPLY_SERVING)

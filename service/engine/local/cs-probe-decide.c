@@ -43,7 +43,7 @@ typedef struct
   GPtrArray *starting; /* CsResource: down, with the desired state online */
   CsNode *owner;       /* (nullable) */
   CsNode *rated;       /* see rate_node() */
-  char *why;           /* (nullable) (owned): why the group may not start */
+  CsWhy *why;          /* (nullable) (owned): why the group may not start */
   gboolean is_for_new;
   gboolean is_blocked;
 } Decision;
@@ -226,7 +226,7 @@ decide_as_owner (Decision *decision)
   if (!cs_lease_may_start (self, NULL) || cs_engine_group_run (decision->group)->is_change_asked
       || cs_probe_adoption_is_early (self, decision->group))
     {
-      decision->why = g_strdup (_("deciding whether to adopt a running copy"));
+      decision->why = cs_why_new (_("deciding whether to adopt a running copy"), NULL);
       return;
     }
   ordered = cs_dependencies_order (self, decision->starting);
@@ -240,7 +240,7 @@ decide_as_owner (Decision *decision)
     }
   hand_over (decision, node);
   decision->why =
-    g_strdup_printf (_("already running on node “%s”, which is about to adopt it"), cs_node_get_name (node));
+    cs_why_printf (_("already running on node “%s”, which is about to adopt it"), cs_node_get_name (node));
 }
 
 static void
@@ -252,29 +252,29 @@ note_obstacle (Decision *decision, CsResource *resource, CsNode *node, const CsP
 
   if (decision->is_blocked || (decision->why != NULL && !is_blocked))
     return;
-  g_free (decision->why);
+  cs_why_free (decision->why);
   decision->is_blocked = is_blocked;
   if (!is_current && is_blocked)
-    decision->why = cs_phrase_with_hint (
+    decision->why = cs_why_new (
       CS_FORMAT (_("a stray copy of “%s” may be running on unreachable node “%s”"), name, cs_node_get_name (node)),
                  CS_FORMAT (_("start clusterd there, or power the node off and run: cluster node confirm-down %s"),
                                CS_WORD (cs_node_get_name (node))));
   else if (!is_current)
-    decision->why = g_strdup_printf (_("waiting for node “%s” to report whether its stray copy of “%s” still runs"),
-                                        cs_node_get_name (node), name);
+    decision->why = cs_why_printf (_("waiting for node “%s” to report whether its stray copy of “%s” still runs"),
+                                      cs_node_get_name (node), name);
   else if (copy->result == CS_PROBE_STUCK)
-    decision->why = cs_phrase_with_hint (CS_FORMAT (
+    decision->why = cs_why_new (CS_FORMAT (
       _("a stray copy of “%s” on node “%s” cannot be stopped"), name, cs_node_get_name (node)),
       CS_FORMAT (_("stop it there or, if it is not a copy, run: cluster resource set %s OnStrayCopy=ignore"),
                     CS_WORD (name)));
   else if (copy->is_kept)
-    decision->why = cs_phrase_with_hint (
-      CS_FORMAT (_("a stray copy of “%s” on node “%s” is left running during maintenance or a hold"), name,
-                    cs_node_get_name (node)),
-                 CS_FORMAT (_("stop it there, then run: cluster resource probe %s"), CS_WORD (name)));
+    decision->why =
+      cs_why_new (CS_FORMAT (_("a stray copy of “%s” on node “%s” is left running during maintenance or a hold"), name,
+                                cs_node_get_name (node)),
+                             CS_FORMAT (_("stop it there, then run: cluster resource probe %s"), CS_WORD (name)));
   else
     decision->why =
-      g_strdup_printf (_("waiting for a stray copy of “%s” on node “%s” to stop"), name, cs_node_get_name (node));
+      cs_why_printf (_("waiting for a stray copy of “%s” on node “%s” to stop"), name, cs_node_get_name (node));
 }
 
 /* Every copy of a starting resource is an obstacle, unless the owner is about to adopt it. */
@@ -333,10 +333,10 @@ set_gate (Decision *decision, gboolean has_copies)
   CsProbeGate *gate = cs_probe_watch_group (self, decision->group);
   gboolean is_needed = decision->why != NULL || has_copies;
 
-  if ((g_strcmp0 (gate->why, decision->why) != 0 || gate->is_for_new != decision->is_for_new)
+  if ((!cs_why_equal (gate->why, decision->why) || gate->is_for_new != decision->is_for_new)
       && cs_ownership_is_mine (self, decision->group))
     cs_engine_widen_pass (decision->group);
-  g_free (gate->why);
+  cs_why_free (gate->why);
   gate->why = g_steal_pointer (&decision->why);
   gate->is_blocked = decision->is_blocked;
   gate->has_copies = has_copies;
@@ -374,10 +374,10 @@ decide (Decision *decision, gboolean has_copies)
         find_obstacles (decision);
     }
   if (gate->wait == NULL && !has_copies && is_starting)
-    decision->why = cs_probe_adoption_yield_instance (self, group);
+    decision->why = cs_why_take (cs_probe_adoption_yield_instance (self, group));
   if (gate->wait != NULL && decision->why == NULL && is_starting)
     {
-      decision->why = g_strdup (gate->wait);
+      decision->why = cs_why_copy (gate->wait);
       decision->is_for_new = !waits;
       decision->is_blocked = gate->is_overdue;
     }

@@ -33,7 +33,7 @@ cs_probe_stray_why_protected (CsResource *resource, gboolean is_offline_asked)
   if (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE))
     return g_strdup_printf (_("the resource is in maintenance. To end maintenance, run: cluster resource maintenance %s off"), CS_WORD (name));
   if (cs_group_is_maintained (resource->group))
-    return cs_maintenance_describe (resource->group);
+    return cs_why_free_to_text (cs_maintenance_why (resource->group));
   if (cs_group_is_held (resource->group))
     return g_strdup_printf (_("its group is on hold. To release the group, run: cluster group release %s"),
                                CS_WORD (cs_group_get_name (resource->group)));

@@ -109,7 +109,7 @@ get_failure (CsEngine *self, CsResource *resource, CsNode *node)
   return answer->message != NULL ? answer->message : _("no reason was given");
 }
 
-static char *
+static CsWhy *
 describe (CsEngine *self, CsResource *resource, CsNode *node)
 {
   const char *name = cs_resource_get_name (resource), *where = cs_node_get_name (node);
@@ -124,14 +124,14 @@ describe (CsEngine *self, CsResource *resource, CsNode *node)
     what = g_strdup_printf (_("“%s” may be running on node “%s”, which is unreachable and has not been probed"), name,
                                where);
   if (!node->is_up && !cs_membership_has_machine (self->presence->membership, node->id))
-    return cs_phrase_with_hint (
-      what, CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (where)));
+    return cs_why_new (what,
+                       CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (where)));
   if (!cs_level_is_reached (self->model, CS_LEVEL_4))
-    return cs_phrase_with_hint (
+    return cs_why_new (
       what, CS_FORMAT (_("to turn its probes off, run: cluster resource set %s OnStrayCopy=ignore"), CS_WORD (name)));
-  return cs_phrase_with_hint (
-    what, CS_FORMAT (_("if it is not running there, run: cluster resource confirm-offline %s --node=%s"),
-                        CS_WORD (name), CS_WORD (where)));
+  return cs_why_new (what,
+                     CS_FORMAT (_("if it is not running there, run: cluster resource confirm-offline %s --node=%s"),
+                                   CS_WORD (name), CS_WORD (where)));
 }
 
 static gboolean
@@ -227,7 +227,7 @@ cs_probe_wait_find (CsEngine *self, CsGroup *group, gboolean is_partly_up, GPtrA
   g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   CsProbeGate *gate = cs_probe_watch_group (self, group);
 
-  g_clear_pointer (&gate->wait, g_free);
+  g_clear_pointer (&gate->wait, cs_why_free);
   g_clear_pointer (&gate->awaited_resource, g_free);
   g_clear_pointer (&gate->awaited_node, g_free);
   gate->is_in_doubt = gate->is_overdue = FALSE;
@@ -274,12 +274,11 @@ cs_probe_wait_check (const CsRunCheck *check)
 
   if (check->question == CS_QUESTION_ARRIVE)
     return cs_activity_of_resource (resource) == CS_ACTIVITY_MONITORED || cs_probes_has_copy (check->engine, resource)
-             ? CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (_("a stray copy is running there"), NULL))
-             : CS_RUN_ALLOWED;
+      ? CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (_("a stray copy is running there"), NULL)) : CS_RUN_ALLOWED;
   if (gate == NULL || gate->why == NULL)
     return CS_RUN_ALLOWED;
   if (check->question == CS_QUESTION_START && gate->is_for_new && resource != NULL
       && (resource->is_role || cs_probe_was_ever_started (resource)))
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, gate->is_blocked ? CS_RUN_BLOCKED : CS_RUN_WAITS, cs_why_new (gate->why, NULL));
+  return CS_RUN_REFUSE (check, gate->is_blocked ? CS_RUN_BLOCKED : CS_RUN_WAITS, cs_why_copy (gate->why));
 }

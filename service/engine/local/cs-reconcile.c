@@ -48,7 +48,7 @@ look_at_stopped (CsEngine *self, CsResource *resource)
     {
       if (run->is_given_up ? resource->reason == NULL
                            : !(cs_decide_is_due (self, resource) && cs_failure_leave_barred_node (self, resource)))
-        cs_engine_set_reason (self, resource, cs_why_get_text (why_not));
+        cs_engine_set_reason (self, resource, why_not);
       return;
     }
   if (!cs_instance_may_start (self, resource))

@@ -42,7 +42,7 @@ describe_fencing (CsEngine   *self,
     }
 }
 
-static char *
+static CsWhy *
 describe (CsEngine   *self,
           CsResource *resource,
           const char *what)
@@ -52,8 +52,9 @@ describe (CsEngine   *self,
   g_autofree char *cause = g_strdup_printf (_("cannot be stopped on node “%s”: %s"), node, what != NULL ? what : _("did not stop cleanly"));
   g_autofree char *hint = g_strdup_printf (_("if you are sure that it has stopped, run: cluster resource confirm-offline %s"),
                                            CS_WORD (cs_resource_get_name (resource)));
+  g_autofree char *with_fencing = g_strjoin ("; ", cause, fencing, NULL);
 
-  return fencing != NULL ? g_strjoin ("; ", cause, fencing, hint, NULL) : cs_phrase_with_hint (cause, hint);
+  return cs_why_new (with_fencing, hint);
 }
 
 /* Of a resource of this node that is stopping: the policy or the means of fencing may have changed. */
@@ -61,7 +62,7 @@ void
 cs_remains_look (CsEngine   *self,
                  CsResource *resource)
 {
-  g_autofree char *reason = NULL;
+  g_autoptr(CsWhy) reason = NULL;
 
   if (!cs_engine_resource_run (resource)->remains)
     return;
@@ -76,7 +77,7 @@ cs_remains_found (CsEngine   *self,
                   const char *what)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autofree char *reason = NULL;
+  g_autoptr(CsWhy) reason = NULL;
 
   if (!run->remains)
     cs_stop_failure_begin (resource);
@@ -89,9 +90,9 @@ cs_remains_found (CsEngine   *self,
       cs_stop_failure_reported (self, resource);
       return;
     }
-  cs_remains_advance (resource, CS_REMAINS_FOUND);
+  cs_remains_advance (self, resource, CS_REMAINS_FOUND);
   cs_local_state_end_timing (resource); /* how long this takes says nothing of the next stop */
-  cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_CRITICAL, "resource-remains", resource->path, cs_resource_get_name (resource), NULL, NULL, reason));
+  cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_CRITICAL, "resource-remains", resource->path, cs_resource_get_name (resource), NULL, NULL, reason->text));
   cs_stop_failure_reported (self, resource);
   cs_monitoring_changed (self, resource); /* what was set while it was stopping may help */
   cs_engine_mark_group (self, resource->group);
@@ -122,7 +123,7 @@ cs_remains_confirm (CsEngine   *self,
                     CsResource *resource)
 {
   if (cs_engine_resource_run (resource)->remains)
-    cs_remains_advance (resource, CS_REMAINS_CONFIRMED);
+    cs_remains_advance (self, resource, CS_REMAINS_CONFIRMED);
   cs_remains_try_again (self, resource);
 }
 

@@ -41,32 +41,23 @@ cs_retry_give_up (CsEngine *self, CsResource *resource, const char *cause)
   group_run->has_given_up = TRUE;
 }
 
-static char *
-describe_next_step (CsResource *resource)
-{
-  CsResourceRun *run = cs_engine_resource_run (resource);
-
-  if (cs_group_is_held (resource->group) && run->retry_us != 0)
-    return g_strdup_printf (_("to retry, run: cluster group release %s"),
-                               CS_WORD (cs_group_get_name (resource->group)));
-  if (run->retry_us == 0)
-    return g_strdup_printf (_("fix the cause, then run: cluster resource online %s"),
-                               CS_WORD (cs_resource_get_name (resource)));
-  return g_strdup_printf (_("retrying automatically (current back-off: %s)"),
-                             CS_DURATION ((run->retry.wait_ms + 999) / 1000 * 1000));
-}
-
 /* Returns: (transfer full): the current reason of a resource that this node has given up */
-char *
+CsWhy *
 cs_retry_describe (CsEngine *self, CsResource *resource, gboolean awaits_failover)
 {
-  const char *cause = cs_engine_resource_run (resource)->retry.cause;
-  g_autofree char *next_step = describe_next_step (resource);
+  const CsResourceRun *run = cs_engine_resource_run (resource);
   g_autofree char *why_not = awaits_failover ? cs_failover_why_not (self, resource->group) : NULL;
+  g_autofree char *cause = g_strjoin ("; ", run->retry.cause, why_not, NULL);
 
-  if (why_not != NULL)
-    return g_strdup_printf ("%s; %s; %s", cause, why_not, next_step);
-  return g_strdup_printf ("%s; %s", cause, next_step);
+  if (run->retry_us == 0)
+    return cs_why_new (cause, CS_FORMAT (_("fix the cause, then run: cluster resource online %s"),
+                                            CS_WORD (cs_resource_get_name (resource))));
+  if (cs_group_is_held (resource->group))
+    return cs_why_new (
+      cause, CS_FORMAT (_("to retry, run: cluster group release %s"), CS_WORD (cs_group_get_name (resource->group))));
+  return cs_why_printf ("%s; %s", cause,
+                        CS_FORMAT (_("retrying automatically (current back-off: %s)"),
+                                      CS_DURATION ((run->retry.wait_ms + 999) / 1000 * 1000)));
 }
 
 /* Retries @resource, if this node has given it up. */
@@ -131,7 +122,7 @@ cs_retry_look (CsEngine *self, CsGroup *group)
   for (guint i = 0; i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
-      g_autofree char *reason = NULL;
+      g_autoptr(CsWhy) reason = NULL;
 
       if (cs_engine_resource_run (resource)->retry.cause == NULL)
         continue;

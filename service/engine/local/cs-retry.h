@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
@@ -9,7 +10,7 @@ G_BEGIN_DECLS
 #define CS_RETRY_EVENT "retry"
 
 void cs_retry_give_up (CsEngine *self, CsResource *resource, const char *cause);
-char *cs_retry_describe (CsEngine *self, CsResource *resource, gboolean awaits_failover);
+CsWhy *cs_retry_describe (CsEngine *self, CsResource *resource, gboolean awaits_failover);
 void cs_retry_now (CsEngine *self, CsResource *resource);
 gboolean cs_retry_is_triggered_by (const char *property);
 guint64 cs_retry_get_candidates (CsEngine *self, CsGroup *group);

@@ -171,7 +171,8 @@ cs_rivals_look (CsEngine *self, CsGroup *group)
 static CsWhy *
 describe (CsGroup *rival)
 {
-  return cs_why_printf (_("cannot run on the same node as group “%s” (EnforceAntiAffinity)"), cs_group_get_name (rival));
+  return cs_why_printf (_("cannot run on the same node as group “%s” (EnforceAntiAffinity)"),
+                           cs_group_get_name (rival));
 }
 
 static CsWhy *
@@ -186,7 +187,7 @@ describe_denial (CsEngine *self, CsGroup *group)
   if (cs_remains_find (rival) != NULL)
     return cs_why_new (
       CS_FORMAT (_("cannot run on the same node as group “%s”, which cannot be stopped"), cs_group_get_name (rival)),
-      CS_FORMAT (_("for details, run: cluster group explain %s"), CS_WORD (cs_group_get_name (rival))));
+                 CS_FORMAT (_("for details, run: cluster group explain %s"), CS_WORD (cs_group_get_name (rival))));
   if (!cs_anti_affinity_displaces (self->model, group, rival))
     return describe (rival);
   if (lacks_provider (self, group, &why))

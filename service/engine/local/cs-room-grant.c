@@ -54,7 +54,8 @@ cs_room_grant_sum_taken (CsEngine *self, const CsGroup *except)
 static CsRunVerdict
 check_shortage (const CsRunCheck *check)
 {
-  g_autoptr(CsPlacement) placement = cs_room_grant_is_denied (check->group) ? cs_placement_new (check->engine, NULL) : NULL;
+  g_autoptr(CsPlacement) placement =
+               cs_room_grant_is_denied (check->group) ? cs_placement_new (check->engine, NULL) : NULL;
   const CsClaim *claim = placement != NULL ? cs_placement_get_claim (placement, check->group) : NULL;
   g_autofree char *lack = NULL;
 
@@ -65,8 +66,8 @@ check_shortage (const CsRunCheck *check)
     lack = cs_room_describe_lack (placement->room->ledger, claim->owner, &claim->owner->staying, &claim->amounts);
   return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
                         cs_why_new (CS_FORMAT (_("node “%s” lacks %s, and no other node can take the group"),
-                                               cs_node_get_name (claim->owner->node), lack),
-                                    _("to see the load, run: cluster capacity")));
+                                                  cs_node_get_name (claim->owner->node), lack),
+                                               _("to see the load, run: cluster capacity")));
 }
 
 static CsRunVerdict
@@ -80,7 +81,8 @@ check_start (const CsRunCheck *check)
     return CS_RUN_ALLOWED;
   if (check->why != NULL && check_shortage (check) != CS_RUN_ALLOWED)
     return CS_RUN_BLOCKED;
-  return CS_RUN_REFUSE (check, CS_RUN_WAITS, cs_why_new (_("waiting for other groups to free their room on the node"), NULL));
+  return CS_RUN_REFUSE (check, CS_RUN_WAITS,
+                        cs_why_new (_("waiting for other groups to free their room on the node"), NULL));
 }
 
 static gboolean
@@ -134,7 +136,8 @@ cs_room_grant_check (const CsRunCheck *check)
     return check_arrival (check);
   if (!cs_room_grant_is_denied (check->group) || !cs_ownership_is_mine (check->engine, check->group))
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_MUST_STOP, cs_why_new (_("waiting for other groups to free their room on the node"), NULL));
+  return CS_RUN_REFUSE (check, CS_RUN_MUST_STOP,
+                        cs_why_new (_("waiting for other groups to free their room on the node"), NULL));
 }
 
 /* Whether the owner of @group has room for it, or can make room. */

@@ -192,7 +192,7 @@ place_primary (CsDecision *self, CsPlacement *placement, CsGroup *primary)
   const char *basis = why_void (self, primary), *owner = cs_group_get_owner (primary);
   const char *from = *owner != '\0' ? owner : cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER);
   g_auto(CsPlace) place = { NULL };
-  g_autofree char *why_wait = NULL;
+  g_autoptr(CsWhy) why_wait = NULL;
   gboolean is_dependent, pulls;
   gint64 until_us;
 

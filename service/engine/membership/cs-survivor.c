@@ -171,7 +171,7 @@ cs_survivor_confirm (CsEngine       *self,
       act (self, CS_ACTION_SURVIVE, "operator");
       return;
     }
-  why = cs_pair_describe (self);
+  why = cs_why_free_to_text (cs_pair_why (self));
   cs_request_return_new_error (request, CLUSTER_ERROR_NO_QUORUM, _("Confirming that the node is powered off is not "
                                                                    "enough: %s"), why);
 }

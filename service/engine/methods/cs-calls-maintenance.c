@@ -46,7 +46,7 @@ cs_calls_pass_maintenance (CsEngine *self, CsRequest *request)
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
                                    _("Group “%s” could not be started again: %s"), cs_group_get_name (group),
-                                      gate->wait);
+                                      gate->wait->text);
       return FALSE;
     }
   if (!cs_group_is_maintained (group) || !must_stop_resources (request))

@@ -235,7 +235,7 @@ why_in_doubt (CsEngine *engine, const CsGroup *primary, const char *except)
 }
 
 /* Returns what the promotion of @best waits for, or NULL. @until_us gets the steady time at which the wait ends. */
-char *
+CsWhy *
 cs_clone_placement_why_wait (CsEngine *engine, CsGroup *primary, CsNode *best, gint64 *until_us)
 {
   const CsGroup *clone = primary->clone;
@@ -245,7 +245,7 @@ cs_clone_placement_why_wait (CsEngine *engine, CsGroup *primary, CsNode *best, g
 
   *until_us = engine->now.steady_us + CS_CLONE_GRACE_US;
   if (doubt != NULL)
-    return doubt;
+    return cs_why_take (doubt);
   cs_clone_get_score (engine->model, clone, best->id, &best_score);
   for (guint i = 0; i < clone->instances->len; i++)
     {
@@ -261,7 +261,7 @@ cs_clone_placement_why_wait (CsEngine *engine, CsGroup *primary, CsNode *best, g
             continue;
           *until_us = get_patience (engine, primary, resource, best, is_better);
           if (*until_us > engine->now.steady_us)
-            return cs_phrase_with_hint (
+            return cs_why_new (
               CS_FORMAT (_("waiting for the instance on node “%s” to start before choosing a primary"),
                             cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node)),
                          CS_FORMAT (_("to stop waiting, run: cluster promote %s %s"),

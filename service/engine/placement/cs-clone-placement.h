@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-placement.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
@@ -13,7 +14,7 @@ char *cs_clone_placement_why_not (CsPlacement *self, CsGroup *part, CsNode *node
 char *cs_clone_placement_why_not_yet (CsEngine *engine, CsGroup *part, CsNode *node);
 gint64 cs_clone_placement_get_back_off (CsEngine *engine, CsGroup *primary, const char *node);
 gint64 cs_clone_placement_rank (CsEngine *engine, CsGroup *primary, CsNode *node);
-char *cs_clone_placement_why_wait (CsEngine *engine, CsGroup *primary, CsNode *best, gint64 *until_us);
+CsWhy *cs_clone_placement_why_wait (CsEngine *engine, CsGroup *primary, CsNode *best, gint64 *until_us);
 gboolean cs_clone_placement_acts_as_primary (CsEngine *engine, CsGroup *clone, const char *node);
 char *cs_clone_placement_why_no_score (CsEngine *engine, CsGroup *clone, const char *node);
 char *cs_clone_placement_why_no_promotion (CsEngine *engine, CsResource *role);

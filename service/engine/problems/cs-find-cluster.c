@@ -29,7 +29,7 @@ describe_no_quorum (CsEngine *engine)
   CsQuorumCount count;
 
   if (cs_pair_get_lost (engine) != NULL)
-    return cs_pair_describe (engine);
+    return cs_why_free_to_text (cs_pair_why (engine));
   cs_quorum_judge (engine, NULL, &count);
   if (count.left + 1 == count.needed && witness_votes (engine) && !engine->presence->membership->has_witness)
     return g_strdup (

@@ -100,8 +100,9 @@ check_wait (CsProblemSet *set, CsGroup *group)
       cs_problem_set_expire_in (set, SLOW_US - age_us);
       return NULL;
     }
-  why = group->reason == NULL && vacant != NULL ? cs_clone_state_why_vacant (set->engine, vacant, &is_pending)
-                                                : g_strdup (group->reason);
+  why = group->reason == NULL && vacant != NULL
+          ? cs_why_free_to_text (cs_clone_state_why_vacant (set->engine, vacant, &is_pending))
+          : g_strdup (group->reason);
   if (why == NULL)
     return NULL;
   problem = cs_problem_set_add_for_group (set, CS_PROBLEM_GROUP_WAITING, group);

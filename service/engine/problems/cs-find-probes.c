@@ -31,7 +31,7 @@ check_wait (CsProblemSet *set, CsGroup *group)
     return;
   problem = cs_problem_set_add (set, CS_PROBLEM_PROBE_UNANSWERED, group->path, cs_group_get_name (group), node);
   problem->cause = state != NULL || node->is_up ? state : cs_problem_set_find_absence (set, node);
-  cs_problem_describe (problem, gate->wait,
+  cs_problem_describe (problem, gate->wait->text,
                        _("Group “%s” cannot start or fail over until node “%s” is probed"), problem->name,
                           problem->node);
   if (!node->is_up)

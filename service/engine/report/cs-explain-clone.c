@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cluster-plain-reason.h"
 #include "cs-clone-state.h"
 #include "cs-clone.h"
 #include "cs-engine-state.h"
@@ -41,11 +42,11 @@ tell_status (CsEngine *self, CsGroup *instance, gboolean is_cause, CsExplanation
 
       if (resource->state != CS_RESOURCE_ONLINE || resource->detail == NULL || *resource->detail == '\0')
         continue;
-      detail = cs_explain_take_cause (explanation, resource->detail);
+      detail = cs_explain_take_detail (explanation, resource);
       sentence = g_strdup_printf (_("“%s” on node “%s”: %s."), cs_resource_get_name (resource),
                                      get_node_name (self, instance->node), detail);
       /* A command at the end must be ready to paste. */
-      if (strstr (detail, ": cluster ") != NULL && g_str_has_suffix (sentence, "."))
+      if (cluster_plain_reason_has_command (detail) && g_str_has_suffix (sentence, "."))
         sentence[strlen (sentence) - 1] = '\0';
       explanation->room += is_cause ? 1 : 0;
       (is_cause ? cs_explain_lead : cs_explain_say) (explanation, "%s", sentence);
@@ -56,7 +57,7 @@ static void
 lead_vacancy (CsEngine *self, CsGroup *clone, CsExplanation *explanation)
 {
   gboolean is_pending;
-  g_autofree char *why = cs_clone_state_why_vacant (self, cs_clone_get_primary (clone, ""), &is_pending);
+  g_autoptr(CsWhy) why = cs_clone_state_why_vacant (self, cs_clone_get_primary (clone, ""), &is_pending);
   g_autofree char *cause = cs_explain_take_cause (explanation, why);
 
   cs_explain_lead (explanation, *cs_group_get_shown_owner (clone) == '\0'

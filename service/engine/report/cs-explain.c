@@ -35,24 +35,23 @@ get_owner_name (CsEngine   *self,
 }
 
 /* Returns: (transfer full) (nullable): why nothing of @group starts */
-static char *
+static CsWhy *
 why_stopped (CsEngine *self,
              CsGroup  *group)
 {
-  char *reason = cs_reason_not_started (self, group);
-  CsWhy *why = NULL;
+  CsWhy *reason = cs_reason_not_started (self, group);
 
   if (reason == NULL)
-    reason = g_strdup (group->reason);
+    reason = cs_why_copy (group->why);
   if (reason == NULL && cs_group_is_desired (group) && group->state != CS_GROUP_ONLINE && cs_ownership_is_mine (self, group))
-    cs_lease_may_start (self, &why);
-  return reason != NULL ? reason : cs_why_free_to_text (why);
+    cs_lease_may_start (self, &reason);
+  return reason;
 }
 
 static void
 lead_not_running (CsExplanation *explanation,
                   CsResource    *resource,
-                  const char    *reason)
+                  const CsWhy   *reason)
 {
   g_autofree char *cause = cs_explain_take_cause (explanation, reason);
 
@@ -67,7 +66,7 @@ explain_unwanted (CsEngine      *self,
   const char *own = cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE);
   const char *name = cs_resource_get_name (resource);
   CsGroup *group = resource->group;
-  g_autofree char *not_started = group != NULL ? why_stopped (self, group) : NULL;
+  g_autoptr(CsWhy) not_started = group != NULL ? why_stopped (self, group) : NULL;
 
   if (group == NULL)
     cs_explain_lead (explanation, _("“%s” belongs to no group."), name);
@@ -97,11 +96,11 @@ explain_down (CsEngine      *self,
   if (!cs_decide_wants (self, resource))
     explain_unwanted (self, resource, explanation);
   else if (!cs_ownership_is_mine (self, resource->group) && resource->reason != NULL) /* only the owner knows of leases and delays */
-    lead_not_running (explanation, resource, resource->reason);
+    lead_not_running (explanation, resource, resource->why);
   else if (cs_decide_may_start (self, resource, &why_not))
     cs_explain_lead (explanation, _("“%s” is about to start."), cs_resource_get_name (resource));
   else
-    lead_not_running (explanation, resource, why_not->text);
+    lead_not_running (explanation, resource, why_not);
   if (run->retry_us != 0)
     cs_explain_lead (explanation, _("The next retry is in %s."), CS_DURATION ((run->retry_us - self->now.steady_us) / G_USEC_PER_SEC * 1000));
   if (run->is_given_up && run->retry_us != 0)
@@ -138,16 +137,16 @@ explain_state (CsEngine      *self,
   const char *name = cs_resource_get_name (resource);
   g_autofree char *cause = NULL;
 
-  if (cs_remains_are_told (resource))
+  if (cs_remains_are_told (resource) && resource->why != NULL)
     {
-      cause = cs_explain_take_cause (explanation, resource->reason);
+      cause = cs_explain_take_cause (explanation, resource->why);
       cs_explain_lead (explanation, _("“%s” is blocked: %s."), name, cause);
       cs_explain_lead (explanation, _("The cluster keeps trying to stop “%s”, and no other node may start it until then."), name);
       cs_explain_advise (explanation, _("Fix the cause on node “%s”, or reboot that node."), get_owner_name (self, resource));
     }
   else if (resource->state == CS_RESOURCE_UNKNOWN)
     {
-      cause = cs_explain_take_cause (explanation, resource->reason != NULL ? resource->reason : _("waiting for the owner to report its state"));
+      cause = resource->why != NULL ? cs_explain_take_cause (explanation, resource->why) : g_strdup (_("waiting for the owner to report its state"));
       cs_explain_lead (explanation, _("The state of “%s” is unknown: %s."), name, cause);
     }
   else if (resource->state == CS_RESOURCE_ONLINE && cs_decide_wants (self, resource))
@@ -170,7 +169,7 @@ explain_resource (CsEngine      *self,
   CsResourceRun *run = cs_engine_resource_run (resource);
   const char *name = cs_resource_get_name (resource);
   guint count = cs_failure_count (resource, self->now.wall_us);
-  g_autofree char *detail = cs_explain_take_cause (explanation, resource->detail != NULL ? resource->detail : "");
+  g_autofree char *detail = cs_explain_take_detail (explanation, resource);
 
   if (*detail != '\0' && resource->state == CS_RESOURCE_FAILED)
     cs_explain_lead (explanation, _("“%s” failed on node “%s”: %s."), name, get_owner_name (self, resource), detail);
@@ -230,7 +229,7 @@ explain_resources (CsEngine      *self,
         CsResource *resource = group->resources->pdata[i];
 
         if (rate (self, resource) != trouble
-            || (trouble == TROUBLE_WAITING && resource->reason != NULL && !g_hash_table_add (reasons, resource->reason)))
+            || (trouble == TROUBLE_WAITING && resource->reason != NULL && !g_hash_table_add (reasons, resource->why->text)))
           continue;
         explain_resource (self, resource, explanation);
         explanation->room = 0;
@@ -246,7 +245,7 @@ lead_group_state (CsEngine      *self,
 {
   const char *name = cs_group_get_name (group), *state = cs_group_state_to_string (group->state);
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
-  g_autofree char *reason = group->reason != NULL || !cs_group_is_desired (group) ? g_strdup (group->reason) : why_stopped (self, group);
+  g_autoptr(CsWhy) reason = group->why != NULL || !cs_group_is_desired (group) ? cs_why_copy (group->why) : why_stopped (self, group);
   g_autofree char *cause = reason != NULL ? cs_explain_take_cause (explanation, reason) : NULL;
 
   if (cause != NULL && group->state == CS_GROUP_BLOCKED)

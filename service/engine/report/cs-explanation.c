@@ -67,22 +67,23 @@ cs_explain_advise (CsExplanation *explanation, const char *format, ...)
   va_end (arguments);
 }
 
-/*
- * A Reason that needs an operator has the form "CAUSE; … run: COMMAND", on whichever node it was written.
- * Adds that last clause as a hint.
- *
- * Returns: (transfer full): the cause, without a final period
- */
+/* Adds the remedy of @why as a hint. Returns: (transfer full): its cause, without a final period */
 char *
-cs_explain_take_cause (CsExplanation *explanation, const char *reason)
+cs_explain_take_cause (CsExplanation *explanation, const CsWhy *why)
 {
-  const char *command = g_strrstr (reason, " run: ");
-  const char *clause = command != NULL ? g_strrstr_len (reason, command + 1 - reason, "; ") : NULL;
+  if (why->remedy == NULL)
+    return g_strndup (why->cause, strlen (why->cause) - (g_str_has_suffix (why->cause, ".") ? 1 : 0));
+  cs_explain_advise (explanation, "%c%s", g_ascii_toupper (why->remedy[0]), why->remedy + 1);
+  return g_strdup (why->cause);
+}
 
-  if (clause == NULL)
-    return g_strndup (reason, strlen (reason) - (g_str_has_suffix (reason, ".") ? 1 : 0));
-  cs_explain_advise (explanation, "%c%s", g_ascii_toupper (clause[2]), clause + 3);
-  return g_strndup (reason, clause - reason);
+/* The same for the status message of @resource, which its module has written. It is empty if there is none. */
+char *
+cs_explain_take_detail (CsExplanation *explanation, const CsResource *resource)
+{
+  g_autoptr(CsWhy) why = cs_why_from_plain (resource->detail);
+
+  return why != NULL ? cs_explain_take_cause (explanation, why) : g_strdup ("");
 }
 
 static void

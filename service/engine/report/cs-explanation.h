@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
@@ -22,6 +23,7 @@ GVariant *cs_explanation_end (CsExplanation *explanation, const char *state, gin
 void cs_explain_lead (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void cs_explain_say (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void cs_explain_advise (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
-char *cs_explain_take_cause (CsExplanation *explanation, const char *reason);
+char *cs_explain_take_cause (CsExplanation *explanation, const CsWhy *why);
+char *cs_explain_take_detail (CsExplanation *explanation, const CsResource *resource);
 
 G_END_DECLS

@@ -69,7 +69,8 @@ cs_plan_room_follow (CsPlan *plan, CsGroup *group)
   if (!cs_room_grant_is_denied (group) || outlook->is_displaced)
     return;
   outlook->is_displaced = outlook->is_interrupted = TRUE;
-  if (cs_plan_concerns (plan, group) && cs_conditions_check_group (plan->engine, group, CS_QUESTION_BLOCKED, CS_TOPIC_ROOM, &why))
+  if (cs_plan_concerns (plan, group)
+      && cs_conditions_check_group (plan->engine, group, CS_QUESTION_BLOCKED, CS_TOPIC_ROOM, &why))
     g_ptr_array_add (plan->notes, g_strdup_printf (_("“%s” will not run: %s"), cs_group_get_name (group), why->text));
 }
 

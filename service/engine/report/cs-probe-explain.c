@@ -99,7 +99,7 @@ cs_probes_explain_wait (CsEngine *self, CsGroup *group, CsExplanation *explanati
   const CsProbeGate *gate = cs_probe_wait_get (self, group);
 
   if (gate != NULL && !cs_group_is_maintained (group)
-      && (group->reason == NULL || strstr (group->reason, gate->wait) == NULL))
+      && (group->reason == NULL || strstr (group->reason, gate->wait->text) == NULL))
     cs_explain_lead (explanation, _("Starts, moves and promotions of “%s” have to wait: %s"),
-                                     cs_group_get_name (group), gate->wait);
+                                     cs_group_get_name (group), gate->wait->text);
 }

@@ -65,6 +65,31 @@ cs_gossip_note_remote_round (CsGroup *group,
   cs_engine_group_run (group)->said_round_us = round_us;
 }
 
+/* The entries of the dictionaries that accompany the groups and resources of a status. */
+typedef struct
+{
+  GPtrArray *health, *rounds, *group_parts, *resource_parts;
+} Extras;
+
+static void
+add_parts (GPtrArray   *parts,
+           const char  *id,
+           const CsWhy *why,
+           gboolean     cannot_stop)
+{
+  gboolean has_remedy = why != NULL && why->remedy != NULL;
+
+  if (has_remedy || cannot_stop)
+    g_ptr_array_add (parts, g_variant_new ("{s" CS_GOSSIP_PARTS_TYPE "}", id, why != NULL ? why->cause : "", has_remedy ? why->remedy : "",
+                                           has_remedy && why->is_external, cannot_stop));
+}
+
+static GVariant *
+new_parts (const GPtrArray *parts)
+{
+  return g_variant_new_array (G_VARIANT_TYPE ("{s" CS_GOSSIP_PARTS_TYPE "}"), (GVariant **) parts->pdata, parts->len);
+}
+
 static const char *
 text_or_nothing (const char *text)
 {
@@ -76,7 +101,7 @@ static gboolean
 add_group (CsEngine        *self,
            CsGroup         *group,
            GVariantBuilder *groups,
-           GPtrArray       *rounds)
+           const Extras    *extras)
 {
   CsGroupRun *run = cs_engine_group_run (group);
   g_autoptr(GVariant) before = g_steal_pointer (&run->said);
@@ -88,7 +113,8 @@ add_group (CsEngine        *self,
     return FALSE;
   run->said_round_us = run->round_us;
   if (run->round_us != 0)
-    g_ptr_array_add (rounds, g_variant_new ("{sx}", group->id, run->round_us));
+    g_ptr_array_add (extras->rounds, g_variant_new ("{sx}", group->id, run->round_us));
+  add_parts (extras->group_parts, group->id, group->why, FALSE);
   g_variant_builder_add_value (groups, run->said);
   return TRUE;
 }
@@ -97,7 +123,7 @@ static void
 add_resource (CsEngine        *self,
               CsResource      *resource,
               GVariantBuilder *resources,
-              GPtrArray       *health)
+              const Extras    *extras)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
   gint64 retry_us = run->retry_us != 0 ? self->now.wall_us + run->retry_us - self->now.steady_us : 0;
@@ -118,16 +144,16 @@ add_resource (CsEngine        *self,
   g_variant_builder_add (resources, "x", retry_us);
   g_variant_builder_add (resources, "b", run->is_given_up || ((run->asks & CS_ASK_SUSPEND) && resource->state != CS_RESOURCE_ONLINE));
   g_variant_builder_close (resources);
+  add_parts (extras->resource_parts, resource->id, resource->why, resource->cannot_stop);
   if (run->health != NULL)
-    g_ptr_array_add (health, g_variant_new ("{s@" CS_HEALTH_TYPE "}", resource->id, run->health));
+    g_ptr_array_add (extras->health, g_variant_new ("{s@" CS_HEALTH_TYPE "}", resource->id, run->health));
 }
 
 static guint
 add_all (CsEngine        *self,
          GVariantBuilder *groups,
          GVariantBuilder *resources,
-         GPtrArray       *health,
-         GPtrArray       *rounds)
+         const Extras    *extras)
 {
   g_autoptr(GPtrArray) all = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
@@ -138,9 +164,9 @@ add_all (CsEngine        *self,
       g_clear_pointer (&cs_engine_group_run (group)->said, g_variant_unref); /* the others forget what is not said now */
       if (!cs_ownership_is_mine (self, group))
         continue;
-      add_group (self, group, groups, rounds);
+      add_group (self, group, groups, extras);
       for (guint j = 0; j < group->resources->len; j++)
-        add_resource (self, group->resources->pdata[j], resources, health);
+        add_resource (self, group->resources->pdata[j], resources, extras);
     }
   return 1;
 }
@@ -149,8 +175,7 @@ static guint
 add_changed (CsEngine        *self,
              GVariantBuilder *groups,
              GVariantBuilder *resources,
-             GPtrArray       *health,
-             GPtrArray       *rounds)
+             const Extras    *extras)
 {
   GHashTableIter iter;
   gpointer id;
@@ -161,7 +186,7 @@ add_changed (CsEngine        *self,
     {
       CsGroup *group = cs_model_get_group (self->model, id);
 
-      if (group != NULL && cs_ownership_is_mine (self, group) && add_group (self, group, groups, rounds))
+      if (group != NULL && cs_ownership_is_mine (self, group) && add_group (self, group, groups, extras))
         count++;
     }
   g_hash_table_iter_init (&iter, self->gossip->resources);
@@ -171,7 +196,7 @@ add_changed (CsEngine        *self,
 
       if (resource == NULL || resource->group == NULL || !cs_ownership_is_mine (self, resource->group))
         continue;
-      add_resource (self, resource, resources, health);
+      add_resource (self, resource, resources, extras);
       count++;
     }
   return count;
@@ -202,7 +227,8 @@ cs_gossip_flush (CsEngine *self)
 {
   CsMember *here = cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
   g_auto(GVariantBuilder) groups = { 0 }, resources = { 0 };
-  g_autoptr(GPtrArray) health = NULL, rounds = NULL, progress = NULL;
+  g_autoptr(GPtrArray) health = NULL, rounds = NULL, progress = NULL, group_parts = NULL, resource_parts = NULL;
+  Extras extras;
   GVariantDict status;
   guint count;
 
@@ -216,8 +242,11 @@ cs_gossip_flush (CsEngine *self)
   health = g_ptr_array_new ();
   rounds = g_ptr_array_new ();
   progress = g_ptr_array_new ();
+  group_parts = g_ptr_array_new ();
+  resource_parts = g_ptr_array_new ();
+  extras = (Extras){ health, rounds, group_parts, resource_parts };
   add_progress (self, progress);
-  count = self->gossip->sends_all ? add_all (self, &groups, &resources, health, rounds) : add_changed (self, &groups, &resources, health, rounds);
+  count = self->gossip->sends_all ? add_all (self, &groups, &resources, &extras) : add_changed (self, &groups, &resources, &extras);
   g_hash_table_remove_all (self->gossip->groups);
   g_hash_table_remove_all (self->gossip->resources);
   if (count == 0)
@@ -229,6 +258,8 @@ cs_gossip_flush (CsEngine *self)
   g_variant_dict_insert (&status, "complete", "b", self->gossip->sends_all);
   g_variant_dict_insert_value (&status, "groups", g_variant_builder_end (&groups));
   g_variant_dict_insert_value (&status, "resources", g_variant_builder_end (&resources));
+  g_variant_dict_insert_value (&status, CS_GOSSIP_GROUP_PARTS, new_parts (group_parts));
+  g_variant_dict_insert_value (&status, CS_GOSSIP_RESOURCE_PARTS, new_parts (resource_parts));
   if (health->len > 0)
     g_variant_dict_insert_value (&status, "health", g_variant_new_array (NULL, (GVariant **) health->pdata, health->len));
   if (rounds->len > 0)

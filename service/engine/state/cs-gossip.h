@@ -21,6 +21,12 @@ G_BEGIN_DECLS
 #define CS_GOSSIP_RESOURCE_TYPE "(styxssuaxtxb)"
 #define CS_GOSSIP_RESOURCES_TYPE "a" CS_GOSSIP_RESOURCE_TYPE
 
+/* The parts of a reason: cause, remedy, whether that is external, and whether the resource cannot be stopped. Since release 0.4, every status has both of
+ * these dictionaries, by id. They omit the items whose reason is only a cause. */
+#define CS_GOSSIP_PARTS_TYPE "(ssbb)"
+#define CS_GOSSIP_GROUP_PARTS "group-reasons"
+#define CS_GOSSIP_RESOURCE_PARTS "resource-reasons"
+
 /* What the next gossip must contain. */
 typedef struct _CsGossip
 {

@@ -59,6 +59,19 @@ enter (CsResource *resource, CsResourceState state)
     g_clear_pointer (&run->health, g_variant_unref);
 }
 
+/* Lets other nodes and clients see whether the resource has remains. Only for a resource that this node decides for. */
+static void
+show_remains (CsEngine *self, CsResource *resource)
+{
+  gboolean cannot_stop = cs_engine_resource_run (resource)->remains != CS_REMAINS_NONE;
+
+  if (resource->cannot_stop == cannot_stop)
+    return;
+  resource->cannot_stop = cannot_stop;
+  cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
+  cs_gossip_note_resource (self, resource);
+}
+
 /* Sets the state on this node. If this node decides for the resource, that is also the state that users see. */
 void
 cs_engine_set_state (CsEngine *self, CsResource *resource, CsResourceState state, const char *detail)
@@ -84,6 +97,7 @@ cs_engine_set_state (CsEngine *self, CsResource *resource, CsResourceState state
       resource->state_since_us = self->now.wall_us;
       cs_last_online_note_state (self, resource);
     }
+  show_remains (self, resource);
   if (cs_resource_state_is_down (state))
     cs_activity_note_stop (self);
   is_seen |= cs_resource_set_health (resource, cs_engine_resource_run (resource)->health);
@@ -97,13 +111,12 @@ cs_engine_set_state (CsEngine *self, CsResource *resource, CsResourceState state
   cs_engine_mark_resource (self, resource);
 }
 
+/* @why is nullable. */
 void
-cs_engine_set_reason (CsEngine *self, CsResource *resource, const char *reason)
+cs_engine_set_reason (CsEngine *self, CsResource *resource, const CsWhy *why)
 {
-  if (g_strcmp0 (resource->reason, reason) == 0)
+  if (!cs_why_store (&resource->why, &resource->reason, why))
     return;
-  g_free (resource->reason);
-  resource->reason = g_strdup (reason);
   cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
   cs_gossip_note_resource (self, resource);
 }
@@ -172,12 +185,14 @@ cs_local_state_end_timing (CsResource *resource)
 
 /* Only cs_remains_forget() returns to CS_REMAINS_NONE. */
 void
-cs_remains_advance (CsResource *resource, CsRemains remains)
+cs_remains_advance (CsEngine *self, CsResource *resource, CsRemains remains)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
 
   g_warn_if_fail (run->here == CS_RESOURCE_OFFLINE_PENDING && remains >= run->remains);
   run->remains = remains;
+  if (cs_local_state_is_shown (self, resource))
+    show_remains (self, resource);
 }
 
 /* The resource has stopped on this node. */
@@ -190,15 +205,17 @@ cs_remains_forget (CsEngine *self, CsResource *resource)
     return;
   run->remains = CS_REMAINS_NONE;
   cs_timers_clear (self->timers, CS_TIMER_TERMINATE, resource->id);
-  if (cs_local_state_is_shown (self, resource))
-    cs_engine_set_reason (self, resource, NULL);
+  if (!cs_local_state_is_shown (self, resource))
+    return;
+  show_remains (self, resource);
+  cs_engine_set_reason (self, resource, NULL);
 }
 
-/* Whether the resource cannot be stopped. Valid on any node, because an ordinary stop has no reason. */
+/* Whether the resource cannot be stopped. Valid on any node. */
 gboolean
 cs_remains_are_told (CsResource *resource)
 {
-  return resource->state == CS_RESOURCE_OFFLINE_PENDING && resource->reason != NULL;
+  return resource->cannot_stop;
 }
 
 /* Returns a resource of this node's group that cannot be stopped, or NULL. */

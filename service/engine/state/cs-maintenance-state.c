@@ -17,12 +17,12 @@ cs_maintenance_get_end_command (CsGroup *group)
 }
 
 /* Returns: (transfer full): the reason why nothing happens to a group in maintenance mode */
-char *
-cs_maintenance_describe (CsGroup *group)
+CsWhy *
+cs_maintenance_why (CsGroup *group)
 {
   g_autofree char *command = cs_maintenance_get_end_command (group);
 
-  return cs_phrase_with_hint (_("the group is in maintenance mode"), CS_FORMAT (_("run: %s"), command));
+  return cs_why_new (_("the group is in maintenance mode"), CS_FORMAT (_("run: %s"), command));
 }
 
 /*

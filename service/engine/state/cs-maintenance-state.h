@@ -3,11 +3,12 @@
 
 #include "cs-engine-types.h"
 #include "cs-maintenance.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
 char *cs_maintenance_get_end_command (CsGroup *group);
-char *cs_maintenance_describe (CsGroup *group);
+CsWhy *cs_maintenance_why (CsGroup *group);
 gboolean cs_maintenance_outlives_lease (CsEngine *self);
 
 G_END_DECLS

@@ -129,8 +129,8 @@ cs_migration_controls (CsEngine *self, CsResource *resource)
 }
 
 /* Returns what the live move of @group is doing or waiting for, or NULL if there is none. Valid on every node. */
-char *
-cs_migration_describe (CsEngine *self, CsGroup *group)
+CsWhy *
+cs_migration_why (CsEngine *self, CsGroup *group)
 {
   /* clang-format off */
   static const char *const formats[] = {
@@ -148,15 +148,22 @@ cs_migration_describe (CsEngine *self, CsGroup *group)
 
   if (!cs_migration_is_active (group))
     return cs_ownership_is_moving (group) && cs_migration_get_guest (self, group) != NULL
-      ? g_strdup (_("queued for live migration"))
+      ? cs_why_new (_("queued for live migration"), NULL)
       : NULL;
   if (actor != NULL && !actor->is_up)
-    return cs_phrase_with_hint (CS_FORMAT (
+    return cs_why_new (CS_FORMAT (
       _("unreachable node “%s” may hold a copy from a live migration"), cs_node_get_name (actor)),
       CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (cs_node_get_name (actor))));
-  return g_strdup_printf (_(formats[migration.state]), get_node_name (self, migration.state == CS_MIGRATION_COPYING
-                                                                               ? migration.target
-                                                                               : cs_migration_get_actor (&migration)));
+  return cs_why_printf (_(formats[migration.state]), get_node_name (self, migration.state == CS_MIGRATION_COPYING
+                                                                             ? migration.target
+                                                                             : cs_migration_get_actor (&migration)));
+}
+
+/* The same as text. */
+char *
+cs_migration_describe (CsEngine *self, CsGroup *group)
+{
+  return cs_why_free_to_text (cs_migration_why (self, group));
 }
 
 /* Returns why the last migration from the owner of @group failed, or NULL if it did not. */

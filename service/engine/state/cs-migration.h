@@ -3,6 +3,7 @@
 
 #include "cs-engine-types.h"
 #include "cs-migration-record.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
@@ -20,6 +21,7 @@ CsResource *cs_migration_get_guest (CsEngine *self, CsGroup *group);
 gboolean cs_migration_involves (CsEngine *self, CsResource *resource);
 gboolean cs_migration_awaits_log (CsEngine *self, CsResource *resource);
 gboolean cs_migration_controls (CsEngine *self, CsResource *resource);
+CsWhy *cs_migration_why (CsEngine *self, CsGroup *group);
 char *cs_migration_describe (CsEngine *self, CsGroup *group);
 char *cs_migration_describe_failure (CsEngine *self, CsGroup *group);
 void cs_migration_add_config (CsEngine *self, CsResource *resource, gboolean is_start, GVariantBuilder *config);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
@@ -25,6 +26,6 @@ gboolean cs_pair_is_synced (CsEngine *self);
 gboolean cs_pair_may_fence (CsEngine *self, CsNode *lost);
 gboolean cs_pair_runs_on (CsEngine *self);
 gboolean cs_pair_is_undecided (CsEngine *self);
-char *cs_pair_describe (CsEngine *self);
+CsWhy *cs_pair_why (CsEngine *self);
 
 G_END_DECLS

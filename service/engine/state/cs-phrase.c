@@ -45,8 +45,8 @@ cs_phrase_duration (gint64 ms)
 }
 
 /*
- * Returns: (transfer full): a reason that ends in what an operator can do. @hint contains "run: " and a command.
- * The parts are separate messages, because Explain shows them separately.
+ * Returns: (transfer full): an error message that ends in what an operator can do. The reason of a group or a resource
+ * is a CsWhy, which keeps the parts.
  */
 char *
 cs_phrase_with_hint (const char *cause, const char *hint)

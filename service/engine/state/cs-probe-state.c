@@ -51,8 +51,8 @@ gate_free (gpointer data)
 {
   CsProbeGate *gate = data;
 
-  g_free (gate->why);
-  g_free (gate->wait);
+  cs_why_free (gate->why);
+  cs_why_free (gate->wait);
   g_free (gate->awaited_resource);
   g_free (gate->awaited_node);
   g_free (gate);

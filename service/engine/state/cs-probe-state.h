@@ -3,6 +3,7 @@
 
 #include "cs-engine-types.h"
 #include "cs-priority-queue.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
@@ -85,13 +86,13 @@ typedef struct
 /* A group with probes under way or with stray copies. */
 typedef struct
 {
-  char *why;              /* (nullable): why its resources may not start */
+  CsWhy *why;             /* (nullable): why its resources may not start */
   gboolean is_blocked;    /* only an operator can change that */
   gint64 join_limit_us;   /* steady time after which joining nodes are not waited for; 0: none was waited for */
   gboolean has_copies;    /* some node has a copy of one of its resources */
   char *awaited_resource; /* (nullable): ids of the answer that is expected to come last */
   char *awaited_node;
-  char *wait;           /* (nullable): describes that answer, also while the group is online */
+  CsWhy *wait;          /* (nullable): describes that answer, also while the group is online */
   gboolean is_overdue;  /* that node is absent, or its probe has failed */
   gboolean is_in_doubt; /* the answer is due since maintenance ended, so the group could not start elsewhere */
   gboolean is_for_new;  /* @why concerns only the resources that have never started */

@@ -31,6 +31,14 @@ locate (CsEngine *self, CsGroup *part, const char *text)
   return text != NULL && node != NULL ? g_strdup_printf (_("on node “%s”: %s"), node, text) : g_strdup (text);
 }
 
+static CsWhy *
+locate_why (CsEngine *self, CsGroup *part, const CsWhy *why)
+{
+  g_autofree char *cause = why != NULL ? locate (self, part, why->cause) : NULL;
+
+  return why != NULL ? cs_why_restate (why, "%s", cause) : NULL;
+}
+
 /* Takes @value. Returns whether @text has changed. */
 static gboolean
 replace (char **text, char *value)
@@ -66,6 +74,7 @@ static void
 derive_resource (CsEngine *self, CsResource *resource)
 {
   guint n_failures = resource->failures->len;
+  g_autoptr(CsWhy) why = NULL;
   CsResource *shown = NULL;
   gboolean is_changed;
 
@@ -83,13 +92,15 @@ derive_resource (CsEngine *self, CsResource *resource)
   if (shown == NULL)
     return;
   g_array_sort (resource->failures, compare_times);
-  is_changed = resource->state != shown->state || resource->failures->len != n_failures;
+  is_changed = resource->state != shown->state || resource->failures->len != n_failures
+               || resource->cannot_stop != shown->cannot_stop;
   if (resource->state != shown->state)
     resource->state_since_us = self->now.wall_us;
   resource->state = shown->state;
+  resource->cannot_stop = shown->cannot_stop;
   is_changed |= replace (&resource->detail, locate (self, shown->group, shown->detail));
-  is_changed |= replace (&resource->reason, cs_remains_are_told (shown) ? g_strdup (shown->reason)
-                                                                        : locate (self, shown->group, shown->reason));
+  why = shown->cannot_stop ? cs_why_copy (shown->why) : locate_why (self, shown->group, shown->why);
+  is_changed |= cs_why_store (&resource->why, &resource->reason, why);
   if (is_changed)
     cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
 }
@@ -134,25 +145,24 @@ cs_clone_state_lacks_primary (CsEngine *self, CsGroup *clone)
 
 /* Returns why @primary has no owner. @is_pending says whether it is going to get one without a new score or an
  * operator. */
-char *
+CsWhy *
 cs_clone_state_why_vacant (CsEngine *self, CsGroup *primary, gboolean *is_pending)
 {
   const char *last = cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER);
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
   g_auto(CsPlace) place = { NULL };
   gint64 until_us;
-  char *why;
+  CsWhy *why;
 
   *is_pending = FALSE;
   if (cs_group_is_held (primary) && *last != '\0')
-    return cs_phrase_with_hint (
-      _("no instance is promoted while the group is on hold"),
-         CS_FORMAT (_("run: cluster group release %s"), CS_WORD (cs_group_get_name (primary))));
+    return cs_why_new (_("no instance is promoted while the group is on hold"),
+                          CS_FORMAT (_("run: cluster group release %s"), CS_WORD (cs_group_get_name (primary))));
   if (!cs_placement_choose (placement, primary, CS_PLACE_START, last, &place))
-    return g_steal_pointer (&place.why_not);
+    return cs_why_take (g_steal_pointer (&place.why_not));
   *is_pending = TRUE;
   why = cs_clone_placement_why_wait (self, primary, place.node, &until_us);
-  return why != NULL ? why : g_strdup_printf (_("node “%s” is about to be promoted"), cs_node_get_name (place.node));
+  return why != NULL ? why : cs_why_printf (_("node “%s” is about to be promoted"), cs_node_get_name (place.node));
 }
 
 typedef struct
@@ -195,26 +205,26 @@ sum_up (const Tally *tally)
 }
 
 /* Returns what the clone lacks apart from the parts that it has, or NULL. May lower @state. */
-static char *
+static CsWhy *
 find_lack (CsEngine *self, CsGroup *clone, CsGroupState *state)
 {
   guint wanted = cs_properties_get_uint (&clone->properties, CS_GROUP_INSTANCE_COUNT),
         count = cs_clone_count_instances (clone);
   gboolean is_pending = FALSE;
-  char *why = NULL;
+  CsWhy *why = NULL;
 
   if (cs_clone_state_expects_instance (self, clone))
     is_pending = TRUE;
   else if (count == 0)
-    why = g_strdup (_("no node can run an instance"));
+    why = cs_why_new (_("no node can run an instance"), NULL);
   else if (cs_clone_state_lacks_primary (self, clone) && (*state == CS_GROUP_ONLINE || *state == CS_GROUP_PARTIAL))
     why = cs_clone_state_why_vacant (self, cs_clone_get_primary (clone, ""), &is_pending);
   else if (count < wanted && *state == CS_GROUP_ONLINE)
-    why = g_strdup_printf (_("only %u of %u instances have a node (InstanceCount)"), count, wanted);
+    why = cs_why_printf (_("only %u of %u instances have a node (InstanceCount)"), count, wanted);
   if (is_pending || why != NULL)
     *state = is_pending ? CS_GROUP_PENDING : count == 0 ? CS_GROUP_BLOCKED : CS_GROUP_PARTIAL;
   if (is_pending)
-    g_clear_pointer (&why, g_free);
+    g_clear_pointer (&why, cs_why_free);
   return why;
 }
 
@@ -224,7 +234,7 @@ cs_clone_state_derive (CsEngine *self, CsGroup *clone)
 {
   Tally tally = { 0 };
   CsGroupState state;
-  char *reason = NULL;
+  g_autoptr(CsWhy) reason = NULL;
 
   g_ptr_array_unref (cs_engine_take_touched (clone));
   for (guint i = 0; i < clone->resources->len; i++)
@@ -235,8 +245,8 @@ cs_clone_state_derive (CsEngine *self, CsGroup *clone)
   if (cs_properties_get_boolean (&clone->properties, CS_GROUP_PERSISTENT_STATE))
     reason = find_lack (self, clone, &state);
   if (reason == NULL && tally.troubled != NULL && state != CS_GROUP_ONLINE)
-    reason = locate (self, tally.troubled, tally.troubled->reason);
-  if (replace (&clone->reason, reason) || state != clone->state)
+    reason = locate_why (self, tally.troubled, tally.troubled->why);
+  if (cs_why_store (&clone->why, &clone->reason, reason) || state != clone->state)
     cs_model_touch (self->model, CS_OBJECT_GROUP, clone->id);
   cs_run_set_group_state (self, clone, state, 0);
 }

@@ -19,7 +19,7 @@
 #define SLOW_US (5 * G_TIME_SPAN_SECOND)
 
 /* Returns: (transfer full) (nullable): why @group is not started automatically */
-char *
+CsWhy *
 cs_reason_not_started (CsEngine *self, CsGroup *group)
 {
   const CsProperties *properties = &group->properties;
@@ -28,17 +28,17 @@ cs_reason_not_started (CsEngine *self, CsGroup *group)
   if (!cs_ownership_is_cold_held (self, group))
     return NULL;
   if (cs_properties_get_uint (properties, CS_GROUP_PRIORITY) == 0)
-    return cs_phrase_with_hint (_("not started automatically (Priority=0)"),
-                                   CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
+    return cs_why_new (_("not started automatically (Priority=0)"),
+                          CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
   if (g_str_equal (cs_properties_get_string (properties, CS_GROUP_COLD_START), "never"))
-    return cs_phrase_with_hint (_("not started with the cluster (ColdStart=never)"),
-                                   CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
+    return cs_why_new (_("not started with the cluster (ColdStart=never)"),
+                          CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
   if (cs_properties_get_uint64 (properties, CS_GROUP_COLD_HELD) != G_MAXUINT64
       && cs_properties_get_uint (properties, CS_GROUP_START_DELAY) > 0)
-    return cs_phrase_with_hint (_("waiting for its start delay (StartDelayMs)"),
-                                   CS_FORMAT (_("to start it now, run: cluster group online %s"), CS_WORD (name)));
-  return cs_phrase_with_hint (_("not started because of an earlier Priority or ColdStart setting"),
-                                 CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
+    return cs_why_new (_("waiting for its start delay (StartDelayMs)"),
+                          CS_FORMAT (_("to start it now, run: cluster group online %s"), CS_WORD (name)));
+  return cs_why_new (_("not started because of an earlier Priority or ColdStart setting"),
+                        CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
 }
 
 /* A failed resource says more than a resource that waits for it. */
@@ -77,23 +77,22 @@ is_shared (CsGroup *group, const char *reason)
   return count > 1;
 }
 
-static char *
+static CsWhy *
 describe_owner (CsEngine *self, CsGroup *group)
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
 
   if (owner == NULL)
-    return g_strdup (_("the group has no owner"));
+    return cs_why_new (_("the group has no owner"), NULL);
   if (cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED))
-    return cs_phrase_with_hint (
-      CS_FORMAT (_("node “%s” is stopped"), cs_node_get_name (owner)),
-                 CS_FORMAT (_("run: cluster node start %s"), CS_WORD (cs_node_get_name (owner))));
+    return cs_why_new (CS_FORMAT (_("node “%s” is stopped"), cs_node_get_name (owner)),
+                                  CS_FORMAT (_("run: cluster node start %s"), CS_WORD (cs_node_get_name (owner))));
   if (self->shutdown->is_begun)
-    return g_strdup_printf (_("node “%s” is shutting down"), cs_node_get_name (owner));
+    return cs_why_printf (_("node “%s” is shutting down"), cs_node_get_name (owner));
   return NULL;
 }
 
-static char *
+static CsWhy *
 describe_offline_resource (CsGroup *group)
 {
   for (guint i = 0; i < group->resources->len; i++)
@@ -103,8 +102,8 @@ describe_offline_resource (CsGroup *group)
       const char *desired = cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE);
 
       if (resource->state != CS_RESOURCE_ONLINE && g_str_equal (desired, "offline"))
-        return cs_phrase_with_hint (CS_FORMAT (_("the desired state of “%s” is offline"), name),
-                                               CS_FORMAT (_("run: cluster resource online %s"), CS_WORD (name)));
+        return cs_why_new (CS_FORMAT (_("the desired state of “%s” is offline"), name),
+                                      CS_FORMAT (_("run: cluster resource online %s"), CS_WORD (name)));
     }
   return NULL;
 }
@@ -128,7 +127,7 @@ track_pending (CsEngine *self, CsGroup *group, CsGroupState state)
   return run->slow_us != 0 && self->now.steady_us >= run->slow_us;
 }
 
-static char *
+static CsWhy *
 describe_pending (CsEngine *self, CsGroup *group)
 {
   CsWhy *why = NULL;
@@ -138,32 +137,32 @@ describe_pending (CsEngine *self, CsGroup *group)
       CsResource *resource = group->resources->pdata[i];
 
       if (resource->state == CS_RESOURCE_ONLINE_PENDING)
-        return g_strdup_printf (_("“%s” is still starting"), cs_resource_get_name (resource));
+        return cs_why_printf (_("“%s” is still starting"), cs_resource_get_name (resource));
       if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
-        return g_strdup_printf (_("“%s” is still stopping"), cs_resource_get_name (resource));
+        return cs_why_printf (_("“%s” is still stopping"), cs_resource_get_name (resource));
     }
   cs_conditions_check_group (self, group, CS_QUESTION_START, CS_TOPIC_COPIES | CS_TOPICS_OTHER_GROUPS, &why);
-  return cs_why_free_to_text (why);
+  return why;
 }
 
 /* Returns: (transfer full) (nullable): why @group, which this node owns, is in @state */
-char *
+CsWhy *
 cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state)
 {
   CsResource *resource;
-  char *reason;
+  CsWhy *reason;
 
   if (track_pending (self, group, state) && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
     return describe_pending (self, group);
   if (state == CS_GROUP_ONLINE || state == CS_GROUP_PENDING)
     return NULL;
   resource = state == CS_GROUP_BLOCKED ? cs_remains_find (group) : NULL;
-  if (resource == NULL)
+  if (resource == NULL || resource->why == NULL)
     resource = find_resource_with_reason (group);
   if (resource != NULL && is_shared (group, resource->reason))
-    return g_strdup (resource->reason);
+    return cs_why_copy (resource->why);
   if (resource != NULL)
-    return g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (resource), resource->reason);
+    return cs_why_restate (resource->why, _("“%s”: %s"), cs_resource_get_name (resource), resource->why->cause);
   if (!cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
     return NULL;
   reason = describe_owner (self, group);

@@ -2,10 +2,11 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
-char *cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state);
-char *cs_reason_not_started (CsEngine *self, CsGroup *group);
+CsWhy *cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state);
+CsWhy *cs_reason_not_started (CsEngine *self, CsGroup *group);
 
 G_END_DECLS

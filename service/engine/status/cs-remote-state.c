@@ -35,7 +35,7 @@ is_wanted (CsGroup *group)
   return group->resources->len > 0 && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE);
 }
 
-static char *
+static CsWhy *
 why_unplaced (CsEngine *self, CsGroup *group, CsNode *owner)
 {
   g_autoptr(CsPlacement) placement = NULL;
@@ -44,23 +44,23 @@ why_unplaced (CsEngine *self, CsGroup *group, CsNode *owner)
   char *listening;
 
   if (cs_group_is_maintained (group))
-    return cs_maintenance_describe (group);
+    return cs_maintenance_why (group);
   if (cs_group_is_held (group))
-    return cs_phrase_with_hint (
+    return cs_why_new (
       _("its owner is down and the group is on hold"),
          CS_FORMAT (_("move it, or run: cluster group release %s"), CS_WORD (cs_group_get_name (group))));
   listening = cs_listening_describe (self);
   if (listening != NULL)
-    return listening;
+    return cs_why_take (listening);
   placement = cs_placement_new (self, NULL);
   if (cs_placement_is_possible (placement, group))
-    return g_strdup (_("about to be assigned to a node"));
+    return cs_why_new (_("about to be assigned to a node"), NULL);
   cs_placement_choose (placement, group, CS_PLACE_START, from, &place);
-  return g_steal_pointer (&place.why_not);
+  return cs_why_take (g_steal_pointer (&place.why_not));
 }
 
 /* Explains why there is no gossip about a group. Sets the @state to show, and @is_down if none of it runs. */
-char *
+CsWhy *
 cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state, gboolean *is_down)
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
@@ -70,7 +70,7 @@ cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state,
     {
       *is_down = FALSE;
       *state = CS_GROUP_BLOCKED;
-      return cs_migration_describe (self, group);
+      return cs_migration_why (self, group);
     }
   if (*is_down)
     {
@@ -87,26 +87,26 @@ cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state,
     {
       g_autofree char *fencing = cs_fencing_describe (self, owner);
 
-      return cs_phrase_with_hint (CS_FORMAT (
+      return cs_why_new (CS_FORMAT (
         _("waiting for fencing of unclean node “%s” (%s)"), cs_node_get_name (owner), fencing),
         CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (cs_node_get_name (owner))));
     }
   if (cs_pair_get_lost (self) == owner)
     {
-      g_autofree char *why = cs_pair_describe (self);
+      g_autoptr(CsWhy) why = cs_pair_why (self);
 
       *state = is_wanted (group) ? CS_GROUP_BLOCKED : CS_GROUP_UNKNOWN;
-      return g_strdup_printf (_("owner “%s” is unreachable; %s"), cs_node_get_name (owner), why);
+      return cs_why_restate (why, _("owner “%s” is unreachable; %s"), cs_node_get_name (owner), why->cause);
     }
   if (cs_shutdown_is_unattended (self, owner))
-    return cs_phrase_with_hint (
+    return cs_why_new_external (
       CS_FORMAT (_("unmanaged because the cluster service on node “%s” was stopped with its resources left running"),
                     cs_node_get_name (owner)),
                  _("on that node, run: systemctl start clusterd"));
   if (!owner->is_up && cs_presence_get_awaited (self, owner->id) > self->now.steady_us)
-    return g_strdup_printf (_("the cluster is starting and waits up to 30 seconds for owner “%s” to boot"),
-                               cs_node_get_name (owner));
-  return g_strdup_printf (_("owner “%s” is unreachable"), cs_node_get_name (owner));
+    return cs_why_printf (_("the cluster is starting and waits up to 30 seconds for owner “%s” to boot"),
+                             cs_node_get_name (owner));
+  return cs_why_printf (_("owner “%s” is unreachable"), cs_node_get_name (owner));
 }
 
 static void
@@ -119,6 +119,13 @@ set_text (char **text, const char *value, gboolean *is_changed)
   g_free (*text);
   *text = g_strdup (value);
   *is_changed = TRUE;
+}
+
+static void
+set_why (CsResource *resource, const CsWhy *why, gboolean cannot_stop, gboolean *is_changed)
+{
+  *is_changed |= cs_why_store (&resource->why, &resource->reason, why) || resource->cannot_stop != cannot_stop;
+  resource->cannot_stop = cannot_stop;
 }
 
 static void
@@ -157,7 +164,7 @@ show_said (CsEngine *self, CsResource *resource, const CsGossipItem *word)
     cs_retry_note_remote_give_up (self, resource->group);
   set_state (self, resource, MIN (word->state, CS_RESOURCE_UNKNOWN), word->since_us, &is_changed);
   set_text (&resource->detail, word->detail, &is_changed);
-  set_text (&resource->reason, word->reason, &is_changed);
+  set_why (resource, word->why, word->cannot_stop, &is_changed);
   set_failures (resource, word->failures, word->n_failures, &is_changed);
   is_changed |= cs_resource_set_health (resource, word->health);
   is_changed |= resource->monitor_process != word->monitor_process;
@@ -167,13 +174,13 @@ show_said (CsEngine *self, CsResource *resource, const CsGossipItem *word)
 
 /* The owner has not reported on the resource. */
 static gboolean
-show_silence (CsEngine *self, CsResource *resource, const char *why, gboolean is_down)
+show_silence (CsEngine *self, CsResource *resource, const CsWhy *why, gboolean is_down)
 {
   gboolean is_changed = resource->monitor_process != 0;
 
   set_state (self, resource, is_down ? CS_RESOURCE_OFFLINE : CS_RESOURCE_UNKNOWN, 0, &is_changed);
   set_text (&resource->detail, NULL, &is_changed);
-  set_text (&resource->reason, why, &is_changed);
+  set_why (resource, why, FALSE, &is_changed);
   is_changed |= cs_resource_set_health (resource, NULL);
   resource->monitor_process = 0;
   cs_retry_note_remote (resource, FALSE, 0);
@@ -181,13 +188,13 @@ show_silence (CsEngine *self, CsResource *resource, const char *why, gboolean is
 }
 
 static void
-show_group (CsEngine *self, CsGroup *group, CsGroupState state, gint64 since_us, const char *reason)
+show_group (CsEngine *self, CsGroup *group, CsGroupState state, gint64 since_us, const CsWhy *why)
 {
   gboolean is_changed;
 
   cs_rivals_note_state (self, group, state);
   is_changed = cs_run_set_group_state (self, group, state, since_us);
-  set_text (&group->reason, reason, &is_changed);
+  is_changed |= cs_why_store (&group->why, &group->reason, why);
   if (is_changed)
     cs_model_touch (self->model, CS_OBJECT_GROUP, group->id);
 }
@@ -200,8 +207,8 @@ cs_remote_state_show_group (CsEngine *self, CsGroup *group)
   gboolean can_ask = cs_presence_is_member (self, cs_group_get_owner (group)), is_down = FALSE;
   const CsGossipItem *said = can_ask ? cs_hearing_get_last (self, group, group->id, FALSE) : NULL;
   CsGroupState state = CS_GROUP_UNKNOWN;
-  g_autofree char *why = can_ask ? g_strdup (_("waiting for the owner to report its state"))
-                                 : cs_remote_state_why_silent (self, group, &state, &is_down);
+  g_autoptr(CsWhy) why = can_ask ? cs_why_new (_("waiting for the owner to report its state"), NULL)
+                                  : cs_remote_state_why_silent (self, group, &state, &is_down);
 
   for (guint i = 0; i < these->len; i++)
     {
@@ -219,5 +226,5 @@ cs_remote_state_show_group (CsEngine *self, CsGroup *group)
     }
   cs_gossip_note_remote_round (group, said->round_us);
   cs_ownership_note_remote_cold_hold (group, said->is_cold_held);
-  show_group (self, group, MIN (said->state, CS_GROUP_UNKNOWN), said->since_us, said->reason);
+  show_group (self, group, MIN (said->state, CS_GROUP_UNKNOWN), said->since_us, said->why);
 }

@@ -2,10 +2,11 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
-char *cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state, gboolean *is_down);
+CsWhy *cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state, gboolean *is_down);
 void cs_remote_state_show_group (CsEngine *self, CsGroup *group);
 
 G_END_DECLS
