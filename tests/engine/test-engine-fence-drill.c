@@ -94,6 +94,16 @@ START_TEST (a_pause_by_an_operator_outlasts_the_fence_drill)
 }
 END_TEST
 
+START_TEST (an_operators_reason_does_not_make_the_pause_a_drills)
+{
+  drill_begin_fence (3, "n2");
+  drill_reach (3);
+  ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, "{'reason': <'cluster drill --fence'>}"));
+  drill_assert_end ("done", "ddddsssd", "");
+  ck_assert_str_eq (drill_get_node_state ("2"), "paused");
+}
+END_TEST
+
 START_TEST (no_drill_passes_with_a_broken_replica)
 {
   team_database ();
@@ -161,6 +171,7 @@ main (void)
     the_wrong_machine_does_not_count_as_fenced,
     a_node_that_was_only_unreachable_does_not_pass,
     a_pause_by_an_operator_outlasts_the_fence_drill,
+    an_operators_reason_does_not_make_the_pause_a_drills,
     no_drill_passes_with_a_broken_replica,
     a_device_stays_unproven_for_each_node_that_it_missed,
     a_drain_that_breaks_a_dependent_prevents_the_fencing,

@@ -15,6 +15,7 @@
 #include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-readiness.h"
+#include "cs-sequence.h"
 #include "cs-ties.h"
 
 /* If the node runs something, and nothing of it could go elsewhere, returns the first group's reason. Otherwise NULL. */
@@ -127,7 +128,10 @@ cs_method_node_pause (CsEngine  *self,
     }
   change->summary = g_strdup_printf (_("Node “%s” paused"), cs_node_get_name (node));
   cs_engine_set (change, CS_OBJECT_NODE, node->id, "Paused", g_variant_new_boolean (TRUE));
-  if (request->reason != NULL)
+  /* These reasons mark the pauses that a drill or an update may end. An operator's pause must not pass for one. */
+  if (request->reason != NULL && cs_sequence_is_pause_reason (request->reason))
+    cs_engine_set (change, CS_OBJECT_NODE, node->id, "PauseReason", g_variant_new_printf ("“%s”", request->reason));
+  else if (request->reason != NULL)
     cs_engine_set (change, CS_OBJECT_NODE, node->id, "PauseReason", g_variant_new_string (request->reason));
   else
     cs_engine_unset (change, CS_OBJECT_NODE, node->id, "PauseReason");
