@@ -132,9 +132,10 @@ check_group (CsEngine *self, CsGroup *group)
   guint64 revision = cs_engine_get_revision (self, CS_OBJECT_GROUP, group->id, "Owner");
   gboolean is_committing = run->is_change_asked || run->phase.commit != CS_PHASE_COMMIT_NONE;
 
-  /* While a damaged database is fetched again, the model keeps groups that the tree does not have. */
-  require (run->token == 0 || run->token == revision || revision == 0, name,
-           "the ownership token is the revision of Owner");
+  /* While a damaged database is fetched again, the tree replays the log from its start, and the model does not follow.
+   */
+  require (run->token == 0 || run->token == revision || revision == 0 || revision > cs_model_get_revision (self->model),
+           name, "the ownership token is the revision of Owner");
   require (!is_committing || g_hash_table_size (self->commits->pending) > 0, name,
            "a group waits only for a commit that is in flight");
   require (run->is_change_asked || (!run->is_turning_back && !run->begins_migration), name,

@@ -449,9 +449,14 @@ END_TEST
 
 START_TEST (what_runs_stays_known_while_the_database_is_fetched_anew)
 {
+  g_autofree char *key = NULL;
+
   team_begin (3);
   make_online ("one", 1, 2);
   replace_tree (&team->nodes[1], (const char *[]) { "/nodes", "/groups", "/resources", NULL }, 0);
+  /* The log is replayed into the tree without the engine, and names a former owner. */
+  key = g_strconcat ("/groups/", team_group (team, 2, "one")->id, "/Owner", NULL);
+  cs_tree_set (cs_model_get_tree (team->nodes[1].model), key, g_variant_new_string ("1"), 1);
   ck_assert_str_eq (team_runs_on (team, "one-0"), "n2");
   team_disconnect (team, 2);
   team_run (team, 2 * TEAM_LEASE_MS);
