@@ -4,30 +4,47 @@
 #include <glib/gi18n-lib.h>
 
 #include "cli-cluster-settings.h"
+#include "cluster-plain-value.h"
 
-/* clang-format off */
-const CliClusterSetting cli_cluster_settings[] = {
-  { "Detection",
-    N_("How quickly a lost node is detected: fast, normal (default) or relaxed. --dry-run shows the resulting times and the risk.") },
-  { "FencingPolicy",
-    N_("required (default) or none. With required, the groups of a lost node fail over only after it is known to have stopped.") },
-  { "UnfencedTakeoverDelayMs",
-    N_("With FencingPolicy=none, the delay before groups that allow it fail over from a lost node. Default: 30s.") },
-  { "FenceDelayMs",
-    N_("Delay before a lost node is fenced, so that two nodes do not fence each other at once. Default: 0.") },
-  { "AllowWeakWatchdog", N_("Whether software and virtual machine watchdogs count as fencing. Default: no.") },
-  { "OnLeaseLost",
-    N_("What a node does with its groups when it loses contact with the majority: terminate (default) or keep.") },
-  { "OnFenced",
-    N_("What a node does when it learns that it was fenced: panic (default) reboots at once, stop stops the cluster service.") },
-  { "OnStopFailure",
-    N_("What happens when a resource fails to stop: block (default) blocks its group, fence fences its node.") },
-  { "ParallelMigrations", N_("Number of live migrations that a node sends at a time. Default: 2.") },
-  { "SecretProperties", N_("Names of private properties whose values are never shown.") },
-  { "Attributes", N_("Cluster-wide attributes; see “cluster attribute”.") },
-  { "EventsKept", N_("Number of events to keep. Default: 100000.") },
-  { "BackupIntervalMs",
-    N_("Interval between automatic database backups, if anything has changed. Default: 1d.") },
-  { "BackupsKept", N_("Number of automatic backups to keep. Default: 10.") }, { NULL },
-};
-/* clang-format on */
+/* The entries of the cluster's Settings property, which the introspection XML does not describe. */
+
+/* Returns: (transfer container) (element-type ClusterSetting): the entries that `cluster set` changes */
+GPtrArray *
+cli_cluster_settings_list (void)
+{
+  GPtrArray *settings = g_ptr_array_new ();
+
+  /* Description is a property of its own. */
+  for (const ClusterSetting *setting = cluster_setting_list (CLUSTER_KIND_CLUSTER); setting->name != NULL; setting++)
+    if (setting->access == CLUSTER_ACCESS_WRITABLE && !g_str_equal (setting->name, "Description"))
+      g_ptr_array_add (settings, (gpointer) setting);
+  return settings;
+}
+
+static const char *
+get_hint (const ClusterSetting *setting)
+{
+  if (g_str_equal (setting->name, "Detection"))
+    return _("--dry-run shows the resulting times and the risk.");
+  return g_str_equal (setting->name, "Attributes") ? _("See “cluster attribute”.") : NULL;
+}
+
+/* Returns: (transfer full): the translated help text */
+char *
+cli_cluster_settings_describe (const ClusterSetting *setting)
+{
+  g_autoptr (GVariant) value = cluster_setting_get_default (setting);
+  g_autofree char *fallback = cluster_plain_value_format (setting->name, setting->unit, value);
+  GString *text = g_string_new (NULL);
+
+  if (setting->choices != NULL)
+    g_string_printf (text, _("%s. Values: %s. Default: %s."), _(setting->description), setting->choices, fallback);
+  else if (*setting->type != 'a')
+    g_string_printf (text, _("%s. Default: %s."), _(setting->description), fallback);
+  else
+    g_string_printf (text, "%s.", _(setting->description));
+  g_string_replace (text, "|", ", ", 0);
+  if (get_hint (setting) != NULL)
+    g_string_append_printf (text, " %s", get_hint (setting));
+  return g_string_free (text, FALSE);
+}

@@ -1,18 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include <glib.h>
+#include "cluster-setting.h"
 
 G_BEGIN_DECLS
 
-/* An entry of the cluster's Settings property, which the introspection XML does not describe. */
-typedef struct
-{
-  const char *name;
-  const char *help; /* not translated yet */
-} CliClusterSetting;
-
-/* A row without a name ends the table. */
-extern const CliClusterSetting cli_cluster_settings[];
+GPtrArray *cli_cluster_settings_list (void);
+char *cli_cluster_settings_describe (const ClusterSetting *setting);
 
 G_END_DECLS

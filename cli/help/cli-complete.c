@@ -215,6 +215,7 @@ offer_declared (Completion *self,
 static void
 offer_properties (Completion *self)
 {
+  g_autoptr(GPtrArray) settings = cli_cluster_settings_list ();
   const char *equals = strchr (self->current, '=');
   g_autofree char *name = equals != NULL ? g_strndup (self->current, equals - self->current) : NULL;
   const CliKind *kind = self->verb->noun != NULL ? cluster_kind_find (self->verb->noun) : NULL;
@@ -232,8 +233,8 @@ offer_properties (Completion *self)
       else if (g_str_equal (property->name, name) && g_str_equal (property->signature, "b"))
         offer_words (self, assignment, "yes,no");
     }
-  for (guint i = 0; name == NULL && kind == &cluster_kinds[CLUSTER_KIND_CLUSTER] && cli_cluster_settings[i].name != NULL; i++)
-    offer (self, cli_cluster_settings[i].name, "=");
+  for (guint i = 0; name == NULL && kind == &cluster_kinds[CLUSTER_KIND_CLUSTER] && i < settings->len; i++)
+    offer (self, ((const ClusterSetting *) settings->pdata[i])->name, "=");
   fflush (self->context->out.file);
   offer_declared (self, name);
 }

@@ -85,6 +85,7 @@ print_properties (CliContext    *context,
                   const CliKind *kind)
 {
   GDBusInterfaceInfo *interface = cli_contract_get_interface (kind);
+  g_autoptr(GPtrArray) settings = cli_cluster_settings_list ();
 
   cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("\n"
                                                         "Properties (%s)\n"), kind->noun);
@@ -98,8 +99,13 @@ print_properties (CliContext    *context,
       doc = cli_contract_get_doc (kind, property->name);
       print_item (context, property->name, doc != NULL ? doc : "");
     }
-  for (guint i = 0; kind->id == CLUSTER_KIND_CLUSTER && cli_cluster_settings[i].name != NULL; i++)
-    print_item (context, cli_cluster_settings[i].name, _(cli_cluster_settings[i].help));
+  for (guint i = 0; kind->id == CLUSTER_KIND_CLUSTER && i < settings->len; i++)
+    {
+      const ClusterSetting *setting = settings->pdata[i];
+      g_autofree char *help = cli_cluster_settings_describe (setting);
+
+      print_item (context, setting->name, help);
+    }
 }
 
 /**

@@ -10,6 +10,7 @@ cluster_protocol_dep = declare_dependency(
     'cluster-job-result.c',
     'cluster-kind.c',
     'cluster-problem-list.c',
+    'cluster-setting.c',
     'cluster-translate.c',
     'cluster-translator.c',
     include_directories: root_inc,

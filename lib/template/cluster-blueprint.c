@@ -10,6 +10,7 @@
 #include "cluster-error.h"
 #include "cluster-expression.h"
 #include "cluster-plain-value.h"
+#include "cluster-setting.h"
 #include "cluster-spelling.h"
 #include "cluster-template-group.h"
 #include "cluster-text-value.h"
@@ -72,16 +73,10 @@ static Property
 find_property (GVariant   *table,
                const char *written)
 {
-  static const Property common[] = {
-    { "Description", "s" }, { "RestartAction", "s" }, { "SeparateMonitor", "b" }, { "RestartThreshold", "u" }, { "RestartPeriodMs", "u" },
-    { "RestartDelayMs", "u" }, { "RetryPeriodOnFailureMs", "u" }, { "PendingTimeoutMs", "u" }, { "DeadlockTimeoutMs", "u" },
-    { "LooksAlivePollIntervalMs", "u" }, { "IsAlivePollIntervalMs", "u" }, { "OnStrayCopy", "s" }, { "OnStopFailure", "s" },
-    { "PrimaryOnly", "b" }, { "Promotable", "b" }, { "FenceOnFailure", "b" }, { "AllowMigrate", "s" },
-  };
-
-  for (guint i = 0; table == NULL && i < G_N_ELEMENTS (common); i++)
-    if (cluster_spelling_is_property (common[i].name, written))
-      return common[i];
+  /* Secrets are declared by the resource type. */
+  for (const ClusterSetting *common = cluster_setting_list (CLUSTER_KIND_RESOURCE); table == NULL && common->name != NULL; common++)
+    if (common->access == CLUSTER_ACCESS_WRITABLE && !g_str_equal (common->name, "SecretProperties") && cluster_spelling_is_property (common->name, written))
+      return (Property) { common->name, common->type, common->unit };
   for (gsize i = 0; table != NULL && i < g_variant_n_children (table); i++)
     {
       g_autoptr(GVariant) row = g_variant_get_child_value (table, i);

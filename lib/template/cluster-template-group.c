@@ -5,20 +5,16 @@
 #include <string.h>
 
 #include "cluster-key-file.h"
+#include "cluster-setting.h"
 #include "cluster-spelling.h"
 #include "cluster-template-group.h"
 #include "cluster-template-private.h"
 
-static const struct
-{
-  const char *name;
-  const char *type;
-} properties[] = {
-  { "Description", "s" },         { "Clone", "b" },        { "InstanceCount", "u" },
-  { "PrimaryCount", "u" },        { "Notify", "b" },       { "PlacementRules", "as" },
-  { "PrimaryRules", "as" },       { "AutoFailback", "b" }, { "AntiAffinity", "as" },
-  { "EnforceAntiAffinity", "b" }, { "Priority", "u" },     { "FailoverThreshold", "u" },
-  { "Demands", "a{ss}" },
+/* The properties of a group that belong to an application. The others belong to a site. */
+static const char *const properties[] = {
+  "Description",  "Clone",        "InstanceCount", "PrimaryCount",        "Notify",   "PlacementRules",
+  "PrimaryRules", "AutoFailback", "AntiAffinity",  "EnforceAntiAffinity", "Priority", "FailoverThreshold",
+  "Demands",
 };
 
 static const char *const dependent_keys[] = { "NamePattern", "DependsOn", NULL };
@@ -27,7 +23,7 @@ static gboolean
 is_property (const char *written)
 {
   for (guint i = 0; i < G_N_ELEMENTS (properties); i++)
-    if (cluster_spelling_is_property (properties[i].name, written))
+    if (cluster_spelling_is_property (properties[i], written))
       return TRUE;
   return FALSE;
 }
@@ -101,6 +97,7 @@ cluster_template_group_list_properties (void)
 
   g_variant_builder_init (&rows, G_VARIANT_TYPE ("aa{sv}"));
   for (guint i = 0; i < G_N_ELEMENTS (properties); i++)
-    g_variant_builder_add_parsed (&rows, "{'name': <%s>, 'type': <%s>}", properties[i].name, properties[i].type);
+    g_variant_builder_add_parsed (&rows, "{'name': <%s>, 'type': <%s>}", properties[i],
+                                  cluster_setting_find (CLUSTER_KIND_GROUP, properties[i])->type);
   return g_variant_ref_sink (g_variant_builder_end (&rows));
 }

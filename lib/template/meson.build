@@ -11,9 +11,9 @@ cluster_template_dep = declare_dependency(
     'cluster-template.c',
     'cluster-text-value.c',
     include_directories: root_inc,
-    dependencies: [gio_dep, cluster_error_dep, cluster_text_dep],
+    dependencies: [gio_dep, cluster_error_dep, cluster_protocol_dep, cluster_text_dep],
     c_args: '-DCLUSTER_TEMPLATE_DIR="@0@"'.format(datadir / 'cluster-server' / 'templates'),
     pic: true),
   include_directories: include_directories('.'),
-  dependencies: [gio_dep, cluster_error_dep, cluster_text_dep],
+  dependencies: [gio_dep, cluster_error_dep, cluster_protocol_dep, cluster_text_dep],
 )

@@ -9,7 +9,6 @@
 #include "cluster-event-kinds.h"
 #include "cluster-spelling.h"
 #include "cs-alert.h"
-#include "cs-level.h"
 #include "cs-path.h"
 #include "cs-secret.h"
 
@@ -19,26 +18,6 @@
 #define ALPHANUMERIC G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS
 
 /* clang-format off */
-const ClusterPropertySpec cs_alert_specs[] = {
-  [CS_ALERT_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY | CS_PROPERTY_LEVEL_3, N_("Name of the alert") },
-  [CS_ALERT_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free-form description") },
-  [CS_ALERT_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Entries of Environment whose values are never shown") },
-  [CS_ALERT_PROGRAM] = { "Program", "s", "''", 0, 0, NULL, NULL, 0, N_("Program to run for each event") },
-  [CS_ALERT_WEBHOOK] = { "Webhook", "s", "''", 0, 0, NULL, NULL, 0, N_("URL to post each event to") },
-  [CS_ALERT_MAIL] = { "Mail", "s", "''", 0, 0, NULL, NULL, 0, N_("Address to mail each event to") },
-  [CS_ALERT_SEVERITY] = { "Severity", "s", "'warning'", 0, 0, "info|notice|warning|error|critical", NULL, 0, N_("Lowest severity that is delivered") },
-  [CS_ALERT_KINDS] = { "Kinds", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Kinds of events that are delivered; empty means all") },
-  [CS_ALERT_ENABLED] = { "Enabled", "b", "true", 0, 0, NULL, NULL, 0, N_("Whether events are delivered") },
-  [CS_ALERT_TIMEOUT] = { "TimeoutMs", "u", "30000", 1000, 600000, NULL, "ms", 0, N_("Time limit for one delivery") },
-  [CS_ALERT_RECIPIENT] = { "Recipient", "s", "''", 0, 0, NULL, NULL, 0, N_("Passed to the program as CRM_alert_recipient") },
-  [CS_ALERT_TIMESTAMP_FORMAT] = { "TimestampFormat", "s", "'%H:%M:%S.%06N'", 0, 0, NULL, NULL, 0, N_("Format of CRM_alert_timestamp") },
-  [CS_ALERT_ENVIRONMENT] = { "Environment", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, 0, N_("Environment variables for the delivery") },
-  [CS_ALERT_FORMAT] = { "Format", "s", "'json'", 0, 0, "json|slack|teams|pagerduty|alertmanager", NULL, CS_PROPERTY_LEVEL_4, N_("Body that the webhook expects") },
-  [CS_ALERT_HEADERS] = { "Headers", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_4, N_("Additional HTTP headers for the webhook") },
-  [CS_ALERT_ROUTING_KEY] = { "RoutingKey", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_4, N_("Integration key for PagerDuty") },
-  [CS_ALERT_MAIL_FROM] = { "MailFrom", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_4, N_("Sender address of the mail") },
-  { NULL },
-};
 /* clang-format on */
 
 const char *const cs_alert_secret_properties[] = { "Webhook", "Headers", "RoutingKey", NULL };

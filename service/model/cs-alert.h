@@ -8,23 +8,7 @@ G_BEGIN_DECLS
 /* Common properties of an alert; the order is that of cs_alert_specs. */
 enum
 {
-  CS_ALERT_NAME,
-  CS_ALERT_DESCRIPTION,
-  CS_ALERT_SECRET_PROPERTIES,
-  CS_ALERT_PROGRAM,
-  CS_ALERT_WEBHOOK,
-  CS_ALERT_MAIL,
-  CS_ALERT_SEVERITY,
-  CS_ALERT_KINDS,
-  CS_ALERT_ENABLED,
-  CS_ALERT_TIMEOUT,
-  CS_ALERT_RECIPIENT,
-  CS_ALERT_TIMESTAMP_FORMAT,
-  CS_ALERT_ENVIRONMENT,
-  CS_ALERT_FORMAT,
-  CS_ALERT_HEADERS,
-  CS_ALERT_ROUTING_KEY,
-  CS_ALERT_MAIL_FROM,
+  CLUSTER_ALERT_PROPERTIES (CS_PROPERTY_CONSTANT)
 };
 
 /* The state of deliveries is kept apart from the alerts, so that it is no part of the configuration or its history.

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #include "cs-fence-device.h"
@@ -9,18 +8,6 @@
 
 #define AGENT_PREFIX "fence_"
 #define AGENT_NAME_MAX 64
-
-const ClusterPropertySpec cs_fence_device_specs[] = {
-  [CS_FENCE_DEVICE_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the fence device") },
-  [CS_FENCE_DEVICE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free-form description") },
-  [CS_FENCE_DEVICE_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Private properties and parameters whose values are never shown") },
-  [CS_FENCE_DEVICE_AGENT] = { "Agent", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the fence agent") },
-  [CS_FENCE_DEVICE_ACTION] = { "Action", "s", "'reboot'", 0, 0, "reboot|off", NULL, 0, N_("Whether a fenced node is powered on again (reboot) or left off (off)") },
-  [CS_FENCE_DEVICE_DELAY] = { "DelayMs", "u", "0", 0, 600000, NULL, "ms", 0, N_("Delay before this device fences a node, so that two nodes do not fence each other at once") },
-  [CS_FENCE_DEVICE_PLUGS] = { "Plugs", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, 0, N_("Plug or port of each node on the device; defaults to the node name") },
-  [CS_FENCE_DEVICE_LAST_TEST] = { "LastTest", "a{sv}", "@a{sv} {}", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Result of the last test") },
-  { NULL },
-};
 
 /**
  * cs_fence_device_new:

@@ -15,14 +15,7 @@ G_BEGIN_DECLS
 /* Common properties of a fence device; the order is that of cs_fence_device_specs. */
 enum
 {
-  CS_FENCE_DEVICE_NAME,
-  CS_FENCE_DEVICE_DESCRIPTION,
-  CS_FENCE_DEVICE_SECRET_PROPERTIES,
-  CS_FENCE_DEVICE_AGENT,
-  CS_FENCE_DEVICE_ACTION,
-  CS_FENCE_DEVICE_DELAY,
-  CS_FENCE_DEVICE_PLUGS,
-  CS_FENCE_DEVICE_LAST_TEST,
+  CLUSTER_FENCE_DEVICE_PROPERTIES (CS_PROPERTY_CONSTANT)
 };
 
 extern const ClusterPropertySpec cs_fence_device_specs[];

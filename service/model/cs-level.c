@@ -44,7 +44,7 @@ cs_level_require (CsModel *model, guint level, const char *feature, GError **err
   return FALSE;
 }
 
-/* Like cs_level_require(), for a value that a transaction writes. See CS_PROPERTY_LEVEL_3. */
+/* Like cs_level_require(), for a value that a transaction writes. See CS_PROPERTY_LEVEL_SHIFT. */
 gboolean
 cs_level_check_key (CsModel *model, const char *key, GVariant *value, GError **error)
 {
@@ -52,14 +52,13 @@ cs_level_check_key (CsModel *model, const char *key, GVariant *value, GError **e
   CsKey parts;
   int at;
 
-  if (cs_level_is_reached (model, CS_LEVEL_4) || !cs_key_parse (key, &parts) || parts.is_private)
+  if (!cs_key_parse (key, &parts) || parts.is_private)
     return TRUE;
   table = cs_model_get_table (model, parts.kind);
   at = cs_property_table_find (table, parts.property);
-  if (at < 0 || (table->specs[at].flags & (CS_PROPERTY_LEVEL_3 | CS_PROPERTY_LEVEL_4)) == 0
-      || g_variant_equal (value, table->defaults[at]))
+  if (at < 0 || g_variant_equal (value, table->defaults[at]))
     return TRUE;
-  return cs_level_require (model, (table->specs[at].flags & CS_PROPERTY_LEVEL_4) != 0 ? CS_LEVEL_4 : CS_LEVEL_3,
+  return cs_level_require (model, table->specs[at].flags >> CS_PROPERTY_LEVEL_SHIFT,
                            g_str_equal (parts.property, "Name") ? cs_path_kind_to_string (parts.kind) : parts.property,
                            error);
 }

@@ -14,10 +14,6 @@ G_BEGIN_DECLS
 /* The features that release 0.4 added. */
 #define CS_LEVEL_5 5
 
-/* Flags for a row of a property table. Below that level, the gate accepts only the default value of the property. */
-#define CS_PROPERTY_LEVEL_3 (1 << 15)
-#define CS_PROPERTY_LEVEL_4 (1 << 16)
-
 void cs_level_set (CsModel *model, guint level);
 gboolean cs_level_is_reached (CsModel *model, guint level);
 gboolean cs_level_require (CsModel *model, guint level, const char *feature, GError **error);

@@ -5,14 +5,14 @@
 
 #define CS_MIB (1024UL * 1024UL)
 
-/* Stored data. The limits on one key and one value are in cs-tree.h. */
+/* Stored data. The limits on one key and one value are in cs-tree.h, and those of properties in
+ * cluster-property-table.h. */
 #define CS_LIMIT_NAME_BYTES 255
 #define CS_LIMIT_VALUE_DEPTH 32
 #define CS_LIMIT_PRIVATE_BYTES (32 * 1024)
 #define CS_LIMIT_RESOURCES 12000
 #define CS_LIMIT_GROUPS 12000
 #define CS_LIMIT_PROVIDERS 64
-#define CS_LIMIT_INSTANCES 64 /* of one clone, and its primaries */
 #define CS_LIMIT_CLONED_RESOURCES 1000
 #define CS_LIMIT_FENCE_DEVICES 1000
 #define CS_LIMIT_ALERTS 64

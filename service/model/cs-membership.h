@@ -3,13 +3,15 @@
 
 #include <glib.h>
 
+#include "cluster-property-table.h"
+
 G_BEGIN_DECLS
 
 /* In place of the id of a node. */
 #define CS_MEMBERSHIP_WITNESS "0"
 
 /* So many votes a node may have; more than one only from that level of the protocol on. */
-#define CS_MEMBERSHIP_VOTES_MAX 9
+#define CS_MEMBERSHIP_VOTES_MAX CLUSTER_LIMIT_VOTES
 #define CS_MEMBERSHIP_WEIGHTS_LEVEL 2
 
 /* Wall clocks that differ by no more show the same time. */

@@ -8,12 +8,6 @@
 #include "cs-network-interface.h"
 #include "cs-path.h"
 
-const ClusterPropertySpec cs_network_interface_specs[] = {
-  [CS_NETWORK_INTERFACE_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the network interface") },
-  [CS_NETWORK_INTERFACE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free-form description") },
-  { NULL },
-};
-
 /**
  * cs_network_interface_build_id:
  * @node: id of a node

@@ -14,8 +14,7 @@ G_BEGIN_DECLS
 /* Common properties of a network interface; the order is that of cs_network_interface_specs. */
 enum
 {
-  CS_NETWORK_INTERFACE_NAME,
-  CS_NETWORK_INTERFACE_DESCRIPTION,
+  CLUSTER_NETWORK_INTERFACE_PROPERTIES (CS_PROPERTY_CONSTANT)
 };
 
 extern const ClusterPropertySpec cs_network_interface_specs[];

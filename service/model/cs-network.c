@@ -1,18 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gi18n-lib.h>
-
 #include "cs-network.h"
 #include "cs-path.h"
-
-const ClusterPropertySpec cs_network_specs[] = {
-  [CS_NETWORK_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the network") },
-  [CS_NETWORK_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free-form description") },
-  [CS_NETWORK_ROLE] = { "Role", "s", "'both'", 0, 0, "internal|both", NULL, 0, N_("Whether the network carries only cluster traffic (internal) or also client traffic (both)") },
-  [CS_NETWORK_METRIC] = { "Metric", "u", "0", 0, 254, NULL, NULL, 0, N_("Link preference; the working network with the lowest metric is used") },
-  { NULL },
-};
 
 /**
  * cs_network_new:

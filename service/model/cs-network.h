@@ -10,10 +10,7 @@ G_BEGIN_DECLS
 /* Common properties of a network; the order is that of cs_network_specs. */
 enum
 {
-  CS_NETWORK_NAME,
-  CS_NETWORK_DESCRIPTION,
-  CS_NETWORK_ROLE,
-  CS_NETWORK_METRIC,
+  CLUSTER_NETWORK_PROPERTIES (CS_PROPERTY_CONSTANT)
 };
 
 extern const ClusterPropertySpec cs_network_specs[];

@@ -1,41 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gi18n-lib.h>
-
-#include "cs-level.h"
 #include "cs-membership.h"
 #include "cs-node.h"
 #include "cs-path.h"
-
-const ClusterPropertySpec cs_node_specs[] = {
-  [CS_NODE_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the node") },
-  [CS_NODE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free-form description") },
-  [CS_NODE_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Private properties and parameters whose values are never shown") },
-  [CS_NODE_PAUSED] = { "Paused", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("The node accepts no new groups; persists across restarts") },
-  [CS_NODE_STOPPED] = { "Stopped", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("The node runs no groups until it is started again") },
-  [CS_NODE_PAUSE_REASON] = { "PauseReason", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Reason for the pause") },
-  [CS_NODE_PAUSE_UNTIL] = { "PauseUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_HIDDEN, N_("When the node resumes automatically; 0 means never") },
-  [CS_NODE_ADDRESSES] = { "Addresses", "as", "@as []", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Address of the node on each link") },
-  [CS_NODE_VOTES] = { "Votes", "u", "1", 0, CS_MEMBERSHIP_VOTES_MAX, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Number of quorum votes") },
-  [CS_NODE_CAN_HOST] = { "CanHost", "b", "true", 0, 0, NULL, NULL, 0, N_("Whether groups may be placed on the node; groups that already run there stay until they are moved") },
-  [CS_NODE_ATTRIBUTES] = { "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_3, N_("Configured attributes of the node, for placement rules") },
-  [CS_NODE_CAPACITY] = { "Capacity", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_4, N_("Limits for the demands of the node's groups, such as memory=64G,cpu=32") },
-  [CS_NODE_DETECTED_CAPACITY] = { "DetectedCapacity", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Memory and CPUs that the node has detected") },
-  [CS_NODE_DRAIN] = { "Drain", "s", "'none'", 0, 0, "none|draining|drained|failed", NULL, CS_PROPERTY_HIDDEN, N_("Progress of draining the node") },
-  [CS_NODE_COLD_DRAIN] = { "ColdDrain", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Whether the current drain must not use live migration") },
-  [CS_NODE_MEMBERSHIP] = { "Membership", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Membership state that the cluster has agreed on") },
-  [CS_NODE_INCARNATION] = { "Incarnation", "t", "0", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Incarnation of the node's cluster service when it last joined") },
-  [CS_NODE_BOOT_ID] = { "BootId", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Boot ID of the node when it last joined") },
-  [CS_NODE_LOST_AT] = { "LostAt", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_HIDDEN, N_("When the node was lost") },
-  [CS_NODE_STOPPED_BY] = { "StoppedBy", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("How the cluster knows that the node's resources have stopped") },
-  [CS_NODE_FAILBACK] = { "Failback", "s", "'policy'", 0, 0, "policy|none", NULL, CS_PROPERTY_HIDDEN, N_("Whether groups fail back to the node automatically") },
-  [CS_NODE_FENCE_LEVELS] = { "FenceLevels", "aas", "@aas []", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Fence devices that fence the node, by level") },
-  [CS_NODE_SELF_FENCING] = { "SelfFencing", "(sut)", "('none', 0, 0)", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Self-fencing guarantee of the node's watchdog") },
-  [CS_NODE_ENDED] = { "Ended", "t", "0", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Incarnation of the cluster service that shut down cleanly and left its resources running") },
-  [CS_NODE_SBD] = { "Sbd", "(sa{ss})", "('', @a{ss} {})", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Result of the node's last check of its sbd daemon") },
-  { NULL },
-};
 
 /**
  * cs_node_new:

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cluster-property-table.h"
 #include "cluster-resource.h"
 #include "cs-tree.h"
 
@@ -8,6 +9,7 @@ G_BEGIN_DECLS
 
 /**
  * CsPropertyFlags:
+ * @CS_PROPERTY_WRITABLE: SetProperties changes it
  * @CS_PROPERTY_READ_ONLY: not for SetProperties; a method of its own changes it
  * @CS_PROPERTY_HIDDEN: kept in the database, not a property on the bus
  *
@@ -15,9 +17,16 @@ G_BEGIN_DECLS
  */
 typedef enum
 {
+  CS_PROPERTY_WRITABLE = 0,
   CS_PROPERTY_READ_ONLY = 1 << 8,
   CS_PROPERTY_HIDDEN = 1 << 9,
 } CsPropertyFlags;
+
+/* The flags from this bit on hold a protocol level. Below that level, the gate accepts only the property's default. */
+#define CS_PROPERTY_LEVEL_SHIFT 16
+
+/* Turns a row of cluster-property-table.h into the constant for its position, such as CS_GROUP_PRIORITY. */
+#define CS_PROPERTY_CONSTANT(id, ...) CS_##id,
 
 /**
  * CsProperties:

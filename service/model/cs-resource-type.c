@@ -1,23 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #include "cs-path.h"
 #include "cs-resource-type.h"
-
-const ClusterPropertySpec cs_resource_type_specs[] = {
-  [CS_RESOURCE_TYPE_DISPLAY_NAME] = { "DisplayName", "s", "''", 0, 0, NULL, NULL, 0, N_("Display name; if empty, the module's default is used") },
-  [CS_RESOURCE_TYPE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free-form description; if empty, the module's default is used") },
-  [CS_RESOURCE_TYPE_MODULE] = { "Module", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Module that provides the type; detected if empty") },
-  [CS_RESOURCE_TYPE_LOOKS_ALIVE_POLL] = { "LooksAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Interval between quick health checks; 0 uses the module's default") },
-  [CS_RESOURCE_TYPE_IS_ALIVE_POLL] = { "IsAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Interval between thorough health checks; 0 uses the module's default") },
-  [CS_RESOURCE_TYPE_PENDING_TIMEOUT] = { "PendingTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Time that a start or stop may go without progress; 0 uses the module's default") },
-  [CS_RESOURCE_TYPE_DEADLOCK_TIMEOUT] = { "DeadlockTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Time after which a call into the module counts as hung; 0 uses the module's default") },
-  [CS_RESOURCE_TYPE_ADMIN_EXTENSIONS] = { "AdminExtensions", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Extension modules for Cluster Administrator") },
-  { NULL },
-};
 
 /**
  * cs_resource_type_new:

@@ -1,54 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gi18n-lib.h>
-
-#include "cs-level.h"
 #include "cs-path.h"
 #include "cs-resource.h"
 
 #define SHORTEST_MS 10 /* the original's lower bound of intervals and time limits */
 
 /* Defaults and units: Microsoft's resource common properties. 0 in a time limit or interval: as the type says. */
-const ClusterPropertySpec cs_resource_specs[] = {
-  [CS_RESOURCE_NAME] = { "Name", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Name of the resource") },
-  [CS_RESOURCE_DESCRIPTION] = { "Description", "s", "''", 0, 0, NULL, NULL, 0, N_("Free-form description") },
-  [CS_RESOURCE_SECRET_PROPERTIES] = { "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Private properties and parameters whose values are never shown") },
-  [CS_RESOURCE_TYPE] = { "Type", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Resource type") },
-  [CS_RESOURCE_GROUP] = { "Group", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Group that contains the resource") },
-  [CS_RESOURCE_DEPENDENCY_EXPRESSION] = { "DependencyExpression", "s", "''", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Resources that this resource depends on") },
-  [CS_RESOURCE_POSSIBLE_OWNERS] = { "PossibleOwners", "as", "@as []", 0, 0, NULL, NULL, CS_PROPERTY_HIDDEN, N_("Nodes that may run the resource; all nodes if empty") },
-  [CS_RESOURCE_CHECKPOINTS] = { "Checkpoints", "as", "@as []", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Files and directories that are copied to the node where the resource starts") },
-  [CS_RESOURCE_REPORTED_DEMANDS] = { "ReportedDemands", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Capacity that the resource needs, as its type reports") },
-  [CS_RESOURCE_PERSISTENT_STATE] = { "PersistentState", "s", "'group'", 0, 0, "group|online|offline", NULL, CS_PROPERTY_READ_ONLY, N_("Desired state: follow the group, online or offline") },
-  [CS_RESOURCE_RESTART_ACTION] = { "RestartAction", "s", "'failover'", 0, 0, "none|restart|failover", NULL, 0, N_("Action after a failure: do nothing (none), only restart (restart), or restart and then fail over the group "
-                                                                                                                  "(failover)") },
-  [CS_RESOURCE_RESTART_THRESHOLD] = { "RestartThreshold", "u", "3", 0, G_MAXUINT32, NULL, NULL, 0, N_("Number of failures tolerated within RestartPeriodMs") },
-  [CS_RESOURCE_RESTART_PERIOD] = { "RestartPeriodMs", "u", "900000", 0, G_MAXUINT32, NULL, "ms", 0, N_("Sliding period over which failures are counted") },
-  [CS_RESOURCE_RESTART_DELAY] = { "RestartDelayMs", "u", "500", 0, G_MAXUINT32, NULL, "ms", 0, N_("Delay before a restart; the first restart within RestartPeriodMs is immediate") },
-  [CS_RESOURCE_RETRY_PERIOD] = { "RetryPeriodOnFailureMs", "u", "3600000", 0, G_MAXUINT32, NULL, "ms", 0, N_("Maximum interval between retries after all restarts and failovers have failed; 4294967295 disables retries") },
-  [CS_RESOURCE_PENDING_TIMEOUT] = { "PendingTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Time that a start or stop may go without progress; 0 uses the type's default") },
-  [CS_RESOURCE_DEADLOCK_TIMEOUT] = { "DeadlockTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Time after which a call in the resource monitor counts as hung; 0 uses the type's default") },
-  [CS_RESOURCE_LOOKS_ALIVE_POLL] = { "LooksAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Interval between quick health checks; 0 uses the type's default") },
-  [CS_RESOURCE_IS_ALIVE_POLL] = { "IsAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", 0, N_("Interval between thorough health checks; 0 uses the type's default") },
-  [CS_RESOURCE_SEPARATE_MONITOR] = { "SeparateMonitor", "b", "false", 0, 0, NULL, NULL, 0, N_("Run the resource in its own resource monitor process") },
-  [CS_RESOURCE_ON_STRAY_COPY] = { "OnStrayCopy", "s", "'stop'", 0, 0, "stop|ignore", NULL, 0, N_("Action for a copy that the cluster did not start: stop it unless it can be adopted (stop), or do not probe for "
-                                                                                                 "copies (ignore)") },
-  [CS_RESOURCE_MAINTENANCE] = { "Maintenance", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_READ_ONLY, N_("Maintenance mode: failures are logged but not acted on") },
-  [CS_RESOURCE_MAINTENANCE_UNTIL] = { "MaintenanceUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_READ_ONLY, N_("When maintenance ends automatically; 0 means never") },
-  [CS_RESOURCE_OFFLINE_UNTIL] = { "OfflineUntil", "t", "0", 0, 0, NULL, "us", CS_PROPERTY_HIDDEN, N_("When the group is brought online again automatically; 0 means never") },
-  [CS_RESOURCE_ON_STOP_FAILURE] = { "OnStopFailure", "s", "'cluster'", 0, 0, "cluster|block|fence", NULL, 0, N_("Action when the resource cannot be stopped: use the cluster's setting, block its group or fence its node") },
-  [CS_RESOURCE_PRIMARY_ONLY] = { "PrimaryOnly", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_3,
-                                 N_("In a clone with primaries, run the resource only on a primary") },
-  [CS_RESOURCE_PROMOTABLE] = { "Promotable", "b", "true", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_3,
-                               N_("In a clone with primaries, promote the resource if its type has roles") },
-  [CS_RESOURCE_ALLOW_MIGRATE] = { "AllowMigrate", "s", "'auto'", 0, 0, "auto|yes|no", NULL, CS_PROPERTY_LEVEL_4,
-                                  N_("Whether a planned move migrates the resource live; auto leaves it to the resource type") },
-  [CS_RESOURCE_FENCE_ON_FAILURE] = { "FenceOnFailure", "b", "false", 0, 0, NULL, NULL, CS_PROPERTY_LEVEL_4,
-                                     N_("Fence the node when the running resource fails") },
-  { NULL },
-};
-
 /**
  * cs_resource_new:
  * @id: 16 hexadecimal digits

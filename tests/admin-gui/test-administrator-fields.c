@@ -37,6 +37,8 @@ compare (const AdminField          *field,
   ck_assert_msg (field->minimum == spec->min && field->maximum == spec->max, "%s %s: bounds", kind, spec->name);
   ck_assert_msg (g_str_equal (choices, spec->choices != NULL ? spec->choices : ""), "%s %s: choices", kind, spec->name);
   ck_assert_msg (g_str_equal (field->unit, spec->unit != NULL ? spec->unit : ""), "%s %s: unit", kind, spec->name);
+  /* Labels that do not match the choices in number are replaced by the choices. */
+  ck_assert_msg (spec->choices == NULL || !g_strv_equal ((const char **) field->choice_labels, (const char **) field->choices), "%s %s: labels", kind, spec->name);
   /* of a type the bus tells what holds, whoever said it: its default cannot be told from it */
   if (field->fallback != NULL)
     {
