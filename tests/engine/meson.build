@@ -39,10 +39,15 @@ foreach name : ['barred', 'conditions', 'failover', 'fencing', 'gathering', 'lie
     suite: name == 'failover' ? ['engine', 'slow'] : ['engine']) # it simulates days
 endforeach
 
-foreach name : ['capacity', 'cost', 'crowded', 'conflicts', 'depend', 'depend-clones', 'layouts', 'live-moves', 'priority', 'readiness', 'tied-primaries', 'ties']
+foreach name : ['capacity', 'cost', 'crowded', 'conflicts', 'depend', 'depend-clones', 'layouts', 'live-moves', 'priority', 'readiness', 'ties']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach
+
+tied_primaries = executable('test-engine-tied-primaries', 'test-engine-tied-primaries.c', include_directories: root_inc, dependencies: team_dep)
+test('engine-tied-primaries', tied_primaries, suite: ['engine', 'slow'], timeout: 300)
+test('engine-tied-primaries-long', tied_primaries, env: ['CLUSTER_SIMULATION_SEEDS=250', 'CK_TIMEOUT_MULTIPLIER=20'],
+  suite: ['simulation', 'long'], timeout: 1200)
 
 test('engine-update', executable('test-engine-update', 'test-engine-update.c', include_directories: root_inc, dependencies: team_dep),
   env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: 'engine', timeout: 300)
