@@ -44,6 +44,12 @@ is_on_way (CsGroup      *group,
   return state == CS_GROUP_PENDING || (state == CS_GROUP_OFFLINE && cs_ownership_is_moving (group));
 }
 
+static gboolean
+are_many_on_way (CsEngine *self)
+{
+  return self->gathering->many_until_us > self->now.steady_us || g_hash_table_size (self->gossip->resources) > MANY_RESOURCES;
+}
+
 /* Call this whenever the state of a local group is derived, even if it is unchanged: a group can arrive with the state "pending" from its previous owner. */
 void
 cs_gathering_note (CsEngine     *self,
@@ -59,7 +65,7 @@ cs_gathering_note (CsEngine     *self,
         gathering->lowest_priority = priority;
       g_hash_table_add (gathering->pending_groups, g_strdup (group->id));
     }
-  else if (g_hash_table_remove (gathering->pending_groups, group->id) && priority > gathering->lowest_priority)
+  else if (g_hash_table_remove (gathering->pending_groups, group->id) && priority > gathering->lowest_priority && are_many_on_way (self))
     cs_gathering_note_outdated (self); /* the news of an important group does not wait for the others */
 }
 
