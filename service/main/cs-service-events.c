@@ -95,7 +95,7 @@ applied_cb (CsDatabase *database,
     cs_guest_list_update (self->guest_list);
   cs_service_look_at_nodes (self, applied);
   cs_service_be_ready (self, applied);
-  cs_service_schedule (self);
+  cs_service_look_whether_started (self, NULL); /* this also schedules a turn */
 }
 
 static void
@@ -105,6 +105,7 @@ storage_full_cb (CsDatabase *database,
 {
   g_warning ("%s", full ? _("The disk of the cluster database is full. Changes are refused until you free some space") : _("The disk of the cluster database has "
                                                                                                                      "free space again"));
+  cs_service_look_whether_started (self, NULL);
 }
 
 static void

@@ -49,7 +49,7 @@ commit_done (guint64       index,
   if (error != NULL && commit->ticket == 0)
     g_warning ("Events could not be recorded: %s", error->message);
   cs_engine_committed (self->engine, commit->ticket, index, error, &now);
-  cs_service_look_whether_started (self, NULL); /* this also schedules a turn */
+  cs_service_schedule (self);
 }
 
 static void
