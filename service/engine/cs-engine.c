@@ -204,7 +204,6 @@ cs_engine_start (CsEngine      *self,
       }
   for (guint i = 0; i < resources->len; i++)
     cs_monitoring_load_durations (self, resources->pdata[i]);
-  self->due->coordinator |= cs_presence_is_alone (self);
   cs_engine_mark_all (self);
 }
 
@@ -249,10 +248,6 @@ cs_engine_report (CsEngine      *self,
   self->now = *now;
   if (report->kind == CS_REPORT_SETTLED)
     {
-      g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
-
-      for (guint i = 0; i < groups->len && !self->is_settled && cs_presence_is_alone (self); i++)
-        cs_ownership_begin_cold_hold (self, groups->pdata[i]);
       self->is_settled = TRUE;
       cs_activity_note_stop (self);
       cs_engine_mark_all (self);

@@ -24,7 +24,7 @@ gboolean   cs_engine_check_tree   (CsEngine *self, CsTree *after, char **key, GE
 GVariant  *cs_engine_plan         (CsEngine *self, CsTransaction *change, const CsClock *now);
 void       cs_engine_shut_down    (CsEngine *self, gboolean with_machine, const CsClock *now);
 
-/* a cluster of several nodes; without cs_engine_set_membership() this node is by itself */
+/* membership, leases and fencing; a node starts nothing until it is a member */
 void       cs_engine_set_membership (CsEngine *self, const CsMembership *membership, const CsClock *now);
 void       cs_engine_set_lease    (CsEngine *self, gint64 from_us, gint64 until_us, gboolean may_start, const CsClock *now);
 void       cs_engine_set_watchdog (CsEngine *self, const char *watchdog, guint timeout_ms, const CsClock *now);

@@ -16,7 +16,7 @@ typedef void (*CsLoopAction) (CsAction *action, gpointer user_data);
 
 /**
  * CsLoopHost:
- * @get_watchdog: returns the kind of the machine's watchdog and its timeout; %NULL: the cluster is standalone
+ * @get_watchdog: returns the kind of the machine's watchdog and its timeout; %NULL: the node uses none
  * @feed_watchdog: allows the watchdog to be fed until @deadline_us; %FALSE: it cannot protect the node any more
  *
  * The machine that a loop runs on, real or simulated. The other members each carry out one #CsActionKind.

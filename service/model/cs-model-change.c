@@ -98,28 +98,3 @@ cs_model_remove_job (CsModel    *self,
   if (g_hash_table_remove (self->jobs, copy))
     cs_model_emit_removed (self, CS_OBJECT_JOB, copy);
 }
-
-/**
- * cs_model_set_node_up:
- * @self: the model
- * @id: of a node
- * @up: it is a member now
- * @version: (nullable): of its service
- *
- * Notes membership.
- */
-void
-cs_model_set_node_up (CsModel    *self,
-                      const char *id,
-                      gboolean    up,
-                      const char *version)
-{
-  CsNode *node = cs_model_get_node (self, id);
-
-  if (node == NULL)
-    return;
-  node->is_up = up;
-  g_free (node->version);
-  node->version = g_strdup (version);
-  cs_model_touch (self, CS_OBJECT_NODE, id);
-}

@@ -54,7 +54,6 @@ void            cs_model_touch              (CsModel *self, CsObjectKind kind, c
 void            cs_model_add_job            (CsModel *self, CsJob *job);
 void            cs_model_remove_job         (CsModel *self, const char *id);
 void            cs_model_set_links          (CsModel *self, const char *node, GVariant *links);
-void            cs_model_set_node_up        (CsModel *self, const char *id, gboolean up, const char *version);
 
 CsNode         *cs_model_get_node           (CsModel *self, const char *id);
 CsGroup        *cs_model_get_group          (CsModel *self, const char *id);

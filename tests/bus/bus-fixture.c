@@ -130,7 +130,8 @@ bus_fixture_new (void)
   self->model = cs_model_new ("1");
   fill (cs_model_get_tree (self->model));
   cs_model_load (self->model, self->revision);
-  cs_model_set_node_up (self->model, "1", TRUE, PACKAGE_VERSION);
+  cs_model_get_node (self->model, "1")->is_up = TRUE;
+  cs_model_get_node (self->model, "1")->version = g_strdup (PACKAGE_VERSION);
   describe_type (self->model);
   self->bus = cs_bus_new (self->model, self->service, handle, self);
   cs_bus_export (self->bus, &error);

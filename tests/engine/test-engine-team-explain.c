@@ -185,7 +185,8 @@ START_TEST (what_nodes_lack_together_is_found)
   team_begin (2);
   ck_assert_finds ("next node failure can cause loss of quorum");
   ck_assert_finds_no ("different versions");
-  cs_model_set_node_up (team->nodes[0].model, "2", TRUE, "9.1");
+  g_free (cs_model_get_node (team->nodes[0].model, "2")->version);
+  cs_model_get_node (team->nodes[0].model, "2")->version = g_strdup ("9.1");
   ck_assert_finds ("n2 9.1");
   ck_assert_fine (team_do (team, 1, "cluster", "CreateFenceDevice", g_variant_new_parsed ("('switch', 'fence_apc', @a{sv} {})"), NULL));
   team->fence = FENCE_FAILS;

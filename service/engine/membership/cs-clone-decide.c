@@ -43,7 +43,7 @@ why_void (CsDecision *self, CsGroup *part)
 {
   CsNode *owner = cs_model_get_node (self->engine->model, cs_group_get_owner (part));
 
-  if (owner != NULL && (cs_presence_is_alone (self->engine) || g_hash_table_contains (self->admitted, owner->id)))
+  if (owner != NULL && g_hash_table_contains (self->admitted, owner->id))
     return NULL;
   return cs_node_loss_why_free (self, part);
 }

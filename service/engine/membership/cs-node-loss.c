@@ -44,10 +44,9 @@ taken_from_us (CsDecision *decision,
     return G_MAXINT64;
   delay_us = (gint64) cs_properties_get_uint (cluster, CS_CLUSTER_UNFENCED_TAKEOVER_DELAY) * 1000;
   /* Where only the service is gone, or only Corosync, the resources run: there must have been time to end them. */
-  if (self->presence->membership != NULL && (cs_membership_has_machine (self->presence->membership, owner->id) ||
-                                            cs_membership_has_left_ring (self->presence->membership, owner->id)))
+  if (cs_membership_has_machine (self->presence->membership, owner->id) || cs_membership_has_left_ring (self->presence->membership, owner->id))
     delay_us = MAX (delay_us, 2 * CS_PRESENCE_AWAY_US);
-  if (delay_us != 0 && self->presence->membership != NULL) /* the owner's lease is longer by as much */
+  if (delay_us != 0) /* the owner's lease is longer by as much */
     delay_us += self->presence->membership->device_wait_ms * G_TIME_SPAN_MILLISECOND;
   return *since_us + delay_us;
 }

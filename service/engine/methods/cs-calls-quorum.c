@@ -112,7 +112,7 @@ check_force (CsEngine    *self,
         return FALSE;
       g_hash_table_add (named, node->id);
     }
-  if (cs_presence_is_alone (self) || self->presence->membership->has_quorum)
+  if (self->presence->membership->has_quorum)
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("The cluster has quorum, so it cannot be "
                                                                            "forced. To confirm that a node is powered "

@@ -15,20 +15,12 @@
 
 /* Who runs a group: the node that the log names as its owner, and nobody else. */
 
-/* Returns the id of the one node that decides for @group, or "". That node starts, stops and reports it. */
-const char *
-cs_ownership_get_decider (CsEngine *self,
-                          CsGroup  *group)
-{
-  return cs_group_get_owner (group);
-}
-
-/* Whether this node decides for @group. */
+/* Whether this node decides for @group: it starts, stops and reports it. */
 gboolean
 cs_ownership_is_mine (CsEngine *self,
                       CsGroup  *group)
 {
-  return g_str_equal (cs_ownership_get_decider (self, group), cs_model_get_local_node_id (self->model));
+  return g_str_equal (cs_group_get_owner (group), cs_model_get_local_node_id (self->model));
 }
 
 /* Returns the nodes that may be running @group. Their leases and watchdogs cover it, they are fenced when they are lost,
@@ -37,7 +29,7 @@ CsHosts
 cs_ownership_get_hosts (CsEngine *self,
                         CsGroup  *group)
 {
-  const char *decider = cs_ownership_get_decider (self, group);
+  const char *owner = cs_group_get_owner (group);
 
   if (cs_migration_is_active (group))
     {
@@ -45,7 +37,7 @@ cs_ownership_get_hosts (CsEngine *self,
 
       return (CsHosts) { { migration.source, migration.target } };
     }
-  return (CsHosts) { { *decider != '\0' ? decider : NULL } };
+  return (CsHosts) { { *owner != '\0' ? owner : NULL } };
 }
 
 gboolean
@@ -74,26 +66,6 @@ void
 cs_ownership_note_owner (CsGroup *group)
 {
   cs_engine_group_run (group)->token = 0;
-}
-
-/* Applies ColdStart and StartDelayMs when a standalone node starts. In a cluster, the coordinator commits ColdHeld. */
-void
-cs_ownership_begin_cold_hold (CsEngine *self,
-                              CsGroup  *group)
-{
-  CsGroupRun *run = cs_engine_group_run (group);
-  guint delay_ms = cs_properties_get_uint (&group->properties, CS_GROUP_START_DELAY);
-
-  for (guint i = 0; i < group->resources->len; i++)
-    if (((CsResource *) group->resources->pdata[i])->state != CS_RESOURCE_OFFLINE)
-      return; /* the group is running, so only the service has restarted */
-  run->is_cold_held = g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_COLD_START), "never") ||
-                      cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0;
-  if (!run->is_cold_held && delay_ms > 0)
-    {
-      run->is_cold_held = TRUE;
-      cs_timers_set (self->timers, CS_TIMER_START, group->id, self->now.steady_us + (gint64) delay_ms * 1000);
-    }
 }
 
 /* The start delay is over, or an operator has asked for a start. */

@@ -14,7 +14,6 @@ typedef struct
 gboolean cs_ownership_is_mine (CsEngine *self, CsGroup *group);
 guint64  cs_ownership_get_token    (CsEngine *engine, CsGroup *group);
 void cs_ownership_note_owner (CsGroup *group);
-void cs_ownership_begin_cold_hold (CsEngine *self, CsGroup *group);
 void cs_ownership_end_cold_hold (CsGroup *group);
 void cs_ownership_note_remote_cold_hold (CsGroup *group, gboolean is_held);
 gboolean cs_ownership_is_cold_held (CsEngine *engine, CsGroup *group);
@@ -23,7 +22,6 @@ gboolean cs_ownership_is_free      (CsEngine *engine, CsGroup *group);
 gboolean cs_ownership_is_moving    (CsGroup *group);
 gboolean cs_ownership_is_released (CsGroup *group);
 gboolean cs_ownership_is_stopped   (CsNode *node);
-const char *cs_ownership_get_decider (CsEngine *self, CsGroup *group);
 CsHosts cs_ownership_get_hosts (CsEngine *self, CsGroup *group);
 gboolean cs_ownership_may_run_here (CsEngine *self, CsGroup *group);
 GHashTable *cs_ownership_collect_hosts (CsEngine *self);

@@ -28,13 +28,6 @@ cs_presence_free (CsPresence *self)
   g_free (self);
 }
 
-/* By itself: it was never told of others, and needs nobody's leave. */
-gboolean
-cs_presence_is_alone (CsEngine *self)
-{
-  return self->presence->membership == NULL;
-}
-
 /* Whether it decides for the cluster: it leads the log, and that is not in doubt. */
 gboolean
 cs_presence_leads (CsEngine *self)

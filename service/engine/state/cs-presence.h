@@ -14,7 +14,7 @@ G_BEGIN_DECLS
 /* This node's view of the membership. */
 typedef struct _CsPresence
 {
-  CsMembership *membership; /* NULL: this node runs standalone */
+  CsMembership *membership; /* empty until the service sets it */
   GHashTable *absent_since; /* node id -> gint64: steady time at which it was noticed to be gone */
   GHashTable *expected;     /* set of ids of the absent nodes that this node reported as expected to rejoin */
   gint64 joined_us;         /* steady time at which the last new service joined */
@@ -23,7 +23,6 @@ typedef struct _CsPresence
 
 CsPresence *cs_presence_new (void);
 void cs_presence_free (CsPresence *self);
-gboolean cs_presence_is_alone (CsEngine *self);
 gboolean cs_presence_leads (CsEngine *self);
 gboolean cs_presence_is_member (CsEngine *self, const char *node);
 gboolean cs_presence_is_away (CsEngine *self, const char *node);
