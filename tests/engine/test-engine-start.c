@@ -175,6 +175,32 @@ START_TEST (a_group_that_waits_for_a_paused_node_is_blocked)
 }
 END_TEST
 
+START_TEST (the_only_node_owns_what_it_cannot_run)
+{
+  run_group ("g", NULL);
+  ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, NULL));
+  team_single_make (team, "new", "r", NULL);
+  ck_assert_refused (team_do (team, 1, "group:new", "Online", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
+  team_single_reboot (team);
+  team_single_settle (team);
+  team_run (team, 1000);
+  ck_assert_owner ("g", "n1");
+  ck_assert_state ("g-a", "offline");
+  ck_assert_fine (team_do (team, 1, "node:n1", "Resume", NULL, NULL));
+  team_run (team, 1000);
+  ck_assert_state ("g-b", "online");
+}
+END_TEST
+
+START_TEST (the_only_node_is_drained_when_nothing_runs)
+{
+  team_single_make (team, "g", "r", NULL);
+  ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, "{'drain': <true>}"));
+  team_run (team, 1000);
+  ck_assert_uint_eq (team_job (team)->state, CS_JOB_DONE);
+}
+END_TEST
+
 /* A property that is reset leaves no key behind; the revision of its object must not fall at the next start all the same. */
 START_TEST (a_revision_never_falls)
 {
@@ -262,6 +288,7 @@ main (void)
     nothing_starts_before_all_monitors_are_known, what_runs_is_attached_and_left_alone, what_was_under_way_goes_on, what_is_no_longer_wanted_is_stopped,
     strangers_are_terminated, cold_start, cold_start_is_not_a_restart_of_the_service, higher_priorities_start_first, a_paused_node_starts_nothing,
     a_group_that_waits_for_a_paused_node_is_blocked, a_revision_never_falls, a_stopped_node_hosts_nothing, shutdown_is_in_order_and_final, a_group_without_an_owner_gets_one,
+    the_only_node_owns_what_it_cannot_run, the_only_node_is_drained_when_nothing_runs,
   };
 
   return team_check_run_single ("engine-start", tests, G_N_ELEMENTS (tests));

@@ -15,6 +15,7 @@
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-placement.h"
+#include "cs-presence.h"
 #include "cs-room-grant.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
@@ -112,6 +113,8 @@ look_at_group (CsEngine    *self,
       drain->n_moving++;
       return;
     }
+  if (group->state == CS_GROUP_OFFLINE && group->part == CS_PART_NONE && cs_presence_get_only_node (self) != NULL)
+    return; /* it has nowhere to go, and nothing of it runs */
   choice = cs_drain_choose (placement, group, &place);
   drain->n_left += choice == CS_DRAIN_STAYS && group->resources->len > 0 ? 1 : 0;
   if (choice != CS_DRAIN_LEAVES)

@@ -14,6 +14,7 @@
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-placement.h"
+#include "cs-presence.h"
 #include "cs-rescue.h"
 #include "cs-run.h"
 
@@ -72,9 +73,9 @@ choose (CsEngine *self,
 {
   g_autoptr(CsPlacement) placement = NULL;
 
-  if (cs_group_is_held (group))
+  if (cs_group_is_held (group) || cs_presence_get_only_node (self) != NULL)
     {
-      place->why_not = g_strdup (_("the group is on hold"));
+      place->why_not = g_strdup (cs_group_is_held (group) ? _("the group is on hold") : _("no other node can run the group"));
       return FALSE;
     }
   if (cs_live_moves_are_paused (self, group))

@@ -175,7 +175,12 @@ place_group (CsDecision  *self,
   /* This decision chooses the new primary, and the next one follows it. */
   if (owner != NULL && g_hash_table_contains (self->stopped, owner->id) && cs_anchors_have_owner_in (self->engine->model, group, self->stopped))
     return;
-  if (!cs_rescue_choose_successor (placement, group, which, from, &place) && owner == NULL)
+  if (!cs_rescue_choose_successor (placement, group, which, from, &place))
+    {
+      place.node = cs_presence_get_only_node (engine);
+      place.rule = "OnlyNode";
+    }
+  if (place.node == NULL && owner == NULL)
     return; /* as before */
   if (owner != NULL && !self->is_cold && cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0) /* it never starts by itself */
     cs_decision_set (self, CS_OBJECT_GROUP, group->id, "ColdHeld", g_variant_new_uint64 (G_MAXUINT64));

@@ -107,3 +107,12 @@ cs_presence_get_local_node (CsEngine *self)
 {
   return cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
 }
+
+/* Returns the node of a cluster that has no other, or NULL. It owns every group, even one that it cannot run. */
+CsNode *
+cs_presence_get_only_node (CsEngine *self)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+
+  return nodes->len == 1 ? nodes->pdata[0] : NULL;
+}

@@ -30,5 +30,6 @@ gint64 cs_presence_get_awaited (CsEngine *self, const char *node);
 gboolean cs_presence_has_type (CsEngine *self, const char *node, const char *type_name);
 gboolean cs_presence_goes_on (CsNode *node, const CsMember *member, gboolean owns);
 CsNode *cs_presence_get_local_node (CsEngine *self);
+CsNode *cs_presence_get_only_node (CsEngine *self);
 
 G_END_DECLS
