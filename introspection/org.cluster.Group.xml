@@ -146,6 +146,11 @@
          desired state is online and it has been pending for 5 seconds. -->
     <property name="Reason" type="s" access="read"/>
 
+    <!-- ReasonParts: The parts of Reason, so that no client has to parse it. It has `cause` (s) if there is a reason.
+         If an operator can do something, it also has `remedy` (s: advice that ends in a command) and `external`
+         (b: that command is not `cluster`). -->
+    <property name="ReasonParts" type="a{sv}" access="read"/>
+
     <!-- Failures: Failover statistics: `count` (u) within FailoverPeriodMs, and the time of the `last` one
          (t, 0 for none). -->
     <property name="Failures" type="a{sv}" access="read"/>

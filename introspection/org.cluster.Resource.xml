@@ -34,6 +34,10 @@
     <!-- Reason: One sentence that explains the current state. -->
     <property name="Reason" type="s" access="read"/>
 
+    <!-- ReasonParts: The parts of Reason, as for a group. `cannot-stop` (b) is present and true while the resource
+         has been terminated and is not known to be gone. -->
+    <property name="ReasonParts" type="a{sv}" access="read"/>
+
     <!-- OwnerNode: The node that owns the resource's group, or `/`. -->
     <property name="OwnerNode" type="o" access="read"/>
 

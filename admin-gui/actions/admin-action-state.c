@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "admin-action-state.h"
+#include "admin-cause.h"
 #include "admin-clone.h"
 #include "admin-health.h"
 #include "admin-sequence.h"
@@ -167,13 +168,10 @@ admin_action_can_confirm_down (ClusterObject *object)
          || (g_list_model_get_n_items (cluster_client_get_nodes (client)) == 2 && admin_action_can_force_quorum (object));
 }
 
-/* An ordinary stop has no reason. */
 gboolean
 admin_action_can_confirm_offline (ClusterObject *object)
 {
-  g_autoptr(GVariant) reason = cluster_object_get_value (object, "Reason");
-
-  return has_word (object, "State", "offline-pending") && reason != NULL && *g_variant_get_string (reason, NULL) != '\0';
+  return admin_cause_cannot_stop (object);
 }
 
 gboolean

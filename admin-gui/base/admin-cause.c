@@ -9,14 +9,14 @@
 #include "admin-sequence.h"
 #include "admin-state.h"
 #include "admin-value.h"
+#include "cluster-plain-reason.h"
 
 /* Why an object is in its state: the cause first, then the cluster's reaction. */
 
-/* Returns: (nullable): the property as text, with a capital first letter */
+/* Returns: (nullable): @text with a capital first letter */
 static char *
-dup_sentence (ClusterObject *object, const char *property)
+capitalize (const char *text)
 {
-  g_autofree char *text = admin_value_of (object, property);
   GString *sentence;
 
   if (admin_value_is_nothing (text) || *text == '\0')
@@ -27,17 +27,51 @@ dup_sentence (ClusterObject *object, const char *property)
   return g_string_free (sentence, FALSE);
 }
 
-/* A Reason may end in "; …: cluster COMMAND", in any language. The Administrator has a button for that command. */
+static char *
+dup_sentence (ClusterObject *object, const char *property)
+{
+  g_autofree char *text = admin_value_of (object, property);
+
+  return capitalize (text);
+}
+
+/* Returns: (nullable): ReasonParts. It is missing before release 0.4, and empty if there is no reason. */
+static GVariant *
+get_parts (ClusterObject *object)
+{
+  g_autoptr(GVariant) parts = cluster_object_get_value (object, "ReasonParts");
+
+  return parts != NULL && g_variant_n_children (parts) > 0 ? g_steal_pointer (&parts) : NULL;
+}
+
+/* Returns the Reason without a remedy for which the Administrator has a button. */
 char *
 admin_cause_dup_reason (ClusterObject *object)
 {
-  char *reason = dup_sentence (object, "Reason");
-  const char *command = reason != NULL ? g_strrstr (reason, ": cluster ") : NULL;
-  char *hint = command != NULL ? g_strrstr_len (reason, command - reason, "; ") : NULL;
+  g_autoptr(GVariant) parts = get_parts (object);
+  g_autofree char *reason = dup_sentence (object, "Reason"), *cause = NULL;
+  gboolean is_external = FALSE;
 
-  if (hint != NULL)
-    *hint = '\0';
-  return reason;
+  if (parts == NULL)
+    return reason != NULL ? cluster_plain_reason_dup_cause (reason) : NULL;
+  g_variant_lookup (parts, "external", "b", &is_external);
+  if (is_external || !g_variant_lookup (parts, "cause", "s", &cause))
+    return g_steal_pointer (&reason);
+  return capitalize (admin_value_flatten (cause));
+}
+
+/* Whether @resource was terminated and is not known to be gone. */
+gboolean
+admin_cause_cannot_stop (ClusterObject *resource)
+{
+  g_autoptr(GVariant) parts = get_parts (resource);
+  g_autofree char *reason = dup_sentence (resource, "Reason");
+  gboolean cannot_stop = FALSE;
+
+  if (parts == NULL)
+    return cluster_plain_reason_cannot_stop (admin_value_is (resource, "State", "offline-pending"), reason);
+  g_variant_lookup (parts, "cannot-stop", "b", &cannot_stop);
+  return cannot_stop;
 }
 
 static char *

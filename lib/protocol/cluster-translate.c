@@ -11,9 +11,9 @@ static GVariant *translate (ClusterTranslator *translator, GVariant *value, gboo
 
 /* Keys whose strings are messages. */
 static const char *const message_keys[] = {
-  "DisplayName",       "NetworkProblem", "Phase",       "Problem", "Reason",   "StateDetail",
-  "StatusInformation", "advice",         "description", "details", "excluded", "message",
-  "summary",           "text",           "warnings",    "what",    NULL,
+  "DisplayName", "NetworkProblem", "Phase",   "Problem",  "Reason",  "StateDetail", "StatusInformation",
+  "advice",      "description",    "details", "excluded", "message", "summary",     "text",
+  "warnings",    "what",           "cause",   "remedy",   NULL,
 };
 
 /* Keys whose values belong to users, whatever keys they contain. */

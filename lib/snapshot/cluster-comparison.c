@@ -7,7 +7,7 @@
 
 /* Another object's property says the same the other way round, or it is a number that is another one each time it is looked at. */
 static const char *const silent[] = {
-  "Dependents", "Epoch", "Groups", "Health", "Interfaces", "LatencyUs", "MonitorProcess", "Problems", "Resources", "Revision", NULL,
+  "Dependents", "Epoch", "Groups", "Health", "Interfaces", "LatencyUs", "MonitorProcess", "Problems", "ReasonParts", "Resources", "Revision", NULL,
 };
 
 static void

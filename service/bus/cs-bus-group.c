@@ -96,7 +96,7 @@ cs_bus_render_group (CsBusTable *values,
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (group->revision));
   cs_bus_table_add (values, "EffectiveDemands", cs_ledger_render_demands (group));
   cs_bus_values_add_string (values, "State", cs_group_state_to_string (group->state));
-  cs_bus_values_add_string (values, "Reason", group->reason);
+  cs_bus_values_add_reason (values, group->why, FALSE);
   cs_bus_table_add (values, "InMaintenance", g_variant_new_boolean (cs_group_is_maintained (group)));
   cs_bus_values_add_path (values, "OwnerNode", CS_OBJECT_NODE, cs_group_get_shown_owner (group));
   cs_bus_values_add_paths (values, "PreferredOwners", CS_OBJECT_NODE, owners, -1);

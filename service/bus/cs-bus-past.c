@@ -9,8 +9,8 @@
 /* The cluster as it was: objects made from a tree of another time. What ran then is in the events, not in the tree. */
 
 static const char *const run_time[] = { "Adapter", "CanHost", "CanMigrate", "Migration", "Coordinator", "Dependents", "DetectionTimeMs", "Drain", "Epoch", "Failures", "FencingState", "Health",
-                                        "Instances", "InstanceStates", "Primaries", "LastFenced", "LastRan", "LastTest", "LatencyUs", "LeaseMs", "LinkState", "LocalNode", "MonitorProcess", "Peers", "Problems", "ProtocolLevel", "Reason", "Stale", "State", "StateDetail",
-                                        "StatusInformation", "TakeoverWaitMs", "UnprotectedNodes", "Version", "Watchdog", NULL };
+                                        "Instances", "InstanceStates", "Primaries", "LastFenced", "LastRan", "LastTest", "LatencyUs", "LeaseMs", "LinkState", "LocalNode", "MonitorProcess", "Peers", "Problems", "ProtocolLevel", "Reason", "ReasonParts",
+                                        "Stale", "State", "StateDetail", "StatusInformation", "TakeoverWaitMs", "UnprotectedNodes", "Version", "Watchdog", NULL };
 
 typedef struct
 {

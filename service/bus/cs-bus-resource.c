@@ -104,7 +104,7 @@ cs_bus_render_resource (CsBusTable *values,
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (resource->revision));
   cs_bus_values_add_string (values, "State", cs_resource_state_to_string (resource->state));
   cs_bus_values_add_string (values, "StateDetail", resource->detail);
-  cs_bus_values_add_string (values, "Reason", resource->reason);
+  cs_bus_values_add_reason (values, resource->why, resource->cannot_stop);
   cs_bus_values_add_path (values, "Group", CS_OBJECT_GROUP, group != NULL ? group->id : NULL);
   cs_bus_values_add_path (values, "OwnerNode", CS_OBJECT_NODE, group != NULL ? cs_group_get_shown_owner (group) : NULL);
   cs_bus_values_add_paths (values, "PossibleOwners", CS_OBJECT_NODE, owners, -1);

@@ -166,6 +166,41 @@ cs_bus_values_add_string (CsBusTable *values,
 }
 
 static GVariant *
+new_reason_parts (const CsWhy *why,
+                  gboolean     cannot_stop)
+{
+  GVariantBuilder builder;
+
+  g_variant_builder_init (&builder, G_VARIANT_TYPE_VARDICT);
+  if (why != NULL)
+    cs_dictionary_add (&builder, "cause", cs_bus_values_new_string (why->cause));
+  if (why != NULL && why->remedy != NULL)
+    {
+      cs_dictionary_add (&builder, "remedy", cs_bus_values_new_string (why->remedy));
+      cs_dictionary_add (&builder, "external", g_variant_new_boolean (why->is_external));
+    }
+  if (cannot_stop)
+    cs_dictionary_add (&builder, "cannot-stop", g_variant_new_boolean (TRUE));
+  return g_variant_builder_end (&builder);
+}
+
+/* Adds Reason and ReasonParts. @why is nullable. */
+void
+cs_bus_values_add_reason (CsBusTable  *values,
+                          const CsWhy *why,
+                          gboolean     cannot_stop)
+{
+  GVariant *before;
+
+  cs_bus_values_add_string (values, "Reason", cs_why_get_text (why));
+  before = cs_bus_table_peek (values);
+  if (why == NULL && !cannot_stop && before != NULL && g_variant_n_children (before) == 0)
+    cs_bus_table_add (values, "ReasonParts", before);
+  else
+    cs_bus_table_add (values, "ReasonParts", new_reason_parts (why, cannot_stop));
+}
+
+static GVariant *
 new_times (guint  count,
            gint64 last_us)
 {

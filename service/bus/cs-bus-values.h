@@ -14,6 +14,7 @@ void cs_bus_values_add_path    (CsBusTable *values, const char *name, CsObjectKi
 void cs_bus_values_add_paths   (CsBusTable *values, const char *name, CsObjectKind kind, const char *const *ids,
                                 gssize n_ids);
 void cs_bus_values_add_string  (CsBusTable *values, const char *name, const char *text);
+void cs_bus_values_add_reason  (CsBusTable *values, const CsWhy *why, gboolean cannot_stop);
 void cs_bus_values_add_times   (CsBusTable *values, const char *name, GArray *times_us);
 
 GVariant *cs_bus_values_new_string (const char *text);

@@ -155,6 +155,23 @@ START_TEST (test_cause_comes_before_policy)
 }
 END_TEST
 
+START_TEST (test_parts_of_a_reason_replace_its_text)
+{
+  g_autoptr(ClusterClient) client = fixture_connect ();
+  ClusterObject *resource = cluster_client_get_object (client, RESOURCE);
+
+  set (client, RESOURCE, "org.cluster.Resource", "State", "'offline-pending'");
+  set (client, RESOURCE, "org.cluster.Resource", "Reason", "'busy; held by: cluster admin; run: it'");
+  ck_assert (admin_cause_cannot_stop (resource));
+  set (client, RESOURCE, "org.cluster.Resource", "ReasonParts", "{'cause': <'busy; held by: cluster admin'>, 'remedy': <'run: it'>}");
+  assert_cause (client, RESOURCE, "Busy; held by: cluster admin");
+  ck_assert (!admin_cause_cannot_stop (resource));
+  set (client, RESOURCE, "org.cluster.Resource", "ReasonParts", "{'cause': <'busy'>, 'external': <true>, 'cannot-stop': <true>}");
+  assert_cause (client, RESOURCE, "Busy; held by: cluster admin; run: it");
+  ck_assert (admin_cause_cannot_stop (resource));
+}
+END_TEST
+
 START_TEST (test_drained_node_says_whether_it_may_reboot)
 {
   g_autoptr(ClusterClient) client = fixture_connect ();
@@ -300,6 +317,7 @@ main (void)
   tcase_add_test (live, test_resource_of_failed_group);
   tcase_add_test (live, test_problem_says_why_and_what_to_do);
   tcase_add_test (live, test_cause_comes_before_policy);
+  tcase_add_test (live, test_parts_of_a_reason_replace_its_text);
   tcase_add_test (live, test_drained_node_says_whether_it_may_reboot);
   tcase_add_test (live, test_headline_follows_the_worst_problem);
   tcase_add_test (live, test_seats);
