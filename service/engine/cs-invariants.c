@@ -116,6 +116,7 @@ check_resources (CsEngine *self, CsGroup *group)
       const char *name = cs_resource_get_name (resource);
 
       require (!cs_engine_resource_run (resource)->is_touched, name, "a touched resource is in a dirty group");
+      require (cs_engine_resource_run (resource)->is_mine == is_mine, name, "every change of owner is handled");
       require (!is_up_here (resource) || may_have_copy, name, "only a host of the group keeps a resource running");
       require (!is_up_here (resource) || !is_host || !has_lease_just_ended, name,
                "the end of the lease terminates every resource");

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "cs-commit.h"
+#include "cs-object-keys.h"
 #include "team-check.h"
 
 /* Groups that are sent from node to node, and calls that are carried out on another one. */
@@ -303,6 +305,32 @@ START_TEST (a_resource_is_heard_of_in_an_older_group)
 }
 END_TEST
 
+START_TEST (a_resource_that_joins_a_group_on_another_node_is_handed_over)
+{
+  CsTransaction *change;
+
+  team_begin (2);
+  team_online ("old", 1);
+  team_online ("new", 1);
+  ck_assert_fine (team_do (team, 1, "group:new", "Move", team_path (team, "n2"), NULL));
+  team_run (team, 2000);
+  ck_assert_owner ("old", "n1");
+  ck_assert_owner ("new", "n2");
+  team->nodes[0].loses_gossip = TRUE;
+  ck_assert_fine (team_do (team, 1, "group:old", "Offline", NULL, NULL));
+  team_run (team, 2000);
+  ck_assert_seen (2, "old-0", "online");
+
+  change = cs_engine_new_change (team->nodes[0].engine, NULL);
+  cs_engine_set (change, CS_OBJECT_RESOURCE, team_resource (team, 1, "old-0")->id, "Group",
+                 g_variant_new_string (team_group (team, 1, "new")->id));
+  cs_engine_commit (team->nodes[0].engine, change, NULL);
+  team_flush (&team->nodes[0]);
+  team_run (team, 2000);
+  ck_assert_runs_on ("old-0", "n2");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -311,7 +339,8 @@ main (void)
     a_node_that_cannot_own_it_is_refused, of_two_moves_at_once_the_later_counts, a_newer_move_takes_the_place_of_the_one_under_way, a_move_back_in_time_takes_it_back,
     when_the_target_dies_the_group_stays, calls_on_another_nodes_resources_are_carried_out_there, online_finds_a_node_when_its_own_is_paused,
     a_group_goes_only_where_its_modules_are, a_group_is_spoken_of_only_when_there_is_news,
-    a_resource_is_heard_of_in_an_older_group, a_quick_handover_sends_no_gossip, a_slow_handover_shows_the_group_offline,
+    a_resource_is_heard_of_in_an_older_group,
+    a_resource_that_joins_a_group_on_another_node_is_handed_over, a_quick_handover_sends_no_gossip, a_slow_handover_shows_the_group_offline,
     the_new_owner_batches_its_steps_after_any_stop_time,
   };
 

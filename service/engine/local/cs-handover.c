@@ -11,55 +11,53 @@
 #include "cs-ownership.h"
 #include "cs-run.h"
 
-/* What this node does when it gains or loses a group. */
+/* What this node does when it gains or loses a resource: its group has a new owner, or it has joined another group. */
 
-/* This node's own knowledge of the resources replaces the previous owner's gossip. */
+/* This node's own knowledge of the resource replaces the previous owner's gossip. */
 static void
-begin (CsEngine *self, CsGroup *group)
+begin (CsEngine *self, CsResource *resource)
 {
+  const CsResourceRun *run = cs_engine_resource_run (resource);
+
+  g_array_set_size (resource->failures, 0);
+  cs_failure_cancel (self, resource);
+  /* A failure from the group's last stay here no longer counts. */
+  cs_engine_set_state (self, resource, run->here == CS_RESOURCE_FAILED ? CS_RESOURCE_OFFLINE : run->here, NULL);
+  cs_engine_set_reason (self, resource, NULL);
+}
+
+static void
+end (CsEngine *self, CsResource *resource)
+{
+  cs_failure_cancel (self, resource);
+  cs_fence_on_failure_cancel (resource);
+  cs_run_set_asked (resource, CS_ASK_RESTART | CS_ASK_FAILURE, FALSE);
+  cs_local_state_set_failing (resource, FALSE);
+  if (cs_activity_of_resource (resource) != CS_ACTIVITY_NONE && !cs_migration_involves (self, resource)
+      && !cs_migration_awaits_log (self, resource))
+    cs_local_state_terminate (self, resource, NULL);
+}
+
+/* Checks which resources have changed their owner since the last pass. Such a change marks the whole group. */
+void
+cs_handover_look (CsEngine *self, CsGroup *group)
+{
+  gboolean is_mine;
+
+  if (!cs_engine_group_run (group)->is_dirty_whole)
+    return;
+  is_mine = cs_ownership_is_mine (self, group);
   for (guint i = 0; i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
       CsResourceRun *run = cs_engine_resource_run (resource);
 
-      g_array_set_size (resource->failures, 0);
-      cs_failure_cancel (self, resource);
-      /* A failure from the group's last stay here no longer counts. */
-      cs_engine_set_state (self, resource, run->here == CS_RESOURCE_FAILED ? CS_RESOURCE_OFFLINE : run->here, NULL);
-      cs_engine_set_reason (self, resource, NULL);
+      if (run->is_mine == is_mine)
+        continue;
+      run->is_mine = is_mine;
+      if (is_mine)
+        begin (self, resource);
+      else
+        end (self, resource);
     }
-}
-
-static void
-end (CsEngine *self, CsGroup *group)
-{
-  for (guint i = 0; i < group->resources->len; i++)
-    {
-      CsResource *resource = group->resources->pdata[i];
-
-      cs_failure_cancel (self, resource);
-      cs_fence_on_failure_cancel (resource);
-      cs_run_set_asked (resource, CS_ASK_RESTART | CS_ASK_FAILURE, FALSE);
-      cs_local_state_set_failing (resource, FALSE);
-      if (cs_activity_of_resource (resource) != CS_ACTIVITY_NONE && !cs_migration_involves (self, resource)
-          && !cs_migration_awaits_log (self, resource))
-        cs_local_state_terminate (self, resource, NULL);
-    }
-}
-
-/* Checks whether the owner has changed since the last pass. */
-void
-cs_handover_look (CsEngine *self, CsGroup *group)
-{
-  CsGroupRun *run = cs_engine_group_run (group);
-  gboolean is_mine = cs_ownership_is_mine (self, group);
-
-  if (run->is_mine == is_mine)
-    return;
-  run->is_mine = is_mine;
-  cs_engine_widen_pass (group);
-  if (is_mine)
-    begin (self, group);
-  else
-    end (self, group);
 }

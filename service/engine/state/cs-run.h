@@ -95,6 +95,8 @@ typedef struct
   CsAsk asks;
   GVariant *decision;  /* (nullable): the event of the last decision about it */
   gboolean is_touched; /* it is in its group's `touched` */
+  /* Written by cs-handover.c */
+  gboolean is_mine; /* this node owned it at the last pass */
   /* Written by cs-stop-failure.c */
   gboolean is_fencing_asked; /* while it remains: this node has asked to be fenced for that */
   guint n_reports_due;       /* while it remains: fencing waits for this many more failed stops */
@@ -236,8 +238,6 @@ typedef struct
   /* Written by cs-ownership.c */
   guint64 token;         /* index of the log entry that gave it to its owner; 0: not looked up yet */
   gboolean is_cold_held; /* it was not started with the cluster, and waits for a request */
-  /* Written by cs-handover.c */
-  gboolean is_mine; /* this node owned it at the last pass */
   /* Written by cs-moves.c */
   gboolean is_change_asked;  /* a change of its ownership is being committed */
   gboolean is_turning_back;  /* that change ends a move whose target cannot own the group */
