@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-problem-watch.h"
 #include "team-simulation.h"
 
 /*
@@ -432,6 +433,14 @@ begin (Simulation *self)
   team_run (team, 3000);
 }
 
+/* A test build aborts if the list for the changed groups differs from the list for all of them. */
+static void
+list_problems (TeamNode *node)
+{
+  if (node->engine != NULL && !node->is_frozen)
+    cs_problem_watch_refresh (node->engine);
+}
+
 /* Runs a story. Returns what rule was broken, or NULL; @hash: (out) (optional): of all that happened; @trace: (out) (optional): the same in words. */
 char *
 team_simulation_run (const Story *story,
@@ -455,6 +464,7 @@ team_simulation_run (const Story *story,
       moves[draw (&self, G_N_ELEMENTS (moves) - (team->has_probes ? 0 : N_PROBE_MOVES))](&self);
       team_run (team, draw (&self, 4) == 0 ? draw (&self, 12000) : draw (&self, 300));
       team_check_calls (team, FALSE);
+      list_problems (&team->nodes[story->seed % team->n_nodes]);
     }
   if (team->violation == NULL)
     come_to_rest (&self);
