@@ -216,23 +216,12 @@ take_items (CsEngine     *self,
     }
 }
 
-/* Forgets what the complete message @number did not mention. */
-static void
-forget_older (CsEngine *self,
-              Heard    *heard,
-              gboolean  of_resources,
-              guint64   number)
+static gboolean
+is_older (gpointer key,
+          gpointer value,
+          gpointer user_data)
 {
-  GHashTableIter iter;
-  gpointer id, word;
-
-  g_hash_table_iter_init (&iter, of_resources ? heard->resources : heard->groups);
-  while (g_hash_table_iter_next (&iter, &id, &word))
-    if (((CsGossipItem *) word)->number < number)
-      {
-        mark (self, id, of_resources);
-        g_hash_table_iter_remove (&iter);
-      }
+  return ((CsGossipItem *) value)->number < *(guint64 *) user_data;
 }
 
 CsHearing *
@@ -280,8 +269,8 @@ cs_hearing_receive (CsEngine      *self,
     cs_retry_note_remote_change (self);
   if (!is_complete)
     return;
-  forget_older (self, heard, FALSE, number);
-  forget_older (self, heard, TRUE, number);
+  g_hash_table_foreach_remove (heard->groups, is_older, &number);
+  g_hash_table_foreach_remove (heard->resources, is_older, &number);
 }
 
 CsGossipItem *
