@@ -70,7 +70,8 @@
          `caused-by` (s: an ID, or empty), `remedies` (aa{sv}: `action`, `object`, `node`, `description` and `command`)
          and `acknowledged` (b). An acknowledged problem also has `acknowledged-reason` (s), `acknowledged-by` (s) and
          `acknowledged-until` (t). The list has at most 500 causes and 500 consequences. It follows a change within
-         0.1 s, plus 0.2 s for every 1,000 groups and resources. -->
+         0.1 s, plus 0.2 s for every 1,000 groups and resources. With more than 100 problems, it can take up to 8 s
+         longer. GetProblems is always current. -->
     <property name="Problems" type="aa{sv}" access="read"/>
 
     <!-- LastDrill: The running or most recent drill; empty if there was none. It has `id` (s), `kind` (s: drill,

@@ -6,12 +6,14 @@
 #include "cs-attributes.h"
 #include "cs-clone.h"
 #include "cs-engine-state.h"
+#include "cs-group-links.h"
+#include "cs-ledger.h"
 #include "cs-migration-record.h"
 #include "cs-problem-scope.h"
 #include "cs-proof.h"
 #include "cs-run.h"
 
-/* A group leaves the scope when the rules find it steady and without a problem. It returns when the engine reconciles
+/* A group leaves the scope when the rules find it steady, unlinked and without a problem. It returns when the engine reconciles
  * it, or when something changes that can concern every group. No result of a rule is kept. */
 
 /* The engine reconciles the groups that a key in these folders concerns, if there are any. */
@@ -31,6 +33,13 @@ static gboolean
 is_steady (CsGroup *group)
 {
   return (group->state == CS_GROUP_ONLINE || group->state == CS_GROUP_OFFLINE) && !cs_migration_is_active (group);
+}
+
+/* The failover of such a group also depends on other groups, or on the instances and scores of every node. */
+static gboolean
+is_linked (CsModel *model, CsGroup *group)
+{
+  return cs_group_is_clone (group) || cs_group_links_has_any (model, group);
 }
 
 /* Returns NULL if @problem is about neither a group nor a resource. */
@@ -82,18 +91,18 @@ cs_problem_scope_add_key (CsProblemScope *self, const char *key)
   self->has_all = TRUE;
 }
 
-/* Empties the scope. Returns its groups in the order of their ids, with all clones, whose failover depends on the
- * promotion scores and the instances of every node. */
+/* Empties the scope. Returns its groups in the order of their ids. */
 GPtrArray *
 cs_problem_scope_take (CsProblemScope *self, CsEngine *engine)
 {
-  const GPtrArray *clones = cs_model_get_clones (engine->model), *dirty = engine->runs->dirty;
-  GPtrArray *groups = self->has_all ? cs_model_list (engine->model, CS_OBJECT_GROUP) : g_ptr_array_new ();
+  const GPtrArray *dirty = engine->runs->dirty;
+  GPtrArray *groups;
   GHashTableIter iter;
   gpointer id;
 
-  for (guint i = 0; i < clones->len; i++)
-    cs_problem_scope_add (self, clones->pdata[i]);
+  /* With enforced anti-affinity or with demands, the place of any group can decide whether another can fail over. */
+  self->has_all |= cs_group_links_is_any_enforcing (engine->model) || cs_ledger_get (engine->model) != NULL;
+  groups = self->has_all ? cs_model_list (engine->model, CS_OBJECT_GROUP) : g_ptr_array_new ();
   for (guint i = 0; i < dirty->len; i++) /* a method can ask in the middle of a turn */
     cs_problem_scope_add (self, cs_model_get_group (engine->model, dirty->pdata[i]));
   g_hash_table_iter_init (&iter, self->ids);
@@ -112,7 +121,7 @@ void
 cs_problem_scope_keep (CsProblemScope *self, const GPtrArray *examined, const CsProblemSet *found)
 {
   for (guint i = 0; i < examined->len; i++)
-    if (!is_steady (examined->pdata[i]))
+    if (!is_steady (examined->pdata[i]) || is_linked (found->engine->model, examined->pdata[i]))
       cs_problem_scope_add (self, examined->pdata[i]);
   for (guint i = 0; i < found->problems->len; i++)
     cs_problem_scope_add (self, find_group (found->engine->model, found->problems->pdata[i]));

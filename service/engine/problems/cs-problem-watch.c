@@ -5,8 +5,6 @@
 #include "cs-engine-state.h"
 #include "cs-find-room.h"
 #include "cs-find.h"
-#include "cs-group-links.h"
-#include "cs-ledger.h"
 #include "cs-level.h"
 #include "cs-presence.h"
 #include "cs-problem-events.h"
@@ -20,7 +18,8 @@
 #define PAUSE_PER_OBJECT_US 200
 /* Describing and publishing a problem costs as much as examining a hundred healthy objects. */
 #define PAUSE_PER_PROBLEM_US (10 * G_TIME_SPAN_MILLISECOND)
-#define PAUSE_MAX_US (10 * G_TIME_SPAN_SECOND)
+#define SHORT_LIST 100
+#define LIST_PAUSE_MAX_US (8 * G_TIME_SPAN_SECOND)
 /* Some problems end without an event, for example with a back-off. */
 #define RECHECK_US (30 * G_TIME_SPAN_SECOND)
 /* Every change of the property sends the whole list to every client. */
@@ -101,39 +100,12 @@ record_events (CsEngine *engine)
   cs_engine_commit_own (engine, g_steal_pointer (&change), committed_cb, NULL);
 }
 
-/* Only the groups in @failing_over are examined for the loss of their node. */
-static CsProblemSet *
-run_rules (CsEngine *engine, const GPtrArray *groups, const GPtrArray *failing_over)
-{
-  const CsProblemWatch *self = engine->problems;
-  CsProblemSet *set = cs_problem_set_new (engine);
-
-  cs_find_cluster_problems (set, self->errors[CS_OUTSIDE_COROSYNC], self->errors[CS_OUTSIDE_WITNESS],
-                            self->errors[CS_OUTSIDE_QUORUM]);
-  cs_find_device_problems (set);
-  cs_find_quorum_risk (set);
-  cs_find_group_problems (set, self->set, groups);
-  cs_find_standby_problems (set, failing_over);
-  cs_find_room_problems (set);
-  cs_find_probe_problems (set, groups);
-  cs_find_degradations (set, groups);
-  cs_problem_set_finish (set);
-  return set;
-}
-
-/* Whether the place of one group can decide whether another can fail over. */
-static gboolean
-are_groups_coupled (CsModel *model)
-{
-  return cs_group_links_is_in_use (model) || cs_group_links_is_any_enforcing (model) || cs_ledger_get (model) != NULL;
-}
-
 /* Aborts if examining all groups finds anything else than @set. */
 static void
 check_scope (CsEngine *engine, const CsProblemSet *set)
 {
   g_autoptr(GPtrArray) all = cs_model_list (engine->model, CS_OBJECT_GROUP);
-  g_autoptr(CsProblemSet) whole = run_rules (engine, all, all);
+  g_autoptr(CsProblemSet) whole = cs_problem_watch_find (engine, all);
   const CsProblem *different = cs_problem_set_find_difference (set, whole);
 
   if (different != NULL)
@@ -146,20 +118,16 @@ examine_scope (CsEngine *engine)
 {
   CsProblemWatch *self = engine->problems;
   g_autoptr(GPtrArray) groups = cs_problem_scope_take (&self->scope, engine);
-  g_autoptr(GPtrArray) failing_over = are_groups_coupled (engine->model)
-                                         ? cs_model_list (engine->model, CS_OBJECT_GROUP)
-                                         : g_ptr_array_ref (groups);
-  CsProblemSet *set = run_rules (engine, groups, failing_over);
-  gint64 n_objects = failing_over->len, pause_us;
+  CsProblemSet *set = cs_problem_watch_find (engine, groups);
+  gint64 n_objects = groups->len, list_us = MAX ((gint64) set->problems->len - SHORT_LIST, 0) * PAUSE_PER_PROBLEM_US;
 
   if (CLUSTER_TEST_BUILD)
     check_scope (engine, set);
   cs_problem_scope_keep (&self->scope, groups, set);
-  for (guint i = 0; i < failing_over->len; i++)
-    n_objects += ((CsGroup *) failing_over->pdata[i])->resources->len;
+  for (guint i = 0; i < groups->len; i++)
+    n_objects += ((CsGroup *) groups->pdata[i])->resources->len;
   self->n_examined += groups->len;
-  pause_us = PAUSE_US + n_objects * PAUSE_PER_OBJECT_US + set->problems->len * PAUSE_PER_PROBLEM_US;
-  self->earliest_us = engine->now.steady_us + MIN (pause_us, PAUSE_MAX_US);
+  self->earliest_us = engine->now.steady_us + PAUSE_US + n_objects * PAUSE_PER_OBJECT_US + MIN (list_us, LIST_PAUSE_MAX_US);
   return set;
 }
 
@@ -257,7 +225,20 @@ cs_problem_watch_take_list (CsEngine *engine)
 CsProblemSet *
 cs_problem_watch_find (CsEngine *engine, const GPtrArray *groups)
 {
-  return run_rules (engine, groups, groups);
+  const CsProblemWatch *self = engine->problems;
+  CsProblemSet *set = cs_problem_set_new (engine);
+
+  cs_find_cluster_problems (set, self->errors[CS_OUTSIDE_COROSYNC], self->errors[CS_OUTSIDE_WITNESS],
+                            self->errors[CS_OUTSIDE_QUORUM]);
+  cs_find_device_problems (set);
+  cs_find_quorum_risk (set);
+  cs_find_group_problems (set, self->set, groups);
+  cs_find_standby_problems (set, groups);
+  cs_find_room_problems (set);
+  cs_find_probe_problems (set, groups);
+  cs_find_degradations (set, groups);
+  cs_problem_set_finish (set);
+  return set;
 }
 
 /* Runs the rules now. The result is valid until the next turn. */
