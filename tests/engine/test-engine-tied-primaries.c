@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-due.h"
+#include "cs-forecast.h"
 #include "cs-level.h"
 #include "team-links.h"
 
@@ -372,12 +373,67 @@ assert_recovery (guint seed, const guint *unfit)
   ck_assert_msg (team->violation == NULL, "seed %u: %s", seed, team->violation);
 }
 
-START_TEST (the_application_runs_after_random_faults_if_a_node_suits_all)
+static guint
+count_seeds (void)
 {
   const char *seeds = g_getenv ("CLUSTER_SIMULATION_SEEDS");
-  guint count = seeds != NULL ? g_ascii_strtoull (seeds, NULL, 10) : N_LAYOUTS;
 
-  for (guint seed = 0; seed < count; seed++)
+  return seeds != NULL ? g_ascii_strtoull (seeds, NULL, 10) : N_LAYOUTS;
+}
+
+/* Returns the nodes that would run app and each primary after the loss of n1, separated by commas. */
+static char *
+forecast_loss (Layout layout)
+{
+  const TeamNode *n1 = &team->nodes[0];
+  g_autoptr (CsForecast) forecast =
+               cs_forecast_new_for_node (n1->engine, cs_model_get_node (n1->model, n1->id), NULL, CS_FORECAST_ATTENDED);
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i <= count_clones (layout); i++)
+    {
+      CsGroup *group = i == 0 ? team_group (team, 1, "app") : team_group (team, 1, clones[i - 1])->primaries->pdata[0];
+      CsNode *node = cs_forecast_get_node (forecast, group);
+
+      g_string_append_printf (text, "%s%s", i > 0 ? "," : "", node != NULL ? cs_node_get_name (node) : "");
+    }
+  return g_string_free (text, FALSE);
+}
+
+START_TEST (the_forecast_of_a_node_loss_comes_true)
+{
+  static const char *const scores[] = { NULL, "5", "10", "10", "20", "50" };
+
+  for (guint seed = 0; seed < count_seeds (); seed++)
+    {
+      g_autoptr (GRand) rand = g_rand_new_with_seed (seed);
+      g_autoptr (GString) outcome = NULL;
+      g_autofree char *expected = NULL;
+      Layout layout = seed % N_LAYOUTS;
+
+      begin (layout);
+      for (guint i = 0; i < 2 * count_clones (layout); i++)
+        team_score (i % 2 == 0 ? "n2" : "n3", volumes[i / 2], scores[g_rand_int (rand) % G_N_ELEMENTS (scores)]);
+      team_run (team, 100);
+      expected = forecast_loss (layout);
+      team_lose_node (1);
+      team_run (team, 5000);
+      outcome = g_string_new (team_runs_on (team, "app-0"));
+      for (guint i = 0; i < count_clones (layout); i++)
+        {
+          g_autofree char *primary = team_list_primaries (team, volumes[i]);
+
+          g_string_append_printf (outcome, ",%s", primary);
+        }
+      ck_assert_msg (g_str_equal (outcome->str, expected), "seed %u: forecast %s, outcome %s", seed, expected,
+                     outcome->str);
+    }
+}
+END_TEST
+
+START_TEST (the_application_runs_after_random_faults_if_a_node_suits_all)
+{
+  for (guint seed = 0; seed < count_seeds (); seed++)
     {
       g_autoptr (GRand) rand = g_rand_new_with_seed (seed);
       guint unfit[TEAM_MAX] = { 0 };
@@ -412,6 +468,7 @@ main (void)
     a_provider_stays_for_follow_only_a_hold_and_level_4,
     explain_names_the_other_primary,
     a_drain_does_not_wait_for_a_promotion_that_is_blocked,
+    the_forecast_of_a_node_loss_comes_true,
     the_application_runs_after_random_faults_if_a_node_suits_all,
   };
 

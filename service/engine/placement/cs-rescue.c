@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
 #include "cs-clone-placement.h"
 #include "cs-colocation.h"
 #include "cs-engine-state.h"
@@ -63,17 +65,44 @@ cs_rescue_choose_successor (CsPlacement *placement, CsGroup *group, CsPlaceCase 
   return TRUE;
 }
 
+/* Whether a vacant role in the tie of @primary is best promoted where its providers are now. */
+static gboolean
+has_role_that_stays (CsPlacement *placement, CsGroup *primary)
+{
+  g_autoptr (GPtrArray) roles = cs_ties_list_primaries (placement->engine->model, primary);
+
+  for (guint i = 1; i < roles->len; i++)
+    {
+      CsGroup *role = roles->pdata[i];
+      g_auto (CsPlace) place = { NULL };
+
+      if (cs_followers_is_vacant (placement, role) && !cs_group_is_held (role)
+          && cs_ties_is_dependent_primary (placement->engine->model, role)
+          && cs_placement_choose (placement, role, CS_PLACE_START, "", &place)
+          && cs_colocation_has_providers_at (placement, role, place.node))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* The coordinator's choice for a primary role that nobody runs. Returns whether the primaries that it needs must follow
- * it to that node. A primary that was found running moves none. */
+ * it to that node. A primary that was found running moves none. Roles that move nothing are elected first, which saves
+ * a switchover and keeps the result independent of timing. */
 gboolean
 cs_rescue_elect (CsPlacement *placement, CsGroup *primary, CsPlaceCase which, const char *from, CsPlace *place)
 {
   gboolean is_dependent = cs_ties_is_dependent_primary (placement->engine->model, primary);
 
   placement->is_recovery = !is_dependent;
-  return cs_placement_choose (placement, primary, which, from, place) && is_dependent
-         && !cs_colocation_has_providers_at (placement, primary, place->node)
-         && !cs_clone_placement_acts_as_primary (placement->engine, primary->clone, place->node->id);
+  if (!cs_placement_choose (placement, primary, which, from, place) || !is_dependent
+      || cs_colocation_has_providers_at (placement, primary, place->node)
+      || cs_clone_placement_acts_as_primary (placement->engine, primary->clone, place->node->id))
+    return FALSE;
+  if (!has_role_that_stays (placement, primary))
+    return TRUE;
+  place->node = NULL;
+  place->why_not = g_strdup (_("another primary on the same node is promoted first"));
+  return FALSE;
 }
 
 /* Chooses another node for a group that has no room on @node. */
