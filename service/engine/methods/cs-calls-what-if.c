@@ -61,7 +61,9 @@ describe_outcome (const CsForecast *forecast, const CsOutcome *outcome)
   if (outcome->impact == CS_IMPACT_LOST)
     return g_strdup_printf (_("“%s” fails over to “%s”."), name, node);
   if (outcome->impact == CS_IMPACT_NONE)
-    return g_strdup_printf (_("“%s” can then start on “%s”."), name, node);
+    return outcome->is_running && outcome->place.node == outcome->from
+             ? NULL
+             : g_strdup_printf (_("“%s” can then start on “%s”."), name, node);
   if (outcome->place.node != outcome->from)
     return g_strdup_printf (outcome->impact == CS_IMPACT_DISPLACED ? _("“%s” is displaced to “%s”.")
                                                                    : _("“%s” moves to “%s”."), name, node);
@@ -79,7 +81,8 @@ describe (const CsForecast *forecast)
   for (guint i = 0; i < forecast->outcomes->len && forecast->quorum != CS_QUORUM_IS_LOST; i++)
     {
       const CsOutcome *outcome = forecast->outcomes->pdata[i];
-      gboolean matters = outcome->group->resources->len > 0 && cs_group_is_desired (outcome->group);
+      gboolean matters = outcome->group->resources->len > 0
+                         && (outcome->is_running || cs_forecast_get_node (forecast, outcome->group) != NULL);
       char *sentence = matters ? describe_outcome (forecast, outcome) : NULL;
 
       if (sentence != NULL)

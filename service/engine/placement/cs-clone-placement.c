@@ -129,7 +129,7 @@ why_no_primary (const CsPlacement *self, CsGroup *primary, const CsNode *node)
 
   if (has_other_part (self, primary->clone->primaries, primary, node->id))
     return g_strdup (_("it is already a primary"));
-  if (cs_placement_has_moved (self, instance) ? *cs_placement_get_owner (self, instance) == '\0'
+  if (cs_placement_has_moved (self, instance) ? !g_hash_table_contains (self->ready, instance)
                                               : !is_ready (engine, primary, instance))
     return g_strdup (_("its instance is not online"));
   return cs_clone_placement_why_no_score (engine, primary->clone, node->id);

@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include "cs-anchors.h"
-#include "cs-anti-affinity.h"
 #include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-engine-state.h"
@@ -10,6 +9,7 @@
 #include "cs-group-links.h"
 #include "cs-instance-choice.h"
 #include "cs-obstacles.h"
+#include "cs-placement-tags.h"
 #include "cs-preemption.h"
 #include "cs-relocation-choice.h"
 #include "cs-rescue.h"
@@ -49,11 +49,12 @@ move (Step *step, CsGroup *group, CsNode *node, const char *rule, CsGroup *displ
     {
       set_node (outcome, NULL, NULL);
       outcome->is_given_away = TRUE;
+      g_hash_table_remove (step->outcomes->ready, group);
       outcome = cs_outcomes_add (step->outcomes, cs_clone_get_instance (group->clone, node->id), outcome->impact,
                                  outcome->cause);
     }
   set_node (outcome, node, rule);
-  step->has_changed = TRUE;
+  step->outcomes->is_room_contested = step->has_changed = TRUE;
   return outcome;
 }
 
@@ -98,6 +99,12 @@ give_node (Step *step, CsOutcome *outcome)
   outcome->is_given_away = TRUE;
   if (place.node == NULL && !is_first)
     return;
+  if (place.node != NULL && cs_placement_get_claim (step->placement, group) != NULL)
+    {
+      g_autofree char *lack = cs_room_why_not (step->placement->room, group, place.node);
+
+      step->outcomes->is_room_contested |= lack != NULL;
+    }
   if (place.node != NULL)
     cs_rescue_suppose (step->placement, group, place.node);
   if (pulls)
@@ -111,14 +118,14 @@ give_node (Step *step, CsOutcome *outcome)
 static gboolean
 needs_node (const CsOutcome *outcome)
 {
-  return outcome != NULL && outcome->place.node == NULL && outcome->wait == CS_OBSTACLE_NONE;
+  return outcome != NULL && outcome->place.node == NULL && outcome->wait == CS_OBSTACLE_NONE && !outcome->is_stranded;
 }
 
 /* As cs_node_loss_decide(). In the first decision, followers wait for their new primary. */
 static gboolean
 place_plain_groups (CsOutcomes *self, gboolean is_first)
 {
-  g_autoptr(CsPlacement) placement = cs_outcomes_new_placement (self);
+  CsPlacement *placement = cs_outcomes_get_placement (self);
   g_autoptr(GPtrArray) groups = g_ptr_array_new ();
   Step step = { self, placement };
 
@@ -133,10 +140,11 @@ place_plain_groups (CsOutcomes *self, gboolean is_first)
 
       if (is_first && outcome->from != NULL
           && cs_anchors_have_owner_in (self->engine->model, outcome->group, self->lost))
-        step.has_changed = TRUE;
+        self->is_room_contested = step.has_changed = TRUE; /* it may displace the groups that go first */
       else
         give_node (&step, outcome);
     }
+  placement->is_recovery = FALSE;
   return step.has_changed;
 }
 
@@ -171,7 +179,7 @@ static gboolean
 place_clones (CsOutcomes *self, gboolean has_changed)
 {
   g_autoptr(GPtrArray) clones = cs_ties_order_clones (self->engine->model);
-  g_autoptr(CsPlacement) placement = cs_outcomes_new_placement (self);
+  g_autoptr(CsPlacement) placement = clones->len > 0 ? cs_outcomes_new_placement (self) : NULL;
   Step step = { self, placement, has_changed };
 
   for (guint i = 0; i < clones->len; i++)
@@ -232,7 +240,7 @@ grant_room (Step *step, CsOutcome *outcome, CsNode *node)
   CsPlacement *placement = step->placement;
   CsGroup *group = outcome->group;
   g_autoptr(GPtrArray) victims = cs_preemption_find_victims (placement->engine, placement->room, group, node);
-  gboolean may_displace = !cs_obstacles_lacks_provider (step->outcomes, outcome);
+  gboolean may_displace = !cs_obstacles_lacks_provider (step->outcomes, placement, outcome);
   g_auto(CsPlace) place = { NULL };
 
   if ((victims == NULL || victims->len > 0)
@@ -246,14 +254,14 @@ grant_room (Step *step, CsOutcome *outcome, CsNode *node)
     }
   else
     {
-      for (guint i = 0; victims != NULL && i < victims->len; i++)
+      for (guint i = 0; i < victims->len; i++)
         displace (step, victims->pdata[i], group, node);
       if (!is_on (placement, group, node))
         return;
       cs_room_put (placement->room, group, node);
       step->has_changed |= outcome->awaits_room;
       outcome->awaits_room = FALSE;
-      outcome->has_room = TRUE;
+      outcome->has_room = victims->len == 0; /* the owner decides again when they have stopped */
     }
 }
 
@@ -261,11 +269,11 @@ grant_room (Step *step, CsOutcome *outcome, CsNode *node)
 static gboolean
 find_room (CsOutcomes *self)
 {
-  g_autoptr(CsPlacement) placement = cs_outcomes_new_placement (self);
+  CsPlacement *placement = cs_outcomes_get_placement (self);
   g_autoptr(GPtrArray) groups = g_ptr_array_new ();
   Step step = { self, placement };
 
-  for (guint i = 0; i < self->list->len; i++)
+  for (guint i = 0; i < self->list->len && self->is_room_contested; i++)
     {
       CsOutcome *outcome = self->list->pdata[i];
 
@@ -274,8 +282,9 @@ find_room (CsOutcomes *self)
     }
   if (groups->len == 0)
     return FALSE;
-  cs_obstacles_find (self);
-  cs_room_sort (self->engine->model, groups);
+  if (cs_group_links_is_in_use (self->engine->model))
+    cs_obstacles_find (self);
+  cs_room_sort_by (placement->room->ledger, groups);
   for (guint i = 0; i < placement->nodes->len; i++)
     {
       CsNode *node = placement->nodes->pdata[i];
@@ -300,42 +309,82 @@ relocate_cb (CsRelocation *relocation, const CsRelocationMove *choice)
   send (relocation->user_data, choice->group, choice->node, choice->rule, choice->rival);
 }
 
-static gboolean
-has_affected_provider (const CsOutcomes *self, CsGroup *group)
+/* Adds the groups that may move because of @outcome to the set @concerned. */
+static void
+collect_concerned (CsPlacement *placement, const CsOutcome *outcome, GHashTable *concerned)
 {
-  const GArray *links = cs_group_links_get (self->engine->model, group);
+  CsGroup *group = outcome->group;
+  CsNode *node = outcome->place.node;
+  g_autoptr(GPtrArray) groups = cs_group_links_list_dependents (placement->engine->model, group);
 
-  for (guint i = 0; i < links->len; i++)
-    {
-      g_autoptr(GPtrArray) providers = cs_group_links_resolve (self->engine->model, &g_array_index (links, CsLink, i));
-
-      for (guint j = 0; j < providers->len; j++)
-        if (cs_outcomes_find (self, providers->pdata[j]) != NULL)
-          return TRUE;
-    }
-  return FALSE;
+  if (cs_group_links_get (placement->engine->model, group)->len > 0)
+    g_ptr_array_add (groups, group);
+  if ((node != NULL && cs_placement_is_crossed (placement, group, node))
+      || (outcome->impact != CS_IMPACT_LOST && node != outcome->from))
+    g_ptr_array_extend_and_steal (groups, cs_placement_list_peers (placement, group));
+  for (guint i = 0; i < groups->len; i++)
+    g_hash_table_add (concerned, groups->pdata[i]);
 }
 
 /* As cs_relocation_decide(), for the groups that the loss may concern. */
 static gboolean
 relocate (CsOutcomes *self)
 {
-  CsModel *model = self->engine->model;
-  g_autoptr(CsPlacement) placement = cs_outcomes_new_placement (self);
+  CsPlacement *placement = cs_outcomes_get_placement (self);
+  g_autoptr(GHashTable) concerned = g_hash_table_new (NULL, NULL);
   g_autoptr(GPtrArray) groups = g_ptr_array_new ();
-  gboolean tags_matter = !self->is_brief || placement->room != NULL || cs_group_links_is_any_enforcing (model);
   Step step = { self, placement };
   CsRelocation relocation = { .placement = placement, .send = relocate_cb, .user_data = &step };
 
-  for (guint i = 0; i < self->groups->len; i++)
-    {
-      CsGroup *group = self->groups->pdata[i];
-
-      if (cs_outcomes_find (self, group) != NULL || has_affected_provider (self, group)
-          || (tags_matter && cs_anti_affinity_is_tagged (group)))
-        g_ptr_array_add (groups, group);
-    }
+  if (self->is_brief && !cs_outcomes_are_coupled (self->engine->model))
+    return FALSE;
+  for (guint i = 0; i < self->list->len; i++)
+    collect_concerned (placement, self->list->pdata[i], concerned);
+  for (guint i = 0; i < self->groups->len && groups->len < g_hash_table_size (concerned); i++)
+    if (g_hash_table_contains (concerned, self->groups->pdata[i]))
+      g_ptr_array_add (groups, self->groups->pdata[i]);
   cs_relocation_choose (&relocation, groups);
+  return step.has_changed;
+}
+
+/* Whether the group fails over because it must restart on a node that starts nothing, as in
+ * cs_failure_leave_barred_node(). */
+static gboolean
+must_leave (const Step *step, const CsOutcome *outcome)
+{
+  CsGroup *group = outcome->group;
+  gboolean may_fail_over = FALSE;
+
+  if (outcome->obstacle.kind != CS_OBSTACLE_NO_NODE || outcome->place.node == NULL || !outcome->is_running
+      || cs_group_is_held (group) || !is_on (step->placement, group, outcome->from))
+    return FALSE;
+  for (guint i = 0; i < group->resources->len; i++)
+    may_fail_over |= g_str_equal (
+      cs_properties_get_string (&((CsResource *) group->resources->pdata[i])->properties, CS_RESOURCE_RESTART_ACTION),
+      "failover");
+  return may_fail_over && !cs_obstacles_lacks_provider (step->outcomes, step->placement, outcome);
+}
+
+/* The groups start where they have come to rest. A new instance can be promoted from now on. */
+static gboolean
+start_groups (CsOutcomes *self)
+{
+  Step step = { self, cs_outcomes_get_placement (self) };
+
+  cs_obstacles_find (self);
+  for (guint i = 0, count = self->list->len; i < count; i++)
+    {
+      CsOutcome *outcome = self->list->pdata[i];
+      CsGroup *group = outcome->group;
+      g_auto(CsPlace) place = { NULL };
+
+      if (must_leave (&step, outcome)
+          && cs_rescue_choose (step.placement, group, CS_PLACE_FAILURE, outcome->from->id, &place))
+        send (&step, group, place.node, place.rule, NULL);
+      else if (group->part == CS_PART_INSTANCE && outcome->from == NULL && cs_group_is_promotable (group->clone)
+               && cs_outcomes_get_node (self, group) != NULL)
+        step.has_changed |= g_hash_table_add (self->ready, group);
+    }
   return step.has_changed;
 }
 
@@ -347,17 +396,17 @@ commit_if (CsOutcomes *self, gboolean has_changed)
   return has_changed;
 }
 
+/* Also finds the obstacles. */
 void
 cs_forecast_moves_run (CsOutcomes *self)
 {
-  gboolean has_changed = TRUE;
-
-  for (guint round = 0; round < ROUNDS_MAX && has_changed; round++)
+  for (guint round = 0; round < ROUNDS_MAX; round++)
     {
-      has_changed = place_clones (self, place_plain_groups (self, round == 0));
-      commit_if (self, has_changed || round == 0);
+      gboolean has_changed = commit_if (self, place_clones (self, place_plain_groups (self, round == 0)) || round == 0);
+
       has_changed |= commit_if (self, find_room (self));
-      if (!has_changed)
-        has_changed = commit_if (self, relocate (self));
+      if (!has_changed && !commit_if (self, relocate (self)) && !commit_if (self, start_groups (self)))
+        return;
     }
+  cs_obstacles_find (self);
 }

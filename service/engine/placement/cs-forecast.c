@@ -18,41 +18,19 @@
 /* The one forecast of the loss of nodes. What-if, Explain and the problems only put it into words.
  * tests/engine/test-engine-redundancy.c compares it with what then happens. */
 
-static void
-add_to_scope (GPtrArray *groups, GHashTable *seen, CsGroup *group)
-{
-  if (group != NULL && g_hash_table_add (seen, group))
-    g_ptr_array_add (groups, group);
-}
-
 /* Returns the runnable groups on which the outcomes of @scope depend. */
 static GPtrArray *
 list_groups (CsModel *model, const GPtrArray *scope)
 {
-  g_autoptr(GHashTable) seen = NULL;
-  g_autoptr(GPtrArray) linked = NULL;
   GPtrArray *groups;
 
-  if (scope == NULL || cs_group_links_is_any_enforcing (model) || cs_ledger_get (model) != NULL)
+  if (scope == NULL || cs_outcomes_are_coupled (model))
     return cs_model_list_runnable (model, CS_OBJECT_GROUP);
-  seen = g_hash_table_new (NULL, NULL);
-  linked = g_ptr_array_new ();
   groups = g_ptr_array_sized_new (scope->len);
   for (guint i = 0; i < scope->len; i++)
-    if (cs_group_is_clone (scope->pdata[i]) || cs_group_links_has_any (model, scope->pdata[i]))
-      add_to_scope (linked, seen, scope->pdata[i]);
-    else
-      g_ptr_array_add (groups, scope->pdata[i]);
-  for (guint i = 0; i < linked->len; i++)
     {
-      CsGroup *group = linked->pdata[i];
-      const GArray *links = cs_group_links_get (model, group);
-      const GPtrArray *dependents = cs_group_links_get_dependent_ids (model, group);
+      CsGroup *group = scope->pdata[i];
 
-      for (guint j = 0; j < links->len; j++)
-        add_to_scope (linked, seen, cs_model_get_group (model, g_array_index (links, CsLink, j).provider));
-      for (guint j = 0; j < dependents->len; j++)
-        add_to_scope (linked, seen, cs_model_get_group (model, dependents->pdata[j]));
       if (!cs_group_is_clone (group))
         g_ptr_array_add (groups, group);
       else
@@ -98,13 +76,13 @@ may_take (const CsForecast *self, CsGroup *group, CsNode *node)
                  && cs_properties_get_boolean (&group->properties, CS_GROUP_ALLOW_UNFENCED_TAKEOVER)));
 }
 
-static void
+static CsOutcome *
 add_lost (CsForecast *self, CsGroup *group)
 {
   CsOutcome *outcome = cs_outcomes_add (&self->all, group, CS_IMPACT_LOST, NULL);
 
   if (self->all.is_attended)
-    return;
+    return outcome;
   outcome->is_unfenced = !may_take (self, group, outcome->from);
   if (cs_group_is_held (group))
     outcome->wait = CS_OBSTACLE_HOLD;
@@ -113,17 +91,21 @@ add_lost (CsForecast *self, CsGroup *group)
   else if (self->quorum == CS_QUORUM_IS_LOST)
     outcome->wait = CS_OBSTACLE_QUORUM;
   outcome->is_unfenced |= self->quorum == CS_QUORUM_IS_LOST;
+  return outcome;
 }
 
-/* Whether @group is down only because of other groups. */
+/* Whether @group, whose node is not lost, is down only because of other groups. A pending group may wait for a provider
+ * that never comes, but nearly all end their wait, so a brief forecast trusts them. */
 static gboolean
-may_come_up (CsEngine *engine, CsGroup *group)
+may_come_up (const CsOutcomes *all, CsGroup *group, const char *owner_id)
 {
-  CsModel *model = engine->model;
-  CsNode *owner = cs_model_get_node (model, cs_group_get_owner (group));
+  CsModel *model = all->engine->model;
+  const CsNode *owner;
 
-  if (!cs_group_is_desired (group) || cs_group_is_maintained (group) || cs_placement_rules_evict (model, group))
+  if ((*owner_id != '\0' && group->state != CS_GROUP_BLOCKED && (group->state != CS_GROUP_PENDING || all->is_brief))
+      || !cs_group_is_desired (group) || cs_group_is_maintained (group) || cs_placement_rules_evict (model, group))
     return FALSE;
+  owner = cs_model_get_node (model, owner_id);
   if (owner == NULL)
     return group->part != CS_PART_INSTANCE && !cs_group_is_held (group) && !is_independent (model, group);
   return owner->is_up
@@ -136,24 +118,24 @@ static void
 add_affected (CsForecast *self)
 {
   CsOutcomes *all = &self->all;
-  g_autoptr(CsPlacement) placement = cs_outcomes_new_placement (all);
 
   for (guint i = 0; i < all->groups->len; i++)
     {
       CsGroup *group = all->groups->pdata[i];
+      const char *owner = cs_group_get_owner (group);
+      gboolean is_lost = g_hash_table_contains (all->lost, owner);
+      gboolean is_trivial = is_lost && all->is_brief && is_independent (all->engine->model, group);
 
-      if (!g_hash_table_contains (all->lost, cs_group_get_owner (group)))
-        {
-          if (group->state == CS_GROUP_BLOCKED && may_come_up (all->engine, group))
-            cs_outcomes_add (all, group, CS_IMPACT_NONE, NULL);
-        }
-      else if (!all->is_brief || !is_independent (all->engine->model, group)
-               || cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0
-               || !cs_placement_is_possible (placement, group))
+      if (!is_lost && may_come_up (all, group, owner))
+        cs_outcomes_add (all, group, CS_IMPACT_NONE, NULL);
+      else if (is_trivial && !cs_placement_is_possible (cs_outcomes_get_placement (all), group))
+        add_lost (self, group)->is_stranded = TRUE;
+      else if (is_lost && (!is_trivial || cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0))
         add_lost (self, group);
     }
   for (guint i = 0, count = all->list->len; i < count; i++)
-    cs_outcomes_interrupt_dependents (all, ((CsOutcome *) all->list->pdata[i])->group);
+    if (((CsOutcome *) all->list->pdata[i])->impact == CS_IMPACT_LOST)
+      cs_outcomes_interrupt_dependents (all, ((CsOutcome *) all->list->pdata[i])->group);
 }
 
 /* Returns the one outcome that speaks for the instances of @clone, or NULL if an instance runs throughout. It is one
@@ -215,7 +197,6 @@ cs_forecast_new (CsEngine *engine, GHashTable *lost, const GPtrArray *scope, CsF
   if (self->all.list->len == 0)
     return self;
   cs_forecast_moves_run (&self->all);
-  cs_obstacles_find (&self->all);
   select_outcomes (self);
   cs_obstacles_describe (&self->all, self->outcomes);
   return self;

@@ -5,6 +5,7 @@
 
 #include "cs-anti-affinity.h"
 #include "cs-clone.h"
+#include "cs-colocation.h"
 #include "cs-doubt.h"
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
@@ -193,14 +194,15 @@ void
 cs_obstacles_find (CsOutcomes *self)
 {
   g_autoptr(GPtrArray) tagged = g_ptr_array_new ();
-  g_autoptr(CsPlacement) placement = cs_outcomes_new_placement (self);
+  CsPlacement *placement = cs_outcomes_get_placement (self);
 
   for (guint i = 0; i < self->list->len; i++)
     {
       CsOutcome *outcome = self->list->pdata[i];
 
       outcome->obstacle = (CsObstacle){ find_own_obstacle (self, placement, outcome) };
-      if (cs_group_links_is_any_enforcing (self->engine->model) && cs_anti_affinity_is_tagged (outcome->group))
+      if (cs_group_links_is_any_enforcing (self->engine->model) && outcome->place.node != NULL
+          && cs_placement_is_crossed (placement, outcome->group, outcome->place.node))
         g_ptr_array_add (tagged, outcome);
     }
   for (guint i = 0; i < self->list->len; i++)
@@ -215,13 +217,15 @@ cs_obstacles_find (CsOutcomes *self)
     check_providers (self, self->list->pdata[i]);
 }
 
+/* Whether a provider blocks the group for good. A same-node provider on another node does not, if the two can meet. */
 gboolean
-cs_obstacles_lacks_provider (const CsOutcomes *self, const CsOutcome *outcome)
+cs_obstacles_lacks_provider (const CsOutcomes *self, CsPlacement *placement, const CsOutcome *outcome)
 {
   const CsLink *link = find_unmet_link (self, outcome);
 
-  /* A same-node provider on another node may still come. */
-  return link != NULL && find_provider (self, link, NULL) == NULL;
+  return link != NULL
+         && (find_provider (self, link, NULL) == NULL
+             || cs_colocation_find_meeting (placement, outcome->group) == NULL);
 }
 
 /* Returns the node that comes closest to having room for @claim, or NULL if no node could run it anyway. With @only,
@@ -260,7 +264,8 @@ describe_shortage (CsPlacement *placement, CsOutcome *outcome, const CsNode *onl
   if (account == NULL && claim != NULL && outcome->awaits_room)
     account = claim->owner;
   if (account != NULL)
-    lack = cs_room_describe_lack (placement->room->ledger, account, &account->staying, &claim->amounts);
+    lack = cs_room_describe_lack (placement->room->ledger, account, &placement->room->staying[account->index],
+                                  &claim->amounts);
   if (lack == NULL)
     return FALSE;
   outcome->obstacle = (CsObstacle){ CS_OBSTACLE_NO_ROOM, NULL, NULL, g_strdup ("cluster capacity") };
@@ -397,9 +402,10 @@ describe (CsOutcomes *self, CsPlacement *placement, CsOutcome *outcome)
 void
 cs_obstacles_describe (CsOutcomes *self, const GPtrArray *outcomes)
 {
-  g_autoptr(CsPlacement) placement = cs_outcomes_new_placement (self);
+  CsPlacement *placement = cs_outcomes_get_placement (self);
 
   placement->is_recovery = TRUE;
+  placement->is_quiet = FALSE;
   if (placement->room != NULL)
     placement->room->is_quiet = FALSE;
   for (guint i = 0; i < outcomes->len; i++)

@@ -29,8 +29,11 @@ get_present_node (const CsOutcomes *self, CsGroup *group)
 {
   CsNode *owner = cs_model_get_node (self->engine->model, cs_group_get_owner (group));
 
-  if (owner == NULL || !owner->is_up || !cs_outcomes_is_wanted (self, group)
-      || cs_properties_get_boolean (&group->properties, CS_GROUP_AWAITS_ROOM))
+  if (owner == NULL || !owner->is_up)
+    return NULL;
+  if (cs_group_is_maintained (group))
+    return group->state == CS_GROUP_ONLINE || group->state == CS_GROUP_PARTIAL ? owner : NULL;
+  if (!cs_outcomes_is_wanted (self, group) || cs_properties_get_boolean (&group->properties, CS_GROUP_AWAITS_ROOM))
     return NULL;
   /* The states are those before the change that a plan tries. */
   if (cs_trial_get (self->engine->model) != NULL)
@@ -93,6 +96,13 @@ cs_obstacle_needs_operator (CsObstacleKind kind)
   return kind >= CS_OBSTACLE_HOLD && kind <= CS_OBSTACLE_QUORUM;
 }
 
+/* Whether the place of one group can decide whether another can fail over. */
+gboolean
+cs_outcomes_are_coupled (CsModel *model)
+{
+  return cs_group_links_is_in_use (model) || cs_group_links_is_any_enforcing (model) || cs_ledger_get (model) != NULL;
+}
+
 void
 cs_outcomes_init (CsOutcomes *self, CsEngine *engine, GHashTable *lost)
 {
@@ -101,6 +111,7 @@ cs_outcomes_init (CsOutcomes *self, CsEngine *engine, GHashTable *lost)
   self->list = g_ptr_array_new_with_free_func (outcome_free);
   self->by_group = g_hash_table_new (NULL, NULL);
   self->owners = g_hash_table_new (NULL, NULL);
+  self->ready = g_hash_table_new (NULL, NULL);
 }
 
 void
@@ -111,6 +122,8 @@ cs_outcomes_clear (CsOutcomes *self)
   g_ptr_array_unref (self->list);
   g_hash_table_unref (self->by_group);
   g_hash_table_unref (self->owners);
+  g_hash_table_unref (self->ready);
+  g_clear_pointer (&self->placement, cs_placement_free);
   g_clear_pointer (&self->ledger, cs_ledger_free);
 }
 
@@ -140,6 +153,10 @@ cs_outcomes_add (CsOutcomes *self, CsGroup *group, CsImpact impact, CsGroup *cau
       outcome->awaits_room =
         outcome->place.node != NULL && cs_properties_get_boolean (&group->properties, CS_GROUP_AWAITS_ROOM);
       outcome->has_room = outcome->place.node != NULL && !outcome->awaits_room;
+      /* Only a plain group that finds free room on another node leaves the owners nothing to decide. */
+      self->is_room_contested |= cs_ledger_get_claim (cs_ledger_get (self->engine->model), group) != NULL
+                                 && (impact != CS_IMPACT_LOST || group->clone != NULL || outcome->from == NULL
+                                     || cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY) == 0);
       g_ptr_array_add (self->list, outcome);
       g_hash_table_insert (self->by_group, group, outcome);
     }
@@ -169,7 +186,19 @@ cs_outcomes_interrupt_dependents (CsOutcomes *self, CsGroup *provider)
     }
 }
 
-/* Lets later placements see the outcomes, as the next decision sees a committed transaction. */
+/* Brings the counts of the kept placement up to date with @outcome. */
+static void
+update_placement (CsOutcomes *self, const CsOutcome *outcome)
+{
+  const char *place = cs_placement_get_place (self->placement, outcome->group);
+
+  if (outcome->place.node != NULL && !g_str_equal (place, outcome->place.node->id))
+    cs_placement_assign (self->placement, outcome->group, outcome->place.node);
+  else if (outcome->place.node == NULL && *place != '\0' && !g_hash_table_contains (self->lost, place))
+    g_clear_pointer (&self->placement, cs_placement_free);
+}
+
+/* Lets later choices see the outcomes, as the next decision sees a committed transaction. */
 void
 cs_outcomes_commit (CsOutcomes *self)
 {
@@ -180,16 +209,24 @@ cs_outcomes_commit (CsOutcomes *self)
       CsOutcome *outcome = self->list->pdata[i];
 
       /* A held clone keeps the instance of a lost node. */
-      if (!outcome->is_unfenced && (outcome->wait == CS_OBSTACLE_NONE || outcome->group->part != CS_PART_INSTANCE))
-        g_hash_table_insert (self->owners, outcome->group,
-                             outcome->place.node != NULL ? outcome->place.node->id : (gpointer) "");
+      if (outcome->is_unfenced || (outcome->wait != CS_OBSTACLE_NONE && outcome->group->part == CS_PART_INSTANCE))
+        continue;
+      if (self->placement != NULL)
+        update_placement (self, outcome);
+      g_hash_table_insert (self->owners, outcome->group,
+                           outcome->place.node != NULL ? outcome->place.node->id : (gpointer) "");
     }
+  if (self->placement != NULL)
+    g_clear_pointer (&self->placement->assigned, g_hash_table_unref);
+  if (ledger == NULL || (self->placement != NULL && !self->is_room_contested))
+    return;
   g_clear_pointer (&self->ledger, cs_ledger_free);
-  if (ledger != NULL)
-    self->ledger = cs_ledger_copy (ledger, amend_claim_cb, self);
+  self->ledger = cs_ledger_copy (ledger, amend_claim_cb, self);
+  if (self->placement != NULL)
+    cs_room_reset (self->placement->room, self->ledger);
 }
 
-/* Returns a placement that is valid until the next commit. */
+/* Returns a placement that sees only the last commit, and is valid until the next. */
 CsPlacement *
 cs_outcomes_new_placement (const CsOutcomes *self)
 {
@@ -197,11 +234,23 @@ cs_outcomes_new_placement (const CsOutcomes *self)
 
   placement->missing = self->lost;
   placement->owners = self->owners;
+  placement->ready = self->ready;
+  placement->is_quiet = self->is_brief;
   if (self->ledger != NULL)
     cs_room_reset (placement->room, self->ledger);
   if (placement->room != NULL)
     placement->room->is_quiet = self->is_brief;
   return placement;
+}
+
+/* Returns the placement that all steps share, because counting its loads and tags is costly. Ask again after a commit.
+ */
+CsPlacement *
+cs_outcomes_get_placement (CsOutcomes *self)
+{
+  if (self->placement == NULL)
+    self->placement = cs_outcomes_new_placement (self);
+  return self->placement;
 }
 
 /* Whether the cluster would start @group if nothing were in the way. */

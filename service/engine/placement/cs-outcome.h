@@ -53,6 +53,7 @@ typedef struct
   /* Used while the forecast is made. */
   CsObstacleKind wait;    /* what an operator must clear before it gets another node */
   gboolean is_unfenced;   /* its node is not known to be down, so its dependents keep running */
+  gboolean is_stranded;   /* no node can run it, whatever the other groups do */
   gboolean has_room;      /* its owner has granted it room */
   gboolean awaits_room;   /* as the property AwaitsRoom */
   gboolean is_given_away; /* the coordinator has taken it from its lost node */
@@ -62,18 +63,22 @@ typedef struct
 typedef struct
 {
   CsEngine *engine;
-  GHashTable *lost;     /* set of node ids */
-  gboolean is_attended; /* see CS_FORECAST_ATTENDED */
-  gboolean is_brief;    /* see CS_FORECAST_BRIEF */
-  GPtrArray *groups;    /* the runnable groups that are examined */
-  GPtrArray *list;      /* CsOutcome */
-  GHashTable *by_group; /* CsGroup -> CsOutcome */
-  GHashTable *owners;   /* see CsPlacement.owners */
-  CsLedger *ledger;     /* (nullable): replaces the model's */
+  GHashTable *lost;           /* set of node ids */
+  gboolean is_attended;       /* see CS_FORECAST_ATTENDED */
+  gboolean is_brief;          /* see CS_FORECAST_BRIEF */
+  GPtrArray *groups;          /* the runnable groups that are examined */
+  GPtrArray *list;            /* CsOutcome */
+  GHashTable *by_group;       /* CsGroup -> CsOutcome */
+  GHashTable *owners;         /* see CsPlacement.owners */
+  GHashTable *ready;          /* see CsPlacement.ready */
+  CsPlacement *placement;     /* (nullable): sees the last commit, and what was assigned since */
+  gboolean is_room_contested; /* an owner may have to make room, so each commit renews the ledger */
+  CsLedger *ledger;           /* (nullable): replaces the model's */
 } CsOutcomes;
 
 gboolean cs_obstacle_needs_operator (CsObstacleKind kind);
 
+gboolean cs_outcomes_are_coupled (CsModel *model);
 void cs_outcomes_init (CsOutcomes *self, CsEngine *engine, GHashTable *lost);
 void cs_outcomes_clear (CsOutcomes *self);
 CsOutcome *cs_outcomes_find (const CsOutcomes *self, const CsGroup *group);
@@ -81,6 +86,7 @@ CsOutcome *cs_outcomes_add (CsOutcomes *self, CsGroup *group, CsImpact impact, C
 void cs_outcomes_interrupt_dependents (CsOutcomes *self, CsGroup *provider);
 void cs_outcomes_commit (CsOutcomes *self);
 CsPlacement *cs_outcomes_new_placement (const CsOutcomes *self);
+CsPlacement *cs_outcomes_get_placement (CsOutcomes *self);
 gboolean cs_outcomes_is_wanted (const CsOutcomes *self, CsGroup *group);
 CsNode *cs_outcomes_get_node (const CsOutcomes *self, CsGroup *group);
 

@@ -55,12 +55,6 @@ list_of (CsPlacement *self,
   return list;
 }
 
-static gboolean
-is_quiet (const CsPlacement *self)
-{
-  return self->room != NULL && self->room->is_quiet;
-}
-
 /* Those of the group's list that are possible. @excluded: (nullable): a{ss} to add the others to. */
 static GArray *
 collect (CsPlacement     *self,
@@ -89,7 +83,7 @@ collect (CsPlacement     *self,
         why = cs_colocation_why_displacing (self, group, candidate.node);
       if (why != NULL)
         {
-          if (!is_quiet (self))
+          if (!self->is_quiet)
             g_variant_builder_add (excluded, "{ss}", cs_node_get_name (candidate.node), why);
           continue;
         }
@@ -468,7 +462,7 @@ cs_placement_choose (CsPlacement *self,
     pick (self, group, which, from, list, n_preferred, candidates, place);
   if (preference != NULL)
     place->rule = preference;
-  if (is_quiet (self))
+  if (self->is_quiet)
     return place->node != NULL;
   g_variant_builder_init (&names, G_VARIANT_TYPE_STRING_ARRAY);
   for (guint i = 0; i < candidates->len; i++)

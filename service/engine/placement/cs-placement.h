@@ -48,6 +48,8 @@ typedef enum
  * @admitted: (nullable): set of ids of nodes that are being admitted with the same transaction
  * @missing: (nullable): set of ids of nodes that are thought of as gone
  * @owners: (nullable): only in a forecast: CsGroup → id of its supposed owner, or ""
+ * @ready: (nullable): only in a forecast: set of the instances that have started on their supposed owners
+ * @is_quiet: nobody reads the reasons and the inputs of a choice, which are costly
  * @failed_targets: nodes that are left out because a live migration to them has failed
  * @nodes: (element-type CsNode): by their numbers
  * @is_counted: @loads is known; it is counted when it is first asked for
@@ -73,6 +75,8 @@ typedef struct
   GHashTable *admitted;
   GHashTable *missing;
   GHashTable *owners;
+  GHashTable *ready;
+  gboolean is_quiet;
   guint64 failed_targets;
   GPtrArray *nodes;
   gboolean is_counted;

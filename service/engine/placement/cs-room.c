@@ -246,5 +246,12 @@ compare_turns (gconstpointer first, gconstpointer second, gpointer ledger)
 void
 cs_room_sort (CsModel *model, GPtrArray *groups)
 {
-  g_ptr_array_sort_with_data (groups, compare_turns, (gpointer) cs_ledger_get (model));
+  cs_room_sort_by (cs_ledger_get (model), groups);
+}
+
+/* The same for a copy of the ledger, or NULL. */
+void
+cs_room_sort_by (const CsLedger *ledger, GPtrArray *groups)
+{
+  g_ptr_array_sort_with_data (groups, compare_turns, (gpointer) ledger);
 }

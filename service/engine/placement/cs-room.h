@@ -26,3 +26,4 @@ char *cs_room_why_not (const CsRoom *self, const CsGroup *group, const CsNode *n
 char *cs_room_why_not_all (const CsRoom *self, const GPtrArray *groups, const CsNode *node);
 double cs_room_get_fill (const CsRoom *self, const CsAccount *account, const CsClaim *claim, int factor);
 void cs_room_sort (CsModel *model, GPtrArray *groups);
+void cs_room_sort_by (const CsLedger *ledger, GPtrArray *groups);
