@@ -240,7 +240,8 @@ begin (Step *step)
   team_run (team, 2000);
 }
 
-/* Replaces the global team. Odd seeds get few changes, so that many clusters stay healthy. */
+/* Replaces the global team. Odd seeds get few changes, so that many clusters stay healthy, and every
+ * tenth gets very many. */
 void
 random_cluster_build (guint seed)
 {
@@ -253,7 +254,7 @@ random_cluster_build (guint seed)
   Step step = { random };
 
   begin (&step);
-  for (guint count = 1 + draw (&step, seed % 2 != 0 ? 3 : 10); count > 0; count--)
+  for (guint count = 1 + draw (&step, seed % 2 != 0 ? 3 : seed % 10 != 8 ? 10 : 30); count > 0; count--)
     {
       step.node = &team->nodes[draw (&step, team->n_nodes)];
       step.group = random_groups[draw (&step, RANDOM_N_GROUPS)];

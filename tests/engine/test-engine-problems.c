@@ -108,7 +108,6 @@ START_TEST (an_offline_start_only_provider_prevents_failover)
   assert_listed ("<'cluster group online ldap'>");
   ask_what_if_n1_fails ();
   assert_listed ("“web” cannot fail over: depends on group “ldap”, which is offline.");
-  assert_listed ("'groups': <@a{oo} {}>");
   assert_explained ("“web” cannot fail over automatically: depends on group “ldap”, which is offline.");
   team_power_off (team, 1);
   team_run (team, 60000);

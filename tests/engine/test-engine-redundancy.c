@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <locale.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -146,6 +147,8 @@ lose_node (Trial *trial, Outages *outages)
       g_autofree char *serving = list_serving (random_groups[i]);
 
       ran[i] = *serving != '\0' && cs_group_is_desired (group);
+      team_note (team, "before: %s is on [%s], %s: %s", random_groups[i], serving,
+                 cs_group_state_to_string (group->state), group->reason != NULL ? group->reason : "");
       foretold[i] = read_what_if (trial, what_if, random_groups[i]);
       g_ptr_array_add (explained, ran[i] ? ask_explain (trial, random_groups[i]) : NULL);
       if (ran[i] && !g_str_equal (random_groups[i], "cache") && g_str_equal (serving, trial->victim->name))
@@ -178,6 +181,15 @@ lose_node (Trial *trial, Outages *outages)
                 trial->seed, trial->victim->name, trial->faults->str, text, problems);
 }
 
+static void
+trace_event_cb (TeamNode *author, GVariant *event)
+{
+  const char *message = "";
+
+  g_variant_lookup (event, "message", "&s", &message);
+  team_note (team, "event: %s", message);
+}
+
 /* A copy of the process is much cheaper than building the cluster again. */
 static gboolean
 agrees (guint seed, TeamNode *victim, Outages *outages)
@@ -189,6 +201,7 @@ agrees (guint seed, TeamNode *victim, Outages *outages)
     {
       Trial trial = { seed, victim, 1 + (seed / 2 + 2 * victim->number) % team->n_nodes, g_string_new (NULL) };
 
+      team->on_event = trace_event_cb;
       lose_node (&trial, outages);
       _exit (trial.faults->len > 0 ? EXIT_FAILURE : EXIT_SUCCESS);
     }
@@ -253,7 +266,8 @@ END_TEST
 
 START_TEST (seeds_that_once_disagreed)
 {
-  static const guint seeds[] = { 52, 156, 160, 166, 256 };
+  static const guint seeds[] = { 38,  52,  156, 160,  166,  256,  502,  668,  742, 778,
+                                 816, 962, 990, 1158, 1318, 1648, 1718, 1788, 2488 };
   guint n_healthy = 0;
 
   for (guint i = 0; i < G_N_ELEMENTS (seeds) && g_getenv ("CLUSTER_SIMULATION_SEED") == NULL; i++)
@@ -266,5 +280,6 @@ main (void)
 {
   const TTest *tests[] = { every_forecast_comes_true, seeds_that_once_disagreed };
 
+  setlocale (LC_CTYPE, "");
   return team_check_run ("redundancy", tests, G_N_ELEMENTS (tests));
 }
