@@ -21,7 +21,10 @@ record_stop (CsService *self)
     return;
   cs_attributes_drop_transient (self->model, change, node->id);
   if (groups->len > 0)
-    cs_transaction_set (change, "/nodes/" CS_FIRST_NODE_ID "/Membership", g_variant_new_string (CS_MEMBERSHIP_DOWN));
+    {
+      cs_transaction_set (change, "/nodes/" CS_FIRST_NODE_ID "/Membership", g_variant_new_string (CS_MEMBERSHIP_DOWN));
+      cs_transaction_set (change, "/nodes/" CS_FIRST_NODE_ID "/BootId", g_variant_new_string ("unknown"));
+    }
   if (!cs_transaction_is_empty (change))
     cs_database_submit (self->database, g_steal_pointer (&change), 0, NULL, NULL);
 }
