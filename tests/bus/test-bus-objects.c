@@ -89,6 +89,34 @@ START_TEST (all_objects_come_as_one_value_too)
 }
 END_TEST
 
+static void
+assert_reason (const char *text,
+               const char *parts)
+{
+  g_autoptr(GError) error = NULL;
+  g_autoptr(GVariant) all = bus_fixture_get_all (fixture, RESOURCE_PATH, RESOURCE, &error);
+  g_autoptr(GVariant) value = g_variant_lookup_value (all, "ReasonParts", NULL);
+  g_autofree char *shown = g_variant_print (value, FALSE);
+  const char *reason = NULL;
+
+  g_variant_lookup (all, "Reason", "&s", &reason);
+  ck_assert_pstr_eq (reason, text);
+  ck_assert_str_eq (shown, parts);
+}
+
+START_TEST (a_reason_comes_with_its_parts)
+{
+  CsResource *resource = cs_model_get_resource (fixture->model, RESOURCE_ID);
+  g_autoptr(CsWhy) why = cs_why_new ("busy", "run: cluster status");
+
+  assert_reason ("", "{}");
+  cs_why_store (&resource->why, &resource->reason, why);
+  resource->cannot_stop = TRUE;
+  cs_model_touch (fixture->model, CS_OBJECT_RESOURCE, resource->id);
+  assert_reason ("busy; run: cluster status", "{'cause': <'busy'>, 'remedy': <'run: cluster status'>, 'external': <false>, 'cannot-stop': <true>}");
+}
+END_TEST
+
 START_TEST (a_fence_device_keeps_its_secrets)
 {
   g_autoptr(GError) error = NULL;
@@ -284,6 +312,7 @@ main (void)
     dependencies_are_shown_by_name,
     secrets_stay_inside,
     a_node_is_shown_as_it_is,
+    a_reason_comes_with_its_parts,
     a_fence_device_keeps_its_secrets,
     a_type_nobody_knows_shows_no_values,
     the_past_is_shown_without_what_ran_and_without_secrets,
