@@ -139,10 +139,8 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    a_repeated_status_costs_nothing,
-    a_repeated_status_makes_up_for_a_lost_one,
-    a_move_examines_one_group,
-    a_change_of_the_nodes_examines_all_groups,
+    a_repeated_status_costs_nothing, a_repeated_status_makes_up_for_a_lost_one,
+    a_move_examines_one_group,       a_change_of_the_nodes_examines_all_groups,
     a_job_waits_for_its_own_group,
   };
 

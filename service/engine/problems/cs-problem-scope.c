@@ -13,13 +13,13 @@
 #include "cs-proof.h"
 #include "cs-run.h"
 
-/* A group leaves the scope when the rules find it steady, unlinked and without a problem. It returns when the engine reconciles
- * it, or when something changes that can concern every group. No result of a rule is kept. */
+/* A group leaves the scope when the rules find it steady, unlinked and without a problem. It returns when the engine
+ * reconciles it, or when something changes that can concern every group. No result of a rule is kept. */
 
 /* The engine reconciles the groups that a key in these folders concerns, if there are any. */
 static const char *const narrow_folders[] = {
-  "/groups/",         "/resources/", "/durations/", "/problems/raised/", CS_ACKNOWLEDGEMENTS_FOLDER, CS_ATTRIBUTES_FOLDER,
-  CS_LAST_RAN_FOLDER,
+  "/groups/",           "/resources/",      "/durations/", "/problems/raised/", CS_ACKNOWLEDGEMENTS_FOLDER,
+  CS_ATTRIBUTES_FOLDER, CS_LAST_RAN_FOLDER,
 };
 
 static int

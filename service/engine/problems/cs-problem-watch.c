@@ -127,7 +127,8 @@ examine_scope (CsEngine *engine)
   for (guint i = 0; i < groups->len; i++)
     n_objects += ((CsGroup *) groups->pdata[i])->resources->len;
   self->n_examined += groups->len;
-  self->earliest_us = engine->now.steady_us + PAUSE_US + n_objects * PAUSE_PER_OBJECT_US + MIN (list_us, LIST_PAUSE_MAX_US);
+  self->earliest_us =
+    engine->now.steady_us + PAUSE_US + n_objects * PAUSE_PER_OBJECT_US + MIN (list_us, LIST_PAUSE_MAX_US);
   return set;
 }
 
