@@ -43,7 +43,7 @@ typedef enum
 /* What differs between a plain group and the parts of a clone. */
 typedef struct
 {
-  gboolean may_be_vacant;     /* it is normal that it has no owner, even on a standalone node */
+  gboolean may_be_vacant;     /* it is normal that it has no owner */
   gboolean is_pinned;         /* only one node can own it, so it stops where other groups move */
   gboolean shares_failovers;  /* its clone stores one record of failovers for all such parts */
   gboolean needs_instance;    /* it starts after its owner's instance, and stops before it */

@@ -223,7 +223,7 @@ static char *
 why_node_cannot (CsPlacement *self,
                  CsNode      *node)
 {
-  CsMember *member = self->engine->presence->membership != NULL ? cs_membership_find (self->engine->presence->membership, node->id) : NULL;
+  CsMember *member = cs_membership_find (self->engine->presence->membership, node->id);
 
   if (self->missing != NULL && g_hash_table_contains (self->missing, node->id))
     return g_strdup (_("it would also be down"));
