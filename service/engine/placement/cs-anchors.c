@@ -17,8 +17,7 @@ can_serve (CsPlacement *placement, CsGroup *group, CsGroup *provider)
 {
   const char *place = cs_placement_get_place (placement, provider);
 
-  if (cs_placement_index_of (placement, place) < 0
-      || (placement->missing != NULL && g_hash_table_contains (placement->missing, place)))
+  if (cs_placement_index_of (placement, place) < 0)
     return FALSE;
   return !cs_parts[provider->part].is_pinned || cs_parts[group->part].is_pinned
          || !cs_phase_read (placement->engine, provider).is_stalled;
