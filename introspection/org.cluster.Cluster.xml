@@ -71,8 +71,7 @@
          the action `clear-failures` also has `all-nodes` (b), which says that it is not limited to `node`)
          and `acknowledged` (b). An acknowledged problem also has `acknowledged-reason` (s), `acknowledged-by` (s) and
          `acknowledged-until` (t). The list has at most 500 causes and 500 consequences. It follows a change within
-         0.1 s, plus 0.2 s for every 1,000 groups and resources. With more than 100 problems, it can take up to 8 s
-         longer. GetProblems is always current. -->
+         0.1 s, plus 0.2 s for every 1,000 groups and resources. -->
     <property name="Problems" type="aa{sv}" access="read"/>
 
     <!-- LastDrill: The running or most recent drill; empty if there was none. It has `id` (s), `kind` (s: drill,

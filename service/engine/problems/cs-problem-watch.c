@@ -16,10 +16,6 @@
 
 #define PAUSE_US (100 * G_TIME_SPAN_MILLISECOND)
 #define PAUSE_PER_OBJECT_US 200
-/* Describing and publishing a problem costs as much as examining a hundred healthy objects. */
-#define PAUSE_PER_PROBLEM_US (10 * G_TIME_SPAN_MILLISECOND)
-#define SHORT_LIST 100
-#define LIST_PAUSE_MAX_US (8 * G_TIME_SPAN_SECOND)
 /* Some problems end without an event, for example with a back-off. */
 #define RECHECK_US (30 * G_TIME_SPAN_SECOND)
 /* Every change of the property sends the whole list to every client. */
@@ -119,7 +115,7 @@ examine_scope (CsEngine *engine)
   CsProblemWatch *self = engine->problems;
   g_autoptr(GPtrArray) groups = cs_problem_scope_take (&self->scope, engine);
   CsProblemSet *set = cs_problem_watch_find (engine, groups);
-  gint64 n_objects = groups->len, list_us = MAX ((gint64) set->problems->len - SHORT_LIST, 0) * PAUSE_PER_PROBLEM_US;
+  gint64 n_objects = groups->len;
 
   if (CLUSTER_TEST_BUILD)
     check_scope (engine, set);
@@ -127,8 +123,7 @@ examine_scope (CsEngine *engine)
   for (guint i = 0; i < groups->len; i++)
     n_objects += ((CsGroup *) groups->pdata[i])->resources->len;
   self->n_examined += groups->len;
-  self->earliest_us =
-    engine->now.steady_us + PAUSE_US + n_objects * PAUSE_PER_OBJECT_US + MIN (list_us, LIST_PAUSE_MAX_US);
+  self->earliest_us = engine->now.steady_us + PAUSE_US + n_objects * PAUSE_PER_OBJECT_US;
   return set;
 }
 
