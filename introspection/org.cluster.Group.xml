@@ -446,7 +446,8 @@
       @job: always `/`
       @result: `revision` (t), `plan` (a{sv}) if requested
 
-      Forgets the failed starts of the group's resources. Nothing is started or stopped.
+      Forgets the failed starts of the group's resources. It also ends the 10 minutes for which dependents do not
+      take the group, or its primary, back to a node on which it failed. A group that waits for that can then start.
     -->
     <method name="ClearFailures">
       <arg name="options" type="a{sv}" direction="in"/>

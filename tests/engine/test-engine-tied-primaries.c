@@ -182,6 +182,29 @@ START_TEST (a_failed_promotion_moves_everything)
 }
 END_TEST
 
+START_TEST (clearing_a_failed_promotion_lets_the_application_use_that_node)
+{
+  for (guint is_down = 0; is_down < 2; is_down++)
+    {
+      create (COMMON_DEPENDENT);
+      team_score ("n3", "logs-0", NULL);
+      team_refuse_promotion (1, "logs-0");
+      ck_assert_fine (team_ask ("app", "Online"));
+      assert_all_on (COMMON_DEPENDENT, "n2");
+      repair ();
+      ck_assert_refused (team_move ("app", "n1"), CLUSTER_ERROR_NOT_POSSIBLE_OWNER);
+      ck_assert_contains (team_last_error (team), "cluster group clear logs");
+      ck_assert_fine (team_ask (is_down ? "data" : "logs", "ClearFailures"));
+      break_volume (2, "app-0");
+      team_run (team, 20000);
+      ck_assert_runs_on ("app-0", is_down ? "" : "n1");
+      ck_assert_fine (team_ask ("logs", "ClearFailures"));
+      team_run (team, 30000); /* until the next retry */
+      assert_all_on (COMMON_DEPENDENT, "n1");
+    }
+}
+END_TEST
+
 START_TEST (a_move_of_any_member_is_planned_and_moves_all)
 {
   static const char *const objects[] = { "group:data", "group:logs", "group:app" };
@@ -461,6 +484,7 @@ main (void)
     nothing_is_demoted_while_no_node_suits_all,
     failing_promotions_do_not_move_the_other_primary_back_and_forth,
     a_failed_promotion_moves_everything,
+    clearing_a_failed_promotion_lets_the_application_use_that_node,
     a_move_of_any_member_is_planned_and_moves_all,
     a_drain_moves_all_to_a_node_that_suits_all,
     after_a_node_loss_equal_scores_need_no_switchover,

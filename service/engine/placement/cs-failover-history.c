@@ -114,6 +114,33 @@ cs_failover_note (CsEngine *self, CsTransaction *change, CsGroup *group, gboolea
   cs_engine_set (change, CS_OBJECT_GROUP, get_keeper (group), "Failovers", g_variant_builder_end (&builder));
 }
 
+/* Makes the failures on @node (NULL: on any node) at least @age_us old. That ends the waits of this length, while the
+ * failures still count against FailoverThreshold and still prevent a failback. */
+void
+cs_failover_backdate (CsEngine *self, CsTransaction *change, CsGroup *group, CsNode *node, gint64 age_us)
+{
+  GVariant *before = cs_properties_get (&group->properties, CS_GROUP_FAILOVERS);
+  g_autofree char *key = cs_engine_key (CS_OBJECT_GROUP, get_keeper (group), "Failovers");
+  g_autoptr(GVariant) after = NULL;
+  gint64 latest_us = cs_agreed_time_get (self) - age_us, when;
+  GVariantBuilder builder;
+  GVariantIter iter;
+  const char *from;
+  gboolean failed;
+
+  g_variant_builder_init (&builder, G_VARIANT_TYPE ("a(xsb)"));
+  g_variant_iter_init (&iter, before);
+  while (g_variant_iter_next (&iter, "(x&sb)", &when, &from, &failed))
+    g_variant_builder_add (&builder, "(xsb)",
+                           failed && (node == NULL || g_str_equal (from, node->id)) ? MIN (when, latest_us) : when,
+                           from, failed);
+  after = g_variant_ref_sink (g_variant_builder_end (&builder));
+  if (g_variant_equal (before, after))
+    return;
+  cs_transaction_add_condition (change, CS_CONDITION_EQUAL, key, before, 0);
+  cs_transaction_set (change, key, after);
+}
+
 static gboolean
 is_failing_over (CsGroup *group)
 {

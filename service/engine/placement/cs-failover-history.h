@@ -10,6 +10,7 @@ gint64 cs_failover_get_rest (CsEngine *self, CsGroup *group, CsNode *node, gint6
 gint64 cs_failover_get_barred (CsEngine *self, CsGroup *group, CsNode *node);
 char *cs_failover_why_not_again (CsEngine *self, CsGroup *group, CsNode *node);
 void cs_failover_note (CsEngine *self, CsTransaction *change, CsGroup *group, gboolean has_failed);
+void cs_failover_backdate (CsEngine *self, CsTransaction *change, CsGroup *group, CsNode *node, gint64 age_us);
 void cs_failover_take_back (CsEngine *self, CsTransaction *change, CsGroup *group);
 
 G_END_DECLS

@@ -10,6 +10,7 @@
 #include "cs-followers.h"
 #include "cs-ownership.h"
 #include "cs-phase.h"
+#include "cs-phrase.h"
 #include "cs-placement-rules.h"
 #include "cs-run.h"
 #include "cs-ties.h"
@@ -104,7 +105,9 @@ char *
 cs_followers_why_not_again (CsPlacement *placement, CsGroup *primary, CsNode *node)
 {
   if (!placement->ignores_failures && cs_failover_get_rest (placement->engine, primary, node, CS_PULL_AGAIN_US) > 0)
-    return g_strdup_printf (_("it recently failed as the primary of “%s”"), cs_group_get_name (primary));
+    return g_strdup_printf (
+      _("it recently failed as the primary of “%s” (“cluster group clear %s” allows another try)"),
+         cs_group_get_name (primary), CS_WORD (cs_group_get_name (primary)));
   return NULL;
 }
 
