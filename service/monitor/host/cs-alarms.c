@@ -67,8 +67,8 @@ dispatch (GSource *source, GSourceFunc callback, gpointer user_data)
 CsAlarms *
 cs_alarms_new (CsCallPool *calls)
 {
-  static GSourceFuncs funcs = { .dispatch = dispatch };
-  CsAlarms *self = (CsAlarms *) g_source_new (&funcs, sizeof (CsAlarms));
+  static GSourceFuncs alarm_funcs = { .dispatch = dispatch };
+  CsAlarms *self = (CsAlarms *) g_source_new (&alarm_funcs, sizeof (CsAlarms));
 
   self->calls = calls;
   self->by_time = g_sequence_new (NULL);
