@@ -23,11 +23,11 @@ def read_members(source):
 
 
 def read_defaults(source):
-    """Of each common property its defaults, as the model's tables have them."""
+    """Of each common property its defaults, as the table of properties has them."""
     defaults = {}
-    for path in sorted((source / "service" / "model").glob("*.c")):
-        for name, fallback in re.findall(r'\] = \{ "(\w+)", "[^"]+", "([^"]*)"', path.read_text()):
-            defaults.setdefault(name, set()).add(fallback)
+    table = (source / "lib" / "protocol" / "cluster-property-table.h").read_text()
+    for name, fallback in re.findall(r'ROW \(\w+, "(\w+)", "[^"]+", "([^"]*)"', table):
+        defaults.setdefault(name, set()).add(fallback)
     return defaults
 
 
