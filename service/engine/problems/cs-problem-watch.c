@@ -12,7 +12,7 @@
 #include "cs-problem-watch.h"
 #include "cs-timers.h"
 
-/* Keeps the list up to date. The rules run only after a change, and less often the more work they were. */
+/* Keeps the list up to date. The rules run only after a change, and less often in a large cluster. */
 
 #define PAUSE_US (100 * G_TIME_SPAN_MILLISECOND)
 #define PAUSE_PER_OBJECT_US 200
@@ -115,13 +115,14 @@ examine_scope (CsEngine *engine)
   CsProblemWatch *self = engine->problems;
   g_autoptr(GPtrArray) groups = cs_problem_scope_take (&self->scope, engine);
   CsProblemSet *set = cs_problem_watch_find (engine, groups);
-  gint64 n_objects = groups->len;
+  g_autoptr(GPtrArray) all = cs_model_list (engine->model, CS_OBJECT_GROUP);
+  gint64 n_objects = all->len;
 
   if (CLUSTER_TEST_BUILD)
     check_scope (engine, set);
   cs_problem_scope_keep (&self->scope, groups, set);
-  for (guint i = 0; i < groups->len; i++)
-    n_objects += ((CsGroup *) groups->pdata[i])->resources->len;
+  for (guint i = 0; i < all->len; i++)
+    n_objects += ((CsGroup *) all->pdata[i])->resources->len;
   self->n_examined += groups->len;
   self->earliest_us = engine->now.steady_us + PAUSE_US + n_objects * PAUSE_PER_OBJECT_US;
   return set;
