@@ -189,7 +189,7 @@ find_own_obstacle (const CsOutcomes *self, CsPlacement *placement, const CsOutco
   return outcome->awaits_room ? CS_OBSTACLE_NO_ROOM : CS_OBSTACLE_NONE;
 }
 
-/* Sets the kind and the culprit of every obstacle anew. */
+/* Sets the kind and the culprit of every obstacle again. */
 void
 cs_obstacles_find (CsOutcomes *self)
 {
