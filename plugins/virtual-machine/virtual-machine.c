@@ -22,6 +22,8 @@ static const ClusterPropertySpec properties[] = {
     N_("Time after which a pause by an I/O error is a failure; 0 means never") },
   { "AgentTimeoutMs", "u", "0", 0, 0, NULL, "ms", 0,
     N_("Time after which a silent QEMU guest agent is a failure; 0 turns the check off") },
+  { "HangTimeoutMs", "u", "60000", 0, 0, NULL, "ms", 0,
+    N_("Time after which a hung QEMU process is a failure; 0 means never") },
   { "MigrationTransport", "s", "'ssh'", 0, 0, "ssh|tls", NULL, 0,
     N_("How to reach libvirt on the target of a live migration") },
   { "MigrationChannel", "s", "'tunnel'", 0, 0, "tunnel|tls|unencrypted", NULL, 0,

@@ -8,7 +8,7 @@
 
 #include "cluster-resource-state.h"
 #include "cluster-review-private.h"
-#include "vm-private.h"
+#include "vm-migration.h"
 #include "vm-xml.h"
 
 /* The input of a check is the properties. A review or a plan adds the saved `definition`, `cpu` and `devices`, and the
@@ -204,9 +204,9 @@ check_space (Check *self)
     add_missing (self, _("the file system of %s is full"), LIBVIRT_STATE);
 }
 
-/* Finds the lasting reasons for which libvirt refuses to migrate a guest that runs on this node. */
+/* Finds why libvirt would refuse to migrate a guest that runs on this node. Only a plan (@is_source) lists jobs. */
 static void
-check_departure (Check *self)
+check_departure (Check *self, gboolean is_source)
 {
   g_autofree char *uuid = vm_xml_get (self->definition, "/domain/uuid");
   g_autoptr(virDomain) domain = uuid != NULL ? vm_libvirt_look_up (self->connection, uuid, NULL) : NULL;
@@ -214,7 +214,10 @@ check_departure (Check *self)
   g_autofree char *device = vm_xml_get (live, DEVICES "hostdev[@type='pci'][not(teaming)] | " DEVICES
                                                       "interface[@type='hostdev'][not(teaming)]");
   g_auto(GStrv) images = vm_xml_list (live, DEVICES "disk[not(readonly)]/source/@file");
+  g_autoptr(GError) busy = NULL;
 
+  if (is_source && live != NULL && !vm_transfer_check_idle (domain, &busy))
+    add_advice (self, busy->message);
   if (device != NULL)
     add_advice (self, _("the guest cannot migrate live, because it uses a PCI device of its node"));
   if (live != NULL && virDomainSnapshotNum (domain, 0) > 0)
@@ -294,7 +297,7 @@ check_node (Check *self, const char *verb)
   if (definition == NULL)
     return;
   if (is_source || get_flag (self->input, "can-migrate"))
-    check_departure (self);
+    check_departure (self, is_source);
   if (is_source)
     return;
   if (!is_migration)

@@ -79,6 +79,7 @@ vm_guest_new (ClusterResource *resource)
 void
 vm_guest_free (VmGuest *self)
 {
+  g_clear_pointer (&self->agent_ping, g_atomic_rc_box_release);
   vm_guest_pin (self, NULL);
   g_mutex_clear (&self->lock);
   g_free (self);

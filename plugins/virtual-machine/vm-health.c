@@ -2,19 +2,19 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <libvirt/libvirt-qemu.h>
 
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
 #include "vm-private.h"
 
 #define RESUME_INTERVAL_US (4 * G_TIME_SPAN_SECOND)
-#define AGENT_WAIT_S 2
 #define PING_INTERVAL_US (10 * G_TIME_SPAN_SECOND)
-#define PING_TIMEOUT_MS 20000
+#define UNRESPONSIVE_US (20 * G_TIME_SPAN_SECOND)
 /* A hung QEMU blocks its ping, and libvirtd serves only five calls of a connection at a time. */
 #define PING_THREADS 2
 #define PINGS_WAITING_MAX 1000
+/* VIR_DOMAIN_PAUSED_API_ERROR, since libvirt 9.2: it could not resume the guest, for example after a snapshot. */
+#define PAUSED_API_ERROR 14
 
 static gboolean
 fail (GError **error, const char *message)
@@ -52,21 +52,15 @@ describe_stop (int reason)
     }
 }
 
-/* QEMU repeats the failed request when the guest is resumed. A restart would not help if the storage is full. */
+/* Resumes a guest that an error has paused, because the error may have passed. QEMU repeats a failed disk request. */
 static gboolean
-check_disk_error (VmGuest *self, virDomain *domain, GError **error)
+resume_after_error (VmGuest *self, virDomain *domain, const char *message, gboolean may_fail, GError **error)
 {
-  virDomainDiskError fault = { 0 };
-  g_autofree char *disk = virDomainGetDiskErrors (domain, &fault, 1, 0) == 1 ? fault.disk : g_strdup ("?");
-  gboolean is_full = fault.error == VIR_DOMAIN_DISK_ERROR_NO_SPACE;
-  g_autofree char *message =
-    g_strdup_printf (is_full ? _("The guest is paused because the storage of its disk %s is full")
-                             : _("The guest is paused by an I/O error on its disk %s"), disk);
   gint64 now = g_get_monotonic_time ();
 
   if (self->disk_error_since == 0)
     cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, "%s", message);
-  if (has_expired (self, &self->disk_error_since, "DiskErrorTimeoutMs") && !is_full)
+  if (has_expired (self, &self->disk_error_since, "DiskErrorTimeoutMs") && may_fail)
     return fail (error, message);
   cluster_resource_set_degraded (self->resource, "outage", message, NULL);
   if (now - MAX (self->resumed_at, self->disk_error_since) >= RESUME_INTERVAL_US
@@ -78,27 +72,18 @@ check_disk_error (VmGuest *self, virDomain *domain, GError **error)
   return TRUE;
 }
 
-/* An agent that has never answered is only reported, so that a guest without one is not restarted forever. */
+/* A restart would not help if the storage is full. */
 static gboolean
-check_agent (VmGuest *self, virDomain *domain, GError **error)
+check_disk_error (VmGuest *self, virDomain *domain, GError **error)
 {
-  gboolean is_wanted = cluster_resource_get_integer (self->resource, "AgentTimeoutMs") > 0;
-  g_autofree char *answer =
-    is_wanted ? virDomainQemuAgentCommand (domain, "{\"execute\":\"guest-ping\"}", AGENT_WAIT_S, 0) : NULL;
-  int code = virGetLastErrorCode ();
-  g_autoptr(GError) silence = NULL;
+  virDomainDiskError fault = { 0 };
+  g_autofree char *disk = virDomainGetDiskErrors (domain, &fault, 1, 0) == 1 ? fault.disk : g_strdup ("?");
+  gboolean is_full = fault.error == VIR_DOMAIN_DISK_ERROR_NO_SPACE;
+  g_autofree char *message =
+    g_strdup_printf (is_full ? _("The guest is paused because the storage of its disk %s is full")
+                             : _("The guest is paused by an I/O error on its disk %s"), disk);
 
-  if (!is_wanted || answer != NULL)
-    {
-      g_atomic_int_set (&self->has_agent, is_wanted);
-      self->agent_silent_since = 0;
-    }
-  else if (has_expired (self, &self->agent_silent_since, "AgentTimeoutMs"))
-    vm_libvirt_fail (&silence, _("The guest agent has not answered within AgentTimeoutMs"));
-  if (silence != NULL && code == VIR_ERR_AGENT_UNRESPONSIVE && g_atomic_int_get (&self->has_agent))
-    return fail (error, silence->message);
-  cluster_resource_set_degraded (self->resource, "agent", silence != NULL ? silence->message : NULL, NULL);
-  return TRUE;
+  return resume_after_error (self, domain, message, !is_full, error);
 }
 
 /* libvirt has to ask QEMU for the disk errors. */
@@ -112,9 +97,9 @@ ping (gpointer domain, gpointer unused)
   virDomainFree (domain);
 }
 
-/* libvirt calls a guest running without asking QEMU, but it does tell how long a request has gone unanswered. */
+/* libvirt calls a guest running without asking QEMU, but it does tell whether a request is unanswered. */
 static gboolean
-is_hung (VmGuest *self, virDomain *domain)
+owes_answer (VmGuest *self, virDomain *domain)
 {
   static GThreadPool *pings;
   gint64 now = g_get_monotonic_time ();
@@ -131,7 +116,48 @@ is_hung (VmGuest *self, virDomain *domain)
       virDomainRef (domain);
       g_thread_pool_push (pings, domain, NULL);
     }
-  return control.state == VIR_DOMAIN_CONTROL_OCCUPIED && control.stateTime >= PING_TIMEOUT_MS;
+  return control.state == VIR_DOMAIN_CONTROL_OCCUPIED || control.state == VIR_DOMAIN_CONTROL_ERROR;
+}
+
+/*
+ * QEMU also stops answering during long work, such as deleting an internal snapshot, and killing it then could damage
+ * the image. So it counts as hung only while it does no I/O. A process that is visibly blocked takes no ping thread.
+ */
+static gboolean
+check_process (VmGuest *self, virDomain *domain, const char **outage, GError **error)
+{
+  VmActivity activity = vm_process_get_activity (self);
+  gboolean is_unresponsive = activity.is_blocked || owes_answer (self, domain);
+  gint64 now = g_get_monotonic_time ();
+
+  if (!is_unresponsive || activity.io_count != self->io_count)
+    self->hung_since = 0;
+  self->io_count = activity.io_count;
+  if (!is_unresponsive)
+    {
+      self->unresponsive_since = 0;
+      return TRUE;
+    }
+  if (self->unresponsive_since == 0)
+    self->unresponsive_since = now;
+  if (now - self->unresponsive_since >= UNRESPONSIVE_US)
+    *outage = _("The guest's QEMU process does not respond. Check its storage");
+  return !has_expired (self, &self->hung_since, "HangTimeoutMs")
+         || fail (error, _("the guest's QEMU process is hung"));
+}
+
+static gboolean
+check_stopped (VmGuest *self, int reason, GError **error)
+{
+  /* libvirt may be about to start the process for the snapshot. */
+  if (reason == VIR_DOMAIN_SHUTOFF_FROM_SNAPSHOT && self->reverted_at == 0)
+    self->reverted_at = g_get_monotonic_time ();
+  if (reason == VIR_DOMAIN_SHUTOFF_FROM_SNAPSHOT && g_get_monotonic_time () - self->reverted_at < RESUME_INTERVAL_US)
+    return TRUE;
+  self->reverted_at = 0;
+  if (reason == VIR_DOMAIN_SHUTOFF_MIGRATED && !g_atomic_int_get (&self->is_leaving))
+    g_atomic_int_set (&self->has_escaped, TRUE);
+  return fail (error, describe_stop (reason));
 }
 
 static gboolean
@@ -140,16 +166,18 @@ check_state (VmGuest *self, virDomain *domain, int state, int reason, GError **e
   gboolean is_paused = state == VIR_DOMAIN_PAUSED;
   const char *outage = NULL;
 
-  if (state == VIR_DOMAIN_SHUTOFF && reason == VIR_DOMAIN_SHUTOFF_MIGRATED && !g_atomic_int_get (&self->is_leaving))
-    g_atomic_int_set (&self->has_escaped, TRUE);
   if (state == VIR_DOMAIN_SHUTOFF)
-    return fail (error, describe_stop (reason));
+    return check_stopped (self, reason, error);
+  self->reverted_at = 0;
   if (state == VIR_DOMAIN_CRASHED || (is_paused && reason == VIR_DOMAIN_PAUSED_CRASHED))
     return fail (error, describe_stop (VIR_DOMAIN_SHUTOFF_CRASHED));
   if (is_paused && reason == VIR_DOMAIN_PAUSED_WATCHDOG)
     return fail (error, _("the guest's watchdog has expired"));
   if (state != VIR_DOMAIN_RUNNING)
-    self->agent_silent_since = 0;
+    self->agent_silent_since = self->unresponsive_since = self->hung_since = 0;
+  if (is_paused && reason == PAUSED_API_ERROR)
+    return resume_after_error (self, domain,
+                               _("The guest is paused because an operation of libvirt has failed"), TRUE, error);
   if (is_paused && reason == VIR_DOMAIN_PAUSED_IOERROR)
     return check_disk_error (self, domain, error);
   /* The repeated request may still fail. */
@@ -158,14 +186,14 @@ check_state (VmGuest *self, virDomain *domain, int state, int reason, GError **e
   self->disk_error_since = 0;
   if (is_paused
       && (reason == VIR_DOMAIN_PAUSED_USER || reason == VIR_DOMAIN_PAUSED_UNKNOWN
-          || reason == VIR_DOMAIN_PAUSED_FROM_SNAPSHOT))
+          || reason == VIR_DOMAIN_PAUSED_FROM_SNAPSHOT || reason > PAUSED_API_ERROR))
     outage = _("The guest is paused. To continue it, use “virsh resume”");
   else if (state == VIR_DOMAIN_PMSUSPENDED)
     outage = _("The guest has suspended itself. To wake it, use “virsh dompmwakeup”");
-  else if (state == VIR_DOMAIN_RUNNING && is_hung (self, domain))
-    outage = _("The guest's QEMU process does not respond. Check its storage");
+  else if (state == VIR_DOMAIN_RUNNING && !check_process (self, domain, &outage, error))
+    return FALSE;
   cluster_resource_set_degraded (self->resource, "outage", outage, NULL);
-  return state != VIR_DOMAIN_RUNNING || check_agent (self, domain, error);
+  return state != VIR_DOMAIN_RUNNING || vm_agent_check (self, domain, error);
 }
 
 gboolean
@@ -186,7 +214,7 @@ vm_is_alive (ClusterResource *resource, GError **error)
     vm_libvirt_fail (&problem, _("cannot read the guest's state"));
   if (problem->code == CLUSTER_ERROR_NOT_FOUND ? !vm_process_exists (self) : vm_process_has_exited (self))
     return fail (error, describe_stop (VIR_DOMAIN_SHUTOFF_UNKNOWN));
-  self->agent_silent_since = 0;
+  self->agent_silent_since = self->unresponsive_since = self->hung_since = 0;
   message = g_strdup_printf (_("The guest's state is unknown: %s"), problem->message);
   cluster_resource_set_degraded (resource, "libvirt", message, NULL);
   return TRUE;

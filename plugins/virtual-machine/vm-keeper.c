@@ -42,6 +42,14 @@ wake (VmKeeper *self, gboolean *flag)
   g_mutex_unlock (&self->lock);
 }
 
+/* "virsh snapshot-revert" replaces the QEMU process. The hook waits a moment for this admission. */
+static void
+admit_revert (VmGuest *guest)
+{
+  g_atomic_int_set (&guest->has_agent, FALSE);
+  vm_admission_set (guest, VM_ADMIT_START, NULL);
+}
+
 static void
 event_cb (int event, int detail, gpointer user_data)
 {
@@ -55,6 +63,8 @@ event_cb (int event, int detail, gpointer user_data)
   if (event == VIR_DOMAIN_EVENT_STOPPED || event == VIR_DOMAIN_EVENT_STARTED)
     g_atomic_int_set (&guest->has_escaped,
                       event == VIR_DOMAIN_EVENT_STOPPED && detail == VIR_DOMAIN_EVENT_STOPPED_MIGRATED);
+  if (event == VIR_DOMAIN_EVENT_STOPPED && detail == VIR_DOMAIN_EVENT_STOPPED_FROM_SNAPSHOT)
+    admit_revert (guest);
   wake (self, &self->has_event);
   cluster_resource_suspect (guest->resource, _("libvirt has reported a change of the guest"));
 }
@@ -169,6 +179,7 @@ vm_keeper_start (VmGuest *guest, const char *uuid, VmSave mode)
   g_atomic_int_set (&guest->has_escaped, FALSE);
   g_atomic_int_set (&guest->has_agent, FALSE);
   guest->disk_error_since = guest->resumed_at = guest->agent_silent_since = 0;
+  guest->unresponsive_since = guest->hung_since = guest->reverted_at = 0;
   self->guest = guest;
   self->mode = mode;
   self->files = vm_firmware_list (NULL);

@@ -191,6 +191,8 @@ power_off (VmGuest *self, GError **error)
       return FALSE;
     }
   mode = vm_keeper_stop (self);
+  /* Until now, the keeper could admit the revert of a snapshot. */
+  vm_admission_set (self, VM_ADMIT_NOTHING, NULL);
   if (g_atomic_int_get (&self->has_escaped))
     {
       g_set_error_literal (

@@ -21,6 +21,7 @@ typedef enum
   VM_JOB_ABORTED, /* it sends no more memory, but may have sent all of it */
 } VmJob;
 
+gboolean vm_transfer_check_idle (virDomain *domain, GError **error);
 gboolean vm_transfer_run (ClusterResource *resource, virDomain *domain, const char *host, GError **error);
 VmJob vm_transfer_abort (virDomain *domain, GError **error);
 

@@ -16,6 +16,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (virConnect, virConnectClose)
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (virDomain, virDomainFree)
 
 typedef struct _VmKeeper VmKeeper;
+typedef struct _VmAgentPing VmAgentPing;
 
 /* The instance of a resource. */
 typedef struct
@@ -36,6 +37,12 @@ typedef struct
   gint64 resumed_at;
   gint64 pinged_at;
   gint64 agent_silent_since;
+  gint64 unresponsive_since;
+  gint64 hung_since;
+  gint64 reverted_at;
+
+  guint64 io_count;        /* of QEMU at the last health check */
+  VmAgentPing *agent_ping; /* (nullable) */
 } VmGuest;
 
 /* vm-libvirt.c */
@@ -81,9 +88,20 @@ gboolean vm_admission_set (VmGuest *self, VmAdmission admission, GError **error)
 
 /* vm-process.c: the QEMU process, without libvirt's help. */
 
+typedef struct
+{
+  gboolean is_blocked; /* its main thread is stopped, frozen or waiting for storage */
+  guint64 io_count;    /* grows with every read and write */
+} VmActivity;
+
 gboolean vm_process_exists (VmGuest *self);
+VmActivity vm_process_get_activity (VmGuest *self);
 gboolean vm_process_has_exited (VmGuest *self);
 gboolean vm_process_kill (VmGuest *self);
+
+/* vm-agent.c: the QEMU guest agent. */
+
+gboolean vm_agent_check (VmGuest *self, virDomain *domain, GError **error);
 
 /* vm-state.c: the definition, UEFI variables and TPM state. */
 

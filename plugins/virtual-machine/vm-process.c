@@ -92,6 +92,37 @@ vm_process_has_exited (VmGuest *self)
   return !exists && self->pidfd >= 0;
 }
 
+/* Returns: (nullable): the file @name in the directory of the guest's process in /proc */
+static char *
+read_process_file (VmGuest *self, const char *name)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  g_autofree char *info_path = g_strdup_printf ("/proc/self/fdinfo/%d", self->pidfd), *info = NULL, *path = NULL;
+  const char *pid = g_file_get_contents (info_path, &info, NULL, NULL) ? strstr (info, "\nPid:") : NULL;
+  char *contents = NULL;
+
+  if (pid == NULL)
+    return NULL;
+  path = g_strdup_printf ("/proc/%d/%s", (int) g_ascii_strtoll (pid + strlen ("\nPid:"), NULL, 10), name);
+  g_file_get_contents (path, &contents, NULL, NULL);
+  return contents;
+}
+
+/* Returns: zeros if the guest has no QEMU process */
+VmActivity
+vm_process_get_activity (VmGuest *self)
+{
+  g_autofree char *status = vm_process_exists (self) ? read_process_file (self, "status") : NULL;
+  g_autofree char *io = status != NULL ? read_process_file (self, "io") : NULL;
+  VmActivity activity = { 0 };
+
+  activity.is_blocked =
+    status != NULL && g_regex_match_simple ("^State:\\s+[DTt]", status, G_REGEX_MULTILINE | G_REGEX_RAW, 0);
+  for (const char *colon = io; colon != NULL && (colon = strchr (colon, ':')) != NULL; colon++)
+    activity.io_count += g_ascii_strtoull (colon + 1, NULL, 10);
+  return activity;
+}
+
 /* Returns: whether no process is left */
 gboolean
 vm_process_kill (VmGuest *self)

@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "vm-migration.h"
+#include "vm-xml.h"
 
 #define WAIT_MS 20
 #define SAMPLE_US 500000
@@ -240,8 +241,9 @@ wait_for_earlier_job (ClusterResource *resource, virDomain *domain, GError **err
     {
       if (g_get_monotonic_time () >= deadline || cluster_resource_is_cancelled (resource))
         {
-          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-                               _("libvirt is still waiting for the target of an earlier migration; try again later"));
+          g_set_error_literal (
+            error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
+            _("libvirt is still waiting for the target of an earlier migration; try again later, or restart libvirtd, which leaves its guests running"));
           return FALSE;
         }
       g_usleep (ABORT_US);
@@ -281,6 +283,33 @@ follow (Transfer *self, ClusterResource *resource, Progress *progress, GError **
   return FALSE;
 }
 
+/* Returns: FALSE while the running guest has a job because of which libvirt refuses to migrate it */
+gboolean
+vm_transfer_check_idle (virDomain *domain, GError **error)
+{
+  g_autofree char *live = virDomainGetXMLDesc (domain, 0);
+  g_autofree char *backup = live != NULL ? virDomainBackupGetXMLDesc (domain, 0) : NULL;
+  g_auto(GStrv) disks = vm_xml_list (live, "/domain/devices/disk[source]/target/@dev");
+  virDomainBlockJobInfo job;
+
+  if (backup != NULL)
+    {
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
+                           _("the guest cannot migrate during a backup; wait until “virsh domjobinfo” shows no job"));
+      return FALSE;
+    }
+  for (guint i = 0; disks[i] != NULL; i++)
+    if (virDomainGetBlockJobInfo (domain, disks[i], &job, 0) == 1)
+      {
+        g_set_error (
+          error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
+          _("the guest cannot migrate while its disk %s has a block job; wait for it, or end it with “virsh blockjob”"),
+            disks[i]);
+        return FALSE;
+      }
+  return TRUE;
+}
+
 /* Migrates @domain to @host, where it arrives paused. Blocks. After a failure, libvirt may still be ending the job. */
 gboolean
 vm_transfer_run (ClusterResource *resource, virDomain *domain, const char *host, GError **error)
@@ -289,7 +318,7 @@ vm_transfer_run (ClusterResource *resource, virDomain *domain, const char *host,
   gboolean has_left;
   Transfer *self;
 
-  if (!wait_for_earlier_job (resource, domain, error))
+  if (!wait_for_earlier_job (resource, domain, error) || !vm_transfer_check_idle (domain, error))
     return FALSE;
   progress.advanced_at = g_get_monotonic_time ();
   if (virDomainMigrateSetMaxDowntime (domain, cluster_resource_get_integer (resource, "MigrationDowntimeMs"), 0) < 0)

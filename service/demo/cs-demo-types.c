@@ -131,6 +131,7 @@ static const char types[] =
   "  ('ShutdownTimeoutMs', 'u', <uint32 120000>, 0, 0, '', 'ms', 0, 'Time that the guest gets to shut down before it is powered off'),"
   "  ('DiskErrorTimeoutMs', 'u', <uint32 120000>, 0, 0, '', 'ms', 0, 'Time after which a pause by an I/O error is a failure; 0 means never'),"
   "  ('AgentTimeoutMs', 'u', <uint32 0>, 0, 0, '', 'ms', 0, 'Time after which a silent QEMU guest agent is a failure; 0 turns the check off'),"
+  "  ('HangTimeoutMs', 'u', <uint32 60000>, 0, 0, '', 'ms', 0, 'Time after which a hung QEMU process is a failure; 0 means never'),"
   "  ('MigrationTransport', 's', <'ssh'>, 0, 0, 'ssh|tls', '', 0, 'How to reach libvirt on the target of a live migration'),"
   "  ('MigrationChannel', 's', <'tunnel'>, 0, 0, 'tunnel|tls|unencrypted', '', 0, 'How the memory travels: through the transport, or on a faster connection of its own'),"
   "  ('MigrationHosts', 'a{ss}', <@a{ss} {}>, 0, 0, '', '', 0, 'Host name or address of each node on a separate migration network'),"
