@@ -39,6 +39,7 @@ engine_dep = declare_dependency(
     'gate/cs-check-tree.c',
     'gate/cs-gate-alerts.c',
     'gate/cs-gate-clones.c',
+    'gate/cs-gate-conversions.c',
     'gate/cs-gate-exports.c',
     'gate/cs-gate-declarations.c',
     'gate/cs-gate-commands.c',

@@ -19,6 +19,7 @@ typedef struct
 
 gboolean cs_gate_check_references (CsGate *gate, const char *key, const CsKey *parts, GVariant *value);
 gboolean cs_gate_check_deletion (CsGate *gate, const char *key, const CsKey *parts);
+gboolean cs_gate_check_conversion (CsGate *gate, const CsKey *parts);
 gboolean cs_gate_check_export (CsGate *gate, const CsKey *parts);
 gboolean cs_gate_check_command (CsGate *gate, const char *key, const CsKey *parts, GVariant *value);
 gboolean cs_gate_check_links (CsGate *gate);

@@ -99,6 +99,9 @@ check_written_cb (const char *key, GVariant *value, guint64 revision, gpointer u
   if (is_valid && is_property && parts.is_private && parts.kind == CS_OBJECT_RESOURCE
       && walk->gate->source == CS_GATE_CALL && g_str_equal (parts.property, "Parameters"))
     is_valid = cs_gate_check_export (walk->gate, &parts);
+  if (is_valid && is_property && parts.is_private && parts.kind == CS_OBJECT_RESOURCE
+      && walk->gate->source == CS_GATE_UNDO && g_str_equal (parts.property, "Parameters"))
+    is_valid = cs_gate_check_conversion (walk->gate, &parts);
   if (!walk->adds_data)
     walk->adds_data = is_property ? !cs_key_is_operational (&parts) && !cs_key_is_internal (key)
                                       && !cs_key_is (&parts, CS_OBJECT_NODE, "Stopped")

@@ -157,7 +157,7 @@ cs_migration_jobs_why_failed (CsEngine *self, const CsJobRun *run)
         return g_strjoin (
           "; ", why,
           CS_FORMAT (_("it keeps running on node “%s”"), node),
-                     CS_FORMAT (_("to move it with a restart, run: cluster move %s %s --cold"),
+                     CS_FORMAT (_("if it cannot wait, move it with a restart: cluster move %s %s --cold"),
                                    CS_WORD (cs_group_get_name (group)),
                                    target != NULL && run->waits == CS_WAITS_MOVE ? CS_WORD (target) : "--best"),
                                 NULL);

@@ -27,7 +27,7 @@
  * down, so that nobody has to wonder what it may still run.
  */
 
-#define LINGER_US (9 * G_TIME_SPAN_MINUTE)   /* systemd gives the service ten */
+#define LINGER_US (9 * G_TIME_SPAN_MINUTE)   /* less than systemd allows */
 #define ALL_KNOW_US (5 * G_TIME_SPAN_SECOND) /* by then each node that was told to shut down has said that it does */
 
 /* Another node is still taking its resources offline. Without the vote of this one its lease might end, and they would

@@ -10,9 +10,9 @@ G_BEGIN_DECLS
 /* After a failed migration, automatic moves leave the guest alone for this long. */
 #define CS_MIGRATION_PAUSE_US (5 * G_TIME_SPAN_MINUTE)
 
-/* A node that shuts down migrates for this long. systemd allows ten minutes, and the remaining guests must still stop.
+/* A node that shuts down migrates for this long. systemd allows 25 minutes, and the remaining guests must still stop.
  */
-#define CS_MIGRATION_SHUTDOWN_US (5 * G_TIME_SPAN_MINUTE)
+#define CS_MIGRATION_SHUTDOWN_US (20 * G_TIME_SPAN_MINUTE)
 
 gint64 cs_migration_get_age (CsEngine *self, CsGroup *group);
 gboolean cs_migration_is_abandoned (CsEngine *self);
