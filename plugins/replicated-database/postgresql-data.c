@@ -37,6 +37,7 @@ enum
 {
   STATE_SHUT_DOWN = 1,
   STATE_SHUT_DOWN_IN_RECOVERY = 2,
+  STATE_SHUTTING_DOWN = 3,
   STATE_IN_ARCHIVE_RECOVERY = 5,
 };
 
@@ -172,6 +173,14 @@ postgresql_data_is_shut_down (ReplicaServer *server)
   ControlHeader control;
 
   return read_control (server, &control) && control.state == STATE_SHUT_DOWN;
+}
+
+gboolean
+postgresql_data_is_shutting_down (ReplicaServer *server)
+{
+  ControlHeader control;
+
+  return read_control (server, &control) && control.state == STATE_SHUTTING_DOWN;
 }
 
 char *

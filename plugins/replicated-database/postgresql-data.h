@@ -11,6 +11,8 @@
 
 /* Whether a primary has written its shutdown checkpoint. */
 gboolean postgresql_data_is_shut_down (ReplicaServer *server);
+/* Whether it is writing that checkpoint. */
+gboolean postgresql_data_is_shutting_down (ReplicaServer *server);
 /* Where pg_wal points to, also if the link was lost. NULL if it is a plain directory. */
 char *postgresql_data_dup_log_directory (ReplicaServer *server);
 /* The links to tablespaces and the log, relative to the data directory -> their targets. */

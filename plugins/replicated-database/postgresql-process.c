@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 #include <signal.h>
+#include <string.h>
 
 #include "cluster-error.h"
 #include "postgresql-config.h"
@@ -12,10 +13,12 @@
 #include "replica-file.h"
 #include "replica-stray.h"
 
-#define POLL_MS 100
-/* How long the archiver may go on after the replicas have everything. Without a successor, nobody waits for it. */
-#define SWITCHOVER_ARCHIVER_GRACE (G_TIME_SPAN_SECOND / 4)
-#define ARCHIVER_GRACE (5 * G_TIME_SPAN_SECOND)
+#define POLL_MS 50
+/* How long a shutdown waits for the archiver and for the WAL senders that no replica needs. */
+#define GRACE (5 * G_TIME_SPAN_SECOND)
+#define SWITCHOVER_GRACE (G_TIME_SPAN_SECOND / 10)
+/* How long it waits for a successor that receives nothing. The successor can fetch the rest after the restart. */
+#define SWITCHOVER_PATIENCE G_TIME_SPAN_SECOND
 
 static const struct
 {
@@ -85,6 +88,43 @@ check_tablespaces (PostgresqlServer *self, GError **error)
   return TRUE;
 }
 
+/* The title of a replica's WAL sender is "postgres: NAME: walsender USER ADDRESS(PORT) streaming POSITION". Without
+ * @successors, every replica needs the end of the log. */
+static gboolean
+is_needed (ReplicaServer *server, char **successors, const char *title)
+{
+  g_auto (GStrv) addresses =
+            successors[0] != NULL ? cluster_resource_dup_node_addresses (server->resource, successors[0]) : NULL;
+
+  for (guint i = 0; addresses != NULL && addresses[i] != NULL; i++)
+    {
+      g_autofree char *words = g_strconcat (" " REPLICA_USER " ", addresses[i], "(", NULL);
+
+      if (strstr (title, words) != NULL)
+        return TRUE;
+    }
+  return addresses == NULL && strstr (title, " " REPLICA_USER " ") != NULL;
+}
+
+/* Ends the WAL senders that are not needed, or all of them. Returns the titles of the others, which change while they
+ * make progress. */
+static char *
+end_senders (ReplicaServer *server, char **successors, gboolean ends_unneeded, gboolean ends_all)
+{
+  g_autoptr (GHashTable) titles = replica_stray_list_titles (server, " walsender ");
+  GString *needed = g_string_new (NULL);
+  GHashTableIter iter;
+  gpointer pid, title;
+
+  g_hash_table_iter_init (&iter, titles);
+  while (g_hash_table_iter_next (&iter, &pid, &title))
+    if (!ends_all && is_needed (server, successors, title))
+      g_string_append (needed, title);
+    else if (ends_all || ends_unneeded)
+      kill ((pid_t) g_ascii_strtoll (pid, NULL, 10), SIGTERM);
+  return g_string_free (needed, FALSE);
+}
+
 gboolean
 postgresql_process_start (PostgresqlServer *self, PostgresqlMode mode, const char *upstream, GError **error)
 {
@@ -134,15 +174,18 @@ postgresql_process_list_raised_limits (PostgresqlServer *self)
   return g_string_free (names, FALSE);
 }
 
-/* A fast shutdown ends the sessions, writes a checkpoint and sends it to the replicas. What is left then is the
- * archiver and the clients of backup tools, which may hang. */
+/* A fast shutdown ends the sessions, writes a checkpoint and sends it to the replicas. A logical consumer or a stalled
+ * replica can hold it up before the checkpoint, and the archiver or any receiver of WAL after it. Ending a WAL sender
+ * loses nothing: the sessions can no longer commit, and the log stays on this node. */
 gboolean
 postgresql_process_stop (ReplicaServer *server, GError **error)
 {
   g_auto (GStrv) successors = cluster_resource_dup_nodes (server->resource, CLUSTER_NODES_PROMOTING);
-  gint64 grace = successors[0] != NULL ? SWITCHOVER_ARCHIVER_GRACE : ARCHIVER_GRACE;
-  gint64 needed_at = g_get_monotonic_time ();
-  gint64 deadline = needed_at + cluster_resource_get_pending_timeout_ms (server->resource) * G_TIME_SPAN_MILLISECOND;
+  gint64 grace = successors[0] != NULL ? SWITCHOVER_GRACE : GRACE;
+  gint64 patience = successors[0] != NULL ? SWITCHOVER_PATIENCE : replica_server_get_deadline (server, 0);
+  gint64 began = g_get_monotonic_time (), moved_at = began, needed_at = began;
+  gint64 deadline = began + cluster_resource_get_pending_timeout_ms (server->resource) * G_TIME_SPAN_MILLISECOND;
+  g_autofree char *before = NULL;
 
   if (server->process == NULL)
     return TRUE;
@@ -150,12 +193,20 @@ postgresql_process_stop (ReplicaServer *server, GError **error)
   cluster_process_signal (server->process, SIGINT);
   while (!cluster_process_wait (server->process, POLL_MS, server->ending, NULL) && g_get_monotonic_time () < deadline)
     {
+      gint64 now = g_get_monotonic_time ();
+      g_autofree char *needed = NULL;
+
       if (g_cancellable_set_error_if_cancelled (server->ending, error))
         return FALSE;
-      if (!postgresql_data_is_shut_down (server) || replica_stray_exists (server, "walsender " REPLICA_USER))
-        needed_at = g_get_monotonic_time ();
-      else if (g_get_monotonic_time () > needed_at + grace)
+      needed = end_senders (server, successors, now >= began + grace, now > moved_at + patience);
+      if (g_strcmp0 (needed, before) != 0 || postgresql_data_is_shutting_down (server))
+        moved_at = now;
+      if (*needed != '\0' || !postgresql_data_is_shut_down (server))
+        needed_at = now;
+      else if (now >= needed_at + grace)
         break;
+      g_free (before);
+      before = g_steal_pointer (&needed);
     }
   return replica_server_end (server, SIGQUIT, error);
 }

@@ -58,8 +58,18 @@ ask_rival (ReplicaInstance *self, Poll *poll)
     ask (self, poll, rival);
 }
 
-/* A node that is down costs a timeout. The nodes without a running instance are therefore asked only if the others
- * cannot settle the election. */
+/* After a clean demotion, the old primary and its successor need no other node's answer. */
+static gboolean
+is_switchover (ReplicaInstance *self)
+{
+  g_auto (GStrv) demoting = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_DEMOTING);
+
+  return self->record->end != 0 && !g_str_equal (self->record->primary, self->node)
+         && g_strv_contains ((const char *const *) demoting, self->record->primary);
+}
+
+/* A node that is down or slow costs a timeout. The nodes without a running instance, and the other replicas in a
+ * switchover, are therefore asked only if the others cannot settle the election. */
 static ReplicaOutcome
 poll_nodes (ReplicaInstance *self, Poll *poll)
 {
@@ -69,8 +79,14 @@ poll_nodes (ReplicaInstance *self, Poll *poll)
 
   if (outcome.verdict == REPLICA_VERDICT_UNFIT || outcome.verdict == REPLICA_VERDICT_CONTESTED)
     return outcome;
+  if (g_strv_contains ((const char *const *) active, record->primary))
+    ask (self, poll, record->primary);
+  outcome = replica_election_decide (&poll->election);
+  if (is_switchover (self) && (outcome.verdict == REPLICA_VERDICT_PROMOTE || outcome.verdict == REPLICA_VERDICT_BEHIND))
+    return outcome;
   for (guint i = 0; active[i] != NULL; i++)
-    ask (self, poll, active[i]);
+    if (!g_str_equal (active[i], record->primary))
+      ask (self, poll, active[i]);
   outcome = replica_election_decide (&poll->election);
   if (outcome.verdict != REPLICA_VERDICT_UNPROVEN)
     return outcome;

@@ -89,16 +89,25 @@ stop_unit (ReplicaServer *server, guint timeout_ms, GCancellable *cancellable)
 gboolean
 replica_stray_exists (ReplicaServer *server, const char *title)
 {
+  g_autoptr (GHashTable) titles = replica_stray_list_titles (server, title);
+
+  return g_hash_table_size (titles) > 0;
+}
+
+GHashTable *
+replica_stray_list_titles (ReplicaServer *server, const char *title)
+{
   g_autoptr (GPtrArray) pids = list_processes (server);
+  GHashTable *titles = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
 
   for (guint i = 0; i < pids->len; i++)
     {
       g_autofree char *line = read_proc (pids->pdata[i], "cmdline");
 
       if (title == NULL || strstr (line, title) != NULL)
-        return TRUE;
+        g_hash_table_insert (titles, g_strdup (pids->pdata[i]), g_steal_pointer (&line));
     }
-  return FALSE;
+  return titles;
 }
 
 gboolean

@@ -7,6 +7,8 @@
 
 /* Whether such a process exists. With @title, its command line must contain that text. */
 gboolean replica_stray_exists (ReplicaServer *server, const char *title);
+/* The PIDs of these processes, as text -> their command lines. */
+GHashTable *replica_stray_list_titles (ReplicaServer *server, const char *title);
 /* Whether one of them was started by another resource of the cluster. */
 gboolean replica_stray_has_other_owner (ReplicaServer *server);
 /* Stops the distribution's service and any other such server cleanly. After @grace_ms it aborts the server, if the
