@@ -37,6 +37,7 @@ module_sources = replica_election_sources + files(
   'replica-storage.c',
   'replica-stray.c',
   'replica-takeover.c',
+  'replica-transition.c',
   'replicated-database.c',
 )
 module_dependencies = [dependency('libpq')]

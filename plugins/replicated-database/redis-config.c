@@ -212,7 +212,8 @@ redis_config_format (GHashTable *site,
   g_string_append_printf (text,
                           "port %u\nbind * -::*\nprotected-mode %s\n"
                           "daemonize no\nsupervised no\npidfile \"\"\nlogfile \"\"\n"
-                          "user " REPLICA_USER " on #%s +@admin +@connection +info\nmasteruser " REPLICA_USER "\n"
+                          "user " REPLICA_USER " on #%s +@admin +@connection +info +script|kill +function|kill\n"
+                          "masteruser " REPLICA_USER "\n"
                           "replicaof " REDIS_NOBODY " " REDIS_NOBODY_PORT "\nreplica-read-only yes\n"
                           "replica-announce-port 0\nreplica-ignore-maxmemory yes\n"
                           "repl-diskless-sync-delay 0\nrepl-diskless-load disabled\nrepl-backlog-ttl 0\n"

@@ -80,6 +80,32 @@ report_memory (ReplicaServer *server, const char *info)
   cluster_resource_set_degraded (server->resource, "memory-full", is_full ? message : NULL, NULL);
 }
 
+/* Redis runs one command at a time, and refuses all others once a script has exceeded busy-reply-threshold. It lets a
+ * script be killed only if that has written nothing. Otherwise the server fails after CheckTimeoutMs. */
+static void
+note_blockage (RedisServer *self, const GError *problem)
+{
+  ReplicaServer *server = &self->base;
+  gint64 limit = cluster_resource_get_integer (server->resource, "CheckTimeoutMs") * G_TIME_SPAN_MILLISECOND;
+  gboolean is_script =
+    g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_BUSY) && strstr (problem->message, "BUSY ") != NULL;
+
+  if (server->outage == NULL)
+    self->blocked_at = g_get_monotonic_time ();
+  if (is_script)
+    server->outage = _("A script or function blocks Redis, so no client is served. "
+                       "The cluster ends it or fails over within CheckTimeoutMs");
+  else if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
+    server->outage = _("Redis does not respond, so no client is served");
+  else
+    server->outage = NULL;
+  if (is_script && g_get_monotonic_time () - self->blocked_at >= limit / 2
+      && (redis_server_send (self, REPLICA_ARGV ("SCRIPT", "KILL"), NULL)
+          || redis_server_send (self, REPLICA_ARGV ("FUNCTION", "KILL"), NULL)))
+    cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, "%s",
+                          _("Ended a read-only script that blocked all clients"));
+}
+
 /* A diskless transfer does not announce its size. */
 static double
 get_copy_progress (const char *info)
@@ -93,12 +119,18 @@ get_copy_progress (const char *info)
 static gboolean
 redis_read (ReplicaServer *server, const char *node, ReplicaReading *reading, GError **error)
 {
-  g_autofree char *info = redis_server_call ((RedisServer *) server, node, REPLICA_ARGV ("INFO"), error);
+  g_autoptr (GError) problem = NULL;
+  g_autofree char *info = redis_server_call ((RedisServer *) server, node, REPLICA_ARGV ("INFO"), &problem);
   g_autofree char *history = info != NULL ? redis_link_get_field (info, "master_replid") : NULL;
   g_autofree char *offset = info != NULL ? redis_link_get_field (info, "master_repl_offset") : NULL;
 
+  if (node == NULL)
+    note_blockage ((RedisServer *) server, problem);
   if (info == NULL)
-    return FALSE;
+    {
+      g_propagate_error (error, g_steal_pointer (&problem));
+      return FALSE;
+    }
   if (node == NULL)
     report_memory (server, info);
   *reading = (ReplicaReading){

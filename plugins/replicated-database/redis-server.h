@@ -12,6 +12,7 @@ typedef struct
   GHashTable *site;  /* see redis_config_read() */
   char *password;    /* what the replication user has on the local server */
   char *copies;      /* the value of min-replicas-to-write */
+  gint64 blocked_at; /* when the outage was first seen */
   GHashTable *links; /* node name, or "" for this node -> RedisLink */
 } RedisServer;
 

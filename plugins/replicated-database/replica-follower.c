@@ -15,6 +15,8 @@
 #define STALLED_TIMEOUTS 30
 /* With more log than this left to replay, a switchover would keep the clients waiting. */
 #define BACKLOG_MAX (256 << 20)
+/* A replica with more lag than this is the last choice for a switchover. */
+#define CLOSE_LAG (3 * G_TIME_SPAN_SECOND)
 
 /* A switchover needs the score of its target to last through the short time without a primary. */
 static void
@@ -78,6 +80,20 @@ find_obstacle (ReplicaInstance *self)
   return self->server->obstacle;
 }
 
+/* Positions can be compared only within one history, and only while the primary answers. */
+static void
+measure_lag (ReplicaInstance *self, const ReplicaReading *own, const ReplicaReading *primary)
+{
+  gint64 limit = cluster_resource_get_integer (self->server->resource, "MaxLagMs") * G_TIME_SPAN_MILLISECOND;
+  gint64 lag = replica_lag_measure (&self->lag, self->record->generation, primary->position, own->replayed,
+                                    g_get_monotonic_time ());
+
+  self->sample.lag = lag;
+  self->sample.has_lag = TRUE;
+  self->is_close = replica_lag_is_within (&self->lag, lag, CLOSE_LAG, self->is_close);
+  self->is_fresh = limit == 0 || replica_lag_is_within (&self->lag, lag, limit, self->is_fresh);
+}
+
 /* The cluster refuses a switchover to a node without a score. */
 static void
 report_streaming (ReplicaInstance *self, const ReplicaReading *own)
@@ -85,6 +101,7 @@ report_streaming (ReplicaInstance *self, const ReplicaReading *own)
   const char *primary = self->record->primary;
   g_autoptr (GError) error = NULL;
   const char *obstacle = find_obstacle (self);
+  int score = self->is_close ? REPLICA_SCORE_READY : REPLICA_SCORE_BEHIND;
 
   if (!own->is_streaming)
     {
@@ -98,9 +115,10 @@ report_streaming (ReplicaInstance *self, const ReplicaReading *own)
   else if (own->position > own->replayed + BACKLOG_MAX || self->server->marker.state == REPLICA_COPY_RESTORED)
     obstacle = _("Its replay has not caught up");
   self->healthy_at = g_get_monotonic_time ();
-  self->is_settled = self->is_ready = TRUE;
-  replica_instance_set_score (self, obstacle == NULL ? REPLICA_SCORE_READY : REPLICA_SCORE_NONE);
-  replica_instance_set_state (self, REPLICA_STATE_REPLICA);
+  self->is_ready = TRUE;
+  self->is_settled = self->lag.is_exact;
+  replica_instance_set_score (self, obstacle == NULL ? score : REPLICA_SCORE_NONE);
+  replica_instance_set_state (self, self->is_fresh ? REPLICA_STATE_REPLICA : REPLICA_STATE_LAGGING);
   if (obstacle == NULL)
     replica_instance_set_status (self, _("Streaming from %s"), primary);
   else
@@ -114,6 +132,7 @@ stream (ReplicaInstance *self, const ReplicaReading *own, const ReplicaReading *
   gint64 stall = measure_stall (self, own, primary);
   g_autoptr (GError) problem = NULL;
 
+  measure_lag (self, own, primary);
   /* Redis shows no position while it copies. */
   if (server->driver->is_stranded == NULL)
     self->advanced_at = g_get_monotonic_time ();

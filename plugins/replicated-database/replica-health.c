@@ -15,13 +15,14 @@
 #define NO_REPLICA "no-replica"
 #define NOT_REPLICATING "not-replicating"
 #define NOT_PROMOTABLE "not-promotable"
+#define LAGGING "lagging"
 #define OUTAGE "outage"
 
 /* These conditions exclude each other. A NULL @key ends them all. */
 static void
 set_condition (ReplicaInstance *self, const char *key, const char *message, const char *control)
 {
-  static const char *const keys[] = { NO_REPLICA, NOT_REPLICATING, NOT_PROMOTABLE, OUTAGE };
+  static const char *const keys[] = { NO_REPLICA, NOT_REPLICATING, NOT_PROMOTABLE, LAGGING, OUTAGE };
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     cluster_resource_set_degraded (self->server->resource, keys[i], g_strcmp0 (key, keys[i]) == 0 ? message : NULL,
@@ -73,6 +74,8 @@ assess_primary (ReplicaInstance *self, GVariantDict *figures)
   const ReplicaSample *sample = &self->sample;
   gboolean is_alone = sample->replicas == 0 && cluster_resource_get_max_instances (self->server->resource) > 1;
 
+  if (self->server->outage != NULL)
+    set_condition (self, OUTAGE, self->server->outage, NULL);
   if (!sample->has_replica_count)
     return;
   g_variant_dict_insert (figures, "replicas", "u", sample->replicas);
@@ -84,18 +87,14 @@ assess_primary (ReplicaInstance *self, GVariantDict *figures)
                            _("No replica is up to date, so the database cannot fail over"), NULL);
 }
 
-/* Positions can be compared only within one history, and only while the primary answers. */
 static void
 add_lag (ReplicaInstance *self, GVariantDict *figures)
 {
   guint64 primary = self->sample.primary_position, replayed = self->sample.own.replayed;
-  gint64 lag_ms;
+  gint64 lag_ms = self->sample.lag / G_TIME_SPAN_MILLISECOND;
 
-  if (!self->sample.has_primary || !has_position (&self->sample.own)
-      || replica_instance_classify (self) != REPLICA_DATA_CURRENT)
+  if (!self->sample.has_lag || !has_position (&self->sample.own))
     return;
-  lag_ms =
-    replica_lag_measure (&self->lag, self->record->generation, primary, replayed, g_get_monotonic_time ()) / 1000;
   g_variant_dict_insert (figures, "lag-bytes", "t", primary - MIN (primary, replayed));
   g_variant_dict_insert (figures, "lag-seconds", "d", (double) lag_ms / 1000);
 }
@@ -108,12 +107,14 @@ assess_replica (ReplicaInstance *self, GVariantDict *figures)
   gboolean is_streaming =
     sample->own.is_streaming
     && (sample->has_primary || g_error_matches (sample->unreachable, CLUSTER_ERROR, CLUSTER_ERROR_BUSY));
+  const char *lagging =
+    _("The replica is too far behind the primary to serve readers. Check its network, disk and long queries");
   const char *state = "waiting", *key, *control = NULL;
 
   if (is_streaming)
     {
       state = "streaming";
-      key = self->score == REPLICA_SCORE_NONE ? NOT_PROMOTABLE : NULL;
+      key = self->score == REPLICA_SCORE_NONE ? NOT_PROMOTABLE : self->is_fresh ? NULL : LAGGING;
     }
   else if (sample->has_primary || primaries[0] != NULL)
     {
@@ -135,13 +136,13 @@ assess_replica (ReplicaInstance *self, GVariantDict *figures)
   if (sample->unreachable != NULL)
     g_variant_dict_insert (figures, "connection-error", "s", sample->unreachable->message);
   add_lag (self, figures);
-  set_lasting_condition (self, key, self->status, control);
+  set_lasting_condition (self, key, g_strcmp0 (key, LAGGING) == 0 ? lagging : self->status, control);
 }
 
 static gboolean
 is_no_peer (gpointer node, gpointer state, gpointer own_node)
 {
-  return g_str_equal (node, own_node) || !g_str_equal (state, REPLICA_STATE_REPLICA);
+  return g_str_equal (node, own_node) || !replica_state_is_streaming (state);
 }
 
 /* Replicas connect to each other only in an election, so a firewall between them would first show in a failover. */

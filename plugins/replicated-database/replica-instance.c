@@ -25,16 +25,17 @@ quote (const char *word)
   return is_plain ? g_strdup (word) : g_shell_quote (word);
 }
 
-/* A recovery may take any time, and a server that is full or busy still serves its clients. */
+/* A recovery may take any time, and a server that is full still serves the clients that it has. */
 static void
 note_silence (ReplicaInstance *self, gint64 asked_at, const GError *problem)
 {
   gboolean is_starting = !self->has_served && g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY);
+  gboolean is_busy = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_BUSY) && self->server->outage == NULL;
 
   self->has_served |= problem == NULL;
   if (is_starting)
     self->advanced_at = asked_at;
-  if (problem == NULL || is_starting || g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_BUSY))
+  if (problem == NULL || is_starting || is_busy)
     self->silent_since = 0;
   else if (self->silent_since == 0)
     self->silent_since = asked_at;
@@ -52,6 +53,7 @@ replica_instance_new (const ReplicaDriver *driver, ClusterResource *resource)
   self->node = cluster_resource_get_node_name (resource);
   self->reach = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) replica_reach_free);
   self->seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->released = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->advanced_at = g_get_monotonic_time ();
   return self;
 }
@@ -64,6 +66,7 @@ replica_instance_free (ReplicaInstance *self)
   g_clear_pointer (&self->record, replica_record_free);
   replica_rule_clear (&self->applied);
   g_hash_table_unref (self->seen);
+  g_hash_table_unref (self->released);
   g_hash_table_unref (self->reach);
   g_free (self->state);
   g_free (self->status);
@@ -251,6 +254,7 @@ replica_instance_set_state (ReplicaInstance *self, const char *state)
 void
 replica_instance_withdraw (ReplicaInstance *self)
 {
+  self->is_close = self->is_fresh = self->lag.is_exact = FALSE;
   replica_instance_set_score (self, REPLICA_SCORE_NONE);
   replica_instance_set_state (self, REPLICA_STATE_JOINING);
 }

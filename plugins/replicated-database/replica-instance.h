@@ -21,14 +21,24 @@ enum
 #define REPLICA_STATE_DATA "has-data"
 #define REPLICA_STATE_JOINING "joining"
 #define REPLICA_STATE_REPLICA "replica"
+#define REPLICA_STATE_LAGGING "lagging" /* a replica that streams, but must not serve readers */
 #define REPLICA_STATE_PRIMARY "primary"
 
-/* What the current round has seen. It is only displayed. */
+/* @state may be NULL. */
+static inline gboolean
+replica_state_is_streaming (const char *state)
+{
+  return g_strcmp0 (state, REPLICA_STATE_REPLICA) == 0 || g_strcmp0 (state, REPLICA_STATE_LAGGING) == 0;
+}
+
+/* What the current round has seen. */
 typedef struct
 {
   ReplicaReading own;
   gboolean has_primary; /* the primary has answered this replica */
   guint64 primary_position;
+  gint64 lag; /* in microseconds, if has_lag */
+  gboolean has_lag;
   GError *unreachable; /* why it has not, or NULL */
   gboolean has_replica_count;
   guint replicas; /* those that could succeed this primary */
@@ -60,16 +70,18 @@ typedef struct
 
   /* For replica-health.c */
   ReplicaSample sample;
-  ReplicaLag lag;
   gint64 degraded_since;
 
   /* As a replica */
   gint64 healthy_at;  /* it last streamed, or could have been promoted */
   gint64 advanced_at; /* its position last changed, or was the primary's */
   guint64 position;
-  guint64 declined; /* the generation in which it has left the promotion to another node */
-  guint64 owed;     /* a restored copy counts again when it has reached this position */
-  char *question;   /* during its election; see replica-relay.h */
+  ReplicaLag lag;
+  gboolean is_close; /* its lag would not delay a switchover */
+  gboolean is_fresh; /* its lag is within MaxLagMs */
+  guint64 declined;  /* the generation in which it has left the promotion to another node */
+  guint64 owed;      /* a restored copy counts again when it has reached this position */
+  char *question;    /* during its election; see replica-relay.h */
   gboolean has_asked;
   gboolean has_copied;
   guint failed_copies;
@@ -79,8 +91,9 @@ typedef struct
   /* As the primary */
   ReplicaRule applied;
   guint64 barrier;
-  GHashTable *seen;  /* node name -> the time at which it last streamed */
-  GHashTable *reach; /* node name -> ReplicaReach, while it streams */
+  GHashTable *seen;     /* node name -> the time at which it last streamed */
+  GHashTable *released; /* node name -> the time at which its planned stop was announced */
+  GHashTable *reach;    /* node name -> ReplicaReach, while it streams */
 } ReplicaInstance;
 
 ReplicaInstance *replica_instance_new (const ReplicaDriver *driver, ClusterResource *resource);

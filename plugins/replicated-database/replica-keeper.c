@@ -9,6 +9,7 @@
 #include "replica-keeper.h"
 #include "replica-promotion.h"
 #include "replica-round.h"
+#include "replica-transition.h"
 
 /* After a change, the pause between rounds starts short and grows, until nothing is left to do. */
 #define PAUSE_MIN_MS 20
@@ -265,20 +266,20 @@ await_online (Keeper *keeper, GError **error)
   return keeper->is_refused ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
 }
 
-/* The last moment at which the successor can learn anything from the primary. */
+/* Only the primary and its successor prepare for an action, so a busy third replica does not delay it. */
 static void
-expect_demotion (Keeper *keeper)
+expect_action (Keeper *keeper, ClusterNotifyAction action)
 {
   ReplicaInstance *instance = keeper->instance;
-  g_auto (GStrv) promoting = cluster_resource_dup_nodes (instance->server->resource, CLUSTER_NODES_PROMOTING);
+  ClusterResource *resource = instance->server->resource;
+  g_auto (GStrv) nodes = replica_transition_list_nodes (resource, action);
+  gint64 now = g_get_monotonic_time ();
 
-  if (!take_turn (keeper, g_get_monotonic_time () + G_TIME_SPAN_SECOND / 4, NULL))
+  if ((replica_keeper_role (resource, NULL) != CLUSTER_ROLE_PRIMARY
+       && (action != CLUSTER_NOTIFY_DEMOTE || !g_strv_contains ((const char *const *) nodes, instance->node)))
+      || !take_turn (keeper, now + replica_transition_get_patience (instance, action), NULL))
     return;
-  if (instance->is_primary && keeper->driver->expect_demotion != NULL)
-    keeper->driver->expect_demotion (instance->server);
-  else if (!instance->is_primary && g_strv_contains ((const char *const *) promoting, instance->node)
-           && g_strcmp0 (instance->state, REPLICA_STATE_REPLICA) == 0 && instance->record != NULL)
-    keeper->driver->shadow (instance->server, instance->record->primary, NULL);
+  replica_transition_prepare (instance, action, (const char *const *) nodes);
   end_turn (keeper);
 }
 
@@ -429,9 +430,9 @@ replica_keeper_notify (ClusterResource *resource, ClusterNotifyPhase phase, Clus
 {
   Keeper *keeper = cluster_resource_get_instance (resource);
 
-  if (phase == CLUSTER_NOTIFY_PRE && action == CLUSTER_NOTIFY_DEMOTE)
-    expect_demotion (keeper);
-  else if (action == CLUSTER_NOTIFY_PROMOTE || phase == CLUSTER_NOTIFY_POST)
+  if (phase == CLUSTER_NOTIFY_PRE && action != CLUSTER_NOTIFY_PROMOTE)
+    expect_action (keeper, action);
+  else
     {
       g_mutex_lock (&keeper->lock);
       wake (keeper);

@@ -13,6 +13,7 @@ typedef struct
 {
   guint64 generation;
   guint count;
+  gboolean is_exact; /* the replica has reached a sample; until then, it may be much further behind than measured */
   struct
   {
     guint64 position;
@@ -22,3 +23,6 @@ typedef struct
 
 /* Returns how long ago the primary was first seen beyond @replayed, or 0. */
 gint64 replica_lag_measure (ReplicaLag *self, guint64 generation, guint64 primary, guint64 replayed, gint64 now);
+/* Whether the replica is within @limit after a measurement of @lag. One that was not must have caught up to half of
+ * the limit, so that the answer does not flap. */
+gboolean replica_lag_is_within (const ReplicaLag *self, gint64 lag, gint64 limit, gboolean was_within);

@@ -8,6 +8,29 @@
 #include "replica-leader.h"
 #include "replica-reach.h"
 
+#define POLL_MS 20
+
+/* The cluster does not announce that it has given a stop up, so a release expires. */
+static gboolean
+is_released (ReplicaInstance *self, const char *node)
+{
+  const gint64 *since = g_hash_table_lookup (self->released, node);
+
+  return since != NULL && g_get_monotonic_time () <= replica_server_get_deadline (self->server, *since);
+}
+
+static void
+mark_released (ReplicaInstance *self, const char *const *nodes)
+{
+  gint64 now = g_get_monotonic_time ();
+
+  for (guint i = 0; nodes[i] != NULL; i++)
+    {
+      g_hash_table_remove (self->seen, nodes[i]);
+      g_hash_table_insert (self->released, g_strdup (nodes[i]), g_memdup2 (&now, sizeof now));
+    }
+}
+
 static void
 choose_target (ReplicaInstance *self, GHashTable *positions, ReplicaRule *target)
 {
@@ -19,7 +42,8 @@ choose_target (ReplicaInstance *self, GHashTable *positions, ReplicaRule *target
 
   g_hash_table_iter_init (&iter, positions);
   while (g_hash_table_iter_next (&iter, &node, NULL))
-    replica_leader_expect (self, node);
+    if (!is_released (self, node))
+      replica_leader_expect (self, node);
   g_hash_table_iter_init (&iter, self->seen);
   while (g_hash_table_iter_next (&iter, &node, &seen_at))
     if (now <= replica_server_get_deadline (self->server, *(gint64 *) seen_at))
@@ -29,6 +53,20 @@ choose_target (ReplicaInstance *self, GHashTable *positions, ReplicaRule *target
     replica_leader_make_rule (self, (const char *const *) self->record->rule.nodes, target);
   else
     replica_leader_make_rule (self, (const char *const *) nodes, target);
+}
+
+/* Whether the target rule would keep commits waiting for a replica that has not reached @position. */
+static gboolean
+is_target_behind (ReplicaInstance *self, guint64 position)
+{
+  g_autoptr (GHashTable) positions = replica_positions_new ();
+  g_auto (ReplicaRule) target = { 0 };
+  gboolean is_enforced;
+
+  if (!self->server->driver->list_replicas (self->server, positions, &is_enforced, NULL))
+    return FALSE;
+  choose_target (self, positions, &target);
+  return replica_positions_count (positions, &target, position) < target.copies;
 }
 
 /* Takes the stored record as the truth, since a write that failed may still have been committed. */
@@ -151,6 +189,32 @@ replica_leader_expect (ReplicaInstance *self, const char *node)
   gint64 now = g_get_monotonic_time ();
 
   g_hash_table_insert (self->seen, g_strdup (node), g_memdup2 (&now, sizeof now));
+}
+
+/* The rule changes by the same steps as after a timeout, so the record stays true. Until the remaining replicas have
+ * caught up, those that leave still confirm commits. */
+void
+replica_leader_release (ReplicaInstance *self, const char *const *nodes)
+{
+  gint64 deadline = replica_server_get_deadline (self->server, g_get_monotonic_time ());
+  g_autoptr (GError) error = NULL;
+  ReplicaReading own;
+
+  mark_released (self, nodes);
+  if (replica_instance_read (self, &own, NULL))
+    while (g_get_monotonic_time () < deadline && is_target_behind (self, own.position)
+           && replica_server_pause (self->server, POLL_MS, NULL))
+      continue;
+  mark_released (self, nodes);
+  if (!replica_leader_step (self, &error))
+    replica_instance_set_status (self, "%s", error->message);
+}
+
+void
+replica_leader_readmit (ReplicaInstance *self, const char *const *nodes)
+{
+  for (guint i = 0; nodes[i] != NULL; i++)
+    g_hash_table_remove (self->released, nodes[i]);
 }
 
 gboolean

@@ -31,6 +31,7 @@ typedef struct
   char *state_directory; /* for what a restore of the data must not change */
   char *unit;            /* the distribution's service, or NULL */
   char *obstacle;        /* what a switchover to this replica would lose, or NULL; set by shadow */
+  const char *outage;    /* why the running server serves no client, or NULL; set by read */
   guint16 port;
   ReplicaMarker marker;        /* replica-custody.c stores it */
   ReplicaFindings findings;    /* from the last look at the files */

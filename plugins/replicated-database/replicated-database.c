@@ -141,6 +141,8 @@ open_resource (ClusterResource *resource, GError **error)
     N_("Unique text under which the cluster stores the replication state; the resource name if empty") }, \
   { "ReplicaTimeoutMs", "u", "10000", 1000, 3600000, NULL, "ms", 0, \
     N_("How long writes wait for a replica that has disconnected") }, \
+  { "MaxLagMs", "u", "10000", 0, 86400000, NULL, "ms", 0, \
+    N_("How far a replica may lag before it loses the read address; 0 for no limit") }, \
   { "CheckTimeoutMs", "u", "30000", 5000, 3600000, NULL, "ms", 0, \
     N_("How long the server may hang or refuse clients before it counts as failed") }
 

@@ -240,6 +240,43 @@ START_TEST (measures_lag_from_the_first_missing_position)
 }
 END_TEST
 
+START_TEST (limits_the_lag_without_flapping)
+{
+  static const struct
+  {
+    guint64 generation, primary, replayed;
+    gint64 now;
+    gboolean is_within;
+  } rounds[] = {
+    /* A replica that has just connected may be hours behind. */
+    { 1, 900, 100, 0, FALSE },
+    { 1, 910, 500, 1, FALSE },
+    { 1, 920, 910, 2, TRUE },
+    /* It falls behind, and must catch up to half of the limit of 10. */
+    { 1, 930, 910, 12, TRUE },
+    { 1, 940, 910, 13, FALSE },
+    { 1, 950, 920, 20, FALSE },
+    { 1, 950, 940, 21, TRUE },
+    /* A switchover changes nothing. */
+    { 2, 990, 950, 22, TRUE },
+    { 2, 990, 950, 40, FALSE },
+    { 3, 999, 950, 41, FALSE },
+    { 3, 999, 999, 42, TRUE },
+  };
+  ReplicaLag lag = { 0 };
+  gboolean is_within = FALSE;
+
+  for (guint i = 0; i < G_N_ELEMENTS (rounds); i++)
+    {
+      gint64 time =
+        replica_lag_measure (&lag, rounds[i].generation, rounds[i].primary, rounds[i].replayed, rounds[i].now);
+
+      is_within = replica_lag_is_within (&lag, time, 10, is_within);
+      ck_assert_msg (is_within == rounds[i].is_within, "round %u", i);
+    }
+}
+END_TEST
+
 int
 main (int argc, char **argv)
 {
@@ -255,6 +292,7 @@ main (int argc, char **argv)
   tcase_add_test (all, first_promotion_protects_existing_data);
   tcase_add_test (all, classifies_data);
   tcase_add_test (all, measures_lag_from_the_first_missing_position);
+  tcase_add_test (all, limits_the_lag_without_flapping);
   tcase_add_test (all, rewinds_only_what_is_proven_unacknowledged);
   tcase_add_loop_test (all, assesses_the_files, 0, G_N_ELEMENTS (assessments));
   tcase_add_test (all, reads_the_formats_of_each_release);
