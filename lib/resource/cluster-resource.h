@@ -10,8 +10,8 @@
  * a table of entry points. The resource monitor, a separate process, loads the module and calls them.
  *
  * Entry points run on worker threads and may block. Calls for the same resource never overlap, except that
- * @terminate, @cancel and @review may run during any other entry point, so protect the data that they share. Calls for
- * different resources can overlap.
+ * @terminate, @cancel, @review and @list_configuration may run during any other entry point, so protect the data that
+ * they share. Calls for different resources can overlap.
  */
 
 #include <gio/gio.h>
@@ -346,6 +346,8 @@ typedef struct
  *   holds. It is called on either node, possibly right after @open, and neither resumes nor stops a complete copy. Since 0.3
  * @review: (nullable): checks, without changing anything, whether the resource could start on this node. It is called regularly on every possible
  *   owner, and may run during any other entry point. Its handle has the current properties, no instance, and a process tree of its own. Since 0.4
+ * @list_configuration: (nullable): returns an a{sv} that describes the configuration files on this node, or %NULL. The cluster compares and copies
+ *   them like those in ConfigurationPaths. It is called like @review, and docs/resource-api.md lists the keys. Since 0.4
  *
  * The entry points and metadata of one resource type. New members are optional and are only added at the end. A
  * monitor accepts the table of any version: it treats members beyond @size as unset and ignores members that it
@@ -396,6 +398,7 @@ typedef struct
 
   /* Since 0.4 */
   void (*review) (ClusterResource *resource, ClusterReview *review);
+  GVariant *(*list_configuration) (ClusterResource *resource);
 } ClusterResourceTable;
 
 /**

@@ -33,6 +33,15 @@ cluster_command_dep = declare_dependency(
   ),
 )
 
+cluster_node_lines_dep = declare_dependency(
+  link_with: static_library('cluster-node-lines', 'cluster-node-lines.c',
+    include_directories: root_inc,
+    dependencies: glib_dep,
+    gnu_symbol_visibility: 'hidden',
+    pic: true,
+  ),
+)
+
 install_headers('cluster-process.h', 'cluster-resource-attributes.h', 'cluster-resource-files.h', 'cluster-resource-health.h', 'cluster-resource-state.h', 'cluster-resource.h', 'cluster-review.h', subdir: 'cluster-1.0')
 pkgconfig.generate(
   name: 'cluster-resource-1.0',

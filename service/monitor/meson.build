@@ -114,7 +114,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
   ),
   include_directories: [root_inc, monitor_protocol_inc],
   link_with: monitor_protocol,
-  dependencies: [model_dep, cluster_command_dep, cluster_resource_dep, cluster_secret_dep, introspection_dep, gio_unix_dep, gmodule_dep],
+  dependencies: [model_dep, cluster_command_dep, cluster_node_lines_dep, cluster_resource_dep, cluster_secret_dep, introspection_dep, gio_unix_dep, gmodule_dep],
   install: true,
   install_dir: libexecdir,
 )

@@ -54,7 +54,7 @@ foreach name : ['checkpoint-agent', 'checkpoint-chunks', 'checkpoint-copies', 'c
                 'checkpoints', 'configuration-test', 'monitor-ask', 'redaction', 'side-command']
   checkpoint_host_sources += files('../../service/monitor/host/cs-' + name + '.c')
 endforeach
-checkpoint_host = static_library('checkpoint-host', checkpoint_host_sources, include_directories: root_inc, dependencies: [monitor_dep, cluster_command_dep])
+checkpoint_host = static_library('checkpoint-host', checkpoint_host_sources, include_directories: root_inc, dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep])
 
 test('checkpoints', executable('test-checkpoints', 'test-checkpoints.c', link_with: checkpoint_host,
   include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
@@ -81,4 +81,4 @@ foreach name : ['checkpoint-files', 'checkpoint-write', 'configuration-copy', 'c
 endforeach
 test('configuration', executable('test-configuration', 'test-configuration.c', configuration_sources,
   include_directories: [root_inc, include_directories('../../service/monitor/host')],
-  dependencies: [monitor_dep, cluster_command_dep, check_dep]), suite: 'monitor', timeout: 120)
+  dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep, check_dep]), suite: 'monitor', timeout: 120)

@@ -87,6 +87,8 @@ describe (GVariant *reference, GVariant *other)
   return g_string_free (text, FALSE);
 }
 
+#define NODE_LINES "'ModuleFiles': <{'node-lines': <'^#?(address|name)=|# generated'>}>"
+
 static const struct
 {
   const char *script;
@@ -106,6 +108,10 @@ static const struct
   { "echo c >app/sites/one", "", "'MountPoints': <['TOP/app/sites']>" },
   { "echo c >app/sites/one", "", "'AcceptedDifferences': <['TOP/app/s*']>" },
   { "echo c >app/main; echo second >key", "", "" },
+  { "printf 'address=2\\nx # generated\\n' >>app/main; echo name=n2 >app/own", "", NODE_LINES },
+  { "printf 'address=2\\nport=1\\n' >>app/main", "/app/main has different contents on n2 and n1.", NODE_LINES },
+  { "touch outside/a.conf outside/b", "/outside/a.conf exists on n2, but not on n1.",
+    "'ModuleFiles': <{'paths': <['TOP/outside/*.conf']>}>" },
   { "cd app; seq 1001 | xargs touch", NULL, "" },
 };
 
@@ -255,7 +261,7 @@ END_TEST
 static gboolean
 sync_after (const char *script, const char *other_path, GError **error)
 {
-  g_autoptr(GVariant) config = new_config (""), before = collect (config), files = NULL, after = NULL;
+  g_autoptr(GVariant) config = new_config (NODE_LINES), before = collect (config), files = NULL, after = NULL;
   g_autoptr(GVariant) input = NULL, output = NULL;
   g_autoptr(CsConfigurationFiles) list = cs_configuration_files_list (config);
   g_autoptr(GPtrArray) all = g_ptr_array_new ();
@@ -299,6 +305,15 @@ START_TEST (a_sync_restores_everything_and_keeps_copies)
 
   ck_assert_msg (is_equal, "%s", error != NULL ? error->message : "the files still differ");
   shell ("grep -rq mine backups; [ $(stat -c %a backups/*) = 700 ]; rmdir outside");
+}
+END_TEST
+
+START_TEST (a_sync_keeps_the_settings_of_the_node)
+{
+  shell ("printf 'address=1\\nport=1\\nname=n1\\n' >app/main");
+  ck_assert (
+    sync_after ("printf 'port=2\\naddress=2\\n' >app/main; printf 'name=n2\\nport=3\\n' >app/own", NULL, NULL));
+  shell ("printf 'address=2\\nport=1\\n#name=n1\\n' | cmp - app/main; echo name=n2 | cmp - app/own");
 }
 END_TEST
 
@@ -379,6 +394,7 @@ main (void)
   tcase_add_test (all, the_test_runs_only_after_a_change);
   tcase_add_loop_test (all, a_test_may_miss_what_arrives_with_the_group, 0, G_N_ELEMENTS (failures));
   tcase_add_loop_test (all, a_sync_restores_everything_and_keeps_copies, 0, G_N_ELEMENTS (damages));
+  tcase_add_test (all, a_sync_keeps_the_settings_of_the_node);
   tcase_add_test (all, a_sync_stays_within_the_declared_paths);
   tcase_add_loop_test (all, secrets_are_not_shown, 0, G_N_ELEMENTS (texts));
   tcase_add_loop_test (all, a_failed_test_shows_no_secret, 0, G_N_ELEMENTS (outputs));

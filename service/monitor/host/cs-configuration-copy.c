@@ -249,6 +249,38 @@ find_entry (GVariant *files, const char *path)
   return NULL;
 }
 
+/* Returns NULL unless @entry (nullable) is a regular file. */
+static GBytes *
+dup_content (GVariant *entry)
+{
+  g_autoptr(GVariant) data = NULL;
+  guint mode = 0;
+
+  if (entry != NULL)
+    g_variant_get (entry, "(&su&s&s@ay)", NULL, &mode, NULL, NULL, &data);
+  return S_ISREG (mode) ? g_variant_get_data_as_bytes (data) : NULL;
+}
+
+/* This node's own settings survive, even if the source lacks their file. */
+static void
+keep_node_lines (const CsConfigurationFiles *list, Change *change)
+{
+  g_autoptr(GBytes) own = dup_content (change->before), incoming = dup_content (change->after);
+  g_autoptr(GBytes) merged = cs_configuration_files_merge (list, incoming, own);
+  const char *owner, *group;
+  GVariant *entry;
+  guint mode;
+
+  if (merged == NULL || (own == NULL && change->before != NULL)
+      || (incoming == NULL && (change->after != NULL || g_bytes_get_size (merged) == 0)))
+    return;
+  g_variant_get (incoming != NULL ? change->after : change->before, "(&su&s&s@ay)", NULL, &mode, &owner, &group, NULL);
+  entry = g_variant_new ("(suss@ay)", change->path, mode, owner, group,
+                         g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, merged, TRUE));
+  g_clear_pointer (&change->after, g_variant_unref);
+  change->after = g_variant_ref_sink (entry);
+}
+
 /* Reads what is there, and fails before any change if an owner does not exist here. */
 static gboolean
 prepare (Change *change, GError **error)
@@ -328,6 +360,7 @@ cs_configuration_copy_write (const CsConfigurationFiles *list, GVariant *input, 
       g_array_append_val (changes, change);
       if (!prepare (&g_array_index (changes, Change, changes->len - 1), error))
         return NULL;
+      keep_node_lines (list, &g_array_index (changes, Change, changes->len - 1));
     }
   kept = keep_copies (changes, backups, error);
   if (kept != NULL && apply (changes, error))

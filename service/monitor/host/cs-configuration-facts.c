@@ -50,7 +50,8 @@ cs_configuration_is_declared (GVariant *config)
 {
   return g_variant_lookup (config, "ConfigurationPaths", "as", NULL) || g_variant_lookup (config, "Users", "as", NULL)
          || g_variant_lookup (config, "Packages", "as", NULL)
-         || g_variant_lookup (config, "ConfigurationTest", "s", NULL);
+         || g_variant_lookup (config, "ConfigurationTest", "s", NULL)
+         || g_variant_lookup (config, "ModuleFiles", "a{sv}", NULL);
 }
 
 CsConfigurationFacts *
@@ -125,11 +126,15 @@ describe_rights (const struct stat *info)
                           has_user != NULL ? user.pw_name : uid, has_group != NULL ? group.gr_name : gid);
 }
 
+/* Returns NULL for a file that has only this node's own settings. */
 static char *
-describe_file (CsConfigurationFacts *self, const CsConfigurationFile *file, GBytes *key)
+describe_file (CsConfigurationFacts *self,
+               const CsConfigurationFiles *list,
+               const CsConfigurationFile *file,
+               GBytes *key)
 {
   g_autofree char *rights = NULL, *text = NULL;
-  g_autoptr(GBytes) content = NULL;
+  g_autoptr(GBytes) content = NULL, common = NULL;
 
   if (S_ISLNK (file->info.st_mode))
     {
@@ -155,8 +160,11 @@ describe_file (CsConfigurationFacts *self, const CsConfigurationFile *file, GByt
       note_mentions (self, g_bytes_get_data (content, NULL));
       cs_configuration_mentions_scan (self->used, g_bytes_get_data (content, NULL));
     }
+  common = cs_configuration_files_dup_common (list, content);
+  if (common == NULL)
+    return NULL;
   /* A digest without a key would help to guess a secret. */
-  text = key != NULL || (file->info.st_mode & S_IROTH) != 0 ? digest (key, file->path, content) : g_strdup ("");
+  text = key != NULL || (file->info.st_mode & S_IROTH) != 0 ? digest (key, file->path, common) : g_strdup ("");
   return g_strconcat (rights, ":", text, NULL);
 }
 
@@ -194,9 +202,10 @@ read_files (CsConfigurationFacts *self, GVariant *config, const CsConfigurationF
   for (guint i = 0; i < list->files->len; i++)
     {
       const CsConfigurationFile *file = &g_array_index (list->files, CsConfigurationFile, i);
-      g_autofree char *name = g_strconcat (CS_FACT_FILE, file->path, NULL), *value = describe_file (self, file, key);
+      g_autofree char *name = g_strconcat (CS_FACT_FILE, file->path, NULL),
+                      *value = describe_file (self, list, file, key);
 
-      if (file->is_compared)
+      if (file->is_compared && value != NULL)
         g_tree_replace (self->files, g_utf8_make_valid (name, -1), g_utf8_make_valid (value, -1));
     }
 }
@@ -215,6 +224,18 @@ describe_used_file (CsConfigurationFacts *self, const char *path, const char *ta
   text = digest (key, path, content);
   checkpoint = cs_configuration_mentions_dup_checkpoint (self->used, path, target);
   return g_strconcat (text, ":", checkpoint, NULL);
+}
+
+static void
+note_module_mentions (CsConfigurationFacts *self, GVariant *config)
+{
+  g_autoptr(GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  g_autofree const char **paths = NULL;
+
+  if (files != NULL)
+    g_variant_lookup (files, "mentions", "^a&s", &paths);
+  for (guint i = 0; paths != NULL && paths[i] != NULL; i++)
+    cs_configuration_mentions_scan (self->used, paths[i]);
 }
 
 static void
@@ -282,6 +303,7 @@ cs_configuration_facts_collect (CsConfigurationFacts *self, ClusterResource *res
     read_files (self, config, list);
   if (list->problem != NULL)
     *warning = g_strdup_printf (_("Not all configuration files were compared: %s"), list->problem);
+  note_module_mentions (self, config);
   renew_used_files (self, list);
   g_tree_foreach (self->files, copy_fact_cb, facts);
   g_tree_foreach (self->used_files, copy_fact_cb, facts);

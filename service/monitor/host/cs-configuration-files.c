@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-node-lines.h"
 #include "cs-checkpoint-files.h"
 #include "cs-configuration-files.h"
 #include "cs-drift.h"
@@ -48,7 +49,8 @@ gboolean
 cs_configuration_files_covers (const CsConfigurationFiles *self, const char *path)
 {
   g_autofree char *canonical = g_canonicalize_filename (path, "/");
-  gboolean is_declared = is_within (self->roots, path);
+  gboolean is_declared =
+    is_within (self->roots, path) || (self->directory != NULL && g_str_has_prefix (path, self->directory));
 
   for (guint i = 0; i < self->roots->len && !is_declared; i++)
     is_declared = fnmatch (self->roots->pdata[i], path, FNM_PATHNAME | FNM_LEADING_DIR | FNM_NOESCAPE) == 0;
@@ -177,6 +179,45 @@ list_paths (GVariant *config, const char *key)
   return paths;
 }
 
+static void
+add_module_files (CsConfigurationFiles *self, GVariant *config)
+{
+  g_autoptr(GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  const char *text;
+
+  if (files == NULL)
+    return;
+  g_ptr_array_extend_and_steal (self->roots, list_paths (files, "paths"));
+  if (g_variant_lookup (files, "node-lines", "&s", &text))
+    self->node_lines = cluster_node_lines_compile (text);
+  if (g_variant_lookup (files, "directory", "&s", &text))
+    self->directory = g_build_filename (text, "/", NULL);
+}
+
+/* Returns NULL unless @content is text. */
+static char *
+dup_text (GBytes *content)
+{
+  gsize size = content != NULL ? g_bytes_get_size (content) : 0;
+  const char *data = size > 0 ? g_bytes_get_data (content, NULL) : "";
+
+  return memchr (data, '\0', size) == NULL ? g_strndup (data, size) : NULL;
+}
+
+/* Returns @config with the answer of the entry point list_configuration. Blocks. */
+GVariant *
+cs_configuration_files_ask_module (const ClusterResourceTable *table, ClusterResource *resource, GVariant *config)
+{
+  g_autoptr(GVariant) files = table->list_configuration != NULL ? table->list_configuration (resource) : NULL;
+  GVariantDict all;
+
+  if (files == NULL)
+    return g_variant_ref (config);
+  g_variant_dict_init (&all, config);
+  g_variant_dict_insert_value (&all, "ModuleFiles", g_variant_take_ref (files));
+  return g_variant_ref_sink (g_variant_dict_end (&all));
+}
+
 /* @config is the resource's configuration from an order. Reads directories, but no file except a unit's. */
 CsConfigurationFiles *
 cs_configuration_files_list (GVariant *config)
@@ -190,6 +231,7 @@ cs_configuration_files_list (GVariant *config)
   self->excluded = list_paths (config, "CheckpointPaths");
   self->mounts = list_paths (config, "MountPoints");
   self->accepted = g_variant_lookup_value (config, "AcceptedDifferences", G_VARIANT_TYPE_STRING_ARRAY);
+  add_module_files (self, config);
   for (guint i = 0; i < self->roots->len; i++)
     visit_root (self, self->roots->pdata[i], seen);
   for (guint i = 0; g_variant_lookup (config, "ConfigurationTest", "s", NULL) && i < self->excluded->len; i++)
@@ -205,8 +247,37 @@ cs_configuration_files_free (CsConfigurationFiles *self)
   g_ptr_array_unref (self->excluded);
   g_ptr_array_unref (self->mounts);
   g_clear_pointer (&self->accepted, g_variant_unref);
+  g_clear_pointer (&self->node_lines, g_regex_unref);
+  g_free (self->directory);
   g_free (self->problem);
   g_free (self);
+}
+
+/* Returns the part of a file that must be the same on all nodes, or NULL if the file has only the node's settings. */
+GBytes *
+cs_configuration_files_dup_common (const CsConfigurationFiles *self, GBytes *content)
+{
+  g_autofree char *text = self->node_lines != NULL ? dup_text (content) : NULL;
+  char *common;
+
+  if (text == NULL)
+    return g_bytes_ref (content);
+  common = cluster_node_lines_remove (self->node_lines, text);
+  return common != NULL ? g_bytes_new_take (common, strlen (common)) : NULL;
+}
+
+/* Returns @incoming with this node's settings from @own, or NULL if no line is treated specially. NULL is an empty
+ * file. */
+GBytes *
+cs_configuration_files_merge (const CsConfigurationFiles *self, GBytes *incoming, GBytes *own)
+{
+  g_autofree char *theirs = dup_text (incoming), *ours = dup_text (own);
+  char *text;
+
+  if (self->node_lines == NULL || theirs == NULL || ours == NULL)
+    return NULL;
+  text = cluster_node_lines_merge (self->node_lines, theirs, ours);
+  return g_bytes_new_take (text, strlen (text));
 }
 
 /* Returns the contents of a regular file, or NULL if it cannot be read or has more than @limit bytes. A NUL follows

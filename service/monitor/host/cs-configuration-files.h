@@ -4,6 +4,8 @@
 #include <glib.h>
 #include <sys/stat.h>
 
+#include "cluster-resource.h"
+
 G_BEGIN_DECLS
 
 #define CS_CONFIGURATION_FILES_MAX 1000
@@ -24,13 +26,19 @@ typedef struct
   GPtrArray *excluded; /* the checkpoints */
   GPtrArray *mounts;   /* the group's mount points, whose files move with it */
   GVariant *accepted;  /* (nullable) */
+  GRegex *node_lines;  /* (nullable): see cluster-node-lines.h */
+  char *directory;     /* (nullable): holds files that only another node's module may list */
   char *problem;       /* (nullable): why the list is incomplete */
 } CsConfigurationFiles;
 
+GVariant *
+cs_configuration_files_ask_module (const ClusterResourceTable *table, ClusterResource *resource, GVariant *config);
 CsConfigurationFiles *cs_configuration_files_list (GVariant *config);
 void cs_configuration_files_free (CsConfigurationFiles *self);
 gboolean cs_configuration_files_covers (const CsConfigurationFiles *self, const char *path);
 gboolean cs_configuration_files_knows (const CsConfigurationFiles *self, const char *path);
+GBytes *cs_configuration_files_dup_common (const CsConfigurationFiles *self, GBytes *content);
+GBytes *cs_configuration_files_merge (const CsConfigurationFiles *self, GBytes *incoming, GBytes *own);
 GBytes *cs_configuration_files_read (const char *path, gsize limit);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsConfigurationFiles, cs_configuration_files_free)

@@ -5,6 +5,7 @@
 
 #include "cluster-review-private.h"
 #include "cs-configuration-facts.h"
+#include "cs-configuration-files.h"
 #include "cs-configuration-review.h"
 #include "cs-drift.h"
 
@@ -111,16 +112,20 @@ add_test (CsConfigurationFacts *facts, ClusterResource *resource, ClusterReview 
 
 /* Blocks. Any worker thread may call it. */
 void
-cs_configuration_review_run (CsConfigurationReview *self, ClusterResource *resource, ClusterReview *review)
+cs_configuration_review_run (CsConfigurationReview *self,
+                             const ClusterResourceTable *table,
+                             ClusterResource *resource,
+                             ClusterReview *review)
 {
+  g_autoptr(GVariant) config = cs_configuration_files_ask_module (table, resource, review->config);
   g_autoptr(GVariant) found = NULL;
   g_autofree char *warning = NULL;
   CsConfigurationFacts *facts;
 
-  if (!cs_configuration_is_declared (review->config))
+  if (!cs_configuration_is_declared (config))
     return;
   facts = borrow (self, cluster_resource_get_id (resource));
-  found = cs_configuration_facts_collect (facts, resource, review->config, &warning);
+  found = cs_configuration_facts_collect (facts, resource, config, &warning);
   add_facts (review, found);
   if (warning != NULL)
     cluster_review_add_warning (review, "%s", warning);

@@ -10,6 +10,9 @@ typedef struct _CsConfigurationReview CsConfigurationReview;
 
 CsConfigurationReview *cs_configuration_review_new (const char *key_file);
 void cs_configuration_review_free (CsConfigurationReview *self);
-void cs_configuration_review_run (CsConfigurationReview *self, ClusterResource *resource, ClusterReview *review);
+void cs_configuration_review_run (CsConfigurationReview *self,
+                                  const ClusterResourceTable *table,
+                                  ClusterResource *resource,
+                                  ClusterReview *review);
 
 G_END_DECLS

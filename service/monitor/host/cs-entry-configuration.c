@@ -6,31 +6,34 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-private.h"
+#include "cluster-review-private.h"
 #include "cs-configuration-copy.h"
 #include "cs-configuration-facts.h"
 #include "cs-entry-configuration.h"
 #include "cs-hosted-secrets.h"
 #include "cs-redaction.h"
+#include "cs-review-call.h"
 
-/* The steps of Resource.Reload, Compare and Sync that need no module. See CS_WIRE_CONFIGURATION_VERB. */
+/* The steps of Resource.Reload, Compare and Sync that need no instance of the resource. See CS_WIRE_CONFIGURATION_VERB.
+ */
 
 #define TEXT_MAX ((gsize) 256 * 1024)
 #define TEXTS_MAX ((gsize) 2 * 1024 * 1024)
 
 typedef struct
 {
-  ClusterResource *resource; /* for its names and secrets; the module never sees it */
+  const CsHostedContext *context;
+  void (*done) (CsCall *call, gpointer user_data);
+  gpointer user_data;
+} Job;
+
+typedef struct
+{
+  const ClusterResourceTable *table;
+  ClusterResource *resource;
   GVariant *config;
   GVariant *input;
 } Step;
-
-static char *
-host_scrub (ClusterResource *resource, const char *text)
-{
-  return cs_hosted_secrets_scrub (resource->host_data, text);
-}
-
-static const ClusterResourceHost step_host = { .scrub = host_scrub };
 
 static GVariant *
 run_test (const Step *step, GError **error)
@@ -44,22 +47,55 @@ run_test (const Step *step, GError **error)
   return NULL;
 }
 
+/* A module that lists its files also tests them in its review, and may add facts about them. */
+static ClusterReview *
+review_files (const Step *step)
+{
+  ClusterReview *review = cluster_review_new (step->config);
+
+  if (step->table->list_configuration != NULL && step->table->review != NULL)
+    step->table->review (step->resource, review);
+  return review;
+}
+
+static GVariant *
+add_module_facts (const Step *step, GVariant *facts)
+{
+  GVariantBuilder all = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr(ClusterReview) review = review_files (step);
+  const char *name, *value;
+  GVariantIter iter;
+
+  for (g_variant_iter_init (&iter, facts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
+    g_variant_builder_add (&all, "{ss}", name, value);
+  for (guint i = 0; i < review->items->len; i++)
+    {
+      const ClusterReviewItem *item = &g_array_index (review->items, ClusterReviewItem, i);
+      g_autofree char *key = g_utf8_make_valid (item->name, -1), *text = g_utf8_make_valid (item->text, -1);
+
+      if (item->kind == CLUSTER_REVIEW_FACT)
+        g_variant_builder_add (&all, "{ss}", key, text);
+    }
+  return g_variant_ref_sink (g_variant_builder_end (&all));
+}
+
 static GVariant *
 list_facts (const Step *step, GError **error)
 {
   g_autoptr(CsConfigurationFacts) collector = cs_configuration_facts_new (CS_CONFIGURATION_KEY_FILE);
   g_autofree char *warning = NULL;
-  g_autoptr(GVariant) facts = cs_configuration_facts_collect (collector, step->resource, step->config, &warning);
+  g_autoptr(GVariant) found = cs_configuration_facts_collect (collector, step->resource, step->config, &warning);
+  g_autoptr(GVariant) facts = add_module_facts (step, found);
 
   return warning != NULL ? g_variant_new_parsed ("{'facts': %v, 'warning': <%s>}", facts, warning)
                          : g_variant_new_parsed ("{'facts': %v}", facts);
 }
 
 static char *
-dup_shown_text (const Step *step, const char *path)
+dup_shown_text (const Step *step, const CsConfigurationFiles *list, const char *path)
 {
   g_autoptr(GVariant) entry = cs_configuration_copy_read_entry (path, NULL), data = NULL;
-  g_autoptr(GBytes) content = NULL;
+  g_autoptr(GBytes) content = NULL, common = NULL;
   g_autofree char *text = NULL;
   guint mode;
 
@@ -68,8 +104,10 @@ dup_shown_text (const Step *step, const char *path)
   g_variant_get (entry, "(&su&s&s@ay)", NULL, &mode, NULL, NULL, &data);
   content = g_variant_get_data_as_bytes (data);
   if (S_ISREG (mode) && g_bytes_get_size (content) <= TEXT_MAX)
-    text = cs_redaction_dup_text (path, mode, content);
-  return text != NULL ? host_scrub (step->resource, text) : NULL;
+    common = cs_configuration_files_dup_common (list, content);
+  if (common != NULL)
+    text = cs_redaction_dup_text (path, mode, common);
+  return text != NULL ? cs_hosted_secrets_scrub (step->resource->host_data, text) : NULL;
 }
 
 static GVariant *
@@ -83,7 +121,8 @@ show_files (const Step *step, GError **error)
   g_variant_lookup (step->input, "paths", "^a&s", &paths);
   for (guint i = 0; paths != NULL && paths[i] != NULL && total < TEXTS_MAX; i++)
     {
-      g_autofree char *text = cs_configuration_files_covers (list, paths[i]) ? dup_shown_text (step, paths[i]) : NULL;
+      g_autofree char *text =
+        cs_configuration_files_covers (list, paths[i]) ? dup_shown_text (step, list, paths[i]) : NULL;
 
       if (text == NULL)
         continue;
@@ -91,6 +130,22 @@ show_files (const Step *step, GError **error)
       total += strlen (text);
     }
   return g_variant_new_parsed ("{'texts': %v}", g_variant_builder_end (&texts));
+}
+
+static gboolean
+is_rejected (const Step *step, char **message)
+{
+  g_autoptr(ClusterReview) review = review_files (step);
+
+  for (guint i = 0; i < review->items->len; i++)
+    if (g_array_index (review->items, ClusterReviewItem, i).kind == CLUSTER_REVIEW_OBSTACLE)
+      {
+        g_autofree char *text = g_utf8_make_valid (g_array_index (review->items, ClusterReviewItem, i).text, -1);
+
+        *message = cs_hosted_secrets_scrub (step->resource->host_data, text);
+        return TRUE;
+      }
+  return cs_configuration_test (step->resource, step->config, NULL, message) == CS_CONFIGURATION_REJECTED;
 }
 
 /* A configuration that the application rejects must not replace the copies that may still be good. */
@@ -102,7 +157,7 @@ read_files (const Step *step, GError **error)
   g_autofree char *message = NULL;
   g_autoptr(GVariant) files = NULL;
 
-  if (cs_configuration_test (step->resource, step->config, NULL, &message) == CS_CONFIGURATION_REJECTED)
+  if (is_rejected (step, &message))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
                    _("they fail the configuration test: %s"), message);
@@ -151,32 +206,40 @@ take_step (CsCall *call)
   for (guint i = 0; config != NULL && input != NULL && i < G_N_ELEMENTS (steps); i++)
     if (g_str_equal (steps[i].name, name))
       {
-        Step step = { cluster_resource_new (&step_host, secrets, "", get_text (config, "Name"),
-                                            get_text (config, "Type"), get_text (config, "Group"),
-                                            get_text (config, "Node"), get_text (call->input, "run-directory")),
-                      config, input };
+        ClusterResource *resource =
+          cs_review_call_new_handle (((Job *) call->user_data)->context, call->table, config, secrets);
+        g_autoptr(GVariant) complete = cs_configuration_files_ask_module (call->table, resource, config);
+        Step step = { call->table, resource, complete, input };
 
-        cs_hosted_secrets_take_config (secrets, config, FALSE);
         call->output = steps[i].take (&step, &call->error);
         if (call->output != NULL)
           g_variant_take_ref (call->output);
-        cluster_resource_free (step.resource);
+        cs_review_call_free_handle (resource);
         return;
       }
   g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("unknown step '%.32s'"), name);
 }
 
+static void
+done_cb (CsCall *call, gpointer user_data)
+{
+  g_autofree Job *job = user_data;
+
+  job->done (call, job->user_data);
+}
+
 /* Returns a call that belongs to no resource, so that no order waits for it. */
 CsCall *
-cs_entry_configuration_new (GVariant *input,
-                            const char *run_directory,
+cs_entry_configuration_new (const CsHostedContext *context,
+                            const ClusterResourceTable *table,
+                            GVariant *input,
                             void (*done) (CsCall *call, gpointer user_data),
                             gpointer user_data)
 {
-  CsCall *call = cs_call_new (take_step, done, user_data);
-  GVariantDict all = G_VARIANT_DICT_INIT (input);
+  Job job = { context, done, user_data };
+  CsCall *call = cs_call_new (take_step, done_cb, g_memdup2 (&job, sizeof job));
 
-  g_variant_dict_insert (&all, "run-directory", "s", run_directory);
-  call->input = g_variant_ref_sink (g_variant_dict_end (&all));
+  call->table = table;
+  call->input = g_variant_ref (input);
   return call;
 }

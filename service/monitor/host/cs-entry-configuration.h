@@ -2,11 +2,13 @@
 #pragma once
 
 #include "cs-call.h"
+#include "cs-hosted.h"
 
 G_BEGIN_DECLS
 
-CsCall *cs_entry_configuration_new (GVariant *input,
-                                    const char *run_directory,
+CsCall *cs_entry_configuration_new (const CsHostedContext *context,
+                                    const ClusterResourceTable *table,
+                                    GVariant *input,
                                     void (*done) (CsCall *call, gpointer user_data),
                                     gpointer user_data);
 

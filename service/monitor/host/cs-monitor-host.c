@@ -337,7 +337,7 @@ handle_control (CsMonitorHost         *self,
   else if (hosted != NULL)
     cs_hosted_control (hosted, verb, g_str_equal (verb, CS_WIRE_PROBE_VERB) ? config : input, timeout_ms, controlled_cb, invocation);
   else if (g_str_equal (verb, CS_WIRE_CONFIGURATION_VERB))
-    cs_call_pool_run (self->context.calls, cs_entry_configuration_new (input, self->context.run_directory, controlled_cb, invocation));
+    cs_call_pool_run (self->context.calls, cs_entry_configuration_new (&self->context, table, input, controlled_cb, invocation));
   else
     {
       CsCall *call = cs_call_new (cs_entry_type_control, controlled_cb, invocation);

@@ -61,29 +61,6 @@ static const ClusterResourceHost review_host = {
   .scrub = host_scrub,
 };
 
-static ClusterResource *
-new_handle (CsCall *call, CsHostedSecrets *secrets)
-{
-  const CsHostedContext *context = ((Job *) call->user_data)->context;
-  g_autofree char *tree = g_strdup_printf ("%08x%08x", g_random_int (), g_random_int ());
-  g_autoptr(GVariant) stored = g_variant_lookup_value (call->input, "Private", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) clone = g_variant_lookup_value (call->input, "Clone", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) resolved = stored != NULL ? cs_hosted_secrets_resolve (secrets, stored) : NULL;
-  ClusterResource *resource = cluster_resource_new (
-    &review_host, secrets, tree, cs_hosted_get_text (call->input, "Name"), call->table->type_name,
-    cs_hosted_get_text (call->input, "Group"), cs_hosted_get_text (call->input, "Node"), context->run_directory);
-
-  resource->reviewed_id = g_strdup (cs_hosted_get_text (call->input, "Review"));
-  resource->ask = context->uplink != NULL ? cs_monitor_ask : NULL;
-  resource->ask_data = context->uplink;
-  cs_hosted_secrets_take_config (secrets, call->input, FALSE);
-  cluster_resource_set_properties (resource, call->table->properties, resolved);
-  cluster_resource_set_clone (resource, clone);
-  g_variant_lookup (call->input, "PendingTimeoutMs", "u", &resource->pending_timeout_ms);
-  g_variant_lookup (call->input, "Disks", "^as", &resource->disks);
-  return resource;
-}
-
 static gboolean
 is_complete (const ClusterResourceTable *table, ClusterResource *resource)
 {
@@ -152,7 +129,7 @@ add_common_parts (CsCall *call, ClusterResource *resource, ClusterReview *review
   if (secret_problem != NULL && !cluster_review_may_lack_storage (review))
     cluster_review_add_obstacle (review, "%s", secret_problem);
   add_changed_properties (call->table, review);
-  cs_configuration_review_run (((Job *) call->user_data)->context->configuration, resource, review);
+  cs_configuration_review_run (((Job *) call->user_data)->context->configuration, call->table, resource, review);
 }
 
 static void
@@ -186,7 +163,8 @@ run (CsCall *call)
 {
   g_autoptr(CsHostedSecrets) secrets = cs_hosted_secrets_new ();
   g_autoptr(ClusterReview) review = cluster_review_new (call->input);
-  ClusterResource *resource = new_handle (call, secrets);
+  ClusterResource *resource =
+    cs_review_call_new_handle (((Job *) call->user_data)->context, call->table, call->input, secrets);
 
   if (is_complete (call->table, resource))
     {
@@ -199,9 +177,7 @@ run (CsCall *call)
   if (review->unknown == NULL)
     cs_path_watch_set (((Job *) call->user_data)->watch, resource->reviewed_id, review->paths);
   set_output (call, resource, review);
-  cluster_process_tree_kill (resource);
-  cluster_process_forget (resource);
-  cluster_resource_free (resource);
+  cs_review_call_free_handle (resource);
 }
 
 static void
@@ -213,6 +189,39 @@ done_cb (CsCall *call, gpointer user_data)
     g_dbus_method_invocation_return_gerror (job->invocation, call->error);
   else
     g_dbus_method_invocation_return_value (job->invocation, g_variant_new_tuple (&call->output, 1));
+}
+
+ClusterResource *
+cs_review_call_new_handle (const CsHostedContext *context,
+                           const ClusterResourceTable *table,
+                           GVariant *config,
+                           CsHostedSecrets *secrets)
+{
+  g_autofree char *tree = g_strdup_printf ("%08x%08x", g_random_int (), g_random_int ());
+  g_autoptr(GVariant) stored = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
+  g_autoptr(GVariant) clone = g_variant_lookup_value (config, "Clone", G_VARIANT_TYPE_VARDICT);
+  g_autoptr(GVariant) resolved = stored != NULL ? cs_hosted_secrets_resolve (secrets, stored) : NULL;
+  ClusterResource *resource = cluster_resource_new (&review_host, secrets, tree, cs_hosted_get_text (config, "Name"),
+                                                    table->type_name, cs_hosted_get_text (config, "Group"),
+                                                    cs_hosted_get_text (config, "Node"), context->run_directory);
+
+  resource->reviewed_id = g_strdup (cs_hosted_get_text (config, "Review"));
+  resource->ask = context->uplink != NULL ? cs_monitor_ask : NULL;
+  resource->ask_data = context->uplink;
+  cs_hosted_secrets_take_config (secrets, config, FALSE);
+  cluster_resource_set_properties (resource, table->properties, resolved);
+  cluster_resource_set_clone (resource, clone);
+  g_variant_lookup (config, "PendingTimeoutMs", "u", &resource->pending_timeout_ms);
+  g_variant_lookup (config, "Disks", "^as", &resource->disks);
+  return resource;
+}
+
+void
+cs_review_call_free_handle (ClusterResource *resource)
+{
+  cluster_process_tree_kill (resource);
+  cluster_process_forget (resource);
+  cluster_resource_free (resource);
 }
 
 /* Answers @invocation, a Control with %CS_WIRE_REVIEW_VERB. @is_replaced: an upgrade has replaced this monitor's code
