@@ -40,4 +40,5 @@ module_sources = replica_election_sources + files(
   'replica-transition.c',
   'replicated-database.c',
 )
+replicated_database_sources = module_sources
 module_dependencies = [dependency('libpq')]

@@ -2,10 +2,7 @@
 #include "config.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glib/gi18n-lib.h>
-#include <string.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include "cluster-error.h"
@@ -98,10 +95,10 @@ take_lock (ReplicaCustody *self, guint index, const char *subject, GError **erro
   g_autofree char *hash = g_compute_checksum_for_string (G_CHECKSUM_SHA1, subject, -1);
   g_autofree char *path = g_strconcat (REPLICA_RUN_DIRECTORY "/", hash, ".lock", NULL);
   g_autofree char *owner = NULL;
-  int fd = open (path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+  int fd = replica_file_lock (path, name);
 
   g_atomic_int_set (&self->locks[index], fd);
-  if (fd >= 0 && flock (fd, LOCK_EX | LOCK_NB) == 0 && write (fd, name, strlen (name) + 1) > 0)
+  if (fd >= 0)
     return TRUE;
   if (errno == EWOULDBLOCK && g_file_get_contents (path, &owner, NULL, NULL))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,

@@ -6,6 +6,7 @@
 #include <glib/gi18n-lib.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -135,6 +136,17 @@ replica_file_write (const char *directory, const char *name, const char *text, u
   if (fd < 0 || !fill (fd, text, &like) || renameat (parent, temporary, parent, name) != 0 || fsync (parent) != 0)
     return fail (directory, name, error);
   return TRUE;
+}
+
+int
+replica_file_lock (const char *path, const char *text)
+{
+  int fd = open (path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+
+  if (fd >= 0 && flock (fd, LOCK_EX | LOCK_NB) == 0 && write (fd, text, strlen (text) + 1) > 0)
+    return fd;
+  close_keeping_errno (&fd);
+  return -1;
 }
 
 gboolean
