@@ -138,10 +138,10 @@ MUTANTS = [
 ]
 
 
-def mutate(texts):
+def mutate(texts, mutants):
     """The names of the faults, and whether each could be made."""
     made = []
-    for number, (name, places) in enumerate(MUTANTS, 1):
+    for number, (name, places) in enumerate(mutants, 1):
         is_there = all(texts[file].count(old) == 1 for file, old, new in places)
         for file, old, new in places:
             if is_there:
@@ -150,9 +150,9 @@ def mutate(texts):
     return made
 
 
-def main(source, output):
-    texts = {file: (source / file).read_text() for file in FILES}
-    made = mutate(texts)
+def main(source, output, files=FILES, mutants=MUTANTS):
+    texts = {file: (source / file).read_text() for file in files}
+    made = mutate(texts, mutants)
     for file, text in texts.items():
         (output / f"mutated-{pathlib.Path(file).name}").write_text("extern unsigned int sim_mutant;\n" + text)
     rows = "".join(f'  {{ "{name}", {int(is_there)} }},\n' for name, is_there in made)
