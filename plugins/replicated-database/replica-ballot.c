@@ -10,10 +10,20 @@
 typedef struct
 {
   ReplicaElection election;
+  char *source;           /* as in ReplicaBallot */
   char *writable;         /* a node whose server answered as a primary */
   guint n_detached;       /* servers that answered and follow nobody */
   gboolean has_restarted; /* one of the voters has, so its files may have changed */
 } Poll;
+
+static gboolean
+is_ahead (Poll *poll, const char *node, const char *other)
+{
+  const guint64 *position = g_hash_table_lookup (poll->election.positions, node);
+  const guint64 *others = g_hash_table_lookup (poll->election.positions, other);
+
+  return position != NULL && others != NULL && *position > *others;
+}
 
 static void
 add_reading (ReplicaInstance *self, Poll *poll, const char *node, const ReplicaReading *reading)
@@ -34,18 +44,26 @@ add_reading (ReplicaInstance *self, Poll *poll, const char *node, const ReplicaR
   poll->has_restarted |= reading->has_restarted;
   replica_positions_set (poll->election.positions, node, MIN (reading->position, limit));
   poll->election.replayed = MAX (poll->election.replayed, MIN (complete, limit));
+  if (!is_ahead (poll, node, self->node))
+    poll->election.replayed_behind = MAX (poll->election.replayed_behind, complete);
 }
 
 static void
 ask (ReplicaInstance *self, Poll *poll, const char *node)
 {
   ReplicaReading reading;
+  gboolean is_direct;
 
   if (g_str_equal (node, self->node))
     return;
-  if (self->server->driver->read (self->server, node, &reading, NULL)
-      || (replica_rule_contains (&self->record->rule, node) && replica_relay_ask (self, node, &reading)))
+  is_direct = self->server->driver->read (self->server, node, &reading, NULL);
+  if (is_direct || (replica_rule_contains (&self->record->rule, node) && replica_relay_ask (self, node, &reading)))
     add_reading (self, poll, node, &reading);
+  if (is_direct && is_ahead (poll, node, poll->source != NULL ? poll->source : self->node))
+    {
+      g_free (poll->source);
+      poll->source = g_strdup (node);
+    }
 }
 
 /* An instance that cannot start does not stop a server that was started by hand. */
@@ -147,6 +165,24 @@ explain_refusal (ReplicaInstance *self, const ReplicaBallot *ballot, GHashTable 
 }
 
 static void
+take_outcome (ReplicaBallot *ballot, ReplicaInstance *self, Poll *poll, ReplicaOutcome outcome)
+{
+  ballot->verdict = poll->writable != NULL ? REPLICA_VERDICT_CONTESTED : outcome.verdict;
+  ballot->has_writer = poll->writable != NULL;
+  ballot->leader = g_strdup (outcome.leader);
+  ballot->source = g_steal_pointer (&poll->source);
+  if (ballot->verdict == REPLICA_VERDICT_BEHIND)
+    {
+      outcome = replica_election_decide_without_tail (&poll->election);
+      ballot->has_enough = outcome.verdict == REPLICA_VERDICT_PROMOTE;
+    }
+  ballot->required = outcome.required;
+  ballot->tail = outcome.tail == REPLICA_TAIL_UNACKNOWLEDGED && (!self->server->driver->has_log || poll->has_restarted)
+                   ? REPLICA_TAIL_UNKNOWN
+                   : outcome.tail;
+}
+
+static void
 hold_election (ReplicaBallot *ballot, ReplicaInstance *self, const ReplicaReading *own, const char *command)
 {
   ReplicaServer *server = self->server;
@@ -175,13 +211,7 @@ hold_election (ReplicaBallot *ballot, ReplicaInstance *self, const ReplicaReadin
   /* The old primary hears every copy first. Those that are still attached to it would follow it unchecked. */
   ballot->is_early |= g_str_equal (self->record->primary, self->node) && poll.n_detached < g_strv_length (nodes);
   ballot->is_blocked = rival != NULL || server->marker.state == REPLICA_COPY_RESTORED;
-  ballot->verdict = poll.writable != NULL ? REPLICA_VERDICT_CONTESTED : outcome.verdict;
-  ballot->has_writer = poll.writable != NULL;
-  ballot->leader = g_strdup (outcome.leader);
-  ballot->required = outcome.required;
-  ballot->tail = outcome.tail == REPLICA_TAIL_UNACKNOWLEDGED && (!server->driver->has_log || poll.has_restarted)
-                   ? REPLICA_TAIL_UNKNOWN
-                   : outcome.tail;
+  take_outcome (ballot, self, &poll, outcome);
   if (error != NULL)
     ballot->reason = g_strdup (error->message);
   else if (own == NULL && server->process != NULL)
@@ -280,6 +310,7 @@ void
 replica_ballot_clear (ReplicaBallot *ballot)
 {
   g_free (ballot->leader);
+  g_free (ballot->source);
   g_free (ballot->reason);
   *ballot = (ReplicaBallot){ .verdict = REPLICA_VERDICT_UNFIT };
 }

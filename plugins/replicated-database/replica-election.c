@@ -48,6 +48,9 @@ compare_positions (const ReplicaElection *election, guint64 own)
   guint64 best = find_leader (election->positions, &outcome.leader);
 
   outcome.required = MAX (MAX (record->start, record->end), election->replayed);
+  /* Only the demoted primary has the end of its log, but the replicas have all that it acknowledged. */
+  if (best < record->end && best >= record->start && silent < record->rule.copies && !election->forgets_position)
+    return (ReplicaOutcome){ .verdict = REPLICA_VERDICT_BEHIND, .leader = record->primary };
   if (best < outcome.required)
     return outcome;
   /* The primary stores a commit before it sends it. If it is behind, it has lost data, and its answer proves nothing.
@@ -144,6 +147,27 @@ replica_election_decide (const ReplicaElection *election)
     return (ReplicaOutcome){ .verdict = REPLICA_VERDICT_PROMOTE,
                              .tail = is_sealed ? REPLICA_TAIL_NONE : REPLICA_TAIL_UNKNOWN };
   return (ReplicaOutcome){ .verdict = REPLICA_VERDICT_UNFIT };
+}
+
+/* A replica that is ahead counts like one that has not answered. */
+ReplicaOutcome
+replica_election_decide_without_tail (const ReplicaElection *election)
+{
+  const ReplicaRule *rule = &election->record->rule;
+  const guint64 *own = g_hash_table_lookup (election->positions, election->node);
+  ReplicaOutcome outcome = replica_election_decide (election);
+  guint unknown;
+
+  if (outcome.verdict != REPLICA_VERDICT_BEHIND || election->forgets_position
+      || election->epoch != election->record->epoch || *own < election->record->start)
+    return outcome;
+  unknown = g_strv_length (rule->nodes) - replica_positions_count (election->positions, rule, 0)
+            + replica_positions_count (election->positions, rule, *own + 1);
+  if (unknown >= rule->copies)
+    return outcome;
+  return (ReplicaOutcome){ .verdict = REPLICA_VERDICT_PROMOTE,
+                           .required = MAX (election->record->start, election->replayed_behind),
+                           .tail = REPLICA_TAIL_UNACKNOWLEDGED };
 }
 
 guint64

@@ -41,6 +41,7 @@ typedef struct
   const ReplicaMarker *marker;
   GHashTable *positions;     /* what the read-only servers of the record's history have received */
   guint64 replayed;          /* the most that one of them has replayed, or is sure to be able to */
+  guint64 replayed_behind;   /* the same, of those that are not ahead of the candidate */
   guint n_answers;           /* with or without a position */
   guint n_copies;            /* how many copies the clone should have */
   guint64 epoch;             /* the last forced quorum */
@@ -51,7 +52,7 @@ typedef struct
 typedef struct
 {
   ReplicaVerdict verdict;
-  const char *leader; /* for REPLICA_VERDICT_BEHIND: the node to catch up with */
+  const char *leader; /* for REPLICA_VERDICT_BEHIND: the node that is furthest ahead */
   guint64 required;   /* the candidate must have replayed this much before it is promoted */
   ReplicaTail tail;
 } ReplicaOutcome;
@@ -81,6 +82,9 @@ ReplicaJoin replica_election_plan_join (const ReplicaRecord *record, const Repli
 
 /* The verdict is binding only if the positions were read after the old primary had stopped. */
 ReplicaOutcome replica_election_decide (const ReplicaElection *election);
+
+/* For a candidate that is behind and cannot catch up. It wins if what it lacks cannot have been acknowledged. */
+ReplicaOutcome replica_election_decide_without_tail (const ReplicaElection *election);
 
 /* What a winner that has @received must have replayed. Its log may end in an incomplete entry of up to @slack. */
 guint64 replica_election_get_required (guint64 required, guint64 received, guint64 slack);

@@ -52,6 +52,7 @@ replica_instance_new (const ReplicaDriver *driver, ClusterResource *resource)
   g_mutex_init (&self->status_lock);
   self->node = cluster_resource_get_node_name (resource);
   self->reach = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) replica_reach_free);
+  self->routes = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) replica_reach_free);
   self->seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->released = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->advanced_at = g_get_monotonic_time ();
@@ -68,6 +69,7 @@ replica_instance_free (ReplicaInstance *self)
   g_hash_table_unref (self->seen);
   g_hash_table_unref (self->released);
   g_hash_table_unref (self->reach);
+  g_hash_table_unref (self->routes);
   g_free (self->state);
   g_free (self->status);
   g_free (self->set_aside);

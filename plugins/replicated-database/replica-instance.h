@@ -60,6 +60,8 @@ typedef struct
   gint64 stamped_at;
   int stamping_since_s; /* atomic; the marker has waited to be written since then, or 0 */
   gboolean is_contesting;
+  GHashTable *routes;  /* see replica_reach_choose_routes() */
+  gint64 vacant_since; /* no round since then has seen a primary in the cluster, or 0 */
 
   /* Published values, to avoid repeating them */
   int score;

@@ -10,6 +10,7 @@
 #include "replica-follower.h"
 #include "replica-leader.h"
 #include "replica-promotion.h"
+#include "replica-reach.h"
 #include "replica-relay.h"
 
 #define POLL_MS 20
@@ -19,11 +20,37 @@
 #define FIRST_COPIES_WAIT (60 * G_TIME_SPAN_SECOND)
 
 /* In a failover, the most advanced replica gets the first chance. If the cluster asks again, that node is not
- * available as a primary, and this one fetches the missing commits from it. */
+ * available as a primary, and this one fetches the missing commits from it. Clients may be unable to reach a node that
+ * this one cannot reach, so such a node gets its chance only if there is no other way. */
 static gboolean
-should_decline (ReplicaInstance *self)
+should_decline (ReplicaInstance *self, const ReplicaBallot *ballot)
 {
-  return !self->server->driver->has_log || (self->record->end == 0 && self->declined != self->record->generation);
+  if (!self->server->driver->has_log)
+    return TRUE;
+  return self->record->end == 0 && self->declined != self->record->generation
+         && (ballot->source != NULL ? g_str_equal (ballot->source, ballot->leader) : !ballot->has_enough);
+}
+
+/* The log that this node lacks may hold commits that did not wait for a replica. A switchover must keep those too, so
+ * it fails instead, and the old primary gets the role back. If the role stays vacant, that node cannot serve. */
+static gboolean
+may_drop_tail (ReplicaInstance *self)
+{
+  g_auto (GStrv) active = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_ACTIVE);
+
+  return self->record != NULL
+         && (self->record->end == 0 || self->declined == self->record->generation
+             || !g_strv_contains ((const char *const *) active, self->record->primary)
+             || (self->vacant_since != 0
+                 && g_get_monotonic_time () > replica_server_get_deadline (self->server, self->vacant_since)));
+}
+
+static void
+give_up (ReplicaInstance *self, const ReplicaBallot *ballot)
+{
+  if (ballot->has_enough)
+    self->declined = self->record->generation;
+  replica_instance_set_score (self, ballot->has_enough ? REPLICA_SCORE_BEHIND : REPLICA_SCORE_NONE);
 }
 
 static void
@@ -42,24 +69,30 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
 {
   ReplicaServer *server = self->server;
   gint64 moved_at = g_get_monotonic_time ();
+  gboolean drops_tail = may_drop_tail (self);
   guint64 position = 0;
 
   do
     {
       ReplicaReading own = { 0 };
-      gboolean is_running = FALSE, is_late;
+      gboolean is_running = FALSE, is_late, has_won;
 
+      replica_reach_choose_routes (self->routes, server);
       replica_follower_refresh (self, &own, &is_running, NULL);
       replica_ballot_hold (ballot, self, is_running && own.has_position ? &own : NULL);
       is_late = g_get_monotonic_time () > replica_server_get_deadline (server, moved_at);
-      if (ballot->verdict == REPLICA_VERDICT_PROMOTE && !self->has_failed && (!ballot->is_early || is_late))
+      is_late &= own.position <= position;
+      has_won = ballot->verdict == REPLICA_VERDICT_PROMOTE
+                || (ballot->has_enough && drops_tail && (ballot->source == NULL || is_late));
+      if (has_won && !self->has_failed && (!ballot->is_early || is_late))
         return TRUE;
-      if (ballot->verdict == REPLICA_VERDICT_BEHIND && should_decline (self))
+      if (ballot->verdict == REPLICA_VERDICT_BEHIND && should_decline (self, ballot))
         {
           decline (self, ballot);
           break;
         }
-      if (ballot->verdict == REPLICA_VERDICT_BEHIND && !server->driver->follow (server, ballot->leader, error))
+      if (ballot->verdict == REPLICA_VERDICT_BEHIND && ballot->source != NULL
+          && !server->driver->follow (server, ballot->source, error))
         return FALSE;
       if (own.position > position)
         {
@@ -69,7 +102,7 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
         }
       else if (self->record == NULL || is_late || (ballot->is_blocked && !ballot->is_forced))
         {
-          replica_instance_set_score (self, REPLICA_SCORE_NONE);
+          give_up (self, ballot);
           break;
         }
       if (!replica_server_pause (server, POLL_MS, error))

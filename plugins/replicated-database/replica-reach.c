@@ -14,9 +14,8 @@ struct _ReplicaReach
 };
 
 static GSocket *
-begin_connection (ReplicaServer *server, const char *node)
+begin_connection (ReplicaServer *server, const char *text)
 {
-  g_autofree char *text = replica_server_dup_address (server, node, NULL);
   g_autoptr (GSocketAddress) address = text != NULL ? g_inet_socket_address_new_from_string (text, server->port) : NULL;
   GSocket *socket = address != NULL ? g_socket_new (g_socket_address_get_family (address), G_SOCKET_TYPE_STREAM,
                                                     G_SOCKET_PROTOCOL_TCP, NULL)
@@ -38,13 +37,19 @@ replica_reach_free (ReplicaReach *self)
 }
 
 static gboolean
-is_blocked (ReplicaReach *self, ReplicaServer *server, const char *node)
+is_blocked (GHashTable *tests, const char *key, ReplicaServer *server, const char *address)
 {
+  ReplicaReach *self = g_hash_table_lookup (tests, key);
   gint64 now = g_get_monotonic_time ();
 
+  if (self == NULL)
+    {
+      self = g_new0 (ReplicaReach, 1);
+      g_hash_table_insert (tests, g_strdup (key), self);
+    }
   if (self->socket == NULL && now - self->tried_at > (self->waiting_since != 0 ? TIMEOUT / 4 : INTERVAL))
     {
-      self->socket = begin_connection (server, node);
+      self->socket = begin_connection (server, address);
       self->tried_at = now;
       if (self->waiting_since == 0)
         self->waiting_since = now;
@@ -76,11 +81,33 @@ replica_reach_list_blocked (GHashTable *tests, ReplicaServer *server, GHashTable
   g_hash_table_foreach_remove (tests, has_left, nodes);
   for (guint i = 0; names[i] != NULL; i++)
     {
-      if (!g_hash_table_contains (tests, names[i]))
-        g_hash_table_insert (tests, g_strdup (names[i]), g_new0 (ReplicaReach, 1));
-      if (is_blocked (g_hash_table_lookup (tests, names[i]), server, names[i]))
+      g_auto (GStrv) addresses = cluster_resource_dup_node_addresses (server->resource, names[i]);
+
+      if (is_blocked (tests, names[i], server, addresses[0]))
         names[n_blocked++] = names[i];
     }
   names[n_blocked] = NULL;
   return names;
+}
+
+/* The cluster knows which networks connect two nodes, but a firewall may close the port in only one of them. */
+void
+replica_reach_choose_routes (GHashTable *tests, ReplicaServer *server)
+{
+  g_auto (GStrv) nodes = cluster_resource_dup_nodes (server->resource, CLUSTER_NODES_ALL);
+
+  g_hash_table_remove_all (server->detours);
+  for (guint i = 0; nodes[i] != NULL; i++)
+    {
+      g_auto (GStrv) addresses = cluster_resource_dup_node_addresses (server->resource, nodes[i]);
+      const char *open = NULL;
+
+      if (g_strv_length (addresses) < 2 || g_str_equal (nodes[i], cluster_resource_get_node_name (server->resource)))
+        continue;
+      for (guint j = 0; addresses[j] != NULL; j++)
+        if (!is_blocked (tests, addresses[j], server, addresses[j]) && open == NULL)
+          open = addresses[j];
+      if (open != NULL && open != addresses[0])
+        g_hash_table_insert (server->detours, g_strdup (nodes[i]), g_strdup (open));
+    }
 }

@@ -7,6 +7,8 @@
 #define QUESTION "question"
 #define ANSWER "answer"
 #define ANSWER_TYPE "(sbbbbttts)"
+/* An ordinary failover or switchover is over before anything is published unasked. */
+#define UNASKED_DELAY (2 * G_TIME_SPAN_SECOND)
 
 static GHashTable *
 list_values (ReplicaInstance *self, const char *suffix)
@@ -21,10 +23,10 @@ publish (ReplicaInstance *self, const char *suffix, const char *value)
 {
   g_autofree char *name = replica_instance_name_attribute (self, suffix);
 
-  cluster_resource_set_attribute (self->server->resource, NULL, name, value, CLUSTER_ATTRIBUTE_REBOOT, NULL);
+  cluster_resource_set_attribute (self->server->resource, NULL, name, value, CLUSTER_ATTRIBUTE_PRIVATE, NULL);
 }
 
-/* Returns whether @text, which may be NULL, answers @question. */
+/* Returns whether @text, which may be NULL, answers @question. A NULL question takes any answer. */
 static gboolean
 parse_answer (const char *text, const char *question, ReplicaReading *reading)
 {
@@ -39,7 +41,7 @@ parse_answer (const char *text, const char *question, ReplicaReading *reading)
                  &reading->has_position, &reading->has_restarted, &reading->position, &reading->replayed,
                  &reading->durable, &history);
   g_strlcpy (reading->history, history, sizeof reading->history);
-  return g_str_equal (answered, question);
+  return question == NULL || g_str_equal (answered, question);
 }
 
 static char *
@@ -70,13 +72,14 @@ replica_relay_end (ReplicaInstance *self)
 gboolean
 replica_relay_ask (ReplicaInstance *self, const char *node, ReplicaReading *reading)
 {
+  g_auto (GStrv) active = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_ACTIVE);
   g_autoptr (GHashTable) questions = self->question != NULL ? list_values (self, QUESTION) : NULL;
   g_autoptr (GHashTable) answers = NULL;
 
-  if (questions == NULL)
+  if (self->question == NULL && !g_strv_contains ((const char *const *) active, node))
     return FALSE;
-  self->has_asked = TRUE;
-  if (g_strcmp0 (g_hash_table_lookup (questions, self->node), self->question) != 0)
+  self->has_asked |= questions != NULL;
+  if (questions != NULL && g_strcmp0 (g_hash_table_lookup (questions, self->node), self->question) != 0)
     publish (self, QUESTION, self->question);
   answers = list_values (self, ANSWER);
   return answers != NULL && parse_answer (g_hash_table_lookup (answers, node), self->question, reading);
@@ -108,9 +111,11 @@ replica_relay_answer (ReplicaInstance *self)
 
   if (question != NULL && parse_answer (given, question, &reading))
     return;
+  if (question == NULL && self->vacant_since != 0 && g_get_monotonic_time () > self->vacant_since + UNASKED_DELAY)
+    question = "";
   if (question != NULL && server->process != NULL && server->driver->read (server, NULL, &reading, NULL)
       && reading.has_position)
     answer = format_answer (question, &reading);
-  if (answer != NULL || given != NULL)
+  if (g_strcmp0 (answer, given) != 0)
     publish (self, ANSWER, answer);
 }

@@ -8,6 +8,7 @@
 #include "replica-follower.h"
 #include "replica-health.h"
 #include "replica-leader.h"
+#include "replica-reach.h"
 #include "replica-round.h"
 #include "replica-storage.h"
 
@@ -29,6 +30,17 @@ stamp (ReplicaInstance *self)
     g_atomic_int_set (&self->stamping_since_s, 0);
 }
 
+static void
+note_vacancy (ReplicaInstance *self)
+{
+  g_auto (GStrv) primaries = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_PRIMARY);
+
+  if (self->is_primary || primaries[0] != NULL)
+    self->vacant_since = 0;
+  else if (self->vacant_since == 0)
+    self->vacant_since = g_get_monotonic_time ();
+}
+
 static gboolean
 publish_contest (ReplicaInstance *self, const ReplicaMarker *marker, GError **error)
 {
@@ -48,7 +60,10 @@ look_at_data (ReplicaInstance *self, GError **error)
   if (!replica_server_locate (server, error) || !replica_custody_reserve (self->custody, self->record, error)
       || !publish_contest (self, &server->marker, error) || !replica_custody_take (self->custody, error))
     return FALSE;
-  self->has_data = *server->marker.database != '\0';
+  /* A first promotion that was interrupted has acknowledged nothing, so the installation may still be empty. */
+  self->has_data =
+    *server->marker.database != '\0'
+    && (server->marker.state != REPLICA_COPY_PROMOTING || replica_instance_classify (self) != REPLICA_DATA_FOREIGN);
   return self->has_data || server->driver->inspect (server, &self->has_data, error);
 }
 
@@ -77,6 +92,8 @@ replica_round_run (ReplicaInstance *self, GError **error)
   self->is_settled = FALSE;
   g_clear_error (&self->sample.unreachable);
   self->sample = (ReplicaSample){ 0 };
+  note_vacancy (self);
+  replica_reach_choose_routes (self->routes, self->server);
   if (replica_instance_check_running (self, &problem))
     {
       stamp (self);

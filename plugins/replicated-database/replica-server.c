@@ -71,6 +71,7 @@ replica_server_new (const ReplicaDriver *driver, ClusterResource *resource)
   server->user = driver->user;
   server->ending = g_cancellable_new ();
   server->hurry = g_cancellable_new ();
+  server->detours = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   return server;
 }
 
@@ -83,6 +84,7 @@ replica_server_free (ReplicaServer *server)
   g_clear_pointer (&server->process, cluster_process_free);
   g_object_unref (server->ending);
   g_object_unref (server->hurry);
+  g_hash_table_unref (server->detours);
   g_free (server->directory);
   g_free (server->run_directory);
   g_free (server->state_directory);
@@ -170,7 +172,10 @@ char *
 replica_server_dup_address (ReplicaServer *server, const char *node, GError **error)
 {
   g_auto (GStrv) addresses = cluster_resource_dup_node_addresses (server->resource, node);
+  const char *detour = g_hash_table_lookup (server->detours, node);
 
+  if (detour != NULL && g_strv_contains ((const char *const *) addresses, detour))
+    return g_strdup (detour);
   if (addresses[0] != NULL && g_hostname_is_ip_address (addresses[0]))
     return g_strdup (addresses[0]);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The IP address of node “%s” is unknown"), node);

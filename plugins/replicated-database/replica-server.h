@@ -33,6 +33,7 @@ typedef struct
   char *obstacle;        /* what a switchover to this replica would lose, or NULL; set by shadow */
   const char *outage;    /* why the running server serves no client, or NULL; set by read */
   guint16 port;
+  GHashTable *detours;         /* node name -> the address to use, because the port is closed at its first one */
   ReplicaMarker marker;        /* replica-custody.c stores it */
   ReplicaFindings findings;    /* from the last look at the files */
   guint64 promoted_generation; /* during a promotion: the generation that it starts */
@@ -162,6 +163,7 @@ void replica_server_show (ReplicaServer *server, const char *name, const char *t
 void replica_server_show_copy (ReplicaServer *server, double progress);
 /* Identifies the replicated resource. Unlike cluster_resource_get_id(), it is the same on every node. */
 char *replica_server_dup_id (ReplicaServer *server);
+/* The address in the first cluster network through which this node reaches the server of @node. */
 char *replica_server_dup_address (ReplicaServer *server, const char *node, GError **error);
 gboolean replica_server_has_mode (ReplicaServer *server, const char *mode);
 /* The monotonic time at which ReplicaTimeoutMs will have passed since @since. */

@@ -20,6 +20,7 @@ static const struct
   const char *positions; /* of n1, n2, …; - for no answer */
   const char *node;
   ReplicaVerdict verdict;
+  gboolean has_enough; /* although it is behind */
 } elections[] = {
   /* Three nodes */
   { "replicas=n2/n3 copies=1 end=0", "- 90 80", "n2", REPLICA_VERDICT_PROMOTE },
@@ -48,8 +49,19 @@ static const struct
   { "replicas=n2/n3/n4/n5 copies=2 end=0", "- 90 80 - -", "n2", REPLICA_VERDICT_UNPROVEN },
   /* A switchover loses nothing, even with asynchronous replication. */
   { "replicas=n2/n3 copies=0 end=90", "- 90 -", "n2", REPLICA_VERDICT_PROMOTE },
-  { "replicas=n2/n3 copies=1 end=90", "- 85 80", "n2", REPLICA_VERDICT_UNPROVEN },
+  { "replicas=n2/n3 copies=0 end=90", "- 85 80", "n2", REPLICA_VERDICT_UNPROVEN },
+  { "replicas=n2/n3 copies=1 end=90", "- 85 -", "n2", REPLICA_VERDICT_UNPROVEN },
   { "replicas=n2/n3 copies=1 end=90", "- 85 90", "n2", REPLICA_VERDICT_BEHIND },
+  /* What only the old primary or too few replicas have was never acknowledged. */
+  { "replicas=n2/n3 copies=1 end=90", "- 85 80", "n2", REPLICA_VERDICT_BEHIND, TRUE },
+  { "replicas=n2/n3 copies=1 end=90", "- 85 80", "n3", REPLICA_VERDICT_BEHIND },
+  { "replicas=n2/n3 copies=1 end=0", "90 85 85", "n3", REPLICA_VERDICT_BEHIND, TRUE },
+  { "replicas=n2/n3 copies=0 end=0", "90 85 85", "n3", REPLICA_VERDICT_BEHIND },
+  { "replicas=n2/n3 copies=1 end=0", "90 45 45", "n3", REPLICA_VERDICT_BEHIND },
+  { "replicas=n2/n3 copies=1 end=0 epoch=5", "90 85 85", "n3", REPLICA_VERDICT_BEHIND },
+  { "replicas=n2/n3/n4/n5 copies=2 end=0", "- 90 80 70 60", "n3", REPLICA_VERDICT_BEHIND, TRUE },
+  { "replicas=n2/n3/n4/n5 copies=2 end=0", "- 90 80 70 60", "n4", REPLICA_VERDICT_BEHIND },
+  { "replicas=n2/n3/n4/n5 copies=2 end=0", "- 90 80 70 -", "n3", REPLICA_VERDICT_BEHIND },
 };
 
 START_TEST (decides_known_cases)
@@ -73,6 +85,8 @@ START_TEST (decides_known_cases)
       election.replayed = MAX (election.replayed, position);
     }
   ck_assert_int_eq (replica_election_decide (&election).verdict, elections[_i].verdict);
+  ck_assert_int_eq (replica_election_decide_without_tail (&election).verdict,
+                    elections[_i].has_enough ? REPLICA_VERDICT_PROMOTE : elections[_i].verdict);
 }
 END_TEST
 

@@ -18,6 +18,12 @@ replica_instance_name_attribute (ReplicaInstance *self, const char *suffix)
   return g_strdup (suffix);
 }
 
+char **
+cluster_resource_dup_nodes (ClusterResource *resource, ClusterNodeSet set)
+{
+  return g_strsplit ("n2 n3", " ", -1);
+}
+
 static GHashTable *
 get_values (const char *name)
 {
