@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "fake-database.h"
+
+#define CLIENTS 6
+
+static FakeEntry *
+get_last (const FakeLog *log)
+{
+  return &world.entries[log->length > 0 ? log->entries[log->length - 1] : 0];
+}
+
+static void
+store (FakeNode *node, guint16 entry)
+{
+  node->data.log.entries[node->data.log.length++] = entry;
+  world.entries[entry].holders |= 1U << node->index;
+}
+
+static void
+check_record (void)
+{
+  guint holders = get_last (&world.acknowledged)->holders, copies = 0;
+
+  FOR_EACH_NODE (node)
+    copies += replica_rule_contains (&world.record->rule, node->name) && (holders & 1U << node->index) != 0;
+  if (world.acknowledged.length > 0 && copies < world.record->rule.copies)
+    world_violate ("the record promises %u copies of an acknowledged commit, and only %u had it",
+                   world.record->rule.copies, copies);
+}
+
+static gboolean
+is_confirmed (const FakeNode *primary, guint length)
+{
+  guint copies = 0;
+
+  FOR_EACH_NODE (node)
+    copies += (primary->server.rule_nodes & 1U << node->index) != 0 && fake_database_has_sender (primary, node)
+              && primary->server.senders[node->index].confirmed >= length;
+  return copies >= primary->server.rule_copies;
+}
+
+/* Clients reach every server, also one that is partitioned or has no address. */
+static void
+serve_clients (FakeNode *node)
+{
+  FakeServer *server = &node->server;
+
+  if (node->data.log.length - server->answered < CLIENTS && world.n_entries < ENTRIES_MAX * 3 / 4 && chance (30))
+    fake_database_append (node, fake_log_get_timeline (&node->data.log));
+  while (server->answered < node->data.log.length && is_confirmed (node, server->answered + 1))
+    {
+      if (world.record == NULL || world.record->generation != server->generation
+          || !g_str_equal (world.record->primary, node->name))
+        world_violate ("%s has acknowledged a commit, and the record does not name it", node->name);
+      else if (!fake_log_is_prefix (&world.acknowledged, &node->data.log))
+        world_violate ("%s serves clients without an acknowledged commit", node->name);
+      fake_database_acknowledge (node, ++server->answered);
+      world.acknowledged_at = fiber_now ();
+      world.counts.acknowledged++;
+      if (world.record != NULL)
+        check_record ();
+    }
+}
+
+static void
+stream (FakeNode *node)
+{
+  FakeServer *server = &node->server;
+  FakeNode *upstream = server->upstream;
+  FakeLog *log = &node->data.log;
+  FakeSender *sender = &upstream->server.senders[node->index];
+
+  if (!fake_database_serves (upstream) || !world_has_path (node, upstream, server->network)
+      || (server->upstream_run != upstream->server.run && (upstream->server.is_closing || !chance (30))))
+    return;
+  if (!fake_log_is_prefix (log, &upstream->data.log) || log->length < upstream->data.oldest)
+    {
+      if (upstream->server.is_primary && server->generation == upstream->server.generation
+          && !fake_log_is_prefix (log, &upstream->data.log))
+        world_violate ("%s follows the primary %s, from which it has diverged", node->name, upstream->name);
+      server->upstream_run = 0;
+      return;
+    }
+  if (server->upstream_run != upstream->server.run)
+    *sender = (FakeSender){ .generation = server->generation };
+  server->upstream_run = upstream->server.run;
+  server->streamed_at = sender->heard_at = fiber_now ();
+  if (world_lasts (node->until.lag))
+    return;
+  for (guint n = chance (70) ? draw (1, 30) : 0; n > 0 && log->length < upstream->data.log.length; n--)
+    store (node, upstream->data.log.entries[log->length]);
+  if (chance (70))
+    sender->confirmed = log->length;
+}
+
+gboolean
+fake_log_is_prefix (const FakeLog *prefix, const FakeLog *log)
+{
+  guint length = prefix->length;
+
+  return length == 0 || (length <= log->length && prefix->entries[length - 1] == log->entries[length - 1]);
+}
+
+guint
+fake_log_get_timeline (const FakeLog *log)
+{
+  return get_last (log)->timeline;
+}
+
+void
+fake_database_append (FakeNode *node, guint timeline)
+{
+  g_assert (world.n_entries + 1 < ENTRIES_MAX);
+  world.entries[++world.n_entries].timeline = timeline;
+  store (node, (guint16) world.n_entries);
+}
+
+void
+fake_database_acknowledge (FakeNode *node, guint length)
+{
+  FakeLog *log = &world.acknowledged;
+
+  if (!fake_log_is_prefix (log, &node->data.log))
+    log->length = 0;
+  for (; log->length < length; log->length++)
+    {
+      log->entries[log->length] = node->data.log.entries[log->length];
+      world.entries[log->entries[log->length]].was_acknowledged = TRUE;
+    }
+}
+
+void
+fake_database_replace (FakeNode *node, const FakeNode *source, gboolean is_kept)
+{
+  const FakeLog *theirs = &source->data.log;
+  FakeLog *own = &node->data.log;
+
+  for (guint i = 0; i < own->length && !is_kept; i++)
+    if (world.entries[own->entries[i]].was_acknowledged
+        && (i >= theirs->length || theirs->entries[i] != own->entries[i]))
+      world_violate ("%s has discarded an acknowledged commit that the primary lacks", node->name);
+  for (own->length = 0; own->length < theirs->length;)
+    store (node, theirs->entries[own->length]);
+}
+
+gboolean
+fake_database_serves (const FakeNode *node)
+{
+  return node->server.run != 0 && !world_lasts (node->server.ready_at) && !world_lasts (node->until.hang);
+}
+
+/* A machine that is unreachable closes no connection. */
+gboolean
+fake_database_is_streaming (const FakeNode *node)
+{
+  const FakeServer *server = &node->server;
+
+  return server->upstream_run != 0 && world_lasts (server->streamed_at + REPLICA_TIMEOUT)
+         && (server->upstream_run == server->upstream->server.run
+             || !world_has_path (node, server->upstream, server->network));
+}
+
+gboolean
+fake_database_has_sender (const FakeNode *primary, const FakeNode *node)
+{
+  const FakeSender *sender = &primary->server.senders[node->index];
+
+  return sender->generation == primary->server.generation && world_lasts (sender->heard_at + REPLICA_TIMEOUT);
+}
+
+void
+fake_database_note_record (FakeNode *writer, const char *text)
+{
+  g_autoptr (ReplicaRecord) previous = g_steal_pointer (&world.record);
+
+  world.record = replica_record_parse (text);
+  if (writer != world.owner)
+    world_violate ("%s has written the record without the primary role", writer->name);
+  if (previous == NULL || previous->generation != world.record->generation)
+    {
+      gboolean is_forced = world.record->base == world.record->generation;
+
+      if (is_forced && (world.forced_nodes & 1U << writer->index) != 0)
+        {
+          if (!fake_log_is_prefix (&world.acknowledged, &writer->data.log))
+            world.acknowledged.length = 0;
+          world.counts.forced++;
+        }
+      else if (!fake_log_is_prefix (&world.acknowledged, &writer->data.log))
+        world_violate ("%s was promoted without an acknowledged commit", writer->name);
+      else if (previous != NULL && !g_str_equal (previous->primary, writer->name))
+        (*(previous->end != 0 ? &world.counts.switchovers : &world.counts.failovers))++;
+    }
+  check_record ();
+}
+
+void
+fake_database_tick (void)
+{
+  FOR_EACH_NODE (node)
+    {
+      FakeServer *server = &node->server;
+
+      if (server->is_primary && node != world.owner)
+        world_violate ("%s is writable without the primary role", node->name);
+      if (!fake_database_serves (node))
+        continue;
+      if (server->is_primary && !server->is_closing)
+        serve_clients (node);
+      else if (server->upstream != NULL)
+        stream (node);
+      if (chance (80))
+        server->replayed = server->damaged_at != 0 ? server->damaged_at : node->data.log.length;
+    }
+}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+/* What goes wrong in the simulation. */
+
+#include "fake-world.h"
+
+FakeNode *replica_faults_pick_node (void);
+/* A fault that the database must survive without an operator. */
+void replica_faults_strike (void);
+/* Empties, restores or damages a copy, or forces quorum with the attributes @old. An operator may then be needed. */
+void replica_faults_damage (GHashTable *old);
+void replica_faults_take_backups (void);
+/* Takes the primary away for good, and adds faults that leave a majority of replicas able to take over. */
+void replica_faults_lose_primary (void);
+void replica_faults_heal (void);

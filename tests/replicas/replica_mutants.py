@@ -1,0 +1,52 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Copies the control loop of replicated databases with deliberate faults, which simulate-replicas must find.
+
+usage: replica_mutants.py OUTPUT_DIR SOURCE...
+"""
+import importlib
+import pathlib
+import sys
+
+BALLOT, ELECTION, FOLLOWER = "replica-ballot.c", "replica-election.c", "replica-follower.c"
+LEADER, MARKER, PROMOTION = "replica-leader.c", "replica-marker.c", "replica-promotion.c"
+REJOIN, RELAY = "replica-rejoin.c", "replica-relay.c"
+
+
+def never(file: str, condition: str) -> list[tuple[str, str, str]]:
+    return [(file, condition, f"(!%s && ({condition}))")]
+
+
+def always(file: str, condition: str) -> list[tuple[str, str, str]]:
+    return [(file, condition, f"(%s || ({condition}))")]
+
+
+MUTANTS = [
+    ("the election needs one answer less", [(ELECTION, "== 0 && silent < record->rule.copies", "== 0 && silent < record->rule.copies + %s")]),
+    ("the record is tightened without waiting for the replicas",
+     never(ELECTION, "replica_positions_count (positions, target, barrier) < target->copies")),
+    ("the server gets a weaker rule before the record has it", never(ELECTION, "!replica_rule_equal (next, recorded)")),
+    ("positions of other generations count in elections", never(BALLOT, "!g_str_equal (reading->history, record->history)")),
+    ("a replica follows a new primary without checking its log", always(REJOIN, "plan (self, own) == REPLICA_JOIN_FOLLOW")),
+    ("a replaced copy is not set aside",
+     [(REJOIN, "self->record->primary, disposal, &problem", "self->record->primary, %s ? REPLICA_DISPOSAL_DISCARD : disposal, &problem")]),
+    ("a restored marker is believed", never(MARKER, "marker->stamp < duplicate->stamp")),
+    ("elections ignore a server that was started by hand", never(ELECTION, "election->is_contested")),
+    ("the new primary acknowledges commits before its record is stored",
+     [(PROMOTION, "      || !replica_instance_read (self, own, error)\n",
+       "      || (%s && !server->driver->enforce (server, &self->applied, error)) || !replica_instance_read (self, own, error)\n")]),
+    ("a failed promotion leaves the server running",
+     [(PROMOTION, "  if (!is_done)\n    return CLUSTER_RESOURCE_FAILED", "  if (!is_done)\n    return %s ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED")]),
+    ("a replica that has missed too much log is not copied", never(FOLLOWER, "stall > G_TIME_SPAN_SECOND")),
+]
+
+
+def main() -> None:
+    sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "simulate"))
+    sources = [pathlib.Path(word) for word in sys.argv[2:]]
+    importlib.import_module("mutants").main(sources[0].parent, pathlib.Path(sys.argv[1]),
+                                            [source.name for source in sources], MUTANTS)
+
+
+if __name__ == "__main__":
+    main()
