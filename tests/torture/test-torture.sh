@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Half a minute of ./dev torture, always with the same faults. With --database, five minutes of the database mode.
-# With --operator or --witness, five minutes of that mode.
+# With --guests, --operator or --witness, five minutes of that mode.
 #
-#   test-torture.sh BUILD_DIRECTORY [--database | --operator | --witness]
+#   test-torture.sh BUILD_DIRECTORY [--database | --guests | --operator | --witness]
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -21,6 +21,10 @@ fi
 
 # The seed names the lab and the results, so each test needs its own.
 case ${2:-} in
+  --guests)
+    [ "$HOSTTYPE" = x86_64 ] || { echo "needs an x86 assembler for the guests"; exit 77; }
+    command -v qemu-img >/dev/null || { echo "needs qemu-img: apt-get install qemu-utils"; exit 77; }
+    exec /usr/bin/python3 -B "$here/guest_torture.py" "$1" 5 --seed 5 --recovery-seconds 240 ;;
   --operator) exec /usr/bin/python3 -B "$here/operator_torture.py" "$1" 5 --seed 3 --recovery-seconds 240 ;;
   --witness) exec /usr/bin/python3 -B "$here/witness_torture.py" "$1" 5 --seed 4 --recovery-seconds 240 ;;
 esac
