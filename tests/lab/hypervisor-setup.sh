@@ -32,13 +32,18 @@ fill_cache ()
   mv new tree
 }
 
-mkdir -p "$cache"
-cd "$cache"
-{ flock 9; [ -d tree ] || fill_cache; } 9>lock
+unpack_libvirt ()
+{
+  mkdir -p "$cache"
+  cd "$cache"
+  { flock 9; [ -d tree ] || fill_cache; } 9>lock
+  tar -C tree -cf - . | tar -C "$root" -xf - --keep-directory-symlink --no-overwrite-dir
+}
 
 # The host may have guests of its own.
 rm -rf "$root"/{etc,var/lib,var/cache}/libvirt/{qemu,storage,swtpm}
-tar -C tree -cf - . | tar -C "$root" -xf - --keep-directory-symlink --no-overwrite-dir
+# A system from hypervisor-root.sh has its own libvirt.
+[ -x "${CLUSTER_LAB_ROOT:-/none}/usr/sbin/libvirtd" ] || unpack_libvirt
 # libvirt takes seconds to probe each emulator.
 rm -rf "$root/etc/libvirt/qemu/networks" "$root/usr/bin/qemu-system-i386"
 

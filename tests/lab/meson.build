@@ -19,6 +19,9 @@ endforeach
 foreach name : ['virtual-machine', 'live-migration']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 endforeach
+real_guest = [files('test-real-guest.sh'), meson.project_build_root()]
+test('real-guest', bash, args: real_guest, suite: ['lab', 'long'], timeout: 2400)
+test('real-guest-debian-13', bash, args: [real_guest, 'trixie'], suite: ['lab', 'long'], timeout: 2400)
 test('from-pacemaker', bash, args: [files('test-from-pacemaker.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('migration-transports', bash, args: [files('test-migration-transports.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('upgrade-migration', bash, args: [files('test-upgrade-migration.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
