@@ -123,6 +123,12 @@
       are its ID and the path of a checkpoint, and they need the option `type`. `LoadCheckpoint` returns the
       cluster's version and this node's record, `SaveCheckpoint` stores a new version, and `NoteCheckpoint`
       changes the record. The signal Saved is not used for such a resource.
+
+      Version 5 also adds `ListOpenDisks`, with the ID of a resource and the options `type`, `hypervisor` and
+      `max-age-ms`. It sends the type the control verb `open-disks` on every node, and returns a dictionary for each
+      node that may have guests: `name`, `address`, `target` (the resource could migrate there) and `state`. The state
+      `answered` or `remembered` (the last answer of a node that has left) comes with `guests`, and `unknown` with
+      a `message`.
     -->
     <method name="Ask">
       <arg name="method" type="s" direction="in"/>

@@ -15,7 +15,7 @@ typedef enum
   CLUSTER_REVIEW_PENDING,
   CLUSTER_REVIEW_FACT,     /* the text is the value of the name */
   CLUSTER_REVIEW_IDENTITY, /* the name is the value; the text is shown if another node has it too */
-  CLUSTER_REVIEW_DISK,     /* the name is a disk that the resource writes to */
+  CLUSTER_REVIEW_DISK,     /* the name identifies a disk that the resource writes to; the text is its path */
   CLUSTER_REVIEW_COPY,     /* the text describes a stray copy */
   CLUSTER_REVIEW_OLD_CODE, /* the resource runs in a monitor that was started before an upgrade */
 } ClusterReviewKind;

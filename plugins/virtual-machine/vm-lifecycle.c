@@ -5,7 +5,7 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-private.h"
-#include "vm-private.h"
+#include "vm-disks.h"
 
 #define POLL_US (100 * G_TIME_SPAN_MILLISECOND)
 /* A guest that is still booting misses the power button. */
@@ -58,15 +58,16 @@ static ClusterResourceResult
 boot (VmGuest *self, GError **error)
 {
   g_autoptr(virDomain) domain = vm_state_restore (self, error);
+  g_autoptr(VmAnnouncement) claim = domain != NULL ? vm_claim_disks (self, domain, error) : NULL;
   gboolean is_started;
 
-  if (domain == NULL)
+  if (claim == NULL)
     return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
   if (!vm_admission_set (self, VM_ADMIT_START, error)
       || g_cancellable_set_error_if_cancelled (cluster_resource_get_cancellable (self->resource), error))
     return CLUSTER_RESOURCE_FAILED;
   g_atomic_int_set (&self->is_start_unclear, TRUE);
-  is_started = virDomainCreate (domain) == 0 || vm_libvirt_fail (error, _("cannot start the guest"));
+  is_started = vm_media_start (self, domain) == 0 || vm_libvirt_fail (error, _("cannot start the guest"));
   g_atomic_int_set (&self->is_start_unclear, !is_started && virConnectIsAlive (virDomainGetConnect (domain)) != 1);
   vm_admission_set (self, VM_ADMIT_NOTHING, NULL);
   if (!is_started)

@@ -17,29 +17,6 @@ refuse (GError **error, const char *message)
   return CLUSTER_RESOURCE_FAILED;
 }
 
-/* Host keys and certificates usually belong to the name, so the address is the last choice. */
-static char *
-choose_host (ClusterResource *resource, const ClusterMigration *migration, GError **error)
-{
-  g_autoptr (GVariant) hosts = cluster_resource_get_property (resource, "MigrationHosts");
-  g_autoptr (GResolver) resolver = g_resolver_get_default ();
-  const char *host;
-
-  if (hosts == NULL || !g_variant_lookup (hosts, migration->target, "&s", &host))
-    {
-      GList *addresses =
-        g_resolver_lookup_by_name (resolver, migration->target, cluster_resource_get_cancellable (resource), NULL);
-
-      host = addresses != NULL ? migration->target : migration->target_address;
-      g_resolver_free_addresses (addresses);
-    }
-  if (g_hostname_is_ip_address (host) || g_regex_match_simple ("^[A-Za-z0-9][A-Za-z0-9._-]*\\z", host, 0, 0))
-    return g_strdup (host);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("'%s' is not a host name or an address; correct MigrationHosts"), host);
-  return NULL;
-}
-
 static gboolean
 read_state (virDomain *domain, int *state, int *reason, GError **error)
 {
@@ -169,7 +146,7 @@ ClusterResourceResult
 vm_migrate_to (ClusterResource *resource, const ClusterMigration *migration, GError **error)
 {
   VmGuest *guest = cluster_resource_get_instance (resource);
-  g_autofree char *host = choose_host (resource, migration, error);
+  g_autofree char *host = vm_route_choose_host (resource, migration->target, migration->target_address, error);
   g_autoptr (virDomain) domain = host != NULL ? vm_guest_look_up (guest, error) : NULL;
   int state, reason;
 

@@ -25,6 +25,13 @@ gboolean vm_transfer_check_idle (virDomain *domain, GError **error);
 gboolean vm_transfer_run (ClusterResource *resource, virDomain *domain, const char *host, GError **error);
 VmJob vm_transfer_abort (virDomain *domain, GError **error);
 
+/* vm-route.c: the connection to the target. */
+
+char *vm_route_choose_host (ClusterResource *resource, const char *node, const char *address, GError **error);
+char *vm_route_build_uri (ClusterResource *resource, const char *host);
+gboolean
+vm_route_test (ClusterResource *resource, const char *node, const char *address, gboolean is_routine, GError **error);
+
 /* vm-departure.c: notices early that a guest has left. */
 
 typedef struct VmDeparture VmDeparture;

@@ -134,18 +134,13 @@ transfer_thread (gpointer data)
 static Transfer *
 transfer_new (ClusterResource *resource, virDomain *domain, const char *host)
 {
-  g_autofree char *transport = cluster_resource_dup_string (resource, "MigrationTransport");
   g_autofree char *channel = cluster_resource_dup_string (resource, "MigrationChannel");
   Transfer *self = g_atomic_rc_box_new0 (Transfer);
 
   virDomainRef (domain);
   self->domain = domain;
   self->departure = vm_departure_new (domain);
-  /* With no_tty, ssh fails instead of asking for a password. */
-  self->uri = g_strcmp0 (transport, "tls") == 0
-                ? g_uri_join (G_URI_FLAGS_NONE, "qemu+tls", NULL, host, -1, "/system", NULL, NULL)
-                : g_uri_join (G_URI_FLAGS_NONE, "qemu+ssh", NULL, host, -1, "/system",
-                              "no_tty=1&command=cluster-migration-ssh", NULL);
+  self->uri = vm_route_build_uri (resource, host);
   self->flags = VIR_MIGRATE_LIVE | VIR_MIGRATE_PEER2PEER | VIR_MIGRATE_PAUSED | VIR_MIGRATE_PERSIST_DEST
                 | VIR_MIGRATE_AUTO_CONVERGE | VIR_MIGRATE_ABORT_ON_ERROR;
   if (g_strcmp0 (channel, "tls") == 0)

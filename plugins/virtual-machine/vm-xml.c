@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <libxml/parser.h>
 #include <libxml/xpath.h>
+#include <libxml/xpathInternals.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -77,6 +78,35 @@ vm_xml_dump (const char *text, const char *xpath)
   return g_strdup (values[0]);
 }
 
+/* Returns: every match, as XML */
+char **
+vm_xml_dump_all (const char *text, const char *xpath)
+{
+  return query (text, xpath, TRUE);
+}
+
+/* Returns: the well-formed @definition with an empty drive @target */
+char *
+vm_xml_eject (const char *definition, const char *target)
+{
+  g_autoptr(xmlDoc) document = parse (definition);
+  g_autoptr(xmlXPathContext) context = xmlXPathNewContext (document);
+  g_autoptr(xmlXPathObject) found = NULL;
+
+  xmlXPathRegisterVariable (context, BAD_CAST "target", xmlXPathNewCString (target));
+  found =
+    xmlXPathEval (BAD_CAST "/domain/devices/disk[target/@dev=$target]/*[self::source or self::backingStore]", context);
+  for (int i = 0; found->nodesetval != NULL && i < found->nodesetval->nodeNr; i++)
+    {
+      xmlNode *node = g_steal_pointer (&found->nodesetval->nodeTab[i]);
+
+      xmlSetProp (node->parent, BAD_CAST "type", BAD_CAST "file");
+      xmlUnlinkNode (node);
+      xmlFreeNode (node);
+    }
+  return format (xmlDocGetRootElement (document), TRUE);
+}
+
 /* @definition must be well-formed. */
 char *
 vm_xml_add_uuid (const char *definition, const char *uuid)
@@ -106,7 +136,7 @@ vm_xml_read_definition (const char *path, GError **error)
   return NULL;
 }
 
-/* Returns: (transfer floating): the names of the disks that no other guest may write to */
+/* Returns: (transfer floating): the names of the exclusive disks, which nodes of release 0.3 compare */
 GVariant *
 vm_xml_list_disks (const char *definition)
 {

@@ -10,6 +10,8 @@ G_BEGIN_DECLS
 char **vm_xml_list (const char *text, const char *xpath);
 char *vm_xml_get (const char *text, const char *xpath);
 char *vm_xml_dump (const char *text, const char *xpath);
+char **vm_xml_dump_all (const char *text, const char *xpath);
+char *vm_xml_eject (const char *definition, const char *target);
 char *vm_xml_add_uuid (const char *definition, const char *uuid);
 char *vm_xml_read_definition (const char *path, GError **error);
 GVariant *vm_xml_list_disks (const char *definition);

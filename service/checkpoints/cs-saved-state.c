@@ -54,30 +54,6 @@ refuse_guest (CsModel *model, CsResource *resource, const char *guest, GDBusMeth
   return rival != NULL;
 }
 
-/* Returns: whether @invocation was answered with an error, because another guest may be writing to one of @disks */
-static gboolean
-refuse_disks (CsModel *model, CsResource *resource, const char *const *disks, GDBusMethodInvocation *invocation)
-{
-  for (guint i = 0; resource->type != NULL && i < resource->type->resources->len; i++)
-    {
-      CsResource *other = resource->type->resources->pdata[i];
-      GVariant *state = cs_saved_state_look_up (model, other->id, NULL);
-      g_auto(GStrv) used = cs_saved_state_dup_disks (state);
-
-      if (other == resource || other->state == CS_RESOURCE_OFFLINE || cs_saved_state_get_guest (state) == NULL)
-        continue;
-      for (guint j = 0; used[j] != NULL; j++)
-        if (g_strv_contains (disks, used[j]))
-          {
-            g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-                                                   _("the disk “%s” is in use by “%s”; give each guest its own disk"),
-                                                      used[j], cs_resource_get_name (other));
-            return TRUE;
-          }
-    }
-  return FALSE;
-}
-
 static void
 save (CsModel *model, CsDatabase *database, CsResource *resource, GVariant *options, GDBusMethodInvocation *invocation)
 {
@@ -110,12 +86,8 @@ load (CsModel *model, CsResource *resource, GVariant *options, GDBusMethodInvoca
   GVariant *state = resource != NULL ? cs_saved_state_look_up (model, resource->id, &revision) : NULL;
   gboolean is_owner = resource != NULL && resource->group != NULL
                       && g_str_equal (cs_group_get_owner (resource->group), cs_model_get_local_node_id (model));
-  g_autofree const char **disks = NULL;
   const char *guest;
 
-  if (resource != NULL && g_variant_lookup (options, "disks", "^a&s", &disks)
-      && refuse_disks (model, resource, disks, invocation))
-    return;
   if (resource != NULL && g_variant_lookup (options, "guest", "&s", &guest)
       && refuse_guest (model, resource, guest, invocation))
     return;
@@ -146,15 +118,6 @@ cs_saved_state_get_guest (GVariant *state)
   if (g_variant_lookup (state, "generation", "t", NULL))
     g_variant_lookup (state, "uuid", "&s", &uuid);
   return uuid;
-}
-
-/* Returns: the disks in the @state (nullable) of a guest that no other guest may write to */
-char **
-cs_saved_state_dup_disks (GVariant *state)
-{
-  char **disks;
-
-  return state != NULL && g_variant_lookup (state, "disks", "^as", &disks) ? disks : g_new0 (char *, 1);
 }
 
 /* Returns: whether this call of ResourceMonitor.Ask was LoadState or SaveState. The pool has verified `type`. */

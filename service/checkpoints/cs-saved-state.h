@@ -10,7 +10,6 @@ G_BEGIN_DECLS
 
 GVariant *cs_saved_state_look_up (CsModel *model, const char *resource_id, guint64 *revision);
 const char *cs_saved_state_get_guest (GVariant *state);
-char **cs_saved_state_dup_disks (GVariant *state);
 gboolean cs_saved_state_answer (CsModel *model, CsDatabase *database, GDBusMethodInvocation *invocation);
 
 G_END_DECLS

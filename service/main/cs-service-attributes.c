@@ -109,6 +109,7 @@ cs_service_answer_module (CsService *self, GDBusMethodInvocation *invocation)
   const char *method;
 
   if (cs_saved_state_answer (self->model, self->database, invocation)
+      || (self->open_disks != NULL && cs_open_disks_answer (self->open_disks, invocation))
       || (self->checkpoint_sync != NULL && cs_checkpoint_sync_answer (self->checkpoint_sync, invocation)))
     return;
   g_variant_get (g_dbus_method_invocation_get_parameters (invocation), "(&s^a&s@a{sv})", &method, &words, &options);

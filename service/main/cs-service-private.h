@@ -21,6 +21,7 @@
 #include "cs-loop.h"
 #include "cs-monitors.h"
 #include "cs-node-list.h"
+#include "cs-open-disks.h"
 #include "cs-outer-calls.h"
 #include "cs-rotate-key.h"
 #include "cs-service.h"
@@ -52,6 +53,7 @@ struct _CsService
   CsFailureLogs *failure_logs;
   CsAgentCalls *agent_calls;
   CsInspector *inspector;
+  CsOpenDisks *open_disks;
   guint space_id;
   GFileMonitor *package_monitor;
   CsWatchdog *watchdog;    /* NULL: this node alone */

@@ -249,6 +249,7 @@ cs_service_start_async (CsService           *self,
   self->alerts = cs_alerts_new (self->model, self->database, self->options.alert_socket);
   cs_alerts_look_at_cluster (self->alerts, TRUE);
   self->agent_calls = cs_agent_calls_new (self->options.fence_socket, self->model, cs_service_call_engine, self);
+  self->open_disks = cs_open_disks_new (self->engine, cs_service_dispatch, self);
   self->inspector = cs_inspector_new (self->engine, self->monitors, self->agent_calls, cs_service_dispatch, self);
   cs_engine_set_utc_offset (self->engine, cs_service_get_utc_offset ());
   cs_engine_set_size (self->engine, (guint64) sysconf (_SC_PHYS_PAGES) * sysconf (_SC_PAGESIZE) >> 20, sysconf (_SC_NPROCESSORS_ONLN));
@@ -335,6 +336,7 @@ cs_service_close (CsService *self)
   g_clear_pointer (&self->device_monitor, cs_device_monitor_free);
   g_clear_object (&self->starting);
   cs_service_end_reviews (self);
+  g_clear_pointer (&self->open_disks, cs_open_disks_free);
   if (self->inspector != NULL)
     cs_inspector_cancel (self->inspector);
   g_clear_pointer (&self->agent_calls, cs_agent_calls_free);

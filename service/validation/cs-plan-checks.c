@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-group-links.h"
+#include "cs-guest-checks.h"
 #include "cs-plan-checks.h"
 #include "cs-saved-state.h"
 
@@ -19,7 +20,7 @@ typedef struct
 {
   CsRequest *request;
   GVariant *result;
-  CsModel *model; /* the service keeps it alive */
+  CsEngine *engine; /* the service keeps it alive */
   CsForwardHandle carry_out;
   GObject *service;
   GQueue waiting; /* Question */
@@ -105,25 +106,14 @@ note_silent (Question *question, const char *why)
     g_ptr_array_add (question->review->warnings, g_steal_pointer (&text));
 }
 
-/* A new guest has no saved state, so only the node that defines it knows its @disks. */
 static void
-compare_disks (Question *question, const char *const *disks)
+compare_disks (Question *question, GVariantIter *disks)
 {
-  CsModel *model = question->review->model;
-  g_autoptr(GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
+  g_autoptr(GHashTable) writers = cs_guest_checks_map_disks (question->review->engine);
+  const char *key, *name;
 
-  for (guint i = 0; i < resources->len; i++)
-    {
-      CsResource *other = resources->pdata[i];
-      g_auto(GStrv) saved = cs_saved_state_dup_disks (cs_saved_state_look_up (model, other->id, NULL));
-
-      for (guint j = 0; saved[j] != NULL; j++)
-        if (g_strv_contains (disks, saved[j]) && !g_str_equal (cs_resource_get_name (other), question->name))
-          g_ptr_array_add (
-            question->review->warnings,
-            g_strdup_printf (_("“%s” and “%s” have the same writable disk “%s”, so running both corrupts it"),
-                                question->name, cs_resource_get_name (other), saved[j]));
-    }
+  while (g_variant_iter_next (disks, "(&s&s)", &key, &name))
+    cs_guest_checks_compare_disk (writers, question->name, key, name, question->review->warnings);
 }
 
 static void advance (Review *self);
@@ -136,9 +126,10 @@ answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer
   g_autoptr(GVariant) output = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
   g_autoptr(GVariant) problems =
                output != NULL ? g_variant_lookup_value (output, "problems", G_VARIANT_TYPE ("aa{sv}")) : NULL;
-  g_autofree const char **disks = NULL;
+  g_autoptr(GVariantIter) disks = NULL;
 
-  if (output != NULL && g_variant_lookup (output, "disks", "^a&s", &disks) && disks[0] != NULL)
+  if (output != NULL && g_variant_lookup (output, "disk-keys", "a(ss)", &disks)
+      && g_variant_iter_n_children (disks) > 0)
     compare_disks (question, disks);
   for (gsize i = 0; problems != NULL && i < g_variant_n_children (problems); i++)
     {
@@ -296,7 +287,7 @@ cs_plan_checks_review (CsEngine *engine,
   self = g_new (Review, 1);
   *self = (Review){ cs_request_ref (request),
                     g_variant_ref (result),
-                    model,
+                    engine,
                     carry_out,
                     g_object_ref (service),
                     .warnings = g_ptr_array_new_with_free_func (g_free),

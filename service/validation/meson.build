@@ -8,6 +8,7 @@ validation_dep = declare_dependency(
     'cs-guest-checks.c',
     'cs-inspector.c',
     'cs-node-round.c',
+    'cs-open-disks.c',
     'cs-plan-checks.c',
     'cs-reload.c',
     'cs-sync.c',

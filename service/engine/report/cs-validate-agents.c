@@ -125,28 +125,6 @@ check_rename (GVariantBuilder *findings, CsResource *guest, GVariant *state)
                             cs_resource_get_name (guest), name);
 }
 
-/* @writers maps each disk to an array of the names of the guests that write to it. */
-void
-cs_validate_guest_disk (GVariantBuilder *findings,
-                        GHashTable *writers,
-                        const char *path,
-                        const char *name,
-                        const char *disk)
-{
-  GPtrArray *names = g_hash_table_lookup (writers, disk);
-
-  for (guint i = 0; names != NULL && i < names->len; i++)
-    if (!g_str_equal (names->pdata[i], name))
-      {
-        cs_validate_find (
-          findings, path, "error",
-          _("Give each guest its own disk. If the guests coordinate their writes, mark the disk as shareable."),
-             _("“%s” and “%s” have the same writable disk “%s”, so running both corrupts it"), name,
-                (const char *) names->pdata[i], disk);
-        return;
-      }
-}
-
 /* @state (nullable) is the saved state of @guest. */
 void
 cs_validate_guest (GVariantBuilder *findings, CsResource *guest, GVariant *state)

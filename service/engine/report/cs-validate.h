@@ -11,11 +11,6 @@ G_BEGIN_DECLS
 void cs_validate_cluster (CsEngine *self, GPtrArray *nodes, const char *only_object, GVariantBuilder *findings);
 gboolean cs_validate_has_agent (CsResource *resource, const char *name);
 void cs_validate_guest (GVariantBuilder *findings, CsResource *guest, GVariant *state);
-void cs_validate_guest_disk (GVariantBuilder *findings,
-                             GHashTable *writers,
-                             const char *path,
-                             const char *name,
-                             const char *disk);
 void cs_validate_agent (CsResource *resource, GVariantBuilder *findings);
 void cs_validate_disks (GPtrArray *resources, const char *only_object, GVariantBuilder *findings);
 void cs_validate_mounts (GPtrArray *resources, const char *only_object, GVariantBuilder *findings);

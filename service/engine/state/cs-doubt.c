@@ -161,8 +161,8 @@ cs_doubt_is_node_off (CsEngine *self, const CsNode *node)
          && cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) == 0 && !g_str_equal (basis, "service");
 }
 
-static gboolean
-allows_unfenced_takeover (CsEngine *self, const CsGroup *group, const CsNode *node)
+gboolean
+cs_doubt_allows_unfenced_takeover (CsEngine *self, const CsGroup *group, const CsNode *node)
 {
   const CsProperties *cluster = cs_model_get_cluster (self->model);
   const gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, node->id);
@@ -174,20 +174,28 @@ allows_unfenced_takeover (CsEngine *self, const CsGroup *group, const CsNode *no
                    + cs_properties_get_uint (cluster, CS_CLUSTER_UNFENCED_TAKEOVER_DELAY) * G_TIME_SPAN_MILLISECOND;
 }
 
+/* Whether an operator has confirmed, from revision @since on, that @node does not run @resource. */
+gboolean
+cs_doubt_is_waived (CsEngine *self, CsResource *resource, const CsNode *node, guint64 since)
+{
+  GVariant *waived = lookup (self, CS_OBJECT_RESOURCE, cs_resource_get_definition (resource)->id, "Waived", "a{sv}");
+  guint64 revision;
+
+  return waived != NULL && g_variant_lookup (waived, node->id, "t", &revision) && revision >= since;
+}
+
 /* Whether @node need not say if it runs @resource. An operator's confirmation counts from revision @since on. */
 gboolean
 cs_doubt_is_excused (CsEngine *self, CsResource *resource, const CsNode *node, guint64 since)
 {
   CsResource *definition = cs_resource_get_definition (resource);
-  GVariant *waived = lookup (self, CS_OBJECT_RESOURCE, definition->id, "Waived", "a{sv}");
-  guint64 revision;
 
-  if (waived != NULL && g_variant_lookup (waived, node->id, "t", &revision) && revision >= since)
+  if (cs_doubt_is_waived (self, resource, node, since))
     return TRUE;
   return definition->group == NULL || !cs_resource_allows_owner (definition, node->id)
          || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST)
          || g_str_equal (cs_properties_get_string (&definition->properties, CS_RESOURCE_ON_STRAY_COPY), "ignore")
-         || cs_doubt_is_node_off (self, node) || allows_unfenced_takeover (self, definition->group, node);
+         || cs_doubt_is_node_off (self, node) || cs_doubt_allows_unfenced_takeover (self, definition->group, node);
 }
 
 /* Whether the record of @node leaves anything in doubt. This is quick, and almost always false. */

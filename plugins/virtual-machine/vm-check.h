@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cluster-review.h"
+#include "vm-private.h"
+
+G_BEGIN_DECLS
+
+#define VM_DEVICES "/domain/devices/"
+
+/* Whether a guest could start on this node, or migrate to it. */
+typedef struct
+{
+  /* The properties. A review or a plan adds the saved `definition`, `cpu` and `devices`, and the flags `may-be-absent`
+   * and `can-migrate`. */
+  GVariant *input;
+  ClusterReview *review; /* (nullable) */
+  gboolean is_migration;
+
+  GVariantBuilder problems;
+  GHashTable *messages;   /* what has been reported */
+  virConnect *connection; /* (nullable) */
+  char *definition;       /* (nullable) */
+  GPtrArray *disks;       /* (nullable): VmDisk */
+  gboolean cannot_leave;  /* the guest runs here, and libvirt would never migrate it */
+} VmCheck;
+
+/* vm-finding.c */
+
+typedef enum
+{
+  VM_OBSTACLE, /* the guest cannot run on this node */
+  VM_RISK,
+  VM_ADVICE, /* it does not endanger a failover */
+} VmSeverity;
+
+void vm_finding_add (VmCheck *self, VmSeverity severity, const char *format, ...) G_GNUC_PRINTF (3, 4);
+
+/* vm-check-storage.c, vm-check-network.c and vm-cpu.c. @text has the devices and the <os> to check. */
+
+void vm_check_space (VmCheck *self);
+void vm_check_storage (VmCheck *self, const char *text);
+void vm_check_secrets (VmCheck *self, const char *text);
+void vm_check_networks (VmCheck *self, const char *text);
+void vm_check_machine (VmCheck *self);
+
+/* vm-check.c */
+
+GVariant *vm_check_node (VmCheck *self, const char *verb);
+void vm_check_clear (VmCheck *self);
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (VmCheck, vm_check_clear)
+
+/* vm-differences.c */
+
+GPtrArray *vm_differences_list (const char *live, const char *definition);
+
+G_END_DECLS

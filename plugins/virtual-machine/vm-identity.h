@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include <glib.h>
+
+G_BEGIN_DECLS
+
+/*
+ * The keys of a disk say what its name refers to. They are the same on every node that reaches the same storage, and
+ * differ for local storage. A key continues that of the storage which contains the disk, after a "|". Nodes of
+ * different releases compare keys, so their form must not change.
+ */
+
+char **vm_identity_of_path (const char *path);
+char **vm_identity_of_network_disk (const char *protocol, const char *host, const char *port, const char *name);
+gboolean vm_identity_overlaps (const char *const *first, const char *const *second);
+gboolean vm_identity_is_local (const char *key);
+gboolean vm_identity_is_in_container (void);
+
+G_END_DECLS

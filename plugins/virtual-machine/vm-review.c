@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cluster-resource-state.h"
+#include "cluster-review-private.h"
+#include "vm-check.h"
+#include "vm-disks.h"
+#include "vm-migration.h"
+#include "vm-xml.h"
+
+/* All guests of a node share one round of answers, so that the cost does not grow with the square of their number. */
+#define ROUTINE_AGE_MS 30000
+#define TRIGGERED_AGE_MS 2000
+
+static gboolean
+get_flag (ClusterReview *review, const char *key)
+{
+  gboolean flag;
+
+  return g_variant_lookup (review->config, key, "b", &flag) && flag;
+}
+
+/* Returns the input of a check. A standby does not have the guest, so it includes the saved definition. */
+static GVariant *
+build_input (ClusterResource *resource, ClusterReview *review, GVariant *state)
+{
+  g_autoptr(GVariant) properties = cluster_review_dup_input (review, resource);
+  GVariantDict input;
+  const char *text;
+
+  g_variant_dict_init (&input, properties);
+  if (g_variant_lookup (state, "definition", "&s", &text))
+    g_variant_dict_insert (&input, "definition", "s", text);
+  if (g_variant_lookup (state, "cpu", "&s", &text))
+    g_variant_dict_insert (&input, "cpu", "s", text);
+  g_variant_dict_insert (&input, "can-migrate", "b", get_flag (review, "CanMigrate"));
+  g_variant_dict_insert (&input, "may-be-absent", "b", cluster_review_may_lack_providers (review));
+  return g_variant_ref_sink (g_variant_dict_end (&input));
+}
+
+/* The service compares them between the clustered guests, also those that are offline. */
+static void
+add_disks (ClusterReview *review, const GPtrArray *disks)
+{
+  g_autoptr(GVariant) keys = g_variant_ref_sink (vm_disks_list_keys (disks));
+  const char *key, *name;
+  GVariantIter iter;
+
+  g_variant_iter_init (&iter, keys);
+  while (g_variant_iter_next (&iter, "(&s&s)", &key, &name))
+    cluster_review_add (review, CLUSTER_REVIEW_DISK, key, name);
+}
+
+/* Returns: (nullable): the XML of the running guest */
+static char *
+check_differences (VmCheck *check, const char *uuid)
+{
+  g_autoptr(virDomain) domain = vm_libvirt_look_up (check->connection, uuid, NULL);
+  char *live = domain != NULL && virDomainIsActive (domain) == 1 ? virDomainGetXMLDesc (domain, 0) : NULL;
+  g_autofree char *next = live != NULL ? virDomainGetXMLDesc (domain, VIR_DOMAIN_XML_INACTIVE) : NULL;
+  g_autoptr(GPtrArray) messages = next != NULL ? vm_differences_list (live, next) : NULL;
+
+  for (guint i = 0; messages != NULL && i < messages->len; i++)
+    cluster_review_add_pending (check->review, "%s", (const char *) messages->pdata[i]);
+  return live;
+}
+
+/* A disk may have moved between guests since @nodes answered, so a conflict is confirmed with new answers. */
+static void
+check_users (ClusterResource *resource,
+             ClusterReview *review,
+             GVariant *nodes,
+             const GPtrArray *disks,
+             const char *uuid)
+{
+  g_autofree char *suspected = vm_claim_find_user (nodes, disks, uuid);
+  g_autoptr(GVariant) fresh = suspected != NULL ? vm_claim_ask_nodes (resource, 0, NULL) : NULL;
+  g_autofree char *message = fresh != NULL ? vm_claim_find_user (fresh, disks, uuid) : NULL;
+
+  if (message != NULL)
+    cluster_review_add_warning (review, "%s", message);
+}
+
+static void
+check_routes (ClusterResource *resource, ClusterReview *review, GVariant *nodes)
+{
+  for (gsize i = 0; i < g_variant_n_children (nodes); i++)
+    {
+      g_autoptr(GVariant) node = g_variant_get_child_value (nodes, i);
+      g_autoptr(GError) error = NULL;
+      const char *name, *address;
+      gboolean is_target;
+
+      if (g_variant_lookup (node, "target", "b", &is_target) && is_target
+          && g_variant_lookup (node, "name", "&s", &name) && g_variant_lookup (node, "address", "&s", &address)
+          && !vm_route_test (resource, name, address, get_flag (review, "IsRoutineReview"), &error))
+        cluster_review_add_warning (
+          review, _("the guest cannot migrate to node “%s”, so a shutdown of this node may reboot it "
+                                      "(%s); repair the connection, or set AllowMigrate=no"),
+                     name, error->message);
+    }
+}
+
+/* What needs the running guest or the other nodes is checked once, by the owner. */
+static void
+review_on_owner (ClusterResource *resource, VmCheck *check)
+{
+  ClusterReview *review = check->review;
+  g_autofree char *uuid = vm_xml_get (check->definition, "/domain/uuid");
+  g_autofree char *live = uuid != NULL && cluster_review_is_running (review) ? check_differences (check, uuid) : NULL;
+  g_autofree char *uri = cluster_resource_dup_string (resource, "Hypervisor");
+  g_autoptr(GVariant) nodes = vm_claim_ask_nodes (
+    resource, get_flag (review, "IsRoutineReview") ? ROUTINE_AGE_MS : TRIGGERED_AGE_MS, NULL);
+  g_autoptr(GPtrArray) disks = vm_disks_list (live, check->connection);
+
+  if (nodes == NULL)
+    return;
+  if (check->disks != NULL)
+    g_ptr_array_extend_and_steal (disks, g_steal_pointer (&check->disks));
+  check_users (resource, review, nodes, disks, uuid != NULL ? uuid : "");
+  if (get_flag (review, "CanMigrate") && !check->cannot_leave && g_str_has_prefix (uri, "qemu"))
+    check_routes (resource, review, nodes);
+}
+
+void
+vm_review (ClusterResource *resource, ClusterReview *review)
+{
+  g_autoptr(GError) error = NULL;
+  gboolean is_owner = FALSE;
+  g_autoptr(GVariant) state = cluster_resource_load_state (resource, NULL, &is_owner, &error);
+  g_autoptr(GVariant) input = state != NULL ? build_input (resource, review, state) : NULL;
+  g_auto(VmCheck) check = { .input = input, .review = review };
+
+  if (state == NULL)
+    {
+      cluster_review_set_unknown (review, error->message);
+      return;
+    }
+  cluster_review_add_problems (review, vm_check_node (&check, "check"), CLUSTER_REVIEW_WARNING);
+  add_disks (review, check.disks);
+  if (is_owner && check.definition != NULL)
+    review_on_owner (resource, &check);
+}

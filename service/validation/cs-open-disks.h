@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine.h"
+#include "cs-forward.h"
+
+G_BEGIN_DECLS
+
+typedef struct _CsOpenDisks CsOpenDisks;
+
+CsOpenDisks *cs_open_disks_new (CsEngine *engine, CsForwardHandle carry_out, gpointer service);
+void cs_open_disks_free (CsOpenDisks *self);
+gboolean cs_open_disks_answer (CsOpenDisks *self, GDBusMethodInvocation *invocation);
+
+G_END_DECLS

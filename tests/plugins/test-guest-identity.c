@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <check.h>
+#include <glib/gstdio.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+
+#include "vm-identity.h"
+
+/*
+ * Whether two nodes take one file for the same disk. Each node is a directory with a simulated /sys and /proc, which
+ * says what storage lies below the file. In the scripts, "top" makes a device the one that holds the file.
+ */
+
+#define PRELUDE                                                                                                        \
+  "mkdir -p $1/sys/dev/block $1/sys/devices $1/proc/self $1/proc/fs/nfsfs $1/proc/sys/kernel/random; cd $1; "          \
+  "echo $1 >proc/sys/kernel/random/boot_id; number=$2 directory=$3; cd sys/devices; "                                  \
+  "put () { mkdir -p $(dirname $1); echo \"$2\" >$1; }; "                                                              \
+  "disk () { put $1/dev $1; put $1/device/wwid \"$2\"; }; "                                                            \
+  "map () { put $1/dev $1; put $1/dm/uuid $2; mkdir $1/slaves; for d in $3; do ln -s ../../$d $1/slaves; done; }; "    \
+  "part () { put $1/p$2/dev $1p$2; put $1/p$2/partition $2; }; "                                                       \
+  "top () { ln -s ../../devices/$1 ../dev/block/$number; }; "                                                          \
+  "mounted () { echo \"1 1 $number / $directory$3 rw - $1 $2 rw\" >../../proc/self/mountinfo; }; "                     \
+  "volume () { echo \"v4 $1  801 $number $2 no\" >../../proc/fs/nfsfs/volumes; }; "
+
+static const struct
+{
+  const char *first, *second;
+  gboolean is_same;
+} layouts[] = {
+  { "disk sda naa.61; top sda", "disk sdc naa.61; top sdc", TRUE },
+  { "disk sda naa.61; top sda", "disk sda naa.62; top sda", FALSE },
+  { "disk sda ''; top sda", "disk sda ''; top sda", FALSE },
+  { "disk sda 't10.ATA QEMU HARDDISK QM00001'; top sda", "disk sda 't10.ATA QEMU HARDDISK QM00001'; top sda", FALSE },
+  { "disk sda naa.61; disk sdb naa.61; map m mpath-361 'sda sdb'; top m", "disk sdx naa.61; top sdx", TRUE },
+  { "map m mpath-361 ''; top m", "disk sdx naa.61; top sdx", TRUE },
+  { "disk a naa.61; map m mpath-361 a; map p part1-mpath-361 m; top p", "disk b naa.61; part b 1; top b/p1", TRUE },
+  { "disk a naa.61; part a 2; top a/p2", "disk b naa.61; part b 1; top b/p1", FALSE },
+  { "disk a naa.61; map v LVM-x a; top v", "disk b naa.61; map m mpath-361 b; map w LVM-x m; top w", TRUE },
+  { "disk a naa.61; map v LVM-x a; top v", "disk a naa.61; map v LVM-y a; top v", FALSE },
+  { "disk a naa.61; map v LVM-x a; top v", "disk a naa.62; map v LVM-x a; top v", FALSE }, /* cloned nodes */
+  { "disk a ''; map v LVM-x a; top v", "disk b ''; map v LVM-x b; top v", TRUE },
+  { "disk a naa.61; map c CRYPT-one a; top c", "disk a naa.61; map c CRYPT-two a; top c", TRUE },
+  { "mounted nfs4 filer:/guests/one /one", "mounted nfs 192.0.2.1:/guests ''", TRUE },
+  { "mounted nfs4 filer:/guests ''", "mounted nfs4 filer:/others ''", FALSE },
+  { "mounted nfs4 filer:/ ''; volume c0000201 1:2", "mounted nfs filer:/export ''; volume c0000201 1:2", TRUE },
+  { "mounted nfs4 one:/a ''; volume c0000201 1:0", "mounted nfs4 two:/b ''; volume c0000202 1:0", FALSE },
+  { "mounted fuse.glusterfs n1:guests ''", "mounted fuse.glusterfs n2:/guests ''", TRUE },
+  { "mounted cifs //filer/guests ''", "mounted cifs //192.0.2.1/guests ''", TRUE },
+  { "mounted btrfs /dev/sda ''", "mounted btrfs /dev/sda ''", FALSE },
+};
+
+static char *directory;
+
+static void
+run (const char *const *argv)
+{
+  int status;
+
+  ck_assert (g_spawn_sync (NULL, (char **) argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, NULL, NULL, &status, NULL));
+  ck_assert_int_eq (status, 0);
+}
+
+static void
+setup (void)
+{
+  g_autofree char *made = g_dir_make_tmp ("cluster-identity-XXXXXX", NULL);
+
+  directory = realpath (made, NULL);
+  ck_assert_int_eq (chdir (directory), 0);
+  run ((const char *const[]){ "sh", "-ec", "mkdir one; touch one/disk other; ln -s one link; ln one/disk hard", NULL });
+}
+
+static void
+teardown (void)
+{
+  run ((const char *const[]){ "rm", "-r", directory, NULL });
+  g_free (directory);
+}
+
+static char **
+identify_on (const char *node, const char *layout)
+{
+  g_autofree char *script = g_strconcat (PRELUDE, layout, NULL), *number = NULL;
+  GStatBuf info;
+
+  ck_assert_int_eq (g_stat ("one/disk", &info), 0);
+  number = g_strdup_printf ("%u:%u", major (info.st_dev), minor (info.st_dev));
+  run ((const char *const[]){ "sh", "-ec", script, "sh", node, number, directory, NULL });
+  g_setenv ("CLUSTER_GUEST_ROOT", node, TRUE);
+  return vm_identity_of_path ("one/disk");
+}
+
+/* Consumes both. */
+static gboolean
+overlap (char **first, char **second)
+{
+  g_auto(GStrv) one = first, two = second;
+
+  return vm_identity_overlaps ((const char *const *) one, (const char *const *) two);
+}
+
+START_TEST (storage_is_recognized_on_another_node)
+{
+  char **first = identify_on ("n1", layouts[_i].first), **second = identify_on ("n2", layouts[_i].second);
+
+  ck_assert_int_eq (overlap (first, second), layouts[_i].is_same);
+}
+END_TEST
+
+START_TEST (a_lun_contains_its_volumes_and_files)
+{
+  const char *layout = "disk session3/target1:0:0/1:0:0:7/block/a naa.61; "
+                       "put ../class/iscsi_session/session3/targetname iqn.x; "
+                       "map v LVM-x session3/target1:0:0/1:0:0:7/block/a; top v";
+
+  ck_assert (overlap (identify_on ("n1", layout), vm_identity_of_network_disk ("iscsi", "filer", NULL, "iqn.x/7")));
+  ck_assert (!overlap (identify_on ("n2", layout), vm_identity_of_network_disk ("iscsi", "filer", NULL, "iqn.x/70")));
+}
+END_TEST
+
+START_TEST (links_lead_to_the_same_file)
+{
+  ck_assert (overlap (vm_identity_of_path ("one/disk"), vm_identity_of_path ("link/../one//disk")));
+  ck_assert (overlap (vm_identity_of_path ("one/disk"), vm_identity_of_path ("hard")));
+  ck_assert (!overlap (vm_identity_of_path ("one/disk"), vm_identity_of_path ("other")));
+  ck_assert_ptr_null (vm_identity_of_path ("missing"));
+}
+END_TEST
+
+START_TEST (network_disks_have_several_spellings)
+{
+  ck_assert (overlap (vm_identity_of_network_disk ("rbd", "mon1", NULL, "image"),
+                      vm_identity_of_network_disk ("rbd", "mon2", "6789", "rbd/image")));
+  ck_assert (overlap (vm_identity_of_network_disk ("iscsi", "a", NULL, "iqn.x"),
+                      vm_identity_of_network_disk ("iscsi", "b", NULL, "iqn.x/0")));
+  ck_assert (overlap (vm_identity_of_network_disk ("nbd", "localhost", NULL, "disk"),
+                      vm_identity_of_network_disk ("nbd", "127.0.0.1", "10809", "disk")));
+  ck_assert (!overlap (vm_identity_of_network_disk ("nbd", "192.0.2.1", NULL, "disk"),
+                       vm_identity_of_network_disk ("nbd", "192.0.2.2", NULL, "disk")));
+}
+END_TEST
+
+int
+main (void)
+{
+  Suite *suite = suite_create ("guest-identity");
+  TCase *tests = tcase_create ("all");
+  SRunner *runner = srunner_create (suite);
+  int n_failed;
+
+  tcase_add_checked_fixture (tests, setup, teardown);
+  tcase_set_timeout (tests, 60);
+  tcase_add_loop_test (tests, storage_is_recognized_on_another_node, 0, G_N_ELEMENTS (layouts));
+  tcase_add_test (tests, a_lun_contains_its_volumes_and_files);
+  tcase_add_test (tests, links_lead_to_the_same_file);
+  tcase_add_test (tests, network_disks_have_several_spellings);
+  suite_add_tcase (suite, tests);
+  srunner_run_all (runner, CK_ENV);
+  n_failed = srunner_ntests_failed (runner);
+  srunner_free (runner);
+  return n_failed == 0 ? 0 : 1;
+}
