@@ -140,6 +140,71 @@ START_TEST (strict_replication_needs_two_remaining_copies)
 }
 END_TEST
 
+#define OBJECTION "([('no-switchover', 'slots would be lost', '')], {})"
+
+START_TEST (a_primary_can_refuse_planned_switchovers)
+{
+  team_database ();
+  set_health (2, OBJECTION);
+  expect ("n2", DOWNTIME, "slots would be lost");
+  expect ("n1", NULL, NULL);
+  ck_assert_int_ge (team_do (team, 1, "group:db", "Move", team_path (team, "n1"), NULL), 0);
+  ck_assert_contains (team_last_error (team), "slots would be lost");
+  ck_assert_int_ge (team_do (team, 1, "group:db", "Move", g_variant_new ("(o)", "/"), NULL), 0);
+  team_set ("group:db", "{'AutoFailback': <true>}");
+  ck_assert_fine (team_do (
+    team, 1, "group:db", "SetPreferredOwners",
+    g_variant_new_parsed ("([%o],)", cs_model_get_node (team->nodes[1].model, team->nodes[0].id)->path), NULL));
+  ck_assert_int_ge (team_do (team, 1, "node:n2", "Pause", NULL, "{'drain': <true>}"), 0);
+  ck_assert_contains (team_last_error (team), "cannot move: slots would be lost");
+  team_run (team, 30000);
+  ck_assert_primaries ("db-0", "n2");
+  ck_assert_instances ("db-0", "n1 n2 n3");
+  set_health (2, "([], {})");
+  ck_assert_done (team_finish (1, "group:db", "Move", team_path (team, "n1")));
+  ck_assert_primaries ("db-0", "n1");
+}
+END_TEST
+
+START_TEST (a_primary_that_refuses_restarts_in_place)
+{
+  team_database ();
+  set_health (2, OBJECTION);
+  ck_assert_done (team_finish (1, "resource:db-0", "Restart", NULL));
+  team_run (team, 3000);
+  ck_assert_steps ("n2 demote", "n2 stop", "n2 start", "n2 promote");
+  ck_assert_primaries ("db-0", "n2");
+
+  set_health (2, OBJECTION);
+  g_hash_table_add (team->nodes[1].broken, g_strdup ("db-0"));
+  ck_assert_fine (team_do (team, 1, "resource:db-0", "Restart", NULL, NULL));
+  team_run (team, 10000);
+  ck_assert_primaries ("db-0", "n3");
+}
+END_TEST
+
+START_TEST (a_refusal_holds_up_no_failover_and_no_shutdown)
+{
+  for (guint way = 0; way < 4; way++)
+    {
+      team_database ();
+      set_health (2, OBJECTION);
+      if (way == 0)
+        cs_engine_shut_down (team->nodes[1].engine, TRUE, &team->now);
+      else if (way == 1)
+        ck_assert_fine (team_do (team, 1, "node:n2", "Stop", NULL, NULL));
+      else
+        {
+          g_hash_table_add (team->nodes[1].broken, g_strdup (way == 2 ? "db-0" : "db-ip"));
+          team_fail (team, 2, way == 2 ? "db-0" : "db-ip");
+        }
+      team_flush (&team->nodes[1]);
+      team_run (team, 30000);
+      ck_assert_primaries ("db-0", "n3");
+    }
+}
+END_TEST
+
 int
 main (void)
 {
@@ -151,6 +216,9 @@ main (void)
     a_guest_must_not_restart,
     replicas_must_have_caught_up,
     strict_replication_needs_two_remaining_copies,
+    a_primary_can_refuse_planned_switchovers,
+    a_primary_that_refuses_restarts_in_place,
+    a_refusal_holds_up_no_failover_and_no_shutdown,
   };
 
   return team_check_run ("readiness", tests, G_N_ELEMENTS (tests));

@@ -97,6 +97,23 @@ is_supported (CsEngine *self, const CsGroup *primary)
   return count > 0;
 }
 
+/* Whether the instance restarts without giving up the role. A restart that fails ends that. */
+static gboolean
+is_restarting_in_place (CsEngine *self, const CsGroup *instance)
+{
+  for (guint i = 0; instance != NULL && i < instance->resources->len; i++)
+    {
+      CsResource *resource = instance->resources->pdata[i];
+      CsInstanceRun *run = cs_instances_get_run (self, resource);
+
+      if (cs_engine_resource_run (resource)->is_failing || resource->state == CS_RESOURCE_FAILED)
+        run->keeps_role = FALSE;
+      if (run->keeps_role)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Agents change their scores while they promote, so only a settled role is judged by them. */
 static void
 look_at_score (CsEngine *self, CsGroup *primary)
@@ -149,7 +166,8 @@ look_at_primary (CsEngine *self, CsGroup *primary)
 
   if (cs_clone_placement_has_failed (self, primary))
     release (self, primary, _("the promotion failed"), TRUE);
-  else if (is_in_maintenance (primary) || get_probed_role (self, primary) == CS_ROLE_UNKNOWN)
+  else if (is_in_maintenance (primary) || is_restarting_in_place (self, instance)
+           || get_probed_role (self, primary) == CS_ROLE_UNKNOWN)
     return;
   else if (get_probed_role (self, primary) == CS_ROLE_REPLICA)
     release (self, primary, _("its instance is a replica after maintenance"), FALSE);

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone-placement.h"
 #include "cs-clone-release.h"
 #include "cs-decide.h"
 #include "cs-engine-state.h"
@@ -126,7 +127,8 @@ switches_over_first (CsEngine *self, CsResource *resource)
   if (run->has_switched)
     return FALSE;
   run->has_switched = TRUE;
-  return cs_clone_release_switch_over (self, primary, _("its instance is being restarted"));
+  run->keeps_role = cs_clone_placement_get_objection (primary) != NULL;
+  return !run->keeps_role && cs_clone_release_switch_over (self, primary, _("its instance is being restarted"));
 }
 
 /* A restart that fails stays in progress, so the remaining instances are left alone. */
@@ -146,7 +148,7 @@ look_at_restart (CsEngine *self, CsResource *resource)
     {
       run->restarted = run->restart_due;
       run->restart_due = 0;
-      run->is_restarting = run->has_switched = FALSE;
+      run->is_restarting = run->has_switched = run->keeps_role = FALSE;
     }
   else if (!run->is_restarting && is_my_turn (self, resource) && !switches_over_first (self, resource))
     {

@@ -145,6 +145,7 @@ choose (CsPlacement *placement, CsGroup *group, CsPlace *place)
   CsEngine *self = placement->engine;
   g_autofree char *why_not = NULL;
 
+  placement->accepts_loss = TRUE;
   /* As after a failure, a group may leave behind the dependents that cannot follow. A primary needs a switchover. */
   if (!cs_live_moves_choose (placement, group, place) && cs_ties_find_primary (self->model, group) == NULL)
     {

@@ -16,6 +16,7 @@
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-run.h"
+#include "cs-shutdown-state.h"
 
 /* Which nodes can own the parts of a clone, and which of them is promoted. */
 
@@ -141,6 +142,42 @@ char *
 cs_clone_placement_why_not (CsPlacement *self, CsGroup *part, CsNode *node)
 {
   return part->part == CS_PART_INSTANCE ? why_no_instance (self, part, node) : why_no_primary (self, part, node);
+}
+
+/* Returns what the running primary says that a switchover would lose, or NULL. @primary may be any group. */
+const char *
+cs_clone_placement_get_objection (CsGroup *primary)
+{
+  const CsGroup *instance =
+    primary->part == CS_PART_PRIMARY ? cs_clone_get_instance (primary->clone, cs_group_get_owner (primary)) : NULL;
+  const char *key, *message;
+
+  for (guint i = 0; instance != NULL && i < instance->resources->len; i++)
+    {
+      GVariant *degradations = ((CsResource *) instance->resources->pdata[i])->degradations;
+
+      for (gsize j = 0; degradations != NULL && j < g_variant_n_children (degradations); j++)
+        {
+          g_variant_get_child (degradations, j, "(&s&s&s)", &key, &message, NULL);
+          if (g_str_equal (key, "no-switchover"))
+            return message;
+        }
+    }
+  return NULL;
+}
+
+/* Why a planned move must not take @group to @node. A primary whose node is lost or shuts down cannot object. */
+char *
+cs_clone_placement_why_no_switchover (CsPlacement *self, CsGroup *group, CsNode *node)
+{
+  const char *objection = self->is_recovery || self->accepts_loss ? NULL : cs_clone_placement_get_objection (group);
+  CsNode *owner = objection != NULL ? cs_model_get_node (self->engine->model, cs_group_get_owner (group)) : NULL;
+
+  if (owner == NULL || owner == node || !cs_node_is_admitted (owner)
+      || cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED) || cs_placement_has_moved (self, group)
+      || (owner->is_local && self->engine->shutdown->is_begun))
+    return NULL;
+  return g_strdup (objection);
 }
 
 /* Returns the microseconds for which @node is passed over because the role has failed there. */

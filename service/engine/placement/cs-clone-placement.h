@@ -11,6 +11,8 @@ G_BEGIN_DECLS
 
 guint cs_clone_placement_count_instances (const CsPlacement *self, const CsGroup *clone);
 char *cs_clone_placement_why_not (CsPlacement *self, CsGroup *part, CsNode *node);
+const char *cs_clone_placement_get_objection (CsGroup *primary);
+char *cs_clone_placement_why_no_switchover (CsPlacement *self, CsGroup *group, CsNode *node);
 char *cs_clone_placement_why_not_yet (CsEngine *engine, CsGroup *part, CsNode *node);
 gint64 cs_clone_placement_get_back_off (CsEngine *engine, CsGroup *primary, const char *node);
 gboolean cs_clone_placement_is_sick (const CsGroup *clone, const char *node);

@@ -80,6 +80,8 @@ cs_colocation_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
   char *why = cs_colocation_why_not_alone (placement, group, node);
   CsGroup *primary = cs_ties_find_primary (placement->engine->model, group);
 
+  for (guint i = 0; i < members->len && why == NULL; i++)
+    why = cs_clone_placement_why_no_switchover (placement, members->pdata[i], node);
   for (guint i = 1; i < members->len && why == NULL; i++)
     {
       CsGroup *member = members->pdata[i];

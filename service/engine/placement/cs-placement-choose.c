@@ -425,13 +425,13 @@ say_why_not (CsGroup  *group,
 {
   g_autoptr(GString) text = g_string_new (NULL);
   GVariantIter iter;
-  const char *name, *why;
+  const char *name, *why, *objection = cs_clone_placement_get_objection (group);
 
   g_variant_iter_init (&iter, excluded);
   while (g_variant_iter_next (&iter, "{&s&s}", &name, &why))
     g_string_append_printf (text, "%s“%s”: %s", text->len > 0 ? "; " : "", name, why);
   if (cs_parts[group->part].is_scored)
-    return g_strdup_printf (_("no node can be promoted (%s)"), text->str);
+    return objection != NULL && strstr (text->str, objection) != NULL ? g_strdup (objection) : g_strdup_printf (_("no node can be promoted (%s)"), text->str);
   return g_strdup_printf (_("no node can run the group (%s)"), text->str);
 }
 
@@ -463,6 +463,8 @@ cs_placement_choose (CsPlacement *self,
   memset (place, 0, sizeof *place);
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a{ss}"));
   candidates = collect (self, group, list, which, from, &builder);
+  if (which == CS_PLACE_BEST && group->part == CS_PART_PRIMARY)
+    narrow (self, group, cs_clone_placement_why_no_switchover, TRUE, candidates, &builder);
   place->node = keep_together (self, group, which, from, candidates, &builder);
   place->rule = "SameNode";
   if (place->node == NULL && !is_election (group, which))

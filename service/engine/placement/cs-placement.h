@@ -59,6 +59,7 @@ typedef enum
  * @tagged: (nullable): CsGroup → list of its entries in @words; both are made when first needed
  * @is_recovery: the groups have lost their node, so each gets one even if its same-node providers cannot follow. They move no primary
  * @ignores_failures: an operator has named the node, so primaries may go where they have recently failed
+ * @accepts_loss: the move ends an outage, so it does not matter what a switchover loses
  * @n_released: so many instances of the clone that is being placed lose their nodes in the same transaction
  * @room: (nullable): %NULL if no group has demands
  * @room_mode: which room the groups may take
@@ -86,6 +87,7 @@ typedef struct
   GHashTable *tagged;
   gboolean is_recovery;
   gboolean ignores_failures;
+  gboolean accepts_loss;
   guint n_released;
   CsGroup *asked;
   GPtrArray *choosy;

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone-placement.h"
 #include "cs-clone.h"
 #include "cs-drain.h"
 #include "cs-engine-state.h"
@@ -273,6 +274,9 @@ check_leftover (Check *check, CsPlacement *placement, CsGroup *group)
   if (cs_group_is_held (group))
     add (check, g_strdup_printf (_("Group “%s” is on hold or in maintenance mode, so it cannot leave node “%s”"), name,
                                     cs_node_get_name (check->node)));
+  else if (cs_clone_placement_get_objection (group) != NULL)
+    add (check,
+         g_strdup_printf (_("Group “%s” cannot switch over: %s"), name, cs_clone_placement_get_objection (group)));
   else if (placement->nodes->len == 1)
     add_downtime (check, _("The cluster has only one node, so a reboot stops its groups"));
   else if (cs_drain_choose (placement, group, &place) != CS_DRAIN_WAITS)
