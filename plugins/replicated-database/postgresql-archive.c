@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
 #include "postgresql-archive.h"
+#include "postgresql-segment.h"
 #include "replica-file.h"
 
 /* The name of a segment is its timeline in 8 digits, and then its position. */
@@ -20,19 +21,6 @@
   "coalesce(left(min(f) FILTER (WHERE f ~ '^[0-9A-F]{24}.ready'), 24), pg_walfile_name(pg_current_wal_lsn())), "       \
   "current_setting('archive_mode') = 'on' "                                                                            \
   "FROM pg_ls_dir('pg_wal/archive_status', true, false) f WHERE f ~ 'ready$'"
-
-static char *
-expand_command (const char *command, const char *segment)
-{
-  GString *text = g_string_new (NULL);
-
-  for (const char *c = command; *c != '\0'; c++)
-    if (c[0] == '%' && (c[1] == 'p' || c[1] == 'f'))
-      g_string_append_printf (text, *++c == 'p' ? "pg_wal/%s" : "%s", segment);
-    else
-      g_string_append_c (text, c[0] == '%' && c[1] == '%' ? *++c : *c);
-  return g_string_free (text, FALSE);
-}
 
 static gboolean
 is_busy (PostgresqlServer *self)
@@ -63,7 +51,8 @@ archive (PostgresqlServer *self, const char *pattern, const char *first, const c
   for (guint i = 0; i < names->len; i++)
     {
       g_autofree char *segment = g_strndup (names->pdata[i], strrchr (names->pdata[i], '.') - (char *) names->pdata[i]);
-      g_autofree char *command = expand_command (PQgetvalue (setting, 0, 0), segment);
+      g_autofree char *path = g_strconcat ("pg_wal/", segment, NULL);
+      g_autofree char *command = postgresql_segment_expand_command (PQgetvalue (setting, 0, 0), segment, path);
       g_autofree char *quoted = g_shell_quote (command);
 
       if (strcmp (segment, first) >= 0 && strncmp (segment, last, TIMELINE_DIGITS) < 0)

@@ -4,12 +4,12 @@
 #include <glib/gi18n-lib.h>
 #include <signal.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "cluster-error.h"
 #include "postgresql-copy.h"
 #include "postgresql-data.h"
 #include "postgresql-process.h"
+#include "postgresql-restore.h"
 #include "postgresql-slots.h"
 #include "replica-file.h"
 #include "replica-storage.h"
@@ -22,6 +22,8 @@
 #define POLL_MS 50
 /* How long a rewound server may go without the primary's log before it accepts connections. */
 #define REWIND_RECOVERY_LIMIT (15 * G_TIME_SPAN_MINUTE)
+/* Of a copy that was merely behind. It is kept only until the new copy streams, in case the primary is lost before. */
+#define OUTDATED_SUFFIX ".outdated-by-cluster-server"
 #define LOG_BYTES (32 << 20)
 /* What a copy leaves free on a file system that does not belong to the database. */
 #define RESERVE_BYTES (256 << 20)
@@ -143,10 +145,8 @@ redirect_links (ReplicaServer *server, const char *suffix, GError **error)
 
 /* Leaves the places as they are, and adds the new directories to @made. */
 static gboolean
-duplicate (ReplicaServer *server, GPtrArray *places, GPtrArray *made, GError **error)
+duplicate (ReplicaServer *server, GPtrArray *places, const char *suffix, GPtrArray *made, GError **error)
 {
-  g_autofree char *suffix = replica_storage_dup_suffix (server);
-
   for (guint i = 0; i < places->len; i++)
     {
       const char *place = places->pdata[i];
@@ -170,18 +170,42 @@ duplicate (ReplicaServer *server, GPtrArray *places, GPtrArray *made, GError **e
 }
 
 static gboolean
-set_aside (ReplicaServer *server, GPtrArray *places, GError **error)
+set_aside (ReplicaServer *server, GPtrArray *places, gboolean is_outdated, GError **error)
 {
   g_autoptr (GPtrArray) made = g_ptr_array_new_with_free_func (g_free);
-  gboolean is_done = duplicate (server, places, made, error);
+  g_autofree char *suffix = is_outdated ? g_strdup (OUTDATED_SUFFIX) : replica_storage_dup_suffix (server);
+  gboolean is_done = duplicate (server, places, suffix, made, error);
 
   for (guint i = 0; i < made->len; i++)
-    if (is_done)
+    if (!is_done)
+      replica_storage_delete (server, made->pdata[i]);
+    else if (!is_outdated)
       cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING,
                             _("The previous data was moved to %s"), (char *) made->pdata[i]);
-    else if (RUN (server, NULL, "find", made->pdata[i], "-xdev", "-mindepth", "1", "-delete"))
-      rmdir (made->pdata[i]);
   return is_done;
+}
+
+/* Decides whether the present data is kept. A copy that was merely behind is kept only if that costs nothing. */
+static gboolean
+make_room (ReplicaServer *server,
+           GPtrArray *places,
+           PGresult *sizes,
+           ReplicaDisposal disposal,
+           gboolean *keeps,
+           GError **error)
+{
+  gboolean is_complete = !replica_file_exists (server->directory, POSTGRESQL_INCOMPLETE_FILE);
+
+  if (is_complete)
+    postgresql_copy_delete_outdated (server);
+  *keeps = is_complete && disposal != REPLICA_DISPOSAL_DISCARD;
+  for (guint i = 0; i < places->len && disposal == REPLICA_DISPOSAL_OUTDATED; i++)
+    *keeps &= can_link (places->pdata[i]);
+  if (check_room (server, places, sizes, *keeps, NULL))
+    return TRUE;
+  postgresql_copy_delete_outdated (server);
+  *keeps &= disposal != REPLICA_DISPOSAL_OUTDATED;
+  return check_room (server, places, sizes, *keeps, error);
 }
 
 static gboolean
@@ -244,6 +268,16 @@ await_consistency (PostgresqlServer *self, const char *primary, GError **error)
   return TRUE;
 }
 
+/* The replay begins at the last checkpoint that the two servers have in common. */
+static gboolean
+complete_log (PostgresqlServer *self, const char *primary, GError **error)
+{
+  g_autofree char *label = replica_file_read (self->base.directory, "backup_label", self->base.uid, NULL);
+  guint64 start = postgresql_server_find_control_position (label, "START WAL LOCATION:");
+
+  return start == 0 || postgresql_restore_fill_gap (self, primary, start, error);
+}
+
 gboolean
 postgresql_copy_rewind (ReplicaServer *server, const char *primary, GError **error)
 {
@@ -259,7 +293,7 @@ postgresql_copy_rewind (ReplicaServer *server, const char *primary, GError **err
     return FALSE;
   postgresql_slots_anchor (self, primary);
   if (RUN (server, error, program, "--target-pgdata", server->directory, "--source-server", conninfo, option)
-      && postgresql_process_start (self, POSTGRESQL_MODE_STANDBY, primary, error)
+      && complete_log (self, primary, error) && postgresql_process_start (self, POSTGRESQL_MODE_STANDBY, primary, error)
       && await_consistency (self, primary, error))
     return replica_file_remove (server->state_directory, POSTGRESQL_INCOMPLETE_FILE, server->uid, error);
   postgresql_server_disconnect (server);
@@ -274,8 +308,7 @@ postgresql_copy_replace (ReplicaServer *server, const char *primary, ReplicaDisp
   PostgresqlServer *self = (PostgresqlServer *) server;
   g_autoptr (GPtrArray) places = postgresql_data_list_places (server);
   g_autofree char *log = postgresql_data_dup_log_directory (server);
-  gboolean keeps =
-    disposal != REPLICA_DISPOSAL_DISCARD && !replica_file_exists (server->directory, POSTGRESQL_INCOMPLETE_FILE);
+  gboolean keeps;
   g_autoptr (PGconn) connection = postgresql_server_connect (self, primary, error);
   g_autoptr (PGresult) sizes = connection != NULL ? postgresql_link_query (connection, SIZES_SQL, POSTGRESQL_NO_TIMEOUT,
                                                                            server->ending, error)
@@ -291,9 +324,22 @@ postgresql_copy_replace (ReplicaServer *server, const char *primary, ReplicaDisp
   for (int row = 1; row < PQntuples (sizes); row++)
     if (!add_tablespace (self, places, PQgetvalue (sizes, row, 0), error))
       return FALSE;
-  return check_room (server, places, sizes, keeps, error) && postgresql_process_stop (server, error)
-         && (!keeps || set_aside (server, places, error))
+  return make_room (server, places, sizes, disposal, &keeps, error) && postgresql_process_stop (server, error)
+         && (!keeps || set_aside (server, places, disposal == REPLICA_DISPOSAL_OUTDATED, error))
          && take_backup (self, primary, places, postgresql_link_is_true (sizes, 0, 2), error);
+}
+
+void
+postgresql_copy_delete_outdated (ReplicaServer *server)
+{
+  g_autoptr (GPtrArray) places = postgresql_data_list_places (server);
+
+  for (guint i = 0; i < places->len; i++)
+    {
+      g_autofree char *path = g_strconcat (places->pdata[i], OUTDATED_SUFFIX, NULL);
+
+      replica_storage_delete (server, path);
+    }
 }
 
 /* It uses a connection of its own, because a change in the cluster cancels the shared ones until the next round. */

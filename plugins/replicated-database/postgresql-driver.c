@@ -12,12 +12,17 @@
 #include "postgresql-config.h"
 #include "postgresql-copy.h"
 #include "postgresql-data.h"
+#include "postgresql-diverged.h"
 #include "postgresql-driver.h"
 #include "postgresql-process.h"
+#include "postgresql-restore.h"
+#include "postgresql-retention.h"
 #include "postgresql-role.h"
 #include "postgresql-settings.h"
 #include "postgresql-site.h"
+#include "postgresql-slot-problems.h"
 #include "postgresql-slots.h"
+#include "replica-storage.h"
 #include "replica-stray.h"
 
 #define POLL_MS 5
@@ -43,9 +48,7 @@
   "pg_last_wal_receive_lsn() IS NULL"
 
 #define PENDING_SQL                                                                                                    \
-  "SELECT string_agg(name, ', ' ORDER BY name), "                                                                      \
-  "(SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE NOT active AND restart_lsn IS NOT NULL "        \
-  "AND NOT pg_is_in_recovery()) FROM pg_settings "                                                                     \
+  "SELECT string_agg(name, ', ' ORDER BY name) FROM pg_settings "                                                      \
   "WHERE (pending_restart AND source <> 'command line') OR name = ANY ('{%s}')"
 
 /* The module's own connections come and go, so a few free slots do not count. */
@@ -115,6 +118,18 @@ show_connections (PostgresqlServer *self)
                                    postgresql_link_is_true (full, 0, 0) ? message : NULL, NULL);
 }
 
+static void
+review_storage (PostgresqlServer *self, gboolean is_primary)
+{
+  g_autoptr (GPtrArray) places = postgresql_data_list_places (&self->base);
+
+  if (is_primary || self->is_streaming)
+    postgresql_copy_delete_outdated (&self->base);
+  g_ptr_array_add (places, g_build_filename (self->base.directory, "pg_wal", NULL));
+  replica_storage_report_space (&self->base, places);
+  postgresql_diverged_report (&self->base);
+}
+
 /* Nothing here may hold up replication, so problems are only shown. */
 static void
 review (PostgresqlServer *self, gboolean is_primary)
@@ -128,17 +143,15 @@ review (PostgresqlServer *self, gboolean is_primary)
   postgresql_site_review (self);
   show_connections (self);
   if (pending != NULL)
-    {
-      show_pending_restart (&self->base, PQgetvalue (pending, 0, 0));
-      replica_server_show (&self->base, "inactive slots that hold WAL", PQgetvalue (pending, 0, 1));
-    }
+    show_pending_restart (&self->base, PQgetvalue (pending, 0, 0));
+  review_storage (self, is_primary);
   if (!is_primary)
     {
       cluster_resource_set_degraded (self->base.resource, POSTGRESQL_ARCHIVER_KEY, NULL, NULL);
       return;
     }
   if (postgresql_access_update_role (self, &error) && postgresql_slots_provide (self, &error)
-      && postgresql_archive_check (self, &error))
+      && postgresql_retention_update (self, NULL, &error) && postgresql_archive_check (self, &error))
     postgresql_archive_complete (self, &error);
   replica_server_show (&self->base, "problem", error != NULL ? error->message : NULL);
 }
@@ -150,6 +163,7 @@ postgresql_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
 
   if (!postgresql_config_write (self, error))
     return FALSE;
+  postgresql_slot_problems_update (self, is_primary);
   if (g_get_monotonic_time () - self->reviewed_at > REVIEW_INTERVAL)
     review (self, is_primary);
   return TRUE;
@@ -229,7 +243,8 @@ postgresql_shadow (ReplicaServer *server, const char *primary, GError **error)
 {
   PostgresqlServer *self = (PostgresqlServer *) server;
 
-  return postgresql_archive_watch (self, primary, error) && postgresql_slots_mirror (self, primary, error);
+  return postgresql_archive_watch (self, primary, error) && postgresql_slots_mirror (self, primary, error)
+         && postgresql_retention_update (self, primary, error);
 }
 
 static gboolean
@@ -260,19 +275,6 @@ postgresql_follow (ReplicaServer *server, const char *node, GError **error)
         return FALSE;
     }
   return TRUE;
-}
-
-/* The name of a segment is its timeline in 8 digits, and then its position. */
-static gboolean
-postgresql_is_stranded (ReplicaServer *server, const char *primary, guint64 position)
-{
-  g_autofree char *sql =
-    g_strdup_printf ("SELECT min(substr(f, 9)) > substr(pg_walfile_name('0/1'::pg_lsn + %" G_GUINT64_FORMAT "), 9) "
-                     "FROM pg_ls_dir('pg_wal', true, false) f WHERE f ~ '^[0-9A-F]{24}$'",
-                     position);
-  gboolean is_gone;
-
-  return postgresql_server_ask ((PostgresqlServer *) server, primary, sql, &is_gone, NULL) && is_gone;
 }
 
 static gboolean
@@ -343,7 +345,8 @@ const ReplicaDriver postgresql_driver = {
   .read = postgresql_read,
   .follow = postgresql_follow,
   .shadow = postgresql_shadow,
-  .is_stranded = postgresql_is_stranded,
+  .is_stranded = postgresql_restore_is_stranded,
+  .keep_log = postgresql_diverged_keep,
   .rewind = postgresql_copy_rewind,
   .copy = postgresql_copy_replace,
   .measure_copy = postgresql_copy_measure,

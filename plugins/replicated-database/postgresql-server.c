@@ -206,6 +206,9 @@ postgresql_server_clear (ReplicaServer *server)
     g_free (texts[i]);
   g_strfreev (self->environment);
   g_clear_pointer (&self->anchor, PQfinish);
+  g_free (self->stored_copies);
+  g_clear_pointer (&self->other_copies, g_hash_table_unref);
+  g_clear_pointer (&self->idle_slots, g_hash_table_unref);
   g_clear_pointer (&self->archiver, cluster_process_free);
   g_clear_pointer (&self->connections, g_hash_table_unref);
 }

@@ -62,6 +62,17 @@ typedef struct
   char *standby_slots; /* those that logical subscribers must not overtake, or NULL */
   PGconn *anchor;      /* holds the primary's log for a new copy */
 
+  GHashTable *idle_slots; /* postgresql-slot-problems.c: the name and position of an inactive slot -> since when */
+
+  /* postgresql-retention.c */
+  GHashTable *other_copies; /* node name -> the position from which it needs the log */
+  char *stored_copies;
+
+  /* postgresql-restore.c */
+  guint64 next_restored; /* the number of the next segment to fetch */
+  guint64 stranded_at;   /* the position at the last attempt */
+  gint64 restored_at;    /* the time of the last progress */
+
   /* postgresql-archive.c */
   char *unarchived; /* the first segment that the last primary may not have archived */
   ClusterProcess *archiver;

@@ -5,7 +5,8 @@
 
 #include "postgresql-slots.h"
 
-#define PREFIX "cluster_server_"
+#define PREFIX POSTGRESQL_SLOT_PREFIX
+#define NOT_CATCH_UP "slot_name IS DISTINCT FROM '" POSTGRESQL_CATCH_UP_SLOT "'"
 /* Only the synchronization can drop its copies, so a replica that has any asks for it with this session name. */
 #define HAS_COPIES "cluster-server (synchronized slots)"
 
@@ -16,12 +17,13 @@
   "(SELECT slot_name FROM pg_replication_slots WHERE slot_name = '" PREFIX "' || md5('%s')), "                         \
   "EXISTS (SELECT FROM pg_stat_replication WHERE application_name = '%s' AND state = 'streaming')"
 
-/* A slot that is dropped because it cannot advance is created again by the second statement. */
-#define MIRROR_SQL                                                                                                     \
-  "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots s "                                            \
+/* A slot that is dropped because it cannot advance is created again by MIRROR_SQL. */
+#define PRUNE_SQL                                                                                                      \
+  "SELECT slot_name, slot_type = 'logical', pg_drop_replication_slot(slot_name) FROM pg_replication_slots s "          \
   "LEFT JOIN json_each_text('%s') ON key = slot_name "                                                                 \
-  "WHERE NOT active AND to_json(s) ->> 'synced' IS DISTINCT FROM 'true' "                                              \
-  "AND (key IS NULL OR (value IS NULL) <> (restart_lsn IS NULL) OR s.xmin IS NOT NULL OR wal_status = 'lost'); "       \
+  "WHERE NOT active AND to_json(s) ->> 'synced' IS DISTINCT FROM 'true' AND " NOT_CATCH_UP                             \
+  " AND (key IS NULL OR (value IS NULL) <> (restart_lsn IS NULL) OR s.xmin IS NOT NULL OR wal_status = 'lost')"
+#define MIRROR_SQL                                                                                                     \
   "SELECT CASE WHEN slot_name IS NULL THEN pg_create_physical_replication_slot(key, value IS NOT NULL)::text "         \
   "WHEN NOT active AND value IS NOT NULL AND least(value::pg_lsn, pg_last_wal_replay_lsn()) > restart_lsn "            \
   "THEN pg_replication_slot_advance(key, value::pg_lsn)::text END "                                                    \
@@ -40,9 +42,9 @@
              "WHEN starts_with(slot_name, '" PREFIX "') AND NOT temporary AND (name IS NULL OR wal_status = 'lost') "  \
              "THEN CASE WHEN active THEN pg_terminate_backend(active_pid, 1000)::text ELSE '' END "                    \
              "|| pg_drop_replication_slot(slot_name) END "                                                             \
-             "FROM wanted FULL JOIN pg_replication_slots ON name = slot_name::text; "                                  \
+             "FROM wanted FULL JOIN pg_replication_slots ON name = slot_name::text WHERE " NOT_CATCH_UP "; "           \
              "SELECT string_agg(slot_name, ',' ORDER BY slot_name) FROM pg_replication_slots "                         \
-             "WHERE starts_with(slot_name, '" PREFIX "') AND NOT temporary"
+             "WHERE starts_with(slot_name, '" PREFIX "') AND NOT temporary AND " NOT_CATCH_UP
 
 /* PostgreSQL completes the copy of a logical slot only when its subscriber has advanced beyond it. */
 static gboolean
@@ -72,6 +74,22 @@ check_logical_slots (PostgresqlServer *self, const char *primary, GError **error
   return TRUE;
 }
 
+/* @wanted has the primary's physical slots, as JSON. */
+static gboolean
+prune (PostgresqlServer *self, const char *wanted, GError **error)
+{
+  g_autofree char *sql = g_strdup_printf (PRUNE_SQL, wanted);
+  g_autoptr (PGresult) dropped = postgresql_server_query (self, NULL, sql, error);
+
+  for (int row = 0; row < PQntuples (dropped); row++)
+    if (postgresql_link_is_true (dropped, row, 1))
+      cluster_resource_log (self->base.resource, G_LOG_LEVEL_WARNING,
+                            _("The logical slot %s was dropped, because this node is a replica. Create it on the "
+                              "primary, and synchronize its consumer again"),
+                               PQgetvalue (dropped, row, 0));
+  return dropped != NULL;
+}
+
 gboolean
 postgresql_slots_mirror (PostgresqlServer *self, const char *primary, GError **error)
 {
@@ -87,8 +105,8 @@ postgresql_slots_mirror (PostgresqlServer *self, const char *primary, GError **e
   self->own_slot = PQgetisnull (result, 0, 1) ? NULL : g_strdup (PQgetvalue (result, 0, 1));
   if (postgresql_link_is_true (result, 0, 2))
     g_clear_pointer (&self->anchor, PQfinish);
-  sql = g_strdup_printf (MIRROR_SQL, PQgetvalue (result, 0, 0), PQgetvalue (result, 0, 0));
-  return postgresql_server_execute (self, NULL, sql, error)
+  sql = g_strdup_printf (MIRROR_SQL, PQgetvalue (result, 0, 0));
+  return prune (self, PQgetvalue (result, 0, 0), error) && postgresql_server_execute (self, NULL, sql, error)
          && (self->version < 17 || check_logical_slots (self, primary, error));
 }
 

@@ -5,6 +5,11 @@
 
 #include "postgresql-server.h"
 
+/* The slots that the cluster itself uses begin with this. */
+#define POSTGRESQL_SLOT_PREFIX "cluster_server_"
+/* It belongs to postgresql-retention.c. */
+#define POSTGRESQL_CATCH_UP_SLOT POSTGRESQL_SLOT_PREFIX "catch_up"
+
 /* On a replica: creates, advances and drops slots to match the primary's. */
 gboolean postgresql_slots_mirror (PostgresqlServer *self, const char *primary, GError **error);
 /* On the primary. PostgreSQL 17 copies logical failover slots itself, if each replica streams through a slot. */

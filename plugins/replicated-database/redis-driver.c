@@ -9,6 +9,7 @@
 #include "cluster-resource-health.h"
 #include "redis-data.h"
 #include "redis-driver.h"
+#include "replica-storage.h"
 
 #define POLL_MS 10
 
@@ -45,7 +46,9 @@ redis_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
   RedisServer *self = (RedisServer *) server;
   g_autofree char *password = cluster_resource_dup_string (server->resource, "ReplicationPassword");
   g_autofree char *rule = g_strconcat (">", password, NULL);
+  g_autoptr (GPtrArray) places = redis_data_list_places (server);
 
+  replica_storage_report_space (server, places);
   if (is_primary && !redis_data_enable_log (server, error))
     return FALSE;
   if (password == NULL || g_str_equal (password, self->password))

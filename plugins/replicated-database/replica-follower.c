@@ -136,9 +136,11 @@ stream (ReplicaInstance *self, const ReplicaReading *own, const ReplicaReading *
   /* Redis shows no position while it copies. */
   if (server->driver->is_stranded == NULL)
     self->advanced_at = g_get_monotonic_time ();
-  else if ((stall > G_TIME_SPAN_SECOND && server->driver->is_stranded (server, self->record->primary, own->position))
-           || (!own->is_streaming && !self->has_copied
-               && stall > STALLED_TIMEOUTS * replica_server_get_deadline (server, 0)))
+  else if (stall > G_TIME_SPAN_SECOND && server->driver->is_stranded (server, self->record->primary, own->position))
+    return replica_rejoin_copy (
+      self, server->marker.state == REPLICA_COPY_INTACT ? REPLICA_DISPOSAL_OUTDATED : REPLICA_DISPOSAL_KEEP, error);
+  else if (!own->is_streaming && !self->has_copied
+           && stall > STALLED_TIMEOUTS * replica_server_get_deadline (server, 0))
     return replica_rejoin_copy (self, REPLICA_DISPOSAL_KEEP, error);
   if (self->owed == 0 && server->marker.state == REPLICA_COPY_RESTORED)
     self->owed = primary->position;

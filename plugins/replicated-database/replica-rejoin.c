@@ -113,6 +113,16 @@ replica_rejoin_try (ReplicaInstance *self, ReplicaReading *own, GError **error)
   return own->replayed >= own->position || server->driver->stop (server, error);
 }
 
+/* The election proves only that no replica confirmed this log. A client may not have waited for that. */
+static gboolean
+keep_log (ReplicaInstance *self, const ReplicaReading *own, GError **error)
+{
+  ReplicaServer *server = self->server;
+  const ReplicaBranch *branch = replica_record_find_branch (self->record, server->marker.generation);
+
+  return server->driver->keep_log == NULL || server->driver->keep_log (server, branch->position, own->position, error);
+}
+
 gboolean
 replica_rejoin_repair (ReplicaInstance *self, const ReplicaReading *own, GError **error)
 {
@@ -124,7 +134,10 @@ replica_rejoin_repair (ReplicaInstance *self, const ReplicaReading *own, GError 
     return TRUE;
   replica_instance_set_status (self, _("Rewinding to the history of %s"), self->record->primary);
   replica_health_begin_copy (self);
-  self->server->driver->rewind (self->server, self->record->primary, &problem);
+  if (keep_log (self, own, &problem))
+    self->server->driver->rewind (self->server, self->record->primary, &problem);
+  else if (g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_NOT_FOUND))
+    return replica_rejoin_copy (self, REPLICA_DISPOSAL_KEEP, error);
   return finish (self, problem, error);
 }
 

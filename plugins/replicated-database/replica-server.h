@@ -60,7 +60,8 @@ typedef struct
 typedef enum
 {
   REPLICA_DISPOSAL_KEEP,
-  REPLICA_DISPOSAL_DISCARD, /* on the operator's word */
+  REPLICA_DISPOSAL_DISCARD,  /* on the operator's word */
+  REPLICA_DISPOSAL_OUTDATED, /* the primary has all of it, so it is needed only until the copy is complete */
 } ReplicaDisposal;
 
 typedef enum
@@ -120,8 +121,11 @@ struct _ReplicaDriver
   gboolean (*follow) (ReplicaServer *server, const char *node, GError **error);
   /* Keeps a replica ready to succeed the running primary. */
   gboolean (*shadow) (ReplicaServer *server, const char *primary, GError **error);
-  /* Whether the primary can no longer supply what this replica needs. NULL if the server handles that itself. */
+  /* Whether neither the primary nor an archive can supply what this replica needs. NULL if the server handles that
+   * itself. */
   gboolean (*is_stranded) (ReplicaServer *server, const char *primary, guint64 position);
+  /* Saves the log between two positions before a rewind. G_IO_ERROR_NOT_FOUND: a part of it is gone. May be NULL. */
+  gboolean (*keep_log) (ReplicaServer *server, guint64 from, guint64 to, GError **error);
   /* Discards what the primary does not have. Needs has_log. */
   gboolean (*rewind) (ReplicaServer *server, const char *primary, GError **error);
   /* Replaces the data by the primary's, and leaves the server stopped. G_IO_ERROR_NO_SPACE: nothing was changed. */

@@ -4,11 +4,18 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glib/gi18n-lib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <unistd.h>
 
+#include "cluster-free-space.h"
+#include "cluster-resource-health.h"
 #include "replica-file.h"
 #include "replica-storage.h"
+
+/* A log grows in steps of 16 MiB, which is more than 5 % of a small file system. */
+#define LEAST_FREE_BYTES (64 << 20)
 
 static gboolean
 has_suffix (gconstpointer path, gconstpointer suffix)
@@ -45,7 +52,7 @@ replica_storage_list_set_aside (ReplicaServer *server)
       g_autoptr (GPtrArray) names = replica_file_list (parent, "");
 
       for (guint j = 0; j < names->len; j++)
-        if (g_str_has_prefix (names->pdata[j], prefix))
+        if (g_str_has_prefix (names->pdata[j], prefix) && g_ascii_isdigit (((char *) names->pdata[j])[strlen (prefix)]))
           g_ptr_array_add (paths, g_build_filename (parent, names->pdata[j], NULL));
     }
   return paths;
@@ -74,12 +81,62 @@ gboolean
 replica_storage_check_room (const char *path, guint64 needed, GError **error)
 {
   g_autofree char *size = g_format_size (needed);
-  struct statvfs status;
 
-  if (statvfs (path, &status) != 0 || (guint64) status.f_bavail * status.f_frsize >= needed)
+  if (replica_storage_get_free_bytes (path) >= needed)
     return TRUE;
   g_set_error (error, G_IO_ERROR, G_IO_ERROR_NO_SPACE, _("The file system of %s needs %s of free space"), path, size);
   return FALSE;
+}
+
+guint64
+replica_storage_get_free_bytes (const char *path)
+{
+  struct statvfs status;
+
+  return statvfs (path, &status) == 0 ? (guint64) status.f_bavail * status.f_frsize : G_MAXUINT64;
+}
+
+static gboolean
+is_same_device (const char *path, const char *other)
+{
+  struct stat a, b;
+
+  return stat (path, &a) == 0 && stat (other, &b) == 0 && a.st_dev == b.st_dev;
+}
+
+/* The node itself reports the file systems of / and /var. */
+static gboolean
+is_nearly_full (const char *path)
+{
+  struct statvfs status;
+
+  if (is_same_device (path, "/") || is_same_device (path, "/var") || statvfs (path, &status) != 0)
+    return FALSE;
+  return cluster_free_space_is_low (path)
+         || (status.f_bavail < status.f_blocks / 4 && (guint64) status.f_bavail * status.f_frsize < LEAST_FREE_BYTES);
+}
+
+void
+replica_storage_report_space (ReplicaServer *server, GPtrArray *places)
+{
+  g_autofree char *message = NULL;
+
+  for (guint i = 0; i < places->len && message == NULL; i++)
+    if (is_nearly_full (places->pdata[i]))
+      message = g_strdup_printf (_("The file system of %s is nearly full, and the database fails when it is full. "
+                                   "Free some space"),
+                                    (char *) places->pdata[i]);
+  cluster_resource_set_degraded (server->resource, "disk-nearly-full", message, NULL);
+}
+
+/* The user may have no right to write to the parent directory. */
+void
+replica_storage_delete (ReplicaServer *server, const char *path)
+{
+  if (g_file_test (path, G_FILE_TEST_IS_DIR)
+      && replica_server_call (server, server->user, REPLICA_ARGV ("find", path, "-xdev", "-mindepth", "1", "-delete"),
+                              NULL))
+    rmdir (path);
 }
 
 gboolean

@@ -1,0 +1,9 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+/* Reports the primary's slots that a change of the primary would lose, and those that nobody reads. */
+
+#include "postgresql-server.h"
+
+/* On a replica, this ends the problems. */
+void postgresql_slot_problems_update (PostgresqlServer *self, gboolean is_primary);
