@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Tests that a logical failover slot follows the primary. This needs PostgreSQL 17. CLUSTER_POSTGRESQL_17 names the
-# prefix of an installation other than Debian's.
+# Tests that no planned switchover loses a logical slot, and with PostgreSQL 17, that a failover slot follows the
+# primary. CLUSTER_POSTGRESQL_17 names the prefix of an installation other than Debian's.
 #
 #   test-postgresql-logical.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -11,7 +11,7 @@ here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=tests/lab/machines.sh
 . "$here/machines.sh"
 prefix=${CLUSTER_POSTGRESQL_17:-/usr/lib/postgresql/17}
-[ -x "$prefix/bin/postgres" ] || { echo "needs PostgreSQL 17: use Debian 13, or set CLUSTER_POSTGRESQL_17"; exit 77; }
+command -v pg_ctlcluster >/dev/null || { echo "needs PostgreSQL: apt-get install postgresql"; exit 77; }
 open_lab pg-logical 2 "$1"
 # shellcheck source=tests/lab/database-pair.sh
 . "$here/database-pair.sh"
@@ -24,19 +24,71 @@ is_synchronized ()
   sql "$1" "SELECT pg_current_xact_id(), pg_log_standby_snapshot()" && consume "$1" \
     && sql_says "$(other_than "$1")" "SELECT count(*) FROM pg_replication_slots WHERE synced AND NOT temporary" 1
 }
+create_slot () { sql "$1" "SELECT pg_create_logical_replication_slot('cdc', 'test_decoding'${2:-})"; }
+has_problem () { [[ "$(on n1 cluster problems)" == *"$1"* ]]; }
+lacks_problem () { ! has_problem "$1"; }
+is_refused ()
+{
+  local answer
 
-step "a failover slot is copied to the replica"
+  ! answer=$(on n1 cluster "$@" 2>&1) || wrong "not refused: cluster $*"
+  [[ $answer == *"cluster resource set db-server ExpendableSlots=cdc"* ]] || wrong "cluster $* says: $answer"
+}
+
+step "a slot that would be lost is a problem, and planned switchovers are refused"
 boot_pair
+find_instance
+[ ! -x "$prefix/bin/postgres" ] || version=17
 for node in n1 n2; do
-  on $node test -d "$prefix" || tar -cP "$prefix" | on $node tar -xP
-  on $node test -d /usr/lib/postgresql/17 || on $node ln -s "$prefix" /usr/lib/postgresql/17
-  on $node pg_createcluster 17 logical -p 5517 -o wal_level=logical -s /run/postgresql -- --no-sync
+  if [ "$version" = 17 ]; then
+    on $node test -d "$prefix" || tar -cP "$prefix" | on $node tar -xP
+    on $node test -d /usr/lib/postgresql/17 || on $node ln -s "$prefix" /usr/lib/postgresql/17
+  fi
+  on $node pg_createcluster "$version" logical -p 5517 -o wal_level=logical -s /run/postgresql -- --no-sync
 done
-on n1 pg_ctlcluster 17 logical start
+on n1 pg_ctlcluster "$version" logical start
 sql n1 "CREATE TABLE t (n int)"
 create_group db postgresql-replicated "$address" --set=instance=logical
 on n1 cluster online db
-sql n1 "SELECT pg_create_logical_replication_slot('cdc', 'test_decoding', failover => true)"
+create_slot n1
+add_rows n1
+await_pair n1
+within 30 has_problem "A failover would lose the logical slot cdc"
+is_refused promote db n2
+is_refused node drain n1
+is_refused update --command=true --allow-downtime --yes
+
+step "a slot that nobody reads is a problem"
+within 60 has_problem "The inactive replication slot cdc holds WAL"
+
+step "a rolling restart keeps the primary and its slot"
+started=$(sql n1 "SELECT pg_postmaster_start_time()")
+on n1 cluster resource restart db-server
+await_pair n1
+! sql_says n1 "SELECT pg_postmaster_start_time()" "$started" || wrong "the primary was not restarted"
+[ "$(consume n1)" = 100 ] || wrong "the subscriber has lost changes"
+
+step "the loss is accepted"
+on n1 cluster resource set db-server 'ExpendableSlots=other,c*'
+within 30 lacks_problem "A failover would lose"
+switch_to n2
+within 60 has_logged n1 "The logical slot cdc was dropped"
+within 30 lacks_problem "slot"
+on n1 cluster resource set db-server ExpendableSlots=
+
+step "a slot does not hold up the shutdown of the primary's node"
+create_slot n2
+add_rows n2
+within 30 has_problem "A failover would lose"
+"$lab" stop n2
+within 120 has_new_primary n1 n2
+"$lab" start n2
+expect_rows n1
+
+[ "$version" -ge 17 ] || { echo "failover slots need PostgreSQL 17: use Debian 13, or set CLUSTER_POSTGRESQL_17"; exit 0; }
+
+step "a failover slot is copied to the replica"
+create_slot n1 ", failover => true"
 within 120 is_synchronized n1
 await_pair n1
 
@@ -57,9 +109,9 @@ within 120 has_new_primary n1 n2
 "$lab" start n2
 within 120 is_synchronized n1
 
-step "when the slot is dropped, no slot is left on either node"
+step "when the slot is dropped, only the slot for absent replicas is left"
 sql n1 "SELECT pg_drop_replication_slot('cdc')"
 for node in n2 n1; do
-  within 120 sql_says $node "SELECT count(*) FROM pg_replication_slots" 0
+  within 120 sql_says $node "SELECT slot_name FROM pg_replication_slots" cluster_server_catch_up
 done
 expect_rows n1

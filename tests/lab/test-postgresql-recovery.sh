@@ -113,7 +113,7 @@ within 120 has_new_primary "$two" "$primary"
 start_fenced "$primary"
 settle
 
-step "$primary has commits that no replica got: it is rewound"
+step "$primary has commits that no replica got: it is rewound, and their WAL is kept"
 signal "$primary" STOP walsender
 sql "$primary" "SET synchronous_commit = local; CREATE TABLE unreplicated ()"
 "$lab" kill "$primary"
@@ -123,6 +123,9 @@ settle
 has_logged "$old" Rewinding || wrong "$old was not rewound"
 ! has_logged "$old" Copying || wrong "$old was copied although a rewind was enough"
 ! has_table "$old" unreplicated || wrong "$old has kept its diverged data"
+on "$old" sh -c 'grep COMMIT /var/lib/postgresql/*/main.replaced-wal-*/commits.txt' || wrong "the lost commit is not listed"
+on "$old" sh -c 'grep -q unreplicated /var/lib/postgresql/*/main.replaced-wal-*/0*' || wrong "the diverged WAL was not kept"
+within 30 finds "$old" "main.replaced-wal-"
 on n1 cluster resource set db-server ReplicaTimeoutMs=10s
 
 $is_long || exit 0
@@ -144,6 +147,8 @@ kill -CONT "$writer"
 settle
 
 step "$one is so far behind that the primary no longer has its log: it is copied again"
+on "$one" sh -c 'rm -rf /var/lib/postgresql/*/main.replaced-*'
+on n1 cluster resource set db-server CatchUpLimitMb=0
 "$lab" stop "$one"
 sql "$primary" "ALTER SYSTEM SET wal_keep_size = 0"
 sql "$primary" "SELECT pg_reload_conf()"
@@ -157,6 +162,8 @@ sql "$primary" "SELECT pg_reload_conf()"
 "$lab" start "$one"
 within 120 has_logged "$one" Copying
 settle
+! has_kept "$one" 2>/dev/null || wrong "a copy that was merely behind was set aside"
+on n1 cluster resource set db-server CatchUpLimitMb=
 
 step "all nodes lose power, and the replicas return first"
 for node in "$one" "$primary" "$two"; do

@@ -115,9 +115,9 @@ sql n1 "SELECT pg_create_physical_replication_slot('backup', true)"
 switch_to n2
 add_rows n2
 sql n2 "SELECT pg_replication_slot_advance('backup', pg_current_wal_lsn())"
-within 30 sql_says n1 "SELECT restart_lsn FROM pg_replication_slots" "$(slot_position n2)"
+within 30 sql_says n1 "SELECT restart_lsn FROM pg_replication_slots WHERE slot_name = 'backup'" "$(slot_position n2)"
 sql n2 "SELECT pg_drop_replication_slot('backup')"
-within 30 sql_says n1 "SELECT count(*) FROM pg_replication_slots" 0
+within 30 sql_says n1 "SELECT slot_name FROM pg_replication_slots" cluster_server_catch_up
 
 step "TLS is required and verified, and only the nodes are admitted"
 for node in n1 n2; do
