@@ -6,6 +6,10 @@
 /* The items of a review: kind, name and text. */
 #define CLUSTER_REVIEW_TYPE "a(yss)"
 
+/* Names of a pending change, with which a module asks the cluster to restart its instance after a package upgrade. */
+#define CLUSTER_REVIEW_UPGRADED "upgraded"
+#define CLUSTER_REVIEW_UPGRADING "upgrading" /* the package manager is still running */
+
 /* The numbers are sent between nodes, so new values go at the end. A receiver ignores those that it does not know. */
 typedef enum
 {

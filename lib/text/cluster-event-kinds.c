@@ -108,6 +108,7 @@ const ClusterEventKind cluster_event_kinds[] = {
   { "resource-reloaded", "notice" },
   { "resource-remains", "critical" },
   { "restart", "warning" },
+  { "restart-after-upgrade", "notice" },
   { "restart-held", "warning" },
   { "restart-requested", "notice" },
   { "retry", "notice" },

@@ -67,7 +67,7 @@ foreach name : ['by-hand', 'roles-by-hand', 'last-online', 'maintenance-mode', '
     suite: 'engine')
 endforeach
 
-foreach name : ['checks', 'problems', 'drift', 'clones', 'clone-reports', 'primaries']
+foreach name : ['checks', 'problems', 'drift', 'clones', 'clone-reports', 'upgrades', 'primaries']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach

@@ -72,6 +72,22 @@ begin_restart (CsEngine   *self,
     cs_run_set_asked (resource, CS_ASK_RESTART, resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING);
 }
 
+/* The other instances skip their turn, unless they still owe an earlier restart. */
+static void
+begin_restart_on (CsEngine *self, CsResource *resource, const char *node)
+{
+  CsInstanceRun *run;
+
+  if (!cs_instances_is_local (self, resource))
+    return;
+  run = cs_instances_get_run (self, resource);
+  if (run->restart_due != 0 || (is_meant (self) && g_str_equal (resource->group->node, node)))
+    run->restart_due = cs_model_get_revision (self->model);
+  else
+    run->restarted = cs_model_get_revision (self->model);
+  cs_engine_mark_group (self, resource->group);
+}
+
 /* In a clone, only one instance fails: that of the primary, or else the first. */
 static gboolean
 is_spared (CsResource *resource)
@@ -149,6 +165,8 @@ of_resource (CsEngine   *self,
     cancel (self, resource);
   else if (g_str_equal (what, CS_ASKED_RESTART))
     begin_restart (self, resource);
+  else if (g_str_has_prefix (what, CS_ASKED_RESTART_ON))
+    begin_restart_on (self, resource, what + strlen (CS_ASKED_RESTART_ON));
   else if (g_str_equal (what, CS_ASKED_FAIL))
     begin_failure (self, resource);
   else if (g_str_equal (what, CS_ASKED_GONE) && is_meant (self))

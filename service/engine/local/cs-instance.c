@@ -18,6 +18,7 @@
 #include "cs-shutdown-state.h"
 #include "cs-ties.h"
 #include "cs-timers.h"
+#include "cs-upgrade-restart.h"
 
 /* Keeps this node's instance of a clone in step with the other instances. */
 
@@ -174,6 +175,7 @@ cs_instance_look (CsEngine *self, CsGroup *instance)
       cs_roles_look (self, resource);
       cs_decide_begin_pass (self);
       cs_instance_gossip_publish (self, resource);
+      cs_upgrade_restart_look (self, resource);
       if (cs_instances_get_status (self, resource->id)->phase != CS_INSTANCE_LEAVING)
         cs_instances_get_run (self, resource)->stop_until_us = 0;
     }

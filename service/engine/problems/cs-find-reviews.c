@@ -10,6 +10,7 @@
 #include "cs-phrase.h"
 #include "cs-probe-state.h"
 #include "cs-reviews.h"
+#include "cs-upgrade-restart.h"
 
 /* Turns the answers of reviews into problems. */
 
@@ -108,10 +109,25 @@ check_warnings (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes,
     }
 }
 
+/* Returns the changes that wait for a restart, and whether the cluster will do that restart. NULL if there are none. */
+static char *
+describe_pending (CsEngine *engine, CsResource *resource, CsNode *node, GVariant *answer)
+{
+  g_autofree char *pending = join (answer, CLUSTER_REVIEW_PENDING), *why = NULL;
+  CsResource *part = pending != NULL ? cs_resource_get_part_on (resource, node->id) : NULL;
+
+  if (part == NULL || !cs_upgrade_restart_is_planned (engine, part))
+    return g_steal_pointer (&pending);
+  why = cs_upgrade_restart_why_wait (engine, part);
+  if (why == NULL)
+    return g_strdup_printf (_("%s; the cluster is about to restart it"), pending);
+  return g_strdup_printf (_("%s; the automatic restart waits, because %s"), pending, why);
+}
+
 static void
 check_running (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant *answer)
 {
-  g_autofree char *pending = join (answer, CLUSTER_REVIEW_PENDING);
+  g_autofree char *pending = describe_pending (set->engine, resource, node, answer);
   const char *copy = cs_review_find (answer, CLUSTER_REVIEW_COPY);
   CsProblem *problem;
 

@@ -167,8 +167,8 @@ is_allowed (CsEngine *self, CsGroup *instance)
          && cs_rules_allow (self->model, instance, CS_GROUP_PLACEMENT_RULES, node);
 }
 
-static guint
-count_wanted_instances (CsEngine *self, const CsGroup *clone)
+guint
+cs_clone_config_get_max_instances (CsEngine *self, const CsGroup *clone)
 {
   guint count = cs_properties_get_uint (&clone->properties, CS_GROUP_INSTANCE_COUNT);
 
@@ -193,7 +193,7 @@ cs_clone_config_new (CsEngine *self, CsResource *resource, GVariant *lists)
   if (lists == NULL)
     lists = present = g_variant_ref_sink (cs_clone_config_list (self, resource, NULL, NULL));
   g_variant_builder_init (&config, G_VARIANT_TYPE_VARDICT);
-  cs_dictionary_add (&config, "MaxInstances", g_variant_new_uint32 (count_wanted_instances (self, clone)));
+  cs_dictionary_add (&config, "MaxInstances", g_variant_new_uint32 (cs_clone_config_get_max_instances (self, clone)));
   cs_dictionary_add (
     &config, "MaxPrimaries",
     g_variant_new_uint32 (cs_resource_is_promotable (resource->definition) ? clone->primaries->len : 0));
@@ -209,7 +209,7 @@ guint64
 cs_clone_config_get_fingerprint (CsEngine *self, CsResource *resource)
 {
   const CsGroup *clone = resource->group->clone;
-  guint64 print = clone->primaries->len * 1000 + count_wanted_instances (self, clone);
+  guint64 print = clone->primaries->len * 1000 + cs_clone_config_get_max_instances (self, clone);
 
   for (guint i = 0; i < clone->instances->len; i++)
     {
