@@ -6,6 +6,7 @@
 #include <glib/gstdio.h>
 
 #include "cluster-error.h"
+#include "cluster-package-lock.h"
 #include "cluster-resource-health.h"
 #include "service-bus.h"
 #include "service-claim.h"
@@ -18,9 +19,6 @@
 #define POLL_US (200 * G_TIME_SPAN_MILLISECOND)
 /* A shorter restart, such as logrotate's every night, raises no alert. */
 #define OUTAGE_US (3 * G_TIME_SPAN_SECOND)
-/* dpkg holds the first lock while it runs. apt holds the second one between its calls of dpkg too. */
-#define DPKG_LOCK "/var/lib/dpkg/lock"
-#define APT_LOCK "/var/lib/dpkg/lock-frontend"
 
 struct _ServiceFollow
 {
@@ -42,18 +40,6 @@ typedef enum
   PHASE_BUSY,
   PHASE_BROKEN,
 } Phase;
-
-static gboolean
-is_locked (const char *path)
-{
-  struct flock lock = { .l_type = F_WRLCK, .l_whence = SEEK_SET };
-  int fd = g_open (path, O_RDONLY | O_CLOEXEC, 0);
-  gboolean is_held = fd >= 0 && fcntl (fd, F_OFD_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
-
-  if (fd >= 0)
-    g_close (fd, NULL);
-  return is_held;
-}
 
 static guint64
 get_time (const ServiceMember *unit, const char *property)
@@ -172,13 +158,13 @@ judge_stopped (ServiceFollow *self, GPtrArray *units, const char *unit, GError *
   gint64 now = g_get_monotonic_time ();
   gboolean is_over = now - self->busy_at >= grace_us;
 
-  if (is_locked (DPKG_LOCK))
+  if (cluster_package_lock_is_held (CLUSTER_DPKG_LOCK))
     {
       self->saw_dpkg = TRUE;
       self->busy_at = now;
     }
   /* apt may be waiting for an answer from its user. */
-  else if (self->saw_dpkg && (is_over || !is_locked (APT_LOCK)))
+  else if (self->saw_dpkg && (is_over || !cluster_package_lock_is_held (CLUSTER_APT_LOCK)))
     start_after_dpkg (self, units);
   else if (is_over && !self->saw_dpkg)
     {

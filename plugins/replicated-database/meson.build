@@ -19,6 +19,8 @@ module_sources = replica_election_sources + files(
   'postgresql-site.c',
   'postgresql-slot-problems.c',
   'postgresql-slots.c',
+  'postgresql-upgrade.c',
+  'postgresql-version.c',
   'redis-config.c',
   'redis-data.c',
   'redis-driver.c',
@@ -43,7 +45,9 @@ module_sources = replica_election_sources + files(
   'replica-stray.c',
   'replica-takeover.c',
   'replica-transition.c',
+  'replica-upgrade.c',
   'replicated-database.c',
+  'upgrade-review.c',
 )
 replicated_database_sources = module_sources
 module_dependencies = [dependency('libpq')]

@@ -22,6 +22,7 @@
 #include "postgresql-site.h"
 #include "postgresql-slot-problems.h"
 #include "postgresql-slots.h"
+#include "postgresql-upgrade.h"
 #include "replica-storage.h"
 #include "replica-stray.h"
 
@@ -163,6 +164,9 @@ postgresql_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
 
   if (!postgresql_config_write (self, error))
     return FALSE;
+  if (is_primary && !self->is_version_recorded && !postgresql_version_record (server, error))
+    return FALSE;
+  self->is_version_recorded = is_primary;
   postgresql_slot_problems_update (self, is_primary);
   if (g_get_monotonic_time () - self->reviewed_at > REVIEW_INTERVAL)
     review (self, is_primary);
@@ -328,6 +332,8 @@ const ReplicaDriver postgresql_driver = {
   .stop_signal = SIGINT,
   .abort_signal = SIGQUIT,
   .has_log = TRUE,
+  .choose_version = postgresql_version_adopt,
+  .prepare_upgrade = postgresql_upgrade_prepare,
   .locate = postgresql_locate,
   .disconnect = postgresql_server_disconnect,
   .clear = postgresql_server_clear,

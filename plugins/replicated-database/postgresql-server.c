@@ -10,7 +10,6 @@
 #include "postgresql-server.h"
 #include "replica-file.h"
 
-#define VERSION_MAX 99
 /* An application_name has at most 63 bytes. */
 #define NODE_NAME_MAX 40
 #define COMMON_OPTIONS "dbname=postgres gssencmode=disable client_encoding=UTF8"
@@ -20,12 +19,6 @@
   "-c idle_session_timeout=0 -c default_transaction_read_only=off "                                                    \
   "-c default_transaction_isolation=read\\\\ committed"
 #define SUPERUSER_OPTIONS " -c log_statement=none -c log_min_duration_statement=-1 -c log_duration=off -c role=none"
-
-static char *
-name_config (guint version, const char *instance)
-{
-  return g_strdup_printf ("/etc/postgresql/%u/%s/postgresql.conf", version, instance);
-}
 
 /* Debian's file has lines such as NAME = 'value'. */
 static char **
@@ -171,14 +164,17 @@ postgresql_server_locate (ReplicaServer *server, GError **error)
 {
   PostgresqlServer *self = (PostgresqlServer *) server;
   g_autofree char *instance = cluster_resource_dup_string (server->resource, "Instance");
+  g_autofree char *directory = NULL;
 
   self->connections = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) PQfinish);
-  self->version = postgresql_server_find_version (
-    instance, (guint) cluster_resource_get_integer (server->resource, "Version"), error);
+  if (server->version == 0)
+    server->version = postgresql_version_choose (server->resource, error);
+  self->version = server->version;
   if (self->version == 0)
     return FALSE;
   self->programs = g_strdup_printf ("/usr/lib/postgresql/%u/bin", self->version);
-  self->own_config = name_config (self->version, instance);
+  directory = postgresql_version_dup_directory (self->version, instance);
+  self->own_config = g_build_filename (directory, "postgresql.conf", NULL);
   self->environment = read_environment (self);
   server->unit = g_strdup_printf ("postgresql@%u-%s.service", self->version, instance);
   return read_site_settings (self, error);
@@ -211,34 +207,6 @@ postgresql_server_clear (ReplicaServer *server)
   g_clear_pointer (&self->idle_slots, g_hash_table_unref);
   g_clear_pointer (&self->archiver, cluster_process_free);
   g_clear_pointer (&self->connections, g_hash_table_unref);
-}
-
-/* Guessing between two versions could start the wrong data after an upgrade. */
-guint
-postgresql_server_find_version (const char *instance, guint wanted, GError **error)
-{
-  guint count = 0, version = 0;
-
-  for (guint i = POSTGRESQL_VERSION_MIN; i <= VERSION_MAX; i++)
-    {
-      g_autofree char *config = name_config (i, instance);
-
-      if ((wanted == 0 || wanted == i) && g_file_test (config, G_FILE_TEST_EXISTS))
-        {
-          version = i;
-          count++;
-        }
-    }
-  if (count == 0)
-    g_set_error (
-      error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-      _("PostgreSQL instance “%s” was not found in /etc/postgresql, or its version is wrong. Install PostgreSQL %d or later, or create the instance with pg_createcluster"),
-        instance, POSTGRESQL_VERSION_MIN);
-  else if (count > 1)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Several versions of PostgreSQL have an instance “%s”. Choose one with the property Version"),
-                    instance);
-  return count == 1 ? version : 0;
 }
 
 char *

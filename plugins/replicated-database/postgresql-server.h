@@ -5,9 +5,9 @@
  */
 
 #include "postgresql-link.h"
+#include "postgresql-version.h"
 #include "replica-server.h"
 
-#define POSTGRESQL_VERSION_MIN 15
 #define POSTGRESQL_NO_TIMEOUT G_MAXINT
 /* The settings that must be at least as high on a standby as on its primary. */
 #define POSTGRESQL_N_LIMITS 5
@@ -40,6 +40,7 @@ typedef struct
   char *written_password; /* in the password file */
   char *role_password;    /* what the replication role is known to have */
   char *role_hash;
+  gboolean is_version_recorded;
   gboolean is_confirmed;     /* the server is known to use the generated file */
   gboolean was_asynchronous; /* the checkpointer may still let commits pass */
   gboolean was_overridden;   /* ALTER SYSTEM has changed the commit rule */
@@ -82,8 +83,6 @@ typedef struct
 gboolean postgresql_server_locate (ReplicaServer *server, GError **error);
 void postgresql_server_disconnect (ReplicaServer *server);
 void postgresql_server_clear (ReplicaServer *server);
-/* The only installed version that has @instance and matches @wanted, unless that is 0. Returns 0 on failure. */
-guint postgresql_server_find_version (const char *instance, guint wanted, GError **error);
 /* The value that a server would start with. */
 char *postgresql_server_read_setting (PostgresqlServer *self, const char *config, const char *name, GError **error);
 /* The generation that the server belongs to, or is about to start. */

@@ -128,6 +128,7 @@ redis_data_examine (ReplicaServer *server, const ReplicaMarker *marker, ReplicaF
   *findings = (ReplicaFindings){
     .is_usable = TRUE,
     .is_restored = redis_data_measure (server) < (marker->stamp != 0 ? marker->extent : 1),
+    .is_bare = redis_data_measure (server) == 0 && get_snapshot_time (server) == 0,
     .can_extend = redis_config_is_on (((RedisServer *) server)->site, "appendonly"),
   };
   if (server->process == NULL)

@@ -254,6 +254,9 @@ hold_first_election (ReplicaBallot *ballot, ReplicaInstance *self, const char *c
                           with_data->str, self->node, command);
   else if (ballot->verdict == REPLICA_VERDICT_UNFIT)
     ballot->reason = g_strdup_printf (_("Waiting to copy the existing data from %s"), with_data->str);
+  else if (ballot->verdict == REPLICA_VERDICT_UNPROVEN && !self->has_data)
+    ballot->reason = g_strdup_printf (_("The first start waits until every node has checked for existing data. To begin with an empty database on fewer nodes, run: cluster group set %s InstanceCount=%u"),
+      cluster_resource_get_group_name (resource), MAX (n_reported, 1));
   else if (ballot->verdict == REPLICA_VERDICT_UNPROVEN)
     ballot->reason = g_strdup_printf (
       _("The first start waits until every node has checked for existing data. To use the data of %s now, run: %s"),
@@ -270,7 +273,7 @@ find_obstacle (ReplicaBallot *ballot, ReplicaInstance *self)
   g_autoptr (GError) error = NULL;
   g_autofree char *chosen = NULL;
 
-  if (!server->findings.is_usable)
+  if (self->record != NULL ? replica_instance_lacks_data (self) : !server->findings.is_usable)
     return g_strdup_printf (_("%s has no usable data. Waiting for a primary to copy from"), self->node);
   if (!replica_instance_fetch_epoch (self, &ballot->epoch, &error)
       || !replica_control_find_flag (self, REPLICA_VERB_FORCE, &chosen, &error)
@@ -290,7 +293,7 @@ replica_ballot_hold (ReplicaBallot *ballot, ReplicaInstance *self, const Replica
   ballot->reason = find_obstacle (ballot, self);
   ballot->is_blocked = ballot->reason != NULL;
   /* The other nodes must not wait for one that has nothing to promote. */
-  if (!self->server->findings.is_usable)
+  if (replica_instance_lacks_data (self))
     replica_control_set_flag (self, REPLICA_VERB_FORCE, FALSE, NULL);
   if (ballot->is_blocked)
     return;
@@ -298,7 +301,7 @@ replica_ballot_hold (ReplicaBallot *ballot, ReplicaInstance *self, const Replica
     hold_first_election (ballot, self, command);
   else
     hold_election (ballot, self, own, command);
-  if (ballot->verdict != REPLICA_VERDICT_PROMOTE && !ballot->has_writer
+  if (ballot->verdict != REPLICA_VERDICT_PROMOTE && !ballot->has_writer && !replica_instance_lacks_data (self)
       && replica_control_has_flag (self, REPLICA_VERB_FORCE))
     {
       ballot->verdict = REPLICA_VERDICT_PROMOTE;

@@ -40,6 +40,21 @@ check_request (ClusterResource *resource, const char *verb, const char *node, GE
   return FALSE;
 }
 
+/* An instance that is offline cannot tell. It drops the confirmation when it starts. */
+static gboolean
+check_has_data (ReplicaInstance *self, const char *node, GError **error)
+{
+  g_autoptr (GHashTable) states = replica_instance_list_states (self, error);
+
+  if (states == NULL)
+    return FALSE;
+  if (g_strcmp0 (g_hash_table_lookup (states, node), REPLICA_STATE_EMPTY) != 0)
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+               _("%s has no data, so it cannot be promoted. Choose a node that has data, or restore a backup"), node);
+  return FALSE;
+}
+
 static gboolean
 write_flag (ReplicaInstance *self, const char *node, const char *flag, const char *value, GError **error)
 {
@@ -84,7 +99,7 @@ replica_control_run (ReplicaInstance *self, const char *verb, GVariant *input, G
   if (input != NULL)
     g_variant_lookup (input, "node", "&s", &node);
   if (!replica_instance_fetch_record (self, &record, error) || !check_request (resource, verb, node, error)
-      || !parse_disposal (input, &discards, error))
+      || (is_force && !check_has_data (self, node, error)) || !parse_disposal (input, &discards, error))
     return CLUSTER_RESOURCE_FAILED;
   value = format_confirmation (record);
   if (!(is_force ? replica_control_assign_flag (self, verb, NULL, error)

@@ -203,6 +203,8 @@ stand_for_election (ReplicaInstance *self, const ReplicaReading *own)
   self->advanced_at = g_get_monotonic_time ();
   if (self->record == NULL)
     replica_takeover_publish (self);
+  else if (replica_instance_lacks_data (self))
+    replica_instance_set_state (self, REPLICA_STATE_EMPTY);
   replica_ballot_hold (&ballot, self, own);
   if (g_cancellable_is_cancelled (self->server->hurry))
     return;

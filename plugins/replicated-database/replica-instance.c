@@ -96,6 +96,15 @@ replica_instance_classify (ReplicaInstance *self)
 }
 
 gboolean
+replica_instance_lacks_data (ReplicaInstance *self)
+{
+  const ReplicaServer *server = self->server;
+
+  return !self->has_data || !server->findings.is_usable
+         || (server->findings.is_bare && server->marker.state == REPLICA_COPY_RESTORED);
+}
+
+gboolean
 replica_instance_is_overdue (ReplicaInstance *self, gint64 since)
 {
   gint64 limit = cluster_resource_get_integer (self->server->resource, "CheckTimeoutMs") * G_TIME_SPAN_MILLISECOND;

@@ -103,6 +103,8 @@ void replica_instance_free (ReplicaInstance *self);
 /* Frees @old, and returns the instance for the next start. Only the length of the back-off carries over. */
 ReplicaInstance *replica_instance_renew (ReplicaInstance *old);
 ReplicaData replica_instance_classify (ReplicaInstance *self);
+/* Whether a promotion of this node would replace the database by nothing. */
+gboolean replica_instance_lacks_data (ReplicaInstance *self);
 /* Whether CheckTimeoutMs has passed since @since, unless that is 0. May be called from any thread. */
 gboolean replica_instance_is_overdue (ReplicaInstance *self, gint64 since);
 /* Fails if the server has exited. Sets has_failed, unless it only needs to be started with other settings. */

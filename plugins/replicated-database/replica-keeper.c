@@ -10,6 +10,7 @@
 #include "replica-promotion.h"
 #include "replica-round.h"
 #include "replica-transition.h"
+#include "replica-upgrade.h"
 
 /* After a change, the pause between rounds starts short and grows, until nothing is left to do. */
 #define PAUSE_MIN_MS 20
@@ -473,5 +474,7 @@ replica_keeper_control (ClusterResource *resource, const char *verb, GVariant *i
 {
   Keeper *keeper = cluster_resource_get_instance (resource);
 
+  if (g_str_equal (verb, REPLICA_VERB_UPGRADE))
+    return replica_upgrade_prepare (keeper->driver, resource, output, error);
   return replica_control_run (keeper->instance, verb, input, output, error);
 }

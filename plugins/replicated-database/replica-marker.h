@@ -38,6 +38,7 @@ typedef struct
 {
   gboolean is_usable;       /* the server can start with them */
   gboolean is_restored;     /* they come from a backup, or some are missing */
+  gboolean is_bare;         /* there are none, and the server would start empty */
   gboolean is_mixed;        /* some were replaced and others were not */
   gboolean wants_recovery;  /* a point-in-time recovery is set up */
   gboolean was_writable;    /* the server last ran as a primary */

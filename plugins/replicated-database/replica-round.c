@@ -11,6 +11,7 @@
 #include "replica-reach.h"
 #include "replica-round.h"
 #include "replica-storage.h"
+#include "replica-upgrade.h"
 
 #define STAMP_INTERVAL (3 * G_TIME_SPAN_SECOND)
 
@@ -56,15 +57,21 @@ static gboolean
 look_at_data (ReplicaInstance *self, GError **error)
 {
   ReplicaServer *server = self->server;
+  gboolean is_upgraded;
 
-  if (!replica_server_locate (server, error) || !replica_custody_reserve (self->custody, self->record, error)
+  if (!replica_upgrade_locate (self, &is_upgraded, error)
+      || !replica_custody_reserve (self->custody, self->record, error)
       || !publish_contest (self, &server->marker, error) || !replica_custody_take (self->custody, error))
     return FALSE;
   /* A first promotion that was interrupted has acknowledged nothing, so the installation may still be empty. */
   self->has_data =
     *server->marker.database != '\0'
     && (server->marker.state != REPLICA_COPY_PROMOTING || replica_instance_classify (self) != REPLICA_DATA_FOREIGN);
-  return self->has_data || server->driver->inspect (server, &self->has_data, error);
+  if (self->has_data)
+    return TRUE;
+  /* Upgraded data is a new database, which the operator has already chosen. */
+  return server->driver->inspect (server, &self->has_data, error)
+         && (!is_upgraded || replica_control_set_flag (self, REPLICA_VERB_FORCE, TRUE, error));
 }
 
 gboolean

@@ -161,9 +161,15 @@ replica_server_show_copy (ReplicaServer *server, double progress)
 char *
 replica_server_dup_id (ReplicaServer *server)
 {
-  g_autofree char *id = cluster_resource_dup_string (server->resource, "ReplicationId");
+  return replica_server_dup_resource_id (server->resource);
+}
+
+char *
+replica_server_dup_resource_id (ClusterResource *resource)
+{
+  g_autofree char *id = cluster_resource_dup_string (resource, "ReplicationId");
   g_autofree char *hash = g_compute_checksum_for_string (
-    G_CHECKSUM_SHA256, id != NULL && *id != '\0' ? id : cluster_resource_get_name (server->resource), -1);
+    G_CHECKSUM_SHA256, id != NULL && *id != '\0' ? id : cluster_resource_get_name (resource), -1);
 
   return g_strndup (hash, 16);
 }

@@ -32,6 +32,7 @@ typedef struct
   char *unit;            /* the distribution's service, or NULL */
   char *obstacle;        /* what a switchover to this replica would lose, or NULL; set by shadow */
   const char *outage;    /* why the running server serves no client, or NULL; set by read */
+  guint version;         /* the major version, or 0 if the driver needs none */
   guint16 port;
   GHashTable *detours;         /* node name -> the address to use, because the port is closed at its first one */
   ReplicaMarker marker;        /* replica-custody.c stores it */
@@ -84,6 +85,11 @@ struct _ReplicaDriver
    * and acknowledges a commit only when the rule is met. */
   gboolean has_log;
 
+  /* Sets the version for locate, and provides an instance of it. With @may_change, the property wins over the version
+   * that the database has. @is_upgraded says that this node has converted its data to it. May be NULL. */
+  gboolean (*choose_version) (ReplicaServer *server, gboolean may_change, gboolean *is_upgraded, GError **error);
+  /* Readies the stopped last primary for a major upgrade, and returns the command that does it. May be NULL. */
+  char *(*prepare_upgrade) (ReplicaServer *server, GError **error);
   /* Finds the installation and checks its settings, without changing anything. Sets directory, port and unit. */
   gboolean (*locate) (ReplicaServer *server, GError **error);
   /* Closes all connections. */
@@ -167,6 +173,7 @@ void replica_server_show (ReplicaServer *server, const char *name, const char *t
 void replica_server_show_copy (ReplicaServer *server, double progress);
 /* Identifies the replicated resource. Unlike cluster_resource_get_id(), it is the same on every node. */
 char *replica_server_dup_id (ReplicaServer *server);
+char *replica_server_dup_resource_id (ClusterResource *resource);
 /* The address in the first cluster network through which this node reaches the server of @node. */
 char *replica_server_dup_address (ReplicaServer *server, const char *node, GError **error);
 gboolean replica_server_has_mode (ReplicaServer *server, const char *mode);

@@ -11,6 +11,7 @@
 #include "postgresql-settings.h"
 #include "redis-driver.h"
 #include "replica-keeper.h"
+#include "upgrade-review.h"
 
 #define POSTGRESQL_TYPE "postgresql-replicated"
 #define REDIS_TYPE "redis-replicated"
@@ -38,8 +39,9 @@ has_postgresql (guint version)
          && (version == 0 || g_file_test (server, G_FILE_TEST_IS_EXECUTABLE));
 }
 
+/* @used is the version that the database has, or 0 if that is unknown. */
 static void
-check_postgresql (GVariantBuilder *problems, GVariant *properties, gboolean is_local)
+check_postgresql (GVariantBuilder *problems, GVariant *properties, guint used, gboolean is_local)
 {
   const char *instance = get_text (properties, "Instance", "main");
   g_autofree const char **clients = NULL;
@@ -56,14 +58,15 @@ check_postgresql (GVariantBuilder *problems, GVariant *properties, gboolean is_l
   for (guint i = 0; clients != NULL && clients[i] != NULL; i++)
     if (!postgresql_access_is_client (clients[i]))
       add_problem (problems, "Clients", _("use a network such as 192.0.2.0/24, or samenet, samehost, all or none"));
-  if (settings != NULL
-      && !postgresql_settings_check (settings, postgresql_server_find_version (instance, version, NULL), &error))
+  if (used == 0)
+    used = postgresql_version_find (instance, version, NULL);
+  if (settings != NULL && !postgresql_settings_check (settings, has_postgresql (used) ? used : 0, &error))
     add_problem (problems, "Settings", error->message);
   if (g_str_has_prefix (get_text (properties, "ReplicationTls", ""), "verify") && !g_path_is_absolute (authority))
     add_problem (problems, "ReplicationTls", _("set ReplicationCaFile to the absolute path of the CA certificate"));
   else if (is_local && *authority != '\0' && !g_file_test (authority, G_FILE_TEST_EXISTS))
     add_problem (problems, "ReplicationCaFile", _("the file does not exist on this node"));
-  if (is_local && !has_postgresql (postgresql_server_find_version (instance, version, NULL)))
+  if (is_local && !has_postgresql (used))
     add_problem (problems, "Instance", _("PostgreSQL is not installed on this node"));
 }
 
@@ -98,7 +101,7 @@ control_type (const char *type_name, const char *verb, GVariant *input, GVariant
   if (*password == '\0' || strpbrk (password, "\r\n") != NULL)
     add_problem (&problems, "ReplicationPassword", _("the password must be one line of text"));
   if (g_str_equal (type_name, POSTGRESQL_TYPE))
-    check_postgresql (&problems, input, is_local);
+    check_postgresql (&problems, input, 0, is_local);
   else
     check_redis (&problems, input, is_local);
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", g_variant_builder_end (&problems)));
@@ -110,14 +113,18 @@ review_resource (ClusterResource *resource, ClusterReview *review)
 {
   g_autoptr(GVariant) input = cluster_review_dup_input (review, resource);
   gboolean is_local = !cluster_review_may_lack_storage (review);
+  gboolean is_postgresql = g_str_equal (cluster_resource_get_type_name (resource), POSTGRESQL_TYPE);
   GVariantBuilder problems;
 
   g_variant_builder_init (&problems, G_VARIANT_TYPE ("aa{sv}"));
-  if (g_str_equal (cluster_resource_get_type_name (resource), POSTGRESQL_TYPE))
-    check_postgresql (&problems, input, is_local);
+  if (is_postgresql)
+    check_postgresql (&problems, input, postgresql_version_choose (resource, NULL), is_local);
   else
     check_redis (&problems, input, is_local);
   cluster_review_add_problems (review, g_variant_builder_end (&problems), CLUSTER_REVIEW_OBSTACLE);
+  if (is_postgresql)
+    postgresql_version_review (resource, review);
+  upgrade_review_run (is_postgresql ? &postgresql_driver : &redis_driver, resource, review);
 }
 
 static gpointer
@@ -144,7 +151,9 @@ open_resource (ClusterResource *resource, GError **error)
   { "MaxLagMs", "u", "10000", 0, 86400000, NULL, "ms", 0, \
     N_("How far a replica may lag before it loses the read address; 0 for no limit") }, \
   { "CheckTimeoutMs", "u", "30000", 5000, 3600000, NULL, "ms", 0, \
-    N_("How long the server may hang or refuse clients before it counts as failed") }
+    N_("How long the server may hang or refuse clients before it counts as failed") }, \
+  { "RestartAfterUpgrade", "b", "true", 0, 0, NULL, NULL, 0, \
+    N_("Restart the servers one by one after an upgrade of their program or libraries; otherwise only report it") }
 
 #define COMMON_MEMBERS \
   .abi = CLUSTER_RESOURCE_ABI, \
@@ -172,7 +181,7 @@ static const ClusterPropertySpec postgresql_properties[] = {
   { "Instance", "s", "'main'", 0, 0, NULL, NULL, RESTART,
     N_("Name of the PostgreSQL instance, as pg_lsclusters shows it") },
   { "Version", "u", "0", 0, 99, NULL, NULL, RESTART,
-    N_("Major version; 0 uses the only version that has this instance") },
+    N_("Major version for the first start or for an upgrade; 0 keeps the version that is in use") },
   { "Clients", "as", "['samenet']", 0, 0, NULL, NULL, 0,
     N_("Networks from which clients may log in with a password") },
   { "Settings", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, 0,

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "cluster-package-lock.h"
+#include "cluster-review-private.h"
+#include "replica-file.h"
+#include "upgrade-review.h"
+
+#define DELETED " (deleted)"
+/* A line of /proc/PID/maps with code from a deleted file. */
+#define DELETED_CODE "^\\S+ ..x. \\S+ \\S+ \\S+ +(/.*) \\(deleted\\)$"
+/* dpkg empties this journal at the end of a run, unless it is interrupted. */
+#define DPKG_JOURNAL "/var/lib/dpkg/updates"
+
+static char *
+read_process_file (const char *pid, const char *name)
+{
+  g_autofree char *path = g_strdup_printf ("/proc/%s/%s", pid, name);
+  char *text = NULL;
+
+  return g_file_get_contents (path, &text, NULL, NULL) ? text : g_strdup ("");
+}
+
+static gboolean
+has_server_name (const ReplicaDriver *driver, const char *pid)
+{
+  g_autofree char *name = g_strchomp (read_process_file (pid, "comm"));
+
+  return g_regex_match_simple (driver->process_name, name, G_REGEX_RAW, 0);
+}
+
+/* Returns the ID of the server's main process, or NULL. What only its children have loaded is renewed with them. */
+static char *
+find_server (const ReplicaDriver *driver, ClusterResource *resource)
+{
+  g_autoptr (GPtrArray) pids = replica_file_list ("/proc", "^[0-9]+$");
+
+  for (guint i = 0; i < pids->len; i++)
+    {
+      const char *pid = pids->pdata[i];
+      g_autofree char *cgroup = has_server_name (driver, pid) ? read_process_file (pid, "cgroup") : NULL;
+      g_autofree char *status = NULL;
+      g_auto (GStrv) fields = NULL;
+
+      if (cgroup == NULL || strstr (cgroup, cluster_resource_get_id (resource)) == NULL)
+        continue;
+      status = read_process_file (pid, "stat");
+      fields = g_strsplit (status, " ", 5);
+      if (g_strv_length (fields) == 5 && !has_server_name (driver, fields[3]))
+        return g_strdup (pid);
+    }
+  return NULL;
+}
+
+static char *
+find_program (const char *pid)
+{
+  g_autofree char *link = g_strdup_printf ("/proc/%s/exe", pid);
+  char *program = g_file_read_link (link, NULL);
+
+  if (program != NULL && g_str_has_suffix (program, DELETED))
+    program[strlen (program) - strlen (DELETED)] = '\0';
+  return program;
+}
+
+static gboolean
+is_package_manager_busy (ClusterReview *review)
+{
+  g_autoptr (GPtrArray) journal = replica_file_list (DPKG_JOURNAL, "^[0-9]+$");
+
+  cluster_review_watch_path (review, CLUSTER_DPKG_LOCK);
+  cluster_review_watch_path (review, CLUSTER_APT_LOCK);
+  return journal->len > 0 || cluster_package_lock_is_held (CLUSTER_DPKG_LOCK)
+         || cluster_package_lock_is_held (CLUSTER_APT_LOCK);
+}
+
+/* An upgrade that has failed halfway may have left a program without its libraries. */
+static void
+check_program (const ReplicaDriver *driver, ClusterResource *resource, const char *program, ClusterReview *review)
+{
+  ReplicaServer *server = replica_server_new (driver, resource);
+  g_autoptr (GError) error = NULL;
+
+  if (!replica_server_call (server, server->user, REPLICA_ARGV (program, "--version"), &error))
+    cluster_review_add_obstacle (review, "%s", error->message);
+  replica_server_free (server);
+}
+
+/* The next version of a library may have another file name. Outside the system's directories, a file that is simply
+ * gone was a temporary one. */
+static char *
+find_replaced (const char *maps)
+{
+  g_autoptr (GRegex) regex = g_regex_new (DELETED_CODE, G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
+
+  for (g_regex_match (regex, maps, 0, &match); g_match_info_matches (match); g_match_info_next (match, NULL))
+    {
+      g_autofree char *path = g_match_info_fetch (match, 1);
+
+      if (g_str_has_prefix (path, "/usr/") || g_str_has_prefix (path, "/lib/")
+          || g_file_test (path, G_FILE_TEST_IS_REGULAR))
+        return g_steal_pointer (&path);
+    }
+  return NULL;
+}
+
+void
+upgrade_review_run (const ReplicaDriver *driver, ClusterResource *resource, ClusterReview *review)
+{
+  g_autofree char *pid = cluster_review_is_running (review) ? find_server (driver, resource) : NULL;
+  g_autofree char *maps = pid != NULL ? read_process_file (pid, "maps") : NULL;
+  g_autofree char *replaced = maps != NULL ? find_replaced (maps) : NULL;
+  g_autofree char *program = replaced != NULL ? find_program (pid) : NULL;
+  g_autofree char *message = NULL;
+  const char *name = CLUSTER_REVIEW_UPGRADED;
+
+  if (program == NULL)
+    return;
+  message = g_strdup_printf (g_str_equal (replaced, program) ? _("the program '%.256s' has been replaced")
+                                                             : _("the library '%.256s' has been replaced"), replaced);
+  if (is_package_manager_busy (review))
+    name = CLUSTER_REVIEW_UPGRADING;
+  else
+    check_program (driver, resource, program, review);
+  cluster_review_add (review, CLUSTER_REVIEW_PENDING,
+                      cluster_resource_get_boolean (resource, "RestartAfterUpgrade") ? name : "", message);
+}
