@@ -1,0 +1,98 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Follows the manual's procedure for a major upgrade of a replicated PostgreSQL, with the real pg_upgrade.
+#
+#   test-postgresql-major.sh BUILD_DIRECTORY
+set -euo pipefail
+
+here=$(dirname "$(readlink -f "$0")")
+# shellcheck source=tests/lab/machines.sh
+. "$here/machines.sh"
+# shellcheck source=tests/lab/newer-postgresql.sh
+. "$here/newer-postgresql.sh"
+need_lab
+old=$(find /etc/postgresql -mindepth 1 -maxdepth 1 -printf '%f\n' | sort -n | tail -n 1)
+new=$((old < 17 ? 17 : old + 1))
+find_postgresql $new
+open_lab pg-major 2 "$1"
+# shellcheck source=tests/lab/database-pair.sh
+. "$here/database-pair.sh"
+
+sql () { as_postgres "$1" psql -h /run/postgresql -p 5432 -XAtqc "$2"; }
+runs () { sql_says "$1" "SELECT current_setting('server_version_num')::int / 10000" "$2"; }
+prepare () { on "$1" cluster resource control db-server prepare-upgrade; }
+# refuses TEXT COMMAND...
+refuses ()
+{
+  local said
+
+  ! said=$("${@:2}" 2>&1) || wrong "not refused: ${*:2}"
+  [[ $said == *"$1"* ]] || wrong "“$1” is not in: $said"
+}
+
+step "a second version changes nothing, also for a resource of an earlier release"
+boot_pair
+on n1 pg_ctlcluster "$old" main restart
+sql n1 "CREATE TABLE t (n int)"
+create_group db postgresql-replicated "$address"
+on n1 cluster online db
+add_rows n1
+expect_rows n1
+for node in n1 n2; do
+  install_postgresql $node $new
+  on $node pg_createcluster $new main -- --no-sync
+done
+refuses "cluster offline db" prepare n1
+on n1 cluster offline db
+on n1 cluster attribute delete "$(on n1 cluster attribute list --json | grep -o 'replication-[0-9a-f]*-version' | sed -n 1p)"
+on n1 cluster online db
+expect_rows n1
+
+step "neither does the property alone"
+on n1 cluster resource set db-server Version=$new
+finds n1 "has not been upgraded" || wrong "the unused value of Version is not reported"
+on n1 cluster offline db
+on n1 cluster online db
+expect_rows n1
+runs n1 "$old" || wrong "the version has changed"
+
+step "without pg_upgrade, no empty instance is promoted, and the upgrade can be given up"
+on n1 cluster offline db
+refuses "Run this command on n1" prepare n2
+prepare n1
+on n1 cluster online db --no-wait
+for node in n1 n2; do
+  within 120 shows "$node has no usable data"
+  refuses "$node has no data" on n1 cluster resource control db-server force-promote node=$node
+done
+! shows force-promote || wrong "a node without data offers force-promote"
+on n1 cluster offline db
+on n1 cluster resource set db-server Version="$old"
+on n1 cluster online db
+within 120 is_paired "$(primary_seen_by n1)"
+primary_is n1 n1 || switch_to n1
+add_rows n1
+expect_rows n1
+
+step "the manual's procedure, with a replica that has no instance of the new version"
+on n2 pg_dropcluster $new main
+on n1 cluster offline db
+on n1 cluster resource set db-server Version=$new
+prepare n1
+on n1 pg_upgradecluster -v $new -m upgrade "$old" main
+refuses "already has data" prepare n1
+on n1 cluster online db
+add_rows n1
+expect_rows n1
+runs n2 $new || wrong "the replica does not run the new version"
+
+step "the old instances can be dropped, and the new database switches over"
+for node in n1 n2; do
+  on $node pg_dropcluster "$old" main
+done
+switch_to n2
+add_rows n2
+expect_rows n2
+on n1 cluster validate || true
+on n1 cluster problems || true
