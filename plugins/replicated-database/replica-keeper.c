@@ -475,6 +475,7 @@ replica_keeper_control (ClusterResource *resource, const char *verb, GVariant *i
   Keeper *keeper = cluster_resource_get_instance (resource);
 
   if (g_str_equal (verb, REPLICA_VERB_UPGRADE))
-    return replica_upgrade_prepare (keeper->driver, resource, output, error);
+    return replica_upgrade_prepare (keeper->driver, resource, g_atomic_pointer_get (&keeper->thread) != NULL, output,
+                                    error);
   return replica_control_run (keeper->instance, verb, input, output, error);
 }

@@ -26,12 +26,11 @@ find_confirmation (ReplicaInstance *self, gboolean *is_confirmed, GError **error
 }
 
 static gboolean
-check_last_primary (ReplicaInstance *self, GError **error)
+check_last_primary (ReplicaInstance *self, gboolean is_running, GError **error)
 {
   ClusterResource *resource = self->server->resource;
-  g_auto (GStrv) active = cluster_resource_dup_nodes (resource, CLUSTER_NODES_ACTIVE);
 
-  if (active[0] != NULL)
+  if (is_running)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
                  _("The database is running, so it cannot be upgraded. First run: cluster offline %s"),
                     cluster_resource_get_group_name (resource));
@@ -67,13 +66,13 @@ check_complete (ReplicaInstance *self, GError **error)
 }
 
 static char *
-prepare (ReplicaInstance *self, GError **error)
+prepare (ReplicaInstance *self, gboolean is_running, GError **error)
 {
   ReplicaServer *server = self->server;
   g_autofree char *command = NULL;
   gboolean is_upgraded;
 
-  if (!replica_instance_load_record (self, error) || !check_last_primary (self, error)
+  if (!replica_instance_load_record (self, error) || !check_last_primary (self, is_running, error)
       || !server->driver->choose_version (server, FALSE, &is_upgraded, error) || !replica_server_locate (server, error)
       || !check_complete (self, error))
     return NULL;
@@ -100,7 +99,11 @@ replica_upgrade_locate (ReplicaInstance *self, gboolean *is_upgraded, GError **e
 
 /* The verb has an instance of its own, because the keeper's belongs to its thread. */
 ClusterResourceResult
-replica_upgrade_prepare (const ReplicaDriver *driver, ClusterResource *resource, GVariant **output, GError **error)
+replica_upgrade_prepare (const ReplicaDriver *driver,
+                         ClusterResource *resource,
+                         gboolean is_running,
+                         GVariant **output,
+                         GError **error)
 {
   ReplicaInstance *self;
   g_autofree char *message = NULL;
@@ -108,7 +111,7 @@ replica_upgrade_prepare (const ReplicaDriver *driver, ClusterResource *resource,
   if (driver->prepare_upgrade == NULL)
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   self = replica_instance_new (driver, resource);
-  message = prepare (self, error);
+  message = prepare (self, is_running, error);
   replica_instance_free (self);
   if (message == NULL)
     return CLUSTER_RESOURCE_FAILED;

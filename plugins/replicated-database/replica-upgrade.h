@@ -11,6 +11,9 @@
 /* Replaces replica_server_locate() at a start. Sets @is_upgraded if this node's data is the result of an upgrade that
  * was prepared after the last promotion. */
 gboolean replica_upgrade_locate (ReplicaInstance *self, gboolean *is_upgraded, GError **error);
-/* The control verb. */
-ClusterResourceResult
-replica_upgrade_prepare (const ReplicaDriver *driver, ClusterResource *resource, GVariant **output, GError **error);
+/* The control verb. @is_running is about the instance on this node. */
+ClusterResourceResult replica_upgrade_prepare (const ReplicaDriver *driver,
+                                               ClusterResource *resource,
+                                               gboolean is_running,
+                                               GVariant **output,
+                                               GError **error);

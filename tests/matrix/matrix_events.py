@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterator
 from lab_machine import CONTROL, Machine
 from matrix_clients import DISKS
 from matrix_rows import Row
-from matrix_site import Site, run_together, shell
+from matrix_site import Site, is_about, run_together, shell
 
 # A fault can add complaints about single rows to the dictionary that it yields, also during its repair.
 Fault = Iterator[dict[Row, str]]
@@ -215,9 +215,11 @@ def reinstall(row: Row) -> str:
 
 
 def upgrade(site: Site, rows: list[Row]) -> Fault:
-    """A package need not restart its server. The replaced program is then a problem until a person restarts it."""
+    """A package need not restart its server. The replaced program is then a problem until a person restarts it.
+    The cluster restarts a replicated database by itself."""
     yield from administer(reinstall)(site, rows)
-    pending = {problem["name"] for problem in site.get_opinion().problems if "restart" in problem["summary"]}
+    pending = {problem["name"] for problem in site.get_opinion().problems if "restart" in problem["summary"]
+               and not any(is_about(row, problem) for row in rows if row.template.endswith("-replicated"))}
     run_together(lambda name: shell(site.viewer, f"cluster resource restart {name}", check=False), pending)
 
 
@@ -286,7 +288,7 @@ EVENTS = (
           applies=lambda row: row.is_tcp, excuse=NO_FIREWALL),
     Event("disk-full", fill_disk, **STANDBY, is_reported=True),
     # On all nodes
-    Event("reinstall", upgrade, Expect.NO_FAILURE, lambda row: row.package, "it has no package"),
+    Event("reinstall", upgrade, Expect.NO_FAILURE, lambda row: row.package, "it has no package", watch_s=45),
     Event("reload", change_and_reload, Expect.NO_FAILURE, lambda row: row.configuration and row.reload,
           "its server cannot reload"),
     Event("logrotate", administer(rotate_logs), Expect.NO_FAILURE, lambda row: row.logs, "it has no log file"),
