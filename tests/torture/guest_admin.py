@@ -227,12 +227,15 @@ class Admin:
     def do_hot_plug(self, guest: Guest) -> None:
         """Takes the data disk from its guest, often without changing that definition, and gives it to this one."""
         statuses = {other: self.await_calm(other) for other in self.guests}
-        status, previous = statuses[guest], self.data_holder
+        previous = self.data_holder
+        if previous is guest:  # it usually passes the disk on
+            guest = self.random.choice(self.guests)
+        status = statuses[guest]
         for other in self.guests:
             if other.virsh(statuses[other].owner, "detach-disk", "sda", "--live")[0]:
                 self.tell(f"    virsh detach-disk {other.name} --live on {statuses[other].owner}")
         self.data_holder = None
-        if previous is guest or self.random.random() < 0.5:
+        if previous is guest or self.random.random() < 0.3:
             for other in self.guests:
                 self.remove_disk(other, statuses[other].owner, "sda")
         if previous is not guest:
