@@ -89,21 +89,15 @@ check_tablespaces (PostgresqlServer *self, GError **error)
 }
 
 /* The title of a replica's WAL sender is "postgres: NAME: walsender USER ADDRESS(PORT) streaming POSITION". Without
- * @successors, every replica needs the end of the log. */
+ * @successors, every replica needs the end of the log. A sender in a network that has failed cannot deliver it. */
 static gboolean
 is_needed (ReplicaServer *server, char **successors, const char *title)
 {
-  g_auto (GStrv) addresses =
-            successors[0] != NULL ? cluster_resource_dup_node_addresses (server->resource, successors[0]) : NULL;
+  g_autofree char *address = successors[0] != NULL ? replica_server_dup_address (server, successors[0], NULL) : NULL;
+  g_autofree char *words =
+    g_strconcat (" " REPLICA_USER " ", address != NULL ? address : "", address != NULL ? "(" : "", NULL);
 
-  for (guint i = 0; addresses != NULL && addresses[i] != NULL; i++)
-    {
-      g_autofree char *words = g_strconcat (" " REPLICA_USER " ", addresses[i], "(", NULL);
-
-      if (strstr (title, words) != NULL)
-        return TRUE;
-    }
-  return addresses == NULL && strstr (title, " " REPLICA_USER " ") != NULL;
+  return strstr (title, words) != NULL;
 }
 
 /* Ends the WAL senders that are not needed, or all of them. Returns the titles of the others, which change while they
