@@ -4,11 +4,12 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|sickness|one-node|three-nodes|postgresql|guests|nfs|scale|growth|reviews|decision|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|scale|growth|reviews|decision|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. README.md describes --record. --quick measures less often, and nothing with 1000 resources.
-# scale includes growth and reviews. database.py has the options of postgresql, guests.py those of guests, and sickness.py those of sickness.
+# scale includes growth and reviews, and postgresql includes postgresql-clients. database.py and database_clients.py have their options,
+# guests.py those of guests, and sickness.py those of sickness.
 # shellcheck disable=SC2317 # the functions are called as "measure_$part"
 set -euo pipefail
 
@@ -22,11 +23,12 @@ for argument; do
   case $argument in
     --record) record=(--record "$here/../../docs/measured.md") ;;
     scale) whole+=(growth reviews scale) ;;
-    outage | sickness | one-node | three-nodes | postgresql | guests | nfs | growth | reviews | decision | verbs | witness | administrator) whole+=("$argument") ;;
+    postgresql) whole+=(postgresql postgresql-clients) ;;
+    outage | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | growth | reviews | decision | verbs | witness | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(outage sickness one-node three-nodes postgresql guests nfs growth reviews scale decision verbs witness administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(outage sickness one-node three-nodes postgresql postgresql-clients guests nfs growth reviews scale decision verbs witness administrator)
 
 figures=$build/bench
 if [[ " ${arguments[*]} " == *" --quick "* ]]; then
@@ -86,17 +88,21 @@ measure_three-nodes ()
   "$lab" down
 }
 
-measure_postgresql ()
+# measure_databases PROGRAM PART [PACKAGE]...
+measure_databases ()
 {
   local CLUSTER_LAB_ROOT=${CLUSTER_LAB_ROOT:-}
 
-  install_peers resource-agents-paf patroni python3-etcd etcd-server
+  install_peers patroni python3-etcd etcd-server "${@:3}"
   "$lab" up 3 --tree "$tree" --setup "$here/../lab/fence-setup.sh" --disk "$disk"
   "$here/three-nodes-setup.sh"
-  /usr/bin/python3 "$here/database.py" "$figures/postgresql.json" "${arguments[@]}"
+  /usr/bin/python3 "$here/$1" "$figures/$2.json" "${arguments[@]}"
   "$lab" down
   remove_peers
 }
+
+measure_postgresql () { measure_databases database.py postgresql resource-agents-paf; }
+measure_postgresql-clients () { measure_databases database_clients.py postgresql-clients; }
 
 measure_guests ()
 {

@@ -8,6 +8,10 @@ SIDES = {"cluster-server": "Cluster Server", "pacemaker": "Pacemaker with PAF", 
          "patroni": "Patroni", "patroni-tuned": "… tuned"}
 # The label, the figure, and how many times faster than the better peer with default timing it must be
 OUTAGES = (("Outage on a power cut, in s", "power_cut", 3), ("Outage on a switchover, in s", "switchover", 1))
+CLIENT_ROWS = {"pooled": ("Switchover through PgBouncer, with a logical consumer and a slow replica, in s", 2),
+               "drain": ("Longest commit while the only replica is drained, in s", 3),
+               "cable": ("Outage when the primary's first cable is pulled, in s", 2),
+               "power-cut": ("Outage on a power cut, in s", 2)}
 
 
 def make_database_table(figures):
@@ -30,4 +34,25 @@ def make_database_table(figures):
         table.add([label, *map(format_figure, collect(key).values())], "0", ours[key] == 0 if key in ours else None,
                   is_recorded=key == "lost")
     table.add(["Load average of the host", *(format_series(load, 1) for load in collect("load").values())])
+    return table
+
+
+def make_database_clients_table(figures):
+    ours, theirs = figures.get("cluster-server", {}), figures.get("patroni", {})
+    table = Table(describe_runs([*(ours.get(part) for part in CLIENT_ROWS), theirs.get("pooled"), theirs.get("drain")]),
+                  ["Measurement", "Cluster Server", "Patroni"])
+    limits = {part: median(theirs[part]) for part in ("pooled", "drain") if theirs.get(part)}
+    if ours.get("power-cut"):
+        limits["cable"] = 2 * median(ours["power-cut"])
+    for part, (label, digits) in CLIENT_ROWS.items():
+        is_optional = part in ("cable", "power-cut") and not theirs.get(part)
+        table.add([label, format_series(ours.get(part), digits),
+                   NOT_APPLICABLE if is_optional else format_series(theirs.get(part), digits)],
+                  f"≤ {limits[part]:.{digits}f}" if part in limits else "",
+                  median(ours[part]) <= limits[part] if part in limits and ours.get(part) else None, is_recorded=True)
+    stuck = [sum(side["stuck"]) if "stuck" in side else None for side in (ours, theirs)]
+    lost = [side.get("lost") for side in (ours, theirs)]
+    for label, counts in ("Connections stuck after the switchovers", stuck), ("Acknowledged rows lost", lost):
+        table.add([label, *map(format_figure, counts)], "0", None if counts[0] is None else counts[0] == 0, True)
+    table.add(["Load average of the host", *(format_series(side.get("load"), 1) for side in (ours, theirs))])
     return table

@@ -67,6 +67,12 @@ class Side:
     def bring_back(self, victim: Machine) -> None:
         victim.power_on()
 
+    def drain(self, replica: Machine) -> None:
+        raise NotImplementedError
+
+    def resume(self, replica: Machine) -> None:
+        raise NotImplementedError
+
     def stop_others(self) -> None:
         for machine in self.machines:
             machine.run("systemctl", "mask", "--now", "clusterd.service")
@@ -75,6 +81,7 @@ class Side:
 
 class ClusterServer(Side):
     name = "Cluster Server"
+    PROPERTIES: list[str] = []
 
     def start(self) -> None:
         first = self.machines[0]
@@ -84,6 +91,8 @@ class ClusterServer(Side):
         # Fifty failovers in a row are far more than a cluster accepts by default.
         first.run("cluster", "group", "create", "db", "--template=postgresql-replicated", f"--set=address={ADDRESS}",
                   "FailoverThreshold=1000")
+        for assignment in self.PROPERTIES:
+            first.run("cluster", "resource", "set", "db-server", assignment)
         first.run("cluster", "online", "db")
 
     def is_ready(self, primary: Machine) -> bool:
@@ -93,8 +102,20 @@ class ClusterServer(Side):
     def switch_over(self, primary: Machine, successor: Machine) -> None:
         primary.run("cluster", "promote", "db", successor.name)
 
+    def drain(self, replica: Machine) -> None:
+        replica.run("cluster", "node", "drain", replica.name, "--yes")
+
+    def resume(self, replica: Machine) -> None:
+        replica.run("cluster", "node", "resume", replica.name)
+
     def stop(self) -> None:
         self.machines[0].run("cluster", "offline", "db")
+
+
+class LogicalClusterServer(ClusterServer):
+    """Permits logical slots, and a switchover that loses them."""
+
+    PROPERTIES = ["Settings.wal_level=logical", "ExpendableSlots=*"]
 
 
 class TunedPaf(Side):
@@ -252,7 +273,8 @@ class Patroni(Side):
 
     def list_members(self, primary: Machine) -> list[dict[str, str]]:
         answer = primary.run("curl", "--silent", f"http://{get_address(primary)}:8008/cluster", check=False)
-        return list(json.loads(answer)["members"]) if answer.startswith("{") else []
+        members = json.loads(answer)["members"] if answer.startswith("{") else []
+        return [member for member in members if member["name"] in map(str, self.machines)]
 
     def list_successors(self, primary: Machine) -> list[Machine]:
         names = [member["name"] for member in self.list_members(primary) if member["role"] == "sync_standby"]
@@ -260,7 +282,7 @@ class Patroni(Side):
 
     def is_ready(self, primary: Machine) -> bool:
         members = self.list_members(primary)
-        return ([member["state"] in ("running", "streaming") for member in members] == [True] * 3
+        return ([member["state"] in ("running", "streaming") for member in members] == [True] * len(self.machines)
                 and len({member.get("timeline") for member in members}) == 1 and bool(self.list_successors(primary)))
 
     def switch_over(self, primary: Machine, successor: Machine) -> None:
@@ -281,3 +303,46 @@ class TunedPatroni(Patroni):
 
     name = "Patroni, shortest timing"
     TIMING = {"ttl": 20, "loop_wait": 1, "retry_timeout": 3}
+
+
+class AddressedPatroni(Patroni):
+    """With a callback that gives the primary the virtual IP address, so that its clients are set up like ours."""
+
+    has_address = True
+    CALLBACK = "/etc/patroni/move-address"
+
+    def configure(self, machine: Machine) -> None:
+        super().configure(machine)
+        machine.path(self.CALLBACK).write_text(
+            f'#!/bin/sh\n[ "$1" != on_stop ] && [ "$2" = master -o "$2" = primary ] '
+            f'|| exec ip address del {ADDRESS}/24 dev eth0\n'
+            f'ip address replace {ADDRESS}/24 dev eth0 && busybox arping -q -U -c 1 -I eth0 {ADDRESS}\n')
+        machine.path(self.CALLBACK).chmod(0o755)
+        unit = machine.path("/etc/systemd/system/patroni.service.d")
+        unit.mkdir(exist_ok=True)
+        (unit / "address.conf").write_text("[Service]\nAmbientCapabilities=CAP_NET_ADMIN CAP_NET_RAW\n")
+        machine.run("systemctl", "daemon-reload")
+        config = json.loads(machine.path(self.CONFIG).read_text())
+        config["postgresql"]["callbacks"] = dict.fromkeys(["on_start", "on_stop", "on_role_change"], self.CALLBACK)
+        config["bootstrap"]["dcs"]["postgresql"]["parameters"] = {"wal_level": "logical"}
+        config["bootstrap"]["dcs"]["ignore_slots"] = [{"type": "logical"}]
+        machine.path(self.CONFIG).write_text(json.dumps(config))
+
+    def settle(self) -> Machine:
+        """A request that changes no setting begins Patroni's next cycle at once, which shortens the run."""
+        def find() -> Machine | None:
+            primary = self.find_primary(len(self.machines) - 1)
+            if primary is not None and self.is_ready(primary):
+                return primary
+            for machine in self.up():
+                machine.run("curl", "--silent", "--request", "PATCH", "--data", '{"synchronous_mode": true}',
+                            f"http://{get_address(machine)}:8008/config", check=False)
+            return None
+        found: Machine = wait_for(find, SETTLE_S, "Patroni to have a primary and its replicas", 1)
+        return found
+
+    def drain(self, replica: Machine) -> None:
+        replica.run("systemctl", "stop", "patroni")
+
+    def resume(self, replica: Machine) -> None:
+        replica.run("systemctl", "start", "patroni")

@@ -15,7 +15,7 @@ import sys
 from functools import partial
 
 import report_rows as rows
-from database_report import make_database_table
+from database_report import make_database_clients_table, make_database_table
 from guest_report import make_guests_table
 from outage_report import make_outage_table
 from report_table import MISSING, NOT_APPLICABLE, Table, format_figure, format_table
@@ -37,6 +37,7 @@ PARTS = {
     "outage": ("Client outage", make_outage_table),
     "sickness": ("Sick servers", make_sickness_table),
     "postgresql": ("Replicated PostgreSQL", make_database_table),
+    "postgresql-clients": ("Clients of replicated PostgreSQL", make_database_clients_table),
     "guests": ("Virtual machines", make_guests_table),
     "nfs": ("NFS share", partial(make_comparison, rows.NFS, "Both clusters run the same agents on the same virtual machines.")),
     "one-node": ("One node", partial(make_comparison, rows.ONE_NODE, "One run for memory, CPU and 1000 OCF resources, otherwise medians of 3 to 5.")),

@@ -112,6 +112,14 @@ class Report(unittest.TestCase):
         self.assertRegex(done.stderr, "^missed: The load balancer's proxy answers.*\n"
                          "missed: The web server hangs.*\nmissed: Restarts and moves.*\n$")
 
+    def test_database_clients_are_judged_beside_patroni_and_our_power_cut(self):
+        ours = {"pooled": [1], "drain": [0.02], "cable": [7], "power-cut": [3], "stuck": [0, 1], "lost": 0}
+        theirs = {"pooled": [15], "drain": [0.03], "stuck": [0], "lost": 0}
+        page, done = record({"postgresql-clients": {"cluster-server": ours, "patroni": theirs}}, "postgresql-clients")
+        self.assertIn("first cable is pulled, in s | 7.00 (7.00 to 7.00) | – |\n", page)
+        self.assertEqual(page.count("## Clients of replicated PostgreSQL"), 1)
+        self.assertRegex(done.stderr, "^missed: Outage when.*\nmissed: Connections stuck.*\n$")
+
     def test_new_section_is_appended(self):
         page, done = record({"nfs": compare(report_rows.NFS)}, "nfs", page="# Title\n")
         self.assertRegex(page, r"^# Title\n\n## NFS share\n\n.+\n\n(\|.*\n){4}$")

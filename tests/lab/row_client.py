@@ -6,7 +6,7 @@ usage: row_client.py write LOG ADDRESS...    one writer for each address, until 
        row_client.py verify LOG ADDRESS      exits 1 if a row is lost or two servers were writable at once
 
 The user app, with the password app, must be able to insert into the table numbers (n bigint) of the database postgres.
-ROW_CLIENT_PAUSE_S sets the time between two statements of a writer.
+ROW_CLIENT_PAUSE_S sets the time between two statements of a writer, and ROW_CLIENT_WAIT_S replaces its short timeouts.
 """
 import collections
 import ctypes
@@ -22,6 +22,8 @@ PAUSE_S = float(os.environ.get("ROW_CLIENT_PAUSE_S", 0.02))
 CONNECT_S = 0.1
 LOGIN_S = 2
 STATEMENT_S = 0.5
+if "ROW_CLIENT_WAIT_S" in os.environ:
+    CONNECT_S = LOGIN_S = STATEMENT_S = float(os.environ["ROW_CLIENT_WAIT_S"])
 TIMELINE = "CASE WHEN NOT pg_is_in_recovery() THEN substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END"
 
 # A server was writable between began and ended. number is the acknowledged row, or 0.
