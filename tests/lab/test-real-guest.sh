@@ -90,7 +90,7 @@ cp "$here"/{make-linux-guest.sh,linux-guest-init.sh} "$shared/"
 on n1 /shared/make-linux-guest.sh /shared/linux-guest-init.sh /srv/linux
 on n1 virt-install --name linux --osinfo debian11 --virt-type qemu --machine q35 --memory 320 --vcpus 1 --import --noautoconsole \
   --boot uefi,firmware.feature0.name=secure-boot,firmware.feature0.enabled=no --tpm emulator,model=tpm-crb,version=2.0 \
-  --disk type=block,source.dev=/srv/linux,driver.type=qcow2,cache=none --network none --graphics none --controller usb,model=none \
+  --disk type=block,source.dev=/srv/linux,driver.type=qcow2,cache=none --network none --graphics none --controller usb,model=none --sysinfo system.serial=new \
   --channel unix,target.type=virtio,target.name=org.qemu.guest_agent.0 \
   --serial file,path=/shared/console.log --xml ./devices/serial/source/@append=on
 await_boot n1 1
