@@ -17,15 +17,14 @@
 #define POLLS_BEFORE_CHECK 50
 #define AUTO_FILE "postgresql.auto.conf"
 
-/* Empty if there is no upstream, or its node was evicted. */
+/* Empty if there is no upstream. */
 static char *
 dup_primary_conninfo (PostgresqlServer *self)
 {
   g_autofree char *name = postgresql_server_name_standby (self, cluster_resource_get_node_name (self->base.resource));
-  g_autofree char *conninfo =
-    self->upstream != NULL ? postgresql_server_dup_conninfo (self, self->upstream, NULL) : NULL;
 
-  return conninfo != NULL ? g_strconcat (conninfo, " application_name=", name, NULL) : g_strdup ("");
+  return self->upstream_conninfo != NULL ? g_strconcat (self->upstream_conninfo, " application_name=", name, NULL)
+                                         : g_strdup ("");
 }
 
 /* A copy that cannot vouch for what it once confirmed reports another history, so elections ignore it. */
@@ -215,6 +214,8 @@ postgresql_config_set_rule (PostgresqlServer *self, const ReplicaRule *rule)
 void
 postgresql_config_set_upstream (PostgresqlServer *self, const char *node)
 {
+  g_free (self->upstream_conninfo);
+  self->upstream_conninfo = node != NULL ? postgresql_server_dup_conninfo (self, node, NULL) : NULL;
   if (g_strcmp0 (node, self->upstream) == 0)
     return;
   g_clear_pointer (&self->own_slot, g_free);

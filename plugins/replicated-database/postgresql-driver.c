@@ -251,6 +251,20 @@ postgresql_shadow (ReplicaServer *server, const char *primary, GError **error)
          && postgresql_retention_update (self, primary, error);
 }
 
+/* After a change of network, the upstream keeps the old WAL sender until wal_sender_timeout. That one holds this
+ * replica's slot, and PostgreSQL would count what both have confirmed as two copies. */
+static gboolean
+end_old_sender (PostgresqlServer *self, const char *node, GError **error)
+{
+  g_autofree char *conninfo = postgresql_server_dup_conninfo (self, node, NULL);
+  g_autofree char *name = postgresql_server_name_standby (self, cluster_resource_get_node_name (self->base.resource));
+  g_autofree char *sql = g_strdup_printf (
+    "SELECT count(pg_terminate_backend(pid, 1000)) FROM pg_stat_replication WHERE application_name = '%s'", name);
+
+  return g_strcmp0 (node, self->upstream) != 0 || g_strcmp0 (conninfo, self->upstream_conninfo) == 0
+         || postgresql_server_execute (self, node, sql, error);
+}
+
 static gboolean
 postgresql_follow (ReplicaServer *server, const char *node, GError **error)
 {
@@ -258,6 +272,8 @@ postgresql_follow (ReplicaServer *server, const char *node, GError **error)
   gint64 deadline = g_get_monotonic_time () + REPLICA_LOCAL_TIMEOUT_MS * G_TIME_SPAN_MILLISECOND;
   gboolean is_receiving = FALSE;
 
+  if (node != NULL && !end_old_sender (self, node, error))
+    return FALSE;
   postgresql_config_set_upstream (self, node);
   if (!postgresql_config_apply (self, error))
     return FALSE;

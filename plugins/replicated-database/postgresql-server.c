@@ -89,6 +89,21 @@ connect_to (PostgresqlServer *self, const char *node, GCancellable *cancellable,
   return connection;
 }
 
+/* A connection through a network that has failed would only time out. */
+static gboolean
+is_usable (PostgresqlServer *self, const char *node, PGconn *connection)
+{
+  g_autofree char *address = node != NULL ? replica_server_dup_address (&self->base, node, NULL) : NULL;
+
+  if (connection == NULL || (node != NULL && g_strcmp0 (address, PQhostaddr (connection)) != 0))
+    return FALSE;
+  /* A server that has closed the connection leaves a message and then the end of the stream. */
+  for (guint i = 0; i < 2; i++)
+    if (!PQconsumeInput (connection))
+      return FALSE;
+  return TRUE;
+}
+
 static PGresult *
 query (PostgresqlServer *self, const char *node, const char *sql, gboolean is_long, GError **error)
 {
@@ -101,8 +116,7 @@ query (PostgresqlServer *self, const char *node, const char *sql, gboolean is_lo
 
   if (g_cancellable_set_error_if_cancelled (cancellable, error))
     return NULL;
-  /* A server that has closed the connection leaves a message and then the end of the stream. */
-  if (connection == NULL || !PQconsumeInput (connection) || !PQconsumeInput (connection))
+  if (!is_usable (self, node, connection))
     {
       g_hash_table_remove (self->connections, key);
       connection = connect_to (self, node, cancellable, &is_sender, error);
@@ -200,6 +214,7 @@ postgresql_server_clear (ReplicaServer *server)
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     g_free (texts[i]);
+  g_free (self->upstream_conninfo);
   g_strfreev (self->environment);
   g_clear_pointer (&self->anchor, PQfinish);
   g_free (self->stored_copies);

@@ -34,11 +34,12 @@ typedef struct
   gboolean has_minimal_log; /* the site's wal_level */
   gboolean awaits_apply;    /* the site's synchronous_commit is remote_apply */
 
-  char *upstream;         /* the node to stream from, or NULL */
-  char *standby_names;    /* the value of synchronous_standby_names */
-  char *written_config;   /* the generated file */
-  char *written_password; /* in the password file */
-  char *role_password;    /* what the replication role is known to have */
+  char *upstream;          /* the node to stream from, or NULL */
+  char *upstream_conninfo; /* its address changes only when the upstream is set again */
+  char *standby_names;     /* the value of synchronous_standby_names */
+  char *written_config;    /* the generated file */
+  char *written_password;  /* in the password file */
+  char *role_password;     /* what the replication role is known to have */
   char *role_hash;
   gboolean is_version_recorded;
   gboolean is_confirmed;     /* the server is known to use the generated file */
