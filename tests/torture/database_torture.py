@@ -24,8 +24,8 @@ from schedule import Fault
 from torture import BAD_LINES, HEALED_SECONDS, HERE, Torture
 
 # The longest duration of each fault, in seconds.
-FAULTS = {"power": 15, "power-all": 3, "partition": 15, "unplug": 15, "freeze": 15, "stop-postgres": 15,
-          "kill-postmaster": 0, "kill-monitor": 0, "kill-service": 0}
+FAULTS = {"power": 15, "power-all": 3, "partition": 15, "unplug": 15, "cable": 20, "freeze": 15,
+          "stop-postgres": 15, "kill-postmaster": 0, "kill-monitor": 0, "kill-service": 0}
 KINDS = (*ACTIONS, *FAULTS)
 ROUNDS_PER_BACKUP = 8
 SCHEMA = "CREATE ROLE app LOGIN PASSWORD 'app'; CREATE TABLE numbers (n bigint); GRANT ALL ON numbers TO app"
@@ -44,7 +44,8 @@ def draw_faults(source, kinds, nodes):
         at += source.uniform(0, source.choice([1, 6]))  # a switchover takes less than a second
         kind, node = source.choice(kinds), source.choice([nodes[0], *nodes])
         sides = f"{node} {','.join(other for other in nodes if other != node)}" if kind == "partition" else ""
-        yield Fault(at, source.uniform(0, FAULTS[kind]), kind, node, sides)
+        cable = source.choice("001") if kind == "cable" else ""
+        yield Fault(at, source.uniform(0, FAULTS[kind]), kind, node, sides or cable)
 
 
 def draw_actions(seed, kinds):
@@ -103,6 +104,8 @@ class DatabaseTorture(Torture):
         self.commits.feed(self.rows.read())
         if overlap := self.commits.find_overlap():
             raise Failure(overlap)
+        if outdated := self.dba.find_outdated_server():
+            return outdated
         if self.commits.last_served < since:
             return "no client can commit through the virtual IP address"
         roles = {node: self.dba.sql(node, "SELECT pg_is_in_recovery()") for node in self.lab.names}
@@ -153,8 +156,8 @@ class DatabaseTorture(Torture):
         source = random.Random(f"{self.seed}.{number}")
         nodes = [self.primary, *source.sample(self.list_replicas(), 2)]
         planned = list(draw_faults(source, [kind for kind in self.kinds if kind in FAULTS], nodes))
-        # A primary that was started by hand has the only copy of its commits.
-        if action == "restart-by-hand" or (action and source.random() < 0.4):
+        # A primary that was started by hand has the only copy of its commits. Faults end with all cables in.
+        if action in ("restart-by-hand", "pull-cable") or (action and source.random() < 0.4):
             planned = []
         self.tell(f"round {number}: {action or 'only faults'}; the primary is {self.primary}")
         self.injected.update(filter(None, [action, *(fault.kind for fault in planned)]))
@@ -166,6 +169,9 @@ class DatabaseTorture(Torture):
         command.join()
         self.dba.resume_replay()
         self.await_database()
+        if self.dba.cable:
+            self.dba.plug_cable_in()
+            self.await_database()
         if not planned:
             self.dba.check_settings()
         self.dba.tidy()

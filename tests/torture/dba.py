@@ -4,13 +4,15 @@
 Each action begins on a healthy database, where every acknowledged row has two copies, and damages at most one copy.
 It may return the arguments of a cluster command, which then runs at the same time as the faults of the round.
 """
+import pathlib
 import shutil
 import subprocess
 import time
 
 ACTIONS = ("switchover", "rolling-restart", "offline-online", "restart-by-hand", "restore", "empty", "recovery-target",
-           "pause-replay", "alter-system", "max-connections", "rebuild")
+           "pause-replay", "alter-system", "max-connections", "rebuild", "pull-cable", "upgrade-package")
 AS_POSTGRES = ("setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "env", "-C", "/")
+REPLACE_SERVER = pathlib.Path(__file__).resolve().parent.parent / "lab/replace-server.py"
 RESTART = ("resource", "restart", "db-server")
 RECOVERY_TARGETS = ("recovery_target_time = '2024-01-01 00:00:00+00'", "recovery_target = 'immediate'",
                     "recovery_target_lsn = '0/1000000'", "recovery_target_timeline = 'current'")
@@ -31,6 +33,8 @@ class Dba:
         self.leftover = f"/etc/postgresql/{self.version}/main/conf.d/leftover.conf"
         self.backup = lab.base / "backup"
         self.paused = None  # the node whose replay was paused
+        self.cable = None  # the node and the number of a cable that is out
+        self.is_upgraded = False  # this round has replaced files that the servers run
         self.max_connections = None  # what this round has set
         self.primary = self.replica = self.node = self.random = None  # see act()
 
@@ -78,9 +82,17 @@ class Dba:
             if (value := self.sql(node, "SHOW max_connections")) != self.max_connections:
                 raise Failure(f"max_connections is {value} on {node}, and should be {self.max_connections}")
 
+    def find_outdated_server(self):
+        """Returns a sentence if the cluster has not restarted a server after an upgrade."""
+        script = "for pid in $(pgrep -x postgres); do grep -s ' /usr/.* (deleted)' /proc/$pid/maps; done; true"
+        for node in self.lab.names if self.is_upgraded else ():
+            if self.lab.inside(node, "sh", "-c", script) != (True, ""):
+                return f"the server of {node} still runs files that were replaced"
+        return None
+
     def tidy(self):
         """Removes leftover settings and set-aside data. Call it only after the rows have been verified."""
-        self.max_connections = None
+        self.max_connections, self.is_upgraded = None, False
         for node in self.lab.names:
             self.path(node, self.leftover).unlink(missing_ok=True)
             self.must_sql(node, "ALTER SYSTEM RESET ALL", "SELECT pg_reload_conf()")
@@ -180,3 +192,24 @@ class Dba:
     def do_rebuild(self):
         self.cluster("resource", "control", "db-server", "rebuild", f"node={self.replica}")
         time.sleep(2)
+
+    def do_pull_cable(self):
+        """The cable stays out until the database is healthy without it. The clients are in network 0."""
+        self.cable = self.random.choice([(self.primary, 0), (self.primary, 0), (self.replica, 0), (self.node, 1)])
+        self.tell(f"{self.cable[0]} loses cable {self.cable[1]}")
+        self.lab.lab("cut", *self.cable)
+        time.sleep(8)
+
+    def plug_cable_in(self):
+        self.lab.lab("heal", *self.cable)
+        self.cable = None
+
+    def do_upgrade_package(self):
+        """As unattended-upgrades does, on one node or on all. The cluster then restarts the servers."""
+        package = self.random.choice(["postgresql", "postgresql", "library"])
+        self.is_upgraded = True
+        for node in self.random.choice([[self.node], self.random.sample(self.lab.names, len(self.lab.names))]):
+            self.tell(f"{node} upgrades the package {package}")
+            self.must(node, "python3", "-c", REPLACE_SERVER.read_text(), package, f"--seconds={self.random.uniform(0, 3)}")
+        # The faults of the round strike before or during the restarts.
+        time.sleep(self.random.uniform(0, 10))
