@@ -182,6 +182,8 @@ fake_database_note_record (FakeNode *writer, const char *text)
     {
       gboolean is_forced = world.record->base == world.record->generation;
 
+      if (world.was_rolled_back && !fake_log_is_prefix (&world.acknowledged, &writer->data.log))
+        world.acknowledged.length = 0;
       if (is_forced && (world.forced_nodes & 1U << writer->index) != 0)
         {
           if (!fake_log_is_prefix (&world.acknowledged, &writer->data.log))

@@ -172,6 +172,7 @@ typedef struct
   FakeNode *demoting;
   FakeNode *stopping;
   guint forced_nodes; /* a bit for each node that the operator has chosen with force-promote */
+  gboolean was_rolled_back; /* a whole machine was, so the next election may miss commits */
   gboolean is_offline;
   gboolean is_over;
 } FakeWorld;

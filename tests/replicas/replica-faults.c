@@ -127,6 +127,18 @@ replica_faults_strike (void)
 }
 
 void
+replica_faults_force_quorum (FakeNode *node, GHashTable *old)
+{
+  world_tell (node, "has its quorum forced");
+  FOR_EACH_NODE (each)
+    {
+      each->until = (FakeFaults){ .power = each != node ? fiber_now () + draw_time (0, 60000) : 0 };
+      world_cut_power (each);
+    }
+  fake_attributes_force_quorum (old);
+}
+
+void
 replica_faults_damage (GHashTable *old)
 {
   FakeNode *node = replica_faults_pick_node ();
@@ -142,12 +154,7 @@ replica_faults_damage (GHashTable *old)
       set_marker (node, NULL);
     }
   else if (kind == 1)
-    {
-      FOR_EACH_NODE (each)
-        world_cut_power (each);
-      world_tell (NULL, "quorum is forced");
-      fake_attributes_force_quorum (old);
-    }
+    replica_faults_force_quorum (node, old);
   else if (kind == 2 && node->server.run != 0 && !node->server.is_primary)
     {
       world_tell (node, "cannot replay any further");
@@ -166,6 +173,44 @@ replica_faults_take_backups (void)
       g_free (node->backup_marker);
       node->backup_marker = g_strdup (g_hash_table_lookup (node->files, MARKER_PATH));
     }
+}
+
+static void
+roll_back (FakeNode *node)
+{
+  g_autofree char *path = g_strconcat (STATE_DIRECTORY "/", REPLICA_MARKER_FILE, NULL);
+
+  world_cut_power (node);
+  world_tell (node, "is rolled back to a snapshot");
+  world.was_rolled_back = TRUE;
+  node->data = node->backup;
+  set_marker (node, node->backup_marker);
+  g_hash_table_insert (node->files, g_steal_pointer (&path), g_strdup (node->backup_marker));
+}
+
+void
+replica_faults_lose_confirmations (void)
+{
+  FakeNode *primary = world.owner;
+  FakeNode *witness = &world.nodes[(primary->index + draw (1, world.n_nodes - 1)) % world.n_nodes];
+  guint kind = draw (0, 2);
+
+  replica_faults_take_backups ();
+  FOR_EACH_NODE (node)
+    if (node != witness && chance (80))
+      node->until.lag = FOREVER;
+  if (kind == 0)
+    witness->server.damaged_at = witness->server.replayed;
+  fiber_sleep (SECONDS (4));
+  witness->until.lag = FOREVER;
+  if (kind == 1)
+    restore (witness, witness);
+  else if (kind == 2)
+    roll_back (witness);
+  witness->until.power = 0;
+  fiber_sleep (draw_time (0, 5000));
+  power_off (primary);
+  fiber_sleep (SECONDS (30));
 }
 
 /* Of three nodes, a replica that is ahead has the only other copy of a commit, so it must be within reach. */
@@ -218,6 +263,7 @@ replica_faults_lose_primary (void)
     {
       fiber_sleep (kind == 2 ? draw_time (0, 1500) : 0);
       power_off (primary);
+      primary->fence_at = fiber_now () + draw_time (1000, 25000);
     }
   fiber_sleep (SECONDS (2));
   other->until.lag = 0;

@@ -8,9 +8,13 @@
 FakeNode *replica_faults_pick_node (void);
 /* A fault that the database must survive without an operator. */
 void replica_faults_strike (void);
+/* All machines restart with the attributes @old, and @node is the first. */
+void replica_faults_force_quorum (FakeNode *node, GHashTable *old);
 /* Empties, restores or damages a copy, or forces quorum with the attributes @old. An operator may then be needed. */
 void replica_faults_damage (GHashTable *old);
 void replica_faults_take_backups (void);
 /* Takes the primary away for good, and adds faults that leave a majority of replicas able to take over. */
 void replica_faults_lose_primary (void);
+/* A replica loses commits that few others have, and then the primary fails. */
+void replica_faults_lose_confirmations (void);
 void replica_faults_heal (void);

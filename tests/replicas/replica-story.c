@@ -80,6 +80,7 @@ recover (gboolean has_operator)
       fiber_sleep (POLL);
     }
   world.forced_nodes = 0;
+  world.was_rolled_back = FALSE;
   if (world.violation == NULL)
     world_tell (NULL, "the database is healthy");
 }
@@ -105,7 +106,9 @@ suffer_faults (gboolean has_damage)
 static void
 lose_primary (void)
 {
-  const FakeNode *lost = world.owner;
+  g_autoptr (GHashTable) old = fake_attributes_copy (world.attributes);
+  FakeNode *lost = world.owner;
+  gboolean forces_quorum = chance (20);
   gint64 began;
 
   replica_faults_lose_primary ();
@@ -114,7 +117,12 @@ lose_primary (void)
       break;
     else if (fiber_now () > began + TAKEOVER_LIMIT)
       world_violate ("a majority of the replicas has every acknowledged commit, and none has taken over");
-  recover (FALSE);
+  if (forces_quorum)
+    {
+      replica_faults_force_quorum (lost, old);
+      fiber_sleep (SECONDS (40));
+    }
+  recover (forces_quorum);
 }
 
 /* The commits that the last primary takes by hand must be served afterwards. Those of a replica must be kept. */
@@ -174,11 +182,16 @@ run_period (void)
 
   if (kind == 0)
     start_by_hand ();
-  else if (kind <= 3 && !g_str_equal (world.mode, "asynchronous")
+  else if (kind == 1)
+    {
+      replica_faults_lose_confirmations ();
+      recover (TRUE);
+    }
+  else if (kind <= 4 && !g_str_equal (world.mode, "asynchronous")
            && (world.n_nodes > 2 || g_str_equal (world.mode, "synchronous")))
     lose_primary ();
   else
-    suffer_faults (kind >= 7);
+    suffer_faults (kind >= 8);
 }
 
 char *
@@ -192,8 +205,10 @@ replica_story_run (guint32 seed, gboolean is_verbose, FakeCounts *counts)
   fake_cluster_start ();
   if (chance (30))
     {
+      FOR_EACH_NODE (node)
+        node->until.errors = fiber_now () + SECONDS (15);
       replica_faults_pick_node ()->crash_countdown = draw (1, 400);
-      fiber_sleep (SECONDS (8));
+      fiber_sleep (SECONDS (15));
     }
   for (guint n = chance (30) ? draw (1, 4) : 0; n > 0; n--)
     {

@@ -9,8 +9,8 @@ import pathlib
 import sys
 
 BALLOT, ELECTION, FOLLOWER = "replica-ballot.c", "replica-election.c", "replica-follower.c"
-LEADER, MARKER, PROMOTION = "replica-leader.c", "replica-marker.c", "replica-promotion.c"
-REJOIN, RELAY = "replica-rejoin.c", "replica-relay.c"
+MARKER, PROMOTION, REACH = "replica-marker.c", "replica-promotion.c", "replica-reach.c"
+REJOIN, RELAY, ROUND = "replica-rejoin.c", "replica-relay.c", "replica-round.c"
 
 
 def never(file: str, condition: str) -> list[tuple[str, str, str]]:
@@ -28,15 +28,26 @@ MUTANTS = [
     ("the server gets a weaker rule before the record has it", never(ELECTION, "!replica_rule_equal (next, recorded)")),
     ("positions of other generations count in elections", never(BALLOT, "!g_str_equal (reading->history, record->history)")),
     ("a replica follows a new primary without checking its log", always(REJOIN, "plan (self, own) == REPLICA_JOIN_FOLLOW")),
+    ("a copy that cannot follow is always rewound", never(REJOIN, "plan (self, own) != REPLICA_JOIN_REWIND")),
     ("a replaced copy is not set aside",
      [(REJOIN, "self->record->primary, disposal, &problem", "self->record->primary, %s ? REPLICA_DISPOSAL_DISCARD : disposal, &problem")]),
     ("a restored marker is believed", never(MARKER, "marker->stamp < duplicate->stamp")),
+    ("a restored copy votes before it has caught up", never(FOLLOWER, "own->replayed < owed")),
     ("elections ignore a server that was started by hand", never(ELECTION, "election->is_contested")),
+    ("what a server has received counts as replayed", always(PROMOTION, "replayed >= required")),
+    ("a forced quorum leaves the record trusted", never(ELECTION, "election->epoch != record->epoch")),
     ("the new primary acknowledges commits before its record is stored",
      [(PROMOTION, "      || !replica_instance_read (self, own, error)\n",
        "      || (%s && !server->driver->enforce (server, &self->applied, error)) || !replica_instance_read (self, own, error)\n")]),
     ("a failed promotion leaves the server running",
      [(PROMOTION, "  if (!is_done)\n    return CLUSTER_RESOURCE_FAILED", "  if (!is_done)\n    return %s ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED")]),
+    ("a replica whose port is closed is not asked", never(BALLOT, "replica_relay_ask (self, node, &reading)")),
+    ("a candidate loses its score if it cannot ask the other replicas", never(RELAY, "self->vacant_since != 0")),
+    ("only the first network is used", never(REACH, "open != addresses[0]")),
+    ("the replicas wait for a demoted primary that is lost", never(ELECTION, "best < record->end")),
+    ("a candidate waits for a replica that is ahead and unreachable", never(PROMOTION, "ballot->has_enough && drops_tail")),
+    ("a candidate leaves one replica too many ahead of it", [(ELECTION, "unknown >= rule->copies", "unknown >= rule->copies + %s")]),
+    ("an interrupted first promotion counts as data", always(ROUND, "server->marker.state != REPLICA_COPY_PROMOTING")),
     ("a replica that has missed too much log is not copied", never(FOLLOWER, "stall > G_TIME_SPAN_SECOND")),
 ]
 
