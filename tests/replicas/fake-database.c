@@ -25,7 +25,7 @@ check_record (void)
 
   FOR_EACH_NODE (node)
     copies += replica_rule_contains (&world.record->rule, node->name) && (holders & 1U << node->index) != 0;
-  if (world.acknowledged.length > 0 && copies < world.record->rule.copies)
+  if (!world.is_redis && world.acknowledged.length > 0 && copies < world.record->rule.copies)
     world_violate ("the record promises %u copies of an acknowledged commit, and only %u had it",
                    world.record->rule.copies, copies);
 }
@@ -37,7 +37,7 @@ is_confirmed (const FakeNode *primary, guint length)
 
   FOR_EACH_NODE (node)
     copies += (primary->server.rule_nodes & 1U << node->index) != 0 && fake_database_has_sender (primary, node)
-              && primary->server.senders[node->index].confirmed >= length;
+              && (world.is_redis || primary->server.senders[node->index].confirmed >= length);
   return copies >= primary->server.rule_copies;
 }
 
@@ -47,21 +47,35 @@ serve_clients (FakeNode *node)
 {
   FakeServer *server = &node->server;
 
+  if (world.is_redis && !is_confirmed (node, 0))
+    return;
   if (node->data.log.length - server->answered < CLIENTS && world.n_entries < ENTRIES_MAX * 3 / 4 && chance (30))
     fake_database_append (node, fake_log_get_timeline (&node->data.log));
   while (server->answered < node->data.log.length && is_confirmed (node, server->answered + 1))
     {
-      if (world.record == NULL || world.record->generation != server->generation
+      if (world.record == NULL || (!world.is_redis && world.record->generation != server->generation)
           || !g_str_equal (world.record->primary, node->name))
         world_violate ("%s has acknowledged a commit, and the record does not name it", node->name);
       else if (!fake_log_is_prefix (&world.acknowledged, &node->data.log))
         world_violate ("%s serves clients without an acknowledged commit", node->name);
       fake_database_acknowledge (node, ++server->answered);
+      node->data.is_empty = FALSE;
       world.acknowledged_at = fiber_now ();
       world.counts.acknowledged++;
       if (world.record != NULL)
         check_record ();
     }
+}
+
+static void
+synchronize_redis (FakeNode *node, const FakeNode *primary)
+{
+  if (node->server.streamed_at == 0 || !fake_log_is_prefix (&node->data.log, &primary->data.log))
+    {
+      fake_database_replace (node, primary, FALSE);
+      node->data.n_rewrites++;
+    }
+  g_strlcpy (node->server.history, primary->server.history, sizeof node->server.history);
 }
 
 static void
@@ -75,7 +89,11 @@ stream (FakeNode *node)
   if (!fake_database_serves (upstream) || !world_has_path (node, upstream, server->network)
       || (server->upstream_run != upstream->server.run && (upstream->server.is_closing || !chance (30))))
     return;
-  if (!fake_log_is_prefix (log, &upstream->data.log) || log->length < upstream->data.oldest)
+  if (world.is_redis && !upstream->server.is_primary)
+    return;
+  if (world.is_redis)
+    synchronize_redis (node, upstream);
+  else if (!fake_log_is_prefix (log, &upstream->data.log) || log->length < upstream->data.oldest)
     {
       if (upstream->server.is_primary && server->generation == upstream->server.generation
           && !fake_log_is_prefix (log, &upstream->data.log))
@@ -91,6 +109,7 @@ stream (FakeNode *node)
     return;
   for (guint n = chance (70) ? draw (1, 30) : 0; n > 0 && log->length < upstream->data.log.length; n--)
     store (node, upstream->data.log.entries[log->length]);
+  node->data.is_empty &= upstream->data.is_empty;
   if (chance (70))
     sender->confirmed = log->length;
 }
@@ -181,8 +200,11 @@ fake_database_note_record (FakeNode *writer, const char *text)
   if (previous == NULL || previous->generation != world.record->generation)
     {
       gboolean is_forced = world.record->base == world.record->generation;
+      gboolean is_failover =
+        previous != NULL && previous->end == 0 && !g_str_equal (previous->primary, writer->name);
 
-      if (world.was_rolled_back && !fake_log_is_prefix (&world.acknowledged, &writer->data.log))
+      /* What is lost then must still be set aside. */
+      if ((world.was_rolled_back || (world.is_redis && is_failover)) && !fake_log_is_prefix (&world.acknowledged, &writer->data.log))
         world.acknowledged.length = 0;
       if (is_forced && (world.forced_nodes & 1U << writer->index) != 0)
         {
@@ -209,7 +231,7 @@ fake_database_tick (void)
         world_violate ("%s is writable without the primary role", node->name);
       if (!fake_database_serves (node))
         continue;
-      if (server->is_primary && !server->is_closing)
+      if (server->is_primary && !server->is_closing && !server->is_paused)
         serve_clients (node);
       else if (server->upstream != NULL)
         stream (node);

@@ -82,6 +82,8 @@ configure (ReplicaServer *server)
   gboolean is_promoted = server->promoted_generation != 0;
   guint64 generation = is_promoted ? server->promoted_generation : server->marker.generation;
 
+  if (world.is_redis)
+    return;
   if (generation != node->server.generation)
     disconnect_upstream (node);
   node->server.generation = generation;
@@ -94,7 +96,7 @@ set_rule (ReplicaServer *server, const ReplicaRule *rule, guint least)
 {
   FakeServer *running = &server->resource->node->server;
 
-  running->rule_nodes = 0;
+  running->rule_nodes = world.is_redis ? G_MAXUINT : 0;
   for (guint i = 0; rule->copies > 0 && rule->nodes[i] != NULL; i++)
     running->rule_nodes |= 1U << world_find_node (rule->nodes[i])->index;
   running->rule_copies = MAX (rule->copies, least);
@@ -324,7 +326,6 @@ fake_promote (ReplicaServer *server, const ReplicaRule *rule, gboolean is_planne
   node->server.damaged_at = 0;
   node->server.answered = node->data.log.length;
   node->server.is_primary = node->data.was_writable = TRUE;
-  node->data.is_empty = FALSE;
   return take_time (server, draw_time (10, 300), error);
 }
 
@@ -363,7 +364,7 @@ fake_list_replicas (ReplicaServer *server, GHashTable *positions, gboolean *is_e
   return world_step (server->resource, error);
 }
 
-const ReplicaDriver fake_driver = {
+const ReplicaDriver fake_postgresql = {
   .size = sizeof (ReplicaServer),
   .has_log = TRUE,
   .locate = fake_locate,

@@ -153,7 +153,7 @@ run_monitor (gpointer data)
 {
   ClusterResource *self = data;
 
-  self->keeper = replica_keeper_open (self, &fake_driver);
+  self->keeper = replica_keeper_open (self, fake_driver_get ());
   while (fiber_wait (is_start_due, self, FOREVER) && !self->is_dead)
     {
       run_instance (self);

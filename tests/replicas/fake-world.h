@@ -40,6 +40,7 @@ typedef struct
   FakeLog log;
   guint64 system;
   guint oldest; /* the entries before this one can no longer be sent */
+  guint n_rewrites; /* of the append-only file of Redis */
   gboolean is_usable;
   gboolean is_empty; /* a new installation */
   gboolean is_backup;
@@ -55,13 +56,14 @@ typedef struct
   gint64 heard_at; /* 0 if there is no connection */
 } FakeSender;
 
-/* A running server. It behaves like PostgreSQL. */
+/* A running server. */
 typedef struct
 {
   guint run; /* a unique number, or 0 if no server runs */
   gint64 ready_at;
   gboolean is_primary;
   gboolean is_closing; /* it takes no more commits */
+  gboolean is_paused;  /* the same, but Redis still accepts connections */
   guint replayed;
   guint damaged_at; /* replay does not get beyond this length, unless it is 0 */
   guint answered;   /* the clients of the commits up to here have their answers */
@@ -153,6 +155,7 @@ typedef struct
   gboolean is_verbose;
   char *violation;
   FakeCounts counts;
+  gboolean is_redis;
   const char *mode; /* the property Replication */
   guint n_nodes;
   guint n_networks;

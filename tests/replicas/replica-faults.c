@@ -145,7 +145,7 @@ replica_faults_damage (GHashTable *old)
   guint kind = draw (0, 5), n_other_copies = 0;
 
   FOR_EACH_NODE (other)
-    n_other_copies += other != node && other->data.is_usable;
+    n_other_copies += other != node && other->data.is_usable && !other->data.is_empty;
   if (kind == 0 && n_other_copies > 0)
     {
       world_cut_power (node);
@@ -155,7 +155,7 @@ replica_faults_damage (GHashTable *old)
     }
   else if (kind == 1)
     replica_faults_force_quorum (node, old);
-  else if (kind == 2 && node->server.run != 0 && !node->server.is_primary)
+  else if (kind == 2 && !world.is_redis && node->server.run != 0 && !node->server.is_primary)
     {
       world_tell (node, "cannot replay any further");
       node->server.damaged_at = node->server.replayed;
@@ -241,7 +241,10 @@ replica_faults_lose_primary (void)
   guint kind = draw (0, 3);
   gboolean has_firewall = world.n_networks > 1 && chance (30);
 
-  if (world.n_nodes > 2)
+  /* With Redis, whatever only one node has may have been acknowledged, and only a primary can send it. */
+  if (world.is_redis && kind != 0)
+    kind = 3;
+  if (world.n_nodes > 2 && !world.is_redis)
     hinder_replica (other);
   if (other->until.lag == FOREVER)
     fiber_sleep (SECONDS (2));

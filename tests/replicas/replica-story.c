@@ -157,8 +157,9 @@ install (void)
   world.mode = modes[draw (0, G_N_ELEMENTS (modes) - 1)];
   world.n_nodes = sizes[draw (0, G_N_ELEMENTS (sizes) - 1)];
   world.n_networks = draw (1, NETWORKS_MAX);
+  world.is_redis = chance (25);
   world.attributes = fake_attributes_new ();
-  world_tell (NULL, "%u nodes, %u networks, %s", world.n_nodes, world.n_networks, world.mode);
+  world_tell (NULL, "%s on %u nodes, %u networks, %s", world.is_redis ? "Redis" : "PostgreSQL", world.n_nodes, world.n_networks, world.mode);
   FOR_EACH_NODE (node)
     {
       node->index = (guint) (node - world.nodes);
@@ -182,7 +183,7 @@ run_period (void)
 
   if (kind == 0)
     start_by_hand ();
-  else if (kind == 1)
+  else if (kind == 1 && !world.is_redis)
     {
       replica_faults_lose_confirmations ();
       recover (TRUE);
