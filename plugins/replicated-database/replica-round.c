@@ -36,7 +36,7 @@ note_vacancy (ReplicaInstance *self)
 {
   g_auto (GStrv) primaries = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_PRIMARY);
 
-  if (self->is_primary || primaries[0] != NULL)
+  if (self->is_primary || self->sample.has_primary || primaries[0] != NULL)
     self->vacant_since = 0;
   else if (self->vacant_since == 0)
     self->vacant_since = g_get_monotonic_time ();
@@ -96,10 +96,10 @@ replica_round_run (ReplicaInstance *self, GError **error)
 {
   g_autoptr (GError) problem = NULL;
 
+  note_vacancy (self);
   self->is_settled = FALSE;
   g_clear_error (&self->sample.unreachable);
   self->sample = (ReplicaSample){ 0 };
-  note_vacancy (self);
   replica_reach_choose_routes (self->routes, self->server);
   if (replica_instance_check_running (self, &problem))
     {
