@@ -74,8 +74,10 @@ finish (ReplicaInstance *self, const GError *problem, GError **error)
   if (problem == NULL)
     {
       self->failed_copies = 0;
+      if (!enter_generation (self, REPLICA_COPY_INTACT, error))
+        return FALSE;
       self->has_data = TRUE;
-      return enter_generation (self, REPLICA_COPY_INTACT, error);
+      return TRUE;
     }
   if (g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_NO_SPACE))
     {
