@@ -315,6 +315,7 @@ fake_promote (ReplicaServer *server, const ReplicaRule *rule, gboolean is_planne
 
   if (!was_running && !fake_start (server, error))
     return FALSE;
+  node->data.was_writable |= !was_running;
   if (!take_time (server, MAX (node->server.ready_at - fiber_now (), 0) + draw_time (10, 300), error)
       || !fake_follow (server, NULL, error) || query (server, NULL, error) == NULL)
     return FALSE;
