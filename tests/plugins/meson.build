@@ -72,13 +72,12 @@ if libvirt_dep.found() and get_option('test-build')
     dependencies: [module_host_dep, libvirt_dep]), suite: 'plugins', env: test_env, depends: modules, timeout: 120)
 endif
 
-election_test = executable('test-replica-election', 'test-replica-election.c', 'replica-simulation.c', 'replica-world.c', replica_election_sources,
+election_test = executable('test-replica-election', 'test-replica-election.c', replica_election_sources,
   include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [glib_dep, check_dep])
 test('replica-election', election_test, suite: 'plugins', env: test_env, timeout: 120)
 test('replica-relay', executable('test-replica-relay', 'test-replica-relay.c', files('../../plugins/replicated-database/replica-relay.c'),
   include_directories: [root_inc, include_directories('../../plugins/replicated-database', '../../lib/resource')], dependencies: [gio_dep, check_dep]),
   suite: 'plugins', env: test_env)
-test('replica-election-long', election_test, args: '30000', suite: ['plugins', 'long'], env: test_env, timeout: 900)
 
 test('ip-address-unmarked', executable('test-ip-address-unmarked', 'test-ip-address-unmarked.c', include_directories: root_inc,
   dependencies: module_host_dep, export_dynamic: true), suite: 'plugins', env: type_env, depends: modules)

@@ -6,13 +6,10 @@
 
 #include "replica-election.h"
 #include "replica-lag.h"
-#include "replica-simulation.h"
 
 #define RECORD "database=d generation=7 base=3 start=50 history=h primary=n1 "
 #define MARKER(number, kind) (&(ReplicaMarker){ .database = "d", .generation = (number), .state = REPLICA_COPY_##kind })
 #define UUID "7c599ddb-a7bd-42c3-adcb-abec3f58e313"
-
-static guint n_seeds = 400;
 
 static const struct
 {
@@ -208,36 +205,6 @@ START_TEST (parses_only_valid_records)
 }
 END_TEST
 
-START_TEST (never_loses_an_acknowledged_commit)
-{
-  SimulationCounts counts = { 0 };
-
-  for (guint32 seed = 0; seed < n_seeds; seed++)
-    {
-      const char *violation = replica_simulation_run (seed, MUTANT_NONE, &counts);
-
-      ck_assert_msg (violation == NULL, "seed %u: %s", seed, violation);
-    }
-  /* Refusing every promotion would be safe too. */
-  ck_assert_uint_gt (counts.acknowledged, 10 * n_seeds);
-  ck_assert_uint_gt (counts.failovers, n_seeds);
-  ck_assert_uint_gt (counts.refusals, n_seeds);
-  ck_assert_uint_gt (counts.rewinds, n_seeds / 10);
-  ck_assert_uint_gt (counts.set_asides, n_seeds);
-}
-END_TEST
-
-START_TEST (finds_each_mutant)
-{
-  SimulationCounts counts = { 0 };
-  guint32 seed = 0;
-
-  while (replica_simulation_run (seed, (Mutant) _i, &counts) == NULL)
-    ck_assert_msg (++seed < 2000, "mutant %d survives", _i);
-}
-END_TEST
-
-/* The optional argument is the number of seeds. */
 START_TEST (measures_lag_from_the_first_missing_position)
 {
   ReplicaLag lag = { 0 };
@@ -292,16 +259,13 @@ START_TEST (limits_the_lag_without_flapping)
 END_TEST
 
 int
-main (int argc, char **argv)
+main (void)
 {
   Suite *suite = suite_create ("replica election");
   TCase *all = tcase_create ("all");
   SRunner *runner = srunner_create (suite);
   int failed;
 
-  if (argc > 1)
-    n_seeds = (guint) g_ascii_strtoull (argv[1], NULL, 10);
-  tcase_set_timeout (all, 0);
   tcase_add_loop_test (all, decides_known_cases, 0, G_N_ELEMENTS (elections));
   tcase_add_test (all, first_promotion_protects_existing_data);
   tcase_add_test (all, classifies_data);
@@ -311,8 +275,6 @@ main (int argc, char **argv)
   tcase_add_loop_test (all, assesses_the_files, 0, G_N_ELEMENTS (assessments));
   tcase_add_test (all, reads_the_formats_of_each_release);
   tcase_add_test (all, parses_only_valid_records);
-  tcase_add_test (all, never_loses_an_acknowledged_commit);
-  tcase_add_loop_test (all, finds_each_mutant, MUTANT_NONE + 1, N_MUTANTS);
   suite_add_tcase (suite, all);
   srunner_run_all (runner, CK_ENV);
   failed = srunner_ntests_failed (runner);

@@ -4,7 +4,7 @@
 #include "cluster-error.h"
 #include "cluster-resource-attributes.h"
 #include "fake-attributes.h"
-#include "fake-database.h"
+#include "fake-data.h"
 
 #define SCORE "score"
 #define WHOLE_CLUSTER NODES_MAX
@@ -139,7 +139,7 @@ cluster_resource_set_attribute (ClusterResource *resource,
   *stored = value != NULL && *value != '\0' ? g_strdup (value) : NULL;
   get_attribute (world.attributes, name)->is_permanent = lifetime == CLUSTER_ATTRIBUTE_PERMANENT;
   if (g_str_has_suffix (name, "-record"))
-    fake_database_note_record (resource->node, value);
+    fake_data_note_record (resource->node, value);
   world.counts.relayed += g_str_has_suffix (name, "-question") && *stored != NULL;
   return call_service (resource, error);
 }

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 
 #include "cluster-error.h"
-#include "fake-database.h"
+#include "fake-data.h"
 #include "fake-driver.h"
 
 #define PEER_TIMEOUT (REPLICA_PEER_TIMEOUT_MS * G_TIME_SPAN_MILLISECOND)
@@ -58,7 +58,7 @@ query (ReplicaServer *server, const char *name, GError **error)
         fail (error, CLUSTER_ERROR_TIMED_OUT, "The server does not respond");
       return NULL;
     }
-  if (fake_database_serves (node) && !node->server.is_closing)
+  if (fake_data_serves (node) && !node->server.is_closing)
     return node;
   fail (error, CLUSTER_ERROR_NOT_READY, "Connection refused");
   return NULL;
@@ -176,7 +176,7 @@ fake_stop (ReplicaServer *server, GError **error)
   if (!take_time (server, MAX (node->until.hang - fiber_now (), 0), error))
     return FALSE;
   if (node->server.is_primary && !node->server.is_closing)
-    fake_database_append (node, fake_log_get_timeline (&node->data.log));
+    fake_data_append (node, fake_log_get_timeline (&node->data.log));
   node->server.is_closing = TRUE;
   disconnect_upstream (node);
   fiber_sleep (draw_time (10, 500));
@@ -202,7 +202,7 @@ fake_read (ReplicaServer *server, const char *name, ReplicaReading *reading, GEr
     return FALSE;
   found = (ReplicaReading){ .is_primary = node->server.is_primary,
                             .is_attached = node->server.upstream != NULL,
-                            .is_streaming = fake_database_is_streaming (node),
+                            .is_streaming = fake_data_is_streaming (node),
                             .has_position = TRUE,
                             .position = node->data.log.length * ENTRY_BYTES,
                             .replayed = node->server.is_primary ? 0 : node->server.replayed * ENTRY_BYTES,
@@ -258,14 +258,14 @@ fetch (ReplicaServer *server, const char *primary, gboolean is_kept, GError **er
     return FALSE;
   source = resolve (server, primary, &network);
   run = source->server.run;
-  fake_database_replace (node, source, is_kept);
+  fake_data_replace (node, source, is_kept);
   node->data.is_usable = FALSE;
   g_hash_table_remove (node->files, MARKER_PATH);
   if (!take_time (server, draw_time (200, 4000), error))
     return FALSE;
   if (run == 0 || run != source->server.run || !world_has_path (node, source, network))
     return fail (error, CLUSTER_ERROR_FAILED, "The source has closed the connection");
-  fake_database_replace (node, source, TRUE);
+  fake_data_replace (node, source, TRUE);
   node->data = source->data;
   node->data.is_backup = TRUE;
   g_hash_table_insert (node->files, g_strdup (MARKER_PATH),
@@ -322,7 +322,7 @@ fake_promote (ReplicaServer *server, const ReplicaRule *rule, gboolean is_planne
   if (node->server.damaged_at != 0)
     node->data.log.length = node->server.damaged_at;
   *start = node->data.log.length * ENTRY_BYTES;
-  fake_database_append (node, fake_log_get_timeline (&node->data.log) + (was_running ? 1 : 0));
+  fake_data_append (node, fake_log_get_timeline (&node->data.log) + (was_running ? 1 : 0));
   set_rule (server, rule, 1);
   node->server.damaged_at = 0;
   node->server.answered = node->data.log.length;
@@ -360,7 +360,7 @@ fake_list_replicas (ReplicaServer *server, GHashTable *positions, gboolean *is_e
   if (primary == NULL)
     return FALSE;
   FOR_EACH_NODE (node)
-    if (node->is_placed && fake_database_has_sender (primary, node))
+    if (node->is_placed && fake_data_has_sender (primary, node))
       replica_positions_set (positions, node->name, primary->server.senders[node->index].confirmed * ENTRY_BYTES);
   return world_step (server->resource, error);
 }

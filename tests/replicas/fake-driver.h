@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-/* Drivers for the servers of fake-database.h. Each member does what that of the real driver does to a real server. */
+/* Drivers for the servers of fake-data.h. Each member does what that of the real driver does to a real server. */
 
 #include "replica-server.h"
 

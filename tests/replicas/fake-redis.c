@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "fake-database.h"
+#include "fake-data.h"
 #include "fake-driver.h"
 
 /* Where Redis differs. It acknowledges a write before a replica has it, forgets its position when it restarts, and
@@ -69,7 +69,7 @@ redis_copy (ReplicaServer *server, const char *primary, ReplicaDisposal disposal
   if (!fake_postgresql.check_room (server, error) || !redis_stop (server, error))
     return FALSE;
   world.counts.copies++;
-  fake_database_replace (node, world_find_node (primary), disposal != REPLICA_DISPOSAL_DISCARD);
+  fake_data_replace (node, world_find_node (primary), disposal != REPLICA_DISPOSAL_DISCARD);
   node->data = (FakeData){ .is_empty = TRUE };
   return world_step (server->resource, error);
 }
@@ -98,7 +98,7 @@ redis_promote (ReplicaServer *server, const ReplicaRule *rule, gboolean is_plann
 static gboolean
 is_awaited (const FakeNode *primary, const FakeNode *node)
 {
-  return (world.successor != NULL ? node == world.successor : fake_database_has_sender (primary, node))
+  return (world.successor != NULL ? node == world.successor : fake_data_has_sender (primary, node))
          && node->data.log.length < primary->data.log.length;
 }
 

@@ -39,7 +39,7 @@ typedef struct
 {
   FakeLog log;
   guint64 system;
-  guint oldest; /* the entries before this one can no longer be sent */
+  guint oldest;     /* the entries before this one can no longer be sent */
   guint n_rewrites; /* of the append-only file of Redis */
   gboolean is_usable;
   gboolean is_empty; /* a new installation */
@@ -174,7 +174,7 @@ typedef struct
   FakeNode *successor;    /* of a switchover, or the node that is being promoted */
   FakeNode *demoting;
   FakeNode *stopping;
-  guint forced_nodes; /* a bit for each node that the operator has chosen with force-promote */
+  guint forced_nodes;       /* a bit for each node that the operator has chosen with force-promote */
   gboolean was_rolled_back; /* a whole machine was, so the next election may miss commits */
   gboolean is_offline;
   gboolean is_over;

@@ -23,8 +23,8 @@ endforeach
 
 simulate_replicas = executable('simulate-replicas',
   'fake-attributes.c',
-  'fake-cluster.c',
-  'fake-database.c',
+  'fake-coordinator.c',
+  'fake-data.c',
   'fake-driver.c',
   'fake-monitor.c',
   'fake-redis.c',

@@ -2,8 +2,8 @@
 #include "config.h"
 
 #include "fake-attributes.h"
-#include "fake-cluster.h"
-#include "fake-database.h"
+#include "fake-coordinator.h"
+#include "fake-data.h"
 #include "replica-faults.h"
 
 #define KEPT_ENTRIES 12U
@@ -73,10 +73,10 @@ strike_once (FakeNode *node, gint64 until)
     case 7:
       /* The power fails in the middle of the switchover. */
       node->crash_countdown = draw (1, 150);
-      fake_cluster_switch_over (node == world.owner ? replica_faults_pick_node () : node);
+      fake_coordinator_switch_over (node == world.owner ? replica_faults_pick_node () : node);
       break;
     default:
-      fake_cluster_switch_over (node);
+      fake_coordinator_switch_over (node);
     }
 }
 

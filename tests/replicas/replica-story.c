@@ -2,8 +2,8 @@
 #include "config.h"
 
 #include "fake-attributes.h"
-#include "fake-cluster.h"
-#include "fake-database.h"
+#include "fake-coordinator.h"
+#include "fake-data.h"
 #include "fake-monitor.h"
 #include "replica-faults.h"
 #include "replica-instance.h"
@@ -32,7 +32,7 @@ is_healthy (gint64 since)
   FOR_EACH_NODE (node)
     if (!fake_monitor_is_online (node)
         || (node != world.owner
-            && !(fake_database_is_streaming (node) && replica_rule_contains (&world.record->rule, node->name)
+            && !(fake_data_is_streaming (node) && replica_rule_contains (&world.record->rule, node->name)
                  && g_str_equal (node->server.history, world.record->history)
                  && node->server.replayed + 10 > world.acknowledged.length
                  && fake_attributes_get_score (node) == REPLICA_SCORE_READY)))
@@ -137,11 +137,11 @@ start_by_hand (void)
     while (each->monitor->state != FAKE_STATE_STOPPED)
       fiber_sleep (POLL);
   world_tell (node, "takes a commit outside the cluster");
-  fake_database_append (node, fake_log_get_timeline (log) + (node != primary ? 1 : 0));
+  fake_data_append (node, fake_log_get_timeline (log) + (node != primary ? 1 : 0));
   node->data.was_writable = node->data.was_opened = TRUE;
   world.entries[log->entries[log->length - 1]].was_acknowledged = TRUE;
   if (node == primary)
-    fake_database_acknowledge (node, log->length);
+    fake_data_acknowledge (node, log->length);
   world.is_offline = FALSE;
   recover (node != primary);
 }
@@ -159,7 +159,8 @@ install (void)
   world.n_networks = draw (1, NETWORKS_MAX);
   world.is_redis = chance (25);
   world.attributes = fake_attributes_new ();
-  world_tell (NULL, "%s on %u nodes, %u networks, %s", world.is_redis ? "Redis" : "PostgreSQL", world.n_nodes, world.n_networks, world.mode);
+  world_tell (NULL, "%s on %u nodes, %u networks, %s", world.is_redis ? "Redis" : "PostgreSQL", world.n_nodes,
+              world.n_networks, world.mode);
   FOR_EACH_NODE (node)
     {
       node->index = (guint) (node - world.nodes);
@@ -168,9 +169,9 @@ install (void)
       node->until.power = fiber_now () + draw_time (0, 3000);
       node->data = (FakeData){ .system = node->index + 1, .is_usable = TRUE, .was_writable = TRUE };
       node->data.is_empty = !chance (n_with_data == 0 ? 30 : 10);
-      fake_database_append (node, 1);
+      fake_data_append (node, 1);
       if (!node->data.is_empty)
-        fake_database_acknowledge (node, 1);
+        fake_data_acknowledge (node, 1);
       n_with_data += node->data.is_empty ? 0 : 1;
     }
   return n_with_data > 1;
@@ -203,7 +204,7 @@ replica_story_run (guint32 seed, gboolean is_verbose, FakeCounts *counts)
   fiber_begin (seed);
   world = (FakeWorld){ .is_verbose = is_verbose, .counts = *counts };
   has_conflict = install ();
-  fake_cluster_start ();
+  fake_coordinator_start ();
   if (chance (30))
     {
       FOR_EACH_NODE (node)
@@ -219,7 +220,7 @@ replica_story_run (guint32 seed, gboolean is_verbose, FakeCounts *counts)
   recover (has_conflict);
   for (guint i = 0; i < PERIODS && world.violation == NULL; i++)
     run_period ();
-  fake_cluster_stop ();
+  fake_coordinator_stop ();
   FOR_EACH_NODE (node)
     {
       g_hash_table_unref (node->files);

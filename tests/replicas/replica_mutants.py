@@ -48,6 +48,8 @@ MUTANTS = [
     ("a candidate waits for a replica that is ahead and unreachable", never(PROMOTION, "ballot->has_enough && drops_tail")),
     ("a candidate leaves one replica too many ahead of it", [(ELECTION, "unknown >= rule->copies", "unknown >= rule->copies + %s")]),
     ("an interrupted first promotion counts as data", always(ROUND, "server->marker.state != REPLICA_COPY_PROMOTING")),
+    ("a copy whose marker was not written counts as other data",
+     [(REJOIN, "      self->failed_copies = 0;\n", "      self->failed_copies = 0;\n      self->has_data |= %s;\n")]),
     ("a replica that has missed too much log is not copied", never(FOLLOWER, "stall > G_TIME_SPAN_SECOND")),
 ]
 

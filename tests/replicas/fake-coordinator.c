@@ -2,8 +2,8 @@
 #include "config.h"
 
 #include "fake-attributes.h"
-#include "fake-cluster.h"
-#include "fake-database.h"
+#include "fake-coordinator.h"
+#include "fake-data.h"
 #include "fake-monitor.h"
 
 #define TICK (50 * G_TIME_SPAN_MILLISECOND)
@@ -58,7 +58,7 @@ run_machines (gpointer unused)
     {
       FOR_EACH_NODE (node)
         watch_machine (node);
-      fake_database_tick ();
+      fake_data_tick ();
       fiber_sleep (TICK);
     }
   return NULL;
@@ -155,7 +155,7 @@ coordinate (gpointer unused)
 }
 
 void
-fake_cluster_start (void)
+fake_coordinator_start (void)
 {
   requested = NULL;
   monitors = g_ptr_array_new_with_free_func ((GDestroyNotify) fake_monitor_free);
@@ -164,7 +164,7 @@ fake_cluster_start (void)
 }
 
 void
-fake_cluster_stop (void)
+fake_coordinator_stop (void)
 {
   world.is_over = TRUE;
   FOR_EACH_NODE (node)
@@ -175,7 +175,7 @@ fake_cluster_stop (void)
 }
 
 void
-fake_cluster_switch_over (FakeNode *node)
+fake_coordinator_switch_over (FakeNode *node)
 {
   world_tell (node, "is asked to take over");
   requested = node;

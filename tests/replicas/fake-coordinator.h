@@ -6,8 +6,8 @@
 
 #include "fake-world.h"
 
-void fake_cluster_start (void);
+void fake_coordinator_start (void);
 /* Ends all its fibers. */
-void fake_cluster_stop (void);
+void fake_coordinator_stop (void);
 /* As `cluster promote` does. It may be refused. */
-void fake_cluster_switch_over (FakeNode *node);
+void fake_coordinator_switch_over (FakeNode *node);

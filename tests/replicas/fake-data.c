@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "fake-database.h"
+#include "fake-data.h"
 
 #define CLIENTS 6
 
@@ -36,7 +36,7 @@ is_confirmed (const FakeNode *primary, guint length)
   guint copies = 0;
 
   FOR_EACH_NODE (node)
-    copies += (primary->server.rule_nodes & 1U << node->index) != 0 && fake_database_has_sender (primary, node)
+    copies += (primary->server.rule_nodes & 1U << node->index) != 0 && fake_data_has_sender (primary, node)
               && (world.is_redis || primary->server.senders[node->index].confirmed >= length);
   return copies >= primary->server.rule_copies;
 }
@@ -50,7 +50,7 @@ serve_clients (FakeNode *node)
   if (world.is_redis && !is_confirmed (node, 0))
     return;
   if (node->data.log.length - server->answered < CLIENTS && world.n_entries < ENTRIES_MAX * 3 / 4 && chance (30))
-    fake_database_append (node, fake_log_get_timeline (&node->data.log));
+    fake_data_append (node, fake_log_get_timeline (&node->data.log));
   while (server->answered < node->data.log.length && is_confirmed (node, server->answered + 1))
     {
       if (world.record == NULL || (!world.is_redis && world.record->generation != server->generation)
@@ -58,7 +58,7 @@ serve_clients (FakeNode *node)
         world_violate ("%s has acknowledged a commit, and the record does not name it", node->name);
       else if (!fake_log_is_prefix (&world.acknowledged, &node->data.log))
         world_violate ("%s serves clients without an acknowledged commit", node->name);
-      fake_database_acknowledge (node, ++server->answered);
+      fake_data_acknowledge (node, ++server->answered);
       node->data.is_empty = FALSE;
       world.acknowledged_at = fiber_now ();
       world.counts.acknowledged++;
@@ -72,7 +72,7 @@ synchronize_redis (FakeNode *node, const FakeNode *primary)
 {
   if (node->server.streamed_at == 0 || !fake_log_is_prefix (&node->data.log, &primary->data.log))
     {
-      fake_database_replace (node, primary, FALSE);
+      fake_data_replace (node, primary, FALSE);
       node->data.n_rewrites++;
     }
   g_strlcpy (node->server.history, primary->server.history, sizeof node->server.history);
@@ -86,7 +86,7 @@ stream (FakeNode *node)
   FakeLog *log = &node->data.log;
   FakeSender *sender = &upstream->server.senders[node->index];
 
-  if (!fake_database_serves (upstream) || !world_has_path (node, upstream, server->network)
+  if (!fake_data_serves (upstream) || !world_has_path (node, upstream, server->network)
       || (server->upstream_run != upstream->server.run && (upstream->server.is_closing || !chance (30))))
     return;
   if (world.is_redis && !upstream->server.is_primary)
@@ -129,7 +129,7 @@ fake_log_get_timeline (const FakeLog *log)
 }
 
 void
-fake_database_append (FakeNode *node, guint timeline)
+fake_data_append (FakeNode *node, guint timeline)
 {
   g_assert (world.n_entries + 1 < ENTRIES_MAX);
   world.entries[++world.n_entries].timeline = timeline;
@@ -137,7 +137,7 @@ fake_database_append (FakeNode *node, guint timeline)
 }
 
 void
-fake_database_acknowledge (FakeNode *node, guint length)
+fake_data_acknowledge (FakeNode *node, guint length)
 {
   FakeLog *log = &world.acknowledged;
 
@@ -151,7 +151,7 @@ fake_database_acknowledge (FakeNode *node, guint length)
 }
 
 void
-fake_database_replace (FakeNode *node, const FakeNode *source, gboolean is_kept)
+fake_data_replace (FakeNode *node, const FakeNode *source, gboolean is_kept)
 {
   const FakeLog *theirs = &source->data.log;
   FakeLog *own = &node->data.log;
@@ -165,14 +165,14 @@ fake_database_replace (FakeNode *node, const FakeNode *source, gboolean is_kept)
 }
 
 gboolean
-fake_database_serves (const FakeNode *node)
+fake_data_serves (const FakeNode *node)
 {
   return node->server.run != 0 && !world_lasts (node->server.ready_at) && !world_lasts (node->until.hang);
 }
 
 /* A machine that is unreachable closes no connection. */
 gboolean
-fake_database_is_streaming (const FakeNode *node)
+fake_data_is_streaming (const FakeNode *node)
 {
   const FakeServer *server = &node->server;
 
@@ -182,7 +182,7 @@ fake_database_is_streaming (const FakeNode *node)
 }
 
 gboolean
-fake_database_has_sender (const FakeNode *primary, const FakeNode *node)
+fake_data_has_sender (const FakeNode *primary, const FakeNode *node)
 {
   const FakeSender *sender = &primary->server.senders[node->index];
 
@@ -190,7 +190,7 @@ fake_database_has_sender (const FakeNode *primary, const FakeNode *node)
 }
 
 void
-fake_database_note_record (FakeNode *writer, const char *text)
+fake_data_note_record (FakeNode *writer, const char *text)
 {
   g_autoptr (ReplicaRecord) previous = g_steal_pointer (&world.record);
 
@@ -200,11 +200,11 @@ fake_database_note_record (FakeNode *writer, const char *text)
   if (previous == NULL || previous->generation != world.record->generation)
     {
       gboolean is_forced = world.record->base == world.record->generation;
-      gboolean is_failover =
-        previous != NULL && previous->end == 0 && !g_str_equal (previous->primary, writer->name);
+      gboolean is_failover = previous != NULL && previous->end == 0 && !g_str_equal (previous->primary, writer->name);
 
       /* What is lost then must still be set aside. */
-      if ((world.was_rolled_back || (world.is_redis && is_failover)) && !fake_log_is_prefix (&world.acknowledged, &writer->data.log))
+      if ((world.was_rolled_back || (world.is_redis && is_failover))
+          && !fake_log_is_prefix (&world.acknowledged, &writer->data.log))
         world.acknowledged.length = 0;
       if (is_forced && (world.forced_nodes & 1U << writer->index) != 0)
         {
@@ -221,7 +221,7 @@ fake_database_note_record (FakeNode *writer, const char *text)
 }
 
 void
-fake_database_tick (void)
+fake_data_tick (void)
 {
   FOR_EACH_NODE (node)
     {
@@ -229,7 +229,7 @@ fake_database_tick (void)
 
       if (server->is_primary && node != world.owner)
         world_violate ("%s is writable without the primary role", node->name);
-      if (!fake_database_serves (node))
+      if (!fake_data_serves (node))
         continue;
       if (server->is_primary && !server->is_closing && !server->is_paused)
         serve_clients (node);
