@@ -43,6 +43,7 @@ simulate_replicas = executable('simulate-replicas',
 
 # The suite measure runs without sanitizers, which do not support swapcontext().
 test('simulate-replicas', simulate_replicas, suite: ['simulation', 'measure'], env: test_env, timeout: 120)
-test('simulate-replicas-mutants', simulate_replicas, args: '--mutants', suite: ['simulation', 'measure'], env: test_env, timeout: 240)
+test('simulate-replicas-mutants', simulate_replicas, args: ['--mutants', '--seeds', '2000'], suite: ['simulation', 'measure'],
+  env: test_env, timeout: 480)
 test('simulate-replicas-long', simulate_replicas, args: ['--seeds', '20000'], suite: ['simulation', 'measure', 'long'], env: test_env,
-  timeout: 1800)
+  timeout: 2400)
