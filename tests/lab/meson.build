@@ -59,7 +59,7 @@ test('update-faults', bash, args: [files('test-update-faults.sh'), meson.project
 test('witness', bash, args: [files('test-witness.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('witness-server', bash, args: [files('test-witness-server.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 # The most important steps of these long tests.
-foreach name : ['guest-capacity', 'guest-health', 'postgresql-recovery', 'update-faults', 'witness-server']
+foreach name : ['guest-capacity', 'postgresql-recovery', 'update-faults', 'witness-server']
   test(name + '-short', bash, args: [files('test-' + name + '.sh'), meson.project_build_root(), '--short'], suite: 'lab', timeout: 600, priority: 10)
 endforeach
 test('remote', bash, args: [files('test-remote.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
