@@ -96,7 +96,7 @@ search_guest (Search *self, GVariant *node, GVariant *guest)
 {
   const char *name = get_text (guest, "name"), *uuid = get_text (guest, "uuid"), *where = get_text (node, "name");
   const char *starter = get_text (guest, "starter");
-  gboolean is_past = g_str_equal (get_text (node, "state"), "remembered"), is_same = g_str_equal (uuid, self->uuid);
+  gboolean is_past = g_str_equal (get_text (node, "state"), "remembered"), is_same = g_strcmp0 (uuid, self->uuid) == 0;
   g_autoptr(GVariant) others = dup_disks (guest);
   VmDiskUse use;
   const VmDisk *disk = vm_disks_find_conflict (self->disks, others, &use);
@@ -111,10 +111,12 @@ search_guest (Search *self, GVariant *node, GVariant *guest)
               g_strdup_printf (_("the guest “%s” is starting on node “%s” with the same disk, “%s”"), name, where,
                                   disk->name));
   else if (is_past)
-    conclude (self, VERDICT_IN_USE,
-              g_strdup_printf (_("the disk “%1$s” was in use by the guest “%2$s” when node “%3$s” last answered; "
-                                 "if that node is powered off, run: cluster node confirm-down %3$s"),
-                                  disk->name, name, where));
+    conclude (
+      self, VERDICT_IN_USE,
+      g_strdup_printf (
+        _("the disk “%1$s” was in use by the guest “%2$s” when node “%3$s” last answered; "
+                                 "if that node is powered off, run: cluster node confirm-down %3$s; otherwise start its cluster service"),
+           disk->name, name, where));
   else
     conclude (self, VERDICT_IN_USE, describe_use (disk, use, name, where));
 }

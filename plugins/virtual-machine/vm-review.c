@@ -12,6 +12,7 @@
 
 /* All guests of a node share one round of answers, so that the cost does not grow with the square of their number. */
 #define ROUTINE_AGE_MS 30000
+#define STANDBY_AGE_MS 120000
 #define TRIGGERED_AGE_MS 2000
 
 static gboolean
@@ -68,19 +69,13 @@ check_differences (VmCheck *check, const char *uuid)
 }
 
 /* A disk may have moved between guests since @nodes answered, so a conflict is confirmed with new answers. */
-static void
-check_users (ClusterResource *resource,
-             ClusterReview *review,
-             GVariant *nodes,
-             const GPtrArray *disks,
-             const char *uuid)
+static char *
+find_user (ClusterResource *resource, GVariant *nodes, const GPtrArray *disks, const char *uuid)
 {
-  g_autofree char *suspected = vm_claim_find_user (nodes, disks, uuid);
+  g_autofree char *suspected = nodes != NULL && disks != NULL ? vm_claim_find_user (nodes, disks, uuid) : NULL;
   g_autoptr(GVariant) fresh = suspected != NULL ? vm_claim_ask_nodes (resource, 0, NULL) : NULL;
-  g_autofree char *message = fresh != NULL ? vm_claim_find_user (fresh, disks, uuid) : NULL;
 
-  if (message != NULL)
-    cluster_review_add_warning (review, "%s", message);
+  return fresh != NULL ? vm_claim_find_user (fresh, disks, uuid) : NULL;
 }
 
 static void
@@ -105,23 +100,34 @@ check_routes (ClusterResource *resource, ClusterReview *review, GVariant *nodes)
 
 /* What needs the running guest or the other nodes is checked once, by the owner. */
 static void
-review_on_owner (ClusterResource *resource, VmCheck *check)
+review_on_owner (ClusterResource *resource, VmCheck *check, const char *uuid)
 {
   ClusterReview *review = check->review;
-  g_autofree char *uuid = vm_xml_get (check->definition, "/domain/uuid");
   g_autofree char *live = uuid != NULL && cluster_review_is_running (review) ? check_differences (check, uuid) : NULL;
   g_autofree char *uri = cluster_resource_dup_string (resource, "Hypervisor");
   g_autoptr(GVariant) nodes = vm_claim_ask_nodes (
     resource, get_flag (review, "IsRoutineReview") ? ROUTINE_AGE_MS : TRIGGERED_AGE_MS, NULL);
   g_autoptr(GPtrArray) disks = vm_disks_list (live, check->connection);
+  g_autofree char *user = NULL;
 
   if (nodes == NULL)
     return;
   if (check->disks != NULL)
     g_ptr_array_extend_and_steal (disks, g_steal_pointer (&check->disks));
-  check_users (resource, review, nodes, disks, uuid != NULL ? uuid : "");
+  user = find_user (resource, nodes, disks, uuid);
+  if (user != NULL)
+    cluster_review_add_warning (review, "%s", user);
   if (get_flag (review, "CanMigrate") && !check->cannot_leave && g_str_has_prefix (uri, "qemu"))
     check_routes (resource, review, nodes);
+}
+
+/* After a failover, this node's service may have only these answers from the lost node, so they are kept recent. */
+static void
+review_on_standby (ClusterResource *resource, VmCheck *check, const char *uuid)
+{
+  g_autoptr(GVariant) nodes = vm_claim_ask_nodes (resource, STANDBY_AGE_MS, NULL);
+
+  g_free (find_user (resource, nodes, check->disks, uuid));
 }
 
 void
@@ -132,6 +138,7 @@ vm_review (ClusterResource *resource, ClusterReview *review)
   g_autoptr(GVariant) state = cluster_resource_load_state (resource, NULL, &is_owner, &error);
   g_autoptr(GVariant) input = state != NULL ? build_input (resource, review, state) : NULL;
   g_auto(VmCheck) check = { .input = input, .review = review };
+  g_autofree char *uuid = NULL;
 
   if (state == NULL)
     {
@@ -140,6 +147,9 @@ vm_review (ClusterResource *resource, ClusterReview *review)
     }
   cluster_review_add_problems (review, vm_check_node (&check, "check"), CLUSTER_REVIEW_WARNING);
   add_disks (review, check.disks);
+  uuid = vm_xml_get (check.definition, "/domain/uuid");
   if (is_owner && check.definition != NULL)
-    review_on_owner (resource, &check);
+    review_on_owner (resource, &check, uuid);
+  else if (check.definition != NULL)
+    review_on_standby (resource, &check, uuid);
 }
