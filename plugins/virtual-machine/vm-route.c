@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <signal.h>
 #include <string.h>
 
 #include "cluster-command.h"
@@ -53,7 +54,13 @@ test_login (ClusterResource *resource, const char *uri, GError **error)
   ClusterProcessOptions options = { .argv = argv, .environment = environment, .capture = TRUE };
   g_autoptr(ClusterProcess) process = virsh != NULL ? cluster_process_spawn (resource, &options, NULL) : NULL;
 
-  return process == NULL || cluster_command_finish (process, shown, TIMEOUT_S * 1000, NULL, error);
+  if (process == NULL)
+    return TRUE;
+  if (cluster_process_wait (process, TIMEOUT_S * 1000, NULL, NULL))
+    return cluster_command_finish (process, shown, TIMEOUT_S * 1000, NULL, error);
+  cluster_process_signal_group (process, SIGKILL);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("%s has not answered within %d s"), shown, TIMEOUT_S);
+  return FALSE;
 }
 
 /* Nothing listens there, so a refusal shows that no firewall drops the packets. */

@@ -4,6 +4,7 @@
 # No guest starts on a disk that another guest has open, and reviews find what would keep a guest from starting or migrating.
 #
 #   test-guest-disks.sh BUILD_DIRECTORY
+# shellcheck disable=SC1111
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -20,6 +21,7 @@ define_copy () { on "$1" sh -ec "sed '/uuid/d; s/>one</>$2</; $3' /shared/one.xm
 edit_one () { on "$1" sh -ec "virsh dumpxml --inactive one | sed '$2' >/tmp/edited.xml; virsh --quiet define /tmp/edited.xml"; }
 expect_finding () { within 60 says "$1" n1 cluster validate one; }
 has_no_finding () { ! says "$1" n1 cluster validate one; }
+has_restarted () { guest_is n1 one running && [ "$(on n1 virsh domid one)" != "$1" ]; }
 count_running () { { on n1 virsh list --name; on n2 virsh list --name; } | grep --count "$1"; }
 
 step "a guest that the cluster does not manage has the disk open under another name"
@@ -43,9 +45,9 @@ on n2 systemctl kill --kill-who=main --signal=STOP libvirtd
 expect_finding "in use by the guest “foreign”"
 on n2 sh -ec 'xargs kill </run/libvirt/qemu/foreign.pid'
 within 30 has_no_copy n2 foreign
-boots=$(boots_of one)
+id=$(on n1 virsh domid one)
 on n1 virsh --quiet destroy one
-within 60 has_booted one $((boots + 1))
+within 60 has_restarted "$id"
 on n2 systemctl kill --kill-who=main --signal=CONT libvirtd
 
 step "local disks with the same path are different disks"
