@@ -5,7 +5,7 @@ module_sources += files('vm-agent.c')
 module_sources += files('vm-departure.c', 'vm-migration.c', 'vm-transfer.c')
 module_sources += files('vm-claim.c', 'vm-disks.c', 'vm-identity.c', 'vm-image.c', 'vm-media.c', 'vm-users.c')
 module_sources += files('vm-check-network.c', 'vm-check-storage.c', 'vm-cpu.c', 'vm-differences.c', 'vm-finding.c', 'vm-review.c', 'vm-route.c')
-module_dependencies = [cluster_command_dep, gio_unix_dep, libvirt_dep, dependency('libxml-2.0')]
+module_dependencies = [cluster_command_dep, gio_unix_dep, libvirt_dep, nl_route_dep, dependency('libxml-2.0')]
 configure_file(input: 'libvirt-hook.in', output: 'cluster-server', configuration: {'statedir': statedir, 'rundir': rundir},
   install: true, install_dir: sysconfdir / 'libvirt' / 'hooks' / 'qemu.d', install_mode: 'rwxr-xr-x')
 install_data('convert-to-virtual-machine', install_dir: libexecdir, install_mode: 'rwxr-xr-x')

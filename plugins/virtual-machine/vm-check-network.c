@@ -2,76 +2,69 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <net/if.h>
+#include <linux/if.h>
+#include <netlink/route/link.h>
 
 #include "vm-check.h"
 #include "vm-xml.h"
 
-#define LINKS "/sys/class/net"
+typedef struct nl_sock Socket;
+typedef struct rtnl_link Link;
 
-/* The file cannot be read while the interface is down. */
-static gboolean
-has_carrier (const char *link)
-{
-  g_autofree char *path = g_build_filename (LINKS, link, "carrier", NULL), *text = NULL;
-
-  return g_file_get_contents (path, &text, NULL, NULL) && *text == '1';
-}
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (Socket, nl_socket_free)
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (Link, rtnl_link_put)
 
 static gboolean
-is_up (const char *link)
+has_carrier (Link *link)
 {
-  g_autofree char *path = g_build_filename (LINKS, link, "flags", NULL), *text = NULL;
-
-  return !g_file_get_contents (path, &text, NULL, NULL) || (g_ascii_strtoull (text, NULL, 16) & IFF_UP) != 0;
-}
-
-static gboolean
-is_tap (const char *link)
-{
-  g_autofree char *path = g_build_filename (LINKS, link, "tun_flags", NULL);
-
-  return g_file_test (path, G_FILE_TEST_EXISTS);
+  return (rtnl_link_get_flags (link) & IFF_LOWER_UP) != 0;
 }
 
 /* Any running guest gives a bridge a carrier, so only its other ports count. A routed bridge has none, on any node. */
 static void
-check_ports (VmCheck *self, const char *bridge)
+check_ports (VmCheck *self, Socket *socket, Link *bridge)
 {
-  g_autofree char *path = g_build_filename (LINKS, bridge, "brif", NULL), *fact = g_strconcat ("bridge:", bridge, NULL);
-  g_autoptr(GDir) ports = g_dir_open (path, 0, NULL);
+  g_autofree char *fact = g_strconcat ("bridge:", rtnl_link_get_name (bridge), NULL);
   gboolean has_uplink = FALSE, is_connected = FALSE;
-  const char *port;
+  struct nl_cache *links;
 
-  while (ports != NULL && (port = g_dir_read_name (ports)) != NULL)
-    if (!is_tap (port))
+  if (rtnl_link_alloc_cache (socket, AF_UNSPEC, &links) != 0)
+    return;
+  for (struct nl_object *port = nl_cache_get_first (links); port != NULL; port = nl_cache_get_next (port))
+    if (rtnl_link_get_master ((Link *) port) == rtnl_link_get_ifindex (bridge)
+        && g_strcmp0 (rtnl_link_get_type ((Link *) port), "tun") != 0)
       {
         has_uplink = TRUE;
-        is_connected |= has_carrier (port);
+        is_connected |= has_carrier ((Link *) port);
       }
+  nl_cache_free (links);
   if (has_uplink && !is_connected)
     vm_finding_add (self, VM_OBSTACLE,
-                    _("no port of the bridge “%s” has a carrier; check the cable and the switch"), bridge);
+                    _("no port of the bridge “%s” has a carrier; check the cable and the switch"),
+                       rtnl_link_get_name (bridge));
   if (has_uplink && self->review != NULL && g_hash_table_add (self->messages, g_strdup (fact)))
     cluster_review_add_fact (self->review, fact, "has an uplink");
 }
 
 /* Open vSwitch forwards also while the interface of its bridge is down. */
 static void
-check_link (VmCheck *self, const char *link, gboolean is_bridge)
+check_link (VmCheck *self, const char *name, gboolean is_bridge)
 {
-  g_autofree char *marker = g_build_filename (LINKS, link, "bridge", NULL);
+  g_autoptr(Socket) socket = nl_socket_alloc ();
+  g_autoptr(Link) link = NULL;
 
-  if (if_nametoindex (link) == 0)
-    vm_finding_add (self, VM_OBSTACLE, _("the guest needs the bridge or interface “%s”, which does not exist"), link);
-  else if (is_bridge && !g_file_test (marker, G_FILE_TEST_EXISTS))
+  if (socket == NULL || nl_connect (socket, NETLINK_ROUTE) != 0)
     return;
-  else if (!is_up (link))
-    vm_finding_add (self, VM_OBSTACLE, _("the guest needs the bridge or interface “%s”, which is down"), link);
+  if (rtnl_link_get_kernel (socket, 0, name, &link) != 0)
+    vm_finding_add (self, VM_OBSTACLE, _("the guest needs the bridge or interface “%s”, which does not exist"), name);
+  else if (is_bridge && g_strcmp0 (rtnl_link_get_type (link), "bridge") != 0)
+    return;
+  else if ((rtnl_link_get_flags (link) & IFF_UP) == 0)
+    vm_finding_add (self, VM_OBSTACLE, _("the guest needs the bridge or interface “%s”, which is down"), name);
   else if (is_bridge)
-    check_ports (self, link);
+    check_ports (self, socket, link);
   else if (!has_carrier (link))
-    vm_finding_add (self, VM_OBSTACLE, _("the interface “%s” has no carrier; check the cable and the switch"), link);
+    vm_finding_add (self, VM_OBSTACLE, _("the interface “%s” has no carrier; check the cable and the switch"), name);
 }
 
 static void

@@ -98,36 +98,27 @@ check_routes (ClusterResource *resource, ClusterReview *review, GVariant *nodes)
     }
 }
 
-/* What needs the running guest or the other nodes is checked once, by the owner. */
+/* A standby asks too, because after a failover its service may have no later answer from the lost node. */
 static void
-review_on_owner (ClusterResource *resource, VmCheck *check, const char *uuid)
+review_among_nodes (ClusterResource *resource, VmCheck *check, gboolean is_owner)
 {
   ClusterReview *review = check->review;
+  guint age_ms = !is_owner ? STANDBY_AGE_MS : get_flag (review, "IsRoutineReview") ? ROUTINE_AGE_MS : TRIGGERED_AGE_MS;
+  g_autofree char *uuid = vm_xml_get (check->definition, "/domain/uuid");
   g_autofree char *live = uuid != NULL && cluster_review_is_running (review) ? check_differences (check, uuid) : NULL;
   g_autofree char *uri = cluster_resource_dup_string (resource, "Hypervisor");
-  g_autoptr(GVariant) nodes = vm_claim_ask_nodes (
-    resource, get_flag (review, "IsRoutineReview") ? ROUTINE_AGE_MS : TRIGGERED_AGE_MS, NULL);
-  g_autoptr(GPtrArray) disks = vm_disks_list (live, check->connection);
-  g_autofree char *user = NULL;
+  g_autoptr(GVariant) nodes = vm_claim_ask_nodes (resource, age_ms, NULL);
+  g_autoptr(GPtrArray) present = vm_disks_list (live, check->connection);
+  g_autofree char *at_start = find_user (resource, nodes, check->disks, uuid);
+  g_autofree char *now = at_start == NULL ? find_user (resource, nodes, present, uuid) : NULL;
 
-  if (nodes == NULL)
-    return;
-  if (check->disks != NULL)
-    g_ptr_array_extend_and_steal (disks, g_steal_pointer (&check->disks));
-  user = find_user (resource, nodes, disks, uuid);
-  if (user != NULL)
-    cluster_review_add_warning (review, "%s", user);
-  if (get_flag (review, "CanMigrate") && !check->cannot_leave && g_str_has_prefix (uri, "qemu"))
+  if (at_start != NULL)
+    cluster_review_add_obstacle (review, "%s", at_start);
+  if (now != NULL)
+    cluster_review_add_warning (review, "%s", now);
+  if (nodes != NULL && is_owner && get_flag (review, "CanMigrate") && !check->cannot_leave
+      && g_str_has_prefix (uri, "qemu"))
     check_routes (resource, review, nodes);
-}
-
-/* After a failover, this node's service may have only these answers from the lost node, so they are kept recent. */
-static void
-review_on_standby (ClusterResource *resource, VmCheck *check, const char *uuid)
-{
-  g_autoptr(GVariant) nodes = vm_claim_ask_nodes (resource, STANDBY_AGE_MS, NULL);
-
-  g_free (find_user (resource, nodes, check->disks, uuid));
 }
 
 void
@@ -138,7 +129,6 @@ vm_review (ClusterResource *resource, ClusterReview *review)
   g_autoptr(GVariant) state = cluster_resource_load_state (resource, NULL, &is_owner, &error);
   g_autoptr(GVariant) input = state != NULL ? build_input (resource, review, state) : NULL;
   g_auto(VmCheck) check = { .input = input, .review = review };
-  g_autofree char *uuid = NULL;
 
   if (state == NULL)
     {
@@ -147,9 +137,6 @@ vm_review (ClusterResource *resource, ClusterReview *review)
     }
   cluster_review_add_problems (review, vm_check_node (&check, "check"), CLUSTER_REVIEW_WARNING);
   add_disks (review, check.disks);
-  uuid = vm_xml_get (check.definition, "/domain/uuid");
-  if (is_owner && check.definition != NULL)
-    review_on_owner (resource, &check, uuid);
-  else if (check.definition != NULL)
-    review_on_standby (resource, &check, uuid);
+  if (check.definition != NULL)
+    review_among_nodes (resource, &check, is_owner);
 }

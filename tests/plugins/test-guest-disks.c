@@ -304,12 +304,18 @@ START_TEST (a_review_finds_what_a_restart_would_change)
 {
   define (DISK ("base", ""));
   expect_start (NULL);
-  ck_assert (!finds (CLUSTER_REVIEW_PENDING, "") && !finds (CLUSTER_REVIEW_WARNING, "in use"));
-  run_other_guest (DISK ("base", ""), "base", NULL);
+  ck_assert (!finds (CLUSTER_REVIEW_PENDING, "") && !finds (CLUSTER_REVIEW_OBSTACLE, "in use"));
   define (DISK ("twin", ""));
   ck_assert (finds (CLUSTER_REVIEW_PENDING, "/base vda”, so a restart or a failover removes it"));
   ck_assert (finds (CLUSTER_REVIEW_PENDING, "/twin vda”, so a restart or a failover adds it"));
-  ck_assert (finds (CLUSTER_REVIEW_WARNING, "is in use by the guest “other”"));
+}
+END_TEST
+
+START_TEST (a_review_finds_another_user_of_a_disk)
+{
+  define (DISK ("base", ""));
+  run_other_guest (DISK ("link", ""), "base", NULL);
+  ck_assert (finds (CLUSTER_REVIEW_OBSTACLE, "is in use by the guest “other”"));
 }
 END_TEST
 
@@ -336,6 +342,7 @@ main (void)
   tcase_add_test (tests, a_missing_image_is_left_out_of_the_start_only);
   tcase_add_test (tests, a_review_follows_the_backing_chain);
   tcase_add_test (tests, a_review_finds_what_a_restart_would_change);
+  tcase_add_test (tests, a_review_finds_another_user_of_a_disk);
   tcase_add_test (tests, a_review_finds_a_missing_secret);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
