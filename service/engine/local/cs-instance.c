@@ -3,7 +3,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-clone-placement.h"
 #include "cs-clone-release.h"
 #include "cs-decide.h"
 #include "cs-engine-state.h"
@@ -128,8 +127,8 @@ switches_over_first (CsEngine *self, CsResource *resource)
   if (run->has_switched)
     return FALSE;
   run->has_switched = TRUE;
-  run->keeps_role = cs_clone_placement_get_objection (primary) != NULL;
-  return !run->keeps_role && cs_clone_release_switch_over (self, primary, _("its instance is being restarted"));
+  run->keeps_role = !cs_clone_release_switch_over (self, primary, _("its instance is being restarted"));
+  return !run->keeps_role;
 }
 
 /* A restart that fails stays in progress, so the remaining instances are left alone. */

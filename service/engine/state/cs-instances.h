@@ -66,7 +66,7 @@ typedef struct
   guint64 restart_count; /* times_online when its turn came */
   gboolean is_restarting;
   gboolean has_switched; /* it has tried to pass on its primary role for that restart */
-  gboolean keeps_role;   /* a switchover would lose data, so it restarts as the primary */
+  gboolean keeps_role;   /* no switchover is possible, so it restarts as the primary */
 } CsInstanceRun;
 
 typedef struct
