@@ -18,10 +18,10 @@
 
 /* The arguments are pg_wal, the new directory and the command line of pg_waldump. The input names the segments.
  * pg_rewind overwrites files in place, so hard links would not do. A log that cannot be read may have commits too. */
-#define KEEP_SCRIPT                                                                                                     \
-  "set -e; cd \"$0\"; to=$1; shift; xargs cp -t \"$to\"; "                                                              \
-  "find . -maxdepth 1 -name '*.history' -exec cp -t \"$to\" {} +; cd \"$to\"; "                                         \
-  "LC_ALL=C \"$@\" 2>&1 | grep -E 'desc: (COMMIT|PREPARE)|^pg_waldump: ' | cut -c 1-200 | head -n 10000 >" COMMITS_FILE \
+#define KEEP_SCRIPT                                                                                                          \
+  "set -e; cd \"$0\"; to=$1; shift; xargs cp -t \"$to\"; "                                                                   \
+  "find . -maxdepth 1 -name '*.history' -exec cp -t \"$to\" {} +; cd \"$to\"; "                                              \
+  "LC_ALL=C \"$@\" 2>&1 | grep -E 'desc: (COMMIT|PREPARE)|^pg_waldump: error' | cut -c 1-200 | head -n 10000 >" COMMITS_FILE \
   "; sync . *"
 
 /* Oldest first, because the name of a segment begins with its timeline. */

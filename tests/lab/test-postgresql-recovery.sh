@@ -125,6 +125,7 @@ has_logged "$old" Rewinding || wrong "$old was not rewound"
 ! has_table "$old" unreplicated || wrong "$old has kept its diverged data"
 on "$old" sh -c 'grep COMMIT /var/lib/postgresql/*/main.replaced-wal-*/commits.txt' || wrong "the lost commit is not listed"
 on "$old" sh -c 'grep -q unreplicated /var/lib/postgresql/*/main.replaced-wal-*/0*' || wrong "the diverged WAL was not kept"
+! on "$old" sh -c 'grep pg_waldump /var/lib/postgresql/*/main.replaced-wal-*/commits.txt' || wrong "the diverged WAL is unreadable"
 within 30 finds "$old" "main.replaced-wal-"
 on n1 cluster resource set db-server ReplicaTimeoutMs=10s
 
