@@ -35,8 +35,8 @@
 
 /* The arguments are the command, the name of the segment and its size. The archive has it, so it is marked as done. */
 #define FETCH_SCRIPT                                                                                                   \
-  "t=" TEMPORARY_PATH "; rm -f $t; sh -c \"$0\" </dev/null && [ \"$(stat -Lc %s $t)\" = \"$2\" ] && sync $t && "       \
-  ": >pg_wal/archive_status/$1.done && exec mv $t pg_wal/$1; rm -f $t; exit 1"
+  ("t=" TEMPORARY_PATH "; rm -f $t; sh -c \"$0\" </dev/null && [ \"$(stat -Lc %s $t)\" = \"$2\" ] && sync $t && "      \
+   ": >pg_wal/archive_status/$1.done && exec mv $t pg_wal/$1; rm -f $t; exit 1")
 
 /* The log of the primary. */
 typedef struct

@@ -130,5 +130,5 @@ on n1 sh -ec "mv $data/pg_wal /srv/old; mkdir /srv/wal; mount -t tmpfs -o size=1
   mv /srv/old/* /srv/wal; ln -s /srv/wal $data/pg_wal"
 on n1 cluster node resume n1
 within 120 is_protected "$primary"
-on n1 sh -c 'fallocate -l $(($(df --output=avail -B1 /srv/wal | tail -n 1) - 20000000)) /srv/wal/filler'
+on n1 fallocate -l $(($(on n1 df --output=avail -B1 /srv/wal | tail -n 1) - 20000000)) /srv/wal/filler
 within 30 has_problem "The file system of /srv/wal is nearly full"
