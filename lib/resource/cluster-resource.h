@@ -346,6 +346,8 @@ typedef struct
  *   holds. It is called on either node, possibly right after @open, and neither resumes nor stops a complete copy. Since 0.3
  * @review: (nullable): checks, without changing anything, whether the resource could start on this node. It is called regularly on every possible
  *   owner, and may run during any other entry point. Its handle has the current properties, no instance, and a process tree of its own. Since 0.4
+ * @sync_definition: (nullable): for a type with the trait HasDefinition: saves this node's changes to the definition. With @may_move, it also
+ *   installs the definition on the owner and removes it elsewhere. It is called like @review, on every node. Since 0.4
  * @list_configuration: (nullable): returns an a{sv} that describes the configuration files on this node, or %NULL. The cluster compares and copies
  *   them like those in ConfigurationPaths. It is called like @review, and docs/resource-api.md lists the keys. Since 0.4
  *
@@ -399,6 +401,7 @@ typedef struct
   /* Since 0.4 */
   void (*review) (ClusterResource *resource, ClusterReview *review);
   GVariant *(*list_configuration) (ClusterResource *resource);
+  void (*sync_definition) (ClusterResource *resource, ClusterReview *review, gboolean may_move);
 } ClusterResourceTable;
 
 /**

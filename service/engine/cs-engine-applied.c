@@ -12,6 +12,7 @@
 #include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-deadlines.h"
+#include "cs-definition-sync.h"
 #include "cs-doubt.h"
 #include "cs-due.h"
 #include "cs-engine-parts.h"
@@ -329,6 +330,7 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
   cs_maintenance_applied (self, applied);
   cs_probes_applied (self, applied);
   cs_review_schedule_applied (self, applied);
+  cs_definition_sync_applied (self, applied);
   if (any_node)
     {
       cs_regroup_nodes_changed (self);

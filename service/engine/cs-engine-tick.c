@@ -61,6 +61,7 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
     case CS_TIMER_PROVIDER:
     case CS_TIMER_NOTICE:
     case CS_TIMER_INSTANCE:
+    case CS_TIMER_DEFINITION:
       break;
     case CS_TIMER_JOB:
       cs_jobs_expired (self, id);

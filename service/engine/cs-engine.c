@@ -14,6 +14,7 @@
 #include "cs-conditions.h"
 #include "cs-coordinator.h"
 #include "cs-deadlines.h"
+#include "cs-definition-sync.h"
 #include "cs-doubt-record.h"
 #include "cs-doubt.h"
 #include "cs-drain.h"
@@ -289,7 +290,8 @@ cs_engine_report (CsEngine      *self,
       cs_local_state_take_check (self, report);
       return;
     }
-  if (cs_step_check_take_report (self, report) || cs_review_schedule_take_report (self, report))
+  if (cs_definition_sync_take_report (self, report) || cs_step_check_take_report (self, report)
+      || cs_review_schedule_take_report (self, report))
     return;
   cs_roles_report (self, report);
   if (report->kind == CS_REPORT_PROBED)
@@ -348,6 +350,7 @@ look_at_group (CsEngine *self,
       cs_remote_state_show_group (self, group);
       cs_sickness_note_peer (self, group);
       cs_probes_look_at_group (self, group);
+      cs_definition_sync_look (self, group);
       return;
     }
   cs_probes_look_at_group (self, group);
@@ -365,6 +368,7 @@ look_at_group (CsEngine *self,
   if (group->part != CS_PART_NONE)
     cs_clone_release_look (self, group);
   cs_migration_queue_look (self, group);
+  cs_definition_sync_look (self, group);
   cs_moves_look (self, group);
 }
 

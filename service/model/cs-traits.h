@@ -17,6 +17,7 @@ G_BEGIN_DECLS
 #define CS_TRAIT_PROVIDES_NO_FILES "ProvidesNoFiles"
 #define CS_TRAIT_NEEDS_DEVICE "NeedsDevice"
 #define CS_TRAIT_FOUND_BY_NAME "FoundByName"
+#define CS_TRAIT_HAS_DEFINITION "HasDefinition"
 
 /* For cs_resource_get_trait_value(): `PROPERTY`, or `PROPERTY.KEY` for an entry of a map */
 #define CS_TRAIT_MOUNT_POINT "MountPointProperty"

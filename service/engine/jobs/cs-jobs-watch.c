@@ -8,6 +8,7 @@
 #include "cs-clone-jobs.h"
 #include "cs-conditions.h"
 #include "cs-decide.h"
+#include "cs-definitions.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
 #include "cs-fencing-intent.h"
@@ -252,6 +253,8 @@ watch_move (CsEngine   *self,
       cs_jobs_progress (self, run, cs_migration_jobs_get_progress (group),
                         message != NULL ? message : cs_ownership_is_moving (group) ? _("going offline") : _("waiting for tied groups"));
     }
+  else if (group->state == CS_GROUP_OFFLINE && cs_definitions_follow_group (self, group))
+    cs_jobs_progress (self, run, 0, _("moving the definition"));
   else if (!run->is_recall && fail_migration (self, run))
     return;
   else if (g_str_equal (cs_group_get_owner (group), run->node_id))

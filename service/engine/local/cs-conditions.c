@@ -7,6 +7,7 @@
 #include "cs-clone.h"
 #include "cs-conditions.h"
 #include "cs-decide.h"
+#include "cs-definitions.h"
 #include "cs-engine-state.h"
 #include "cs-lease-expiry.h"
 #include "cs-live-moves.h"
@@ -17,6 +18,7 @@
 #include "cs-phrase.h"
 #include "cs-placement-rules.h"
 #include "cs-presence.h"
+#include "cs-probe-state.h"
 #include "cs-probe-wait.h"
 #include "cs-providers.h"
 #include "cs-rivals.h"
@@ -221,6 +223,18 @@ check_module (const CsRunCheck *check)
     cs_why_printf (_("resource type “%s” is not installed on node “%s”"), name, cs_node_get_name (node)));
 }
 
+/* The module refuses a first start itself, because it may have a running copy to adopt. So may a new monitor. */
+static CsRunVerdict
+check_definition (const CsRunCheck *check)
+{
+  g_autofree char *conflict = cs_definitions_dup_conflict (check->engine, check->resource);
+
+  if (conflict == NULL || !cs_probe_was_ever_started (check->resource)
+      || cs_engine_resource_run (check->resource)->is_left)
+    return CS_RUN_ALLOWED;
+  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (conflict, _("for the choices, run: cluster problems")));
+}
+
 static CsRunVerdict
 check_promotion (const CsRunCheck *check)
 {
@@ -269,6 +283,7 @@ static const struct
   { check_node,                   CS_TOPIC_NODE,         START | BLOCKED },
   { check_rules,                  CS_TOPIC_NODE,         START | BLOCKED | STAY },
   { check_module,                 CS_TOPIC_NODE,         START | BLOCKED },
+  { check_definition,             CS_TOPIC_NODE,         START | BLOCKED },
   { cs_decide_check_dependencies, CS_TOPIC_DEPENDENCIES, START },
   { check_promotion,              CS_TOPIC_ORDER,        START },
   { check_dependents,             CS_TOPIC_ORDER,        START },

@@ -5,6 +5,7 @@
 
 #include "cs-clone.h"
 #include "cs-commit.h"
+#include "cs-definitions.h"
 #include "cs-drain.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
@@ -187,7 +188,7 @@ cs_drain_look (CsEngine *self)
       self->drain->is_sending = TRUE;
       cs_engine_commit_own (self, drain.change, sent, "");
     }
-  else if (drain.n_moving == 0)
+  else if (drain.n_moving == 0 && !cs_definitions_are_leaving (self))
     end_drain (self, here, drain.n_left);
 }
 

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-clone.h"
+#include "cs-definitions.h"
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
 #include "cs-level.h"
@@ -51,17 +52,40 @@ cs_live_moves_why_not (CsEngine *self, CsGroup *group)
   return NULL;
 }
 
+/* Returns why a move must not stop a running resource in the tie of @group, which could not start again, or NULL. */
+char *
+cs_live_moves_why_no_restart (CsEngine *self, CsGroup *group, gboolean is_cold)
+{
+  g_autoptr(GPtrArray) members = cs_ties_collect (self->model, group);
+  char *conflict = NULL;
+
+  for (guint i = 0; i < members->len; i++)
+    {
+      CsGroup *member = members->pdata[i];
+
+      for (guint j = 0; j < member->resources->len && conflict == NULL; j++)
+        if (((CsResource *) member->resources->pdata[j])->state == CS_RESOURCE_ONLINE)
+          conflict = cs_definitions_dup_conflict (self, member->resources->pdata[j]);
+      if (conflict != NULL
+          && (is_cold || cs_migration_get_guest (self, member) == NULL || cs_migration_is_declined (self, member)))
+        return conflict;
+      g_clear_pointer (&conflict, g_free);
+    }
+  return NULL;
+}
+
 /* Whether automatic moves leave the tie of @group alone for now. %CS_TIMER_MIGRATION announces the end. */
 gboolean
 cs_live_moves_are_paused (CsEngine *self, CsGroup *group)
 {
   g_autoptr(GPtrArray) members = cs_ties_collect (self->model, group);
   g_autofree char *why_not = cs_live_moves_why_not (self, group);
+  g_autofree char *conflict = cs_live_moves_why_no_restart (self, group, TRUE);
 
   for (guint i = 0; i < members->len; i++)
     if (has_stayed (self, members->pdata[i]) && cs_migration_get_age (self, members->pdata[i]) < CS_MIGRATION_PAUSE_US)
       return TRUE;
-  return why_not != NULL;
+  return why_not != NULL || conflict != NULL;
 }
 
 /* Chooses the best node for a group that leaves its owner, among those to which no guest of its tie has failed to
@@ -93,9 +117,13 @@ char *
 cs_live_moves_why_no_drain (CsEngine *self, CsGroup *group)
 {
   g_autoptr(GPtrArray) members = cs_ties_collect (self->model, group);
+  char *conflict;
 
   if (self->shutdown->is_begun && cs_ownership_is_mine (self, group))
     return NULL;
+  conflict = cs_live_moves_why_no_restart (self, group, FALSE);
+  if (conflict != NULL)
+    return conflict;
   for (guint i = 0; i < members->len; i++)
     if (has_stayed (self, members->pdata[i]) && !has_untried_node (self, group))
       return cs_migration_describe_failure (self, members->pdata[i]);

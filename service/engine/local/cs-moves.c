@@ -7,6 +7,7 @@
 #include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-commit.h"
+#include "cs-definition-sync.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-failover-history.h"
@@ -102,7 +103,7 @@ hand_over (CsEngine *self,
 
   for (guint i = 0; i < movers->len; i++)
     if (cs_activity_of_group (movers->pdata[i]) != CS_ACTIVITY_NONE || cs_engine_group_run (movers->pdata[i])->is_change_asked
-        || awaits_fencing (movers->pdata[i])
+        || awaits_fencing (movers->pdata[i]) || cs_definition_sync_holds_move (self, movers->pdata[i])
         || cs_migration_is_active (movers->pdata[i]))
       return;
   change = cs_engine_new_change (self, NULL);

@@ -6,6 +6,7 @@
 #include "cs-action.h"
 #include "cs-activity.h"
 #include "cs-commit.h"
+#include "cs-definitions.h"
 #include "cs-drain.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
@@ -75,7 +76,7 @@ is_group_leaving (CsEngine *self)
     if (cs_ownership_is_mine (self, groups->pdata[i]) && !cs_migration_is_active (groups->pdata[i])
         && (cs_ownership_is_moving (groups->pdata[i]) || cs_engine_group_run (groups->pdata[i])->is_change_asked))
       return TRUE;
-  return FALSE;
+  return cs_definitions_are_leaving (self);
 }
 
 static void

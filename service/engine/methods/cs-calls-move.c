@@ -164,11 +164,13 @@ choose_method (CsEngine      *self,
   g_autoptr(GPtrArray) members = cs_ties_collect (self->model, group);
   g_autofree char *why_not = cs_live_moves_why_not (self, group);
   gboolean is_cold = g_str_equal (request->method, "TestFailover");
+  g_autofree char *conflict = NULL;
 
   g_variant_lookup (request->options, "cold", "b", &is_cold);
-  if (!is_cold && why_not != NULL)
+  conflict = cs_live_moves_why_no_restart (self, group, is_cold);
+  if (conflict != NULL || (!is_cold && why_not != NULL))
     {
-      refuse (request, group, why_not);
+      refuse (request, group, conflict != NULL ? conflict : why_not);
       return FALSE;
     }
   for (guint i = 0; i < members->len && is_cold && (why_not != NULL || cs_level_is_reached (self->model, CS_LEVEL_4)); i++)

@@ -19,6 +19,7 @@ void cs_find_standby_problems (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_checkpoint_problems (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_probe_problems (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_review_problems (CsProblemSet *set, const GPtrArray *groups);
+void cs_find_definition_problems (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_drift (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_check_problems (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_reach_problems (CsProblemSet *set, const GPtrArray *groups);

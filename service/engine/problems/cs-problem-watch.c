@@ -235,6 +235,7 @@ cs_problem_watch_find (CsEngine *engine, const GPtrArray *groups)
   cs_find_checkpoint_problems (set, groups);
   cs_find_probe_problems (set, groups);
   cs_find_review_problems (set, groups);
+  cs_find_definition_problems (set, groups);
   cs_find_drift (set, groups);
   cs_find_check_problems (set, groups);
   cs_find_reach_problems (set, groups);

@@ -63,6 +63,8 @@ static const struct
   [CS_PROBLEM_IDENTITY_SHARED] = { "identity-shared", CS_RANK_ERROR },
   [CS_PROBLEM_RESTART_PENDING] = { "restart-pending", CS_RANK_WARNING },
   [CS_PROBLEM_CONFIGURATION_DIFFERS] = { "configuration-differs", CS_RANK_WARNING },
+  [CS_PROBLEM_DEFINITION_CONFLICT] = { "definition-conflict", CS_RANK_ERROR },
+  [CS_PROBLEM_DEFINITION_UNSYNCED] = { "definition-unsynced", CS_RANK_WARNING },
   [CS_PROBLEM_MONITOR_OUTDATED] = { "monitor-outdated", CS_RANK_WARNING },
   [CS_PROBLEM_DISK_NEARLY_FULL] = { "disk-nearly-full", CS_RANK_WARNING },
 };

@@ -98,6 +98,22 @@ typedef enum
   CS_ASK_SUSPEND = 1 << 2, /* its operation was canceled: leave it alone until the next request */
 } CsAsk;
 
+/* This node's calls of a module's sync_definition. The times are steady. */
+typedef struct
+{
+  gboolean is_due;
+  guint64 serial;  /* of the awaited order, or 0 */
+  gint64 next_us;  /* of the next routine call or retry */
+  gint64 retry_us; /* the pause after the last failure, or 0 */
+  guint64 move;    /* the revision of the move for which the last changes were asked for */
+  gint64 holds_until_us;
+  gint64 follows_until_us; /* until which the definition is expected to follow its group to a new owner */
+
+  /* At the last pass */
+  guint64 state_revision, owner_revision;
+  gboolean was_desired, was_maintained, has_conflict, is_moving;
+} CsDefinitionRun;
+
 /* The runtime state of a resource. tests/house/check-owners.py enforces the "Written by" lines. */
 typedef struct
 {
@@ -140,6 +156,8 @@ typedef struct
   gint64 progress_us; /* steady time at which a start last reported progress */
   /* Written by cs-sickness.c */
   CsSickness sickness;
+  /* Written by cs-definition-sync.c */
+  CsDefinitionRun sync;
   /* Written by cs-dependencies.c */
   guint visit; /* the last cs_dependencies_order() that visited it */
   /* Written by cs-decide.c */

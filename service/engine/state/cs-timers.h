@@ -33,6 +33,7 @@ G_BEGIN_DECLS
  * @CS_TIMER_REACH: an observation or a verdict about the virtual IP addresses is due
  * @CS_TIMER_PROBLEMS: the list of problems is due to be made again
  * @CS_TIMER_REVIEW: the next review is due, or Validate has waited long enough for the reviews
+ * @CS_TIMER_DEFINITION: the definition of a resource is due to be synced, or has been waited for long enough
  * @CS_TIMER_SEQUENCE: the current step of a drill or an update is looked at again
  *
  * Purposes. There is one timer for each purpose and object.
@@ -65,6 +66,7 @@ typedef enum
   CS_TIMER_REACH,
   CS_TIMER_PROBLEMS,
   CS_TIMER_REVIEW,
+  CS_TIMER_DEFINITION,
   CS_TIMER_SEQUENCE,
 } CsTimerKind;
 

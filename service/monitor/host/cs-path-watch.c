@@ -27,9 +27,9 @@ build_key (int watch, const char *name)
 }
 
 static void
-take_event (CsPathWatch *self, const struct inotify_event *event)
+take_change (CsPathWatch *self, int watch, const char *name)
 {
-  g_autofree char *key = build_key (event->wd, event->len > 0 ? event->name : ""), *stored = NULL;
+  g_autofree char *key = build_key (watch, name), *stored = NULL;
   g_autoptr(GHashTable) ids = NULL;
   GHashTableIter iter;
   gpointer id;
@@ -54,7 +54,8 @@ readable_cb (int fd, GIOCondition condition, gpointer user_data)
     {
       const struct inotify_event *event = (gconstpointer) (buffer + offset);
 
-      take_event (user_data, event);
+      take_change (user_data, event->wd, event->len > 0 ? event->name : "");
+      take_change (user_data, event->wd, "*");
       offset += (ssize_t) (sizeof *event + event->len);
     }
   return G_SOURCE_CONTINUE;
@@ -106,7 +107,8 @@ cs_path_watch_new (CsPathWatchFunc changed, gpointer user_data)
   return self;
 }
 
-/* Watches each of @paths until its next change. It may block, so call it on a worker thread. */
+/* Watches each of @paths until its next change. The name "*" stands for every file of its directory. It may block, so
+ * call it on a worker thread. */
 void
 cs_path_watch_set (CsPathWatch *self, const char *resource_id, const GPtrArray *paths)
 {

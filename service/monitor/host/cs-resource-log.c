@@ -39,7 +39,7 @@ cs_resource_log_write (ClusterResource *resource,
     { "PRIORITY", priority_of (level), -1 },
     { "SYSLOG_IDENTIFIER", "cluster-resource-monitor", -1 },
     { "CLUSTER_RESOURCE", resource->name, -1 },
-    { "CLUSTER_RESOURCE_ID", resource->id, -1 },
+    { "CLUSTER_RESOURCE_ID", cluster_resource_get_id (resource), -1 },
     { "CLUSTER_RESOURCE_TYPE", resource->type_name, -1 },
     { "CLUSTER_GROUP", resource->group_name, -1 },
   };

@@ -10,6 +10,7 @@
 #include "cs-hosted-private.h"
 #include "cs-monitor-ask.h"
 #include "cs-monitor-wire.h"
+#include "cs-resource-log.h"
 #include "cs-review-call.h"
 
 /*
@@ -55,6 +56,23 @@ host_scrub (ClusterResource *resource, const char *text)
 
 static const ClusterResourceHost review_host = {
   .log = host_log,
+  .report = host_report,
+  .suspect = host_suspect,
+  .set_status = host_set_status,
+  .scrub = host_scrub,
+};
+
+static void
+host_log_change (ClusterResource *resource, GLogLevelFlags level, const char *message)
+{
+  g_autofree char *scrubbed = host_scrub (resource, message);
+
+  cs_resource_log_write (resource, level, scrubbed);
+}
+
+/* Unlike a review, a sync changes the node, so its messages matter. */
+static const ClusterResourceHost sync_host = {
+  .log = host_log_change,
   .report = host_report,
   .suspect = host_suspect,
   .set_status = host_set_status,
@@ -165,8 +183,15 @@ run (CsCall *call)
   g_autoptr(ClusterReview) review = cluster_review_new (call->input);
   ClusterResource *resource =
     cs_review_call_new_handle (((Job *) call->user_data)->context, call->table, call->input, secrets);
+  gboolean may_move;
 
-  if (is_complete (call->table, resource))
+  if (g_variant_lookup (call->input, "SyncDefinition", "b", &may_move))
+    {
+      resource->host = &sync_host;
+      if (call->table->sync_definition != NULL && is_complete (call->table, resource))
+        call->table->sync_definition (resource, review, may_move);
+    }
+  else if (is_complete (call->table, resource))
     {
       if (call->table->review != NULL)
         call->table->review (resource, review);
