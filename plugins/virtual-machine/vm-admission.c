@@ -5,13 +5,11 @@
 
 #include "vm-private.h"
 
-#define DIRECTORY CLUSTER_RUN_DIR "-guests"
-
 gboolean
 vm_admission_set (VmGuest *self, VmAdmission admission, GError **error)
 {
-  g_autofree char *migrate = vm_guest_build_path (self, DIRECTORY, ".migrate"),
-                  *start = vm_guest_build_path (self, DIRECTORY, ".start"), *uuid = NULL;
+  g_autofree char *migrate = vm_guest_build_path (self, VM_RUN_DIRECTORY, ".migrate"),
+                  *start = vm_guest_build_path (self, VM_RUN_DIRECTORY, ".start"), *uuid = NULL;
 
   /* In this order, because the hook renames the first file to the second. */
   g_unlink (migrate);

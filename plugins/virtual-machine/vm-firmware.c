@@ -21,10 +21,34 @@ firmware_free (gpointer data)
 
   g_free (self->key);
   g_free (self->path);
+  g_free (self->unlinked);
   g_free (self);
 }
 
-static void
+/* After "virsh undefine --nvram", a running guest goes on writing to the deleted file. */
+static char *
+find_unlinked (const char *name, const char *path)
+{
+  g_autofree char *pid_path = g_strdup_printf ("/run/libvirt/qemu/%s.pid", name), *pid = NULL, *directory = NULL;
+  g_autofree char *wanted = g_strconcat (path, " (deleted)", NULL);
+  g_autoptr(GDir) descriptors = NULL;
+  const char *number;
+
+  if (g_file_test (path, G_FILE_TEST_EXISTS) || !g_file_get_contents (pid_path, &pid, NULL, NULL))
+    return NULL;
+  directory = g_strdup_printf ("/proc/%d/fd", (int) g_ascii_strtoll (pid, NULL, 10));
+  descriptors = g_dir_open (directory, 0, NULL);
+  while (descriptors != NULL && (number = g_dir_read_name (descriptors)) != NULL)
+    {
+      g_autofree char *link = g_build_filename (directory, number, NULL), *target = g_file_read_link (link, NULL);
+
+      if (g_strcmp0 (target, wanted) == 0)
+        return g_steal_pointer (&link);
+    }
+  return NULL;
+}
+
+static VmFirmware *
 add (GPtrArray *list, const char *kind, const char *format, const char *path)
 {
   VmFirmware *self = g_new0 (VmFirmware, 1);
@@ -32,6 +56,7 @@ add (GPtrArray *list, const char *kind, const char *format, const char *path)
   self->key = g_strconcat (kind, ":", format, NULL);
   self->path = g_strdup (path);
   g_ptr_array_add (list, self);
+  return self;
 }
 
 static void
@@ -49,7 +74,7 @@ add_uefi (GPtrArray *list, const char *definition)
     return;
   if (path == NULL)
     path = g_strdup_printf ("/var/lib/libvirt/qemu/nvram/%s_VARS.fd", name);
-  add (list, "uefi", loader, path);
+  add (list, "uefi", loader, path)->unlinked = find_unlinked (name, path);
 }
 
 static void
@@ -89,6 +114,31 @@ convert (GInputStream *input, gpointer converter, GError **error)
   return g_memory_output_stream_steal_as_bytes (G_MEMORY_OUTPUT_STREAM (output));
 }
 
+static GVariant *
+compress (GInputStream *input, GError **error)
+{
+  g_autoptr(GZlibCompressor) compressor = g_zlib_compressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB, -1);
+  g_autoptr(GBytes) packed = convert (input, compressor, error);
+
+  return packed != NULL ? g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, packed, TRUE))
+                        : NULL;
+}
+
+/* QEMU's user owns the directory and the process, and must not be able to make root read another file. */
+static int
+open_source (const VmFirmware *self)
+{
+  int fd =
+    open (vm_firmware_get_source (self), O_RDONLY | O_NONBLOCK | O_CLOEXEC | (self->unlinked == NULL ? O_NOFOLLOW : 0));
+  struct stat info;
+
+  if (fd < 0 || self->unlinked == NULL || (fstat (fd, &info) == 0 && S_ISREG (info.st_mode) && info.st_nlink == 0))
+    return fd;
+  close (fd);
+  errno = ESTALE;
+  return -1;
+}
+
 /* Returns: (element-type VmFirmware): the files that a guest with @definition (nullable) uses */
 GPtrArray *
 vm_firmware_list (const char *definition)
@@ -111,15 +161,39 @@ vm_firmware_get_mtime (const char *path)
   return MAX (1, (gint64) info.st_mtim.tv_sec * G_USEC_PER_SEC + info.st_mtim.tv_nsec / 1000);
 }
 
+/* Returns: the path at which the file can be read */
+const char *
+vm_firmware_get_source (const VmFirmware *self)
+{
+  return self->unlinked != NULL ? self->unlinked : self->path;
+}
+
+/* Returns: (transfer full): @contents compressed, `ay` */
+GVariant *
+vm_firmware_pack (GBytes *contents)
+{
+  g_autoptr(GInputStream) input = g_memory_input_stream_new_from_bytes (contents);
+
+  return compress (input, NULL);
+}
+
+GBytes *
+vm_firmware_unpack (GVariant *packed, GError **error)
+{
+  g_autoptr(GZlibDecompressor) decompressor = g_zlib_decompressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB);
+  g_autoptr(GBytes) bytes = g_variant_get_data_as_bytes (packed);
+  g_autoptr(GInputStream) input = g_memory_input_stream_new_from_bytes (bytes);
+
+  return convert (input, decompressor, error);
+}
+
 /* Returns: (transfer full) (nullable): the compressed contents, `ay` */
 GVariant *
 vm_firmware_read (const VmFirmware *self, GError **error)
 {
-  g_autoptr(GZlibCompressor) compressor = g_zlib_compressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB, -1);
   g_autoptr(GInputStream) input = NULL;
-  g_autoptr(GBytes) packed = NULL;
-  /* QEMU's user owns the directory, and must not be able to make root read another file. */
-  int fd = open (self->path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+  g_autoptr(GVariant) packed = NULL;
+  int fd = open_source (self);
 
   if (fd < 0)
     {
@@ -127,20 +201,17 @@ vm_firmware_read (const VmFirmware *self, GError **error)
       return NULL;
     }
   input = g_unix_input_stream_new (fd, TRUE);
-  packed = convert (input, compressor, error);
+  packed = compress (input, error);
   /* After a power cut, the file must not be older than the saved copy. */
   if (packed == NULL || (fsync (fd) != 0 && !fail (self->path, error)))
     return NULL;
-  return g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, packed, TRUE));
+  return g_steal_pointer (&packed);
 }
 
 /* A file with other contents is kept as PATH.replaced. */
 gboolean
 vm_firmware_write (const VmFirmware *self, GVariant *packed, GError **error)
 {
-  g_autoptr(GZlibDecompressor) decompressor = g_zlib_decompressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB);
-  g_autoptr(GInputStream) input = g_memory_input_stream_new_from_data (g_variant_get_data (packed),
-                                                                        (gssize) g_variant_get_size (packed), NULL);
   g_autofree char *directory = g_path_get_dirname (self->path), *backup = g_strconcat (self->path, ".replaced", NULL);
   g_autoptr(GVariant) present = vm_firmware_read (self, NULL);
   g_autoptr(GBytes) contents = NULL;
@@ -148,7 +219,7 @@ vm_firmware_write (const VmFirmware *self, GVariant *packed, GError **error)
 
   if (present != NULL && g_variant_equal (present, packed))
     return TRUE;
-  contents = convert (input, decompressor, error);
+  contents = vm_firmware_unpack (packed, error);
   if (contents == NULL)
     return FALSE;
   if (g_mkdir_with_parents (directory, 0711) != 0 || stat (present != NULL ? self->path : directory, &owner) != 0

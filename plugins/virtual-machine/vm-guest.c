@@ -48,7 +48,7 @@ resolve_selector (VmGuest *self, GError **error)
   return g_strdup (uuid);
 }
 
-/* @kind is "guest" or "disks", and @value is floating. Returns: FALSE if another resource has them */
+/* @value is floating. Returns: FALSE if another resource has the "guest", or if this one is not "stopped" */
 gboolean
 vm_guest_check_unclaimed (VmGuest *self, const char *kind, GVariant *value, GError **error)
 {

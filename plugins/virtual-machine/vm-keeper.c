@@ -16,6 +16,10 @@
 #define COMPARE_US G_TIME_SPAN_MINUTE
 /* A restart of the cluster service is not worth a warning. */
 #define FAILURES_TOLERATED 2
+/* A block copy needs an undefined guest. This is the time that an administrator gets to begin it, and to define the
+ * guest afterwards. */
+#define TRANSIENT_US G_TIME_SPAN_MINUTE
+#define STATUS_PATH "/run/libvirt/qemu/%s.xml"
 
 struct _VmKeeper
 {
@@ -28,8 +32,9 @@ struct _VmKeeper
   gboolean is_stopping;
 
   VmSave mode;
-  GPtrArray *files;      /* VmFirmware */
-  char *definition_path; /* libvirt sends no event for some changes, such as "virsh setmem --config" */
+  GPtrArray *files;       /* VmFirmware */
+  char *definition_path;  /* libvirt sends no event for some changes, such as "virsh setmem --config" */
+  gint64 transient_since; /* 0 if the guest is defined */
   guint failures;
 };
 
@@ -87,6 +92,23 @@ start_shutdown_target (void)
                                          G_DBUS_CALL_FLAGS_NO_AUTO_START, 2000, NULL, NULL);
 }
 
+/* Returns: whether the guest was undefined, and is not defined again yet */
+static gboolean
+stays_transient (VmKeeper *self, virDomain *domain, const char *live)
+{
+  g_autofree char *mirror = vm_xml_dump (live, "/domain/devices/disk/mirror");
+  gint64 now = g_get_monotonic_time ();
+
+  if (virDomainIsPersistent (domain) != 0)
+    self->transient_since = 0;
+  else if (self->transient_since == 0 || mirror != NULL)
+    self->transient_since = now;
+  else if (now - self->transient_since >= TRANSIENT_US && vm_state_make_persistent (self->guest, NULL))
+    self->transient_since = 0;
+  g_atomic_int_set (&self->guest->is_transient, self->transient_since != 0);
+  return self->transient_since != 0;
+}
+
 static void
 inspect (VmKeeper *self, virDomain *domain)
 {
@@ -99,7 +121,8 @@ inspect (VmKeeper *self, virDomain *domain)
   g_ptr_array_unref (self->files);
   self->files = vm_firmware_list (live);
   g_free (self->definition_path);
-  self->definition_path = g_strdup_printf (VM_DEFINITION_PATH, virDomainGetName (domain));
+  self->definition_path = g_strdup_printf (stays_transient (self, domain, live) ? STATUS_PATH : VM_DEFINITION_PATH,
+                                           virDomainGetName (domain));
   if (virDomainGetAutostart (domain, &autostart) == 0 && autostart && virDomainSetAutostart (domain, 0) == 0)
     cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _("turned off libvirt's autostart for the guest"));
   cluster_resource_set_figures (
@@ -110,7 +133,7 @@ inspect (VmKeeper *self, virDomain *domain)
   vm_state_report_demands (self->guest, live);
 }
 
-/* Returns: whether everything is saved */
+/* Returns: whether nothing is left to do */
 static gboolean
 save (VmKeeper *self)
 {
@@ -129,7 +152,7 @@ save (VmKeeper *self)
   cluster_resource_set_degraded (self->guest->resource, "unsaved", message, NULL);
   if (domain != NULL && state != VIR_DOMAIN_SHUTOFF)
     inspect (self, domain);
-  return domain != NULL && error == NULL;
+  return domain != NULL && error == NULL && self->transient_since == 0;
 }
 
 static gint64
@@ -138,7 +161,7 @@ sum_mtimes (VmKeeper *self)
   gint64 sum = self->definition_path != NULL ? vm_firmware_get_mtime (self->definition_path) : 0;
 
   for (guint i = 0; i < self->files->len; i++)
-    sum += vm_firmware_get_mtime (((VmFirmware *) self->files->pdata[i])->path);
+    sum += vm_firmware_get_mtime (vm_firmware_get_source (self->files->pdata[i]));
   return sum;
 }
 
@@ -206,6 +229,7 @@ vm_keeper_stop (VmGuest *guest)
   vm_libvirt_unsubscribe (self);
   wake (self, &self->is_stopping);
   g_thread_join (self->thread);
+  g_atomic_int_set (&guest->is_transient, FALSE);
   g_ptr_array_unref (self->files);
   g_free (self->definition_path);
   g_cond_clear (&self->woken);

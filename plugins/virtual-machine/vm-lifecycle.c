@@ -61,6 +61,8 @@ boot (VmGuest *self, GError **error)
   g_autoptr(VmAnnouncement) claim = domain != NULL ? vm_claim_disks (self, domain, error) : NULL;
   gboolean is_started;
 
+  if (domain == NULL && error != NULL && g_error_matches (*error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE))
+    return CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
   if (claim == NULL)
     return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
   if (!vm_admission_set (self, VM_ADMIT_START, error)
@@ -234,6 +236,8 @@ vm_offline (ClusterResource *resource, GError **error)
 {
   VmGuest *self = cluster_resource_get_instance (resource);
 
+  if (g_atomic_int_get (&self->is_transient))
+    vm_state_make_persistent (self, NULL);
   if (!cluster_resource_get_boolean (resource, "ForceStop"))
     shut_down (self);
   return power_off (self, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
@@ -268,8 +272,8 @@ vm_probe (ClusterResource *resource, char **finding, GError **error)
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("libvirt is starting or migrating the guest"));
       return CLUSTER_PROBE_UNKNOWN;
     }
-  /* A start waits for the probes, so it gets what was changed here while the guest was offline. */
-  if (status.domain != NULL)
+  /* A start waits for the probes, so it learns of every change and conflict. */
+  if (!g_error_matches (status.error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS))
     save_or_log (self, status.domain, VM_SAVE_OFFER);
   vm_state_report_demands (self, NULL);
   if (status.state == VIR_DOMAIN_SHUTOFF)

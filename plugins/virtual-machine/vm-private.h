@@ -11,6 +11,8 @@ G_BEGIN_DECLS
 #define VM_DEFAULT_URI "qemu:///system"
 /* Where libvirt stores the definition of the guest with a given name. */
 #define VM_DEFINITION_PATH "/etc/libvirt/qemu/%s.xml"
+#define VM_STATE_DIRECTORY CLUSTER_STATE_DIR "-guests"
+#define VM_RUN_DIRECTORY CLUSTER_RUN_DIR "-guests"
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (virConnect, virConnectClose)
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (virDomain, virDomainFree)
@@ -25,6 +27,7 @@ typedef struct
   int is_leaving;       /* (atomic): the cluster migrates the guest away, so it may pause or vanish */
   int has_escaped;      /* (atomic): somebody else has migrated it away */
   int is_start_unclear; /* (atomic): libvirt has not answered a request to start it */
+  int is_transient;     /* (atomic): it was undefined while it runs */
   int has_agent;        /* (atomic): its guest agent has answered since it booted */
 
   GMutex lock; /* guards the next three, which terminate uses during other calls */
@@ -103,11 +106,11 @@ gboolean vm_process_kill (VmGuest *self);
 
 gboolean vm_agent_check (VmGuest *self, virDomain *domain, GError **error);
 
-/* vm-state.c: the definition, UEFI variables and TPM state. */
+/* vm-state.c: the definition, UEFI variables and TPM state. It builds on vm-conflict.h and the headers below that. */
 
 typedef enum
 {
-  VM_SAVE_OFFER,   /* only if no other node has run the guest since this one did */
+  VM_SAVE_OFFER,   /* only if this node is the holder */
   VM_SAVE_PAUSED,  /* the guest is here, but after a migration its firmware files are stale until it runs */
   VM_SAVE_RUNNING, /* the guest runs here, or has just stopped */
 } VmSave;
@@ -115,6 +118,10 @@ typedef enum
 virDomain *vm_state_restore (VmGuest *self, GError **error);
 gboolean vm_state_prepare_arrival (VmGuest *self, GError **error);
 gboolean vm_state_save (VmGuest *self, virDomain *domain, VmSave mode, GError **error);
+gboolean vm_state_make_persistent (VmGuest *self, GError **error);
+void vm_sync_definition (ClusterResource *resource, ClusterReview *review, gboolean may_move);
+ClusterResourceResult
+vm_control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error);
 void vm_state_report_demands (VmGuest *self, const char *definition);
 
 /* vm-keeper.c: watches a guest that runs here, and saves its state. Both calls may be repeated. */

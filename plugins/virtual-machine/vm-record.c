@@ -1,38 +1,69 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <errno.h>
+#include <fcntl.h>
+#include <glib/gi18n-lib.h>
+#include <glib/gstdio.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include "cluster-error.h"
 #include "cluster-resource-state.h"
+#include "vm-firmware.h"
 #include "vm-record.h"
 
 #define STAMP_SUFFIX ".cluster"
+/* The last line of a stamp since release 0.4. */
+#define STAMP_VERSION "2"
+#define LOCK_TIMEOUT_US (30 * G_TIME_SPAN_SECOND)
+#define LOCK_POLL_US (10 * G_TIME_SPAN_MILLISECOND)
+
+/* Returns: (nullable): the lines of the stamp of @path, if it belongs to the saved lineage */
+static char **
+read_lines (VmRecord *self, const char *path)
+{
+  g_autofree char *stamp = g_strconcat (path, STAMP_SUFFIX, NULL), *text = NULL;
+  g_auto(GStrv) lines = NULL;
+
+  if (!g_file_test (stamp, G_FILE_TEST_IS_REGULAR) || !g_file_get_contents (stamp, &text, NULL, NULL))
+    return NULL;
+  lines = g_strsplit (text, "\n", -1);
+  if (g_strv_length (lines) < 4 || g_strcmp0 (lines[0], vm_record_get_text (self, "lineage")) != 0)
+    return NULL;
+  return g_steal_pointer (&lines);
+}
 
 /* Returns: the generation in the stamp of @path, or 0 if it has none or another node has saved that generation */
 static guint64
 read_stamp (VmRecord *self, const char *path)
 {
-  g_autofree char *stamp = g_strconcat (path, STAMP_SUFFIX, NULL), *text = NULL;
-  g_auto(GStrv) lines = NULL;
+  g_auto(GStrv) lines = read_lines (self, path);
   guint64 generation;
 
-  if (!g_file_test (stamp, G_FILE_TEST_IS_REGULAR) || !g_file_get_contents (stamp, &text, NULL, NULL))
-    return 0;
-  lines = g_strsplit (text, "\n", -1);
-  if (g_strv_length (lines) < 3 || g_strcmp0 (lines[0], vm_record_get_text (self, "lineage")) != 0
-      || !g_ascii_string_to_unsigned (lines[1], 10, 0, G_MAXINT64, &generation, NULL))
+  if (lines == NULL || !g_ascii_string_to_unsigned (lines[1], 10, 0, G_MAXINT64, &generation, NULL))
     return 0;
   return generation != self->generation || g_str_equal (lines[2], self->node) ? generation : 0;
 }
 
+/* Makes the taken items a new generation, if they have changed or are not the present one. That outdates all others. */
 static gboolean
-write_stamps (VmRecord *self, guint64 generation, GError **error)
+write_stamps (VmRecord *self, GError **error)
 {
-  g_autofree char *lineage = g_strdup (vm_record_get_text (self, "lineage")), *text = NULL;
+  guint64 generation = self->generation + 1;
+  g_autofree char *text = NULL;
 
-  if (lineage == NULL)
-    lineage = g_uuid_string_random ();
-  vm_record_set (self, "lineage", g_variant_new_string (lineage));
+  for (guint i = 0; i < self->taken->len; i++)
+    {
+      guint64 stamped = read_stamp (self, self->taken->pdata[i]);
+
+      self->is_changed |= stamped == 0 || stamped != self->generation;
+      generation = MAX (generation, stamped);
+    }
+  if (!self->is_changed)
+    return TRUE;
   vm_record_set (self, "generation", g_variant_new_uint64 (generation));
-  text = g_strdup_printf ("%s\n%" G_GUINT64_FORMAT "\n%s\n", lineage, generation,
+  text = g_strdup_printf ("%s\n%" G_GUINT64_FORMAT "\n%s\n" STAMP_VERSION "\n", self->lineage, generation,
                           cluster_resource_get_node_name (self->guest->resource));
   for (guint i = 0; i < self->taken->len; i++)
     {
@@ -46,28 +77,71 @@ write_stamps (VmRecord *self, guint64 generation, GError **error)
   return TRUE;
 }
 
+/* A file lock, because a guest can run in one monitor while another one syncs its definition. */
+static int
+take_lock (VmGuest *guest, GError **error)
+{
+  g_autofree char *path = vm_guest_build_path (guest, VM_RUN_DIRECTORY, ".lock");
+  gint64 deadline = g_get_monotonic_time () + LOCK_TIMEOUT_US;
+  int fd = open (path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+
+  if (fd < 0)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s: %s", path, g_strerror (errno));
+      return -1;
+    }
+  for (; g_get_monotonic_time () < deadline; g_usleep (LOCK_POLL_US))
+    if (flock (fd, LOCK_EX | LOCK_NB) == 0)
+      return fd;
+  close (fd);
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("libvirt does not respond"));
+  return -1;
+}
+
 VmRecord *
 vm_record_load (VmGuest *guest, GError **error)
 {
-  VmRecord self = { .guest = guest, .node = "" };
+  VmRecord self = { .guest = guest, .node = "", .lock = -1 };
   g_autoptr(GVariant) state = cluster_resource_load_state (guest->resource, &self.revision, &self.is_owner, error);
+  gboolean matches = state != NULL && vm_guest_matches (guest, state);
 
   if (state == NULL)
     return NULL;
-  self.saved = g_variant_ref_sink (vm_guest_matches (guest, state) ? state : g_variant_new ("a{sv}", NULL));
-  g_variant_lookup (self.saved, "generation", "t", &self.generation);
+  self.saved = g_variant_ref_sink (matches ? state : g_variant_new ("a{sv}", NULL));
+  self.is_for_another_guest = !matches && g_variant_lookup (state, "generation", "t", NULL);
+  self.is_managed = g_variant_lookup (self.saved, "generation", "t", &self.generation);
+  self.is_from_backup = self.is_managed && g_variant_lookup (self.saved, "from-backup", "b", NULL);
   g_variant_lookup (self.saved, "node", "&s", &self.node);
+  if (!g_variant_lookup (self.saved, "lineage", "s", &self.lineage))
+    self.lineage = g_uuid_string_random ();
   self.next = g_variant_dict_new (self.saved);
   self.taken = g_ptr_array_new_with_free_func (g_free);
   return g_memdup2 (&self, sizeof self);
 }
 
+/* Loads the record for a change. No other call on this node changes the guest until it is freed. */
+VmRecord *
+vm_record_lock (VmGuest *guest, GError **error)
+{
+  int lock = take_lock (guest, error);
+  VmRecord *self = lock >= 0 ? vm_record_load (guest, error) : NULL;
+
+  if (self != NULL)
+    self->lock = lock;
+  else if (lock >= 0)
+    close (lock);
+  return self;
+}
+
 void
 vm_record_free (VmRecord *self)
 {
+  if (self->lock >= 0)
+    close (self->lock);
   g_variant_unref (self->saved);
   g_variant_dict_unref (self->next);
   g_ptr_array_unref (self->taken);
+  g_free (self->lineage);
   g_free (self);
 }
 
@@ -90,6 +164,20 @@ vm_record_get_time (VmRecord *self, const char *key)
   return time;
 }
 
+/* Returns: whether a saved entry is the name of this node */
+gboolean
+vm_record_is_here (VmRecord *self, const char *key)
+{
+  return g_strcmp0 (vm_record_get_text (self, key), cluster_resource_get_node_name (self->guest->resource)) == 0;
+}
+
+/* libvirt stores the definition itself. Its stamp is named after this path. */
+char *
+vm_record_build_definition_path (VmRecord *self)
+{
+  return vm_guest_build_path (self->guest, VM_STATE_DIRECTORY, ".xml");
+}
+
 /* Returns: whether the stamp of @path proves that it is at least as new as the saved state */
 gboolean
 vm_record_is_current (VmRecord *self, const char *path)
@@ -97,37 +185,142 @@ vm_record_is_current (VmRecord *self, const char *path)
   return self->generation > 0 && read_stamp (self, path) >= self->generation;
 }
 
-/* Returns: whether @value differs from the saved entry */
+/* Returns: when release 0.3 wrote the stamp of @path, or 0 */
+gint64
+vm_record_get_old_stamp_time (VmRecord *self, const char *path)
+{
+  g_autofree char *stamp = g_strconcat (path, STAMP_SUFFIX, NULL);
+  g_auto(GStrv) lines = read_lines (self, path);
+
+  return lines != NULL && *lines[3] == '\0' ? vm_firmware_get_mtime (stamp) : 0;
+}
+
+void
+vm_record_remove_stamp (VmRecord *self, const char *path)
+{
+  g_autofree char *stamp = g_strconcat (path, STAMP_SUFFIX, NULL);
+  g_auto(GStrv) lines = read_lines (self, path);
+
+  if (lines != NULL)
+    g_unlink (stamp);
+}
+
+/* @value may be floating, or NULL to remove the entry. Returns: whether that is a change */
 gboolean
 vm_record_set (VmRecord *self, const char *key, GVariant *value)
 {
-  g_autoptr(GVariant) saved = g_variant_lookup_value (self->saved, key, NULL);
-  gboolean differs = saved == NULL || !g_variant_equal (saved, value);
+  g_autoptr(GVariant) before = g_variant_dict_lookup_value (self->next, key, NULL);
+  gboolean differs = before == NULL || value == NULL ? before != value : !g_variant_equal (before, value);
 
-  g_variant_dict_insert_value (self->next, key, value);
+  if (value != NULL)
+    g_variant_dict_insert_value (self->next, key, value);
+  else
+    g_variant_dict_remove (self->next, key);
   self->is_changed |= differs;
   return differs;
 }
 
-/* Saves the changes, if there are any. With @is_claim they become a new generation, which outdates all other copies. */
+/* Does nothing if @text is NULL. */
+void
+vm_record_set_text (VmRecord *self, const char *key, const char *text)
+{
+  if (text != NULL)
+    vm_record_set (self, key, g_variant_new_string (text));
+}
+
+/* Returns: the VM_TROUBLES_TYPE of the next commit */
+GVariant *
+vm_record_dup_troubles (VmRecord *self)
+{
+  const GVariantType *type = G_VARIANT_TYPE (VM_TROUBLES_TYPE);
+  GVariant *troubles = g_variant_dict_lookup_value (self->next, "troubles", type);
+
+  return troubles != NULL ? troubles : g_variant_ref_sink (g_variant_new (VM_TROUBLES_TYPE, NULL));
+}
+
+/* @trouble is floating, or NULL if @node has none. Returns: whether that is a change */
 gboolean
-vm_record_commit (VmRecord *self, gboolean is_claim, GError **error)
+vm_record_set_trouble (VmRecord *self, const char *node, GVariant *trouble)
+{
+  g_autoptr(GVariant) troubles = vm_record_dup_troubles (self), own = g_variant_lookup_value (troubles, node, NULL);
+  g_autoptr(GVariant) given = trouble != NULL ? g_variant_ref_sink (trouble) : NULL;
+  GVariantBuilder next;
+  GVariantIter iter;
+  const char *name;
+  GVariant *value;
+
+  if (own == NULL || given == NULL ? own == given : g_variant_equal (own, given))
+    return FALSE;
+  g_variant_builder_init (&next, G_VARIANT_TYPE (VM_TROUBLES_TYPE));
+  g_variant_iter_init (&iter, troubles);
+  while (g_variant_iter_loop (&iter, "{&s*}", &name, &value))
+    if (!g_str_equal (name, node))
+      g_variant_builder_add (&next, "{s*}", name, value);
+  if (given != NULL)
+    g_variant_builder_add (&next, "{s*}", node, given);
+  return vm_record_set (self, "troubles", g_variant_builder_end (&next));
+}
+
+/* After the next commit, the stamps and receipts of other nodes prove nothing. */
+void
+vm_record_begin_lineage (VmRecord *self)
+{
+  g_free (self->lineage);
+  self->lineage = g_uuid_string_random ();
+}
+
+/* For a commit that does not read the definition: this node stays its holder. */
+void
+vm_record_keep_holding (VmRecord *self)
+{
+  g_autofree char *path = vm_record_build_definition_path (self);
+
+  if (vm_record_is_current (self, path))
+    g_ptr_array_add (self->taken, g_steal_pointer (&path));
+}
+
+void
+vm_record_clear (VmRecord *self)
+{
+  g_variant_dict_unref (self->next);
+  self->next = g_variant_dict_new (NULL);
+  self->is_changed = TRUE;
+}
+
+/* Saves the changes, if there are any. If local items were taken, this node becomes the holder. Call it only once. */
+gboolean
+vm_record_commit (VmRecord *self, GError **error)
 {
   ClusterResource *resource = self->guest->resource;
-  guint64 generation = self->generation + 1;
+  g_autoptr(GVariant) state = NULL;
 
-  vm_record_set (self, "node", g_variant_new_string (cluster_resource_get_node_name (resource)));
-  for (guint i = 0; is_claim && i < self->taken->len; i++)
+  if (self->taken->len > 0)
     {
-      guint64 stamped = read_stamp (self, self->taken->pdata[i]);
-
-      self->is_changed |= stamped == 0 || stamped != self->generation;
-      generation = MAX (generation, stamped);
+      if (vm_record_set (self, "node", g_variant_new_string (cluster_resource_get_node_name (resource))))
+        vm_record_set_text (self, "former", self->node);
+      vm_record_set_text (self, "lineage", self->lineage);
+      /* The stamps come first, so that they hold if the save succeeds without an answer. */
+      if (self->is_managed && !write_stamps (self, error))
+        return FALSE;
     }
   if (!self->is_changed)
     return TRUE;
-  /* The stamps come first, so that they hold if the save succeeds without an answer. */
-  if (is_claim && !write_stamps (self, generation, error))
-    return FALSE;
-  return cluster_resource_save_state (resource, g_variant_dict_end (self->next), self->revision, error);
+  state = g_variant_ref_sink (g_variant_dict_end (self->next));
+  g_variant_dict_unref (self->next);
+  self->next = g_variant_dict_new (state);
+  return cluster_resource_save_state (resource, state, self->revision, error);
+}
+
+/* After a commit without changes: fails with CLUSTER_ERROR_CONFLICT if another node has saved something that this node
+ * has not applied yet. Other errors do not count, so that a full database does not prevent a restart. */
+gboolean
+vm_record_confirm (VmRecord *self, GError **error)
+{
+  g_autoptr(GError) problem = NULL;
+
+  if (self->is_changed || cluster_resource_save_state (self->guest->resource, self->saved, self->revision, &problem)
+      || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT))
+    return TRUE;
+  g_propagate_error (error, g_steal_pointer (&problem));
+  return FALSE;
 }

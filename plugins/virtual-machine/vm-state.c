@@ -5,125 +5,48 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-attributes.h"
+#include "cluster-review-private.h"
+#include "vm-conflict.h"
 #include "vm-firmware.h"
-#include "vm-record.h"
 #include "vm-xml.h"
 
-#define DIRECTORY CLUSTER_STATE_DIR "-guests"
-/* Probes on several nodes can save at the same time. */
+/* Keeps a guest defined on its owner and nowhere else. README.md has the rules. */
+
+/* Several nodes can save at the same time. */
 #define ATTEMPTS 5
 
-/* libvirt stores the definition itself. Its stamp and its backup are named after this path. */
-static char *
-build_definition_path (VmRecord *record)
+/* One examination of this node's copy, with the commit that follows from it. */
+typedef struct
 {
-  return vm_guest_build_path (record->guest, DIRECTORY, ".xml");
-}
+  VmSave mode;
+  gboolean may_move;         /* it may define and undefine the guest */
+  gboolean makes_persistent; /* it defines a running guest that was undefined */
+  VmFiles files;             /* added when files are restored */
+  ClusterReview *review;     /* (nullable): gets the paths to watch */
+  const char *node;          /* of a choice */
+  const GError *failure;     /* to be reported */
+  gboolean has_copy;         /* the failure concerns a definition on this node */
+  virDomain *domain;         /* the result of a restore */
+} Pass;
 
-static char *
-read_definition (virDomain *domain, GError **error)
-{
-  char *definition = virDomainGetXMLDesc (domain, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
-
-  if (definition == NULL)
-    vm_libvirt_fail (error, _("cannot read the guest's definition"));
-  return definition;
-}
-
-static virDomain *
-define (virConnect *connection, const char *definition, GError **error)
-{
-  virDomain *domain = virDomainDefineXML (connection, definition);
-
-  if (domain == NULL)
-    vm_libvirt_fail (error, _("cannot define the guest"));
-  return domain;
-}
-
-/* The time of this file says when the cluster last ran the guest on this node. It outlasts the resource. */
-static char *
-build_use_path (VmRecord *record, const char *definition)
-{
-  g_autofree char *sibling = build_definition_path (record), *directory = g_path_get_dirname (sibling);
-  g_autofree char *uuid = vm_xml_get (definition, "/domain/uuid");
-
-  return g_strdup_printf ("%s/%s.used", directory, uuid != NULL ? uuid : "");
-}
-
-static void
-note_use (VmRecord *record, const char *definition)
-{
-  g_autofree char *path = build_use_path (record, definition);
-
-  g_file_set_contents_full (path, "\n", -1, G_FILE_SET_CONTENTS_NONE, 0600, NULL);
-}
-
-/* A new definition does not count if the guest has firmware files, because its node may lack them. */
-static gint64
-get_last_use (VmRecord *record, const char *definition)
-{
-  g_autoptr(GPtrArray) files = vm_firmware_list (definition);
-  g_autofree char *use_path = build_use_path (record, definition), *name = vm_xml_get (definition, "/domain/name");
-  g_autofree char *stored = name != NULL && files->len == 0 ? g_strdup_printf (VM_DEFINITION_PATH, name) : NULL;
-  gint64 used = vm_firmware_get_mtime (use_path), defined = stored != NULL ? vm_firmware_get_mtime (stored) : 0;
-  gint64 latest = MAX (used, defined);
-
-  for (guint i = 0; i < files->len; i++)
-    {
-      gint64 mtime = vm_firmware_get_mtime (((VmFirmware *) files->pdata[i])->path);
-
-      latest = MAX (latest, mtime);
-    }
-  return latest;
-}
-
-/* Until the cluster has run the guest, there are no stamps, and the node that used it last wins. */
-static gboolean
-is_local_newest (VmRecord *record, const char *path, const char *definition)
-{
-  if (record->generation > 0)
-    return vm_record_is_current (record, path);
-  return get_last_use (record, definition) >= vm_record_get_time (record, "used");
-}
-
-static void
-set_text (VmRecord *record, const char *key, const char *text)
-{
-  if (text != NULL)
-    vm_record_set (record, key, g_variant_new_string (text));
-}
+typedef gboolean (*PassFunc) (VmRecord *record, Pass *pass, GError **error);
 
 static gboolean
-take_local (VmRecord *record, const char *definition, VmSave mode, GError **error)
+run (VmGuest *guest, PassFunc func, Pass *pass, GError **error)
 {
-  g_autofree char *uuid = vm_xml_get (definition, "/domain/uuid"), *name = vm_xml_get (definition, "/domain/name"),
-                  *source = vm_guest_dup_source (record->guest);
-  g_autoptr(GPtrArray) files = vm_firmware_list (definition);
-
-  set_text (record, "uuid", uuid);
-  set_text (record, "name", name);
-  set_text (record, "source", source);
-  vm_record_set (record, "disks", vm_xml_list_disks (definition));
-  if (vm_record_set (record, "definition", g_variant_new_string (definition)))
-    vm_record_set (record, "defined", g_variant_new_int64 (g_get_real_time ()));
-  if (record->generation == 0)
-    vm_record_set (record, "used", g_variant_new_int64 (get_last_use (record, definition)));
-  g_ptr_array_add (record->taken, build_definition_path (record));
-  for (guint i = 0; i < files->len; i++)
+  for (guint attempt = 1;; attempt++)
     {
-      VmFirmware *file = files->pdata[i];
-      g_autoptr(GVariant) contents = NULL;
+      g_autoptr(GError) problem = NULL;
+      g_autoptr(VmRecord) record = vm_record_lock (guest, &problem);
 
-      if (vm_firmware_get_mtime (file->path) == 0
-          || (mode != VM_SAVE_RUNNING && record->generation > 0 && !vm_record_is_current (record, file->path)))
-        continue;
-      contents = vm_firmware_read (file, error);
-      if (contents == NULL)
-        return FALSE;
-      vm_record_set (record, file->key, contents);
-      g_ptr_array_add (record->taken, g_strdup (file->path));
+      if (record != NULL && func (record, pass, &problem))
+        return TRUE;
+      if (attempt == ATTEMPTS || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT))
+        {
+          g_propagate_error (error, g_steal_pointer (&problem));
+          return FALSE;
+        }
     }
-  return TRUE;
 }
 
 /* Returns: (nullable): the contents of ConfigFile, if they are newer than the saved definition */
@@ -140,8 +63,8 @@ take_config_file (VmRecord *record, GError **error)
       || (g_strcmp0 (path, vm_record_get_text (record, "file")) == 0
           && vm_firmware_get_mtime (path) <= vm_record_get_time (record, "defined")))
     return NULL;
-  set_text (record, "file", path);
-  set_text (record, "file-checksum", checksum);
+  vm_record_set_text (record, "file", path);
+  vm_record_set_text (record, "file-checksum", checksum);
   return g_steal_pointer (&text);
 }
 
@@ -152,96 +75,7 @@ skip_config_file (VmRecord *record)
   g_autofree char *path = cluster_resource_dup_string (record->guest->resource, "ConfigFile");
 
   g_free (take_config_file (record, NULL));
-  set_text (record, "file", path);
-}
-
-/* A migration's target must provide the CPU that the guest has booted with, and its present devices. */
-static void
-take_hardware (VmRecord *record, virDomain *domain)
-{
-  g_autofree char *live = virDomainGetXMLDesc (domain, VIR_DOMAIN_XML_UPDATE_CPU | VIR_DOMAIN_XML_MIGRATABLE);
-  g_autofree char *cpu = vm_xml_dump (live, "/domain/cpu[model]"), *devices = vm_xml_dump (live, "/domain/devices");
-
-  set_text (record, "devices", devices);
-  if (live != NULL)
-    set_text (record, "cpu", cpu != NULL ? cpu : "");
-}
-
-/* libvirt deletes the TPM state of a transient guest when it stops. */
-static gboolean
-make_persistent (VmRecord *record, virDomain *domain, GError **error)
-{
-  g_autofree char *definition = NULL;
-  g_autoptr(virDomain) defined = NULL;
-
-  if (virDomainIsPersistent (domain) != 0)
-    return TRUE;
-  definition =
-    record->generation > 0 ? g_strdup (vm_record_get_text (record, "definition")) : read_definition (domain, error);
-  defined = definition != NULL ? define (virDomainGetConnect (domain), definition, error) : NULL;
-  return defined != NULL;
-}
-
-static gboolean
-save (VmRecord *record, virDomain *domain, VmSave mode, GError **error)
-{
-  g_autofree char *path = build_definition_path (record), *definition = NULL;
-
-  if (!record->is_owner)
-    mode = VM_SAVE_OFFER;
-  if (domain == NULL && record->generation == 0)
-    return TRUE;
-  if (domain != NULL && mode != VM_SAVE_OFFER && !make_persistent (record, domain, error))
-    return FALSE;
-  definition = domain != NULL ? read_definition (domain, error) : g_strdup (vm_record_get_text (record, "definition"));
-  if (definition == NULL)
-    return FALSE;
-  if (mode == VM_SAVE_OFFER && !is_local_newest (record, path, definition))
-    return TRUE;
-  if (mode != VM_SAVE_OFFER && record->generation == 0)
-    skip_config_file (record);
-  if (mode != VM_SAVE_OFFER)
-    note_use (record, definition);
-  if (domain != NULL && virDomainIsActive (domain) == 1)
-    take_hardware (record, domain);
-  return take_local (record, definition, mode, error)
-         && vm_record_commit (record, mode != VM_SAVE_OFFER || record->generation > 0, error);
-}
-
-static virDomain *
-replace_definition (VmRecord *record, virConnect *connection, virDomain *local, const char *definition, GError **error)
-{
-  g_autofree char *uuid = vm_guest_dup_uuid (record->guest, NULL), *given = vm_xml_get (definition, "/domain/uuid");
-  g_autofree char *name = vm_xml_get (definition, "/domain/name"),
-                  *old = local != NULL ? read_definition (local, NULL) : NULL;
-  g_autofree char *backup = vm_guest_build_path (record->guest, DIRECTORY, ".xml.replaced");
-  g_autofree char *complete =
-    uuid != NULL && given == NULL ? vm_xml_add_uuid (definition, uuid) : g_strdup (definition);
-
-  if (uuid != NULL && given != NULL && g_ascii_strcasecmp (uuid, given) != 0)
-    {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("ConfigFile has the UUID %1$s, but the guest of this resource has %2$s"), given, uuid);
-      return NULL;
-    }
-  if (old != NULL && !g_str_equal (old, complete))
-    {
-      if (!g_file_set_contents_full (backup, old, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, error))
-        return NULL;
-      cluster_resource_log (record->guest->resource, G_LOG_LEVEL_MESSAGE,
-                            _("replacing this node's definition of the guest; the old one is kept in %s"), backup);
-    }
-  if (local != NULL && g_strcmp0 (name, virDomainGetName (local)) != 0)
-    virDomainRename (local, name, 0);
-  return define (connection, complete, error);
-}
-
-/* Memory that was saved before the guest ran elsewhere no longer matches its disks. */
-static gboolean
-discard_memory (virDomain *domain, GError **error)
-{
-  return virDomainHasManagedSaveImage (domain, 0) != 1 || virDomainManagedSaveRemove (domain, 0) == 0
-         || vm_libvirt_fail (error, _("cannot remove the guest's outdated memory image"));
+  vm_record_set_text (record, "file", path);
 }
 
 /* With a mistyped Domain, the guest of ConfigFile would start as a new one, and its saved state would be replaced. */
@@ -258,127 +92,344 @@ check_file_name (VmRecord *record, const char *file, GError **error)
   return FALSE;
 }
 
-static virDomain *
-restore_definition (VmRecord *record, virConnect *connection, GError **error)
+static gboolean
+apply_config_file (VmCopy *copy, const char *file, GError **error)
 {
-  g_autoptr(GError) missing = NULL, unreadable = NULL;
-  g_autoptr(virDomain) local = vm_guest_look_up (record->guest, &missing);
-  g_autofree char *path = build_definition_path (record), *file = take_config_file (record, &unreadable);
-  g_autofree char *present = local != NULL ? read_definition (local, NULL) : NULL;
-  const char *wanted = file != NULL ? file : vm_record_get_text (record, "definition");
-  gboolean is_newest = is_local_newest (record, path, present);
-  gboolean keeps_local = local != NULL && file == NULL && is_newest;
+  VmGuest *guest = copy->record->guest;
+  g_autofree char *uuid = vm_guest_dup_uuid (guest, NULL), *given = vm_xml_get (file, "/domain/uuid");
+  g_autofree char *name = vm_xml_get (file, "/domain/name");
+  g_autofree char *complete = uuid != NULL && given == NULL ? vm_xml_add_uuid (file, uuid) : g_strdup (file);
 
-  if (local == NULL && (wanted == NULL || missing->code != CLUSTER_ERROR_NOT_FOUND))
+  if (copy->record->generation == 0 && !check_file_name (copy->record, file, error))
+    return FALSE;
+  if (uuid != NULL && given != NULL && g_ascii_strcasecmp (uuid, given) != 0)
     {
-      g_propagate_error (error, g_error_copy (wanted == NULL && unreadable != NULL ? unreadable : missing));
-      return NULL;
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("ConfigFile has the UUID %1$s, but the guest of this resource has %2$s"), given, uuid);
+      return FALSE;
     }
-  if (record->generation == 0 && file != NULL && !check_file_name (record, file, error))
-    return NULL;
-  /* Only the first start is checked, so that a failover is never refused. */
-  if (record->generation == 0
-      && !vm_guest_check_unclaimed (record->guest, "disks", vm_xml_list_disks (keeps_local ? present : wanted), error))
-    return NULL;
-  if (local != NULL && !is_newest && !discard_memory (local, error))
-    return NULL;
-  if (keeps_local)
-    return g_steal_pointer (&local);
-  return replace_definition (record, connection, local, wanted, error);
+  if (copy->local != NULL && !vm_definition_back_up (copy->local, guest, error))
+    return FALSE;
+  if (copy->local != NULL && g_strcmp0 (name, copy->local->name) != 0)
+    virDomainRename (copy->domain, name, 0);
+  return vm_copy_set_domain (copy, vm_definition_define (copy->connection, complete, error), error);
+}
+
+/* libvirt deletes the TPM state of a transient guest when it stops. */
+static gboolean
+make_persistent (VmCopy *copy, GError **error)
+{
+  g_autofree char *xml = NULL;
+
+  if (virDomainIsPersistent (copy->domain) != 0)
+    return TRUE;
+  g_variant_dict_lookup (copy->record->next, "definition", "s", &xml);
+  return vm_copy_set_domain (copy, vm_definition_define (copy->connection, xml, error), error);
+}
+
+/* The guest runs here under the cluster's control, or has just stopped. */
+static gboolean
+follow_running (VmCopy *copy, const Pass *pass, GError **error)
+{
+  VmRecord *record = copy->record;
+  gboolean is_first = record->generation == 0;
+
+  if (is_first)
+    skip_config_file (record);
+  if (copy->standing != VM_COPY_CURRENT && (is_first || record->is_from_backup))
+    vm_record_begin_lineage (record);
+  else if (copy->standing == VM_COPY_OUTDATED && !vm_copy_install (copy, error))
+    return FALSE;
+  if (copy->standing == VM_COPY_EDITED && !vm_definition_back_up (copy->saved, record->guest, error))
+    return FALSE;
+  record->is_managed = TRUE;
+  return vm_copy_take (copy, pass->mode == VM_SAVE_RUNNING || is_first ? VM_FILES_TRUST : 0, error)
+         && (!(is_first || pass->makes_persistent) || make_persistent (copy, error));
+}
+
+/* Saves the holder's changes. Until the cluster has run the guest, nothing else is done. */
+static gboolean
+follow_owner (VmCopy *copy, const Pass *pass, GError **error)
+{
+  VmRecord *record = copy->record;
+  gboolean may_move = pass->may_move && record->generation > 0;
+  VmFiles restores = may_move && record->is_owner && !copy->is_active ? VM_FILES_RESTORE | pass->files : 0;
+
+  if (copy->standing == VM_COPY_CURRENT)
+    return vm_copy_take (copy, record->generation == 0 ? VM_FILES_TRUST : restores, error);
+  if (!may_move || record->is_from_backup || copy->standing == VM_COPY_EDITED
+      || (copy->is_active && !(record->is_owner && copy->standing == VM_COPY_OUTDATED)))
+    return TRUE;
+  /* Another node is the holder now, so the guest is complete there. */
+  if (!record->is_owner)
+    return copy->is_holder || vm_copy_remove (copy, error);
+  /* A guest that was undefined by hand may be about to be created again. */
+  if (copy->is_holder || copy->namesake != NULL)
+    return TRUE;
+  return vm_copy_install (copy, error) && vm_copy_take (copy, restores, error);
+}
+
+static void
+watch_guest (ClusterReview *review, const char *name)
+{
+  static const char *const formats[] = {
+    "/etc/libvirt/qemu/%s.xml",
+    "/var/lib/libvirt/qemu/snapshot/%s",
+    "/var/lib/libvirt/qemu/snapshot/%s/*",
+    "/var/lib/libvirt/qemu/checkpoint/%s",
+    "/var/lib/libvirt/qemu/checkpoint/%s/*",
+  };
+
+  for (guint i = 0; name != NULL && i < G_N_ELEMENTS (formats); i++)
+    g_ptr_array_add (review->paths, g_strdup_printf (formats[i], name));
+}
+
+/* The keeper watches the firmware files of a running guest. */
+static void
+watch (VmCopy *copy, ClusterReview *review)
+{
+  g_autofree char *selector = cluster_resource_dup_string (copy->record->guest->resource, "Domain");
+  g_autoptr(GPtrArray) files = vm_firmware_list (copy->local != NULL && !copy->is_active ? copy->local->xml : NULL);
+
+  watch_guest (review, *selector != '\0' ? selector : NULL);
+  watch_guest (review, copy->saved != NULL ? copy->saved->name : NULL);
+  watch_guest (review, copy->local != NULL ? copy->local->name : NULL);
+  for (guint i = 0; i < files->len; i++)
+    cluster_review_watch_path (review, ((VmFirmware *) files->pdata[i])->path);
 }
 
 static gboolean
-restore_firmware (VmRecord *record, const char *definition, GError **error)
+commit (VmCopy *copy, GError **error)
 {
-  g_autoptr(GPtrArray) files = vm_firmware_list (definition), outdated = g_ptr_array_new ();
+  vm_conflict_note (copy);
+  if (vm_record_is_here (copy->record, "former") && (copy->domain == NULL || copy->standing == VM_COPY_EDITED)
+      && copy->record->taken->len == 0)
+    vm_record_set (copy->record, "former", NULL);
+  return vm_copy_commit (copy, error);
+}
 
-  /* Decide first, because writing one file changes the time of the last use. */
-  for (guint i = 0; i < files->len; i++)
-    {
-      VmFirmware *file = files->pdata[i];
+/* A guest that the cluster has never run may be deleted or created again at will. The error causes another attempt. */
+static gboolean
+withdraw (VmRecord *record, GError **error)
+{
+  vm_record_clear (record);
+  if (vm_record_commit (record, error))
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("the guest was undefined"));
+  return FALSE;
+}
 
-      if (vm_firmware_get_mtime (file->path) == 0 || !is_local_newest (record, file->path, definition))
-        g_ptr_array_add (outdated, file);
-    }
-  for (guint i = 0; i < outdated->len; i++)
-    {
-      VmFirmware *file = outdated->pdata[i];
-      g_autoptr(GVariant) saved = g_variant_lookup_value (record->saved, file->key, G_VARIANT_TYPE_BYTESTRING);
+static gboolean
+save_files (VmRecord *record, Pass *pass, GError **error)
+{
+  VmFiles files = record->is_owner && pass->mode == VM_SAVE_RUNNING ? VM_FILES_TRUST : 0;
 
-      if (saved != NULL && !vm_firmware_write (file, saved, error))
-        return FALSE;
-    }
+  if (record->generation == 0)
+    return TRUE;
+  vm_record_keep_holding (record);
+  return vm_copy_take_files (record, vm_record_get_text (record, "definition"), files, error)
+         && vm_record_commit (record, error);
+}
+
+static gboolean
+update (VmRecord *record, Pass *pass, GError **error)
+{
+  gboolean is_running = record->is_owner && pass->mode != VM_SAVE_OFFER;
+  g_autoptr(VmCopy) copy = NULL;
+
+  /* A changed Domain or ConfigFile takes effect with the next start. */
+  if (pass->review != NULL && record->is_for_another_guest)
+    return TRUE;
+  copy = vm_copy_new (record, error);
+  if (copy == NULL)
+    return FALSE;
+  if (record->generation == 0 && copy->is_holder && copy->domain == NULL)
+    return withdraw (record, error);
+  /* The running guest's properties may be outdated, so the search for conflicts is left to the sync. */
+  if (is_running && copy->domain != NULL)
+    return follow_running (copy, pass, error) && vm_copy_commit (copy, error);
+  pass->has_copy = copy->domain != NULL;
+  if (!follow_owner (copy, pass, error) || !commit (copy, error))
+    return FALSE;
+  if (pass->review != NULL)
+    watch (copy, pass->review);
   return TRUE;
 }
 
-static virDomain *
-restore (VmRecord *record, GError **error)
-{
-  g_autoptr(virConnect) connection = vm_guest_connect (record->guest, error);
-  g_autoptr(virDomain) domain = connection != NULL ? restore_definition (record, connection, error) : NULL;
-  g_autofree char *definition = domain != NULL ? read_definition (domain, error) : NULL;
-
-  if (definition == NULL || !restore_firmware (record, definition, error)
-      || !take_local (record, definition, VM_SAVE_RUNNING, error) || !vm_record_commit (record, TRUE, error))
-    return NULL;
-  return g_steal_pointer (&domain);
-}
-
-/* Consumes @problem. */
+/* If libvirt is down on a node that has nothing to do, that is left to its review. */
 static gboolean
-should_retry (GError *problem, guint attempt, GError **error)
+report_failure (VmRecord *record, Pass *pass, GError **error)
 {
-  gboolean retries = attempt < ATTEMPTS && g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT);
-
-  g_propagate_error (retries ? NULL : error, problem);
-  return retries;
+  if (record->generation > 0 && pass->failure->code != CLUSTER_ERROR_CONFLICT
+      && (pass->has_copy || record->is_owner != vm_record_is_here (record, "node")
+          || vm_record_is_here (record, "former")))
+    vm_conflict_note_failure (record, pass->failure);
+  return vm_record_commit (record, error);
 }
 
-/* Brings this node up to date for a start, and records that its copy is the newest. Returns: (nullable): the guest */
+static gboolean
+define_for_start (VmCopy *copy, GError **error)
+{
+  VmRecord *record = copy->record;
+  g_autoptr(GError) unreadable = NULL;
+  g_autofree char *file = take_config_file (record, &unreadable);
+
+  if (copy->standing != VM_COPY_CURRENT && record->is_from_backup)
+    vm_record_begin_lineage (record);
+  if (copy->standing != VM_COPY_CURRENT && copy->saved != NULL && !vm_copy_install (copy, error))
+    return FALSE;
+  if (file != NULL)
+    return apply_config_file (copy, file, error);
+  if (copy->domain != NULL)
+    return TRUE;
+  if (unreadable == NULL)
+    return vm_copy_set_domain (copy, vm_guest_look_up (record->guest, error), error);
+  g_propagate_error (error, g_steal_pointer (&unreadable));
+  return FALSE;
+}
+
+static gboolean
+restore (VmRecord *record, Pass *pass, GError **error)
+{
+  g_autoptr(VmCopy) copy = vm_copy_new (record, error);
+  gboolean is_own;
+
+  if (copy == NULL)
+    return FALSE;
+  if (record->generation == 0 && copy->is_holder && copy->domain == NULL)
+    return withdraw (record, error);
+  vm_conflict_note (copy);
+  if (!vm_conflict_check (record, NULL, NULL))
+    return vm_record_commit (record, error) && vm_conflict_check (record, NULL, error);
+  is_own = record->generation == 0 && (copy->standing == VM_COPY_CURRENT || copy->saved == NULL);
+  record->is_managed = TRUE;
+  if (!define_for_start (copy, error) || !vm_copy_take (copy, VM_FILES_RESTORE | (is_own ? VM_FILES_TRUST : 0), error)
+      || !commit (copy, error) || !vm_record_confirm (record, error))
+    return FALSE;
+  pass->domain = g_steal_pointer (&copy->domain);
+  return TRUE;
+}
+
+/* If an incoming migration fails, libvirt deletes the TPM state of a guest that is not defined, even on shared storage.
+ */
+static gboolean
+prepare_arrival (VmRecord *record, Pass *pass, GError **error)
+{
+  g_autoptr(VmCopy) copy = vm_copy_new (record, error);
+
+  if (copy == NULL)
+    return FALSE;
+  if (vm_conflict_note (copy))
+    return vm_record_commit (record, error)
+           && vm_conflict_check (record, cluster_resource_get_node_name (record->guest->resource), error);
+  if (copy->saved == NULL || copy->is_active)
+    return TRUE;
+  if (copy->standing == VM_COPY_CURRENT && !(vm_copy_take (copy, 0, error) && vm_copy_commit (copy, error)))
+    return FALSE;
+  return (copy->standing == VM_COPY_CURRENT || vm_copy_install (copy, error)) && vm_copy_expect_arrival (copy, error);
+}
+
+/* A node that is down cannot remove its definition. If it still has it when it returns, the conflict is back. */
+static gboolean
+forget_conflict (VmRecord *record, Pass *pass, GError **error)
+{
+  if (vm_record_set_trouble (record, pass->node, NULL))
+    return vm_record_commit (record, error);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+               _("Node “%s” has no conflicting definition of the guest, so nothing was changed"), pass->node);
+  return FALSE;
+}
+
+static gboolean
+choose (VmRecord *record, gboolean (*choice) (VmCopy *, GError **), GError **error)
+{
+  g_autoptr(VmCopy) copy = vm_copy_new (record, error);
+
+  if (copy != NULL && copy->saved == NULL)
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                         _("The cluster has not saved this guest yet, so there is nothing to choose"));
+  return copy != NULL && copy->saved != NULL && choice (copy, error) && commit (copy, error);
+}
+
+static gboolean
+use_saved (VmRecord *record, Pass *pass, GError **error)
+{
+  return choose (record, vm_conflict_use_saved, error);
+}
+
+static gboolean
+use_local (VmRecord *record, Pass *pass, GError **error)
+{
+  return choose (record, vm_conflict_use_local, error);
+}
+
+/* Brings this node up to date for a start. Returns: (nullable): the guest. A conflict is CLUSTER_ERROR_INVALID_STATE */
 virDomain *
 vm_state_restore (VmGuest *self, GError **error)
 {
-  for (guint attempt = 1;; attempt++)
-    {
-      GError *problem = NULL;
-      g_autoptr(VmRecord) record = vm_record_load (self, &problem);
-      virDomain *domain = record != NULL ? restore (record, &problem) : NULL;
+  Pass pass = { .domain = NULL };
 
-      if (domain != NULL || !should_retry (problem, attempt, error))
-        return domain;
-    }
+  run (self, restore, &pass, error);
+  return pass.domain;
 }
 
-/* Before a migration to this node: libvirt cannot receive a guest that is still defined here under an earlier name. */
 gboolean
 vm_state_prepare_arrival (VmGuest *self, GError **error)
 {
-  g_autoptr(VmRecord) record = vm_record_load (self, error);
-  g_autoptr(virDomain) local = vm_guest_look_up (self, NULL);
-  const char *name = record != NULL ? vm_record_get_text (record, "name") : NULL;
-
-  if (local == NULL || name == NULL)
-    return record != NULL;
-  if (!discard_memory (local, error))
-    return FALSE;
-  return g_str_equal (name, virDomainGetName (local)) || virDomainRename (local, name, 0) == 0
-         || vm_libvirt_fail (error, _("cannot define the guest"));
+  return run (self, prepare_arrival, NULL, error);
 }
 
-/* Without a @domain, only the firmware files are saved. */
+/* Without a @domain, only the firmware files of a guest that the cluster runs here are saved. */
 gboolean
 vm_state_save (VmGuest *self, virDomain *domain, VmSave mode, GError **error)
 {
-  for (guint attempt = 1;; attempt++)
-    {
-      GError *problem = NULL;
-      g_autoptr(VmRecord) record = vm_record_load (self, &problem);
+  return run (self, domain == NULL && mode != VM_SAVE_OFFER ? save_files : update, &(Pass){ .mode = mode }, error);
+}
 
-      if (record != NULL && save (record, domain, mode, &problem))
-        return TRUE;
-      if (!should_retry (problem, attempt, error))
-        return FALSE;
+/* Defines the guest again if it was undefined while it runs here. */
+gboolean
+vm_state_make_persistent (VmGuest *self, GError **error)
+{
+  return run (self, update, &(Pass){ .mode = VM_SAVE_PAUSED, .makes_persistent = TRUE }, error);
+}
+
+void
+vm_sync_definition (ClusterResource *resource, ClusterReview *review, gboolean may_move)
+{
+  Pass pass = { .mode = VM_SAVE_OFFER, .may_move = may_move, .review = review };
+  VmGuest *guest = vm_guest_new (resource);
+  g_autoptr(GError) error = NULL;
+
+  pass.files = cluster_review_may_lack_storage (review) ? VM_FILES_MAY_BE_ELSEWHERE : 0;
+  if (!run (guest, update, &pass, &error))
+    {
+      pass.failure = error;
+      run (guest, report_failure, &pass, NULL);
+      cluster_review_set_unknown (review, error->message);
     }
+  vm_guest_free (guest);
+}
+
+ClusterResourceResult
+vm_control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  const char *here = cluster_resource_get_node_name (resource);
+  gboolean is_local = g_str_equal (verb, "use-local");
+  PassFunc choice = is_local ? use_local : use_saved;
+  Pass pass = { .node = here };
+
+  if (!is_local && !g_str_equal (verb, "use-saved"))
+    return CLUSTER_RESOURCE_UNKNOWN_VERB;
+  g_variant_lookup (input, "node", "&s", &pass.node);
+  if (!g_str_equal (pass.node, here) && is_local)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("This command must run on the node that has the definition. Add --node=%s"), pass.node);
+      return CLUSTER_RESOURCE_FAILED;
+    }
+  if (!g_str_equal (pass.node, here))
+    choice = forget_conflict;
+  return run (cluster_resource_get_instance (resource), choice, &pass, error) ? CLUSTER_RESOURCE_DONE
+                                                                              : CLUSTER_RESOURCE_FAILED;
 }
 
 /* Without a @definition, this reports what the next start will need, unless the guest may be running elsewhere. */
@@ -388,9 +439,7 @@ vm_state_report_demands (VmGuest *self, const char *definition)
   g_autoptr(VmRecord) record = definition == NULL ? vm_record_load (self, NULL) : NULL;
   g_autofree char *file = NULL, *demands = NULL;
 
-  if (record != NULL
-      && (record->is_owner || record->generation == 0
-          || g_str_equal (record->node, cluster_resource_get_node_name (self->resource))))
+  if (record != NULL && (record->is_owner || record->generation == 0 || vm_record_is_here (record, "node")))
     {
       file = take_config_file (record, NULL);
       definition = file != NULL ? file : vm_record_get_text (record, "definition");

@@ -88,6 +88,13 @@ load (CsModel *model, CsResource *resource, GVariant *options, GDBusMethodInvoca
                       && g_str_equal (cs_group_get_owner (resource->group), cs_model_get_local_node_id (model));
   const char *guest;
 
+  if (resource != NULL && g_variant_lookup (options, "stopped", "b", NULL) && cs_resource_is_started (resource))
+    {
+      g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
+                                             _("The resource is running, so nothing was changed. Stop it first: "
+                                               "cluster resource offline %s"), cs_resource_get_name (resource));
+      return;
+    }
   if (resource != NULL && g_variant_lookup (options, "guest", "&s", &guest)
       && refuse_guest (model, resource, guest, invocation))
     return;

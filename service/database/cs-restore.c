@@ -103,6 +103,21 @@ keep_saved_state_cb (const char *key, GVariant *value, guint64 revision, gpointe
   return TRUE;
 }
 
+/* Returns a module's saved state with the entry `from-backup`, if it has a definition that nodes may have changed. */
+static GVariant *
+mark_saved_state (const char *key, GVariant *value)
+{
+  GVariantDict state;
+
+  if (!g_str_has_prefix (key, "/checkpoints/") || !g_variant_is_of_type (value, G_VARIANT_TYPE_VARDICT)
+      || !g_variant_lookup (value, "lineage", "&s", NULL) || !g_variant_lookup (value, "generation", "t", NULL))
+    return value;
+  g_variant_dict_init (&state, value);
+  g_variant_dict_insert (&state, "from-backup", "b", TRUE);
+  g_variant_dict_remove (&state, "troubles");
+  return g_variant_dict_end (&state);
+}
+
 static gboolean
 take_from_backup_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
@@ -118,7 +133,7 @@ take_from_backup_cb (const char *key, GVariant *value, guint64 revision, gpointe
   if (!map_value (self->map, key, value, &mapped, &self->error))
     return FALSE;
   if (mapped != NULL)
-    cs_tree_set (self->wanted, mapped_key, mapped, revision);
+    cs_tree_set (self->wanted, mapped_key, mark_saved_state (key, mapped), revision);
   return TRUE;
 }
 

@@ -65,6 +65,8 @@ test('ocf-storage', executable('test-ocf-storage', 'test-ocf-storage.c', ocf_sto
 if libvirt_dep.found() and get_option('test-build')
   test('guest-disks', executable('test-guest-disks', 'test-guest-disks.c', include_directories: root_inc,
     dependencies: [module_host_dep, libvirt_dep]), suite: 'plugins', env: test_env, depends: modules, timeout: 120)
+  test('guest-definition', executable('test-guest-definition', 'test-guest-definition.c', include_directories: root_inc,
+    dependencies: [module_host_dep, libvirt_dep]), suite: 'plugins', env: test_env, depends: modules, timeout: 120)
   test('guest-identity', executable('test-guest-identity', 'test-guest-identity.c', files('../../plugins/virtual-machine/vm-identity.c'),
     include_directories: [root_inc, include_directories('../../plugins/virtual-machine')], dependencies: [gio_dep, check_dep]),
     suite: 'plugins', env: test_env, timeout: 120)

@@ -18,7 +18,7 @@
 static GMutex lock;
 static GVariant *state;
 static guint64 revision;
-static gboolean is_claimed_elsewhere, are_disks_used;
+static gboolean is_claimed_elsewhere;
 static char *directory, *nvram, *config;
 static ModuleHost *host;
 static virConnect *connection;
@@ -33,16 +33,8 @@ ask (gpointer unused,
      GError **error)
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
-  g_auto(GStrv) disks = NULL;
   guint64 expected;
 
-  if (are_disks_used && g_variant_lookup (options, "disks", "^as", &disks))
-    {
-      g_autofree char *names = g_strjoinv (" ", disks);
-
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, names);
-      return NULL;
-    }
   if (is_claimed_elsewhere && g_variant_lookup (options, "guest", "&s", NULL))
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, "claimed");
@@ -152,7 +144,7 @@ teardown (void)
   module_host_free (host);
   virDomainDestroy (domain);
   virDomainUndefineFlags (domain, VIR_DOMAIN_UNDEFINE_SNAPSHOTS_METADATA);
-  is_claimed_elsewhere = are_disks_used = FALSE;
+  is_claimed_elsewhere = FALSE;
   virDomainFree (domain);
   virConnectClose (connection);
   files = g_dir_open (directory, 0, NULL);
@@ -168,38 +160,6 @@ teardown (void)
   g_free (nvram);
   g_free (config);
 }
-
-static const struct
-{
-  const char *node;
-  int steps;
-  const char *winner;
-} histories[] = {
-  { "node1", 0, "local" },  /* no other node has run it */
-  { "node2", 1, "saved" },  /* another node has */
-  { "node2", 0, "saved" },  /* this node's last save lost a race */
-  { "node1", 1, "saved" },  /* this node was restored from a backup */
-  { "node2", -1, "local" }, /* the database was */
-};
-
-START_TEST (the_newest_state_wins)
-{
-  g_autofree char *finding = NULL;
-
-  edit ("local");
-  save_elsewhere (histories[_i / 2].node, histories[_i / 2].steps);
-  if (_i % 2 == 1)
-    {
-      ck_assert_int_eq (module_host_get_table (host)->probe (module_host_get_resource (host), &finding, NULL),
-                        CLUSTER_PROBE_STOPPED);
-      /* Only the saved state is left, as on another node. */
-      ck_assert_int_eq (virDomainUndefine (domain), 0);
-      g_unlink (nvram);
-      g_unlink (config);
-    }
-  expect_start (histories[_i / 2].winner, histories[_i / 2].winner);
-}
-END_TEST
 
 START_TEST (a_file_that_a_power_cut_emptied_is_restored)
 {
@@ -295,31 +255,6 @@ START_TEST (the_guest_of_another_resource_is_left_alone)
 }
 END_TEST
 
-START_TEST (a_disk_in_use_prevents_only_the_first_start)
-{
-  g_autoptr(GError) error = NULL;
-
-  are_disks_used = TRUE;
-  save_elsewhere ("node2", 1);
-  expect_start ("saved", "saved");
-  run (module_host_offline);
-  g_variant_unref (state);
-  state = g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
-  ck_assert (g_file_set_contents (config,
-                                  "<domain><name>guest</name><devices><disk><source dev='/block'/></disk>"
-                                  "<disk><source file='/shared'/><shareable/></disk>"
-                                  "<disk><source file='/base'/><readonly/></disk>"
-                                  "<disk device='cdrom'><source file='/iso'/></disk>"
-                                  "<disk><source protocol='rbd' name='ceph/image'/></disk>"
-                                  "<disk><source pool='pool' volume='volume'/></disk></devices></domain>",
-                                  -1, NULL));
-  module_host_online (host, &error);
-  ck_assert_ptr_nonnull (error);
-  ck_assert_str_eq (error->message, "/block ceph/image pool/volume");
-  ck_assert_int_eq (virDomainIsActive (domain), 0);
-}
-END_TEST
-
 static void
 reopen_with_domain (const char *name)
 {
@@ -335,7 +270,6 @@ START_TEST (a_mistyped_domain_keeps_the_saved_state)
 {
   g_autoptr(GError) error = NULL;
 
-  edit ("outdated");
   save_elsewhere ("node2", 1);
   reopen_with_domain ("typo");
   module_host_online (host, &error);
@@ -356,7 +290,6 @@ main (void)
 
   tcase_add_checked_fixture (tests, setup, teardown);
   tcase_set_timeout (tests, 60);
-  tcase_add_loop_test (tests, the_newest_state_wins, 0, 2 * G_N_ELEMENTS (histories));
   tcase_add_test (tests, a_file_that_a_power_cut_emptied_is_restored);
   tcase_add_loop_test (tests, only_a_newer_config_file_is_applied, 0, 2);
   tcase_add_test (tests, adoption_leaves_the_running_state_alone);
@@ -364,7 +297,6 @@ main (void)
   tcase_add_test (tests, a_check_names_what_is_missing);
   tcase_add_test (tests, a_check_finds_obstacles_to_a_migration);
   tcase_add_test (tests, the_guest_of_another_resource_is_left_alone);
-  tcase_add_test (tests, a_disk_in_use_prevents_only_the_first_start);
   tcase_add_test (tests, a_mistyped_domain_keeps_the_saved_state);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
