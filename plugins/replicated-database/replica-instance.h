@@ -93,6 +93,7 @@ typedef struct
   /* As the primary */
   ReplicaRule applied;
   guint64 barrier;
+  guint64 unconfirmed;  /* the next position that the marker will call acknowledged */
   GHashTable *seen;     /* node name -> the time at which it last streamed */
   GHashTable *released; /* node name -> the time at which its planned stop was announced */
   GHashTable *reach;    /* node name -> ReplicaReach, while it streams */

@@ -146,6 +146,25 @@ move_rule (ReplicaInstance *self, GHashTable *positions, GError **error)
 }
 
 static gboolean
+is_confirmed (ReplicaInstance *self, GHashTable *positions, guint64 position)
+{
+  return self->applied.nodes != NULL
+         && replica_positions_count (positions, &self->applied, position) >= self->applied.copies;
+}
+
+/* Under load the replicas have never confirmed the present position, so an earlier one is remembered until they have.
+ */
+static void
+note_acknowledged (ReplicaInstance *self, GHashTable *positions, guint64 present)
+{
+  if (!is_confirmed (self, positions, self->unconfirmed))
+    return;
+  replica_custody_note_acknowledged (self->custody,
+                                     is_confirmed (self, positions, present) ? present : self->unconfirmed);
+  self->unconfirmed = present;
+}
+
+static gboolean
 check_ports (ReplicaInstance *self, GHashTable *positions, GError **error)
 {
   g_autofree const char **nodes = replica_reach_list_blocked (self->reach, self->server, positions);
@@ -230,9 +249,7 @@ replica_leader_step (ReplicaInstance *self, GError **error)
       || !reload_record (self, error) || !replica_instance_fetch_epoch (self, &epoch, error)
       || !server->driver->list_replicas (server, positions, &is_enforced, error))
     return FALSE;
-  if (self->applied.nodes != NULL
-      && replica_positions_count (positions, &self->applied, own.durable) >= self->applied.copies)
-    replica_custody_note_acknowledged (self->custody, own.durable);
+  note_acknowledged (self, positions, own.durable);
   /* After a forced quorum, the rule on record is proven again from the start. */
   is_enforced &= epoch == self->record->epoch;
   self->record->epoch = epoch;

@@ -130,7 +130,7 @@ expect_replicas (ReplicaInstance *self, const ReplicaRecord *previous)
       replica_leader_expect (self, active[i]);
   nodes = (const char **) g_hash_table_get_keys_as_array (self->seen, NULL);
   replica_leader_make_rule (self, nodes, &self->applied);
-  self->barrier = 0;
+  self->barrier = self->unconfirmed = 0;
 }
 
 static gboolean

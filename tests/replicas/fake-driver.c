@@ -268,14 +268,28 @@ fetch (ReplicaServer *server, const char *primary, gboolean is_kept, GError **er
   fake_data_replace (node, source, TRUE);
   node->data = source->data;
   node->data.is_backup = TRUE;
+  node->data.kept_from = 0;
   g_hash_table_insert (node->files, g_strdup (MARKER_PATH),
                        g_strdup (g_hash_table_lookup (source->files, MARKER_PATH)));
   return world_step (server->resource, error);
 }
 
 static gboolean
+fake_keep_log (ReplicaServer *server, guint64 from, guint64 to, GError **error)
+{
+  if (!world_step (server->resource, error))
+    return FALSE;
+  server->resource->node->data.kept_from = from;
+  return TRUE;
+}
+
+static gboolean
 fake_rewind (ReplicaServer *server, const char *primary, GError **error)
 {
+  const FakeNode *node = server->resource->node;
+
+  if (node->data.kept_from == 0)
+    world_violate ("%s is rewound without keeping its log", node->name);
   world.counts.rewinds++;
   return fetch (server, primary, FALSE, error);
 }
@@ -382,6 +396,7 @@ const ReplicaDriver fake_postgresql = {
   .follow = fake_follow,
   .shadow = fake_shadow,
   .is_stranded = fake_is_stranded,
+  .keep_log = fake_keep_log,
   .rewind = fake_rewind,
   .copy = fake_copy,
   .check_room = fake_check_room,

@@ -141,6 +141,7 @@ fake_driver_get (void)
   redis.has_log = FALSE;
   redis.find_end = NULL;
   redis.is_stranded = NULL;
+  redis.keep_log = NULL;
   redis.rewind = NULL;
   redis.examine = redis_examine;
   redis.measure = redis_measure;

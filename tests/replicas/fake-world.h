@@ -39,8 +39,9 @@ typedef struct
 {
   FakeLog log;
   guint64 system;
-  guint oldest;     /* the entries before this one can no longer be sent */
-  guint n_rewrites; /* of the append-only file of Redis */
+  guint oldest;      /* the entries before this one can no longer be sent */
+  guint64 kept_from; /* the position from which its log was saved for a rewind, or 0 */
+  guint n_rewrites;  /* of the append-only file of Redis */
   gboolean is_usable;
   gboolean is_empty; /* a new installation */
   gboolean is_backup;

@@ -201,7 +201,8 @@ replica_faults_lose_confirmations (void)
       node->until.lag = FOREVER;
   if (kind == 0)
     witness->server.damaged_at = witness->server.replayed;
-  fiber_sleep (SECONDS (4));
+  /* By then the primary's marker says that later commits were acknowledged. */
+  fiber_sleep (SECONDS (8));
   witness->until.lag = FOREVER;
   if (kind == 1)
     restore (witness, witness);

@@ -9,7 +9,7 @@ import pathlib
 import sys
 
 BALLOT, ELECTION, FOLLOWER = "replica-ballot.c", "replica-election.c", "replica-follower.c"
-MARKER, PROMOTION, REACH = "replica-marker.c", "replica-promotion.c", "replica-reach.c"
+LEADER, MARKER, PROMOTION, REACH = "replica-leader.c", "replica-marker.c", "replica-promotion.c", "replica-reach.c"
 REJOIN, RELAY, ROUND = "replica-rejoin.c", "replica-relay.c", "replica-round.c"
 
 
@@ -30,6 +30,8 @@ MUTANTS = [
     ("a replica follows a new primary without checking its log", always(REJOIN, "plan (self, own) == REPLICA_JOIN_FOLLOW")),
     ("a copy that cannot follow is always rewound",
      [(REJOIN, "plan (self, own) != REPLICA_JOIN_REWIND", "plan (self, own) != REPLICA_JOIN_REWIND && !(%s && self->server->driver->has_log)")]),
+    ("a rewind does not keep the log", always(REJOIN, "server->driver->keep_log == NULL")),
+    ("a busy primary does not note what it has acknowledged", [(LEADER, "present : self->unconfirmed", "present : %s ? 0 : self->unconfirmed")]),
     ("a replaced copy is not set aside",
      [(REJOIN, "self->record->primary, disposal, &problem", "self->record->primary, %s ? REPLICA_DISPOSAL_DISCARD : disposal, &problem")]),
     ("a restored marker is believed", never(MARKER, "marker->stamp < duplicate->stamp")),
