@@ -31,7 +31,7 @@ MUTANTS = [
     ("a copy that cannot follow is always rewound",
      [(REJOIN, "plan (self, own) != REPLICA_JOIN_REWIND", "plan (self, own) != REPLICA_JOIN_REWIND && !(%s && self->server->driver->has_log)")]),
     ("a rewind does not keep the log", always(REJOIN, "server->driver->keep_log == NULL")),
-    ("a busy primary does not note what it has acknowledged", [(LEADER, "present : self->unconfirmed", "present : %s ? 0 : self->unconfirmed")]),
+    ("the primary does not note what it has acknowledged", always(LEADER, "!is_confirmed (self, positions, self->unconfirmed)")),
     ("a replaced copy is not set aside",
      [(REJOIN, "self->record->primary, disposal, &problem", "self->record->primary, %s ? REPLICA_DISPOSAL_DISCARD : disposal, &problem")]),
     ("a restored marker is believed", never(MARKER, "marker->stamp < duplicate->stamp")),
