@@ -47,45 +47,12 @@ run_test (const Step *step, GError **error)
   return NULL;
 }
 
-/* A module that lists its files also tests them in its review, and may add facts about them. */
-static ClusterReview *
-review_files (const Step *step)
-{
-  ClusterReview *review = cluster_review_new (step->config);
-
-  if (step->table->list_configuration != NULL && step->table->review != NULL)
-    step->table->review (step->resource, review);
-  return review;
-}
-
-static GVariant *
-add_module_facts (const Step *step, GVariant *facts)
-{
-  GVariantBuilder all = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
-  g_autoptr(ClusterReview) review = review_files (step);
-  const char *name, *value;
-  GVariantIter iter;
-
-  for (g_variant_iter_init (&iter, facts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
-    g_variant_builder_add (&all, "{ss}", name, value);
-  for (guint i = 0; i < review->items->len; i++)
-    {
-      const ClusterReviewItem *item = &g_array_index (review->items, ClusterReviewItem, i);
-      g_autofree char *key = g_utf8_make_valid (item->name, -1), *text = g_utf8_make_valid (item->text, -1);
-
-      if (item->kind == CLUSTER_REVIEW_FACT)
-        g_variant_builder_add (&all, "{ss}", key, text);
-    }
-  return g_variant_ref_sink (g_variant_builder_end (&all));
-}
-
 static GVariant *
 list_facts (const Step *step, GError **error)
 {
   g_autoptr(CsConfigurationFacts) collector = cs_configuration_facts_new (CS_CONFIGURATION_KEY_FILE);
   g_autofree char *warning = NULL;
-  g_autoptr(GVariant) found = cs_configuration_facts_collect (collector, step->resource, step->config, &warning);
-  g_autoptr(GVariant) facts = add_module_facts (step, found);
+  g_autoptr(GVariant) facts = cs_configuration_facts_collect (collector, step->resource, step->config, &warning);
 
   return warning != NULL ? g_variant_new_parsed ("{'facts': %v, 'warning': <%s>}", facts, warning)
                          : g_variant_new_parsed ("{'facts': %v}", facts);
@@ -132,11 +99,14 @@ show_files (const Step *step, GError **error)
   return g_variant_new_parsed ("{'texts': %v}", g_variant_builder_end (&texts));
 }
 
+/* A module that lists its files tests them in its review. */
 static gboolean
 is_rejected (const Step *step, char **message)
 {
-  g_autoptr(ClusterReview) review = review_files (step);
+  g_autoptr(ClusterReview) review = cluster_review_new (step->config);
 
+  if (step->table->list_configuration != NULL && step->table->review != NULL)
+    step->table->review (step->resource, review);
   for (guint i = 0; i < review->items->len; i++)
     if (g_array_index (review->items, ClusterReviewItem, i).kind == CLUSTER_REVIEW_OBSTACLE)
       {

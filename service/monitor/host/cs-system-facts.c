@@ -76,14 +76,27 @@ query_packages (ClusterResource *resource, const char **names)
   return ask (resource, (const char *const *) argv, is_dpkg ? 1 : 0);
 }
 
+static char **
+list_packages (GVariant *config)
+{
+  g_autoptr(GVariant) module = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  g_autoptr(GStrvBuilder) names = g_strv_builder_new ();
+  g_autofree const char **declared = NULL, **listed = NULL;
+
+  if (g_variant_lookup (config, "Packages", "^a&s", &declared))
+    g_strv_builder_addv (names, declared);
+  if (module != NULL && g_variant_lookup (module, "packages", "^a&s", &listed))
+    g_strv_builder_addv (names, listed);
+  return g_strv_builder_end (names);
+}
+
 void
 cs_system_facts_add_packages (CsSystemFacts *self, ClusterResource *resource, GVariant *config, GTree *facts)
 {
   g_autoptr(GString) stamp = g_string_new (NULL);
-  g_autofree const char **names = NULL;
-  g_auto(GStrv) lines = NULL;
+  g_auto(GStrv) names = list_packages (config), lines = NULL;
 
-  if (!g_variant_lookup (config, "Packages", "^a&s", &names) || names[0] == NULL)
+  if (names[0] == NULL)
     return;
   for (guint i = 0; names[i] != NULL; i++)
     g_string_append_printf (stamp, "%s\n", names[i]);
@@ -91,7 +104,7 @@ cs_system_facts_add_packages (CsSystemFacts *self, ClusterResource *resource, GV
   if (cs_stamp_renew (&self->package_stamp, stamp) || self->packages == NULL)
     {
       g_free (self->packages);
-      self->packages = query_packages (resource, names);
+      self->packages = query_packages (resource, (const char **) names);
     }
   if (self->packages == NULL)
     add_fact (facts, CS_FACT_PACKAGE, "", g_strdup (CS_FACT_UNKNOWN));
