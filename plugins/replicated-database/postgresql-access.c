@@ -7,10 +7,8 @@
 
 #include "cluster-error.h"
 #include "postgresql-access.h"
+#include "postgresql-rules.h"
 #include "replica-file.h"
-
-#define MARK " # managed by Cluster Server"
-#define PEER_LINE "local postgres postgres peer" MARK "\n"
 
 /* pg_rewind needs the functions and a checkpoint, and an election needs the statistics. */
 #define ROLE_SQL                                                                                                       \
@@ -40,29 +38,35 @@ append_nodes (PostgresqlServer *self, GString *text)
       qsort (addresses, g_strv_length (addresses), sizeof *addresses, compare_addresses);
       for (char **address = addresses; *address != NULL; address++)
         if (g_hostname_is_ip_address (*address))
-          g_string_append_printf (text, "%s replication,postgres " REPLICA_USER " %s/%d scram-sha-256" MARK "\n",
+          g_string_append_printf (text,
+                                  "%s replication,postgres " REPLICA_USER " %s/%d scram-sha-256" POSTGRESQL_MARK "\n",
                                   postgresql_server_requires_tls (self) ? "hostssl" : "host", *address,
                                   strchr (*address, ':') != NULL ? 128 : 32);
     }
-  g_string_append (text, "host replication,all " REPLICA_USER " all reject" MARK "\n");
+  g_string_append (text, "host replication,all " REPLICA_USER " all reject" POSTGRESQL_MARK "\n");
 }
 
 /* The first matching line counts. The replication user comes first, so that no other line can weaken or block it.
- * The clients come last, so that the administrator's lines take precedence. */
+ * AccessRules precedes the node's own lines, and Clients comes last. */
 static char *
 format_hba (PostgresqlServer *self, const char *old)
 {
   g_auto (GStrv) clients = cluster_resource_dup_strv (self->base.resource, "Clients");
+  g_auto (GStrv) rules = cluster_resource_dup_strv (self->base.resource, "AccessRules");
   g_auto (GStrv) lines = g_strsplit (old, "\n", -1);
-  GString *text = g_string_new (self->needs_peer_line || strstr (old, PEER_LINE) != NULL ? PEER_LINE : "");
+  GString *text =
+    g_string_new (self->needs_peer_line || strstr (old, POSTGRESQL_PEER_LINE) != NULL ? POSTGRESQL_PEER_LINE : "");
 
   append_nodes (self, text);
+  for (guint i = 0; rules != NULL && rules[i] != NULL; i++)
+    if (postgresql_rules_check (rules[i], NULL))
+      g_string_append_printf (text, "%s" POSTGRESQL_MARK "\n", rules[i]);
   for (guint i = 0; lines[i] != NULL; i++)
-    if (strstr (lines[i], MARK) == NULL && (lines[i + 1] != NULL || *lines[i] != '\0'))
+    if (strstr (lines[i], POSTGRESQL_MARK) == NULL && (lines[i + 1] != NULL || *lines[i] != '\0'))
       g_string_append_printf (text, "%s\n", lines[i]);
   for (guint i = 0; clients != NULL && clients[i] != NULL; i++)
     if (postgresql_access_is_client (clients[i]) && !g_str_equal (clients[i], "none"))
-      g_string_append_printf (text, "host all all %s scram-sha-256" MARK "\n", clients[i]);
+      g_string_append_printf (text, "host all all %s scram-sha-256" POSTGRESQL_MARK "\n", clients[i]);
   return g_string_free (text, FALSE);
 }
 

@@ -3,7 +3,10 @@
 
 /* Who may connect: pg_hba.conf, the replication role and its password. */
 
+#include "postgresql-files.h"
 #include "postgresql-server.h"
+
+#define POSTGRESQL_PEER_LINE "local postgres postgres peer" POSTGRESQL_MARK "\n"
 
 /* Whether @client can stand in the address column of pg_hba.conf. */
 gboolean postgresql_access_is_client (const char *client);

@@ -9,6 +9,7 @@
 #include "cluster-resource-health.h"
 #include "postgresql-access.h"
 #include "postgresql-archive.h"
+#include "postgresql-carry.h"
 #include "postgresql-config.h"
 #include "postgresql-copy.h"
 #include "postgresql-data.h"
@@ -142,6 +143,7 @@ review (PostgresqlServer *self, gboolean is_primary)
 
   self->reviewed_at = g_get_monotonic_time ();
   postgresql_site_review (self);
+  postgresql_carry_offer (self);
   show_connections (self);
   if (pending != NULL)
     show_pending_restart (&self->base, PQgetvalue (pending, 0, 0));
@@ -341,6 +343,13 @@ postgresql_list_replicas (ReplicaServer *server, GHashTable *positions, gboolean
   return TRUE;
 }
 
+static gboolean
+postgresql_copy (ReplicaServer *server, const char *primary, ReplicaDisposal disposal, GError **error)
+{
+  return postgresql_carry_fetch ((PostgresqlServer *) server, primary, error)
+         && postgresql_copy_replace (server, primary, disposal, error);
+}
+
 const ReplicaDriver postgresql_driver = {
   .size = sizeof (PostgresqlServer),
   .user = "postgres",
@@ -370,7 +379,7 @@ const ReplicaDriver postgresql_driver = {
   .is_stranded = postgresql_restore_is_stranded,
   .keep_log = postgresql_diverged_keep,
   .rewind = postgresql_copy_rewind,
-  .copy = postgresql_copy_replace,
+  .copy = postgresql_copy,
   .measure_copy = postgresql_copy_measure,
   .check_room = postgresql_data_check_room,
   .finish_replay = postgresql_role_finish_replay,

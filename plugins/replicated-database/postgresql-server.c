@@ -134,16 +134,16 @@ query (PostgresqlServer *self, const char *node, const char *sql, gboolean is_lo
   return result;
 }
 
-static gboolean
-read_site_settings (PostgresqlServer *self, GError **error)
+gboolean
+postgresql_server_read_site_settings (PostgresqlServer *self, GError **error)
 {
-  g_autofree char *port = NULL, *level = NULL, *commit = NULL;
+  g_autofree char *directory = NULL, *port = NULL, *level = NULL, *commit = NULL;
   const struct
   {
     const char *name;
     char **value;
   } settings[] = {
-    { "data_directory", &self->base.directory },
+    { "data_directory", self->base.directory == NULL ? &self->base.directory : &directory },
     { "hba_file", &self->hba_file },
     { "ident_file", &self->ident_file },
     { "unix_socket_directories", &self->socket_directories },
@@ -156,9 +156,10 @@ read_site_settings (PostgresqlServer *self, GError **error)
     {
       char *value = postgresql_server_read_setting (self, self->own_config, settings[i].name, error);
 
-      *settings[i].value = value;
       if (value == NULL)
         return FALSE;
+      g_free (*settings[i].value);
+      *settings[i].value = value;
       if (*value == '\0' || strpbrk (value, "'\\\n") != NULL)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
@@ -166,6 +167,7 @@ read_site_settings (PostgresqlServer *self, GError **error)
           return FALSE;
         }
     }
+  g_free (self->socket_directory);
   self->socket_directory = g_strstrip (g_strndup (self->socket_directories, strcspn (self->socket_directories, ",")));
   self->base.port = (guint16) g_ascii_strtoull (port, NULL, 10);
   self->has_minimal_log = g_strcmp0 (level, "minimal") == 0;
@@ -191,7 +193,7 @@ postgresql_server_locate (ReplicaServer *server, GError **error)
   self->own_config = g_build_filename (directory, "postgresql.conf", NULL);
   self->environment = read_environment (self);
   server->unit = g_strdup_printf ("postgresql@%u-%s.service", self->version, instance);
-  return read_site_settings (self, error);
+  return postgresql_server_read_site_settings (self, error);
 }
 
 void

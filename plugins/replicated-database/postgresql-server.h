@@ -84,6 +84,8 @@ typedef struct
 gboolean postgresql_server_locate (ReplicaServer *server, GError **error);
 void postgresql_server_disconnect (ReplicaServer *server);
 void postgresql_server_clear (ReplicaServer *server);
+/* Reads the paths and settings that the module needs. The data directory is set only once. */
+gboolean postgresql_server_read_site_settings (PostgresqlServer *self, GError **error);
 /* The value that a server would start with. */
 char *postgresql_server_read_setting (PostgresqlServer *self, const char *config, const char *name, GError **error);
 /* The generation that the server belongs to, or is about to start. */

@@ -5,58 +5,34 @@
 #include <glob.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "cluster-error.h"
 #include "redis-config.h"
+#include "site-file.h"
 
 #define INCLUDES_MAX 100
-#define FILE_SIZE_MAX (16 << 20)
 #define RENAMED "rename-command "
 
-/* Splits a line as Redis does: double quotes have C's escapes, and single quotes only escape themselves. */
+typedef struct
+{
+  GHashTable *site;
+  GQueue pending;      /* the lines that are left to read */
+  GString *lines;      /* those that were read */
+  GStrvBuilder *files; /* including any that cannot be read */
+} Reader;
+
 static char **
-split_line (const char *line)
+read_lines (Reader *reader, const char *path, GError **error)
 {
-  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_autofree char *text = site_file_read (path, "redis", NULL, error);
 
-  for (const char *c = line + strspn (line, " \t\r"); *c != '\0'; c += strspn (c, " \t\r"))
-    {
-      g_autoptr (GString) word = g_string_new (NULL);
-      int quote = *c == '"' || *c == '\'' ? (guchar) *c++ : 0;
-
-      for (; *c != '\0' && (quote != 0 ? *c != quote : strchr (" \t\r", *c) == NULL); c++)
-        if (quote == '"' && g_str_has_prefix (c, "\\x") && g_ascii_isxdigit (c[2]) && g_ascii_isxdigit (c[3]))
-          {
-            g_string_append_c (word, (char) (g_ascii_xdigit_value (c[2]) * 16 + g_ascii_xdigit_value (c[3])));
-            c += 3;
-          }
-        else
-          g_string_append_c (word, *c == '\\' && c[1] != '\0' && (quote == '"' || c[1] == quote) ? *++c : *c);
-      c += *c != '\0';
-      g_strv_builder_add (builder, word->str);
-    }
-  return g_strv_builder_end (builder);
-}
-
-/* The user redis chooses these paths, and the module runs as root. */
-static gboolean
-read_file (const char *path, char **text, GError **error)
-{
-  struct stat status;
-
-  if (stat (path, &status) != 0
-      || (S_ISREG (status.st_mode) && status.st_size <= FILE_SIZE_MAX
-          && (status.st_uid != 0 || (status.st_mode & (S_IRGRP | S_IROTH)) != 0)))
-    return g_file_get_contents (path, text, NULL, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("%s is not a regular file of at most 16 MiB that Redis can read"), path);
-  return FALSE;
+  g_strv_builder_add (reader->files, path);
+  return text != NULL ? g_strsplit (text, "\n", -1) : NULL;
 }
 
 /* Puts the lines of the matching files in front of those that are left to read. */
 static gboolean
-include (GQueue *lines, const char *pattern, GError **error)
+include (Reader *reader, const char *pattern, GError **error)
 {
   gboolean is_read = TRUE;
   glob_t found = { 0 };
@@ -64,13 +40,11 @@ include (GQueue *lines, const char *pattern, GError **error)
   glob (pattern, GLOB_NOMAGIC, NULL, &found);
   for (gsize i = found.gl_pathc; is_read && i-- > 0;)
     {
-      g_autofree char *text = NULL;
-      g_autofree char **parts = NULL;
+      g_autofree char **parts = read_lines (reader, found.gl_pathv[i], error);
 
-      is_read = read_file (found.gl_pathv[i], &text, error);
-      parts = g_strsplit (is_read ? text : "", "\n", -1);
-      for (guint j = g_strv_length (parts); j-- > 0;)
-        g_queue_push_head (lines, parts[j]);
+      is_read = parts != NULL;
+      for (guint j = is_read ? g_strv_length (parts) : 0; j-- > 0;)
+        g_queue_push_head (&reader->pending, parts[j]);
     }
   globfree (&found);
   return is_read;
@@ -104,53 +78,147 @@ find_unsupported (GHashTable *site)
   for (guint i = 0; i < G_N_ELEMENTS (switches); i++)
     if (redis_config_is_on (site, switches[i]))
       return g_strdup (switches[i]);
-  if (*redis_config_get (site, "dbfilename") == '\0')
-    return g_strdup ("dbfilename \"\"");
-  return *redis_config_get (site, "aclfile") != '\0' ? g_strdup ("aclfile") : NULL;
+  return *redis_config_get (site, "dbfilename") == '\0' ? g_strdup ("dbfilename \"\"") : NULL;
+}
+
+static void
+append_word (GString *text, const char *word)
+{
+  g_string_append (text, " \"");
+  for (const char *c = word; *c != '\0'; c++)
+    if (g_ascii_isprint (*c) && *c != '"' && *c != '\\')
+      g_string_append_c (text, *c);
+    else
+      g_string_append_printf (text, "\\x%02x", (guchar) *c);
+  g_string_append_c (text, '"');
 }
 
 static void
 append_setting (GString *text, const char *name, const char *value)
 {
-  g_string_append_printf (text, "%s \"", name);
-  for (const char *c = value; *c != '\0'; c++)
-    if (g_ascii_isprint (*c) && *c != '"' && *c != '\\')
-      g_string_append_c (text, *c);
-    else
-      g_string_append_printf (text, "\\x%02x", (guchar) *c);
-  g_string_append (text, "\"\n");
+  append_word (g_string_append (text, name), value);
+  g_string_append_c (text, '\n');
+}
+
+static gboolean
+is_user (char **words, const char *name)
+{
+  return g_strv_length (words) >= 2 && g_ascii_strcasecmp (words[0], "user") == 0 && g_str_equal (words[1], name);
+}
+
+/* With aclfile, Redis ignores requirepass and refuses the directive user, which the replication user needs. So the
+ * file's lines become such directives. They have no quoting. */
+static gboolean
+add_acl_file (Reader *reader, GError **error)
+{
+  const char *name = redis_config_get (reader->site, "aclfile");
+  g_autofree char *directory = g_canonicalize_filename (redis_config_get (reader->site, "dir"), "/");
+  g_autofree char *path = g_canonicalize_filename (name, directory);
+  g_auto (GStrv) lines = *name != '\0' ? read_lines (reader, path, error) : g_new0 (char *, 1);
+
+  for (guint i = 0; lines != NULL && lines[i] != NULL; i++)
+    {
+      g_auto (GStrv) words = g_strsplit (g_strstrip (lines[i]), " ", -1);
+
+      if (*lines[i] == '\0' || *lines[i] == '#' || is_user (words, REPLICA_USER))
+        continue;
+      if (!g_str_equal (words[0], "user"))
+        {
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                       _("Line %u of %s does not begin with “user”"), i + 1, path);
+          return FALSE;
+        }
+      g_string_append (reader->lines, "user");
+      for (guint j = 1; words[j] != NULL; j++)
+        if (*words[j] != '\0')
+          append_word (reader->lines, words[j]);
+      g_string_append_c (reader->lines, '\n');
+    }
+  return lines != NULL;
+}
+
+static GHashTable *
+read_site (const char *path, GStrvBuilder *files, GError **error)
+{
+  static const char *const defaults[][3] = { { "port", "6379" },
+                                             { "save", "3600" },
+                                             { "dbfilename", "dump.rdb" },
+                                             { "appenddirname", "appendonlydir" },
+                                             { "appendfilename", "appendonly.aof" } };
+  g_autoptr (GHashTable) site = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  g_autoptr (GString) lines = g_string_new (NULL);
+  Reader reader = { site, G_QUEUE_INIT, lines, files };
+  g_autofree char *unsupported = NULL;
+  gboolean is_read = include (&reader, path, error);
+  guint n_includes = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (defaults); i++)
+    store (site, (char **) defaults[i]);
+  while (!g_queue_is_empty (&reader.pending))
+    {
+      g_autofree char *line = g_queue_pop_head (&reader.pending);
+      g_auto (GStrv) words = redis_config_split_line (g_strstrip (line));
+      gboolean has_value = g_strv_length (words) >= 2;
+
+      if (!is_read || *line == '\0' || *line == '#' || is_user (words, REPLICA_USER))
+        continue;
+      if (has_value && g_ascii_strcasecmp (words[0], "include") == 0)
+        is_read = ++n_includes > INCLUDES_MAX || include (&reader, words[1], error);
+      else if (g_ascii_strcasecmp (words[0], "aclfile") != 0)
+        g_string_append_printf (lines, "%s\n", line);
+      if (has_value)
+        store (site, words);
+    }
+  if (!is_read || !add_acl_file (&reader, error))
+    return NULL;
+  g_hash_table_insert (site, g_strdup (REDIS_CONFIG_LINES), g_strdup (lines->str));
+  unsupported = n_includes > INCLUDES_MAX ? g_strdup ("include") : find_unsupported (site);
+  if (unsupported == NULL)
+    return g_steal_pointer (&site);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+               _("The cluster cannot replicate Redis with “%s” in %s. Remove that setting"), unsupported, path);
+  return NULL;
+}
+
+char **
+redis_config_split_line (const char *line)
+{
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+
+  for (const char *c = line + strspn (line, " \t\r"); *c != '\0'; c += strspn (c, " \t\r"))
+    {
+      g_autoptr (GString) word = g_string_new (NULL);
+      int quote = *c == '"' || *c == '\'' ? (guchar) *c++ : 0;
+
+      for (; *c != '\0' && (quote != 0 ? *c != quote : strchr (" \t\r", *c) == NULL); c++)
+        if (quote == '"' && g_str_has_prefix (c, "\\x") && g_ascii_isxdigit (c[2]) && g_ascii_isxdigit (c[3]))
+          {
+            g_string_append_c (word, (char) (g_ascii_xdigit_value (c[2]) * 16 + g_ascii_xdigit_value (c[3])));
+            c += 3;
+          }
+        else
+          g_string_append_c (word, *c == '\\' && c[1] != '\0' && (quote == '"' || c[1] == quote) ? *++c : *c);
+      c += *c != '\0';
+      g_strv_builder_add (builder, word->str);
+    }
+  return g_strv_builder_end (builder);
 }
 
 GHashTable *
 redis_config_read (const char *path, GError **error)
 {
-  static const char *const defaults[] = { "port 6379", "save 3600", "dbfilename dump.rdb",
-                                          "appenddirname appendonlydir", "appendfilename appendonly.aof" };
-  g_autoptr (GHashTable) site = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  g_autofree char *unsupported = NULL;
-  GQueue lines = G_QUEUE_INIT;
-  gboolean is_read = include (&lines, path, error);
-  guint n_includes = 0;
+  g_autoptr (GStrvBuilder) files = g_strv_builder_new ();
 
-  for (guint i = 0; i < G_N_ELEMENTS (defaults); i++)
-    g_queue_push_head (&lines, g_strdup (defaults[i]));
-  while (!g_queue_is_empty (&lines))
-    {
-      g_autofree char *line = g_queue_pop_head (&lines);
-      g_auto (GStrv) words = split_line (line);
+  return read_site (path, files, error);
+}
 
-      if (!is_read || g_strv_length (words) < 2 || *words[0] == '#')
-        continue;
-      if (g_ascii_strcasecmp (words[0], "include") != 0)
-        store (site, words);
-      else if (++n_includes <= INCLUDES_MAX)
-        is_read = include (&lines, words[1], error);
-    }
-  unsupported = n_includes > INCLUDES_MAX ? g_strdup ("include") : find_unsupported (site);
-  if (is_read && unsupported != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("The cluster cannot replicate Redis with “%s” in %s. Remove that setting"), unsupported, path);
-  return is_read && unsupported == NULL ? g_steal_pointer (&site) : NULL;
+char **
+redis_config_list_files (const char *path)
+{
+  g_autoptr (GStrvBuilder) files = g_strv_builder_new ();
+  G_GNUC_UNUSED g_autoptr (GHashTable) site = read_site (path, files, NULL);
+
+  return g_strv_builder_end (files);
 }
 
 const char *
@@ -187,23 +255,21 @@ redis_config_is_own (GHashTable *site, ReplicaServer *server)
 
 /* docs/redis.md gives the reason for each setting. */
 char *
-redis_config_format (GHashTable *site,
-                     ReplicaServer *server,
-                     const char *address,
-                     const char *replication_password,
-                     gboolean has_log)
+redis_config_format_overrides (GHashTable *site,
+                               ReplicaServer *server,
+                               const char *address,
+                               const char *password,
+                               const char *replication_password,
+                               gboolean has_log)
 {
-  g_autofree char *own_config = cluster_resource_dup_string (server->resource, "ConfigFile");
-  g_autofree char *password = cluster_resource_dup_string (server->resource, "Password");
   g_autofree char *hash = g_compute_checksum_for_string (G_CHECKSUM_SHA256, replication_password, -1);
   GString *text = g_string_new (NULL);
 
-  append_setting (text, "include", own_config);
   append_setting (text, "dir", server->directory);
   append_setting (text, "masterauth", replication_password);
   append_setting (text, "replica-announce-ip", address);
   append_setting (text, "appendonly", has_log ? "yes" : "no");
-  if (password != NULL && *password != '\0')
+  if (*password != '\0')
     append_setting (text, "requirepass", password);
   if (!g_hash_table_contains (site, RENAMED "FAILOVER"))
     append_setting (text, RENAMED "FAILOVER", "");
@@ -221,5 +287,38 @@ redis_config_format (GHashTable *site,
                           "stop-writes-on-bgsave-error no\nshutdown-on-sigint nosave now force\n",
                           server->port,
                           cluster_resource_get_boolean (server->resource, "AllowAnonymous") ? "no" : "yes", hash);
+  return g_string_free (text, FALSE);
+}
+
+gboolean
+redis_config_is_login_rule (const char *rule)
+{
+  return g_regex_match_simple ("^([><#!]|(on|off|nopass|resetpass|reset)$)", rule, G_REGEX_CASELESS | G_REGEX_RAW, 0);
+}
+
+/* Redis applies a line for the default user after requirepass, and refuses a second one. CONFIG REWRITE writes such a
+ * line, so the site's files cannot simply be included. */
+char *
+redis_config_format_site (GHashTable *site, const char *password)
+{
+  g_auto (GStrv) lines = g_strsplit (redis_config_get (site, REDIS_CONFIG_LINES), "\n", -1);
+  g_autofree char *hash = g_compute_checksum_for_string (G_CHECKSUM_SHA256, password, -1);
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      g_auto (GStrv) words = redis_config_split_line (lines[i]);
+
+      if (*password == '\0' || !is_user (words, "default"))
+        {
+          g_string_append_printf (text, "%s\n", lines[i]);
+          continue;
+        }
+      g_string_append (text, "user default");
+      for (guint j = 2; words[j] != NULL; j++)
+        if (!redis_config_is_login_rule (words[j]))
+          append_word (text, words[j]);
+      g_string_append_printf (text, " on resetpass #%s\n", hash);
+    }
   return g_string_free (text, FALSE);
 }

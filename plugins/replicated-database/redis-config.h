@@ -9,6 +9,13 @@
 #define REDIS_NOBODY "127.0.0.1"
 #define REDIS_NOBODY_PORT "0"
 
+/* A key in the table of redis_config_read(): all directives, with those of the included files and the ACL file. */
+#define REDIS_CONFIG_LINES "all lines"
+
+/* Splits a line as Redis does: double quotes have C's escapes, and single quotes only escape themselves. */
+char **redis_config_split_line (const char *line);
+/* The files that redis_config_read() opens, up to the first that it cannot read. */
+char **redis_config_list_files (const char *path);
 /* Returns the first argument of each directive, with Redis's defaults. Refuses settings that replication cannot work
  * with. */
 GHashTable *redis_config_read (const char *path, GError **error);
@@ -19,8 +26,13 @@ gboolean redis_config_is_on (GHashTable *site, const char *name);
 const char *redis_config_get_command (GHashTable *site, const char *command);
 /* Whether the file describes this server. Otherwise several servers share it. */
 gboolean redis_config_is_own (GHashTable *site, ReplicaServer *server);
-char *redis_config_format (GHashTable *site,
-                           ReplicaServer *server,
-                           const char *address,
-                           const char *replication_password,
-                           gboolean has_log);
+/* Whether a rule of an ACL user concerns its passwords, or whether it may log in. */
+gboolean redis_config_is_login_rule (const char *rule);
+/* The server's configuration is these two texts. @password is that of the clients, or empty. */
+char *redis_config_format_site (GHashTable *site, const char *password);
+char *redis_config_format_overrides (GHashTable *site,
+                                     ReplicaServer *server,
+                                     const char *address,
+                                     const char *password,
+                                     const char *replication_password,
+                                     gboolean has_log);

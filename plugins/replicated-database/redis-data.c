@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "cluster-error.h"
+#include "redis-access.h"
 #include "redis-data.h"
 #include "replica-file.h"
 #include "replica-storage.h"
@@ -107,21 +108,6 @@ dispose (ReplicaServer *server, const char *path, const char *suffix, GError **e
   return replica_server_call (server, server->user, REPLICA_ARGV ("mv", "-T", "--", path, old), error);
 }
 
-/* In protected mode, a server without a password refuses all other machines, including its replicas. */
-static gboolean
-check_access (RedisServer *self, GError **error)
-{
-  g_autofree char *password = redis_server_call (self, NULL, REPLICA_ARGV ("CONFIG", "GET", "requirepass"), error);
-
-  if (password == NULL)
-    return FALSE;
-  if (*password != '\0' || cluster_resource_get_boolean (self->base.resource, "AllowAnonymous"))
-    return TRUE;
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("Redis has no password for clients. Set the property Password, or AllowAnonymous=yes"));
-  return FALSE;
-}
-
 void
 redis_data_examine (ReplicaServer *server, const ReplicaMarker *marker, ReplicaFindings *findings)
 {
@@ -176,7 +162,7 @@ redis_data_inspect (ReplicaServer *server, gboolean *has_data, GError **error)
   g_autofree char *info = NULL;
 
   if (!redis_server_start (self, loads_log (server), error) || !redis_server_await (self, "loading", "0", error)
-      || !check_access (self, error))
+      || !redis_access_check (self, error))
     return FALSE;
   info = redis_server_call (self, NULL, REPLICA_ARGV ("INFO", "keyspace"), error);
   *has_data = info == NULL || strstr (info, "keys=") != NULL;

@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
+#include "redis-access.h"
 #include "redis-data.h"
 #include "redis-driver.h"
 #include "replica-storage.h"
@@ -35,6 +36,7 @@ redis_clear (ReplicaServer *server)
   RedisServer *self = (RedisServer *) server;
 
   g_free (self->password);
+  g_free (self->client_password);
   g_free (self->copies);
   g_clear_pointer (&self->site, g_hash_table_unref);
   g_clear_pointer (&self->links, g_hash_table_unref);
@@ -49,6 +51,7 @@ redis_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
   g_autoptr (GPtrArray) places = redis_data_list_places (server);
 
   replica_storage_report_space (server, places);
+  redis_access_watch (self);
   if (is_primary && !redis_data_enable_log (server, error))
     return FALSE;
   if (password == NULL || g_str_equal (password, self->password))

@@ -108,14 +108,24 @@ redis_server_start (RedisServer *self, gboolean has_log, GError **error)
   ReplicaServer *server = &self->base;
   g_autofree char *address =
     replica_server_dup_address (server, cluster_resource_get_node_name (server->resource), error);
-  g_autofree char *text =
-    address != NULL ? redis_config_format (self->site, server, address, self->password, has_log) : NULL;
+  g_autofree char *config = cluster_resource_dup_string (server->resource, "ConfigFile");
+  /* The files may have been reloaded since the resource started. */
+  g_autoptr (GHashTable) current = redis_config_read (config, NULL);
+  GHashTable *site = current != NULL ? current : self->site;
+  g_autofree char *lines = NULL, *overrides = NULL, *text = NULL;
 
+  if (address == NULL
+      || !replica_file_write (server->run_directory, REDIS_LOADED_FILE, redis_config_get (site, REDIS_CONFIG_LINES),
+                              server->uid, server->gid, error))
+    return FALSE;
+  lines = redis_config_format_site (site, self->client_password);
+  overrides = redis_config_format_overrides (site, server, address, self->client_password, self->password, has_log);
+  text = g_strconcat (lines, overrides, NULL);
+  self->access_checked_at = 0;
   make_socket_directory (self);
   /* Without a file, CONFIG REWRITE fails instead of saving changes that the next start would drop. */
-  return text != NULL
-         && replica_server_spawn (
-           server, (ClusterProcessOptions){ .argv = REPLICA_ARGV ("redis-server", "-"), .input = text }, error);
+  return replica_server_spawn (
+    server, (ClusterProcessOptions){ .argv = REPLICA_ARGV ("redis-server", "-"), .input = text }, error);
 }
 
 gboolean
@@ -128,6 +138,9 @@ redis_server_locate (ReplicaServer *server, GError **error)
 
   self->links = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) redis_link_free);
   self->password = cluster_resource_dup_string (server->resource, "ReplicationPassword");
+  self->client_password = cluster_resource_dup_string (server->resource, "Password");
+  if (self->client_password == NULL)
+    self->client_password = g_strdup ("");
   self->site = redis_config_read (config, error);
   server->port = (guint16) cluster_resource_get_integer (server->resource, "Port");
   server->directory = cluster_resource_dup_string (server->resource, "DataDirectory");
@@ -165,6 +178,7 @@ redis_server_save_stray (ReplicaServer *server, GError **error)
   if (link != NULL)
     {
       g_free (redis_link_call (link, REPLICA_ARGV ("AUTH", redis_config_get (site, "requirepass")), NULL, NULL));
+      g_free (redis_link_call (link, REPLICA_ARGV ("AUTH", ((RedisServer *) server)->client_password), NULL, NULL));
       reply = redis_link_call (link, REPLICA_ARGV (redis_config_get_command (site, "SAVE")), NULL, NULL);
     }
   if (reply != NULL || *redis_config_get (site, "save") != '\0')

@@ -6,11 +6,16 @@
 #include "redis-config.h"
 #include "redis-link.h"
 
+/* In the run directory: the site's lines that the server uses. */
+#define REDIS_LOADED_FILE "loaded.conf"
+
 typedef struct
 {
   ReplicaServer base;
-  GHashTable *site;  /* see redis_config_read() */
-  char *password;    /* what the replication user has on the local server */
+  GHashTable *site;      /* see redis_config_read() */
+  char *password;        /* what the replication user has on the local server */
+  char *client_password; /* the property Password when the resource started, or empty */
+  gint64 access_checked_at;
   char *copies;      /* the value of min-replicas-to-write */
   gint64 blocked_at; /* when the outage was first seen */
   GHashTable *links; /* node name, or "" for this node -> RedisLink */

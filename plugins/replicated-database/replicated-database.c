@@ -8,8 +8,11 @@
 #include "cluster-review-private.h"
 #include "postgresql-access.h"
 #include "postgresql-driver.h"
+#include "postgresql-review.h"
+#include "postgresql-rules.h"
 #include "postgresql-settings.h"
 #include "redis-driver.h"
+#include "redis-review.h"
 #include "replica-keeper.h"
 #include "upgrade-review.h"
 
@@ -39,6 +42,29 @@ has_postgresql (guint version)
          && (version == 0 || g_file_test (server, G_FILE_TEST_IS_EXECUTABLE));
 }
 
+static gboolean
+is_postgresql (ClusterResource *resource)
+{
+  return g_str_equal (cluster_resource_get_type_name (resource), POSTGRESQL_TYPE);
+}
+
+static void
+check_access_rules (GVariantBuilder *problems, GVariant *properties)
+{
+  g_autofree const char **rules = NULL;
+
+  g_variant_lookup (properties, "AccessRules", "^a&s", &rules);
+  for (guint i = 0; rules != NULL && rules[i] != NULL; i++)
+    {
+      g_autoptr (GError) error = NULL;
+
+      if (postgresql_rules_check (rules[i], &error))
+        continue;
+      g_prefix_error (&error, _("rule %u: "), i + 1);
+      add_problem (problems, "AccessRules", error->message);
+    }
+}
+
 /* @used is the version that the database has, or 0 if that is unknown. */
 static void
 check_postgresql (GVariantBuilder *problems, GVariant *properties, guint used, gboolean is_local)
@@ -58,6 +84,7 @@ check_postgresql (GVariantBuilder *problems, GVariant *properties, guint used, g
   for (guint i = 0; clients != NULL && clients[i] != NULL; i++)
     if (!postgresql_access_is_client (clients[i]))
       add_problem (problems, "Clients", _("use a network such as 192.0.2.0/24, or samenet, samehost, all or none"));
+  check_access_rules (problems, properties);
   if (used == 0)
     used = postgresql_version_find (instance, version, NULL);
   if (settings != NULL && !postgresql_settings_check (settings, has_postgresql (used) ? used : 0, &error))
@@ -113,26 +140,40 @@ review_resource (ClusterResource *resource, ClusterReview *review)
 {
   g_autoptr(GVariant) input = cluster_review_dup_input (review, resource);
   gboolean is_local = !cluster_review_may_lack_storage (review);
-  gboolean is_postgresql = g_str_equal (cluster_resource_get_type_name (resource), POSTGRESQL_TYPE);
   GVariantBuilder problems;
 
   g_variant_builder_init (&problems, G_VARIANT_TYPE ("aa{sv}"));
-  if (is_postgresql)
+  if (is_postgresql (resource))
     check_postgresql (&problems, input, postgresql_version_choose (resource, NULL), is_local);
   else
     check_redis (&problems, input, is_local);
   cluster_review_add_problems (review, g_variant_builder_end (&problems), CLUSTER_REVIEW_OBSTACLE);
-  if (is_postgresql)
+  if (is_postgresql (resource))
     postgresql_version_review (resource, review);
-  upgrade_review_run (is_postgresql ? &postgresql_driver : &redis_driver, resource, review);
+  upgrade_review_run (is_postgresql (resource) ? &postgresql_driver : &redis_driver, resource, review);
+  (is_postgresql (resource) ? postgresql_review_run : redis_review_run) (resource, review);
+}
+
+static GVariant *
+list_configuration (ClusterResource *resource)
+{
+  return is_postgresql (resource) ? postgresql_review_list_files (resource) : redis_review_list_files (resource);
+}
+
+static ClusterResourceResult
+control_resource (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  if (!g_str_equal (verb, "reload"))
+    return replica_keeper_control (resource, verb, input, output, error);
+  return (is_postgresql (resource) ? postgresql_review_reload : redis_review_reload) (resource, error)
+           ? CLUSTER_RESOURCE_DONE
+           : CLUSTER_RESOURCE_FAILED;
 }
 
 static gpointer
 open_resource (ClusterResource *resource, GError **error)
 {
-  gboolean is_postgresql = g_str_equal (cluster_resource_get_type_name (resource), POSTGRESQL_TYPE);
-
-  return replica_keeper_open (resource, is_postgresql ? &postgresql_driver : &redis_driver);
+  return replica_keeper_open (resource, is_postgresql (resource) ? &postgresql_driver : &redis_driver);
 }
 
 #define RESTART CLUSTER_PROPERTY_RESTART
@@ -168,10 +209,11 @@ open_resource (ClusterResource *resource, GError **error)
   .offline = replica_keeper_offline, \
   .terminate = replica_keeper_terminate, \
   .is_alive = replica_keeper_is_alive, \
-  .resource_control = replica_keeper_control, \
+  .resource_control = control_resource, \
   .resource_type_control = control_type, \
   .probe = replica_keeper_probe, \
   .review = review_resource, \
+  .list_configuration = list_configuration, \
   .promote = replica_keeper_promote, \
   .demote = replica_keeper_demote, \
   .notify = replica_keeper_notify, \
@@ -184,6 +226,8 @@ static const ClusterPropertySpec postgresql_properties[] = {
     N_("Major version for the first start or for an upgrade; 0 keeps the version that is in use") },
   { "Clients", "as", "['samenet']", 0, 0, NULL, NULL, 0,
     N_("Networks from which clients may log in with a password") },
+  { "AccessRules", "as", "@as []", 0, 0, NULL, NULL, 0,
+    N_("Lines of pg_hba.conf for all nodes, which take precedence over the lines in that file") },
   { "Settings", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, 0,
     N_("PostgreSQL settings for all nodes, which override postgresql.conf and ALTER SYSTEM") },
   { "CatchUpLimitMb", "u", "16384", 0, G_MAXINT32, NULL, "MiB", 0,

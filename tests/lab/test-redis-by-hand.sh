@@ -125,7 +125,7 @@ has_keys n1 || wrong "keys were lost"
 
 step "an unsupported setting is refused by name"
 on n1 cluster offline db
-echo "aclfile /etc/redis/users.acl" | on n2 tee -a /etc/redis/redis.conf
-[[ "$(on n1 cluster online db 2>&1)" == *'“aclfile”'* ]] || wrong "aclfile was not named"
+echo "cluster-enabled yes" | on n2 tee -a /etc/redis/redis.conf
+[[ "$(on n1 cluster online db 2>&1)" == *'“cluster-enabled”'* ]] || wrong "cluster-enabled was not named"
 on n1 cluster offline db
 on n2 cluster resource control db-server force-promote node=n1 || wrong "a failed instance takes no confirmation"

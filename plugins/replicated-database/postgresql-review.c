@@ -1,0 +1,419 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "cluster-error.h"
+#include "postgresql-access.h"
+#include "postgresql-driver.h"
+#include "postgresql-files.h"
+#include "postgresql-review.h"
+#include "postgresql-rules.h"
+#include "postgresql-server.h"
+#include "postgresql-version.h"
+#include "replica-file.h"
+
+#define AUTO_FILE "postgresql.auto.conf"
+#define NAMES_MAX 200
+
+/* A rule that can never match has an error too, but also a type. Since version 16, the views name the file. */
+#define ERROR_SQL(view, column)                                                                                        \
+  "SELECT to_json(r)->>'file_name', line_number, coalesce(error, 'error') FROM " view " r WHERE " column " IS NULL"
+/* Each database costs a connection. */
+#define DATABASES_SQL                                                                                                  \
+  "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND NOT datistemplate ORDER BY oid LIMIT 100"
+#define LIBRARIES_SQL "SELECT DISTINCT probin FROM pg_proc WHERE oid >= 16384 AND probin IS NOT NULL ORDER BY 1"
+
+/* The lines of postmaster.pid. */
+enum
+{
+  LOCK_PORT = 3,
+  LOCK_SOCKET_DIRECTORY = 4,
+  LOCK_STATUS = 7,
+};
+
+typedef struct
+{
+  PostgresqlServer *server;
+  PostgresqlFiles *files;
+  PGconn *connection; /* NULL if the server does not accept any */
+} Site;
+
+static void
+site_clear (Site *site)
+{
+  g_clear_pointer (&site->connection, PQfinish);
+  g_clear_pointer (&site->files, postgresql_files_free);
+  replica_server_free (&site->server->base);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Site, site_clear)
+
+/* Unlike the driver's locate, this also works while the files have an error. */
+static gboolean
+site_open (Site *site, ClusterResource *resource, GError **error)
+{
+  g_autofree char *instance = cluster_resource_dup_string (resource, "Instance");
+  PostgresqlServer *server = (PostgresqlServer *) replica_server_new (&postgresql_driver, resource);
+
+  site->server = server;
+  replica_server_recall (&server->base);
+  server->version = postgresql_version_choose (resource, error);
+  if (server->version == 0)
+    return FALSE;
+  server->programs = g_strdup_printf ("/usr/lib/postgresql/%u/bin", server->version);
+  server->own_config = g_strdup_printf (POSTGRESQL_ETC "%u/%s/postgresql.conf", server->version, instance);
+  site->files = postgresql_files_read (server->own_config, POSTGRESQL_ETC, server->base.user);
+  server->base.directory = g_strdup (postgresql_files_get (site->files, "data_directory", "/"));
+  return TRUE;
+}
+
+static PGconn *
+connect_to (const Site *site, const char *database)
+{
+  ReplicaServer *server = &site->server->base;
+  g_autofree char *lock = replica_file_read (server->directory, "postmaster.pid", server->uid, NULL);
+  g_auto (GStrv) lines = g_strsplit (lock != NULL ? lock : "", "\n", -1);
+  g_autofree char *name = g_uri_escape_string (database, NULL, FALSE), *host = NULL, *uri = NULL;
+
+  if (g_strv_length (lines) <= LOCK_STATUS || *lines[LOCK_SOCKET_DIRECTORY] != '/'
+      || !g_regex_match_simple ("^(ready|standby)", lines[LOCK_STATUS], G_REGEX_RAW, 0))
+    return NULL;
+  host = g_uri_escape_string (lines[LOCK_SOCKET_DIRECTORY], NULL, FALSE);
+  uri = g_strdup_printf ("postgresql://postgres@%s:%u/%s?application_name=cluster-server&client_encoding=UTF8&options="
+                         "-csearch_path%%3Dpg_catalog%%20-clog_statement%%3Dnone%%20-crole%%3Dnone",
+                         host, (guint) g_ascii_strtoull (lines[LOCK_PORT], NULL, 10), name);
+  return postgresql_link_open (uri, server->uid, REPLICA_LOCAL_TIMEOUT_MS, server->ending, NULL);
+}
+
+/* Closes the connection after an error. */
+static PGresult *
+query (const Site *site, PGconn **connection, const char *sql)
+{
+  PGresult *result = *connection != NULL ? postgresql_link_query (*connection, sql, REPLICA_LOCAL_TIMEOUT_MS,
+                                                                  site->server->base.ending, NULL)
+                                         : NULL;
+
+  if (result == NULL)
+    g_clear_pointer (connection, PQfinish);
+  return result;
+}
+
+static gboolean
+check_view (Site *site, const char *sql, const char *path, GError **error)
+{
+  g_autoptr (PGresult) result = query (site, &site->connection, sql);
+
+  if (PQntuples (result) == 0)
+    return TRUE;
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, PQgetvalue (result, 0, 2));
+  g_prefix_error (error, _("%s, line %u: "), PQgetisnull (result, 0, 0) ? path : PQgetvalue (result, 0, 0),
+                            (guint) postgresql_link_get_number (result, 0, 1));
+  return FALSE;
+}
+
+static gboolean
+check_rules (Site *site, GError **error)
+{
+  const PostgresqlFiles *files = site->files;
+  guint count = 0;
+
+  if (files->access_error != NULL)
+    {
+      g_propagate_error (error, g_error_copy (files->access_error));
+      return FALSE;
+    }
+  for (guint i = 0; i < files->files->len; i++)
+    {
+      const PostgresqlFile *file = files->files->pdata[i];
+
+      if (file->kind == POSTGRESQL_FILE_ACCESS && !postgresql_rules_check_file (file->path, file->text, &count, error))
+        return FALSE;
+    }
+  if (count > 0)
+    return check_view (site, ERROR_SQL ("pg_hba_file_rules", "type"), files->hba_file, error);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s has no rules"), files->hba_file);
+  return FALSE;
+}
+
+static gboolean
+check_ident (Site *site, GError **error)
+{
+  return check_view (site, ERROR_SQL ("pg_ident_file_mappings", "map_name"), site->files->ident_file, error);
+}
+
+static gboolean
+check_settings (const Site *site, GError **error)
+{
+  g_autofree char *port = postgresql_server_read_setting (site->server, site->server->own_config, "port", error);
+  const char *cause;
+
+  if (port != NULL)
+    return TRUE;
+  /* The log's prefix has the time, so the finding would change with each review. */
+  cause = strstr ((*error)->message, ":  ");
+  if (cause != NULL)
+    {
+      g_autofree char *old = (*error)->message;
+      g_autoptr (GRegex) prefix = g_regex_new ("\\d{4}-\\d\\d-\\d\\d [^[]*\\[\\d+] ", G_REGEX_RAW, 0, NULL);
+
+      (*error)->message = g_regex_replace_literal (prefix, cause + 3, -1, 0, "", 0, NULL);
+    }
+  return FALSE;
+}
+
+/* Adds the settings of ALTER SYSTEM and of the property Settings. Returns the former, sorted by name. */
+static GTree *
+add_overrides (const Site *site)
+{
+  ReplicaServer *server = &site->server->base;
+  g_autofree char *text = replica_file_read (server->directory, AUTO_FILE, server->uid, NULL);
+  g_auto (GStrv) lines = g_strsplit (text != NULL ? text : "", "\n", -1);
+  g_autoptr (GVariant) settings = cluster_resource_get_property (server->resource, "Settings");
+  GTree *altered = g_tree_new_full ((GCompareDataFunc) (GCallback) strcmp, NULL, g_free, g_free);
+  char *name, *value;
+  GVariantIter iter;
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      name = postgresql_files_parse_setting (lines[i], &value);
+      if (name == NULL)
+        continue;
+      if (!g_regex_match_simple ("^(" POSTGRESQL_NODE_SETTINGS ")$", name, 0, 0))
+        g_tree_insert (altered, g_strdup (name), g_strdup (value));
+      g_hash_table_insert (site->files->settings, name, value);
+    }
+  for (g_variant_iter_init (&iter, settings); g_variant_iter_next (&iter, "{&ss}", &name, &value);)
+    g_hash_table_insert (site->files->settings, g_ascii_strdown (name, -1), value);
+  return altered;
+}
+
+/* The values may be secrets. */
+static void
+add_altered_fact (const Site *site, GTree *altered, ClusterReview *review)
+{
+  g_autofree char *key = cluster_resource_dup_string (site->server->base.resource, "ReplicationPassword");
+  g_autoptr (GString) names = g_string_new (NULL), all = g_string_new (NULL);
+  g_autofree char *path = g_build_filename (site->server->base.directory, AUTO_FILE, NULL), *digest = NULL;
+
+  if (key == NULL)
+    return;
+  cluster_review_watch_path (review, path);
+  for (GTreeNode *node = g_tree_node_first (altered); node != NULL; node = g_tree_node_next (node))
+    {
+      g_string_append_printf (all, "%s=%s\n", (char *) g_tree_node_key (node), (char *) g_tree_node_value (node));
+      if (names->len < NAMES_MAX)
+        g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", (char *) g_tree_node_key (node));
+    }
+  digest = g_compute_hmac_for_string (G_CHECKSUM_SHA256, (const guchar *) key, strlen (key), all->str, -1);
+  g_string_append_printf (names, " (%.8s)", digest);
+  cluster_review_add_fact (review, AUTO_FILE, all->len > 0 ? names->str : "");
+}
+
+/* Searches as PostgreSQL does. Returns the path at which a missing library is expected, or NULL if it exists. */
+static char *
+find_missing_library (const Site *site, const char *name, ClusterReview *review)
+{
+  g_autofree char *own = g_strdup_printf ("/usr/lib/postgresql/%u/lib", site->server->version);
+  const char *search = strchr (name, '/') == NULL ? postgresql_files_get (site->files, "dynamic_library_path", "") : "";
+  g_auto (GStrv) directories = g_strsplit (*search != '\0' ? search : "$libdir", ":", -1);
+  g_autofree char *expected = NULL;
+
+  for (guint i = 0; directories[i] != NULL; i++)
+    {
+      g_autoptr (GString) path = g_string_new (name);
+
+      if (strchr (name, '/') == NULL)
+        g_string_printf (path, "%s/%s", directories[i], name);
+      g_string_replace (path, "$libdir", own, 1);
+      if (!g_str_has_suffix (path->str, ".so") && !g_file_test (path->str, G_FILE_TEST_IS_REGULAR))
+        g_string_append (path, ".so");
+      if (!g_path_is_absolute (path->str))
+        return NULL;
+      cluster_review_watch_path (review, path->str);
+      if (g_file_test (path->str, G_FILE_TEST_IS_REGULAR))
+        return NULL;
+      if (expected == NULL)
+        expected = g_strdup (path->str);
+    }
+  /* Since version 18, an extension's library is also looked for in dynamic_library_path. */
+  if (site->server->version >= 18 && g_str_has_prefix (name, "$libdir/") && strchr (name + 8, '/') == NULL)
+    return find_missing_library (site, name + 8, review);
+  return g_steal_pointer (&expected);
+}
+
+static void
+review_preloads (const Site *site, ClusterReview *review)
+{
+  static const char *const lists[] = { "shared_preload_libraries", "session_preload_libraries", "archive_library" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
+    {
+      g_auto (GStrv) names = g_strsplit (postgresql_files_get (site->files, lists[i], ""), ",", -1);
+
+      for (guint j = 0; names[j] != NULL; j++)
+        {
+          const char *name = g_strstrip (g_strdelimit (names[j], "\"", ' '));
+          g_autofree char *path = *name != '\0' ? find_missing_library (site, name, review) : NULL;
+
+          if (path != NULL)
+            cluster_review_add_obstacle (review, _("%s needs the missing library %s; install its package"), lists[i],
+                                                    path);
+        }
+    }
+}
+
+/* A refused login would be logged at every review, so this leaves out a server that asks postgres for a password. */
+static void
+review_extensions (Site *site, ClusterReview *review)
+{
+  const PostgresqlFile *rules = postgresql_files_find (site->files, site->files->hba_file);
+  g_autoptr (PGresult) databases = query (site, &site->connection, DATABASES_SQL);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (int row = 0; row < PQntuples (databases); row++)
+    {
+      const char *database = PQgetvalue (databases, row, 0);
+      gboolean is_own = g_str_equal (database, "postgres");
+      gboolean is_open = rules != NULL && strstr (rules->text, POSTGRESQL_PEER_LINE) == NULL;
+      g_autoptr (PGconn) other = is_open && !is_own ? connect_to (site, database) : NULL;
+      g_autoptr (PGresult) libraries = query (site, is_own ? &site->connection : &other, LIBRARIES_SQL);
+
+      for (int i = 0; i < PQntuples (libraries); i++)
+        {
+          const char *name = PQgetvalue (libraries, i, 0);
+          g_autofree char *path =
+            g_hash_table_add (seen, g_strdup (name)) ? find_missing_library (site, name, review) : NULL;
+
+          if (path != NULL)
+            cluster_review_add_warning (
+              review, _("the library %s is missing, so its functions fail in database “%s”; install its package"),
+                         path, database);
+        }
+    }
+}
+
+static void
+review_tls_file (const Site *site, const char *setting, const char *fallback, ClusterReview *review)
+{
+  ReplicaServer *server = &site->server->base;
+  const char *name = postgresql_files_get (site->files, setting, fallback);
+  g_autofree char *path = g_canonicalize_filename (name, server->directory), *text = NULL;
+  g_autoptr (GError) error = NULL;
+  struct stat status;
+
+  /* A file in the data directory arrives with the copy. */
+  if (*name == '\0' || (!g_path_is_absolute (name) && !replica_file_exists (server->directory, "PG_VERSION")))
+    return;
+  cluster_review_watch_path (review, path);
+  text = site_file_read (path, server->user, &status, &error);
+  if (text == NULL)
+    cluster_review_add_obstacle (review, "%s: %s", setting, error->message);
+  else if (g_str_equal (setting, "ssl_key_file") && (status.st_mode & (status.st_uid == 0 ? 0037 : 0077)) != 0)
+    cluster_review_add_obstacle (review, _("other users have access to the key %s; run: chmod %s %s"), path,
+                                            status.st_uid == 0 ? "640" : "600", path);
+}
+
+static void
+review_tls (const Site *site, ClusterReview *review)
+{
+  if (!postgresql_server_requires_tls (site->server)
+      && !g_regex_match_simple ("^(on|[ty1])", postgresql_files_get (site->files, "ssl", ""),
+                                G_REGEX_CASELESS | G_REGEX_RAW, 0))
+    return;
+  review_tls_file (site, "ssl_cert_file", "server.crt", review);
+  review_tls_file (site, "ssl_key_file", "server.key", review);
+  review_tls_file (site, "ssl_ca_file", "", review);
+  review_tls_file (site, "ssl_crl_file", "", review);
+}
+
+static void
+add_finding (ClusterReview *review, gboolean is_obstacle, GError **error)
+{
+  if (is_obstacle)
+    cluster_review_add_obstacle (review, "%s", (*error)->message);
+  else
+    cluster_review_add_warning (review, "%s", (*error)->message);
+  g_clear_error (error);
+}
+
+void
+postgresql_review_run (ClusterResource *resource, ClusterReview *review)
+{
+  g_auto (Site) site = { 0 };
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GTree) altered = NULL;
+
+  /* Without the recorded version, the files are not listed and would seem to be missing. */
+  if (!site_open (&site, resource, &error) && !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND)
+      && !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT))
+    cluster_review_set_unknown (review, error->message);
+  if (error != NULL || cluster_review_may_lack_storage (review))
+    return;
+  site.connection = connect_to (&site, "postgres");
+  altered = add_overrides (&site);
+  /* A running instance reports this error itself. */
+  if (!cluster_review_is_running (review) && !check_settings (&site, &error))
+    add_finding (review, TRUE, &error);
+  if (!check_rules (&site, &error))
+    add_finding (review, TRUE, &error);
+  if (!check_ident (&site, &error))
+    add_finding (review, FALSE, &error);
+  review_tls (&site, review);
+  review_preloads (&site, review);
+  if (site.connection != NULL)
+    add_altered_fact (&site, altered, review);
+  review_extensions (&site, review);
+  for (guint i = 0; i < site.files->unread->len; i++)
+    cluster_review_watch_path (review, site.files->unread->pdata[i]);
+}
+
+/* A sync writes as root, and postgres can include any path. So it gets only the files that postgres could write. */
+GVariant *
+postgresql_review_list_files (ClusterResource *resource)
+{
+  GVariantBuilder paths, mentions;
+  g_autofree char *package = NULL;
+  g_auto (Site) site = { 0 };
+
+  if (!site_open (&site, resource, NULL))
+    return NULL;
+  package = g_strdup_printf ("postgresql-%u", site.server->version);
+  g_variant_builder_init (&paths, G_VARIANT_TYPE_STRING_ARRAY);
+  g_variant_builder_init (&mentions, G_VARIANT_TYPE_STRING_ARRAY);
+  for (guint i = 0; i < site.files->files->len + site.files->unread->len; i++)
+    {
+      GPtrArray *files = site.files->files;
+      const char *path =
+        i < files->len ? ((PostgresqlFile *) files->pdata[i])->path : site.files->unread->pdata[i - files->len];
+      g_autofree char *valid = g_utf8_make_valid (path, -1);
+
+      g_variant_builder_add (g_str_has_prefix (path, POSTGRESQL_ETC) ? &paths : &mentions, "s", valid);
+    }
+  return g_variant_new_parsed (
+    "{'paths': %v, 'mentions': %v, 'directory': <%s>, 'node-lines': <%s>, 'packages': <[%s]>}",
+    g_variant_builder_end (&paths), g_variant_builder_end (&mentions), POSTGRESQL_ETC,
+    POSTGRESQL_NODE_LINES (POSTGRESQL_NODE_SETTINGS), package);
+}
+
+gboolean
+postgresql_review_reload (ClusterResource *resource, GError **error)
+{
+  g_auto (Site) site = { 0 };
+  g_autoptr (GError) problem = NULL;
+  g_autoptr (PGresult) result = NULL;
+
+  if (!site_open (&site, resource, error))
+    return FALSE;
+  site.connection = connect_to (&site, "postgres");
+  if (!check_settings (&site, &problem) || !check_rules (&site, &problem) || !check_ident (&site, &problem))
+    {
+      g_propagate_error (error, g_steal_pointer (&problem));
+      return FALSE;
+    }
+  result = query (&site, &site.connection, "SELECT pg_reload_conf()");
+  if (result == NULL)
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("PostgreSQL does not respond"));
+  return result != NULL;
+}

@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <check.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "postgresql-bundle.h"
+#include "postgresql-rules.h"
+
+/* The syntax of access rules, and carrying configuration files. One directory is the primary and then the replica. */
+
+static const struct
+{
+  const char *rule;
+  gboolean is_in_file;  /* it passes the check of pg_hba.conf, which ignores options */
+  gboolean is_property; /* AccessRules may have it */
+} rules[] = {
+  { "host all former all reject", TRUE, TRUE },
+  { "local \"my db\", shop +staff peer map=staff", TRUE, TRUE },
+  { "hostssl all all 2001:db8::1/64 cert clientname=DN", TRUE, TRUE },
+  { "hostnossl all all 10.0.0.0 255.0.0.0 md5", TRUE, TRUE },
+  { "host all all .example.org ldap ldapserver=a ldapbasedn=\"dc=example,dc=org\"", TRUE, TRUE },
+  { "host all all all ldap ldapserver=a ldapbasedn=dc=example,dc=org", TRUE, FALSE },
+  { "host all all all ldap ldapbasedn=a ldapbindpasswd=secret", TRUE, FALSE },
+  { "host all all all ldap ldapserver=a", TRUE, FALSE },
+  { "host all @admins all md5", TRUE, FALSE },
+  { "host all all \\\n all md5 # comment", TRUE, FALSE },
+  { "host all all all md5\nlocal all all trust", TRUE, FALSE },
+  { "host all all all md5 clientcert=verify-ca", TRUE, FALSE },
+  { "host all all all peer", TRUE, FALSE },
+  { "include other.conf", TRUE, FALSE },
+  { "", TRUE, FALSE },
+  { "host all app 10.77.1.0/240 scram-sha-256", FALSE, FALSE },
+  { "host all app example.org/24 md5", FALSE, FALSE },
+  { "host all app 10.0.0.1 md5", FALSE, FALSE },
+  { "host all app md5", FALSE, FALSE },
+  { "local all all scram", FALSE, FALSE },
+  { "hots all all all md5", FALSE, FALSE },
+  { "host \"all all all md5", FALSE, FALSE },
+};
+
+START_TEST (rules_are_checked)
+{
+  guint count = 0;
+
+  ck_assert_int_eq (postgresql_rules_check_file ("pg_hba.conf", rules[_i].rule, &count, NULL), rules[_i].is_in_file);
+  ck_assert_int_eq (postgresql_rules_check (rules[_i].rule, NULL), rules[_i].is_property);
+}
+END_TEST
+
+static void
+shell (const char *top, const char *script)
+{
+  const char *argv[] = { "sh", "-ec", script, NULL };
+  int status;
+
+  ck_assert (g_spawn_sync (top, (char **) argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, NULL, NULL, &status, NULL));
+  ck_assert_msg (status == 0, "%s in %s", script, top);
+}
+
+#define NEW_INSTANCE                                                                                                   \
+  "rm -rf etc outside; mkdir -p etc/conf.d; cd etc; echo 'local all all peer' >pg_hba.conf; echo '#' >pg_ident.conf; " \
+  "printf \"data_directory = '/data'\\nshared_buffers = 128MB\\ninclude_dir = 'conf.d'\\n\" >postgresql.conf"
+
+/* The scripts run in the configuration directory. */
+static const struct
+{
+  const char *primary;
+  const char *replica;
+  const char *check;
+  gboolean has_replaced_edits;
+} sites[] = {
+  { "sed -i s/128MB/1GB/ postgresql.conf; echo 'host all a all reject' >>pg_hba.conf; echo 'm a b' >>pg_ident.conf",
+    "true",
+    "grep -q 1GB postgresql.conf; grep -q reject pg_hba.conf; grep -q 'm a b' pg_ident.conf; grep -rq 128MB ../backups" },
+  { "echo \"INCLUDE 'sub/a'\" >>postgresql.conf; mkdir sub; echo \"include_if_exists = 'b'\" >sub/a; "
+    "printf '# caf\\351\\nx.y=1' >sub/b; chmod 604 sub/b; echo a.b=1 >conf.d/a.conf; echo a.b=2 >conf.d/cluster-server.conf",
+    "true", "grep -q x.y sub/b; [ $(stat -c %a sub/b) = 604 ]; [ \"$(ls conf.d)\" = a.conf ]" },
+  { "printf 'host all @admins all md5\\ninclude_dir rules\\n' >>pg_hba.conf; echo ann >admins; mkdir rules; "
+    "echo 'host all b all reject' >rules/1.conf",
+    "mkdir rules; echo 'host all all all trust' >rules/0.conf",
+    "grep -q ann admins; [ \"$(ls rules)\" = 1.conf ]; grep -rq trust ../backups", TRUE },
+  { "echo \"listen_addresses = '10.0.0.1'\" >>postgresql.conf",
+    "echo \"data_directory = '/own'\" >conf.d/own.conf; echo 'work_mem = 1MB' >>conf.d/own.conf",
+    "grep -q '^#listen' postgresql.conf; [ \"$(cat conf.d/own.conf)\" = \"data_directory = '/own'\" ]", TRUE },
+  { "true", "echo \"data_directory = '/own'\" >own; echo \"include 'own'\" >>postgresql.conf",
+    "tail -n 1 postgresql.conf | grep -q /own", TRUE },
+  { "mkdir ../outside; echo work_mem=9MB >../outside/a.conf; echo \"include_dir '../outside'\" >>postgresql.conf",
+    "true", "tail -n 1 postgresql.conf | grep -q 9MB; ! grep -q '^include_dir .*outside' postgresql.conf" },
+  { "echo \"hba_file = '$PWD/other.conf'\" >>postgresql.conf; echo 'host all a all reject' >other.conf", "true",
+    "grep -q reject other.conf" },
+  { "echo \"ssl_key_file = '/no/such.key'\" >>postgresql.conf",
+    "touch own.key; echo \"ssl_key_file = '$PWD/own.key'\" >>postgresql.conf",
+    "[ \"$(grep ssl postgresql.conf)\" = \"ssl_key_file = '$PWD/own.key'\" ]" },
+  { "echo \"include '../postgresql.conf'\" >conf.d/loop.conf", "true", "test -e conf.d/loop.conf" },
+};
+
+START_TEST (files_are_carried)
+{
+  g_autofree char *top = g_dir_make_tmp ("postgresql-files-XXXXXX", NULL);
+  g_autofree char *root = g_strconcat (top, "/etc/", NULL), *config = g_strconcat (root, "postgresql.conf", NULL);
+  g_autofree char *backups = g_strconcat (top, "/backups", NULL), *bundle = NULL;
+  g_auto (PostgresqlInstallation) installation = { config, root, backups, g_get_user_name (), getuid (), getgid () };
+  g_autoptr (PostgresqlFiles) files = NULL;
+  g_autoptr (GError) error = NULL;
+
+  shell (top, NEW_INSTANCE);
+  shell (root, sites[_i].primary);
+  files = postgresql_files_read (config, root, installation.user);
+  bundle = postgresql_bundle_format (files);
+  shell (top, NEW_INSTANCE);
+  shell (root, sites[_i].replica);
+  ck_assert (!postgresql_bundle_install ("{'files': <1>}", &installation, NULL));
+  ck_assert_msg (postgresql_bundle_install (bundle, &installation, &error), "%s", error != NULL ? error->message : "");
+  ck_assert_ptr_null (installation.skipped);
+  ck_assert_int_eq (installation.has_replaced_edits, sites[_i].has_replaced_edits);
+  shell (root, sites[_i].check);
+  shell (top, "rm -r \"$PWD\"");
+}
+END_TEST
+
+int
+main (void)
+{
+  Suite *suite = suite_create ("postgresql-files");
+  TCase *all = tcase_create ("all");
+  SRunner *runner = srunner_create (suite);
+  int failed;
+
+  tcase_set_timeout (all, 60);
+  tcase_add_loop_test (all, rules_are_checked, 0, G_N_ELEMENTS (rules));
+  tcase_add_loop_test (all, files_are_carried, 0, G_N_ELEMENTS (sites));
+  suite_add_tcase (suite, all);
+  srunner_run_all (runner, CK_ENV);
+  failed = srunner_ntests_failed (runner);
+  srunner_free (runner);
+  return failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+}
