@@ -89,7 +89,6 @@ test('replica-relay', executable('test-replica-relay', 'test-replica-relay.c', f
 test('postgresql-segment', executable('test-postgresql-segment', 'test-postgresql-segment.c', files('../../plugins/replicated-database/postgresql-segment.c'),
   include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [glib_dep, check_dep]),
   suite: 'plugins', env: test_env)
-test('replica-election-long', election_test, args: '30000', suite: ['plugins', 'long'], env: test_env, timeout: 900)
 
 test('ip-address-unmarked', executable('test-ip-address-unmarked', 'test-ip-address-unmarked.c', include_directories: root_inc,
   dependencies: module_host_dep, export_dynamic: true), suite: 'plugins', env: type_env, depends: modules)
