@@ -5,6 +5,7 @@
 #include "fake-coordinator.h"
 #include "fake-data.h"
 #include "fake-monitor.h"
+#include "replica-drains.h"
 #include "replica-faults.h"
 #include "replica-instance.h"
 #include "replica-story.h"
@@ -220,6 +221,11 @@ replica_story_run (guint32 seed, gboolean is_verbose, FakeCounts *counts)
   recover (has_conflict);
   for (guint i = 0; i < PERIODS && world.violation == NULL; i++)
     run_period ();
+  if (world.violation == NULL && chance (30))
+    {
+      replica_drains_run ();
+      recover (FALSE);
+    }
   fake_coordinator_stop ();
   FOR_EACH_NODE (node)
     {
