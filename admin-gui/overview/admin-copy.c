@@ -102,6 +102,8 @@ new_copy (const AdminInstance *instance, ClusterObject *database)
   self->title = g_strdup_printf ("%s · %s", self->node, role != NULL ? role : admin_state_get_word (self->state));
   if (!self->is_primary && *link != '\0' && !self->is_streaming && g_str_equal (instance->state, "online"))
     self->state = admin_state_find ("warning");
+  self->has_data = TRUE;
+  g_variant_lookup (figures, "has-data", "b", &self->has_data);
   self->progress = -1;
   g_variant_lookup (figures, "copy-progress", "d", &self->progress);
   g_variant_lookup (figures, "position-bytes", "t", &self->position_bytes);

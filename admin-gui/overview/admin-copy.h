@@ -16,6 +16,7 @@ typedef struct
   gboolean is_reachable;
   gboolean awaits_fencing;
   gboolean is_streaming;
+  gboolean has_data;
   double progress;        /* of a full copy, from 0 to 1; negative if none is running */
   guint64 position_bytes; /* 0 if unknown */
 } AdminCopy;

@@ -93,7 +93,7 @@ add_card (AdminReplication *self, guint index, ClusterObject *database)
   card.text = append (box, new_label ());
   card.progress = append (box, g_object_new (GTK_TYPE_PROGRESS_BAR, "show-text", TRUE, NULL));
   admin_accessible_set_name (card.progress, _("Copying from the primary"));
-  if (database != NULL && !copy->is_primary && copy->is_reachable)
+  if (database != NULL && !copy->is_primary && copy->is_reachable && (first->is_primary || copy->has_data))
     gtk_widget_set_halign (append (box, admin_remedy_button_new_control (
                                           database, first->is_primary ? "rebuild" : "force-promote", copy->node)),
                            GTK_ALIGN_START);
@@ -140,8 +140,8 @@ update (AdminReplication *self)
     {
       const AdminCopy *copy = self->copies->pdata[i];
 
-      g_string_append_printf (layout, "/%s/%d%d%d", copy->node, copy->is_primary, copy->is_reachable,
-                              copy->awaits_fencing);
+      g_string_append_printf (layout, "/%s/%d%d%d%d", copy->node, copy->is_primary, copy->is_reachable,
+                              copy->awaits_fencing, copy->has_data);
       /* Confirming that node as down comes first, and may let the election finish without a loss. */
       if (copy->awaits_fencing)
         database = NULL;

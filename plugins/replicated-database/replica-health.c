@@ -133,6 +133,8 @@ assess_replica (ReplicaInstance *self, GVariantDict *figures)
                            && replica_rule_contains (&self->record->rule, self->node));
   if (sample->own.is_copying && sample->own.copy_progress >= 0)
     g_variant_dict_insert (figures, "copy-progress", "d", sample->own.copy_progress);
+  if (replica_instance_lacks_data (self))
+    g_variant_dict_insert (figures, "has-data", "b", FALSE);
   if (sample->unreachable != NULL)
     g_variant_dict_insert (figures, "connection-error", "s", sample->unreachable->message);
   add_lag (self, figures);
