@@ -269,6 +269,15 @@ start_control (CsHosted *self,
     cs_call_pool_run (self->context->calls, control);
 }
 
+/* An offline resource gets no updates, so a control command brings the current configuration. */
+void
+cs_hosted_refresh (CsHosted *self,
+                   GVariant *config)
+{
+  if (self->state == CS_RESOURCE_OFFLINE && self->call == NULL && self->next == NULL && g_variant_n_children (config) > 0)
+    cs_hosted_take_config (self, config);
+}
+
 /**
  * cs_hosted_control:
  * @self: a resource

@@ -65,6 +65,8 @@ void        cs_hosted_probe   (CsHosted                    *self,
                                const CsOrder               *order);
 void        cs_hosted_give    (CsHosted                    *self,
                                CsOrder                     *order);
+void        cs_hosted_refresh (CsHosted                    *self,
+                               GVariant                    *config);
 void        cs_hosted_control (CsHosted                    *self,
                                const char                  *verb,
                                GVariant                    *input,

@@ -330,6 +330,8 @@ handle_control (CsMonitorHost         *self,
     g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.32s' is not a valid resource ID"), id);
   else if (table != NULL && id[0] != '\0' && !g_str_equal (verb, CS_WIRE_REVIEW_VERB))
     hosted = find_or_open (self, id, type, config, &error);
+  if (hosted != NULL && !g_str_equal (verb, CS_WIRE_PROBE_VERB))
+    cs_hosted_refresh (hosted, config);
   if (error != NULL)
     g_dbus_method_invocation_return_gerror (invocation, error);
   else if (g_str_equal (verb, CS_WIRE_REVIEW_VERB))
