@@ -35,6 +35,10 @@ step "a second version changes nothing, also for a resource of an earlier releas
 boot_pair
 on n1 pg_ctlcluster "$old" main restart
 sql n1 "CREATE TABLE t (n int)"
+for node in n1 n2; do
+  on $node sed -i '1i host all stranger all reject' "/etc/postgresql/$old/main/pg_hba.conf"
+  echo "work_mem = 7MB" | on $node tee -a "/etc/postgresql/$old/main/postgresql.conf"
+done
 create_group db postgresql-replicated "$address"
 on n1 cluster online db
 add_rows n1
@@ -75,8 +79,12 @@ primary_is n1 n1 || switch_to n1
 add_rows n1
 expect_rows n1
 
-step "the manual's procedure, with a replica that has no instance of the new version"
-on n2 pg_dropcluster $new main
+step "the manual's procedure, with new instances as the package creates them"
+for node in n1 n2; do
+  on $node pg_dropcluster $new main
+  on $node pg_createcluster $new main -- --no-sync
+  on $node pg_ctlcluster $new main start
+done
 on n1 cluster offline db
 on n1 cluster resource set db-server Version=$new
 prepare n1
@@ -95,4 +103,6 @@ switch_to n2
 add_rows n2
 expect_rows n2
 on n1 cluster validate || true
-on n1 cluster problems || true
+[[ "$(on n1 cluster problems)" != *db-server* ]] || wrong "the database has a problem"
+sql_says n2 "SELECT count(*) FROM pg_hba_file_rules WHERE user_name = '{stranger}'" 1 || wrong "an access rule was lost"
+sql_says n2 "SHOW work_mem" 7MB || wrong "a setting was lost"
